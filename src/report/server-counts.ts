@@ -1,5 +1,6 @@
 import { greatest, sort, sum } from "d3-array";
 import { oncePerResult } from "../findings/once.ts";
+import { unqualified } from "../result/component-id.ts";
 import { withFacts } from "../result/derived/event-facts.ts";
 import { scenarioList } from "../result/resolved.ts";
 import type { Result } from "../result/result.ts";
@@ -27,7 +28,7 @@ function countsOf(result: Result, service: string): ServerCount[] {
   // Events count simulated servers. At a coarse scale, each of them stands for several.
   const each = initial / Math.max(1, Math.round(initial / result.scale.k));
   const scalings = result.timeline.filter(
-    ({ kind, part }) => kind === "scale" && part.split(/[:/]/)[0] === service,
+    ({ kind, part }) => kind === "scale" && unqualified(part) === service,
   );
   const actions = scenarioList(result, "actions")
     .filter(({ set, off }) => off !== true && set === `services.${service}.servers`)

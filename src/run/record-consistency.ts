@@ -1,6 +1,7 @@
 import type { IdcDistrict } from "../model/assembly/idc-district.ts";
 import { counterIncrease } from "../model/measure/part-series.ts";
 import type { World } from "../model/world.ts";
+import { memberId } from "../result/component-id.ts";
 
 /** Interval between samples of the lags [ms]. One sample a window would miss short lags. */
 const SAMPLE_MS = 1000;
@@ -70,7 +71,7 @@ function watchLags(world: World, idc: IdcDistrict): { part: string; take: () => 
   // Samples are taken in the middle of a second, because faults begin on whole seconds and have an effect only afterwards.
   if (fromMs + SAMPLE_MS / 2 <= endMs) idc.sim.at(fromMs + SAMPLE_MS / 2, handler);
   return replicas.map(({ name, group, i }, at) => ({
-    part: `${name}/${i}`,
+    part: memberId(name, i),
     take: () => {
       const seen = samples[at] as number;
       const lag =

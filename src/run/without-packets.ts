@@ -1,8 +1,9 @@
+import { memberName } from "../result/component-id.ts";
 import type { Result } from "../result/result.ts";
 import { hasPackets } from "../result/steps.ts";
 
 /** Whether a name is that of a wallet queue, of a single set or of all. */
-const isWallet = (name: string): boolean => name === "wallet" || name.endsWith("/wallet");
+const isWallet = (name: string): boolean => memberName(name) === "wallet";
 
 /**
  * Removes the queues and books of red packets if the scenario defines all its requests itself, because they were idle.

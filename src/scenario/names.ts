@@ -1,3 +1,4 @@
+import { callId, memberId } from "../result/component-id.ts";
 import type { BusyFamily } from "../result/figures/part-levels.ts";
 import type { Span } from "../result/span.ts";
 import { changesNothing, faultText } from "./parts/faults.ts";
@@ -45,10 +46,10 @@ export function namesOfParts(family: BusyFamily, scenario: Scenario): string[] {
   const carriers = scenario.carriers.entries.map(({ id }) => id);
   switch (family) {
     case "carriers":
-      return scenario.regions.flatMap((region) => carriers.map((carrier) => `${region.id}/${carrier}`));
+      return scenario.regions.flatMap((region) => carriers.map((carrier) => memberId(region.id, carrier)));
     case "clusters":
       return scenario.regions.flatMap(({ campuses }) =>
-        campuses.flatMap((campus) => clustersOfCampus(scenario).map((cluster) => `${campus}/${cluster}`)),
+        campuses.flatMap((campus) => clustersOfCampus(scenario).map((cluster) => memberId(campus, cluster))),
       );
     case "lines":
       return scenario.lines.map(({ id }) => id);
@@ -58,7 +59,7 @@ export function namesOfParts(family: BusyFamily, scenario: Scenario): string[] {
       return [...queuesByName(scenario.queues).keys()];
     case "calls":
       return Object.entries(scenario.services ?? {}).flatMap(([name, { calls }]) =>
-        Object.entries(calls).flatMap(([to, terms]) => (terms?.pool === undefined ? [] : `${name} > ${to}`)),
+        Object.entries(calls).flatMap(([to, terms]) => (terms?.pool === undefined ? [] : callId(name, to))),
       );
     case "bank":
       return ["bank"];

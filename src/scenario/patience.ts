@@ -1,6 +1,7 @@
 import { sum } from "d3-array";
 import { compileDistribution } from "../kernel/compile-distribution.ts";
 import { power } from "../kernel/power.ts";
+import { memberId } from "../result/component-id.ts";
 import { operationsOf } from "./flow/operations.ts";
 import { meanMs, quantileMs, timesNeeded, type WorkTimes } from "./flow/times.ts";
 import { clientSchema } from "./parts/client.ts";
@@ -165,7 +166,7 @@ export function triesForMs(scenario: Scenario, step: string): number {
 /** Mean time of a call to a partner or service without queueing [ms]; for a service, that of its longest kind of work. `msOf` may take a quantile instead. */
 export function usualMs(scenario: Scenario, called: string, msOf = meanMs): number {
   const does = scenario.services?.[called]?.does ?? [];
-  const kinds = Array.isArray(does) ? [called] : Object.keys(does).map((kind) => `${called}/${kind}`);
+  const kinds = Array.isArray(does) ? [called] : Object.keys(does).map((kind) => memberId(called, kind));
   return Math.max(...kinds.map(timesNeeded(scenario, msOf).ofCall));
 }
 

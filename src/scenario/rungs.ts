@@ -1,3 +1,4 @@
+import { memberId } from "../result/component-id.ts";
 import type { Result } from "../result/result.ts";
 import { callsOf, hasCalls, type WorkStep } from "./flow/operations.ts";
 import { GIVES } from "./parts/ladder.ts";
@@ -70,7 +71,9 @@ const partsOfServices = (gives: string, { services = {} }: Scenario): Part[] =>
     listsOf(spec)
       .flat()
       .flatMap((step) =>
-        step.part === gives || `${service}/${step.part}` === gives ? { service, step } : [],
+        step.part === gives || (step.part !== undefined && memberId(service, step.part) === gives)
+          ? { service, step }
+          : [],
       ),
   );
 

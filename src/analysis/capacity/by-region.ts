@@ -1,4 +1,5 @@
 import { max, rollup, sum } from "d3-array";
+import { placeIn } from "../../result/component-id.ts";
 import type { Overrides } from "../../result/override-path.ts";
 import { headroomByPart } from "../../result/parts/headroom.ts";
 import type { Result } from "../../result/result.ts";
@@ -24,7 +25,7 @@ export function grownByRegion(
   const busy = rollup(
     rooms,
     (some) => max(some, ({ full }) => full.value) ?? 0,
-    ({ load }) => load.part.split(":")[1] ?? "",
+    ({ load }) => placeIn(load.part) ?? "",
   );
   const busiest = max(busy.values()) ?? 0;
   if (busiest === 0 || [...busy.keys()].some((region) => inRegion(scenario, lever, region) === lever))

@@ -10,6 +10,7 @@ import {
   visit,
   type YAMLMap,
 } from "yaml";
+import { segmentsOf } from "../../result/component-id.ts";
 import { inComment } from "../../scenario/write/yaml-comment.ts";
 import { type Crowding, scenarioShareText } from "./crowding.ts";
 import type { Distributions, Lognormal, RequestTime } from "./times.ts";
@@ -153,7 +154,7 @@ const lognormalText = ({ median, sigma }: Lognormal): string =>
 /** "[{browse: 4.1ms, order: 60ms}, {browse: 5.2ms, order: 48ms}]" */
 function rangeText(range: readonly Work[]): string {
   const elements = range.map((work) => {
-    const members = [...work].map(([kind, ms]) => `${kind.split("/")[1]}: ${digits(ms)}ms`);
+    const members = [...work].map(([kind, ms]) => `${segmentsOf(kind)[1]}: ${digits(ms)}ms`);
     return `{${members.join(", ")}}`;
   });
   return `[${elements.join(", ")}]`;

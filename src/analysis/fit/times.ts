@@ -1,4 +1,5 @@
 import type { DistributionSpec } from "../../kernel/distribution.ts";
+import { memberId } from "../../result/component-id.ts";
 import { withDatabaseMachines } from "../../scenario/databases/machines.ts";
 import { pathOfWork } from "../../scenario/databases/queries.ts";
 import { traverseCalls } from "../../scenario/flow/call-graph.ts";
@@ -21,7 +22,7 @@ export interface RequestTime {
 
 /** The kind of work to which a time of a service belongs: "front", or "cards/visa" if the service has several kinds. */
 export const kindOf = ({ path: [, service, , kind] }: RequestTime): string =>
-  typeof kind === "string" ? `${service}/${kind}` : `${service}`;
+  typeof kind === "string" ? memberId(`${service}`, kind) : `${service}`;
 
 /** A lognormal distribution; the median is in ms. */
 export interface Lognormal {

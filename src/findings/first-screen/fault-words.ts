@@ -1,3 +1,4 @@
+import { isMemberOf, ownerOf, splitCall } from "../../result/component-id.ts";
 import { type ByTrait, byTrait, hasTrait, isFaultKind } from "../../result/fault-traits.ts";
 import { kind, OLDER } from "../../result/json/older-fault-words.ts";
 import { type JsonRecord, scenarioList, scenarioValue, shardsIn, textMember } from "../../result/resolved.ts";
@@ -79,7 +80,7 @@ export const faultsOf = (result: Result, { kind, part, atMs }: Incident): JsonRe
     (fault) =>
       textMember(fault, "kind") === kind &&
       fault.at === atMs &&
-      part.split(" > ").every((end) => Object.values(fault).includes(end)),
+      splitCall(part).every((end) => Object.values(fault).includes(end)),
   );
 
 const keysOf = (result: Result, incident: Incident): FaultKeys =>
@@ -161,9 +162,7 @@ export function culprit(result: Result, incident: Incident): string {
 export const isOfPrimary = (result: Result, { kind, part, atMs }: Incident): boolean =>
   hasTrait({ kind }, "stops replica") &&
   !hasPackets(result) &&
-  result.timeline.some(
-    (one) => one.kind === "failover" && one.atMs === atMs && part.startsWith(`${one.part}/`),
-  );
+  result.timeline.some((one) => one.kind === "failover" && one.atMs === atMs && isMemberOf(part, one.part));
 
 /** Whether a fault's number of servers applies to several regions. A database counts its instances across regions. */
 const isInEachRegion = (result: Result, incident: Incident): boolean =>
@@ -191,7 +190,7 @@ function entryOf(result: Result, incident: Incident): JsonRecord {
 function clauseFor(result: Result, incident: Incident): string {
   const { kind, part, text } = incident;
   const keys = entryOf(result, incident);
-  const owner = partLabel(result, part.split("/")[0] ?? "");
+  const owner = partLabel(result, ownerOf(part));
   if (isOfPrimary(result, incident))
     return `the primary of ${owner === "database" ? "the database" : owner} {crashes}`;
   const clause = isFaultKind(kind) ? FAULT_CLAUSES[kind](keys) : undefined;

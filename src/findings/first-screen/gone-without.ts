@@ -1,3 +1,4 @@
+import { callId, isSelfOrPlaced } from "../../result/component-id.ts";
 import { REPORTED_SHARE_MIN } from "../../result/derived/loss-windows.ts";
 import { isJsonRecord, scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
@@ -26,10 +27,8 @@ export function failuresOf(
   shareMin: number = REPORTED_SHARE_MIN,
 ): Span[] {
   const { fromMs, partWindowMs, parts } = series;
-  const call = `${caller} > ${to}`;
-  const all = Object.entries(parts.calls ?? {}).filter(
-    ([part]) => part === call || part.startsWith(`${call}:`),
-  );
+  const call = callId(caller, to);
+  const all = Object.entries(parts.calls ?? {}).filter(([part]) => isSelfOrPlaced(part, call));
   return all.flatMap(([, { failShare = [] }]) =>
     failShare.flatMap((share, window) => {
       const atMs = fromMs + window * partWindowMs;

@@ -1,3 +1,13 @@
+import {
+  hasOwner,
+  ownerOf,
+  parseDirection,
+  placedCallEnds,
+  placeIn,
+  segmentsOf,
+  withoutOwner,
+  withoutPlace,
+} from "../../result/component-id.ts";
 import { isJsonRecord, scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
 import type { Result, Step } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
@@ -82,7 +92,7 @@ export function carrierLabel(
   marked = (name: string) => name,
 ): string | undefined {
   const node = result.topology.nodes.find(({ id, kind }) => id === part && kind === "carrier");
-  const [region = "", id = ""] = part.split("/");
+  const [region = "", id = ""] = segmentsOf(part);
   if (node === undefined || ownWord(result, part) !== "") return undefined;
   return `${marked(ownWord(result, id) || node.name)} in ${regionName(result, region)}`;
 }
@@ -93,25 +103,23 @@ export function partLabel(result: Result, part: string): string {
   if (word !== "") return word;
   const carrier = carrierLabel(result, part);
   if (carrier !== undefined) return carrier;
-  // The region in the name of a call is the caller's.
-  const ends = part.replace(/^([^:]+) > ([^:]+)(:.+)$/, "$1$3 > $2").split(" > ");
+  const ends = placedCallEnds(part);
   if (ends.length > 1) return ends.map((end) => partLabel(result, end)).join(" to ");
   const nameOf = (id: string) => regionName(result, id);
-  const [, line, from, to] = /^(.+):([^:>]+)>([^:>]+)$/.exec(part) ?? [];
-  if (line !== undefined && from !== undefined && to !== undefined)
-    return `${partLabel(result, line)} from ${nameOf(from)} to ${nameOf(to)}`;
-  const [service, within] = part.split(":");
-  if (service !== undefined && within !== undefined && result.databases?.[service] !== undefined)
+  const line = parseDirection(part);
+  if (line !== undefined)
+    return `${partLabel(result, line.name)} from ${nameOf(line.from)} to ${nameOf(line.to)}`;
+  const service = withoutPlace(part);
+  const within = placeIn(part);
+  if (within !== undefined && result.databases?.[service] !== undefined)
     return `${partLabel(result, service)} in ${placeName(result, within)}`;
-  if (
-    service !== undefined &&
-    scenarioList(result, "regions").some((one) => textMember(one, "id") === within)
-  )
+  if (scenarioList(result, "regions").some((one) => textMember(one, "id") === within))
     return `${partLabel(result, service)} in ${nameOf(within ?? "")}`;
   const [, set, copy] = /^(set-\d+)\/(\d+)$/.exec(part) ?? [];
   if (set !== undefined && !hasPackets(result)) return `no. ${copy} of ${databaseWords(result, set)}`;
-  const [place = "", ...rest] = part.split("/");
+  const place = ownerOf(part);
   const region = scenarioList(result, "regions").find((entry) => textMember(entry, "id") === place);
-  if (region === undefined || rest.length === 0) return databaseWords(result, part);
-  return `${ownWord(result, rest.join("/")) || rest.join("/")} in ${nameOf(place)}`;
+  if (region === undefined || !hasOwner(part)) return databaseWords(result, part);
+  const member = withoutOwner(part);
+  return `${ownWord(result, member) || member} in ${nameOf(place)}`;
 }

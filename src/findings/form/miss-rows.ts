@@ -1,4 +1,5 @@
 import { groups, sort } from "d3-array";
+import { hasOwner, segmentsOf, withoutPlace } from "../../result/component-id.ts";
 import { countsUnanswered } from "../../result/figures/metric-notes.ts";
 import { countText, durationText, percentText, wholeText } from "../../result/number-text.ts";
 import { PART_KINDS } from "../../result/parts/kinds.ts";
@@ -143,7 +144,7 @@ function whenRow(result: Result, goal: Goal, when: NonNullable<MissPeriod["when"
 
 function whoRow(result: Result, goal: Goal, who: NonNullable<MissPeriod["who"]>[number]): MissRow {
   const { by, name, ofMiss, ofRequests } = who;
-  const users = name.includes("/")
+  const users = hasOwner(name)
     ? `users of ${partLabel(result, name)}`
     : `users in ${regionName(result, name)}`;
   return {
@@ -161,7 +162,7 @@ function refusedText(family: string, share: number): string {
 
 /** What the separately measured units of a service are called. Those of a database are its primary and its replicas. */
 function unitsOfService(result: Result, [part = ""]: readonly string[]): string {
-  const [name = ""] = part.split(":");
+  const name = withoutPlace(part);
   return scenarioValue(result, "databases", name) === undefined ? `${shardWord(result, name)}s` : "instances";
 }
 
@@ -197,17 +198,17 @@ function fullName(result: Result, { family, parts: [part = "", ...others], of, r
   if (family === "clusters") return `access servers of ${part}`;
   if (family === "calls") return `connection pool from ${partLabel(result, part)}`;
   if (others.length === 0) return partLabel(result, part);
-  return `${familyWord(result, family) ?? partLabel(result, part.split(":")[0] ?? "")}${place}`;
+  return `${familyWord(result, family) ?? partLabel(result, withoutPlace(part))}${place}`;
 }
 
 function noConnectionRow(result: Result, { part, share }: NonNullable<MissPeriod["noConnection"]>): MissRow {
-  const limit = scenarioValue(result, "services", part.split(":")[0] ?? "", "maxConnections");
+  const limit = scenarioValue(result, "services", withoutPlace(part), "maxConnections");
   const detail = `at its limit of ${wholeText(Number(limit))} connections; ${percent(share)} of calls got no connection`;
   return { kind: "full", what: partLabel(result, part), detail };
 }
 
 function behindRow(result: Result, { family, part, maxMs }: NonNullable<MissPeriod["behind"]>): MissRow {
-  const [owner = "", name = ""] = part.split("/");
+  const [owner = "", name = ""] = segmentsOf(part);
   const isOnlySet = Object.keys(result.series.parts.sets ?? {}).length < 2;
   const replica = result.databases?.[owner]
     ? `replica of ${partLabel(result, owner)} in ${placeName(result, name)}`

@@ -1,3 +1,4 @@
+import { isMemberOf, isSelfOrPlaced } from "../../result/component-id.ts";
 import type { Result } from "../../result/result.ts";
 import type { Moment } from "../run/finding.ts";
 import { mostLostAt } from "./lost-at.ts";
@@ -19,7 +20,7 @@ function isIn({ series, topology }: Result, family: string, hit: string): boolea
   const members = Object.keys(series.parts[family] ?? {});
   const has = (place: string) =>
     topology.nodes.some((node) => node.in === place && members.includes(node.id)) ||
-    members.some((part) => part === place || part.startsWith(`${place}/`) || part.startsWith(`${place}:`));
-  const isInside = (place: string) => members.some((part) => place.startsWith(`${part}/`));
+    members.some((part) => isSelfOrPlaced(part, place) || isMemberOf(part, place));
+  const isInside = (place: string) => members.some((part) => isMemberOf(place, part));
   return hit === `all ${family}` || hit.split(", ").some((place) => has(place) || isInside(place));
 }

@@ -1,4 +1,5 @@
 import { greatest, groups } from "d3-array";
+import { callEnds, isCallId, ownerOf } from "../../result/component-id.ts";
 import { withFacts } from "../../result/derived/event-facts.ts";
 import { hasLateCredits, lateCredits } from "../../result/derived/late-messages.ts";
 import type { Window } from "../../result/derived/loss-windows.ts";
@@ -26,7 +27,7 @@ import { keepsConnections } from "../run/connections-text.ts";
 import { count, lateWords } from "../run/count-text.ts";
 import type { Moment } from "../run/finding.ts";
 import { failedChecksText, isOneOut } from "./left-out.ts";
-import { endsOf, eventAt, moment } from "./moment.ts";
+import { eventAt, moment } from "./moment.ts";
 
 type Event = Result["timeline"][number];
 
@@ -80,7 +81,7 @@ export function failedChecks(result: Result): Moment[] {
   const isNews = ({ part }: Event) =>
     scenarioValue(result, "services", part) !== undefined &&
     incidents
-      .filter((fault) => takesCampuses(fault.kind) || endsOf(fault.part).at(-1) === part)
+      .filter((fault) => takesCampuses(fault.kind) || callEnds(fault.part).at(-1) === part)
       .every((one) => hasTrait(one, "degrades servers") && isOneOut(result, part));
   return firstEvents(result, ["mask"], ({ part }) => part, isNews).map(({ at, part }) =>
     moment(result, at, "health", failedChecksText(result, part), [], part),
@@ -148,7 +149,7 @@ export function refusedConnections(result: Result): Moment[] {
  */
 export const overloads = (result: Result, kinds = ["overload", "switch", "breaker", "cap"]): Moment[] =>
   firstEvents(result, kinds, ({ kind }) => kind).flatMap(({ at, kind, part, text }) => {
-    const opened = part.includes(" > ") ? openings(result, part) : [];
+    const opened = isCallId(part) ? openings(result, part) : [];
     return opened.length > 0
       ? opened
       : moment(
@@ -208,7 +209,7 @@ export const newWorkText = (result: Result): string =>
 export function masks(result: Result): Moment[] {
   const { timeline, series, incidents = [] } = result;
   const struck = new Set(
-    incidents.flatMap(({ part, maskedSets = [] }) => [part, part.replace(/\/.*$/, ""), ...maskedSets]),
+    incidents.flatMap(({ part, maskedSets = [] }) => [part, ownerOf(part), ...maskedSets]),
   );
   const first = timeline.findIndex(
     ({ kind, part }) => kind === "mask" && !struck.has(part) && part in (series.parts.sets ?? {}),

@@ -1,8 +1,8 @@
+import { callEnds } from "../../result/component-id.ts";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
 import type { Result, Step } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";
 import { msg, type Sentence, type SourcedNumber, sumAt } from "../../result/text/message.ts";
-import { endsOf } from "./moment.ts";
 
 /** A place where requests fail: the families of parts there, and a sentence. */
 interface LostAt {
@@ -58,7 +58,7 @@ export function failingCall(
     Math.max(0, ...shares.slice(...windows).map((value) => value ?? 0));
   const failing = Object.entries(parts.calls ?? {}).flatMap(([call, { failShare, poolRefusedShare }]) => {
     const share = highest(failShare);
-    const [from = "", to = ""] = endsOf(call);
+    const [from = "", to = ""] = callEnds(call);
     return share > LOSS_SHARES.some
       ? [{ from, to, share, isOfPool: 2 * highest(poolRefusedShare) > share }]
       : [];

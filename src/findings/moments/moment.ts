@@ -45,9 +45,6 @@ export const answeredIn = (result: Result, { span }: Pick<Window, "span">): Sour
     requests(result, span, "full", "degraded", "refused", "failed"),
   );
 
-/** The caller and the called service of "web > store:shanghai". */
-export const endsOf = (call: string): string[] => (call.split(":")[0] ?? "").split(" > ");
-
 /** The time of a timeline event. */
 export const eventAt = (result: Result, event: number): SourcedNumber =>
   sumAt(result, "timeline", event, "atMs");

@@ -1,3 +1,4 @@
+import { withoutPlace } from "../../result/component-id.ts";
 import { lateQueues } from "../../result/derived/late-messages.ts";
 import { windowsOf } from "../../result/derived/loss-windows.ts";
 import type { Result } from "../../result/result.ts";
@@ -40,7 +41,8 @@ export function moments(result: Result): Moment[] {
           ...surges(result, trouble),
           ...refusedConnections(result),
           ...failedChecks(result).filter(
-            ({ part }) => !withoutServers.some((one) => one.part?.split(":")[0] === part),
+            ({ part }) =>
+              !withoutServers.some((one) => one.part !== undefined && withoutPlace(one.part) === part),
           ),
         ]
       : []),

@@ -1,4 +1,5 @@
 import { greatest, groups, max, range } from "d3-array";
+import { callEnds, isCallTo, placeIn, withoutPlace } from "../../result/component-id.ts";
 import { lastPartWindow } from "../../result/derived/last-window.ts";
 import {
   REPORTED_MIN,
@@ -37,7 +38,7 @@ import {
 import { databaseWords, partLabel, shardWord } from "../first-screen/words.ts";
 import type { Moment } from "../run/finding.ts";
 import { timesText } from "../sizes-text.ts";
-import { endsOf, moment, requests, sinceFault, startOf } from "./moment.ts";
+import { moment, requests, sinceFault, startOf } from "./moment.ts";
 import { RETRIES_MIN } from "./traffic.ts";
 
 /** Work waits for a part that is this busy. */
@@ -95,7 +96,7 @@ export function saturationMoments(
   const found = all.filter(
     ({ load, window }) =>
       load.kind.family !== "calls" ||
-      !all.some((other) => other.window < window && other.load.name === endsOf(load.name)[0]),
+      !all.some((other) => other.window < window && other.load.name === callEnds(load.name)[0]),
   );
   // A queue that rejects messages is news, although its consumers have fallen behind before.
   const firsts = groups(found, ({ load }) => `${load.kind.family} ${load.late === undefined}`).map(
@@ -207,7 +208,7 @@ function isStruck(
     (incident) =>
       // Nobody expects a deployment to overload its service.
       !hasTrait(incident, "restarts servers") &&
-      (incident.part === part || part.split(":")[0]?.endsWith(` > ${incident.part}`)) &&
+      (incident.part === part || isCallTo(withoutPlace(part), incident.part)) &&
       atMs + series.partWindowMs > incident.atMs &&
       atMs < (incident.untilMs ?? Number.POSITIVE_INFINITY) + afterMs,
   );
@@ -372,7 +373,7 @@ function whyLate(result: Result, load: PartLoad, window: number): Sentence {
 /** The first second of a part's window in which requests went unanswered; without any, or if callers retry the part's failures, the start of the window. */
 function firstLoss(result: Result, part: string, window: number): SourcedNumber {
   const isRetried = Object.entries(result.series.parts.calls ?? {}).some(
-    ([call, { tries = [] }]) => endsOf(call)[1] === part && (tries[window] ?? 0) >= RETRIES_MIN,
+    ([call, { tries = [] }]) => callEnds(call)[1] === part && (tries[window] ?? 0) >= RETRIES_MIN,
   );
   if (isRetried) return startOf(result, "partWindowMs", window);
   const each = result.series.partWindowMs / result.series.stepWindowMs;
@@ -487,7 +488,7 @@ function waitsFor(
     result,
     callerOf(kind, name),
     kind.what === "cores" ? [span[0], span[0] + 1] : span,
-    regions.find((id) => id === part.split(":")[1]),
+    regions.find((id) => id === placeIn(part)),
   );
   const [first] = waited;
   if (first === undefined) return [];

@@ -1,3 +1,4 @@
+import { withoutPlace } from "../../result/component-id.ts";
 import { percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { listText } from "../../result/text/listed.ts";
@@ -14,7 +15,7 @@ const SIMILAR = 0.5;
 export function throttledServices({ series }: Result): string[] {
   const parts = Object.entries(series.parts.services ?? {}).flatMap(([part, { throttledShare = [] }]) => {
     const most = Math.max(0, ...throttledShare.map((share) => share ?? 0));
-    return most >= THROTTLED_MIN ? [{ name: part.split(":")[0] as string, most }] : [];
+    return most >= THROTTLED_MIN ? [{ name: withoutPlace(part), most }] : [];
   });
   return [...new Set(parts.sort((a, b) => b.most - a.most).map(({ name }) => name))];
 }

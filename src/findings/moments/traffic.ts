@@ -1,4 +1,5 @@
 import { greatest, groups, range } from "d3-array";
+import { callEnds } from "../../result/component-id.ts";
 import {
   busyWindows,
   REPORTED_MIN,
@@ -27,7 +28,7 @@ import { perSecond } from "../run/count-text.ts";
 import type { Moment } from "../run/finding.ts";
 import { endOfRound } from "../run/outlasted.ts";
 import type { Trouble } from "./losses.ts";
-import { endsOf, moment, requests, sinceFault, startOf } from "./moment.ts";
+import { moment, requests, sinceFault, startOf } from "./moment.ts";
 
 /** From this many attempts for each request on, retries are reported. */
 export const RETRIES_MIN = 1.5;
@@ -165,7 +166,7 @@ export function callsAgain(result: Result): Moment[] {
   const { parts, partWindowMs } = result.series;
   const [most] = Object.entries(parts.calls ?? {})
     .flatMap(([call, { tries = [], callsRps = [] }]) => {
-      const [from = "", to = ""] = endsOf(call);
+      const [from = "", to = ""] = callEnds(call);
       const retries = scenarioValue(result, "services", from, "calls", to, "retries");
       // When few calls begin, the attempts of earlier ones exceed what each call may make.
       const most = typeof retries === "number" ? retries + 1 : Number.POSITIVE_INFINITY;
@@ -180,7 +181,7 @@ export function callsAgain(result: Result): Moment[] {
     })
     .sort((a, b) => b.asked - a.asked);
   if (most === undefined) return [];
-  const [from = "", to = ""] = endsOf(most.call);
+  const [from = "", to = ""] = callEnds(most.call);
   const tries = sumAt(result, "series", "parts", "calls", most.call, "tries", most.window);
   const many = msg`up to ${withText(tries, (value) => factorText(value, 2))} attempts per call on average`;
   const text = msg`${{ name: from }} retries calls to ${{ name: to }}`;

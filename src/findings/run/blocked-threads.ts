@@ -1,10 +1,10 @@
 import { max, min } from "d3-array";
+import { callEnds } from "../../result/component-id.ts";
 import { lastPartWindow } from "../../result/derived/last-window.ts";
 import { LOSS_SHARES, lossShareText } from "../../result/derived/losses.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { msg, type Sentence, sumAt, withText } from "../../result/text/message.ts";
-import { endsOf } from "../moments/moment.ts";
 
 /** Minimum number of windows after a fault. */
 const WINDOWS_MIN = 3;
@@ -34,7 +34,7 @@ export function blockedThreadsText(result: Result): Sentence | undefined {
   const partWindowAt = (ms: number) => Math.floor((ms - series.fromMs) / series.partWindowMs);
   const end = partWindowAt(clock.toMs);
   for (const [call, { threadsShare = [] }] of Object.entries(series.parts.calls ?? {})) {
-    const [from = "", to = ""] = endsOf(call);
+    const [from = "", to = ""] = callEnds(call);
     const faults = incidents.filter(({ part }) => part === to || part === call);
     const overMs = max(faults, ({ untilMs }) => untilMs ?? clock.toMs);
     if (overMs === undefined) continue;
@@ -59,13 +59,13 @@ export function endlessCallsText(result: Result, faults: readonly number[]): Sen
   const parts = faults.map((place) => result.incidents?.[place]?.part);
   const [call] =
     Object.entries(result.series.parts.calls ?? {}).find(([id, { threadsShare = [] }]) => {
-      const [from = "", to = ""] = endsOf(id);
+      const [from = "", to = ""] = callEnds(id);
       const isEndless = losesCalls(result, to) && !Number.isFinite(timeoutMs(result, from, to));
       const isBlocked = Number(threadsShare[lastPartWindow(result)]) > LOSS_SHARES.most;
       return (parts.includes(id) || parts.includes(to)) && isEndless && isBlocked;
     }) ?? [];
   if (call === undefined) return [];
-  const [from = "", to = ""] = endsOf(call);
+  const [from = "", to = ""] = callEnds(call);
   return [
     msg`calls from ${{ name: from }} to ${{ name: to }} have no timeout, so each call without a response blocks a thread permanently`,
   ];

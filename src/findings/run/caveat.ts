@@ -1,4 +1,5 @@
 import { greatest, min } from "d3-array";
+import { ownerOf } from "../../result/component-id.ts";
 import { queuesWithGoal } from "../../result/derived/late-messages.ts";
 import { RECOVERY_MS, REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
@@ -102,7 +103,7 @@ function stillDegradedText(result: Result): Sentence | undefined {
 function lenientCheckText(result: Result): Sentence | undefined {
   const found = optionalCalls(result).find(
     (call) =>
-      String(scenarioValue(result, "services", call.caller, "health", "needs")).split("/")[0] === call.to &&
+      ownerOf(String(scenarioValue(result, "services", call.caller, "health", "needs"))) === call.to &&
       failuresOf(result, call).length > 0,
   );
   return (

@@ -1,6 +1,7 @@
 /** What the end of a run has cut off, so that its met goals say little. */
 
 import { max, sum } from "d3-array";
+import { withoutPlace } from "../../result/component-id.ts";
 import { endMsOf } from "../../result/derived/end-of-fault.ts";
 import { lastPartWindow } from "../../result/derived/last-window.ts";
 import { REPORTED_MIN, WINDOW_MS } from "../../result/derived/loss-windows.ts";
@@ -113,7 +114,7 @@ function pendingScaleDown(result: Result): Sentence | undefined {
   const name = Object.keys(isJsonRecord(services) ? services : {}).find((service) => {
     const setting = (...path: string[]) => scenarioValue(result, "services", service, ...path);
     const { count, scaling } = serversOf(result, service);
-    const isOwn = (part: string) => part.split(":")[0] === service;
+    const isOwn = (part: string) => withoutPlace(part) === service;
     const used = max(
       Object.entries(series.parts.services ?? {}).filter(([part]) => isOwn(part)),
       ([, metrics]) => metrics[`${setting("scaling", "by")}Utilisation`]?.[last] ?? undefined,

@@ -1,3 +1,4 @@
+import { withoutPlace } from "../../result/component-id.ts";
 import type { Incident, Result } from "../../result/result.ts";
 import { msg, type Sentence } from "../../result/text/message.ts";
 import { partLabel } from "../first-screen/words.ts";
@@ -19,7 +20,7 @@ function isOfIdleService({ series, clock }: Result, { part, atMs, untilMs }: Inc
   const windowOf = (ms: number) => (ms - series.fromMs) / series.partWindowMs;
   const from = Math.floor(windowOf(atMs)) - 1;
   const to = Math.ceil(windowOf(untilMs ?? clock.toMs));
-  const own = Object.entries(series.parts.services ?? {}).filter(([name]) => name.split(":")[0] === part);
+  const own = Object.entries(series.parts.services ?? {}).filter(([name]) => withoutPlace(name) === part);
   return (
     from >= 0 &&
     own.length > 0 &&

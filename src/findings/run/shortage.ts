@@ -1,3 +1,4 @@
+import { ownerOf, withoutPlace } from "../../result/component-id.ts";
 import { pathOf } from "../../result/override-path.ts";
 import { bottlenecks, fullShards } from "../../result/parts/bottlenecks.ts";
 import { inOwnWords, sizeAt, withName } from "../../result/parts/kinds.ts";
@@ -28,11 +29,11 @@ export function isHiddenLimit(result: Result, key: string): boolean {
         "services",
         from,
         "calls",
-        part.split(":")[0] ?? "",
+        withoutPlace(part),
         "whenFailed",
         "call",
       );
-      return typeof standby === "string" && standby.split("/")[0] === name;
+      return typeof standby === "string" && ownerOf(standby) === name;
     }),
   );
 }

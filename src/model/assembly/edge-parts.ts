@@ -1,6 +1,7 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import { memberId } from "../../result/component-id.ts";
 import { failsSetCalls, hasTrait } from "../../result/fault-traits.ts";
 import { activeFaults, periodOfFault } from "../../scenario/names.ts";
 import { faultTarget } from "../../scenario/parts/faults.ts";
@@ -61,7 +62,7 @@ export function makeEntries(params: WorldParams, region: RegionIndex): CarrierEn
   const entries = carriers.entries.map(
     (entry, i) =>
       new CarrierEntry({
-        name: `${regions[region]?.id}/${entry.id}`,
+        name: memberId(regions[region].id, entry.id),
         weights: params.plan.entryWeights[region]?.[i],
         access,
         cityRtt: carriers.cityRtt,

@@ -1,6 +1,7 @@
 import { range, sum } from "d3-array";
 import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import { placedId } from "../../result/component-id.ts";
 import { estimateLoad, type PartLoad } from "../../scenario/flow/flow.ts";
 import { isStandby } from "../../scenario/flow/standby.ts";
 import { campusesOfCache, locationOfCampus, regionOfCampus } from "../../scenario/places/locations.ts";
@@ -177,10 +178,8 @@ export function watchServices(
   region: string,
 ): void {
   const { scenario, k } = params;
-  // Names in the series: "front", or a part of it such as "front:east", "store:3", "store:east/3", "db:east-1".
   const inRegion = scenario.regions.length === 1 ? [] : [region];
-  const named = (name: string, ...part: (string | number)[]) =>
-    [name, [...inRegion, ...part].join("/")].filter((text) => text !== "").join(":");
+  const named = (name: string, ...part: (string | number)[]) => placedId(name, ...inRegion, ...part);
   const { graph, servers, firstGroup, links } = services;
   graph.services.forEach((plan, service) => {
     const parts = instanceNames(params, plan.name);
@@ -254,7 +253,7 @@ export function watchServices(
 /** The names of a database's instances in the series; undefined for other services. */
 const instanceNames = (params: WorldParams, database: string): string[] | undefined =>
   topologyOf(params, database)?.instances.map(({ name }, _, all) =>
-    all.length === 1 ? database : `${database}:${name}`,
+    all.length === 1 ? database : placedId(database, name),
   );
 
 /** Records the attempts for which `maxConnections` allowed no connection: for each instance of a database, and for a service as a whole. */

@@ -1,5 +1,6 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
+import { memberId } from "../../result/component-id.ts";
 import type { AirPath } from "../base/numbers.ts";
 import { AccessType, DIRECT } from "./access-type.ts";
 import { airPathOf } from "./air-path.ts";
@@ -23,7 +24,7 @@ export class DirectEntry extends CarrierEntry {
   constructor(region: string, cityRtt: number) {
     const link = { bandwidth: 1, buffer: 0 };
     super({
-      name: `${region}/direct`,
+      name: memberId(region, "direct"),
       weights: [1],
       access: [CABLE],
       cityRtt,

@@ -1,4 +1,5 @@
 import { bisectLeft, max, sum } from "d3-array";
+import { memberId } from "../../result/component-id.ts";
 import type { Span } from "../../result/span.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { NEVER } from "../base/never.ts";
@@ -93,7 +94,7 @@ export function pendingLagOf(
   const running = visibleMs.filter(
     (_, instance) =>
       topology.down[instance].at(trafficEndMs) === 0 &&
-      !except.includes(`${topology.name}/${topology.instances[instance].name}`),
+      !except.includes(memberId(topology.name, topology.instances[instance].name)),
   );
   return (
     max(running, (visible) =>

@@ -1,3 +1,4 @@
+import { memberId } from "../../result/component-id.ts";
 import { serversIn } from "../../scenario/places/service-places.ts";
 import { planOfRung, type RungPlan } from "../../scenario/rungs.ts";
 import { isInCells } from "../../scenario/services/shards.ts";
@@ -55,7 +56,7 @@ export class ServiceLadders {
       for (const { service, step } of parts) {
         if (service === undefined) continue;
         const isOfCell = isInCells(scenario.services?.[service]);
-        services?.leaveOut(`${service}/${step.part}`, (shard) =>
+        services?.leaveOut(memberId(service, step.part as string), (shard) =>
           this.leavesOut(rung, isOfCell ? shard : undefined),
         );
       }

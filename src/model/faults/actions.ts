@@ -1,3 +1,4 @@
+import { memberId } from "../../result/component-id.ts";
 import { type NamedSetting, namedSetting } from "../../scenario/parts/actions.ts";
 import { type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
 import type { Action, Scenario } from "../../scenario/scenario.ts";
@@ -82,7 +83,8 @@ const NAMED_EFFECTS: {
     },
   }),
   "services.*.does.*.share": ([service, part]) => ({
-    atEdge: ({ users }, now) => users.services?.doPart(`${service}/${part}`, now?.to as number | undefined),
+    atEdge: ({ users }, now) =>
+      users.services?.doPart(memberId(service, part), now?.to as number | undefined),
   }),
   "services.*.calls.*.timeout": (names) =>
     ofCalls(names, (now, { timeout = Number.POSITIVE_INFINITY }) => ({ timeoutMs: now ?? timeout })),

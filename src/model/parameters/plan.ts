@@ -1,3 +1,4 @@
+import { memberId } from "../../result/component-id.ts";
 import { homesOfSets, setNames } from "../../scenario/names.ts";
 import { clusterServers, clustersOfCampus } from "../../scenario/places/campus-weights.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -96,7 +97,7 @@ function spreadServers(scenario: Scenario, idcs: readonly PlannedIdc[]): Planned
   const planned = idcs.flatMap((idc, campus) =>
     clusters.map(
       (cluster, index): PlannedCluster => ({
-        id: `${idc.id}/${cluster}`,
+        id: memberId(idc.id, cluster),
         region: idc.region,
         entry: isForAll ? EVERY_ENTRY : index,
         idc: idc.id,

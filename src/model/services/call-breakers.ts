@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import { memberId } from "../../result/component-id.ts";
 import type { ServerIndex } from "../base/numbers.ts";
 import type { TimelineEntry, TimelineSink } from "../measure/timeline.ts";
 import { type BreakerParams, CircuitBreaker } from "../overload/breaker.ts";
@@ -43,7 +44,7 @@ export class CallBreakers {
     const length = terms.per === "service" ? 1 : shards;
     this.options = options;
     this.targets = Array.from({ length }, (_, shard) => ({
-      part: length === 1 ? name : `${name}/${shard}`,
+      part: length === 1 ? name : memberId(name, shard),
       byServer: new Map(),
       isStopped: false,
     }));

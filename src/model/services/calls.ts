@@ -1,6 +1,7 @@
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY } from "../../kernel/waiting-lines.ts";
+import { callId } from "../../result/component-id.ts";
 import { CallDeadlines } from "../base/call-deadlines.ts";
 import type { CallEnding, ServerIndex, TaskSlot } from "../base/numbers.ts";
 import { setOfOrder } from "../base/order-number.ts";
@@ -123,7 +124,7 @@ export class Calls {
       return new ServiceLink({
         sim,
         plan,
-        name: from === undefined ? to.name : `${from.name} > ${to.name}`,
+        name: from === undefined ? to.name : callId(from.name, to.name),
         shards,
         calledShare: plan.isFromAfar ? 1 : to.madeShare,
         callers: from === undefined ? 1 : from.servers.reduce((sum, servers) => sum + servers, 0),

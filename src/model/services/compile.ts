@@ -1,5 +1,6 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import type { Distribution } from "../../kernel/distribution.ts";
+import { memberId, ownerOf } from "../../result/component-id.ts";
 import { queryKind } from "../../scenario/databases/queries.ts";
 import type { ServerCounts } from "../../scenario/parts/access.ts";
 import {
@@ -94,7 +95,7 @@ export function compileServices({
   const links: LinkPlan[] = names.map((_, to) => ({ ...linkPlan(), from: -1, to }));
   const linkNumbers = new Map<string, number>();
   const linkTo = (from: number, called: string): number => {
-    const [name = ""] = called.split("/");
+    const name = ownerOf(called);
     const key = `${from} ${name}`;
     const existing = linkNumbers.get(key);
     if (existing !== undefined) return existing;
@@ -124,7 +125,7 @@ export function compileServices({
   for (const [service, spec] of Object.values(services).entries()) {
     const callOf = callBy(service);
     const named = ({ part, ...place }: Place): Place =>
-      part === undefined ? place : { ...place, part: `${names[service]}/${part}` };
+      part === undefined ? place : { ...place, part: memberId(names[service], part) };
     for (const work of listsOf(spec)) {
       const query = queryKind({ databases }, kinds[start.length]);
       serviceOf.push(service);

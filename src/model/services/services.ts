@@ -1,5 +1,6 @@
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import { isMemberOf } from "../../result/component-id.ts";
 import type { CallEnding, ServerIndex, TaskSlot } from "../base/numbers.ts";
 import { orderNumber } from "../base/order-number.ts";
 import type { DatabaseHost, NamedDatabase } from "../databases/database.ts";
@@ -496,7 +497,7 @@ export class Services {
 
   /** Lets a rung decide on a part of the work, such as "web/tips". */
   leaveOut(part: string, isLeftOut: (shard: number) => boolean): void {
-    const first = this.firstGroup[this.graph.services.findIndex(({ name }) => part.startsWith(`${name}/`))];
+    const first = this.firstGroup[this.graph.services.findIndex(({ name }) => isMemberOf(part, name))];
     this.work.leaveOut(part, (group) => isLeftOut(group - first));
   }
 

@@ -1,3 +1,4 @@
+import { memberId } from "../../result/component-id.ts";
 import type {
   AirPath,
   OrderNumber,
@@ -147,7 +148,7 @@ class EdgeWitness {
     const draft = this.book.begin({
       step: this.world.params.steps[step] as string,
       region: this.edge.name,
-      carrier: access === undefined ? `${this.edge.name}/direct` : this.edge.entries[entry].name,
+      carrier: access === undefined ? memberId(this.edge.name, "direct") : this.edge.entries[entry].name,
       access: access ?? "direct",
       order: null,
       sets: [],

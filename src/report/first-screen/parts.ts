@@ -2,6 +2,7 @@ import { greatest, maxIndex } from "d3-array";
 import { commandOn, nextQuestion } from "../../findings/first-screen/next-question.ts";
 import { familyWord, partLabel, placeName, shardWord } from "../../findings/first-screen/words.ts";
 import { queueLagOf } from "../../findings/form/reactions.ts";
+import { segmentsOf } from "../../result/component-id.ts";
 import { lateQueues } from "../../result/derived/late-messages.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
 import { type Headroom, hasNoHeadroom, isGrowing } from "../../result/parts/headroom.ts";
@@ -135,7 +136,7 @@ function resourceText(result: Result, room: Headroom): string {
       kind.family === "partners" && kind.metric === "limitUtilisation" ? "rate limit" : kind.what;
     return `${resource} of the ${noun}${section === undefined ? "" : `'s ${section}`}`;
   }
-  const [dataCentre = "", carrier] = part.split("/");
+  const [dataCentre = "", carrier] = segmentsOf(part);
   if (kind.family === "clusters" && carrier !== undefined)
     return `${kind.what} for carrier ${partLabel(result, carrier)} in ${placeName(result, dataCentre)}`;
   const label = partLabel(result, part).replace(`${general} `, "");

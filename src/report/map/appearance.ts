@@ -1,3 +1,4 @@
+import { callId, isMemberOf, mapId, withoutOwner } from "../../result/component-id.ts";
 import { durationText, rateText } from "../../result/number-text.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Span } from "../../result/span.ts";
@@ -106,7 +107,11 @@ function conditionsOf(
   // A set does not repeat the degradation that its services show.
   const isShownInside = ({ kind, text }: Condition) =>
     kind === "rung" && inside.some((cell) => conditionsOf(cell, moment).some((other) => other.text === text));
-  const conditions = during(moment, part.kind === "replica" ? `databases/${part.name}` : part.id, part.name)
+  const conditions = during(
+    moment,
+    part.kind === "replica" ? mapId("databases", part.name) : part.id,
+    part.name,
+  )
     .filter(isIn(region))
     .filter((condition) => !isShownInside(condition))
     .filter(({ members }) => member === undefined || members?.includes(member) !== false)
@@ -172,9 +177,9 @@ function descriptionOf(node: MapNode, moment: Moment | undefined): Note {
       tone: "detail",
     };
   }
-  if (!part.id.startsWith("databases/")) return { text: detail, tone: "detail" };
+  if (!isMemberOf(part.id, "databases")) return { text: detail, tone: "detail" };
   const beforeMs = moment?.toMs ?? 0;
-  const failovers = (moment?.figures.conditionsOf(`databases/${part.name}`) ?? []).filter(
+  const failovers = (moment?.figures.conditionsOf(mapId("databases", part.name)) ?? []).filter(
     ({ kind, fromMs }) => kind === "failover" && fromMs < beforeMs,
   );
   const promoted = failovers.filter(({ toMs }) => toMs < beforeMs).flatMap(({ members = [] }) => members);
@@ -196,18 +201,19 @@ function lostPlaces(node: MapNode, load: Load, moment: Moment | undefined) {
   const campus = shape === "stub" ? undefined : (set ?? part).campus;
   const regions = part.kind === "line" ? (part.members ?? []) : [region];
   const loss =
-    lossOf(...regions.map((name) => `regions/${name}`), `campuses/${campus}`) ?? lossOfQueue(node, moment);
+    lossOf(...regions.map((name) => mapId("regions", name ?? "")), mapId("campuses", campus ?? "")) ??
+    lossOfQueue(node, moment);
   if (moment === undefined || part.kind === "users") return { isDown: false, notes: [] };
   if (loss !== undefined) {
     const movedMs = loss.fromMs + Number(scenarioValue(moment.figures.result, "sets", "elsewhere"));
-    const followsSet = part.id.startsWith("queues/") && part.settings?.in === undefined;
+    const followsSet = isMemberOf(part.id, "queues") && part.settings?.in === undefined;
     const isWorking = followsSet ? (load.busy ?? 0) > 0 : part.kind === "set" && (load.rate ?? 0) > 0;
     const hasMoved = isWorking && movedMs <= moment.fromMs;
     const notes: Note[] = hasMoved ? [{ text: "served elsewhere", tone: "active" }] : [];
     return { isDown: !hasMoved, notes };
   }
   const notes = (shape === "box" ? (part.campuses ?? []) : []).flatMap((name): Note[] => {
-    const lost = lossOf(`campuses/${name}`);
+    const lost = lossOf(mapId("campuses", name));
     return lost && isIn(region)(lost) ? [{ ...noteOf(lost), text: `data centre ${name} down` }] : [];
   });
   return { isDown: false, notes };
@@ -215,11 +221,13 @@ function lostPlaces(node: MapNode, load: Load, moment: Moment | undefined) {
 
 /** The loss of the last place of a queue. Its box stands for the campuses of one region, and its stub for all. */
 function lossOfQueue({ part, region, shape }: MapNode, moment: Moment | undefined): Condition | undefined {
-  if (moment === undefined || !part.id.startsWith("queues/")) return undefined;
+  if (moment === undefined || !isMemberOf(part.id, "queues")) return undefined;
   const losses = (part.campuses ?? []).flatMap((campus) => {
     const home = placeOf(moment.figures.result, "idc", campus);
     if (shape !== "stub" && home !== region) return [];
-    return [during(moment, `regions/${home}`, `campuses/${campus}`).find(({ kind }) => kind === "down")];
+    return [
+      during(moment, mapId("regions", home), mapId("campuses", campus)).find(({ kind }) => kind === "down"),
+    ];
   });
   return losses.includes(undefined) ? undefined : losses[0];
 }
@@ -267,14 +275,14 @@ function troubleNotes({ part }: MapNode, conditions: readonly Condition[], load:
 
 function arrowAppearance(arrow: MapArrow, moment: Moment | undefined): Appearance {
   const { link, from, to, shape } = arrow;
-  const request = link.from.startsWith("requests/") ? link.from.slice("requests/".length) : undefined;
+  const request = isMemberOf(link.from, "requests") ? withoutOwner(link.from) : undefined;
   const name = shape === "cache" ? "cache" : from.part.kind === "access" ? (request ?? "") : "";
-  if (during(moment, `regions/${from.region}`).some(({ kind }) => kind === "down"))
+  if (during(moment, mapId("regions", from.region ?? "")).some(({ kind }) => kind === "down"))
     return { name, figure: "", notes: [], states: ["down"] };
   const load = moment
     ? withoutChance(moment.figures.result, moment.figures.arrow(arrow, windowOf(moment)))
     : {};
-  const id = request !== undefined || link.kind === "place" ? `access > ${link.to}` : link.id;
+  const id = request !== undefined || link.kind === "place" ? callId("access", link.to) : link.id;
   const hits = load.hit === undefined ? "" : `${wholePercentText(load.hit)} hits`;
   const isFull = (node: MapNode) => (loadOf(node, moment).busy ?? 0) >= FULL_MIN;
   // The caller is full because its threads wait for a part that is full or faulty.

@@ -1,3 +1,4 @@
+import { isMemberOf, mapId } from "../../result/component-id.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
 import {
   BUILT_IN_DATABASE,
@@ -119,7 +120,7 @@ function regionOf(system: SystemParts, parts: readonly MapPart[], frame: MapPart
   const nodes = new Map(all.map((node) => [node.part.id, node]));
   const arrows = [...system.links.values()].flatMap((link): MapArrow[] => {
     // Access servers make the first call of each request.
-    const from = nodes.get(link.from) ?? (link.from.startsWith("requests/") ? access[0] : undefined);
+    const from = nodes.get(link.from) ?? (isMemberOf(link.from, "requests") ? access[0] : undefined);
     const to = nodes.get(link.to);
     if (from === undefined || to === undefined || from.shape === "stub") return [];
     const shape = isJsonRecord(link.settings?.cache) ? "cache" : "tag";
@@ -144,7 +145,7 @@ function regionOf(system: SystemParts, parts: readonly MapPart[], frame: MapPart
 function callerOf({ parts }: SystemParts, part: MapPart, region: string | undefined): MapNode {
   if (part.campus !== undefined) return nodeOf(part, "stub", region);
   if (region === undefined || part.regions?.includes(region) !== false) return nodeOf(part, "box", region);
-  const hosts = part.regions.flatMap((host) => parts.get(`regions/${host}`) ?? []).map(titleOf);
+  const hosts = part.regions.flatMap((host) => parts.get(mapId("regions", host)) ?? []).map(titleOf);
   return { ...nodeOf(part, "stub", region), detail: `in ${hosts.join(", ")}` };
 }
 

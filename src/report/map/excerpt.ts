@@ -1,4 +1,5 @@
 import { max, sort } from "d3-array";
+import { isCallId, splitCall } from "../../result/component-id.ts";
 import { appearanceOf, FULL_MIN, type Moment } from "./appearance.ts";
 import { wholePercentText } from "./figures.ts";
 import {
@@ -64,14 +65,12 @@ export function excerptOf(system: SystemParts, moments: readonly Moment[], wante
 
 /** Parts with faults come first, then those with losses, then the busiest. */
 function byTrouble(parts: readonly MapPart[], moments: readonly Moment[], wanted?: string): RatedPart[] {
-  const onLinks = moments[0]?.figures.conditions.filter(({ id }) => id.includes(" > ")) ?? [];
+  const onLinks = moments[0]?.figures.conditions.filter(({ id }) => isCallId(id)) ?? [];
   const rated = parts.map((part) => {
     const appearances = moments.map((moment) => appearanceOf({ key: part.id, part, shape: "tile" }, moment));
     const notes = [
       ...appearances.flatMap((appearance) => appearance.notes),
-      ...onLinks.flatMap(({ id, text }) =>
-        id.split(" > ").includes(part.id) ? { text, tone: "fault" } : [],
-      ),
+      ...onLinks.flatMap(({ id, text }) => (splitCall(id).includes(part.id) ? { text, tone: "fault" } : [])),
     ];
     const level = max(notes, ({ tone }) => TROUBLES.indexOf(tone)) ?? -1;
     const busy = max(appearances, (appearance) => appearance.busy);

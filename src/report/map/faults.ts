@@ -1,6 +1,7 @@
 import { group } from "d3-array";
 import { faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
 import { faultyServersText, ownFaultName } from "../../findings/first-screen/fault-words.ts";
+import { callId, mapId, segmentsOf, splitCall } from "../../result/component-id.ts";
 import { endMsOf } from "../../result/derived/end-of-fault.ts";
 import { type FaultKind, hasTrait, isFaultKind } from "../../result/fault-traits.ts";
 import { type JsonRecord, scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
@@ -78,7 +79,12 @@ export function faultConditions(result: Result): Condition[] {
 const queuesWithoutBroker = ({ books = {} }: Result): Condition[] =>
   Object.entries(books).flatMap(([name, { brokers }]) =>
     (brokers?.outages ?? []).map(
-      (span): Condition => ({ id: `queues/${name}`, kind: "down", text: "no broker available", ...span }),
+      (span): Condition => ({
+        id: mapId("queues", name),
+        kind: "down",
+        text: "no broker available",
+        ...span,
+      }),
     ),
   );
 
@@ -88,13 +94,13 @@ function describes(
   incident: Incident,
 ): boolean {
   const name = service ?? partner ?? line ?? set ?? carrier ?? to;
-  const isOfPart = name === undefined || incident.part.split(/\/| > /).includes(String(name));
+  const isOfPart = name === undefined || splitCall(incident.part).flatMap(segmentsOf).includes(String(name));
   return kind === incident.kind && at === incident.atMs && isOfPart;
 }
 
 /** The id of the service, database or partner with a name. */
 export const calledId = (result: Result, name: string): string =>
-  `${["databases", "partners"].find((family) => scenarioValue(result, family, name)) ?? "services"}/${name}`;
+  mapId(["databases", "partners"].find((family) => scenarioValue(result, family, name)) ?? "services", name);
 
 export const setNames = ({ topology }: Result): string[] =>
   topology.nodes.filter(({ kind }) => kind === "set").map(({ id }) => id);
@@ -105,27 +111,30 @@ export const regionOfSet = (result: Result, set: string): string =>
 export const linesBetween = (result: Result, ends: readonly string[]): string[] =>
   scenarioList(result, "lines")
     .filter(({ between }) => ends.every((end) => namesIn(between).includes(end)))
-    .map(({ id }) => `lines/${id}`);
+    .map(({ id }) => mapId("lines", String(id)));
 
 function targetsOf(result: Result, fault: JsonRecord, text: string): Target[] {
   const { line, idc, carrier, queue, partner, service, from, to, set, sets, between } = fault;
   const region = textMember(fault, "region") || undefined;
-  if (line) return [{ id: `lines/${line}` }];
-  if (idc) return [{ id: `campuses/${idc}`, region: placeOf(result, "idc", String(idc)) }];
-  if (carrier) return [{ id: `carriers/${region}/${carrier}` }];
-  if (queue) return [{ id: `queues/${queue}` }];
-  if (partner) return [{ id: `partners/${partner}` }];
+  if (line) return [{ id: mapId("lines", String(line)) }];
+  if (idc) return [{ id: mapId("campuses", String(idc)), region: placeOf(result, "idc", String(idc)) }];
+  if (carrier) return [{ id: mapId("carriers", String(region), String(carrier)) }];
+  if (queue) return [{ id: mapId("queues", String(queue)) }];
+  if (partner) return [{ id: mapId("partners", String(partner)) }];
   if (service) return [{ id: calledId(result, String(service)), ...serversHit(result, fault, text) }];
   if (to)
     return [
-      { id: `${from === "access" ? from : `services/${from}`} > ${calledId(result, String(to))}`, region },
+      {
+        id: callId(from === "access" ? from : mapId("services", String(from)), calledId(result, String(to))),
+        region,
+      },
     ];
   if (hasTrait(fault, "partitions campus"))
-    return namesIn(between).map((campus) => ({ id: `campuses/${campus}` }));
+    return namesIn(between).map((campus) => ({ id: mapId("campuses", campus) }));
   if (between) return linesBetween(result, namesIn(between)).map((id) => ({ id }));
-  if (region) return [{ id: `regions/${region}` }];
+  if (region) return [{ id: mapId("regions", region) }];
   return (sets === "all" ? setNames(result) : namesIn(sets ?? [set])).flatMap((name) => [
-    { id: `sets/${name}` },
+    { id: mapId("sets", name) },
     { id: BUILT_IN_DATABASE, region: regionOfSet(result, name), members: [name] },
   ]);
 }

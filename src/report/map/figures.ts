@@ -1,4 +1,5 @@
 import { group, max, mean, sum } from "d3-array";
+import { callId, memberId, ownerOf } from "../../result/component-id.ts";
 import { windowsWithLosses } from "../../result/derived/loss-windows.ts";
 import { unansweredForChart } from "../../result/derived/unanswered.ts";
 import { scenarioValue } from "../../result/resolved.ts";
@@ -171,7 +172,7 @@ export class MapFigures {
   node(node: Omit<MapNode, "key" | "shape">, window: number): Load {
     const { id, name, members = [] } = node.part;
     // `is` may give a service or a partner any kind, so the id decides where its series are.
-    const [family = ""] = id.split("/");
+    const family = ownerOf(id);
     const highest = (names: readonly string[], ...metrics: string[]) =>
       this.#highest(window, family === "access" ? "clusters" : family, names, ...metrics);
     switch (family) {
@@ -202,7 +203,7 @@ export class MapFigures {
           lagMs: highest([name], "peakAgeMs") ?? highest([name], "oldestAgeMs"),
         };
       case "carriers": {
-        const entry = [`${node.part.region}/${name}`];
+        const entry = [memberId(node.part.region ?? "", name)];
         return {
           busy: highest(entry, "upUtilisation", "downUtilisation"),
           failed: highest(entry, "dropShare"),
@@ -228,7 +229,7 @@ export class MapFigures {
       return isKnown ? { rate: this.#highest(window, "queues", [to.part.name], "publishedRps") } : {};
     }
     if (link.kind !== "call" || from.part.kind === "access") return {};
-    const calls = wholeNames(this.#names.of("calls", `${from.part.name} > ${to.part.name}`, from.region));
+    const calls = wholeNames(this.#names.of("calls", callId(from.part.name, to.part.name), from.region));
     const hit = this.#ofCalls(window, "calls", calls, "hitShare");
     return {
       // Calls that a cache answers do not reach the called part.

@@ -1,3 +1,4 @@
+import { callId, hasOwner, isMemberOf, mapId, memberName, ownerOf } from "../../result/component-id.ts";
 import { isJsonRecord, scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
@@ -96,21 +97,31 @@ function regionAndCampuses(result: SimulatedPlaces, region: string, sets: readon
     .filter((node) => node.in === region)
     .map(({ id: name }): MapPart => {
       const members = sets.filter(({ campus }) => campus === name).map((set) => set.name);
-      return { id: `campuses/${name}`, kind: "campus", name, region, members };
+      return { id: mapId("campuses", name), kind: "campus", name, region, members };
     });
-  return [{ id: `regions/${region}`, kind: "region", name: region, label: label || region }, ...campuses];
+  return [
+    { id: mapId("regions", region), kind: "region", name: region, label: label || region },
+    ...campuses,
+  ];
 }
 
 const setsOf = (result: SimulatedPlaces): MapPart[] =>
   nodesOf(result, "set").map(({ id: name, in: campus }, index) => {
-    return { id: `sets/${name}`, kind: "set", name, index, campus, region: placeOf(result, "idc", campus) };
+    return {
+      id: mapId("sets", name),
+      kind: "set",
+      name,
+      index,
+      campus,
+      region: placeOf(result, "idc", campus),
+    };
   });
 
 const carriersOf = (result: SimulatedPlaces): MapPart[] =>
   nodesOf(result, "carrier").map(({ id, name: label, in: region }) => {
-    const name = id.split("/").at(-1) ?? id;
+    const name = memberName(id);
     return {
-      id: `carriers/${id}`,
+      id: mapId("carriers", id),
       kind: "carrier",
       name,
       label: label === name ? `carrier ${name}` : label,
@@ -120,9 +131,16 @@ const carriersOf = (result: SimulatedPlaces): MapPart[] =>
 
 function accessOf(result: SimulatedPlaces, region: string): MapPart {
   // In older results a cluster belongs to a carrier, "sz/mobile".
-  const clusters = nodesOf(result, "cluster").filter((node) => node.in.split("/")[0] === region);
+  const clusters = nodesOf(result, "cluster").filter((node) => ownerOf(node.in) === region);
   const members = clusters.map(({ id }) => id);
-  return { id: `access/${region}`, kind: "access", name: region, label: "Access servers", region, members };
+  return {
+    id: mapId("access", region),
+    kind: "access",
+    name: region,
+    label: "Access servers",
+    region,
+    members,
+  };
 }
 
 function linesOf(result: SimulatedPlaces, regions: readonly string[]): MapPart[] {
@@ -133,17 +151,19 @@ function linesOf(result: SimulatedPlaces, regions: readonly string[]): MapPart[]
     const route = routes.find((lines) => lines.includes(name)) ?? [];
     const index = route.indexOf(name);
     const label = route.length === 2 ? `${index === 0 ? "main" : "backup"} line` : name;
-    return members.length === 2 ? [{ id: `lines/${name}`, kind: "line", name, label, index, members }] : [];
+    return members.length === 2
+      ? [{ id: mapId("lines", name), kind: "line", name, label, index, members }]
+      : [];
   });
 }
 
 /** The gala's queues, each as one part although every set has its own; and the bank, if a fault names it. */
 function builtInParts(result: SimulatedPlaces): MapPart[] {
   const queues = Object.keys(result.series.parts.queues ?? {})
-    .filter((name) => !name.includes("/"))
-    .map((name): MapPart => ({ id: `queues/${name}`, kind: "queue", name, label: `${name} queue` }));
+    .filter((name) => !hasOwner(name))
+    .map((name): MapPart => ({ id: mapId("queues", name), kind: "queue", name, label: `${name} queue` }));
   return scenarioList(result, "faults").some(({ partner }) => partner === "bank")
-    ? [...queues, { id: "partners/bank", kind: "partner", name: "bank" }]
+    ? [...queues, { id: mapId("partners", "bank"), kind: "partner", name: "bank" }]
     : queues;
 }
 
@@ -151,9 +171,9 @@ function builtInParts(result: SimulatedPlaces): MapPart[] {
 const callsOfAccess = (result: SimulatedPlaces, regions: readonly string[]): MapLink[] =>
   Object.values(scenarioValue(result, "chain", "calls") ?? {}).flatMap((call) =>
     regions.map((region): MapLink => {
-      const from = `access/${region}`;
-      const to = `services/${String(call).split("/")[0]}`;
-      return { id: `${from} > ${to}`, from, to, kind: "place" };
+      const from = mapId("access", region);
+      const to = mapId("services", ownerOf(String(call)));
+      return { id: callId(from, to), from, to, kind: "place" };
     }),
   );
 
@@ -161,23 +181,23 @@ const callsOfAccess = (result: SimulatedPlaces, regions: readonly string[]): Map
 function located(part: MapPart, result: SimulatedPlaces, names: SeriesNames): MapPart[] {
   const { id, name, settings = {} } = part;
   const at = (campus: string) => ({ campus, region: placeOf(result, "idc", campus) });
-  if (id.startsWith("databases/")) {
+  if (isMemberOf(id, "databases")) {
     const replicas = Array.isArray(settings.replicas) ? settings.replicas.filter(isJsonRecord) : [];
     return [
       { ...part, ...at(textMember(settings, "primary") || (nodesOf(result, "idc")[0]?.id ?? "")) },
       ...replicas.map((settings, index): MapPart => {
         const place = at(textMember(settings, "in"));
-        return { ...part, id: `${id}/replicas/${index}`, kind: "replica", index, settings, ...place };
+        return { ...part, id: mapId(id, "replicas", index), kind: "replica", index, settings, ...place };
       }),
     ];
   }
-  if (id.startsWith("queues/")) {
+  if (isMemberOf(id, "queues")) {
     // Without `in`, a queue stands beside each set, or beside the first if all sets share it.
     const sets = nodesOf(result, "set").slice(0, isJsonRecord(settings.consumers) ? 1 : undefined);
     const campuses = [...new Set(namesIn(settings.in ?? sets.map((set) => set.in)))];
     return [{ ...part, campuses, regions: [...new Set(campuses.map((campus) => at(campus).region))] }];
   }
-  if (!id.startsWith("services/")) return [part];
+  if (!isMemberOf(id, "services")) return [part];
   const regions = [...new Set(names.of("services", name).flatMap(({ region }) => region ?? []))];
   return [
     { ...part, campuses: namesIn(result.topology.servers?.[name]), ...(regions.length > 0 && { regions }) },

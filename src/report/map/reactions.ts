@@ -1,6 +1,6 @@
 import { isUnusedSet } from "../../findings/first-screen/failover-text.ts";
 import { faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
-import { endsOf } from "../../findings/moments/moment.ts";
+import { callEnds, mapId, segmentsOf } from "../../result/component-id.ts";
 import { type EventWithFacts, withFacts } from "../../result/derived/event-facts.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
@@ -36,20 +36,24 @@ export function reactionConditions(result: Result): Condition[] {
     };
     // Of all actions, only a mask by hand is about a set.
     if ((kind === "mask" || kind === "action") && sets.includes(part))
-      return [`sets/${part}`, ...(sets.length === 1 ? [BUILT_IN_DATABASE] : [])].map((id) => {
+      return [mapId("sets", part), ...(sets.length === 1 ? [BUILT_IN_DATABASE] : [])].map((id) => {
         return { id, kind: "mask", text: "masked", number: numberOfMask(part, fromMs), ...until("unmask") };
       });
     if (kind === "join")
-      return [{ id: `sets/${part}`, kind: "role", text: "joins later", fromMs: -Infinity, toMs: fromMs }];
+      return [
+        { id: mapId("sets", part), kind: "role", text: "joins later", fromMs: -Infinity, toMs: fromMs },
+      ];
     if (kind === "breaker" && event.openedBy !== undefined) {
-      const called = endsOf(part).at(-1) ?? "";
-      const id = sets.includes(called) ? `sets/${called}` : calledId(result, called);
+      const called = callEnds(part).at(-1) ?? "";
+      const id = sets.includes(called) ? mapId("sets", called) : calledId(result, called);
       return [{ id, kind, text: "breaker open", ...until(kind) }];
     }
     if (kind === "failover" && event.instance !== undefined)
-      return [{ id: `databases/${part}`, kind, text: "failover", members: [event.instance], ...until() }];
+      return [
+        { id: mapId("databases", part), kind, text: "failover", members: [event.instance], ...until() },
+      ];
     if (kind === "alone")
-      return [{ id: `databases/${part}`, kind: "warning", text: "no sync replica", ...until() }];
+      return [{ id: mapId("databases", part), kind: "warning", text: "no sync replica", ...until() }];
     if (kind !== "switch" && kind !== "switchBack") return [];
     return pathOf(result, event).map((place) => ({
       ...place,
@@ -64,10 +68,10 @@ export function reactionConditions(result: Result): Condition[] {
 function pathOf(result: Result, { part, to }: EventWithFacts): Pick<Condition, "id" | "text">[] {
   const route = scenarioList(result, "routes").find(({ id }) => id === part);
   const via = namesIn(route?.via).find((region) => to === `via ${region}`);
-  if (via === undefined) return [{ id: `lines/${to}`, text: "" }];
+  if (via === undefined) return [{ id: mapId("lines", to ?? ""), text: "" }];
   const lines = namesIn(route?.between).flatMap((end) => linesBetween(result, [end, via]));
   return [
-    { id: `regions/${via}`, text: `detour for ${part}` },
+    { id: mapId("regions", via), text: `detour for ${part}` },
     ...lines.map((id) => ({ id, text: "detour" })),
   ];
 }
@@ -76,7 +80,7 @@ const failoversOfSets = (result: Result): Condition[] =>
   (result.failovers ?? [])
     .filter(({ set }) => !isUnusedSet(result, set))
     .map(({ set, atMs, servesAfterMs }) => ({
-      id: `sets/${set}`,
+      id: mapId("sets", set),
       kind: "failover",
       text: "failover",
       fromMs: atMs,
@@ -94,16 +98,16 @@ const hasPart = (work: unknown, name: string): boolean =>
 /** A ladder belongs to a set, to "sz access servers", or to "sz services". */
 const rungs = (result: Result, sets: readonly string[]): Condition[] =>
   rungSpans(result.timeline, Infinity).flatMap(({ part, rung, fromMs, toMs }): Condition[] => {
-    const [text = "", service] = featureOf(result, rung).split("/").reverse();
+    const [text = "", service] = segmentsOf(featureOf(result, rung)).reverse();
     const condition = { kind: "rung", text, fromMs, toMs } as const;
-    const [region, owner] = part.split(" ");
-    if (owner === "access") return [{ ...condition, id: `access/${region}` }];
+    const [region = "", owner] = part.split(" ");
+    if (owner === "access") return [{ ...condition, id: mapId("access", region) }];
     const doers = ["requests", "services"].flatMap((family) =>
       Object.entries(scenarioValue(result, family) ?? {})
         .filter(([name, settings]) => (service ?? name) === name && hasPart(settings, text))
-        .map(([name]) => `${family}/${name}`),
+        .map(([name]) => mapId(family, name)),
     );
     return sets.includes(part)
-      ? [`sets/${part}`, ...doers].map((id) => ({ ...condition, id, members: [part] }))
+      ? [mapId("sets", part), ...doers].map((id) => ({ ...condition, id, members: [part] }))
       : doers.map((id) => ({ ...condition, id, region }));
   });

@@ -1,4 +1,5 @@
 import { group } from "d3-array";
+import { nameAndQualifiers, splitCall } from "../../result/component-id.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 
@@ -34,14 +35,14 @@ export class SeriesNames {
   }
 
   callsTo(called: string, region?: string): SeriesName[] {
-    this.#byCalled ??= group(this.#parsed("calls"), ({ name }) => name.split(" > ")[1]);
+    this.#byCalled ??= group(this.#parsed("calls"), ({ name }) => splitCall(name)[1]);
     return inRegion(this.#byCalled.get(called), region);
   }
 
   #parsed(family: Family): SeriesName[] {
     const hasRegions = scenarioList(this.#result, "regions").length > 1;
     return Object.keys(this.#result.series.parts[family] ?? {}).map((whole) => {
-      const [name = "", first, second] = whole.split(/[:/]/);
+      const [name = "", first, second] = nameAndQualifiers(whole);
       const isByRegion =
         family === "calls" || (family === "services" && !scenarioValue(this.#result, "databases", name));
       return hasRegions && isByRegion

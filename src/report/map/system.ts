@@ -1,3 +1,4 @@
+import { callId, mapId, ownerOf } from "../../result/component-id.ts";
 import { isDatabaseName } from "../../result/database-name.ts";
 import { isJsonRecord, type JsonRecord } from "../../result/resolved.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
@@ -41,7 +42,7 @@ export function systemOfScenario(given: unknown): SystemParts {
   const links = new Map<string, MapLink>();
   const add = (family: string, kindOf: (name: string, settings: JsonRecord) => MapPartKind): void => {
     for (const [name, settings] of entriesOf(scenario, family)) {
-      const id = `${family}/${name}`;
+      const id = mapId(family, name);
       parts.set(id, { id, kind: kindOf(name, settings), name, settings });
     }
   };
@@ -52,18 +53,20 @@ export function systemOfScenario(given: unknown): SystemParts {
   const queues = memberOf(scenario, "queues");
 
   const link = (from: string, to: string, kind: MapLink["kind"], settings?: JsonRecord): void => {
-    const id = `${from} > ${to}`;
+    const id = callId(from, to);
     if (from === to || !parts.has(from) || !parts.has(to) || links.has(id)) return;
     links.set(id, { id, from, to, kind, ...(settings === undefined ? {} : { settings }) });
   };
   const call = (from: string, target: unknown, calls: JsonRecord): void => {
-    const [name = ""] = String(target).split("/");
-    const to = [`partners/${name}`, `databases/${name}`].find((id) => parts.has(id)) ?? `services/${name}`;
+    const name = ownerOf(String(target));
+    const to =
+      [mapId("partners", name), mapId("databases", name)].find((id) => parts.has(id)) ??
+      mapId("services", name);
     link(from, to, "call", memberOf(calls, name));
   };
   const publish = (from: string, queue: unknown): void => {
-    const id = `queues/${queue}`;
     const name = String(queue);
+    const id = mapId("queues", name);
     // Each scenario has queues by default. Only those that get messages are parts of the system.
     if (!parts.has(id)) parts.set(id, { id, kind: "queue", name, settings: memberOf(queues, name) });
     link(from, id, "publish");
@@ -82,16 +85,16 @@ export function systemOfScenario(given: unknown): SystemParts {
       } else follow(from, value, calls);
     }
   };
-  for (const [name, { does }] of entriesOf(scenario, "requests")) follow(`requests/${name}`, does, {});
+  for (const [name, { does }] of entriesOf(scenario, "requests")) follow(mapId("requests", name), does, {});
   for (const [name, service] of entriesOf(scenario, "services")) {
-    const from = `services/${name}`;
+    const from = mapId("services", name);
     const calls = memberOf(service, "calls");
     // A service has a list of work, or a list for each kind of call.
     follow(from, isJsonRecord(service.does) ? Object.values(service.does) : service.does, calls);
     for (const [, { whenFailed }] of entriesOf(service, "calls")) follow(from, whenFailed, calls);
   }
   for (const [name, { calls }] of entriesOf(scenario, "queues"))
-    if (calls !== undefined) call(`queues/${name}`, calls, {});
+    if (calls !== undefined) call(mapId("queues", name), calls, {});
   const words = memberOf(scenario, "words");
   for (const [id, part] of parts) {
     const label = words[part.name];

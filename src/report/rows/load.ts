@@ -2,6 +2,7 @@ import { greatest, groups, sort } from "d3-array";
 import { commandOn } from "../../findings/first-screen/next-question.ts";
 import { databaseWords, partLabel, regionName } from "../../findings/first-screen/words.ts";
 import { smallestHeadroom } from "../../findings/headroom-left.ts";
+import { mapId, ownerOf } from "../../result/component-id.ts";
 import { REPORTED_SHARE_MIN } from "../../result/derived/loss-windows.ts";
 import { percentText } from "../../result/number-text.ts";
 import { allowedLagMs, FULL, type PartLoad, partLoads } from "../../result/parts/part-loads.ts";
@@ -174,7 +175,7 @@ const rowName = (result: Result, { kind, part }: PartLoad): string =>
         .replace(/ ?> ?/, " → ");
 
 const regionOfCluster = (result: Result, cluster: string): string =>
-  placeOf(result, "idc", cluster.split("/")[0] ?? "") || cluster;
+  placeOf(result, "idc", ownerOf(cluster)) || cluster;
 
 /** A part is as busy as its busiest resource. */
 function rowOf(result: Result, loads: readonly PartLoad[], axis: Span, isDetailed: boolean) {
@@ -273,7 +274,7 @@ function isHitBy(
   { kind: { family }, name, part }: PartLoad,
   { id, region, members }: Condition,
 ): boolean {
-  if (id !== name && id !== (family === "services" ? calledId(result, name) : `${family}/${name}`))
+  if (id !== name && id !== (family === "services" ? calledId(result, name) : mapId(family, name)))
     return false;
   const section = part.slice(name.length + 1);
   return (

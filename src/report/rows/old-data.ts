@@ -1,5 +1,6 @@
 import { groups } from "d3-array";
 import { countIn } from "../../findings/form/cells.ts";
+import { ownerOf } from "../../result/component-id.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
@@ -76,7 +77,7 @@ function reads(view: View, axis: Span): RowGroup {
 /** The replicas of each named database; those of all sets are under "". */
 const replicasOf = ({ series, databases = {} }: Result) =>
   groups(Object.entries(series.parts.replicas ?? {}), ([part]) => {
-    const [name = ""] = part.split("/");
+    const name = ownerOf(part);
     return Object.hasOwn(databases, name) ? name : "";
   });
 

@@ -1,3 +1,4 @@
+import { isSelfOrPlaced, withoutPlace } from "../component-id.ts";
 import { unitOf } from "../csv/header.ts";
 import { attemptSeries } from "../derived/attempt-series.ts";
 import { lastPartWindow } from "../derived/last-window.ts";
@@ -128,7 +129,7 @@ export function simulatedFigure(result: Result, name: string): SimulatedFigure |
 /** Why the run has no figure with this name. */
 export function whyNoFigure(result: Result, name: string): string {
   const service = Object.keys(result.series.parts.services ?? {})
-    .map((part) => part.split(":")[0] ?? "")
+    .map(withoutPlace)
     .find((word) => name.toLowerCase().includes(word.toLowerCase()));
   if (service !== undefined && /\bcpu\b/i.test(name))
     return `the scenario does not say how many "cores" a server of ${service} has, so its CPU is not simulated`;
@@ -317,7 +318,7 @@ function partFigure(result: Result, whose: string, what: string, name: string): 
     const own = whose.toLowerCase();
     const isWhole = family === (FAMILIES[own] ?? own);
     // A service has servers in each region: "shop" means "shop:east" and "shop:west".
-    const named = Object.keys(parts).filter((part) => `${part}:`.toLowerCase().startsWith(`${own}:`));
+    const named = Object.keys(parts).filter((part) => isSelfOrPlaced(part.toLowerCase(), own));
     const chosen = isWhole ? Object.values(parts) : named.map((part) => parts[part] ?? {});
     const metric = Object.keys(chosen[0] ?? {}).find((word) => word.toLowerCase() === small);
     if (metric === undefined) continue;

@@ -1,3 +1,4 @@
+import { callEnds, isCallFrom, placeIn, splitCall, withoutPlace } from "../component-id.ts";
 import { withFacts } from "../derived/event-facts.ts";
 import { shardsIn } from "../resolved.ts";
 import type { Result } from "../result.ts";
@@ -36,11 +37,11 @@ export function blockingCallees(
   const calls = Object.keys(result.series.parts.calls ?? {});
   for (let from = caller; from !== undefined; from = found.at(-1)?.to) {
     const [most] = calls
-      .filter((call) => call.startsWith(`${from} > `) && hasBusyCaller(result, call, span))
-      .filter((call) => found.length > 0 || region === undefined || (call.split(":")[1] ?? region) === region)
+      .filter((call) => isCallFrom(call, from) && hasBusyCaller(result, call, span))
+      .filter((call) => found.length > 0 || region === undefined || (placeIn(call) ?? region) === region)
       .map((call) => ({
         call,
-        to: call.slice(`${from} > `.length).split(":")[0] as string,
+        to: callEnds(call)[1] as string,
         share: maxAt(result, "series", "parts", "calls", call, "threadsShare", span),
       }))
       .sort((a, b) => b.share.value - a.share.value);
@@ -110,9 +111,9 @@ export function saturatedBottlenecks(
     // The places of a queue wait for its consumers.
     if (full.some(({ load }) => load.part === part && load.kind.mayLag !== undefined && load.kind !== kind))
       return false;
-    const [, called] = kind.family === "calls" ? name.split(" > ") : [];
+    const [, called] = kind.family === "calls" ? splitCall(name) : [];
     const waited = blockingCallees(result, called ?? callerOf(kind, name), span);
-    const behind = [called, ...waited.flatMap(({ to, call }) => [to, call.split(":")[0]])];
+    const behind = [called, ...waited.flatMap(({ to, call }) => [to, withoutPlace(call)])];
     return kind.metric === "limitUtilisation" || !full.some(({ load }) => behind.includes(load.name));
   });
 }

@@ -1,3 +1,5 @@
+import { callId, isCallId, splitCall } from "../component-id.ts";
+
 /** A setting that adds capacity to a part. */
 export interface Size {
   /** Its key in the scenario, and keys that grow with it. `*` stands for a part's name. */
@@ -286,7 +288,7 @@ export const PART_KINDS: readonly PartKind[] = [
 
 /** Replaces each `*` by a part's name; for "shop > provider" there are two. */
 export function withName(text: string, name = "*", called = (part: string) => part): string {
-  const names = name.split(" > ");
+  const names = splitCall(name);
   return text.replace(/\*/g, () => called(names.shift() ?? "*"));
 }
 
@@ -299,7 +301,8 @@ export const inOwnWords = (what: string, isOne: boolean): string =>
   isOne ? what.replace(/ in each set$/, "").replace(/each (set|database)$/, "the database") : what;
 
 /** "from shop to provider" for "shop > provider". Other names stay as they are. */
-export const pairText = (name: string): string => name.replace(/^(.+) > (.+)$/, "from $1 to $2");
+export const pairText = (name: string): string =>
+  isCallId(name) ? `from ${splitCall(name).join(" to ")}` : name;
 
 /** The setting with this key, and the name in place of `*`. */
 export function sizeAt(path: string): { size: Size; name: string } | undefined {
@@ -307,7 +310,7 @@ export function sizeAt(path: string): { size: Size; name: string } | undefined {
     const [before = "", ...after] = size.keys[0].split("*");
     const pattern = [before, ...after].map(escaped).join("(.+?)");
     const found = new RegExp(`^${pattern}$`).exec(path.replace(/^databases\./, "services."));
-    if (found !== null) return { size, name: found.slice(1).join(" > ") };
+    if (found !== null) return { size, name: callId(...found.slice(1)) };
   }
   return undefined;
 }

@@ -1,3 +1,4 @@
+import { hasOwner, hasPlace, withoutOwner, withoutPlace } from "../component-id.ts";
 import { REPORTED_MIN, REPORTED_SHARE_MIN } from "../derived/loss-windows.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
@@ -39,7 +40,9 @@ export function partLoads(result: Result): PartLoad[] {
   return PART_KINDS.flatMap((kind) => {
     // A line as a whole repeats its busier direction.
     const family = series.parts[kind.family] ?? {};
-    const whole = new Set(Object.keys(family).flatMap((part) => (part.includes(":") ? [nameOf(part)] : [])));
+    const whole = new Set(
+      Object.keys(family).flatMap((part) => (hasPlace(part) ? [withoutPlace(part)] : [])),
+    );
     return Object.entries(family).flatMap(([part, metrics]): PartLoad[] => {
       const { metric, olderMetric = metric, lost, mayLag } = kind;
       const available = Object.hasOwn(metrics, metric) ? metric : olderMetric;
@@ -60,7 +63,7 @@ export function partLoads(result: Result): PartLoad[] {
         {
           kind,
           part,
-          name: nameOf(part),
+          name: withoutPlace(part),
           metric: available,
           isPartial: cause.some(isCause),
           full: ownLoad(kind.family === "services" ? withoutDowntime(full, metrics.callsRps) : full),
@@ -82,9 +85,7 @@ const withoutDowntime = (full: Values, callsRps: Values = []): Values =>
 
 /** Whether it is one set's share of a queue that also has a total. */
 const isOfWhole = (part: string, family: Readonly<Record<string, unknown>>): boolean =>
-  Object.hasOwn(family, part.slice(part.indexOf("/") + 1)) && part.includes("/");
-
-const nameOf = (part: string): string => part.split(":")[0] as string;
+  Object.hasOwn(family, withoutOwner(part)) && hasOwner(part);
 
 /** Whether the part rejected so few simulated requests in the whole run that it may be chance. */
 const isChance = ({ scale }: Result, counts: Values | undefined): boolean =>

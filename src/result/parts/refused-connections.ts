@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import { isSelfOrPlaced, withoutPlace } from "../component-id.ts";
 import { REPORTED_MIN, REPORTED_SHARE_MIN } from "../derived/loss-windows.ts";
 import type { Result } from "../result.ts";
 import { connectionRefusers } from "./bottlenecks.ts";
@@ -21,7 +22,7 @@ export function refusingParts({ series, scale }: Result): RefusingPart[] {
   const { connections = {}, services = {} } = series.parts;
   return Object.entries(connections).flatMap(([part, { crowdedOutShare = [], crowdedOutCount = [] }]) => {
     const busy = Object.entries(services)
-      .filter(([service]) => `${service}:`.startsWith(`${part}:`))
+      .filter(([service]) => isSelfOrPlaced(service, part))
       .flatMap(([, { coresUtilisation = [], threadsUtilisation = [] }]) => [
         coresUtilisation,
         threadsUtilisation,
@@ -34,7 +35,7 @@ export function refusingParts({ series, scale }: Result): RefusingPart[] {
     const isNotable =
       sum(own(crowdedOutCount)) >= REPORTED_MIN * scale.k &&
       shares.some((share) => share > REPORTED_SHARE_MIN);
-    return isNotable ? { part, name: part.split(":")[0] ?? part, shares } : [];
+    return isNotable ? { part, name: withoutPlace(part), shares } : [];
   });
 }
 

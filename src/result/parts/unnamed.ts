@@ -1,3 +1,4 @@
+import { isMemberOf, isSelfOrMemberOf, ownerOf } from "../component-id.ts";
 import { scenarioList, scenarioValue, textMember } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
@@ -22,7 +23,7 @@ export function withoutUnnamed(result: Result): Result {
     if (full.has(family) || isNamed(result, family, Object.keys(members)))
       return [[family, members] as const];
     const ofDatabases = Object.entries(members).filter(
-      ([part]) => family === "replicas" && Object.hasOwn(result.databases ?? {}, part.split("/")[0] ?? ""),
+      ([part]) => family === "replicas" && Object.hasOwn(result.databases ?? {}, ownerOf(part)),
     );
     return ofDatabases.length === 0 ? [] : [[family, Object.fromEntries(ofDatabases)] as const];
   });
@@ -41,8 +42,7 @@ function isNamed(result: Result, family: string, parts: readonly string[]): bool
   // A fault of the campus "main-1" also affects "main-1/access" and the sets there. A fault of the replica "set-00/1" affects its set.
   const isStruck = (struck: string) =>
     parts.some(
-      (part) =>
-        `${part}/`.startsWith(`${struck}/`) || struck.startsWith(`${part}/`) || campusOf.get(part) === struck,
+      (part) => isSelfOrMemberOf(part, struck) || isMemberOf(struck, part) || campusOf.get(part) === struck,
     );
   return isWritten || isGoal || timeline.some(({ kind, part }) => kind === "fault" && isStruck(part));
 }

@@ -1,6 +1,7 @@
 /** Without `applyRate`, a replica applies any number of writes at once. A real one may have a single thread for that. */
 
 import { max, sum } from "d3-array";
+import { memberId } from "../../result/component-id.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import { rateText } from "../../result/number-text.ts";
@@ -41,7 +42,7 @@ export const instantReplay: AssumptionSource = (budget, figure, run) => {
     const instances = instancesOf(scenario, database);
     const isCovered = (instance: number) =>
       budget.figure === "lag"
-        ? !budget.except?.includes(`${name}/${instances[instance]?.name}`)
+        ? !budget.except?.includes(memberId(name, instances[instance]?.name ?? ""))
         : database.replicas[instance - 1]?.reads === true && hasReplicaReads(name, use);
     const open = database.replicas.flatMap(({ applyRate }, i) =>
       applyRate === undefined && isCovered(i + 1) ? i + 1 : [],

@@ -13,6 +13,7 @@ import {
 import type { Latencies } from "../../model/measure/latencies.ts";
 import type { TimelineEntry, TimelineKind } from "../../model/measure/timeline.ts";
 import type { IncidentSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
+import { unqualified } from "../../result/component-id.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import type { FaultHarm, Result } from "../../result/result.ts";
 import { spreadsAcrossSets } from "../../scenario/failures/fault-reach.ts";
@@ -290,7 +291,7 @@ function getsRequests(
   { services = {} }: Parts,
 ): boolean {
   const own = Object.entries(services).flatMap(([part, { serversLeftOut = [] }]) =>
-    part.split(/[:/]/)[0] === service ? [serversLeftOut] : [],
+    unqualified(part) === service ? [serversLeftOut] : [],
   );
   const first = Math.ceil((maskedMs - params.fromMs) / PART_WINDOW_MS);
   const end = Math.floor((untilMs - params.fromMs) / PART_WINDOW_MS);

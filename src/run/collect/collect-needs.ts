@@ -1,4 +1,5 @@
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
+import { withoutPlace } from "../../result/component-id.ts";
 import type { Need } from "../../result/parts/need.ts";
 import { roundedUp } from "../../result/parts/needs.ts";
 import type { Result } from "../../result/result.ts";
@@ -66,7 +67,7 @@ function protectionsOf(
   const hit = "sets.cache.hit";
   const ofCache = silent.includes(hit) ? [{ key: hit, most: Math.round(100 * sets.cache.hit) }] : [];
   const ofServices = Object.entries(services).flatMap(([name, { queue }]) => {
-    const ownParts = Object.entries(parts.services ?? {}).filter(([part]) => part.split(":")[0] === name);
+    const ownParts = Object.entries(parts.services ?? {}).filter(([part]) => withoutPlace(part) === name);
     const leftOut = Math.max(
       0,
       ...ownParts.flatMap(([, { serversLeftOut = [] }]) => serversLeftOut.map(Number)),

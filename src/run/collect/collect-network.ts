@@ -4,6 +4,7 @@ import { LINE_USES } from "../../model/lines/line.ts";
 import { times, totalOf } from "../../model/measure/totals.ts";
 import type { ShowingCounts } from "../../model/red-packets/showings.ts";
 import type { EdgeSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
+import { directionId } from "../../result/component-id.ts";
 import type { Result } from "../../result/result.ts";
 import { perStep } from "./collect-steps.ts";
 
@@ -75,7 +76,7 @@ function linesOf({ edges, params }: WorldSnapshot, series: Series): Network["lin
   return edges.flatMap((edge) =>
     edge.ways.flatMap((way, to) =>
       (way?.lines ?? []).map((line, i) => {
-        const id = `${way?.names[i]}:${edge.name}>${scenario.regions[to]?.id}`;
+        const id = directionId(way?.names[i] ?? "", edge.name, scenario.regions[to]?.id ?? "");
         const metrics = series.lines?.[id] ?? {};
         const bytes = LINE_USES.flatMap((use, at) =>
           metrics[`${use}BytesPerS`] === undefined ? [] : [[use, k * (line.bytesFor[at] as number)] as const],
@@ -106,7 +107,7 @@ function routesOf(world: WorldSnapshot): Network["routes"] {
     edge.ways.flatMap((way, to) => {
       if (way === undefined) return [];
       const { route } = way;
-      const id = `${route.name}:${edge.name}>${scenario.regions[to]?.id ?? ""}`;
+      const id = directionId(route.name, edge.name, scenario.regions[to]?.id ?? "");
       const real = (counts: Float64Array) => k * (counts[to] as number);
       const ofTcp = scenario.network.resend === "tcp" && {
         resent: real(edge.resent),

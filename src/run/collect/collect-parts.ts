@@ -5,6 +5,7 @@ import { OF_QUEUE } from "../../model/measure/part-series.ts";
 import { COLUMN_OFFERED, COLUMNS } from "../../model/measure/step-counts.ts";
 import { during } from "../../model/network/step-function.ts";
 import type { EdgeSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
+import { isMemberNamed, memberId } from "../../result/component-id.ts";
 import { OTHER_LEADER, SAME_LEADER, withEnds } from "../../result/derived/event-facts.ts";
 import type { Result, TimelineEvent } from "../../result/result.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
@@ -43,7 +44,7 @@ export function collectParts(world: WorldSnapshot, databases: readonly Collected
   for (const edge of world.edges) regions[edge.name] = offeredShakes(world, edge, windows);
   const books = [...queuesByName(world.params.scenario.queues).keys()];
   for (const name of books) {
-    const sameBook = Object.entries(queues).filter(([queue]) => queue.endsWith(`/${name}`));
+    const sameBook = Object.entries(queues).filter(([queue]) => isMemberNamed(queue, name));
     if (sameBook.length > 0)
       queues[name] = totalOf(
         sameBook.map(([, metrics]) => metrics),
@@ -276,7 +277,7 @@ export function collectTopology(world: WorldSnapshot): Result["topology"] {
   const nodes: Result["topology"]["nodes"] = [];
   for (const region of scenario.regions) {
     for (const { id, name } of scenario.carriers.entries) {
-      nodes.push({ id: `${region.id}/${id}`, kind: "carrier", name: name ?? id, in: region.id });
+      nodes.push({ id: memberId(region.id, id), kind: "carrier", name: name ?? id, in: region.id });
     }
   }
   for (const { id, region } of plan.clusters) {
@@ -291,10 +292,10 @@ export function collectTopology(world: WorldSnapshot): Result["topology"] {
   for (const { name, idc } of plan.sets) {
     nodes.push({ id: name, kind: "set", name, in: plan.idcs[idc]?.id ?? "" });
     for (let i = 0; i < scenario.sets.storage.replicas; i++) {
-      nodes.push({ id: `${name}/${i}`, kind: "replica", name: `${name}/${i}`, in: name });
+      nodes.push({ id: memberId(name, i), kind: "replica", name: memberId(name, i), in: name });
     }
     for (const book of queuesByName(scenario.queues).keys()) {
-      const id = `${name}/${book}`;
+      const id = memberId(name, book);
       nodes.push({ id, kind: "queue", name: id, in: name });
     }
   }
@@ -317,8 +318,8 @@ export function collectFailovers(world: WorldSnapshot): Failovers {
       cells.flatMap(({ parts: { name, replicas } }) =>
         replicas.failovers.map(({ from, to, goneMs, detectedMs, servesMs }) => ({
           set: name,
-          from: `${name}/${from}`,
-          to: `${name}/${to}`,
+          from: memberId(name, from),
+          to: memberId(name, to),
           atMs: goneMs,
           detectedAfterMs: detectedMs - goneMs,
           servesAfterMs: servesMs - goneMs,

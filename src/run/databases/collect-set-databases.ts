@@ -3,6 +3,7 @@ import { NEVER } from "../../model/base/never.ts";
 import { writeOutagesOf } from "../../model/databases/measures.ts";
 import type { WriteCalls } from "../../model/measure/set-writes.ts";
 import type { SetSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
+import { memberId } from "../../result/component-id.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
@@ -62,6 +63,8 @@ function isPermanentlyDown(set: string, scenario: Scenario, nowMs: number): bool
   const permanent = activeFaults(scenario).filter(
     (fault) => fault.for === undefined && fault.at < nowMs && !hasTrait(fault, "slows replica"),
   );
-  const down = replicasHitBy(permanent, scenario).filter(({ name, number }) => name === `${set}/${number}`);
+  const down = replicasHitBy(permanent, scenario).filter(
+    ({ name, number }) => name === memberId(set, number),
+  );
   return down.length === scenario.sets.storage.replicas;
 }

@@ -2,6 +2,7 @@
 
 import { greatest } from "d3-array";
 import { NEVER } from "../../model/base/never.ts";
+import { memberId } from "../../result/component-id.ts";
 import { REPLICA_LAG } from "../../result/figures/part-levels.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import { exposedDatabases, SET_STORAGE } from "../../result/schema/exposure.ts";
@@ -51,7 +52,7 @@ export const stalledSetReplica: Source<BudgetOn<"lag">> = (budget, figure, run) 
   const lastWindowMs = (windows: number) =>
     Math.min(PART_WINDOW_MS, run.world.nowMs - series.fromMs - (windows - 1) * PART_WINDOW_MS);
   const backlogged = run.world.idcs.flatMap(({ cells }) =>
-    cells.flatMap(({ parts }) => parts.replicas.backlogged.map((replica) => `${parts.name}/${replica}`)),
+    cells.flatMap(({ parts }) => parts.replicas.backlogged.map((replica) => memberId(parts.name, replica))),
   );
   const stalled = Object.entries(series.parts.replicas ?? {})
     .filter(

@@ -1,4 +1,5 @@
 import { greatest, range, sort, sum } from "d3-array";
+import { ownerOf } from "../../result/component-id.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { type Spell, spellsOf, worstPartOf } from "../../result/derived/spells.ts";
 import type { Observation } from "../../result/figures/figure.ts";
@@ -53,7 +54,8 @@ export function badRequestsOf(
       rps: (1000 * k * all) / (period.toMs - period.fromMs),
     };
     const who = badIn(spell) < REPORTED_MIN ? [] : whoIn(budget, period, run);
-    const region = who.find(({ by }) => by === "users")?.name.split("/")[0];
+    const users = who.find(({ by }) => by === "users");
+    const region = users && ownerOf(users.name);
     const full = fullPartsIn(budget, period, region === undefined ? budget.regions : [region], run);
     const noConnection = noConnectionIn(budget, period, run);
     const lost = isOfLatency(budget) ? undefined : lostIn(budget, period, k * badIn(spell), full, run);

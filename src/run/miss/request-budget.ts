@@ -1,4 +1,5 @@
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
+import { segmentsOf } from "../../result/component-id.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import { hasCountedErrors } from "../../result/figures/latency-errors.ts";
 import type { Budget } from "../../scenario/scenario.ts";
@@ -49,7 +50,7 @@ function onlyPart(judge: ShareBudget["judge"], { parts }: Figure) {
   const part = parts[0]?.part ?? "";
   if (judge === "eachStep") return { judge: "together", steps: part === "won" ? part : [part] };
   if (judge !== "each") return {};
-  const [region, carrier] = part.split("/");
+  const [region, carrier] = segmentsOf(part);
   return { judge: "together", regions: [region], ...(carrier !== undefined && { carriers: [carrier] }) };
 }
 

@@ -1,4 +1,5 @@
 import { greatest, groups, mean, range, rollups, sort, sum } from "d3-array";
+import { callEnds, placeIn, splitCall } from "../../result/component-id.ts";
 import { blockingCallees, callerOf } from "../../result/parts/bottlenecks.ts";
 import { CROWDED } from "../../result/parts/headroom.ts";
 import { type PartLoad, partLoads, wasSaturated } from "../../result/parts/part-loads.ts";
@@ -58,7 +59,7 @@ function dependenceOf(budget: ShareBudget | LatencyBudget, scenario: Scenario) {
 
 /** The services and partners that a part of a series belongs to: both ends of a call. */
 const calledIn = ({ kind: { family }, name }: Pick<PartLoad, "kind" | "name">): string[] =>
-  ["services", "partners", "calls"].includes(family) ? name.split(" > ") : [];
+  ["services", "partners", "calls"].includes(family) ? splitCall(name) : [];
 
 /**
  * The parts on the way of a budget's requests that were saturated in half of a period; for a latency without any, the busiest part, if it was
@@ -81,7 +82,7 @@ export function fullPartsIn(
   const loads = partLoads(result).flatMap((load) => {
     const { kind, part } = load;
     const isAtEdge = kind.family === "clusters" || kind.family === "carriers";
-    const place = isAtEdge ? placeOf.get(part) : part.split(":")[1];
+    const place = isAtEdge ? placeOf.get(part) : placeIn(part);
     const region = scenario.regions.find(({ id }) => id === place)?.id;
     const isOnTheWay =
       kind.mayLag === undefined &&
@@ -162,7 +163,7 @@ export function lostIn(
   const dependsOn = dependenceOf(budget, scenario);
   const counts = "answers" in budget && budget.answers === "full" ? "isCalled" : "isNeeded";
   const calls = Object.entries(result.series.parts.calls ?? {}).flatMap(([name, { failShare, callsRps }]) => {
-    const [from = "", to = ""] = (name.split(":")[0] ?? "").split(" > ");
+    const [from = "", to = ""] = callEnds(name);
     const share = meanIn(windows, failShare);
     const failedRps = sum(windows, ({ at }) => (failShare?.[at] ?? 0) * (callsRps?.[at] ?? 0));
     return share > NOTABLE && dependsOn(from).isCalled && dependsOn(to)[counts]

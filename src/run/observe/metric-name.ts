@@ -1,3 +1,4 @@
+import { segmentsOf } from "../../result/component-id.ts";
 import { countsOf } from "../../result/derived/counts.ts";
 import {
   correctAgainMetric,
@@ -43,7 +44,7 @@ function narrowedTo(budget: Budget, part: string): Budget {
   if (budget.figure === "queueAge") return { ...budget, sets: [part] };
   if (budget.figure === "lag") return { ...budget, of: part, sets: undefined };
   if ("judge" in budget && budget.judge === "eachStep") return { ...budget, steps: [part] } as Budget;
-  const [region, carrier] = part.split("/");
+  const [region, carrier] = segmentsOf(part);
   return { ...budget, regions: [region], carriers: carrier && [carrier] } as Budget;
 }
 

@@ -1,6 +1,7 @@
 import { sum, variance } from "d3-array";
 import { BACKLOGS } from "../../model/assembly/services.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
+import { withoutPlace } from "../../result/component-id.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import type { Result } from "../../result/result.ts";
 import { inPartWindows } from "../../scenario/budgets/budget-span.ts";
@@ -26,7 +27,7 @@ export function backlogGrowth(
   const [first, end] = [fromMs, toMs].map((ms) => (ms - startMs) / PART_WINDOW_MS) as [number, number];
   return world.series.flatMap(({ values }) =>
     Array.from(values.get(BACKLOGS) ?? []).flatMap(([part, metrics]) => {
-      const of = part.split(":")[0] as string;
+      const of = withoutPlace(part);
       if (!met.has(of)) return [];
       // Each value is that of the end of its window.
       const waiting = (metrics.get("calls") ?? [])

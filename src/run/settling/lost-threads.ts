@@ -1,6 +1,7 @@
 import { min, sum } from "d3-array";
 import type { LostThreads } from "../../model/services/lost-threads.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
+import { splitCall } from "../../result/component-id.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { steadySpan } from "./steady-span.ts";
@@ -30,7 +31,7 @@ export function threadsRunOut(
   if (first === undefined) return undefined;
   const { service, what, atMs, blocked } = first;
   const call = blocked.at(-1)?.call ?? "";
-  const [caller, called] = call.split(" > ");
+  const [caller, called] = splitCall(call);
   const when =
     blocked.length >= first.all
       ? `has run out of ${what}`

@@ -1,4 +1,5 @@
 import { range, sum } from "d3-array";
+import { isCallTo, withoutPlace } from "../../result/component-id.ts";
 import { lastPartWindow } from "../../result/derived/last-window.ts";
 import { maxSeedDifference } from "../../result/derived/significance.ts";
 import { countText, rateText } from "../../result/number-text.ts";
@@ -19,7 +20,7 @@ export function burstRunsOut(
     if (limit === undefined || burst === undefined) continue;
     const { crowdedOutCount } = series.parts.partners?.[id] ?? {};
     const callers = Object.entries(series.parts.calls ?? {}).filter(([call]) =>
-      call.split(":")[0]?.endsWith(` > ${id}`),
+      isCallTo(withoutPlace(call), id),
     );
     const rates = range(WINDOWS).map((w) => sum(callers, ([, { callsRps }]) => last(callsRps)[w]));
     const seconds = series.partWindowMs / 1000;

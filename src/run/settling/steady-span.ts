@@ -1,6 +1,7 @@
 import { sum } from "d3-array";
 import type { Curve } from "../../model/traffic/curve.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
+import { nameAndQualifiers, splitCall } from "../../result/component-id.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -32,7 +33,7 @@ export function steadySpan(
 ): SteadySpan {
   const { fromMs, toMs, scenario } = params;
   const isMet = (part: string) => {
-    const names = part.split(/ > |[/:]/);
+    const names = splitCall(part).flatMap(nameAndQualifiers);
     const ownNames = names.filter((name) => isOwnPart(scenario, name));
     return ownNames.length === 0 || ownNames.some((name) => met.has(name));
   };

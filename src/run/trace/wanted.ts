@@ -2,6 +2,7 @@ import { ACCESS_TYPES } from "../../model/carriers/access-type.ts";
 import { FAILURES, type OUTCOMES, REFUSERS } from "../../model/measure/step-counts.ts";
 import { makeSitePlan } from "../../model/parameters/plan.ts";
 import { ENDINGS, type RequestTrace } from "../../model/trace/story.ts";
+import { memberId } from "../../result/component-id.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { reportedSteps, stepNames } from "../../scenario/steps.ts";
 
@@ -55,7 +56,7 @@ function isOf(story: RequestTrace, place: Place, name: string): boolean {
     case "region":
       return story.region === name;
     case "carrier":
-      return story.carrier === `${story.region}/${name}`;
+      return story.carrier === memberId(story.region, name);
     case "access":
       return story.access === name;
     case "set":

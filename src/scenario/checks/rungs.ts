@@ -1,3 +1,4 @@
+import { memberId } from "../../result/component-id.ts";
 import { planOfRung, type Rung, watchable } from "../rungs.ts";
 import type { Scenario } from "../scenario.ts";
 import { choiceText } from "../schema/leaf.ts";
@@ -22,7 +23,7 @@ function checkPart(rung: Rung, earlier: readonly Rung[], path: KeyPath, scenario
   const { gives, saves } = rung;
   const { parts } = planOfRung(rung, scenario);
   if (parts.length === 0) return [];
-  const names = [...new Set(parts.map(({ service }) => `${service}/${gives}`))];
+  const names = [...new Set(parts.map(({ service }) => memberId(service ?? "", gives)))];
   if (names.length > 1) return [contradiction([...path, "gives"], choiceText(names), USES)];
   // Equal names are reported with all other repeated names.
   const twin = earlier.find(

@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import { segmentsOf } from "../../result/component-id.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
 import { queryKind } from "../databases/queries.ts";
 import { type CallGraph, traverseCalls } from "../flow/call-graph.ts";
@@ -231,7 +232,7 @@ function checkEnd(services: ServiceSpecs): Finding[] {
 
 /** The path of a kind of work, such as "api/buy". */
 function workPath(work: string): KeyPath {
-  const [name = "", ...kind] = work.split("/");
+  const [name = "", ...kind] = segmentsOf(work);
   return ["services", name, "does", ...kind];
 }
 

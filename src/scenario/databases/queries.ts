@@ -1,3 +1,4 @@
+import { segmentsOf } from "../../result/component-id.ts";
 import { callsOf, type Operation, type WorkStep } from "../flow/operations.ts";
 import type { ReadSource } from "../parts/services.ts";
 import type { Scenario } from "../scenario.ts";
@@ -8,7 +9,7 @@ export function queryKind(
   { databases = {} }: Pick<Scenario, "databases">,
   called: string,
 ): "reads" | "writes" | undefined {
-  const [name = "", query = ""] = called.split("/");
+  const [name = "", query = ""] = segmentsOf(called);
   if (!Object.hasOwn(databases, name)) return undefined;
   return Object.hasOwn(databases[name]?.writes ?? {}, query) ? "writes" : "reads";
 }
@@ -21,7 +22,7 @@ export function cachedShare(scenario: Scenario, caller: string, called: string, 
 
 /** Where a file has the work of a call: services.web.does.buy for "web/buy", databases.db.writes.order for "db/order". */
 export function pathOfWork(scenario: Scenario, called: string): string[] {
-  const [name = "", ...kind] = called.split("/");
+  const [name = "", ...kind] = segmentsOf(called);
   const queries = queryKind(scenario, called);
   return [queries === undefined ? "services" : "databases", name, queries ?? "does", ...kind];
 }

@@ -1,4 +1,5 @@
 import { range } from "d3-array";
+import { memberId } from "../../result/component-id.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { setNames } from "../names.ts";
 import { campusesOfReplicas, campusesOfSets, campusesTakenBy } from "../places/locations.ts";
@@ -14,7 +15,7 @@ export function allReplicas(scenario: Scenario) {
         of,
         number,
         campus,
-        name: `${of}/${name}`,
+        name: memberId(of, name),
       })),
     ),
     ...setNames(scenario).flatMap((of, set) =>
@@ -22,7 +23,7 @@ export function allReplicas(scenario: Scenario) {
         of,
         number,
         campus,
-        name: `${of}/${number}`,
+        name: memberId(of, number),
       })),
     ),
   ];

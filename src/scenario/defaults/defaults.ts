@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import type { z } from "zod";
+import { memberId, segmentsOf } from "../../result/component-id.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { PLACES_MAX } from "../parts/regions.ts";
 import {
@@ -155,8 +156,8 @@ function withCommonCluster(budget: SourceNode, carriers: readonly (string | unde
   const byName = new Map<string, SourceNode>();
   for (const part of parts.items) {
     const text = part.kind === "scalar" ? part.text : "";
-    const [campus, carrier] = text.split("/");
-    const name = carriers.includes(carrier) ? `${campus}/access` : text;
+    const [campus = "", carrier] = segmentsOf(text);
+    const name = carriers.includes(carrier) ? memberId(campus, "access") : text;
     byName.set(name, byName.get(name) ?? { kind: "scalar", value: name, text: name, at: part.at });
   }
   const member = {

@@ -1,3 +1,4 @@
+import { mapId } from "../../result/component-id.ts";
 import { countText } from "../../result/number-text.ts";
 import { isBuiltIn, queuesByName } from "../parts/queues.ts";
 import type { PartsInUse } from "../tested/parts-in-use.ts";
@@ -19,7 +20,7 @@ export function consumerParts({ scenario, queues }: PartsInUse): Part[] {
         group: "consumer",
         part: queue,
         title: `${all === 1 ? "The only consumer" : some} of ${queue}`,
-        owner: `queues/${queue}`,
+        owner: mapId("queues", queue),
         reachedAs: [queueName(queue)],
         share: all === 1 ? 1 : 0,
         takeoverMs: failoverMs(Math.max(sessionTimeout, visibilityTimeout)),

@@ -1,3 +1,4 @@
+import { mapId } from "../../result/component-id.ts";
 import { isOfDatabase } from "../../result/service-key.ts";
 import { DESCRIBED_BY, isImplied } from "../defaults/implied-components.ts";
 import { meanMs } from "../flow/times.ts";
@@ -114,7 +115,7 @@ function campusParts(scenario: Scenario): Part[] {
       group: "campus",
       part: idc,
       title: `Data centre ${idc}`,
-      owner: `campuses/${idc}`,
+      owner: mapId("campuses", idc),
       ...(campuses.length > 1 ? { share: 0, takeoverMs: slowestMs(scenario) } : regionLoss(scenario, users)),
       isAssumed,
       modes: MODES.campus,
@@ -133,7 +134,7 @@ const regionParts = (scenario: Scenario): Part[] =>
     group: "region",
     part: id,
     title: `Region ${id}`,
-    owner: `regions/${id}`,
+    owner: mapId("regions", id),
     ...regionLoss(scenario, users),
     isAssumed: scenario.regions.length === 1,
     modes: MODES.region,
@@ -147,7 +148,7 @@ const lineParts = ({ lines, routes }: Scenario): Part[] =>
     group: "line",
     part: id,
     title: `Line ${id}`,
-    owner: `lines/${id}`,
+    owner: mapId("lines", id),
     share: routes.some((route) => route.lines.join() === id && route.via.length === 0) ? 1 : 0,
     takeoverMs: failoverMs(
       Math.max(0, ...routes.map(({ hello, switchTime }) => hello.every * hello.dead + switchTime)),
@@ -165,7 +166,7 @@ function carrierParts(scenario: Scenario): Part[] {
       group: "carrier",
       part: `${region}.${carrier}`,
       title: `Carrier ${carrier} in ${region}`,
-      owner: `carriers/${region}/${carrier}`,
+      owner: mapId("carriers", region, carrier),
       share: carriers.entries.length > 1 ? 0 : users,
       takeoverMs: failoverMs(access.failover),
       isAssumed,

@@ -1,3 +1,4 @@
+import { memberId } from "../../result/component-id.ts";
 import { isJsonRecord, type JsonRecord } from "../../result/resolved.ts";
 import { REPLICAS_MAX } from "../parts/databases.ts";
 import { type Edit, type Path, remove, set } from "./edit.ts";
@@ -52,7 +53,7 @@ const sourceOf = (file: JsonRecord, database: string): unknown => {
 };
 
 export const readFromInCalls: Translate = ({ path, name, file }) => {
-  const reads = namesAt(file, "databases", name, "reads").map((query) => `${name}/${query}`);
+  const reads = namesAt(file, "databases", name, "reads").map((query) => memberId(name, query));
   const from = sourceOf(file, name);
   const calls = stepsOf(file).flatMap(({ path: at, step }) =>
     reads.includes(wordOf(step.call)) && !("from" in step) ? set(at, { ...step, from }) : [],
@@ -85,7 +86,7 @@ function stepsAsCalls(steps: readonly Step[], database: string, file: JsonRecord
       // The rows of a write are one commit, and only services choose an instance.
       const times = verb === "read" && typeof pages === "number" && pages !== 1 ? pages : undefined;
       const from = verb === "read" && path[0] === "services" ? sourceOf(file, database) : undefined;
-      edits.push(set(path, defined({ call: `${database}/${query ?? verb}`, times, from, ...rest })));
+      edits.push(set(path, defined({ call: memberId(database, query ?? verb), times, from, ...rest })));
     }
   }
   const example = examples.length === 0 ? "" : ". The time of a new query is only an example";

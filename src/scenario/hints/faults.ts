@@ -1,3 +1,4 @@
+import { segmentsOf } from "../../result/component-id.ts";
 import type { JsonRecord } from "../../result/resolved.ts";
 import type { Fault } from "../scenario.ts";
 import { servicesInCells, setOfNumber } from "./cells.ts";
@@ -144,7 +145,7 @@ export const serviceDown: Translate = (written) => {
 
 /** `crash` with `target: db/primary`, or with a service as its target. */
 export const crashOfTarget: Translate = (written) => {
-  const [name = "", ...instance] = wordOf(written.beside.target).split("/");
+  const [name = "", ...instance] = segmentsOf(wordOf(written.beside.target));
   if (!["crash", "crashReplica", "loseServers"].includes(wordOf(written.beside.kind))) return undefined;
   if (!namesAt(written.file, "databases").includes(name)) return serviceDown(written);
   if (instance.join() !== "primary") return undefined;

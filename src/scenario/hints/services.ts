@@ -1,3 +1,4 @@
+import { memberId } from "../../result/component-id.ts";
 import { isJsonRecord, type JsonRecord } from "../../result/resolved.ts";
 import { count, duration } from "../units/unit.ts";
 import { add, type Edit, remove, set } from "./edit.ts";
@@ -144,7 +145,8 @@ export const consumerOfQueue: Translate = ({ path, name, value, beside, file, ha
   if (!namesAt(file, "queues").includes(queue) || kinds.length > 1 || has([...at, "calls"])) return undefined;
   const consumers = consumersFor(beside);
   const size = consumers === 0 || has([...at, "consumers"]) ? [] : [set([...at, "consumers"], consumers)];
-  return { edits: [remove(path), set([...at, "calls"], [name, ...kinds].join("/")), ...size] };
+  const called = kinds[0] === undefined ? name : memberId(name, kinds[0]);
+  return { edits: [remove(path), set([...at, "calls"], called), ...size] };
 };
 
 /** `does` of a queue. The new service has no limit, because the consumers are the limit. */

@@ -1,3 +1,4 @@
+import { ownerOf } from "../../result/component-id.ts";
 import { isJsonRecord, type JsonRecord } from "../../result/resolved.ts";
 import { isQuantity, type Unit } from "../units/unit.ts";
 import { type Edit, type Path, remove, set } from "./edit.ts";
@@ -101,4 +102,4 @@ export function stepsOf(file: JsonRecord): { service: string; path: Path; step: 
 }
 
 /** "db" for a call of "db/order". */
-export const calleeOf = (call: unknown): string => wordOf(call).split("/")[0] ?? "";
+export const calleeOf = (call: unknown): string => ownerOf(wordOf(call));

@@ -1,3 +1,4 @@
+import { memberId } from "../../result/component-id.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { listText } from "../../result/text/listed.ts";
 import { pathOfWork } from "../databases/queries.ts";
@@ -47,7 +48,7 @@ function onSecondDatabase(scenario: Scenario, tree: SourceNode | undefined): str
     (["write", "read"] as const).flatMap((verb) => {
       if (typeof operation[verb] !== "number") return [];
       const [query] = Object.entries(databases).flatMap(([name, database]) =>
-        Object.keys(database[`${verb}s`] ?? {}).map((query) => `${name}/${query}`),
+        Object.keys(database[`${verb}s`] ?? {}).map((query) => memberId(name, query)),
       );
       const remedy =
         query === undefined

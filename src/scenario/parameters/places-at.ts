@@ -1,3 +1,5 @@
+import { callId } from "../../result/component-id.ts";
+
 /** A number in a scenario, with a function that changes it. */
 export interface NumberPlace {
   readonly value: number;
@@ -29,7 +31,7 @@ function placesBelow(
   return steps.flatMap((at): NumberPlace[] => {
     const value: unknown = Reflect.get(parent, at);
     const matched =
-      step !== "*" ? name : name === undefined ? idOf(value, at) : `${name} > ${idOf(value, at)}`;
+      step !== "*" ? name : name === undefined ? idOf(value, at) : callId(name, idOf(value, at));
     if (typeof value !== "number") return placesBelow(value, rest, matched);
     const put = (to: number) => void Reflect.set(parent, at, to);
     return rest.length === 0 ? [{ value, member: at, put, name: matched }] : [];

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { callId } from "../../result/component-id.ts";
 import { type CustomNames, NO_NAMES } from "../schema/custom-names.ts";
 import {
   enumLeaf,
@@ -80,17 +81,17 @@ const NAMED = {
   "services.*.calls.*.timeout": part(
     positive(duration, whatIf("New timeout of the calls")),
     ({ calls }) => calls.map((call) => `services.${call}.timeout`),
-    (to, names) => [names.join(" > "), `timeout of ${duration.print(to)}`],
+    (to, names) => [callId(...names), `timeout of ${duration.print(to)}`],
   ),
   "services.*.calls.*.pool": part(
     positive(count, whatIf("New size of the connection pool of each calling server")),
     ({ pools }) => pools.map((call) => `services.${call}.pool`),
-    (to, names) => [names.join(" > "), `${count.print(to)} connection${to === 1 ? "" : "s"} per server`],
+    (to, names) => [callId(...names), `${count.print(to)} connection${to === 1 ? "" : "s"} per server`],
   ),
   "services.*.calls.*.made": part(
     quantity(share, whatIf("New share of these calls that are made; the rest fail at once")),
     ({ calls }) => calls.map((call) => `services.${call}.made`),
-    (to, names) => [names.join(" > "), madeText(to)],
+    (to, names) => [callId(...names), madeText(to)],
   ),
   "services.*.does.*.share": part(
     quantity(share, whatIf("New share of the requests for which the service runs this feature")),

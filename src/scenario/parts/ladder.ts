@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { withoutOwner } from "../../result/component-id.ts";
 import { type CustomNames, customName, NO_NAMES } from "../schema/custom-names.ts";
 import {
   assumed,
@@ -66,7 +67,7 @@ const also = z
 /** The parts of requests, and those of services with and without the service's name. */
 function partNames({ parts, ofServices }: CustomNames = NO_NAMES): string[] {
   const full = ofServices.map((name) => name.replace(".does.", "/"));
-  return [...new Set([...parts, ...full, ...full.map((name) => name.slice(name.indexOf("/") + 1))])];
+  return [...new Set([...parts, ...full, ...full.map(withoutOwner)])];
 }
 
 /**

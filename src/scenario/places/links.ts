@@ -1,4 +1,5 @@
 import { cross, max } from "d3-array";
+import { memberId } from "../../result/component-id.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import type { Span } from "../../result/span.ts";
 import { instancesOf } from "../databases/instances.ts";
@@ -169,7 +170,7 @@ export function linksOfCarriers(use: PartsInUse): LinkInUse[] {
     const { interconnect } = carriers;
     return (["up", "down"] as const).flatMap((way) => {
       const { bandwidth, buffer } = entry[`${way}link`] ?? carriers[`${way}link`];
-      const common = { name: `${region}/${entry.id}`, bytes: largest[way], logBytes: 0, messageBytes: 0 };
+      const common = { name: memberId(region, entry.id), bytes: largest[way], logBytes: 0, messageBytes: 0 };
       const detour = {
         bandwidth: capacity * interconnect[way],
         buffer: interconnect.buffer,

@@ -1,3 +1,4 @@
+import { isSelfOrMemberOf, memberId } from "../../result/component-id.ts";
 import { nearest } from "../../result/text/nearest.ts";
 import { customNamesOf } from "../schema/custom-names.ts";
 import { childOf, keysOf, nodeAt, nodesIn, type SourceNode } from "./located.ts";
@@ -35,8 +36,8 @@ export function doubtsOnNewNames(before: SourceNode, after: SourceNode, paths: r
 function isUsed(tree: SourceNode, [section, name = "", , kind]: readonly string[]): boolean {
   const isBuiltIn = section === "queues" && !customNamesOf(tree).queues.includes(name);
   if (isBuiltIn || (section === "requests" && nodeAt(tree, ["traffic", name]) !== undefined)) return true;
-  const called = kind === undefined ? name : `${name}/${kind}`;
+  const called = kind === undefined ? name : memberId(name, kind);
   return CALLERS.flatMap((key) => [...nodesIn(childOf(tree, key))]).some(
-    ([node]) => node.kind === "scalar" && `${node.text}/`.startsWith(`${called}/`),
+    ([node]) => node.kind === "scalar" && isSelfOrMemberOf(node.text, called),
   );
 }

@@ -1,5 +1,6 @@
 import { sort } from "d3-array";
 import { z } from "zod";
+import { memberId } from "../../result/component-id.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
 import { nearest } from "../../result/text/nearest.ts";
@@ -161,7 +162,7 @@ export function calledNames({ services, databases }: Pick<CustomNames, "services
     ([name, { reads, writes }]) => [name, [...reads, ...writes]] as const,
   );
   return [...Object.entries(services), ...queries].flatMap(([name, kinds]) =>
-    kinds.length === 0 ? [name] : kinds.map((kind) => `${name}/${kind}`),
+    kinds.length === 0 ? [name] : kinds.map((kind) => memberId(name, kind)),
   );
 }
 

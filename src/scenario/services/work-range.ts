@@ -1,5 +1,6 @@
 import { extent, sum } from "d3-array";
 import type { DistributionSpec } from "../../kernel/distribution.ts";
+import { memberId } from "../../result/component-id.ts";
 import { durationText } from "../../result/number-text.ts";
 import { listText } from "../../result/text/listed.ts";
 import { estimateLoad, type LoadEstimate } from "../flow/flow.ts";
@@ -56,7 +57,7 @@ function endsOf(
   const loads = flow.services.get(name)?.loads ?? [];
   const all = workRange.map(
     (work) =>
-      new Map(Object.entries(work).map(([kind, ms]): [string, number] => [`${name}/${kind}`, ms ?? 0])),
+      new Map(Object.entries(work).map(([kind, ms]): [string, number] => [memberId(name, kind), ms ?? 0])),
   );
   // A time that was changed since the fit is better known.
   const isChanged = loads.some(({ kind, work, workMs }) => {

@@ -1,3 +1,4 @@
+import { memberId, ownerOf } from "../../result/component-id.ts";
 import { type CallGraph, callersIn, traverseCalls } from "../flow/call-graph.ts";
 import { callsOf, operationsOf, type WorkStep } from "../flow/operations.ts";
 import { totalOf } from "../parts/access.ts";
@@ -22,7 +23,7 @@ export function kindsOfWork(
   const kinds = Object.entries(services).flatMap(([service, { does }]) =>
     Array.isArray(does)
       ? [[service, { service, work: does }] as const]
-      : Object.entries(does).map(([kind, work]) => [`${service}/${kind}`, { service, work }] as const),
+      : Object.entries(does).map(([kind, work]) => [memberId(service, kind), { service, work }] as const),
   );
   return new Map(kinds);
 }
@@ -178,7 +179,7 @@ export function uncalledServices(scenario: Scenario): string[] {
 }
 
 /** The service in a call's name: "cards" for "cards/visa". */
-export const serviceOf = (called: string): string => called.split("/")[0] as string;
+export const serviceOf = ownerOf;
 
 /** The items that some work uses, including the work of the services that it calls. */
 export function itemsOfWork(work: readonly WorkStep[], services: ServiceSpecs): string[] {
@@ -208,7 +209,7 @@ export function callsChangeData(
     calls,
   );
   const writes = Object.entries(databases).flatMap(([name, { writes = {} }]) =>
-    Object.keys(writes).map((query) => `${name}/${query}`),
+    Object.keys(writes).map((query) => memberId(name, query)),
   );
   if (writes.some((write) => met.has(write))) return true;
   return [...met]

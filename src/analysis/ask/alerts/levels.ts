@@ -1,4 +1,5 @@
 import { range } from "d3-array";
+import { isMemberNamed, withoutPlace } from "../../../result/component-id.ts";
 import { actsOn, hasTrait } from "../../../result/fault-traits.ts";
 import { scenarioList, scenarioValue } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
@@ -27,7 +28,7 @@ export function partsOf(metric: LevelMetric, result: Result): string[] {
     Math.max(...(parts[part]?.[metric.metric] ?? []).map((value) => value ?? 0));
   const names = Object.keys(parts).filter((part) => parts[part]?.[metric.metric] !== undefined);
   // "wallet" is the sum of the queues "set-00/wallet", "set-01/wallet" ...
-  const isSummed = (part: string) => names.some((sum) => part !== sum && part.endsWith(`/${sum}`));
+  const isSummed = (part: string) => names.some((sum) => part !== sum && isMemberNamed(part, sum));
   return names
     .filter((part) => !isSummed(part))
     .sort((a, b) => highest(b) - highest(a))
@@ -77,7 +78,7 @@ export function whyUnknownLevel(
 /** A number, or the product of some keys of a service, such as "servers*threads"; NaN if a key has no fixed number. */
 function factorOf({ times }: LevelMetric, part: string, result: Result): number {
   if (typeof times === "number") return times;
-  const [service = ""] = part.split(":");
+  const service = withoutPlace(part);
   const numberAt = (key: string) =>
     key === "servers"
       ? fixedServers(service, result)
@@ -89,7 +90,7 @@ function factorOf({ times }: LevelMetric, part: string, result: Result): number 
 function fixedServers(service: string, result: Result): number {
   const { count, scaling } = serversOf(result, service);
   const parts = Object.keys(result.series.parts.services ?? {}).filter(
-    (part) => part.split(":")[0] === service,
+    (part) => withoutPlace(part) === service,
   );
   const isResized = scenarioList(result, "actions").some(
     ({ set, off }) => off !== true && set === `services.${service}.servers`,

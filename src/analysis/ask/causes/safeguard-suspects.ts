@@ -1,4 +1,5 @@
 import { hasLastingOutage } from "../../../findings/run/outage.ts";
+import { callId, withoutPlace } from "../../../result/component-id.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
 import { durationText } from "../../../result/number-text.ts";
@@ -26,12 +27,12 @@ export const safeguardsUnderSuspicion = (scenario: Scenario, result: Result): Su
   ].map(({ name, overrides, sinceMs }) => ({ ...suspectOf(name, overrides), sinceMs }));
 
 const firstMs = ({ timeline }: Result, kind: string, part: string): number | undefined =>
-  timeline.find((event) => event.kind === kind && event.part.split(":")[0] === part)?.atMs;
+  timeline.find((event) => event.kind === kind && withoutPlace(event.part) === part)?.atMs;
 
 const breakers = ({ services = {} }: Scenario, result: Result) =>
   Object.entries(services).flatMap(([from, { calls }]) =>
     Object.keys(calls).flatMap((to) => {
-      const sinceMs = firstMs(result, "breaker", `${from} > ${to}`);
+      const sinceMs = firstMs(result, "breaker", callId(from, to));
       const { stopped = REPORTED_MIN } = result.services?.[to] ?? {};
       const overrides = [`services.${from}.calls.${to}.breaker=null`];
       return sinceMs === undefined || stopped < REPORTED_MIN
@@ -68,7 +69,7 @@ const warmingUp = ({ services = {} }: Scenario, { incidents = [], timeline }: Re
     const sinceMs = [...incidents, ...timeline].find(
       ({ kind, part }) =>
         (kind === "scale" || hasTrait({ kind }, "restarts servers", "stops servers")) &&
-        part.split(":")[0] === name,
+        withoutPlace(part) === name,
     )?.atMs;
     const overrides = [`${serviceKey(name, services[name])}.start.slower=1`];
     return sinceMs === undefined || start.slower <= 1 || start.for === 0

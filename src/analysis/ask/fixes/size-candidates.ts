@@ -1,3 +1,4 @@
+import { placeIn } from "../../../result/component-id.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
 import { type Headroom, hasLittleHeadroom, headroomByPart } from "../../../result/parts/headroom.ts";
 import type { Result } from "../../../result/result.ts";
@@ -107,7 +108,7 @@ function withMaxKept(scenario: Scenario, lever: SizeParameter): SizeParameter {
 /** Servers are added only in the region that lacks them, if that is a single one, and in no place that a fault takes. */
 function whereNeeded(scenario: Scenario, lever: SizeParameter, rooms: readonly Headroom[]): SizeParameter {
   const lacking = rooms.filter((room) => room.load.name === lever.name && hasLittleHeadroom(room));
-  const [region, ...others] = new Set(lacking.map(({ load }) => load.part.split(":")[1]));
+  const [region, ...others] = new Set(lacking.map(({ load }) => placeIn(load.part)));
   const lost = lostPlaces(scenario);
   const narrowed =
     region === undefined || others.length > 0 || lost.includes(region)

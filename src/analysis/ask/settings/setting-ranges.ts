@@ -1,6 +1,7 @@
 import { group, groups, least } from "d3-array";
 import type { AnswerFinding } from "../../../findings/run/answer-text.ts";
 import { hasLastingOutage } from "../../../findings/run/outage.ts";
+import { callId, unqualified } from "../../../result/component-id.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
 import { isClearlyMore } from "../../../result/derived/significance.ts";
 import type { Overrides } from "../../../result/override-path.ts";
@@ -329,12 +330,10 @@ export async function settings(
   }
 
   async function staysClosed({ path }: NumberParameter, { overrides }: Value): Promise<boolean> {
-    const [, from, to] = /^services\.([^.]+)\.calls\.([^.]+)\.breaker\./.exec(path) ?? [];
+    const [, from, to = ""] = /^services\.([^.]+)\.calls\.([^.]+)\.breaker\./.exec(path) ?? [];
     if (from === undefined) return false;
     const { timeline } = await trials.result(overrides);
-    return !timeline.some(
-      ({ kind, part }) => kind === "breaker" && part.split(/[:/]/)[0] === `${from} > ${to}`,
-    );
+    return !timeline.some(({ kind, part }) => kind === "breaker" && unqualified(part) === callId(from, to));
   }
 
   async function valueAt(dial: NumberParameter, factor: number): Promise<Value> {

@@ -2,6 +2,7 @@ import { greatest } from "d3-array";
 import { regionName } from "../../../findings/first-screen/words.ts";
 import type { Demand } from "../../../result/capacity/demand.ts";
 import type { Choice, Order, Purpose } from "../../../result/capacity/order.ts";
+import { nameAndQualifiers } from "../../../result/component-id.ts";
 import { type Headroom, hasNoHeadroom, headroomByPart } from "../../../result/parts/headroom.ts";
 import { conditionsOf } from "../../../result/parts/needs.ts";
 import { wholeIn } from "../../../result/parts/whole.ts";
@@ -152,7 +153,7 @@ export function nextBottleneck(scenario: Scenario, planned: Outcome, grown: read
 /** "service web in Europe", because the order may enlarge the same part in another region. */
 function placedName(result: Result, room: Headroom): string {
   const { kind, part } = room.load;
-  const [campus = "", region = ""] = part.split(/[:/]/);
+  const [campus = "", region = ""] = nameAndQualifiers(part);
   const place = { services: regionName(result, region), clusters: campus }[kind.family];
   const name = partName(result, room);
   return place && scenarioList(result, "regions").length > 1 ? `${name} in ${place}` : name;

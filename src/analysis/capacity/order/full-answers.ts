@@ -1,4 +1,5 @@
 import { isDegraded } from "../../../result/capacity/order.ts";
+import { memberName } from "../../../result/component-id.ts";
 import type { PartLoad } from "../../../result/parts/part-loads.ts";
 import type { Result } from "../../../result/result.ts";
 import { planOfRung } from "../../../scenario/rungs.ts";
@@ -22,8 +23,7 @@ export function takenRungs(scenario: Scenario, result: Result): TakenRung[] {
       const family = { service: "services", queue: "queues", sets: "sets" }[kind];
       return {
         ...rung,
-        watches: (load) =>
-          load.kind.family === family && (kind === "sets" || load.name.split("/").at(-1) === name),
+        watches: (load) => load.kind.family === family && (kind === "sets" || memberName(load.name) === name),
       };
     }),
     ...access.rungs.map(

@@ -1,6 +1,7 @@
 import { greatest } from "d3-array";
 import { LOAD } from "../../../result/capacity/axis.ts";
 import type { Order } from "../../../result/capacity/order.ts";
+import { memberName } from "../../../result/component-id.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import type { Headroom } from "../../../result/parts/headroom.ts";
 import type { PartLoad } from "../../../result/parts/part-loads.ts";
@@ -38,7 +39,7 @@ const workOverrides = (work: readonly NumberParameter[], factor: number): Overri
 function estimateOf(scenario: Scenario, { kind, name }: PartLoad) {
   const { access, logic, services, queues } = estimateLoad(scenario);
   if (kind.family === "clusters") return access;
-  if (kind.family === "queues") return queues.get(name.split("/").at(-1) ?? "");
+  if (kind.family === "queues") return queues.get(memberName(name));
   if (kind.metric === "logicUtilisation") return logic;
   return kind.family === "services" && kind.metric !== "limitUtilisation" ? services.get(name) : undefined;
 }

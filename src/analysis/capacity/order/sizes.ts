@@ -1,5 +1,6 @@
 import { groups, least, max, sum } from "d3-array";
 import { partLabel } from "../../../findings/first-screen/words.ts";
+import { isMemberNamed, memberName, nameAndQualifiers, ownerOf } from "../../../result/component-id.ts";
 import { type Headroom, headroomByPart } from "../../../result/parts/headroom.ts";
 import { withName } from "../../../result/parts/kinds.ts";
 import type { PartLoad } from "../../../result/parts/part-loads.ts";
@@ -70,7 +71,7 @@ export function sizesOf(scenario: Scenario, result: Result): Size[] {
     .map(
       (lever): Size => ({
         ...sizeOfLever(lever),
-        relieves: ({ kind, name }) => kind.family === "queues" && name.split("/").at(-1) === lever.name,
+        relieves: ({ kind, name }) => kind.family === "queues" && memberName(name) === lever.name,
       }),
     );
   return [
@@ -116,7 +117,7 @@ function carrierLinks({ carriers }: Scenario, lever: SizeParameter): Size[] {
           size: { ...lever.size, keys: [key] },
         }),
         relieves: ({ kind, part }) =>
-          kinds.includes(kind) && entries.some(({ id }) => part.endsWith(`/${id}`)),
+          kinds.includes(kind) && entries.some(({ id }) => isMemberNamed(part, id)),
       };
     });
   });
@@ -170,7 +171,7 @@ function accessServers(scenario: Scenario): RegionalSize[] {
       today,
       unit: clusters <= ROUNDING_MAX * today ? clusters : 1,
       places: [{ id, region: id, today }],
-      relieves: ({ kind, part }) => kind.family === "clusters" && campuses.includes(part.split("/")[0] ?? ""),
+      relieves: ({ kind, part }) => kind.family === "clusters" && campuses.includes(ownerOf(part)),
     };
   });
 }
@@ -196,7 +197,7 @@ function serviceServers(
       unit: Math.max(shards.length, campuses.length),
       places: campuses.length > 0 ? campuses : [{ id, region: id, today }],
       relieves: (load) =>
-        isOfService(name, load) && (scenario.regions.length === 1 || load.part.split(/[:/]/)[1] === id),
+        isOfService(name, load) && (scenario.regions.length === 1 || nameAndQualifiers(load.part)[1] === id),
     };
   });
 }

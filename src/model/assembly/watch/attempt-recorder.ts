@@ -1,4 +1,5 @@
 import { range } from "d3-array";
+import { memberId } from "../../../result/component-id.ts";
 import type { Attempts } from "../../../result/schema/attempts.ts";
 import type { CallEnding, RequestSlot, SetStatus } from "../../base/numbers.ts";
 import { History } from "../../databases/history.ts";
@@ -115,7 +116,7 @@ export class AttemptRecorder {
       );
       const history = new History(topology, journals, params.toMs, params.k);
       return topology.instances.map(({ name }, i) => [
-        `${topology.name}/${name}`,
+        memberId(topology.name, name),
         ownLagOf(history, i, timesMs),
       ]);
     });

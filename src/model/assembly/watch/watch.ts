@@ -1,3 +1,4 @@
+import { callId, directionId, memberId, placedId } from "../../../result/component-id.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
 import { activeFaults } from "../../../scenario/names.ts";
 import { BANK } from "../../../scenario/parts/bank.ts";
@@ -233,10 +234,10 @@ function watchWaits(series: PartSeries, edge: RegionEdge, params: WorldParams): 
   const { workers } = edge.journey;
   if (services === undefined || (workers === undefined && !isUnlimited(params))) return;
   const all = workers?.workers.reduce((sum, count) => sum + count, 0) ?? Number.POSITIVE_INFINITY;
-  const inRegion = params.scenario.regions.length === 1 ? "" : `:${edge.name}`;
+  const inRegion = params.scenario.regions.length === 1 ? [] : [edge.name];
   for (const { name, waiting, asking } of services.fromOutside) {
     const waited = counterIncrease(() => waiting.sumMs(0, edge.sim.now) + asking.sumMs(0, edge.sim.now));
-    const record = new PartRecorder(series, "calls", `access > ${name}${inRegion}`);
+    const record = new PartRecorder(series, "calls", placedId(callId("access", name), ...inRegion));
     record.level("threadsShare", (windowMs) => Math.min(1, waited() / (windowMs * all)));
   }
 }
@@ -304,7 +305,7 @@ function watchSet(series: PartSeries, cell: SetCell, idc: IdcDistrict, { k, scen
   if (scenario.client.deadlines.kind === "travel") record.rate("expiredRps", () => cell.expired);
   record.level("rung", () => ladder.highest);
   for (let replica = 0; replica < replicas.replicas; replica++)
-    series.watch("replicas", `${name}/${replica}`, "lagMs", () => replicas.lagOfMs(replica, now()));
+    series.watch("replicas", memberId(name, replica), "lagMs", () => replicas.lagOfMs(replica, now()));
   if (office.books.some(({ refusesWhenFull }) => refusesWhenFull)) {
     const refused = () => office.books.reduce((sum, book) => sum + book.refused, 0);
     record.share("queueFullShare", () => [refused(), cell.refused + cell.entered]);
@@ -342,9 +343,9 @@ function watchLines(series: PartSeries, edge: RegionEdge, params: WorldParams): 
         (use !== USE_TRANSIT || scenario.regions.length > 2),
     );
     way.lines.forEach((line, i) => {
-      watchLine(series, `${way.names[i]}:${edge.name}>${there}`, line, uses, edge, params.k);
+      watchLine(series, directionId(way.names[i], edge.name, there), line, uses, edge, params.k);
     });
-    const from = `${way.route.name}:${edge.name}>${there}`;
+    const from = directionId(way.route.name, edge.name, there);
     series.watch("routes", from, "lineIndex", () => (way.route.current < 0 ? null : way.route.current));
   });
 }

@@ -3,12 +3,13 @@ import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts"
 import { partLabel } from "../../../findings/first-screen/words.ts";
 import { present } from "../../../findings/form/cells.ts";
 import { hits, isDuring, timeAfter } from "../../../findings/form/reactions.ts";
+import { calleeOf } from "../../../result/component-id.ts";
 import type { Result } from "../../../result/result.ts";
 import { mergedSpans } from "../../../result/span.ts";
 import { msg } from "../../../result/text/message.ts";
 import { barLanes, combined, extentOf, levelsOf, spanOf, wholeRun, withScale } from "../columns.ts";
 import type { Label, Lane, StripSource } from "../strip.ts";
-import { calleeOf, eventsByCallee } from "./callees.ts";
+import { eventsByCallee } from "./callees.ts";
 import { isNotable, slowestOf, startsOf, timesFact } from "./reaction.ts";
 
 const LANE_PX = 44;

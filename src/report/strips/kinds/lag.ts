@@ -7,6 +7,7 @@ import { harmsOf } from "../../../findings/form/impact.ts";
 import { hasReplicaFault, hits, queueLagMetric, queueLagOf } from "../../../findings/form/reactions.ts";
 import { count } from "../../../findings/run/count-text.ts";
 import { harmAtTimeOf } from "../../../findings/run/impact-at-time.ts";
+import { isMemberOf } from "../../../result/component-id.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
 import { budgetFigure } from "../../../result/figures/budget-figures.ts";
@@ -117,7 +118,7 @@ function replicaLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
   const { replicas = {} } = result.series.parts;
   const crashes = faultsWith(result, faults, (one) => hasTrait(one, "stops replica"));
   const databaseOf = (part: string) =>
-    Object.keys(result.databases ?? {}).find((name) => part.startsWith(`${name}/`));
+    Object.keys(result.databases ?? {}).find((name) => isMemberOf(part, name));
   // The budget `lag` counts replicas that are down, too, and the chart must show what missed it.
   const isLagMissed = result.goals?.some(
     (goal) => goal.isKept === false && figureOfGoal(result, goal) === "lag",

@@ -3,6 +3,7 @@ import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts"
 import { partLabel, regionName } from "../../../findings/first-screen/words.ts";
 import { percent } from "../../../findings/form/cells.ts";
 import { reroutingOf } from "../../../findings/form/reactions.ts";
+import { directionId, hasDirection, parseDirection } from "../../../result/component-id.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
 import { bandwidthText } from "../../../result/number-text.ts";
 import { scenarioList, textMember } from "../../../result/resolved.ts";
@@ -38,11 +39,7 @@ const BUSY_MIN = 0.01;
 /** A shorter wait may be only the time to detect the repair and to switch. */
 const HOLD_DOWN_MIN_MS = 5000;
 
-/** "sz-sh:sz>sh" has the name "sz-sh", and leads from "sz" to "sh". */
-function endsOf({ id }: Route) {
-  const [, name = id, from = "", to = ""] = /^(.+):([^:>]+)>([^:>]+)$/.exec(id) ?? [];
-  return { name, from, to };
-}
+const endsOf = ({ id }: Route) => parseDirection(id) ?? { name: id, from: "", to: "" };
 
 /** A strip for each route on which a line in use failed, or that switched to a backup. It shows one direction. */
 export const routeStrips: StripSource = (result, faults) =>
@@ -131,10 +128,10 @@ function pathsOf(result: Result, route: Route): Path[] {
     .map((region) => textMember(region, "id"))
     .map((id) => ({
       name: `via ${id}`,
-      part: recorded.find((part) => part.endsWith(`:${from}>${id}`)) ?? "",
+      part: recorded.find((part) => hasDirection(part, from, id)) ?? "",
     }));
   return [
-    ...linesOf(result, route).map((name) => ({ name, part: `${name}:${from}>${to}` })),
+    ...linesOf(result, route).map((name) => ({ name, part: directionId(name, from, to) })),
     ...detours.filter(({ name }) => route.switches.some((one) => one.to === name)),
   ];
 }

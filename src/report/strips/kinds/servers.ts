@@ -4,6 +4,7 @@ import { partLabel } from "../../../findings/first-screen/words.ts";
 import { lasting, present } from "../../../findings/form/cells.ts";
 import { incidentsOf, isDuring, timeAfter } from "../../../findings/form/reactions.ts";
 import { count, inNumber } from "../../../findings/run/count-text.ts";
+import { calleeOf, placeIn } from "../../../result/component-id.ts";
 import { hasTrait, takesCampuses } from "../../../result/fault-traits.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import { constant, msg, type SourcedNumber, sumAt } from "../../../result/text/message.ts";
@@ -19,7 +20,7 @@ import {
   withScale,
 } from "../columns.ts";
 import type { Label, Lane, StripSource } from "../strip.ts";
-import { calleeOf, eventsByCallee } from "./callees.ts";
+import { eventsByCallee } from "./callees.ts";
 import { faultsWith, gapsOf, isNotable, type Reaction, slowestOf, startsOf, timesFact } from "./reaction.ts";
 
 const LANE_PX = 52;
@@ -95,7 +96,7 @@ const partsOf = ({ series }: Result, name: string): string[] =>
 /** Whether as many servers as a fault hit were out of use in its last whole window. */
 function endsOutOfUse(result: Result, name: string, fault: FaultGroup): boolean {
   const parts = partsOf(result, name);
-  const regions = new Set(parts.map((part) => part.split(":")[1])).size;
+  const regions = new Set(parts.map(placeIn)).size;
   const { value: out = 0 } =
     levelsOf(result, summed(result, "services", parts, "serversLeftOut")).findLast(({ toMs }) =>
       isDuring(fault, toMs),

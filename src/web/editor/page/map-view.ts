@@ -12,6 +12,7 @@ import {
 import { excerptOf, type RatedPart } from "../../../report/map/excerpt.ts";
 import type { SystemParts } from "../../../report/map/parts.ts";
 import type { Box, Point } from "../../../report/map/shapes.ts";
+import { mapId } from "../../../result/component-id.ts";
 import { escaped } from "../../../result/text/escaped.ts";
 import { html, isPhone, nothing, render, repeat, svg } from "./dom.ts";
 import { buttonTemplate, elementTemplate, idOf } from "./map-template.ts";
@@ -246,7 +247,7 @@ export class MapView {
       )
         this.acts.connect(
           from.part.id,
-          to.part.kind === "replica" ? `databases/${to.part.name}` : to.part.id,
+          to.part.kind === "replica" ? mapId("databases", to.part.name) : to.part.id,
         );
     };
     const { signal } = pressed;

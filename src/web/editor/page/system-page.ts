@@ -1,4 +1,5 @@
 import { withPlaces } from "../../../report/map/system.ts";
+import { callId, isMemberOf, splitCall } from "../../../result/component-id.ts";
 import type { Path } from "../../../scenario/edit/edited-text.ts";
 import type { GivenFiles, TextProblem } from "../messages.ts";
 import { timelineBars } from "../timeline.ts";
@@ -131,7 +132,7 @@ export class SystemPage implements EditingPage {
 
   goWithout(part: string): void {
     const callers = [...this.draft.system.links.values()].flatMap(({ from, to }) =>
-      from.startsWith("services/") && partPath(to)[1] === part ? [partPath(from)[1]] : [],
+      isMemberOf(from, "services") && partPath(to)[1] === part ? [partPath(from)[1]] : [],
     );
     if (callers.length === 0) this.say(`No service calls ${part}.`);
     else this.change((file) => goWithout(file, callers, part));
@@ -157,10 +158,7 @@ export class SystemPage implements EditingPage {
   /** A press on the map enters a typed name, so the pressed part or arrow may have another id when it is released. */
   private presentId(id: string): string {
     if (this.panelOf(this.former) !== undefined) return id;
-    return id
-      .split(" > ")
-      .map((end) => (end === this.former ? (this.chosen ?? end) : end))
-      .join(" > ");
+    return callId(...splitCall(id).map((end) => (end === this.former ? (this.chosen ?? end) : end)));
   }
 
   private pathOfBar(place: number): Path | undefined {

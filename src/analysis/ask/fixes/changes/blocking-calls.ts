@@ -1,4 +1,5 @@
 import { group, max } from "d3-array";
+import { callId } from "../../../../result/component-id.ts";
 import { REPORTED_SHARE_MIN } from "../../../../result/derived/loss-windows.ts";
 import { hasTrait } from "../../../../result/fault-traits.ts";
 import type { Result } from "../../../../result/result.ts";
@@ -73,7 +74,7 @@ export function shortTimeouts(scenario: Scenario, result: Result) {
       const isOnlyRetried = isBusy && retries > 0 && load < LOAD_MAX && partsHit(scenario).size === 0;
       const neededMs = twoDigits(enoughFor(scenario, to) / (isOnlyRetried ? 1 - load : 1));
       const enoughMs = withinPatience(scenario, neededMs, timeout);
-      const failed = maxAt(result, "series", "parts", "calls", `${from} > ${to}`, "failShare").value;
+      const failed = maxAt(result, "series", "parts", "calls", callId(from, to), "failShare").value;
       const isOverloaded = isBusy && !isOnlyRetried;
       return timeout === undefined || timeout >= enoughMs || isOverloaded || failed <= REPORTED_SHARE_MIN
         ? []
@@ -119,7 +120,7 @@ export function blockingCalls(scenario: Scenario, result: Result): BlockingCalls
   const hit = partsToSpare(scenario, result);
   const all = Object.entries(services).flatMap(([from, service]) =>
     callsForRequests(scenario, from).map((to) => {
-      const blocked = maxAt(result, "series", "parts", "calls", `${from} > ${to}`, "threadsShare").value;
+      const blocked = maxAt(result, "series", "parts", "calls", callId(from, to), "threadsShare").value;
       return { from, to, terms: service.calls[to], blocked };
     }),
   );

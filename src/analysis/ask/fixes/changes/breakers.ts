@@ -1,3 +1,4 @@
+import { callId } from "../../../../result/component-id.ts";
 import { durationText, percentText } from "../../../../result/number-text.ts";
 import type { Result } from "../../../../result/result.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
@@ -30,7 +31,7 @@ export function breakerChanges({ services = {} }: Scenario, { timeline }: Result
       return terms === undefined ? [] : [{ from, to, key, terms }];
     }),
   );
-  const opened = all.filter(({ from, to }) => timeline.some(({ part }) => part === `${from} > ${to}`));
+  const opened = all.filter(({ from, to }) => timeline.some(({ part }) => part === callId(from, to)));
   return [
     ...opened.flatMap((breaker) =>
       (services[breaker.to]?.shards ?? 1) !== 1 ? perShard(breaker, shardNoun(services[breaker.to])) : [],

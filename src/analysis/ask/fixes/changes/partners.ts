@@ -1,4 +1,5 @@
 import { max, sum } from "d3-array";
+import { isCallTo } from "../../../../result/component-id.ts";
 import { countText, durationText, wholeText } from "../../../../result/number-text.ts";
 import { roundedUp } from "../../../../result/parts/needs.ts";
 import type { Result } from "../../../../result/result.ts";
@@ -93,7 +94,7 @@ export function standbyLimits(scenario: Scenario, result: Result): SettingChange
   const hit = [...partsHit(scenario)];
   const peakOf = (to: string) =>
     sum(Object.entries(result.series.parts.calls ?? {}), ([call, { callsRps = [] }]) =>
-      call.endsWith(` > ${to}`) ? max(callsRps, Number) : 0,
+      isCallTo(call, to) ? max(callsRps, Number) : 0,
     );
   const full = partsWithoutHeadroom(result, "partners");
   return [...new Set(hit.flatMap((part) => standbysOf(scenario, part)))].flatMap((name): SettingChange[] => {

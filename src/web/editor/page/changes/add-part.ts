@@ -1,4 +1,5 @@
 import type { SystemParts } from "../../../../report/map/parts.ts";
+import { isMemberOf, mapId, memberId } from "../../../../result/component-id.ts";
 import { isJsonRecord } from "../../../../result/resolved.ts";
 import type { EditedText } from "../../../../scenario/edit/edited-text.ts";
 import { BLUEPRINTS, NEW_CACHE, NEW_NAMES, NEW_RATE, type NewPart, SECTION_OF } from "./blueprints.ts";
@@ -48,7 +49,7 @@ function ownWork(file: EditedText, service: string, request: string): string {
   if (first === undefined) return service;
   if (file.value([...path, request]) === undefined)
     file.set([...path, request], file.value([...path, first]));
-  return `${service}/${request}`;
+  return memberId(service, request);
 }
 
 /** The first service answers all users that there are, and uses all other parts, in whatever order people add them. */
@@ -72,7 +73,7 @@ export function homeOf({ parts, links }: SystemParts, chosen: string | undefined
     link === undefined
       ? all.flatMap(({ from, to }) => (to === chosen ? [from] : from === chosen ? [to] : []))
       : [link.from, link.to];
-  const called = all.filter(({ from }) => from.startsWith("requests/")).map(({ to }) => to);
+  const called = all.filter(({ from }) => isMemberOf(from, "requests")).map(({ to }) => to);
   const id = [chosen ?? "", ...near, ...called, ...parts.keys()].find(
     (part) => parts.get(part)?.kind === "service",
   );
@@ -86,7 +87,9 @@ export function callToCache(
   home: string,
   chosen: string | undefined,
 ): PartPath {
-  const own = [...links.values()].filter(({ kind, from }) => kind === "call" && from === `services/${home}`);
+  const own = [...links.values()].filter(
+    ({ kind, from }) => kind === "call" && from === mapId("services", home),
+  );
   const call =
     own.find(({ id, to }) => id === chosen || to === chosen) ??
     own.find(({ to }) => parts.get(to)?.kind === "database");

@@ -1,3 +1,4 @@
+import { memberId, ownerOf, segmentsOf, withoutOwner } from "../../../../result/component-id.ts";
 import { isJsonRecord, type JsonRecord } from "../../../../result/resolved.ts";
 import type { EditedText, Path } from "../../../../scenario/edit/edited-text.ts";
 import { perSecond } from "../fields/typed-values.ts";
@@ -6,10 +7,7 @@ import { DATABASE_CALL } from "./blueprints.ts";
 /** A part's section and name: `["services", "shop"]`. */
 export type PartPath = readonly [section: string, name: string];
 
-export const partPath = (id: string): PartPath => {
-  const slash = id.indexOf("/");
-  return [id.slice(0, slash), id.slice(slash + 1)];
-};
+export const partPath = (id: string): PartPath => [ownerOf(id), withoutOwner(id)];
 
 /** Work without any call, which only says that a request takes time. */
 const PLACEHOLDER = { logic: "1ms" };
@@ -31,14 +29,14 @@ export function stepsIn(value: unknown, path: Path): { step: JsonRecord; path: P
 
 /** The part that a step calls, or the queue that it fills. */
 export const targetOf = ({ call, publish }: JsonRecord): string | undefined =>
-  call === undefined && publish === undefined ? undefined : String(call ?? publish).split("/")[0];
+  call === undefined && publish === undefined ? undefined : ownerOf(String(call ?? publish));
 
 export const hasCall = (value: unknown, target: string): boolean =>
   stepsIn(value, []).some(({ step }) => targetOf(step) === target);
 
 /** Whether a step writes to one of the `databases`. */
 export function isWrite(file: EditedText, { call }: JsonRecord): boolean {
-  const [database = "", query = ""] = String(call).split("/");
+  const [database = "", query = ""] = segmentsOf(String(call));
   return file.keys("databases", database, "writes").includes(query);
 }
 
@@ -66,7 +64,7 @@ function addCall(file: EditedText, path: Path, from: PartPath, to: PartPath): vo
 function workFor(file: EditedText, [section, service]: PartPath, caller: string): string {
   const kinds = ["does", "reads", "writes"].flatMap((key) => file.keys(section, service, key));
   const [first] = kinds;
-  return first === undefined ? service : `${service}/${kinds.includes(caller) ? caller : first}`;
+  return first === undefined ? service : memberId(service, kinds.includes(caller) ? caller : first);
 }
 
 /** Removes all calls from one part to another. */
@@ -202,5 +200,5 @@ export function removeCache(file: EditedText, service: string, target: string): 
 function callWork(file: EditedText, request: string, service: string): void {
   const path = ["requests", request, "does"];
   for (const { step, path: at } of stepsIn(file.value(path), path))
-    if (step.call === service) file.set([...at, "call"], `${service}/${request}`);
+    if (step.call === service) file.set([...at, "call"], memberId(service, request));
 }

@@ -1,4 +1,5 @@
 import { least } from "d3-array";
+import { memberId } from "../../../../result/component-id.ts";
 import { isJsonRecord, type JsonRecord } from "../../../../result/resolved.ts";
 import { type EditedText, memberOf, type Path } from "../../../../scenario/edit/edited-text.ts";
 import { InputError } from "../../../../scenario/input-error.ts";
@@ -25,7 +26,7 @@ export function setWrites(
       ? worksOf(file, ["services", service])
       : [ownWork(file, service, database, request)];
   const [query] = file.keys("databases", database, writes ? "writes" : "reads");
-  const step = { call: `${database}/${query}` };
+  const step = { call: memberId(database, String(query)) };
   for (const work of works.filter((path) => hasCall(file.value(path), database))) {
     const queries = queriesIn(file, work, database);
     const written = queries.filter((one) => isWrite(file, one.step));
@@ -59,7 +60,8 @@ function makeDatabase(file: EditedText, name: string, { regions }: Scenario): vo
   file.remove(["services", name]);
   file.set(["databases", name], { primary, ...machine, reads, writes });
   for (const { step, path } of stepsIn(file.value(), []))
-    for (const key of ["call", "calls"]) if (step[key] === name) file.set([...path, key], `${name}/read`);
+    for (const key of ["call", "calls"])
+      if (step[key] === name) file.set([...path, key], memberId(name, "read"));
   for (const service of file.keys("services")) addFirstWrite(file, service, name);
 }
 

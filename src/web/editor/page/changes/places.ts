@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import { mapId } from "../../../../result/component-id.ts";
 import { type EditedText, memberOf, type Path } from "../../../../scenario/edit/edited-text.ts";
 import { InputError } from "../../../../scenario/input-error.ts";
 import { idcIds } from "../../../../scenario/names.ts";
@@ -61,7 +62,7 @@ export function addRegion(file: EditedText, draft: ValidDraft, id: string): void
     file.set(["sets", "count"], regions.length + 1);
   for (const name of file.keys("services")) {
     if (scenario.services?.[name]?.shards === "sets") continue;
-    const isDatabase = system.parts.get(`services/${name}`)?.kind === "database";
+    const isDatabase = system.parts.get(mapId("services", name))?.kind === "database";
     setServers(
       file,
       scenario,

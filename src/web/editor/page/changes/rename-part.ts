@@ -1,3 +1,4 @@
+import { isMemberNamed, isSelfOrMemberOf } from "../../../../result/component-id.ts";
 import type { EditedText, Path } from "../../../../scenario/edit/edited-text.ts";
 import type { PartPath } from "./calls.ts";
 
@@ -23,9 +24,9 @@ export const NAMING = [
 export function renamePart(file: EditedText, [section, name]: PartPath, next: string): void {
   const isRequest = section === "requests";
   const renamed = (word: string): string => {
-    if (word === name || word.startsWith(`${name}/`)) return next + word.slice(name.length);
+    if (isSelfOrMemberOf(word, name)) return next + word.slice(name.length);
     // A service's work for one kind of request has the request's name.
-    return isRequest && word.endsWith(`/${name}`) ? word.slice(0, -name.length) + next : word;
+    return isRequest && isMemberNamed(word, name) ? word.slice(0, -name.length) + next : word;
   };
   const isOwnKey = ([top, second, third, fourth, ...rest]: Path): boolean => {
     const isSection = top === section || top === "words" || (isRequest && top === "traffic");

@@ -1,3 +1,4 @@
+import { callId, isMemberOf, isSelfOrMemberOf, mapId } from "../../../../result/component-id.ts";
 import { idcIds } from "../../../../scenario/names.ts";
 import { hasOnlyCustomRequests } from "../../../../scenario/steps.ts";
 import { addCache, addPart, callToCache, homeOf } from "../changes/add-part.ts";
@@ -26,7 +27,7 @@ function newPart(kind: NewPart, { file, system }: ValidDraft, chosen: string | u
       ? freeName(file, NEW_NAMES.service)
       : undefined;
   return {
-    opens: `${SECTION_OF[kind]}/${name}`,
+    opens: mapId(SECTION_OF[kind], name),
     asksName: true,
     edit(file) {
       if (first !== undefined) addPart(file, "service", first, undefined);
@@ -38,7 +39,12 @@ function newPart(kind: NewPart, { file, system }: ValidDraft, chosen: string | u
 export function newReplica(draft: ValidDraft, database: string): Action {
   const isService = draft.file.value(["services", database]) !== undefined;
   return {
-    opens: `databases/${database}/replicas/${draft.file.items("databases", database, "replicas").length}`,
+    opens: mapId(
+      "databases",
+      database,
+      "replicas",
+      draft.file.items("databases", database, "replicas").length,
+    ),
     edit: (file) => addReplica(file, draft.scenario, database),
     note: isService
       ? `The calls to ${database} are now reads, and the rarest request type also writes. Click the database to change that.`
@@ -48,9 +54,9 @@ export function newReplica(draft: ValidDraft, database: string): Action {
 
 function replicaOfChosen(draft: ValidDraft, chosen = ""): Action {
   const databases = [...draft.system.parts.values()].filter(
-    ({ id, kind }) => kind === "database" && /^(?:services|databases)\//.test(id),
+    ({ id, kind }) => kind === "database" && (isMemberOf(id, "services") || isMemberOf(id, "databases")),
   );
-  const database = databases.find(({ id }) => `${chosen}/`.startsWith(`${id}/`)) ?? databases[0];
+  const database = databases.find(({ id }) => isSelfOrMemberOf(chosen, id)) ?? databases[0];
   return database === undefined ? { note: "First add a database." } : newReplica(draft, database.name);
 }
 
@@ -58,7 +64,7 @@ function newCache({ file, system }: ValidDraft, chosen: string | undefined): Act
   const home = homeOf(system, chosen);
   if (home === undefined) return { note: "First add a service." };
   const to = callToCache(file, system, home, chosen);
-  return { opens: `services/${home} > ${to.join("/")}`, edit: (file) => addCache(file, home, to) };
+  return { opens: callId(mapId("services", home), mapId(...to)), edit: (file) => addCache(file, home, to) };
 }
 
 export function newZone(draft: ValidDraft, region: number): Action {
@@ -67,7 +73,7 @@ export function newZone(draft: ValidDraft, region: number): Action {
   while (idcIds(draft.scenario).includes(`${id}-${number}`)) number++;
   const zone = `${id}-${number}`;
   return {
-    opens: `campuses/${zone}`,
+    opens: mapId("campuses", zone),
     asksName: true,
     edit(file) {
       writePlaces(file, draft);
@@ -79,14 +85,14 @@ export function newZone(draft: ValidDraft, region: number): Action {
 function zoneOfChosen(draft: ValidDraft, chosen: string | undefined): Action {
   const region = draft.scenario.regions.findIndex(
     ({ id, campuses }) =>
-      chosen === `regions/${id}` || campuses.some((zone) => chosen === `campuses/${zone}`),
+      chosen === mapId("regions", id) || campuses.some((zone) => chosen === mapId("campuses", zone)),
   );
   return newZone(draft, Math.max(0, region));
 }
 
 function newRegion(draft: ValidDraft): Action {
   const id = unusedName(["region", ...draft.scenario.regions.map((region) => region.id)], "region");
-  return { opens: `regions/${id}`, asksName: true, edit: (file) => addRegion(file, draft, id) };
+  return { opens: mapId("regions", id), asksName: true, edit: (file) => addRegion(file, draft, id) };
 }
 
 const part = (kind: NewPart, label: string, hint: string): Addition => ({

@@ -1,3 +1,4 @@
+import { callId, mapId } from "../../../../result/component-id.ts";
 import { InputError } from "../../../../scenario/input-error.ts";
 import { addCache } from "../changes/add-part.ts";
 import { DATABASE_CALL, NEW_CACHE } from "../changes/blueprints.ts";
@@ -39,7 +40,7 @@ export const connection = ({ system }: ValidDraft, from: string, to: string): Ac
       [caller, called].some((part) => file.value(part) === undefined)
     )
       throw new InputError("Arrows lead from users, services and queues to the components that they call.");
-    if (system.links.has(`${from} > ${to}`)) throw new InputError("These components are already connected.");
+    if (system.links.has(callId(from, to))) throw new InputError("These components are already connected.");
     connect(file, caller, called);
     if (caller[0] === "services" && file.keys(...called, "writes").length > 0)
       addFirstWrite(file, caller[1], called[1]);
@@ -48,11 +49,11 @@ export const connection = ({ system }: ValidDraft, from: string, to: string): Ac
 
 /** The calls of a part, and a menu that adds one. */
 export function callsSection(draft: ValidDraft, path: PartPath): Section {
-  const id = path.join("/");
+  const id = mapId(...path);
   const { file, system } = draft;
   const others = (TARGETS[path[0]] ?? [])
-    .flatMap((section) => file.keys(section).map((name) => ({ name, to: `${section}/${name}` })))
-    .filter(({ to }) => to !== id && system.parts.has(to) && !system.links.has(`${id} > ${to}`));
+    .flatMap((section) => file.keys(section).map((name) => ({ name, to: mapId(section, name) })))
+    .filter(({ to }) => to !== id && system.parts.has(to) && !system.links.has(callId(id, to)));
   const menu: Field = {
     label: "New call to",
     value: "",
@@ -72,7 +73,9 @@ export function needsSections(draft: ValidDraft, to: PartPath, only?: string): S
   const { file, system } = draft;
   const callers = file
     .keys("services")
-    .filter((name) => name === (only ?? name) && system.links.has(`services/${name} > ${to.join("/")}`));
+    .filter(
+      (name) => name === (only ?? name) && system.links.has(callId(mapId("services", name), mapId(...to))),
+    );
   return callers.flatMap((service) => [
     {
       title: `${service} needs it for`,

@@ -1,3 +1,4 @@
+import { mapId } from "../../../../result/component-id.ts";
 import { idcIds } from "../../../../scenario/names.ts";
 import { BLUEPRINTS, NEW_FAILOVER } from "../changes/blueprints.ts";
 import { removeReplica } from "../changes/databases.ts";
@@ -29,7 +30,7 @@ export function databasePanel(draft: ValidDraft, name: string): Panel | undefine
   const { primary = idcIds(draft.scenario)[0], replicas } = database;
   const ofReplicas = replicas.map((replica, i) => ({
     label: `Replica ${i + 1} in ${replica.in}`,
-    opens: `databases/${name}/replicas/${i}`,
+    opens: mapId("databases", name, "replicas", i),
   }));
   return {
     ...namedPart(draft, path, "Database"),
@@ -89,7 +90,7 @@ export function replicaPanel(draft: ValidDraft, name: string, index: number): Pa
       {
         title: "Database",
         fields: failoverFields(draft, name),
-        buttons: [{ label: "Other settings of the database", opens: `databases/${name}` }],
+        buttons: [{ label: "Other settings of the database", opens: mapId("databases", name) }],
       },
     ],
   };

@@ -1,6 +1,7 @@
 import { groups } from "d3-array";
 import { busiestMs } from "../../../../analysis/experiment/peaks.ts";
 import { BUILT_IN_DATABASE } from "../../../../report/map/parts.ts";
+import { mapId } from "../../../../result/component-id.ts";
 import type { Path } from "../../../../scenario/edit/edited-text.ts";
 import { allFailures, faultsAt } from "../../../../scenario/failures/catalogue.ts";
 import { InputError } from "../../../../scenario/input-error.ts";
@@ -36,7 +37,7 @@ export function breakSections({ scenario }: ValidDraft, id: string, chosen: Chos
   const time = timeOf(scenario, chosen);
   const at = clockOf(scenario).text(time.atMs);
   const length = duration.print(time.lengthMs);
-  const owner = id === BUILT_IN_DATABASE ? `sets/${setNames(scenario)[0]}` : id;
+  const owner = id === BUILT_IN_DATABASE ? mapId("sets", setNames(scenario)[0] ?? "") : id;
   const failures = allFailures(scenario).filter(
     // The first shard stands for the others, which would fill the panel.
     (failure) => failure.owner === owner && !failure.isLaterShard,

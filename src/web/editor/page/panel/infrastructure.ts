@@ -1,3 +1,4 @@
+import { mapId } from "../../../../result/component-id.ts";
 import { setNames } from "../../../../scenario/names.ts";
 import { partsInUse } from "../../../../scenario/tested/parts-in-use.ts";
 import type { ValidDraft } from "../draft.ts";
@@ -15,10 +16,10 @@ export function systemPanel(draft: ValidDraft): Panel {
   const showsSets = worksInSets || draft.file.value(["sets"]) !== undefined;
   const sizes = [...fieldsAt(draft, ["sets"], SIZE_OF_SETS), ...accessServers(draft)];
   const parts = [
-    ...scenario.regions.map(({ id, name }) => ({ label: `Region ${name}`, opens: `regions/${id}` })),
+    ...scenario.regions.map(({ id, name }) => ({ label: `Region ${name}`, opens: mapId("regions", id) })),
     { label: "Access servers", opens: "access" },
     ...(showsSets ? [{ label: "All sets", opens: "sets" }] : []),
-    ...[...queues].map((name) => ({ label: `Queue ${name}`, opens: `queues/${name}` })),
+    ...[...queues].map((name) => ({ label: `Queue ${name}`, opens: mapId("queues", name) })),
   ];
   return {
     name: scenario.name,

@@ -1,3 +1,4 @@
+import { isCallId, segmentsOf } from "../../../../result/component-id.ts";
 import type { ValidDraft } from "../draft.ts";
 import type { ChosenTime } from "../fields/controls.ts";
 import { goalPanel, goalsPanel } from "./budgets.ts";
@@ -31,8 +32,8 @@ const PANELS: Readonly<Record<string, (draft: ValidDraft, ...names: string[]) =>
 
 /** The panel of a part, a call, a goal or a fault; undefined if the file has nothing with this id. */
 export function panelOf(draft: ValidDraft, id: string, next: ChosenTime = {}): Panel | undefined {
-  const [section = "", ...names] = id.split("/");
-  const panel = id.includes(" > ") ? callPanel(draft, id) : PANELS[section]?.(draft, ...names);
+  const [section = "", ...names] = segmentsOf(id);
+  const panel = isCallId(id) ? callPanel(draft, id) : PANELS[section]?.(draft, ...names);
   if (panel === undefined) return undefined;
   const breaks = breakSections(draft, id, next);
   const sections = [...breaks, ...panel.sections, ...(section === "budgets" ? [] : [faultList(draft)])]

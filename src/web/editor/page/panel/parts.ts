@@ -1,3 +1,4 @@
+import { mapId } from "../../../../result/component-id.ts";
 import { isJsonRecord } from "../../../../result/resolved.ts";
 import type { Path } from "../../../../scenario/edit/edited-text.ts";
 import { InputError } from "../../../../scenario/input-error.ts";
@@ -36,7 +37,7 @@ export function namedPart(draft: ValidDraft, path: PartPath, kind: string): Omit
       if (id !== name && freeName(draft.file, id) !== id)
         throw new InputError(`Another component is called ${id}.`);
       return {
-        opens: `${section}/${id}`,
+        opens: mapId(section, id),
         edit(file) {
           renamePart(file, path, id);
           writeKey(file, draft, wordOf(id), typed === id && wordOf(id).at(-1) === id ? undefined : typed);
@@ -80,7 +81,7 @@ export function servicePanel(draft: ValidDraft, name: string): Panel | undefined
   const path = ["services", name] as const;
   const { file, scenario, system } = draft;
   if (file.value(path) === undefined) return undefined;
-  const isDatabase = system.parts.get(path.join("/"))?.kind === "database";
+  const isDatabase = system.parts.get(mapId(...path))?.kind === "database";
   const serversIn = (place: string) => serversField(draft, name, place, `Servers in ${place}`);
   const isPlaced = scenario.regions.length > 1 || isJsonRecord(file.value([...path, "servers"]));
   const limits = isDatabase

@@ -1,3 +1,4 @@
+import { mapId } from "../../../../result/component-id.ts";
 import type { Path } from "../../../../scenario/edit/edited-text.ts";
 import { InputError } from "../../../../scenario/input-error.ts";
 import { share } from "../../../../scenario/units/unit.ts";
@@ -30,7 +31,7 @@ function renaming(
   return (typed): Action => {
     const id = isInherited ? old : identifierOf(typed, "place");
     return {
-      opens: `${kind}/${id}`,
+      opens: mapId(kind, id),
       edit(file) {
         writePlaces(file, draft);
         if (id !== old && freeName(file, id) !== id)
@@ -69,7 +70,7 @@ export function regionPanel(draft: ValidDraft, id: string): Panel | undefined {
       guess: NEW_FAILOVER.users,
     }),
   ];
-  const zones = region.campuses.map((zone) => ({ label: zone, opens: `campuses/${zone}` }));
+  const zones = region.campuses.map((zone) => ({ label: zone, opens: mapId("campuses", zone) }));
   return {
     name: region.name,
     kind: "Region",
@@ -87,7 +88,7 @@ export function regionPanel(draft: ValidDraft, id: string): Panel | undefined {
         title: "Lines",
         buttons: lines
           .filter(({ between }) => between.includes(id))
-          .map((line) => ({ label: line.id, opens: `lines/${line.id}` })),
+          .map((line) => ({ label: line.id, opens: mapId("lines", line.id) })),
       },
     ],
   };
@@ -111,7 +112,7 @@ export function zonePanel(draft: ValidDraft, id: string): Panel | undefined {
         title: "All data centres",
         fields: fieldsAt(draft, ["network"], { campusDelay: "Delay between two data centres" }),
       },
-      { title: "Region", buttons: [{ label: region.name, opens: `regions/${region.id}` }] },
+      { title: "Region", buttons: [{ label: region.name, opens: mapId("regions", region.id) }] },
     ],
   };
 }
@@ -127,7 +128,7 @@ export function linePanel(draft: ValidDraft, id: string): Panel | undefined {
   const backupId = freeName(draft.file, `${line.between.join("-")}-backup${count > 1 ? count : ""}`);
   const backup: Button = {
     label: "Add a backup line",
-    opens: `lines/${backupId}`,
+    opens: mapId("lines", backupId),
     edit(file) {
       writePlaces(file, draft);
       addLine(file, backupId, line.between);

@@ -1,4 +1,5 @@
 import { wholePercentText } from "../../../../report/map/figures.ts";
+import { hasOwner, hasPlace, isCallFrom } from "../../../../result/component-id.ts";
 import { countText, durationText, rateText } from "../../../../result/number-text.ts";
 import type { Result } from "../../../../result/result.ts";
 import { stepsOf } from "../../../../result/steps.ts";
@@ -80,13 +81,13 @@ export function dashboardsAt(result: Result, nowMs: number): Dashboard[] {
   const ofParts = WATCHED.flatMap(({ family, metrics, isLong = false }) =>
     Object.entries(parts[family] ?? {}).flatMap(([name, series]): Dashboard[] => {
       // A queue has a row for each set, too, and the access servers call all services.
-      if (name.includes("/") || name.startsWith("access > ")) return [];
+      if (hasOwner(name) || isCallFrom(name, "access")) return [];
       const curves = metrics.flatMap(({ name: metric, label, print, bad }) => {
         const values = series[metric]?.slice(0, measured);
         return values === undefined ? [] : [curve(label, values, print, bad)];
       });
       // Each region has a row, too: "photos:sh".
-      return (isLong || name.includes(":")) && !curves.some(({ isBad }) => isBad) ? [] : [{ name, curves }];
+      return (isLong || hasPlace(name)) && !curves.some(({ isBad }) => isBad) ? [] : [{ name, curves }];
     }),
   );
   return [...requestsAt(result, nowMs), ...ofParts];
