@@ -22,7 +22,9 @@ test("a run does not end before all shakes that are on their way have been handl
   await advance(world, {});
   whole.runUntil(whole.params.endMs);
   expect(world.nowMs).toBeLessThan(whole.nowMs);
-  expect(world.edges.map(({ shake }) => shake?.taken)).toEqual(whole.edges.map(({ shake }) => shake?.taken));
+  expect(world.edges.map(({ shakes }) => shakes?.taken)).toEqual(
+    whole.edges.map(({ shakes }) => shakes?.taken),
+  );
 });
 
 test("a run does not end while a packet is on its way to a group", () => {

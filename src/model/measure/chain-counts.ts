@@ -9,7 +9,7 @@ import type { StepNumber } from "../base/numbers.ts";
  */
 export class ChainCounts {
   /**
-   * Requests whose first attempt left the access network here, except shakes that `Shake` handles without an event.
+   * Requests whose first attempt left the access network here, except shakes that `ShakeBatches` handles without an event.
    */
   readonly requests: Float64Array;
   /** Round trips that begin here: calls to sets, and the round trips before them. */

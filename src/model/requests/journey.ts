@@ -422,7 +422,7 @@ export class Journey {
   }
 
   /**
-   * Processes the shakes that are due. They are too many for an event each, and are handled in batches (`Shake`). Call this
+   * Processes the shakes that are due. They are too many for an event each, and are handled in batches (`ShakeBatches`). Call this
    * first in each event at the carriers or access servers, so that these get all their traffic in the order of time.
    */
   catchUp(): void {

@@ -254,10 +254,10 @@ class EdgeWitness {
    * to it.
    */
   private watchShakes(): void {
-    const { shake } = this.edge;
-    if (shake === undefined) return;
-    around(shake, "take", (go) => {
-      const { entry, sentMs, airPath } = shake.coming;
+    const { shakes } = this.edge;
+    if (shakes === undefined) return;
+    around(shakes, "take", (go) => {
+      const { entry, sentMs, airPath } = shakes.coming;
       const draft = this.book.follows(SHAKE, sentMs) ? this.draft(SHAKE, entry, airPath, sentMs) : undefined;
       this.turn.of(draft, () => {
         this.turn.uplinkMs = 0;
