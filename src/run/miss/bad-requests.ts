@@ -1,4 +1,12 @@
-import { greatest, range, sort, sum } from "d3-array";
+/**
+ * Says when, for whom and where a run missed a budget (an SLO) on requests. A *bad request* counts against the budget, for example
+ * because it failed or was too slow.
+ *
+ *     1. timelineOf       counts good and bad requests in short windows, by the time at which they began
+ *     2. mainSpells       picks the one or two *spells*, ranges of consecutive windows, with most bad requests
+ *     3. describeSpell    adds who was affected, which components were saturated, and where requests failed
+ */
+import { greatest, sort, sum } from "d3-array";
 import { ownerOf } from "../../result/component-id.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { type Spell, spellsOf, worstPartOf } from "../../result/derived/spells.ts";
@@ -15,98 +23,158 @@ import { finestWindowMs, isOfLatency, requestBudgetOf, type ShareBudget } from "
 import { fullPartsIn, lostIn, MOST_OF_A_MISS, noConnectionIn } from "./request-parts.ts";
 
 type RequestBudget = ShareBudget | LatencyBudget;
+type Period = Omit<MissPeriod, "faults">;
+type AffectedGroup = NonNullable<MissPeriod["who"]>[number];
 
-/** Users or requests are named only if their share of all requests is at most this part of their share of the miss. */
-const WELL_BELOW = 0.75;
+/** Numbers of simulated requests in consecutive windows. */
+interface Timeline {
+  readonly fromMs: number;
+  readonly windowMs: number;
+  readonly all: readonly number[];
+  readonly good: readonly number[];
+  readonly bad: readonly number[];
+}
 
-/** The one or two periods in which most of the requests began that miss a budget. Undefined for a budget that is not about requests. */
-export function badRequestsOf(
-  missed: MissedLimit,
-  run: ObservedRun,
-): Omit<MissPeriod, "faults">[] | undefined {
+/** A group stands out if its share of all requests is at most this factor times its share of the bad requests. */
+const STANDS_OUT_FACTOR = 0.75;
+
+/** The one or two periods in which most bad requests began, in the order of time. Undefined for a budget that is not about requests. */
+export function badRequestsOf(missed: MissedLimit, run: ObservedRun): Period[] | undefined {
   const budget = requestBudgetOf(missed);
   if (budget === undefined) return undefined;
-  const { k } = run.result.scale;
-  const each = finestWindowMs(budget, run.world);
-  const sliced = { ...budget, judge: "together", slices: { each, bad: 0 } } as RequestBudget;
-  const { span, parts } = countsOf(sliced, countedSpan(missed), run);
-  const windows = parts[0]?.slices ?? [];
-  const bad = windows.map((window) => window.bad);
-  const badIn = (spell: Spell) => sum(bad.slice(...spell));
-  const allBad = sum(bad);
-  if (allBad === 0) return [];
-  const good = windows.map((window) => window.all - window.bad);
+  const timeline = timelineOf(budget, countedSpan(missed), run);
+  if (sum(timeline.bad) === 0) return [];
+  const { spells, isOnAndOff } = mainSpells(timeline);
+  return sort(spells, ([from]) => from).map((spell) =>
+    describeSpell(spell, isOnAndOff, timeline, budget, run),
+  );
+}
+
+/** The time whose requests count. For a budget on recovery, it ends once the system has recovered: a later outage is no part of it. */
+function countedSpan({ budget, figure }: MissedLimit): Span {
+  const observation = figure.parts[0]?.slices[0];
+  const isRecovery = budget.figure === "recovery" && observation?.kind === "level";
+  const recoveredAtMs = isRecovery ? observation.atMs : undefined;
+  if (recoveredAtMs === undefined) return figure;
+  return { fromMs: figure.fromMs, toMs: Math.min(figure.toMs, recoveredAtMs + STEP_WINDOW_MS) };
+}
+
+function timelineOf(budget: RequestBudget, span: Span, run: ObservedRun): Timeline {
+  const windowMs = finestWindowMs(budget, run.world);
+  const budgetPerWindow = {
+    ...budget,
+    judge: "together",
+    slices: { each: windowMs, bad: 0 },
+  } as RequestBudget;
+  const { fromMs, groups } = countRequests(budgetPerWindow, span, run);
+  const windows = groups[0]?.windows ?? [];
+  return {
+    fromMs,
+    windowMs,
+    all: windows.map(({ all }) => all),
+    good: windows.map(({ all, bad }) => all - bad),
+    bad: windows.map(({ bad }) => bad),
+  };
+}
+
+const sumIn = (counts: readonly number[], [from, to]: Spell): number => sum(counts.slice(from, to));
+
+/** The largest spell, and the second if it matters. If they have under half of the bad requests, one "on and off" spell covers all. */
+function mainSpells({ good, bad }: Timeline): { spells: Spell[]; isOnAndOff: boolean } {
   const spells = spellsOf(bad, good);
+  const badIn = (spell: Spell) => sumIn(bad, spell);
+  const matters = (spell: Spell) => badIn(spell) >= (1 - MOST_OF_A_MISS) * sum(bad);
   const largest = sort(spells, (spell) => -badIn(spell))
     .slice(0, 2)
-    .filter((spell, i) => i === 0 || badIn(spell) >= (1 - MOST_OF_A_MISS) * allBad);
-  const isOnAndOff = spells.length > largest.length && 2 * sum(largest, badIn) < allBad;
+    .filter((spell, rank) => rank === 0 || matters(spell));
+  const isOnAndOff = spells.length > largest.length && sum(largest, badIn) < sum(bad) / 2;
+  if (isOnAndOff) {
+    const firstToLast: Spell = [spells[0]?.[0] ?? 0, spells.at(-1)?.[1] ?? 0];
+    return { spells: [firstToLast], isOnAndOff };
+  }
   // A few requests are bad all the time, and can prolong a spell far beyond its outage.
-  const told: Spell[] = isOnAndOff
-    ? [[spells[0]?.[0] ?? 0, spells.at(-1)?.[1] ?? 0]]
-    : largest.map((spell) => worstPartOf(spell, bad, good) ?? spell);
-  return sort(told, ([from]) => from).map((spell) => {
-    const period = { fromMs: span.fromMs + spell[0] * each, toMs: span.fromMs + spell[1] * each };
-    const all = sum(range(...spell), (w) => windows[w]?.all);
-    const requests = {
-      ofMiss: badIn(spell) / allBad,
-      badShare: badIn(spell) / all,
-      rps: (1000 * k * all) / (period.toMs - period.fromMs),
-    };
-    const who = badIn(spell) < REPORTED_MIN ? [] : whoIn(budget, period, run);
-    const users = who.find(({ by }) => by === "users");
-    const region = users && ownerOf(users.name);
-    const full = fullPartsIn(budget, period, region === undefined ? budget.regions : [region], run);
-    const noConnection = noConnectionIn(budget, period, run);
-    const lost = isOfLatency(budget) ? undefined : lostIn(budget, period, k * badIn(spell), full, run);
-    return {
-      when: { ...period, ...(isOnAndOff && { isOnAndOff }), requests },
-      ...(who.length > 0 && { who }),
-      ...(full.length > 0 && { full }),
-      ...(noConnection && { noConnection }),
-      ...(lost && { lost }),
-    };
-  });
+  return { spells: largest.map((spell) => worstPartOf(spell, bad, good) ?? spell), isOnAndOff };
 }
 
-/** The time whose requests count. A recovery ends when it is reached: a later outage is no part of it. */
-function countedSpan({ budget, figure }: MissedLimit): Span {
-  const seen = figure.parts[0]?.slices[0];
-  return budget.figure === "recovery" && seen?.kind === "level" && seen.atMs !== undefined
-    ? { fromMs: figure.fromMs, toMs: Math.min(figure.toMs, seen.atMs + STEP_WINDOW_MS) }
-    : figure;
+function describeSpell(
+  spell: Spell,
+  isOnAndOff: boolean,
+  timeline: Timeline,
+  budget: RequestBudget,
+  run: ObservedRun,
+): Period {
+  const startOf = (window: number) => timeline.fromMs + window * timeline.windowMs;
+  const span = { fromMs: startOf(spell[0]), toMs: startOf(spell[1]) };
+  const all = sumIn(timeline.all, spell);
+  const bad = sumIn(timeline.bad, spell);
+  const requests = {
+    ofMiss: bad / sum(timeline.bad),
+    badShare: bad / all,
+    // Each simulated request represents k real ones.
+    rps: (1000 * run.result.scale.k * all) / (span.toMs - span.fromMs),
+  };
+  return {
+    when: { ...span, ...(isOnAndOff && { isOnAndOff }), requests },
+    ...whoAndWhere(budget, span, bad, run),
+  };
 }
 
-/** The simulated requests that began in each slice, and those among them that count against the budget. */
-function countsOf(budget: RequestBudget, whole: Span, run: ObservedRun) {
-  const { span, parts } = isOfLatency(budget)
-    ? observeLatency(budget, run, whole, false)
-    : observeRequests(budget, run, whole);
-  const counted = (seen: Observation) => ({ all: seen.samples, bad: badAmong(seen, budget) });
-  return { span, parts: parts.map(({ part, slices }) => ({ part, slices: slices.map(counted) })) };
+function whoAndWhere(
+  budget: RequestBudget,
+  span: Span,
+  badCount: number,
+  run: ObservedRun,
+): Omit<Period, "when"> {
+  const who = badCount < REPORTED_MIN ? [] : affectedGroups(budget, span, run);
+  const users = who.find(({ by }) => by === "users");
+  const region = users && ownerOf(users.name);
+  const saturated = fullPartsIn(budget, span, region === undefined ? budget.regions : [region], run);
+  const noConnection = noConnectionIn(budget, span, run);
+  const realBadCount = run.result.scale.k * badCount;
+  const failedAt = isOfLatency(budget) ? undefined : lostIn(budget, span, realBadCount, saturated, run);
+  return {
+    ...(who.length > 0 && { who }),
+    ...(saturated.length > 0 && { full: saturated }),
+    ...(noConnection && { noConnection }),
+    ...(failedAt && { lost: failedAt }),
+  };
 }
 
-function badAmong(seen: Observation, { figure, max = 0 }: RequestBudget): number {
-  if (seen.kind === "ratio") return figure === "availability" ? seen.whole - seen.part : seen.part;
-  if (seen.kind === "level" || seen.samples === 0) return 0;
-  const times = new LogBinSum(seen.binsAnOctave);
-  times.add(seen);
-  return Math.round(seen.samples * (1 - times.shareUpTo(max)));
-}
-
-function whoIn(budget: RequestBudget, period: Span, run: ObservedRun): NonNullable<MissPeriod["who"]> {
-  const ways = isOfLatency(budget) ? (["users"] as const) : (["users", "step"] as const);
-  return ways.flatMap((by) => {
-    const apart = { ...budget, judge: by === "users" ? "each" : "eachStep" } as RequestBudget;
-    const groups = countsOf(apart, period, run).parts.flatMap(({ part, slices }) =>
-      slices.map((counts) => ({ part, ...counts })),
+/** The group of users and the request type ("step") that have most of the bad requests, but clearly less of the traffic. */
+function affectedGroups(budget: RequestBudget, span: Span, run: ObservedRun): AffectedGroup[] {
+  const groupings: AffectedGroup["by"][] = isOfLatency(budget) ? ["users"] : ["users", "step"];
+  return groupings.flatMap((by) => {
+    const budgetPerGroup = { ...budget, judge: by === "users" ? "each" : "eachStep" } as RequestBudget;
+    const groups = countRequests(budgetPerGroup, span, run).groups.flatMap(({ name, windows }) =>
+      windows.map((counts) => ({ name, ...counts })),
     );
-    const most = greatest(groups, ({ bad }) => bad);
-    if (most === undefined) return [];
-    const ofMiss = most.bad / sum(groups, ({ bad }) => bad);
-    const ofRequests = most.all / sum(groups, ({ all }) => all);
-    return ofMiss >= MOST_OF_A_MISS && ofRequests <= WELL_BELOW * ofMiss
-      ? { by, name: most.part, ofMiss, ofRequests }
-      : [];
+    const worst = greatest(groups, ({ bad }) => bad);
+    if (worst === undefined) return [];
+    const shareOfBad = worst.bad / sum(groups, ({ bad }) => bad);
+    const shareOfAll = worst.all / sum(groups, ({ all }) => all);
+    const standsOut = shareOfBad >= MOST_OF_A_MISS && shareOfAll <= STANDS_OUT_FACTOR * shareOfBad;
+    return standsOut ? { by, name: worst.name, ofMiss: shareOfBad, ofRequests: shareOfAll } : [];
   });
+}
+
+/** Counts all requests and the bad ones. The budget's `judge` divides them into groups, and its `slices` into windows. */
+function countRequests(budget: RequestBudget, span: Span, run: ObservedRun) {
+  const observed = isOfLatency(budget)
+    ? observeLatency(budget, run, span, false)
+    : observeRequests(budget, run, span);
+  const groups = observed.parts.map(({ part, slices }) => ({
+    name: part,
+    windows: slices.map((slice) => ({ all: slice.samples, bad: badAmong(slice, budget) })),
+  }));
+  return { fromMs: observed.span.fromMs, groups };
+}
+
+/** The ratio of availability counts good requests, and other ratios count bad ones. In a histogram, latencies above `max` are bad. */
+function badAmong(observed: Observation, { figure, max = 0 }: RequestBudget): number {
+  if (observed.kind === "ratio")
+    return figure === "availability" ? observed.whole - observed.part : observed.part;
+  if (observed.kind === "level" || observed.samples === 0) return 0;
+  const histogram = new LogBinSum(observed.binsAnOctave);
+  histogram.add(observed);
+  return Math.round(observed.samples * (1 - histogram.shareUpTo(max)));
 }

@@ -14,7 +14,8 @@ import type { Description } from "../change.ts";
 import { cureRecord } from "../fixes/fix-list.ts";
 import { combinedText, switchText, thrownText } from "../switches.ts";
 import type { TrialOutcome } from "../trials/outcome.ts";
-import { findPlan, type SwitchEffect } from "./find-plan.ts";
+import type { SwitchEffect } from "./assess-switch.ts";
+import { findPlan } from "./find-plan.ts";
 
 /** Which switches to use and until when, which do harm, and which have no effect. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
@@ -33,10 +34,16 @@ async function rehearsed({
   trials,
   scenario,
 }: Pick<Experiment, "trials" | "scenario">): Promise<AnswerDetails> {
-  const { own, beginsMs, endsMs, switches, together, thrown, clashing, harmless } = await findPlan(
-    trials,
-    scenario,
-  );
+  const {
+    baseline: own,
+    beginsMs,
+    endsMs,
+    switches,
+    together,
+    thrown,
+    clashing,
+    harmless,
+  } = await findPlan(trials, scenario);
   const result = await trials.result();
   const missed = own.goalsThatAre("missed");
   const clock = (atMs: number | undefined) =>

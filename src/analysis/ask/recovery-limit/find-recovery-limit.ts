@@ -22,6 +22,7 @@ import { type LastingLimit, lastingLimit, unmetIn } from "../limit/lasting.ts";
 import { SEEDS } from "../trials/base-run.ts";
 import type { TrialOutcome } from "../trials/outcome.ts";
 import type { Trials } from "../trials/trials.ts";
+import { assumedCandidates, scenarioCandidates } from "./candidates.ts";
 import {
   type CheckedLimit,
   checkLimit,
@@ -33,7 +34,7 @@ import {
 import { type Remedy, remediesFor } from "./remedies.ts";
 import { type Disturbance, disturbancesOf, ownRateOf } from "./trouble.ts";
 import type { TroubleRuns } from "./trouble-runs.ts";
-import { eachAlone, silences, weakestOf } from "./weakest.ts";
+import { weakestOf } from "./weakest.ts";
 import type { TroubleWords } from "./words.ts";
 
 /** Maximum number of long runs of the search. Runs that check its results come on top. */
@@ -99,7 +100,9 @@ export async function findRecoveryLimit(
   const left = { left: RUNS };
   const own = disturbancesOf(scenario, fromMs, toMs);
   const isAssumed = own.length === 0;
-  const all = isAssumed ? silences(trials, scenario, left) : await eachAlone(trials, scenario, own, left);
+  const all = isAssumed
+    ? assumedCandidates(trials, scenario, left)
+    : await scenarioCandidates(trials, scenario, own, left);
   if (all[0] === undefined) return undefined;
   const weakest = await weakestOf(all[0], all.slice(1));
   // The comparison must not use up the runs for remedies.

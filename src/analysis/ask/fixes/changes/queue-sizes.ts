@@ -1,3 +1,11 @@
+/**
+ * Proposes shorter queues as fixes for overloaded services. With too long a queue, a server works on calls whose callers have
+ * already timed out. The size follows from Little's law:
+ *
+ *     size = acceptable wait / time between two calls leaving the queue
+ *
+ * The acceptable wait is a share of the caller's timeout. Each proposal is later tested by a run.
+ */
 import { wholeText } from "../../../../result/number-text.ts";
 import type { Result } from "../../../../result/result.ts";
 import { serviceKey } from "../../../../result/service-key.ts";
@@ -12,38 +20,58 @@ import { blockingCalls, callsTo, timeoutFor } from "./blocking-calls.ts";
 import { shorterTimeouts } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
 
-/** Maximum wait in a queue, as a share of the caller's timeout. */
-const WAITED = 0.5;
-/** Two sizes of a queue are worth a run each if the larger one is at least this many times the smaller one. */
-const APART = 2;
+/** The acceptable wait in a queue, as a share of the caller's timeout. */
+const WAIT_SHARE_MAX = 0.5;
+/** A further size is worth a run if it is at least this many times the smallest size. */
+const SIZE_RATIO_MIN = 2;
 
-/**
- * Queues before saturated services that are short enough for an answer in time: for the caller that gives up first, and for more patient ones. If
- * callers have no short timeout, the queue is also tried together with one, and is made for it.
- */
+/** The queue at each server of a service. */
+interface Queue {
+  readonly service: string;
+  readonly size: number;
+  readonly dequeueIntervalMs: number;
+  readonly isSaturated: boolean;
+}
+
+/** Proposals for the services that were saturated in a run, or that blocked their callers. */
 export function queueSizes(scenario: Scenario, result: Result): SettingChange[] {
-  const full = partsWithoutHeadroom(result, "services");
-  // A part whose callers are stuck has nothing to do until a timeout frees them.
-  const called = blockingCalls(scenario, result).flatMap((calls) => calls.map(({ to }) => to));
-  return [...new Set([...full, ...called])].flatMap((name): SettingChange[] => {
-    const { threads = "none", queue = 0 } = scenario.services?.[name] ?? {};
-    const eachMs = turnMs(scenario, name);
-    if (threads === "none" || eachMs === 0) return [];
-    const sizeFor = (ms: number) => placesWithin(ms, eachMs);
-    const [least = queue, ...others] = new Set(timeoutsOfCallers(scenario, name).map(sizeFor));
-    const sizes = [least, ...others.filter((size) => size >= APART * least)].filter((size) => size < queue);
-    const limits = callsTo(scenario, name).map((call) => ({ ...call, ...timeoutFor(scenario, call) }));
-    const shorter = limits.filter(({ overrides }) => overrides.length > 0);
-    const together = sizeFor(Math.min(...limits.map(({ ms }) => ms)));
-    const timeouts = shorterTimeouts(scenario, shorter);
-    return [
-      ...(full.has(name) ? sizes : []).map((size) => queueChange(scenario, name, size)),
-      ...(together >= queue ? [] : timeouts).flatMap((timeout) => [
-        // A queue that never filled up may add nothing to the timeout.
-        ...(full.has(name) ? [] : [timeout]),
-        combined([timeout, queueChange(scenario, name, together)]),
-      ]),
-    ];
+  const saturated = partsWithoutHeadroom(result, "services");
+  // A service whose callers are stuck may look idle until a timeout frees them.
+  const blocking = blockingCalls(scenario, result).flatMap((calls) => calls.map(({ to }) => to));
+  return [...new Set([...saturated, ...blocking])].flatMap((service) => {
+    const queue: Queue = {
+      service,
+      size: scenario.services?.[service]?.queue ?? 0,
+      dequeueIntervalMs: dequeueIntervalOf(scenario, service),
+      isSaturated: saturated.has(service),
+    };
+    if (queue.dequeueIntervalMs === 0) return [];
+    return [...forCurrentTimeouts(scenario, queue), ...withShorterTimeouts(scenario, queue)];
+  });
+}
+
+/** Shorter queues alone: one for the caller that gives up first, and others for far more patient callers. */
+function forCurrentTimeouts(scenario: Scenario, queue: Queue): SettingChange[] {
+  if (!queue.isSaturated) return [];
+  const sizes = timeoutsOfCallers(scenario, queue.service).map((ms) => sizeFor(ms, queue.dequeueIntervalMs));
+  const smallest = Math.min(...sizes);
+  const isWorthARun = (size: number) => size === smallest || size >= SIZE_RATIO_MIN * smallest;
+  return [...new Set(sizes)]
+    .filter((size) => size < queue.size && isWorthARun(size))
+    .map((size) => queueChange(scenario, queue.service, size));
+}
+
+/** Shorter timeouts for callers that wait needlessly long, together with a queue that fits the new timeouts. */
+function withShorterTimeouts(scenario: Scenario, queue: Queue): SettingChange[] {
+  const calls = callsTo(scenario, queue.service).map((call) => ({ ...call, ...timeoutFor(scenario, call) }));
+  const shortestTimeoutMs = Math.min(...calls.map(({ ms }) => ms));
+  const size = sizeFor(shortestTimeoutMs, queue.dequeueIntervalMs);
+  if (size >= queue.size) return [];
+  const callsToChange = calls.filter(({ overrides }) => overrides.length > 0);
+  return shorterTimeouts(scenario, callsToChange).flatMap((timeoutChange) => {
+    const bothChanges = combined([timeoutChange, queueChange(scenario, queue.service, size)]);
+    // If the queue never filled up, the timeout alone may be enough.
+    return queue.isSaturated ? [bothChanges] : [timeoutChange, bothChanges];
   });
 }
 
@@ -52,21 +80,21 @@ export const queueChange = ({ services }: Scenario, name: string, size: number):
   overrides: [`${serviceKey(name, services?.[name])}.queue=${size}`],
 });
 
-const placesWithin = (timeoutMs: number, eachMs: number): number =>
-  Math.max(1, Math.floor((WAITED * timeoutMs) / eachMs));
+const sizeFor = (timeoutMs: number, dequeueIntervalMs: number): number =>
+  Math.max(1, Math.floor((WAIT_SHARE_MAX * timeoutMs) / dequeueIntervalMs));
 
-/** The longest queue before a service with which its least patient caller gets an answer in time; 0 if the service needs no queue. */
+/** The longest queue before a service with which its least patient caller gets a response in time; 0 if the service needs no queue. */
 export function longestQueue(scenario: Scenario, name: string): number {
-  const eachMs = turnMs(scenario, name);
+  const dequeueIntervalMs = dequeueIntervalOf(scenario, name);
   const [timeoutMs = Number.POSITIVE_INFINITY] = timeoutsOfCallers(scenario, name);
-  return eachMs === 0 ? 0 : placesWithin(timeoutMs, eachMs);
+  return dequeueIntervalMs === 0 ? 0 : sizeFor(timeoutMs, dequeueIntervalMs);
 }
 
-/** The mean time after which a busy server takes the next request from its queue [ms]; 0 without requests. */
-function turnMs(scenario: Scenario, name: string): number {
+/** The mean time after which a busy server takes the next call from its queue [ms]; 0 without calls or without a limit on threads. */
+function dequeueIntervalOf(scenario: Scenario, name: string): number {
   const { threads = "none", cores = Number.POSITIVE_INFINITY } = scenario.services?.[name] ?? {};
   if (threads === "none") return 0;
-  // With few cores, a server drains its queue only as fast as these work.
+  // A call holds a thread for `heldMs` and a core for `workMs`. The scarcer resource sets the pace.
   const loads = estimateLoad(scenario).services.get(name)?.loads ?? [];
   return Math.max(0, ...loads.map(({ heldMs, workMs }) => Math.max(heldMs / threads, workMs / cores)));
 }
@@ -74,13 +102,14 @@ function turnMs(scenario: Scenario, name: string): number {
 /** The timeouts of a service's callers, the shortest first: of users whose requests need it, and of other services. */
 function timeoutsOfCallers(scenario: Scenario, name: string): number[] {
   const { services = {}, requests = {}, client } = scenario;
-  const needs = silencesIn(scenario)(name);
-  const ofUsers = Object.entries(requests).flatMap(([step, { does }]) => {
-    const { wifi, cellular } = timeoutOf(scenario, step);
-    return needs(does as readonly ServiceWork[]).needed > 0 ? [Math.max(wifi, cellular)] : [];
+  const dependenceOf = silencesIn(scenario)(name);
+  const userTimeouts = Object.entries(requests).flatMap(([requestType, { does }]) => {
+    const { wifi, cellular } = timeoutOf(scenario, requestType);
+    const needsService = dependenceOf(does as readonly ServiceWork[]).needed > 0;
+    return needsService ? [Math.max(wifi, cellular)] : [];
   });
-  const usual = Math.max(client.timeout.wifi, client.timeout.cellular);
-  const ofCalls = Object.values(services).flatMap(({ calls }) => calls[name]?.timeout ?? []);
-  const all = [...(ofUsers.length > 0 ? ofUsers : [usual]), ...ofCalls];
-  return all.filter(Number.isFinite).sort((a, b) => a - b);
+  const defaultTimeout = Math.max(client.timeout.wifi, client.timeout.cellular);
+  const serviceTimeouts = Object.values(services).flatMap(({ calls }) => calls[name]?.timeout ?? []);
+  if (userTimeouts.length === 0) userTimeouts.push(defaultTimeout);
+  return [...userTimeouts, ...serviceTimeouts].filter(Number.isFinite).sort((a, b) => a - b);
 }
