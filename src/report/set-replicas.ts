@@ -40,7 +40,7 @@ export function setReplicasOf(result: Result): SetReplica[] {
       const targets: ByTrait<string | undefined> = {
         "stops replica": id,
         "stops setDatabase": set,
-        "stops campus": place?.id,
+        "stops dataCentre": place?.id,
         "stops region": place?.in,
       };
       const outages = (result.incidents ?? [])

@@ -21,7 +21,7 @@ type Effect =
 
 /** `access` is the path from the access servers to a data centre, and `calls` that from a caller to its callee. */
 type Network = "line" | "carrier" | "access" | "calls";
-type Place = "region" | "campus";
+type Place = "region" | "dataCentre";
 type OfSet = "setDatabase" | "replica" | "setCache";
 /** The instances of a named database are `servers`, too. */
 type OfService = "servers" | "table" | "callCache" | "partner";
@@ -38,9 +38,9 @@ const TRAITS = {
   degradeCalls: "degrades calls",
   loseRegion: "stops region",
   partitionRegions: "partitions region",
-  loseIdc: "stops campus",
-  isolateCampus: "cuts campus",
-  cutCampuses: "partitions campus",
+  loseIdc: "stops dataCentre",
+  isolateCampus: "cuts dataCentre",
+  cutCampuses: "partitions dataCentre",
   setDatabaseDown: "stops setDatabase",
   slowDatabase: "slows setDatabase",
   graySet: "degrades setDatabase",
@@ -92,7 +92,7 @@ export const byTrait = <Value>(values: ByTrait<Value>, kind: string): Value | un
 
 /** Whether a kind of fault takes whole campuses away, with all that stands in them. */
 export const takesCampuses = (kind: string): boolean =>
-  hasTrait({ kind }, "stops campus", "cuts campus", "stops region");
+  hasTrait({ kind }, "stops dataCentre", "cuts dataCentre", "stops region");
 
 /** Whether calls to the affected sets fail, all of them or each with the same probability. */
 export const failsSetCalls = (kind: string): boolean =>

@@ -98,7 +98,7 @@ export const partnerLoadText = (result: Result, all: readonly string[]): Sentenc
 export const unevenServersText = (result: Result, all: readonly string[]): Sentence[] =>
   overridesAt(all, "services.*.servers").flatMap(([service = "", servers]) => {
     const [lost = ""] = (result.incidents ?? []).flatMap(({ kind, part }) =>
-      hasTrait({ kind }, "stops campus") ? part : [],
+      hasTrait({ kind }, "stops dataCentre") ? part : [],
     );
     const [region, ...others] = scenarioList(result, "regions");
     const campuses = others.length === 0 && Array.isArray(region?.campuses) ? region.campuses : [];

@@ -15,7 +15,7 @@ export function unreplacedText(result: Result): Sentence | undefined {
       scaling("replaceAfter") === undefined &&
       incidents.some(
         ({ kind, part }) =>
-          hasTrait({ kind }, "stops campus", "cuts campus") ||
+          hasTrait({ kind }, "stops dataCentre", "cuts dataCentre") ||
           (hasTrait({ kind }, "stops servers") && part === service),
       ) &&
       (timeline.some(({ kind, part }) => kind === "scaleMissed" && part === service) ||

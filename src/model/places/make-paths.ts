@@ -1,4 +1,4 @@
-import { hasTrait } from "../../result/fault-traits.ts";
+import { hasTrait, type WithTrait } from "../../result/fault-traits.ts";
 import { activeFaults, periodOfFault } from "../../scenario/names.ts";
 import { campusesTakenBy, locationOfCampus, regionsOfLocations } from "../../scenario/places/locations.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
@@ -25,7 +25,7 @@ export function makePaths(
   const paths = new Paths({
     regionOf: regionsOfLocations(scenario),
     lost: takenBy(
-      faults.filter((fault) => !hasTrait(fault, "cuts campus")),
+      faults.filter((fault) => !hasTrait(fault, "cuts dataCentre")),
       scenario,
     ),
     gone,
@@ -53,30 +53,27 @@ function takenBy(faults: readonly Fault[], scenario: Scenario): Steps[] {
 
 /** Whether a fault of a campus' network loses what one location sends to another; undefined for other faults. */
 function seversOf(fault: Fault, scenario: Scenario): ((from: number, to: number) => boolean) | undefined {
-  switch (fault.kind) {
-    case "isolateCampus": {
-      const campus = locationOfCampus(scenario, fault.idc);
-      return (from, to) => from === campus || to === campus;
-    }
-    case "cutCampuses": {
-      const ends = fault.between.map((campus) => locationOfCampus(scenario, campus));
-      return (from, to) => ends.includes(from) && ends.includes(to);
-    }
-    case "cutOffCampus": {
-      const campus = locationOfCampus(scenario, fault.idc);
-      const edges = regionsCutOff(fault, scenario);
-      return (from, to) =>
-        (fault.direction !== "out" && to === campus && edges.includes(from)) ||
-        (fault.direction !== "in" && from === campus && edges.includes(to));
-    }
-    default:
-      return undefined;
+  if (hasTrait(fault, "cuts dataCentre")) {
+    const campus = locationOfCampus(scenario, fault.idc);
+    return (from, to) => from === campus || to === campus;
   }
+  if (hasTrait(fault, "partitions dataCentre")) {
+    const ends = fault.between.map((campus) => locationOfCampus(scenario, campus));
+    return (from, to) => ends.includes(from) && ends.includes(to);
+  }
+  if (hasTrait(fault, "cuts access")) {
+    const campus = locationOfCampus(scenario, fault.idc);
+    const edges = regionsCutOff(fault, scenario);
+    return (from, to) =>
+      (fault.direction !== "out" && to === campus && edges.includes(from)) ||
+      (fault.direction !== "in" && from === campus && edges.includes(to));
+  }
+  return undefined;
 }
 
 /** The numbers of the regions that a campus is cut off from. */
 export const regionsCutOff = (
-  fault: Extract<Fault, { kind: "cutOffCampus" }>,
+  fault: Extract<Fault, WithTrait<"cuts access">>,
   { regions }: Scenario,
 ): number[] =>
   regions.flatMap(({ id }, i) => (fault.regions === "all" || fault.regions.includes(id) ? [i] : []));

@@ -129,7 +129,7 @@ function targetsOf(result: Result, fault: JsonRecord, text: string): Target[] {
         region,
       },
     ];
-  if (hasTrait(fault, "partitions campus"))
+  if (hasTrait(fault, "partitions dataCentre"))
     return namesIn(between).map((campus) => ({ id: mapId("campuses", campus) }));
   if (between) return linesBetween(result, namesIn(between)).map((id) => ({ id }));
   if (region) return [{ id: mapId("regions", region) }];

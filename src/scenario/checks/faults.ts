@@ -193,7 +193,7 @@ function partitionedSets(fault: Fault, scenario: Scenario): "all" | readonly str
   const { sets } = scenario;
   if (hasTrait(fault, "partitions replica")) return fault.sets;
   if (hasTrait(fault, "partitions region")) return sets.storage.regions !== undefined ? "all" : [];
-  if (!hasTrait(fault, "partitions campus")) return [];
+  if (!hasTrait(fault, "partitions dataCentre")) return [];
   const campuses = idcIds(scenario);
   const homes = homesOfSets(scenario);
   return setNames(scenario).filter((_, i) => fault.between.includes(campuses[homes[i] as number] as string));

@@ -62,7 +62,7 @@ export const campusesOfCache = (cache: CacheSpec | undefined): string[] => [cach
 
 /** The campuses that a fault takes away from users and from all other campuses. */
 export function campusesTakenBy(fault: Fault, { regions }: Pick<Scenario, "regions">): readonly string[] {
-  if (hasTrait(fault, "stops campus", "cuts campus")) return [fault.idc];
+  if (hasTrait(fault, "stops dataCentre", "cuts dataCentre")) return [fault.idc];
   return hasTrait(fault, "stops region")
     ? (regions.find(({ id }) => id === fault.region)?.campuses ?? [])
     : [];

@@ -13,7 +13,7 @@ const PARTS_MAX = 20;
 
 /** Whether a fault can keep writes from arriving at a replica. */
 const cutsReplication = (kind: string): boolean =>
-  actsOn({ kind }, "line", "access", "campus", "region") ||
+  actsOn({ kind }, "line", "access", "dataCentre", "region") ||
   hasTrait({ kind }, "stops replica", "partitions replica");
 
 /** The instances of named databases report a database's lag. The sets' replicas do so only in a scenario without such databases. */
