@@ -33,7 +33,10 @@ export function goalsOf(
   const { severity, max = null, min = null } = budget;
   if (severity === "off" || (max === null && min === null)) return [];
   return figures.map((figure) => {
-    const { better, value, inTime, few, between, isClose, unsettled, isKept } = verdictOn(figure, budget);
+    const { better, value, inTime, few, between, isClose, unsettled, unsettledAbout, isKept } = verdictOn(
+      figure,
+      budget,
+    );
     return {
       id: figure.id,
       figure: budget.figure,
@@ -53,7 +56,7 @@ export function goalsOf(
       ...(figure.alone === undefined ? {} : { alone: figure.alone }),
       ...(figure.assumes && { assumes: figure.assumes }),
       ...(figure.hasStoppedQueue && { hasStoppedQueue: true as const }),
-      ...(unsettled === undefined ? {} : { unsettled }),
+      ...(unsettled === undefined ? {} : { unsettled, unsettledAbout }),
       worst: worstOf({ ...byMinute(budget, figure, world, result), better }),
     };
   });
@@ -76,13 +79,13 @@ export function verdictOn(figure: Figure, { max = null, min = null }: Limits) {
   const few = isWithin === true ? fewTrials(figure) : undefined;
   const between = otherSeeds(forLimit(figure, better));
   const isClose = isNearLimit(between, { max, min });
-  const unsettled = unsettledIn([figure])?.why;
+  const { why: unsettled, about: unsettledAbout = [] } = unsettledIn([figure]) ?? {};
   // A figure that would keep growing in a longer run gets no verdict.
   const isKept = isClose || (isWithin && (unsettled !== undefined || few !== undefined)) ? null : isWithin;
   // Figures are written with six digits, and a share below 1 must not become 1.
   const written =
     value !== null && figure.unit === "share" && value < 1 ? Math.min(value, WRITTEN_SHARE_MAX) : value;
-  return { better, value: written, inTime, few, between, isClose, unsettled, isKept };
+  return { better, value: written, inTime, few, between, isClose, unsettled, unsettledAbout, isKept };
 }
 
 /**

@@ -26,6 +26,8 @@ export interface RunOptions {
   shouldStop?: () => boolean;
   /** The run ends early as soon as one of these limits is reached. */
   until?: readonly LossLimit[];
+  /** Called with the limit of `until` that ends the run. */
+  onLossLimit?: (reached: LossLimit) => void;
   /** Called every 5 s of simulated time. If it returns a reason, the run ends, and is marked incomplete with that reason. */
   look?: (world: World) => string | undefined;
   /** If given, the result has the attempts by how they ended, with these upper limits of the buckets of durations [ms]. */

@@ -1,11 +1,11 @@
 import { aloneText, partlyMet } from "../../findings/first-screen/alone-text.ts";
 import { goalWords } from "../../findings/first-screen/budget-words.ts";
-import { familyWord, partLabel } from "../../findings/first-screen/words.ts";
+import { partLabel } from "../../findings/first-screen/words.ts";
 import { warningText } from "../../findings/run/caveat.ts";
 import type { SystemPart } from "../../result/capacity/system.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import { countText } from "../../result/number-text.ts";
-import { inOwnWords, withName } from "../../result/parts/kinds.ts";
+import { mapWords, type SizeWords, units, withName, wordsOfSize } from "../../result/parts/kinds.ts";
 import type { PartLoad } from "../../result/parts/part-loads.ts";
 import type { Result } from "../../result/result.ts";
 import { plainText } from "../../result/text/message.ts";
@@ -115,7 +115,7 @@ function sizeOf(
   const [cheapest = all[0]] = all.filter(({ cost }) => cost > 0).sort((a, b) => a.cost - b.cost);
   if (cheapest === undefined || !(cheapest.lever.count > 0)) return null;
   const { cost, lever } = cheapest;
-  const { key, count, name, size } = lever;
+  const { key, count, name } = lever;
   // A fraction of a core would be a CPU limit, which makes servers stand still.
   const isCounted =
     lever.isCounted || (/^(?:services|databases)\..+\.cores$/.test(key) && Number.isInteger(count));
@@ -132,26 +132,27 @@ function sizeOf(
         why: `only one consumer can work for each of the ${partitions} partitions of ${name}`,
       },
     }),
-    what:
-      name === undefined
-        ? alikeText(result, lever)
-        : namedText(whatOf(scenario, size.what), name, (part) => partLabel(result, part)),
+    ...wordsOfLever(scenario, result, lever),
     ...(key === "sets.count" && { holds: setText(scenario) }),
     each: cost <= 0 ? null : roundFigure(cost / count, "figure"),
   };
 }
 
-/** Files without packets do not know the word "set". */
-const whatOf = (scenario: Scenario, what: string): string =>
-  hasOnlyCustomRequests(scenario) ? inOwnWords(what, scenario.sets.count === 1) : what;
+function wordsOfLever(scenario: Scenario, result: Result, lever: SizeParameter): Required<SizeWords> {
+  const { name, size, what, one = what } = lever;
+  if (name === undefined) return { what, one };
+  if (size.keys[0] === "services.*.servers") return serverWords(result, name);
+  const words = wordsOfSize(size, hasOnlyCustomRequests(scenario) && scenario.sets.count === 1);
+  return mapWords(words, (text) => withName(text, name, (part) => partLabel(result, part)));
+}
 
-/** The text for a size that concerns all parts of its kind. */
-const alikeText = (result: Result, { key, what }: SizeParameter): string =>
-  (key === "access.servers" ? familyWord(result, "clusters") : undefined) ?? what;
-
-/** "connections to payment provider"; "web servers" rather than "servers of web servers" */
-export const namedText = (what: string, name: string, word: (part: string) => string): string =>
-  what === "servers of *" && word(name).endsWith("servers") ? word(name) : withName(what, name, word);
+/** "servers of shop", or the scenario's own word for the service if that is "web servers". */
+export function serverWords(result: Result, service: string): Required<SizeWords> {
+  const label = partLabel(result, service);
+  return label.endsWith("servers")
+    ? { what: label, one: label.replace(/\bservers$/, "server") }
+    : units("server", ` of ${label}`);
+}
 
 /** "a database with 12 logic servers" */
 const setText = ({ sets, silent = [] }: Scenario): string =>

@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import { units } from "../../result/parts/kinds.ts";
 import type { SweepResult } from "../../result/sweep/sweep-result.ts";
 import { endOfRun, rateAt } from "../../run/settling/arrival-rates.ts";
 import type { LabScenario } from "../../scenario/lab/lab-scenario.ts";
@@ -47,7 +48,7 @@ export function labFindings(
       const { id, servers, copies, price } = station;
       return {
         key: `stations.${id}.servers`,
-        what: `servers of ${id}`,
+        ...units("server", ` of ${id}`),
         count: servers,
         isCounted: true,
         each: price === undefined ? null : price.amount * copies,

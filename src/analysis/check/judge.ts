@@ -152,15 +152,15 @@ function sideOf(
   const margin = hasMargin ? marginOf(estimate.value, limit.max ?? null, limit.min ?? null) : null;
   const byInterval = decided(limit, figure, estimate, replications);
   const strict: Decided =
-    byInterval.why === WITHIN && isRefuted(limit, figure, estimate)
+    byInterval === INSIDE_INTERVAL && isRefuted(limit, figure, estimate)
       ? { verdict: "fail", why: HAS_EXCEPTION }
       : byInterval;
   const provable = provableLimit(limit, figure, estimate);
   const isFlawless = look.isLast && decided(provable, figure, estimate, replications).verdict === "pass";
   const decision: Decided =
-    strict.why === WITHIN && isFlawless ? { verdict: "pass", why: NO_EXCEPTION } : strict;
+    strict === INSIDE_INTERVAL && isFlawless ? { verdict: "pass", why: NO_EXCEPTION } : strict;
   // A single run has no scatter to extrapolate.
-  const isOpen = decision.why === WITHIN && estimate !== undefined && replications.length > 1;
+  const isOpen = decision === INSIDE_INTERVAL && estimate !== undefined && replications.length > 1;
   const farMisses = isOpen ? farMissesText(limit, figures) : undefined;
   const seen = isOpen
     ? { ...decision, why: farMisses ?? whyOpen(provable, figure, estimate, replications.length, alpha) }
@@ -182,6 +182,9 @@ function sideOf(
     isDecidedByChance: farMisses !== undefined && judged.why === farMisses,
   };
 }
+
+/** The decision if the limit is inside the confidence interval. */
+const INSIDE_INTERVAL: Readonly<Decided> = { verdict: "undecided", why: WITHIN };
 
 const HAS_EXCEPTION = "the limit allows no exception, and at least one run had one";
 
@@ -369,7 +372,7 @@ export function decided(
     return { verdict: "fail", why: null };
   if ((max === undefined || high <= max) && (min === undefined || low >= min))
     return { verdict: "pass", why: null };
-  return { verdict: "undecided", why: WITHIN };
+  return INSIDE_INTERVAL;
 }
 
 /**

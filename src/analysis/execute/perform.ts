@@ -7,7 +7,6 @@ import { documentText } from "../../result/json/canonical-json.ts";
 import { hasServiceAbove, UTILISATION_BUSY } from "../../result/parts/part-loads.ts";
 import type { Result } from "../../result/result.ts";
 import type { People } from "../../result/schema/people.ts";
-import { lostText } from "../../run/advance.ts";
 import { Interrupted, isInterrupted } from "../../run/interrupted.ts";
 import { runLabObserved } from "../../run/lab/lab-run.ts";
 import { RecoveryWatch } from "../../run/recovery/recovery-watch.ts";
@@ -19,7 +18,7 @@ import type { LabScenario } from "../../scenario/lab/lab-scenario.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import type { Task, TaskOutcome, TaskProgress } from "./task.ts";
 
-interface Watch extends Pick<RunOptions, "look"> {
+interface Watch extends Pick<RunOptions, "look" | "onLossLimit"> {
   onProgress?: (progress: TaskProgress) => void;
   /** Called a few times a second. If it returns true, the run ends and counts as skipped, because incomplete figures are of no use. */
   shouldStop?: () => boolean;
@@ -30,7 +29,11 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
   const { scenario, withResult, trouble, ...settings } = task;
   const isRead = Boolean(withResult);
   const recovery = trouble && new RecoveryWatch(trouble);
+  let lost: string | undefined;
   const watch: Watch = {
+    onLossLimit: ({ goal }) => {
+      lost = goal;
+    },
     ...(recovery === undefined ? {} : { look: (world) => recovery.look(world) }),
     ...(onProgress === undefined ? {} : { onProgress }),
     shouldStop: () => {
@@ -58,7 +61,6 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
       lab: (lab) => runOfLab(lab, settings, watch),
     });
     const { events, complete, incompleteBecause } = result;
-    const lost = task.until?.find((loss) => incompleteBecause.includes(lostText(loss)))?.goal;
     const replication = {
       seed: task.seed,
       events,

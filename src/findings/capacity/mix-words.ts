@@ -107,7 +107,7 @@ function fewerSentences(result: MixResult, cheapest: TriedMix): string[] {
     if (less === undefined || first === undefined) return [];
     const thing = nounAt(path);
     const isOne = thing !== undefined && Number(cheapest.values[axis]) - Number(value) === 1;
-    const what = isOne ? `one fewer ${thing.one}${thing.where}` : `only ${partText(path, value)}`;
+    const what = isOne ? `one fewer ${thing.one}` : `only ${partText(path, value)}`;
     return [`With ${what}, ${missAt(result, mix, first)}.`];
   });
 }

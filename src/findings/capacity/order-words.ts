@@ -76,7 +76,7 @@ function additionText(what: string, items: readonly OrderItem[]): string {
   const added = addedBy(items);
   const [, service] = /^services\.([^.]+)\.servers\b/.exec(items[0]?.key ?? "") ?? [];
   return service === undefined
-    ? unitsText(what, added)
+    ? unitsText({ what, one: items[0]?.one }, added)
     : `${amountText(added)} ${added === 1 ? "server" : "servers"} to ${service}`;
 }
 

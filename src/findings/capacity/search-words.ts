@@ -5,7 +5,6 @@ import type { MixResult } from "../../result/capacity/mix-result.ts";
 import type { System } from "../../result/capacity/system.ts";
 import type { TooCoarse } from "../../result/capacity/too-coarse.ts";
 import { countText, durationText, factorText, percentText } from "../../result/number-text.ts";
-import { inOwnWords } from "../../result/parts/kinds.ts";
 import type { Answer } from "../../result/schema/answer.ts";
 import { budgetText } from "../../result/text/figure-text.ts";
 import { capitalised } from "../../result/text/message.ts";
@@ -92,10 +91,6 @@ export const uncapitalised = (text: string): string => text.charAt(0).toLowerCas
 /** The label of a failure as a condition: "if one server of shop is down". */
 export const ifText = (label: string): string => `if ${uncapitalised(label)}`;
 
-/** Most scenarios have one set, and do not know the word. */
-export const inScenarioWords = (system: System | undefined, text: string): string =>
-  system?.hasOneSet ? inOwnWords(text, true) : text;
-
 /** A tested value without and with its unit: "38" and "38 access servers", "160,000" and "160,000 requests/s". */
 export function valueTexts(
   { axis, system }: Pick<CapacityResult, "axis" | "system">,
@@ -104,7 +99,7 @@ export function valueTexts(
   if (axis !== LOAD)
     return nounAt(axis) === undefined
       ? [text, text]
-      : [groupedText(text), inScenarioWords(system, partText(axis, text))];
+      : [groupedText(text), partText(axis, text, system?.hasOneSet)];
   if (system === undefined) return [factorText(number), `${factorText(number)} times the scenario’s traffic`];
   const figure = perSecondText(system, number);
   return [figure, requestsText(figure)];

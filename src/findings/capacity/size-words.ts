@@ -1,22 +1,18 @@
 import type { SystemPart } from "../../result/capacity/system.ts";
+import { singularOf } from "../../result/json/older-members.ts";
 import { countText, percentText, wholeText } from "../../result/number-text.ts";
-import { sizeAt, withName } from "../../result/parts/kinds.ts";
+import { mapWords, type SizeWords, sizeAt, units, withName, wordsOfSize } from "../../result/parts/kinds.ts";
 import { amountText } from "../../result/schema/bill.ts";
 
-/** Finds the counted noun in the words of a size: "connections to provider". */
-const COUNTED = /^(.*?\b(?:gateway|server|set|thread|connection|worker|consumer|row|core))s\b(.*)$/;
-
-/** The noun for the number at a key of the scenario: "access server" and " in fra"; undefined if the key is not a count. */
-export function nounAt(path: string): { one: string; where: string } | undefined {
+/** The noun for the number at a key of the scenario: "access servers in fra"; undefined if the key is not a count. */
+export function nounAt(path: string, isUndivided = false): Required<SizeWords> | undefined {
   const [, station] = /^stations\.(.+)\.servers$/.exec(path) ?? [];
-  if (station !== undefined) return { one: "server", where: ` of ${station}` };
+  if (station !== undefined) return units("server", ` of ${station}`);
   const [, above = path, region] = /^(.+\.servers)\.([^.]+)$/.exec(path) ?? [];
   const found = sizeAt(above);
-  if (found === undefined || !found.size.isCounted) return undefined;
-  const [, one, where = ""] = COUNTED.exec(found.size.what) ?? [];
-  if (one === undefined) return undefined;
-  const named = (text: string) => withName(text, found.name);
-  return { one: named(one), where: `${named(where)}${region === undefined ? "" : ` in ${region}`}` };
+  if (found?.size.one === undefined || !found.size.isCounted) return undefined;
+  const where = region === undefined ? "" : ` in ${region}`;
+  return mapWords(wordsOfSize(found.size, isUndivided), (text) => `${withName(text, found.name)}${where}`);
 }
 
 /** A number from `--set` with a thousands separator: "1,077". */
@@ -24,25 +20,26 @@ export const groupedText = (value: string): string =>
   /^\d+$/.test(value) ? wholeText(Number(value)) : value;
 
 /** "40 access servers in fra", "1 set", "lines.atlantic.bandwidth 10Gbps" */
-export function partText(path: string, value: string): string {
-  const thing = nounAt(path);
+export function partText(path: string, value: string, isUndivided = false): string {
+  const thing = nounAt(path, isUndivided);
   if (thing === undefined) return `${path} ${value}`;
-  return `${groupedText(value)} ${thing.one}${value === "1" ? "" : "s"}${thing.where}`;
+  return `${groupedText(value)} ${value === "1" ? thing.one : thing.what}`;
 }
 
+type StoredSize = NonNullable<SystemPart["size"]>;
+type StoredWords = Pick<StoredSize, "what" | "one">;
+
 /** "2 more access servers", "1 more set", "20 % more bandwidth of atlantic" */
-export function moreText({ what, isCounted, count }: NonNullable<SystemPart["size"]>, to: number): string {
-  if (isCounted) return `${amountText(to - count)} more ${nounFor(what, to - count)}`;
+export function moreText(size: StoredSize, to: number): string {
+  const { what, isCounted, count } = size;
+  if (isCounted) return `${amountText(to - count)} more ${nounFor(size, to - count)}`;
   return to < 2 * count
     ? `${percentText(to / count - 1, 2)} more ${what}`
     : `${countText(to / count, 2)} times the ${what}`;
 }
 
 /** "2 access servers", "1 set" */
-export const unitsText = (what: string, count: number): string =>
-  `${amountText(count)} ${nounFor(what, count)}`;
+export const unitsText = (size: StoredWords, count: number): string =>
+  `${amountText(count)} ${nounFor(size, count)}`;
 
-function nounFor(what: string, count: number): string {
-  const [, one = what, rest = ""] = COUNTED.exec(what) ?? [];
-  return count === 1 ? `${one}${rest}` : what;
-}
+const nounFor = (size: StoredWords, count: number): string => (count === 1 ? singularOf(size) : size.what);

@@ -8,7 +8,6 @@ import { listText } from "../../result/text/listed.ts";
 import { brokenThroughout, sharesOfLimit } from "./budget-used.ts";
 import {
   atText,
-  inScenarioWords,
   missedText,
   perSecondText,
   requestsText,
@@ -72,7 +71,7 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
       `All budgets are met ${atText(result, inside)}, but not with ${from.text} or ${to.text}`,
     );
   if (status === "none holds") {
-    const noun = nounAt(axis);
+    const noun = nounAt(axis, system?.hasOneSet);
     return answer(
       "bad",
       axis === LOAD ? from : to,
@@ -81,7 +80,7 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
         : noun === undefined
           ? `No tested value of ${axis} from ${from.text} to ${to.text} meets all budgets`
           : isHopeless(result)
-            ? `More ${noun.one}s${inScenarioWords(system, noun.where)} do not help: no tested number up to ${to.text} meets all budgets`
+            ? `More ${noun.what} do not help: no tested number up to ${to.text} meets all budgets`
             : `Not even ${enoughText(valueWords(to), to)}${forLoad}`,
       `${missedText(result)} at every tested value.`,
       ...obstacleText(result),

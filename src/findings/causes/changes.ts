@@ -1,10 +1,10 @@
 import { greatest } from "d3-array";
+import { ownFaultName } from "../../result/json/older-members.ts";
 import { suspectsOf } from "../../result/json/older-reruns.ts";
 import { scenarioList } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { listText } from "../../result/text/listed.ts";
 import type { FaultGroup } from "../first-screen/fault-groups.ts";
-import { ownFaultName } from "../first-screen/fault-words.ts";
 import { gainWithOtherSeed, isMinor, savedBy, savedLike, weightOf } from "../run/comparison.ts";
 import type { FindingOf } from "../run/finding.ts";
 import { recoveryIn } from "../run/outlasted.ts";

@@ -1,7 +1,8 @@
 import { endMsOf } from "../../result/derived/end-of-fault.ts";
+import { ownFaultName } from "../../result/json/older-members.ts";
 import type { Incident, Result } from "../../result/result.ts";
 import { judgementOf } from "../judgement.ts";
-import { faultSentence, faultWordsIn, ownFaultName } from "./fault-words.ts";
+import { faultSentence, faultWordsIn } from "./fault-words.ts";
 import { partLabel } from "./words.ts";
 
 /** Faults that a reader counts as one: 24 databases that are slow at the same time. */

@@ -1,6 +1,7 @@
 import { isMemberOf, ownerOf, splitCall } from "../../result/component-id.ts";
 import { type ByTrait, byTrait, hasTrait, isFaultKind } from "../../result/fault-traits.ts";
 import { kind, OLDER } from "../../result/json/older-fault-words.ts";
+import { ownFaultName } from "../../result/json/older-members.ts";
 import { type JsonRecord, scenarioList, scenarioValue, shardsIn, textMember } from "../../result/resolved.ts";
 import type { FaultWords, Incident, Result } from "../../result/result.ts";
 import { serversOf } from "../../result/servers.ts";
@@ -62,12 +63,6 @@ export function faultWords(
 export function calledFault(result: Result, name: string): string {
   const incident = result.incidents?.find(({ kind }) => kind === name);
   return incident === undefined ? (older(name)?.one ?? name) : faultWordsIn(result, incident).one;
-}
-
-/** The name that the scenario gives a fault, or "". */
-export function ownFaultName(result: Result, { text }: Incident): string {
-  const faultNames = scenarioList(result, "faults").map((fault) => textMember(fault, "name"));
-  return faultNames.find((name) => name !== "" && (text === name || text.endsWith(` (${name})`))) ?? "";
 }
 
 /** The name by which budgets refer to a fault. */

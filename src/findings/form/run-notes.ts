@@ -14,7 +14,7 @@ import type { Note } from "../../result/schema/form.ts";
 import { passAssumptionText } from "../../result/schema/verdict-assumption.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { msg } from "../../result/text/message.ts";
-import { seedName } from "../../result/text/seed-text.ts";
+import { isNumberedSeed, seedName } from "../../result/text/seed-text.ts";
 import { aloneMetricText } from "../first-screen/alone-text.ts";
 import { figureOfGoal, isClaim } from "../first-screen/budget-words.ts";
 import { isTooCoarse, judgementOf } from "../judgement.ts";
@@ -54,8 +54,7 @@ export function chanceNote({ goals, runs, of, seed, open }: NonNullable<Result["
 
 /** A seed such as "1/4" looks like a fraction. */
 function seedMeaning(seed: string): string {
-  const text = seedName(seed);
-  return text === `seed ${seed}` ? "" : ` (${text})`;
+  return isNumberedSeed(seed) ? ` (${seedName(seed)})` : "";
 }
 
 function goalNotes(result: Result, goal: Goal): Note[] {

@@ -1,6 +1,7 @@
 import { groups } from "d3-array";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { actsOn, hasTrait } from "../../result/fault-traits.ts";
+import { ownFaultName } from "../../result/json/older-members.ts";
 import { countText, durationText, percentText } from "../../result/number-text.ts";
 import { PART_KINDS } from "../../result/parts/kinds.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
@@ -27,7 +28,6 @@ import {
   faultsOf,
   inRegionText,
   isOfPrimary,
-  ownFaultName,
   serversHitText,
 } from "../first-screen/fault-words.ts";
 import { approximateCountIn, countIn } from "../form/cells.ts";

@@ -61,6 +61,7 @@ interface SaturatedPart {
   readonly metric: string;
   readonly above: number;
   readonly how: string;
+  readonly howOfMany: string;
 }
 
 /**
@@ -126,23 +127,22 @@ function overloadsOf(
   lateQueues: readonly string[],
 ): SaturatedPart[] {
   const { kind, part, full, lost, late, metric } = load;
-  const { how = "saturated", lost: turned } = kind;
+  const { lost: turned } = kind;
   const first = (values: PartLoad["full"], above: number, counts = (_window: number) => true) =>
     values.findIndex(
       (value, window) => value !== null && value > above && !isStruck(result, part, window) && counts(window),
     );
-  const since = (window: number, by: string, above: number, text = how): SaturatedPart[] =>
-    window < 0 ? [] : [{ load, window, metric: by, above, how: text }];
+  const since = (
+    window: number,
+    by: string,
+    above: number,
+    { how = "saturated", howOfMany = how }: Pick<PartLoad["kind"], "how" | "howOfMany"> = kind,
+  ): SaturatedPart[] => (window < 0 ? [] : [{ load, window, metric: by, above, how, howOfMany }]);
   if (late === undefined) {
     const isHarmful = (window: number) => isHurt(result, windows, window) && !isMinorEpisode(lost, window);
     return [
       ...since(startOfSaturation(result, load, first(full, FULL)), metric, FULL),
-      ...since(
-        first(lost, REPORTED_SHARE_MIN, isHarmful),
-        turned?.metric ?? "",
-        REPORTED_SHARE_MIN,
-        turned?.how,
-      ),
+      ...since(first(lost, REPORTED_SHARE_MIN, isHarmful), turned?.metric ?? "", REPORTED_SHARE_MIN, turned),
     ];
   }
   if (!lateQueues.includes(part)) return [];
@@ -156,7 +156,7 @@ function overloadsOf(
       ? "so far behind that messages are late"
       : "late with its messages";
   const text = isCatchingUp ? "catching up, but its messages are still late" : lagging;
-  return since(window, "oldestAgeMs", allowedLagMs(result, part).value, text);
+  return since(window, "oldestAgeMs", allowedLagMs(result, part).value, { how: text });
 }
 
 /** A backlog is past its peak below this share of it. */
@@ -254,9 +254,8 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
   const window = blockedFrom(result, saturated);
   const { series } = result;
   const { kind, part } = load;
-  const { family, one, what, used = "busy" } = kind;
+  const { family, one, what, isRate, isSingular, used = "busy" } = kind;
   const many = kind.many === "sets" && !hasPackets(result) ? "databases" : kind.many;
-  const isRate = /^(commits|reads)| a second$/.test(what ?? "");
   const span = [window, window + Math.ceil(TOGETHER_MS / series.partWindowMs)] as const;
   const together = countAt(result, ["series", "parts", family, "*", metric, span], [">", above]);
   // Not every service has threads, or cores.
@@ -281,20 +280,21 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
       : family === "items"
         ? msg`requests queue for its busiest rows`
         : metric === load.metric
-          ? msg`${withText(value, what === undefined ? percentText : lossShareText)} ${what === undefined ? "busy" : `of its ${isRate ? `limit on ${what} is in use` : `${what} ${what.endsWith("s") ? "are" : "is"} ${used}`}`}${growth(result, load, window)}`
+          ? msg`${withText(value, what === undefined ? percentText : lossShareText)} ${what === undefined ? "busy" : `of its ${isRate ? `limit on ${what} is in use` : `${what} ${isSingular ? "is" : "are"} ${used}`}`}${growth(result, load, window)}`
           : msg`${withText(mostRejected, atMost)} of ${metric === "crowdedOutShare" ? "the calls to it fail" : shards === undefined ? "its incoming work" : `the calls to those ${shardWord(result, load.name)}s`}${growth(result, load, window)}`;
   // All access clusters call the same services, so a common reason is enough.
   const waits =
     isAlone || family === "clusters"
       ? waitsFor(result, load, whileSaturated(load, span), isAlone)
       : bottleneckOfOthers(result, family, together.value, span);
-  const describe = (ofOne: string): Sentence => {
+  const describe = (still = ""): Sentence => {
+    const ofOne = `${still}${saturated.how}`;
     const called = databaseWords(result, name.name);
     if (isAlone && shards !== undefined)
       return msg`${{ name: `${shards.full} of ${shards.of} ${shardWord(result, load.name)}s` }} of ${name} ${shards.full === 1 ? "is" : "are"} ${ofOne}`;
     if (isAlone)
       return msg`${part === one || called === "database" ? "the " : part.startsWith(one) || UNIQUE_NAMES.has(family) ? "" : `the ${one} `}${{ name: called }} is ${ofOne}`;
-    const how = ofOne.replace(/its (\w+ limit)/, "their $1s");
+    const how = `${still}${saturated.howOfMany}`;
     // Only the gala's readers know of clusters.
     if (together.value === all.value && family === "clusters" && !hasPackets(result))
       return msg`all access servers are ${how}`;
@@ -305,7 +305,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
       ? msg`${withText(all, (count) => (count === 2 ? "both" : `all ${countText(count)}`))} ${many} are ${how}`
       : msg`${withText(together, countText)} of ${withText(all, countText)} ${many} are ${how}`;
   };
-  const text = describe(saturated.how);
+  const text = describe();
   // A partner's first rejections show when it reached its limit. Retries may hide them from users.
   const isEarlier =
     family === "partners" &&
@@ -324,10 +324,10 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
     series.partWindowMs,
   );
   // A queue's places are counted at the end of a window. Only a rejection shows that it was full earlier.
-  const isLevel = kind.how === "full" && metric === load.metric && window <= lastPartWindow(result);
+  const isLevel = kind.isLevel && metric === load.metric && window <= lastPartWindow(result);
   const loss = isLevel || metric === kind.lost?.metric ? firstLoss(result, load.name, window) : start;
   const at = loss.value > start.value ? loss : isLevel ? startOf(result, "partWindowMs", window + 1) : start;
-  const isTold = isAlone && metric === load.metric && saturated.how.endsWith(`its ${what}`);
+  const isTold = isAlone && metric === load.metric && kind.howNamesResource;
   // While a fault lasts, it is a moment of its own.
   const isStill =
     window === saturated.window && wasSaturated(load, window - 1) && isStruck(result, part, window - 1);
@@ -336,7 +336,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
       result,
       at,
       load.late === undefined ? "overload" : "queueLag",
-      msg`${isStill ? msg`a minute after the fault, ${describe(`still ${saturated.how}`)}` : text}${waits}`,
+      msg`${isStill ? msg`a minute after the fault, ${describe("still ")}` : text}${waits}`,
       waits.length > 0 || isTold ? [] : isAlone ? measure : msg`the first is ${name}: ${measure}`,
       part,
     ),

@@ -1,7 +1,7 @@
 import { ownerOf, withoutPlace } from "../../result/component-id.ts";
 import { pathOf } from "../../result/override-path.ts";
 import { bottlenecks, fullShards } from "../../result/parts/bottlenecks.ts";
-import { inOwnWords, sizeAt, withName } from "../../result/parts/kinds.ts";
+import { sizeAt, withName, wordsOfSize } from "../../result/parts/kinds.ts";
 import { UTILISATION_BUSY } from "../../result/parts/part-loads.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
@@ -47,9 +47,7 @@ export function shortageText(result: Result, override: string): string | undefin
   const withPart = (words: string) => withName(words, name, (part) => partLabel(result, part));
   if (/\.(consumers|partitions)$/.test(path) && hasIdleConsumers(result, name))
     return `too few partitions of ${partLabel(result, name)}`;
-  const what = hasPackets(result)
-    ? size.what
-    : inOwnWords(size.what, scenarioValue(result, "sets", "count") === 1);
+  const { what } = wordsOfSize(size, !hasPackets(result) && scenarioValue(result, "sets", "count") === 1);
   // "Too few servers" is vague: the saturated part says what the servers lack.
   const bottleneck = bottlenecks(result).find(
     ({ load }) => load.kind.larger.includes(size) && (name === "" || load.name === name),

@@ -17,6 +17,9 @@ export interface WatchedFault {
   kind: Fault["kind"];
   part: string;
   text: string;
+  /** The name that the scenario gives the fault, or "", and `text` without it. */
+  name: string;
+  kindText: string;
   atMs: number;
   /** When the fault ends [ms]; absent if it never does. */
   untilMs?: number;
@@ -54,6 +57,8 @@ export function makeIncidents(scenario: Scenario, plan: SitePlan, endMs: number)
       kind: fault.kind,
       part: faultTarget(fault).part,
       text: incidentText(fault, scenario),
+      name: fault.name ?? "",
+      kindText: incidentText({ ...fault, name: undefined }, scenario),
       atMs: fault.at,
       ...(untilMs === undefined ? {} : { untilMs }),
       ...broken,

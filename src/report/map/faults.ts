@@ -1,9 +1,10 @@
 import { group } from "d3-array";
 import { faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
-import { faultyServersText, ownFaultName } from "../../findings/first-screen/fault-words.ts";
+import { faultyServersText } from "../../findings/first-screen/fault-words.ts";
 import { callId, mapId, segmentsOf, splitCall } from "../../result/component-id.ts";
 import { endMsOf } from "../../result/derived/end-of-fault.ts";
 import { type FaultKind, hasTrait, isFaultKind } from "../../result/fault-traits.ts";
+import { faultKindText } from "../../result/json/older-members.ts";
 import { type JsonRecord, scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
 import type { Incident, Result } from "../../result/result.ts";
 import type { Condition } from "./condition.ts";
@@ -60,7 +61,7 @@ export function faultConditions(result: Result): Condition[] {
   const ofFaults = incidents.flatMap((incident, place) => {
     const found = unmatched.findIndex((fault) => describes(fault, incident));
     const [fault] = found < 0 ? [] : unmatched.splice(found, 1);
-    const text = incident.text.replace(` (${ownFaultName(result, incident)})`, "");
+    const text = faultKindText(result, incident);
     const condition: Omit<Condition, "id"> = {
       kind: "fault",
       text: faultyServersText(result, incident) ?? text,

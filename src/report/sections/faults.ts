@@ -1,6 +1,6 @@
 import { type FaultGroup, faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
-import { ownFaultName } from "../../findings/first-screen/fault-words.ts";
 import { partsText } from "../../findings/moments/faults.ts";
+import { faultKindText, ownFaultName } from "../../result/json/older-members.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Incident, Result } from "../../result/result.ts";
 import { cellAt, memberTable } from "../../result/text/member-table.ts";
@@ -88,6 +88,7 @@ function faultTable(result: Result): Markup | null {
 function faultText(result: Result, all: readonly Incident[]): Sentence {
   const name = all[0] && ownFaultName(result, all[0]);
   const named = name ? ` (${name})` : "";
-  const texts = `${[...new Set(all.map(({ text }) => text.replace(named, "")))].join("; ")}${named}`;
+  const each = all.map((one) => (ownFaultName(result, one) === name ? faultKindText(result, one) : one.text));
+  const texts = `${[...new Set(each)].join("; ")}${named}`;
   return msg`${partsText(result, [...new Set(all.map(({ part }) => part))])}: ${{ name: shorten(texts, TEXT_MAX) }}`;
 }

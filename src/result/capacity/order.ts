@@ -50,6 +50,8 @@ const item = z.strictObject({
   key: z.string(),
   /** The words of its size, which values that grow together share: "sets". */
   what: z.string(),
+  /** `what` for a single unit; absent in older results. */
+  one: z.string().optional(),
   /** Words for this value alone, if they differ: "uplink of each carrier per region". */
   label: z.string().optional(),
   region: z.string().optional(),

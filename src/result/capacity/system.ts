@@ -33,6 +33,8 @@ const part = z.strictObject({
       key: z.string(),
       /** A noun that fits after "2 more" or "twice the". */
       what: z.string(),
+      /** `what` for a single unit; absent in older results. */
+      one: z.string().optional(),
       count: positive,
       isCounted: z.boolean(),
       /** The contents of each unit, if the name does not say it: "a database with 12 logic servers". */

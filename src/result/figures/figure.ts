@@ -65,6 +65,8 @@ export const FIGURE_UNITS = ["ms", "share", "1/s", "factor", "fen", "B", "count"
 const unsettled = z.strictObject({
   /** The overloaded part, and the load at which it begins. */
   why: z.string(),
+  /** The components and request types that the reason is about. */
+  about: z.array(z.string()).optional(),
   /** Whether the figure grows without limit with that part's queue. Otherwise its value is unknown. */
   endless: z.boolean(),
   /** Set if the run shows damage that never heals. Every seed would meet it in a longer run, so one run is evidence enough. */
@@ -116,7 +118,16 @@ export const figureSchema = z.strictObject({
   assumes: assumesSchema,
   /** Growth of the waits that the figure depends on, over the last steady stretch of the run, and the number of arrivals. */
   waits: z
-    .array(z.strictObject({ of: z.string(), grownMs: z.number(), apartMs: z.number(), samples: z.number() }))
+    .array(
+      z.strictObject({
+        /** What waits, in words, and the name of its request type or queue. */
+        of: z.string(),
+        name: z.string().optional(),
+        grownMs: z.number(),
+        apartMs: z.number(),
+        samples: z.number(),
+      }),
+    )
     .optional(),
   /** Growth of the backlogs of services that the figure depends on, over the same stretch. */
   backlogs: z

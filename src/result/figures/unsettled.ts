@@ -27,6 +27,7 @@ export function unsettledIn(figures: readonly Figure[]): Figure["unsettled"] {
     const more = durationText(1000 * share, 2);
     return {
       why: `${name} wait longer and longer, ${more} longer with each second until the traffic ends`,
+      about: [...new Set(waits.flatMap((wait) => wait.name ?? []))],
       endless: false,
     };
   }
@@ -46,6 +47,7 @@ function backlogsIn(figures: readonly Figure[]): Figure["unsettled"] {
     const more = roundedCountText(Math.ceil((60_000 * grown) / sum(({ overMs }) => overMs)));
     return {
       why: `the queue at ${name} is still growing when the traffic ends, by ${more} calls a minute`,
+      about: [name],
       endless: false,
     };
   }

@@ -1,5 +1,6 @@
 import { mean as meanOf } from "d3-array";
 import { lastPartWindow } from "../derived/last-window.ts";
+import { isUnsettledAbout } from "../json/older-members.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
@@ -35,7 +36,7 @@ export const hasLittleHeadroom = (part: Headroom): boolean =>
 /** Whether a part's backlog still grows at the end. Its messages may not be late yet. */
 export const isGrowing = (result: Result, { load }: { readonly load: Pick<PartLoad, "name"> }): boolean =>
   stuckQueues(result).includes(load.name) ||
-  (result.goals ?? []).some(({ unsettled }) => unsettled?.split(" ").includes(load.name));
+  (result.goals ?? []).some((goal) => isUnsettledAbout(goal, load.name));
 
 /** Number of windows before the end of the traffic in which a queue must not have caught up. */
 export const LAST_WINDOWS = 6;

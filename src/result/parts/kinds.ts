@@ -1,11 +1,30 @@
 import { callId, isCallId, splitCall } from "../component-id.ts";
 
-/** A setting that adds capacity to a part. */
-export interface Size {
+export interface SizeWords {
+  /** Words after "62 more" or "twice the": "connections to provider". */
+  readonly what: string;
+  /** Words after "1 more": "connection to provider"; default `what`. */
+  readonly one?: string;
+}
+
+/** Both forms of a size's words, changed in the same way. */
+export const mapWords = (
+  { what, one = what }: SizeWords,
+  change: (text: string) => string,
+): Required<SizeWords> => ({ what: change(what), one: change(one) });
+
+/** Both forms of a regular noun, and the words after it. */
+export const units = (noun: string, after = ""): Required<SizeWords> => ({
+  what: `${noun}s${after}`,
+  one: `${noun}${after}`,
+});
+
+/** A setting that adds capacity to a part. In its words, `*` is the part's name. */
+export interface Size extends SizeWords {
   /** Its key in the scenario, and keys that grow with it. `*` stands for a part's name. */
   readonly keys: readonly [string, ...string[]];
-  /** Words after "62 more" or "twice the"; `*` is the part's name. */
-  readonly what: string;
+  /** Its words in a system that is not divided into sets, if they differ. */
+  readonly undivided?: SizeWords;
   /** Words for the first key alone, if others grow with it. */
   readonly alone?: string;
   /** The cause in words if there is too little of it, instead of "too few ...": "the rate limit of *". */
@@ -44,6 +63,10 @@ export interface PartKind {
   readonly many: string;
   /** The resource. Absent if the part has only one. */
   readonly what?: string;
+  /** Set if the resource is a limit on a rate, not a number of units. */
+  readonly isRate?: true;
+  /** Set if the metric is a level at the end of a window, not a mean over it. */
+  readonly isLevel?: true;
   /**
    * The metric of rejected or dropped work, as a share of what arrived, and its words. `count` is the metric with absolute numbers, needed if
    * few requests may arrive; `except` is a share that was rejected for another reason.
@@ -51,6 +74,7 @@ export interface PartKind {
   readonly lost?: {
     readonly metric: string;
     readonly how: string;
+    readonly howOfMany?: string;
     /** What happened to the lost work; default "refused". */
     readonly verb?: string;
     readonly count?: string;
@@ -59,6 +83,12 @@ export interface PartKind {
   /** Words for a saturated part and for a share in use; default "saturated" and "busy". */
   readonly how?: string;
   readonly used?: string;
+  /** `how` for several parts, if it differs. */
+  readonly howOfMany?: string;
+  /** Set if `how` names the resource, so that its share in use adds nothing. */
+  readonly howNamesResource?: true;
+  /** Set if `what` takes "is", not "are". */
+  readonly isSingular?: true;
   /** For background work, which may wait: metrics of work that arrives and is done [1/s]. The part is saturated when work is later than allowed. */
   readonly mayLag?: { readonly came: string; readonly done: readonly string[] };
   /** The cause in words, if the settings below do not name it: "too few cores of *". */
@@ -70,19 +100,21 @@ export interface PartKind {
 /** "service, threads" */
 export const kindText = ({ one, what }: PartKind): string => (what === undefined ? one : `${one}, ${what}`);
 
-type SizeDetails = Pick<Size, "alone" | "blamed" | "price" | "except" | "shared">;
+type SizeDetails = Pick<Size, "alone" | "blamed" | "price" | "except" | "shared" | "undivided">;
 
 /** A setting with whole units, under one key or several that grow together. */
-const counted = (keys: string | Size["keys"], what: string, beside: SizeDetails = {}): Size => ({
+const counted = (keys: string | Size["keys"], words: string | SizeWords, beside: SizeDetails = {}): Size => ({
   keys: typeof keys === "string" ? [keys] : keys,
-  what,
+  ...(typeof words === "string" ? { what: words } : words),
   isCounted: true,
   ...beside,
 });
 /** A setting without whole units, which grows by a factor. */
 const amount = (...size: Parameters<typeof counted>): Size => ({ ...counted(...size), isCounted: false });
 
-const SETS = counted(["sets.count", "sets.joins.*.count"], "sets", { price: { key: "set", of: "sets" } });
+const SETS = counted(["sets.count", "sets.joins.*.count"], units("set"), {
+  price: { key: "set", of: "sets" },
+});
 
 const [UP, DOWN] = ["carriers.uplink.bandwidth", "carriers.downlink.bandwidth"] as const;
 /** A carrier may have links of its own, which replace those above. */
@@ -90,14 +122,14 @@ const OWN_LINKS = ["carriers.entries.*.uplink.bandwidth", "carriers.entries.*.do
 const UPLINKS = amount([UP, DOWN, ...OWN_LINKS], "carrier bandwidth", { alone: "carriers' uplinks" });
 const DOWNLINKS = amount([DOWN, UP, ...OWN_LINKS], "carrier bandwidth", { alone: "carriers' downlinks" });
 
-const ACCESS_SERVERS = counted("access.servers", "access servers", {
+const ACCESS_SERVERS = counted("access.servers", units("access server"), {
   price: { key: "accessServer", of: "access servers" },
 });
 
 const SERVERS = counted(
   // Scaling rules would otherwise remove the added servers.
   ["services.*.servers", "services.*.scaling.min", "services.*.scaling.max"],
-  "servers of *",
+  units("server", " of *"),
   { price: { key: "serviceServer", of: "servers of services", isLargest: true } },
 );
 
@@ -134,14 +166,14 @@ const SERVICE = {
  * "What if", budgets and the bill follow from this list.
  */
 export const PART_KINDS: readonly PartKind[] = [
-  { ...CARRIER, metric: "upUtilisation", what: "uplink", larger: [UPLINKS] },
-  { ...CARRIER, metric: "downUtilisation", what: "downlink", larger: [DOWNLINKS] },
+  { ...CARRIER, metric: "upUtilisation", what: "uplink", isSingular: true, larger: [UPLINKS] },
+  { ...CARRIER, metric: "downUtilisation", what: "downlink", isSingular: true, larger: [DOWNLINKS] },
   { ...CLUSTER, metric: "utilisation", what: "servers", larger: [ACCESS_SERVERS] },
   {
     ...CLUSTER,
     metric: "workersUtilisation",
     what: "workers",
-    larger: [ACCESS_SERVERS, counted("access.workers", "workers of each access server")],
+    larger: [ACCESS_SERVERS, counted("access.workers", units("worker", " of each access server"))],
   },
   {
     ...SET,
@@ -150,7 +182,8 @@ export const PART_KINDS: readonly PartKind[] = [
     what: "logic servers",
     larger: [
       SETS,
-      counted("sets.logic.servers", "logic servers in each set", {
+      counted("sets.logic.servers", units("logic server", " in each set"), {
+        undivided: units("logic server"),
         price: { key: "logicServer", of: "logic servers", inEachSet: true },
       }),
     ],
@@ -159,19 +192,37 @@ export const PART_KINDS: readonly PartKind[] = [
     ...SET,
     metric: "commitsUtilisation",
     what: "commits",
-    larger: [SETS, amount("sets.storage.commits", "commits a second of each set")],
+    isRate: true,
+    larger: [
+      SETS,
+      amount("sets.storage.commits", "commits a second of each set", {
+        undivided: { what: "commits a second of the database" },
+      }),
+    ],
   },
   {
     ...SET,
     metric: "readsUtilisation",
     what: "reads of the database",
-    larger: [SETS, amount("sets.storage.reads", "reads a second of each database")],
+    isRate: true,
+    larger: [
+      SETS,
+      amount("sets.storage.reads", "reads a second of each database", {
+        undivided: { what: "reads a second of the database" },
+      }),
+    ],
   },
   {
     ...SET,
     metric: "workersUtilisation",
     what: "workers of the database",
-    larger: [SETS, counted("sets.storage.workers.count", "workers of each database")],
+    isSingular: true,
+    larger: [
+      SETS,
+      counted("sets.storage.workers.count", units("worker", " of each database"), {
+        undivided: units("worker", " of the database"),
+      }),
+    ],
   },
   {
     ...named("lines", "line"),
@@ -187,8 +238,12 @@ export const PART_KINDS: readonly PartKind[] = [
     metric: "utilisation",
     what: "busiest rows",
     larger: [
-      counted(["items.*.hot.count", "items.*.count"], "rows that share the demand for *", BUSY_ROWS),
-      counted("items.*.count", "rows that share the stock of *", BUSY_ROWS),
+      counted(
+        ["items.*.hot.count", "items.*.count"],
+        units("row", " that share the demand for *"),
+        BUSY_ROWS,
+      ),
+      counted("items.*.count", units("row", " that share the stock of *"), BUSY_ROWS),
     ],
   },
   {
@@ -197,29 +252,36 @@ export const PART_KINDS: readonly PartKind[] = [
     what: "connections",
     used: "in use",
     lost: { metric: "poolRefusedShare", how: "out of connections, and refusing calls" },
-    larger: [counted("services.*.calls.*.pool", "connections from each server of * to *")],
+    larger: [counted("services.*.calls.*.pool", units("connection", " from each server of * to *"))],
   },
   {
     ...SERVICE,
     metric: "threadsUtilisation",
     behind: "coresUtilisation",
     what: "threads",
-    larger: [SERVERS, counted("services.*.threads", "threads in each server of *")],
+    larger: [SERVERS, counted("services.*.threads", units("thread", " in each server of *"))],
   },
   {
     ...SERVICE,
     metric: "coresUtilisation",
     what: "cores",
     blamed: "too few cores for *",
-    larger: [SERVERS, amount("services.*.cores", "cores in each server of *")],
+    larger: [SERVERS, amount("services.*.cores", units("core", " in each server of *"))],
   },
   {
     ...SERVICE,
     metric: "limitUtilisation",
     what: "admission limit",
+    isSingular: true,
+    howNamesResource: true,
     how: "at its admission limit",
+    howOfMany: "at their admission limits",
     used: "used",
-    lost: { metric: "limitedShare", how: "refusing requests above its admission limit" },
+    lost: {
+      metric: "limitedShare",
+      how: "refusing requests above its admission limit",
+      howOfMany: "refusing requests above their admission limits",
+    },
     larger: [
       counted("services.*.overload.rate", "requests a second admitted by each server of *", {
         blamed: "the rate limit of *",
@@ -233,15 +295,17 @@ export const PART_KINDS: readonly PartKind[] = [
     ...PARTNER,
     metric: "connectionsUtilisation",
     what: "connections",
-    larger: [counted("partners.*.connections", "connections to *")],
+    larger: [counted("partners.*.connections", units("connection", " to *"))],
   },
   {
     ...PARTNER,
     metric: "limitUtilisation",
     what: "calls a second",
+    isRate: true,
     how: "at its rate limit",
+    howOfMany: "at their rate limits",
     used: "used",
-    lost: { ...CROWDED_OUT, how: "at its rate limit" },
+    lost: { ...CROWDED_OUT, how: "at its rate limit", howOfMany: "at their rate limits" },
     blamed: "the rate limit of *",
     larger: [amount("partners.*.limit", "rate limit of *", { blamed: "the rate limit of *" })],
   },
@@ -249,23 +313,27 @@ export const PART_KINDS: readonly PartKind[] = [
     ...BANK,
     metric: "paymentsUtilisation",
     what: "payments a second",
+    isRate: true,
     larger: [amount("bank.payments", "payments a second that the bank takes")],
   },
   {
     ...BANK,
     metric: "creditsUtilisation",
     what: "credits a second",
+    isRate: true,
     larger: [amount("bank.credits", "credits a second that the bank takes")],
   },
   {
     ...named("queues", "queue"),
     metric: "placesUtilisation",
     what: "places",
+    isLevel: true,
     how: "full",
     used: "taken",
     lost: { metric: "refusedShare", how: "full, and refusing messages" },
     larger: [
       counted("queues.*.depthMax", "slots in the queue * in each set", {
+        undivided: { what: "slots in the queue *" },
         blamed: "the length limit of the queue *",
       }),
     ],
@@ -278,8 +346,11 @@ export const PART_KINDS: readonly PartKind[] = [
     blamed: "too few consumers of *",
     mayLag: { came: "publishedRps", done: ["doneRps", "creditedRps"] },
     larger: [
-      counted("queues.*.consumers", "consumers of * in each set"),
+      counted("queues.*.consumers", units("consumer", " of * in each set"), {
+        undivided: units("consumer", " of *"),
+      }),
       counted("queues.*.partitions", "partitions of * in each set", {
+        undivided: { what: "partitions of *" },
         except: ["wallet", "lists", "orders", "avatars"],
       }),
     ],
@@ -292,13 +363,9 @@ export function withName(text: string, name = "*", called = (part: string) => pa
   return text.replace(/\*/g, () => called(names.shift() ?? "*"));
 }
 
-/**
- * Words for a system other than the gala, which need not be divided into sets.
- *
- * @param isOne whether there is only one set
- */
-export const inOwnWords = (what: string, isOne: boolean): string =>
-  isOne ? what.replace(/ in each set$/, "").replace(/each (set|database)$/, "the database") : what;
+/** @param isUndivided whether the system is not divided into sets, so that its users do not know that word */
+export const wordsOfSize = (size: Size, isUndivided: boolean): SizeWords =>
+  isUndivided ? (size.undivided ?? size) : size;
 
 /** "from shop to provider" for "shop > provider". Other names stay as they are. */
 export const pairText = (name: string): string =>

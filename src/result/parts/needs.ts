@@ -11,6 +11,7 @@ import {
   sumAt,
   withText,
 } from "../text/message.ts";
+import { units } from "./kinds.ts";
 import type { Need } from "./need.ts";
 
 /** Words for a need: "the database handles 900 writes a second", "it would have to handle 90,000 writes a second". */
@@ -49,22 +50,23 @@ const KINDS = [
     key: /^(?:services|databases)\.(.+)\.cores$/,
     any: 4,
     few: 64,
-    what: "cores",
+    ...units("core"),
     ...having("each server of *"),
   },
   // Published databases do 200,000 reading and 40,000 writing transactions a second on 32 cores; small ones a hundredth.
-  { key: /^sets\.storage\.reads$/, any: 5000, few: 200_000, what: "reads", ...OF_DATABASE },
-  { key: /^sets\.storage\.commits$/, any: 500, few: 50_000, what: "writes", ...OF_DATABASE },
+  { key: /^sets\.storage\.reads$/, any: 5000, few: 200_000, ...units("read"), ...OF_DATABASE },
+  { key: /^sets\.storage\.commits$/, any: 500, few: 50_000, ...units("write"), ...OF_DATABASE },
   // Four small servers, and the site of a large company.
-  { key: /^sets\.logic\.servers$/, any: 16, few: 1000, what: "cores", ...having("the request logic") },
+  { key: /^sets\.logic\.servers$/, any: 16, few: 1000, ...units("core"), ...having("the request logic") },
   // One process runs 64; a scenario allows at most 10,000.
-  { key: /^queues\.(.+)\.consumers$/, any: 64, few: 10_000, what: "consumers", ...having("the queue *") },
+  { key: /^queues\.(.+)\.consumers$/, any: 64, few: 10_000, ...units("consumer"), ...having("the queue *") },
   // Nearly all services have these protections, so they matter only if they helped.
   {
     key: /^services\.(.+)\.health$/,
     any: 0,
     few: Number.POSITIVE_INFINITY,
     what: "",
+    one: "",
     who: "the health checks of *",
     has: "remove failed servers",
     would: "would have to remove failed servers",
@@ -74,7 +76,7 @@ const KINDS = [
     key: /^services\.(.+)\.queue$/,
     any: 0,
     few: Number.POSITIVE_INFINITY,
-    what: "calls",
+    ...units("call"),
     who: "each server of *",
     has: "lets at most",
     would: "would let at most",
@@ -84,7 +86,7 @@ const KINDS = [
     key: /^sets\.cache\.hit$/,
     any: 0,
     few: Number.POSITIVE_INFINITY,
-    what: "% of the reads",
+    ...units("% of the read"),
     who: "the cache",
     has: "serves",
     would: "would have to serve",
@@ -96,6 +98,7 @@ const KINDS = [
     any: 0,
     few: Number.POSITIVE_INFINITY,
     what: "",
+    one: "",
     who: "the cache of *",
     has: "outlives its servers",
     would: "would have to outlive its servers",
@@ -106,6 +109,7 @@ const KINDS = [
     any: 0,
     few: Number.POSITIVE_INFINITY,
     what: "",
+    one: "",
     who: "new servers of *",
     has: "are ready at once",
     would: "would have to be ready at once",
@@ -117,6 +121,7 @@ const KINDS = [
     any: 0,
     few: Number.POSITIVE_INFINITY,
     what: "",
+    one: "",
     ...promoting("a replica that was not synchronous"),
   },
   {
@@ -124,6 +129,7 @@ const KINDS = [
     any: 0,
     few: Number.POSITIVE_INFINITY,
     what: "",
+    one: "",
     ...promoting("a replica that lacks over 1 MB of its log"),
   },
   // Users of slow requests wait longer than for a page.
@@ -132,6 +138,7 @@ const KINDS = [
     any: 0,
     few: Number.POSITIVE_INFINITY,
     what: "s",
+    one: "",
     who: "clients",
     has: "wait up to",
     would: "would have to wait up to",
@@ -142,7 +149,7 @@ const KINDS = [
     key: /^partners\.(.+)\.limit$/,
     any: 50,
     few: Number.POSITIVE_INFINITY,
-    what: "calls",
+    ...units("call"),
     who: "*",
     has: "can take",
     would: "would have to take",
@@ -204,7 +211,7 @@ export function needsSentence(
     const who = kind.who.replace("*", () => kind.key.exec(need.key)?.[1] ?? "");
     const verb = kind[how];
     const owner = owners.get(who + verb) ?? { who, verb, unit: kind.unit, parts: need.parts ?? 1, what: [] };
-    const what = need.most === 1 ? kind.what.replace(/s$/, "") : kind.what;
+    const what = need.most === 1 ? kind.one : kind.what;
     if (need.aboveMeasured) owner.what.push(msg`more cores than were measured`);
     else if (what !== "")
       owner.what.push(msg`${withText(figureOf(need), (count) => countText(count))} ${what}`);
@@ -230,7 +237,7 @@ export function usedWithoutLimit(result: Result): { who: string; used: Sentence 
     if (kind === undefined || kind.any === 0 || need.most === 0) return [];
     const name = kind.key.exec(need.key)?.[1] ?? "";
     const figure = withText(sumAt(result, "needs", place, "most"), (count) => countText(count));
-    const what = need.most === 1 ? kind.what.replace(/s$/, "") : kind.what;
+    const what = need.most === 1 ? kind.one : kind.what;
     return [
       {
         who: name || kind.who,

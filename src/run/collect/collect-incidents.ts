@@ -47,7 +47,7 @@ export function collectIncidents(world: WorldSnapshot, result: Result, latencies
         isWithin(atMs, untilMs, { fromMs, toMs: world.nowMs }) || isRemembered(scenario, atMs, fromMs),
     )
     .map((incident) => {
-      const { kind, part, text, atMs, untilMs } = incident;
+      const { kind, part, text, name, kindText, atMs, untilMs } = incident;
       const windows = mergedWindows(incident);
       const sum = (column: number) =>
         windows.reduce((total, window) => total + (window[column] as number), 0);
@@ -79,6 +79,8 @@ export function collectIncidents(world: WorldSnapshot, result: Result, latencies
         kind,
         part,
         text,
+        name,
+        ...(name !== "" && { kindText }),
         words: wordsOf(incident),
         atMs,
         untilMs: untilMs ?? null,

@@ -8,6 +8,8 @@ import type { ObservedRun } from "../observe/observed.ts";
 /** Something that a run has left open, and that is not in the value of a figure. */
 export interface Doubt {
   readonly why: string;
+  /** The components and request types that the reason is about. */
+  readonly about?: string[];
   /** The figure if it ends badly; undefined if it has no bound. */
   readonly worst?: Figure;
   /** Set if the damage never heals, and only grows in a longer run. */

@@ -15,6 +15,7 @@ export const lostMajority: Source = (budget, figure, run) => {
   return (
     queue && {
       why: `${queue.name} has most of its brokers down, and the scenario does not say how many a write needs: set \`queues.${queue.name}.brokers.minInsyncReplicas\` to Kafka's min.insync.replicas, which is usually 2`,
+      about: [queue.name],
     }
   );
 };

@@ -59,6 +59,7 @@ export const waitingMessages: Source = (budget, figure, run) => {
   const { name, waiting } = runningQueueOf(budget, run);
   return {
     why: waitingText(waiting, name, run),
+    about: [name],
     worst: withBadSamples(budget, figure, () => waiting / run.result.scale.k),
   };
 };
@@ -75,6 +76,7 @@ export const unwrittenRecords: Source = (budget, figure, run) => {
   );
   return {
     why: `${countText(significantCount(waiting + missing, k))} ${name} messages have not arrived when the run ends`,
+    about: [name],
     worst: withBadSamples(budget, written, () => counted + waiting / k),
   };
 };
@@ -94,7 +96,11 @@ export const waitingAge: Source = (budget, figure, run) => {
   if (!isToEnd && ageMs > 0 && oldestFromMs >= figure.toMs) return undefined;
   const windows = Math.min(RECENT, Math.floor(ageMs / PART_WINDOW_MS)) || RECENT;
   const rate = mean(doneRps.slice(-windows), (value) => value ?? 0) ?? 0;
-  return { why: waitingText(all, name, run), worst: withLevel(figure, () => ageMs + (1000 * all) / rate) };
+  return {
+    why: waitingText(all, name, run),
+    about: [name],
+    worst: withLevel(figure, () => ageMs + (1000 * all) / rate),
+  };
 };
 
 /** The run ends during an outage of a queue: its newest messages never arrived, and some are overdue. */
@@ -103,6 +109,7 @@ export const stoppedQueue: Source = (budget, _, run) => {
   return isFedToEnd && centres.some(({ missing, lastOwed }) => missing > 0 && lastOwed >= STOPPED_MIN)
     ? {
         why: `the last ${name} messages never arrived, so a longer run may have more that are late or missing`,
+        about: [name],
       }
     : undefined;
 };
@@ -114,6 +121,7 @@ export const stuckAge: Source = (budget, figure, run) => {
   if (stuckMs <= 0 || !reachesEnd(budget, figure, run)) return undefined;
   return {
     why: `a consumer still holds ${name} messages when the run ends: set a longer \`run.drain\` to see whether they return`,
+    about: [name],
     ...(stuckMs < Number.POSITIVE_INFINITY && { worst: withLevel(figure, (ageMs) => ageMs + stuckMs) }),
   };
 };
@@ -126,6 +134,7 @@ export const prefetchedAge: Source = (budget, figure, run) => {
   const lagMs = run.result.books?.[name]?.lagMs.max ?? 0;
   return {
     why: `the age of ${name} messages does not count the time after a consumer has prefetched them, and some took longer than allowed: use a budget on \`bookLag\` instead`,
+    about: [name],
     worst: withLevel(figure, (ageMs) => Math.max(ageMs, lagMs)),
   };
 };
@@ -135,10 +144,14 @@ export const blockedQueue: Source = (budget, figure, run) => {
   const { name, books } = queueOf(budget, run);
   if (!reachesEnd(budget, figure, run)) return undefined;
   if (books.some(({ queue }) => queue.blocksPartition))
-    return { why: `a partition of ${name} still waits for a frozen consumer when the run ends` };
+    return {
+      why: `a partition of ${name} still waits for a frozen consumer when the run ends`,
+      about: [name],
+    };
   return books.some(({ blockedUntilMs }) => blockedUntilMs > run.result.clock.toMs)
     ? {
         why: `publishing to ${name} still fails when the traffic ends, and the queue's metrics do not count these messages`,
+        about: [name],
       }
     : undefined;
 };
@@ -149,6 +162,7 @@ export const goneMessages: Source = (budget, figure, run) => {
   if (waiting <= 0 || centres.every(({ lostFromMs }) => lostFromMs.length === 0)) return undefined;
   return {
     why: `${name} messages were lost, but are not yet overdue when the run ends: set a longer \`run.drain\` to see whether they are repaired`,
+    about: [name],
     ...(figure.unit === "count" && { worst: withLevel(figure, (count) => count + waiting) }),
   };
 };
@@ -156,7 +170,7 @@ export const goneMessages: Source = (budget, figure, run) => {
 export const neverRight: Source = (budget, _, run) => {
   const { name, rightAgainAtMs } = queueOf(budget, run);
   return rightAgainAtMs === null
-    ? { why: `records of ${name} are still wrong when the run ends` }
+    ? { why: `records of ${name} are still wrong when the run ends`, about: [name] }
     : undefined;
 };
 
@@ -166,6 +180,7 @@ export const caughtUpWithoutTraffic: Source = (budget, _, run) => {
   return isFedToEnd && (rightAgainAtMs ?? 0) > run.result.clock.toMs
     ? {
         why: `${name} caught up only after the traffic had ended, so a later \`run.to\` may show a longer time`,
+        about: [name],
       }
     : undefined;
 };

@@ -36,6 +36,7 @@ export const unfeltWaits: Source = (budget, figure, { world, result }) => {
     if (isFew && isKeptWell(budget, worst)) continue;
     return {
       why: `${countText(significantCount(count * result.scale.k, result.scale.k))} ${name} messages waited for ${cause}, and the simulation does not add this wait to the requests that wait for \`confirms\`: ${help}`,
+      about: [name],
     };
   }
   return undefined;

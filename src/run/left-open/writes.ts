@@ -23,6 +23,7 @@ const stillBehind = (name: string | undefined): Doubt | undefined =>
     ? undefined
     : {
         why: `a replica of ${name} still lags when the run ends, so a later \`run.to\` may show a longer lag`,
+        about: [name],
       };
 
 /** Writes that a running replica of a named database lacks when the traffic ends. */
@@ -69,17 +70,23 @@ export const stalledSetReplica: Source<BudgetOn<"lag">> = (budget, figure, run) 
 
 export const lostDatabase: Source<BudgetOn<"rto" | "rpo" | "lostWrites">> = (budget, _, run) => {
   const lost = databasesOf(budget, run).find(({ isLost }) => isLost);
-  return lost && { why: `every instance of ${lost.name} is permanently down, and backups are not simulated` };
+  return (
+    lost && {
+      why: `every instance of ${lost.name} is permanently down, and backups are not simulated`,
+      about: [lost.name],
+    }
+  );
 };
 
 export const unendedOutage: Source<BudgetOn<"rto">> = (budget, figure, run) => {
   const down = databasesOf(budget, run).find(({ isDown }) => isDown);
-  if (down) return { why: `${down.name} still accepts no writes when the run ends` };
+  if (down) return { why: `${down.name} still accepts no writes when the run ends`, about: [down.name] };
   const { of } = budget;
   const unappliedMs = run.result.databases?.[of]?.unappliedMs;
   if (unappliedMs === undefined) return undefined;
   return {
     why: `the promoted replica of ${of} would first need ${durationText(unappliedMs, 2)} to apply its log: add that to \`databases.${of}.failover\``,
+    about: [of],
     worst: withLevel(figure, (ms) => ms + unappliedMs),
   };
 };
@@ -97,6 +104,7 @@ export const exposedWrites: Source = (budget, figure, run) => {
       : `${name === SET_STORAGE ? "raise `sets.storage.write`" : "use `sync: true`"}, or allow that loss`;
   return {
     why: `${name} acknowledged writes up to ${durationText(exposedMs, 2)} before a surviving replica had them, so only luck kept the loss within the limit: ${remedy}`,
+    about: [name],
     worst: withLevel(figure, (lost) => Math.max(lost, isCount ? k : exposedMs)),
   };
 };

@@ -4,6 +4,7 @@ import type { WorldSnapshot } from "../../model/world-snapshot.ts";
 import { splitCall } from "../../result/component-id.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
+import type { Doubt } from "../left-open/doubt.ts";
 import { steadySpan } from "./steady-span.ts";
 
 /**
@@ -15,7 +16,7 @@ export function threadsRunOut(
   world: WorldSnapshot,
   result: Result,
   met: ReadonlySet<string>,
-): string | undefined {
+): Doubt | undefined {
   const lost = world.edges.flatMap(({ services }) => services?.lostThreads ?? []);
   if (lost.length === 0) return undefined;
   const { fromMs } = steadySpan(world, result, met);
@@ -36,7 +37,10 @@ export function threadsRunOut(
     blocked.length >= first.all
       ? `has run out of ${what}`
       : `runs out of ${what} ${durationText(atMs - toMs, 2)} after the run’s end`;
-  return `${service} ${when}, because calls from ${caller} to ${called} keep waiting for responses that never come. To end such calls, set \`services.${caller}.calls.${called}.timeout\``;
+  return {
+    why: `${service} ${when}, because calls from ${caller} to ${called} keep waiting for responses that never come. To end such calls, set \`services.${caller}.calls.${called}.timeout\``,
+    about: [service, caller ?? [], called ?? []].flat(),
+  };
 }
 
 /** Whether health checks restart servers without free threads, and did so in this run. So its figures include the effect. */

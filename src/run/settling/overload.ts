@@ -25,6 +25,7 @@ import {
   serviceOf,
   shardShares,
 } from "../../scenario/services/work.ts";
+import type { Doubt } from "../left-open/doubt.ts";
 import { type Demand, demandsOf } from "./demand.ts";
 import { isHelped } from "./helped.ts";
 import { replicasAsked } from "./replication.ts";
@@ -70,18 +71,20 @@ interface Overload {
   room: number;
   /** The queue that grows, if it is not the part's own. */
   queue?: string | undefined;
+  /** The line that limits the stream to a replica. */
+  line?: string;
   /** Whether `room` are calls that a rate limit allows in advance. Further calls are rejected. */
   isBurst?: boolean;
 }
 
 /**
- * The message if steady traffic alone overloads the access servers, a service, a partner, a bounded queue or an item during the whole run, and its queue is still not
- * full at the end: then figures depend on the length of the run. Short peaks and full queues need no message, because the figures show
+ * The doubt if steady traffic alone overloads the access servers, a service, a partner, a bounded queue or an item during the whole run, and its queue is still not
+ * full at the end: then figures depend on the length of the run. Short peaks and full queues raise no doubt, because the figures show
  * them.
  *
  * @param run a finished run, in which chance may have filled a queue sooner than its mean load does
  */
-export function overloadMessage(scenario: Scenario, window: Span, run?: Result): string | undefined {
+export function steadyOverload(scenario: Scenario, window: Span, run?: Result): Doubt | undefined {
   const wasFull = (id: string) => (run?.services?.[id]?.refused ?? 0) >= REPORTED_MIN * (run?.scale.k ?? 1);
   const minimumLoad = admittedLoad(scenario, window);
   const calledForUsers = traverseCalls(callsOfAccess(scenario), callGraphOf(scenario)).met;
@@ -102,16 +105,26 @@ export function overloadMessage(scenario: Scenario, window: Span, run?: Result):
       !wasFull(id),
   );
   if (overloaded === undefined) return undefined;
-  const { id, label = id, leastRps, capacityRps, room, queue, isBurst } = overloaded;
+  const { id, label = id, leastRps, capacityRps, room, queue, line, isBurst } = overloaded;
+  const about = [id, queue ?? [], line ?? []].flat();
   const [asked, can] = ratesApart(leastRps, capacityRps);
   if (isBurst !== true)
-    return `${label} receives ${asked} and can serve ${can}, so ${queue === undefined ? "its queue" : `the queue ${queue}`} grows ${Number.isFinite(room) ? "until it is full" : "without limit"}`;
+    return {
+      why: `${label} receives ${asked} and can serve ${can}, so ${queue === undefined ? "its queue" : `the queue ${queue}`} grows ${Number.isFinite(room) ? "until it is full" : "without limit"}`,
+      about,
+    };
   const lastsMs = (1000 * room) / (leastRps - capacityRps);
-  return `${id} receives ${asked} with a limit of ${can}, so its quota of ${countText(room)} calls (\`burst\`) runs out after ${durationText(lastsMs, 2)}`;
+  return {
+    why: `${id} receives ${asked} with a limit of ${can}, so its quota of ${countText(room)} calls (\`burst\`) runs out after ${durationText(lastsMs, 2)}`,
+    about,
+  };
 }
 
-/** The message if steady traffic alone gives the consumers of a queue more than they can do during the whole run. */
-export function queueOverload(queue: string, scenario: Scenario, window: Span): string | undefined {
+export const overloadMessage = (scenario: Scenario, window: Span): string | undefined =>
+  steadyOverload(scenario, window)?.why;
+
+/** The doubt if steady traffic alone gives the consumers of a queue more than they can do during the whole run. */
+export function queueOverload(queue: string, scenario: Scenario, window: Span): Doubt | undefined {
   const flow = admittedLoad(scenario, window);
   const spec = queuesByName(scenario.queues).get(queue);
   const consumers = spec && consumersAsked(queue, spec, scenario, flow);
@@ -129,7 +142,10 @@ export function queueOverload(queue: string, scenario: Scenario, window: Span): 
   );
   if (service !== undefined) {
     const [asked, can] = ratesApart(service.leastRps, service.capacityRps);
-    return `${service.label} receives ${asked} and can serve ${can}, so the queue ${queue} grows without limit`;
+    return {
+      why: `${service.label} receives ${asked} and can serve ${can}, so the queue ${queue} grows without limit`,
+      about: [service.id, queue],
+    };
   }
   // With random arrivals, a backlog also grows if consumers can do exactly as much as comes.
   if (CERTAINLY_MORE * leastRps <= capacityRps) return undefined;
@@ -139,11 +155,17 @@ export function queueOverload(queue: string, scenario: Scenario, window: Span): 
     (one) => !behind.has(one.id) && one.leastRps > one.capacityRps && !isHelped(one.id, scenario),
   );
   if (partner === undefined || utilisationOf(partner) <= (CERTAINLY_MORE * leastRps) / capacityRps)
-    return `${isHeldBack ? "once all requests succeed, " : ""}${overloadText({ id: label, leastRps, capacityRps, isTemporary: false })}`;
+    return {
+      why: `${isHeldBack ? "once all requests succeed, " : ""}${overloadText({ id: label, leastRps, capacityRps, isTemporary: false })}`,
+      about: [queue],
+    };
   // The partner is full before the consumers are, so more of them would not help.
   const calledRps = sum(partner.loads, ({ rateRps }) => rateRps);
   const [asked, can] = ratesApart(calledRps, calledRps / utilisationOf(partner));
-  return `${calls}, which the consumers of ${queue} call, receives ${asked} and can serve ${can}`;
+  return {
+    why: `${calls}, which the consumers of ${queue} call, receives ${asked} and can serve ${can}`,
+    about: [queue],
+  };
 }
 
 function accessAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {

@@ -37,6 +37,9 @@ function ofDatabases(scenario: Scenario, flow: LoadEstimate) {
       other.line === line && other.region === region ? other.bitsPerSecond : 0,
     );
     const label = `the stream over ${line.id} to ${asked.label}`;
-    return [ofReplica, { ...asked, label, capacityRps: (asked.leastRps * line.bandwidth) / all }];
+    return [
+      ofReplica,
+      { ...asked, label, line: line.id, capacityRps: (asked.leastRps * line.bandwidth) / all },
+    ];
   });
 }

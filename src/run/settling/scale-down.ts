@@ -6,6 +6,7 @@ import { totalOf } from "../../scenario/parts/access.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { groupCount } from "../../scenario/services/shards.ts";
 import { type ServiceSpec, serverCount } from "../../scenario/services/work.ts";
+import type { Doubt } from "../left-open/doubt.ts";
 import { isHelped } from "./helped.ts";
 
 /** The most servers that a rule which measures cores wants for this number of busy cores. Any other rule may want any number. */
@@ -53,8 +54,8 @@ export function harmfulScaleDowns(scenario: Scenario, { clock, timeline }: Resul
 const serversAdded = (timeline: Result["timeline"], name: string): number =>
   sum(timeline, ({ part, servers = 0 }) => (part === name ? servers : 0));
 
-export const scaleDownMessage = (scenario: Scenario, result: Result): string | undefined =>
-  harmfulScaleDowns(scenario, result).map(
-    ({ name, kept, needed }) =>
-      `${name} needs the threads of ${countText(needed)} servers, and its scaling rule will keep at most ${countText(kept)} after the run`,
-  )[0];
+export const scaleDownDoubt = (scenario: Scenario, result: Result): Doubt | undefined =>
+  harmfulScaleDowns(scenario, result).map(({ name, kept, needed }) => ({
+    why: `${name} needs the threads of ${countText(needed)} servers, and its scaling rule will keep at most ${countText(kept)} after the run`,
+    about: [name],
+  }))[0];

@@ -79,7 +79,7 @@ const labLinksSchema = z
       bursts: burstsSchema.optional(),
       retransmit: positive(
         duration,
-        "Time after which a lost message is sent again. It doubles with each further loss. Without it, lost messages are not sent again",
+        "Time after which a lost message is sent again. It doubles with each further loss. Without it, [[lost messages are not sent again]]",
       ).optional(),
       message: distribution(size, "Size of a message"),
     }),
@@ -101,7 +101,7 @@ const packets = z
       ),
       crowd: positive(
         count,
-        "Number of grabs after which the next packet replaces a packet. Without it, a packet is replaced when it is empty",
+        "Number of grabs after which the next packet replaces a packet. Without it, [[a packet is replaced when it is empty]]",
       ).optional(),
       sideBySide: positive(
         count,
@@ -158,7 +158,7 @@ const labStationsSchema = z
           "How a request chooses a copy. random; inTurn: round robin; twoChoices: the emptier of two random copies; ring: consistent hashing by user",
         assumed: "the simplest",
       }).prefault("random"),
-      points: positive(count, "Points of each copy on the ring; default 100", {
+      points: positive(count, "Points of each copy on the ring; default [[100]]", {
         max: 10_000,
       }).optional(),
       queueMax: quantity(count, "Maximum number of waiting customers. Further customers are refused", {

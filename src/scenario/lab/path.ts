@@ -17,7 +17,7 @@ const plainMembers = {
     "How the request chooses a station of `of`. random; inTurn: round robin; twoChoices: the emptier of two random stations; ring: consistent hashing by user. Masked stations are skipped",
   ).optional(),
   of: z.array(reference("station", "A station to choose")).min(2).max(256).optional(),
-  points: positive(count, "Points of each station on the ring; default 100", { max: 10_000 }).optional(),
+  points: positive(count, "Points of each station on the ring; default [[100]]", { max: 10_000 }).optional(),
   times: positive(count, assumed("Number of times that the step is repeated in sequence", "once"), {
     max: 64,
   }).prefault(1),
@@ -44,7 +44,7 @@ export const labPathSchema = z
         allOf: z.array(plainSteps.min(1)).min(2).max(64).optional(),
         need: positive(
           count,
-          "Number of parallel paths in allOf that must end before the request continues; default: all",
+          "Number of parallel paths in allOf that must end before the request continues; default: [[all]]",
           { max: 64 },
         ).optional(),
       }),

@@ -1,5 +1,14 @@
 import { sum } from "d3-array";
-import { inOwnWords, PART_KINDS, type PartKind, type Size, withName } from "../../result/parts/kinds.ts";
+import {
+  mapWords,
+  PART_KINDS,
+  type PartKind,
+  type Size,
+  type SizeWords,
+  units,
+  withName,
+  wordsOfSize,
+} from "../../result/parts/kinds.ts";
 import { withWrittenServices, writtenKey } from "../../result/service-key.ts";
 import { listText } from "../../result/text/listed.ts";
 import { withDatabaseMachines } from "../databases/machines.ts";
@@ -16,11 +25,9 @@ import { billOf } from "./bill.ts";
 import { placesAt } from "./places-at.ts";
 
 /** A number or a size of a part in a scenario, which can be changed. */
-export interface SizeParameter {
+export interface SizeParameter extends SizeWords {
   /** Path for `--set`: "partners.provider.connections". */
   readonly key: string;
-  /** Words that fit after "62 more" or "twice the": "connections to provider". */
-  readonly what: string;
   readonly isCounted: boolean;
   /** The current number, in the unit of the key; the total if each region has its own number. */
   readonly count: number;
@@ -51,15 +58,13 @@ export function sizeParametersOf(written: Scenario): SizeParameter[] {
     return [...names].map((name): SizeParameter => {
       const places = placesAt(scenario, key, name);
       const hasStock = typeof scenario.items?.[name ?? ""]?.stock === "number";
-      const words = key === "items.*.count" && !hasStock ? "rows of *" : size.what;
+      const isUndivided =
+        hasOnlyCustomRequests(scenario) && (setCount(scenario) === 1 || isOfAllSets(name, scenario));
+      const words =
+        key === "items.*.count" && !hasStock ? units("row", " of *") : wordsOfSize(size, isUndivided);
       return {
         key: writtenKey(scenario, withName(key, name)),
-        what: withName(
-          hasOnlyCustomRequests(scenario)
-            ? inOwnWords(words, setCount(scenario) === 1 || isOfAllSets(name, scenario))
-            : words,
-          name,
-        ),
+        ...mapWords(words, (text) => withName(text, name)),
         isCounted: size.isCounted,
         count: places.reduce((sum, { value }) => sum + value, 0),
         kinds: PART_KINDS.filter(({ larger }) => larger.some(({ what }) => what === size.what)),
@@ -98,7 +103,7 @@ export function inRegion(scenario: Scenario, lever: SizeParameter, region: strin
   if (place === undefined || scenario.services?.[lever.name ?? ""]?.scaling !== undefined) return lever;
   return {
     ...lever,
-    what: `${lever.what} in ${region}`,
+    ...mapWords(lever, (text) => `${text} in ${region}`),
     count: place.value,
     size: { ...lever.size, keys: [key] },
   };
@@ -117,7 +122,7 @@ export function outside(scenario: Scenario, lever: SizeParameter, places: readon
   if (count === 0 || count === sum(all, ([, servers]) => servers)) return lever;
   return {
     ...lever,
-    what: `${lever.what} in ${listText(left.map(([place]) => place))}`,
+    ...mapWords(lever, (text) => `${text} in ${listText(left.map(([place]) => place))}`),
     count,
     except: places,
   };

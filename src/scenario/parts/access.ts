@@ -46,7 +46,10 @@ export const accessSchema = z
       count,
       lifted(
         "200",
-        assumed("Cores that a server's workers share; without it, each worker has its own core", "no source"),
+        assumed(
+          "Cores that a server's workers share; without it, [[each worker has its own core]]",
+          "no source",
+        ),
       ),
       { max: 10_000 },
     ).optional(),

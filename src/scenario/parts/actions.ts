@@ -179,7 +179,7 @@ const HOW = {
   for: positive(
     duration,
     whatIf(
-      "Duration of the change, after which the previous value returns; without it, the new value stays until the next change",
+      "Duration of the change, after which the previous value returns; without it, [[the new value stays until the next change]]",
     ),
   ).optional(),
   name: text("Name of the action in reports").optional(),
@@ -203,7 +203,9 @@ export const actionsSchema = (custom: CustomNames | undefined) =>
   z.array(changeOf(custom, WHEN)).prefault([]);
 
 const THROWN = {
-  at: momentLeaf(whatIf("Time at which operators use this prepared switch; without it, never")).optional(),
+  at: momentLeaf(
+    whatIf("Time at which operators use this prepared switch; without it, [[never]]"),
+  ).optional(),
 };
 
 /** Changes that operators have prepared. They have no effect until they are thrown. */

@@ -17,7 +17,7 @@ export const bankSchema = z
       }),
     ).prefault("20k/s"),
     credits: positive(rate, {
-      description: "Rate at which the bank credits wallets, for all sets together; unlimited by default",
+      description: "Rate at which the bank credits wallets, for all sets together; [[unlimited]] by default",
       assumed: "the consumers of the wallet queues already model the published rate",
     }).optional(),
     timeout: positive(

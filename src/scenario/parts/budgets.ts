@@ -68,7 +68,7 @@ function budget<const Figure extends BudgetFigureName, const Own extends z.ZodRa
     confidence,
     samples: positive(
       count,
-      "Minimum number of simulated samples for a verdict, in all runs together; by default enough for ten samples beyond the quantile: 1,000 for a p99",
+      "Minimum number of simulated samples for a verdict, in all runs together; by default [[enough for ten samples beyond the quantile: 1,000 for a p99]]",
     ).optional(),
     doubt: text(
       "Why the budget's quantile may have been misread. hongbao adds this key when it loads a scenario. While it is set, the budget does not pass",
@@ -115,7 +115,7 @@ const ofDatabase = {
 const ofAnyDatabase = {
   of: reference(
     "database",
-    "The database that the budget covers; all databases and sets by default",
+    "The database that the budget covers; [[all databases and sets]] by default",
   ).optional(),
 };
 
@@ -130,13 +130,13 @@ const butReplicas = {
 const ofReaders = {
   steps: leaf(
     z.array(stepLeaf()).min(1),
-    "The request types whose reads count, taken together; needs `of`. By default all reads count, including those of consumers",
+    "The request types whose reads count, taken together; needs `of`. By default [[all reads count, including those of consumers]]",
     { unit: "names", example: ["open"], expected: "a list of request types: [show, feed]" },
   ).optional(),
 };
 
 const ofParts = {
-  parts: leaf(z.array(z.string()).min(1), "The components that the budget covers; all by default", {
+  parts: leaf(z.array(z.string()).min(1), "The components that the budget covers; [[all]] by default", {
     unit: "names",
     example: ["a"],
     expected: "a list of components: [a, b]",
@@ -187,7 +187,7 @@ const ofRequests = {
 };
 const errors = enumLeaf(
   ["slow", "ignore"],
-  "Whether errors count as too slow (slow) or are left out (ignore). By default they count, unless another budget limits the errors of this request type alone",
+  "Whether errors count as too slow (slow) or are left out (ignore). By default [[they count, unless another budget limits the errors of this request type alone]]",
 ).optional();
 const ofTimes = { step: stepLeaf(), clock: clockLeaf(), errors, ...inRegions, ...inTime };
 
@@ -366,7 +366,7 @@ function faultLeaf(description: string) {
 }
 
 function someOf(what: Target, description: string) {
-  return leaf(z.array(reference(what, `A ${what}`)).min(1), `${description}; all by default`, {
+  return leaf(z.array(reference(what, `A ${what}`)).min(1), `${description}; [[all]] by default`, {
     unit: "names",
     example: ["a"],
     expected: `a list of ${what}s: [a, b]`,

@@ -127,19 +127,19 @@ export const clientSchema = z
     ).prefault(1),
     retryShare: quantity(
       share,
-      assumed("Share of the clients that retry after each failed attempt; all by default", "no source"),
+      assumed("Share of the clients that retry after each failed attempt; [[all]] by default", "no source"),
     ).optional(),
     retryPause: quantity(
       duration,
       role("retry", publishedByMars("Pause before the first retry; `backOff` makes further pauses longer")),
     ).prefault("1s"),
-    backOff: backOff("2 by default"),
+    backOff: backOff("[[2]] by default"),
     busyPause: quantity(duration, {
-      description: "Pause before a refused request is retried; `retryPause` by default",
+      description: "Pause before a refused request is retried; [[`retryPause`]] by default",
       assumed: "a refusal may ask users for a longer pause",
     }).optional(),
     retryPauseMax: quantity(duration, {
-      description: "Longest pause between retries; by default, pauses double without a limit",
+      description: "Longest pause between retries; by default, [[pauses double without a limit]]",
       assumed: "no source",
     }).optional(),
     jitter: quantity(

@@ -6,13 +6,13 @@ import { cores, count } from "../units/unit.ts";
 const quota = z.strictObject({
   limits: quantity(
     cores,
-    "Maximum sum of the CPU limits of all pods in this namespace, as `limits.cpu` of a ResourceQuota; no limit by default",
+    "Maximum sum of the CPU limits of all pods in this namespace, as `limits.cpu` of a ResourceQuota; [[no limit]] by default",
   ).optional(),
   requests: quantity(
     cores,
-    "Maximum sum of the CPU requests of all pods in this namespace, as `requests.cpu`; no limit by default",
+    "Maximum sum of the CPU requests of all pods in this namespace, as `requests.cpu`; [[no limit]] by default",
   ).optional(),
-  pods: quantity(count, "Maximum number of pods in this namespace; no limit by default").optional(),
+  pods: quantity(count, "Maximum number of pods in this namespace; [[no limit]] by default").optional(),
 });
 
 /** What all services of a Kubernetes cluster may use together. The simulation ignores it, but a run that needs more gets no pass. */
@@ -20,7 +20,7 @@ export const clusterSchema = z
   .strictObject({
     cores: quantity(
       cores,
-      "Cores that all nodes together have for the services. A run in which the services use or request more gets no pass; no limit by default",
+      "Cores that all nodes together have for the services. A run in which the services use or request more gets no pass; [[no limit]] by default",
     ).optional(),
     quotas: mapOf(undefined, quota).optional(),
   })
@@ -30,15 +30,15 @@ export const clusterSchema = z
 export const podSchema = z
   .strictObject({
     namespace: text(
-      "The namespace whose quota in `cluster.quotas` applies; by default, all quotas",
+      "The namespace whose quota in `cluster.quotas` applies; by default, [[all quotas]]",
     ).optional(),
     request: quantity(
       cores,
-      "CPU requests of all containers of a pod, which count against `cluster`; by default `scaling.request`, or none",
+      "CPU requests of all containers of a pod, which count against `cluster`; by default [[`scaling.request`, or none]]",
     ).optional(),
     otherLimits: quantity(
       cores,
-      "CPU limits of the pod's other containers, which count against a quota in addition to `cores`; none by default",
+      "CPU limits of the pod's other containers, which count against a quota in addition to `cores`; [[none]] by default",
     ).optional(),
   })
   .optional();

@@ -20,7 +20,7 @@ const replica = z.strictObject({
   ).prefault("0s"),
   applyRate: positive(
     rate,
-    "Rate at which the replica can apply writes. Above this rate, its lag grows; no limit by default",
+    "Rate at which the replica can apply writes. Above this rate, its lag grows; [[no limit]] by default",
   ).optional(),
   reads: flag("Whether the replica serves reads; false for a pure standby").prefault(true),
 });
@@ -41,32 +41,32 @@ function databaseSchema() {
   return z.strictObject({
     primary: reference(
       "campus",
-      "The data centre of the primary; the first data centre by default",
+      "The data centre of the primary; [[the first data centre]] by default",
     ).optional(),
     replicas: z.array(replica).max(REPLICAS_MAX).prefault([]),
     failover: positive(
       duration,
-      "Time from when the primary goes down, hangs or is cut off until callers use a promoted replica; never by default",
+      "Time from when the primary goes down, hangs or is cut off until callers use a promoted replica; [[never]] by default",
     ).optional(),
     primaryStartTimeout: quantity(
       duration,
-      "How long a crashed primary (`loseServers`) may take to restart before its failover begins, as Patroni's primary_start_timeout; `0s` by default",
+      "How long a crashed primary (`loseServers`) may take to restart before its failover begins, as Patroni's primary_start_timeout; [[`0s`]] by default",
     ).optional(),
     promotion: z
       .strictObject({
         candidates: enumLeaf(
           ["any", "sync"],
-          "The replicas that may be promoted. sync: only a synchronous replica that has every acknowledged write, as with Patroni's synchronous_mode; a primary that is cut off then never commits alone. `any` by default",
+          "The replicas that may be promoted. sync: only a synchronous replica that has every acknowledged write, as with Patroni's synchronous_mode; a primary that is cut off then never commits alone. [[`any`]] by default",
         ).optional(),
         lagMax: quantity(
           sizeOrNone,
-          "How much of the log a replica may lack and still be promoted, as Patroni's maximum_lag_on_failover; `none` by default",
+          "How much of the log a replica may lack and still be promoted, as Patroni's maximum_lag_on_failover; [[`none`]] by default",
         ).optional(),
       })
       .optional(),
     ackTimeout: positive(
       duration,
-      "How long a commit waits for a synchronous replica. After this timeout, replication is asynchronous until a synchronous replica has caught up; forever by default",
+      "How long a commit waits for a synchronous replica. After this timeout, replication is asynchronous until a synchronous replica has caught up; [[forever]] by default",
     ).optional(),
     logBytes: positive(
       size,

@@ -124,7 +124,7 @@ function rung<const Gives extends readonly [string, ...string[]]>(
 }
 
 const watches = text(
-  "The service, database or queue whose utilisation triggers the rule, or `sets`. By default the service that runs the feature, or for a feature of a request type, the first service that it calls, or else its set",
+  "The service, database or queue whose utilisation triggers the rule, or `sets`. By default [[the service that runs the feature, or for a feature of a request type, the first service that it calls, or else its set]]",
 ).optional();
 
 function dwell() {
@@ -194,7 +194,7 @@ function byHand() {
       at: momentLeaf(byOperators("Time at which the feature is turned off")),
       for: positive(
         duration,
-        byOperators("How long the feature stays turned off; by default, to the end of the run"),
+        byOperators("How long the feature stays turned off; by default, [[to the end of the run]]"),
       ).optional(),
       regions: someRegions(
         byOperators("A region in which the feature is turned off"),

@@ -42,5 +42,5 @@ export const DEFAULT_RESERVE = 0.2;
 
 export const reserveSchema = positive(
   share,
-  `Headroom of the capacity plan: how much more work than assumed the system must handle in \`hongbao capacity\`; without it, ${share.print(DEFAULT_RESERVE)}`,
+  `Headroom of the capacity plan: how much more work than assumed the system must handle in \`hongbao capacity\`; without it, [[${share.print(DEFAULT_RESERVE)}]]`,
 ).optional();

@@ -78,7 +78,7 @@ export const regionsSchema = z
         }).optional(),
         orders: reference(
           "region",
-          "Region whose sets store the orders of this region's users, for example of users overseas; by default, the region itself",
+          "Region whose sets store the orders of this region's users, for example of users overseas; by default, [[the region itself]]",
         ).optional(),
       })
       .transform((region) => ({ ...region, name: region.name ?? region.id })),

@@ -28,7 +28,10 @@ function request(custom: CustomNames | undefined) {
         z.strictObject({
           ...verbs,
           part,
-          share: quantity(share, "Share of the requests that use this feature; all by default").optional(),
+          share: quantity(
+            share,
+            "Share of the requests that use this feature; [[all]] by default",
+          ).optional(),
           does: z.array(work).min(1).optional(),
         }),
       )
@@ -83,7 +86,7 @@ function request(custom: CustomNames | undefined) {
     ).optional(),
     retries: quantity(
       count,
-      role("retry", "Maximum number of retries after a failed attempt; `client.retries` by default"),
+      role("retry", "Maximum number of retries after a failed attempt; [[`client.retries`]] by default"),
       { max: 100 },
     ).optional(),
     retryPause: quantity(
@@ -93,7 +96,7 @@ function request(custom: CustomNames | undefined) {
         "Pause before the first retry, `client.retryPause` by default; `backOff` makes further pauses longer",
       ),
     ).optional(),
-    backOff: backOff("`client.backOff` by default"),
+    backOff: backOff("[[`client.backOff`]] by default"),
     unrecognised: quantity(share, {
       description: "Share of the retries that are mistaken for new requests, so that the work is done twice",
       assumed: "requests are idempotent",
@@ -111,7 +114,7 @@ function verbsOf(custom: CustomNames | undefined) {
       "a service or external service",
       "The service or external service that the access server calls and waits for",
     ).optional(),
-    times: distribution(quantityOfMany, "Number of messages to publish; one by default").optional(),
+    times: distribution(quantityOfMany, "Number of messages to publish; [[one]] by default").optional(),
     part: text(
       "Name of a feature: work that only some requests may need, and that a degradation rule can turn off",
     ).optional(),
@@ -127,7 +130,7 @@ export function setVerbsOf(custom: CustomNames | undefined) {
     ).optional(),
     hit: quantity(
       share,
-      "Highest cache hit rate for the pages or the row in `read`; by default as in `sets.cache`. With `call`, the hit rate of the caller's cache for this call",
+      "Highest cache hit rate for the pages or the row in `read`; by default [[as in `sets.cache`]]. With `call`, the hit rate of the caller's cache for this call",
     ).optional(),
     write: pagesOr(
       custom,
@@ -190,14 +193,14 @@ const rowsOfItem = z.strictObject({
       max: ROWS_MAX,
     },
   ).prefault(1),
-  stock: positive(count, "Units in stock in each row; no limit by default").optional(),
+  stock: positive(count, "Units in stock in each row; [[no limit]] by default").optional(),
   hold: positive(
     duration,
-    "Time after which a reservation (`take`) expires unless it is confirmed (`keep`); by default, a reservation never expires",
+    "Time after which a reservation (`take`) expires unless it is confirmed (`keep`); by default, [[a reservation never expires]]",
   ).optional(),
   turn: distribution(
     duration,
-    "How long each request locks the row; by default, until its commit is acknowledged",
+    "How long each request locks the row; by default, [[until its commit is acknowledged]]",
   ).optional(),
   hot: z
     .strictObject({
@@ -227,17 +230,17 @@ const partner = z.strictObject({
   serviceTime: distribution(duration, role("size", "Response time of the external service")),
   connections: positive(
     count,
-    role("room", "Maximum number of concurrent calls; further calls wait; no limit by default"),
+    role("room", "Maximum number of concurrent calls; further calls wait; [[no limit]] by default"),
     { max: 1_000_000 },
   ).optional(),
-  limit: positive(rate, "Maximum rate of calls; further calls wait; no limit by default").optional(),
+  limit: positive(rate, "Maximum rate of calls; further calls wait; [[no limit]] by default").optional(),
   whenFull: enumLeaf(
     ["wait", "refuse"],
     "What happens to calls beyond `connections` or `limit`: they wait for their turn, or the external service refuses them at once, as with HTTP status 429",
   ).prefault("wait"),
   burst: positive(
     count,
-    "Calls that the external service accepts at once after a pause, such as 1000 for a limit of 1000/h that is counted per whole hour; by default one second's calls with `whenFull: refuse`, and otherwise one call",
+    "Calls that the external service accepts at once after a pause, such as 1000 for a limit of 1000/h that is counted per whole hour; by default [[one second's calls with `whenFull: refuse`, and otherwise one call]]",
   ).optional(),
   timeout: positive(
     durationOrNone,

@@ -23,7 +23,7 @@ export const runSchema = z
       source: "the gala's evening began at 20:00 on 18 February 2015",
     }).prefault("2015-02-18 20:00"),
     zone: zone(
-      "Time zone of the scenario's clock. Measured times in other zones are converted to it; without it, Unix times are read in UTC, and other times unchanged",
+      "Time zone of the scenario's clock. Measured times in other zones are converted to it; without it, [[Unix times are read in UTC, and other times unchanged]]",
     ).optional(),
     begin: momentLeaf({
       description:

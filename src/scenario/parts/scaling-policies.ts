@@ -22,14 +22,14 @@ const policiesSchema = (changed: "added" | "stopped") =>
       .optional(),
     select: enumLeaf(
       ["max", "min", "disabled"],
-      `Whether the policy that allows the largest change applies (max), or the smallest (min), or no server is ${changed} at all (disabled); max by default`,
+      `Whether the policy that allows the largest change applies (max), or the smallest (min), or no server is ${changed} at all (disabled); [[max]] by default`,
     ).optional(),
   });
 
 export const scaleUpSchema = policiesSchema("added").extend({
   wait: quantity(
     duration,
-    "Stabilisation window: how long more servers must have been needed before servers are added; 0s by default",
+    "Stabilisation window: how long more servers must have been needed before servers are added; [[0s]] by default",
   ).optional(),
 });
 

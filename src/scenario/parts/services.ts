@@ -90,12 +90,12 @@ export function serviceMembers(custom: CustomNames | undefined) {
     servers: serverCounts(
       role(
         "size",
-        "Number of servers (pods, instances): in total, or in each region or data centre, as in {us: 4, eu-a: 2}. Callers in a region without servers use the nearest region that has some. By default `scaling.min`, or one per shard",
+        "Number of servers (pods, instances): in total, or in each region or data centre, as in {us: 4, eu-a: 2}. Callers in a region without servers use the nearest region that has some. By default [[`scaling.min`, or one per shard]]",
       ),
     ).optional(),
     routing: enumLeaf(
       ["anyZone", "sameZone"],
-      "Which servers of a region get a call. anyZone: all; sameZone: the servers in the caller's data centre, while any of them is healthy. With either value, a call to another data centre takes `network.campusDelay` each way. By default all servers, without that delay",
+      "Which servers of a region get a call. anyZone: all; sameZone: the servers in the caller's data centre, while any of them is healthy. With either value, a call to another data centre takes `network.campusDelay` each way. By default [[all servers, without that delay]]",
     ).optional(),
     shards: countOr(
       "sets",
@@ -104,7 +104,7 @@ export function serviceMembers(custom: CustomNames | undefined) {
     ).prefault(1),
     largest: positive(
       share,
-      "Share of the users whose data is in the first shard (a hot shard); by default, all shards have the same share",
+      "Share of the users whose data is in the first shard (a hot shard); by default, [[all shards have the same share]]",
       { max: 0.99 },
     ).optional(),
     threads: threadLimit(
@@ -112,25 +112,25 @@ export function serviceMembers(custom: CustomNames | undefined) {
     ),
     threadsPerPeer: positive(
       quantityOfMany,
-      "Number of threads that a server reserves for each other server of its shard and region; none by default",
+      "Number of threads that a server reserves for each other server of its shard and region; [[none]] by default",
       { max: 10_000 },
     ).optional(),
     maxConnections: positive(
       count,
       role(
         "room",
-        "Maximum number of open connections to each server, from all callers together, including idle connections; further connections are refused. No limit by default",
+        "Maximum number of open connections to each server, from all callers together, including idle connections; further connections are refused. [[No limit]] by default",
       ),
       { max: 10_000_000 },
     ).optional(),
     cores: positive(
       cores,
-      "Cores that a server's threads share; by default, each thread has its own core. A fraction such as 600m or 0.6 is a CPU limit: one core that may work for 60 ms of every 100 ms",
+      "Cores that a server's threads share; by default, [[each thread has its own core]]. A fraction such as 600m or 0.6 is a CPU limit: one core that may work for 60 ms of every 100 ms",
       { max: 10_000 },
     ).optional(),
     crowding: quantity(
       share,
-      "How much more CPU time a request takes each time the number of requests that share the `cores` doubles, because of context switches, cold caches, locks and garbage collection; 0% by default. Measured: 2% for most web frameworks and pooled databases, and over 10% for a tenth of them",
+      "How much more CPU time a request takes each time the number of requests that share the `cores` doubles, because of context switches, cold caches, locks and garbage collection; [[0%]] by default. Measured: 2% for most web frameworks and pooled databases, and over 10% for a tenth of them",
     ).optional(),
     measuredCores: positive(
       cores,
@@ -139,7 +139,7 @@ export function serviceMembers(custom: CustomNames | undefined) {
     ).optional(),
     nodeCores: positive(
       count,
-      "Cores of the node that the server runs on. As with a CPU limit in Kubernetes, the server may use all of them at once, until it has used up its quota of `cores` for the current 100 ms; by default no more than `cores` work at once",
+      "Cores of the node that the server runs on. As with a CPU limit in Kubernetes, the server may use all of them at once, until it has used up its quota of `cores` for the current 100 ms; by default [[no more than `cores` work at once]]",
       { max: 10_000 },
     ).optional(),
     queue: quantity(
@@ -207,7 +207,7 @@ function work(custom: CustomNames | undefined) {
     ...verbs,
     all,
     part,
-    share: quantity(share, "Share of the requests that use this feature; all by default").optional(),
+    share: quantity(share, "Share of the requests that use this feature; [[all]] by default").optional(),
     optional: flag(
       "Whether a response is acceptable without this feature. Only the suggested fixes use this key. If it is omitted, a fix that drops the feature states this as a condition",
     ).optional(),
@@ -226,11 +226,11 @@ function verbsOf(custom: CustomNames | undefined) {
   );
   const from = enumLeaf(
     READ_SOURCES,
-    "The database instance that serves a read: the primary, the healthy replicas in turn (replica), or the healthy instance with the least delay (nearest); `primary` by default",
+    "The database instance that serves a read: the primary, the healthy replicas in turn (replica), or the healthy instance with the least delay (nearest); [[`primary`]] by default",
   ).optional();
   const times = positive(
     quantityOfMany,
-    "Mean number of calls to make, one after another, or of messages to publish; one by default",
+    "Mean number of calls to make, one after another, or of messages to publish; [[one]] by default",
     { max: CALLS_MAX },
   ).optional();
   return {
@@ -248,7 +248,7 @@ function verbsOf(custom: CustomNames | undefined) {
           times,
           shards: enumLeaf(
             ["one", "all"],
-            "Whether the call goes to the shard with the user's data (one), or fans out to every shard (all), as a search in a sharded index does. With all, `times` counts the calls to each shard; `one` by default",
+            "Whether the call goes to the shard with the user's data (one), or fans out to every shard (all), as a search in a sharded index does. With all, `times` counts the calls to each shard; [[`one`]] by default",
           ).optional(),
         }),
       )
@@ -341,7 +341,7 @@ const healthSchema = (custom: CustomNames | undefined) =>
     }).prefault("others"),
     nodeMonitorGracePeriod: positive(
       duration,
-      "For pods in Kubernetes: how long a silent or unreachable server, whose node is down, still gets requests, regardless of its health checks. With this key, a server whose process has ended is removed within a second. By default, only health checks remove servers",
+      "For pods in Kubernetes: how long a silent or unreachable server, whose node is down, still gets requests, regardless of its health checks. With this key, a server whose process has ended is removed within a second. By default, [[only health checks remove servers]]",
     ).optional(),
     outMax: positive(
       share,
@@ -390,14 +390,14 @@ const scalingSchema = z.strictObject({
   by: enumLeaf(
     ["cores", "threads"],
     assumed(
-      "The utilisation that the autoscaler measures. Requests that wait for a call use threads, but no cores. By default threads if the service has neither `cores` nor `request`",
+      "The utilisation that the autoscaler measures. Requests that wait for a call use threads, but no cores. By default [[threads if the service has neither `cores` nor `request`]]",
       "as most autoscalers",
     ),
   ).prefault("cores"),
   target: positive(utilisation, autoscaler("Utilisation that the autoscaler aims for")).prefault("80%"),
   request: positive(
     cores,
-    "CPU request of each server, as in Kubernetes: `target` is a share of it; by default, `cores`. With this key, each evaluation at most doubles the servers, or raises them to 4, unless `scaling` has `add`, `up` or `down`",
+    "CPU request of each server, as in Kubernetes: `target` is a share of it; by default, [[`cores`]]. With this key, each evaluation at most doubles the servers, or raises them to 4, unless `scaling` has `add`, `up` or `down`",
     { max: 10_000 },
   ).optional(),
   min: serverCounts(
@@ -408,11 +408,11 @@ const scalingSchema = z.strictObject({
   ),
   replaceAfter: positive(
     duration,
-    "Time after which a server that is down, or in an isolated data centre, is replaced in a working data centre: about 6 min in Kubernetes. By default the server is not replaced, and counts as idle until it is back",
+    "Time after which a server that is down, or in an isolated data centre, is replaced in a working data centre: about 6 min in Kubernetes. By default [[the server is not replaced, and counts as idle until it is back]]",
   ).optional(),
   add: positive(
     count,
-    "Servers added at each evaluation above the target, even if other servers are still starting; by default, as many as the target needs",
+    "Servers added at each evaluation above the target, even if other servers are still starting; by default, [[as many as the target needs]]",
   ).optional(),
   every: quantity(duration, lifted("1s", autoscaler("Time between two evaluations by the autoscaler")), {
     min: 1000,
@@ -432,7 +432,7 @@ const callTerms = z.strictObject({
     duration,
     role(
       "wait",
-      "How long a caller waits for the response to each attempt, including the wait for a connection; by default without a limit",
+      "How long a caller waits for the response to each attempt, including the wait for a connection; by default [[without a limit]]",
     ),
   ).optional(),
   retries: quantity(count, role("retry", "Maximum number of retries after a failed attempt"), {
@@ -445,10 +445,10 @@ const callTerms = z.strictObject({
       assumed("Pause before the first retry; `backOff` makes further pauses longer", "no source"),
     ),
   ).prefault("0s"),
-  backOff: backOff("2 by default"),
+  backOff: backOff("[[2]] by default"),
   retryBudget: quantity(
     share,
-    role("retry", "Retries allowed in the long run, as a share of the calls; no limit by default"),
+    role("retry", "Retries allowed in the long run, as a share of the calls; [[no limit]] by default"),
   ).optional(),
   made: quantity(
     share,
@@ -462,12 +462,12 @@ const callTerms = z.strictObject({
     count,
     role(
       "room",
-      "Size of the connection pool that each calling server has for each shard. A request needs only one connection at a time; no limit by default",
+      "Size of the connection pool that each calling server has for each shard. A request needs only one connection at a time; [[no limit]] by default",
     ),
   ).optional(),
   poolMin: quantity(
     count,
-    "Idle connections that the pool keeps open, if the called service has `maxConnections`. More are opened when all are in use, and closed after 10 s without use. By default the whole pool stays open, as with HikariCP",
+    "Idle connections that the pool keeps open, if the called service has `maxConnections`. More are opened when all are in use, and closed after 10 s without use. By default [[the whole pool stays open, as with HikariCP]]",
   ).optional(),
   poolTo: enumLeaf(
     ["shard", "server"],
@@ -479,7 +479,7 @@ const callTerms = z.strictObject({
   ).optional(),
   hedge: positive(
     duration,
-    "Time without a response after which the call is also sent to another server (a hedged request). The first successful response counts. Unlike in gRPC, the slower call continues unless `cancel` is set, and `retries` still apply; never by default",
+    "Time without a response after which the call is also sent to another server (a hedged request). The first successful response counts. Unlike in gRPC, the slower call continues unless `cancel` is set, and `retries` still apply; [[never]] by default",
   ).optional(),
   breaker: z
     .strictObject({
@@ -490,7 +490,7 @@ const callTerms = z.strictObject({
       }).prefault("shard"),
       location: enumLeaf(
         ["server", "shared"],
-        "Whether each calling server has its own breaker, as in Hystrix and resilience4j (server), or all servers of a region have one, as behind a proxy (shared). Unlike in Hystrix, a full pool does not count as a failure; `shared` by default",
+        "Whether each calling server has its own breaker, as in Hystrix and resilience4j (server), or all servers of a region have one, as behind a proxy (shared). Unlike in Hystrix, a full pool does not count as a failure; [[`shared`]] by default",
       ).optional(),
       ...breakerTerms,
     })
@@ -509,7 +509,7 @@ const callTerms = z.strictObject({
         "campus",
         leaf(
           z.union([z.string(), z.array(reference("campus", "A data centre with a cache")).min(1)]),
-          "Data centre of a separate cache. The cache goes down with that data centre, and comes back empty. Each region of the caller has its own cache, so with several regions this is a list. By default no fault of a data centre affects the cache",
+          "Data centre of a separate cache. The cache goes down with that data centre, and comes back empty. Each region of the caller has its own cache, so with several regions this is a list. By default [[no fault of a data centre affects the cache]]",
           { unit: "names", example: "main-1", expected: "a data centre, or a list with one in each region" },
         ),
       ).optional(),
@@ -526,11 +526,11 @@ const callTerms = z.strictObject({
     .strictObject({
       up: quantity(
         size,
-        "Size of the call on a line between two regions; `bytes.service` by default",
+        "Size of the call on a line between two regions; [[`bytes.service`]] by default",
       ).optional(),
       down: quantity(
         size,
-        "Size of the response on a line between two regions; `bytes.service` by default",
+        "Size of the response on a line between two regions; [[`bytes.service`]] by default",
       ).optional(),
     })
     .optional(),

@@ -45,7 +45,7 @@ const cacheSchema = z
 function expiry(where: string) {
   return positive(
     duration,
-    assumed(`Maximum time that a packet stays in ${where}; no limit by default`, "a what-if"),
+    assumed(`Maximum time that a packet stays in ${where}; [[no limit]] by default`, "a what-if"),
   ).optional();
 }
 
@@ -56,7 +56,7 @@ const GRAY = "no source; long enough to distinguish 10 % failed calls from noise
 const healthSchema = z
   .strictObject({
     byCalls: flag(
-      "Whether a set is masked (gets no new orders) when calls to it fail; true by default. With false, a set is only masked when all its servers fail their health checks, as by most proxies",
+      "Whether a set is masked (gets no new orders) when calls to it fail; [[true]] by default. With false, a set is only masked when all its servers fail their health checks, as by most proxies",
     ).optional(),
     window: positive(duration, assumed("Time over which calls to a set are counted", LIMITS)).prefault("1s"),
     minCalls: positive(

@@ -15,13 +15,13 @@ export const databaseMembers = {
   connections: positive(
     count,
     role("room", {
-      description: "Maximum number of concurrent transactions of a set's database; no limit by default",
+      description: "Maximum number of concurrent transactions of a set's database; [[no limit]] by default",
       assumed: "a what-if",
     }),
   ).optional(),
   flush: positive(duration, {
     description:
-      "Time to flush the database's log to disk, for all waiting commits together (group commit); none by default",
+      "Time to flush the database's log to disk, for all waiting commits together (group commit); [[none]] by default",
     assumed: "included in `legs`; 0.1 ms on flash, 5 to 10 ms on a hard disk",
   }).optional(),
   work: distribution(duration, {
@@ -82,7 +82,7 @@ export const storageSchema = z
     reads: positive(
       rate,
       assumed(
-        "Maximum rate of reads of a set's database, for all replicas together: 100/s for two replicas that serve 50/s each; no limit by default",
+        "Maximum rate of reads of a set's database, for all replicas together: 100/s for two replicas that serve 50/s each; [[no limit]] by default",
         "a what-if",
       ),
     ).optional(),
@@ -117,7 +117,7 @@ export const storageSchema = z
       .array(
         quantity(count, {
           description:
-            "Data centre of each replica, as an offset within the region: 0 is the set's own data centre, 1 the next. The network delay is added to `legs`. By default replicas 0, 1, 2, ... are in successive data centres, and `legs` includes the delay",
+            "Data centre of each replica, as an offset within the region: 0 is the set's own data centre, 1 the next. The network delay is added to `legs`. By default [[replicas 0, 1, 2, ... are in successive data centres, and `legs` includes the delay]]",
           assumed: "a data centre outage should not take down two replicas",
         }),
       )
@@ -127,7 +127,7 @@ export const storageSchema = z
       .array(
         quantity(count, {
           description:
-            "Region of each replica, as an offset among the regions with sets: 0 is the set's own region, 1 the next; by default all replicas are in the set's region. Needs `placement`",
+            "Region of each replica, as an offset among the regions with sets: 0 is the set's own region, 1 the next; by default [[all replicas are in the set's region]]. Needs `placement`",
           assumed: "the replicas of a set are in one city",
         }),
       )
@@ -147,7 +147,7 @@ export const storageSchema = z
     }).prefault("primary"),
     hedge: quantity(duration, {
       description:
-        "Time without a response after which a read also queries another replica (a hedged read, with R = 1); never by default",
+        "Time without a response after which a read also queries another replica (a hedged read, with R = 1); [[never]] by default",
       assumed: "a what-if: 95 % of reads take at most 1.5 ms",
     }).optional(),
     legs: z
@@ -185,7 +185,7 @@ export const storageSchema = z
     applyRate: positive(
       rate,
       assumed(
-        "Rate at which each replica can apply writes. A replica acknowledges writes on receipt, so a higher write rate makes reads stale and a failover longer, but delays no commit; no limit by default",
+        "Rate at which each replica can apply writes. A replica acknowledges writes on receipt, so a higher write rate makes reads stale and a failover longer, but delays no commit; [[no limit]] by default",
         "a what-if; MySQL's semi-synchronous replicas acknowledge a write before they apply it",
       ),
     ).optional(),
@@ -193,7 +193,7 @@ export const storageSchema = z
       duration,
       role("wait", {
         description:
-          "How long a primary waits for the replicas that must confirm a write before it acknowledges the write alone; without a limit by default",
+          "How long a primary waits for the replicas that must confirm a write before it acknowledges the write alone; [[without a limit]] by default",
         assumed: "a what-if; MySQL's semi-synchronous replication waits for 10 s by default",
       }),
     ).optional(),
@@ -236,7 +236,7 @@ export const storageSchema = z
       factor,
       {
         description:
-          "Speed at which a returning replica applies the writes that it missed, as a multiple of their original rate, within `recovery`; by default it takes the whole recovery time",
+          "Speed at which a returning replica applies the writes that it missed, as a multiple of their original rate, within `recovery`; by default [[it takes the whole recovery time]]",
         assumed: "no source",
       },
       { min: 1.1 },

@@ -20,7 +20,7 @@ const COUNTED = ["/s", "/min", "/h", "each", "row"] as const;
 
 const columnSchema = leaf(
   z.union([z.string().min(1), z.record(z.string(), z.string())]),
-  "Column of the file, or a column for each region, such as {fra: eu, nyc: us}; by default the column with the name of the request type",
+  "Column of the file, or a column for each region, such as {fra: eu, nyc: us}; by default [[the column with the name of the request type]]",
   {
     unit: "text",
     example: "browse",
@@ -36,7 +36,7 @@ export function measuredMembers() {
   const stretch = z.strictObject({
     region: reference(
       "region",
-      "Region of this traffic; by default it is split over all regions like the users",
+      "Region of this traffic; by default [[it is split over all regions like the users]]",
     ).optional(),
     from: momentLeaf("Start of a measured interval"),
     to: momentLeaf("End of the interval"),
@@ -47,27 +47,27 @@ export function measuredMembers() {
       "File of measured traffic: a table with a column of times, the result of a Prometheus range query, or a log",
     ).optional(),
     encoding: text(
-      "Character encoding of the file, such as windows-1251 or shift_jis; by default UTF-8 or UTF-16, or else windows-1252",
+      "Character encoding of the file, such as windows-1251 or shift_jis; by default [[UTF-8 or UTF-16, or else windows-1252]]",
     ).optional(),
     column: columnSchema.optional(),
     rows: text(
       "Reads only the rows that have this word as a field, or a URL path that begins with it. In a complete path, * matches one segment",
     ).optional(),
-    time: text("Column with the times; by default the first column that contains times").optional(),
+    time: text("Column with the times; by default [[the first column that contains times]]").optional(),
     unit: enumLeaf(
       COUNTED,
-      "Unit of the file's numbers: requests per second, minute or hour, or per interval (each); row: each row is a request. By default it is read from the header",
+      "Unit of the file's numbers: requests per second, minute or hour, or per interval (each); row: each row is a request. By default [[it is read from the header]]",
     ).optional(),
     times: positive(factor, assumed("Factor by which the measured traffic is multiplied", "1 by default"), {
       max: 1000,
     }).optional(),
     at: momentLeaf(
-      "Time of the file's first row in the run, even if `rows` does not select that row; by default, its times are used unchanged",
+      "Time of the file's first row in the run, even if `rows` does not select that row; by default, [[its times are used unchanged]]",
     ).optional(),
-    zone: zone("Time zone of the file's times, if they name none; by default `run.zone`").optional(),
+    zone: zone("Time zone of the file's times, if they name none; by default [[`run.zone`]]").optional(),
     covers: enumLeaf(
       ["after", "before"],
-      "Whether a row covers the interval after its time, or the interval before it, as rate() does. In a log: whether a request began at its time (after) or ended then (before). By default before for Prometheus results, as the format shows for a log, and otherwise after",
+      "Whether a row covers the interval after its time, or the interval before it, as rate() does. In a log: whether a request began at its time (after) or ended then (before). By default [[before for Prometheus results, as the format shows for a log, and otherwise after]]",
     ).optional(),
     measured: leaf(z.array(stretch).min(1), assumed("Measured traffic over time", "none by default"), {
       unit: "measured",

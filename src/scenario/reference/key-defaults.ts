@@ -1,6 +1,7 @@
 import { stringify } from "yaml";
 import { neutralFor } from "../defaults/defaults.ts";
 import { locatedAt, nodeAt, plainValue } from "../read/located.ts";
+import type { LeafRecord } from "../schema/leaf.ts";
 
 /** In the path of a key, a name from the file. */
 export const NAMED = "NAME";
@@ -22,13 +23,14 @@ export interface Defaults {
 /** @param preset the default in the schema */
 export function defaultsOf(
   path: readonly string[],
-  description: string,
+  leaf: LeafRecord,
   preset: unknown,
   isNeeded: boolean,
 ): Defaults {
   const keys = path.filter((part) => !part.includes("="));
   const isOpen = preset === undefined && !isNeeded;
-  const { meaning, stated } = isOpen ? statedDefault(description) : { meaning: description };
+  const meaning = (isOpen ? leaf.stated?.meaning : undefined) ?? leaf.description;
+  const stated = isOpen ? (leaf.stated?.value ?? "not set") : undefined;
   const computed = COMPUTED[keyName(keys)];
   const gala = computed?.gala ?? stated ?? (preset === undefined ? undefined : valueText(preset));
   const node = nodeAt(NEUTRAL, keys);
@@ -45,20 +47,6 @@ export function valueText(value: unknown): string {
     aliasDuplicateObjects: false,
   } as const;
   return `\`${stringify(value, { ...style, compat: "yaml-1.1" }).trim()}\``;
-}
-
-const BY_DEFAULT = /^(?:by default|default|without it)[,:]? (.+)$|^([^,]+) by default$/i;
-
-/** An optional key has no value in the schema, so its description states the default in a clause of its own: "…; no limit by default". */
-function statedDefault(description: string): { meaning: string; stated?: string } {
-  const clauses = description.split(/(?<!\.)(?=[;.] )/);
-  for (const [i, clause] of clauses.entries()) {
-    const [, after, before] = BY_DEFAULT.exec(clause.slice("; ".length)) ?? [];
-    const stated = after ?? before;
-    if (i > 0 && stated !== undefined)
-      return { meaning: clauses.filter((other) => other !== clause).join(""), stated };
-  }
-  return { meaning: description, stated: "not set" };
 }
 
 const NOWHERE = { file: "" };

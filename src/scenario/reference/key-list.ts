@@ -190,7 +190,7 @@ function keyOf(path: readonly string[], leaf: LeafRecord, preset: unknown, isNee
     leaf,
     type,
     example: valueText(example),
-    ...defaultsOf(path, leaf.description, preset, isNeeded),
+    ...defaultsOf(path, leaf, preset, isNeeded),
   };
 }
 

@@ -10,7 +10,18 @@ import { leafOf } from "./schema-walk.ts";
 type Schema = Record<string, unknown>;
 
 /** Metadata of a leaf for reports and messages. The schema's description contains it. */
-const META_KEYS = ["mark", "source", "role", "lifted", "unit", "example", "expected", "limits", "to"];
+const META_KEYS = [
+  "mark",
+  "source",
+  "role",
+  "lifted",
+  "unit",
+  "example",
+  "expected",
+  "limits",
+  "stated",
+  "to",
+];
 
 /**
  * JSON Schema (draft 7) of the file language, for editors: completion, patterns of units, and for each key its meaning, the reliability

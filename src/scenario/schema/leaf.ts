@@ -2,6 +2,7 @@ import { z } from "zod";
 import { addProblem } from "../problem.ts";
 import { plainDecimal } from "../units/decimal.ts";
 import { isQuantity, NO_LIMIT, type NotAQuantity, type Unit } from "../units/unit.ts";
+import { readDescription, type StatedDefault } from "./stated-default.ts";
 
 /** How well a default value is known: see "Sources of defaults" in docs/reference/scenario-files.md. */
 type Mark = "published" | "measured" | "derived" | "weak" | "assumed";
@@ -14,7 +15,7 @@ type Role = "wait" | "retry" | "room" | "breaker" | "size" | "decision";
 
 /** The description of a parameter in reports. */
 export interface LeafMeta {
-  /** Meaning, in one sentence. */
+  /** Meaning, in one sentence. It may mark a default: see `readDescription`. */
   description: string;
   mark: Mark;
   /** The source of the default, as a short citation. */
@@ -48,6 +49,7 @@ export interface LeafRecord extends LeafMeta {
   expected: string;
   /** The range of the value in words; "" if its unit says it. */
   limits?: string;
+  stated?: StatedDefault;
   /** The kind of object that the value names, if it is a reference. */
   to?: Target;
 }
@@ -202,8 +204,9 @@ export function parsed<T extends number | string | object>(
 
 /** Attaches the metadata for reports and for the JSON Schema to a new schema. */
 export function leaf<T extends z.ZodType>(schema: T, meta: Meta, more: About): T {
+  const own = metaOf(meta);
   // `meta()` would return a copy, so half of a scenario's schemas would be created twice.
-  z.globalRegistry.add(schema, { ...metaOf(meta), ...more });
+  z.globalRegistry.add(schema, { ...own, ...readDescription(own.description), ...more });
   return schema;
 }
 

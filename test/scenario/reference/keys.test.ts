@@ -123,3 +123,9 @@ test.each([
 test("a key that several kinds have alike is described once", () => {
   expect(text("faults.0.at").match(/^faults.*/gm)).toEqual(["faults[].at (moment)"]);
 });
+
+test("A description that states a default in a clause of its own marks it.", () => {
+  const clause = /[;.] (?:by default|default|without it)\b|[;.] [^,;.]+ by default(?:$|[;.] )/i;
+  const unmarked = allKeys().filter(({ gala, meaning }) => gala === "not set" && clause.test(meaning));
+  expect(unmarked.map(({ path }) => path.join("."))).toEqual([]);
+});

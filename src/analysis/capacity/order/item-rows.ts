@@ -33,13 +33,13 @@ export function serversRow(
 export function rowsAt(key: string, size: Size, today: Scenario, bought: Scenario): ItemRow[] {
   const before = valueAt(today, key);
   const after = valueAt(bought, key);
-  const what = size.whatAtStart;
-  if (what !== undefined && key !== size.key) {
+  const words = size.wordsAtStart;
+  if (words !== undefined && key !== size.key) {
     const counts =
       typeof after.value === "number" ? [[undefined, after.value] as const] : Object.entries(after.value);
     return counts.map(([place, to]) => {
       const from = typeof before.value === "number" ? before.value : (before.value[place ?? ""] ?? 0);
-      return serversRow(today, place, { key, what, from, to, isImplied: true });
+      return serversRow(today, place, { key, ...words, from, to, isImplied: true });
     });
   }
   const from = totalOf(before.value);
@@ -52,6 +52,7 @@ export function rowsAt(key: string, size: Size, today: Scenario, bought: Scenari
     {
       key,
       what: size.what,
+      one: size.one,
       from,
       to,
       ...(label !== undefined && { label }),

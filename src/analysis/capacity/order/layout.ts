@@ -72,13 +72,13 @@ export class Layouts {
 
   /** A row for each value that the overrides of a size write, so that no purchase is left out. */
   private rowsOf(size: Size, layout: Layout, bought: Scenario): ItemRow[] {
-    const { key, what, places } = size;
+    const { key, what, one, places } = size;
     if (places === undefined)
       return this.overridesOfSize(size, layout)
         .flatMap((set) => rowsAt(pathOf(set), size, this.today, bought))
         .sort((a, b) => Number(b.key === key) - Number(a.key === key));
     return placed(size, countIn(layout, size)).map(({ id, today, servers }) =>
-      serversRow(this.today, id, { key, what, from: today, to: servers }),
+      serversRow(this.today, id, { key, what, one, from: today, to: servers }),
     );
   }
 

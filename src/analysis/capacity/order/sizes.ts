@@ -1,8 +1,7 @@
 import { groups, least, max, sum } from "d3-array";
-import { partLabel } from "../../../findings/first-screen/words.ts";
 import { isMemberNamed, memberName, nameAndQualifiers, ownerOf } from "../../../result/component-id.ts";
 import { type Headroom, headroomByPart } from "../../../result/parts/headroom.ts";
-import { withName } from "../../../result/parts/kinds.ts";
+import { mapWords, type SizeWords, units, withName } from "../../../result/parts/kinds.ts";
 import type { PartLoad } from "../../../result/parts/part-loads.ts";
 import type { Result } from "../../../result/result.ts";
 import { extraCost, type SizeParameter, sizeParametersOf } from "../../../scenario/parameters/levers.ts";
@@ -13,7 +12,7 @@ import { byPlace } from "../../../scenario/places/surviving.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { type ServiceSpec, serverCount } from "../../../scenario/services/work.ts";
 import { isDatabase } from "../../ask/fixes/changes/essential-work.ts";
-import { namedText } from "../findings.ts";
+import { serverWords } from "../findings.ts";
 
 /** Servers in a region, or in a campus that the file names. */
 export interface Place {
@@ -23,10 +22,8 @@ export interface Place {
 }
 
 /** A number that a purchase can raise. */
-export interface Size {
+export interface Size extends Required<SizeWords> {
   readonly key: string;
-  /** "access servers" */
-  readonly what: string;
   readonly today: number;
   /** It grows to multiples of this number; 0 for an amount, such as a bandwidth. */
   readonly unit: number;
@@ -35,7 +32,7 @@ export interface Size {
   /** The service whose scaling rule it limits. */
   readonly scales?: string;
   /** For the limit of a scaling rule: words for the servers with which the service starts, which rise with the minimum. */
-  readonly whatAtStart?: string;
+  readonly wordsAtStart?: SizeWords;
   /** For all but servers. */
   readonly lever?: SizeParameter;
   relieves(load: PartLoad): boolean;
@@ -60,10 +57,10 @@ export function sizesOf(scenario: Scenario, result: Result): Size[] {
       return of("services")
         .filter((lever) => lever.name === name && !lever.key.endsWith(".servers"))
         .map(sizeOfLever);
-    const what = namedText("servers of *", name, (part) => partLabel(result, part));
+    const words = serverWords(result, name);
     return service.scaling
-      ? scalingLimits(scenario, name, what, service)
-      : byRegions(scenario, serviceServers(scenario, name, what, service), rooms);
+      ? scalingLimits(scenario, name, words, service)
+      : byRegions(scenario, serviceServers(scenario, name, words, service), rooms);
   });
   // More slots in a queue would only fill up later.
   const consumers = of("queues")
@@ -86,12 +83,13 @@ export function sizesOf(scenario: Scenario, result: Result): Size[] {
 }
 
 function sizeOfLever(lever: SizeParameter): Size {
-  const { key, what, count, isCounted, kinds, name } = lever;
+  const { key, what, one = what, count, isCounted, kinds, name } = lever;
   // A fraction of a core would be a CPU limit, which makes servers stand still.
   const isWhole = isCounted || (key.endsWith(".cores") && Number.isInteger(count));
   return {
     key,
     what,
+    one,
     lever,
     today: count,
     unit: Number(isWhole),
@@ -110,7 +108,7 @@ function carrierLinks({ carriers }: Scenario, lever: SizeParameter): Size[] {
         ...sizeOfLever({
           ...lever,
           key: withName(key, name),
-          what: `${name ?? "carrier"} ${link} bandwidth`,
+          ...mapWords(lever, () => `${name ?? "carrier"} ${link} bandwidth`),
           count: (entries[0]?.[link] ?? carriers[link]).bandwidth,
           kinds,
           name,
@@ -139,19 +137,24 @@ const isOfService = (name: string, load: PartLoad): boolean =>
   load.kind.family === "services" && load.name === name;
 
 /** A scaling rule may stop too early, or start from too few servers for a sudden rush. Limits by place have a size for each region. */
-function scalingLimits(scenario: Scenario, name: string, what: string, service: ServiceSpec): Size[] {
+function scalingLimits(
+  scenario: Scenario,
+  name: string,
+  words: Required<SizeWords>,
+  service: ServiceSpec,
+): Size[] {
   const { min = 0, max = 0 } = service.scaling ?? {};
   return Object.entries({ min, max }).flatMap(([end, limit]): Size[] => {
     const own = {
       key: `services.${name}.scaling.${end}`,
-      what: `${what} (scaling ${end === "min" ? "minimum" : "maximum"})`,
+      ...mapWords(words, (text) => `${text} (scaling ${end === "min" ? "minimum" : "maximum"})`),
       scales: name,
-      whatAtStart: `${what} (at the start)`,
+      wordsAtStart: mapWords(words, (text) => `${text} (at the start)`),
     };
     if (typeof min === "number" && typeof max === "number")
       return [{ ...own, today: totalOf(limit), unit: 1, relieves: (load) => isOfService(name, load) }];
     const placed = { ...service, servers: byPlace(scenario, service, limit) };
-    return serviceServers(scenario, name, what, placed).map((size) => ({ ...size, ...own }));
+    return serviceServers(scenario, name, words, placed).map((size) => ({ ...size, ...own }));
   });
 }
 
@@ -167,7 +170,7 @@ function accessServers(scenario: Scenario): RegionalSize[] {
     const clusters = campuses.length * clustersOfCampus(scenario).length;
     return {
       key: "access.servers",
-      what: "access servers",
+      ...units("access server"),
       today,
       unit: clusters <= ROUNDING_MAX * today ? clusters : 1,
       places: [{ id, region: id, today }],
@@ -179,7 +182,7 @@ function accessServers(scenario: Scenario): RegionalSize[] {
 function serviceServers(
   scenario: Scenario,
   name: string,
-  what: string,
+  words: Required<SizeWords>,
   service: ServiceSpec,
 ): RegionalSize[] {
   return scenario.regions.map(({ id }, region) => {
@@ -192,7 +195,7 @@ function serviceServers(
     }));
     return {
       key: `services.${name}.servers`,
-      what,
+      ...words,
       today,
       unit: Math.max(shards.length, campuses.length),
       places: campuses.length > 0 ? campuses : [{ id, region: id, today }],

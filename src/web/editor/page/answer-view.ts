@@ -1,5 +1,4 @@
 import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
-import { ownFaultName } from "../../../findings/first-screen/fault-words.ts";
 import { quotedList } from "../../../findings/form/cells.ts";
 import { brief } from "../../../findings/form/form.ts";
 import { isFact } from "../../../findings/form/tables.ts";
@@ -9,6 +8,7 @@ import { explanationMarkup, notesMarkup } from "../../../report/form-markup.ts";
 import { withCode } from "../../../report/markup.ts";
 import { tableMarkup } from "../../../report/table-markup.ts";
 import { withNbsp } from "../../../report/words.ts";
+import { ownFaultName } from "../../../result/json/older-members.ts";
 import { durationText } from "../../../result/number-text.ts";
 import type { Result } from "../../../result/result.ts";
 import type { Column, Line } from "../../../result/schema/form.ts";

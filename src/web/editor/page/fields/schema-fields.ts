@@ -60,8 +60,7 @@ export function fieldAt(draft: ValidDraft, path: Path, label: string, options: F
   const mean = memberOf(written ?? preset, "exponential");
   const present = mean ?? written ?? preset;
   const text = textOf(present);
-  const stated =
-    defaultsOf(path.map(String), leaf.description, undefined, false).gala?.replaceAll("`", "") ?? "";
+  const stated = defaultsOf(path.map(String), leaf, undefined, false).gala?.replaceAll("`", "") ?? "";
   const field = (read: (text: string) => unknown): Field => ({
     label,
     hint: `${leaf.description} (${path.join(".")})`,
