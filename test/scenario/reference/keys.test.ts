@@ -95,7 +95,8 @@ test.each(["gala", "neutral"] as const)(
       const text = `{version: 1, name: a, defaults: ${defaults}, traffic: {shake: {}, send: {}}}`;
       const loaded = loadScenario({ text, name: "a.yaml" }, { set });
       if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
-      return loaded.scenario;
+      // `silent` is no value: it lists the keys that the file omits.
+      return { ...loaded.scenario, silent: undefined };
     };
     const usual = load([]);
     const set = allKeys().flatMap((key) => {
