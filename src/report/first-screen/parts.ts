@@ -4,6 +4,7 @@ import { familyWord, partLabel, placeName, shardWord } from "../../findings/firs
 import { queueLagOf } from "../../findings/form/reactions.ts";
 import { segmentsOf } from "../../result/component-id.ts";
 import { lateQueues } from "../../result/derived/late-messages.ts";
+import { hasTrait } from "../../result/fault-traits.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
 import { type Headroom, hasNoHeadroom, isGrowing } from "../../result/parts/headroom.ts";
 import type { PartKind } from "../../result/parts/kinds.ts";
@@ -99,7 +100,7 @@ ${tableMarkup({ caption: "", columns: [], rows: [...refusers.map((name) => refus
 const isOnlyRejecting = (result: Result, { full, load }: Headroom): boolean =>
   load.kind.family === "carriers"
     ? full.value < FULL &&
-      (result.incidents ?? []).some(({ kind, part }) => kind === "loseEntry" && part === load.part)
+      (result.incidents ?? []).some((one) => hasTrait(one, "cuts carrier") && one.part === load.part)
     : load.kind.family === "services" && full.value * serversOf(result, load.name).count < IDLE_SERVER;
 
 const refuserRow = ({ services }: Result, name: string): PageCell[] => [
