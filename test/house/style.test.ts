@@ -139,7 +139,8 @@ function packageOf(name: string): string {
 test("in the model, only the builders of places and paths know the faults of lines, campuses and regions", () => {
   const kinds =
     /"(?:cutLine|flapLine|degradeLine|partitionRegions|cutOffCampus|cutCampuses|isolateCampus|loseIdc|loseRegion)"/;
-  const knowing = sources("src/model").filter(({ text }) => kinds.test(text));
+  const traits = /"(?:stops|cuts|degrades|partitions) (?:line|access|dataCentre|region)"/;
+  const knowing = sources("src/model").filter(({ text }) => kinds.test(text) || traits.test(text));
   expect(knowing.map(({ path }) => path).sort()).toEqual([
     "src/model/places/line-troubles.ts",
     "src/model/places/make-paths.ts",
