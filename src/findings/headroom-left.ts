@@ -1,13 +1,8 @@
 import { countText, percentText } from "../result/number-text.ts";
-import {
-  type Headroom,
-  hasNoHeadroom,
-  headroomByPart,
-  headroomFactor,
-  isGrowing,
-} from "../result/parts/headroom.ts";
+import { type Headroom, hasNoHeadroom, headroomByPart, headroomFactor } from "../result/parts/headroom.ts";
 import { kindText } from "../result/parts/kinds.ts";
 import type { PartLoad } from "../result/parts/part-loads.ts";
+import { isGrowing } from "../result/parts/stuck-queues.ts";
 import { wholeIn } from "../result/parts/whole.ts";
 import type { Result } from "../result/result.ts";
 import { hasPackets } from "../result/steps.ts";

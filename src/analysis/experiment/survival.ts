@@ -5,7 +5,7 @@ import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import { GOAL_STATES, NOTABLE_LOSS } from "../../result/ask/failures.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import { durationText, wholeText } from "../../result/number-text.ts";
-import { stuckQueues } from "../../result/parts/headroom.ts";
+import { stuckQueues } from "../../result/parts/stuck-queues.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { budgetsAreText, undecidedBudgetsText } from "../../result/text/failure-text.ts";

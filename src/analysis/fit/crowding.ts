@@ -4,7 +4,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { kindsOfWork, type ServiceSpec } from "../../scenario/services/work.ts";
 import type { AtRest } from "./at-rest.ts";
 import { type Dashboard, isShareLost, measuredIn, type Row } from "./dashboard.ts";
-import { zBetween } from "./learn.ts";
+import { zBetween } from "./latency-fit.ts";
 import type { Latency } from "./stretches.ts";
 import { callRate, callsOfRequests } from "./work.ts";
 

@@ -1,7 +1,7 @@
 import { bisectLeft, bisectRight, cumsum, range, sum } from "d3-array";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
-import { withoutStrays } from "../../result/derived/spells.ts";
+import { withoutStrays } from "../../result/derived/spell-core.ts";
 import type { Result } from "../../result/result.ts";
 import type { Line } from "../../result/schema/form.ts";
 import { customStep } from "../../result/steps.ts";

@@ -1,6 +1,7 @@
 import { pairs, range, sum } from "d3-array";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
-import { type Spell, spellsOf, withoutStrays } from "../../result/derived/spells.ts";
+import { withoutStrays } from "../../result/derived/spell-core.ts";
+import { type Spell, spellsOf } from "../../result/derived/spells.ts";
 import { lostIn, unansweredByWindow } from "../../result/derived/unanswered.ts";
 import type { Result, Step } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";

@@ -1,6 +1,7 @@
 import { cumsum, maxIndex, range, sum } from "d3-array";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
-import { type Spell, worstPartOf } from "../../result/derived/spells.ts";
+import { worstPartOf } from "../../result/derived/spell-core.ts";
+import type { Spell } from "../../result/derived/spells.ts";
 import { lostIn, unansweredRequests } from "../../result/derived/unanswered.ts";
 import type { Result, Step } from "../../result/result.ts";
 import { coreStepsOf, hasPackets, stepsOf } from "../../result/steps.ts";

@@ -1,7 +1,9 @@
 import { mean, sum } from "d3-array";
 import { lastPartWindow } from "../../result/derived/last-window.ts";
-import { CROWDED, consumerSkew, LAST_WINDOWS, stuckQueues } from "../../result/parts/headroom.ts";
+import { CROWDED } from "../../result/parts/headroom.ts";
 import { FULL, partLoads } from "../../result/parts/part-loads.ts";
+import { consumerSkew } from "../../result/parts/queue-utilisation.ts";
+import { LAST_WINDOWS, stuckQueues } from "../../result/parts/stuck-queues.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";

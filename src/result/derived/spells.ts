@@ -1,221 +1,126 @@
-import { cumsum, greatest, pairs, range, sum } from "d3-array";
-
-/** Windows of a series, without the last one. */
-export type Spell = readonly [from: number, to: number];
-
-/** Share of the unanswered requests that the main spells contain. Others are named only if they are close to one of them. */
-const MAIN_LOSS_SHARE = 0.9;
-/** A smaller share of the losses is stray, and prolongs no spell. */
-const STRAY = 0.005;
-/** A calm time beside a spell counts if it takes this part of the time from the first to the last. */
-const CALM = 0.2;
-/** Windows belong to a spell if their requests fare worse, on average, than at this part of its share of unanswered requests. */
-const THRESHOLD_FACTOR = 2 / 3;
-/** Spells are about as bad if one has this share of the losses of the other. */
-const SIMILAR_LOSS_RATIO = 0.75;
-/** Thresholds below this share are not tried. */
-const LOWEST = 1e-9;
-
 /**
- * The times in which nearly all requests without an answer were lost. Each begins and ends where the share of unanswered requests leaps, so
- * that one share describes all of it, and calm times between two spells belong to neither.
+ * Finds when outages began and ended, by segmenting a time series with an iterated threshold. A *spell* is a period with many errors, which one
+ * error rate describes well. Together, the spells contain nearly all errors.
+ *
+ *     errors   . 1 . . 8 9 7 9 . . . . . . 6 8 7 . .
+ *     spells           [-----]             [---]
+ *
+ * 1. Start with the time from the first error to the last, and narrow it while that raises its error rate.
+ * 2. Split the spells at long gaps without errors.
+ * 3. If there is one spell, split it into a severe and a mild phase, if it has both. If there are several, refine the edges of each.
  */
-export function spellsOf(lost: readonly number[], answered: readonly number[]): Spell[] {
-  const shareIn = (spells: readonly Spell[]): number => {
-    const failed = sumOf(lost, spells);
-    return failed / (failed + sumOf(answered, spells));
-  };
-  /** Spells whose share is above a threshold. If these hold too few of the losses, the threshold is lowered. */
-  const above = (threshold: number): Spell[] => {
-    const all = highest(lost.map((failed, w) => failed - threshold * (failed + (answered[w] ?? 0))));
-    const main = fewest(all, lost, MAIN_LOSS_SHARE * sum(lost));
-    const notable = all.filter((spell) => main.includes(spell) || sumIn(lost, spell) >= STRAY * sum(lost));
-    const found = withNeighbours(main, notable);
-    return found.length > 0 || !(threshold > LOWEST) ? found : above(THRESHOLD_FACTOR * threshold);
-  };
-  const isLost = (count: number) => count > 0;
-  let spells: Spell[] = [
-    [Math.max(0, lost.findIndex(isLost)), lost.findLastIndex(isLost) + 1 || lost.length],
-  ];
+import { cumsum, sum } from "d3-array";
+import {
+  errorRateIn,
+  NEARLY_ALL,
+  type RequestCounts,
+  type Spell,
+  shifted,
+  spellsAbove,
+  sumIn,
+} from "./spell-counts.ts";
+import { splitAtGaps } from "./spell-gaps.ts";
+import { splitIntoPhases } from "./spell-phases.ts";
+
+export type { Spell };
+
+/** The spells in order of time, at least one. Both arguments have a count of requests for each time window. */
+export function spellsOf(errors: readonly number[], responses: readonly number[]): Spell[] {
+  const counts = { errors, responses };
+  const narrowest = narrowestSpells(counts);
+  const errorRate = errorRateIn(counts, narrowest);
+  const spells = narrowest.flatMap((spell) => splitAtGaps(counts, spell, errorRate));
+  return spells.length === 1 ? splitIntoPhases(counts, spells[0] as Spell) : withRefinedEdges(counts, spells);
+}
+
+/** Each round excludes calmer times. That raises the error rate of the spells, and so the threshold of the next round. */
+function narrowestSpells(counts: RequestCounts): Spell[] {
+  let spells = [firstToLastError(counts.errors)];
   for (;;) {
-    const next = above(THRESHOLD_FACTOR * shareIn(spells));
-    // Each round excludes calmer times, until these would be a part of the story, too.
-    if (next.length === 0 || !(shareIn(next) > shareIn(spells))) break;
+    const errorRate = errorRateIn(counts, spells);
+    const next = spellsWithNearlyAllErrors(counts, errorRate);
+    const isImprovement = next.length > 0 && errorRateIn(counts, next) > errorRate;
+    if (!isImprovement) return spells;
     spells = next;
   }
-  const [first, ...others] = spells.flatMap((spell) => split(spell, lost, shareIn(spells), answered)) as [
-    Spell,
-    ...Spell[],
-  ];
-  if (others.length === 0) return inPhases(first, lost, answered);
-  const all = [first, ...others];
-  for (const [i, spell] of all.entries())
-    all[i] = widened(spell, [all[i - 1]?.[1] ?? 0, all[i + 1]?.[0] ?? lost.length], lost, answered);
-  return all;
 }
 
-/** A spell beside a worse one may be only the peak of a mild outage. So its edges are found anew within the time between its neighbours. */
-function widened(spell: Spell, around: Spell, lost: readonly number[], answered: readonly number[]): Spell {
-  if (sumIn(lost, spell) >= MAIN_LOSS_SHARE * sumIn(lost, around)) return spell;
-  const [from] = around;
-  const found = spellsOf(lost.slice(...around), answered.slice(...around))
-    .map(([first, end]): Spell => [from + first, from + end])
-    .find(([first, end]) => first <= spell[0] && end >= spell[1]);
-  return found ?? spell;
+/** The whole series if it has no error. */
+function firstToLastError(errors: readonly number[]): Spell {
+  const first = errors.findIndex((count) => count > 0);
+  return first < 0 ? [0, errors.length] : [first, errors.findLastIndex((count) => count > 0) + 1];
 }
 
-/** A peak has this many times the share of unanswered requests of its spell. */
-const PEAK = 2.5;
+const THRESHOLD_FACTOR = 2 / 3;
+const THRESHOLD_MIN = 1e-9;
 
-/** The part of a spell that has most of its losses, at a far higher share. The mean of the spell would hide that outage. */
-export function worstPartOf(
-  spell: Spell,
-  lost: readonly number[],
-  answered: readonly number[],
-): Spell | undefined {
-  const all = sumIn(lost, spell);
-  const threshold = (PEAK * all) / (all + sumIn(answered, spell));
-  return highest(lost.map((failed, w) => failed - threshold * (failed + (answered[w] ?? 0)))).find(
-    (peak) => peak[0] >= spell[0] && peak[1] <= spell[1] && 2 * sumIn(lost, peak) > all,
-  );
+/** Lowers a threshold step by step from `errorRate`, until the spells above it contain nearly all errors. Empty if they never do. */
+function spellsWithNearlyAllErrors(counts: RequestCounts, errorRate: number): Spell[] {
+  let threshold = errorRate;
+  do {
+    threshold *= THRESHOLD_FACTOR;
+    const candidates = spellsAbove(counts, threshold);
+    const main = mainSpells(candidates, counts.errors);
+    if (main.length > 0) return joinedWithNeighbours(main, candidates, counts.errors);
+  } while (threshold > THRESHOLD_MIN);
+  return [];
 }
 
-/** The start or end of a spell has only stray losses if it loses less than this part of the spell's share. */
-const STRAY_THRESHOLD_FACTOR = 0.25;
+/** A spell is about as bad as another if it has this share of the other's errors. */
+const SIMILAR_SHARE = 0.75;
 
-/** Stray losses are left out only if the spell's share is this many times as high without them. Otherwise its first and last loss date it. */
-const DILUTED = 1.1;
-
-/** A spell without the stray losses at its start and end, which would stretch its time and dilute its share. It keeps nearly all losses. */
-export function withoutStrays(spell: Spell, lost: readonly number[], answered: readonly number[]): Spell {
-  const shareIn = (part: Spell) => sumIn(lost, part) / (sumIn(lost, part) + sumIn(answered, part));
-  const narrowed = (whole: Spell): Spell => {
-    const [from] = whole;
-    const threshold = STRAY_THRESHOLD_FACTOR * shareIn(whole);
-    const scores = range(...whole).map(
-      (w) => (1 - threshold) * (lost[w] ?? 0) - threshold * (answered[w] ?? 0),
-    );
-    const parts = highest(scores).map(([first, end]): Spell => [from + first, from + end]);
-    const main = greatest(parts, (part) => sumIn(lost, part)) ?? whole;
-    const hasNearlyAll = sumIn(lost, main) >= MAIN_LOSS_SHARE * sumIn(lost, spell);
-    return hasNearlyAll && shareIn(main) > DILUTED * shareIn(whole) ? narrowed(main) : whole;
-  };
-  return narrowed(spell);
+/** The fewest candidates that contain nearly all errors, and any that are about as bad. Empty if all candidates together have too few. */
+function mainSpells(candidates: readonly Spell[], errors: readonly number[]): Spell[] {
+  const needed = NEARLY_ALL * sum(errors);
+  const largestFirst = candidates.map((spell) => sumIn(errors, spell)).sort((a, b) => b - a);
+  const smallestNeeded = largestFirst[cumsum(largestFirst).findIndex((total) => total >= needed)];
+  if (smallestNeeded === undefined) return [];
+  return candidates.filter((spell) => sumIn(errors, spell) >= SIMILAR_SHARE * smallestNeeded);
 }
 
-/** Two phases differ if one loses this many times the share of the other. */
-const PHASES_APART = 4;
-/** Minimum number of windows of the milder phase, and its minimum part of the spell. */
-const MILD = { windows: 20, part: 0.4 };
+/** A candidate with a smaller share of all errors is noise, and prolongs no main spell. */
+const NOTABLE_SHARE = 0.005;
+/** Two spells are neighbours if their gap is below this share of the time from the first main spell to the last. */
+const NEIGHBOUR_GAP_SHARE = 0.2;
 
-/** Divides a spell into a bad phase and a long mild one, if it has both: their mean would describe neither. */
-function inPhases([from, to]: Spell, lost: readonly number[], answered: readonly number[]): Spell[] {
-  const [lostUpTo, answeredUpTo] = [lost, answered].map((counts) => [
-    0,
-    ...cumsum(counts.slice(from, to)),
-  ]) as [number[], number[]];
-  const phaseOf = (first: number, end: number) => {
-    const [failed, good] = [lostUpTo, answeredUpTo].map((upTo) => (upTo[end] ?? 0) - (upTo[first] ?? 0)) as [
-      number,
-      number,
-    ];
-    return { failed, share: failed / (failed + good), windows: end - first };
-  };
-  const phasesAt = (w: number) => [phaseOf(0, w), phaseOf(w, to - from)] as const;
-  // The border at which two shares fit the windows best, by least squares.
-  const border = greatest(range(1, to - from), (w) =>
-    sum(phasesAt(w), ({ failed, share }) => failed * share),
-  );
-  if (border === undefined) return [[from, to]];
-  const [mild, bad] = phasesAt(border).toSorted((a, b) => a.share - b.share) as [
-    ReturnType<typeof phaseOf>,
-    ReturnType<typeof phaseOf>,
-  ];
-  const isApart =
-    bad.share >= PHASES_APART * mild.share &&
-    mild.windows >= Math.max(MILD.windows, MILD.part * (to - from)) &&
-    Math.min(mild.failed, bad.failed) >= (1 - MAIN_LOSS_SHARE) * (lostUpTo.at(-1) ?? 0) &&
-    // The mild phase has to lose requests all the time.
-    2 * range(from, to).filter((w) => (lost[w] ?? 0) > 0).length > to - from + bad.windows;
-  // Calm windows at the border belong to neither phase.
-  return isApart
-    ? [
-        [from, lost.findLastIndex((count, w) => count > 0 && w < from + border) + 1],
-        [lost.findIndex((count, w) => count > 0 && w >= from + border), to],
-      ]
-    : [[from, to]];
-}
-
-/** A time without losses is no chance if this many would have been expected in it. */
-const EXPECTED_MIN = 20;
-
-/** A gap without losses is busy if it should have had this share of the spell's losses. A busy gap splits a spell at half the usual length. */
-const BUSY_GAP = 0.2;
-
-/** Divides a spell at its longest time without any loss, if that is a good part of it, and both halves likewise. */
-function split(
-  [from, to]: Spell,
-  lost: readonly number[],
-  share: number,
-  answered: readonly number[],
+/** Merges each main spell with its neighbours among the candidates. All other candidates are dropped. */
+function joinedWithNeighbours(
+  main: readonly Spell[],
+  candidates: readonly Spell[],
+  errors: readonly number[],
 ): Spell[] {
-  const losses = range(from, to).filter((w) => (lost[w] ?? 0) > 0);
-  const gaps = pairs(losses, (before, after): Spell => [before + 1, after]);
-  const gap = greatest(gaps, ([first, end]) => end - first);
-  if (gap === undefined) return [[from, to]];
-  const expected = share * sumIn(answered, gap);
-  const calm = expected >= BUSY_GAP * sumIn(lost, [from, to]) ? CALM / 2 : CALM;
-  return expected >= EXPECTED_MIN && gap[1] - gap[0] >= calm * (to - from)
-    ? [...split([from, gap[0]], lost, share, answered), ...split([gap[1], to], lost, share, answered)]
-    : [[from, to]];
-}
-
-const sumIn = (counts: readonly number[], spell: Spell): number => sum(counts.slice(...spell));
-const sumOf = (counts: readonly number[], spells: readonly Spell[]): number =>
-  sum(spells, (spell) => sumIn(counts, spell));
-
-/** The fewest spells that have at least this sum of counts, in their order; none if all of them have less. */
-function fewest(spells: readonly Spell[], counts: readonly number[], least: number): Spell[] {
-  const byCount = spells.toSorted((a, b) => sumIn(counts, b) - sumIn(counts, a));
-  const enough = cumsum(byCount, (spell) => sumIn(counts, spell)).findIndex((sum) => sum >= least) + 1;
-  // A reader would miss a spell that is about as bad as one that is named.
-  const smallest = sumIn(counts, byCount[enough - 1] ?? [0, 0]);
-  return enough === 0 ? [] : spells.filter((spell) => sumIn(counts, spell) >= SIMILAR_LOSS_RATIO * smallest);
-}
-
-/** The main spells, joined with all others that have little time between them. */
-function withNeighbours(main: readonly Spell[], all: readonly Spell[]): Spell[] {
-  const calm = CALM * ((main.at(-1)?.[1] ?? 0) - (main[0]?.[0] ?? 0));
-  const isNear = ([from, to]: Spell, [otherFrom, otherTo]: Spell) =>
-    from - otherTo < calm && otherFrom - to < calm;
-  const found: Spell[] = [];
-  for (const spell of all.filter((one) => main.some((other) => isNear(one, other)))) {
-    const last = found.at(-1);
-    if (last !== undefined && isNear(spell, last)) found.splice(-1, 1, [last[0], spell[1]]);
-    else found.push(spell);
+  const gapLimit = NEIGHBOUR_GAP_SHARE * ((main.at(-1)?.[1] ?? 0) - (main[0]?.[0] ?? 0));
+  const areNeighbours = ([from, to]: Spell, [otherFrom, otherTo]: Spell) =>
+    from - otherTo < gapLimit && otherFrom - to < gapLimit;
+  const isNotable = (spell: Spell) =>
+    main.includes(spell) || sumIn(errors, spell) >= NOTABLE_SHARE * sum(errors);
+  const isNearMain = (spell: Spell) => main.some((other) => areNeighbours(spell, other));
+  const joined: Spell[] = [];
+  for (const spell of candidates.filter(isNotable).filter(isNearMain)) {
+    const previous = joined.at(-1);
+    if (previous !== undefined && areNeighbours(spell, previous))
+      joined[joined.length - 1] = [previous[0], spell[1]];
+    else joined.push(spell);
   }
-  return found;
+  return joined;
 }
 
-/** All maximal scoring subsequences: none can be extended or joined with a higher sum (Ruzzo and Tompa 1999). */
-function highest(scores: readonly number[]): Spell[] {
-  /** Spells so far, with the sums of all scores before and after them. */
-  const found: { from: number; to: number; before: number; after: number }[] = [];
-  let after = 0;
-  for (const [w, score] of scores.entries()) {
-    const before = after;
-    after += score;
-    if (score <= 0) continue;
-    const last = { from: w, to: w + 1, before, after };
-    for (;;) {
-      const lower = found.findLastIndex((spell) => spell.before < last.before);
-      const other = found[lower];
-      if (other === undefined || other.after >= last.after) break;
-      last.from = other.from;
-      last.before = other.before;
-      found.length = lower;
-    }
-    found.push(last);
+/** A severe outage raises the threshold, so only the peak of a mild outage may have been found. Each spell is therefore examined alone. */
+function withRefinedEdges(counts: RequestCounts, spells: readonly Spell[]): Spell[] {
+  const refined: Spell[] = [];
+  for (const [i, spell] of spells.entries()) {
+    const previousEnd = refined.at(-1)?.[1] ?? 0;
+    const nextStart = spells[i + 1]?.[0] ?? counts.errors.length;
+    refined.push(widened(counts, spell, [previousEnd, nextStart]));
   }
-  return found.map(({ from, to }) => [from, to]);
+  return refined;
+}
+
+/** Repeats the whole search within a spell's surroundings. They exclude the other spells, so the series gets shorter and the recursion ends. */
+function widened({ errors, responses }: RequestCounts, spell: Spell, surroundings: Spell): Spell {
+  const hasNearlyAllErrors = sumIn(errors, spell) >= NEARLY_ALL * sumIn(errors, surroundings);
+  if (hasNearlyAllErrors) return spell;
+  const containsSpell = ([from, to]: Spell) => from <= spell[0] && to >= spell[1];
+  const localSpells = spellsOf(errors.slice(...surroundings), responses.slice(...surroundings));
+  return localSpells.map((local) => shifted(local, surroundings[0])).find(containsSpell) ?? spell;
 }

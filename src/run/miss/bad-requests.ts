@@ -9,7 +9,8 @@
 import { greatest, sort, sum } from "d3-array";
 import { ownerOf } from "../../result/component-id.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
-import { type Spell, spellsOf, worstPartOf } from "../../result/derived/spells.ts";
+import { worstPartOf } from "../../result/derived/spell-core.ts";
+import { type Spell, spellsOf } from "../../result/derived/spells.ts";
 import type { Observation } from "../../result/figures/figure.ts";
 import type { MissPeriod } from "../../result/schema/miss.ts";
 import type { Span } from "../../result/span.ts";

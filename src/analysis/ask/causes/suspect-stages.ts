@@ -1,7 +1,8 @@
 import { isBeyond } from "../../../findings/run/slow-answers.ts";
 import { windowsWithLosses } from "../../../result/derived/loss-windows.ts";
-import { hasLittleHeadroom, headroomByPart, isGrowing } from "../../../result/parts/headroom.ts";
+import { hasLittleHeadroom, headroomByPart } from "../../../result/parts/headroom.ts";
 import { UTILISATION_BUSY } from "../../../result/parts/part-loads.ts";
+import { isGrowing } from "../../../result/parts/stuck-queues.ts";
 import type { Result } from "../../../result/result.ts";
 import type { Span } from "../../../result/span.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";

@@ -1,8 +1,8 @@
 import { mean, median, pairs } from "d3-array";
 import { hasClosedClients } from "../../../findings/run/closed-clients.ts";
 import { lastPartWindow } from "../../../result/derived/last-window.ts";
-import { stuckQueues } from "../../../result/parts/headroom.ts";
 import { FULL, partLoads } from "../../../result/parts/part-loads.ts";
+import { stuckQueues } from "../../../result/parts/stuck-queues.ts";
 import type { Result } from "../../../result/result.ts";
 import { stepsOf } from "../../../result/steps.ts";
 import { queueOverload } from "../../../run/settling/overload.ts";

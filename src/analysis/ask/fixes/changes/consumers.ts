@@ -1,6 +1,6 @@
 import { hasRedeliveries, lateQueues } from "../../../../result/derived/late-messages.ts";
 import { durationText, wholeText } from "../../../../result/number-text.ts";
-import { consumerSkew } from "../../../../result/parts/headroom.ts";
+import { consumerSkew } from "../../../../result/parts/queue-utilisation.ts";
 import type { Result } from "../../../../result/result.ts";
 import { silencesIn } from "../../../../scenario/flow/silence.ts";
 import { queueCount, queuesByName } from "../../../../scenario/parts/queues.ts";

@@ -1,0 +1,58 @@
+/** Reads a component's load over ranges of time windows. Sums are `SourcedNumber`s, which record where in the result they come from. */
+import type { Result } from "../result.ts";
+import { constant, dividedBy, type SourcedNumber, sumAt } from "../text/message.ts";
+import { FULL, type PartLoad } from "./part-loads.ts";
+
+/** A range of time windows; `to` is excluded. */
+export type Span = readonly [from: number, to: number];
+
+export type WindowFilter = (window: number) => boolean;
+
+/** A component's busiest time, and its load then, as a share of its capacity. */
+export interface Peak {
+  readonly span: Span;
+  readonly utilisation: SourcedNumber;
+}
+
+/** Whether a resource is practically always in use. False without data. */
+export const isSaturated = (utilisation: number | null | undefined): boolean => (utilisation ?? 0) >= FULL;
+
+/** The sum of one of a component's metrics over a span, or its value in one window. */
+export const metricSum = (
+  result: Result,
+  load: PartLoad,
+  metric: string,
+  windows: Span | number,
+): SourcedNumber => sumAt(result, "series", "parts", load.kind.family, load.part, metric, windows);
+
+export const meanUtilisation = (result: Result, load: PartLoad, span: Span): SourcedNumber =>
+  dividedBy(metricSum(result, load, load.metric, span), constant(span[1] - span[0]));
+
+/** A peak that consists of a single window. */
+export const peakIn = (result: Result, load: PartLoad, window: number): Peak => ({
+  span: [window, window + 1],
+  utilisation: metricSum(result, load, load.metric, window),
+});
+
+/** Ranges of neighbouring windows that are included and have a value. */
+export function spansWithData(values: readonly (number | null)[], isIncluded: WindowFilter): Span[] {
+  const spans: Span[] = [];
+  let from = 0;
+  for (let window = 0; window <= values.length; window++) {
+    if (window < values.length && (values[window] ?? null) !== null && isIncluded(window)) continue;
+    if (window > from) spans.push([from, window]);
+    from = window + 1;
+  }
+  return spans;
+}
+
+/** Returns a function that adds up the values of any range of windows in constant time. */
+export function prefixSums(
+  windows: number,
+  valueIn: (window: number) => number,
+): (from: number, to: number) => number {
+  const upTo = new Float64Array(windows + 1);
+  for (let window = 0; window < windows; window++)
+    upTo[window + 1] = (upTo[window] as number) + valueIn(window);
+  return (from, to) => (upTo[to] as number) - (upTo[from] as number);
+}
