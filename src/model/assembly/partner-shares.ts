@@ -1,6 +1,6 @@
 import { group, sum } from "d3-array";
 import type { Federation } from "../../kernel/federation.ts";
-import { estimateLoad, type PartLoad, utilisationOf } from "../../scenario/flow/flow.ts";
+import { estimateLoad, estimateLowestLoad, type PartLoad, utilisationOf } from "../../scenario/flow/flow.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { SetIndex } from "../base/numbers.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
@@ -53,7 +53,7 @@ export function sharePartners(
     const queues = kinds.filter((kind) => kind !== "");
     for (const queue of queues) soleCallers.delete(queue);
     // Shares by the demand at the peak would lose calls at the start, when nothing competes with them.
-    const first = estimateLoad(scenario, { fromMs: startMs, toMs: startMs + SHARE_MS }).partners.get(
+    const first = estimateLowestLoad(scenario, { fromMs: startMs, toMs: startMs + SHARE_MS }).partners.get(
       name,
     ) as PartLoad;
     const demandOf = (caller: string) =>

@@ -1,7 +1,7 @@
 import { sum } from "d3-array";
 import { countText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
-import { busyCores, busyPlaces, estimateLoad, type LoadEstimate } from "../../scenario/flow/flow.ts";
+import { busyCores, busyPlaces, estimateLowestLoad, type LoadEstimate } from "../../scenario/flow/flow.ts";
 import { totalOf } from "../../scenario/parts/access.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { groupCount } from "../../scenario/services/shards.ts";
@@ -37,7 +37,7 @@ export function harmfulScaleDowns(scenario: Scenario, { clock, timeline }: Resul
     const { scaling, threads } = service;
     if (scaling?.down?.select === "disabled") return [];
     if (scaling?.by !== "cores" || threads === "none" || isHelped(name, scenario)) return [];
-    flow ??= estimateLoad(scenario, { fromMs: clock.toMs - 1, toMs: clock.toMs });
+    flow ??= estimateLowestLoad(scenario, { fromMs: clock.toMs - 1, toMs: clock.toMs });
     const load = flow.services.get(name);
     if (load === undefined) return [];
     const kept = serversWanted(scenario, service, busyCores(load));

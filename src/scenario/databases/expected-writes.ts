@@ -1,6 +1,6 @@
 import { mean, range } from "d3-array";
 import type { Span } from "../../result/span.ts";
-import { estimateLoad } from "../flow/flow.ts";
+import { estimateLowestLoad } from "../flow/flow.ts";
 import type { Scenario } from "../scenario.ts";
 
 /** The rate of writes is sampled once in this time [ms], but at most this often. */
@@ -14,7 +14,7 @@ export function expectedWrites(scenario: Scenario, database: string, { fromMs, t
   const samples = Math.min(SAMPLES_MAX, Math.ceil(lengthMs / STEP_MS));
   const rateRps = mean(range(samples), (i) => {
     const atMs = fromMs + ((i + 0.5) * lengthMs) / samples;
-    return estimateLoad(scenario, { fromMs: atMs, toMs: atMs + 1 }).databases.get(database)?.writesRps;
+    return estimateLowestLoad(scenario, { fromMs: atMs, toMs: atMs + 1 }).databases.get(database)?.writesRps;
   });
   return ((rateRps ?? 0) * lengthMs) / 1000;
 }

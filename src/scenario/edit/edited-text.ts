@@ -12,7 +12,7 @@ import {
   type YAMLSeq,
 } from "yaml";
 import { isJsonRecord } from "../../result/resolved.ts";
-import { spelledLike } from "../budgets/with-usual-spellings.ts";
+import { spelledLike } from "../budgets/overridden-budget.ts";
 import { InputError } from "../input-error.ts";
 import { withValue } from "../read/located.ts";
 import { withPlainBlanks } from "../read/odd-text.ts";

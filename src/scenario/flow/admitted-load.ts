@@ -7,6 +7,7 @@ import { mostServers, serverCount } from "../services/work.ts";
 import { ADMIT_ALL, type Admission } from "./admission.ts";
 import type { PlacedLoad } from "./busiest-region.ts";
 import { computeLoad, estimateLoad, inPlaces, type LoadEstimate } from "./flow.ts";
+import type { LoadBound } from "./work-loads.ts";
 
 /** A burst allowance is spread over this time, so that a quota for an hour does not limit a short peak [s]. */
 const PEAK_SECONDS = 10;
@@ -22,13 +23,14 @@ const PRECISION = 1e-3;
  * @param during estimates the lowest load in this period, instead of the load at the peak of all traffic
  */
 export function admittedLoad(scenario: Scenario, during?: Span): LoadEstimate {
-  let load = estimateLoad(scenario, during);
+  const bound: LoadBound = during === undefined ? { kind: "peak" } : { kind: "lowest", during };
+  let load = bound.kind === "peak" ? estimateLoad(scenario) : computeLoad(scenario, bound, ADMIT_ALL);
   let admission = ADMIT_ALL;
   for (let round = 0; round < ROUNDS_MAX; round++) {
-    const next = nextAdmission(scenario, load, admission, during === undefined);
+    const next = nextAdmission(scenario, load, admission, bound.kind === "peak");
     if (isSettled(admission, next)) break;
     admission = next;
-    load = computeLoad(scenario, during, admission);
+    load = computeLoad(scenario, bound, admission);
   }
   return load;
 }

@@ -3,7 +3,7 @@ import type { ServerCounts } from "../parts/access.ts";
 import { serversIn } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
-import type { OfferedLoad } from "./flow.ts";
+import type { OfferedLoad } from "./work-loads.ts";
 
 /** A load, and the servers that get it. */
 export interface PlacedLoad {

@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { lostByReplacing, spelledLike } from "../budgets/with-usual-spellings.ts";
+import { lostByReplacing, spelledLike } from "../budgets/overridden-budget.ts";
 import {
   discriminatorOf,
   elementOf,

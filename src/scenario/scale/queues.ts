@@ -1,338 +1,254 @@
 /**
- * The coarsest scales that the consumers of queues allow. Only at scale 1/1 does each of them hold messages of its own. At a coarser
- * scale they are a pool, unless they call a service. `test/system/twins/properties/pool.ts` compares the two.
+ * Finds how far a simulation may be scaled down before its queues behave differently from the real queues.
+ *
+ * At scale 1/k, one simulated message represents k real messages. Only at 1/1 is each consumer simulated with messages of its own. At a
+ * coarser scale, a queue's consumers are a *pool*: one shared capacity, a k-th of the real one (a fluid approximation). That goes wrong in two ways:
+ *
+ *     sample size   too few simulated messages take part in an event:   k <= real messages / simulated messages needed
+ *     lost detail   the outcome depends on what each consumer holds:    usually k = 1
+ *
+ * Each rule below is independent of the others, and returns upper limits on k. The caller takes the smallest. The thresholds are empirical:
+ * `test/system/twins/properties/pool.ts` compares pools (`model/queues/pooled-consumers.ts`) with single consumers.
  */
-
-import { max, sum } from "d3-array";
+import { max } from "d3-array";
 import { hasTrait } from "../../result/fault-traits.ts";
-import { estimateLoad, type LoadEstimate } from "../flow/flow.ts";
-import { messagesTo } from "../flow/operations.ts";
-import { begunIn } from "../flow/rates.ts";
-import { withSteadyTraffic } from "../flow/steady.ts";
+import type { LoadEstimate } from "../flow/flow.ts";
 import { meanMs } from "../flow/times.ts";
-import { activeActions, activeFaults } from "../names.ts";
-import { settingOfQueue } from "../parts/actions.ts";
-import { BANK } from "../parts/bank.ts";
-import { faultTarget } from "../parts/faults.ts";
-import { isBuiltIn, type QueueSpec, queueCount, queuesByName } from "../parts/queues.ts";
+import { activeFaults } from "../names.ts";
+import { type QueueSpec, queuesByName } from "../parts/queues.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { serviceOf } from "../services/work.ts";
-import { isBuiltInBank } from "../steps.ts";
 import { COARSE_BURST, callMsDuring } from "./partners.ts";
+import { type PooledQueue, pooledQueue } from "./pooled-queue.ts";
 import { BUSY_MIN, MEAN_OVER, NOTICED, ofPool } from "./pools.ts";
-import { valuesByHand } from "./services.ts";
 
-export const ofSingleConsumers = (scenario: Scenario): number[] =>
-  activeFaults(scenario).flatMap((fault) => ("consumers" in fault && fault.consumers !== undefined ? 1 : []));
+/** Upper limits on the k of a scale 1/k. */
+type Limits = readonly number[];
+const ANY_SCALE: Limits = [];
+const FULL_SCALE: Limits = [1];
 
+const SAMPLE_SIZE_RULES = [stopLimits, brokerDownLimits, slowdownLimits, depthLimits, growingBatchLimits];
+const EXTERNAL_CALL_RULES = [callLimits, deadLetterLimits];
+const LOST_DETAIL_RULES = [prefetchLimits, longHoldLimits, orderLimits, freezeLimits];
+const SMALL_POOL_RULES = [ownerLimits, scaleDownLimits];
+const RULES = [...SAMPLE_SIZE_RULES, ...EXTERNAL_CALL_RULES, ...LOST_DETAIL_RULES, ...SMALL_POOL_RULES];
+
+/** The limits of all queues that get messages. Consumers that call a service of the scenario are never pooled. */
 export const ofPooledConsumers = (scenario: Scenario, flow: LoadEstimate): number[] =>
   [...queuesByName(scenario.queues)]
     .filter(([, { calls = "" }]) => !Object.hasOwn(scenario.services ?? {}, serviceOf(calls)))
     .map(([name, spec]) => pooledQueue(scenario, flow, name, spec))
     .filter(({ ratePerMs }) => ratePerMs > 0)
-    .flatMap((queue) =>
-      [
-        ofHalts,
-        ofLostBrokers,
-        ofSlowdowns,
-        ofCalls,
-        ofDeadLetters,
-        ofDepthLimit,
-        ofGrowingBatches,
-        ofPrefetch,
-        ofLongHolds,
-        ofOrder,
-        ofOwners,
-        ofScaleDowns,
-        ofFreezes,
-      ].flatMap((of) => of(queue)),
-    );
+    .flatMap((queue) => RULES.flatMap((rule) => rule(queue)));
 
-/** One set's queue. */
-interface PooledQueue {
-  readonly spec: QueueSpec;
-  readonly isBuiltIn: boolean;
-  /** Number of such queues, and of the pools in each. */
-  readonly count: number;
-  readonly pools: number;
-  /** Timeout of the consumers' calls. */
-  readonly timeoutMs: number;
-  readonly allowedLagMs: number;
-  /** Rate of messages at the peak of all traffic, and its mean in a period. */
-  readonly ratePerMs: number;
-  rateDuring(atMs: number, forMs: number): number;
-  /** Whether dead letters count only as late, as those of the gala's queues do with reconciliation. */
-  readonly repairsDeadLetters: boolean;
-  /** Mean time that a consumer takes for a message. */
-  readonly usualMs: number;
-  /** The faults that may leave a backlog, and those of them that lengthen the work. */
-  readonly faults: readonly (Fault & { readonly forMs: number })[];
-  readonly slowdowns: readonly { readonly messageMs: number; readonly at: number; readonly forMs: number }[];
-  /** The numbers of consumers that actions set. */
-  readonly sizes: readonly number[];
-  /** Whether the consumers are busy, or a fault or action affects the queue. */
-  readonly mayHaveBacklog: boolean;
-}
-
-function pooledQueue(scenario: Scenario, flow: LoadEstimate, name: string, spec: QueueSpec): PooledQueue {
-  const { run, partners, bank, queues } = scenario;
-  const calls = name === "wallet" && isBuiltInBank(BANK, scenario) ? BANK : spec.calls;
-  const { timeout } = partners?.[spec.calls ?? ""] ?? bank;
-  const load = flow.queues.get(name)?.loads[0];
-  const count = queueCount(spec, scenario);
-  const ratePerMs = messagesRps(scenario, flow, name) / 1000 / count;
-  const rateDuring = (fromMs: number, forMs: number): number => {
-    const steady = withSteadyTraffic(scenario, { fromMs, toMs: fromMs + forMs });
-    // A period without traffic can only have the messages that a busier one has left.
-    return messagesRps(steady, estimateLoad(steady), name) / 1000 / count || ratePerMs;
-  };
-  const usualMs = load?.heldMs ?? meanMs(spec.serviceTime);
-  const messageMsDuring = (fault: Fault): number => {
-    if (hasTrait(fault, "degrades partner")) return callMsDuring(fault, usualMs, timeout);
-    return fault.kind === "stopConsumers" ? usualMs * (fault.slower ?? 1) : usualMs;
-  };
-  const faults = activeFaults(scenario)
-    .filter((fault) => fault.at < run.to && touches(fault, name, { ...spec, calls }))
-    .map((fault) => ({ ...fault, forMs: fault.for ?? run.to - fault.at }));
-  const hasAction = activeActions(scenario).some(({ set }) =>
-    [`queues.${name}.`, `partners.${calls}.`].some((key) => set.startsWith(key)),
+/** A fault that hits a given number of consumers needs each consumer to be simulated. */
+export const ofSingleConsumers = (scenario: Scenario): number[] =>
+  activeFaults(scenario).flatMap((fault) =>
+    "consumers" in fault && fault.consumers !== undefined ? FULL_SCALE : ANY_SCALE,
   );
-  return {
-    spec,
-    isBuiltIn: isBuiltIn(name, spec),
-    count,
-    pools: spec.readBy === "owner" ? spec.consumers : 1,
-    timeoutMs: timeout,
-    allowedLagMs: spec.allowedLag ?? queues.allowedLag,
-    ratePerMs,
-    rateDuring,
-    repairsDeadLetters: isBuiltIn(name, spec) && queues.reconciliation.enabled,
-    usualMs,
-    faults,
-    slowdowns: faults
-      .map((fault) => ({ messageMs: messageMsDuring(fault), at: fault.at, forMs: fault.forMs }))
-      .filter(({ messageMs }) => messageMs > usualMs),
-    sizes: valuesByHand(scenario, settingOfQueue(name)),
-    mayHaveBacklog: (ratePerMs * usualMs) / spec.consumers >= BUSY_MIN || faults.length > 0 || hasAction,
-  };
-}
-
-const messagesRps = (scenario: Scenario, flow: LoadEstimate, name: string): number =>
-  flow.queues.get(name)?.loads[0]?.rateRps ?? builtInRps(scenario, flow, name);
-
-/** Messages to a built-in queue in all sets: one for each order or each opening, and those of the scenario's requests [1/s]. */
-function builtInRps(scenario: Scenario, { access, services }: LoadEstimate, name: string): number {
-  const { shake, send, open } = begunIn(scenario, undefined).steps;
-  const won = Math.min(shake, scenario.packets.release.rate);
-  const loads = [access, ...services.values()].flatMap((part) => part.loads);
-  return (
-    won +
-    (name === "orders" ? send : open) +
-    sum(loads, ({ rateRps, work }) => rateRps * messagesTo(name, work))
-  );
-}
-
-/** Whether a fault may leave a backlog in a queue. Any place may have its consumers, or publishers that keep their messages. */
-function touches(fault: Fault, queue: string, { calls, isShared }: QueueSpec): boolean {
-  const { to, names } = faultTarget(fault);
-  if (to === "queue") return names.includes(queue);
-  if (to === "partner") return calls !== undefined && names.includes(calls);
-  return to === "campus" || to === "region" || (to === "line" && isShared === true);
-}
 
 const slowsConsumers = (fault: Fault): boolean =>
   fault.kind === "stopConsumers" && fault.slower !== undefined;
 
-/** Minimum number of simulated messages during a fault of consumers or brokers. The first of them misses a tenth of the fault. */
-const HALTED_MIN = 10;
+/** Maximum delay that a pool may hide or add, as a share of the allowed lag or of the visibility timeout. */
+const DELAY_SHARE_MAX = 0.2;
 
-/** The first message becomes the oldest, so a spike later in the fault does not make up for a quiet beginning. */
-const ofHalts = ({ faults, rateDuring, allowedLagMs }: PooledQueue): number[] =>
-  faults
+// Sample size
+
+/** Simulated messages needed while consumers or brokers are stopped. The first then arrives within a tenth of the fault. */
+const STOPPED_MESSAGES_MIN = 10;
+
+/** The lag during a stop is the age of the first message to arrive. So a later spike does not make up for a quiet beginning. */
+function stopLimits({ faults, rateDuring, allowedLagMs }: PooledQueue): Limits {
+  return faults
     .filter((fault) => hasTrait(fault, "stops consumers", "stops broker"))
     .map(({ at, forMs }) => {
-      const ratePerMs = Math.min(rateDuring(at, forMs), rateDuring(at, forMs / HALTED_MIN));
-      return (ratePerMs * Math.max(forMs, allowedLagMs)) / HALTED_MIN;
+      const initialRate = rateDuring(at, forMs / STOPPED_MESSAGES_MIN);
+      const messages = Math.min(rateDuring(at, forMs), initialRate) * Math.max(forMs, allowedLagMs);
+      return messages / STOPPED_MESSAGES_MIN;
     });
+}
 
-/** Minimum mean number of simulated messages that wait at a broker when it is lost. It then has none in 5 % of the runs. */
-const STRANDED_MIN = 3;
+/** Simulated messages needed, on average, at a broker when it goes down. It then has none in only 5 % of the runs. */
+const STRANDED_MESSAGES_MIN = 3;
 
-/** New messages go to other brokers. So the age depends on the few messages that were waiting for their batches to fill. */
-function ofLostBrokers({ spec, count, faults, rateDuring }: PooledQueue): number[] {
+/** When a broker is down, new messages go to the others. So the lag depends on the few messages that were waiting there for a batch to fill. */
+function brokerDownLimits({ spec, count: queueInstances, faults, rateDuring }: PooledQueue): Limits {
   const { batch, pollIdle, partitions, consumers } = spec;
   const brokers = Math.min(partitions, spec.brokers.count);
-  if (batch.size === 1 || brokers === 1) return [];
-  const waitMs = (batch.wait + (pollIdle * partitions) / consumers) / 2;
+  if (batch.size === 1 || brokers === 1) return ANY_SCALE;
+  const pollCycleMs = (pollIdle * partitions) / consumers;
+  const meanWaitMs = (batch.wait + pollCycleMs) / 2;
   return faults
     .filter((fault) => hasTrait(fault, "stops broker"))
-    .map(({ at }) => (count * rateDuring(at - waitMs, waitMs) * waitMs) / brokers / STRANDED_MIN);
+    .map(({ at }) => {
+      const waitingMessages = queueInstances * rateDuring(at - meanWaitMs, meanWaitMs) * meanWaitMs;
+      return waitingMessages / brokers / STRANDED_MESSAGES_MIN;
+    });
 }
 
-/** Minimum number of simulated messages that a pool gets, or could process, during a slowdown. With fewer, chance decides its backlog. */
-const SLOWED_MIN = 50;
+/** Simulated messages that a pool must get, or be able to process, during a slowdown. With fewer, chance decides its backlog. */
+const SLOWED_MESSAGES_MIN = 50;
 
-function ofSlowdowns({ spec: { consumers }, pools, rateDuring, slowdowns }: PooledQueue): number[] {
-  return slowdowns.map(
-    ({ messageMs, at, forMs }) =>
-      (forMs * Math.max(rateDuring(at, forMs), consumers / messageMs)) / pools / SLOWED_MIN,
-  );
-}
-
-/** Minimum number of simulated calls without a response, if other calls get one. They are most of the work, which then varies by 7 %. */
-const SILENT_MIN = 200;
-
-/**
- * If a pool has fewer than k consumers, each makes several calls in a row for a simulated message. Other messages wait meanwhile, and
- * one that has timed out is tried less often than a real one, so it may escape the dead letters.
- */
-function ofCalls({
-  spec,
-  pools,
-  faults,
-  rateDuring,
-  timeoutMs,
-  usualMs,
-  allowedLagMs,
-}: PooledQueue): number[] {
-  if (spec.calls === undefined) return [];
-  const consumers = spec.consumers / pools;
-  const ofFaults = faults.flatMap((fault) => {
-    if (!hasTrait(fault, "degrades partner")) return [];
-    const { silent = 0, at, forMs } = fault;
-    // A slow pool would lengthen the delay of a call, too.
-    if (faults.some(slowsConsumers)) return 1;
-    if (silent === 0) return callMsDuring(fault, usualMs, timeoutMs) > timeoutMs ? consumers : [];
-    if (silent === 1) return consumers;
-    // Calls that hang take the consumers out one by one, but the calls in a row have their mean duration.
-    return timeoutMs > forMs ? 1 : [consumers, (forMs * rateDuring(at, forMs) * silent) / pools / SILENT_MIN];
-  });
-  return [consumers * Math.max(1, (NOTICED * allowedLagMs) / usualMs), ...ofFaults];
-}
-
-/**
- * Calls that time out can use up a message's retries. A pool makes k times fewer calls, so a retry waits k times as long for the turn of
- * its partition, and must still get all its turns during the fault. Real retries also wait for whole batches, which a pool does not make.
- */
-function ofDeadLetters({ spec, faults, timeoutMs, usualMs, repairsDeadLetters }: PooledQueue): number[] {
-  const { retries, retryPause, consumers, partitions, batch } = spec;
-  if (repairsDeadLetters || retries === 0) return [];
-  return faults.flatMap((fault) => {
-    if (!hasTrait(fault, "degrades partner") || fault.forMs <= retries * (timeoutMs + retryPause)) return [];
-    const callMs = Math.min(timeoutMs, callMsDuring(fault, usualMs, timeoutMs));
-    if (callMs < timeoutMs && (fault.silent ?? 0) === 0) return [];
-    const turnMs = (callMs * partitions) / consumers;
-    return batch.size > 1 ? 1 : fault.forMs / (retries + 1) / turnMs;
+function slowdownLimits({ spec, pools, rateDuring, slowdowns }: PooledQueue): Limits {
+  return slowdowns.map(({ messageMs, at, forMs }) => {
+    const capacityPerMs = spec.consumers / messageMs;
+    const messages = forMs * Math.max(rateDuring(at, forMs), capacityPerMs);
+    return messages / pools / SLOWED_MESSAGES_MIN;
   });
 }
 
-/** A queue must have room for the simulated messages that coincide by chance. */
-const ofDepthLimit = ({ spec: { depthMax } }: PooledQueue): number[] =>
-  depthMax === undefined ? [] : [depthMax / COARSE_BURST];
-
-/**
- * A pool shares its prefetched messages. That hides the waits behind a long message, and lets new consumers help with a backlog that the
- * old ones hold. It also makes room for the next messages at the times that it has computed before a change of speed.
- */
-function ofPrefetch({
-  spec: { prefetch },
-  isBuiltIn,
-  faults,
-  slowdowns,
-  mayHaveBacklog,
-}: PooledQueue): number[] {
-  if (prefetch === undefined) return [];
-  // The prefetched messages of a built-in queue age only while something slows their consumers.
-  const hidesWaits = prefetch > 1 && (isBuiltIn ? slowdowns.length > 0 : mayHaveBacklog);
-  return faults.some(slowsConsumers) || hidesWaits ? [1] : [];
-}
-
-/** Maximum time for which a consumer holds a full batch, as a share of the allowed lag and of the visibility timeout. */
-const HELD_SHARE_MAX = 0.2;
-
-/**
- * A backlog fills the batches. A pool works on a k-th of each, which hides how long the last message of a real batch is held. It also takes
- * a message that has become visible again at once, although all real consumers may be busy until its acknowledgement.
- */
-function ofLongHolds({
-  spec,
-  isBuiltIn,
-  allowedLagMs,
-  usualMs,
-  slowdowns,
-  mayHaveBacklog,
-}: PooledQueue): number[] {
-  const { batch, visibilityTimeout = Number.POSITIVE_INFINITY } = spec;
-  if (isBuiltIn || !mayHaveBacklog) return [];
-  const heldMs = batch.size * (max(slowdowns, ({ messageMs }) => messageMs) ?? usualMs);
-  const limitMs = batch.size > 1 ? Math.min(allowedLagMs, visibilityTimeout) : visibilityTimeout;
-  return heldMs > HELD_SHARE_MAX * limitMs ? [1] : [];
+/** A bounded queue must have room for the simulated messages that arrive together by chance (`COARSE_BURST`). */
+function depthLimits({ spec: { depthMax } }: PooledQueue): Limits {
+  return depthMax === undefined ? ANY_SCALE : [depthMax / COARSE_BURST];
 }
 
 /**
- * With `batch.serviceTime`, busy consumers keep up because their batches grow. A pool's batches grow only once two simulated messages wait
- * in a partition, and its mean work follows later still. That backlog must fit into the queue, and be short beside the allowed lag.
+ * If a batch takes a fixed time, busy consumers keep up because their batches grow. A pool's batches grow late, so it builds up an extra
+ * backlog. That backlog must fit into the queue, and be short compared with the allowed lag.
  */
-function ofGrowingBatches({
-  spec,
-  sizes,
-  slowdowns,
-  ratePerMs,
-  usualMs,
-  allowedLagMs,
-}: PooledQueue): number[] {
+function growingBatchLimits(queue: PooledQueue): Limits {
+  const { spec, consumersAfterActions, slowdowns, ratePerMs, usualMessageMs, allowedLagMs } = queue;
   const { batch, partitions, depthMax = Number.POSITIVE_INFINITY } = spec;
-  if (batch.serviceTime === undefined) return [];
+  if (batch.serviceTime === undefined) return ANY_SCALE;
   const usualBatch = 1 + (ratePerMs * batch.wait) / partitions;
-  const consumers = Math.min(spec.consumers, ...sizes.filter((size) => size > 0));
-  const slower = max(slowdowns, ({ messageMs }) => messageMs / usualMs) ?? 1;
-  const load = (slower * ratePerMs * meanMs(batch.serviceTime)) / usualBatch / consumers;
-  if (usualBatch >= batch.size || load < BUSY_MIN) return [];
-  const backlog = 2 * partitions + COARSE_BURST + MEAN_OVER * Math.max(0, load - 1);
-  return [Math.min(depthMax, HELD_SHARE_MAX * allowedLagMs * ratePerMs) / backlog];
+  const fewestConsumers = Math.min(spec.consumers, ...consumersAfterActions.filter((size) => size > 0));
+  const worstSlowdown = max(slowdowns, ({ messageMs }) => messageMs / usualMessageMs) ?? 1;
+  const utilisation = (worstSlowdown * ratePerMs * meanMs(batch.serviceTime)) / usualBatch / fewestConsumers;
+  const isAlreadyFull = usualBatch >= batch.size;
+  if (isAlreadyFull || utilisation < BUSY_MIN) return ANY_SCALE;
+  // Batches grow once two simulated messages wait in a partition. The pool's speed, a mean over `MEAN_OVER` messages, follows later.
+  const untilBatchesGrow = 2 * partitions + COARSE_BURST;
+  const untilSpeedFollows = MEAN_OVER * Math.max(0, utilisation - 1);
+  const allowedBacklog = Math.min(depthMax, DELAY_SHARE_MAX * allowedLagMs * ratePerMs);
+  return [allowedBacklog / (untilBatchesGrow + untilSpeedFollows)];
 }
 
-/** Share of the messages in the first partition and in others, which make `count` partitions together. */
+// Calls to an external service (a "partner"). A fault's `silent` is the share of calls that get no response.
+
+/**
+ * A simulated message needs k calls. With fewer than k consumers, each makes several calls in a row while other messages wait. So k may
+ * exceed the number of consumers only while these calls take a negligible share (`NOTICED`) of the allowed lag.
+ */
+function callLimits(queue: PooledQueue): Limits {
+  const { spec, pools, faults, usualMessageMs, allowedLagMs } = queue;
+  if (spec.calls === undefined) return ANY_SCALE;
+  const callsInRowMax = Math.max(1, (NOTICED * allowedLagMs) / usualMessageMs);
+  const withoutFaults = (spec.consumers / pools) * callsInRowMax;
+  return [withoutFaults, ...faults.flatMap((fault) => faultyCallLimits(queue, fault))];
+}
+
+/** Simulated calls without a response needed, if other calls get one. They are most of the work, which then varies by 7 %. */
+const SILENT_CALLS_MIN = 200;
+
+/** Calls that time out must not be made in a row: their message would be retried less often than a real one, and escape the dead letters. */
+function faultyCallLimits(queue: PooledQueue, fault: PooledQueue["faults"][number]): Limits {
+  if (!hasTrait(fault, "degrades partner")) return ANY_SCALE;
+  const { spec, pools, faults, rateDuring, timeoutMs, usualMessageMs } = queue;
+  const { silent = 0, at, forMs } = fault;
+  // Slowing a pool would wrongly multiply the external service's delay, too.
+  if (faults.some(slowsConsumers)) return FULL_SCALE;
+  const oneCallPerConsumer = [spec.consumers / pools];
+  if (silent === 1) return oneCallPerConsumer;
+  if (silent === 0) {
+    const timesOut = callMsDuring(fault, usualMessageMs, timeoutMs) > timeoutMs;
+    return timesOut ? oneCallPerConsumer : ANY_SCALE;
+  }
+  // Calls that hang block real consumers one by one, but a pool knows only the mean duration of calls.
+  const hangsForWholeFault = timeoutMs > forMs;
+  if (hangsForWholeFault) return FULL_SCALE;
+  const silentCalls = forMs * rateDuring(at, forMs) * silent;
+  return [...oneCallPerConsumer, silentCalls / pools / SILENT_CALLS_MIN];
+}
+
+/**
+ * A message becomes a dead letter if all its attempts time out. In a pool, each attempt waits k times as long for the turn of its partition,
+ * but all attempts must still happen during the fault.
+ */
+function deadLetterLimits(queue: PooledQueue): Limits {
+  const { spec, faults, timeoutMs, usualMessageMs, repairsDeadLetters } = queue;
+  const { retries, retryPause, consumers, partitions, batch } = spec;
+  if (repairsDeadLetters || retries === 0) return ANY_SCALE;
+  return faults.flatMap((fault) => {
+    const endsBeforeLastRetry = fault.forMs <= retries * (timeoutMs + retryPause);
+    if (!hasTrait(fault, "degrades partner") || endsBeforeLastRetry) return ANY_SCALE;
+    const callMs = Math.min(timeoutMs, callMsDuring(fault, usualMessageMs, timeoutMs));
+    const respondsInTime = callMs < timeoutMs && (fault.silent ?? 0) === 0;
+    if (respondsInTime) return ANY_SCALE;
+    // Real retries also wait for whole batches, which a pool does not make.
+    if (batch.size > 1) return FULL_SCALE;
+    const msPerAttempt = fault.forMs / (retries + 1);
+    const msBetweenTurns = (callMs * partitions) / consumers;
+    return [msPerAttempt / msBetweenTurns];
+  });
+}
+
+// Lost detail
+
+/** A real prefetched message waits for its own consumer, even if others are free. A pool shares all messages, which hides that wait. */
+function prefetchLimits({ spec, isBuiltIn, faults, slowdowns, mayHaveBacklog }: PooledQueue): Limits {
+  if (spec.prefetch === undefined) return ANY_SCALE;
+  // A pool plans its next fetches in advance, and keeps their times when its speed changes.
+  if (faults.some(slowsConsumers)) return FULL_SCALE;
+  // The prefetched messages of a built-in queue age only while something slows their consumers.
+  const mayWait = isBuiltIn ? slowdowns.length > 0 : mayHaveBacklog;
+  return spec.prefetch > 1 && mayWait ? FULL_SCALE : ANY_SCALE;
+}
+
+/**
+ * A backlog fills the batches. A pool hides how long a real consumer holds a full batch. After a visibility timeout, it also takes a message
+ * again at once, although all real consumers may be busy. So a batch must take little time.
+ */
+function longHoldLimits(queue: PooledQueue): Limits {
+  const { spec, isBuiltIn, allowedLagMs, usualMessageMs, slowdowns, mayHaveBacklog } = queue;
+  const { batch, visibilityTimeout = Number.POSITIVE_INFINITY } = spec;
+  if (isBuiltIn || !mayHaveBacklog) return ANY_SCALE;
+  const fullBatchMs = batch.size * (max(slowdowns, ({ messageMs }) => messageMs) ?? usualMessageMs);
+  const limitMs = batch.size > 1 ? Math.min(allowedLagMs, visibilityTimeout) : visibilityTimeout;
+  return fullBatchMs > DELAY_SHARE_MAX * limitMs ? FULL_SCALE : ANY_SCALE;
+}
+
+/** Share of the messages in the busiest `count` partitions. The first gets the share `largest`, and the rest is spread over all. */
 const shareOfPartitions = ({ partitions, largest = 0 }: QueueSpec, count: number): number =>
   largest + ((1 - largest) * count) / partitions;
 
-/** A simulated message blocks an ordered partition only for the work and the retries of one real message. So order must delay nothing. */
-function ofOrder({ spec, ratePerMs, usualMs, mayHaveBacklog }: PooledQueue): number[] {
+/** A simulated message blocks an ordered partition only as long as one real message does, not k. So a pool is right only if order delays nothing. */
+function orderLimits({ spec, ratePerMs, usualMessageMs, mayHaveBacklog }: PooledQueue): Limits {
   const { order, failure, ackLoss, poison, retryPause } = spec;
-  if (order !== "user") return [];
-  const blockedMs = usualMs + (failure + ackLoss) * retryPause;
-  const load = ratePerMs * shareOfPartitions(spec, 1) * blockedMs;
-  return mayHaveBacklog || poison > 0 || load >= BUSY_MIN ? [1] : [];
+  if (order !== "user") return ANY_SCALE;
+  const retriedShare = failure + ackLoss;
+  const blockedMs = usualMessageMs + retriedShare * retryPause;
+  const hasBusyPartition = ratePerMs * shareOfPartitions(spec, 1) * blockedMs >= BUSY_MIN;
+  return mayHaveBacklog || poison > 0 || hasBusyPartition ? FULL_SCALE : ANY_SCALE;
 }
 
-/** Each owner of partitions is a pool of one consumer, and the first is the busiest. */
-function ofOwners({ spec, allowedLagMs, ratePerMs, usualMs, slowdowns }: PooledQueue): number[] {
-  if (spec.readBy !== "owner") return [];
+/** A frozen pool takes no messages, but frozen consumers do. That matters if the broker takes held messages back, or drops waiting messages. */
+function freezeLimits({ spec, faults }: PooledQueue): Limits {
+  const freezes = faults.some((fault) => fault.kind === "stopConsumers" && fault.frozen === true);
+  const takesBack = spec.visibilityTimeout !== undefined || spec.sessionTimeout !== undefined;
+  const drops = spec.ttl !== undefined || spec.whenFull === "dropOldest";
+  return freezes && (takesBack || drops) ? FULL_SCALE : ANY_SCALE;
+}
+
+// Small pools have random waits that a shared capacity does not show. `ofPool` gives the limit for a pool's size and utilisation.
+
+/** A consumer that owns its partitions is a pool of one. The busiest consumer decides. */
+function ownerLimits({ spec, allowedLagMs, ratePerMs, usualMessageMs, slowdowns }: PooledQueue): Limits {
+  if (spec.readBy !== "owner") return ANY_SCALE;
   const share = shareOfPartitions(spec, Math.ceil(spec.partitions / spec.consumers));
-  return [usualMs, ...slowdowns.map(({ messageMs }) => messageMs)].flatMap((heldMs) =>
+  return [usualMessageMs, ...slowdowns.map(({ messageMs }) => messageMs)].flatMap((heldMs) =>
     ofPool(1, heldMs, ratePerMs * share * heldMs, allowedLagMs),
   );
 }
 
-/** A pool that an action shrinks has the same limit as a pool that the file gives that size. */
-const ofScaleDowns = ({
-  spec,
-  isBuiltIn,
-  sizes,
-  ratePerMs,
-  usualMs,
-  count,
-  allowedLagMs,
-}: PooledQueue): number[] =>
-  sizes
-    .filter((size) => !isBuiltIn && size > 0 && size < spec.consumers)
-    .flatMap((size) => ofPool(count * size, usualMs, (ratePerMs * usualMs) / size, allowedLagMs));
-
-/** A frozen pool takes no messages, but frozen consumers do. That matters if the broker takes these back, or drops those that wait. */
-function ofFreezes({ spec, faults }: PooledQueue): number[] {
-  const { visibilityTimeout, sessionTimeout, ttl, whenFull } = spec;
-  const matters = (visibilityTimeout ?? sessionTimeout ?? ttl) !== undefined || whenFull === "dropOldest";
-  return matters && faults.some((fault) => fault.kind === "stopConsumers" && fault.frozen === true)
-    ? [1]
-    : [];
+/** A pool that an action shrinks has the same limit as a pool that begins with the smaller size. */
+function scaleDownLimits(queue: PooledQueue): Limits {
+  const { spec, isBuiltIn, ratePerMs, usualMessageMs, count: queueInstances, allowedLagMs } = queue;
+  if (isBuiltIn) return ANY_SCALE;
+  return queue.consumersAfterActions
+    .filter((consumers) => consumers > 0 && consumers < spec.consumers)
+    .flatMap((consumers) => {
+      const utilisation = (ratePerMs * usualMessageMs) / consumers;
+      return ofPool(queueInstances * consumers, usualMessageMs, utilisation, allowedLagMs);
+    });
 }

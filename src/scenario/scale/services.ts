@@ -2,15 +2,9 @@
 
 import { greatest, max, min, sum } from "d3-array";
 import { hasTrait } from "../../result/fault-traits.ts";
-import {
-  busyCores,
-  busyPlaces,
-  inPlaces,
-  type LoadEstimate,
-  type PartLoad,
-  type WorkLoad,
-} from "../flow/flow.ts";
+import { busyCores, busyPlaces, inPlaces, type LoadEstimate, type PartLoad } from "../flow/flow.ts";
 import { callsOf } from "../flow/operations.ts";
+import type { WorkLoad } from "../flow/work-loads.ts";
 import { activeActions, activeFaults } from "../names.ts";
 import { queuesByName } from "../parts/queues.ts";
 import { serversIn } from "../places/service-places.ts";

@@ -4,7 +4,13 @@ import { customStep } from "../../../src/result/steps.ts";
 import { run } from "../../../src/run/run.ts";
 import { overloadMessage, queueOverload } from "../../../src/run/settling/overload.ts";
 import { admittedLoad } from "../../../src/scenario/flow/admitted-load.ts";
-import { busyCores, busyPlaces, estimateLoad, type PartLoad } from "../../../src/scenario/flow/flow.ts";
+import {
+  busyCores,
+  busyPlaces,
+  estimateLoad,
+  estimateLowestLoad,
+  type PartLoad,
+} from "../../../src/scenario/flow/flow.ts";
 import { notesOn } from "../../../src/scenario/notes/notes.ts";
 import { load } from "../small.ts";
 
@@ -128,7 +134,7 @@ test("The estimate includes the time of work in sets, as a run measures it.", as
   const scenario = load(IN_SETS);
   const { latencyMs } = await run(scenario);
   const simulatedMs = latencyMs[customStep("buy")].service.mean ?? 0;
-  const [leastMs, peakMs] = [estimateLoad(scenario, WHOLE_RUN), estimateLoad(scenario)].map(
+  const [leastMs, peakMs] = [estimateLowestLoad(scenario, WHOLE_RUN), estimateLoad(scenario)].map(
     ({ access }) => (1000 * busyPlaces(access)) / rateOf(access),
   ) as [number, number];
   // Three times 1 ms of computing, and four round trips of 1.5 ms.

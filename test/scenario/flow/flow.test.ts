@@ -3,6 +3,7 @@ import {
   busyCores,
   busyPlaces,
   estimateLoad,
+  estimateLowestLoad,
   type PartLoad,
   partsOfFlow,
   utilisationOf,
@@ -107,7 +108,7 @@ test("The load of a part is that of its tightest limit, over all its servers.", 
 test("The lowest load counts only lasting traffic, admitted requests and calls that actions leave.", () => {
   const scenario = load(SHOP, ["requests.buy.admit=50%"]);
   const rates = (toMs: number) =>
-    estimateLoad(scenario, { fromMs: 0, toMs }).access.loads.map(({ rateRps }) => rateRps);
+    estimateLowestLoad(scenario, { fromMs: 0, toMs }).access.loads.map(({ rateRps }) => rateRps);
   expect(rates(600_000).slice(0, 2)).toEqual([50, 12.5]);
   expect(rates(700_000).slice(0, 2)).toEqual([0, 0]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { busyPlaces, estimateLoad } from "../../../src/scenario/flow/flow.ts";
+import { busyPlaces, estimateLowestLoad } from "../../../src/scenario/flow/flow.ts";
 import { begunIn, begunTogether } from "../../../src/scenario/flow/rates.ts";
 import { web } from "../web.ts";
 
@@ -17,7 +17,7 @@ test.each([
     ["requests.get={does: [logic: 1ms], then: [request: b]}", "requests.b={admit: 30%, does: [call: web]}"],
   ],
 ])("%s hold no threads", (_, overrides) => {
-  const { services } = estimateLoad(web(...overrides), { fromMs: 0, toMs: 20_000 });
+  const { services } = estimateLowestLoad(web(...overrides), { fromMs: 0, toMs: 20_000 });
   expect(busyPlaces(services.get("web") ?? { loads: [] })).toBeCloseTo(30);
 });
 
@@ -45,6 +45,6 @@ test.each([
     `services.web.calls.a={timeout: 100ms, retries: ${retries}}`,
     called,
   );
-  const { services } = estimateLoad(scenario, { fromMs: 0, toMs: 20_000 });
+  const { services } = estimateLowestLoad(scenario, { fromMs: 0, toMs: 20_000 });
   expect(busyPlaces(services.get("web") ?? { loads: [] })).toBeCloseTo(threads, 0);
 });

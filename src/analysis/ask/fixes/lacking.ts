@@ -13,6 +13,7 @@ import {
   busyCores,
   busyPlaces,
   estimateLoad,
+  estimateLowestLoad,
   type PartLoad,
   utilisationOf,
 } from "../../../scenario/flow/flow.ts";
@@ -74,7 +75,7 @@ export function onlyBuffers(
 
 /** Services with too few cores for their steady traffic. They had headroom only because a limit before them held work back. */
 export function shieldedParts(scenario: Scenario, result: Result): Headroom[] {
-  const { services } = estimateLoad(scenario, result.clock);
+  const { services } = estimateLowestLoad(scenario, result.clock);
   const isShielded = ({ load: { metric, name } }: Headroom) => {
     const part = metric === "coresUtilisation" ? services.get(name) : undefined;
     return part !== undefined && lacksCores(scenario, name, part);

@@ -1,0 +1,125 @@
+/**
+ * Collects the facts about a queue from which `queues.ts` derives how far a simulation may be scaled down: the rate of messages, the time
+ * for each, and the faults and actions that affect the queue. *Pooled* means that its consumers are simulated as one shared capacity.
+ */
+import { sum } from "d3-array";
+import { hasTrait } from "../../result/fault-traits.ts";
+import { estimateLoad, type LoadEstimate } from "../flow/flow.ts";
+import { messagesTo } from "../flow/operations.ts";
+import { begunIn } from "../flow/rates.ts";
+import { withSteadyTraffic } from "../flow/steady.ts";
+import { meanMs } from "../flow/times.ts";
+import { activeActions, activeFaults } from "../names.ts";
+import { settingOfQueue } from "../parts/actions.ts";
+import { BANK } from "../parts/bank.ts";
+import { faultTarget } from "../parts/faults.ts";
+import { isBuiltIn, type QueueSpec, queueCount } from "../parts/queues.ts";
+import type { Fault, Scenario } from "../scenario.ts";
+import { isBuiltInBank } from "../steps.ts";
+import { callMsDuring } from "./partners.ts";
+import { BUSY_MIN } from "./pools.ts";
+import { valuesByHand } from "./services.ts";
+
+/** One instance of a queue. Unless a queue is shared, each set (cell) has an instance. Rates and sizes are those of the real system. */
+export interface PooledQueue {
+  readonly spec: QueueSpec;
+  readonly isBuiltIn: boolean;
+  /** Number of instances. */
+  readonly count: number;
+  /** Number of pools in an instance: one, or one for each consumer if consumers own their partitions. */
+  readonly pools: number;
+  /** Timeout of the consumers' calls. */
+  readonly timeoutMs: number;
+  readonly allowedLagMs: number;
+  /** Rate of messages at the peak of all traffic, and its mean in a period. */
+  readonly ratePerMs: number;
+  rateDuring(atMs: number, forMs: number): number;
+  /** Whether dead letters count only as late, because reconciliation repairs them. */
+  readonly repairsDeadLetters: boolean;
+  /** Mean time that a consumer takes for a message. */
+  readonly usualMessageMs: number;
+  /** The faults that may leave a backlog. */
+  readonly faults: readonly (Fault & { readonly forMs: number })[];
+  /** The faults that slow the consumers, each with the time that a message then takes. */
+  readonly slowdowns: readonly { readonly messageMs: number; readonly at: number; readonly forMs: number }[];
+  /** The numbers of consumers that actions set. */
+  readonly consumersAfterActions: readonly number[];
+  /** Whether the consumers are busy, or a fault or action affects the queue. */
+  readonly mayHaveBacklog: boolean;
+}
+
+export function pooledQueue(
+  scenario: Scenario,
+  flow: LoadEstimate,
+  name: string,
+  spec: QueueSpec,
+): PooledQueue {
+  const { run, partners, bank, queues } = scenario;
+  // The built-in wallet queue calls the built-in bank without naming it.
+  const calls = name === "wallet" && isBuiltInBank(BANK, scenario) ? BANK : spec.calls;
+  const { timeout } = partners?.[spec.calls ?? ""] ?? bank;
+  const load = flow.queues.get(name)?.loads[0];
+  const count = queueCount(spec, scenario);
+  const ratePerMs = messagesRps(scenario, flow, name) / 1000 / count;
+  const rateDuring = (fromMs: number, forMs: number): number => {
+    const steady = withSteadyTraffic(scenario, { fromMs, toMs: fromMs + forMs });
+    // A period without traffic can only have the messages that a busier one has left.
+    return messagesRps(steady, estimateLoad(steady), name) / 1000 / count || ratePerMs;
+  };
+  const usualMessageMs = load?.heldMs ?? meanMs(spec.serviceTime);
+  const messageMsDuring = (fault: Fault): number => {
+    if (hasTrait(fault, "degrades partner")) return callMsDuring(fault, usualMessageMs, timeout);
+    return fault.kind === "stopConsumers" ? usualMessageMs * (fault.slower ?? 1) : usualMessageMs;
+  };
+  const faults = activeFaults(scenario)
+    .filter((fault) => fault.at < run.to && mayCauseBacklog(fault, name, { ...spec, calls }))
+    .map((fault) => ({ ...fault, forMs: fault.for ?? run.to - fault.at }));
+  const hasAction = activeActions(scenario).some(({ set }) =>
+    [`queues.${name}.`, `partners.${calls}.`].some((key) => set.startsWith(key)),
+  );
+  const isBusy = (ratePerMs * usualMessageMs) / spec.consumers >= BUSY_MIN;
+  return {
+    spec,
+    isBuiltIn: isBuiltIn(name, spec),
+    count,
+    pools: spec.readBy === "owner" ? spec.consumers : 1,
+    timeoutMs: timeout,
+    allowedLagMs: spec.allowedLag ?? queues.allowedLag,
+    ratePerMs,
+    rateDuring,
+    repairsDeadLetters: isBuiltIn(name, spec) && queues.reconciliation.enabled,
+    usualMessageMs,
+    faults,
+    slowdowns: faults
+      .map((fault) => ({ messageMs: messageMsDuring(fault), at: fault.at, forMs: fault.forMs }))
+      .filter(({ messageMs }) => messageMs > usualMessageMs),
+    consumersAfterActions: valuesByHand(scenario, settingOfQueue(name)),
+    mayHaveBacklog: isBusy || faults.length > 0 || hasAction,
+  };
+}
+
+const messagesRps = (scenario: Scenario, flow: LoadEstimate, name: string): number =>
+  flow.queues.get(name)?.loads[0]?.rateRps ?? builtInRps(scenario, flow, name);
+
+/**
+ * Messages to a built-in queue in all sets: one for each red packet that is won, one for each that is sent (`orders`) or opened (other queues),
+ * and the messages that requests and services publish [1/s].
+ */
+function builtInRps(scenario: Scenario, { access, services }: LoadEstimate, name: string): number {
+  const { shake, send, open } = begunIn(scenario, undefined).steps;
+  const won = Math.min(shake, scenario.packets.release.rate);
+  const loads = [access, ...services.values()].flatMap((part) => part.loads);
+  return (
+    won +
+    (name === "orders" ? send : open) +
+    sum(loads, ({ rateRps, work }) => rateRps * messagesTo(name, work))
+  );
+}
+
+/** Whether a fault may leave a backlog in a queue. Any data centre or region may have its consumers, or publishers that keep their messages. */
+function mayCauseBacklog(fault: Fault, queue: string, { calls, isShared }: QueueSpec): boolean {
+  const { to, names } = faultTarget(fault);
+  if (to === "queue") return names.includes(queue);
+  if (to === "partner") return calls !== undefined && names.includes(calls);
+  return to === "campus" || to === "region" || (to === "line" && isShared === true);
+}
