@@ -140,7 +140,7 @@ export class CpuFit {
     return overheadMs;
   }
 
-  /** The mean of a measured latency without its overhead. `middle` is the mean or the median, and `slow` is a high quantile. */
+  /** The mean of a measured latency without its overhead. `middle` is usually the mean or the median, and `slow` is a high quantile. */
   private meanMsWithout(overheadMs: number, { middle, slow }: Latency): number {
     const { atRest } = this.measurements;
     const middleMs = Math.max(LEAST_MS, (atRest(middle) ?? 0) - overheadMs);

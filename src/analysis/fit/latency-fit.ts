@@ -2,7 +2,7 @@
  * Fits the unknown times of one request type to its measured latency, by the secant method: one step after each simulation. The times have
  * lognormal distributions, whose two parameters follow two metrics of the latency:
  *
- *     medians   follow `middle`, the median or mean latency. All are scaled by the same factor
+ *     medians   follow `middle`, usually the median or mean latency. Those that CPU use leaves free are scaled by the same factor
  *     sigma     follows the *tail*: the logarithm of `slow`, a high quantile, over `middle`. All times get the same sigma
  *
  * Errors are differences of logarithms, so 0.05 is about 5 %.

@@ -1,11 +1,13 @@
 /**
- * A circuit breaker that masks a set: new orders avoid the set in every state but `inUse`.
+ * A circuit breaker that masks a set: new orders, apart from probes, avoid the set in every state but `inUse`.
  *
  *                 all servers of a service                too many failures
  *                 fail their health checks                in a window                  the time `open` is over
  *     noServers <-------------------------- inUse ---------------------------> open ---------------------------> halfOpen
  *         |                                  ^ ^                                                                    |
  *         +--- a server passes its checks ---+ +------------------- `successes` probes in a row --------------------+
+ *
+ * A failed probe only restarts the count. `halfOpen` returns to `open` if all servers of a service fail their health checks.
  *
  * A short window detects an outage. A long window detects a gray failure, in which a set is slow or fails only some calls. After a mask, a
  * growing share of the set's users returns on a ramp (slow start).

@@ -10,6 +10,7 @@ import { greatest, sort, sum } from "d3-array";
 import { ownerOf } from "../../result/component-id.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { worstPartOf } from "../../result/derived/spell-core.ts";
+import { sumIn } from "../../result/derived/spell-counts.ts";
 import { type Spell, spellsOf } from "../../result/derived/spells.ts";
 import type { Observation } from "../../result/figures/figure.ts";
 import type { MissPeriod } from "../../result/schema/miss.ts";
@@ -77,8 +78,6 @@ function timelineOf(budget: RequestBudget, span: Span, run: ObservedRun): Timeli
     bad: windows.map(({ bad }) => bad),
   };
 }
-
-const sumIn = (counts: readonly number[], [from, to]: Spell): number => sum(counts.slice(from, to));
 
 /** The largest spell, and the second if it matters. If they have under half of the bad requests, one "on and off" spell covers all. */
 function mainSpells({ good, bad }: Timeline): { spells: Spell[]; isOnAndOff: boolean } {

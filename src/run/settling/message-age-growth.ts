@@ -56,7 +56,7 @@ export function messageAgeGrowth(
   return { grownMs, apartMs, samples: (published * windowMs) / 1000 / realPerSimulated };
 }
 
-/** A permanent fault near the end leaves no steady period. Such faults are then ignored, because their backlog would keep growing. */
+/** A permanent fault near the end leaves no steady period. The period then includes such faults, because their backlog would keep growing. */
 function steadyPeriod(world: WorldSnapshot, result: Result, components: ReadonlySet<string>) {
   const steady = steadySpan(world, result, components);
   if (steady.fromMs < steady.toMs) return steady;

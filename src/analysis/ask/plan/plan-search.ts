@@ -2,8 +2,8 @@
  * What all steps of the search for an operators' plan share (`find-plan.ts`): the baselines, which are runs without any switch, and
  * a way to run with switches.
  *
- * At scale 1/k, each simulated request represents k real ones. The search explores at a cheap *coarse* scale, and confirms its
- * findings at the *fine* scale, which the user asked for.
+ * At scale 1/k, each simulated request represents k real ones. The search explores at a cheap *coarse* scale, and confirms the
+ * effect of each switch at the *fine* scale, which the user asked for.
  */
 import type { Overrides } from "../../../result/override-path.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
