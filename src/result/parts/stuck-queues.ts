@@ -13,7 +13,7 @@ export const isGrowing = (result: Result, { load }: { readonly load: Pick<PartLo
   stuckQueues(result).includes(load.name) ||
   (result.goals ?? []).some((goal) => isUnsettledAbout(goal, load.name));
 
-/** Queues whose consumers were busy all the time at the end, and whose backlogs did not shrink. */
+/** Queues whose consumers were busy all the time at the end, and whose backlogs did not become both younger and shorter. */
 export function stuckQueues(result: Result): string[] {
   const last = lastPartWindow(result);
   if (hasPackets(result) || last < LAST_WINDOWS) return [];

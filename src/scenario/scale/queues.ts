@@ -7,6 +7,9 @@
  *     sample size   too few simulated messages take part in an event:   k <= real messages / simulated messages needed
  *     lost detail   the outcome depends on what each consumer holds:    usually k = 1
  *
+ * A pool visits the queue's partitions in turn, and takes one batch from each. The gala's *built-in* queues are pools even at 1/1, unless their
+ * consumers have faults or make calls.
+ *
  * Each rule below is independent of the others, and returns upper limits on k. The caller takes the smallest. The thresholds are empirical:
  * `test/system/twins/properties/pool.ts` compares pools (`model/queues/pooled-consumers.ts`) with single consumers.
  */
@@ -58,7 +61,10 @@ const DELAY_SHARE_MAX = 0.2;
 /** Simulated messages needed while consumers or brokers are stopped. The first then arrives within a tenth of the fault. */
 const STOPPED_MESSAGES_MIN = 10;
 
-/** The lag during a stop is the age of the first message to arrive. So a later spike does not make up for a quiet beginning. */
+/**
+ * The lag during a stop is the age of the first message to arrive, so its error is the gap between two simulated messages. That gap may be a
+ * tenth of the fault, or of the allowed lag if that is longer. A later spike does not make up for a quiet beginning.
+ */
 function stopLimits({ faults, rateDuring, allowedLagMs }: PooledQueue): Limits {
   return faults
     .filter((fault) => hasTrait(fault, "stops consumers", "stops broker"))
@@ -117,8 +123,9 @@ function growingBatchLimits(queue: PooledQueue): Limits {
   const utilisation = (worstSlowdown * ratePerMs * meanMs(batch.serviceTime)) / usualBatch / fewestConsumers;
   const isAlreadyFull = usualBatch >= batch.size;
   if (isAlreadyFull || utilisation < BUSY_MIN) return ANY_SCALE;
-  // Batches grow once two simulated messages wait in a partition. The pool's speed, a mean over `MEAN_OVER` messages, follows later.
+  // Only a second simulated message in a partition shows that real messages wait there. A burst may arrive by chance on top of that.
   const untilBatchesGrow = 2 * partitions + COARSE_BURST;
+  // The pool's speed is a mean over its last `MEAN_OVER` messages. While it processes these, `utilisation` times as many arrive.
   const untilSpeedFollows = MEAN_OVER * Math.max(0, utilisation - 1);
   const allowedBacklog = Math.min(depthMax, DELAY_SHARE_MAX * allowedLagMs * ratePerMs);
   return [allowedBacklog / (untilBatchesGrow + untilSpeedFollows)];
@@ -141,12 +148,15 @@ function callLimits(queue: PooledQueue): Limits {
 /** Simulated calls without a response needed, if other calls get one. They are most of the work, which then varies by 7 %. */
 const SILENT_CALLS_MIN = 200;
 
-/** Calls that time out must not be made in a row: their message would be retried less often than a real one, and escape the dead letters. */
+/**
+ * Calls that time out must not be made in a row. Each attempt would keep the consumers busy for several timeouts, so fewer retries would fit
+ * into the fault, and the message would escape the dead letters.
+ */
 function faultyCallLimits(queue: PooledQueue, fault: PooledQueue["faults"][number]): Limits {
   if (!hasTrait(fault, "degrades partner")) return ANY_SCALE;
   const { spec, pools, faults, rateDuring, timeoutMs, usualMessageMs } = queue;
   const { silent = 0, at, forMs } = fault;
-  // Slowing a pool would wrongly multiply the external service's delay, too.
+  // A slowed pool multiplies the whole time of a message, which wrongly includes the external service's delay.
   if (faults.some(slowsConsumers)) return FULL_SCALE;
   const oneCallPerConsumer = [spec.consumers / pools];
   if (silent === 1) return oneCallPerConsumer;
@@ -162,8 +172,8 @@ function faultyCallLimits(queue: PooledQueue, fault: PooledQueue["faults"][numbe
 }
 
 /**
- * A message becomes a dead letter if all its attempts time out. In a pool, each attempt waits k times as long for the turn of its partition,
- * but all attempts must still happen during the fault.
+ * A message becomes a dead letter if all its attempts time out. Each attempt waits until the pool visits its partition again. With a k-th of
+ * the capacity, that takes k times as long, but all attempts must still happen during the fault.
  */
 function deadLetterLimits(queue: PooledQueue): Limits {
   const { spec, faults, timeoutMs, usualMessageMs, repairsDeadLetters } = queue;
