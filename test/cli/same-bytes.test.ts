@@ -12,7 +12,7 @@ run: {from: 2015-02-18 23:59:58, to: 4s, drain: 6s, scale: 1/1000, seed: one}
 traffic:
   shake: {background: [{from: 0s, to: 4s, rate: 300k/s}]}
   send: {background: [{from: 0s, to: 4s, rate: 5k/s}]}
-sets: {count: 4}
+sets: {count: 6}
 faults:
   - {kind: cutLine, line: sz-sh-main, at: 1s, for: 2s}
 budgets:
