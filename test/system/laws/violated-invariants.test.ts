@@ -133,8 +133,10 @@ describe("the checks of every event find", () => {
     };
     const health = new Health("set-1", params, { mayMask: () => true, failureShare: () => 0 });
     health.report(false, false, 10);
-    const oracle = health as unknown as { mask(nowMs: number, isGray: boolean, why: string): void };
-    expect(() => oracle.mask(20, false, "the fault begins")).toThrow(/set-1.*without the failures/);
+    const oracle = health as unknown as {
+      mask(window: "short", proves: boolean, nowMs: number, why: string): void;
+    };
+    expect(() => oracle.mask("short", true, 20, "the fault begins")).toThrow(/set-1.*without the failures/);
     for (const atMs of [30, 40]) health.report(false, false, atMs);
     expect(health.isMasked).toBe(true);
   });
