@@ -73,7 +73,9 @@ function readExtendedFile(text: string, name: string, chain: string[], reading: 
   const base = readBase(node, name, chain, reading);
   const all = { problems: [...problems, ...base.problems], files: [...files, ...base.files] };
   if (base.node === undefined) return all;
-  const merged = extendedBy(node.members.has("name") ? noDescription(base.node) : base.node, node, schemaOf);
+  // The description of an extended file belongs to that file's name.
+  const inherited = node.members.has("name") ? withoutKey(base.node, "description") : base.node;
+  const merged = extendedBy(inherited, node, schemaOf);
   if (merged.problems.length > 0) return { ...all, problems: [...all.problems, ...merged.problems] };
   return { ...all, galleryFiles: base.galleryFiles, node: merged.node };
 }
@@ -97,18 +99,19 @@ export function extendedBy(
   return { node: hasNulls ? withoutNulls(merged, schemaOf(base)) : merged, kept, problems };
 }
 
-/** Removes the description of an extended file, which belongs to that file's name. */
-function noDescription(node: SourceNode): SourceNode {
+function withoutKey(node: SourceNode, removed: string): SourceNode {
   if (node.kind !== "map") return node;
-  return { ...node, members: new Map([...node.members].filter(([key]) => key !== "description")) };
+  return { ...node, members: new Map([...node.members].filter(([key]) => key !== removed)) };
 }
 
 /** Removes `study` from an extended file, because its variants are usually short. */
 function noStudy(node: SourceNode): SourceNode {
   const run = node.kind === "map" ? node.members.get("run") : undefined;
   if (node.kind !== "map" || run?.value.kind !== "map") return node;
-  const members = new Map([...run.value.members].filter(([key]) => key !== "study"));
-  return { ...node, members: new Map(node.members).set("run", { ...run, value: { ...run.value, members } }) };
+  return {
+    ...node,
+    members: new Map(node.members).set("run", { ...run, value: withoutKey(run.value, "study") }),
+  };
 }
 
 /** A name that is looked up in the gallery, too: "night.yaml", "start/chat.yaml", but not "./night.yaml". */

@@ -6,6 +6,7 @@ import { busyCores, busyPlaces, inPlaces, type LoadEstimate, type PartLoad } fro
 import { callsOf } from "../flow/operations.ts";
 import type { WorkLoad } from "../flow/work-loads.ts";
 import { activeActions, activeFaults } from "../names.ts";
+import { settingOfQueue } from "../parts/actions.ts";
 import { queuesByName } from "../parts/queues.ts";
 import { serversIn } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
@@ -151,7 +152,7 @@ function ofDatabase(
 export function ofCallingConsumers(scenario: Scenario): number[] {
   return [...queuesByName(scenario.queues)].flatMap(([name, { calls = "", consumers, readBy }]) => {
     if (!Object.hasOwn(scenario.services ?? {}, serviceOf(calls))) return [];
-    const byHand = valuesByHand(scenario, `queues.${name}.consumers`);
+    const byHand = valuesByHand(scenario, settingOfQueue(name));
     return readBy === "owner" ? 1 : Math.min(consumers, ...byHand) / WHOLE_MIN;
   });
 }
