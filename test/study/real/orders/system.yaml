@@ -25,7 +25,6 @@ services:
   redis: {servers: 1, threads: none, does: [wait: {file: work.csv, column: "time [ms]", rows: get}]}
 queues:
   jobs:
-    partitions: 1
     consumers: 10
     serviceTime: {file: work.csv, column: "time [ms]", rows: work}
     batch: {size: 1, wait: 0ms}
