@@ -50,7 +50,7 @@ test("The eleventh server gets no connection to a database that takes 97, unless
   expect(all("services.web.calls.db.poolMin=0")).toBeCloseTo(1, 2);
 });
 
-test("A silent card network stops all cards, sooner with retries, and never with a short timeout.", () => {
+test("A silent card network stops all cards, also with retries, and never with a short timeout.", () => {
   const others = (fromS: number, toS: number, ...set: string[]) =>
     answered(
       "silent-network",
@@ -69,7 +69,7 @@ test("A silent card network stops all cards, sooner with retries, and never with
   );
 });
 
-test("Three tries at each of five levels never recover; tries at the first level alone do.", () => {
+test("Three tries at each of four levels never recover; tries at the first level alone do.", () => {
   const later = (...set: string[]) =>
     answered("retries-multiply", "look", 60, 75, "traffic.look.background.0.to=75s", ...set);
   const lower = ["shop.calls.cart", "cart.calls.price", "price.calls.stock"];
