@@ -47,9 +47,11 @@ const MAIN_SHARE_MIN = 0.9;
  * The harm of a fault: the largest of its effects on users; slow answers only if it had no other effect. Unanswered requests are kept beside a
  * larger effect.
  *
- * The gala counts the requests that met a broken set or line. For other faults, all requests in their reach count that went unanswered until ten seconds
- * after the end of the fault, if they were more than usual. Two such faults at the same time count the same requests, unless the system
- * had recovered from the first one.
+ * The gala counts the requests that met a broken set or line, unless they blocked the workers of the access servers, and most errors were of
+ * other requests.
+ *
+ * For other faults, all requests in their reach count that went unanswered until ten seconds after the end of the fault, if they were more than
+ * usual. Two such faults at the same time count the same requests, unless the system had recovered from the first one.
  */
 export function harmOfFault(
   { params, nowMs, incidents }: WorldSnapshot,
@@ -77,18 +79,21 @@ export function harmOfFault(
   );
   const ownSpan: Span = [span[0], Math.min(span[1], nextOutageMs ?? nowMs)];
   const inParts = { fromMs: series.fromMs, windowMs: series.partWindowMs };
-  const isMet = params.scenario.requests === undefined && rows.some((row) => ended(row, BLAST_OUTSIDE) > 0);
-  const met = isMet ? hurtInside(rows.slice(0, Math.ceil((span[1] - atMs) / BLAST_WINDOW_MS))) : [];
-  const putOff = sum(rows.map((row) => row[BLAST_INSIDE + END_LATER] ?? 0));
   const run = { series, clock: { ...params, start: "", endedMs: nowMs } };
-  const lost: Harm = isMet
-    ? {
-        kind: 2 * putOff > sum(met) ? "putOff" : "unanswered",
-        fromMs: atMs,
-        windowMs: BLAST_WINDOW_MS,
-        counts: real(met),
-      }
-    : unanswered(run, steps, ownSpan, isFaulty, hasGrown, nextOutageMs);
+  const errorsIn = (period: Span, isLarger = hasGrown) =>
+    unanswered(run, steps, period, isFaulty, isLarger, nextOutageMs);
+  const ofBrokenPart = (): Harm => {
+    const met = real(hurtInside(rows.slice(0, Math.ceil((span[1] - atMs) / BLAST_WINDOW_MS))));
+    if (params.scenario.access.blocking) {
+      const errors = errorsIn([span[0], Math.min(ownSpan[1], atMs + rows.length * BLAST_WINDOW_MS)]);
+      if (sum(errors.counts) > 2 * sum(met)) return { ...errors, hasSpread: true };
+    }
+    const putOff = real(rows.map((row) => row[BLAST_INSIDE + END_LATER] ?? 0));
+    const kind = 2 * sum(putOff) > sum(met) ? "putOff" : "unanswered";
+    return { kind, fromMs: atMs, windowMs: BLAST_WINDOW_MS, counts: met };
+  };
+  const isMet = params.scenario.requests === undefined && rows.some((row) => ended(row, BLAST_OUTSIDE) > 0);
+  const lost = isMet ? ofBrokenPart() : errorsIn(ownSpan);
   // An attempt that found no server may have been the last one of its request.
   const again = params.k * missed > 2 * sum(lost.counts) ? missed : 0;
   const all: Harm[] = [
@@ -105,9 +110,7 @@ export function harmOfFault(
   ];
   const worst = all.reduce((most, harm) => (sum(harm.counts) > sum(most.counts) ? harm : most));
   if (sum(worst.counts) > 0) {
-    const beside = withTotal(
-      isMet ? lost : unanswered(run, steps, ownSpan, isFaulty, isOutage, nextOutageMs),
-    );
+    const beside = withTotal(isMet ? lost : errorsIn(ownSpan, isOutage));
     return { harm: withTotal(worst), ...(worst !== lost && beside.count > 0 && { unanswered: beside }) };
   }
   const slow = params.steps.flatMap((step, at) => {

@@ -2,9 +2,12 @@ import { expect, test } from "vitest";
 import { partLabel } from "../../src/findings/first-screen/words.ts";
 import { faultHarmsOf } from "../../src/findings/form/fault-impacts.ts";
 import { brief, formOf } from "../../src/findings/form/form.ts";
+import { moments } from "../../src/findings/moments/moments.ts";
+import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
 import { plainText } from "../../src/result/text/message.ts";
 import { run } from "../../src/run/run.ts";
 import { load } from "../scenario/small.ts";
+import { townOf } from "../system/gallery/town.ts";
 import { stored } from "./stored.ts";
 
 /** The consumers cannot keep up with the spike. Only the south's calls of `account` use the lines. */
@@ -64,6 +67,39 @@ test("Late messages are no impact of a fault if a run without it has as many.", 
   };
   expect(kindsWith(0)).toContain("late");
   expect(kindsWith(result.books?.credits?.late)).toEqual(["unanswered"]);
+});
+
+const runGala = (...set: string[]) =>
+  run(
+    townOf("gala-peak.yaml", "", [
+      "run.begin=22:30",
+      "run.to=22:30:40",
+      "run.drain=20s",
+      "budgets=[]",
+      ...set,
+    ]),
+  );
+
+test("The impact of the gala's cut lines includes shakes only if waiting requests block all workers.", async () => {
+  const cuts = ["main", "backup"].map(
+    (line) => `{kind: cutLine, line: sz-sh-${line}, at: "22:30:15", for: 15s}`,
+  );
+  const withWorkers = (workers: number) =>
+    runGala(
+      `faults=[${cuts}]`,
+      `access={blocking: true, servers: {sz: 9, sh: 9}, workers: ${workers}, queueMax: 20, overload: {kind: none}}`,
+      "network.callTimeout=10s",
+    );
+  const blocked = await withWorkers(8);
+  const shares = faultHarmsOf(blocked).map(({ count }) => count.value / unansweredRequests(blocked).value);
+  expect(shares).toEqual([expect.closeTo(1, 1)]);
+  expect(faultHarmsOf(await withWorkers(1000)).map(({ kind }) => kind)).toContain("unseen");
+});
+
+test("Requests that still wait when the run ends are no errors at a later time.", async () => {
+  const result = await runGala("run.to=22:30:10", "run.drain=0s", "traffic.load=20");
+  expect(moments(result).map(({ event }) => event)).toContain("unrecovered");
+  expect(moments(result).filter(({ atMs }) => atMs > result.clock.endedMs)).toEqual([]);
 });
 
 const STEADY = ["traffic.give.rounds=[]", "traffic.give.background=[{rate: 24/s}]"];

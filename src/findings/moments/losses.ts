@@ -123,7 +123,7 @@ export function firstLosses(
   const text = failingCall(result, first) ?? mostLostAt(result)?.text ?? ["the first errors occur"];
   const many =
     worst && msg`${withText(worst, lossShareText)} of the requests were errors in the worst ten seconds`;
-  return [
-    moment(result, main.value < first.toMs && main.value > start.value ? main : start, "losses", text, many),
-  ];
+  const at = main.value < first.toMs && main.value > start.value ? main : start;
+  // Requests that still wait count as lost in the last window, which may lie after the run's end. `ends` reports them.
+  return at.value > result.clock.endedMs ? [] : [moment(result, at, "losses", text, many)];
 }

@@ -106,7 +106,8 @@ function isLateAnyway({ incidents = [], reruns = [], books }: Result, place: num
 }
 
 /** Whether a harm counts the requests that met a broken set or line. The gala does so if other requests show what is usual. */
-export function isOfBrokenPart(result: Result, place: number, { kind, of }: FaultHarm): boolean {
+export function isOfBrokenPart(result: Result, place: number, { kind, of, hasSpread }: FaultHarm): boolean {
+  if (hasSpread) return false;
   const isCompared = (result.incidents?.[place]?.blast?.outside.requests ?? 0) > 0;
   return kind === "putOff" || (kind === "unanswered" && of === undefined && hasPackets(result) && isCompared);
 }

@@ -216,7 +216,6 @@ export const PART_KINDS: readonly PartKind[] = [
     ...SET,
     metric: "workersUtilisation",
     what: "workers of the database",
-    isSingular: true,
     larger: [
       SETS,
       counted("sets.storage.workers.count", units("worker", " of each database"), {
