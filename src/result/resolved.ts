@@ -35,3 +35,7 @@ export function shardsIn(result: Result, service: string): number {
   const shards = scenarioValue(result, "services", service, "shards") ?? 1;
   return shards === "sets" ? Object.keys(result.series.parts.sets ?? {}).length : Number(shards);
 }
+
+/** The scenario's route that has this line. */
+export const routeOfLine = (result: Result, line: string) =>
+  scenarioList(result, "routes").find(({ lines }) => Array.isArray(lines) && lines.includes(line));

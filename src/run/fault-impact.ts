@@ -84,8 +84,9 @@ export function harmOfFault(
     unanswered(run, steps, period, isFaulty, isLarger, nextOutageMs);
   const ofBrokenPart = (): Harm => {
     const met = real(hurtInside(rows.slice(0, Math.ceil((span[1] - atMs) / BLAST_WINDOW_MS))));
-    if (params.scenario.access.blocking) {
-      const errors = errorsIn([span[0], Math.min(ownSpan[1], atMs + rows.length * BLAST_WINDOW_MS)]);
+    const counted: Span = [span[0], Math.min(ownSpan[1], atMs + rows.length * BLAST_WINDOW_MS)];
+    if (params.scenario.access.blocking && sum(met) > 0 && lacksWorkers(series, counted)) {
+      const errors = errorsIn(counted);
       if (sum(errors.counts) > 2 * sum(met)) return { ...errors, hasSpread: true };
     }
     const putOff = real(rows.map((row) => row[BLAST_INSIDE + END_LATER] ?? 0));
@@ -161,6 +162,16 @@ const windowsIn = ({ fromMs }: Series, windowMs: number, [from, to]: Span): [fir
   Math.max(0, Math.floor((from - fromMs) / windowMs)),
   Math.max(0, Math.ceil((to - fromMs) / windowMs)),
 ];
+
+/** An access cluster may have run out of workers for a part of a window if more than this share of them were busy on average. */
+const BUSY_WORKERS_MIN = 0.5;
+
+const lacksWorkers = (series: Series, span: Span): boolean =>
+  Object.values(series.parts.clusters ?? {}).some(({ workersUtilisation = [] }) =>
+    workersUtilisation
+      .slice(...windowsIn(series, series.partWindowMs, span))
+      .some((share) => (share ?? 0) > BUSY_WORKERS_MIN),
+  );
 
 const justBefore = (ms: number): Span => [ms - AFTERMATH_MS, ms];
 

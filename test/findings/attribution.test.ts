@@ -4,7 +4,7 @@ import { faultHarmsOf } from "../../src/findings/form/fault-impacts.ts";
 import { brief, formOf } from "../../src/findings/form/form.ts";
 import { moments } from "../../src/findings/moments/moments.ts";
 import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
-import { plainText } from "../../src/result/text/message.ts";
+import { plainText, type SourcedNumber, sumAt } from "../../src/result/text/message.ts";
 import { run } from "../../src/run/run.ts";
 import { load } from "../scenario/small.ts";
 import { townOf } from "../system/gallery/town.ts";
@@ -73,27 +73,50 @@ const runGala = (...set: string[]) =>
   run(
     townOf("gala-peak.yaml", "", [
       "run.begin=22:30",
-      "run.to=22:30:40",
+      "run.to=22:30:50",
       "run.drain=20s",
       "budgets=[]",
       ...set,
     ]),
   );
 
-test("The impact of the gala's cut lines includes shakes only if waiting requests block all workers.", async () => {
-  const cuts = ["main", "backup"].map(
-    (line) => `{kind: cutLine, line: sz-sh-${line}, at: "22:30:15", for: 15s}`,
+const galaCut = (line: string, more = "") =>
+  `{kind: cutLine, line: sz-sh-${line}, at: "22:30:15", for: 15s, ${more}}`;
+const GALA_CUTS = [galaCut("main"), galaCut("backup")];
+const GALA_DOWN = '{kind: setDatabaseDown, set: set-00, at: "22:30:20", for: 10s, hangs: true}';
+
+const runBlocking = (workers: number, faults: string[], ...set: string[]) =>
+  runGala(
+    `faults=[${faults}]`,
+    `access={blocking: true, servers: {sz: 9, sh: 9}, workers: ${workers}, queueMax: 20, overload: {kind: none}}`,
+    "network.callTimeout=10s",
+    ...set,
   );
-  const withWorkers = (workers: number) =>
-    runGala(
-      `faults=[${cuts}]`,
-      `access={blocking: true, servers: {sz: 9, sh: 9}, workers: ${workers}, queueMax: 20, overload: {kind: none}}`,
-      "network.callTimeout=10s",
-    );
-  const blocked = await withWorkers(8);
-  const shares = faultHarmsOf(blocked).map(({ count }) => count.value / unansweredRequests(blocked).value);
-  expect(shares).toEqual([expect.closeTo(1, 1)]);
-  expect(faultHarmsOf(await withWorkers(1000)).map(({ kind }) => kind)).toContain("unseen");
+
+test.each([
+  ["cut lines that block all workers", 8, GALA_CUTS],
+  ["such lines and a hanging set", 8, [...GALA_CUTS, GALA_DOWN]],
+  ["two cut lines of one route", 1000, GALA_CUTS],
+  ["such lines with different names", 1000, [galaCut("main", "name: dug up"), galaCut("backup")]],
+])(
+  "The impact of %s counts each of the gala's errors and unseen packets once.",
+  async (_, workers, faults) => {
+    const result = await runBlocking(workers, faults);
+    const sharesOf = (kind: string, total: SourcedNumber) =>
+      faultHarmsOf(result).flatMap((harm) => (harm.kind === kind ? harm.count.value / total.value : []));
+    expect(sharesOf("unanswered", unansweredRequests(result))).toEqual([expect.closeTo(1, 1)]);
+    expect(sharesOf("unseen", sumAt(result, "totals", "*", "unseen"))).toEqual([expect.closeTo(1, 1)]);
+  },
+);
+
+test("An overload is no impact of a set's fault if the access servers have free workers.", async () => {
+  const result = await runBlocking(
+    1000,
+    [GALA_DOWN],
+    'traffic.shake.background=[{from: "22:30:22", to: "22:30:30", rate: 2400/s}]',
+    "access.overload={kind: tokenBucket, rate: 80/s, burst: 20}",
+  );
+  expect(result.incidents?.[0]?.harm?.count).toBeLessThan(unansweredRequests(result).value / 10);
 });
 
 test("Requests that still wait when the run ends are no errors at a later time.", async () => {

@@ -1,7 +1,7 @@
 import { hasTrait } from "../../result/fault-traits.ts";
 import { queueMessagesText } from "../../result/figures/metric-text.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
-import { isJsonRecord, scenarioList, scenarioValue } from "../../result/resolved.ts";
+import { isJsonRecord, routeOfLine, scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { constant, maxAt, msg, plus, type Sentence, sumAt, withTimeText } from "../../result/text/message.ts";
@@ -59,9 +59,7 @@ function routes(result: Result, fault: FaultGroup): Effect[] {
 /** Explains why a repaired line stays unused. */
 function holdDownText(result: Result, { places: [place = 0], untilMs }: FaultGroup): Sentence {
   const { part = "", atMs = 0, returnedAfterMs = null } = result.incidents?.[place] ?? {};
-  const route = scenarioList(result, "routes").find(
-    ({ lines }) => Array.isArray(lines) && lines.includes(part),
-  );
+  const route = routeOfLine(result, part);
   const backMs = returnedAfterMs === null ? result.clock.endedMs : atMs + returnedAfterMs;
   if (untilMs === null || untilMs >= backMs || route?.holdDown === 0) return [];
   const time = (member: string) => sumAt(result, "incidents", place, member);

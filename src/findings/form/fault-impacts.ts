@@ -2,7 +2,7 @@ import { bisectLeft, cumsum, greatest, sort, sum } from "d3-array";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { lostIn } from "../../result/derived/unanswered.ts";
 import type { FaultHarm, Result } from "../../result/result.ts";
-import { hasPackets, usedSteps } from "../../result/steps.ts";
+import { usedSteps } from "../../result/steps.ts";
 import {
   constant,
   type FormattedNumber,
@@ -18,6 +18,7 @@ import {
   type HarmAtTime,
   harmAtTimeOf,
   isOfBrokenPart,
+  isSameBlast,
   type LabelledCount,
   labelledCounts,
   outcomeCounts,
@@ -73,6 +74,7 @@ function countedFor(result: Result, fault: FaultGroup): Counted[] {
   const found = harmAtTimeOf(result, fault);
   if (found === undefined) return [];
   const main: Counted = { ...found, faults: [fault], toMs: endMsOf(found.harm) };
+  if (found.beside !== undefined) return [main, { ...main, parts: found.beside }];
   const harm = result.incidents?.[found.place]?.unanswered;
   if (harm === undefined || harm === found.harm || harm.count < REPORTED_MIN * result.scale.k) return [main];
   const count = sumAt(result, "incidents", found.place, "unanswered", "count");
@@ -84,11 +86,13 @@ function countedFor(result: Result, fault: FaultGroup): Counted[] {
 
 function isSameHarm(result: Result, earlier: Counted, next: Counted): boolean {
   // These counts are of the requests that met the broken part. All others are taken from the totals of the run.
+  if (earlier.parts !== undefined && next.parts !== undefined)
+    return isSameBlast(result, earlier.place, next.place);
   const isOwn = ({ harm, parts }: Counted) => harm.kind === "again" || parts !== undefined;
   const a = earlier.harm;
   const b = next.harm;
   // Unanswered requests without a type include those of each type.
-  const isIncluded = a.kind === "unanswered" && !hasPackets(result) && !(a.of && b.of);
+  const isIncluded = a.kind === "unanswered" && !(a.of && b.of);
   return (
     a.kind === b.kind &&
     (a.of === b.of || isIncluded) &&
@@ -104,6 +108,8 @@ function union(result: Result, earlier: Counted, next: Counted): Counted {
     faults: sort([...earlier.faults, ...next.faults], ({ atMs }) => atMs),
     toMs: Math.max(earlier.toMs, next.toMs),
   };
+  if (next.parts !== undefined)
+    return next.count.value > earlier.count.value ? { ...next, faults: both.faults } : both;
   const { of, ...ofAllTypes } = earlier.harm;
   if (of !== next.harm.of || next.faults.length > 1) {
     const windows = [windowAt(result, earlier.harm.fromMs), windowAt(result, both.toMs)] as const;

@@ -1,6 +1,8 @@
 import { groups, sum } from "d3-array";
+import { ownerOf } from "../../result/component-id.ts";
 import { REPORTED_MIN, WINDOW_MS } from "../../result/derived/loss-windows.ts";
 import { durationText } from "../../result/number-text.ts";
+import { routeOfLine } from "../../result/resolved.ts";
 import type { FaultHarm, Result, Step } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
 import {
@@ -39,6 +41,8 @@ export interface HarmAtTime {
   readonly member: "harm" | "unanswered";
   /** What became of the requests, if the count is of those that met the broken part. Other counts are taken from the totals of the run. */
   readonly parts?: readonly OutcomeCount[];
+  /** If the count is of all errors because the fault has spread: the other outcomes at the broken part. */
+  readonly beside?: readonly OutcomeCount[];
 }
 
 /** When the fault at this index ended, or a rolling update had replaced all servers; undefined if that was not within the run. */
@@ -59,15 +63,20 @@ export function harmAtTimeOf(result: Result, { places, atMs }: FaultGroup): Harm
     const { [member]: harm, part } = result.incidents?.[place] ?? {};
     // Nobody waits for the messages of a queue, so slow answers at the time of its fault have another cause.
     const isApart = harm?.kind === "slow" && result.books?.[part ?? ""] !== undefined;
-    return harm === undefined || harm.count === 0 || isApart ? [] : [{ place, member, part, harm }];
+    return harm === undefined || harm.count === 0 || isApart ? [] : [{ place, member, harm }];
   });
-  const [worst] = all.toSorted((a, b) => b.harm.count - a.harm.count);
+  const ranked = all.toSorted((a, b) => b.harm.count - a.harm.count);
+  const [worst] = ranked;
   if (worst === undefined || isOfLaterFault(result, atMs, worst.harm)) return undefined;
   const { kind } = worst.harm;
-  // Each request belongs to one set, so the counts of several sets add up. Others count the same requests.
-  const own = all
-    .filter(({ place, harm }) => isOfBrokenPart(result, place, harm))
-    .filter(({ part }, i, others) => others.findIndex((other) => other.part === part) === i);
+  // The counts of different sets or routes add up. Others count the same requests.
+  const own = ranked
+    .filter(({ place, harm }) =>
+      harm.hasSpread ? worst.harm.hasSpread : isOfBrokenPart(result, place, harm),
+    )
+    .filter(
+      ({ place }, i, others) => others.findIndex((other) => isSameBlast(result, other.place, place)) === i,
+    );
   const isOwn = isOfBrokenPart(result, worst.place, worst.harm);
   const some = isOwn ? own : [worst];
   const count = some
@@ -89,7 +98,17 @@ export function harmAtTimeOf(result: Result, { places, atMs }: FaultGroup): Harm
     ...(isOwn && {
       parts: summed(some.flatMap(({ place, member }) => outcomeCounts(result, place, member))),
     }),
+    ...(worst.harm.hasSpread && { beside: summed(own.flatMap(({ place }) => besideErrors(result, place))) }),
   };
+}
+
+/** Whether the faults at two indexes count the same requests at their broken part: they hit one set or route at one instant. */
+export function isSameBlast(result: Result, place: number, otherPlace: number): boolean {
+  const [one, other] = [place, otherPlace].map((index) => {
+    const { atMs, part = "" } = result.incidents?.[index] ?? {};
+    return { atMs, broken: routeOfLine(result, part)?.id ?? ownerOf(part) };
+  });
+  return one?.atMs === other?.atMs && one?.broken === other?.broken;
 }
 
 /** Whether a fault's late messages are nearly as many in a run without all the faults that count them. */
@@ -112,21 +131,25 @@ export function isOfBrokenPart(result: Result, place: number, { kind, of, hasSpr
   return kind === "putOff" || (kind === "unanswered" && of === undefined && hasPackets(result) && isCompared);
 }
 
+/** The outcomes at a broken set or line that are no errors. */
+function besideErrors(result: Result, place: number): OutcomeCount[] {
+  const all: OutcomeCount[] = [
+    { outcomes: ["postponed"], count: sumAt(result, "incidents", place, "blast", "inside", "later") },
+    { outcomes: ["unseen"], count: sumAt(result, "incidents", place, "touched", "membersUnseen") },
+  ];
+  return all.filter(({ count }) => count.value > 0);
+}
+
 /** Divides such a harm by outcome. Its kind tells only the most frequent one. */
 export function outcomeCounts(result: Result, place: number, member: "harm" | "unanswered"): OutcomeCount[] {
   const counted = (...path: string[]) => sumAt(result, "incidents", place, ...path);
   const count = counted(member, "count");
-  const later = counted("blast", "inside", "later");
-  const unseen = counted("touched", "membersUnseen");
-  if (later.value === count.value) return [{ outcomes: ["postponed"], count }];
-  if (unseen.value === count.value) return [{ outcomes: ["unseen"], count }];
+  const others = besideErrors(result, place);
+  const only = others.find((other) => other.count.value === count.value);
+  if (only !== undefined) return [{ ...only, count }];
   // The harm of a line ends when traffic is rerouted. The counts by outcome go on, so they may include the impact of later faults.
   const errors = plus(counted("blast", "inside", "failed"), counted("blast", "inside", "refused"));
-  const excess = errors.value + later.value + unseen.value - count.value;
-  const others = present<OutcomeCount>([
-    later.value > 0 && { outcomes: ["postponed"], count: later },
-    unseen.value > 0 && { outcomes: ["unseen"], count: unseen },
-  ]);
+  const excess = errors.value + sum(others, (other) => other.count.value) - count.value;
   const rest = others.reduce((left, other) => minus(left, other.count), count);
   const parts = present<OutcomeCount>([
     rest.value !== 0 && { outcomes: ["unanswered"], count: rest },
