@@ -158,7 +158,7 @@ function expectKept(world: World, { books = {}, money }: Result): void {
     expect(queue.depth).toBeGreaterThanOrEqual(0);
     // What no message is under way for, and none ever was lost or died for, is written.
     expect(centre.claims - centre.credits).toBeLessThanOrEqual(
-      queue.depth + queue.onDisk + queue.atPublishers + queue.lost + queue.dead,
+      queue.unfinished + queue.onDisk + queue.atPublishers + queue.lost + queue.dead,
     );
     expect(queue.onDisk).toBe(queue.spill?.size ?? 0);
   }
