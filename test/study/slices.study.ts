@@ -1,9 +1,9 @@
 import { mean } from "d3-array";
 import { expect, test } from "vitest";
 import { Decision } from "../../src/analysis/check/decide.ts";
+import { decideByInterval } from "../../src/analysis/check/decision.ts";
 import { estimateOf } from "../../src/analysis/check/estimate.ts";
 import { budgetFigures } from "../../src/analysis/check/figures-of-runs.ts";
-import { decided } from "../../src/analysis/check/judge.ts";
 import { alphaOf, type Limit, LOOKS } from "../../src/analysis/check/limit.ts";
 import { openStream } from "../../src/kernel/random.ts";
 import type { Figure, Replication } from "../../src/result/figures/figure.ts";
@@ -95,7 +95,9 @@ test("the rates of wrong verdicts", async () => {
     const [first] = runs as [Figure];
     const count = (looser: number, wrong: string) =>
       checks.filter((looks) =>
-        looks.some((bounds) => decided(limitAt(first, truth, looser), first, bounds, []).verdict === wrong),
+        looks.some(
+          (bounds) => decideByInterval(limitAt(first, truth, looser), first, bounds, []).verdict === wrong,
+        ),
       ).length;
     lines.push(
       `| ${text} | ${count(-DISTANCE, "pass")} of ${CHECKS} | ${count(DISTANCE, "fail")} of ${CHECKS} |`,

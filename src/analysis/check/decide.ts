@@ -19,8 +19,9 @@ import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
 import type { Verdict } from "./check-report.ts";
+import { seedWithoutLevel } from "./decision.ts";
 import { budgetFigures } from "./figures-of-runs.ts";
-import { judge, type Look, marginOf, type PlacedBudget, seedWithoutLevel } from "./judge.ts";
+import { judge, type Look, marginOf, type PlacedBudget } from "./judge.ts";
 import { alphaAt, isJudged, type Limit, LOOKS, limitCount, looksFor } from "./limit.ts";
 
 /** Minimum number of seeds before a growing queue turns an undecided budget into a failed one. */

@@ -15,11 +15,13 @@ import { unsettledIn } from "../../../result/figures/unsettled.ts";
 import { decisive, judgeable } from "../../../result/figures/worst.ts";
 import { inPlainWords } from "../../../result/lab/lab-figures.ts";
 import type { Verdict } from "../check-report.ts";
+import { decideByInterval, withholdUnproven } from "../decision.ts";
 import { figuresByKey } from "../figures-of-runs.ts";
-import { decided, finite, inTheLongRun, marginOf, samplesOf, unlessUntested } from "../judge.ts";
+import { finite, marginOf, samplesOf } from "../judge.ts";
 import { alphaOf, type Limit, REPLICATIONS_MIN } from "../limit.ts";
 import { mergedSlicesOf } from "../merged-slice.ts";
 import { openText } from "../settle.ts";
+import { whyText } from "../why-text.ts";
 import { exactIncrease, type Increase, increaseOf } from "./increase.ts";
 
 /** A limit on how much a figure may change. */
@@ -168,9 +170,9 @@ function verdictOf(
   const found = typeof pair === "object" ? changeOf(pair, kind, alpha) : undefined;
   const all = [...earlier.replications, ...replications];
   const unsettled = unsettledIn(figures);
-  const seen = decided({ max }, figure, found, all);
+  const seen = decideByInterval({ max }, figure, found, all);
   // A queue that grows forever may have grown as fast before. Its figure misses a maximum, but its change may be allowed.
-  const longRun = unlessUntested(inTheLongRun(seen, unsettled, false), figure);
+  const longRun = withholdUnproven(seen, figures, false);
   const isOpen =
     longRun.verdict === "undecided" && unsettled === undefined && all.every(({ complete }) => complete);
   return {
@@ -182,7 +184,10 @@ function verdictOf(
     unit: kind.relative ? "share" : figure.unit,
     severity: budget.severity === "warn" ? "warn" : "error",
     verdict: longRun.verdict,
-    why: isOpen && found !== undefined ? reasonForNoVerdict(found, limit, earlier, alpha) : longRun.why,
+    why:
+      isOpen && found !== undefined
+        ? reasonForNoVerdict(found, limit, earlier, alpha)
+        : whyText(longRun.reasons, figures, alpha),
     ...(typeof pair === "string" && longRun.verdict === "no data" ? { why: pair } : {}),
     ...(longRun.verdict === "pass" && kind.sign > 0 && { why: ignoredErrorsNote(figures) }),
     ...(found?.value === Number.POSITIVE_INFINITY && { isFromZero: true as const }),
