@@ -32,8 +32,6 @@ interface RouterParams {
 export class Router {
   /** Ring of the sets in use. */
   ring: Ring;
-  /** Number of masked sets. */
-  masked = 0;
 
   private readonly params: RouterParams;
   private readonly health: readonly Health[];
@@ -52,7 +50,8 @@ export class Router {
     this.maskedMax = maskLimits(params, present);
     this.health = Array.from({ length: params.sets }, (_, set) => {
       const peers = {
-        mayMask: (isGray: boolean) => this.masked < (isGray ? this.maskedMax.gray : this.maskedMax.masked),
+        mayMask: (isGray: boolean) =>
+          this.maskedBesides(set) < (isGray ? this.maskedMax.gray : this.maskedMax.masked),
         failureShare: (nowMs: number, proves: boolean) => this.failureShareBut(set, nowMs, proves),
       };
       return new Health(params.partOf(set), params.health, peers, sink, (nowMs) => failsAlike(set, nowMs));
@@ -117,31 +116,39 @@ export class Router {
   }
 
   private changed(set: SetIndex, nowMs: number): void {
-    const { isMasked } = this.health[set];
-    this.masked += isMasked ? 1 : -1;
     this.avoided[set] = 1;
     // A cell without servers may have stayed in use because too many sets were masked.
-    if (!isMasked) for (const other of this.health.keys()) this.followChecks(other, nowMs);
+    if (!this.isOut(set)) for (const other of this.health.keys()) this.followChecks(other, nowMs);
   }
 
   /** Masks a set for new orders, whatever its health is, or ends this. */
-  maskByHand(set: SetIndex, isMasked: boolean): void {
+  maskByHand(set: SetIndex, isMasked: boolean, nowMs: number): void {
     if (isMasked) this.byHand.add(set);
     else this.byHand.delete(set);
-    this.avoided[set] = 1;
+    this.changed(set, nowMs);
   }
 
   isMasked(set: SetIndex): boolean {
     return this.health[set].isMasked;
   }
 
+  /** Whether a set is masked, for its health or by hand. */
+  private isOut(set: SetIndex): boolean {
+    return this.health[set].isMasked || this.byHand.has(set);
+  }
+
+  /** Number of the other sets on the ring that are masked. */
+  private maskedBesides(set: SetIndex): number {
+    let count = 0;
+    for (let other = 0; other < this.ring.nodes; other++) if (other !== set && this.isOut(other)) count++;
+    return count;
+  }
+
   /** The next set on the ring that is not avoided. If all are avoided, a set that is ramping up. */
   private pastAvoided(userId: number, tried: readonly number[] = []): number {
     const next = this.ring.lookupExcluding(this.avoided, userId);
     if (next !== NO_NODE) return next;
-    const unusable = this.health.map(({ isMasked }, set) =>
-      isMasked || this.byHand.has(set) || tried.includes(set) ? 1 : 0,
-    );
+    const unusable = this.health.map((_, set) => (this.isOut(set) || tried.includes(set) ? 1 : 0));
     return this.ring.lookupExcluding(Uint8Array.from(unusable), userId);
   }
 

@@ -1,3 +1,4 @@
+import { range } from "d3-array";
 import { describe, expect, it } from "vitest";
 import { NO_NODE } from "../../../src/model/base/ring.ts";
 import { Router } from "../../../src/model/masking/router.ts";
@@ -46,7 +47,25 @@ function userOf(at: Router, set: number, from = 0): number {
   return user;
 }
 
+const maskedCount = (at: Router): number => range(at.ring.nodes).filter((set) => at.isMasked(set)).length;
+
 describe("Router", () => {
+  it("masks a set without servers as soon as the end of a mask by hand leaves room", () => {
+    const sz = router("sz", [], { sets: 2, maskedMax: 0.5 });
+    sz.maskByHand(0, true, 0);
+    sz.reportChecks(1, true, 1000);
+    expect(sz.isMasked(1)).toBe(false);
+    sz.maskByHand(0, false, 2000);
+    expect(sz.isMasked(1)).toBe(true);
+  });
+
+  it("counts a set once if it is masked both by hand and for its health", () => {
+    const sz = router("sz", [], { sets: 4, maskedMax: 0.5 });
+    sz.maskByHand(0, true, 0);
+    for (const set of [0, 1, 2]) sz.reportChecks(set, true, 1000);
+    expect([0, 1, 2].map((set) => sz.isMasked(set))).toEqual([true, true, false]);
+  });
+
   it("chooses the ring's set while all sets work", () => {
     const sz = router("sz");
     const users = Array.from({ length: 5000 }, (_, user) => user);
@@ -65,7 +84,7 @@ describe("Router", () => {
       expect(set).not.toBe(5);
       if (sz.ring.lookup(other) !== 5) expect(set).toBe(sz.ring.lookup(other));
     }
-    expect(sz.masked).toBe(1);
+    expect(maskedCount(sz)).toBe(1);
     // Each region knows only its own calls.
     expect(sh.choose(user, maskMs)).toBe(5);
   });
@@ -105,7 +124,7 @@ describe("Router", () => {
     expect(probed.length).toBeGreaterThanOrEqual(2);
     expect(probed[0]).toBeGreaterThanOrEqual(9900);
     expect((probed[1] as number) - (probed[0] as number)).toBe(1000);
-    expect([sz.isMasked(5), sz.masked]).toEqual([false, 0]);
+    expect([sz.isMasked(5), maskedCount(sz)]).toEqual([false, 0]);
     expect(events.map((event) => event.kind)).toEqual(["mask", "probe", "probe", "unmask"]);
     expect(events[0]?.part).toBe("set-5 seen from sz");
   });
@@ -127,7 +146,7 @@ describe("Router", () => {
     const events: TimelineEntry[] = [];
     const sz = router("sz", events, { maskedMax: 0.5 });
     for (let set = 0; set < 12; set++) for (let i = 0; i < 30; i++) sz.report(set, false, false, i);
-    expect(sz.masked).toBe(6);
+    expect(maskedCount(sz)).toBe(6);
     expect(events.filter(({ kind }) => kind === "mask").length).toBe(6);
     expect(events.filter(({ kind }) => kind === "detect").length).toBe(6);
     for (let user = 0; user < 1000; user++) expect(sz.isMasked(sz.choose(user, 100))).toBe(false);
@@ -224,16 +243,16 @@ describe("Router", () => {
     const sz = router("sz", [], { sets: 4, present: 3, maskedMax: 0.5 });
     fail(sz, 0, 0);
     for (let i = 0; i < 30; i++) sz.report(1, false, false, i);
-    expect([sz.isMasked(1), sz.masked]).toEqual([false, 1]);
+    expect([sz.isMasked(1), maskedCount(sz)]).toEqual([false, 1]);
     sz.join(1, 5000);
     fail(sz, 1, 5000);
-    expect(sz.masked).toBe(2);
+    expect(maskedCount(sz)).toBe(2);
   });
 
   it("returns no set if all are masked", () => {
     const sz = router("sz");
     for (let set = 0; set < 12; set++) fail(sz, set, 0);
-    expect(sz.masked).toBe(12);
+    expect(maskedCount(sz)).toBe(12);
     expect(sz.choose(1, 500)).toBe(NO_NODE);
   });
 });

@@ -120,3 +120,8 @@ test.each([
 ])("%s is refused with cells", (set, key) => {
   expect(() => system("drain-a-cell", set)).toThrow(key);
 });
+
+test("a drained set counts towards maskedMax, so the last set is not masked for being slow", async () => {
+  expect(lostIn(await runOf("drained-and-slow"))).toBe(0);
+  expect(eventsOf(await runOf("drained-and-slow", "actions=[]"), "mask")).toHaveLength(1);
+});
