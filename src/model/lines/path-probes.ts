@@ -4,11 +4,10 @@ import type { Simulation } from "../../kernel/simulation.ts";
 export interface ProbeParams {
   /** Name in errors and events. */
   name: string;
-  paths: number;
   /** Time between two probes of a path [ms]. */
   every: number;
-  /** An echo that takes longer than this counts as lost [ms]. */
-  late: number;
+  /** By path: an echo that takes longer than this counts as lost [ms]. */
+  late: readonly number[];
   /** Length of the window in which probes are counted [ms]. */
   window: number;
   /** A path counts as degraded from this share of lost and late probes on, 0..1. */
@@ -37,8 +36,8 @@ export interface ProbeParams {
 export class PathProbes {
   private readonly sim: Simulation;
   private readonly params: ProbeParams;
-  /** Number of newer probes after which a probe is evaluated. */
-  private readonly evaluationLag: number;
+  /** By path: number of newer probes after which a probe is evaluated. */
+  private readonly evaluationLags: readonly number[];
   private readonly windowProbes: number;
   private readonly handler: number;
   /** By path: probes sent, and bad probes in the window. */
@@ -52,17 +51,18 @@ export class PathProbes {
 
   /** The first probe of each path is sent at a random time within the first interval. Takes one random number per path. */
   constructor(sim: Simulation, params: ProbeParams, stream: RandomStream) {
-    const { name, paths, every, late, window, clear, brown } = params;
-    if (!(every > 0 && late > 0 && window >= every && clear < brown)) {
+    const { name, every, late, window, clear, brown } = params;
+    const paths = late.length;
+    if (!(every > 0 && late.every((ms) => ms > 0) && window >= every && clear < brown)) {
       throw new RangeError(
         `${name}: every and late must be above 0, window at least every, and clear below brown`,
       );
     }
     this.sim = sim;
     this.params = params;
-    this.evaluationLag = Math.ceil(late / every);
+    this.evaluationLags = late.map((ms) => Math.ceil(ms / every));
     this.windowProbes = Math.round(window / every);
-    this.ring = this.windowProbes + this.evaluationLag + 1;
+    this.ring = this.windowProbes + Math.max(0, ...this.evaluationLags) + 1;
     this.sent = new Int32Array(paths);
     this.bad = new Int32Array(paths);
     this.brown = new Uint8Array(paths);
@@ -78,13 +78,13 @@ export class PathProbes {
   receiveEcho(path: number, probe: number): void {
     const index = path * this.ring + (probe % this.ring);
     const isStored = probe > this.sent[path] - this.ring;
-    if (isStored && this.sim.now - this.sentMs[index] <= this.params.late) this.inTime[index] = 1;
+    if (isStored && this.sim.now - this.sentMs[index] <= this.params.late[path]) this.inTime[index] = 1;
   }
 
   private tick(path: number): void {
     const nowMs = this.sim.now;
     const probe = this.sent[path];
-    this.evaluate(path, probe - this.evaluationLag);
+    this.evaluate(path, probe - this.evaluationLags[path]);
     const index = path * this.ring + (probe % this.ring);
     this.sentMs[index] = nowMs;
     this.inTime[index] = 0;

@@ -1,5 +1,7 @@
+import { max, sum } from "d3-array";
 import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import { usualLateMs } from "../../scenario/parts/routes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { RegionIndex } from "../base/numbers.ts";
 import { IncomingLine, Line } from "../lines/line.ts";
@@ -107,19 +109,20 @@ function makeProbes(
   params: NetworkParams,
   region: RegionIndex,
   sim: Simulation,
-  { route, lines, via }: WayTo,
+  { route }: WayTo,
   send: (path: number, probe: number, bytes: number) => void,
 ): PathProbes | undefined {
   const { scenario, seed, endMs, k } = params;
-  const quality = scenario.routes.find(({ id }) => id === route.name)?.quality;
-  if (quality?.kind !== "probes") return undefined;
+  const spec = scenario.routes.find(({ id }) => id === route.name);
+  if (spec?.quality.kind !== "probes") return undefined;
+  const { quality } = spec;
   const here = (scenario.regions[region] as { id: string }).id;
   return new PathProbes(
     sim,
     {
       ...quality,
       name: route.name,
-      paths: lines.length + via.length,
+      late: pathDelaysMs(spec, scenario).map((delayMs) => quality.late ?? usualLateMs(2 * delayMs)),
       untilMs: endMs,
       // A simulated probe stands for one real probe, so its size is divided by k.
       send: (path, probe) => send(path, probe, quality.size / k),
@@ -127,6 +130,19 @@ function makeProbes(
     },
     openStream(seed, `probes/${route.name}/${here}`),
   );
+}
+
+/** The one-way delay of each path of a route [ms]. Each hop of a detour may use any line of its own route, so the slowest counts. */
+function pathDelaysMs(route: Scenario["routes"][number], { lines, routes }: Scenario): number[] {
+  const delayOf = (id: string) => lineOf(lines, id).delay;
+  const hopMs = (from: string, to: string) => {
+    const hop = routes.find(({ between }) => between.includes(from) && between.includes(to));
+    return max(hop?.lines ?? [], delayOf) ?? 0;
+  };
+  return [
+    ...route.lines.map(delayOf),
+    ...route.via.map((via) => sum(route.between, (end) => hopMs(end, via))),
+  ];
 }
 
 /** Makes the route that has `line` prefer the line that operators have chosen; without one, its usual order. */

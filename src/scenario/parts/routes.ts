@@ -78,6 +78,13 @@ export const linesSchema = z
 
 const WHY = "no source; similar to the probes of software-defined wide-area networks";
 
+const LATE_MARGIN_MS = 80;
+const LATE_MIN_MS = 120;
+
+/** The default of `quality.late` for a path with this round trip when it is healthy [ms]. */
+export const usualLateMs = (roundTripMs: number): number =>
+  Math.max(LATE_MIN_MS, roundTripMs + LATE_MARGIN_MS);
+
 /** How a route detects a bad path on which hellos still get through. */
 const qualitySchema = choice("kind", "none", [
   z.strictObject({
@@ -97,10 +104,10 @@ const qualitySchema = choice("kind", "none", [
     late: positive(
       duration,
       assumed(
-        "Time after which a probe without a reply counts as lost",
-        "three times the round trip of the longest line",
+        `Time after which a probe without a reply counts as lost. A path with a longer round trip always counts as bad. By default [[each path's round trip plus ${LATE_MARGIN_MS} ms, and at least ${LATE_MIN_MS} ms]]`,
+        "three times the round trip of the gala's longest line; longer paths get the same margin",
       ),
-    ).prefault("120ms"),
+    ).optional(),
     window: quantity(duration, assumed("Time over which the share of lost probes is computed", WHY), {
       min: 10,
     }).prefault("5s"),

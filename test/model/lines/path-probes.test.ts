@@ -21,9 +21,8 @@ function probing(
     sim,
     {
       name: "sz-sh",
-      paths: 1,
       every: 100,
-      late: 120,
+      late: [120],
       window: 5000,
       brown: 0.2,
       clear: 0.05,
@@ -79,7 +78,7 @@ describe("PathProbes", () => {
   it("finds a path good again when the bad probes have left the window, independently of other paths", () => {
     const { sim, judgements } = probing(
       (sentMs, path) => (path === 1 && sentMs >= 10_000 && sentMs < 20_000 ? Infinity : 30),
-      { paths: 2 },
+      { late: [120, 120] },
     );
     sim.runUntil(60_000);
     expect(judgements.map(({ path, brown }) => `${path} ${brown}`)).toEqual(["1 true", "1 false"]);
