@@ -22,8 +22,9 @@ type Rungs = Scenario["ladder"]["rungs"] | Scenario["ladder"]["access"]["rungs"]
 export function rungParams(rungs: Rungs): RungParams[] {
   return rungs.map(({ name, gives, on, off, also }) => ({
     name,
-    on,
-    off,
+    // Without thresholds, no utilisation takes the rung, or keeps it taken.
+    on: on ?? Number.POSITIVE_INFINITY,
+    off: off ?? Number.POSITIVE_INFINITY,
     wide: CLOSES.has(gives),
     also: also.map((trigger) => ({
       figure: FIGURES.indexOf(trigger.trigger),

@@ -151,10 +151,12 @@ function checkLadder(scenario: Scenario): Finding[] {
 function checkRungs(rungs: Rungs, path: KeyPath, orders: readonly (string | undefined)[] = []): Finding[] {
   const findings = rungs.flatMap((rung, i): Finding[] => {
     const at = [...path, i];
-    const before = rungs.findLastIndex((_, other) => other < i && orders[other] === orders[i]);
-    const previous = rungs[before];
+    const before = rungs.findLastIndex(
+      ({ on }, other) => on !== undefined && other < i && orders[other] === orders[i],
+    );
+    const previous = rungs[before]?.on;
     const rising =
-      previous === undefined || previous.on <= rung.on
+      previous === undefined || rung.on === undefined || previous <= rung.on
         ? []
         : [
             contradiction([...at, "on"], "at least the level of the previous degradation rule", [
@@ -163,7 +165,7 @@ function checkRungs(rungs: Rungs, path: KeyPath, orders: readonly (string | unde
           ];
     return [
       ...rising,
-      ...hysteresis(rung, at),
+      ...checkUtilisations(rung, at),
       ...rung.also.flatMap((trigger, j) => hysteresis(trigger, [...at, "also", j])),
     ];
   });
@@ -171,6 +173,17 @@ function checkRungs(rungs: Rungs, path: KeyPath, orders: readonly (string | unde
   if (saved < 1) return findings;
   const uses = rungs.map((_, i) => [...path, i, "saves"]);
   return [...findings, contradiction(path, "degradation rules that save less than 100% together", uses)];
+}
+
+/** A rung has both thresholds of utilisation, or other triggers instead. */
+function checkUtilisations({ on, off, also }: Rungs[number], at: KeyPath): Finding[] {
+  if (on !== undefined && off !== undefined) return hysteresis({ on, off }, at);
+  const hasNeither = on === undefined && off === undefined;
+  if (hasNeither && also.length > 0) return [];
+  const expected = hasNeither
+    ? "utilisations for `on` and `off`, such as 80% and 60%, or a trigger in `also`"
+    : "a utilisation, because a degradation rule needs both `on` and `off`, or neither";
+  return [contradiction([...at, on === undefined ? "on" : "off"], expected, [], "nothing")];
 }
 
 function hysteresis({ on, off }: { on: number; off: number }, at: KeyPath): Finding[] {

@@ -111,10 +111,13 @@ function rung<const Gives extends readonly [string, ...string[]]>(
     gives: givesLeaf(gives, custom),
     on: quantity(share, {
       description:
-        "Utilisation at which the feature is turned off. It is measured at the component in `watches`, at the servers that run the feature, or for the whole set",
+        "Utilisation at which the feature is turned off. It is measured at the component in `watches`, at the servers that run the feature, or for the whole set. Only a rule with `also` may leave out `on` and `off`, and then ignores utilisation",
       assumed: LEVELS,
-    }),
-    off: quantity(share, assumed("Utilisation below which the feature is turned on again", LEVELS)),
+    }).optional(),
+    off: quantity(
+      share,
+      assumed("Utilisation below which the feature is turned on again", LEVELS),
+    ).optional(),
     saves:
       custom !== undefined && partNames(custom).length === 0 && !custom.isNeutral
         ? saves

@@ -21,7 +21,7 @@ function request(custom: CustomNames | undefined) {
   return z.strictObject({
     home: enumLeaf(
       ["user", "new"],
-      "Which set of the user's region serves the request: the set with the user's data (user), or any healthy set, because the request creates new data (new). The requests in its `then`, and theirs, use the same set. If `does` names an item, the set with the item's row serves it, in any region",
+      "Which set of the user's region serves the request: the set with the user's data (user), or a set that is not masked, because the request creates new data (new). A hash of the user chooses that set, for retries too. The requests in its `then`, and theirs, use the same set. If `does` names an item, the set with the item's row serves it, in any region",
     ).prefault("user"),
     does: z
       .array(

@@ -139,3 +139,13 @@ test.each([
 ])("%s is refused, and the message has %s", (set, words) => {
   expect(() => system(WEB, set)).toThrow(words);
 });
+
+test("a rule needs both thresholds of utilisation, or neither and another trigger", () => {
+  const also = 'also: [{trigger: queueDepth, "on": 4, "off": 3}]';
+  const withRule = (keys: string) => () =>
+    system(WEB, `ladder.rungs=[{name: tips, gives: ${system(WEB).ladder.rungs[0]?.gives}, ${keys}}]`);
+  expect(withRule(also)).not.toThrow();
+  expect(withRule("also: []")).toThrow(".on");
+  expect(withRule(`"on": 80%, ${also}`)).toThrow(".off");
+  expect(withRule(`"off": 60%, ${also}`)).toThrow(".on");
+});

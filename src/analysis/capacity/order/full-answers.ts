@@ -8,8 +8,8 @@ import type { Outcome } from "./cases.ts";
 
 export interface TakenRung {
   readonly name: string;
-  /** The utilisation at which it is taken. */
-  readonly on: number;
+  /** The utilisation at which it is taken, if it depends on one. */
+  readonly on?: number | undefined;
   watches(load: PartLoad): boolean;
 }
 
