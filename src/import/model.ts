@@ -62,7 +62,7 @@ export function modelOf({ services }: System): ModelService[] {
       latencyMs,
       fitted: [],
       hasSpread: false,
-      request: RESERVED.includes(nameOf(name)) ? `${nameOf(name)}${OF_REQUEST}` : nameOf(name),
+      request: SUFFIXED.includes(nameOf(name)) ? `${nameOf(name)}${OF_REQUEST}` : nameOf(name),
       threads: isUnseen ? undefined : Math.max(1, Math.ceil(busy / THREADS)) * THREADS,
       entering: atPeak?.entering ?? 0,
       calls: calls.map(({ to, times, count, waitMs = 0, tookMs = 0 }) => ({
@@ -105,5 +105,6 @@ function scenarioNames(names: readonly string[]): ReadonlyMap<string, string> {
 const isYamlWord = (name: string): boolean =>
   /^(?:null|true|false|x-.*)$/i.test(name) || name in Object.prototype;
 
-/** Ends the name of a request whose service has a name that no request may have. */
+/** Services whose request type gets a suffix. A request type may be called `send`, but users' files refer to an imported `send-request`. */
+const SUFFIXED = [...RESERVED, "send"];
 const OF_REQUEST = "-request";

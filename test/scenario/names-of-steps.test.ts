@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
-import { customStep } from "../../src/result/steps.ts";
+import { STEPS } from "../../src/result/result.ts";
+import { customStep, hasPackets, stepsOf } from "../../src/result/steps.ts";
 import { run } from "../../src/run/run.ts";
+import { endings, tracedSteps } from "../../src/run/trace/wanted.ts";
 import { scenarioOf } from "../system/laws/small-night.ts";
 import { messages } from "./small.ts";
 
@@ -24,6 +26,38 @@ budgets:
   expect(offered).toBeGreaterThan(2800);
   expect(answered.full).toBe(offered);
   expect(goals.map(({ isKept }) => isKept)).toEqual([true, true]);
+});
+
+test.each([
+  ["users", "{background: [{rate: 10/s}]}"],
+  ["closed clients", "{closed: {clients: 10, think: 1s}}"],
+])("A request type named send gets its traffic of %s, and sends no packets.", async (_, traffic) => {
+  const result = await run(scenarioOf(`${OWN}traffic: {send: ${traffic}}\n${requests(["send"])}\n`));
+  expect(stepsOf(result)).toEqual(["send"]);
+  expect(hasPackets(result)).toBe(false);
+  expect(result.totals.send.answered.full).toBeGreaterThan(70);
+  expect(result.totals.send.offered).toBeLessThan(130);
+  expect(result.totals.grab.offered).toBe(0);
+});
+
+test("With shakes, the name send is reserved.", () => {
+  const text = `${OWN}traffic: {shake: {background: [{rate: 50/s}]}, send: {background: [{rate: 5/s}]}}\n${requests(["send"])}\n`;
+  expect(messages(text)).toEqual([expect.stringContaining("requests.send:")]);
+});
+
+test.each(["shake", "core", "whole", "load"])(
+  "A request type named %s gets one error, at its name.",
+  (name) => {
+    const text = `${OWN}traffic: {${name}: {background: [{rate: 50/s}]}}\n${requests([name])}\n`;
+    expect(messages(text)).toEqual([expect.stringContaining(`requests.${name}:`)]);
+  },
+);
+
+test.each(["send", "open"])("A trace of %s follows the scenario's own request type.", (name) => {
+  const scenario = scenarioOf(`${OWN}traffic: {${name}: {background: [{rate: 5/s}]}}\n${requests([name])}\n`);
+  const step = tracedSteps(scenario).get(name) ?? -1;
+  expect(step).toBe(STEPS.length);
+  expect(endings(step)).toContain("done");
 });
 
 test("With packets, the names open, grab and share are reserved.", () => {

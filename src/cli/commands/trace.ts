@@ -93,8 +93,9 @@ async function execute(args: Arguments, { terminal, engine, files, inputOf }: Co
   const step = knownWord("--step", textOption(args, "step") ?? (steps.has("grab") ? "grab" : first), [
     ...steps.keys(),
   ]);
+  const stepNumber = steps.get(step) ?? 0;
   const ended = textOption(args, "ended");
-  if (ended !== undefined) knownWord(`--ended of a ${step}`, ended, endings(step));
+  if (ended !== undefined) knownWord(`--ended of a ${step}`, ended, endings(stepNumber));
   const options = singleRunOptions(givenOptions, args, scenario);
   const { fromMs = scenario.fromMs } = options;
   const at = textOption(args, "at");
@@ -104,7 +105,7 @@ async function execute(args: Arguments, { terminal, engine, files, inputOf }: Co
   const out = textOption(args, "perfetto");
   if (out !== undefined) await files.prepare({ files: [out] });
 
-  const wanted = { step: steps.get(step) ?? 0, fromMs: atMs, count, accepts: accepts(where, ended) };
+  const wanted = { step: stepNumber, fromMs: atMs, count, accepts: accepts(where, ended) };
   const { timeOfDay } = await import("../../result/text/clock-text.ts");
   const [traced, interrupted] = await withProgress(args, terminal, async ({ progress, shouldStop }) => {
     const found = await scenario.trace.run(wanted, {

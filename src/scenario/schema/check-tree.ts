@@ -8,7 +8,7 @@ import { namesOfDatabases } from "../checks/databases.ts";
 import { checkFailures } from "../checks/failures.ts";
 import type { Finding } from "../checks/finding.ts";
 import { checkReferences } from "../checks/references.ts";
-import { inheritedNames } from "../checks/requests.ts";
+import { reservedNames } from "../checks/requests.ts";
 import { withDatabaseMachines } from "../databases/machines.ts";
 import { withDependentDefaults } from "../defaults/dependent-defaults.ts";
 import { withOmittedKeys } from "../defaults/omitted-keys.ts";
@@ -51,7 +51,7 @@ export function checkTree(
   const clock = clockOf(written);
   const tree = withWholeRun(withClearTimes(withUsualSpellings(written), clock), clock);
   const file = plainValue(tree);
-  const reserved = [...inheritedNames(file), ...namesOfDatabases(file)];
+  const reserved = [...reservedNames(file), ...namesOfDatabases(file)];
   if (reserved.length > 0) return { problems: reserved.map((finding) => findingProblem(finding, tree)) };
   const schema = schemaOf(tree);
   // zod would compile a parser for each part of the schema, which takes longer than parsing some files without them.

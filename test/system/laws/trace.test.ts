@@ -61,7 +61,7 @@ describe.each([...STEPS.entries()])("the stories of step %d, %s", (step, name) =
 
   test("end with a word that `--ended` accepts", () => {
     const words = new Set(book.stories.flatMap(({ ending, because }) => [ending, because]));
-    expect([...words].filter((word) => !endings(name).includes(word))).toEqual([]);
+    expect([...words].filter((word) => !endings(step).includes(word))).toEqual([]);
   });
 
   test("begin at a handset, end at it, and have no gap and no step back in between", () => {
