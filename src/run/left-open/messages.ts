@@ -1,192 +1,126 @@
-/** Doubts about messages. Those that a healthy queue is handling when the run ends are neither missing nor wrong. */
+/** Decides which unprocessed messages could still miss a budget, and what its metric would be at worst. */
 
-import { max, mean, sum } from "d3-array";
-import { lastPartWindow } from "../../result/derived/last-window.ts";
-import { significantCount } from "../../result/derived/significance.ts";
-import { countText } from "../../result/number-text.ts";
+import { mean } from "d3-array";
+import type { Result } from "../../result/result.ts";
 import { isBuiltIn, queuesByName } from "../../scenario/parts/queues.ts";
-import type { Budget } from "../../scenario/scenario.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { withMore } from "../../stats/log-bins.ts";
-import type { ObservedRun } from "../observe/observed.ts";
-import { stoppedBooks, unwrittenIn } from "../observe/stopped-queues.ts";
 import { limitedQueue } from "../queues-behind.ts";
 import { reachesEnd, type Source, withBadSamples, withLevel, withSlices } from "./doubt.ts";
+import { REASONS } from "./message-reasons.ts";
+import { queueAtEnd } from "./queue-at-end.ts";
 
 /** Maximum number of windows at the end of a run that show how fast consumers are. */
 const RECENT = 6;
-/** A queue has stopped if this many of its newest simulated messages in a row never arrived. */
-const STOPPED_MIN = 10;
 
-/** The queue of a budget when the run ends. Of the messages that have not arrived, `missing` are overdue and `waiting` are not. */
-function queueOf(budget: Budget, { world, result }: ObservedRun) {
-  const name = budget.figure === "ledgerError" ? "wallet" : limitedQueue(budget);
-  const { owed = 0, written = 0, missing = 0, rightAgainAtMs = 0 } = result.books?.[name] ?? {};
-  const series = result.series.parts.queues?.[name] ?? {};
-  const books = world.idcs
-    .flatMap(({ cells }) => cells.flatMap((cell) => cell.books))
-    .filter((book) => book.name === name);
-  const { k } = result.scale;
-  return {
-    name,
-    series,
-    missing,
-    rightAgainAtMs,
-    // Sums are inexact if k is not a whole number.
-    waiting: k * Math.round((owed - written - missing) / k),
-    books,
-    centres: books.map(({ centre }) => centre),
-    isFedToEnd: (series.publishedRps?.[lastPartWindow(result)] ?? 0) > 0,
-  };
-}
-
-/** A queue without the messages of its permanently stopped sets, which count in the value of a share or a quantile already. */
-function runningQueueOf(budget: Budget, run: ObservedRun) {
-  const { name, waiting, missing } = queueOf(budget, run);
-  const { k } = run.result.scale;
-  const stopped = stoppedBooks(name, run.world).map(({ centre }) => centre);
-  return {
-    name,
-    waiting: waiting - k * sum(stopped, (centre) => unwrittenIn(centre) - centre.missing),
-    missing: missing - k * sum(stopped, (centre) => centre.missing),
-  };
-}
-
-const waitingText = (count: number, queue: string, { result }: ObservedRun): string =>
-  `${countText(significantCount(count, result.scale.k))} ${queue} messages are still waiting when the run ends, and may be late: set a longer \`run.drain\` to find out`;
-
+/** At worst, every pending message is late. */
 export const waitingMessages: Source = (budget, figure, run) => {
-  const { name, waiting } = runningQueueOf(budget, run);
-  return {
-    why: waitingText(waiting, name, run),
-    about: [name],
-    worst: withBadSamples(budget, figure, () => waiting / run.result.scale.k),
-  };
+  const { name, inRunningSets } = queueAtEnd(budget, run);
+  const { k } = run.result.scale;
+  const worst = withBadSamples(budget, figure, () => inRunningSets.pending / k);
+  return { ...REASONS.waiting(name, inRunningSets.pending, k), worst };
 };
 
-/** A missing record is in the value with the length of the run, which may be within the limit. */
+/** An overdue message counts with the length of the run, which may be within the limit. At worst, every unprocessed message is beyond it. */
 export const unwrittenRecords: Source = (budget, figure, run) => {
-  const { name, waiting, missing } = runningQueueOf(budget, run);
+  const { name, inRunningSets } = queueAtEnd(budget, run);
+  const { pending, overdue } = inRunningSets;
   const { k } = run.result.scale;
-  const counted = Math.round(missing / k);
-  const written = withSlices(figure, (seen) =>
+  const overdueSamples = Math.round(overdue / k);
+  const withoutOverdue = withSlices(figure, (seen) =>
     seen.kind === "times"
-      ? { ...seen, samples: seen.samples - counted, bins: withMore(seen, figure.sliceMs, -counted) }
+      ? {
+          ...seen,
+          samples: seen.samples - overdueSamples,
+          bins: withMore(seen, figure.sliceMs, -overdueSamples),
+        }
       : seen,
   );
-  return {
-    why: `${countText(significantCount(waiting + missing, k))} ${name} messages have not arrived when the run ends`,
-    about: [name],
-    worst: withBadSamples(budget, written, () => counted + waiting / k),
-  };
+  const worst = withBadSamples(budget, withoutOverdue, () => overdueSamples + pending / k);
+  return { ...REASONS.unprocessed(name, pending + overdue, k), worst };
 };
 
-/** How old the last waiting message will be when it is done, if consumers stay as fast as they were while the oldest one waited. */
+/** How old the last waiting message will be when it is done, if consumers keep their speed. */
 export const waitingAge: Source = (budget, figure, run) => {
-  const { name, waiting, missing, series, books } = queueOf(budget, run);
-  const { oldestAgeMs = [], depth = [], creditedRps = [], doneRps = creditedRps } = series;
+  const { name, pending, overdue, depth, isAllInProgress } = queueAtEnd(budget, run);
   const isToEnd = reachesEnd(budget, figure, run);
-  const untaken = run.result.scale.k * sum(books, ({ queue }) => queue.untaken);
-  const all = waiting + (isToEnd ? Math.min(missing, Math.max(untaken, depth.at(-1) ?? 0)) : 0);
-  const isAllAtWork = books.every(({ centre, queue }) => unwrittenIn(centre) <= queue.atWork);
-  if (all <= 0 || isAllAtWork) return undefined;
-  const ageMs = oldestAgeMs.at(-1) ?? 0;
-  const oldestFromMs = run.result.series.fromMs + oldestAgeMs.length * PART_WINDOW_MS - ageMs;
+  // Overdue messages beyond the queue's depth are lost, and need no consumer.
+  const waiting = pending + (isToEnd ? Math.min(overdue, depth) : 0);
+  if (waiting <= 0 || isAllInProgress) return undefined;
+  const { ageMs, publishedAtMs, processedRps } = oldestMessage(name, run.result);
   // Messages that were published after a budget's period do not concern it.
-  if (!isToEnd && ageMs > 0 && oldestFromMs >= figure.toMs) return undefined;
+  if (!isToEnd && ageMs > 0 && publishedAtMs >= figure.toMs) return undefined;
+  const worst = withLevel(figure, () => ageMs + (1000 * waiting) / processedRps);
+  return { ...REASONS.waiting(name, waiting, run.result.scale.k), worst };
+};
+
+/** The oldest message of a queue when the run ends, and the speed of the consumers while it waited. */
+function oldestMessage(queue: string, { series }: Result) {
+  const { oldestAgeMs = [], creditedRps = [], doneRps = creditedRps } = series.parts.queues?.[queue] ?? {};
+  const ageMs = oldestAgeMs.at(-1) ?? 0;
   const windows = Math.min(RECENT, Math.floor(ageMs / PART_WINDOW_MS)) || RECENT;
-  const rate = mean(doneRps.slice(-windows), (value) => value ?? 0) ?? 0;
   return {
-    why: waitingText(all, name, run),
-    about: [name],
-    worst: withLevel(figure, () => ageMs + (1000 * all) / rate),
+    ageMs,
+    publishedAtMs: series.fromMs + oldestAgeMs.length * PART_WINDOW_MS - ageMs,
+    processedRps: mean(doneRps.slice(-windows), (value) => value ?? 0) ?? 0,
   };
-};
+}
 
-/** The run ends during an outage of a queue: its newest messages never arrived, and some are overdue. */
 export const stoppedQueue: Source = (budget, _, run) => {
-  const { name, centres, isFedToEnd } = queueOf(budget, run);
-  return isFedToEnd && centres.some(({ missing, lastOwed }) => missing > 0 && lastOwed >= STOPPED_MIN)
-    ? {
-        why: `the last ${name} messages never arrived, so a longer run may have more that are late or missing`,
-        about: [name],
-      }
-    : undefined;
+  const { name, hasOutage, hasTrafficToEnd } = queueAtEnd(budget, run);
+  return hasOutage && hasTrafficToEnd ? REASONS.outage(name) : undefined;
 };
 
-/** A consumer that is faulty, or waits for an external service, keeps its messages, however fast the others are. */
+/** A stuck consumer keeps its messages, however fast the other consumers are. */
 export const stuckAge: Source = (budget, figure, run) => {
-  const { name, books } = queueOf(budget, run);
-  const stuckMs = max(books, ({ queue }) => queue.stuckForMs) ?? 0;
-  if (stuckMs <= 0 || !reachesEnd(budget, figure, run)) return undefined;
+  const { name, stuckForMs } = queueAtEnd(budget, run);
+  if (stuckForMs <= 0 || !reachesEnd(budget, figure, run)) return undefined;
   return {
-    why: `a consumer still holds ${name} messages when the run ends: set a longer \`run.drain\` to see whether they return`,
-    about: [name],
-    ...(stuckMs < Number.POSITIVE_INFINITY && { worst: withLevel(figure, (ageMs) => ageMs + stuckMs) }),
+    ...REASONS.stuckConsumer(name),
+    ...(Number.isFinite(stuckForMs) && { worst: withLevel(figure, (ageMs) => ageMs + stuckForMs) }),
   };
 };
 
 /** The messages of a built-in queue stop ageing when they are prefetched. */
 export const prefetchedAge: Source = (budget, figure, run) => {
-  const { name } = queueOf(budget, run);
+  const name = limitedQueue(budget);
   const spec = queuesByName(run.world.params.scenario.queues).get(name);
   if (spec?.prefetch === undefined || !isBuiltIn(name, spec)) return undefined;
   const lagMs = run.result.books?.[name]?.lagMs.max ?? 0;
-  return {
-    why: `the age of ${name} messages does not count the time after a consumer has prefetched them, and some took longer than allowed: use a budget on \`bookLag\` instead`,
-    about: [name],
-    worst: withLevel(figure, (ageMs) => Math.max(ageMs, lagMs)),
-  };
+  return { ...REASONS.prefetched(name), worst: withLevel(figure, (ageMs) => Math.max(ageMs, lagMs)) };
 };
 
-/** The run ends while some messages cannot pass: their partition waits for a frozen consumer, or no broker confirms them. */
 export const blockedQueue: Source = (budget, figure, run) => {
-  const { name, books } = queueOf(budget, run);
   if (!reachesEnd(budget, figure, run)) return undefined;
-  if (books.some(({ queue }) => queue.blocksPartition))
-    return {
-      why: `a partition of ${name} still waits for a frozen consumer when the run ends`,
-      about: [name],
-    };
-  return books.some(({ blockedUntilMs }) => blockedUntilMs > run.result.clock.toMs)
-    ? {
-        why: `publishing to ${name} still fails when the traffic ends, and the queue's metrics do not count these messages`,
-        about: [name],
-      }
-    : undefined;
+  const { name, hasBlockedPartition, isPublishingBlocked } = queueAtEnd(budget, run);
+  if (hasBlockedPartition) return REASONS.blockedPartition(name);
+  return isPublishingBlocked ? REASONS.blockedPublishing(name) : undefined;
 };
 
-/** Messages that are gone, but not yet overdue. */
+/** If a queue has lost messages, every pending message may be among them. */
 export const goneMessages: Source = (budget, figure, run) => {
-  const { name, waiting, centres } = queueOf(budget, run);
-  if (waiting <= 0 || centres.every(({ lostFromMs }) => lostFromMs.length === 0)) return undefined;
+  const { name, pending, hasLostMessages } = queueAtEnd(budget, run);
+  if (pending <= 0 || !hasLostMessages) return undefined;
   return {
-    why: `${name} messages were lost, but are not yet overdue when the run ends: set a longer \`run.drain\` to see whether they are repaired`,
-    about: [name],
-    ...(figure.unit === "count" && { worst: withLevel(figure, (count) => count + waiting) }),
+    ...REASONS.lost(name),
+    ...(figure.unit === "count" && { worst: withLevel(figure, (count) => count + pending) }),
   };
 };
 
 export const neverRight: Source = (budget, _, run) => {
-  const { name, rightAgainAtMs } = queueOf(budget, run);
-  return rightAgainAtMs === null
-    ? { why: `records of ${name} are still wrong when the run ends`, about: [name] }
-    : undefined;
+  const { name, caughtUpAtMs } = queueAtEnd(budget, run);
+  return caughtUpAtMs === null ? REASONS.wrongRecords(name) : undefined;
 };
 
 /** With new messages, a queue takes longer to catch up. */
 export const caughtUpWithoutTraffic: Source = (budget, _, run) => {
-  const { name, rightAgainAtMs, isFedToEnd } = queueOf(budget, run);
-  return isFedToEnd && (rightAgainAtMs ?? 0) > run.result.clock.toMs
-    ? {
-        why: `${name} caught up only after the traffic had ended, so a later \`run.to\` may show a longer time`,
-        about: [name],
-      }
-    : undefined;
+  const { name, caughtUpAtMs, hasTrafficToEnd } = queueAtEnd(budget, run);
+  const isInDrain = (caughtUpAtMs ?? 0) > run.result.clock.toMs;
+  return hasTrafficToEnd && isInDrain ? REASONS.caughtUpInDrain(name) : undefined;
 };
 
 /** Money whose message is gone, and that a repair has yet to find. Money that waits in a queue is late, not missing. */
 export const uncreditedMoney: Source = (_, figure, { result }) => ({
-  why: "the messages of some payments were lost, and are not repaired when the run ends: set a longer `run.drain` to see whether they will be",
+  ...REASONS.lostPayments(),
   worst: withLevel(figure, (fen) => fen + (result.money.unrepairedFen ?? 0)),
 });
