@@ -1,11 +1,13 @@
 /** Doubts about requests that wait for `confirms`. Their wait is computed in advance, from the path to the brokers. */
 
 import { max, sum } from "d3-array";
+import { withoutPlace } from "../../result/component-id.ts";
 import { significantCount } from "../../result/derived/significance.ts";
 import { countText } from "../../result/number-text.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { isKeptWell } from "../budgets.ts";
 import type { ObservedRun } from "../observe/observed.ts";
+import { queuesBehind } from "../queues-behind.ts";
 import { type Source, withBadSamples, withErrors } from "./doubt.ts";
 
 /** Below this share of a queue's messages, it is enough to count each as a bad request. */
@@ -43,18 +45,30 @@ export const unfeltWaits: Source = (budget, figure, { world, result }) => {
 };
 
 /** Loss adds its mean delay to every confirmation. Really a few are much later, which a quantile may show. */
-export const unfeltLosses: Source = (budget, figure, { world }) => {
-  const { scenario, lineTroubles } = world.params;
-  const losses = [
-    ...scenario.lines.map(({ loss }) => loss),
-    ...lineTroubles.map(({ impairment }) => impairment?.extraLoss ?? 0),
-  ];
-  // A line that loses everything is cut, which requests do feel.
-  const loss = max(losses, (share) => (share < 1 ? share : 0)) ?? 0;
-  const count = sum(booksOf(world), ({ overLines }) => overLines) * (1 - (1 - loss) ** 2);
+export const unfeltLosses: Source = (budget, figure, run) => {
+  const awaited = queuesBehind(budget, run).map(({ name }) => name);
+  const crossings = sum(booksOf(run.world), ({ name, overLines }) =>
+    awaited.includes(name) ? overLines : 0,
+  );
+  const count = crossings * (1 - (1 - worstLossOfMessages(run)) ** 2);
   if (count === 0) return undefined;
   return {
     why: "requests wait for `confirms` from another region, and the simulation adds only the mean delay of packet loss to these waits, not its rare long delays",
     worst: withBadSamples(budget, figure, () => Math.round(count)),
   };
 };
+
+/** The highest packet loss of the lines that carried messages, or any traffic between two other regions. */
+function worstLossOfMessages({ world, result }: ObservedRun): number {
+  const { scenario, lineTroubles } = world.params;
+  const used = Object.entries(result.series.parts.lines ?? {}).flatMap(
+    ([direction, { bytesPerS = [], messagesBytesPerS = bytesPerS, transitBytesPerS = [] }]) =>
+      [...messagesBytesPerS, ...transitBytesPerS].some(Boolean) ? withoutPlace(direction) : [],
+  );
+  const losses = [
+    ...scenario.lines.map(({ id, loss }) => ({ line: id, loss })),
+    ...lineTroubles.map(({ line, impairment }) => ({ line, loss: impairment?.extraLoss ?? 0 })),
+  ];
+  // A line that loses everything is cut, which requests do feel.
+  return max(losses, ({ line, loss }) => (used.includes(line) && loss < 1 ? loss : 0)) ?? 0;
+}
