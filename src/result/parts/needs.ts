@@ -273,22 +273,26 @@ export const defaultLimits = (result: Result): Sentence =>
     " ",
   );
 
+/** A default that decides a budget has a line of its own. */
+const isDeciding = ({ goals = [] }: Result, key: string): boolean =>
+  goals.some(({ defaults }) => !defaults?.isLimited && defaults?.keys.some((one) => one.key === key));
+
 /** "The timeout of 1 s for calls to databases is a default (network.callTimeout)." */
 function defaultTimeout(result: Result): Sentence {
   const key = "network.callTimeout";
   const silent = scenarioValue(result, "silent");
   const isDefault = Array.isArray(silent) && silent.includes(key);
-  if (!isDefault || sumAt(result, "totals", "*", "failed", "call").value === 0) return [];
+  if (!isDefault || isDeciding(result, key) || sumAt(result, "totals", "*", "failed", "call").value === 0)
+    return [];
   const timeout = sumAt(result, "scenario", "resolved", "network", "callTimeout");
   return msg`The timeout of ${withText(timeout, (ms) => durationText(ms))} for calls to databases is a default (${{ name: key }}).`;
 }
 
-/** "A server refuses further calls when 100 are waiting. This limit is a default (services.web.queue)", if calls were refused. A deciding default has its own line. */
+/** "A server refuses further calls when 100 are waiting. This limit is a default (services.web.queue)", if calls were refused. */
 function defaultQueues(result: Result): Sentence {
-  const { needs = [], goals = [] } = result;
-  const deciding = goals.flatMap(({ defaults }) => (defaults?.isLimited ? [] : (defaults?.keys ?? [])));
+  const { needs = [] } = result;
   const queues = needs
-    .filter(({ key }) => /^services\..+\.queue$/.test(key) && !deciding.some((one) => one.key === key))
+    .filter(({ key }) => /^services\..+\.queue$/.test(key) && !isDeciding(result, key))
     .slice(0, NEEDS_MAX);
   const [first] = queues;
   if (first === undefined) return [];

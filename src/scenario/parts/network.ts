@@ -59,11 +59,14 @@ export const networkSchema = z
     }).prefault("0.75ms"),
     callTimeout: positive(
       duration,
-      role(
-        "wait",
-        assumed(
-          "How long a caller waits for the response of a set. Calls between `services` have `services.NAME.calls.NAME.timeout` instead",
-          "no source",
+      lifted(
+        "1h",
+        role(
+          "wait",
+          assumed(
+            "How long a caller waits for the response of a set. Calls between `services` have `services.NAME.calls.NAME.timeout` instead",
+            "no source",
+          ),
         ),
       ),
     ).prefault("1s"),

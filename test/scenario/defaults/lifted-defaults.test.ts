@@ -25,7 +25,7 @@ const NOT_LIFTED = {
   "is a timeout or a retry: other values move errors elsewhere, and without a timeout any overload is answered in the end": `
     client.timeout.* client.retries client.retryPause client.busyPause client.jitter client.retryWhenBusy requests.*.retries
     requests.*.retryPause requests.*.backOff partners.*.timeout services.*.calls.*.retries services.*.calls.*.cancel bank.timeout bank.retries
-    network.callTimeout network.callRetries network.showRetries network.resend sets.createTries sets.grab.retries sets.storage.lockWait
+    network.callRetries network.showRetries network.resend sets.createTries sets.grab.retries sets.storage.lockWait
     queues.*.retries queues.*.retryPause queues.*.retryPauseMax queues.*.backOff queues.*.brokers.publishTimeout`,
   "tunes a protection, which has no value that is harmless for every system": `
     **.overload.** priorities.* ladder.** client.retryBudget.* client.deadlines.* network.breakers.* services.*.calls.*.breaker.*

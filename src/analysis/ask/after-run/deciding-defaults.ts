@@ -32,8 +32,8 @@ export function withDefaultsIn<Budget extends { readonly id: string }>(
 }
 
 /**
- * Finds the defaults without which missed budgets are met, by budget id. One run lifts all defaults; only the budgets that it meets take further
- * runs. Lifting a limit can also make things worse, so a budget without an entry may still depend on a default.
+ * Finds the defaults without which missed budgets are met, by budget id. One or two runs lift all defaults; only the budgets that they meet
+ * take further runs. Lifting a limit can also make things worse, so a budget without an entry may still depend on a default.
  *
  * @param events number of events of one run without changes
  */
@@ -45,8 +45,14 @@ export async function decidingDefaults(
   const { defaults = [] } = setup;
   const runs = new LiftedRuns(setup, events);
   const found = new Map<string, DecidingDefaults>();
-  for (const budget of defaults.length === 0 ? [] : missed) {
-    const deciding = await narrowDown(defaults, (lifted) => runs.metricIfMet(budget, lifted));
+  // The timeout also protects callers from a set that hangs, so lifting it at once could hide the other defaults.
+  const limits = defaults.filter(({ key }) => key !== "network.callTimeout");
+  for (const budget of missed) {
+    const searchIn = (candidates: readonly LiftedDefault[]) =>
+      candidates.length === 0
+        ? undefined
+        : narrowDown(candidates, (lifted) => runs.metricIfMet(budget, lifted));
+    const deciding = (await searchIn(limits)) ?? (await searchIn(defaults));
     if (deciding !== undefined) found.set(budget.id, deciding);
   }
   return found;

@@ -63,12 +63,12 @@ test("a deciding queue has the metric of a run without it, replaces its note, an
   expect([hasNote(own), hasNote(result)]).toEqual([true, false]);
 });
 
-test("the README's sale misses its budgets for another cause, which one further run shows", async () => {
+test("the README's sale misses its budgets for another cause, which two further runs show", async () => {
   const [, sale = ""] =
     /<!-- file: sale.yaml -->\n```yaml\n(.*?)```/s.exec(readFileSync("README.md", "utf8")) ?? [];
   const { own, result, runs } = await searched(sale);
   expect(own.goals?.map(({ isKept }) => isKept)).toEqual([false, false]);
-  expect([result, runs]).toEqual([own, 1]);
+  expect([result, runs]).toEqual([own, 2]);
 });
 
 const PAGE = `version: 1
@@ -114,4 +114,21 @@ test("halving finds exactly the needed defaults, whichever they are", async () =
     );
     expect(found).toEqual({ keys: needed, value: needed.length });
   }
+});
+
+test("the default timeout of calls to sets is named if waits for a row exceed it, but a written timeout is not", async () => {
+  const shop = `version: 1
+name: one lock
+defaults: neutral
+client: {retries: 0}
+run: {to: 1min}
+traffic: {cart: {background: [{rate: 2/s}, {from: 10s, to: 12s, rate: 15/s}]}}
+requests: {cart: {does: [call: web]}}
+services: {web: {servers: 4, threads: 16, does: [take: tickets]}}
+items: {tickets: {count: 1, stock: 20000, hold: 30min, turn: {constant: 170ms}}}
+budgets: [{id: up, figure: availability, min: 99%}]
+`;
+  expect(keysByBudget((await searched(shop)).result)).toEqual({ up: ["network.callTimeout"] });
+  expect(keysByBudget((await searched(`${shop}network: {callTimeout: 1s}`)).result)).toEqual({});
+  expect((await searched(`${shop}network: {callTimeout: 50s}`)).own.goals?.[0]?.isKept).toBe(true);
 });
