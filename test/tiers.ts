@@ -208,6 +208,7 @@ const SLOW = [
   "run/observe/recovery",
   "run/recovery/recovery-watch",
   "run/settling/backlog-growth",
+  "run/settling/backlog-trend",
   "run/settling/hidden-trends",
   "run/settling/longer-runs",
   "run/settling/still-waiting",

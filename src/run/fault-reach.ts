@@ -11,7 +11,7 @@ const SHARED_FAMILIES = ["carriers", "clusters", "lines"];
 /** Requests have piled up if they amount to the traffic of this time, and to this number of simulated requests. */
 const BACKLOG_MIN = { ms: 1000, count: 10 };
 
-type Period = { readonly atMs: number; readonly untilMs?: number | null };
+type Period = { readonly atMs: number; readonly untilMs?: number | null | undefined };
 type ReachTest = (incident: Pick<Incident, "kind" | "part"> & Period, measured: Measured) => boolean;
 
 /** Returns whether a fault of a run can have changed a metric. The impact of a fault and the rows of a missed budget both follow this rule. */

@@ -120,7 +120,7 @@ export const figureSchema = z.strictObject({
   waits: z
     .array(
       z.strictObject({
-        /** What waits, in words, and the name of its request type or queue. */
+        /** What waits, in words, and the name of its request type or component. */
         of: z.string(),
         name: z.string().optional(),
         grownMs: z.number(),

@@ -12,10 +12,10 @@ const HARMLESS: readonly Result["timeline"][number]["kind"][] = ["phase", "detec
 /** Traffic that differs by less than this share has not changed. */
 const RATE_TOLERANCE = 0.02;
 /** Minimum length of a steady period, as a share of the run. Shortly after a change, waits may grow only temporarily. */
-const STEADY_MIN = 0.25;
+export const STEADY_MIN = 0.25;
 
 /** A period in which nothing changes for some requests, except that their traffic may repeat. */
-interface SteadySpan extends Span {
+export interface SteadySpan extends Span {
   /** The time after which traffic repeats; undefined if it is constant. The period has a whole number of repetitions. */
   readonly repeatsMs?: number;
 }
@@ -27,22 +27,12 @@ interface SteadySpan extends Span {
  */
 export function steadySpan(
   { params }: WorldSnapshot,
-  { timeline }: Result,
+  { timeline }: Pick<Result, "timeline">,
   met: ReadonlySet<string>,
   step = -1,
 ): SteadySpan {
-  const { fromMs, toMs, scenario } = params;
-  const isMet = (part: string) => {
-    const names = splitCall(part).flatMap(nameAndQualifiers);
-    const ownNames = names.filter((name) => isOwnPart(scenario, name));
-    return ownNames.length === 0 || ownNames.some((name) => met.has(name));
-  };
-  const happened = timeline
-    .filter(({ kind, part, atMs }) => atMs < toMs && !HARMLESS.includes(kind) && isMet(part))
-    // A reaction that ends during the drain would have lasted under traffic. A fault or action ends at its planned time.
-    .map(({ kind, atMs, untilMs }) =>
-      untilMs != null && (untilMs < toMs || kind === "fault" || kind === "action") ? untilMs : atMs,
-    );
+  const { fromMs, toMs } = params;
+  const happened = changesOf({ params }, { timeline }, met).map((event) => settledAtMs(event, toMs));
   const curves = curvesOf(params);
   const allRps = sum(curves, (curve) => curve.rateRps(toMs - 1));
   const changed = trafficSteadySince({ params }, step);
@@ -56,6 +46,27 @@ export function steadySpan(
     ? { fromMs: toMs, toMs }
     : { fromMs: toMs - whole * repeatsMs, toMs, repeatsMs };
 }
+
+/** The events under traffic that may change a capacity or a load, without those of named components that are not in `met`. */
+export function changesOf(
+  { params: { scenario, toMs } }: Pick<WorldSnapshot, "params">,
+  { timeline }: Pick<Result, "timeline">,
+  met: ReadonlySet<string>,
+): Result["timeline"] {
+  const isMet = (part: string) => {
+    const names = splitCall(part).flatMap(nameAndQualifiers);
+    const ownNames = names.filter((name) => isOwnPart(scenario, name));
+    return ownNames.length === 0 || ownNames.some((name) => met.has(name));
+  };
+  return timeline.filter(({ kind, part, atMs }) => atMs < toMs && !HARMLESS.includes(kind) && isMet(part));
+}
+
+/** When an event last changes something. A reaction that ends during the drain would have lasted under traffic, unlike a fault or an action. */
+export const settledAtMs = (
+  { kind, atMs, untilMs }: Result["timeline"][number],
+  trafficEndMs: number,
+): number =>
+  untilMs != null && (untilMs < trafficEndMs || kind === "fault" || kind === "action") ? untilMs : atMs;
 
 /** The time since the last change of traffic, whatever happened to the parts; undefined if that time is short. */
 export function steadyTrafficSpan({ params }: Pick<WorldSnapshot, "params">): Span | undefined {
@@ -98,5 +109,6 @@ function isRush(
   const last = phases.filter((phase) => phase.fromMs < toMs && phase.toMs >= toMs);
   return last.some((phase) => phase.toMs < scenario.run.to || sinceMs > (fromMs + toMs) / 2);
 }
-const isOwnPart = ({ services = {}, partners = {}, queues }: Scenario, name: string): boolean =>
+
+export const isOwnPart = ({ services = {}, partners = {}, queues }: Scenario, name: string): boolean =>
   [services, partners, queues].some((parts) => Object.hasOwn(parts, name));

@@ -25,7 +25,7 @@ import type { SetCell } from "../../sets/set-cell.ts";
 import { totalsOfLanes } from "../access-lanes.ts";
 import type { IdcDistrict } from "../idc-district.ts";
 import { RegionEdge } from "../region-edge.ts";
-import { watchServices } from "../services.ts";
+import { BACKLOGS, watchServices } from "../services.ts";
 import { type Load, loadOf, partnerLoad } from "./loads.ts";
 
 /** Utilisation of a part without a limit. Programs that read the series expect its column. */
@@ -282,6 +282,7 @@ function watchSet(series: PartSeries, cell: SetCell, idc: IdcDistrict, { k, scen
   const [cache] = caches;
   const record = new PartRecorder(series, "sets", name, k);
   record.rate("commitsRps", () => commits.arrived);
+  series.watch(BACKLOGS, name, "commitsMs", () => commits.backlogMs(now()));
   record.rate("createsRps", () => cell.created);
   record.rate("readsRps", () => (cache === undefined ? 0 : cache.hits + cache.misses));
   record.rate("databaseReadsRps", () => reads.fetches);

@@ -1,0 +1,150 @@
+/** Lists the backlogs that a budget depends on: the messages of a queue, the writes that a replica has yet to apply, and a set's commits. */
+import { max, range, sum } from "d3-array";
+import { BACKLOGS } from "../../model/assembly/services.ts";
+import { isMemberNamed, memberId, withoutMemberName } from "../../result/component-id.ts";
+import type { Figure } from "../../result/figures/figure.ts";
+import { countsRequests } from "../../scenario/budgets/counts-requests.ts";
+import { firstRoles, instancesOf } from "../../scenario/databases/instances.ts";
+import { queuesByName } from "../../scenario/parts/queues.ts";
+import type { Budget, Scenario } from "../../scenario/scenario.ts";
+import { serviceOf } from "../../scenario/services/work.ts";
+import { coversPart } from "../left-open/doubt.ts";
+import { askedParts } from "../observe/observe.ts";
+import type { ObservedRun } from "../observe/observed.ts";
+import { partsBehind, SETS } from "../parts-behind.ts";
+import { limitedQueue } from "../queues-behind.ts";
+import { isDraining } from "./draining.ts";
+
+/** One value for each time window of the run. */
+type Series = readonly (number | null)[];
+
+/** Work that waits without a limit on its amount. */
+export interface Backlog {
+  readonly kind: "queue" | "replica" | "commits";
+  /** The queue, the replica or the set. */
+  readonly id: string;
+  /** The queue, database or set that has the backlog, followed by the service that works it off, if any. */
+  readonly components: readonly [string, ...string[]];
+  /** Age of the oldest work: at the end of each window if that is recorded, and the highest in each window. */
+  readonly agesMs: Series;
+  readonly peakAgesMs: Series;
+  readonly arrivalsRps: Series;
+  /** If more than ages is recorded: whether the work is under control in a range of windows, although its age grew by a share of the time. */
+  readonly isUnderControl?: (fromWindow: number, toWindow: number, growth: number) => boolean;
+}
+
+/** Consumers that stay below this utilisation have spare capacity. */
+const UTILISATION_BUSY = 0.8;
+/** A queue is blocked if its age grows by this share of the time, and its consumers process less than this share of the messages. */
+const BLOCKED = { growth: 0.5, processed: 0.8 };
+
+export const backlogsBehind = (budget: Budget, figure: Figure, run: ObservedRun): Backlog[] => [
+  ...queueBacklogs(limitedQueue(budget), run),
+  ...replicaBacklogs(budget, figure, run),
+  ...commitBacklogs(budget, run),
+];
+
+/** The instances of a queue in all sets are one backlog, whose age is that of the oldest message. */
+function queueBacklogs(queue: string, { world, result }: ObservedRun): Backlog[] {
+  const instances = Object.entries(result.series.parts.queues ?? {}).flatMap(([id, metrics]) =>
+    isMemberNamed(id, queue) ? [metrics] : [],
+  );
+  if (instances.length === 0) return [];
+  const { calls, order, readBy } = queuesByName(world.params.scenario.queues).get(queue) ?? {};
+  const combined = (combine: (values: number[]) => number | undefined, ...names: string[]) => {
+    const all = instances.flatMap((metrics) => names.map((name) => metrics[name] ?? []));
+    return range(max(all, ({ length }) => length) ?? 0).map(
+      (i) => combine(all.map((series) => series[i] ?? 0)) ?? 0,
+    );
+  };
+  const arrivalsRps = combined(sum, "publishedRps");
+  const isUnderControl = (fromWindow: number, toWindow: number, growth: number) => {
+    const inRange = (values: Series = []) => values.slice(fromWindow, toWindow).map(Number);
+    const processed = sum(inRange(combined(sum, "doneRps", "creditedRps")));
+    const isBlocked = growth >= BLOCKED.growth && processed < BLOCKED.processed * sum(inRange(arrivalsRps));
+    // An idle consumer cannot help if messages wait for each other, or for the owner of their partition.
+    const canAnyConsumerHelp = order !== "user" && readBy !== "owner";
+    const hasIdleConsumers = inRange(combined(max, "utilisation")).every((share) => share < UTILISATION_BUSY);
+    // If consumers keep up, the age varies only because the oldest message may be waiting for a retry.
+    return (
+      (canAnyConsumerHelp && hasIdleConsumers && !isBlocked) ||
+      instances.every(({ depth, oldestAgeMs }) =>
+        isDraining({ depths: inRange(depth), ages: inRange(oldestAgeMs) }),
+      )
+    );
+  };
+  return [
+    {
+      kind: "queue",
+      id: queue,
+      components: calls === undefined ? [queue] : [queue, serviceOf(calls)],
+      agesMs: combined(max, "oldestAgeMs"),
+      peakAgesMs: combined(max, "oldestAgeMs", "peakAgeMs"),
+      arrivalsRps,
+      isUnderControl,
+    },
+  ];
+}
+
+/** Each replica is a backlog of its own, so that a delayed replica hides no other. */
+function replicaBacklogs(budget: Budget, figure: Figure, run: ObservedRun): Backlog[] {
+  const { replicas = {}, databases, sets } = run.result.series.parts;
+  return Object.entries(replicas).flatMap(([id, { lagMaxMs = [], lagMs = lagMaxMs }]): Backlog[] => {
+    const owner = withoutMemberName(id);
+    if (
+      !hasLimitedReplication(owner, run.world.params.scenario) ||
+      !dependsOnReplica(budget, figure, id, run)
+    )
+      return [];
+    const arrivalsRps = sets?.[owner]?.commitsRps ?? databases?.[owner]?.writesRps ?? [];
+    return [{ kind: "replica", id, components: [owner], agesMs: lagMs, peakAgesMs: lagMaxMs, arrivalsRps }];
+  });
+}
+
+/** Only `applyRate` and lines limit the throughput of replication. Any other lag is a delay, which does not add up. */
+function hasLimitedReplication(owner: string, { databases, sets, lines }: Scenario): boolean {
+  const database = databases?.[owner];
+  return database === undefined
+    ? (sets.storage.applyRate ?? sets.storage.regions) !== undefined
+    : lines.length > 0 || database.replicas.some(({ applyRate }) => applyRate !== undefined);
+}
+
+function dependsOnReplica(budget: Budget, figure: Figure, replica: string, run: ObservedRun): boolean {
+  const owner = withoutMemberName(replica);
+  switch (budget.figure) {
+    case "lag":
+      return (
+        askedParts(budget, run.world.params.scenario).includes(owner) &&
+        coversPart(figure, owner) &&
+        !budget.except?.includes(replica)
+      );
+    case "staleReads":
+      return (budget.of ?? owner) === owner && servesStaleReads(replica, run);
+    case "staleAge":
+      return servesStaleReads(replica, run);
+    default:
+      return false;
+  }
+}
+
+function servesStaleReads(replica: string, { world, result }: ObservedRun): boolean {
+  const { scenario } = world.params;
+  const owner = withoutMemberName(replica);
+  const database = scenario.databases?.[owner];
+  const { staleReads } = result.databases?.[owner] ?? result.staleness;
+  if (database === undefined) return staleReads > 0;
+  const instance = instancesOf(scenario, database).findIndex(({ name }) => memberId(owner, name) === replica);
+  return staleReads > 0 && firstRoles(database)[instance]?.reads !== false;
+}
+
+function commitBacklogs(budget: Budget, { world, result }: ObservedRun): Backlog[] {
+  if (!("step" in budget || countsRequests(budget))) return [];
+  const parts = partsBehind(budget, world.params.scenario);
+  if (parts !== "all" && !parts.has(SETS)) return [];
+  return Object.entries(result.series.parts.sets ?? {}).map(([id, { commitsRps = [] }]) => {
+    const agesMs = world.series.flatMap(
+      ({ values }) => values.get(BACKLOGS)?.get(id)?.get("commitsMs") ?? [],
+    );
+    return { kind: "commits", id, components: [id], agesMs, peakAgesMs: agesMs, arrivalsRps: commitsRps };
+  });
+}
