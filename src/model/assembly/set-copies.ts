@@ -13,6 +13,7 @@ import type { RegionEdge } from "./region-edge.ts";
 const M_REPLICA = 0;
 const M_VERSION = 1;
 const M_TIME = 2;
+const M_IS_REGION_AWAITED = 3;
 
 /** Connects the sets that have replicas in other regions to the lines. */
 export function streamCopiesOfSets(
@@ -60,7 +61,8 @@ export function streamCopiesOfSets(
       const set = inbox.arg[slot];
       const replica = inbox.get(slot, M_REPLICA);
       const stream = copyStreams[sets[set].regions[replica]];
-      stream.add(set, replica, inbox.get(slot, M_VERSION), inbox.get(slot, M_TIME));
+      const isRegionAwaited = inbox.get(slot, M_IS_REGION_AWAITED) === 1;
+      stream.add(set, replica, inbox.get(slot, M_VERSION), inbox.get(slot, M_TIME), isRegionAwaited);
     };
     return federation.onMessage(from, add, "copy for another region");
   });
@@ -70,9 +72,19 @@ export function streamCopiesOfSets(
     group.useLines({
       regions,
       callersRegion: () => door.region,
-      send: (from, replica, version, writtenMs, commitMs) => {
+      send: (from, replica, version, writtenMs, commitMs, isRegionAwaited) => {
         const atMs = Math.max(sim.now, writtenMs) + mailMs(district, from);
-        federation.send(district, from, atMs, edgeHandlers[from], set, replica, version, commitMs);
+        federation.send(
+          district,
+          from,
+          atMs,
+          edgeHandlers[from],
+          set,
+          replica,
+          version,
+          commitMs,
+          +isRegionAwaited,
+        );
       },
     });
   }

@@ -15,7 +15,8 @@ const VERSION = 2;
 const COMMIT_MS = 3;
 const SENT_MS = 4;
 const IS_HELD = 5;
-const FIELDS = 6;
+const IS_REGION_AWAITED = 6;
+const FIELDS = 7;
 
 interface CopyStreamOptions {
   sim: Simulation;
@@ -33,7 +34,7 @@ interface CopyStreamOptions {
  * group computes arrivals in advance, so it gets a report of each delay.
  *
  * A copy that a commit has counted keeps its arrival, because a real commit would have waited for it; that wait goes to `commitWaits`.
- * The exception is a wait beyond `ackTimeout`.
+ * The write's other copies to that region travel with it, and keep their arrivals, too. The exception is a wait beyond `ackTimeout`.
  */
 export class CopyStream {
   readonly commitWaits: CommitWaits;
@@ -62,8 +63,11 @@ export class CopyStream {
     });
   }
 
-  /** @param commitMs the duration of the commit, if it waits for this copy; otherwise 0 */
-  add(set: number, replica: number, version: number, commitMs: number): void {
+  /**
+   * @param commitMs the duration of the commit, if it waits for this copy; otherwise 0
+   * @param isRegionAwaited whether the commit waits for this copy, or for another copy to the same region
+   */
+  add(set: number, replica: number, version: number, commitMs: number, isRegionAwaited: boolean): void {
     const { copies } = this;
     const { sim, path, ackTimeoutMs, report } = this.options;
     // The group itself knows of a path that never works again.
@@ -75,8 +79,9 @@ export class CopyStream {
     copies[at + COMMIT_MS] = commitMs;
     copies[at + SENT_MS] = sim.now;
     copies[at + IS_HELD] = 0;
+    copies[at + IS_REGION_AWAITED] = Number(isRegionAwaited);
     this.stream.add();
-    if (this.oldest > at || (commitMs > 0 && ackTimeoutMs === undefined)) return;
+    if (this.oldest > at || (isRegionAwaited && ackTimeoutMs === undefined)) return;
     copies[at + IS_HELD] = 1;
     report(set, replica, version, NEVER);
   }
@@ -100,7 +105,8 @@ export class CopyStream {
     const { copies, oldest: at } = this;
     const { ackTimeoutMs = NEVER, report } = this.options;
     this.oldest += FIELDS;
-    const isLate = this.noteWait(at, arrivalMs) > (copies[at + COMMIT_MS] > 0 ? ackTimeoutMs : REPORTED_MS);
+    const isLate =
+      this.noteWait(at, arrivalMs) > (copies[at + IS_REGION_AWAITED] === 1 ? ackTimeoutMs : REPORTED_MS);
     if (!isLate && copies[at + IS_HELD] === 0) return;
     report(copies[at + SET], copies[at + REPLICA], copies[at + VERSION], isLate ? arrivalMs : 0);
   }

@@ -9,8 +9,18 @@ export interface CopyLines {
   /** By replica: its region. */
   readonly regions: readonly number[];
   callersRegion(): number;
-  /** @param commitMs the duration of the commit, if it waits for this copy; otherwise 0 */
-  send(from: number, replica: number, version: number, atMs: number, commitMs: number): void;
+  /**
+   * @param commitMs the duration of the commit, if it waits for this copy; otherwise 0
+   * @param isRegionAwaited whether the commit waits for this copy, or for another copy to the same region
+   */
+  send(
+    from: number,
+    replica: number,
+    version: number,
+    atMs: number,
+    commitMs: number,
+    isRegionAwaited: boolean,
+  ): void;
 }
 
 /** Puts the copies that cross regions on the lines. The primary sends them to the other replicas, and the callers send the rest. */
@@ -41,8 +51,11 @@ export class RemoteCopies {
       const from = primary < 0 || i === primary ? lines.callersRegion() : lines.regions[primary];
       if (from === lines.regions[i]) continue;
       this.sendMissed(from, i, nowMs);
-      if (log.arrivalMs[log.at(version) * count + i] !== MISSED)
-        lines.send(from, i, version, nowMs, responseMs[i] <= ackMs ? ackMs - nowMs : 0);
+      if (log.arrivalMs[log.at(version) * count + i] === MISSED) continue;
+      let isRegionAwaited = false;
+      for (let other = 0; other < count; other++)
+        isRegionAwaited ||= lines.regions[other] === lines.regions[i] && responseMs[other] <= ackMs;
+      lines.send(from, i, version, nowMs, responseMs[i] <= ackMs ? ackMs - nowMs : 0, isRegionAwaited);
     }
   }
 
@@ -54,7 +67,7 @@ export class RemoteCopies {
     for (let sent = 0; version < log.head && sent < MISSED_AT_ONCE_MAX; version++) {
       if (log.arrivalMs[log.at(version) * count + replica] !== MISSED) continue;
       if (state.catchUpArrivalMs(version, replica) > nowMs) break;
-      this.lines.send(from, replica, version, nowMs, 0);
+      this.lines.send(from, replica, version, nowMs, 0, false);
       sent++;
     }
     this.sentTo[replica] = version;

@@ -28,6 +28,25 @@ test.each([
   }
 });
 
+test("copies to one region share their fate when the line is cut", async () => {
+  const lagMs = async (write: number) => {
+    const { values } = await measured(
+      ONE_SET,
+      [LAG],
+      "run.to=12s",
+      "regions=[{id: eu, users: 50%, campuses: [a, b]}, {id: us, users: 50%, campuses: [c, d]}]",
+      "lines=[{id: main, between: [eu, us], bandwidth: 100Mbps, delay: 15ms}]",
+      "traffic.order.background=[{from: 1s, to: 3s, rate: 2000/s}]",
+      `sets={count: 2, storage: {write: ${write}, placement: [0, 0, 1], regions: [0, 1, 1], asyncLag: 0ms}}`,
+      "sets.storage.failover.detection=30s",
+      faults("kind: cutLine, line: main, at: 2s, for: 4s"),
+    );
+    return values[0];
+  };
+  expect(await lagMs(2)).toBeLessThan(100);
+  expect(await lagMs(1)).toBeGreaterThan(3900);
+});
+
 test.each([
   ["a failover", [crash(0, "at: 20s")]],
   ["a primary that returns as the detection ends", [crash(0, "at: 20s, for: 3s")]],
