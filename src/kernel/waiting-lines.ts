@@ -33,6 +33,11 @@ export class WaitingLines {
     return line < this.lengths.length ? this.ends[(line << 1) + 1] : -1;
   }
 
+  /** The member behind another one in its line; `NOBODY` behind the last. */
+  behind(member: number): number {
+    return this.links[member << 1];
+  }
+
   join(line: number, member: number): void {
     if (line >= this.lengths.length) this.addLines(line);
     if (member << 1 >= this.links.length) this.links = enlarge(this.links, member << 2);

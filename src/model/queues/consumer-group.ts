@@ -19,6 +19,8 @@ export class Consumer {
   /** Whether it gets messages, and whether it waits for its turn to get the next ones. */
   isMember = false;
   isInTurn = false;
+  /** Whether it has begun a batch, which no further message can join. */
+  isInBatch = false;
   /** Whether it has begun with its first message, and whether that work has ended while it was frozen. */
   isWorking = false;
   hasResult = false;

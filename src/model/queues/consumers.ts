@@ -3,6 +3,7 @@ import type { Brokers } from "./brokers.ts";
 import type { MessageAges } from "./message-ages.ts";
 import type { MessageAttempts } from "./message-attempts.ts";
 import type { MessageRing } from "./message-ring.ts";
+import type { OrderLocks } from "./order-locks.ts";
 import type { Partitions } from "./partitions.ts";
 import type { QueueCounts } from "./queue-counts.ts";
 import type { MessageQueueOptions } from "./queue-options.ts";
@@ -29,8 +30,8 @@ export interface Consumers {
   readonly heldPeak: number;
   /** When a reader can take messages: nowMs or later [ms]; Infinity if it will ask for them itself. */
   freeMs(reader: number, nowMs: number): number;
-  /** Gives a reader the next batch of a partition. */
-  take(reader: number, partition: number, nowMs: number): void;
+  /** Gives a reader a batch that begins in a partition. Returns the partition in which that batch ends. */
+  take(reader: number, partition: number, nowMs: number): number;
   /** Sets the number of real consumers, including those that stand by. */
   resize(consumers: number, nowMs: number): void;
   /** All consumers shut down after their current batches. */
@@ -58,6 +59,8 @@ export interface QueueParts {
   readonly brokers: Brokers | undefined;
   readonly ages: MessageAges;
   readonly attempts: MessageAttempts;
+  /** Only if messages stay in order. */
+  readonly locks: OrderLocks | undefined;
   /** Returns a message to the front of its partition, without offering it to consumers yet. */
   putBack(id: MessageId): void;
   /** Called after messages have left their lists, or were finished. */

@@ -10,6 +10,9 @@ export class Delivery {
   messageId: MessageId = 0;
   partition = 0;
   consumer = 0;
+  /** If messages stay in order: its lock, and whether it must not overtake the consumer's previous delivery. */
+  lock = 0;
+  followsInOrder = false;
   /** Whether the broker waits for the acknowledgement, and until when [ms]. */
   isAwaited = false;
   dueMs = -0;
@@ -18,7 +21,7 @@ export class Delivery {
   isAbandoned = false;
   /** Whether its broker has crashed since it gave the message out. */
   isForgotten = false;
-  /** Whether it is the first and the last of its batch. */
+  /** Whether it is the first of a batch that is processed as a whole, and whether it is the last of any batch. */
   isFirst = false;
   isLast = false;
   /** When the broker has given it out, when the consumer has fetched it, and when its work begins and ends [ms]. */
@@ -37,29 +40,24 @@ export class Deliveries {
   readonly all: Delivery[] = [];
   private readonly idle: number[] = [];
   private readonly parts: QueueParts;
-  /** By partition whose messages stay in order: deliveries that the broker waits for, and when a failed message is tried again [ms]. */
-  private readonly awaited: Int32Array;
-  private readonly retryMs: Float64Array;
   private readonly dueHandler: number;
 
   constructor(parts: QueueParts) {
-    const { simulation, name, partitions } = parts.options;
+    const { simulation, name } = parts.options;
     this.parts = parts;
-    this.awaited = new Int32Array(partitions);
-    this.retryMs = new Float64Array(partitions);
     this.dueHandler = simulation.register((deliveryId) => this.timeOut(deliveryId), `${name} visible again`);
   }
 
-  /** Delivers the next message of a partition, and returns the id of the delivery. With `isAtWork`, the message stops ageing. */
-  open(partition: number, consumer: number, isAtWork: boolean): DeliveryId {
-    const { options, ring, partitions, ages } = this.parts;
+  /** Delivers a waiting message, and returns the id of the delivery. With `isAtWork`, the message stops ageing. */
+  open(messageId: MessageId, consumer: number, isAtWork: boolean): DeliveryId {
+    const { options, ring, locks, ages } = this.parts;
     const { simulation, visibilityTimeout, fetch = 0 } = options;
     const deliveryId = this.idle.pop() ?? this.all.push(new Delivery()) - 1;
     const delivery = this.all[deliveryId];
-    const messageId = ring.dequeue(partition);
+    ring.remove(messageId);
     delivery.message = ring.message(messageId);
     delivery.messageId = messageId;
-    delivery.partition = partition;
+    delivery.partition = ring.partition(messageId);
     delivery.consumer = consumer;
     delivery.isAwaited = true;
     delivery.isWithConsumer = true;
@@ -71,7 +69,7 @@ export class Deliveries {
     if (isAtWork) ages.note(messageId, delivery.fetchedMs);
     ring.hold(messageId, isAtWork);
     if (visibilityTimeout !== undefined) simulation.post(delivery.dueMs, this.dueHandler, deliveryId);
-    if (options.ordered === true && this.awaited[partition]++ === 0) partitions.hold(partition, NEVER);
+    if (locks !== undefined) delivery.lock = locks.acquire(messageId);
     return deliveryId;
   }
 
@@ -151,11 +149,11 @@ export class Deliveries {
     return isAwaited && !this.parts.ring.isFinished(messageId);
   }
 
-  private fail({ messageId, partition }: Delivery, pauseMs: number): void {
-    const { options, ring, attempts } = this.parts;
+  private fail({ messageId, lock }: Delivery, pauseMs: number): void {
+    const { options, ring, attempts, locks } = this.parts;
     const retryMs = attempts.fail(messageId, options.simulation.now, pauseMs);
-    if (options.ordered !== true || ring.isFinished(messageId)) return;
-    this.retryMs[partition] = retryMs;
+    if (locks === undefined || ring.isFinished(messageId)) return;
+    locks.extend(lock, retryMs);
     this.parts.putBack(messageId);
   }
 
@@ -175,14 +173,10 @@ export class Deliveries {
   }
 
   private stopWaiting(deliveryId: DeliveryId): void {
-    const { options, ring, partitions } = this.parts;
     const delivery = this.all[deliveryId];
-    const { partition } = delivery;
     if (!delivery.isAwaited) return;
     delivery.isAwaited = false;
     if (!delivery.isWithConsumer) this.idle.push(deliveryId);
-    if (options.ordered !== true || --this.awaited[partition] > 0) return;
-    partitions.hold(partition, this.retryMs[partition]);
-    if (ring.waiting[partition] > 0) partitions.pollLater(partition);
+    this.parts.locks?.release(delivery.lock);
   }
 }

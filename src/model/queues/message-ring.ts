@@ -29,8 +29,12 @@ class MessageTable extends Table {
   protected attempts = new Uint8Array(this.room);
   protected states = new Uint8Array(this.room);
   protected partitions = new Uint16Array(this.room);
-  /** The next message in the list of its partition. */
+  /** The next and the previous message in the list of its partition. */
   protected following = new Float64Array(this.room);
+  protected preceding = new Float64Array(this.room);
+  /** Only with `UserLocks`: the message's lock, and the next message with that lock. */
+  protected locks = new Int32Array(this.room);
+  protected followingOfLock = new Float64Array(this.room);
 }
 
 /**
@@ -92,6 +96,25 @@ export class MessageRing extends MessageTable {
 
   move(id: MessageId, partition: number): void {
     this.partitions[id & this.indexMask] = partition;
+  }
+
+  lock(id: MessageId): number {
+    return this.locks[id & this.indexMask];
+  }
+
+  /** @param previous the last message so far with that lock, or NO_MESSAGE */
+  joinLock(id: MessageId, lock: number, previous: MessageId): void {
+    this.locks[id & this.indexMask] = lock;
+    this.followingOfLock[id & this.indexMask] = NO_MESSAGE;
+    if (previous !== NO_MESSAGE) this.followingOfLock[previous & this.indexMask] = id;
+  }
+
+  /** The next unfinished message with the same lock, or NO_MESSAGE. */
+  nextOfLock(id: MessageId): MessageId {
+    let next = id;
+    do next = this.followingOfLock[next & this.indexMask];
+    while (next !== NO_MESSAGE && this.isFinished(next));
+    return next;
   }
 
   tries(id: MessageId): number {
@@ -188,61 +211,55 @@ export class MessageRing extends MessageTable {
     while (this.first < this.next && this.has(this.first, FINISHED)) this.first++;
   }
 
-  /** Appends a message to its partition's list. Returns whether the list was empty. */
-  enqueue(id: MessageId): boolean {
-    const partition = this.partition(id);
-    const last = this.tails[partition];
-    this.following[id & this.indexMask] = NO_MESSAGE;
-    this.tails[partition] = id;
-    this.waiting[partition] = this.waiting[partition] + 1;
-    if (last === NO_MESSAGE) this.heads[partition] = id;
-    else this.following[last & this.indexMask] = id;
-    return last === NO_MESSAGE;
+  /** Appends a message to its partition's list. */
+  enqueue(id: MessageId): void {
+    this.insert(id, this.tails[this.partition(id)], NO_MESSAGE);
   }
 
-  /** Puts a message before all others in its partition's list. Returns whether the list was empty. */
-  enqueueFirst(id: MessageId): boolean {
-    const partition = this.partition(id);
-    const first = this.heads[partition];
-    if (first === NO_MESSAGE) return this.enqueue(id);
-    this.following[id & this.indexMask] = first;
-    this.heads[partition] = id;
-    this.waiting[partition] = this.waiting[partition] + 1;
-    return false;
+  /** Puts a message before all others in its partition's list. */
+  enqueueFirst(id: MessageId): void {
+    this.insert(id, NO_MESSAGE, this.heads[this.partition(id)]);
   }
 
-  /** Puts a message before all later ones in its partition's list. Returns whether the list was empty. */
-  enqueueInOrder(id: MessageId): boolean {
-    const { following, indexMask } = this;
+  /** Puts a message before all later ones in its partition's list. The search runs from both ends, because blocked users may fill the front. */
+  enqueueInOrder(id: MessageId): void {
+    const { following, preceding, indexMask } = this;
+    let front = this.heads[this.partition(id)];
+    let back = this.tails[this.partition(id)];
+    while (front < id && id < back) {
+      front = following[front & indexMask];
+      back = preceding[back & indexMask];
+    }
+    if (front === NO_MESSAGE) this.enqueue(id);
+    else if (id < front) this.insert(id, preceding[front & indexMask], front);
+    else this.insert(id, back, following[back & indexMask]);
+  }
+
+  private insert(id: MessageId, before: MessageId, behind: MessageId): void {
     const partition = this.partition(id);
-    let before = this.heads[partition];
-    if (before === NO_MESSAGE || before > id) return this.enqueueFirst(id);
-    while (following[before & indexMask] !== NO_MESSAGE && following[before & indexMask] < id)
-      before = following[before & indexMask];
-    if (before === this.tails[partition]) return this.enqueue(id);
-    following[id & indexMask] = following[before & indexMask];
-    following[before & indexMask] = id;
+    this.link(partition, before, id);
+    this.link(partition, id, behind);
     this.waiting[partition] = this.waiting[partition] + 1;
-    return false;
+  }
+
+  /** Makes two messages neighbours. NO_MESSAGE stands for an end of the list. */
+  private link(partition: number, before: MessageId, behind: MessageId): void {
+    if (before === NO_MESSAGE) this.heads[partition] = behind;
+    else this.following[before & this.indexMask] = behind;
+    if (behind === NO_MESSAGE) this.tails[partition] = before;
+    else this.preceding[behind & this.indexMask] = before;
   }
 
   isListed(id: MessageId): boolean {
     return this.following[id & this.indexMask] !== UNLISTED;
   }
 
-  /** Takes a message out of its partition's list. The search is short for old messages, which are near the front. */
+  /** Takes a message out of its partition's list. */
   remove(id: MessageId): void {
-    const { following, indexMask } = this;
-    const partition = this.partition(id);
-    let before = this.heads[partition];
-    if (before === id) {
-      this.dequeue(partition);
-      return;
-    }
-    while (following[before & indexMask] !== id) before = following[before & indexMask];
-    following[before & indexMask] = following[id & indexMask];
-    following[id & indexMask] = UNLISTED;
-    if (this.tails[partition] === id) this.tails[partition] = before;
+    const at = id & this.indexMask;
+    const partition = this.partitions[at];
+    this.link(partition, this.preceding[at], this.following[at]);
+    this.following[at] = UNLISTED;
     this.waiting[partition] = this.waiting[partition] - 1;
   }
 
@@ -253,11 +270,7 @@ export class MessageRing extends MessageTable {
 
   dequeue(partition: number): number {
     const id = this.heads[partition];
-    const following = this.following[id & this.indexMask];
-    this.following[id & this.indexMask] = UNLISTED;
-    this.heads[partition] = following;
-    if (following === NO_MESSAGE) this.tails[partition] = NO_MESSAGE;
-    this.waiting[partition] = this.waiting[partition] - 1;
+    this.remove(id);
     return id;
   }
 

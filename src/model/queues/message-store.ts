@@ -3,6 +3,7 @@ import type { MessageAges } from "./message-ages.ts";
 import type { MessageRing } from "./message-ring.ts";
 import type { QueueCounts } from "./queue-counts.ts";
 import type { MessageQueueOptions } from "./queue-options.ts";
+import type { UserLocks } from "./user-locks.ts";
 
 /** Why a message leaves its queue. A `republished` message returns to its publisher. */
 type MessageExit = "acked" | "dead" | "lost" | "expired" | "republished";
@@ -12,6 +13,7 @@ interface StoreParts {
   counts: QueueCounts;
   ring: MessageRing;
   ages: MessageAges;
+  userLocks: UserLocks | undefined;
   /** Called after a message has expired. */
   releaseFinished(): void;
 }
@@ -31,6 +33,7 @@ export class MessageStore {
   enter(message: number, publishedMs: number, partition: number): MessageId {
     const { simulation, ttl } = this.parts.options;
     const id = this.parts.ring.add(message, publishedMs, partition);
+    this.parts.userLocks?.add(id);
     if (ttl !== undefined) simulation.post(simulation.now + ttl, this.expiryHandler, id);
     return id;
   }
@@ -48,6 +51,7 @@ export class MessageStore {
       if (exit === "expired") counts.expired++;
     }
     ring.finish(id);
+    this.parts.userLocks?.remove(id);
   }
 
   /** Drops a message that is in no list, if its `ttl` is over. Returns whether it did. */

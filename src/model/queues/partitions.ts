@@ -3,13 +3,20 @@ import { NEVER } from "../base/never.ts";
 import type { MessageId } from "../base/numbers.ts";
 import { scattered } from "../services/scattered.ts";
 import type { Brokers } from "./brokers.ts";
-import type { MessageRing } from "./message-ring.ts";
-import type { MessageQueueOptions } from "./queue-options.ts";
+import { type MessageRing, NO_MESSAGE } from "./message-ring.ts";
+import { hasSingleConsumers, type MessageQueueOptions } from "./queue-options.ts";
+import { UserLocks } from "./user-locks.ts";
 
 /** Time constant of the message rate: messages from a second ago count for a third [ms]. */
 const RATE_OVER_MS = 1000;
 /** Fraction of the golden ratio: its multiples are spread evenly over [0, 1). */
 const GOLDEN = 0.6180339887498949;
+
+/** Stands for all users of the largest customer. */
+const LARGEST_CUSTOMER = -1;
+
+/** A number from 0 to below 1. Users below `largest` belong to the largest customer. */
+const placeOf = (user: number): number => scattered(user) / 2 ** 32;
 
 /** The partition of all messages of a user. */
 export function partitionOfUser(
@@ -20,11 +27,10 @@ export function partitionOfUser(
     largest = 0,
   }: Pick<MessageQueueOptions, "partitions" | "ordered" | "readBy" | "largest">,
   user: number,
-  count = partitions,
 ): number {
-  if (ordered === true && readBy !== "owner" && largest === 0) return user % count;
-  const place = scattered(user) / 2 ** 32;
-  return place < largest ? 0 : Math.floor(((place - largest) / (1 - largest)) * count);
+  if (ordered === true && readBy !== "owner" && largest === 0) return user % partitions;
+  const place = placeOf(user);
+  return place < largest ? 0 : Math.floor(((place - largest) / (1 - largest)) * partitions);
 }
 
 /**
@@ -35,8 +41,11 @@ export function partitionOfUser(
  * These times follow from the rate of real messages.
  */
 export class Partitions {
-  /** Number of partitions in use. Only that of `lists` can grow. */
-  count: number;
+  readonly count: number;
+  /** Whether a batch has messages from all partitions of its reader. In the gala's queues and in pools, it comes from one partition. */
+  readonly sharesBatches: boolean;
+  /** Only for an ordered queue that the scenario defines without partitions. */
+  readonly userLocks: UserLocks | undefined;
   /** Simulated messages that a consumer takes at a time. */
   readonly batchMax: number;
 
@@ -68,7 +77,12 @@ export class Partitions {
     poll: (partition: number) => void,
   ) {
     const { partitions, consumers, simulation, name } = options;
-    this.count = options.lists?.countFor(consumers) ?? partitions;
+    this.count = partitions;
+    this.sharesBatches =
+      partitions > 1 &&
+      options.batchSize > 1 &&
+      options.isScenarioDefined === true &&
+      hasSingleConsumers(options);
     this.batchMax = Math.ceil(options.batchSize / options.k);
     const { mean } = options.serviceMs;
     this.serviceMs = mean < Number.POSITIVE_INFINITY ? mean : options.serviceMs.quantile(0.5);
@@ -76,7 +90,12 @@ export class Partitions {
     this.simulation = simulation;
     this.ring = ring;
     this.brokers = brokers;
-    const { ordered = false, confirms = false, readBy, largest = 0 } = options;
+    const { ordered = false, confirms = false, readBy, largest = 0, userOf } = options;
+    if (ordered && userOf !== undefined) {
+      const customerOf = (message: number) =>
+        placeOf(userOf(message)) < largest ? LARGEST_CUSTOMER : userOf(message);
+      this.userLocks = new UserLocks(options, ring, customerOf, () => this.pollUnblocked());
+    }
     this.isKeyed = ordered || confirms || readBy === "owner" || largest > 0;
     this.setConsumers(consumers);
     this.dueMs = new Float64Array(partitions);
@@ -89,33 +108,37 @@ export class Partitions {
     }, `${name} flush`);
   }
 
-  /**
-   * Sets the number of consumers. The idle consumers of a partition, consumers / partitions of them, poll in turn,
-   * each every pollIdle.
-   */
+  /** Sets the number of consumers. The idle consumers of a partition poll it in turn, each every pollIdle. */
   setConsumers(consumers: number): void {
-    const { lists, pollIdle } = this.options;
-    const before = this.count;
-    this.count = Math.max(before, lists?.countFor(consumers) ?? 0);
-    this.pollGapMs = (pollIdle * this.count) / consumers;
-    if (lists !== undefined && this.count > before) this.spread(lists.userOf);
+    const { pollIdle, readBy } = this.options;
+    const readers = readBy === "owner" ? consumers : 1;
+    const pollsForAll = this.sharesBatches ? readers : this.count;
+    this.pollGapMs = (pollIdle * pollsForAll) / consumers;
   }
 
-  /** Moves waiting messages to their users' new lists. A message that has failed stays in the list that waits for its retry. */
-  private spread(userOf: (message: number) => number): void {
-    const { ring } = this;
-    const waiting: MessageId[] = [];
-    for (let list = 0; list < this.count; list++)
-      while (ring.waiting[list] > 0) waiting.push(ring.dequeue(list));
-    for (const id of waiting.sort((a, b) => a - b)) {
-      if (ring.tries(id) === 0) ring.move(id, this.choose(userOf(ring.message(id))));
-      if (ring.enqueue(id)) this.taken(ring.partition(id), ring.publishedMs(id));
-    }
+  /** Number of waiting messages of a partition, without those of locked users. */
+  readable(partition: number): number {
+    return this.userLocks === undefined ? this.ring.waiting[partition] : this.userLocks.readable;
+  }
+
+  /** The message that a batch takes from a partition after `previous`, or NO_MESSAGE. */
+  next(partition: number, previous: MessageId = NO_MESSAGE): MessageId {
+    return this.userLocks === undefined ? this.ring.head(partition) : this.userLocks.next(previous);
+  }
+
+  /** Whether a partition has no readable message but this one. */
+  hasOnly(partition: number, id: MessageId): boolean {
+    return this.readable(partition) === 1 && this.next(partition) === id;
+  }
+
+  /** The partition of the same reader whose turn comes next. */
+  after(partition: number, readers: number): number {
+    return partition + readers < this.count ? partition + readers : partition % readers;
   }
 
   /** Chooses the partition for a message of a user. */
   choose(user: number): number {
-    return this.isKeyed ? partitionOfUser(this.options, user, this.count) : this.turn++ % this.count;
+    return this.isKeyed ? partitionOfUser(this.options, user) : this.turn++ % this.count;
   }
 
   /** Updates the rate for a message that arrives now. */
@@ -153,7 +176,7 @@ export class Partitions {
   shareOfBatch(partition: number, taken: number): number {
     const { k, batchSize } = this.options;
     if (k === 1) return 1;
-    const waiting = (this.ring.waiting[partition] - 1) * k;
+    const waiting = (this.readable(partition) - 1) * k;
     return taken / Math.min(batchSize, Math.max(this.usualBatch, waiting));
   }
 
@@ -170,9 +193,17 @@ export class Partitions {
     return (this.ratePerMs * this.options.k) / this.count;
   }
 
-  /** A batch was taken from a partition. The next message there was published at publishedMs. */
-  taken(partition: number, publishedMs: number): void {
-    this.dueMs[partition] = publishedMs + this.options.batchWait;
+  /** Lets a partition's next batch wait from the publication of its first message on. */
+  renewDue(partition: number): void {
+    const first = this.next(partition);
+    if (first !== NO_MESSAGE) this.dueMs[partition] = this.ring.publishedMs(first) + this.options.batchWait;
+  }
+
+  /** The messages of a user have become readable, and may be due before the scheduled poll. */
+  private pollUnblocked(): void {
+    this.renewDue(0);
+    this.pollMs[0] = NEVER;
+    this.pollLater(0);
   }
 
   /** Gives one consumer exclusive access to a partition until untilMs. */
@@ -180,10 +211,24 @@ export class Partitions {
     this.heldMs[partition] = untilMs;
   }
 
-  isReady(partition: number, nowMs: number): boolean {
-    const waiting = this.ring.waiting[partition];
-    if (waiting === 0 || this.heldMs[partition] > nowMs || this.isCut(partition)) return false;
-    return this.fillsBatch(waiting) || this.dueMs[partition] <= nowMs;
+  /** Number of messages that a consumer may take from a partition now. */
+  available(partition: number, nowMs: number): number {
+    return this.heldMs[partition] > nowMs || this.isCut(partition) ? 0 : this.readable(partition);
+  }
+
+  /** @param isBatchFull whether the partitions of its reader fill a batch together */
+  isReady(partition: number, nowMs: number, isBatchFull = false): boolean {
+    const available = this.available(partition, nowMs);
+    return available > 0 && (isBatchFull || this.fillsBatch(available) || this.dueMs[partition] <= nowMs);
+  }
+
+  /** Whether the partitions of a reader fill a batch together. */
+  fillsSharedBatch(reader: number, readers: number): boolean {
+    if (!this.sharesBatches) return false;
+    let available = 0;
+    for (let partition = reader; partition < this.count; partition += readers)
+      available += this.available(partition, this.simulation.now);
+    return this.fillsBatch(available);
   }
 
   private fillsBatch(waiting: number): boolean {
@@ -194,7 +239,7 @@ export class Partitions {
 
   /** Schedules a poll of a partition for when it may have a batch. Only a full batch brings a scheduled poll forward. */
   pollLater(partition: number): void {
-    const isFull = this.fillsBatch(this.ring.waiting[partition]);
+    const isFull = this.fillsBatch(this.readable(partition));
     if ((this.pollMs[partition] < NEVER && !isFull) || this.isCut(partition)) return;
     const atMs = Math.max(this.simulation.now, this.heldMs[partition], isFull ? 0 : this.dueMs[partition]);
     if (atMs >= this.pollMs[partition]) return;

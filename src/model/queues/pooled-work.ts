@@ -2,7 +2,7 @@ import { max } from "d3-array";
 import { enlarge } from "../../kernel/enlarge.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NEVER } from "../base/never.ts";
-import type { DeliveryId } from "../base/numbers.ts";
+import type { DeliveryId, MessageId } from "../base/numbers.ts";
 import type { QueueParts } from "./consumers.ts";
 import { Deliveries, type Delivery } from "./deliveries.ts";
 import { NEVER_MS } from "./message-attempts.ts";
@@ -30,9 +30,9 @@ export class PooledWork {
     this.endHandler = simulation.register((deliveryId) => this.end(deliveryId), `${name} consumer done`);
   }
 
-  /** Delivers the next message of a partition. Its work ends at endMs, unless the speed changes before. */
-  begin(partition: number, reader: number, endMs: number): Delivery {
-    const deliveryId = this.deliveries.open(partition, reader, this.slower === 1 && !this.agesAtWork);
+  /** Delivers a waiting message. Its work ends at endMs, unless the speed changes before. */
+  begin(id: MessageId, reader: number, endMs: number): Delivery {
+    const deliveryId = this.deliveries.open(id, reader, this.slower === 1 && !this.agesAtWork);
     this.endAt(deliveryId, endMs);
     return this.deliveries.all[deliveryId];
   }

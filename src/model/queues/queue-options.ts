@@ -11,11 +11,6 @@ export interface MessageQueueOptions {
   /** Number of real messages that a simulated message stands for. */
   k: number;
   partitions: number;
-  /**
-   * Only if the partitions are mere lists that keep each user's messages in order: how many of them a number of consumers needs, at most
-   * `partitions`, and the user of a message.
-   */
-  lists?: { countFor(consumers: number): number; userOf(message: number): number } | undefined;
   /** Number of real consumers, and how long a consumer takes for a message [ms]. */
   consumers: number;
   serviceMs: Distribution;
@@ -59,6 +54,8 @@ export interface MessageQueueOptions {
    * the following messages.
    */
   ordered?: boolean;
+  /** The user of a message. If an ordered queue with one partition has this function, it locks single users instead of that partition. */
+  userOf?: ((message: number) => number) | undefined;
   /** Whether any free consumer reads a partition, or only the one that it is assigned to. Default: any. */
   readBy?: "any" | "owner";
   /** Share of the messages that come from one customer, and are all in the first partition; default 0. */
@@ -104,3 +101,24 @@ export const keepsMessagesUntilAck = ({
 /** Whether a delivered message ages while a healthy consumer has it. */
 export const agesAtWork = (options: MessageQueueOptions): boolean =>
   (options.begin ?? options.partner ?? options.prefetch) !== undefined || keepsMessagesUntilAck(options);
+
+/** Whether consumers are connected to the broker, as in RabbitMQ and Kafka. A `visibilityTimeout` alone describes SQS or NATS. */
+export const noticesKilledConsumers = ({
+  visibilityTimeout,
+  sessionTimeout,
+  readBy,
+}: MessageQueueOptions): boolean =>
+  visibilityTimeout === undefined || sessionTimeout !== undefined || readBy === "owner";
+
+/** Whether consumers are simulated one by one, which is slower than simulating them as a pool. */
+export function hasSingleConsumers(options: MessageQueueOptions): boolean {
+  // The end of a call to a service is not known in advance, so a pool cannot compute it.
+  if (options.begin !== undefined) return true;
+  // Individual consumers exist only if the run is not scaled. The gala's queues need them only for faults and calls.
+  return (
+    options.k === 1 &&
+    (options.isScenarioDefined === true ||
+      options.hasConsumerFaults === true ||
+      options.partner !== undefined)
+  );
+}

@@ -7,10 +7,9 @@ import { Gauges } from "../services/levels.ts";
 import { ENDING_OK } from "../services/link.ts";
 import { type Consumer, ConsumerGroup } from "./consumer-group.ts";
 import type { Consumers, ConsumerTrouble, QueueParts } from "./consumers.ts";
-import { Deliveries } from "./deliveries.ts";
+import { Deliveries, type Delivery } from "./deliveries.ts";
 import { NEVER_MS } from "./message-attempts.ts";
-import { NO_MESSAGE } from "./message-ring.ts";
-import { agesAtWork } from "./queue-options.ts";
+import { agesAtWork, noticesKilledConsumers } from "./queue-options.ts";
 
 /**
  * Consumers that each hold their own messages, and can fail alone. The broker deals batches out in turn to all that have room, whether or
@@ -63,27 +62,48 @@ export class SingleConsumers implements Consumers {
     return this.group.canGrow || this.group.next(reader) !== undefined ? nowMs : NEVER;
   }
 
-  take(reader: number, partition: number): void {
+  take(reader: number, first: number, nowMs: number): number {
     const { options, ring, partitions, counts } = this.parts;
-    const { group, buffers, deliveries } = this;
+    const { group, buffers } = this;
     const consumer = group.next(reader) ?? group.addMember();
-    const size = Math.min(partitions.batchMax, ring.waiting[partition], this.roomOf(consumer));
-    const isAtWork = !this.agesAtWork && consumer.faults === 0;
+    let room = Math.min(partitions.batchMax, this.roomOf(consumer));
     counts.batches++;
-    if (buffers.length(consumer.number) === 0) this.busy.change(0, 1, this.simulation.now);
-    for (let i = 1; i <= size; i++) {
-      const deliveryId = deliveries.open(partition, consumer.number, isAtWork);
-      deliveries.all[deliveryId].isFirst = i === 1;
-      deliveries.all[deliveryId].isLast = i === size;
-      buffers.join(consumer.number, deliveryId);
-    }
+    if (buffers.length(consumer.number) === 0) this.busy.change(0, 1, nowMs);
+    let partition = first;
+    do {
+      const count = Math.min(room, partitions.available(partition, nowMs));
+      if (count > 0) this.deliver(consumer, partition, count);
+      room -= count;
+      partition = partitions.after(partition, this.readers);
+    } while (partitions.sharesBatches && room > 0 && partition !== first);
+    const last = this.deliveries.all[buffers.last(consumer.number)];
+    const lastPartition = last.partition;
+    last.isLast = true;
     if (options.prefetch !== undefined) this.heldPeak = Math.max(this.heldPeak, ring.held);
     group.leaveTurn(consumer);
     this.askForMore(consumer);
-    const head = ring.head(partition);
-    if (head !== NO_MESSAGE) partitions.taken(partition, ring.publishedMs(head));
     this.proceed(consumer);
     this.parts.releaseFinished();
+    return lastPartition;
+  }
+
+  private deliver(consumer: Consumer, partition: number, count: number): void {
+    const { partitions, locks } = this.parts;
+    const isAtWork = !this.agesAtWork && consumer.faults === 0;
+    let previous: Delivery | undefined;
+    for (let i = 0; i < count; i++) {
+      const deliveryId = this.deliveries.open(
+        partitions.next(partition, previous?.messageId),
+        consumer.number,
+        isAtWork,
+      );
+      const delivery = this.deliveries.all[deliveryId];
+      delivery.isLast = false;
+      delivery.followsInOrder = locks !== undefined && delivery.lock === previous?.lock;
+      this.buffers.join(consumer.number, deliveryId);
+      previous = delivery;
+    }
+    partitions.renewDue(partition);
   }
 
   /** Number of messages that a consumer can take. Without `prefetch`, it takes a batch only when it has no message left. */
@@ -105,6 +125,10 @@ export class SingleConsumers implements Consumers {
     const { begin, partner, batchMs, serviceMs, stream } = this.parts.options;
     const delivery = this.deliveries.all[deliveryId];
     const nowMs = this.simulation.now;
+    if (!consumer.isInBatch && delivery.fetchedMs <= nowMs) {
+      consumer.isInBatch = true;
+      if (batchMs !== undefined) this.formBulk(deliveryId);
+    }
     if (delivery.fetchedMs > nowMs) {
       this.simulation.post(delivery.fetchedMs, this.fetchedHandler, consumer.number);
       return;
@@ -125,6 +149,27 @@ export class SingleConsumers implements Consumers {
       if (delivery.endMs < NEVER_MS) this.simulation.post(delivery.endMs, this.responseHandler, deliveryId);
     } else if (batchMs === undefined) this.work(consumer, serviceMs.sample(stream));
     else this.work(consumer, delivery.isFirst ? batchMs.sample(stream) : 0);
+  }
+
+  /**
+   * Forms a batch that is processed as a whole, however its messages were delivered. It waits for messages that are on their way, and
+   * arrive within `batchWait`.
+   */
+  private formBulk(firstId: DeliveryId): void {
+    const { options, partitions } = this.parts;
+    const { all } = this.deliveries;
+    const untilMs = this.simulation.now + options.batchWait;
+    let lastId = firstId;
+    for (let size = 1; size < partitions.batchMax; size++) {
+      const nextId = this.buffers.behind(lastId);
+      if (nextId === NOBODY || all[nextId].fetchedMs > untilMs) break;
+      all[lastId].isLast = false;
+      all[nextId].isFirst = false;
+      lastId = nextId;
+    }
+    all[firstId].isFirst = true;
+    all[firstId].fetchedMs = all[lastId].fetchedMs;
+    all[lastId].isLast = true;
   }
 
   /** The service that `begin` has called answers now. */
@@ -181,16 +226,19 @@ export class SingleConsumers implements Consumers {
     const consumer = this.group.all[delivery.consumer];
     consumer.hasResult = consumer.freezes > 0;
     if (consumer.hasResult) return;
-    const { partition, isLast } = delivery;
+    const { partition } = delivery;
     consumer.isWorking = false;
     this.remove(consumer, deliveryId);
-    const skipsRest = !deliveries.complete(deliveryId) && parts.options.ordered === true && !isLast;
-    if (skipsRest) this.returnRestOfBatch(consumer);
+    if (!deliveries.complete(deliveryId)) this.returnFollowers(consumer);
     parts.releaseFinished();
-    this.proceed(consumer);
-    if (!isLast && !skipsRest) return;
+    const isBatchOver = !consumer.isInBatch;
+    // A batch that is processed as a whole also gets the messages for which the last batch has made room.
+    const refillsFirst = isBatchOver && parts.options.batchMs !== undefined;
+    if (!refillsFirst) this.proceed(consumer);
+    if (!isBatchOver) return;
     this.askForMore(consumer);
     parts.offer(this.group.hasOwners ? this.partitionOf(consumer, partition) : partition);
+    if (refillsFirst) this.proceed(consumer);
   }
 
   /** A partition that a member owns: the last one that it has read or, if that has moved, its first. */
@@ -201,18 +249,22 @@ export class SingleConsumers implements Consumers {
       : Math.max(0, members.indexOf(consumer));
   }
 
-  private remove({ number }: Consumer, deliveryId: DeliveryId): void {
-    this.buffers.leave(number, deliveryId);
-    if (this.buffers.length(number) === 0) this.busy.change(0, -1, this.simulation.now);
+  private remove(consumer: Consumer, deliveryId: DeliveryId): void {
+    const { buffers } = this;
+    const { number } = consumer;
+    const endsBatch = deliveryId === buffers.first(number) && this.deliveries.all[deliveryId].isLast;
+    buffers.leave(number, deliveryId);
+    const isEmpty = buffers.length(number) === 0;
+    if (endsBatch || isEmpty) consumer.isInBatch = false;
+    if (isEmpty) this.busy.change(0, -1, this.simulation.now);
   }
 
-  /** Messages that stay in order must not overtake one that has failed. */
-  private returnRestOfBatch(consumer: Consumer): void {
-    for (let isLast = false; !isLast; ) {
-      const deliveryId = this.buffers.first(consumer.number);
-      isLast = this.deliveries.all[deliveryId].isLast;
-      this.giveUp(consumer, deliveryId, true);
-    }
+  /** Returns the messages that must not overtake one that has failed. */
+  private returnFollowers(consumer: Consumer): void {
+    const { buffers, deliveries } = this;
+    const { number } = consumer;
+    while (buffers.length(number) > 0 && deliveries.all[buffers.first(number)].followsInOrder)
+      this.giveUp(consumer, buffers.first(number), true);
   }
 
   /** A consumer gives up a message. If the broker does not notice that, the message returns after the visibility timeout. */
@@ -275,8 +327,7 @@ export class SingleConsumers implements Consumers {
 
   impair(trouble: ConsumerTrouble): void {
     const { group, deliveries } = this;
-    // A broker with a visibility timeout keeps no connection to its consumers.
-    const isNoticed = this.parts.options.visibilityTimeout === undefined;
+    const isNoticed = noticesKilledConsumers(this.parts.options);
     group.impair(trouble, this.simulation.now);
     for (const consumer of group.all.filter(({ faults }) => faults > 0)) {
       for (const deliveryId of this.deliveriesOf(consumer)) deliveries.interrupt(deliveryId);

@@ -109,7 +109,7 @@ export const longHold: AssumptionSource = (budget, _, run) =>
         : {
             key,
             text,
-            advice: `RabbitMQ requeues it after consumer_timeout, 30 min by default. Set ${key} to your broker's limit.`,
+            advice: `RabbitMQ requeues it after consumer_timeout, 30 min by default. Set ${key} to your broker's limit, and queues.${name}.sessionTimeout to twice its heartbeat.`,
           };
     // A `visibilityTimeout` repeats only the overdue messages, so it is too mild for Kafka once it is reached.
     return heldMs <= (visibilityTimeout ?? POLL_INTERVAL_MS)

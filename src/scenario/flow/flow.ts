@@ -210,12 +210,14 @@ function queueLoads(scenario: Scenario, loads: WorkLoads): LoadEstimate["queues"
 
 /** Mean time that a consumer needs for a message: that of its call, or else of its own work. */
 function messageMs({ partners = {} }: Scenario, spec: QueueSpec, { atServices }: WorkLoads): number {
-  const { batch, serviceTime, calls = "" } = spec;
+  const { batch, serviceTime, calls = "", prefetch = batch.size } = spec;
   const service = atServices.find(({ kind }) => kind === calls);
   if (service !== undefined) return service.heldMs;
   const partner = partners[calls];
   if (partner !== undefined) return meanMs(partner.serviceTime);
-  return batch.serviceTime === undefined ? meanMs(serviceTime) : meanMs(batch.serviceTime) / batch.size;
+  return batch.serviceTime === undefined
+    ? meanMs(serviceTime)
+    : meanMs(batch.serviceTime) / Math.min(batch.size, prefetch);
 }
 
 /** Each of the scenario's `databases` is also a service. Replaces its total load with that of its busiest instance, primary or replica. */

@@ -90,8 +90,8 @@ describe("A queue that the scenario defines", () => {
     },
   );
 
-  test("fills its batches from all messages that wait, unless it has partitions.", async () => {
-    // Groups of ten form in 9 s on average. In four partitions each group takes four times as long.
+  test("fills its batches from all messages that wait, unless its partitions have owners.", async () => {
+    // Groups of ten form in 9 s on average. With four owners, each group takes four times as long.
     const groups = [
       "traffic.pack.background=[{from: 0s, to: 10min, rate: 1/s}]",
       "run.to=10min",
@@ -100,7 +100,10 @@ describe("A queue that the scenario defines", () => {
     ];
     // The last group is not full.
     expect((await labels(...groups)).late).toBeLessThan(10);
-    expect((await labels(...groups, "queues.labels.partitions=4")).late).toBeGreaterThan(100);
+    expect((await labels(...groups, "queues.labels.partitions=4")).late).toBeLessThan(10);
+    expect(
+      (await labels(...groups, "queues.labels.partitions=4", "queues.labels.readBy=owner")).late,
+    ).toBeGreaterThan(100);
   });
 
   test("lets all consumers work if each user's messages stay in order, unless it has partitions.", async () => {

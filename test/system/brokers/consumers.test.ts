@@ -95,6 +95,17 @@ test("The messages of a killed consumer wait for the visibility timeout.", () =>
   expect([Math.floor(lagS / 3), missing]).toEqual([5, 0]);
 });
 
+test.each([[["sessionTimeout=2min"]], [["partitions=4", "readBy=owner"]]])(
+  "The messages of a killed consumer do not wait for the visibility timeout, with %s.",
+  (keys) => {
+    const queue = ["serviceTime={constant: 200ms}", "visibilityTimeout=30min", ...keys];
+    const { ageS, missing, redelivered } = jobs(queue, [consumers("consumers: 4, for: 5s")]);
+    expect(redelivered).toBeGreaterThan(0);
+    expect(missing).toBe(0);
+    expect(ageS).toBeLessThan(8);
+  },
+);
+
 test("The call of a killed consumer takes effect, and its message is handled again.", () => {
   for (const calls of Object.values(CALLS))
     expect(jobs([], [consumers("consumers: 4, for: 1s")], BURST, ...calls).duplicatesStopped).toBe(4);

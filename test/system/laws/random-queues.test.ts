@@ -21,7 +21,7 @@ const anyQueue = fc
       ["partitions=2", "readBy=owner"],
       ["partitions=5", "readBy=owner"],
     ),
-    key("order", "user"),
+    fc.constantFrom([], [], ["order=user"], ["order=user", "largest=40%"]),
     key("prefetch", 1, 3, 50),
     key("fetch", "300ms"),
     key("visibilityTimeout", "250ms", "4s"),
