@@ -12,6 +12,8 @@ export interface TableColumn {
   readonly plainName: string;
   /** The unit in the name, as scenario files write it: "ms", "/s", "kB". */
   readonly unit: string | undefined;
+  /** Whether the unit is that of the scenario's key `unit`. */
+  readonly isUnitStated?: boolean;
   /** The power of ten before the unit: 3 for "k/s". */
   readonly exponent: number;
   /** Index of the column, from 0. */

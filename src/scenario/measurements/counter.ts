@@ -1,3 +1,5 @@
+import { pairs } from "d3-array";
+import { splitUnit, type TableColumn } from "./column.ts";
 import { figureIn } from "./figure.ts";
 
 /** A raw counter, whose increases count; values such as rates; or numbers that may be either. */
@@ -7,18 +9,57 @@ const COUNTER_NAME = /[._](?:total|sum|bucket)$/;
 /** Recorded queries have a name of their own: job:http_requests:rate5m. */
 const VALUE_NAME = /(?:^|[:._])(?:i?rate|increase|ratio|per_sec(?:ond)?|rps|qps|avg|mean|p\d\d)(?![a-z])/;
 
+/** A counter rises, and falls only to near 0, at a restart. */
+const isRising = (values: readonly number[]): boolean =>
+  pairs(values, (a, b) => b >= a || b < a / 10).every(Boolean);
+
 /**
  * What the numbers of a metric of Prometheus are. Functions such as rate() and sum() drop the name, so only a series with a name can be a
- * raw counter. A counter rises, and falls only to near 0, at a restart. If it stays the same, its name has to show it.
+ * raw counter. Its name decides first, then a unit that the user states, and only then its shape: a growing load never falls either.
  */
-export function kindOfSeries(name: string, values: readonly number[]): SeriesKind {
+export function kindOfSeries(name: string, values: readonly number[], isUnitStated: boolean): SeriesKind {
   if (COUNTER_NAME.test(name)) return "counter";
   if (VALUE_NAME.test(name) || figureIn(name, []).kind === "level") return "value";
-  const isRising = values.every((value, i) => {
-    const before = values[i - 1] ?? 0;
-    return value >= before || value < before / 10;
-  });
-  if (!isRising) return "value";
-  if (new Set(values).size > 1 || /[._]count$/.test(name)) return "counter";
+  if (!isRising(values)) return "value";
+  if (/[._]count$/.test(name)) return "counter";
+  if (isUnitStated) return "value";
+  if (new Set(values).size > 1) return "counter";
   return values.length > 1 ? "unclear" : "value";
+}
+
+/** Grafana writes the name of a raw series before its labels. */
+const metricOfGrafana = (column: string): string | undefined =>
+  /^([a-zA-Z_:][\w:.]*)\{.+\}$/.exec(column)?.[1];
+
+/** Whether a series would be a counter if no unit were stated. @param name with its labels */
+export function looksLikeCounter(name: string, values: readonly number[]): boolean {
+  const metric = metricOfGrafana(name) ?? /__name__="([^"]+)"/.exec(name)?.[1];
+  return metric !== undefined && kindOfSeries(metric, values, false) === "counter";
+}
+
+/** Number of rows that show a running total. In fewer rows, the load may just have grown. */
+const ROWS_MIN = 5;
+
+/**
+ * Whether a column is a running total: its name says so, and it never falls except at restarts. The names of Prometheus counters are
+ * reliable, so three rows are enough.
+ *
+ * @param isRate whether the column is stated to be a rate. Then "total" alone means the sum of several rates
+ */
+export function isRunningTotal(
+  { name, isUnitStated = false }: TableColumn,
+  values: readonly number[],
+  isRate: boolean,
+): boolean {
+  const isCounter = /^[\w:]+_(?:total|sum|bucket|seconds_count)(?:\{.*\})?$/.test(name);
+  const isTotal =
+    (!isRate || splitUnit(name).unit === "each" || /[ck]umul|running total|since start/i.test(name)) &&
+    /(?:^|[^a-z])(?:total|cumulative|cumulated|running|since start|kumuliert|gesamt|cumulé|acumulad[oa])(?![a-z])/i.test(
+      name,
+    );
+  const metric = metricOfGrafana(name);
+  if (metric !== undefined && values.length >= ROWS_MIN && new Set(values).size > 1)
+    return kindOfSeries(metric, values, isUnitStated) === "counter";
+  if (!(isCounter && values.length >= 3) && !(isTotal && values.length >= ROWS_MIN)) return false;
+  return isRising(values) && new Set(values).size > 1;
 }

@@ -3,6 +3,7 @@ import { durationText } from "../../result/number-text.ts";
 import { quoted } from "../read/located.ts";
 import type { Clock } from "../units/clock.ts";
 import { columnsNamed, type TableColumn, tableColumns } from "./column.ts";
+import { looksLikeCounter } from "./counter.ts";
 import { figureIn } from "./figure.ts";
 import type { RequestLog } from "./read-requests.ts";
 import { durationMsReader, failureReader, userReader } from "./request-fields.ts";
@@ -51,9 +52,24 @@ interface Traffic {
 
 /** Traffic in a table: the mean rate over the time that each row covers. */
 export function trafficIn(
-  whole: TimedTable,
+  table: TimedTable,
   selection: TrafficSelection,
 ): Traffic | TableError | WrongMember {
+  const traffic = trafficOfType(table, selection);
+  if (!("member" in traffic) || (selection.unit ?? selection.column) !== undefined || hasSteps(table))
+    return traffic;
+  const expected = `"unit: row" next to "file" if each row is one request, or else ${traffic.problem.expected}`;
+  return { ...traffic, problem: { ...traffic.problem, expected } };
+}
+
+/** Whether most rows are equally far apart, as those of a dashboard are. Single requests come at any time. */
+function hasSteps({ atMs }: TimedTable): boolean {
+  const gapsMs = pairs(new Set(atMs), (a, b) => b - a);
+  const usualMs = median(gapsMs);
+  return gapsMs.length < 3 || 2 * gapsMs.filter((ms) => ms === usualMs).length > gapsMs.length;
+}
+
+function trafficOfType(whole: TimedTable, selection: TrafficSelection): Traffic | TableError | WrongMember {
   const { name, others, isChosen, takenRows = [] } = selection;
   if (duplicateTime(whole) === undefined) return seriesOf(whole, selection);
   if (isChosen) return seriesOf(totalsOrParts(whole), selection);
@@ -106,19 +122,25 @@ function seriesOf(table: TimedTable, selection: TrafficSelection): Traffic | Tab
   let isAssumed = false;
   let isOfTotal = false;
   let mayBeTotal = false;
+  let mayBeCounter = false;
   let isOfWorkers = false;
   for (const rows of seriesInRows(table, chosen)) {
     const duplicate = duplicateTime(rows);
     if (duplicate !== undefined) return duplicate;
     for (const part of chosen) {
-      const read = seriesOver(rows, inUnit(part, unit));
+      // The reader of JSON has already turned a counter into rates.
+      const isOfCounter = table.series?.get(part.index)?.isOfCounter === true;
+      const read = seriesOver(rows, isOfCounter ? part : inUnit(part, unit));
       if ("problems" in read) return read;
       // Queries for traffic return rates.
       const measure = read.measure ?? (table.from === "Prometheus" ? "1/s" : undefined);
       const wrong = notTraffic(table, part, { ...read, measure });
       if (wrong !== undefined) return wrong;
       if (doubts.length === 0)
-        doubts.push(...unitDoubts(part, unit, read), ...statisticDoubts(table, part, read));
+        doubts.push(
+          ...unitDoubts(part, unit, isOfCounter ? { ...read, isOfTotal: true } : read),
+          ...statisticDoubts(table, part, read),
+        );
       isCount = measure === "each";
       isAssumed ||= read.measure === undefined && selection.unit === undefined;
       series.push({ name: part.name, over: isCount ? perSecond(read.over) : read.over });
@@ -126,6 +148,15 @@ function seriesOf(table: TimedTable, selection: TrafficSelection): Traffic | Tab
       isOfTotal ||= read.isOfTotal === true;
       isOfWorkers ||= read.isOfWorkers === true;
       mayBeTotal ||= mayRunOn(read);
+      const { name: fullName } = (table.from === "Prometheus" && table.series?.get(part.index)) || part;
+      mayBeCounter ||=
+        unit !== undefined &&
+        !isOfCounter &&
+        !read.isOfTotal &&
+        looksLikeCounter(
+          fullName,
+          read.over.map(({ value }) => value),
+        );
     }
   }
   const distinct = withoutReplicas(series).map((over) => (isCount ? over : interpolated(over)));
@@ -161,7 +192,8 @@ function seriesOf(table: TimedTable, selection: TrafficSelection): Traffic | Tab
       ...(isOfWorkers
         ? [`${file}: Locust's workers report every 3 s, so each increase is spread over that time`]
         : []),
-      ...(mayBeTotal
+      ...(mayBeCounter ? [`${file}: ${name} never falls: if it is a counter, remove "unit"`] : []),
+      ...(mayBeTotal && !mayBeCounter
         ? [
             `${file}: ${name} never falls: if it is a running total, add "total" to its name in the file, and give it no unit of a rate`,
           ]
@@ -273,7 +305,9 @@ export function isLog(
 /** The scenario's unit overrides that in the column's name, unless the name measures something else. */
 function inUnit(column: TableColumn, unit: TrafficUnit | undefined): TableColumn {
   const measure = unitMeasure(column.unit ?? "each").measure;
-  return unit === undefined || !isOfRequests(measure) ? column : { ...column, unit, exponent: 0 };
+  return unit === undefined || !isOfRequests(measure)
+    ? column
+    : { ...column, unit, exponent: 0, isUnitStated: true };
 }
 
 /** Requests of a log or load test, as they are counted for traffic. */

@@ -10,6 +10,8 @@ export interface PrometheusSeries {
   readonly unit?: string | undefined;
   /** "Average", "Minimum" or "Maximum", if the values are this statistic of counts. */
   readonly statistic?: string | undefined;
+  /** Whether the values are rates that were computed from a counter. */
+  readonly isOfCounter?: boolean | undefined;
   readonly metric?: Readonly<Record<string, string>>;
   readonly values?: readonly Sample[];
   readonly value?: Sample;
@@ -122,6 +124,7 @@ function seriesOf(
       : kindOfSeries(
           metric.__name__ ?? "",
           values.map(([, value]) => Number(value)),
+          hasUnit,
         );
   });
   const nameOf = (kind: SeriesKind) => series[kinds.indexOf(kind)]?.metric?.__name__;
@@ -132,7 +135,7 @@ function seriesOf(
       why: `${counter} is a sum of durations`,
       expected: "histogram_quantile(0.99, ...) for latencies",
     };
-  if (unclear !== undefined && !hasUnit)
+  if (unclear !== undefined)
     return {
       why: `${unclear} never changes, so it may be a counter or a rate`,
       expected: `"unit" next to "file" for a rate, or the query rate(${unclear}[4m])`,
@@ -141,6 +144,7 @@ function seriesOf(
     kinds[i] === "counter"
       ? {
           ...entry,
+          isOfCounter: true,
           unit: entry.metric?.le === undefined ? unitOfRate(entry) : undefined,
           values: ratesOf(entry.values ?? []),
         }
@@ -232,7 +236,10 @@ export function seriesTable(series: readonly PrometheusSeries[], file: string): 
       (at): TableRow => ({ line: 1, cells: [String(at), ...found.map((values) => values.get(at) ?? "")] }),
     );
   const described = new Map(
-    series.map(({ metric, statistic }, i) => [i + 1, { name: seriesText(metric), statistic }]),
+    series.map(({ metric, statistic, isOfCounter }, i) => [
+      i + 1,
+      { name: seriesText(metric), statistic, isOfCounter },
+    ]),
   );
   return {
     file,

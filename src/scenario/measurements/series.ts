@@ -1,7 +1,6 @@
-import { pairs } from "d3-array";
 import { quoted } from "../read/located.ts";
-import { splitUnit, type TableColumn } from "./column.ts";
-import { kindOfSeries } from "./counter.ts";
+import type { TableColumn } from "./column.ts";
+import { isRunningTotal } from "./counter.ts";
 import { readQuantities } from "./quantities.ts";
 import { type PeriodValue, rowPeriods } from "./spans.ts";
 import { type DataTable, type TableError, type TableRow, wrongCell } from "./table.ts";
@@ -115,34 +114,9 @@ function seriesIn(table: DataTable, column: TableColumn): ColumnValues | TableEr
   const values = table.rows.map((row) => numbers.get(row));
   const isRate = measure === "1/s";
   const hasRateInCells = isRate && /\D$/.test(first?.text ?? "");
-  return !hasRateInCells && isRunningTotal(column.name, [...numbers.values()], isRate)
+  return !hasRateInCells && isRunningTotal(column, [...numbers.values()], isRate)
     ? { measure: "each", values: increasesOf(table, values), isOfTotal: true }
     : { measure, values };
-}
-
-/** Number of rows that show a running total. In fewer rows, the load may just have grown. */
-const ROWS_MIN = 5;
-
-/**
- * Whether a column is a running total: its name says so, and it never falls except at restarts. The names of Prometheus counters are
- * reliable, so three rows are enough.
- *
- * @param isRate whether the column is stated to be a rate. Then "total" alone means the sum of several rates
- */
-function isRunningTotal(name: string, values: readonly number[], isRate: boolean): boolean {
-  const isCounter = /^[\w:]+_(?:total|sum|bucket|seconds_count)(?:\{.*\})?$/.test(name);
-  const isTotal =
-    (!isRate || splitUnit(name).unit === "each" || /[ck]umul|running total|since start/i.test(name)) &&
-    /(?:^|[^a-z])(?:total|cumulative|cumulated|running|since start|kumuliert|gesamt|cumulé|acumulad[oa])(?![a-z])/i.test(
-      name,
-    );
-  // Grafana writes the name of a raw series before its labels.
-  const [, metric] = /^([a-zA-Z_:][\w:.]*)\{.+\}$/.exec(name) ?? [];
-  if (metric !== undefined && values.length >= ROWS_MIN && new Set(values).size > 1)
-    return kindOfSeries(metric, values) === "counter";
-  if (!(isCounter && values.length >= 3) && !(isTotal && values.length >= ROWS_MIN)) return false;
-  const grows = pairs(values, (a, b) => b >= a || b < a / 10);
-  return grows.every(Boolean) && new Set(values).size > 1;
 }
 
 /** Increases of a running total over the period of each row. After a restart it counts from 0. */

@@ -18,8 +18,15 @@ export interface DataTable {
   readonly users?: number | undefined;
   /** The metric of k6 whose rows these are. */
   readonly metric?: string | undefined;
-  /** What a JSON export says about each column, by index: its name with all labels, and its statistic unless that is a sum. */
-  readonly series?: ReadonlyMap<number, { readonly name: string; readonly statistic?: string | undefined }>;
+  /** What a JSON export says about each column, by index: its name with all labels, its statistic unless that is a sum, and whether it was a counter. */
+  readonly series?: ReadonlyMap<
+    number,
+    {
+      readonly name: string;
+      readonly statistic?: string | undefined;
+      readonly isOfCounter?: boolean | undefined;
+    }
+  >;
   /** Lines of a log that are not requests. */
   readonly skipped?: SkippedLines;
   /** Notes on skipped and changed parts of the file, each with its place. */

@@ -62,7 +62,9 @@ export const isWrittenNull = (node: SourceNode): boolean =>
 
 function replacedWhole(base: LocatedMap, over: LocatedMap, schema: Schema | undefined): boolean {
   if (schema === undefined) return false;
-  if (leafOf(schema) !== undefined) return true;
+  // Texts by name, such as a column for each region, are independent of each other.
+  const leaf = leafOf(schema);
+  if (leaf !== undefined) return leaf.unit !== "text";
   const key = discriminatorOf(schema);
   const kind = key === undefined ? undefined : wordAt(over, key);
   // A base without a kind has the default kind.

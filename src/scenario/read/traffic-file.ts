@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { listText } from "../../result/text/listed.ts";
 import { nearest } from "../../result/text/nearest.ts";
 import {
   type CountedTraffic,
@@ -81,7 +82,7 @@ export function withTraffic(
   const table = measuredIn(source, options, clock, { words: [name, ...others].sort(), takenRows });
   if (!("zone" in table)) return table;
   if (("rows" in table ? table.rows.length : table.count) === 0) return { member: "file", problem: NO_VALUE };
-  const columns = columnsOf(node, options.column);
+  const columns = columnsOf(node, options.column, regions);
   const unknown = columns.flatMap(({ region = "", at }) =>
     region === "" || regions.includes(region) ? [] : [unknownRegion(region, at, regions)],
   );
@@ -89,6 +90,11 @@ export function withTraffic(
   const { times = 1, unit, rows } = options;
   const items: SourceNode[] = [];
   const notes = [...(table.notes ?? [])];
+  const omitted = regions.filter((id) => columns.every(({ region = id }) => region !== id));
+  if (omitted.length > 0)
+    notes.push(
+      `${source.file}: "column" omits ${listText(omitted)}, so ${name} gets no traffic there from this file`,
+    );
   const taken: string[] = [];
   const doubts = [...(table.doubts ?? [])];
   const period =
@@ -211,11 +217,15 @@ function optionsOf(node: LocatedMap, clock: Clock): TrafficOptions | undefined {
 function columnsOf(
   node: LocatedMap,
   column: TrafficOptions["column"],
+  regions: readonly string[],
 ): { region?: string; column: string | undefined; at: Place }[] {
   const place = node.members.get("column")?.value ?? node;
   if (typeof column !== "object") return [{ column, at: place.at }];
-  return Object.entries(column).map(([region, name]) => {
+  return Object.entries(column).flatMap(([region, name]) => {
     const at = place.kind === "map" ? place.members.get(region)?.keyAt : undefined;
+    // A file that replaces the regions still inherits the columns of the former regions.
+    const isInherited = at?.line !== undefined && at.file !== place.at.file;
+    if (isInherited && !regions.includes(region)) return [];
     return { region, column: name, at: at ?? place.at };
   });
 }

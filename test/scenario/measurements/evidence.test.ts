@@ -288,3 +288,12 @@ test.each([1e6, 100])(
     expect(withData(k6, { wait: "rows: a", partBytes })).toMatchObject({ work: quick, doubts: 1 });
   },
 );
+
+test("a table with irregular times is refused with the key that reads each row as a request", () => {
+  const sizes = (secondOf: (i: number) => number) =>
+    tableOf("time,bytes_in,bytes_out", 7, (i) => `${T0 + secondOf(i)},400,900`);
+  const irregular = sizes((i) => i * i);
+  expect(() => withData(irregular)).toThrow("unit: row");
+  expect(withData(irregular, get("unit: row")).requests).toEqual([7]);
+  expect(() => withData(sizes((i) => 5 * i))).toThrow(/^(?!.*unit: row)/);
+});

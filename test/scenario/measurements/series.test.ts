@@ -118,7 +118,7 @@ test("a raw series of Grafana is a counter, and one without a name is not", () =
   const rows = (figureOf: (i: number) => number) =>
     [0, 1, 2, 3, 4, 5].map((i) => `${START + 60 * i},${figureOf(i)}\n`).join("");
   const table = (name: string) => `Time,"${name}{handler=""browse""}"\n${rows((i) => 7000 + 600 * i)}`;
-  expect(readTraffic(table("nginx_ingress_controller_requests"), ", unit: /s")).toMatchObject({
+  expect(readTraffic(table("nginx_ingress_controller_requests"))).toMatchObject({
     peakRps: 10,
   });
   expect(readTraffic(table(""), ", unit: /s")).toMatchObject({ peakRps: 9400 });
