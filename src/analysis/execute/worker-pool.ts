@@ -11,7 +11,10 @@ interface WorkerPoolOptions {
   worker?: URL | undefined;
 }
 
-/** Executes tasks on worker threads of this machine, in the order of their arrival. */
+/**
+ * Executes tasks on worker threads of this machine. Waiting tasks start in any order, so `warm-first.ts` keeps its own queue. Piscina's
+ * `stricterFIFO` does not help: in 5.3.2, it reverses tasks that have an abort signal.
+ */
 export function workerPool({
   workers,
   worker = new URL("./worker.js", import.meta.url),
@@ -72,8 +75,7 @@ async function send(
     tally.moved(i, progress);
   });
   // A simulating task gets a message and ends by itself. A waiting task is removed from the queue. A task that still builds its
-  // simulation
-  // // cannot receive a message, so its thread is ended.
+  // simulation cannot receive a message, so its thread is ended.
   const stop = (): void => (isSimulating ? port1.postMessage("stop") : waiting.abort());
   signal.addEventListener("abort", stop, { once: true });
   try {
