@@ -1,13 +1,13 @@
 import { group, min } from "d3-array";
 import type { Cluster, Quota } from "../scenario/parts/cluster.ts";
-import { type ClusterLimit, demandOn } from "../scenario/services/cluster-limits.ts";
+import { demandOn } from "../scenario/services/cluster-limits.ts";
 import { coresIn, numberIn } from "./kubernetes-units.ts";
 import { type Manifest, partAt } from "./manifests.ts";
-import { coresOfAllNodes } from "./nodes.ts";
-import type { Workload } from "./workloads.ts";
+import { coresOfNodes, nodesFor, tolerates } from "./nodes.ts";
+import type { Version, Workload } from "./workloads.ts";
 
 /** The names in `spec.hard` of a ResourceQuota. */
-const QUOTA_NAMES = {
+export const QUOTA_NAMES = {
   limits: ["limits.cpu"],
   requests: ["requests.cpu", "cpu"],
   pods: ["pods", "count/pods"],
@@ -48,20 +48,52 @@ export function clusterOf(
     ...others.flatMap(({ versions }) => versions),
     ...modelled.flatMap(({ versions }) => versions.filter(({ isIdle }) => isIdle)),
   ];
-  const left = (max: number, limit: Pick<ClusterLimit, "kind" | "namespace">) =>
-    Number(Math.max(0, max - demandOn(limit, reserving)).toFixed(3));
+  const left = (max: number, reserved: number) => Number(Math.max(0, max - reserved).toFixed(3));
   const applying = manifests.filter((manifest) => isQuotaOf(manifest, modelled));
   const quotas = Array.from(group(applying, namespaceOf), ([namespace, own]) => {
     const limits = QUOTA_KINDS.flatMap((kind) => {
       const max = min(own, (quota) => limitIn(quota, kind));
-      return max === undefined ? [] : [[kind, left(max, { kind, namespace })]];
+      return max === undefined ? [] : [[kind, left(max, demandOn({ kind, namespace }, reserving))]];
     });
     return [namespace, Object.fromEntries(limits)];
   });
-  const cores = coresOfAllNodes(manifests);
+  const nodes = nodesOfServices(manifests, modelled);
+  const cores = coresOfNodes(nodes.open) || undefined;
   if (cores === undefined && quotas.length === 0) return undefined;
   return {
-    cores: cores === undefined ? undefined : left(cores, { kind: "requests" }),
+    cores: cores === undefined ? undefined : left(cores, requestsOnOpenNodes(reserving, nodes)),
     quotas: Object.fromEntries(quotas),
   } as Cluster;
+}
+
+export const versionsInUse = (workloads: readonly Workload[]): Version[] =>
+  workloads.flatMap(({ versions }) => versions.filter(({ isIdle, count }) => !isIdle && count > 0));
+
+export const nodesOfServices = (manifests: readonly Manifest[], modelled: readonly Workload[]) =>
+  nodesFor(
+    manifests,
+    versionsInUse(modelled).map(({ tolerations }) => tolerations),
+  );
+
+/** The cores that other pods request on the services' nodes. Pods that name the taints of other nodes run there, as far as they fit. */
+function requestsOnOpenNodes(
+  others: readonly Version[],
+  { open, tainted }: ReturnType<typeof nodesFor>,
+): number {
+  const requests = (pods: readonly Version[]) => demandOn({ kind: "requests" }, pods);
+  const isDaemon = (pods: Version) => pods.group.kind === "DaemonSet";
+  const ownNodes = ({ tolerations }: Version) =>
+    tainted.filter((node) =>
+      tolerates(
+        tolerations.filter(({ key }) => key),
+        node,
+      ),
+    );
+  const elsewhere = others.filter((pods) => !isDaemon(pods) && ownNodes(pods).length > 0);
+  const all = others.map((pods) =>
+    isDaemon(pods) ? { ...pods, count: Math.min(pods.count, open.length) } : pods,
+  );
+  return (
+    requests(all) - Math.min(requests(elsewhere), coresOfNodes([...new Set(elsewhere.flatMap(ownNodes))]))
+  );
 }

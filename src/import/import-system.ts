@@ -64,10 +64,13 @@ export async function importSystem(
   const measured = await withoutQueues(modelOf(system));
   const model = earlier === undefined ? measured : keepEarlier(measured, earlier);
   const notes = [...doubts, ...openQuestions(system, model, traffic)];
+  const namespaces = [...new Set(use?.pods.flatMap(({ namespace }) => namespace ?? []))].sort();
   const head = [
     `${OWN_MARK}, and will overwrite it. Put your changes into ${name}.yaml.`,
     `Again: ${command}`,
     ...(traffic === undefined ? [] : [`${PERIOD}${periodText(traffic.period)}.`]),
+    // The weekly workflow saves the same namespaces.
+    ...(namespaces.length === 0 ? [] : [`CPU usage: {namespace=~"${namespaces.join("|")}"}`]),
     ...notes.map((note) => `Note: ${note.replace(/[^?]$/, "$&.")}`),
     ...(system.unmeasured.length === 0 ? [] : [`Not measured: ${system.unmeasured.join(", ")}.`]),
     ...notUsedText([...system.unused, ...system.minor]),

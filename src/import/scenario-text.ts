@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import type { Cluster, Pod } from "../scenario/parts/cluster.ts";
 import { rate as rateUnit } from "../scenario/units/unit.ts";
 import { inComment } from "../scenario/write/yaml-comment.ts";
@@ -112,7 +113,7 @@ function linesOf(service: ModelService, hasCluster: boolean): Line[] {
       whyUnlimited === undefined ? limitOf : `${file}: the cores of a node, as there is no CPU limit`,
     ),
     ...(hasCluster && pod !== undefined ? [[`    pod: ${podText(pod)}`, file] as const] : []),
-    ...(from.workload === undefined ? [] : [healthOf(from.workload)]),
+    ...(from.workload === undefined ? [] : [measuredServersOf(from.workload), healthOf(from.workload)]),
     ...(startS === 0
       ? []
       : [[`    start: {takes: ${startS}s}`, `${file}: a lower bound, from its probes`] as const]),
@@ -124,6 +125,11 @@ function linesOf(service: ModelService, hasCluster: boolean): Line[] {
     ...(terms.length === 0 ? [] : [["    calls:"] as const, ...terms]),
     ...fittedOrMeasured("crowding", []),
   ];
+}
+
+function measuredServersOf({ versions, servers }: Workload): Line {
+  const pods = sum(versions, ({ running, isIdle }) => (isIdle ? 0 : running));
+  return [`    measuredServers: ${pods || servers}`, "further pods are assumed to fit"];
 }
 
 /** The numbers of calls that one step may make. */

@@ -11,6 +11,7 @@ import { type Manifest, podSpecOf } from "./manifests.ts";
 import { type MeasuredService, measuredServices } from "./measured-services.ts";
 import { type CallLimits, callLimitsIn, isHostOf, joinedLimits, serviceOfHost } from "./mesh.ts";
 import { nearestPod, type PodUse, workloadNames, workloadOfPod } from "./processors.ts";
+import { unreadLimits } from "./unread-limits.ts";
 import { type Workload, workloadsIn } from "./workloads.ts";
 
 /** A service, with all that the files say about it. */
@@ -120,6 +121,7 @@ export function systemOf(
           ({ host }) => `timeout, retries and pool of ${serviceOfHost(host)}: no metrics show its callers`,
         ),
       ...leftOutTexts([...services.flatMap(({ workload }) => workload?.leftOut ?? []), ...leftOut]),
+      ...unreadLimits(manifests, modelled),
       ...otherKinds(manifests.filter((one) => isInfluential(one) && !isQuotaOf(one, modelled))),
       ...idleAutoscalers(manifests, workloads).map(
         (name) => `autoscaler of ${name}: no servers here have this name`,

@@ -14,6 +14,16 @@ import { type Probe, probesOf } from "./probes.ts";
 import { type PodUse, workloadOfPod } from "./processors.ts";
 import { rolloutLeftOut } from "./rollouts.ts";
 
+/** The pods of one Deployment. */
+export interface Version extends RunningPods {
+  readonly group: PodGroup;
+  readonly tolerations: readonly Part[];
+  /** The pods that were measured or listed, or else those of the manifest. */
+  readonly running: number;
+  /** Whether the pods get no requests. */
+  readonly isIdle: boolean;
+}
+
 /** Servers of a service, as Kubernetes starts them: one Deployment, or several versions behind the same Service. */
 export interface Workload {
   /** The name of the Service, or of the Deployment if there is no Service. */
@@ -40,8 +50,7 @@ export interface Workload {
   readonly whyUnlimited: string | undefined;
   /** What each server takes from the nodes and from a quota. */
   readonly pod: Pod;
-  /** The pods of each Deployment, and whether they get no requests. */
-  readonly versions: readonly (RunningPods & { readonly isIdle: boolean })[];
+  readonly versions: readonly Version[];
   readonly scaling: Scaling | undefined;
   /** Settings that the model does not follow, in sentences without a full stop. */
   readonly unused: readonly string[];
@@ -137,7 +146,8 @@ function workloadOf(
   const aliases = [name, ...names, ...appsOf(own)];
   const containers = containersOf(pod, { names: aliases, pods, defaults: containerDefaults(near) });
   const { main, limit, unclear } = containers;
-  const cores = limit ?? coresOfNode(manifests);
+  const tolerations = partsIn(pod.tolerations);
+  const cores = limit ?? coresOfNode(manifests, tolerations);
   const { scaling, isTarget, heldAt, unused, leftOut } = autoscalingOf(name, near, containers, limit);
   const probes = probesOf(pod, main, name);
   // A Service that also leads to other applications, as for scraping metrics, would join them.
@@ -160,7 +170,18 @@ function workloadOf(
     space,
     cores,
     pod: reserved,
-    versions: [{ ...reserved, cores: cores ?? 0, count, busyCores: 0, isIdle }],
+    versions: [
+      {
+        ...reserved,
+        cores: cores ?? 0,
+        count,
+        busyCores: 0,
+        group: own,
+        tolerations,
+        running: running ?? count,
+        isIdle,
+      },
+    ],
     scaling,
     file,
     aliases,

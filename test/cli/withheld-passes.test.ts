@@ -63,6 +63,19 @@ describe.each([
   });
 });
 
+test.each([
+  [3.5, 3],
+  [8, 0],
+])("the gate counts the nodes of a lost data centre: %d cores give exit code %d", async (cores, code) => {
+  const lines = [
+    "regions: [{id: eu, users: 100%, campuses: [a, b]}]",
+    `cluster: {cores: ${cores}}`,
+    "failures: {survive: [campus]}",
+    UP,
+  ];
+  expect(await hongbao("check", lines, "--set", "services.web.health.every=1s")).toMatchObject({ code });
+});
+
 test("one run that exceeds its cluster withholds the pass of all seeds", () => {
   const unsettled = { why: "full", endless: false, isOfCluster: true };
   expect(unsettledIn([{}, {}, { unsettled }] as Figure[])).toEqual(unsettled);
@@ -75,6 +88,7 @@ test("capacity stops at the cores of the nodes, says so once, and blames no budg
   expect(proven.at.number).toBeGreaterThan(1.6);
   expect(proven.at.number).toBeLessThan(2);
   expect([first, isGrowing, stdout.match(/cluster\.cores/g)?.length]).toEqual([null, undefined, 1]);
+  expect(stdout).not.toContain("was missed");
 });
 
 test.each([
@@ -92,3 +106,21 @@ test("a search fails on ambiguous input if a metric is beyond its limit, as a ch
   expect(await hongbao("capacity", lines, ...flags)).toMatchObject({ code: 1 });
   expect(await hongbao("check", lines)).toMatchObject({ code: 1 });
 });
+
+test.each([
+  [2, true],
+  [4, false],
+])(
+  "a search for servers, of which %d were measured, assumes that more fit: %s",
+  async (measured, isAssumed) => {
+    const out = join(folder, `measured-${measured}`);
+    const flags = [
+      "--vary",
+      "services.web.servers=3..4",
+      "--set",
+      `services.web.measuredServers=${measured}`,
+    ];
+    await hongbao("capacity", [UP], ...flags, "--out", out);
+    expect("assumes" in JSON.parse(readFileSync(join(out, "capacity.json"), "utf8"))).toBe(isAssumed);
+  },
+);

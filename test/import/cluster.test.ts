@@ -239,8 +239,8 @@ spec:
     const node = (name: string, cpu: string) =>
       `\n---\nkind: Node\nmetadata: {name: ${name}}\nstatus: {allocatable: {cpu: ${cpu}}}`;
     const { stderr, api } = await withApi(UNLIMITED + node("a", "7910m") + node("b", "3920m"));
-    expect(api).toContain("cores: 3\n");
-    expect(stderr).toContain("Each server there gets the 3 cores of a node");
+    expect(api).toContain("cores: 4\n");
+    expect(stderr).toContain("Each server there gets the 4 cores of a node");
   });
 });
 

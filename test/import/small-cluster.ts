@@ -24,13 +24,14 @@ export function importedShop({
   resources = "",
   sidecar = "",
   hasAutoscaler = false,
+  podFields = "",
   rest = "",
   used = 0.8,
 }) {
   const proxy = sidecar === "" ? "" : `, {name: istio-proxy, resources: {${sidecar}}}`;
   const manifests = `kind: Deployment
 metadata: {name: web, namespace: default}
-spec: {replicas: ${pods}, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, resources: {${resources}}}${proxy}]}}}
+spec: {replicas: ${pods}, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, resources: {${resources}}}${proxy}], ${podFields}}}}
 ---
 {kind: Service, metadata: {name: web}, spec: {selector: {app: web}}}
 ---

@@ -289,6 +289,8 @@ const OTHERWISE: Readonly<Record<string, { when: string; text?: string }>> = {
   "services.front.crowding": { when: "requests share a core", text: CROWDED },
   "services.store.crowding": { when: "requests share a core" },
   "services.front.measuredCores": { when: "its servers use more, and have no limit", text: BUSY },
+  "services.front.measuredServers": { when: "a budget is met with more servers" },
+  "services.store.measuredServers": { when: "a budget is met with more servers" },
   "cluster.cores": { when: "a budget is met, but the cluster is too small" },
   "services.front.pod.request": { when: "a budget is met, but the cluster is too small" },
   "services.front.pod.otherLimits": { when: "a budget is met, but the cluster is too small" },

@@ -25,7 +25,7 @@ import { SearchRuns } from "../ask/limit/tested.ts";
 import { overridesOf } from "../ask/trials/overrides.ts";
 import { SHORT_EVENTS } from "../check/decide.ts";
 import { crossing, hasFigure, isMeasured } from "../experiment/excess.ts";
-import { connectionsAssumed } from "./connections-assumed.ts";
+import { answerAssumptions } from "./answer-assumptions.ts";
 import { fittingRange } from "./fitting-range.ts";
 import { type LoadRange, usualLoads } from "./load-range.ts";
 import { checkAt } from "./proof.ts";
@@ -91,6 +91,10 @@ export async function findLimit(
   if (axis === LOAD && isArchitecture && found.bracket !== undefined && known?.guess === undefined)
     await runBeyondLimit(tested, found.bracket);
   const table = await tableOf(searching, [axis], tested, tested.values);
+  const answer =
+    proven?.x ??
+    found.bracket?.good ??
+    (status !== "all hold" ? undefined : axis === LOAD ? span.last : span.low);
   const system = await systemOf(searching, {
     axis,
     tested,
@@ -99,10 +103,7 @@ export async function findLimit(
     at: found.bracket?.at ?? (status === "none holds" ? span.low : span.last),
     isFound: found.bracket !== undefined && found.bracket.high <= VAGUE * found.bracket.low,
     isProven: proven !== undefined,
-    answer:
-      proven?.x ??
-      found.bracket?.good ??
-      (status !== "all hold" ? undefined : axis === LOAD ? span.last : span.low),
+    answer,
   });
   const broken = found.bracket === undefined ? [] : brokenBefore(tested, found.bracket);
   const first = found.bracket && firstSeen(tested, table, found.bracket);
@@ -116,8 +117,10 @@ export async function findLimit(
   const recommended = isArchitecture
     ? recommendedOverrides(axis, (limit.limit?.at ?? placeOf(span, span.low)).text, status, system)
     : undefined;
-  const assumes =
-    recommended && connectionsAssumed(architectureOf(trials.scenarioAt(recommended)) as Scenario);
+  const assumes = answerAssumptions(
+    recommended && architectureOf(trials.scenarioAt(recommended)),
+    answer === undefined ? [] : tested.replications(answer),
+  );
   const missed =
     axis === LOAD && proven ? tested.values.find((x) => x > proven.x && tested.breaks(x)) : undefined;
   const result: CapacityResult = {

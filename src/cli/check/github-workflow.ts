@@ -64,7 +64,7 @@ export const GITHUB_RENEWAL = ".github/workflows/hongbao-renewal.yml";
  * a failure of the gate, changes.
  *
  * @param file the scenario, relative to this folder
- * @param imported the text that `hongbao import` wrote beside it, which names its manifests
+ * @param imported the text that `hongbao import` wrote beside it, which names its manifests and namespaces
  */
 export async function githubRenewal(
   file: string,
@@ -85,6 +85,8 @@ export async function githubRenewal(
       `--weekly: ${outside} is outside the repository: import from files in this folder first`,
     );
   const scenario = commandText([file]);
+  // Other namespaces may have copies of the same services.
+  const [, namespaces = ""] = /^# CPU usage: (\{namespace=~"[\w|-]+"\})$/m.exec(imported) ?? [];
   return `name: hongbao renewal
 on:
   schedule: [{cron: "17 5 * * 1"}]
@@ -99,7 +101,7 @@ ${jobBegin(folder, source)}      - name: Save the metrics of the last day
         run: |
           : "\${PROMETHEUS:?Set this variable of the repository to the address of your Prometheus, which the runner has to reach}"
           curl -fsSG "$PROMETHEUS/api/v1/query_range" -o metrics.json -d step=300 \\
-            -d start=$(($(date +%s)-86400)) -d end="$(date +%s)" --data-urlencode 'query=${ALL_METRICS}'
+            -d start=$(($(date +%s)-86400)) -d end="$(date +%s)" --data-urlencode 'query=${CALL_METRICS} or container_cpu_usage_seconds_total${namespaces}'
       - name: Regenerate the model, and compare the verdicts
         run: |
           verdicts() {
@@ -123,9 +125,9 @@ ${jobBegin(folder, source)}      - name: Save the metrics of the last day
 `;
 }
 
-/** All metrics that import reads, in one query. */
-const ALL_METRICS =
-  '{__name__=~"traces_service_graph_.*(total|sum|count)|istio_request.*(total|sum|count)|container_cpu_usage_seconds_total"}';
+/** The metrics of calls, in both formats that import reads. */
+const CALL_METRICS =
+  '{__name__=~"traces_service_graph_.*(total|sum|count)|istio_request.*(total|sum|count)"}';
 
 function installFrom(source: string): string {
   refuseUnprintable("--package", source);

@@ -169,7 +169,11 @@ export function sureText(result: CapacityResult): string[] {
       `${axis === LOAD ? "The limit" : `The ${what} ${where}. That`} is only an estimate: the runs could not confirm any value near it. Longer runs may do so.`,
     ];
   const passed = `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the budget was" : count === 2 ? "both budgets were" : `all ${count} budgets were`} met in ${simulationsText(proven)}${isGateOpen(result, proven.at.number) ? ", but the failure gate is not known to pass" : ""}.`;
-  if (result.missed) return [passed, `${capitalised(atText(result, result.missed))}, a budget was missed.`];
+  if (result.missed) {
+    const isOfCluster = result.first === null && result.system?.clusterShortage !== undefined;
+    const outcome = isOfCluster ? "the cluster is full, so there is no verdict" : "a budget was missed";
+    return [passed, `${capitalised(atText(result, result.missed))}, ${outcome}.`];
+  }
   // A second limit would compete with the proven one.
   if (axis === LOAD || (result.find === "smallest" && nounAt(axis) !== undefined)) return [passed];
   if (low === high && limit.at.number === proven.at.number && result.find === "smallest") return [passed];

@@ -6,6 +6,7 @@ import type { ObservedRun } from "../observe/observed.ts";
 import { ignoredSize } from "./carriers.ts";
 import { severalCores } from "./cores.ts";
 import { waitingPrimary, waitingSetPrimary } from "./lost-writes.ts";
+import { furtherPods } from "./pods.ts";
 import { fewCopies, longHold, sharedBacklog, unawaitedFollower } from "./queues.ts";
 import { instantReplay, instantSetReplay } from "./replay.ts";
 import type { AssumptionSource } from "./source.ts";
@@ -21,6 +22,7 @@ const SOURCES: readonly AssumptionSource[] = [
   instantSetReplay,
   ignoredSize,
   severalCores,
+  furtherPods,
 ];
 
 /**

@@ -20,7 +20,7 @@ export const clusterSchema = z
   .strictObject({
     cores: quantity(
       cores,
-      "Cores that all nodes together have for the services. A run in which the services use or request more gets no pass; [[no limit]] by default",
+      "Cores that all nodes together have for the services. A lost data centre takes its share along. A run in which the services use or request more gets no pass; [[no limit]] by default",
     ).optional(),
     quotas: mapOf(undefined, quota).optional(),
   })

@@ -132,6 +132,10 @@ export function serviceMembers(custom: CustomNames | undefined) {
       share,
       "How much more CPU time a request takes each time the number of requests that share the `cores` doubles, because of context switches, cold caches, locks and garbage collection; [[0%]] by default. Measured: 2% for most web frameworks and pooled databases, and over 10% for a tenth of them",
     ).optional(),
+    measuredServers: quantity(
+      count,
+      "Number of servers that are known to fit into the cluster, such as the pods that `hongbao import` found. A pass with more servers says that they are assumed to fit; by default [[any number fits]]",
+    ).optional(),
     measuredCores: positive(
       cores,
       "Cores that each server used when it was measured. If `cores` is omitted, a run in which a server needs more cores than this gets no verdict. If it is at most 1 and `cores` is more, a pass names the assumption that a server can use several cores",

@@ -10,7 +10,7 @@ import { scenarioList } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { connectionsAssumed } from "../connections-assumed.ts";
+import { answerAssumptions } from "../answer-assumptions.ts";
 import { caveatAt } from "../findings.ts";
 import { partName } from "../parts-full.ts";
 import type { Case, Outcome } from "./cases.ts";
@@ -110,7 +110,7 @@ export function choiceOf(
   // A scaling rule keeps a part equally busy, whatever its maximum is.
   const isRegulated = bought.some(({ scales }) => scales !== undefined);
   const rungs = takenRungs(scenario, planned.result).map(({ name }) => name);
-  const assumes = connectionsAssumed(scenario);
+  const assumes = answerAssumptions(scenario, planned.runs);
   const caveat = planned.isEnough ? caveatAt(scenario, planned.result, planned.runs) : undefined;
   return {
     purposes,
