@@ -174,6 +174,7 @@ const SLOW = [
   "model/queues/own-queues",
   "model/services/fleet",
   "model/services/health-checks",
+  "system/servers/calls",
   "system/servers/combinations",
   "model/replicas/workers",
   "web/editor/changes",

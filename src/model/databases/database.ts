@@ -1,3 +1,4 @@
+import { NOBODY } from "../../kernel/waiting-lines.ts";
 import { queryKind, sourcesOfCalls } from "../../scenario/databases/queries.ts";
 import { accessToDatabase, readsAfterWrites } from "../../scenario/databases/rereads.ts";
 import { READ_SOURCES } from "../../scenario/parts/services.ts";
@@ -52,10 +53,12 @@ export class NamedDatabase {
     );
   }
 
-  /** Chooses the instance for a try of a caller in this region. */
+  /** Chooses the instance for a try of a caller in this region. A hedge avoids the instance of the first try. */
   route(task: TaskSlot): void {
     const { sim, tasks, firstGroup } = this.options;
-    tasks.group[task] = firstGroup + this.endpoints.choose(tasks.source[task], tasks.origin[task]);
+    const twin = tasks.twinOf(task);
+    const busy = twin === NOBODY ? NOBODY : tasks.group[twin] - firstGroup;
+    tasks.group[task] = firstGroup + this.endpoints.choose(tasks.source[task], tasks.origin[task], busy);
     if (this.writes(task)) this.journal.triedMs.push(sim.now);
   }
 

@@ -54,11 +54,12 @@ export class Endpoints {
     return source === 0 ? this.primary : this.serving[location][source].instances;
   }
 
-  /** The instance for the next query. */
-  choose(source: number, location: number): number {
+  /** The instance for the next query: another one than `except`, if possible. */
+  choose(source: number, location: number, except: number): number {
     if (source === 0) return this.primary[0];
     const endpoint = this.serving[location][source];
     endpoint.turn = (endpoint.turn + 1) % endpoint.instances.length;
-    return endpoint.instances[endpoint.turn];
+    const { instances, turn } = endpoint;
+    return instances[instances[turn] === except ? (turn + 1) % instances.length : turn];
   }
 }

@@ -1,5 +1,6 @@
 import type { Federation } from "../../kernel/federation.ts";
 import type { Inbox } from "../../kernel/inbox.ts";
+import { NOBODY } from "../../kernel/waiting-lines.ts";
 import { fromRegion, kindOf, MAIL_SERVICE_CALL, MAIL_SERVICE_REPLY, stepOf } from "../base/mail.ts";
 import { MessageWriter } from "../base/message-writer.ts";
 import type { CallEnding, RegionIndex, StepNumber, TaskSlot } from "../base/numbers.ts";
@@ -22,6 +23,8 @@ import {
   kindOfTarget,
   kindOfWork,
   linkOfTarget,
+  numberOfCall,
+  packCall,
   packOutcome,
   packTarget,
   packTicket,
@@ -32,6 +35,7 @@ import {
   TARGET_CANCELS,
   TARGET_OF_MESSAGE,
   taskOfTicket,
+  twinOfCall,
 } from "./service-mail.ts";
 
 /** Converts between the index of an incoming call and its slot for `Services`. The slot is negative, unlike the slot of a request. */
@@ -89,6 +93,8 @@ export class RemoteCalls implements WayAbroad {
   private readonly inbox: Inbox;
   private readonly calls: IncomingCall[] = [];
   private readonly freeIndexes: number[] = [];
+  /** By calling region and task: the server that got its latest call, which a hedge avoids. */
+  private readonly chosenServers: number[][];
   private readonly writer: MessageWriter;
   private readonly regionContext = new CallContext();
   private readonly consumerContext = new CallContext();
@@ -97,6 +103,7 @@ export class RemoteCalls implements WayAbroad {
     const { federation, region, services } = options;
     this.options = options;
     this.inbox = federation.inbox(region);
+    this.chosenServers = Array.from(options.paths.regionOf, () => []);
     this.writer = new MessageWriter(federation);
     this.consumerHandler = federation.onMessage(
       region,
@@ -137,7 +144,7 @@ export class RemoteCalls implements WayAbroad {
       .set(REGION_CALL.about, tasks.about[task])
       .set(REGION_CALL.user, tasks.user[task])
       .set(REGION_CALL.dueMs, tasks.dueMs[task])
-      .set(REGION_CALL.callNumber, tasks.call[task]);
+      .set(REGION_CALL.call, packCall(tasks.call[task], tasks.twinOf(task)));
     post.sendNow(MAIL_SERVICE_CALL, to, step, this.writer);
   }
 
@@ -171,11 +178,21 @@ export class RemoteCalls implements WayAbroad {
     context.cancels = hasTargetFlag(target, TARGET_CANCELS);
     context.about = inbox.get(slot, REGION_CALL.about);
     context.step = call.step;
-    context.callNumber = inbox.get(slot, REGION_CALL.callNumber);
+    context.callNumber = numberOfCall(inbox.get(slot, REGION_CALL.call));
+    const twin = twinOfCall(inbox.get(slot, REGION_CALL.call));
+    const servers = this.chosenServers[call.district];
+    context.twinServer = twin === NOBODY ? NOBODY : (servers[twin] ?? NOBODY);
     context.origin = call.district;
     context.shard = shardOfTarget(target);
     context.isOfMessage = hasTargetFlag(target, TARGET_OF_MESSAGE);
-    services.call(kindOfTarget(target), inbox.get(slot, REGION_CALL.user), slotOf(index), NO_TAG, context);
+    const user = inbox.get(slot, REGION_CALL.user);
+    servers[taskOfTicket(call.ticket)] = services.call(
+      kindOfTarget(target),
+      user,
+      slotOf(index),
+      NO_TAG,
+      context,
+    );
   }
 
   private respondToRegion(call: IncomingCall, outcome: number, about: number): void {

@@ -15,7 +15,8 @@ export const REGION_CALL = {
   about: 3,
   user: 4,
   dueMs: M_DUE,
-  callNumber: 6,
+  /** `packCall` */
+  call: 6,
 } as const;
 
 /** `MAIL_SERVICE_REPLY`, the response to a `REGION_CALL`. */
@@ -50,6 +51,7 @@ const VERSIONS = 2 ** 26;
 const KINDS = 2 ** 20;
 const SHARDS = 2 ** 10;
 const FLAG_SETS = 4;
+const CALL_NUMBERS = 2 ** 32;
 
 /** A ticket identifies the calling task. Its slot may be reused before the response arrives, so the ticket includes the slot's version. */
 export const packTicket = (task: TaskSlot, version: number): number =>
@@ -67,6 +69,12 @@ export const linkOfTarget = (target: number): number => Math.floor(target / (FLA
 export const kindOfTarget = (target: number): number => Math.floor(target / (FLAG_SETS * SHARDS)) % KINDS;
 export const shardOfTarget = (target: number): number => Math.floor(target / FLAG_SETS) % SHARDS;
 export const hasTargetFlag = (target: number, flag: number): boolean => ((target % FLAG_SETS) & flag) !== 0;
+
+/** The `callNumber`, which is any int32, and the calling task of a hedged call's other try, or -1. */
+export const packCall = (callNumber: number, twin: number): number =>
+  (twin + 1) * CALL_NUMBERS + (callNumber >>> 0);
+export const numberOfCall = (call: number): number => call | 0;
+export const twinOfCall = (call: number): number => Math.floor(call / CALL_NUMBERS) - 1;
 
 export const packOutcome = (ending: CallEnding, isDegraded: boolean): number =>
   2 * ending + Number(isDegraded);

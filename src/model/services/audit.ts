@@ -3,7 +3,14 @@ import type { TaskSlot } from "../base/numbers.ts";
 import type { Calls } from "./calls.ts";
 import { LimitedPool } from "./connection-limit.ts";
 import type { Servers } from "./servers.ts";
-import { CALLER_GONE, TASK_BALANCED, TASK_CONNECTED, TASK_HOLDS, type Tasks } from "./tasks.ts";
+import {
+  CALLER_GONE,
+  TASK_AWAITS_POOL,
+  TASK_BALANCED,
+  TASK_CONNECTED,
+  TASK_HOLDS,
+  type Tasks,
+} from "./tasks.ts";
 
 interface AuditedParts {
   tasks: Tasks;
@@ -19,6 +26,7 @@ function auditLinks({ tasks, calls }: AuditedParts): string[] {
   // The two tries of a hedged call are one call.
   const open = byLink((task) => tasks.caller[task] !== CALLER_GONE && tasks.twinOf(task) < task);
   const connected = byLink((task) => (tasks.flags[task] & TASK_CONNECTED) !== 0);
+  const queued = byLink((task) => (tasks.flags[task] & TASK_AWAITS_POOL) !== 0);
   const probes = byLink((task) => calls.isProbe(task));
   return calls.links.flatMap(({ name, calls: begun, outcomes, waiting, pool, breakers }, link) => {
     const blocked = pool instanceof LimitedPool ? pool.blocked.size : 0;
@@ -26,6 +34,7 @@ function auditLinks({ tasks, calls }: AuditedParts): string[] {
       ...mismatch(name, "calls under way", open[link], begun - sum(outcomes)),
       ...mismatch(name, "calls waited for", open[link], waiting.value[0]),
       ...mismatch(name, "connections in use", connected[link] + blocked, pool?.inUse.value[0]),
+      ...mismatch(name, "calls waiting for a connection", queued[link], pool?.waiting.value[0]),
       ...mismatch(name, "trial calls of circuit breakers", probes[link], breakers?.openProbes),
     ];
   });

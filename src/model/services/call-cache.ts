@@ -49,9 +49,9 @@ export class CallCache {
     if (this.isInServers) this.storeOf(server).fill(0);
   }
 
-  /** Entry that a user's call from this place of the work needs. A retry needs the same entry. */
-  entryOf(user: number, place: number, hitShare = this.hitShare): number {
-    const u = mixBits(user, place) / 2 ** 32;
+  /** Entry that a user's call needs, by its `callNumber`. A retry needs the same entry. */
+  entryOf(user: number, call: number, hitShare = this.hitShare): number {
+    const u = mixBits(user, call) / 2 ** 32;
     return u < hitShare ? Math.floor((u / hitShare) * this.entries) : NO_ENTRY;
   }
 
@@ -91,8 +91,8 @@ export class CallCache {
 }
 
 /** Pseudo-random 32 bits, by the finalizer of MurmurHash3. */
-function mixBits(user: number, place: number): number {
-  let h = Math.imul(user, 0x9e3779b1) ^ Math.imul(place + 1, 0x85ebca6b);
+function mixBits(user: number, call: number): number {
+  let h = Math.imul(user, 0x9e3779b1) ^ Math.imul(call + 1, 0x85ebca6b);
   h = Math.imul(h ^ (h >>> 16), 0x85ebca6b);
   h = Math.imul(h ^ (h >>> 13), 0xc2b2ae35);
   return (h ^ (h >>> 16)) >>> 0;

@@ -1,3 +1,4 @@
+import { NOBODY } from "../../kernel/waiting-lines.ts";
 import { ABOUT_NO_ORDER } from "./tasks.ts";
 
 /**
@@ -19,6 +20,8 @@ export class CallContext {
   origin = -1;
   /** The shard that a caller in another region has chosen; -1 for other callers. */
   shard = -1;
+  /** For the second try of a hedged call from another region: the server that got the first. */
+  twinServer: number = NOBODY;
   /** Whether the call is made for a queue's message. */
   isOfMessage = false;
 }

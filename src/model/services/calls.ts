@@ -34,6 +34,7 @@ import {
   CALLER_OUTSIDE,
   TASK_ADMITTED,
   TASK_ADRIFT,
+  TASK_AWAITS_POOL,
   TASK_BALANCED,
   TASK_CANCELS,
   TASK_COMMITS,
@@ -54,7 +55,7 @@ interface CallsOptions {
   /** Health checks of each service. */
   checks: readonly (HealthChecks | undefined)[];
   streams: readonly RandomStream[];
-  /** Draws pauses before retries. */
+  /** Draws servers, and pauses before retries. */
   balancing: RandomStream;
   partners: readonly Partner[];
   /** By service: the database that it is, if any. */
@@ -81,7 +82,7 @@ interface CallsOptions {
 /**
  * Calls from the caller's side: tries, retries, and how each call ends.
  *
- *     begin -> [cache] -> attempt -> [pool] -> [breaker] -> network -> `arrive`    the service works: `Work`
+ *     begin -> [cache] -> attempt -> [breaker] -> [pool] -> network -> `arrive`    the service works: `Work`
  *                            |                                                                         |
  *     `heard` or `ended` <- over, or leave: the caller gives up         <-------- network <-------- reply
  *                            `- a bad answer, or none in time: attempt again, a limited number of times
@@ -264,7 +265,9 @@ export class Calls {
     const location = this.links[tasks.link[task]].plan.cache?.location;
     const isSkipped =
       isWrite || (location !== undefined && !this.options.reaches(tasks.origin[task], location));
-    const entry = isSkipped ? NO_ENTRY : cache.entryOf(tasks.user[task], place, this.graph.hit[place]);
+    const entry = isSkipped
+      ? NO_ENTRY
+      : cache.entryOf(tasks.user[task], tasks.call[task], this.graph.hit[place]);
     tasks.entry[task] = entry;
     return cache.answers(entry, this.callerIndex(tasks.caller[task]));
   }
@@ -306,26 +309,37 @@ export class Calls {
       this.setDeadline(task, link, caller, nowMs);
       link.setHedge(task);
     } else this.setEnd(task, tasks.dueMs[first]);
-    const { pool } = link;
-    if (pool === undefined) {
+    if (link.breakers !== undefined && !this.passesBreaker(task, link.breakers)) {
+      // Otherwise an open breaker would hide a failing service from the rungs that watch it.
+      this.countTry(task, false);
+      this.over(task, ENDING_STOPPED);
+    } else if (link.pool === undefined) this.send(task, link);
+    else this.enterPool(task, link, link.pool);
+  }
+
+  /** Sends a try on a free connection. Without one, the try waits or fails. */
+  private enterPool(task: TaskSlot, link: ServiceLink, pool: ConnectionPool): void {
+    const { tasks } = this;
+    const from = this.callerIndex(tasks.caller[task]);
+    const shard = this.shard(task);
+    // A call that fails as it wakes returns its connection, which belongs to the next waiting call and not to a retry.
+    const isBehindOthers = pool.isWaking(from, shard) && pool.first(from, shard) !== NOBODY;
+    const isConnected = !isBehindOthers && this.connects(task, pool, from);
+    pool.countAttempt(from, shard, isConnected);
+    if (isConnected) {
       this.send(task, link);
       return;
     }
-    const from = this.callerIndex(caller);
-    const shard = this.shard(task);
-    const isConnected = this.connects(task, pool, caller);
-    pool.countAttempt(from, shard, isConnected);
-    if (isConnected) this.send(task, link);
-    else {
-      pool.crowded++;
-      if (!pool.waits) {
-        this.over(task, ENDING_NO_CONNECTION);
-        return;
-      }
-      pool.join(from, shard, task, nowMs);
-      // No call will return a connection, so that callers which have given up would stay in the queue.
-      if (pool.isRefused(from, shard)) this.serveWaiting(link, pool, from, shard);
-    }
+    pool.crowded++;
+    if (pool.waits) {
+      tasks.flags[task] |= TASK_AWAITS_POOL;
+      pool.join(from, shard, task, this.sim.now);
+    } else this.over(task, ENDING_NO_CONNECTION);
+  }
+
+  private leavePoolQueue(task: TaskSlot, pool: ConnectionPool): void {
+    this.tasks.flags[task] &= ~TASK_AWAITS_POOL;
+    pool.leave(this.callerIndex(this.tasks.caller[task]), this.shard(task), task, this.sim.now);
   }
 
   /** Makes a try that has no answer yet on another server, too. Both end when the caller would have given up the first. */
@@ -341,13 +355,14 @@ export class Calls {
   }
 
   /** Takes a connection from the pool of the caller's server; false if none is free. */
-  private connects(task: TaskSlot, pool: ConnectionPool, caller: number): boolean {
+  private connects(task: TaskSlot, pool: ConnectionPool, from: number): boolean {
     const { tasks } = this;
     const nowMs = this.sim.now;
-    const from = this.callerIndex(caller);
     if (!pool.toEachServer) {
       if (!pool.take(from, this.shard(task), nowMs)) return false;
     } else {
+      // Without a server there is no pool to wait for. The call is sent, and fails like any call that finds no server.
+      if (this.options.servers.members[tasks.group[task]].length === 0) return true;
       const to = this.reachable(task, pool, from);
       if (to === NOBODY) return false;
       tasks.server[task] = to;
@@ -361,26 +376,28 @@ export class Calls {
    * servers first. The second try of a hedged call takes the server of the first only as a last resort.
    */
   private reachable(task: TaskSlot, pool: ConnectionPool, from: number): number {
-    const { tasks, graph } = this;
-    const { servers, balancing } = this.options;
+    const { tasks } = this;
+    const { servers } = this.options;
     const nowMs = this.sim.now;
     const group = tasks.group[task];
     const shard = this.shard(task);
-    const { choose, routing } = graph.services[graph.serviceOf[tasks.kind[task]]];
     const busy = tasks.serverOfTwin(task);
-    const chosen = servers.choose(
-      group,
-      choose,
-      balancing,
-      busy,
-      routing === "sameZone" ? tasks.origin[task] : ANY_CAMPUS,
-    );
+    const chosen = this.chooseServer(task);
     if (chosen !== NOBODY && pool.takeTo(from, shard, chosen, nowMs)) return chosen;
     for (const server of servers.open[group])
       if (server !== busy && pool.takeTo(from, shard, server, nowMs)) return server;
     for (const server of servers.members[group])
       if (server !== busy && pool.takeTo(from, shard, server, nowMs)) return server;
     return busy !== NOBODY && pool.takeTo(from, shard, busy, nowMs) ? busy : NOBODY;
+  }
+
+  /** The server that the balancer chooses, or `NOBODY`. The second try of a hedged call goes to another server than the first. */
+  chooseServer(task: TaskSlot): number {
+    const { tasks, graph } = this;
+    const { servers, balancing } = this.options;
+    const { choose, routing } = graph.services[graph.serviceOf[tasks.kind[task]]];
+    const campus = routing === "sameZone" ? tasks.origin[task] : ANY_CAMPUS;
+    return servers.choose(tasks.group[task], choose, balancing, tasks.serverOfTwin(task), campus);
   }
 
   setDeadline(task: TaskSlot, link: ServiceLink, caller: number, nowMs: number): void {
@@ -394,9 +411,7 @@ export class Calls {
       link.setDeadline(task);
       return;
     }
-    // A caller that stops when it is cancelled waits no longer than its own caller.
-    const callersMs =
-      (tasks.flags[caller] & TASK_CANCELS) === 0 ? Number.POSITIVE_INFINITY : tasks.dueMs[caller];
+    const callersMs = tasks.cancelsAtMs(caller);
     if (cancels) tasks.flags[task] = tasks.flags[task] | TASK_CANCELS;
     if (dueMs <= callersMs) {
       tasks.dueMs[task] = dueMs;
@@ -422,7 +437,6 @@ export class Calls {
     const { tasks, sim } = this;
     if (!this.breakerOf(task, breakers).admits(sim.now)) return false;
     tasks.flags[task] |= TASK_ADMITTED;
-    tasks.admittedMs[task] = sim.now;
     return true;
   }
 
@@ -431,16 +445,10 @@ export class Calls {
     const { tasks } = this;
     if ((tasks.flags[task] & TASK_ADMITTED) === 0) return false;
     const breakers = this.links[tasks.link[task]].breakers as CallBreakers;
-    return this.breakerOf(task, breakers).isProbe(tasks.admittedMs[task]);
+    return this.breakerOf(task, breakers).isProbe(tasks.calledMs[task]);
   }
 
   private send(task: TaskSlot, link: ServiceLink): void {
-    if (link.breakers !== undefined && !this.passesBreaker(task, link.breakers)) {
-      // Otherwise an open breaker would hide a failing service from the rungs that watch it.
-      this.countTry(task, false);
-      this.over(task, ENDING_STOPPED);
-      return;
-    }
     const { networkMs } = link;
     const { survival } = link.troubles;
     if (survival < 1 && !this.streamOf(task).chance(survival)) this.lose(task);
@@ -543,14 +551,20 @@ export class Calls {
     for (let task = 0; task < tasks.used; task++) {
       const caller = tasks.caller[task];
       const flags = tasks.flags[task];
-      if ((flags & TASK_SILENT) !== 0 && tasks.server[task] === server && caller !== CALLER_GONE)
+      if ((flags & TASK_LINGERS) !== 0 && tasks.server[task] === server) {
+        tasks.flags[task] = flags & ~TASK_LINGERS;
+        this.closeConnection(task);
+      } else if ((flags & TASK_SILENT) !== 0 && tasks.server[task] === server && caller !== CALLER_GONE)
         this.leave(task, ENDING_LOST);
-      else if ((flags & (TASK_CONNECTED | TASK_ADMITTED | TASK_ADRIFT)) !== 0 && tasks.isDead(caller))
+      else if (
+        (flags & (TASK_CONNECTED | TASK_AWAITS_POOL | TASK_ADMITTED | TASK_ADRIFT)) !== 0 &&
+        tasks.isDead(caller)
+      )
         this.leave(task, ENDING_STOPPED);
     }
   }
 
-  /** Counts how a try ended, and returns its place at the balancer, its breaker's probe and its connection. */
+  /** Counts how a try ended, and returns its place at the balancer, its breaker's probe, and its connection or its place in the pool's queue. */
   close(task: TaskSlot, link: ServiceLink, caller: number, ending: CallEnding): void {
     const { tasks } = this;
     link.endings[ending] = link.endings[ending] + 1;
@@ -570,20 +584,27 @@ export class Calls {
       this.countTry(task, ending === ENDING_OK);
       if (checks?.countsFailedCalls === true) checks.called(tasks.server[task], ending);
     }
-    if (link.breakers !== undefined) this.leaveBreaker(task, link.breakers, ending);
+    if ((tasks.flags[task] & TASK_ADMITTED) !== 0) this.leaveBreaker(task, link, ending);
+    if ((tasks.flags[task] & TASK_AWAITS_POOL) !== 0) {
+      this.leavePoolQueue(task, link.pool as ConnectionPool);
+      tasks.rest(task);
+    }
     if ((tasks.flags[task] & TASK_CONNECTED) !== 0) this.disconnect(task, link, caller);
   }
 
-  private leaveBreaker(task: TaskSlot, breakers: CallBreakers, ending: CallEnding): void {
+  private leaveBreaker(task: TaskSlot, { breakers, pool }: ServiceLink, ending: CallEnding): void {
     const { tasks, sim } = this;
-    const breaker = this.breakerOf(task, breakers);
-    const isAdmitted = (tasks.flags[task] & TASK_ADMITTED) !== 0;
+    const caller = tasks.caller[task];
+    const breaker = this.breakerOf(task, breakers as CallBreakers);
     tasks.flags[task] &= ~TASK_ADMITTED;
-    // A try that fails while it waits for a connection can open the breaker, but is no probe.
-    const admittedMs = isAdmitted ? tasks.admittedMs[task] : Number.NEGATIVE_INFINITY;
-    if (ending === ENDING_STOPPED || ending === ENDING_NO_CONNECTION || tasks.isDead(tasks.caller[task]))
-      breaker.withdraw(admittedMs);
-    else breaker.report(ending === ENDING_OK, admittedMs, sim.now);
+    // A connection that the service refuses is a failure. In another region it does so after the caller's pool has given one.
+    const isPoolFull =
+      ending === ENDING_NO_CONNECTION &&
+      (tasks.flags[task] & TASK_CONNECTED) === 0 &&
+      pool?.isLimitedByService(this.callerIndex(caller), this.shard(task)) === false;
+    if (ending === ENDING_STOPPED || isPoolFull || tasks.isDead(caller))
+      breaker.withdraw(tasks.calledMs[task]);
+    else breaker.report(ending === ENDING_OK, tasks.calledMs[task], sim.now);
   }
 
   private countTry(task: TaskSlot, isOk: boolean): void {
@@ -624,6 +645,15 @@ export class Calls {
     this.serveWaiting(link, pool, server, shard);
   }
 
+  /** A service has other servers now, and each new one has free pools. Waiting calls get them once the present change is complete. */
+  serversChanged(service: number): void {
+    for (const link of this.links) {
+      const { plan, pool } = link;
+      if (plan.to === service && pool?.toEachServer && pool.waiting.value[0] > 0)
+        this.sim.callAt(this.sim.now, () => this.serveAllWaiting(link, pool));
+    }
+  }
+
   private serveAllWaiting(link: ServiceLink, pool: ConnectionPool): void {
     for (let server = 0; server < this.options.servers.count; server++)
       for (let shard = 0; shard < pool.shards; shard++) this.serveWaiting(link, pool, server, shard);
@@ -632,15 +662,17 @@ export class Calls {
   /** Gives free connections of a calling server to its waiting calls. */
   private serveWaiting(link: ServiceLink, pool: ConnectionPool, server: ServerIndex, shard: number): void {
     const { tasks } = this;
-    const nowMs = this.sim.now;
+    // A call that fails at once returns its connection within `send`. This loop passes the connection on, without recursion.
+    if (pool.first(server, shard) === NOBODY || pool.isWaking(server, shard)) return;
+    pool.setWaking(server, shard, true);
     for (let next = pool.first(server, shard); next !== NOBODY; next = pool.first(server, shard)) {
-      const waiting = tasks.caller[next];
-      const isWanted = waiting !== CALLER_GONE && !tasks.isDead(waiting);
-      if (isWanted && !this.connects(next, pool, waiting)) return;
-      pool.leave(server, shard, nowMs);
-      if (isWanted) this.send(next, link);
-      else this.over(next, ENDING_STOPPED);
+      if (tasks.isDead(tasks.caller[next])) this.over(next, ENDING_STOPPED);
+      else if (this.connects(next, pool, server)) {
+        this.leavePoolQueue(next, pool);
+        this.send(next, link);
+      } else break;
     }
+    pool.setWaking(server, shard, false);
   }
 
   private triesAgain(task: TaskSlot, link: ServiceLink, caller: number): boolean {
@@ -651,19 +683,22 @@ export class Calls {
   }
 
   private again(task: TaskSlot, link: ServiceLink): void {
-    const { balancing } = this.options;
-    const pauseMs = link.plan.pauseMs === 0 ? 0 : link.client.pauseMs(this.tasks.tries[task], balancing);
+    const { tasks, sim } = this;
+    const pauseMs =
+      link.plan.pauseMs === 0 ? 0 : link.client.pauseMs(tasks.tries[task], this.options.balancing);
     if (pauseMs === 0) this.attempt(task);
-    else this.sim.post(this.sim.now + pauseMs, this.tryHandler, task);
+    else sim.post(Math.min(sim.now + pauseMs, tasks.cancelsAtMs(tasks.caller[task])), this.tryHandler, task);
   }
 
-  /** Makes the next try after the pause, unless the caller was lost meanwhile. */
+  /** Makes the next try after the pause, unless the caller was lost or cancelled meanwhile. */
   private tryAgain(task: TaskSlot): void {
     const { tasks } = this;
     if (tasks.isDead(tasks.caller[task])) {
       tasks.server[task] = NOBODY;
       this.over(task, ENDING_LOST);
-    } else this.attempt(task);
+    } else if (tasks.isCancelled(tasks.caller[task], this.sim.now))
+      this.endCall(task, this.links[tasks.link[task]], ENDING_TIMED_OUT);
+    else this.attempt(task);
   }
 
   /** Ends a call for good. The task is the record of its last try. */

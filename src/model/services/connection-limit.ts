@@ -218,13 +218,9 @@ export class ConnectionLimit {
   }
 
   private dismissStranded(shard: number): void {
-    const { sim, dismiss } = this.options;
     for (const { pool, server } of this.callers)
-      while (pool.first(server, shard) >= 0 && !this.isCalled(pool, server, shard)) {
-        const task = pool.first(server, shard);
-        pool.leave(server, shard, sim.now);
-        dismiss(task);
-      }
+      while (pool.first(server, shard) >= 0 && !this.isCalled(pool, server, shard))
+        this.options.dismiss(pool.first(server, shard));
   }
 
   /** If the service has lost servers, the callers that started last lose their idle connections. */
@@ -459,12 +455,19 @@ export class LimitedPool extends ConnectionPool {
     const { limit } = this;
     // The caller's own region has counted an attempt from afar.
     if (!this.isFromAfar) limit.attempts[shard]++;
-    if (isConnected || limit.isGone(shard)) return;
-    const at = this.placeOf(server, shard);
-    if (this.used[at] >= this.open[at] && this.used[at] < this.largest(shard)) limit.refusals[shard]++;
+    if (!isConnected && !limit.isGone(shard) && this.isLimitedByService(server, shard))
+      limit.refusals[shard]++;
   }
 
-  override isRefused(server: ServerIndex, shard: number): boolean {
+  override isLimitedByService(server: ServerIndex, shard: number): boolean {
+    const at = this.placeOf(server, shard);
+    return (
+      this.limit.isGone(shard) || (this.used[at] >= this.open[at] && this.used[at] < this.largest(shard))
+    );
+  }
+
+  /** Whether a calling server has no connection to a shard, because the called service refused it. */
+  isRefused(server: ServerIndex, shard: number): boolean {
     return this.refused.has(server * this.shards + shard);
   }
 }

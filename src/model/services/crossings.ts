@@ -104,7 +104,7 @@ export class Crossings {
       this.sendAbroad(task, this.hostOf(service, shard), this.abroad as WayAbroad);
       return;
     }
-    const server = work.serverFor(task, service);
+    const server = work.serverFor(task);
     if (server === NOBODY) {
       calls.reply(task, ENDING_LOST);
       return;

@@ -18,7 +18,7 @@ export const ENDING_OK: CallEnding = 0;
 /** The server's queue was full, or its overload control rejected the task. */
 export const ENDING_REFUSED: CallEnding = 1;
 export const ENDING_TIMED_OUT: CallEnding = 2;
-/** The caller's pool had no free connection. */
+/** The caller's pool had no free connection, or the called service refused one. */
 export const ENDING_NO_CONNECTION: CallEnding = 3;
 /** The caller's circuit breaker was open, or the caller made no call. */
 export const ENDING_STOPPED: CallEnding = 4;
@@ -211,9 +211,10 @@ export class ConnectionPool {
   readonly allowed = new Gauges(1);
   /** Calls that found no free connection. */
   crowded = 0;
-  /** By calling server and shard: connections in use, and tasks that wait for a connection. */
+  /** By calling server and shard: connections in use, tasks that wait for a connection, and `isWaking`. */
   protected used = new Int32Array(64);
   private readonly queue = new WaitingLines();
+  private waking = new Int32Array(64);
   /** Connections in use, by calling and called server. */
   private readonly usedTo = new Map<number, number>();
 
@@ -255,15 +256,18 @@ export class ConnectionPool {
   /** Index of a calling server and a shard in `used`. */
   protected placeOf(server: ServerIndex, shard: number): number {
     const at = server * this.shards + shard;
-    if (at >= this.used.length) this.used = enlarge(this.used, 2 * at);
+    if (at >= this.used.length) {
+      this.used = enlarge(this.used, 2 * at);
+      this.waking = enlarge(this.waking, 2 * at);
+    }
     return at;
   }
 
   /** Counts an attempt that has, or has not, got a connection. Only a called service with a limit keeps this count. */
   countAttempt(_server: number, _shard: number, _isConnected: boolean): void {}
 
-  /** Whether a calling server has no connection to a shard, because the called service refused it. */
-  isRefused(_server: number, _shard: number): boolean {
+  /** Whether a call that got no connection was refused by the called service. Otherwise its own pool is full. */
+  isLimitedByService(_server: number, _shard: number): boolean {
     return false;
   }
 
@@ -292,10 +296,21 @@ export class ConnectionPool {
     return this.queue.first(server * this.shards + shard);
   }
 
-  /** Removes the task that has waited longest from the queue. */
-  leave(server: ServerIndex, shard: number, nowMs: number): void {
+  /** Removes a task from the queue. */
+  leave(server: ServerIndex, shard: number, task: TaskSlot, nowMs: number): void {
     this.waiting.change(0, -1, nowMs);
-    this.queue.take(server * this.shards + shard);
+    this.queue.leave(server * this.shards + shard, task);
+  }
+
+  /** Whether `Calls.serveWaiting` is giving connections to the tasks of this queue. */
+  isWaking(server: ServerIndex, shard: number): boolean {
+    const at = this.placeOf(server, shard);
+    return this.waking[at] === 1;
+  }
+
+  setWaking(server: ServerIndex, shard: number, isWaking: boolean): void {
+    const at = this.placeOf(server, shard);
+    this.waking[at] = Number(isWaking);
   }
 }
 

@@ -305,6 +305,7 @@ export class Services {
       deal: () => {
         if (checks === undefined) servers.openTo(group, [...servers.members[group]], sim.now);
         else checks.deal(group);
+        this.calls.serversChanged(service);
         // A removed server frees threads that the others reserved for it.
         if (plan.threadsPerPeer > 0)
           for (const server of servers.members[group]) this.work.serveWaiting(server);
@@ -371,8 +372,9 @@ export class Services {
    *
    * @param kind kind of work
    * @param user decides the shards that have the data
+   * @returns for a call from another region that is still open: its server
    */
-  call(kind: number, user: number, slot: number, tag: number, context: Readonly<CallContext>): void {
+  call(kind: number, user: number, slot: number, tag: number, context: Readonly<CallContext>): number {
     const { untilMs, cancels, about, step, callNumber, origin, shard, isOfMessage } = context;
     const { tasks, calls, graph } = this;
     const task = tasks.take();
@@ -384,6 +386,7 @@ export class Services {
     tasks.source[task] = 0;
     tasks.slot[task] = slot;
     tasks.tag[task] = tag;
+    tasks.twinServer[task] = context.twinServer;
     tasks.user[task] = user;
     calls.setEnd(task, untilMs);
     if (cancels) tasks.flags[task] = TASK_CANCELS;
@@ -392,6 +395,7 @@ export class Services {
     const service = graph.serviceOf[kind];
     const link = isOfMessage ? graph.firstConsumerLink + service : service;
     calls.begin(task, kind, shard < 0 ? link : (graph.services[service].linkFromAfar as number), shard);
+    return tasks.server[task];
   }
 
   /** Continues a task after its visit to a set. See `Work.visited`. */

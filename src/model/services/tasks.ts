@@ -41,6 +41,8 @@ export const TASK_ADRIFT = 1024;
 export const TASK_ADMITTED = 2048;
 /** The balancer counts the call among the open calls of its server. */
 export const TASK_BALANCED = 4096;
+/** The task is in the queue for a connection of its caller's pool. */
+export const TASK_AWAITS_POOL = 8192;
 /** The task has committed a write, and waits for a synchronous replica. */
 export const TASK_COMMITS = 32768;
 
@@ -91,10 +93,10 @@ export class Tasks extends Table {
   entry = new Int32Array(this.room);
   /** The other try of a hedged call, as its number + 1; 0 without one. */
   twin = new Int32Array(this.room);
+  /** For a call from outside: its `CallContext.twinServer`. */
+  twinServer = new Int32Array(this.room);
   /** When its caller made this try [ms]. */
   calledMs = new Float64Array(this.room);
-  /** With `TASK_ADMITTED`: when the breaker let it through, which is after any wait for a connection [ms]. */
-  admittedMs = new Float64Array(this.room);
   /** When its caller gives up; Infinity between tries [ms]. */
   dueMs = new Float64Array(this.room);
   /** When it reached its server, and the core time that it needs, as `Cores` counts it [ms]. */
@@ -151,6 +153,7 @@ export class Tasks extends Table {
 
   /** The server of the other try of a hedged call, or `NOBODY`. */
   serverOfTwin(task: TaskSlot): number {
+    if (this.caller[task] === CALLER_OUTSIDE) return this.twinServer[task];
     return this.twin[task] === 0 ? NOBODY : this.server[this.twin[task] - 1];
   }
 
@@ -189,6 +192,11 @@ export class Tasks extends Table {
   endTry(task: TaskSlot): void {
     this.version[task] = (this.version[task] + 1) | 0;
     this.dueMs[task] = Number.POSITIVE_INFINITY;
+  }
+
+  /** When a task stops waiting because its caller gives up; Infinity if it does not know that deadline [ms]. */
+  cancelsAtMs(task: TaskSlot): number {
+    return (this.flags[task] & TASK_CANCELS) === 0 ? Number.POSITIVE_INFINITY : this.dueMs[task];
   }
 
   /** Whether a task must stop because its caller has given up. */

@@ -24,7 +24,6 @@ import {
 import { ENDING_FAILED, ENDING_LOST, ENDING_OK, ENDING_REFUSED, ENDING_TIMED_OUT } from "./link.ts";
 import { callNumber, drawOfRequest } from "./scattered.ts";
 import type { Servers } from "./servers.ts";
-import { ANY_CAMPUS } from "./servers.ts";
 import {
   ABOUT_NO_ORDER,
   CALLER_CHECK,
@@ -50,7 +49,7 @@ interface WorkOptions {
   calls: Calls;
   /** By service: random stream for durations and chances of its tasks. */
   streams: readonly RandomStream[];
-  /** Random stream for the choice of servers. */
+  /** Random stream for overload controls. */
   balancing: RandomStream;
   /** See `drawOfRequest`. */
   salt: number;
@@ -106,31 +105,21 @@ export class Work {
   /** Gives a task that reaches its service to a server. */
   arrive(task: TaskSlot): void {
     const service = this.graph.serviceOf[this.tasks.kind[task]];
-    const server = this.serverFor(task, service);
+    const server = this.serverFor(task);
     if (server === NOBODY) this.calls.reply(task, ENDING_LOST);
     else this.arriveAt(task, server, service);
   }
 
   /** The server that the balancer chooses for a task, or `NOBODY`. The call is open there until its caller closes it. */
-  serverFor(task: TaskSlot, service: number): number {
+  serverFor(task: TaskSlot): number {
     const { tasks, servers } = this;
-    const server = this.choose(task, service);
+    // A pool with connections to each server has already chosen the server.
+    const server = tasks.server[task] === NOBODY ? this.calls.chooseServer(task) : tasks.server[task];
     if (server !== NOBODY && tasks.caller[task] !== CALLER_GONE) {
       servers.openCalls[server]++;
       tasks.flags[task] |= TASK_BALANCED;
     }
     return server;
-  }
-
-  private choose(task: TaskSlot, service: number): number {
-    const { tasks, servers, graph } = this;
-    // A pool with connections to each server has already chosen the server.
-    if (tasks.server[task] !== NOBODY) return tasks.server[task];
-    // The second try of a hedged call goes to another server.
-    const busy = tasks.serverOfTwin(task);
-    const { choose, routing } = graph.services[service];
-    const campus = routing === "sameZone" ? tasks.origin[task] : ANY_CAMPUS;
-    return servers.choose(tasks.group[task], choose, this.options.balancing, busy, campus);
   }
 
   arriveAt(task: TaskSlot, server: ServerIndex, service: number): void {
@@ -424,11 +413,9 @@ export class Work {
     const { tasks, graph } = this;
     const flags = tasks.flags[task];
     const verb = graph.verb[tasks.place[task] - 1];
-    if (
-      (flags & (TASK_HOLDS | TASK_FROZEN)) !== TASK_HOLDS ||
-      (verb !== SERVICE_VERB_WAIT && verb !== SERVICE_VERB_LOCKED)
-    )
-      return;
+    const isDelayed = graph.verb[tasks.place[task]] === SERVICE_VERB_ANSWER;
+    const isWaiting = verb === SERVICE_VERB_WAIT || verb === SERVICE_VERB_LOCKED || isDelayed;
+    if ((flags & (TASK_HOLDS | TASK_FROZEN)) !== TASK_HOLDS || !isWaiting) return;
     // The event for the end of the wait is still scheduled, or the task still waits for the end of a lock.
     tasks.flags[task] = flags | TASK_DEAD;
     this.release(task, tasks.server[task]);

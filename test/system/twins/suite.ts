@@ -1,6 +1,7 @@
 /** Turns the properties into tests. */
 
 import { describe, expect, test } from "vitest";
+import { breaker } from "./properties/breaker.ts";
 import { order } from "./properties/order.ts";
 import { pool } from "./properties/pool.ts";
 import { recovery } from "./properties/recovery.ts";
@@ -13,7 +14,18 @@ import { sum } from "./properties/sum.ts";
 import { judge, kindsOf, type Pair, type Property } from "./property.ts";
 import { fileOf, type Twin } from "./twin.ts";
 
-const PROPERTIES: readonly Property[] = [recovery, split, sum, setting, scale, pool, order, repeat, storage];
+const PROPERTIES: readonly Property[] = [
+  recovery,
+  split,
+  sum,
+  setting,
+  scale,
+  pool,
+  order,
+  repeat,
+  storage,
+  breaker,
+];
 
 export function testProperties(choosePairs: (property: Property) => Pair[]): void {
   for (const property of PROPERTIES)
