@@ -52,6 +52,8 @@ export interface ServiceGraph {
   readonly link: Int32Array;
   /** By place: the shard that a call goes to; -1: that of the user. */
   readonly shard: Int32Array;
+  /** By place of a parallel call: the positions in its list of all calls to the same service, if they are for different kinds of work. */
+  readonly siblings: readonly (readonly number[] | undefined)[];
   /** By place: the `from` of a query, by its place in `READ_SOURCES`. */
   readonly source: Uint8Array;
   /** By place: the share of the tasks that do a part. */

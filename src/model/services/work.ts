@@ -294,12 +294,19 @@ export class Work {
     return true;
   }
 
+  /** Parallel calls reach a service in no fixed order. Otherwise round robin could give each server only one kind of work. */
   private callAll(task: TaskSlot, place: number, flags: number): void {
     const { tasks, graph } = this;
     const calls = graph.which[place];
     tasks.open[task] = calls;
     tasks.flags[task] = flags | TASK_ACTIVE;
-    for (let i = 1; i <= calls; i++) this.calls.from(task, place + i);
+    const draw = this.drawOfPlace(task, place);
+    for (let i = 0; i < calls; i++) {
+      const siblings = graph.siblings[place + 1 + i];
+      const next =
+        siblings?.[(siblings.indexOf(i) + Math.floor(draw * siblings.length)) % siblings.length] ?? i;
+      this.calls.from(task, place + 1 + next);
+    }
     tasks.place[task] = place + 1 + calls;
   }
 
@@ -336,6 +343,11 @@ export class Work {
     return (this.graph.distribution[place] as Distribution).sample(this.streamOf(task));
   }
 
+  private drawOfPlace(task: TaskSlot, place: number): number {
+    const { user, step, call } = this.tasks;
+    return drawOfRequest(this.options.salt, user[task], step[task], callNumber(call[task], place));
+  }
+
   /** Factor by which faults slow a place of a server's work. */
   private slower(server: ServerIndex, place: number): number {
     const { slower, slowParts } = this.servers;
@@ -350,8 +362,7 @@ export class Work {
     const share = Math.max(this.graph.share[place], doneShare);
     // The need for a part belongs to the request, but a switch that is partly off decides on each attempt.
     const isOn = share * this.streamOf(task).uniform() < doneShare;
-    const call = callNumber(tasks.call[task], place);
-    if (drawOfRequest(this.options.salt, tasks.user[task], tasks.step[task], call) >= share) return false;
+    if (this.drawOfPlace(task, place) >= share) return false;
     if (isOn && this.rungs.get(place)?.(tasks.group[task]) !== true) return true;
     tasks.flags[task] |= TASK_DEGRADED;
     return false;

@@ -163,7 +163,7 @@ export function serviceMembers(custom: CustomNames | undefined) {
     }).prefault("refuse"),
     choose: enumLeaf(["inTurn", "random", "twoChoices", "leastBusy"], {
       description:
-        "How the load balancer chooses a server for each request. inTurn: round robin; random; twoChoices: the less busy of two random servers; leastBusy: the least busy of all, as nginx's least_conn. Busy means the calls from that region's balancer whose callers still wait. It balances each request even if callers keep a single connection",
+        "How the load balancer chooses a server for each request. inTurn: round robin, with one rotation for all callers and their retries; random; twoChoices: the less busy of two random servers; leastBusy: the least busy of all, as nginx's least_conn. Busy means the calls from that region's balancer whose callers still wait. It balances each request even if callers keep a single connection",
       assumed: "round robin, as in most load balancers",
     }).prefault("inTurn"),
     health: healthSchema(custom).prefault({}),

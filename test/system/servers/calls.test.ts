@@ -117,3 +117,15 @@ faults: [{kind: restartServers, service: api, batches: 1, at: 10s, for: 5s}]`;
   expect(await measure(availability(11, 14), system)).toBe(0);
   expect(await measure(availability(16), system)).toBe(1);
 });
+
+test.each(["inTurn", "random"])(
+  "`choose: %s` spreads parallel heavy and light calls over all servers",
+  async (choose) => {
+    // The heavy calls need 2.25 of the four cores.
+    const system = `
+services:
+  web: {servers: 4, threads: 500, does: [all: [{call: api/heavy}, {call: api/light}]]}
+  api: {servers: 4, threads: 20, cores: 1, choose: ${choose}, does: {heavy: [logic: 45ms], light: [logic: 2ms]}}`;
+    expect(await measure(latency("50%"), system)).toBeLessThan(200);
+  },
+);
