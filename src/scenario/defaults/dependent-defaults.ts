@@ -3,14 +3,16 @@ import { isWritten, nodeAt, type SourceNode } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
 
-/** Adds defaults that depend on other keys of the same part: the batches of queues, what autoscalers measure, and where their servers begin. */
+/** Adds defaults that depend on other keys of the same part: the batches of queues, what autoscalers measure, where their servers begin, and the queues of services. */
 export function withDependentDefaults(scenario: Scenario, tree: SourceNode): Scenario {
   const { queues, services } = scenario;
   const all = { ...scenario, queues: withBatches(queues) };
   if (services === undefined) return all;
   const completed = Object.entries(services).map(([name, service]) => {
     const isChosen = isWritten(nodeAt(tree, ["services", name, "scaling", "by"]));
-    return [name, withFirstPlaces(isChosen ? service : withMeasure(service))];
+    const hasQueue = isWritten(nodeAt(tree, ["services", name, "queue"]));
+    const placed = withFirstPlaces(isChosen ? service : withMeasure(service));
+    return [name, hasQueue ? placed : withBoundedQueue(placed)];
   });
   return { ...all, services: Object.fromEntries(completed) };
 }
@@ -21,6 +23,12 @@ function withMeasure(service: ServiceSpec): ServiceSpec {
   if (scaling === undefined || (cores ?? scaling.request) !== undefined || threads === "none") return service;
   return { ...service, scaling: { ...scaling, by: "threads" } };
 }
+
+/** The default of `queue` must not shorten the queue that an overload control states. */
+const withBoundedQueue = (service: ServiceSpec): ServiceSpec =>
+  service.overload?.kind === "boundedQueue" && service.overload.length > service.queue
+    ? { ...service, queue: service.overload.length }
+    : service;
 
 /** A minimum by place says where a service without `servers` stands. */
 const withFirstPlaces = (service: ServiceSpec): ServiceSpec =>

@@ -81,6 +81,7 @@ const COMPUTED: Readonly<Record<string, { gala?: string; neutral?: string }>> = 
   "requests.NAME.timeout": { gala: "as in `client`" },
   "requests.NAME.retryPause": { gala: "`client.retryPause`" },
   "requests.NAME.priority": { gala: "0 for core request types, 4 for others" },
+  "services.NAME.queue": { gala: "`100`, or the larger `length` of a `boundedQueue`" },
   "services.NAME.scaling.by": { gala: "`cores`; threads if the service has no `cores`" },
   "services.NAME.calls.NAME.poolTo": { gala: "`shard`" },
   "services.NAME.calls.NAME.whenFull": { gala: "none: required with `pool`" },

@@ -129,3 +129,12 @@ services:
     expect(await measure(latency("50%"), system)).toBeLessThan(200);
   },
 );
+
+test("only a written `queue` shortens a `boundedQueue`", async () => {
+  const system = `
+services:
+  web: {servers: 1, threads: 10, overload: {kind: boundedQueue, length: 1000}, does: [wait: 100ms]}`;
+  const spike = "traffic.page.background=[{from: 10s, to: 14s, rate: 200/s}]";
+  expect(await measure(availability(0), system, spike)).toBe(1);
+  expect(await measure(availability(0), system, spike, "services.web.queue=100")).toBeLessThan(0.8);
+});
