@@ -140,6 +140,7 @@ export class Calls {
         servers: options.servers,
         due: (task) => this.leave(task, ENDING_TIMED_OUT),
         hedge: (task) => this.hedge(task),
+        poolDue: (task) => this.turnAway(task),
         poolResized: (link, pool) => this.serveAllWaiting(link, pool),
         k,
         sink,
@@ -334,7 +335,14 @@ export class Calls {
     if (pool.waits) {
       tasks.flags[task] |= TASK_AWAITS_POOL;
       pool.join(from, shard, task, this.sim.now);
-    } else this.over(task, ENDING_NO_CONNECTION);
+      link.setPoolDeadline(task);
+    } else this.turnAway(task);
+  }
+
+  /** Fails a try that has no connection, and may not wait any longer. */
+  private turnAway(task: TaskSlot): void {
+    (this.links[this.tasks.link[task]].pool as ConnectionPool).turnedAway++;
+    this.over(task, ENDING_NO_CONNECTION);
   }
 
   private leavePoolQueue(task: TaskSlot, pool: ConnectionPool): void {

@@ -163,6 +163,8 @@ export interface LinkPlan {
   readonly mergedPools?: number;
   readonly poolToEachServer: boolean;
   readonly poolWaits: boolean;
+  /** How long a try may wait for a connection; Infinity: until `timeoutMs` [ms]. */
+  readonly poolTimeoutMs: number;
   readonly breaker?: BreakerTerms | undefined;
   /** Time without an answer after which a try is also made on another server; Infinity: never [ms]. */
   readonly hedgeMs: number;

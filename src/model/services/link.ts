@@ -11,7 +11,7 @@ import { CallCache } from "./call-cache.ts";
 import type { LinkPlan } from "./graph.ts";
 import { Gauges } from "./levels.ts";
 import type { Servers } from "./servers.ts";
-import type { Tasks } from "./tasks.ts";
+import { TASK_AWAITS_POOL, type Tasks } from "./tasks.ts";
 
 /** How a try ends. */
 export const ENDING_OK: CallEnding = 0;
@@ -59,6 +59,8 @@ interface LinkOptions {
   due: (task: TaskSlot) => void;
   /** Called when a try has had no answer for `hedgeMs`. */
   hedge: (task: TaskSlot) => void;
+  /** Called when a try has waited for a connection for `poolTimeoutMs`. */
+  poolDue: (task: TaskSlot) => void;
   /** Called when operators have changed the size of the pool. */
   poolResized: (link: ServiceLink, pool: ConnectionPool) => void;
   /** One simulated call stands for k. */
@@ -97,6 +99,7 @@ export class ServiceLink {
   private readonly poolResized: LinkOptions["poolResized"];
   private deadlines: CallDeadlines | undefined;
   private readonly hedges: CallDeadlines | undefined;
+  private readonly poolDeadlines: CallDeadlines | undefined;
 
   constructor({
     sim,
@@ -111,6 +114,7 @@ export class ServiceLink {
     servers,
     due,
     hedge,
+    poolDue,
     poolResized,
     k,
     sink,
@@ -145,6 +149,9 @@ export class ServiceLink {
       breaker && new CallBreakers({ name, terms: breaker, shards, servers, callerSize, k, sink });
     this.deadlines = this.deadlinesAfter(timeoutMs, due);
     this.hedges = this.deadlinesAfter(plan.hedgeMs, hedge);
+    this.poolDeadlines = this.deadlinesAfter(plan.poolTimeoutMs, (task) => {
+      if ((tasks.flags[task] & TASK_AWAITS_POOL) !== 0) poolDue(task);
+    });
   }
 
   /** @param due called for each task that has no answer after `ms` */
@@ -188,6 +195,11 @@ export class ServiceLink {
     this.hedges?.set(task, this.tasks.version[task]);
   }
 
+  /** Schedules the end of a try's wait for a connection. */
+  setPoolDeadline(task: TaskSlot): void {
+    this.poolDeadlines?.set(task, this.tasks.version[task]);
+  }
+
   /** Schedules the timeout of a task's try. */
   setDeadline(task: TaskSlot): void {
     this.deadlines?.set(task, this.tasks.version[task]);
@@ -209,8 +221,9 @@ export class ConnectionPool {
   readonly waiting = new Gauges(1);
   /** `max` over time. */
   readonly allowed = new Gauges(1);
-  /** Calls that found no free connection. */
+  /** Calls that found no free connection, and calls that failed because they could wait no longer for one. */
   crowded = 0;
+  turnedAway = 0;
   /** By calling server and shard: connections in use, tasks that wait for a connection, and `isWaking`. */
   protected used = new Int32Array(64);
   private readonly queue = new WaitingLines();

@@ -176,9 +176,11 @@ export class RecoveryWatch {
 /** The timeouts after which blocked calls free their threads [ms]. */
 const callTimeoutsOf = ({ partners = {}, services = {} }: Scenario): number[] =>
   [
-    ...Object.values(partners),
-    ...Object.values(services).flatMap(({ calls }) => Object.values(calls)),
-  ].flatMap((terms) => terms?.timeout ?? []);
+    ...Object.values(partners).map(({ timeout }) => timeout),
+    ...Object.values(services).flatMap(({ calls }) =>
+      Object.values(calls).flatMap((terms) => [terms?.timeout, terms?.poolTimeout]),
+    ),
+  ].filter((ms) => ms !== undefined);
 
 /** Measurements at the end of a stretch. */
 function countStretch(world: World, trouble: Trouble): Omit<StretchCounts, "messages"> {

@@ -312,7 +312,7 @@ function partnersAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
       (capacityRps): Overload[] => {
         // Following all paths to a partner is slow with many services, so it is done only if the partner is overloaded.
         if (capacityRps === undefined || leastRps < capacityRps) return [];
-        const places = maxWaiting(flow.access.loads, id, scenario, callGraphOf(scenario));
+        const places = maxWaiting(flow.access.loads, id, leastRps, scenario, callGraphOf(scenario));
         const inQueues = roomInQueues(callers, timeout, scenario);
         const room = Math.min(places, (capacityRps * waitMs) / 1000) + inQueues;
         // Only consumers wait at the partner. Their messages wait in the queue.

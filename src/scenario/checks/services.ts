@@ -5,6 +5,7 @@ import { queryKind } from "../databases/queries.ts";
 import { type CallGraph, traverseCalls } from "../flow/call-graph.ts";
 import { callsOf } from "../flow/operations.ts";
 import type { ServiceWork } from "../parts/services.ts";
+import { KEYS_OF_POOL } from "../parts/services.ts";
 import { campusesOfCache, regionOfCampus } from "../places/locations.ts";
 import { namedServers } from "../places/service-places.ts";
 import { quoted } from "../read/located.ts";
@@ -178,10 +179,9 @@ function checkCalls(name: string, service: ServiceSpec): Finding[] {
           "only a pool",
         ),
       ];
-    if (pool === undefined && whenFull !== undefined)
-      return [contradiction([...path, "whenFull"], "`pool` to be set, too")];
-    if (pool === undefined && poolMin !== undefined)
-      return [contradiction([...path, "poolMin"], "`pool` to be set, too")];
+    const keyOfPool = KEYS_OF_POOL.find((key) => terms[key] !== undefined);
+    if (pool === undefined && keyOfPool !== undefined)
+      return [contradiction([...path, keyOfPool], "`pool` to be set, too")];
     if (pool !== undefined && poolMin !== undefined && poolMin > pool)
       return [contradiction([...path, "poolMin"], "at most pool", [[...path, "pool"]])];
     return [];

@@ -139,6 +139,13 @@ export const OTHER_WORDS: readonly OtherWord[] = [
   key(STEP, "timeout|retries", "services.calls", services.termsOfStep),
   key(`${CALL}|requests.*|queues.*|client`, "backoff", "services.calls.retryPause", services.backOffAsPause),
   value(`${CALL}.backOff|requests.*.backOff|queues.*.backOff|client.backOff`, services.backOffAsPause),
+  key(
+    CALL,
+    "connectionTimeout|timeoutQueue|queueTimeout",
+    "services.calls.poolTimeout",
+    renamed("poolTimeout"),
+    "`poolTimeout` limits the wait for a connection of a `pool`, and `timeout` the whole attempt",
+  ),
   key(CALL, "circuitBreaker", "services.calls.breaker", services.circuitBreakerAsBreaker),
   ...renamedKeys(`${CALL}.breaker`, "services.calls.breaker", services.BREAKER_NAMES),
   key("", "caches", "services.calls.cache", services.cachesOfCalls, CACHE),
@@ -264,6 +271,11 @@ export const OTHER_WORDS: readonly OtherWord[] = [
     /consecutive|failuresinarow/,
     "to open a circuit breaker after consecutive failures, set `inARow` in `breaker`",
     "services.calls.breaker.inARow",
+  ),
+  term(
+    /connectiontimeout|timeoutqueue/,
+    "to limit the wait for a connection of a pool, set `poolTimeout` in the service's `calls`",
+    "services.calls.poolTimeout",
   ),
   term(
     /leastconn|leastrequest|leastload/,

@@ -14,7 +14,7 @@ const advice = (scenario: Scenario, to: string, key: string): string =>
 export function notesOnBlockedPools(scenario: Scenario): string[] {
   return Object.entries(scenario.services ?? {}).flatMap(([name, { calls }]) =>
     Object.entries(calls).flatMap(([to, terms]) =>
-      terms?.whenFull !== "fail" || hasTimeout(scenario, { to, terms })
+      (terms?.whenFull !== "fail" && terms?.poolTimeout === undefined) || hasTimeout(scenario, { to, terms })
         ? []
         : `if ${to} stops responding, it permanently blocks the pool of ${name}, because calls have no timeout: ${advice(scenario, to, `services.${name}.calls.${to}`)}`,
     ),

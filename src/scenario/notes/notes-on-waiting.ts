@@ -217,12 +217,13 @@ function blockedBy(
   const held = sum(loads, ({ callsRps, waitMs }) => (callsRps === 0 ? 0 : (callsRps * waitMs) / 1000));
   // If the other requests alone need all threads, the note on too few threads says so.
   if (others >= threads || others + held <= threads) return undefined;
-  const waiting = Math.min(held, maxWaiting(loadsOfAll, to, scenario, calls));
+  const callsRps = sum(loads, (load) => load.callsRps);
+  const waiting = Math.min(held, maxWaiting(loadsOfAll, to, callsRps, scenario, calls));
   if (others + waiting <= threads) return undefined;
   return {
     others,
     waiting,
-    callsRps: sum(loads, ({ callsRps }) => callsRps),
+    callsRps,
     firstRps: sum(loads, ({ rateRps, needed }) => rateRps * needed),
   };
 }
@@ -231,6 +232,7 @@ function blockedBy(
 export function maxWaiting(
   loads: readonly Pick<WorkLoad, "service" | "work">[],
   to: string,
+  callsRps: number,
   scenario: Scenario,
   calls: CallGraph,
 ): number {
@@ -242,7 +244,8 @@ export function maxWaiting(
     sum(called, (next) => {
       const service = services[name];
       const behind = services[next];
-      const inPool = service === undefined ? Number.POSITIVE_INFINITY : poolLimit(service, next, scenario);
+      const inPool =
+        service === undefined ? Number.POSITIVE_INFINITY : poolLimit(service, next, callsRps, scenario);
       if (next === to) return inPool;
       if (behind === undefined) return 0;
       const { threads, queue } = behind;
@@ -256,11 +259,13 @@ export function maxWaiting(
   return from(first, called);
 }
 
-/** Maximum number of concurrent calls that a service's pool allows; Infinity without a pool, or if calls wait for a connection. */
-function poolLimit(service: ServiceSpec, to: string, scenario: Scenario): number {
-  const { pool, whenFull } = service.calls[to] ?? {};
-  if (pool === undefined || whenFull !== "fail") return Number.POSITIVE_INFINITY;
-  return pool * serverCount(service, scenario) * shardsCalledBy(service, scenario.services?.[to], scenario);
+/** Maximum number of calls that have a connection of a service's pool or wait for one; Infinity without a pool, or if it does not limit the wait. */
+function poolLimit(service: ServiceSpec, to: string, callsRps: number, scenario: Scenario): number {
+  const { pool, whenFull, poolTimeout, retries = 0 } = service.calls[to] ?? {};
+  const waitMs = whenFull === "fail" ? 0 : poolTimeout;
+  if (pool === undefined || waitMs === undefined) return Number.POSITIVE_INFINITY;
+  const pools = serverCount(service, scenario) * shardsCalledBy(service, scenario.services?.[to], scenario);
+  return pool * pools + (callsRps * (1 + retries) * waitMs) / 1000;
 }
 
 /** When all threads of a caller are blocked, after a service stopped responding [ms]. */

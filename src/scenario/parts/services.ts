@@ -481,6 +481,13 @@ const callTerms = z.strictObject({
     ["fail", "wait"],
     "What happens to a call when the pool has no free connection",
   ).optional(),
+  poolTimeout: positive(
+    duration,
+    role(
+      "wait",
+      "How long an attempt waits for a connection with `whenFull: wait` before it fails, like HikariCP's `connectionTimeout` and HAProxy's `timeout queue`. The wait also counts towards `timeout`; by default [[only `timeout` limits the wait]]",
+    ),
+  ).optional(),
   hedge: positive(
     duration,
     "Time without a response after which the call is also sent to another server (a hedged request). The first successful response counts. Unlike in gRPC, the slower call continues unless `cancel` is set, and `retries` still apply; [[never]] by default",
@@ -545,6 +552,9 @@ const callTerms = z.strictObject({
     "Whether the caller's response is acceptable without this service. It is not simulated: only the suggested fixes use this key. If it is omitted, a fix that skips the call states this as a condition",
   ).optional(),
 });
+
+/** The keys of a call that are valid only beside `pool`. */
+export const KEYS_OF_POOL = ["whenFull", "poolMin", "poolTimeout"] as const;
 
 export type CacheSpec = NonNullable<z.output<typeof callTerms>["cache"]>;
 

@@ -36,6 +36,18 @@ api: {servers: 2, threads: none, does: [wait: 100ms]}`);
   expect(endedMs.get(2)).toBe(200);
 });
 
+test.each([
+  ["poolTimeout: 150ms", [100, 200, 150], 1],
+  ["poolTimeout: 150ms, retries: 1", [100, 200, 300], 1],
+  ["poolTimeout: 250ms", [100, 200, 300], 0],
+])("`poolTimeout` ends only the attempts that still wait: {%s}.", (terms, endsMs, turnedAway) => {
+  const { sim, services, endedMs, pool } = queued(3, terms);
+  sim.runIdle();
+  expect(range(3).map((user) => endedMs.get(user))).toEqual(endsMs);
+  expect(pool?.turnedAway).toBe(turnedAway);
+  expect(services.tasks.size).toBe(0);
+});
+
 test("A call leaves the pool's queue when its caller gives up.", () => {
   const { sim, services, call, pool } = queued(1);
   services.linkOf("web", "api")?.change({ timeoutMs: 10 });

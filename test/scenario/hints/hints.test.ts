@@ -57,6 +57,10 @@ const MEANINGS: readonly (readonly [string, string])[] = [
     `${lines(line("main"), line("vpn", "failover: 9s"))}; ${route("holdDown: 7s")}`,
     `${lines(line("main"), line("vpn"))}; ${route("holdDown: 7s, switchTime: 5s")}`,
   ],
+  [
+    "services.web.calls.db: {pool: 5, whenFull: wait, connectionTimeout: 2s}",
+    "services.web.calls.db: {pool: 5, whenFull: wait, poolTimeout: 2s}",
+  ],
   ["traffic.buy.background: 5/s", ""],
   ["partners.bank: {latency: 9ms}", ""],
   [
@@ -308,6 +312,7 @@ test.each([
   ["autoscale", "services.NAME.scaling"],
   ["cells", "shards: sets"],
   ["zoneDown", "loseIdc"],
+  ["connectionTimeoutMillis", "poolTimeout"],
 ])("The search for keys knows the word %s.", (word, found) => {
   expect(keysText(word).lines.join(" ")).toContain(found);
 });

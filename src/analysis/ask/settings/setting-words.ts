@@ -57,6 +57,10 @@ const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: stri
     (amount, name, to) => `a pool of ${amount} for calls from ${name} to ${to}`,
   ],
   [
+    /^services\.([^.]+)\.calls\.([^.]+)\.poolTimeout$/,
+    (amount, name, to) => `a wait of up to ${amount} for a connection from ${name} to ${to}`,
+  ],
+  [
     /^services\.([^.]+)\.calls\.([^.]+)\.breaker\.open$/,
     (amount, name, to) => `a circuit breaker from ${name} to ${to} that stays open for ${amount}`,
   ],

@@ -15,6 +15,7 @@ const POOLS = [
   "",
   "pool: 5, whenFull: fail",
   "pool: 5, whenFull: wait",
+  "pool: 5, whenFull: wait, poolTimeout: 200ms",
   "pool: 5, whenFull: wait, poolTo: server",
 ];
 

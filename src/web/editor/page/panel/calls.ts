@@ -1,5 +1,6 @@
 import { callId, mapId } from "../../../../result/component-id.ts";
 import { InputError } from "../../../../scenario/input-error.ts";
+import { KEYS_OF_POOL } from "../../../../scenario/parts/services.ts";
 import { addCache } from "../changes/add-part.ts";
 import { DATABASE_CALL, NEW_CACHE } from "../changes/blueprints.ts";
 import {
@@ -150,12 +151,9 @@ function termsSections(draft: ValidDraft, service: string, to: PartPath): Sectio
       guess: DATABASE_CALL.pool,
       write(file, pool) {
         writeKey(file, draft, [...path, "pool"], pool);
-        writeKey(
-          file,
-          draft,
-          [...path, "whenFull"],
-          pool === undefined ? undefined : (written("whenFull") ?? DATABASE_CALL.whenFull),
-        );
+        if (pool === undefined)
+          for (const key of KEYS_OF_POOL) writeKey(file, draft, [...path, key], undefined);
+        else writeKey(file, draft, [...path, "whenFull"], written("whenFull") ?? DATABASE_CALL.whenFull);
       },
     }),
     ...(written("pool") === undefined ? [] : fieldsAt(draft, path, { whenFull: "Further calls" })),
