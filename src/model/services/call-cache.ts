@@ -49,7 +49,11 @@ export class CallCache {
     if (this.isInServers) this.storeOf(server).fill(0);
   }
 
-  /** Entry that a user's call needs, by its `callNumber`. A retry needs the same entry. */
+  /**
+   * Entry that a user's call needs. A retry needs the same entry.
+   *
+   * @param call tells a request's calls apart: the place in the work, or the `callNumber` if the request repeats that work
+   */
   entryOf(user: number, call: number, hitShare = this.hitShare): number {
     const u = mixBits(user, call) / 2 ** 32;
     return u < hitShare ? Math.floor((u / hitShare) * this.entries) : NO_ENTRY;

@@ -266,9 +266,8 @@ export class Calls {
     const location = this.links[tasks.link[task]].plan.cache?.location;
     const isSkipped =
       isWrite || (location !== undefined && !this.options.reaches(tasks.origin[task], location));
-    const entry = isSkipped
-      ? NO_ENTRY
-      : cache.entryOf(tasks.user[task], tasks.call[task], this.graph.hit[place]);
+    const key = this.graph.isRepeated[tasks.kind[tasks.caller[task]]] ? tasks.call[task] : place;
+    const entry = isSkipped ? NO_ENTRY : cache.entryOf(tasks.user[task], key, this.graph.hit[place]);
     tasks.entry[task] = entry;
     return cache.answers(entry, this.callerIndex(tasks.caller[task]));
   }

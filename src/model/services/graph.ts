@@ -40,6 +40,8 @@ export interface ServiceGraph {
   /** By kind of work: the service that does it, and its first place, which is the last one (`SERVICE_VERB_LOCKED`) during a lock. */
   readonly serviceOf: Int32Array;
   readonly start: Int32Array;
+  /** By kind of work, if any call has a cache: whether one request may call it several times. */
+  readonly isRepeated: readonly boolean[];
   /** By place: its verb, and the distribution of its duration. */
   readonly verb: Uint8Array;
   readonly distribution: readonly (Distribution | undefined)[];

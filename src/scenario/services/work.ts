@@ -1,6 +1,6 @@
 import { memberId, ownerOf } from "../../result/component-id.ts";
 import { type CallGraph, callersIn, traverseCalls } from "../flow/call-graph.ts";
-import { callsOf, operationsOf, type WorkStep } from "../flow/operations.ts";
+import { callsOf, callsOfOperation, operationsOf, type WorkStep } from "../flow/operations.ts";
 import { totalOf } from "../parts/access.ts";
 import { faultTarget } from "../parts/faults.ts";
 import { queuesByName } from "../parts/queues.ts";
@@ -39,6 +39,26 @@ export const callsOfKinds = (services: ServiceSpecs): CallGraph =>
       ),
     ]),
   );
+
+/** The kinds of work that one request or message may call more than once, directly or indirectly. Retries do not count. */
+export function repeatedKinds(
+  services: ServiceSpecs,
+  requests: Scenario["requests"] = {},
+): ReadonlySet<string> {
+  const calls = callsOfKinds(services);
+  const works = [
+    ...Object.values(requests).map(({ does }) => does),
+    ...Object.values(services).flatMap(listsOf),
+  ];
+  const repeated = new Set<string>();
+  for (const work of works) {
+    const reached = new Set<string>();
+    for (const { to, times } of operationsOf(work).flatMap(({ operation }) => callsOfOperation(operation)))
+      for (const kind of traverseCalls([to], calls).met)
+        (times > 1 || reached.has(kind) ? repeated : reached).add(kind);
+  }
+  return repeated;
+}
 
 /** Some calls of a service, and those that it makes when they fail. */
 const withFallbacks = (calls: readonly string[], service: ServiceSpec | undefined): string[] => [

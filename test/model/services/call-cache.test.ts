@@ -10,16 +10,13 @@ db: {threads: none, does: [logic: 1ms]}`,
     seed,
   );
 
-/** The user decides which entry a call needs, so replications are independent only with different users. */
-const firstUserOf = (replication: number) => 10_000 * replication;
-
 test("After a cache is lost, a share exp(-r t / n) of n entries is still missing after t, at r answers a second.", () => {
   const missing = Array.from({ length: 50 }, (_, i) => {
     const system = cached("cache: {hit: 100%, entries: 1000}", `cache ${i}`);
     const [cache] = system.services.cachesOf(0);
     cache?.lose(1);
     cache?.restore(1);
-    system.flow("web", 1000, 0, 1000, firstUserOf(i));
+    system.flow("web", 1000, 0, 1000);
     system.sim.runIdle();
     const { tries = 0 } = system.services.links.find(({ name }) => name === "web > db") ?? {};
     return 1 - tries / 1000;
@@ -99,7 +96,7 @@ db: {threads: none, does: [logic: 1ms]}`,
       services.loseServer(0);
       services.restoreServer(0);
       // 1,000 calls of each server.
-      flow("web", 4000, 0, 1000, firstUserOf(i));
+      flow("web", 4000, 0, 1000);
       sim.runIdle();
       const { tries = 0 } = services.links.find(({ name }) => name === "web > db") ?? {};
       return 1 - tries / 1000;

@@ -22,8 +22,8 @@ export interface Served {
   answeredShare: (kind: string) => number;
   /** Makes a call for a user, now. */
   call: (kind: string, user?: number) => void;
-  /** Makes calls at random times, at a rate [1/s], between two times [ms]. Users are numbered consecutively. */
-  flow: (kind: string, rateRps: number, fromMs: number, toMs: number, firstUser?: number) => void;
+  /** Makes calls at random times, at a rate [1/s], between two times [ms]. */
+  flow: (kind: string, rateRps: number, fromMs: number, toMs: number) => void;
 }
 
 type Specs = NonNullable<Scenario["services"]>;
@@ -103,8 +103,7 @@ export function served(text: string, seed = "1", k = 1): Served {
     const { ended, answered } = byKind[kinds.indexOf(kind)] ?? { ended: 0, answered: 0 };
     return answered / ended;
   };
-  const flow: Served["flow"] = (kind, rateRps, fromMs, toMs, firstUser = users) => {
-    users = firstUser;
+  const flow: Served["flow"] = (kind, rateRps, fromMs, toMs) => {
     const gaps = openStream(seed, `arrivals of ${kind} from ${fromMs}`);
     const arrive = sim.register(() => {
       call(kind);

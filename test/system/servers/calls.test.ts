@@ -83,15 +83,19 @@ faults: [{kind: grayService, service: api, servers: 1, slower: 100, at: 0s}]`;
   });
 });
 
-test("each call of a request hits or misses a cache by itself", async () => {
+test.each([
+  "services.web.does=[{call: api, times: 10}]",
+  `services.web.does=[${"call: api, ".repeat(10)}]`,
+  `requests.page.does=[${"call: web, ".repeat(10)}]`,
+])("each call of a request hits or misses a cache by itself: %s", async (calls) => {
   const system = `
 services:
-  web: {servers: 2, threads: 200, does: [{call: api, times: 10}]}
+  web: {servers: 2, threads: 200, does: [call: api]}
   api: {servers: 2, threads: 200, does: [call: store], calls: {store: {cache: {hit: 90%, entries: 1000}}}}
   store: {servers: 2, threads: 200, does: [wait: 50ms]}`;
   // Of ten calls, at most 0, 1, 2 and 3 miss in 35 %, 74 %, 93 % and 99 % of the requests.
-  expect((await measure(latency("50%"), system)) / 50).toBeCloseTo(1, 0);
-  expect((await measure(latency("96%"), system)) / 50).toBeCloseTo(3, 0);
+  expect((await measure(latency("50%"), system, calls)) / 50).toBeCloseTo(1, 0);
+  expect((await measure(latency("96%"), system, calls)) / 50).toBeCloseTo(3, 0);
 });
 
 test("`cancel` ends the delay of a fault", async () => {
