@@ -39,6 +39,7 @@ import { nameOf } from "../files/standard-input.ts";
 import { InputError } from "../input-error.ts";
 import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
 import {
+  printCost,
   printDoubts,
   printFinerScales,
   refuseSetByOption,
@@ -167,6 +168,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   await store.prepare();
   const isBegun = (await readdir(join(folder, "runs"))).length > 0;
   await printFinerScales([judged], terminal);
+  await printCost({ file, scenario, window }, args, terminal, ends);
   await noteUnjudgedGoals(scenario, terminal);
   if (!flag(args, "quiet"))
     await terminal.stderr.write(

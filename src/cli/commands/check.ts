@@ -21,7 +21,13 @@ import { InputError } from "../input-error.ts";
 import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
 import { targetsOf } from "../options/target-options.ts";
 import { declareVerdicts, policyOf } from "../options/verdict-options.ts";
-import { loadRunnable, printDoubts, printFinerScales, WINDOW_OPTIONS } from "../options/window-options.ts";
+import {
+  loadRunnable,
+  printCost,
+  printDoubts,
+  printFinerScales,
+  WINDOW_OPTIONS,
+} from "../options/window-options.ts";
 import { withRuns } from "../with-runs.ts";
 
 export const checkCommand: Command = {
@@ -77,6 +83,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const store = await openStore(textOption(args, "store"), scenarios);
   await context.files.prepare({ targets });
   await printFinerScales(scenarios, terminal);
+  for (const runnable of scenarios) await printCost(runnable, args, terminal);
   await printDoubts(scenarios, terminal);
 
   return withRuns(args, context, where, async ({ endProgress, ...runs }) => {

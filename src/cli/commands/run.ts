@@ -230,13 +230,13 @@ async function runArchitecture(
 
 /** Notes on a run, printed before it starts. */
 function notesOn(
-  { k, coarser, fromMs, toMs, notes, overloads, forgotten }: LoadedScenario,
+  { k, costNotes, fromMs, notes, overloads, forgotten }: LoadedScenario,
   options: RunOptions,
   isScaleGiven: boolean,
 ): string[] {
   const beginMs = options.fromMs ?? fromMs;
   const ofScale =
-    options.k === undefined ? (coarser?.(beginMs, options.toMs ?? toMs) ?? []) : [finerText(k, options.k)];
+    options.k === undefined ? (costNotes?.({ ...options, k }, "one run") ?? []) : [finerText(k, options.k)];
   return [...notes("run"), ...overloads, ...forgotten(beginMs), ...(isScaleGiven ? [] : ofScale)];
 }
 

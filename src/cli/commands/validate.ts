@@ -26,7 +26,7 @@ async function execute(args: Arguments, { terminal, engine, inputOf }: Context):
       const loaded = await engine.load(inputOf(file), listOption(args, "set"));
       await terminal.stdout.write(`${file}: ok (${plainLine(loaded.name)})\n`);
       const scenarioNotes = byKind<Loaded, readonly string[]>(loaded, {
-        architecture: (architecture) => architecture.notes(),
+        architecture: ({ notes, costNotes }) => [...notes(), ...(costNotes?.({}, "many runs") ?? [])],
         lab: () => [],
       });
       const notes = [...loaded.overloads, ...scenarioNotes];

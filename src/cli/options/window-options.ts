@@ -5,7 +5,7 @@ import { architectureOf } from "../../scenario/by-kind.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import { CLOCK_EXPECTED, parseMoment } from "../../scenario/units/clock.ts";
 import { isQuantity, scale } from "../../scenario/units/unit.ts";
-import { type Arguments, type Context, listOption, oneValue, textOption } from "../command.ts";
+import { type Arguments, type Context, flag, listOption, oneValue, textOption } from "../command.ts";
 import type { Checkable, LoadedScenario, Runnable } from "../engine.ts";
 import { InputError } from "../input-error.ts";
 import type { Output, Terminal } from "../terminal/terminal.ts";
@@ -83,6 +83,21 @@ export async function printFinerScales(
   { stderr }: Terminal,
 ): Promise<void> {
   for (const line of new Set(judged.flatMap(({ finer }) => finer ?? []))) await stderr.write(`${line}\n`);
+}
+
+/** Prints the size of long runs before they begin. @param variants further scenarios that run at the same scale */
+export async function printCost(
+  { file, scenario, window }: Pick<Runnable, "file" | "scenario" | "window">,
+  args: Arguments,
+  { stderr }: Terminal,
+  variants: readonly AnyScenario[] = [],
+): Promise<void> {
+  const architecture = architectureOf(scenario);
+  if (architecture === undefined || flag(args, "quiet")) return;
+  const { costNotes, runCost } = await import("../../scenario/scale/run-cost.ts");
+  const others = variants.flatMap((variant) => architectureOf(variant) ?? []);
+  for (const note of costNotes(runCost(architecture, window, "many runs", others)))
+    await stderr.write(`${file}: ${note}\n`);
 }
 
 /** Prints what a verdict does not cover. */

@@ -15,10 +15,12 @@ import { BANK } from "../parts/bank.ts";
 import { faultTarget } from "../parts/faults.ts";
 import { isBuiltIn, type QueueSpec, queueCount } from "../parts/queues.ts";
 import type { Fault, Scenario } from "../scenario.ts";
+import { serviceOf } from "../services/work.ts";
 import { isBuiltInBank } from "../steps.ts";
 import { callMsDuring } from "./partners.ts";
 import { BUSY_MIN } from "./pools.ts";
 import { valuesByHand } from "./services.ts";
+import { busiestSetShare } from "./set-data.ts";
 
 /** One instance of a queue. Unless a queue is shared, each set (cell) has an instance. Rates and sizes are those of the real system. */
 export interface PooledQueue {
@@ -26,8 +28,9 @@ export interface PooledQueue {
   readonly isBuiltIn: boolean;
   /** Number of instances. */
   readonly count: number;
-  /** Number of pools in an instance: one, or one for each consumer if consumers own their partitions. */
-  readonly pools: number;
+  /** Share of the messages in the busiest instance. */
+  readonly busiestShare: number;
+  readonly callsService: boolean;
   /** Timeout of the consumers' calls. */
   readonly timeoutMs: number;
   readonly allowedLagMs: number;
@@ -82,7 +85,8 @@ export function pooledQueue(
     spec,
     isBuiltIn: isBuiltIn(name, spec),
     count,
-    pools: spec.readBy === "owner" ? spec.consumers : 1,
+    busiestShare: count === 1 ? 1 : busiestSetShare(scenario),
+    callsService: Object.hasOwn(scenario.services ?? {}, serviceOf(calls ?? "")),
     timeoutMs: timeout,
     allowedLagMs: spec.allowedLag ?? queues.allowedLag,
     ratePerMs,

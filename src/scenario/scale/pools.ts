@@ -1,6 +1,9 @@
 /** How small a simulated pool of threads, cores or connections may be. Each function named `of…` returns limits on the k of a scale 1/k. */
 import type { Scenario } from "../scenario.ts";
 
+/** Upper limits on the k of a scale 1/k, with their cause: a key of the scenario, if there is one. */
+export type NamedLimits = readonly [cause: string, limits: readonly number[]];
+
 export const freeShare = (load: number): number => 1 - Math.min(0.95, load);
 
 /** Free places that a pool needs, in standard deviations of the places in use: if further requests wait, and if they are rejected. */
@@ -43,8 +46,12 @@ export const placesForShortWaits = (heldMs: number, load: number, goalMs: number
 
 /** Below this load, only a pool of a few places has a queue. */
 export const BUSY_MIN = 0.5;
-/** Minimum capacity of a simulated pool [requests/s]. */
-const CAPACITY_MIN = 25;
+/** A backlog of fewer simulated requests counts partly as chance, so its waits are too short. */
+const BACKLOG_MIN = 25;
+
+/** Limit from a busy component: a backlog must count in full when its wait reaches the budget, or a second. */
+export const ofBacklog = (capacityRps: number, goalMs: number): number =>
+  (capacityRps * Math.min(goalMs, USUAL_MS)) / 1000 / BACKLOG_MIN;
 
 /** The p99 of the waits for a pool below saturation (M/M/c, by Erlang's formulas B and C) [ms]. */
 function rareWaitMs(places: number, heldMs: number, load: number): number {
@@ -60,17 +67,17 @@ export function ofPool(places: number, heldMs: number, load: number, goalMs: num
   if (load < BUSY_MIN)
     return places < placesFor(load) && rareWaitMs(places, heldMs, load) > NOTICED * goalMs ? [1] : [];
   const hasWaits = load < 1 && places < Math.min(placesFor(load), placesForShortWaits(heldMs, load, goalMs));
-  return [hasWaits ? 1 : (places * 1000) / heldMs / CAPACITY_MIN];
+  return [hasWaits ? 1 : ofBacklog((places * 1000) / heldMs, goalMs)];
 }
 
 /** Minimum number of simulated servers for a number of real ones, so that rounding changes it by a tenth at most. */
 export const ROUNDED_MIN = 5;
 
-/** A coarser scale leaves out whole servers, consumers and clients. With this many, rounding changes their number by a twentieth at most. */
+/**
+ * A coarser scale leaves out whole servers, consumers and clients. With this many, rounding changes their number by a twentieth at most.
+ * Scaled arrivals are regular, and a random choice among this many servers also restores nine tenths of their real variance.
+ */
 export const WHOLE_MIN = 10;
 
 /** The window of a set's health or of a breaker has to hold this many times its `minCalls`, so that chance rarely leaves it with fewer. */
 export const WINDOW_SPARE = 2;
-
-/** Number of arrivals over which a coarse `Pool` averages their service time. */
-export const MEAN_OVER = 64;

@@ -10,39 +10,42 @@
  * A pool visits the queue's partitions in turn, and takes one batch from each. The gala's *built-in* queues are pools even at 1/1, unless their
  * consumers have faults or make calls.
  *
+ * For a queue that the scenario defines, `scalable-queue.ts` lists the values that lose no detail.
+ *
  * Each rule below is independent of the others, and returns upper limits on k. The caller takes the smallest. The thresholds are empirical:
  * `test/system/twins/properties/pool.ts` compares pools (`model/queues/pooled-consumers.ts`) with single consumers.
  */
-import { max } from "d3-array";
 import { hasTrait } from "../../result/fault-traits.ts";
 import type { LoadEstimate } from "../flow/flow.ts";
-import { meanMs } from "../flow/times.ts";
 import { activeFaults } from "../names.ts";
-import { type QueueSpec, queuesByName } from "../parts/queues.ts";
+import { queuesByName } from "../parts/queues.ts";
 import type { Fault, Scenario } from "../scenario.ts";
-import { serviceOf } from "../services/work.ts";
 import { COARSE_BURST, callMsDuring } from "./partners.ts";
 import { type PooledQueue, pooledQueue } from "./pooled-queue.ts";
-import { BUSY_MIN, MEAN_OVER, NOTICED, ofPool } from "./pools.ts";
+import { BUSY_MIN, type NamedLimits, NOTICED, ofPool, WHOLE_MIN } from "./pools.ts";
+import { unscalableKeys } from "./scalable-queue.ts";
 
 /** Upper limits on the k of a scale 1/k. */
 type Limits = readonly number[];
 const ANY_SCALE: Limits = [];
 const FULL_SCALE: Limits = [1];
 
-const SAMPLE_SIZE_RULES = [stopLimits, brokerDownLimits, slowdownLimits, depthLimits, growingBatchLimits];
-const EXTERNAL_CALL_RULES = [callLimits, deadLetterLimits];
-const LOST_DETAIL_RULES = [prefetchLimits, longHoldLimits, orderLimits, freezeLimits];
-const SMALL_POOL_RULES = [ownerLimits, scaleDownLimits];
-const RULES = [...SAMPLE_SIZE_RULES, ...EXTERNAL_CALL_RULES, ...LOST_DETAIL_RULES, ...SMALL_POOL_RULES];
+const COMMON_RULES = [stopLimits, slowdownLimits, depthLimits, deadLetterLimits];
+const OWN_RULES = [...COMMON_RULES, callLimits, poolLimits];
+const BUILT_IN_RULES = [...COMMON_RULES, brokerDownLimits, prefetchLimits, orderLimits, freezeLimits];
 
-/** The limits of all queues that get messages. Consumers that call a service of the scenario are never pooled. */
-export const ofPooledConsumers = (scenario: Scenario, flow: LoadEstimate): number[] =>
-  [...queuesByName(scenario.queues)]
-    .filter(([, { calls = "" }]) => !Object.hasOwn(scenario.services ?? {}, serviceOf(calls)))
-    .map(([name, spec]) => pooledQueue(scenario, flow, name, spec))
-    .filter(({ ratePerMs }) => ratePerMs > 0)
-    .flatMap((queue) => RULES.flatMap((rule) => rule(queue)));
+/** The limits of all queues that get messages. */
+export function ofQueues(scenario: Scenario, flow: LoadEstimate): NamedLimits[] {
+  return [...queuesByName(scenario.queues)].flatMap(([name, spec]): NamedLimits[] => {
+    const queue = pooledQueue(scenario, flow, name, spec);
+    if (queue.ratePerMs === 0) return [];
+    const keys = queue.isBuiltIn ? [] : unscalableKeys(queue);
+    if (keys.length > 0) return keys.map((key) => [`queues.${name}.${key}`, FULL_SCALE]);
+    return [
+      [`queues.${name}`, (queue.isBuiltIn ? BUILT_IN_RULES : OWN_RULES).flatMap((rule) => rule(queue))],
+    ];
+  });
+}
 
 /** A fault that hits a given number of consumers needs each consumer to be simulated. */
 export const ofSingleConsumers = (scenario: Scenario): number[] =>
@@ -52,9 +55,6 @@ export const ofSingleConsumers = (scenario: Scenario): number[] =>
 
 const slowsConsumers = (fault: Fault): boolean =>
   fault.kind === "stopConsumers" && fault.slower !== undefined;
-
-/** Maximum delay that a pool may hide or add, as a share of the allowed lag or of the visibility timeout. */
-const DELAY_SHARE_MAX = 0.2;
 
 // Sample size
 
@@ -96,39 +96,17 @@ function brokerDownLimits({ spec, count: queueInstances, faults, rateDuring }: P
 /** Simulated messages that a pool must get, or be able to process, during a slowdown. With fewer, chance decides its backlog. */
 const SLOWED_MESSAGES_MIN = 50;
 
-function slowdownLimits({ spec, pools, rateDuring, slowdowns }: PooledQueue): Limits {
+function slowdownLimits({ spec, rateDuring, slowdowns }: PooledQueue): Limits {
   return slowdowns.map(({ messageMs, at, forMs }) => {
     const capacityPerMs = spec.consumers / messageMs;
     const messages = forMs * Math.max(rateDuring(at, forMs), capacityPerMs);
-    return messages / pools / SLOWED_MESSAGES_MIN;
+    return messages / SLOWED_MESSAGES_MIN;
   });
 }
 
 /** A bounded queue must have room for the simulated messages that arrive together by chance (`COARSE_BURST`). */
 function depthLimits({ spec: { depthMax } }: PooledQueue): Limits {
   return depthMax === undefined ? ANY_SCALE : [depthMax / COARSE_BURST];
-}
-
-/**
- * If a batch takes a fixed time, busy consumers keep up because their batches grow. A pool's batches grow late, so it builds up an extra
- * backlog. That backlog must fit into the queue, and be short compared with the allowed lag.
- */
-function growingBatchLimits(queue: PooledQueue): Limits {
-  const { spec, consumersAfterActions, slowdowns, ratePerMs, usualMessageMs, allowedLagMs } = queue;
-  const { batch, partitions, depthMax = Number.POSITIVE_INFINITY } = spec;
-  if (batch.serviceTime === undefined) return ANY_SCALE;
-  const usualBatch = 1 + (ratePerMs * batch.wait) / partitions;
-  const fewestConsumers = Math.min(spec.consumers, ...consumersAfterActions.filter((size) => size > 0));
-  const worstSlowdown = max(slowdowns, ({ messageMs }) => messageMs / usualMessageMs) ?? 1;
-  const utilisation = (worstSlowdown * ratePerMs * meanMs(batch.serviceTime)) / usualBatch / fewestConsumers;
-  const isAlreadyFull = usualBatch >= batch.size;
-  if (isAlreadyFull || utilisation < BUSY_MIN) return ANY_SCALE;
-  // Only a second simulated message in a partition shows that real messages wait there. A burst may arrive by chance on top of that.
-  const untilBatchesGrow = 2 * partitions + COARSE_BURST;
-  // The pool's speed is a mean over its last `MEAN_OVER` messages. While it processes these, `utilisation` times as many arrive.
-  const untilSpeedFollows = MEAN_OVER * Math.max(0, utilisation - 1);
-  const allowedBacklog = Math.min(depthMax, DELAY_SHARE_MAX * allowedLagMs * ratePerMs);
-  return [allowedBacklog / (untilBatchesGrow + untilSpeedFollows)];
 }
 
 // Calls to an external service (a "partner"). A fault's `silent` is the share of calls that get no response.
@@ -138,10 +116,10 @@ function growingBatchLimits(queue: PooledQueue): Limits {
  * exceed the number of consumers only while these calls take a negligible share (`NOTICED`) of the allowed lag.
  */
 function callLimits(queue: PooledQueue): Limits {
-  const { spec, pools, faults, usualMessageMs, allowedLagMs } = queue;
+  const { spec, faults, usualMessageMs, allowedLagMs } = queue;
   if (spec.calls === undefined) return ANY_SCALE;
   const callsInRowMax = Math.max(1, (NOTICED * allowedLagMs) / usualMessageMs);
-  const withoutFaults = (spec.consumers / pools) * callsInRowMax;
+  const withoutFaults = spec.consumers * callsInRowMax;
   return [withoutFaults, ...faults.flatMap((fault) => faultyCallLimits(queue, fault))];
 }
 
@@ -154,11 +132,11 @@ const SILENT_CALLS_MIN = 200;
  */
 function faultyCallLimits(queue: PooledQueue, fault: PooledQueue["faults"][number]): Limits {
   if (!hasTrait(fault, "degrades partner")) return ANY_SCALE;
-  const { spec, pools, faults, rateDuring, timeoutMs, usualMessageMs } = queue;
+  const { spec, faults, rateDuring, timeoutMs, usualMessageMs } = queue;
   const { silent = 0, at, forMs } = fault;
   // A slowed pool multiplies the whole time of a message, which wrongly includes the external service's delay.
   if (faults.some(slowsConsumers)) return FULL_SCALE;
-  const oneCallPerConsumer = [spec.consumers / pools];
+  const oneCallPerConsumer = [spec.consumers];
   if (silent === 1) return oneCallPerConsumer;
   if (silent === 0) {
     const timesOut = callMsDuring(fault, usualMessageMs, timeoutMs) > timeoutMs;
@@ -168,7 +146,7 @@ function faultyCallLimits(queue: PooledQueue, fault: PooledQueue["faults"][numbe
   const hangsForWholeFault = timeoutMs > forMs;
   if (hangsForWholeFault) return FULL_SCALE;
   const silentCalls = forMs * rateDuring(at, forMs) * silent;
-  return [...oneCallPerConsumer, silentCalls / pools / SILENT_CALLS_MIN];
+  return [...oneCallPerConsumer, silentCalls / SILENT_CALLS_MIN];
 }
 
 /**
@@ -193,34 +171,16 @@ function deadLetterLimits(queue: PooledQueue): Limits {
   });
 }
 
-// Lost detail
+// Lost detail in built-in queues
 
 /** A real prefetched message waits for its own consumer, even if others are free. A pool shares all messages, which hides that wait. */
-function prefetchLimits({ spec, isBuiltIn, faults, slowdowns, mayHaveBacklog }: PooledQueue): Limits {
+function prefetchLimits({ spec, faults, slowdowns }: PooledQueue): Limits {
   if (spec.prefetch === undefined) return ANY_SCALE;
   // A pool plans its next fetches in advance, and keeps their times when its speed changes.
   if (faults.some(slowsConsumers)) return FULL_SCALE;
-  // The prefetched messages of a built-in queue age only while something slows their consumers.
-  const mayWait = isBuiltIn ? slowdowns.length > 0 : mayHaveBacklog;
-  return spec.prefetch > 1 && mayWait ? FULL_SCALE : ANY_SCALE;
+  // Prefetched messages age only while something slows their consumers.
+  return spec.prefetch > 1 && slowdowns.length > 0 ? FULL_SCALE : ANY_SCALE;
 }
-
-/**
- * A backlog fills the batches. A pool hides how long a real consumer holds a full batch. After a visibility timeout, it also takes a message
- * again at once, although all real consumers may be busy. So a batch must take little time.
- */
-function longHoldLimits(queue: PooledQueue): Limits {
-  const { spec, isBuiltIn, allowedLagMs, usualMessageMs, slowdowns, mayHaveBacklog } = queue;
-  const { batch, visibilityTimeout = Number.POSITIVE_INFINITY } = spec;
-  if (isBuiltIn || !mayHaveBacklog) return ANY_SCALE;
-  const fullBatchMs = batch.size * (max(slowdowns, ({ messageMs }) => messageMs) ?? usualMessageMs);
-  const limitMs = batch.size > 1 ? Math.min(allowedLagMs, visibilityTimeout) : visibilityTimeout;
-  return fullBatchMs > DELAY_SHARE_MAX * limitMs ? FULL_SCALE : ANY_SCALE;
-}
-
-/** Share of the messages in the busiest `count` partitions. The first gets the share `largest`, and the rest is spread over all. */
-const shareOfPartitions = ({ partitions, largest = 0 }: QueueSpec, count: number): number =>
-  largest + ((1 - largest) * count) / partitions;
 
 /** A simulated message blocks an ordered partition only as long as one real message does, not k. So a pool is right only if order delays nothing. */
 function orderLimits({ spec, ratePerMs, usualMessageMs, mayHaveBacklog }: PooledQueue): Limits {
@@ -228,37 +188,28 @@ function orderLimits({ spec, ratePerMs, usualMessageMs, mayHaveBacklog }: Pooled
   if (order !== "user") return ANY_SCALE;
   const retriedShare = failure + ackLoss;
   const blockedMs = usualMessageMs + retriedShare * retryPause;
-  const hasBusyPartition = ratePerMs * shareOfPartitions(spec, 1) * blockedMs >= BUSY_MIN;
+  const hasBusyPartition = (ratePerMs / spec.partitions) * blockedMs >= BUSY_MIN;
   return mayHaveBacklog || poison > 0 || hasBusyPartition ? FULL_SCALE : ANY_SCALE;
 }
 
-/** A frozen pool takes no messages, but frozen consumers do. That matters if the broker takes held messages back, or drops waiting messages. */
+/** A frozen pool takes no messages, but frozen consumers do. That matters if the broker drops waiting messages. */
 function freezeLimits({ spec, faults }: PooledQueue): Limits {
   const freezes = faults.some((fault) => fault.kind === "stopConsumers" && fault.frozen === true);
-  const takesBack = spec.visibilityTimeout !== undefined || spec.sessionTimeout !== undefined;
-  const drops = spec.ttl !== undefined || spec.whenFull === "dropOldest";
-  return freezes && (takesBack || drops) ? FULL_SCALE : ANY_SCALE;
+  return freezes && spec.whenFull === "dropOldest" ? FULL_SCALE : ANY_SCALE;
 }
 
-// Small pools have random waits that a shared capacity does not show. `ofPool` gives the limit for a pool's size and utilisation.
+// Number of consumers
 
-/** A consumer that owns its partitions is a pool of one. The busiest consumer decides. */
-function ownerLimits({ spec, allowedLagMs, ratePerMs, usualMessageMs, slowdowns }: PooledQueue): Limits {
-  if (spec.readBy !== "owner") return ANY_SCALE;
-  const share = shareOfPartitions(spec, Math.ceil(spec.partitions / spec.consumers));
-  return [usualMessageMs, ...slowdowns.map(({ messageMs }) => messageMs)].flatMap((heldMs) =>
-    ofPool(1, heldMs, ratePerMs * share * heldMs, allowedLagMs),
-  );
-}
-
-/** A pool that an action shrinks has the same limit as a pool that begins with the smaller size. */
-function scaleDownLimits(queue: PooledQueue): Limits {
-  const { spec, isBuiltIn, ratePerMs, usualMessageMs, count: queueInstances, allowedLagMs } = queue;
-  if (isBuiltIn) return ANY_SCALE;
-  return queue.consumersAfterActions
-    .filter((consumers) => consumers > 0 && consumers < spec.consumers)
-    .flatMap((consumers) => {
-      const utilisation = (ratePerMs * usualMessageMs) / consumers;
-      return ofPool(queueInstances * consumers, usualMessageMs, utilisation, allowedLagMs);
-    });
+/** Each instance is a pool of its own, with each size that actions give it. Consumers that call a service are left out whole, like servers. */
+function poolLimits(queue: PooledQueue): Limits {
+  const { spec, count, busiestShare, callsService, ratePerMs, usualMessageMs, allowedLagMs } = queue;
+  const meanBusy = ratePerMs * usualMessageMs;
+  return [spec.consumers, ...queue.consumersAfterActions]
+    .filter((consumers) => consumers > 0)
+    .flatMap((consumers) => [
+      ...[meanBusy, meanBusy * count * busiestShare].flatMap((busy) =>
+        ofPool(consumers, usualMessageMs, busy / consumers, allowedLagMs),
+      ),
+      ...(callsService ? [consumers / WHOLE_MIN] : ANY_SCALE),
+    ]);
 }

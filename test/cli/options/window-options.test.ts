@@ -174,3 +174,10 @@ test("A lab has no clock, so --from is refused.", async () => {
     stderr: expect.stringMatching(/--from: not available for labs/),
   });
 });
+
+test("validate names a faster scale for a large file, but not for a small one.", async () => {
+  expect(
+    (await hongbao("validate", night, "--set", "traffic.load=100", "--set", "population.users=2M")).stdout,
+  ).toContain("--scale 1/");
+  expect((await hongbao("validate", night)).stdout).not.toContain("--scale");
+});

@@ -14,6 +14,17 @@ const FALLBACK = [...CALLS, "services.web.calls.a.whenFailed={call: b}"];
 const SMALL = "services.b={servers: 2, threads: 4, does: [wait: 10ms]}";
 const FEATURE = [SMALL, "services.web.does=[wait: 1ms, {part: x, share: 0%, does: [call: b]}]"];
 const LOOP = "services.web={servers: 10, threads: none, cores: 4, does: [logic: 1ms]}";
+const random = (ms: number) =>
+  `services.web={servers: 200, cores: 1, threads: 10, choose: random, does: [logic: ${ms}ms]}`;
+const commits = (rate: number) => [
+  does("write: 1"),
+  `sets.storage.commits=${rate}/s`,
+  "budgets=[{id: a, figure: latency, step: get, max: 250ms}]",
+];
+const replica = (keys: string) => [
+  does("call: db/put"),
+  `databases.db={maxConnections: 5000, replicas: [{in: main-2${keys}}], writes: {put: [wait: 1ms]}}`,
+];
 
 test.each<[string, number, string[]]>([
   ["blocking servers without a limit", 20, [blocking("none")]],
@@ -43,8 +54,19 @@ test.each<[string, number, string[]]>([
   ["a shared breaker", 5, [...CALLS, "services.web.calls.a.breaker={minCalls: 1000}"]],
   ["closed clients", 3, ["traffic.get={closed: {clients: 30}}"]],
   ["a set's token bucket", 4, [does("logic: 1ms"), "sets.logic.overload={kind: tokenBucket, rate: 1100/s}"]],
-  ["a set's limit on reads", 10, [does("read: 1"), "sets.storage.reads=100/s"]],
+  ["a set's limit on reads", 4, [does("read: 1"), "sets.storage.reads=100/s"]],
   ["a set's workers", 1, [does("write: 1"), "sets.storage.workers={count: 2, commit: 100ms}"]],
+  ["busy commits under a latency budget", 10, commits(1000)],
+  ["quiet commits under a latency budget", 200, commits(4000)],
+  [
+    "commits that a fault slows",
+    10,
+    [...commits(4000), "faults=[{kind: slowDatabase, set: set-00, factor: 4, at: 5s}]"],
+  ],
+  ["a replica with an applyRate", 5, replica(", applyRate: 1500/s")],
+  ["a replica without an applyRate", 200, replica("")],
+  ["a random balancer of busy servers", 5, [random(180)]],
+  ["a random balancer of quiet servers", 20, [random(60)]],
   ["busy rows", 1, [does("write: row"), "items.row={count: 3, turn: 2.8ms}"]],
   ["quiet rows", 200, [does("write: row"), "items.row={count: 300, turn: 2.8ms}"]],
   [

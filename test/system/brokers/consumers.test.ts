@@ -144,22 +144,7 @@ test("A fault of single consumers needs scale 1/1, and one of all consumers does
   expect(scaleOf("slower: 2")).toBeGreaterThan(1);
 });
 
-test("Consumers that prefetch need scale 1/1 if they are busy, or if a fault or action touches their queue.", () => {
-  const needsFullSize = (prefetch: number, faults: string[], ...set: string[]) =>
-    coarsestScale(jobsScenario(["consumers=500", `prefetch=${prefetch}`], faults, ...set)) === 1;
-  const troubles: [string[], ...string[]][] = [
-    [[], "traffic.order.background=[{from: 0s, to: 60s, rate: 3000/s}]"],
-    [[], "actions=[{set: queues.jobs.consumers, to: 600, at: 30s}]"],
-    [[consumers("for: 10s")]],
-    [["kind: loseIdc, idc: b, at: 20s"]],
-    [["kind: grayPartner, partner: api, slower: 2, at: 20s"], ...CALLS.partner],
-  ];
-  for (const trouble of troubles)
-    expect([needsFullSize(50, ...trouble), needsFullSize(1, ...trouble)]).toEqual([true, false]);
-  expect(needsFullSize(50, [])).toBe(false);
-  expect(needsFullSize(50, [consumers("for: 10s")], ...CALLS.service, "services.api.servers=100")).toBe(
-    false,
-  );
+test("The wallet's prefetch does not limit the scale while nothing slows its consumers.", () => {
   expect(coarsestScale(smallNight("queues.wallet.prefetch=50"))).toBe(coarsestScale(smallNight()));
 });
 

@@ -201,34 +201,3 @@ test("Chance does not fill a short queue at its coarsest scale.", () => {
   expect(k).toBe(5);
   expect(jobs(queue, [], traffic(100), `run.scale=1/${k}`).ageS).toBeLessThan(1);
 });
-
-const SLOW = [consumers("for: 24s, slower: 30")];
-
-test.each<[string, string, string[], string[]]>([
-  ["a hot ordered partition", "largest=50%", ["order=user"], []],
-  ["order during retries", "order=user", [], ["kind: duplicateMessages, queue: jobs, share: 30%, at: 20s"]],
-  ["the owner of a hot partition", "largest=50%", ["readBy=owner"], []],
-  ["slow owners of partitions", "readBy=owner", [], SLOW],
-  ["the few batches that a lost broker holds", "batch={size: 2}", [], [broker(0)]],
-  ["work that outlasts its visibility timeout", "visibilityTimeout=1s", [], SLOW],
-  ["long batches", "batch={size: 50}", [], [consumers("for: 24s")]],
-  ["slow consumers that prefetch", "prefetch=1", [], SLOW],
-  ["frozen consumers with a timeout", "visibilityTimeout=5s", [], [consumers("for: 24s, frozen: true")]],
-])("Only scale 1/1 can simulate %s.", (_, key, others, faults) => {
-  const queue = [
-    "partitions=40",
-    "consumers=40",
-    "serviceTime={constant: 50ms}",
-    "allowedLag=10s",
-    ...others,
-  ];
-  expect(scaleOf([...queue, key], faults, traffic(100))).toBe(1);
-  expect(scaleOf(queue, faults, traffic(100))).toBeGreaterThan(1);
-});
-
-test("A queue whose batches grow after a scale-down does not fill up at the coarsest scale.", () => {
-  const batch = "batch={size: 50, wait: 5ms, serviceTime: {constant: 50ms}}";
-  const queue = ["consumers=40", batch, "depthMax=1000", "whenFull=stop"];
-  const set = [traffic(500), "actions=[{at: 10s, set: queues.jobs.consumers, to: 2}]"];
-  expect(jobs(queue, [], ...set, `run.scale=1/${scaleOf(queue, [], ...set)}`).ageS).toBeLessThan(5);
-});

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { coarserScaleNotes, coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { runCost } from "../../../src/scenario/scale/run-cost.ts";
+import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
 import { eventsOf, expectWithin, lostIn, runOf, system, TWO_REGIONS } from "./systems.ts";
 
 const scaleOf = (...set: string[]) => coarsestScale(system("busy-sets", ...set));
@@ -67,12 +68,12 @@ test.each([
 });
 
 test("a million requests a second get a verdict at 1/120, which a note names", async () => {
-  const notesUntil = (toMs: number) =>
-    coarserScaleNotes(system("busy-sets", ...MILLION), { fromMs: 0, toMs });
+  const fasterUntil = (toMs: number) =>
+    runCost(system("busy-sets", ...MILLION), { fromMs: 0, toMs }, "one run")?.fasterK;
   const k = scaleOf(...MILLION);
   expect(k).toBeGreaterThanOrEqual(120);
-  expect(notesUntil(60_000)).toEqual([expect.stringContaining(`--scale 1/${k}`)]);
-  expect(notesUntil(1000)).toEqual([]);
+  expect(fasterUntil(60_000)).toBe(k);
+  expect(fasterUntil(1000)).toBeUndefined();
   const result = await runOf("busy-sets", ...MILLION, "run={to: 26s, scale: 1/120}", "faults.0.for=12s");
   // 50,000 requests a second fail for half a second.
   expectWithin(lostIn(result), 21_000, 27_000);

@@ -23,7 +23,11 @@ defaults: neutral
 client: {retries: 0, timeout: {wifi: 4s, cellular: 4s}}`;
 
 /** Services, a replicated database, a queue like Kafka and an external service, in two regions. */
-const shop = (name: string, { servers, load }: { servers: number; load: number }): System => ({
+const shop = (
+  name: string,
+  { servers, load }: { servers: number; load: number },
+  readBy = "owner",
+): System => ({
   name,
   yaml: `${NEUTRAL}
 regions:
@@ -70,7 +74,7 @@ queues:
   mails:
     in: [eu-a, eu-b]
     partitions: ${8 * load}
-    readBy: owner
+    readBy: ${readBy}
     consumers: ${4 * load}
     serviceTime: 50ms
     sessionTimeout: 15s
@@ -180,4 +184,7 @@ queues: {wallet: {consumers: 4, failure: 0%}, reconciliation: {every: 5s, lag: 2
 export const SYSTEMS = [shop("shop", { servers: 4, load: 1 }), PODS, gala("gala", { load: 1 })];
 
 /** Systems that are large enough for a coarser scale. */
-export const LARGE_SYSTEMS = [shop("large shop", { servers: 80, load: 4 }), gala("large gala", { load: 4 })];
+export const LARGE_SYSTEMS = [
+  shop("large shop", { servers: 80, load: 4 }, "any"),
+  gala("large gala", { load: 4 }),
+];

@@ -12,10 +12,7 @@ const COMPARED_MAX = 20;
 
 /** Each system has one choice from each row. */
 const CHOICES = [
-  ["", "batch: {size: 8}"],
-  ["", "prefetch: 1", "prefetch: 16"],
-  ["", "order: user"],
-  ["", `partitions: ${CONSUMERS}, readBy: owner`],
+  ["", `partitions: ${CONSUMERS}`],
   ["serviceTime: {exponential: 20ms}", "calls: mailer"],
 ];
 

@@ -1,0 +1,62 @@
+/**
+ * The coarsest scales at which chance triggers no degradation rule that watches a service or a database. At scale 1/k, the rule's window has
+ * a k-th of the calls, so its utilisation varies √k times as much. One high reading turns the feature off, and a low `off` keeps it off.
+ */
+import { pairs, range, sum } from "d3-array";
+import { estimateLoad, type LoadEstimate, type PartLoad, utilisationOf } from "../flow/flow.ts";
+import { shardLoads } from "../flow/shard-loads.ts";
+import { withSteadyTraffic } from "../flow/steady.ts";
+import { planOfRung } from "../rungs.ts";
+import type { Scenario } from "../scenario.ts";
+import { isInCells } from "../services/shards.ts";
+import { NOTICED } from "./pools.ts";
+
+/** Standard deviations of a reading that must lie between a load and a rule's threshold. */
+const DEVIATIONS_MIN = 4;
+/** The run is divided into this many periods. A load is steady if two successive periods have it. */
+const PERIODS = 10;
+
+/** Limits from the peak load and from steady loads. A load that rises through a threshold only triggers the rule a little early. */
+export function ofDegradation(scenario: Scenario, peak: LoadEstimate): number[] {
+  const { ladder, services = {}, sets } = scenario;
+  const rules = ladder.rungs.flatMap((rung) => {
+    const { watched } = planOfRung(rung, scenario);
+    return watched?.kind === "service" && rung.on !== undefined ? { name: watched.name, on: rung.on } : [];
+  });
+  if (rules.length === 0) return [];
+  const periods = periodLoads(scenario);
+  return rules.flatMap(({ name, on }) => {
+    // Two standard deviations of a set's share of the ring.
+    const spread = isInCells(services[name])
+      ? 2 * Math.sqrt((1 - 1 / sets.count) / sets.ring.virtualNodes)
+      : 0;
+    return [peak, ...steadyLoads(periods, name)]
+      .flatMap((flow) => shardLoads(scenario, flow, name))
+      .filter((shard) => (1 - spread) * utilisationOf(shard) < on)
+      .flatMap((shard) => ofThreshold(shard, on / (1 + spread), ladder.window));
+  });
+}
+
+function periodLoads(scenario: Scenario): LoadEstimate[] {
+  const { begin, to } = scenario.run;
+  const times = range(PERIODS + 1).map((i) => begin + (i * (to - begin)) / PERIODS);
+  return pairs(times, (fromMs, toMs) => estimateLoad(withSteadyTraffic(scenario, { fromMs, toMs })));
+}
+
+function steadyLoads(periods: readonly LoadEstimate[], name: string): LoadEstimate[] {
+  const loadIn = ({ services }: LoadEstimate) => utilisationOf(services.get(name) as PartLoad);
+  return pairs(periods).flatMap(([before, after]) =>
+    Math.abs(loadIn(after) - loadIn(before)) < NOTICED ? after : [],
+  );
+}
+
+/** Limits from a shard's threads and cores. The time of a call is assumed to vary as much as an exponential time. */
+function ofThreshold({ loads, places, cores }: PartLoad, threshold: number, windowMs: number): number[] {
+  const limitOf = (time: "heldMs" | "workMs", size: number): number[] => {
+    const mean = sum(loads, (load) => load.rateRps * load[time]) / 1000 / size;
+    const deviation =
+      Math.sqrt(sum(loads, (load) => load.rateRps * load[time] ** 2) / 1000 / windowMs) / size;
+    return mean > 0 ? [(Math.max(0, threshold - mean) / (DEVIATIONS_MIN * deviation)) ** 2] : [];
+  };
+  return [...limitOf("heldMs", places), ...limitOf("workMs", cores)];
+}

@@ -1,0 +1,61 @@
+import { describe, expect, test } from "vitest";
+import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { web } from "../web.ts";
+
+const scaleOf = (keys: string, ...set: string[]) =>
+  coarsestScale(web("requests.get.does=[publish: jobs]", `queues.jobs={${keys}}`, ...set));
+const fault = (keys: string) => `faults=[{${keys}, queue: jobs, at: 5s, for: 10s}]`;
+const CRASH = fault("kind: loseBroker, broker: 0");
+const FREEZE = fault("kind: stopConsumers, frozen: true");
+
+describe.each(["serviceTime: 5ms", "calls: web"])("A queue with %s", (work) => {
+  const plain = `partitions: 400, consumers: 400, ${work}`;
+
+  test("may be scaled if any consumer takes any one message.", () => {
+    for (const faults of [CRASH, FREEZE]) expect(scaleOf(plain, faults)).toBeGreaterThanOrEqual(20);
+  });
+
+  test.each([
+    "order: user",
+    "readBy: owner",
+    "largest: 10%",
+    "batch: {size: 2}",
+    "batch: {size: 1}, fetch: 20ms",
+    "prefetch: 1",
+    "visibilityTimeout: 30s",
+  ])("needs 1/1 with %s.", (key) => {
+    expect(scaleOf(`${plain}, ${key}`)).toBe(1);
+  });
+
+  test.each([
+    ["unrecognised: 100%", CRASH],
+    ["brokers: {acknowledge: taken}", CRASH],
+    ["sessionTimeout: 5s", FREEZE],
+    ["ttl: 5s", FREEZE],
+    ["depthMax: 5k, whenFull: dropOldest", FREEZE],
+  ])("and %s needs 1/1 only with a fault.", (key, faults) => {
+    expect(scaleOf(`${plain}, ${key}`, faults)).toBe(1);
+    expect(scaleOf(`${plain}, ${key}`)).toBeGreaterThanOrEqual(20);
+  });
+});
+
+test("A queue without messages does not limit the scale.", () => {
+  expect(coarsestScale(web("queues.jobs={order: user}"))).toBe(20);
+});
+
+test("The consumers of each set are a pool of their own.", () => {
+  expect(scaleOf("consumers: 10, serviceTime: 250ms", "sets.count=24")).toBe(1);
+  expect(scaleOf("consumers: {all: 240}, serviceTime: 250ms", "sets.count=24")).toBe(38);
+});
+
+test("The busiest set's queue limits the scale.", () => {
+  const scaleWith = (users: number) =>
+    scaleOf(
+      "consumers: 125, serviceTime: 100ms",
+      "sets.count=2",
+      `regions=[{id: a, users: ${users}%, campuses: [a1]}, {id: b, users: ${100 - users}%, campuses: [b1]}]`,
+      "lines=[{id: ab, between: [a, b], bandwidth: 10Gbps, delay: 5ms}]",
+    );
+  expect(scaleWith(90)).toBe(50);
+  expect(scaleWith(50)).toBeGreaterThan(50);
+});
