@@ -37,6 +37,7 @@ export interface PooledQueue {
   /** Rate of messages at the peak of all traffic, and its mean in a period. */
   readonly ratePerMs: number;
   rateDuring(atMs: number, forMs: number): number;
+  messagesInRun(): number;
   /** Whether dead letters count only as late, because reconciliation repairs them. */
   readonly repairsDeadLetters: boolean;
   /** Mean time that a consumer takes for a message. */
@@ -91,6 +92,7 @@ export function pooledQueue(
     allowedLagMs: spec.allowedLag ?? queues.allowedLag,
     ratePerMs,
     rateDuring,
+    messagesInRun: () => rateDuring(run.begin, run.to - run.begin) * (run.to - run.begin),
     repairsDeadLetters: isBuiltIn(name, spec) && queues.reconciliation.enabled,
     usualMessageMs,
     faults,

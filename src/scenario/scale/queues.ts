@@ -15,6 +15,7 @@
  * Each rule below is independent of the others, and returns upper limits on k. The caller takes the smallest. The thresholds are empirical:
  * `test/system/twins/properties/pool.ts` compares pools (`model/queues/pooled-consumers.ts`) with single consumers.
  */
+import { power } from "../../kernel/power.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import type { LoadEstimate } from "../flow/flow.ts";
 import { activeFaults } from "../names.ts";
@@ -31,7 +32,7 @@ const ANY_SCALE: Limits = [];
 const FULL_SCALE: Limits = [1];
 
 const COMMON_RULES = [stopLimits, slowdownLimits, depthLimits, deadLetterLimits];
-const OWN_RULES = [...COMMON_RULES, callLimits, poolLimits];
+const OWN_RULES = [...COMMON_RULES, rareLossLimits, callLimits, poolLimits];
 const BUILT_IN_RULES = [...COMMON_RULES, brokerDownLimits, prefetchLimits, orderLimits, freezeLimits];
 
 /** The limits of all queues that get messages. */
@@ -75,8 +76,8 @@ function stopLimits({ faults, rateDuring, allowedLagMs }: PooledQueue): Limits {
     });
 }
 
-/** Simulated messages needed, on average, at a broker when it goes down. It then has none in only 5 % of the runs. */
-const STRANDED_MESSAGES_MIN = 3;
+/** Simulated messages needed, on average, in a rare event. Only 5 % of the runs then have none. */
+const RARE_MESSAGES_MIN = 3;
 
 /** When a broker is down, new messages go to the others. So the lag depends on the few messages that were waiting there for a batch to fill. */
 function brokerDownLimits({ spec, count: queueInstances, faults, rateDuring }: PooledQueue): Limits {
@@ -89,8 +90,30 @@ function brokerDownLimits({ spec, count: queueInstances, faults, rateDuring }: P
     .filter((fault) => hasTrait(fault, "stops broker"))
     .map(({ at }) => {
       const waitingMessages = queueInstances * rateDuring(at - meanWaitMs, meanWaitMs) * meanWaitMs;
-      return waitingMessages / brokers / STRANDED_MESSAGES_MIN;
+      return waitingMessages / brokers / RARE_MESSAGES_MIN;
     });
+}
+
+/** With fewer lost messages on average, the five runs of a check rarely have one even at 1/1. */
+const LOSSES_NEGLIGIBLE = 0.02;
+
+/** A single lost message or dead letter can miss a budget. So if the real queue has some, a scaled run must have some, too. */
+function rareLossLimits(queue: PooledQueue): Limits {
+  const { spec, count, faults, rateDuring, usualMessageMs, timeoutMs } = queue;
+  const deadShare = (failedShare: number) => power(failedShare, spec.retries + 1);
+  const inFaults = faults.map((fault) => {
+    if (!hasTrait(fault, "degrades partner")) return 0;
+    const { failures = 0, silent = 0, at, forMs } = fault;
+    const succeededShare = (1 - failures) * (1 - silent);
+    const callsPerMs = spec.consumers / callMsDuring(fault, usualMessageMs, timeoutMs);
+    return (
+      forMs * Math.min(rateDuring(at, forMs), succeededShare * callsPerMs) * deadShare(1 - succeededShare)
+    );
+  });
+  const withoutFaults = queue.messagesInRun() * (spec.loss + spec.poison + deadShare(spec.failure));
+  return [withoutFaults, ...inFaults].flatMap((losses) =>
+    count * losses > LOSSES_NEGLIGIBLE ? (count * losses) / RARE_MESSAGES_MIN : ANY_SCALE,
+  );
 }
 
 /** Simulated messages that a pool must get, or be able to process, during a slowdown. With fewer, chance decides its backlog. */

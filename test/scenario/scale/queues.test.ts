@@ -59,3 +59,16 @@ test("The busiest set's queue limits the scale.", () => {
   expect(scaleWith(90)).toBe(50);
   expect(scaleWith(50)).toBeGreaterThan(50);
 });
+
+test("A scale must leave three of a queue's few lost messages or dead letters.", () => {
+  const failing = (share: string) =>
+    scaleOf(
+      "calls: api",
+      "partners.api={serviceTime: 5ms}",
+      `faults=[{kind: grayPartner, partner: api, failures: ${share}, at: 5s, for: 10s}]`,
+    );
+  // Of 10,000 messages, 7.3 fail six times.
+  expect(failing("30%")).toBe(2);
+  expect(failing("5%")).toBeGreaterThanOrEqual(20);
+  expect([scaleOf("loss: 0.1%"), scaleOf("poison: 0.1%")]).toEqual([6, 6]);
+});

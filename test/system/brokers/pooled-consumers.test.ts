@@ -158,7 +158,7 @@ test("Calls that time out need a whole simulated consumer, and scale 1/1 if some
     during("delay: 3s"),
     during("silent: 50%"),
     during("silent: 50%", "none"),
-  ]).toEqual([60, 40, 7, 1]);
+  ]).toEqual([60, 40, 2, 1]);
 });
 
 test("An action that removes consumers needs the same scale as a file with fewer consumers.", () => {

@@ -70,6 +70,11 @@ export const pool: Property = {
   metrics: /-jobs$/,
   exceptions: [
     {
+      pairs: /slower=12/,
+      metrics: /late/,
+      why: "the backlog reaches 9 s of the allowed 10 s, so chance decides how many messages are late; their age is compared instead",
+    },
+    {
       pairs: /loseMessages|grayPartner/,
       metrics: /missing/,
       why: "the number of missing messages is random; those that are lost or dead are compared instead",
