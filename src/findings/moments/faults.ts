@@ -212,7 +212,9 @@ function hasSpareServer(result: Result, incident: Incident): boolean {
   return (
     incident.updatedAfterMs !== undefined &&
     serversOf(result, incident.part).count === 1 &&
-    faultsOf(result, incident).every(({ maxUnavailable }) => maxUnavailable === undefined)
+    faultsOf(result, incident).every(
+      ({ batches, maxUnavailable }) => (batches ?? maxUnavailable) === undefined,
+    )
   );
 }
 

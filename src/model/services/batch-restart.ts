@@ -1,5 +1,5 @@
 import type { ServerIndex } from "../base/numbers.ts";
-import type { Services } from "./services.ts";
+import type { LateRestart, Services } from "./services.ts";
 
 interface BatchTerms {
   batches: number;
@@ -13,6 +13,7 @@ interface BatchTerms {
 /**
  * Restarts the servers that a service has at `atMs`, one batch after the other. Each server stops taking requests, finishes its current
  * requests, and starts again. It serves requests before the next batch begins, unless a start takes longer than a batch.
+ * If old processes have not ended when their servers are due to start, all later steps are postponed by that wait.
  *
  * @param schedule gets all steps in advance, so that a fault which begins together with a batch finds that batch stopped
  */
@@ -22,6 +23,7 @@ export function restartInBatches(
   { batches, atMs, untilMs, drainMs }: BatchTerms,
   schedule: { callAt: (atMs: number, step: () => void) => void },
 ): void {
+  const { sim } = services;
   const { takesMs, spreadMs } = services.graph.services[service].start;
   const batchMs = (untilMs - atMs) / batches;
   let servers: ServerIndex[] = [];
@@ -30,13 +32,45 @@ export function restartInBatches(
   });
   const serversOf = (batch: number) =>
     servers.filter((_, i) => Math.floor((i * batches) / servers.length) === batch);
+  const stopMsOf = (batch: number) => atMs + batchMs * batch;
+  const startMsOf = (batch: number) => Math.max(stopMsOf(batch), stopMsOf(batch + 1) - takesMs - spreadMs);
+  /** Once the restart has had to wait, it schedules each batch anew, and ignores its planned steps. */
+  let late: LateRestart | undefined;
+
+  function stop(batch: number): void {
+    for (const server of serversOf(batch)) services.fleetOf(server).stop(server, drainMs);
+  }
+
+  function start(batch: number): void {
+    const awaited = new Set(serversOf(batch));
+    if (awaited.size === 0) continueAfter(batch);
+    for (const server of [...awaited])
+      services.fleetOf(server).start(server, () => {
+        awaited.delete(server);
+        if (awaited.size === 0) continueAfter(batch);
+      });
+    if (late !== undefined || awaited.size === 0) return;
+    late = { service: services.graph.services[service].name, atMs, untilMs: null };
+    services.lateRestarts.push(late);
+  }
+
+  function continueAfter(batch: number): void {
+    if (late === undefined) return;
+    const next = batch + 1;
+    const postponed = (plannedMs: number) => sim.now + (plannedMs - startMsOf(batch));
+    if (next === batches) late.untilMs = postponed(untilMs);
+    else {
+      sim.callAt(postponed(stopMsOf(next)), () => stop(next));
+      sim.callAt(postponed(startMsOf(next)), () => start(next));
+    }
+  }
+
+  const plan = (stepMs: number, step: () => void) =>
+    schedule.callAt(stepMs, () => {
+      if (late === undefined) step();
+    });
   for (let batch = 0; batch < batches; batch++) {
-    const stopMs = atMs + batchMs * batch;
-    schedule.callAt(stopMs, () => {
-      for (const server of serversOf(batch)) services.fleetOf(server).stop(server, drainMs);
-    });
-    schedule.callAt(stopMs + Math.max(1, batchMs - takesMs - spreadMs), () => {
-      for (const server of serversOf(batch)) services.fleetOf(server).start(server);
-    });
+    plan(stopMsOf(batch), () => stop(batch));
+    plan(startMsOf(batch), () => start(batch));
   }
 }

@@ -1,9 +1,13 @@
+import { sort } from "d3-array";
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { ServerIndex } from "../base/numbers.ts";
 import type { StartTerms } from "./graph.ts";
 import type { Processes } from "./processes.ts";
 import type { ServerState, Servers } from "./servers.ts";
+
+/** Absorbs rounding errors in sums of times [ms]. */
+const SAME_INSTANT_MS = 1e-6;
 
 /** Terms of a rolling update, as of a Deployment in Kubernetes. */
 export interface UpdateTerms {
@@ -23,8 +27,10 @@ interface FleetOptions {
   terms: StartTerms;
   /** Draws how long a start takes. */
   stream: RandomStream;
-  /** Builds another server: on a new machine, or on the machine of `predecessor`. */
-  build: (predecessor?: ServerIndex) => ServerIndex;
+  /** Builds a server on a new machine; by default, in the campus whose turn it is. */
+  build: (campus?: number) => ServerIndex;
+  /** Whether a campus is neither down nor isolated. */
+  isWorking: (campus: number) => boolean;
   /** Whether the machine of a removed server is as good as a new machine. */
   isReusable: (server: ServerIndex) => boolean;
   /** Whether a server's campus keeps its minimum without it. */
@@ -56,8 +62,8 @@ export class Fleet {
   private readonly readyMs = new Map<ServerIndex, number>();
   /** By stopped server: the number of restarts that keep it stopped. */
   private readonly stops = new Map<ServerIndex, number>();
-  /** By server that was restarted while it had requests: the server that took over its machine. */
-  private readonly successors = new Map<ServerIndex, ServerIndex>();
+  /** The campus of each lost or outdated server whose replacement has not been added yet. */
+  private vacancies: number[] = [];
   /** The rolling update in progress, and the servers that it still has to replace. */
   private rollout: UpdateTerms | undefined;
   private readonly outdated = new Set<ServerIndex>();
@@ -87,6 +93,8 @@ export class Fleet {
   /** Replaces some servers at once, up to the size that `sizeMax` allows once they are gone. */
   replace(lost: readonly ServerIndex[], sizeMax: () => number): void {
     const { size } = this;
+    // An outdated server already has a vacancy, or a replacement.
+    this.vacancies.unshift(...this.campusesOf(lost.filter((server) => !this.outdated.has(server))));
     for (const server of lost) this.remove(server);
     this.size = Math.min(size, this.present.size);
     this.resize(Math.max(this.size, Math.min(size, sizeMax())));
@@ -97,40 +105,38 @@ export class Fleet {
     this.updates.push({ atMs: this.options.sim.now, untilMs: null });
     this.rollout = terms;
     for (const server of this.present) this.outdated.add(server);
+    this.vacancies = this.campusesOf(this.inUpdateOrder(this.all.slice(0, this.size)));
     this.reconcile();
   }
 
   /**
-   * Stops a server, or its successor, until `start` is called. It finishes its requests.
+   * Stops a server until `start` is called. It finishes its requests.
    *
    * @param drainMs how long it keeps its connections after its last request [ms]
    */
-  stop(original: ServerIndex, drainMs = 0): void {
-    const server = this.latestOf(original);
+  stop(server: ServerIndex, drainMs = 0): void {
+    this.completeDueStarts();
     if (this.is(server, "absent")) return;
     this.stops.set(server, (this.stops.get(server) ?? 0) + 1);
     this.shutDown(server, "stopped", drainMs);
     this.reconcile();
   }
 
-  start(original: ServerIndex): void {
-    const server = this.latestOf(original);
-    const stops = this.stops.get(server) ?? 0;
-    if (stops > 1) this.stops.set(server, stops - 1);
-    if (stops !== 1) return;
-    this.stops.delete(server);
-    const { servers, processes, build } = this.options;
-    // A frozen process would neither finish its requests nor close its connections.
-    if (servers.isFrozen(server)) processes.kill(server);
-    if (processes.isIdle(server)) this.launch(server);
-    else {
-      // The old process keeps its number while it finishes its requests, so that it shares nothing with the new process.
-      const successor = build(server);
-      this.successors.set(server, successor);
-      this.remove(server);
-      this.launch(successor);
-    }
-    this.reconcile();
+  /**
+   * Starts a stopped server as soon as its old process has ended.
+   *
+   * @param ended is called at that time, even if the server was removed, or another restart keeps it stopped
+   */
+  start(server: ServerIndex, ended?: () => void): void {
+    if (!this.is(server, "stopped")) ended?.();
+    else
+      this.options.processes.awaitEnd(server, () => {
+        const stops = this.stops.get(server) ?? 0;
+        if (stops > 1) this.stops.set(server, stops - 1);
+        else if (this.stops.delete(server)) this.launch(server);
+        this.reconcile();
+        ended?.();
+      });
   }
 
   /** Adds one reason for an outage of a server's machine, which kills its process. */
@@ -168,7 +174,9 @@ export class Fleet {
     this.isReconciling = true;
     while (this.adjust());
     this.isReconciling = false;
-    if (this.rollout === undefined || this.outdated.size > 0) return;
+    if (this.outdated.size > 0) return;
+    this.vacancies = [];
+    if (this.rollout === undefined) return;
     if (this.all.some((server) => this.is(server, "starting", "pending"))) return;
     this.rollout = undefined;
     for (const update of this.updates) update.untilMs ??= this.options.sim.now;
@@ -181,7 +189,7 @@ export class Fleet {
     const upToDate = present.size - outdated.size;
     if (present.size < sizeMax && upToDate < size) this.launch(this.nextToAdd());
     else if (rollout !== undefined && this.canSpareOutdated(rollout))
-      this.remove(this.nextToUpdate(), rollout.drainMs);
+      this.remove(this.inUpdateOrder(outdated)[0], rollout.drainMs);
     else if (present.size > sizeMax || upToDate > size) {
       const server = this.nextToRemove();
       this.remove(server);
@@ -200,16 +208,23 @@ export class Fleet {
   }
 
   private nextToAdd(): ServerIndex {
-    const { build, isReusable, processes } = this.options;
+    const { build, isWorking, isReusable, processes } = this.options;
+    const vacancy = this.vacancies.findIndex(isWorking);
+    if (vacancy >= 0) return build(this.vacancies.splice(vacancy, 1)[0]);
     if (this.rollout !== undefined) return build();
-    const at = this.freeList.findLastIndex((server) => isReusable(server) && processes.isIdle(server));
+    const at = this.freeList.findLastIndex((server) => isReusable(server) && processes.hasEnded(server));
     return at < 0 ? build() : this.freeList.splice(at, 1)[0];
   }
 
-  /** An old server that is unavailable, or else the oldest. */
-  private nextToUpdate(): ServerIndex {
-    const old = [...this.outdated];
-    return old.find((server) => !this.is(server, "running")) ?? old.find(this.options.isOut) ?? old[0];
+  /** An update takes unavailable servers first, and then the oldest. */
+  private inUpdateOrder(old: Iterable<ServerIndex>): ServerIndex[] {
+    return sort(old, (server) =>
+      [!this.is(server, "running"), this.options.isOut(server), true].indexOf(true),
+    );
+  }
+
+  private campusesOf(servers: readonly ServerIndex[]): number[] {
+    return servers.map((server) => this.options.servers.location[server]);
   }
 
   /** Failed servers go first. Then campuses keep their minimum, running servers stay, and the youngest server goes. */
@@ -255,9 +270,10 @@ export class Fleet {
     this.reconcile();
   }
 
-  private latestOf(server: ServerIndex): ServerIndex {
-    const successor = this.successors.get(server);
-    return successor === undefined ? server : this.latestOf(successor);
+  /** A batch that is ready at this instant serves before the next batch stops, whichever event comes first. */
+  private completeDueStarts(): void {
+    for (const [server, readyMs] of this.readyMs)
+      if (readyMs <= this.options.sim.now + SAME_INSTANT_MS) this.completeStart(server);
   }
 
   private markYoungest(server: ServerIndex): void {

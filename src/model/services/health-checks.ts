@@ -39,6 +39,8 @@ export class HealthChecks {
   private readonly checked = new Set<number>();
   private readonly out = new Set<number>();
   private readonly streak = new Map<number, number>();
+  /** By server: consecutive liveness probes that its present process has failed. */
+  private readonly failedProbes = new Map<number, number>();
   /** Servers with a check under way, and those among them whose next check is due. */
   private readonly asked = new Set<number>();
   private readonly due = new Set<number>();
@@ -46,11 +48,11 @@ export class HealthChecks {
   private readonly timeoutsMs = new Map<number, number>();
   /** Groups whose servers are all out. */
   private readonly emptyGroups = new Set<number>();
-  /** Consecutive failed calls of each server, and servers that get no calls because of them. */
+  /** Consecutive failed calls of each server, and until when a server gets no calls because of them [ms]. */
   private readonly failedCalls = new Map<number, number>();
-  private readonly resting = new Set<number>();
+  private readonly resting = new Map<number, number>();
   /** Only for pods. */
-  private readonly pods: PodStatus | undefined;
+  readonly pods: PodStatus | undefined;
   /** Whether the timeline says that a server is out. */
   private isAnyOut = false;
   readonly countsFailedCalls: boolean;
@@ -58,6 +60,7 @@ export class HealthChecks {
   private readonly handler: number;
   private readonly askHandler: number;
   private readonly timeoutHandler: number;
+  private readonly restartHandler: number;
 
   constructor(options: HealthChecksOptions) {
     this.options = options;
@@ -68,6 +71,10 @@ export class HealthChecks {
     this.timeoutHandler = sim.register((server) => {
       if (this.timeoutsMs.get(server) === sim.now) this.answered(server, ENDING_TIMED_OUT);
     }, "health check times out");
+    // The caller of `answered` still works with the server, so the restart is an event of its own.
+    this.restartHandler = sim.register((server) => {
+      if (servers.state[server] === "running") options.restart(server);
+    }, "liveness probe restarts");
     if (terms.nodeGraceMs !== undefined)
       this.pods = new PodStatus({
         sim,
@@ -78,7 +85,7 @@ export class HealthChecks {
         isNodeLost: options.isNodeLost,
         changed: (server) => {
           this.deal(servers.group[server]);
-          this.report();
+          this.report(server);
         },
       });
     const all = groups.flatMap((group) => servers.members[group]);
@@ -98,7 +105,7 @@ export class HealthChecks {
 
   /** Number of servers that get no requests now. */
   get outNow(): number {
-    return new Set([...this.out, ...this.resting, ...(this.pods?.notReady ?? [])]).size;
+    return new Set([...this.out, ...this.resting.keys(), ...(this.pods?.notReady ?? [])]).size;
   }
 
   /** Whether a server has failed its checks or calls, or is a pod that is not ready. */
@@ -110,18 +117,20 @@ export class HealthChecks {
   called(server: ServerIndex, ending: CallEnding): void {
     if (server === NOBODY || this.resting.has(server)) return;
     const { sim, terms, servers } = this.options;
-    if (ending === ENDING_TIMED_OUT && !terms.hearsTimeouts) return;
+    if (!servers.isMember(server) || (ending === ENDING_TIMED_OUT && !terms.hearsTimeouts)) return;
     const failed = ending === ENDING_OK ? 0 : (this.failedCalls.get(server) ?? 0) + 1;
     this.failedCalls.set(server, failed);
     if (failed < terms.failedCalls) return;
     this.failedCalls.delete(server);
-    this.resting.add(server);
+    const untilMs = sim.now + terms.restMs;
+    this.resting.set(server, untilMs);
     this.deal(servers.group[server]);
-    this.report();
-    sim.callAt(sim.now + terms.restMs, () => {
+    this.report(server);
+    sim.callAt(untilMs, () => {
+      if (this.resting.get(server) !== untilMs) return;
       this.resting.delete(server);
       this.deal(servers.group[server]);
-      this.report();
+      this.report(server);
     });
   }
 
@@ -138,14 +147,21 @@ export class HealthChecks {
     if (this.timeoutsMs.has(server) && this.options.terms.kind === undefined) this.options.ask(server);
   }
 
+  /** A liveness probe counts anew for the next process. The balancer does not learn of a crash, and keeps its own counts. */
+  processEnded(server: ServerIndex): void {
+    this.failedProbes.delete(server);
+    this.serverChanged(server);
+  }
+
   /** Records the outcome of a health check. */
   answered(server: ServerIndex, ending: CallEnding): void {
-    const { sim, terms, servers, restart } = this.options;
+    const { sim, terms, servers } = this.options;
     this.timeoutsMs.delete(server);
     if (!this.asked.delete(server)) return;
     if (this.due.delete(server)) sim.post(sim.now, this.askHandler, server);
     // The probes of a pod run on its node, and are lost with it.
     if (this.pods !== undefined && this.options.isNodeLost(server)) return;
+    if (terms.restarts) this.countProbe(server, ending);
     const isOut = this.out.has(server);
     // Only outcomes that contradict the server's current state count.
     const streak = (ending === ENDING_OK) === isOut ? (this.streak.get(server) ?? 0) + 1 : 0;
@@ -153,19 +169,24 @@ export class HealthChecks {
     if (streak < (isOut ? terms.successes : terms.failures)) return;
     this.streak.set(server, 0);
     if (isOut) this.out.delete(server);
-    else {
-      this.out.add(server);
-      // The caller of this method still works with the server, so the restart comes in an event of its own.
-      if (terms.restarts) sim.callAt(sim.now, () => restart(server));
-    }
+    else this.out.add(server);
     this.deal(servers.group[server]);
-    this.report();
+    this.report(server);
+  }
+
+  /** Restarts a process that fails its liveness probe. The probe begins when the start has ended, as after a startup probe. */
+  private countProbe(server: ServerIndex, ending: CallEnding): void {
+    const { sim, terms, servers } = this.options;
+    if (servers.state[server] !== "running") return;
+    const failed = ending === ENDING_OK ? 0 : (this.failedProbes.get(server) ?? 0) + 1;
+    this.failedProbes.set(server, failed);
+    if (failed === terms.failures) sim.post(sim.now, this.restartHandler, server);
   }
 
   private check(server: ServerIndex): void {
     const { sim, servers, terms } = this.options;
     if (!servers.isMember(server)) {
-      this.forget(server);
+      this.checked.delete(server);
       return;
     }
     sim.post(sim.now + terms.everyMs, this.handler, server);
@@ -174,17 +195,18 @@ export class HealthChecks {
 
   private ask(server: ServerIndex): void {
     if (this.asked.has(server)) this.due.add(server);
-    else if (this.checked.has(server)) {
+    else if (this.options.servers.isMember(server)) {
       this.asked.add(server);
       this.options.ask(server);
     }
   }
 
-  /** A removed server starts without a history if it is added again. */
-  private forget(server: ServerIndex): void {
-    for (const records of [this.checked, this.streak, this.asked, this.due, this.timeoutsMs])
-      records.delete(server);
-    if (this.out.delete(server)) this.report();
+  /** A server that was stopped or removed on purpose has no history if it returns. */
+  forget(server: ServerIndex): void {
+    const { out, streak, asked, due, timeoutsMs, failedCalls, resting } = this;
+    for (const records of [out, streak, asked, due, timeoutsMs, failedCalls, resting]) records.delete(server);
+    this.pods?.forget(server);
+    this.report(server);
   }
 
   /** Updates the servers of a group that get requests. */
@@ -204,14 +226,15 @@ export class HealthChecks {
   }
 
   /** Reports the first server that is out, and the end of the last outage. */
-  private report(): void {
-    const { sim, sink, name } = this.options;
+  private report(server: ServerIndex): void {
+    const { sim, servers, sink, name } = this.options;
     const isBack = this.outNow === 0;
     if (isBack !== this.isAnyOut) return;
     this.isAnyOut = !isBack;
+    const isInUse = servers.open[servers.group[server]].includes(server);
     const text = isBack
-      ? "all servers get requests again"
-      : "a server fails its health checks, and gets no requests";
+      ? "no server fails its health checks any more"
+      : `a server fails its health checks, ${isInUse ? "but still gets requests" : "and gets no requests"}`;
     sink?.({ atMs: sim.now, kind: isBack ? "unmask" : "mask", part: name, text });
   }
 }

@@ -28,7 +28,7 @@ export interface Placement {
   readonly accessAt: (nowMs: number) => number;
 }
 
-/** Gives new servers their campuses. */
+/** Gives additional servers their campuses. A replacement that keeps its campus does not count here. */
 export class CampusChoice {
   private readonly placement: Placement;
   private readonly graph: ServiceGraph;

@@ -37,15 +37,21 @@ export class PodStatus {
     sim.post(sim.now + RELIST_MS * (1 - phase), this.handler, 0);
   }
 
+  /** Infinity if the pod's node is not lost [ms]. */
+  nodeLostSinceMs(server: ServerIndex): number {
+    return this.lostSinceMs.get(server) ?? Number.POSITIVE_INFINITY;
+  }
+
+  forget(server: ServerIndex): void {
+    this.notReady.delete(server);
+    this.lostSinceMs.delete(server);
+  }
+
   private update(): void {
     const { sim, servers, groups } = this.options;
     sim.post(sim.now + RELIST_MS, this.handler, 0);
     for (const group of groups)
       for (const server of servers.members[group]) this.setReady(server, this.isReady(server));
-    // A removed server starts without a history if it is added again.
-    for (const server of this.notReady) if (!servers.isMember(server)) this.setReady(server, true);
-    for (const server of this.lostSinceMs.keys())
-      if (!servers.isMember(server)) this.lostSinceMs.delete(server);
   }
 
   private isReady(server: ServerIndex): boolean {

@@ -6,9 +6,9 @@ import type { FaultEffect } from "./fault-effect.ts";
 import type { FrozenServers } from "./frozen.ts";
 import type { ServiceGraph, ServicePlan } from "./graph.ts";
 import type { HealthChecks } from "./health-checks.ts";
-import { ServerConnections } from "./server-connections.ts";
 import type { ServerFaults } from "./server-faults.ts";
 import type { Servers } from "./servers.ts";
+import { Shutdown } from "./shutdown.ts";
 import type { Work } from "./work.ts";
 
 interface ProcessesOptions {
@@ -23,33 +23,32 @@ interface ProcessesOptions {
   checks: readonly (HealthChecks | undefined)[];
   /** Service of each group of servers. */
   serviceOf: (group: number) => number;
+  /** Whether a server's machine is without power, or cannot be reached. */
+  isNodeLost: (server: ServerIndex) => boolean;
 }
 
 /**
- * Everything that begins and ends with a server's process: overload control, pools, breakers, caches in its memory, warm-up and tasks.
- * Added, restarted and restored servers all go through `start`, so they are equal afterwards.
+ * Everything that begins and ends with a server's process: overload control, pools, breakers, caches in its memory, warm-up, tasks and
+ * health history. Added, restarted and restored servers all go through `start`, so they are equal afterwards. A server has one process at a time.
  */
 export class Processes {
   private readonly options: ProcessesOptions;
-  private readonly connections: ServerConnections;
+  /** By server whose process was stopped, and has not ended yet. */
+  private readonly shutdowns = new Map<ServerIndex, Shutdown>();
   /** By server: the slowdown of its warm-up. */
   private readonly warmUps = new Map<ServerIndex, FaultEffect>();
 
   /** The servers with which a run begins are warm, and have full caches. */
   constructor(options: ProcessesOptions) {
     this.options = options;
-    const { sim, servers, calls, serviceOf } = options;
-    this.connections = new ServerConnections({
-      sim,
-      servers,
-      limits: calls.limits,
-      serviceOf,
-      isIdle: (server) => this.isIdle(server),
-    });
+    const { servers, calls } = options;
+    servers.changes = () => {
+      for (const limit of calls.limits) limit.scheduleDeal();
+    };
     for (const server of servers.members.flat()) this.equip(server);
   }
 
-  /** Begins a new process on an idle server. */
+  /** Begins a new process on a server whose last process has ended. */
   start(server: ServerIndex): void {
     const { sim, servers, calls, faults } = this.options;
     this.endWarmUp(server);
@@ -76,30 +75,75 @@ export class Processes {
     });
   }
 
-  /** Lets a process finish its requests, and end `drainMs` after the last. */
+  /** Lets a process that the balancer no longer knows finish its requests, and end `drainMs` after the last. */
   stop(server: ServerIndex, drainMs: number): void {
-    this.connections.stop(server, drainMs);
+    const { sim, checks, isNodeLost } = this.options;
+    checks[this.serviceOf(server)]?.forget(server);
+    const shutdown = new Shutdown({
+      sim,
+      drainMs,
+      isIdle: () => this.isIdle(server),
+      failRequests: () => this.failRequests(server),
+      // A lost node cannot tell its callers that their connections are closed.
+      exit: () => (isNodeLost(server) && this.isIdle(server) ? this.end(server) : this.kill(server)),
+    });
+    this.shutdowns.set(server, shutdown);
+    shutdown.begin();
+  }
+
+  /** Calls `restart` as soon as a stopped process has ended. A restart does not wait for the requests of a frozen process. */
+  awaitEnd(server: ServerIndex, restart: () => void): void {
+    if (this.options.servers.isFrozen(server)) this.failRequests(server);
+    // A request that was on its way may have arrived after the end.
+    if (!this.shutdowns.has(server) && !this.isIdle(server)) this.stop(server, 0);
+    const shutdown = this.shutdowns.get(server);
+    if (shutdown === undefined) restart();
+    else shutdown.onEnd(restart);
   }
 
   /** Ends a process with all its tasks. Callers notice the closed connections at once. */
   kill(server: ServerIndex): void {
-    const { work, calls, checks } = this.options;
-    work.loseTasks(server);
-    calls.loseConnections(server);
-    this.connections.end(server);
-    checks[this.serviceOf(server)]?.serverChanged(server);
+    this.failRequests(server);
+    this.end(server);
   }
 
-  /** Whether a server that is out of service has no task left. */
-  isIdle(server: ServerIndex): boolean {
+  /** Whether nothing is left of the process of a server that is out of service. */
+  hasEnded(server: ServerIndex): boolean {
+    return !this.shutdowns.has(server) && this.isIdle(server);
+  }
+
+  private failRequests(server: ServerIndex): void {
+    const { work, calls } = this.options;
+    work.loseTasks(server);
+    calls.loseConnections(server);
+  }
+
+  private end(server: ServerIndex): void {
+    const { servers, calls, checks } = this.options;
+    const service = this.serviceOf(server);
+    for (const limit of calls.limits) limit.end(service, servers.index[server]);
+    checks[service]?.processEnded(server);
+    const shutdown = this.shutdowns.get(server);
+    this.shutdowns.delete(server);
+    shutdown?.complete();
+  }
+
+  private isIdle(server: ServerIndex): boolean {
     const { servers, frozen } = this.options;
     return servers.busy[server] + servers.queue.length(server) + frozen.waitingFor(server) === 0;
   }
 
   private equip(server: ServerIndex): void {
     const { overload } = this.planOf(server);
-    this.options.servers.controls[server] = overload && createOverloadControl(overload);
-    this.connections.start(server);
+    const { servers, calls } = this.options;
+    servers.controls[server] = overload && createOverloadControl(overload);
+    for (const limit of calls.limits)
+      limit.start(
+        this.serviceOf(server),
+        servers.index[server],
+        servers.location[server],
+        servers.group[server],
+      );
   }
 
   private endWarmUp(server: ServerIndex): void {

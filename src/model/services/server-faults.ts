@@ -52,13 +52,10 @@ export class ServerFaults {
       else this.options.servers.mend(server, effect);
   }
 
-  /** Gives a new server the faults of its whole group or campus, and the faults of the machine that it takes over. */
-  extendTo(server: ServerIndex, predecessor: ServerIndex | undefined): void {
-    for (const [fault, victims] of this.active) {
-      const isInherited = predecessor !== undefined && victims.has(predecessor);
-      if (isInherited || (fault.count === undefined && this.covers(fault, server)))
-        this.strike(server, fault.effect, victims);
-    }
+  /** Gives a new server the faults of its whole group or campus. */
+  extendTo(server: ServerIndex): void {
+    for (const [fault, victims] of this.active)
+      if (fault.count === undefined && this.covers(fault, server)) this.strike(server, fault.effect, victims);
   }
 
   /** A freeze of single servers ends with their processes. A freeze of all servers hits each new process, too. */

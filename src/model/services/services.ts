@@ -61,6 +61,14 @@ export interface ServicesOptions {
   sink?: TimelineSink | undefined;
 }
 
+/** A restart in batches that has had to wait for old processes. */
+export interface LateRestart {
+  readonly service: string;
+  readonly atMs: number;
+  /** Its postponed end; null until the last batch starts [ms]. */
+  untilMs: number | null;
+}
+
 /**
  * The services of one region, as other parts use them. `Calls` follows each call on the caller's side, `Work` does the servers'
  * part.
@@ -88,6 +96,7 @@ export class Services {
   private readonly processes: Processes;
   /** By group: adds and removes servers. */
   readonly fleets: readonly Fleet[];
+  readonly lateRestarts: LateRestart[] = [];
   /** First group of each service. A group is the servers of one shard. */
   readonly firstGroup: readonly number[];
   /** By service: number of servers ever built. */
@@ -215,6 +224,7 @@ export class Services {
       faults: this.faults,
       checks,
       serviceOf: (group) => this.serviceOf(group),
+      isNodeLost: (server) => this.isNodeLost(server),
     });
     this.fleets = services.flatMap((plan, service) =>
       plan.servers.map((_, shard) => this.fleet(service, shard)),
@@ -289,15 +299,12 @@ export class Services {
       group,
       terms: plan.start,
       stream: this.streams[service],
-      build: (predecessor) => {
-        const location =
-          predecessor === undefined
-            ? campuses?.next(service, shard, group, sim.now)
-            : servers.location[predecessor];
-        const server = this.addServer(service, group, location);
-        faults.extendTo(server, predecessor);
+      build: (campus = campuses?.next(service, shard, group, sim.now)) => {
+        const server = this.addServer(service, group, campus);
+        faults.extendTo(server);
         return server;
       },
+      isWorking: (campus) => this.placement?.paths.isPresent(campus, sim.now) ?? true,
       isReusable: (server) =>
         !faults.isSingledOut(server) && (campuses?.takes(service, servers.location[server], sim.now) ?? true),
       isDispensable: (server) => (campuses?.surplusIn(service, servers.location[server]) ?? 1) > 0,
@@ -327,11 +334,15 @@ export class Services {
     );
   }
 
-  /** Since when a server is down, or isolated with its campus; Infinity if it is neither [ms]. */
+  /** Since when a server is down, isolated with its campus, or a silent pod; otherwise Infinity [ms]. */
   private lostSinceMs(server: ServerIndex): number {
     const { servers, sim } = this;
     const gone = this.placement?.paths.gone[servers.location[server]];
+    const pods = this.checks[this.serviceOf(servers.group[server])]?.pods;
     return Math.min(
+      pods !== undefined && servers.isSilent(server)
+        ? pods.nodeLostSinceMs(server)
+        : Number.POSITIVE_INFINITY,
       servers.isDown(server) ? servers.downSinceMs[server] : Number.POSITIVE_INFINITY,
       gone?.at(sim.now) === 1 ? gone.sinceMs(sim.now) : Number.POSITIVE_INFINITY,
     );

@@ -42,6 +42,7 @@ export function collectIncidents(world: WorldSnapshot, result: Result, latencies
   const { parts } = series;
   const reaches = reachTestOf(scenario, result);
   return world.incidents
+    .map((incident) => withPostponedEnd(world, incident))
     .filter(
       ({ atMs, untilMs }) =>
         isWithin(atMs, untilMs, { fromMs, toMs: world.nowMs }) || isRemembered(scenario, atMs, fromMs),
@@ -111,12 +112,31 @@ export function collectIncidents(world: WorldSnapshot, result: Result, latencies
     });
 }
 
+/** When a restart in batches ended in each region in which it had to wait for old processes; Infinity if it has not ended [ms]. */
+const postponedEndsMs = ({ edges }: WorldSnapshot, { kind, service, atMs }: IncidentSnapshot): number[] =>
+  edges
+    .flatMap(({ services }) => services?.lateRestarts ?? [])
+    .filter(
+      (late) => hasTrait({ kind }, "restarts servers") && late.service === service && late.atMs === atMs,
+    )
+    .map(({ untilMs }) => untilMs ?? Number.POSITIVE_INFINITY);
+
+function withPostponedEnd(world: WorldSnapshot, incident: IncidentSnapshot): IncidentSnapshot {
+  const { untilMs = Number.POSITIVE_INFINITY, ...endless } = incident;
+  const endMs = Math.max(untilMs, ...postponedEndsMs(world, incident));
+  if (endMs === untilMs) return incident;
+  return Number.isFinite(endMs) ? { ...incident, untilMs: endMs } : endless;
+}
+
 /** How long a rolling update took, until the last region and shard had only new servers. */
 function updateDuration(
-  { edges, params }: WorldSnapshot,
-  { kind, service = "", atMs }: IncidentSnapshot,
+  world: WorldSnapshot,
+  incident: IncidentSnapshot,
 ): Pick<Incidents[number], "updatedAfterMs"> {
+  const { edges, params } = world;
+  const { kind, service = "", atMs } = incident;
   if (!hasTrait({ kind }, "restarts servers")) return {};
+  if (!postponedEndsMs(world, incident).every(Number.isFinite)) return { updatedAfterMs: null };
   const place = Object.keys(params.scenario.services ?? {}).indexOf(service);
   const spans = edges
     .flatMap(({ services }) => services?.updates[place] ?? [])

@@ -319,7 +319,8 @@ const healthSchema = (custom: CustomNames | undefined) =>
       "The service or external service that a server calls in each health check, on a thread that serves requests, and without its cache. If the call fails, the check fails, unless the call has a fallback in `whenFailed`",
     ).optional(),
     restart: flag({
-      description: "Whether a server that fails its health checks is restarted, as by a liveness probe",
+      description:
+        "Whether a server that fails its health checks is restarted, as by a liveness probe: as often as it fails them, but never during its start",
       assumed: "a readiness probe only keeps requests away",
     }).prefault(false),
     passive: z
@@ -412,7 +413,7 @@ const scalingSchema = z.strictObject({
   ),
   replaceAfter: positive(
     duration,
-    "Time after which a server that is down, or in an isolated data centre, is replaced in a working data centre: about 6 min in Kubernetes. By default [[the server is not replaced, and counts as idle until it is back]]",
+    "Time after which a server that is down or in an isolated data centre, or a pod that is `silent` for all calls, is replaced in a working data centre: about 6 min in Kubernetes. By default [[the server is not replaced, and counts as idle until it is back]]",
   ).optional(),
   add: positive(
     count,

@@ -27,7 +27,7 @@ export const FAULT_EFFECTS: Readonly<Record<Fault["kind"], string>> = {
   loseServers:
     "Kills servers of a service. Their running requests fail at once, and so do new calls, until health checks remove the servers from the load balancer. The servers start again after the fault",
   restartServers:
-    "Restarts the servers of a service, in a rolling update or in batches. Each server finishes its requests first, and its replacement needs the service's `start` time",
+    "Restarts the servers of a service, in a rolling update or in batches. Each server gets 30 s to finish its requests, and its replacement runs in the same data centre and needs the service's `start` time",
   grayService:
     "Slows or freezes servers of a service, or makes their calls fail or get no response, while the servers stay up (a gray failure). It affects every call to these servers",
   degradeCalls:

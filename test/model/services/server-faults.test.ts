@@ -55,7 +55,7 @@ test("A server whose machine goes down during its start gets no requests.", () =
   expect([endings[ENDING_LOST], services.servers.open[0]]).toEqual([0, [0]]);
 });
 
-test("A restarted server has free threads while its old process finishes, and its machine stays slow.", () => {
+test("A restarted server starts when its old process has finished, and its machine stays slow.", () => {
   const { sim, services, call, endedMs } = served("a: {threads: 1, does: [wait: 10s]}");
   services.faults.begin(ofOne(SLOW));
   call("a", 0);
@@ -67,6 +67,8 @@ test("A restarted server has free threads while its old process finishes, and it
   );
   sim.runUntil(2000);
   call("a", 1);
+  sim.runUntil(21_000);
+  call("a", 2);
   sim.runIdle();
-  expect([...endedMs.values()]).toEqual([20_000, 22_000]);
+  expect([...endedMs.values()]).toEqual([2000, 20_000, 41_000]);
 });

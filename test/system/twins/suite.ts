@@ -6,6 +6,7 @@ import { order } from "./properties/order.ts";
 import { pool } from "./properties/pool.ts";
 import { recovery } from "./properties/recovery.ts";
 import { repeat } from "./properties/repeat.ts";
+import { restarted } from "./properties/restarted.ts";
 import { scale } from "./properties/scale.ts";
 import { setting } from "./properties/setting.ts";
 import { split } from "./properties/split.ts";
@@ -23,6 +24,7 @@ const PROPERTIES: readonly Property[] = [
   pool,
   order,
   repeat,
+  restarted,
   storage,
   breaker,
 ];

@@ -2,6 +2,7 @@ import { sum } from "d3-array";
 import { hasTrait } from "../../../result/fault-traits.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import {
+  CROWDED,
   type Headroom,
   hasLittleHeadroom,
   hasNoHeadroom,
@@ -73,12 +74,16 @@ export function onlyBuffers(
   return part !== undefined && lacksCores(scenario, name, part);
 }
 
-/** Services with too few cores for their steady traffic. They had headroom only because a limit before them held work back. */
+/** Services with too few cores for their steady traffic. They had headroom only because a limit or a crash loop before them held work back. */
 export function shieldedParts(scenario: Scenario, result: Result): Headroom[] {
   const { services } = estimateLowestLoad(scenario, result.clock);
-  const isShielded = ({ load: { metric, name } }: Headroom) => {
+  const hasRestarts = result.timeline.some(
+    ({ kind, part }) => kind === "mask" && scenario.services?.[part]?.health.restart,
+  );
+  const isShielded = ({ load: { metric, name, full } }: Headroom) => {
     const part = metric === "coresUtilisation" ? services.get(name) : undefined;
-    return part !== undefined && lacksCores(scenario, name, part);
+    const isBusyBetweenRestarts = hasRestarts && full.some((share) => (share ?? 0) >= CROWDED);
+    return part !== undefined && (isBusyBetweenRestarts || lacksCores(scenario, name, part));
   };
   return headroomByPart(result).filter((room) => !hasLittleHeadroom(room) && isShielded(room));
 }

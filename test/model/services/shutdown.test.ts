@@ -1,0 +1,35 @@
+import { expect, test } from "vitest";
+import { ENDING_LOST, ENDING_OK } from "../../../src/model/services/link.ts";
+import { served } from "./served.ts";
+
+test.each([
+  { takes: 29, drain: 0, ending: ENDING_OK, ends: 29 },
+  { takes: 99, drain: 0, ending: ENDING_LOST, ends: 30 },
+  { takes: 99, drain: 10, ending: ENDING_LOST, ends: 30 },
+  { takes: 45, drain: 60, ending: ENDING_OK, ends: 45 },
+  { takes: 99, drain: 60, ending: ENDING_LOST, ends: 60 },
+])(
+  "A stopped server ends a request of $takes s after $ends s, and restarts after its drain of $drain s.",
+  ({ takes, drain, ending, ends }) => {
+    const { sim, services, call, endings, endedMs } = served(`a: {threads: 1, does: [wait: ${takes}s]}`);
+    const restartsMs: number[] = [];
+    call("a", 0);
+    services.fleets[0]?.stop(0, 1000 * drain);
+    services.fleets[0]?.start(0, () => restartsMs.push(sim.now));
+    sim.runIdle();
+    expect([endings[ending], endedMs.get(0), restartsMs]).toEqual([1, 1000 * ends, [1000 * (ends + drain)]]);
+  },
+);
+
+test("A server that is removed while its restart waits ends its process, and does not return.", () => {
+  const { sim, services, call } = served("a: {servers: 2, threads: 1, does: [wait: 1h]}");
+  const [fleet] = services.fleets;
+  const endsMs: number[] = [];
+  call("a");
+  call("a");
+  fleet?.stop(0);
+  fleet?.start(0, () => endsMs.push(sim.now));
+  fleet?.resize(1);
+  sim.runIdle();
+  expect([endsMs, services.servers.state]).toEqual([[30_000], ["absent", "running"]]);
+});
