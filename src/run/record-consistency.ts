@@ -28,25 +28,19 @@ export function recordConsistency(world: World): void {
     const owed = sum(({ wallet }) => wallet.centre.claims - wallet.centre.credits);
     series.watch("money", idc.idc.id, "owedFen", () => k * owedFen());
     series.watch("money", idc.idc.id, "owedCredits", () => k * owed());
-    const lags = watchLags(world, idc);
-    for (const { part, take } of lags) {
-      let seen: Lag = { meanMs: null, maxMs: null };
-      series.watch("replicas", part, "lagMaxMs", () => {
-        seen = take();
-        return seen.maxMs;
-      });
-      series.watch("replicas", part, "lagMeanMs", () => seen.meanMs);
+    for (const { part, takeMaxMs, takeMeanMs } of watchLags(world, idc)) {
+      for (const each of series.all)
+        each.watch("replicas", part, "lagMaxMs", each.peak(part, "lagMaxMs", takeMaxMs));
+      series.watch("replicas", part, "lagMeanMs", takeMeanMs);
     }
   });
 }
 
-interface Lag {
-  meanMs: number | null;
-  maxMs: number | null;
-}
+/** In place of the longest lag before the first sample. */
+const NO_SAMPLE = -1;
 
-/** Samples the lag of every replica of an IDC's sets. `take` returns the lag since its last call. */
-function watchLags(world: World, idc: IdcDistrict): { part: string; take: () => Lag }[] {
+/** Samples the lag of every replica of an IDC's sets. Each function returns the lag since its last call, or null without a sample. */
+function watchLags(world: World, idc: IdcDistrict) {
   const { fromMs, endMs } = world.params;
   const replicas = idc.cells.flatMap(({ parts }) =>
     Array.from({ length: parts.replicas.replicas }, (_, i) => ({
@@ -56,7 +50,7 @@ function watchLags(world: World, idc: IdcDistrict): { part: string; take: () => 
     })),
   );
   const sumMs = new Float64Array(replicas.length);
-  const maxMs = new Float64Array(replicas.length);
+  const maxMs = new Float64Array(replicas.length).fill(NO_SAMPLE);
   const samples = new Float64Array(replicas.length);
   const handler = idc.sim.register(() => {
     const nowMs = idc.sim.now;
@@ -72,19 +66,16 @@ function watchLags(world: World, idc: IdcDistrict): { part: string; take: () => 
   if (fromMs + SAMPLE_MS / 2 <= endMs) idc.sim.at(fromMs + SAMPLE_MS / 2, handler);
   return replicas.map(({ name, group, i }, at) => ({
     part: memberId(name, i),
-    take: () => {
-      const seen = samples[at] as number;
-      const lag =
-        seen === 0
-          ? { meanMs: null, maxMs: null }
-          : {
-              meanMs: (sumMs[at] as number) / seen,
-              maxMs: Math.max(maxMs[at] as number, group.takePeakLagMs(i)),
-            };
+    takeMaxMs: () => {
+      const lagMs = Math.max(maxMs[at] as number, group.takePeakLagMs(i) || NO_SAMPLE);
+      maxMs[at] = NO_SAMPLE;
+      return lagMs === NO_SAMPLE ? null : lagMs;
+    },
+    takeMeanMs: () => {
+      const meanMs = samples[at] === 0 ? null : (sumMs[at] as number) / (samples[at] as number);
       sumMs[at] = 0;
-      maxMs[at] = 0;
       samples[at] = 0;
-      return lag;
+      return meanMs;
     },
   }));
 }

@@ -67,8 +67,8 @@ export class RateLimit {
   }
 
   /** Operations completed up to `nowMs`. Its growth over a window / `couldPass` is the utilisation. */
-  passed(nowMs: number): number {
-    this.addWork(nowMs, this.among?.due() ?? 0);
+  passed(nowMs: number, isPassive = false): number {
+    if (!isPassive) this.addWork(nowMs, this.among?.due() ?? 0);
     return this.charged - this.backlogAt(nowMs);
   }
 

@@ -241,13 +241,12 @@ export class MessageCentre {
     return count;
   }
 
-  /** The start of each window with a claim that is still owed, although its message was published before beforeMs [ms]. */
-  windowsOwed(beforeMs: number): number[] {
+  /** The start of each second with a claim that is still owed, although its message was published before beforeMs [ms]. */
+  secondsOwed(beforeMs: number): number[] {
     const starts = new Set<number>();
     for (let claim = this.oldestClaim; claim < this.claims; claim++) {
       const atMs = this.publishedAtMs(claim);
-      if (this.isOwed(claim) && this.fromMs <= atMs && atMs < beforeMs)
-        starts.add(this.fromMs + this.windowAt(atMs) * this.windowMs);
+      if (this.isOwed(claim) && this.fromMs <= atMs && atMs < beforeMs) starts.add(atMs - (atMs % 1000));
     }
     return [...starts];
   }

@@ -1,40 +1,26 @@
+import { max } from "d3-array";
 import { BACKLOGS, PODS } from "../../model/assembly/services.ts";
 import { SHAKE } from "../../model/base/step.ts";
 import { masksByHand } from "../../model/faults/actions-in-force.ts";
-import { OF_QUEUE } from "../../model/measure/part-series.ts";
+import { OF_QUEUE, type PartValues } from "../../model/measure/part-series.ts";
 import { COLUMN_OFFERED, COLUMNS } from "../../model/measure/step-counts.ts";
 import { during } from "../../model/network/step-function.ts";
 import type { EdgeSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
 import { isMemberNamed, memberId } from "../../result/component-id.ts";
 import { OTHER_LEADER, SAME_LEADER, withEnds } from "../../result/derived/event-facts.ts";
 import type { Result, TimelineEvent } from "../../result/result.ts";
+import { isSameWindows, type OwnWindows } from "../../scenario/budgets/own-windows.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { locationOfCampus } from "../../scenario/places/locations.ts";
 import { PART_WINDOW_MS, STEP_WINDOW_MS } from "../../scenario/windows.ts";
-import { type CollectedDatabase, seriesOfDatabases } from "../databases/collect-databases.ts";
+import { type CollectedDatabase, replicaLagsIn, seriesOfDatabases } from "../databases/collect-databases.ts";
 
 type Parts = Result["series"]["parts"];
 
 /** The series of all parts, and the totals over several parts. */
 export function collectParts(world: WorldSnapshot, databases: readonly CollectedDatabase[]): Parts {
   const regions: Parts[string] = {};
-  const parts: Parts = { regions };
-  for (const series of world.series) {
-    for (const [family, members] of series.values) {
-      if (family === BACKLOGS || family === PODS) continue;
-      const into = parts[family] ?? {};
-      parts[family] = into;
-      for (const [part, metrics] of members) into[part] = fullest(into[part], Object.fromEntries(metrics));
-    }
-  }
-  const refusing = Object.entries(parts.connections ?? {}).filter(([, { crowdedOutCount }]) =>
-    crowdedOutCount?.some(Boolean),
-  );
-  if (refusing.length > 0) parts.connections = Object.fromEntries(refusing);
-  else delete parts.connections;
-  for (const partners of [parts.partners ?? {}, parts.bank ?? {}, parts.connections ?? {}])
-    for (const [name, metrics] of Object.entries(partners))
-      partners[name] = withCrowdedOutShare(withQueuesMerged(metrics));
+  const parts: Parts = { regions, ...mergedParts(world.series) };
   const queues = parts.queues ?? {};
   const windows = Math.max(
     0,
@@ -43,14 +29,7 @@ export function collectParts(world: WorldSnapshot, databases: readonly Collected
   );
   for (const edge of world.edges) regions[edge.name] = offeredShakes(world, edge, windows);
   const books = [...queuesByName(world.params.scenario.queues).keys()];
-  for (const name of books) {
-    const sameBook = Object.entries(queues).filter(([queue]) => isMemberNamed(queue, name));
-    if (sameBook.length > 0)
-      queues[name] = totalOf(
-        sameBook.map(([, metrics]) => metrics),
-        windows,
-      );
-  }
+  addQueueTotals(world, queues, windows);
   parts.queues = queues;
   const owed = Object.values(parts.money ?? {});
   const overdueCredits = overdueRecords(world, "wallet", windows);
@@ -69,8 +48,54 @@ export function collectParts(world: WorldSnapshot, databases: readonly Collected
     parts[family] = { ...parts[family], [part]: metrics };
   const staleness = Object.values(parts.staleness ?? {});
   if (staleness.length > 0) parts.staleness = { all: staleReads(staleness, windows) };
-  markMasks(world, parts.sets ?? {}, windows);
+  markMasks(world, parts.sets ?? {}, windows, world.params.fromMs);
   return parts;
+}
+
+/** The series of one family in windows that a budget has asked for. */
+export function collectOwnWindows(world: WorldSnapshot, own: OwnWindows): Parts {
+  const { family, fromMs } = own;
+  const recorded = world.series.flatMap(({ extras }) =>
+    extras.filter(({ windows }) => isSameWindows(windows, own)),
+  );
+  const members = mergedParts(recorded)[family] ?? {};
+  const windows = max(Object.values(members), (metrics) => Object.values(metrics)[0]?.length) ?? 0;
+  if (family === "queues") addQueueTotals(world, members, windows);
+  if (family === "sets") markMasks(world, members, windows, fromMs);
+  return { [family]: family === "replicas" ? { ...members, ...replicaLagsIn(world, own) } : members };
+}
+
+/** Joins the series of all districts. */
+function mergedParts(districts: readonly { values: PartValues }[]): Parts {
+  const parts: Parts = {};
+  for (const series of districts) {
+    for (const [family, members] of series.values) {
+      if (family === BACKLOGS || family === PODS) continue;
+      const into = parts[family] ?? {};
+      parts[family] = into;
+      for (const [part, metrics] of members) into[part] = fullest(into[part], Object.fromEntries(metrics));
+    }
+  }
+  const refusing = Object.entries(parts.connections ?? {}).filter(([, { crowdedOutCount }]) =>
+    crowdedOutCount?.some(Boolean),
+  );
+  if (refusing.length > 0) parts.connections = Object.fromEntries(refusing);
+  else delete parts.connections;
+  for (const partners of [parts.partners ?? {}, parts.bank ?? {}, parts.connections ?? {}])
+    for (const [name, metrics] of Object.entries(partners))
+      partners[name] = withCrowdedOutShare(withQueuesMerged(metrics));
+  return parts;
+}
+
+function addQueueTotals({ params }: WorldSnapshot, queues: Parts[string], windows: number): void {
+  for (const name of queuesByName(params.scenario.queues).keys()) {
+    const sameBook = Object.entries(queues).filter(([queue]) => isMemberNamed(queue, name));
+    if (sameBook.length > 0)
+      queues[name] = totalOf(
+        sameBook.map(([, metrics]) => metrics),
+        windows,
+      );
+  }
 }
 
 type Metrics = Parts[string][string];
@@ -195,7 +220,7 @@ function overdueRecords(world: WorldSnapshot, name: string, windows: number): nu
 }
 
 /** Share of each window in which a set was masked by its own region, the only one that creates orders there. */
-function markMasks(world: WorldSnapshot, sets: Parts[string], windows: number): void {
+function markMasks(world: WorldSnapshot, sets: Parts[string], windows: number, fromMs: number): void {
   const masks = world.timelines.map(({ entries }) => withEnds(entries).filter(({ kind }) => kind === "mask"));
   for (const { name, region } of world.plan.sets) {
     const masked = new Array<number>(windows).fill(0);
@@ -203,8 +228,7 @@ function markMasks(world: WorldSnapshot, sets: Parts[string], windows: number): 
       .filter(({ part }) => part === name)
       .map(({ atMs, untilMs }) => ({ fromMs: atMs, toMs: untilMs ?? Number.POSITIVE_INFINITY }));
     const byHand = masksByHand(world.params.scenario, name);
-    for (const span of during([...byHealth, ...byHand]).periodsOf(1))
-      addSpan(masked, span, world.params.fromMs);
+    for (const span of during([...byHealth, ...byHand]).periodsOf(1)) addSpan(masked, span, fromMs);
     const metrics = sets[name];
     if (metrics !== undefined) metrics.maskedShare = masked;
   }

@@ -6,11 +6,13 @@ import { highestLevel } from "../../result/figures/part-levels.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import type { MissCurve } from "../../result/schema/miss.ts";
 import { inPartWindows } from "../../scenario/budgets/budget-span.ts";
+import { familyInPeriod } from "../../scenario/budgets/own-windows.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { PART_WINDOW_MS, STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import { figureOf } from "../budgets.ts";
 import { observed } from "../observe/observe.ts";
 import { type BudgetMeasurements, type ObservedRun, slicesOf } from "../observe/observed.ts";
+import { periodMeter } from "../observe/period-levels.ts";
 import { lateQueueOf, watchedLevel } from "./levels.ts";
 import { finestWindowMs, requestBudgetOf } from "./request-budget.ts";
 
@@ -89,11 +91,12 @@ function curveOfLevel(missed: MissedLimit, run: ObservedRun): MissCurve | undefi
   const queue = lateQueueOf(budget);
   const limit =
     queue === undefined || budget.figure === "bookLag" ? missed.limit : allowedLagMs(result, queue).value;
-  const span = inPartWindows(figure, result.series.fromMs);
+  const span = familyInPeriod(budget) === undefined ? inPartWindows(figure, result.series.fromMs) : figure;
+  const inPeriod = periodMeter(budget, run);
   const windowMs =
     PART_WINDOW_MS * Math.max(1, Math.ceil((span.toMs - span.fromMs) / PART_WINDOW_MS / WINDOWS.max));
   const values = slicesOf(span, windowMs).map((slice) => {
-    const seen = level && highestLevel(result, level, undefined, slice);
+    const seen = level && inPeriod(slice, (view, within) => highestLevel(view, level, undefined, within));
     return seen?.kind === "level" ? seen.value : null;
   });
   if (!values.some((value) => (value ?? 0) > limit)) return undefined;

@@ -4,6 +4,7 @@ import type { Span } from "../../result/span.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { askedParts, levelOf } from "../observe/observe.ts";
 import type { ObservedRun } from "../observe/observed.ts";
+import { periodMeter } from "../observe/period-levels.ts";
 
 interface BudgetFigure {
   readonly budget: Budget;
@@ -53,8 +54,11 @@ export function worstPartOf(
 ): Pick<MissPeriod, "full" | "behind"> {
   const level = watchedLevel(missed, run);
   if (level === undefined) return {};
+  const inPeriod = periodMeter(missed.budget, run);
   const highest = (metrics: readonly string[]) => {
-    const seen = highestLevel(run.result, { ...level, metrics }, undefined, span);
+    const seen = inPeriod(span, (view, within) =>
+      highestLevel(view, { ...level, metrics }, undefined, within),
+    );
     return seen.kind === "level" ? seen : undefined;
   };
   const { value = null, part } = highest(level.metrics) ?? {};

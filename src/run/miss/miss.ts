@@ -46,7 +46,7 @@ function periodsOfCurve(
   curve: MissCurve | undefined,
   run: ObservedRun,
 ): Omit<MissPeriod, "faults">[] {
-  const spans = curve === undefined ? [] : spansBeyond(curve);
+  const spans = curve === undefined ? [] : spansBeyond(curve, missed.figure.toMs);
   const first = spans[0];
   const last = spans.at(-1);
   if (first === undefined || last === undefined) return [{}];
@@ -57,13 +57,13 @@ function periodsOfCurve(
   return times.map((when) => ({ when, ...worstPartOf(missed, when, run) }));
 }
 
-function spansBeyond({ values, better, limit, fromMs, windowMs }: MissCurve): Span[] {
+function spansBeyond({ values, better, limit, fromMs, windowMs }: MissCurve, endMs: number): Span[] {
   const isBeyond = (value: number | null = null) =>
     value !== null && (better === "less" ? value > limit : value < limit);
   return mergedSpans(
     range(values.length)
       .filter((w) => isBeyond(values[w]))
-      .map((w) => ({ fromMs: fromMs + w * windowMs, toMs: fromMs + (w + 1) * windowMs })),
+      .map((w) => ({ fromMs: fromMs + w * windowMs, toMs: Math.min(endMs, fromMs + (w + 1) * windowMs) })),
   );
 }
 

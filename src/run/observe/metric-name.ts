@@ -15,6 +15,7 @@ import {
 } from "../../result/figures/metric-text.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
+import type { Span } from "../../result/span.ts";
 import { coreStepsOf, GROUP_TEXTS, isAllCore } from "../../result/steps.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
 import { listText } from "../../result/text/listed.ts";
@@ -30,12 +31,23 @@ import type { Steps } from "./request-outcomes.ts";
  * The name of a budget's metric, with the users and the period that it covers: "availability of browse requests during “line cut”".
  *
  * @param part the region, component or request type, if the budget judges each by itself
+ * @param measured the measured period, if it is shorter than the budget's
  */
-export function metricName(budget: Budget, scenario: Scenario, result: Result, part?: string): string {
+export function metricName(
+  budget: Budget,
+  scenario: Scenario,
+  result: Result,
+  part?: string,
+  measured?: Span,
+): string {
   const own = part === undefined ? budget : narrowedTo(budget, part);
   const name = `${subjectText(own, scenario, result)}${placeText(own, scenario)}${periodText(own, scenario, result)}`;
   const timeouts = ownTimeouts(own, scenario);
-  return withNotes(name, timeouts.length === 0 ? [] : [`timeout ${timeouts.join(", ")}`]);
+  const time = (atMs: number) => timeOfDay(result.clock.start, atMs);
+  return withNotes(name, [
+    ...(timeouts.length === 0 ? [] : [`timeout ${timeouts.join(", ")}`]),
+    ...(measured === undefined ? [] : [`measured from ${time(measured.fromMs)} to ${time(measured.toMs)}`]),
+  ]);
 }
 
 /** The budget that covers only one of its parts. */

@@ -14,14 +14,8 @@ import {
 import { lateCredits, lateRecords, ledgerErrorFen } from "../../result/figures/standard-figures.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
-import {
-  budgetSpan,
-  inPartWindows,
-  inStepWindows,
-  isMisfit,
-  measuredUntilMs,
-} from "../../scenario/budgets/budget-span.ts";
 import { BEYOND } from "../../scenario/budgets/loss-rule.ts";
+import { spanInRun, spanInSeries } from "../../scenario/budgets/own-windows.ts";
 import { faultSpan, isLeftOut, namesOfParts } from "../../scenario/names.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { needsSets } from "../../scenario/services/work.ts";
@@ -35,6 +29,7 @@ import { withFullLastSlice } from "./last-slice.ts";
 import { ageOfLost, withLastAge, withLossAge } from "./lost-messages.ts";
 import { observeLatency, observeRecovery, observeRequests } from "./observe-requests.ts";
 import { type BudgetMeasurements, figuresOf, type ObservedRun, slicesOf } from "./observed.ts";
+import { periodMeter } from "./period-levels.ts";
 import { stepNumbers } from "./request-outcomes.ts";
 import { stoppedBooks, unwrittenIn, withStoppedAge } from "./stopped-queues.ts";
 import { observeTimeToMask } from "./time-to-mask.ts";
@@ -42,26 +37,14 @@ import { observeTimeToMask } from "./time-to-mask.ts";
 /** The figure that a budget limits, as measured in a run: a single figure, or one for each part. */
 export function observeBudget(budget: Budget, world: WorldSnapshot, result: Result): Figure[] {
   const run = { world, result };
-  const seen = withFullLastSlice(budget, observed(budget, run, spanOf(budget, world)), world, (whole, span) =>
-    observed(whole, run, span),
+  const seen = withFullLastSlice(
+    budget,
+    observed(budget, run, spanInRun(budget, world.params)),
+    world,
+    (whole, span) => observed(whole, run, span),
   );
   return figuresOf(budget, seen, run);
 }
-
-/** The part of a budget's time that this run measured. */
-function spanOf(budget: Budget, { params }: WorldSnapshot): Span {
-  const counted = inStepWindows({ fromMs: params.fromMs, toMs: params.endMs });
-  if (!("when" in budget) || budget.when === undefined) return counted;
-  const budgeted = budgetSpan(budget.when, params.scenario);
-  if (isMisfit(budgeted)) throw new Error(`budget ${budget.id}: ${budgeted.complaint.expected}`);
-  const fromMs = Math.max(budgeted.fromMs, counted.fromMs);
-  const toMs = Math.min(budgeted.toMs, counted.toMs);
-  // Outside the run's window the budget has no data.
-  return fromMs < toMs ? { fromMs, toMs } : budgeted;
-}
-
-const measuredWindows = ({ fromMs, toMs }: Span, { params }: WorldSnapshot): Span =>
-  inPartWindows({ fromMs, toMs: measuredUntilMs(toMs, params) }, params.fromMs);
 
 /** The measurements of a budget in a period. */
 export function observed(budget: Budget, seen: ObservedRun, span: Span): BudgetMeasurements {
@@ -127,22 +110,23 @@ function observeCount({ of }: CountBudget, { result }: ObservedRun, span: Span):
 type LevelBudget = Extract<Budget, { figure: "utilisation" | "queueAge" | "lag" }>;
 type RadiusBudget = Extract<Budget, { figure: "blastRadius" }>;
 
-/** The highest level of parts, in windows that lie wholly within the time that the budget covers. */
+/** The highest level of parts within the time that the budget covers. */
 function observeLevels(budget: LevelBudget, { world, result }: ObservedRun, whole: Span): BudgetMeasurements {
   const { scenario } = world.params;
-  const span = measuredWindows(whole, world);
+  const span = spanInSeries(budget, whole, world.params);
   const of = levelOf(budget);
   const slices = slicesOf(span, budget.slices?.each);
   const budgetedParts = askedParts(budget, scenario);
   const groups = budget.judge === "each" ? budgetedParts.map((part) => [part]) : [budgetedParts];
   const lostIn = (group: readonly string[], slice: Span) =>
     budget.figure === "queueAge" ? ageOfLost(budget, world, group, slice) : undefined;
+  const inPeriod = periodMeter(budget, { world, result });
   const highestIn = (group: readonly string[], slice: Span) => {
-    const seen = highestLevel(result, of, new Set(group), slice);
+    const seen = inPeriod(slice, (view, within) => highestLevel(view, of, new Set(group), within));
     if (isDiluted(budget, seen, slice, world)) return { kind: "level" as const, value: null, samples: 0 };
     const isOpen = budget.when === undefined && slice.toMs === span.toMs;
     const hasEnd = slice.fromMs < world.nowMs && (world.nowMs <= slice.toMs || isOpen);
-    return budget.figure === "queueAge" && hasEnd ? withLastAge(seen, budget, world, group) : seen;
+    return budget.figure === "queueAge" && hasEnd ? withLastAge(seen, budget, world, group, slice) : seen;
   };
   // A file with a single set does not know that set's name.
   const named = <Of>(seen: Of): Of =>
@@ -195,15 +179,14 @@ export function askedParts(budget: LevelBudget, scenario: Scenario): readonly st
 
 /** The share of a family's parts that were affected at the same time, in the worst window. */
 function observeRadius(
-  { of, hurt }: RadiusBudget,
+  budget: RadiusBudget,
   { world, result }: ObservedRun,
   whole: Span,
 ): BudgetMeasurements {
-  const span = measuredWindows(whole, world);
-  return {
-    span,
-    parts: [{ part: "", slices: [hurtShare(result, of, hurt, span)] }],
-  };
+  const span = spanInSeries(budget, whole, world.params);
+  const inPeriod = periodMeter(budget, { world, result });
+  const radius = inPeriod(span, (view, within) => hurtShare(view, budget.of, budget.hurt, within));
+  return { span, parts: [{ part: "", slices: [radius] }] };
 }
 
 type StaleBudget = Extract<Budget, { figure: "staleReads" }>;
@@ -216,7 +199,7 @@ function observeStaleReads(
   whole: Span,
 ): BudgetMeasurements {
   const everything = budget.when === undefined && budget.slices === undefined;
-  const span = measuredWindows(whole, world);
+  const span = spanInSeries(budget, whole, world.params);
   const { of = "", steps } = budget;
   const { parts } = result.series;
   const ofSteps = steps && collectDatabases(world, stepNumbers(steps, world)).find(({ name }) => name === of);
@@ -226,8 +209,10 @@ function observeStaleReads(
     ? [readsRatio(staleReads, reads, result)]
     : slicesOf(span, budget.slices?.each).map((slice) => readsIn(result, slice, series));
   const isImpossible = readsAreNeverStale(world.params.scenario);
+  const isShorter = span.fromMs > whole.fromMs || span.toMs < Math.min(whole.toMs, world.params.toMs);
   return {
     span,
+    isShortened: budget.when !== undefined && isShorter && span.fromMs < span.toMs,
     parts: [{ part: "", slices: isImpossible ? slices.map((seen) => ({ ...seen, isImpossible })) : slices }],
   };
 }

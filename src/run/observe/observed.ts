@@ -20,6 +20,8 @@ export interface BudgetMeasurements {
   take?: Figure["take"];
   notes?: MetricNotes;
   span: Span;
+  /** Whether `span` lacks the start or the end of the budget's period, because the metric needs whole windows. */
+  isShortened?: boolean;
   overlap?: Figure["overlap"];
   parts: { part: string; slices: Observation[] }[];
   /** The parts whose values include messages that a permanently stopped queue will never deliver. */
@@ -64,13 +66,13 @@ export function figuresOf(
   // If there is no part to judge, the figure appears without data.
   const isEach = "judge" in budget && (budget.judge === "each" || budget.judge === "eachStep");
   const name = caseName(budget, scenario, result, notes);
+  const textOf = (part?: string) =>
+    metricName(budget, scenario, result, part, seen.isShortened ? span : undefined);
   if (parts.length === 0 || !isEach)
-    return [
-      { id: budget.id, text: metricName(budget, scenario, result), caseName: name, ...withParts(parts) },
-    ];
+    return [{ id: budget.id, text: textOf(), caseName: name, ...withParts(parts) }];
   return parts.map((observedPart) => ({
     id: `${budget.id}[${observedPart.part}]`,
-    text: metricName(budget, scenario, result, observedPart.part),
+    text: textOf(observedPart.part),
     caseName: `${name}, ${observedPart.part}`,
     ...withParts([observedPart]),
   }));

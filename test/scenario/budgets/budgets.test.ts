@@ -139,7 +139,7 @@ const CASES: [string, string, RegExp][] = [
   ],
   [
     "a period shorter than a window of parts",
-    'id: a, figure: queueAge, max: 1s, when: {from: "20:00:01", to: "20:00:19"}',
+    'id: a, figure: queueAge, max: 1s, when: {from: "20:00:01", to: "20:00:10"}',
     /^f\.yaml:9:46: budgets\.a\.when: found a map, expected a period with .* window of 10s$/,
   ],
   [

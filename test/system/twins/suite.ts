@@ -9,6 +9,7 @@ import { repeat } from "./properties/repeat.ts";
 import { restarted } from "./properties/restarted.ts";
 import { scale } from "./properties/scale.ts";
 import { setting } from "./properties/setting.ts";
+import { shift } from "./properties/shift.ts";
 import { split } from "./properties/split.ts";
 import { storage } from "./properties/storage.ts";
 import { sum } from "./properties/sum.ts";
@@ -24,6 +25,7 @@ const PROPERTIES: readonly Property[] = [
   pool,
   order,
   repeat,
+  shift,
   restarted,
   storage,
   breaker,

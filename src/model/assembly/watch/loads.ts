@@ -6,8 +6,9 @@ import type { PartnerLimits } from "../../services/partner-limits.ts";
 /** Mean utilisation during the last windowMs, 0..1. */
 export type Load = (windowMs: number) => number;
 
-export const loadOf = (part: Pool | RateLimit, now: () => number): Load =>
-  part instanceof Pool ? poolLoad(part, now) : limitLoad(part, now);
+/** @param isPassive whether readings leave the part as it is. Otherwise they charge it its share of a common load, which changes the run. */
+export const loadOf = (part: Pool | RateLimit, now: () => number, isPassive = false): Load =>
+  part instanceof Pool ? poolLoad(part, now, isPassive) : limitLoad(part, now, isPassive);
 
 /**
  * Utilisation of a partner's connections or rate limit, with the part that other callers use; undefined without this limit. For a queue, the
@@ -26,13 +27,13 @@ export function partnerLoad(
     : (windowMs) => limits.limitOfGroup * (load(windowMs) * limits.limitShare + limits.limitElsewhere);
 }
 
-export function poolLoad(pool: Pool, now: () => number): Load {
-  const busyMs = counterIncrease(() => pool.busyMs(now()));
+export function poolLoad(pool: Pool, now: () => number, isPassive = false): Load {
+  const busyMs = counterIncrease(() => pool.busyMs(now(), isPassive));
   return (windowMs) => busyMs() / (windowMs * pool.capacity);
 }
 
-export function limitLoad(limit: RateLimit, now: () => number): Load {
-  const passed = counterIncrease(() => limit.passed(now()));
+export function limitLoad(limit: RateLimit, now: () => number, isPassive = false): Load {
+  const passed = counterIncrease(() => limit.passed(now(), isPassive));
   let couldBefore = 0;
   return (windowMs) => {
     const could = limit.couldPass(now(), windowMs, couldBefore);

@@ -294,7 +294,7 @@ function watchSet(series: PartSeries, cell: SetCell, idc: IdcDistrict, { k, scen
     loads.push(() => last);
   };
   for (const [what, part] of Object.entries(canBeFull))
-    if (part !== undefined) load(`${what}Utilisation`, loadOf(part, now));
+    if (part !== undefined) load(`${what}Utilisation`, loadOf(part, now, series.isExtra));
   for (const what of ["logic", "commits"])
     if (canBeFull[what] === undefined) record.level(`${what}Utilisation`, NEVER_FULL);
   // The part with the highest utilisation counts.
@@ -319,10 +319,15 @@ function watchSet(series: PartSeries, cell: SetCell, idc: IdcDistrict, { k, scen
     ofQueue.rate("publishedRps", () => queue.published);
     ofQueue.rate("creditedRps", () => centre.credits);
     ofQueue.level("oldestAgeMs", () => queue.oldestAgeMs(now()));
-    ofQueue.level("peakAgeMs", () => queue.takePeakAgeMs(now()));
+    ofQueue.level(
+      "peakAgeMs",
+      series.peak(queue.name, "peakAgeMs", () => queue.takePeakAgeMs(now())),
+    );
     ofQueue.busy("utilisation", () => queue.consumers.busyMs(now()));
-    if (book.refusesWhenFull || queue.dropsWhenFull)
-      ofQueue.level("placesUtilisation", () => queue.takeFilledShare());
+    if (book.refusesWhenFull || queue.dropsWhenFull) {
+      const overflow = series.peak(queue.name, "overflow", () => Number(queue.takeOverflow()));
+      ofQueue.level("placesUtilisation", () => overflow() || queue.filledShare);
+    }
     if (book.refusesWhenFull) ofQueue.rate("refusedRps", () => book.refused);
   }
 }
