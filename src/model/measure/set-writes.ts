@@ -10,14 +10,21 @@ export interface WriteCalls {
   readonly succeededMs: number[];
   /** When each failed call was made [ms]. */
   readonly failedMs: number[];
+  /** The periods in which a service that writes to the set had no working server there, so that no call was made. */
+  readonly withoutWriter: Span[];
 }
 
-export const noWriteCalls = (): WriteCalls => ({ triedMs: [], succeededMs: [], failedMs: [] });
+export const noWriteCalls = (): WriteCalls => ({
+  triedMs: [],
+  succeededMs: [],
+  failedMs: [],
+  withoutWriter: [],
+});
 
 /** A replica catches up without an event, so the state of a database is sampled at this interval [ms]. */
 const SAMPLE_MS = 50;
 
-/** Adds the periods in which a database accepts no writes to `failures`, from `fromMs` on. A masked set gets no calls that would show them. */
+/** Adds the periods in which a set accepts no writes to `failures`, from `fromMs` on. A masked set gets no calls that would show them. */
 export function watchFailures(
   sim: Simulation,
   fromMs: number,

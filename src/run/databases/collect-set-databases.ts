@@ -6,7 +6,7 @@ import type { SetSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
 import { memberId } from "../../result/component-id.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import type { Result } from "../../result/result.ts";
-import type { Span } from "../../result/span.ts";
+import { mergedSpans, type Span } from "../../result/span.ts";
 import { measuresSetDatabases } from "../../scenario/budgets/set-databases.ts";
 import { replicasHitBy } from "../../scenario/databases/replica-names.ts";
 import { activeFaults } from "../../scenario/names.ts";
@@ -50,12 +50,18 @@ function totalsOf(
   };
 }
 
-/** A masked set may get no write for a long time. So the end of a failure counts as a successful write, unless the next write fails. */
+/**
+ * A masked set may get no write for a long time. So the moment after a failure at which both the database and its writers work counts as a
+ * successful write, unless the next write fails.
+ */
 function repairsOf(failures: readonly Span[], calls: readonly WriteCalls[]): number[] {
-  return failures.flatMap(({ toMs }, i) => {
-    const nextMs = (times: keyof WriteCalls) =>
+  const down = mergedSpans([...failures, ...calls.flatMap(({ withoutWriter }) => withoutWriter)]);
+  return failures.flatMap((failure) => {
+    const { toMs } = down.find((span) => span.toMs >= failure.toMs) ?? failure;
+    const nextFailureMs = failures.find(({ fromMs }) => fromMs >= toMs)?.fromMs ?? NEVER;
+    const nextMs = (times: "triedMs" | "failedMs") =>
       min(calls, (ofRegion) => min(ofRegion[times], (atMs) => (atMs >= toMs ? atMs : undefined))) ?? NEVER;
-    return nextMs("failedMs") < Math.min(nextMs("triedMs"), failures[i + 1]?.fromMs ?? NEVER) ? [] : toMs;
+    return nextMs("failedMs") < Math.min(nextMs("triedMs"), nextFailureMs) ? [] : toMs;
   });
 }
 

@@ -6,6 +6,7 @@ import { campusesOfSets, campusesTakenBy } from "../places/locations.ts";
 import { serversIn } from "../places/service-places.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
+import { partsInUse } from "../tested/parts-in-use.ts";
 import { isInCells } from "./shards.ts";
 import { asksSet, callsOfKinds, kindsOfWork, serviceOf } from "./work.ts";
 
@@ -44,6 +45,15 @@ export function entriesOfCells({ requests = {}, services = {} }: Scenario): stri
     new Map([...callsOfKinds(services)].filter(([kind]) => !isOfCell(kind))),
   );
   return [...new Set([...met].filter(isOfCell).map(serviceOf))];
+}
+
+/** The services in cells that requests or consumers make write to their set's database. */
+export function writersOfCells(scenario: Scenario): string[] {
+  const { services = {} } = scenario;
+  const { kinds } = partsInUse(scenario);
+  return [...kindsOfWork(services)].flatMap(([kind, { service, work }]) =>
+    kinds.has(kind) && isInCells(services[service]) && commitsOf(work) > 0 ? service : [],
+  );
 }
 
 /** The names of the sets that a fault hits: their data, their campus, or their servers of a service. */
