@@ -140,7 +140,8 @@ const REMARKS: Readonly<Record<string, Remark>> = {
   latency: inTimeRemark,
   queueAge: (context) => stoppedRemark(context) ?? lostRemark(context),
   bookLag: stoppedRemark,
-  allRight: (context) => neverCorrectRemark(context) ?? stragglersRemark(context),
+  allRight: (context) =>
+    context.goal.ignoresLaterFault ? undefined : (neverCorrectRemark(context) ?? stragglersRemark(context)),
   recovery: (context) =>
     context.goal.ignoresLaterFault ? undefined : (unrecoveredRemark(context) ?? laterFaultRemark(context)),
 };

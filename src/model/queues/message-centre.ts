@@ -1,6 +1,9 @@
 import { doubleRing, enlarge } from "../../kernel/enlarge.ts";
 import type { RandomStream } from "../../kernel/random.ts";
+import { mergedSpans, type Span } from "../../result/span.ts";
 import { Histogram } from "../../stats/histogram.ts";
+import { NEVER } from "../base/never.ts";
+import { WrongPeriods } from "./wrong-periods.ts";
 
 interface MessageCentreOptions {
   name: string;
@@ -66,6 +69,9 @@ export class MessageCentre {
   /** When the first late credit was due, and when the last one arrived [ms]. */
   private firstDueMs = Number.POSITIVE_INFINITY;
   private lastLateMs = 0;
+  private readonly corrected = new WrongPeriods();
+  /** Since when there have been duplicate credits without a pause [ms]; `NEVER` while there are none. */
+  private excessSinceMs = NEVER;
   private readonly unrecognised: MessageCentreOptions["unrecognised"];
 
   /** Number of the oldest claim that is stored. */
@@ -140,6 +146,7 @@ export class MessageCentre {
     if (this.words[at * 8 + WRITTEN] === WRITTEN_MAX) return false;
     this.words[at * 8 + WRITTEN] = this.words[at * 8 + WRITTEN] + 1;
     this.writtenTwice++;
+    this.excessSinceMs = Math.min(this.excessSinceMs, atMs);
     this.excessFen += this.words[at * 8 + FEN];
     this.firstDueMs = Math.min(this.firstDueMs, atMs);
     this.change(atMs, 1);
@@ -161,6 +168,8 @@ export class MessageCentre {
     this.takenBack += duplicates;
     this.excessFen -= duplicates * this.words[at * 8 + FEN];
     this.lastLateMs = Math.max(this.lastLateMs, atMs);
+    this.corrected.add(Math.min(this.excessSinceMs, atMs), atMs);
+    if (this.takenBack === this.writtenTwice) this.excessSinceMs = NEVER;
     this.change(atMs, -duplicates);
   }
 
@@ -259,6 +268,16 @@ export class MessageCentre {
     return this.missingAt(nowMs) > 0 || this.writtenTwice > this.takenBack ? null : this.lastLateMs;
   }
 
+  /** The periods with a duplicate credit, or with an open claim that became overdue. The last has no end if some remain at nowMs. */
+  wrongPeriods(nowMs: number): Span[] {
+    let fromMs = this.excessSinceMs;
+    for (let claim = this.oldestClaim; claim < this.claims; claim++) {
+      const openedMs = this.openedAtMs(claim);
+      if (this.isOwed(claim) && openedMs + this.allowedLag < nowMs) fromMs = Math.min(fromMs, openedMs);
+    }
+    return mergedSpans([...this.corrected.spans, ...(fromMs < NEVER ? [{ fromMs, toMs: NEVER }] : [])]);
+  }
+
   /** When a credit was first overdue [ms]; null if none was until nowMs. */
   firstWrongAtMs(nowMs: number): number | null {
     let firstMs = this.firstDueMs;
@@ -313,6 +332,7 @@ export class MessageCentre {
     this.lateCredits++;
     this.firstDueMs = Math.min(this.firstDueMs, dueMs);
     this.lastLateMs = Math.max(this.lastLateMs, creditedMs);
+    this.corrected.add(dueMs - this.allowedLag, creditedMs);
     const due = this.windowAt(dueMs);
     if (due >= this.lateCounts.length) this.lateCounts = enlarge(this.lateCounts, 2 * (due + 1));
     this.lateCounts[due] = this.lateCounts[due] + 1;

@@ -34,6 +34,12 @@ import {
 /** The sources of doubt about a figure, or the reason why it has none. */
 type Row<Of extends Budget> = readonly [Source<Of>, ...Source<Of>[]] | string;
 
+/** Drops a doubt about the last outage of a run if that outage belongs to a later fault than the budget's. */
+const ofOwnFault =
+  (source: Source): Source =>
+  (budget, figure, run) =>
+    figure.ignoresLaterFault ? undefined : source(budget, figure, run);
+
 /** What can keep each figure from passing, although its value is within the limit. Work that is known to be lost belongs in the value. */
 const DOUBTS: { readonly [Name in Budget["figure"]]: Row<BudgetOn<Name>> } = {
   latency: [unsentRequests, lastingLosses, unfeltWaits, unfeltLosses, slowerCommits],
@@ -49,8 +55,13 @@ const DOUBTS: { readonly [Name in Budget["figure"]]: Row<BudgetOn<Name>> } = {
   lateRecords: [stoppedQueue, blockedQueue, waitingMessages],
   bookLag: [stoppedQueue, blockedQueue, unwrittenRecords],
   wrongRecords: [stoppedQueue, blockedQueue, goneMessages, exposedWrites],
-  moneyRight: [neverRight, goneMessages],
-  allRight: [neverRight, blockedQueue, goneMessages, caughtUpWithoutTraffic],
+  moneyRight: [ofOwnFault(neverRight), goneMessages],
+  allRight: [
+    ofOwnFault(neverRight),
+    ofOwnFault(blockedQueue),
+    goneMessages,
+    ofOwnFault(caughtUpWithoutTraffic),
+  ],
   ledgerError: [stoppedQueue, uncreditedMoney],
   lag: [pendingWrites, stalledSetReplica],
   rto: [lostDatabase, unendedOutage],

@@ -1,11 +1,14 @@
+import { sort } from "d3-array";
+import { endMsOf } from "../../result/derived/end-of-fault.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import type { Span } from "../../result/span.ts";
-import { activeFaults } from "../../scenario/names.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
-import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
+import { activeActions, activeFaults, hasNoEnd } from "../../scenario/names.ts";
+import type { Budget, Scenario } from "../../scenario/scenario.ts";
+import { reachTestOf } from "../fault-reach.ts";
 import { longestPeriodMs, STRETCH_S } from "../recovery/recovered.ts";
+import type { ObservedRun } from "./observed.ts";
 
-/** An outage begins at most this long after its fault, and ends with a calm time of this length [ms]. */
+/** An outage that begins this soon after an event follows from it, and a calm time of this length ends an outage [ms]. */
 const GAP_MS = 1000 * STRETCH_S;
 
 /** The end of the faults with this name. Without such an end, the start of the recovery [ms]. */
@@ -14,35 +17,47 @@ export function endOfTrouble(scenario: Scenario, fault: string | undefined, from
   return Math.max(fromMs, ...own.map(({ at, for: lastsMs = 0 }) => at + lastsMs));
 }
 
+interface Recovery {
+  readonly budget: Extract<Budget, { figure: "recovery" | "allRight" | "moneyRight" }>;
+  /** The start of the fault, or the end of the spike, from which the system recovers. */
+  readonly fromMs: number;
+  /** Requests and messages count from their start, which may be this long before the fault that they meet [ms]. */
+  readonly leadMs: number;
+}
+
 /**
- * The bad seconds of a recovery, without the outages of faults that began after the system had recovered. It has recovered if it was calm for
- * longer than it needs to fail again by itself. An outage that does not begin with such a fault is a relapse, and stays.
+ * The bad periods of a recovery, without the outages of faults that began after the system had recovered. It has recovered if it was calm for
+ * longer than it needs to fail again by itself. An outage that does not begin during such a fault is a relapse, and stays.
  *
- * @param fromMs the start of the fault, or the end of the round, from which the system recovers
- * @param fault the name of that fault
+ * @param bad in order, without overlaps
  */
 export function withoutLaterOutages(
   bad: readonly Span[],
-  fromMs: number,
-  fault: string | undefined,
-  scenario: Scenario,
+  { budget, fromMs, leadMs }: Recovery,
+  { world, result }: ObservedRun,
 ): readonly Span[] {
-  const faults = activeFaults(scenario);
-  const overMs = endOfTrouble(scenario, fault, fromMs);
+  const { scenario } = world.params;
+  const overMs = endOfTrouble(scenario, budget.fault, fromMs);
   const calmMs = Math.max(GAP_MS, longestPeriodMs(scenario));
+  // A permanent fault may do its damage slowly, too, and an action is a nearer cause than a fault that has had no impact so far.
+  const hasOtherCause = (atMs: number) =>
+    (budget.fault !== undefined && hasNoEnd(scenario, budget.fault)) ||
+    activeActions(scenario).some(({ at }) => at - leadMs < atMs && atMs < at + GAP_MS);
   let left = bad;
-  for (const { kind, at, for: lastsMs = Number.POSITIVE_INFINITY } of faults.toSorted(
-    (a, b) => a.at - b.at,
-  )) {
-    // A request counts when it begins, which may be just before the fault that it meets.
-    const before = left.filter(({ toMs }) => toMs <= at - STEP_WINDOW_MS);
+  for (const incident of sort(result.incidents ?? [], ({ atMs }) => atMs)) {
+    const { atMs } = incident;
+    const before = left.filter((span) => span.fromMs <= Math.max(overMs, atMs - leadMs));
     const after = left.slice(before.length);
-    const hasRecovered = Math.max(overMs, before.at(-1)?.toMs ?? 0) + calmMs <= at;
+    const hasRecovered = Math.max(overMs, before.at(-1)?.toMs ?? 0) + calmMs <= atMs;
+    const onsetMs = after[0]?.fromMs;
+    if (!hasRecovered || onsetMs === undefined) continue;
+    const endMs = endMsOf(result, incident) ?? Number.POSITIVE_INFINITY;
     // A rolling update stops its first old server only when a new server has started.
-    const onsetMs = at + GAP_MS + (hasTrait({ kind }, "restarts servers") ? calmMs : 0);
-    if (!hasRecovered || after[0] === undefined || after[0].fromMs >= onsetMs) continue;
+    const isPrompt = onsetMs < atMs + GAP_MS + (hasTrait(incident, "restarts servers") ? calmMs : 0);
+    const isOfFault = isPrompt || (onsetMs < endMs + GAP_MS && !hasOtherCause(onsetMs));
+    if (!isOfFault || !reachTestOf(scenario, result)(incident, budget)) continue;
     const relapse = after.findIndex(
-      (second, i) => i > 0 && second.fromMs >= Math.max(at + lastsMs, after[i - 1]?.toMs ?? 0) + GAP_MS,
+      (span, i) => i > 0 && span.fromMs >= Math.max(endMs, after[i - 1]?.toMs ?? 0) + GAP_MS,
     );
     left = relapse < 0 ? before : [...before, ...after.slice(relapse)];
   }

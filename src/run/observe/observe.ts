@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import { NEVER } from "../../model/base/never.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
 import { countsOf } from "../../result/derived/counts.ts";
 import type { Figure, Observation } from "../../result/figures/figure.ts";
@@ -13,7 +14,7 @@ import {
 } from "../../result/figures/part-levels.ts";
 import { lateCredits, lateRecords, ledgerErrorFen } from "../../result/figures/standard-figures.ts";
 import type { Result } from "../../result/result.ts";
-import type { Span } from "../../result/span.ts";
+import { mergedSpans, type Span } from "../../result/span.ts";
 import { BEYOND } from "../../scenario/budgets/loss-rule.ts";
 import { spanInRun, spanInSeries } from "../../scenario/budgets/own-windows.ts";
 import { faultSpan, isLeftOut, namesOfParts } from "../../scenario/names.ts";
@@ -26,6 +27,7 @@ import { staleAges } from "../collect/collect-money.ts";
 import { collectDatabases } from "../databases/collect-databases.ts";
 import { observeDatabase } from "../databases/database-budgets.ts";
 import { withFullLastSlice } from "./last-slice.ts";
+import { withoutLaterOutages } from "./later-outages.ts";
 import { ageOfLost, withLastAge, withLossAge } from "./lost-messages.ts";
 import { observeLatency, observeRecovery, observeRequests } from "./observe-requests.ts";
 import { type BudgetMeasurements, figuresOf, type ObservedRun, slicesOf } from "./observed.ts";
@@ -84,11 +86,10 @@ export function observed(budget: Budget, seen: ObservedRun, span: Span): BudgetM
     case "bookLag":
       return observeBookLag(budget, seen, span);
     case "moneyRight":
+    case "allRight":
       return observeMoneyRight(budget, seen, span);
     case "lateRecords":
       return observeLateCredits({ book: budget.of }, seen, span);
-    case "allRight":
-      return observeMoneyRight({ book: budget.of, fault: budget.fault }, seen, span);
     case "wrongRecords":
     case "soldOut":
     case "lapsed":
@@ -248,7 +249,7 @@ function observeStaleAge({ quantile }: AgeBudget, { world }: ObservedRun, span: 
 
 type LateBudget = Pick<Extract<Budget, { figure: "lateCredits" }>, "book">;
 type LagBudget = Extract<Budget, { figure: "bookLag" }>;
-type RightBudget = Pick<Extract<Budget, { figure: "moneyRight" }>, "book" | "fault">;
+type RightBudget = Extract<Budget, { figure: "moneyRight" | "allRight" }>;
 
 function observeLedger({ result }: ObservedRun, span: Span): BudgetMeasurements {
   const slices = [{ kind: "level" as const, value: ledgerErrorFen(result), samples: 1 }];
@@ -308,21 +309,31 @@ function observeBookLag(
 
 /**
  * Time from the start of the fault (or of the run) until no record is overdue any more. If that never happens, the time to the
- * end of the run, which exceeds any limit. Without data if the run's window lacks the start of the fault.
+ * end of the run, which exceeds any limit. Without data if the run's window lacks the start of the fault. Records that a later fault
+ * delays do not count.
  */
 function observeMoneyRight(
-  { book, fault }: RightBudget,
+  budget: RightBudget,
   { world, result }: ObservedRun,
   span: Span,
 ): BudgetMeasurements {
+  const { fault } = budget;
+  const book = budget.figure === "allRight" ? budget.of : budget.book;
   const since = fault === undefined ? span : (faultSpan(world.params.scenario, fault) ?? span);
-  const rightAgainAtMs = result.books?.[book]?.rightAgainAtMs ?? null;
+  const centres = world.idcs
+    .flatMap(({ cells }) => cells.flatMap(({ books }) => books))
+    .flatMap(({ name, centre }) => (name === book ? centre : []));
+  const wrong = mergedSpans(centres.flatMap(({ wrongPeriods }) => wrongPeriods));
+  const recovery = { budget, fromMs: since.fromMs, leadMs: centres[0]?.allowedLag ?? 0 };
+  const last = (fault === undefined ? wrong : withoutLaterOutages(wrong, recovery, { world, result })).at(-1);
+  const rightAgainAtMs = last?.toMs === NEVER ? null : (last?.toMs ?? 0);
   const isWithin = since.fromMs >= span.fromMs && since.fromMs < span.toMs;
   const isOver = fault !== undefined && isLeftOut(world.params.scenario, fault);
   const tookMs = isOver ? 0 : Math.max(0, (rightAgainAtMs ?? span.toMs) - since.fromMs);
   const value = isWithin ? tookMs : null;
   const atMs = rightAgainAtMs ?? result.clock.endedMs;
   return {
+    notes: last === wrong.at(-1) ? {} : { ignoresLaterFault: true },
     span,
     parts: [{ part: "", slices: [{ kind: "level", value, ...(value ? { atMs } : {}), samples: 1 }] }],
   };

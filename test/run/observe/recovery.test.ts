@@ -102,3 +102,63 @@ test("users who give up long after a later fault do not prolong the recovery fro
   const later = "{kind: grayPartner, partner: bank, silent: 100%, at: 60s, for: 2s}";
   expect(await recoveryWithTimeout("15s", later)).toMatchObject({ value: 20_000 });
 });
+
+/** The recovery from an outage from 5 s to 10 s. From 50 s on, an event overloads the shop, whose requests begin to fail much later. */
+async function recoveryBeforeOverload(fault: string, more = "") {
+  const { goals } = await resultOf(
+    `client: {retries: 0}
+traffic: {pay: {background: [{rate: 40/s}]}, ask: {background: [{rate: 1/s}]}}
+requests: {pay: {does: [call: shop]}, ask: {does: [call: help]}}
+services: {shop: {servers: 2, cores: 1, threads: 20, does: [logic: 30ms, call: psp]}}
+partners: {psp: {serviceTime: 10ms}, help: {serviceTime: 10ms}}
+faults: [{kind: grayPartner, name: first, partner: psp, failures: 100%, at: 5s, for: 5s}, ${fault}]
+budgets: [{id: back, figure: recovery, steps: [pay], fault: first, good: 95%, max: 15s}]
+${more}`,
+    "to: 160s, drain: 20s",
+  );
+  return goals?.[0];
+}
+
+test("a recovery leaves out an outage that a later fault causes slowly", async () => {
+  const goal = await recoveryBeforeOverload(
+    "{kind: grayService, service: shop, slower: 2, at: 50s, for: 70s}",
+  );
+  expect(goal).toMatchObject({ isKept: true, ignoresLaterFault: true });
+});
+
+test("a later fault that cannot affect the requests excuses no outage", async () => {
+  const goal = await recoveryBeforeOverload(
+    "{kind: grayPartner, partner: help, failures: 100%, at: 50s, for: 70s}",
+    "actions: [{set: services.shop.servers, to: 1, at: 50s, for: 70s}]",
+  );
+  expect(goal?.isKept).toBe(false);
+});
+
+/** The time until a queue has caught up with a stop from 5 s to 20 s, if it stops again. */
+async function caughtUp(second: string, keys = "", since = "fault: first,") {
+  const { goals } = await resultOf(
+    `client: {retries: 0}
+traffic: {buy: {background: [{rate: 5/s}]}}
+requests: {buy: {does: [publish: mails]}}
+queues: {mails: {consumers: 8, serviceTime: 50ms, failure: 0%, allowedLag: 10s, ${keys}}}
+faults: [{kind: stopConsumers, name: first, queue: mails, at: 5s, for: 15s}, {kind: stopConsumers, queue: mails, ${second}}]
+budgets: [{id: right, figure: allRight, of: mails, ${since} max: 25s}]`,
+    "to: 100s, drain: 20s",
+  );
+  return goals?.[0];
+}
+
+test.each([
+  ["delays", ""],
+  ["loses", "ttl: 18s"],
+])("a queue has caught up although a later fault %s messages", async (_, keys) => {
+  const goal = await caughtUp("at: 50s, for: 25s", keys);
+  expect(goal).toMatchObject({ isKept: true, ignoresLaterFault: true });
+  expect(goal?.value).toBeCloseTo(15_000, -3);
+});
+
+test("a second stop counts if it follows closely, if the first has lost messages, or if the budget names no fault", async () => {
+  expect((await caughtUp("at: 24s, for: 20s"))?.isKept).toBe(false);
+  expect((await caughtUp("at: 50s, for: 20s", "ttl: 12s"))?.isKept).toBe(false);
+  expect((await caughtUp("at: 50s, for: 20s", "", ""))?.isKept).toBe(false);
+});
