@@ -62,8 +62,8 @@ export class CallBreakers {
     return sum(this.targets, ({ byServer }) => sum(byServer.values(), ({ openProbes }) => openProbes));
   }
 
-  /** A server starts with closed breakers. */
-  serverStarts(server: ServerIndex, atMs: number): void {
+  /** Drops the breakers of a server's last process. */
+  forget(server: ServerIndex, atMs: number, why: "has restarted" | "was removed"): void {
     const what = "circuit breaker closes";
     for (const target of this.targets)
       if (target.byServer.delete(server) && target.isStopped)
@@ -71,7 +71,7 @@ export class CallBreakers {
           atMs,
           kind: "breaker",
           part: target.part,
-          text: `${what}: the caller has restarted`,
+          text: `${what}: the caller ${why}`,
           what,
         });
   }

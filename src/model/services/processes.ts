@@ -58,7 +58,7 @@ export class Processes {
     for (const { plan, cache, breakers } of calls.links) {
       if (plan.from !== service) continue;
       cache?.serverStarts(servers.index[server]);
-      breakers?.serverStarts(server, sim.now);
+      breakers?.forget(server, sim.now, "has restarted");
     }
   }
 
@@ -119,9 +119,11 @@ export class Processes {
   }
 
   private end(server: ServerIndex): void {
-    const { servers, calls, checks } = this.options;
+    const { sim, servers, calls, checks } = this.options;
     const service = this.serviceOf(server);
     for (const limit of calls.limits) limit.end(service, servers.index[server]);
+    if (servers.state[server] === "absent")
+      for (const { breakers } of calls.links) breakers?.forget(server, sim.now, "was removed");
     checks[service]?.processEnded(server);
     const shutdown = this.shutdowns.get(server);
     this.shutdowns.delete(server);

@@ -4,8 +4,8 @@ import { describe, expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 
-/** The value of a budget in a run of 30 s, in which `web` gets 50 requests a second. */
-async function measure(budget: string, system: string, ...set: string[]): Promise<number> {
+/** A run of 30 s, in which `web` gets 50 requests a second. */
+function runOf(budget: string, system: string, ...set: string[]) {
   const text = `version: 1
 name: calls
 defaults: neutral
@@ -14,7 +14,12 @@ client: {retries: 0}
 traffic: {page: {background: [{rate: 50/s}]}}
 requests: {page: {does: [call: web]}}
 budgets: [{id: b, ${budget}}]${system}`;
-  const { goals, money } = await run(scenarioOf(text, set));
+  return run(scenarioOf(text, set));
+}
+
+/** The value of the budget. */
+async function measure(budget: string, system: string, ...set: string[]): Promise<number> {
+  const { goals, money } = await runOf(budget, system, ...set);
   expect(money.violations).toEqual([]);
   return goals?.[0]?.value ?? Number.NaN;
 }
@@ -32,6 +37,24 @@ services:
 databases: {db: {start: {takes: 0s}, reads: {q: [wait: 5ms]}}}
 faults: [{kind: loseServers, service: db, at: 5s, for: 10s}]`;
   const NO_BREAKER = "services.web.calls.db.breaker=null";
+
+  test.each([
+    [
+      "closes in the timeline when an update replaces its server",
+      ", {kind: restartServers, service: web, at: 20s}",
+      2,
+    ],
+    ["stays open in the timeline without an update", "", 1],
+  ])("%s", async (_, update, entries) => {
+    const { timeline } = await runOf(
+      availability(0),
+      system(""),
+      "services.web.calls.db.breaker.location=server",
+      "services.web.start.takes=2s",
+      `faults=[{kind: grayService, service: db, failures: 100%, at: 5s, for: 5s}${update}]`,
+    );
+    expect(timeline.filter(({ kind }) => kind === "breaker")).toHaveLength(entries);
+  });
 
   test("keeps calls from waiting for the pool of a crashed database", async () => {
     const optional = system("pool: 10, whenFull: wait, whenFailed: goOn");
