@@ -5,7 +5,7 @@ import { isMemberNamed, memberId, withoutMemberName } from "../../result/compone
 import type { Figure } from "../../result/figures/figure.ts";
 import { countsRequests } from "../../scenario/budgets/counts-requests.ts";
 import { firstRoles, instancesOf } from "../../scenario/databases/instances.ts";
-import { queuesByName } from "../../scenario/parts/queues.ts";
+import { hasPartitions, queuesByName } from "../../scenario/parts/queues.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { serviceOf } from "../../scenario/services/work.ts";
 import { coversPart } from "../left-open/doubt.ts";
@@ -49,8 +49,10 @@ function queueBacklogs(queue: string, { world, result }: ObservedRun): Backlog[]
   const instances = Object.entries(result.series.parts.queues ?? {}).flatMap(([id, metrics]) =>
     isMemberNamed(id, queue) ? [metrics] : [],
   );
-  if (instances.length === 0) return [];
-  const { calls, order, readBy } = queuesByName(world.params.scenario.queues).get(queue) ?? {};
+  const spec = queuesByName(world.params.scenario.queues).get(queue);
+  if (spec === undefined || instances.length === 0) return [];
+  const { calls, order, readBy, largest } = spec;
+  const blocksOthers = order === "user" && (hasPartitions(queue, spec) || largest !== undefined);
   const combined = (combine: (values: number[]) => number | undefined, ...names: string[]) => {
     const all = instances.flatMap((metrics) => names.map((name) => metrics[name] ?? []));
     return range(max(all, ({ length }) => length) ?? 0).map(
@@ -63,7 +65,7 @@ function queueBacklogs(queue: string, { world, result }: ObservedRun): Backlog[]
     const processed = sum(inRange(combined(sum, "doneRps", "creditedRps")));
     const isBlocked = growth >= BLOCKED.growth && processed < BLOCKED.processed * sum(inRange(arrivalsRps));
     // An idle consumer cannot help if messages wait for each other, or for the owner of their partition.
-    const canAnyConsumerHelp = order !== "user" && readBy !== "owner";
+    const canAnyConsumerHelp = !blocksOthers && readBy !== "owner";
     const hasIdleConsumers = inRange(combined(max, "utilisation")).every((share) => share < UTILISATION_BUSY);
     // If consumers keep up, the age varies only because the oldest message may be waiting for a retry.
     return (

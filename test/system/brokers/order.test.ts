@@ -2,7 +2,7 @@ import { range } from "d3-array";
 import { describe, expect, test } from "vitest";
 import { compileDistribution } from "../../../src/kernel/compile-distribution.ts";
 import { desk } from "../../model/queues/desk.ts";
-import { jobs } from "./jobs.ts";
+import { isMet, jobs } from "./jobs.ts";
 
 describe("With `order: user`, a failed message", () => {
   const FAILING = ["order=user", "failure=2%", "retryPause=30s"];
@@ -17,6 +17,13 @@ describe("With `order: user`, a failed message", () => {
     const { late, byRetry } = jobs([...FAILING, key]);
     expect(late).toBeGreaterThan(10 * byRetry);
   });
+});
+
+test("A long pause before a retry is a growing backlog only if it blocks other messages.", async () => {
+  const queue = ["order=user", "failure=1%", "retryPause=90s"];
+  const isKept = (...keys: string[]) =>
+    isMet([...queue, ...keys], [], "run.drain=30min", "budgets.0.max=20min");
+  expect([await isKept(), await isKept("partitions=4")]).toEqual([true, null]);
 });
 
 describe("The largest customer of an ordered queue without partitions", () => {
