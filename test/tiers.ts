@@ -176,6 +176,7 @@ const SLOW = [
   "model/services/health-checks",
   "system/servers/calls",
   "system/servers/combinations",
+  "system/servers/haproxy",
   "system/servers/processes",
   "model/replicas/workers",
   "web/editor/changes",

@@ -1,5 +1,3 @@
-import { readFileSync } from "node:fs";
-import { median } from "d3-array";
 import { describe, expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";
@@ -170,30 +168,4 @@ services:
   const spike = "traffic.page.background=[{from: 10s, to: 14s, rate: 200/s}]";
   expect(await measure(availability(0), system, spike)).toBe(1);
   expect(await measure(availability(0), system, spike, "services.web.queue=100")).toBeLessThan(0.8);
-});
-
-describe("a retry storm behind HAProxy", () => {
-  const text = readFileSync(new URL("systems/haproxy-queue-timeout.yaml", import.meta.url), "utf8");
-
-  /** Returns a function for the median of a budget's value in five seeds. */
-  async function medians(...set: string[]) {
-    const scenario = scenarioOf(text, set);
-    const results = await Promise.all([..."12345"].map((seed) => run(scenario, { seed })));
-    return (id: string) =>
-      Number(median(results, ({ goals }) => goals?.find((goal) => goal.id === id)?.value));
-  }
-
-  test("is within 25 % of the measurements with `poolTimeout`, or within 2 points of 0", async () => {
-    const of = await medians();
-    const errorOf = (simulated: number, measured: number) => Math.abs(simulated / measured - 1);
-    expect(errorOf(1 - of("up-during"), 0.2263)).toBeLessThan(0.25);
-    expect(errorOf(of("attempts-during"), 1.92)).toBeLessThan(0.25);
-    expect(1 - of("up-after")).toBeLessThan(0.02);
-    expect(errorOf(of("attempts-after"), 1)).toBeLessThan(0.25);
-  });
-
-  test("outlasts the fault without `poolTimeout`", async () => {
-    const of = await medians("services.proxy.calls.cell.poolTimeout=null");
-    expect(of("up-after")).toBeLessThan(0.7);
-  });
 });
