@@ -129,7 +129,7 @@ test("a recovery leaves out an outage that a later fault causes slowly", async (
 test("a later fault that cannot affect the requests excuses no outage", async () => {
   const goal = await recoveryBeforeOverload(
     "{kind: grayPartner, partner: help, failures: 100%, at: 50s, for: 70s}",
-    "actions: [{set: services.shop.servers, to: 1, at: 50s, for: 70s}]",
+    "actions: [{set: requests.pay.admit, to: 0%, at: 52s, for: 5s}]",
   );
   expect(goal?.isKept).toBe(false);
 });

@@ -25,6 +25,11 @@ export const shift: Property = {
     ),
   exceptions: [
     {
+      why: "With few messages, it is chance whether the lost broker holds one, which then waits for the failover.",
+      pairs: /^gala: loseBroker/,
+      metrics: /^(run|event)-queueAge/,
+    },
+    {
       why: "If all callers of a database crash, it has an outage only if one of them was writing at that instant.",
       pairs: /^shop: (lose|restart)Servers service=web/,
       metrics: /^run-rto-db/,
