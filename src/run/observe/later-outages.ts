@@ -43,10 +43,12 @@ export function withoutLaterOutages(
   const hasOtherCause = (atMs: number) =>
     (budget.fault !== undefined && hasNoEnd(scenario, budget.fault)) ||
     activeActions(scenario).some(({ at }) => at - leadMs < atMs && atMs < at + GAP_MS);
+  // Work that had waited for longer than this, or that began this soon after the budget's own fault, shows that there was no recovery.
+  const nearMs = Math.min(leadMs, GAP_MS);
   let left = bad;
   for (const incident of sort(result.incidents ?? [], ({ atMs }) => atMs)) {
     const { atMs } = incident;
-    const before = left.filter((span) => span.fromMs <= Math.max(overMs, atMs - leadMs));
+    const before = left.filter((span) => span.fromMs <= Math.max(overMs + nearMs, atMs - nearMs));
     const after = left.slice(before.length);
     const hasRecovered = Math.max(overMs, before.at(-1)?.toMs ?? 0) + calmMs <= atMs;
     const onsetMs = after[0]?.fromMs;

@@ -162,3 +162,16 @@ test("a second stop counts if it follows closely, if the first has lost messages
   expect((await caughtUp("at: 50s, for: 20s", "ttl: 12s"))?.isKept).toBe(false);
   expect((await caughtUp("at: 50s, for: 20s", "", ""))?.isKept).toBe(false);
 });
+
+test.each(["16s", "30s"])(
+  "a later fault at %s does not excuse messages that were lost before it",
+  async (at) => {
+    const { goals } = await resultOf(`client: {retries: 0}
+traffic: {buy: {background: [{rate: 5/s}]}}
+requests: {buy: {does: [publish: mails]}}
+queues: {mails: {consumers: 8, serviceTime: 50ms, failure: 0%, allowedLag: 30s}}
+faults: [{kind: loseMessages, name: first, queue: mails, share: 20%, at: 5s}, {kind: stopConsumers, queue: mails, at: ${at}, for: 1s}]
+budgets: [{id: right, figure: allRight, of: mails, fault: first, max: 25s}]`);
+    expect(goals?.[0]?.isKept).toBe(false);
+  },
+);
