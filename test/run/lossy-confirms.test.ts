@@ -30,3 +30,9 @@ test.each([
     expect(Object.fromEntries(goals.map(({ id, isKept }) => [id, isKept]))).toEqual(expected);
   },
 );
+
+test("packet loss also withholds the pass of a run that is too short for the series of its lines", async () => {
+  const short = ["run={to: 8s, drain: 1s}", "traffic.order.background=[{rate: 300/s}]"];
+  const { goals = [] } = await run(scenarioOf(TWO_LINES, ["lines.main.loss=5%", ...short]));
+  expect(goals[0]?.isKept).toBe(null);
+});

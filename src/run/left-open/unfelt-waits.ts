@@ -58,12 +58,14 @@ export const unfeltLosses: Source = (budget, figure, run) => {
   };
 };
 
-/** The highest packet loss of the lines that carried messages, or any traffic between two other regions. */
+/** The highest packet loss of the lines that carried messages, or any traffic between two other regions. In a run without a whole window, of all lines. */
 function worstLossOfMessages({ world, result }: ObservedRun): number {
   const { scenario, lineTroubles } = world.params;
   const used = Object.entries(result.series.parts.lines ?? {}).flatMap(
     ([direction, { bytesPerS = [], messagesBytesPerS = bytesPerS, transitBytesPerS = [] }]) =>
-      [...messagesBytesPerS, ...transitBytesPerS].some(Boolean) ? withoutPlace(direction) : [],
+      bytesPerS.length === 0 || [...messagesBytesPerS, ...transitBytesPerS].some(Boolean)
+        ? withoutPlace(direction)
+        : [],
   );
   const losses = [
     ...scenario.lines.map(({ id, loss }) => ({ line: id, loss })),
