@@ -5,6 +5,7 @@ import { actsOn } from "../../result/fault-traits.ts";
 import type { Result } from "../../result/result.ts";
 import { mergedSpans, type Span } from "../../result/span.ts";
 import { canReach } from "../../scenario/failures/fault-reach.ts";
+import { reachOfSteps, SETS } from "../../scenario/failures/reach.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import { faultTarget } from "../../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
@@ -28,7 +29,7 @@ export interface BacklogPeriod extends SteadySpan {
   readonly laterEvents: readonly OwnEvent[];
 }
 
-/** An event that is not undone has no duration. */
+/** An event that is not undone within the run has no duration. */
 interface OwnEvent extends Span {
   /** Whether it may have ended an overload for the rest of the run, as added consumers do. */
   readonly mayRelieve: boolean;
@@ -47,8 +48,14 @@ const RELIEVING: readonly TimelineEvent["kind"][] = [
 /** Undefined if traffic or the backlog's own temporary events leave no period that is long enough. */
 export function backlogPeriod(backlog: Backlog, run: ObservedRun): BacklogPeriod | undefined {
   const { world, result } = run;
+  const { scenario } = world.params;
+  const traffic =
+    steadyTrafficSpan(world) ??
+    steadyTrafficSpan(world, (request) => !mayFeed(request, backlog, scenario)) ??
+    steadySpan(world, { timeline: [] }, new Set());
+  const outside = (events: readonly TimelineEvent[]) => lastPeriodOutside(events, traffic, run);
   const own = changesOf(world, result, new Set(backlog.components)).filter((event) =>
-    canAffect(event, backlog, world.params.scenario),
+    canAffect(event, backlog, scenario),
   );
   // Requests that pile up during any fault arrive in a burst afterwards. If possible, the period avoids such faults, too.
   const bursts = result.timeline.filter(
@@ -57,14 +64,25 @@ export function backlogPeriod(backlog: Backlog, run: ObservedRun): BacklogPeriod
       (event.untilMs ?? Infinity) < world.params.toMs &&
       requestsPiledUp(result, event),
   );
-  return lastPeriodOutside([...own, ...bursts], run) ?? lastPeriodOutside(own, run);
+  const latest =
+    outside(own) ?? outside(own.filter((event) => !changesOnlyArrivals(event, backlog, scenario)));
+  const calm = outside([...own, ...bursts]);
+  if (calm === undefined || latest === undefined) return latest;
+  // A period before the backlog's own fault or action would not show the overload that it causes.
+  const isOutdated = own.some(
+    ({ kind, atMs }) => (kind === "fault" || kind === "action") && calm.fromMs < atMs && atMs < latest.toMs,
+  );
+  return isOutdated && calm.toMs < latest.toMs ? latest : calm;
 }
 
-function lastPeriodOutside(timeline: readonly TimelineEvent[], run: ObservedRun): BacklogPeriod | undefined {
+function lastPeriodOutside(
+  timeline: readonly TimelineEvent[],
+  traffic: SteadySpan,
+  run: ObservedRun,
+): BacklogPeriod | undefined {
   const { world } = run;
   const runMs = world.params.toMs - world.params.fromMs;
   const events = timeline.map((event) => ownEventOf(event, run));
-  const traffic: SteadySpan = steadyTrafficSpan(world) ?? steadySpan(world, { timeline: [] }, new Set());
   const excluded = mergedSpans(events.filter(({ fromMs, toMs }) => fromMs < toMs));
   const gaps = [...excluded, { fromMs: traffic.toMs }].map((next, i) => ({
     fromMs: Math.max(traffic.fromMs, excluded[i - 1]?.toMs ?? 0),
@@ -83,7 +101,8 @@ function lastPeriodOutside(timeline: readonly TimelineEvent[], run: ObservedRun)
 
 function ownEventOf(event: TimelineEvent, { world, result }: ObservedRun): OwnEvent {
   const fromMs = event.atMs;
-  const toMs = settledAtMs({ ...event, untilMs: endMsOf(result, event) }, world.params.toMs);
+  const settledMs = settledAtMs({ ...event, untilMs: endMsOf(result, event) }, world.params.toMs);
+  const toMs = settledMs > world.nowMs ? fromMs : settledMs;
   const isUndone = fromMs < toMs && toMs < world.params.toMs;
   return { fromMs, toMs, mayRelieve: RELIEVING.includes(event.kind) && !isUndone };
 }
@@ -104,4 +123,22 @@ function canSlow(fault: Fault, { kind, id, components }: Backlog, scenario: Scen
     return kind === "replica" && (names === "all" || names.includes(components[0]));
   }
   return kind !== "queue" || canReach({ queue: id }, scenario)(fault);
+}
+
+const isOfSet = ({ kind, components }: Backlog, { databases }: Scenario): boolean =>
+  kind !== "queue" && databases?.[components[0]] === undefined;
+
+const mayFeed = (request: string, backlog: Backlog, scenario: Scenario): boolean =>
+  isOfSet(backlog, scenario)
+    ? reachOfSteps(scenario).get(request)?.loads.has(SETS) !== false
+    : backlog.components.some((id) => mayLoad(request, id, scenario));
+
+/** Whether an event is the fault of another set, or of a network that the replicas do not use. */
+function changesOnlyArrivals({ kind, part }: TimelineEvent, backlog: Backlog, scenario: Scenario): boolean {
+  const fault = activeFaults(scenario).find((one) => faultTarget(one).part === part);
+  if (kind !== "fault" || fault === undefined || backlog.kind === "queue") return false;
+  const { to, names } = faultTarget(fault);
+  const isInSet = isOfSet(backlog, scenario);
+  if (to === "set") return names === "all" ? !isInSet : !names.includes(backlog.components[0]);
+  return to === "line" ? isInSet && scenario.sets.storage.regions === undefined : "carrier" in fault;
 }

@@ -68,10 +68,22 @@ export const settledAtMs = (
 ): number =>
   untilMs != null && (untilMs < trafficEndMs || kind === "fault" || kind === "action") ? untilMs : atMs;
 
-/** The time since the last change of traffic, whatever happened to the parts; undefined if that time is short. */
-export function steadyTrafficSpan({ params }: Pick<WorldSnapshot, "params">): Span | undefined {
-  const { fromMs, toMs } = params;
-  const since = Math.max(fromMs, ...trafficSteadySince({ params }));
+/**
+ * The time since the last change of traffic, whatever happened to the parts; undefined if that time is short.
+ *
+ * @param isIgnored whether the traffic of one of the scenario's own request types is left out
+ */
+export function steadyTrafficSpan(
+  { params }: Pick<WorldSnapshot, "params">,
+  isIgnored?: (request: string) => boolean,
+): Span | undefined {
+  const { fromMs, toMs, own } = params;
+  const ignored = own?.program.requests.flatMap(({ name }, i) => (isIgnored?.(name) ? [own.curves[i]] : []));
+  const curves = curvesOf(params);
+  const since = Math.max(
+    fromMs,
+    ...trafficSteadySince({ params }).filter((_, i) => !ignored?.includes(curves[i])),
+  );
   return toMs - since >= STEADY_MIN * (toMs - fromMs) ? { fromMs: since, toMs } : undefined;
 }
 

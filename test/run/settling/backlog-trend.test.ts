@@ -137,3 +137,42 @@ actions: [{set: requests.${request}.admit, to: 50%, at: 80s}]`,
   expect(overloadsWith("view")).toEqual([true, true]);
   expect(overloadsWith("order")).toEqual([false, false]);
 });
+
+describe("beside an unrelated request type", () => {
+  const SYSTEM = `regions: [{id: north, users: 70%, campuses: [n1, n2, n3]}, {id: south, users: 30%, campuses: [s1, s2, s3]}]
+lines: [{id: main, between: [north, south], bandwidth: 1Gbps, delay: 15ms}]
+routes: [{id: ns, between: [north, south], lines: [main]}]
+sets: {count: 2}
+partners: {help: {serviceTime: 10ms, timeout: 20s}}
+requests: {order: {does: [write: 1, publish: events]}, view: {does: [call: help]}}
+queues: {events: {consumers: 4, serviceTime: 100ms}}
+budgets: [{id: lag, figure: lag, max: 60s}]`;
+  const VIEWS = "traffic.view.background=[{rate: 10/s}]";
+
+  test.each([
+    "traffic.view.background=[{rate: 1/s}, {from: 95s, to: 105s, rate: 10/s}]",
+    "faults=[{kind: slowDatabase, set: set-01, factor: 2, at: 20s, for: 80s}]",
+    "faults=[{kind: degradeLine, line: main, loss: 1%, at: 20s, for: 80s}]",
+  ])("an overloaded replica withholds the pass despite %s", async (event) => {
+    const applying = (rate: number) => growing(SYSTEM, VIEWS, event, `sets.storage.applyRate=${rate}/s`);
+    expect([await applying(20), await applying(30)]).toEqual([["set-00"], undefined]);
+  });
+
+  test.each([
+    ["if their fault outlasts the run", ", for: 1h", ""],
+    [
+      "while other requests pile up",
+      "",
+      ", {kind: grayPartner, partner: help, slower: 400, at: 60s, for: 35s}",
+    ],
+  ])("slow consumers withhold the pass %s", async (_, lasts, other) => {
+    const slowedBy = (factor: number) =>
+      growing(
+        SYSTEM,
+        VIEWS,
+        "budgets=[{id: age, figure: queueAge, queue: events, max: 60s}]",
+        `faults=[{kind: stopConsumers, queue: events, slower: ${factor}, at: 65s${lasts}}${other}]`,
+      );
+    expect([await slowedBy(2.2), await slowedBy(1.2)]).toEqual([["events"], undefined]);
+  });
+});
