@@ -19,14 +19,14 @@ export type Reason =
   | { readonly kind: "chance"; readonly farMisses: number }
   | { readonly kind: "unsettled" | "untested"; readonly why: string };
 
-export interface Decision {
+export interface LimitVerdict {
   readonly verdict: VerdictWord;
   readonly reasons: readonly Reason[];
 }
 
-const decision = (verdict: VerdictWord, ...reasons: Reason[]): Decision => ({ verdict, reasons });
+const verdictOf = (verdict: VerdictWord, ...reasons: Reason[]): LimitVerdict => ({ verdict, reasons });
 
-export const hasReason = ({ reasons }: Decision, kind: Reason["kind"]): boolean =>
+export const hasReason = ({ reasons }: LimitVerdict, kind: Reason["kind"]): boolean =>
   reasons.some((reason) => reason.kind === kind);
 
 /** The verdict on a figure with these bounds. Undefined bounds mean that there are too few samples. */
@@ -35,20 +35,20 @@ export function decideByInterval(
   { id, samplesMin }: Pick<Figure, "id" | "samplesMin">,
   bounds: Bounds | undefined,
   replications: readonly Replication[],
-): Decision {
+): LimitVerdict {
   const run = replications.find(({ complete }) => !complete);
-  if (run !== undefined) return decision("undecided", { kind: "endedEarly", run });
+  if (run !== undefined) return verdictOf("undecided", { kind: "endedEarly", run });
   if (bounds === undefined) {
     const seed = seedWithoutLevel(id, replications);
-    return decision(
+    return verdictOf(
       "no data",
       seed === undefined ? { kind: "fewSamples", samplesMin } : { kind: "noValue", seed },
     );
   }
   const { low, high } = bounds;
-  if ((max !== undefined && low > max) || (min !== undefined && high < min)) return decision("fail");
-  if ((max === undefined || high <= max) && (min === undefined || low >= min)) return decision("pass");
-  return decision("undecided", { kind: "insideInterval" });
+  if ((max !== undefined && low > max) || (min !== undefined && high < min)) return verdictOf("fail");
+  if ((max === undefined || high <= max) && (min === undefined || low >= min)) return verdictOf("pass");
+  return verdictOf("undecided", { kind: "insideInterval" });
 }
 
 /**
@@ -62,18 +62,18 @@ export function decideLimit(
   estimate: Estimate | undefined,
   replications: readonly Replication[],
   isLastLook: boolean,
-): Decision {
+): LimitVerdict {
   const [figure] = figures as [Figure, ...Figure[]];
   const byInterval = decideByInterval(limit, figure, estimate, replications);
   if (estimate === undefined || !hasReason(byInterval, "insideInterval")) return byInterval;
-  if (isRefuted(limit, figure, estimate)) return decision("fail", { kind: "exception" });
+  if (isRefuted(limit, figure, estimate)) return verdictOf("fail", { kind: "exception" });
   const provable = provableLimit(limit, figure, estimate);
   if (isLastLook && decideByInterval(provable, figure, estimate, replications).verdict === "pass")
-    return decision("pass", { kind: "noException" });
+    return verdictOf("pass", { kind: "noException" });
   // A single run has no scatter to extrapolate.
   if (replications.length === 1) return byInterval;
   const farMisses = farMissesBesideEasyPasses(limit, figures);
-  return decision(
+  return verdictOf(
     "undecided",
     farMisses > 0 ? { kind: "chance", farMisses } : { kind: "needsSeeds", limit: provable, estimate },
   );
@@ -85,24 +85,28 @@ export function decideLimit(
  * @param isMaximum whether a figure that grows forever must miss the limit
  */
 export function withholdUnproven(
-  measured: Decision,
+  measured: LimitVerdict,
   figures: readonly Figure[],
   isMaximum: boolean,
-): Decision {
+): LimitVerdict {
   const lasting = inTheLongRun(measured, unsettledIn(figures), isMaximum);
   const why = figures[0]?.untested;
   // A miss stays a miss, and an open verdict may still become one.
   if (why === undefined || lasting.verdict === "fail") return lasting;
-  return decision(lasting.verdict === "pass" ? "no data" : lasting.verdict, { kind: "untested", why });
+  return verdictOf(lasting.verdict === "pass" ? "no data" : lasting.verdict, { kind: "untested", why });
 }
 
-function inTheLongRun(measured: Decision, unsettled: Figure["unsettled"], isMaximum: boolean): Decision {
+function inTheLongRun(
+  measured: LimitVerdict,
+  unsettled: Figure["unsettled"],
+  isMaximum: boolean,
+): LimitVerdict {
   if (unsettled === undefined) return measured;
   const reason: Reason = { kind: "unsettled", why: unsettled.why };
-  if (measured.verdict === "fail" || (unsettled.endless && isMaximum)) return decision("fail", reason);
+  if (measured.verdict === "fail" || (unsettled.endless && isMaximum)) return verdictOf("fail", reason);
   return measured.verdict === "no data"
-    ? decision("no data", ...measured.reasons, reason)
-    : decision("undecided", reason);
+    ? verdictOf("no data", ...measured.reasons, reason)
+    : verdictOf("undecided", reason);
 }
 
 /** Whether a limit of 0 or 100 % is missed for certain. One exception proves that for a mean or a share, but not for a quantile. */

@@ -6,7 +6,7 @@ import { metricText } from "../../result/figures/metric-text.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
 import { countedSlice, worstIn } from "../../result/figures/worst.ts";
 import type { Verdict, VerdictWord } from "./check-report.ts";
-import { type Decision, decideLimit, hasReason, type Threshold, withholdUnproven } from "./decision.ts";
+import { decideLimit, hasReason, type LimitVerdict, type Threshold, withholdUnproven } from "./decision.ts";
 import { type Estimate, type EstimateOptions, estimateOf } from "./estimate.ts";
 import { budgetFigures } from "./figures-of-runs.ts";
 import type { Limit } from "./limit.ts";
@@ -95,7 +95,7 @@ const outageCount = (figures: readonly Figure[], { max, min }: Limit): number =>
   ).length;
 
 /** The verdict on one limit, the maximum or the minimum. */
-interface Side extends Decision {
+interface Side extends LimitVerdict {
   readonly better: Figure["better"];
   readonly estimate: Estimate | undefined;
   readonly margin: number | null;

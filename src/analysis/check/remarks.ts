@@ -1,7 +1,7 @@
 import { greatest, group, max as largest, sum } from "d3-array";
 import type { Figure, Observation, Replication } from "../../result/figures/figure.ts";
 import { hasCountedErrors, withoutErrors } from "../../result/figures/latency-errors.ts";
-import type { Decision, Threshold } from "./decision.ts";
+import type { LimitVerdict, Threshold } from "./decision.ts";
 import { estimateOf } from "./estimate.ts";
 import { mergedSlicesOf } from "./merged-slice.ts";
 
@@ -16,7 +16,7 @@ export type Remark =
 
 /** Remarks on the verdict on one limit. A verdict that has its reasons needs no further explanation. */
 export function remarksOnLimit(
-  { verdict, reasons }: Decision,
+  { verdict, reasons }: LimitVerdict,
   limit: Threshold,
   figures: readonly Figure[],
   replications: readonly Replication[],
@@ -29,7 +29,7 @@ export function remarksOnLimit(
 
 /** A pass states the errors that it ignores, and a miss states whether only errors cause it. */
 export function remarksOnErrors(
-  { verdict }: Decision,
+  { verdict }: LimitVerdict,
   { max }: Threshold,
   figures: readonly Figure[],
 ): Remark[] {
