@@ -43,7 +43,7 @@ test("Every key in the table of settings can be set in the shop.", () => {
   const keys = [...textOf(PAGE).matchAll(/`((?:services|databases)\.[\w.]+)`/g)].map(([, key = ""]) => key);
   expect(keys.length).toBeGreaterThan(8);
   for (const key of keys) {
-    const value = /timeout|rest|every/.test(key) ? "2s" : "7";
+    const value = /timeout|rest|every/i.test(key) ? "2s" : "7";
     const loaded = loadScenario({ text: SHOP, name: "scenarios/page.yaml" }, { set: [`${key}=${value}`] });
     expect(loaded.ok ? [] : loaded.problems.map(formatProblem)).toEqual([]);
   }

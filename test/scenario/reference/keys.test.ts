@@ -25,7 +25,7 @@ test("a path may leave out the kind of a map, as a path of --set does", () => {
 
 test("a single key is shown with its expected value and the source of its default", () => {
   const queue = text("services.queue");
-  expect(queue).toMatch(/^services\.NAME\.queue .*Default: 100\./s);
+  expect(queue).toMatch(/^services\.NAME\.queue .*Default: 100, /s);
   expect(queue).toContain("Expected: a whole number");
   expect(queue).toContain("Apache Tomcat");
 });
