@@ -11,21 +11,15 @@ import { traverseCalls } from "../../scenario/flow/call-graph.ts";
 import { busyCores, type LoadEstimate, utilisationOf } from "../../scenario/flow/flow.ts";
 import { messagesTo, operationsOf } from "../../scenario/flow/operations.ts";
 import { regionShares } from "../../scenario/flow/region-shares.ts";
+import { loadsByShard } from "../../scenario/flow/shard-loads.ts";
 import { meanMs } from "../../scenario/flow/times.ts";
 import type { OfferedLoad } from "../../scenario/flow/work-loads.ts";
 import { callGraphOf, maxWaiting } from "../../scenario/notes/notes-on-waiting.ts";
 import { type QueueSpec, queueCount, queuesByName } from "../../scenario/parts/queues.ts";
 import { accessServers, coresOf, serversByCarrier } from "../../scenario/places/campus-weights.ts";
-import { serversIn } from "../../scenario/places/service-places.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import { shardNoun } from "../../scenario/services/shards.ts";
-import {
-  callsOfAccess,
-  callsOfService,
-  serverCount,
-  serviceOf,
-  shardShares,
-} from "../../scenario/services/work.ts";
+import { callsOfAccess, callsOfService, serverCount, serviceOf } from "../../scenario/services/work.ts";
 import type { Doubt } from "../left-open/doubt.ts";
 import { type Demand, demandsOf } from "./demand.ts";
 import { isHelped } from "./helped.ts";
@@ -219,20 +213,10 @@ function servicesAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
     const { busiest } = flow.databases.get(id) ?? {};
     if (busiest !== undefined)
       return labelled(serviceLoad, 1, `${busiest === 0 ? "the primary" : "a replica"} of ${id}`);
-    // Calls go to the nearest region with servers, and to the shard with their user's data.
-    return scenario.regions.flatMap(({ id: regionId }, region) =>
-      serversIn(scenario, region, service, most)
-        .filter((servers) => servers > 0)
-        .flatMap((servers, shard, { length }) => {
-          const shares = shardShares(length, service.largest);
-          const here = serviceLoad.flatMap((load) =>
-            sharedBy([load], (inRegions.get(load.kind)?.[region] ?? 0) * (shares[shard] ?? 0)),
-          );
-
-          const label = `${shares.length > 1 ? `a ${shardNoun(service)} of ` : ""}${id}${scenario.regions.length > 1 ? ` in ${regionId}` : ""}`;
-          return labelled(here, servers, label);
-        }),
-    );
+    return loadsByShard(scenario, service, serviceLoad, inRegions, most).flatMap((shard) => {
+      const label = `${shard.isOnlyShard ? "" : `a ${shardNoun(service)} of `}${id}${scenario.regions.length > 1 ? ` in ${shard.regionId}` : ""}`;
+      return labelled(shard.loads, shard.servers, label);
+    });
   });
 }
 

@@ -1,6 +1,6 @@
 import { serversIn } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
-import { shardShares } from "../services/work.ts";
+import { type ServiceSpec, shardShares } from "../services/work.ts";
 import type { LoadEstimate, PartLoad } from "./flow.ts";
 import { regionShares } from "./region-shares.ts";
 
@@ -10,18 +10,39 @@ export function shardLoads(scenario: Scenario, flow: LoadEstimate, name: string)
   const total = flow.services.get(name);
   if (service === undefined || total === undefined) return [];
   if (flow.databases.has(name)) return [total];
-  const { threads, cores = Number.POSITIVE_INFINITY, largest } = service;
-  const inRegions = regionShares(scenario, flow);
-  return scenario.regions.flatMap((_, region) => {
-    const shards = serversIn(scenario, region, service).filter((servers) => servers > 0);
-    const shares = shardShares(shards.length, largest);
-    return shards.map((servers, shard) => ({
+  const { threads, cores = Number.POSITIVE_INFINITY } = service;
+  return loadsByShard(scenario, service, total.loads, regionShares(scenario, flow)).map(
+    ({ servers, loads }) => ({
       ...total,
       places: threads === "none" ? total.places : servers * threads,
       cores: servers * cores,
-      loads: total.loads.map((load) => ({
+      loads,
+    }),
+  );
+}
+
+/**
+ * Divides the loads of a service. Calls go to the nearest region with servers, and to the shard with their user's data.
+ *
+ * @param size the service's servers, if an autoscaler has changed them
+ */
+export function loadsByShard(
+  scenario: Scenario,
+  service: ServiceSpec,
+  loads: PartLoad["loads"],
+  inRegions: ReturnType<typeof regionShares>,
+  size?: ServiceSpec["servers"],
+) {
+  return scenario.regions.flatMap(({ id: regionId }, region) => {
+    const shards = serversIn(scenario, region, service, size).filter((servers) => servers > 0);
+    const shares = shardShares(shards.length, service.largest);
+    return shards.map((servers, shard) => ({
+      regionId,
+      isOnlyShard: shards.length === 1,
+      servers,
+      loads: loads.map((load) => ({
         ...load,
-        rateRps: load.rateRps * (inRegions.get(load.kind)?.[region] ?? 0) * (shares[shard] ?? 0),
+        rateRps: load.rateRps * ((inRegions.get(load.kind)?.[region] ?? 0) * (shares[shard] ?? 0)),
       })),
     }));
   });
