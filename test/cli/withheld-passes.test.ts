@@ -124,3 +124,10 @@ test.each([
     expect("assumes" in JSON.parse(readFileSync(join(out, "capacity.json"), "utf8"))).toBe(isAssumed);
   },
 );
+
+test("capacity blames no budget if the pods do not fit at any load", async () => {
+  const flags = ["--set", "services.web.pod.request=1", "--out", join(folder, "full")];
+  const { stdout } = await hongbao("capacity", ["cluster: {cores: 3}", UP], ...flags);
+  expect(stdout).toContain("cluster.cores");
+  expect(stdout).not.toContain("missed");
+});

@@ -14,6 +14,7 @@ import { Trials } from "../ask/trials/trials.ts";
 import { answeredIn, budgetFigures } from "../check/figures-of-runs.ts";
 import type { Limit } from "../check/limit.ts";
 import type { Window } from "../execute/task.ts";
+import { clusterShortageIn } from "../experiment/cluster-shortage.ts";
 import { requiredIn, screen } from "../experiment/judge.ts";
 import { makePlan } from "../sweep/make-plan.ts";
 import { tabulate } from "../sweep/tabulate.ts";
@@ -43,11 +44,14 @@ export function tellKnown({ trials }: SearchContext, axis: string, tested: Searc
   const met = values.filter((x) => tested.holds(x));
   const missed = values.filter((x) => tested.breaks(x));
   const isMoreBetter = Math.max(...met) > Math.max(...missed);
-  const at = (all: readonly number[], isLeast: boolean) =>
-    `${axis}=${span.text(isLeast ? Math.min(...all) : Math.max(...all))}`;
+  const nearest = (all: readonly number[], isLeast: boolean) =>
+    isLeast ? Math.min(...all) : Math.max(...all);
+  const at = (x: number) => `at ${axis}=${span.text(x)}`;
+  const missText = (x: number) =>
+    `${clusterShortageIn(tested.replications(x)).clusterShortage ? "the cluster is full" : "a budget is missed"} ${at(x)}`;
   const texts = [
-    ...(met.length > 0 ? [`all budgets are met at ${at(met, isMoreBetter && missed.length > 0)}`] : []),
-    ...(missed.length > 0 ? [`a budget is missed at ${at(missed, !isMoreBetter)}`] : []),
+    ...(met.length > 0 ? [`all budgets are met ${at(nearest(met, isMoreBetter && missed.length > 0))}`] : []),
+    ...(missed.length > 0 ? [missText(nearest(missed, !isMoreBetter))] : []),
   ];
   if (texts.length > 0) trials.options.onFinding?.(texts.join(", "));
 }

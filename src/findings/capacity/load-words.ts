@@ -13,6 +13,7 @@ import { capitalised, plainText } from "../../result/text/message.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import {
   comparisonText,
+  isClusterFull,
   missedText,
   perSecondText,
   type SearchAnswer,
@@ -66,6 +67,8 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
       `It is undecided whether the budgets are met at ${figure} requests/s`,
       `${capitalised(plainText(needsSentence(rare, "would")))}.`,
     );
+  if (status === "none holds" && isClusterFull(result))
+    return answer("bad", `The cluster is full even at ${figure} requests/s`);
   if (status === "none holds")
     return answer(
       "bad",

@@ -4,7 +4,7 @@ import { factorText } from "../../result/number-text.ts";
 import { amountText } from "../../result/schema/bill.ts";
 import { choiceName, isPartlyPriced, recommendedOf } from "./order-table.ts";
 import { limitToday } from "./plan-notes.ts";
-import { comparisonText, type LeadNumber, perSecondText } from "./search-words.ts";
+import { comparisonText, isClusterFull, type LeadNumber, perSecondText } from "./search-words.ts";
 
 /** The four numbers with which a capacity plan begins. */
 export function planNumbers(result: CapacityResult, order: Order): LeadNumber[] {
@@ -41,8 +41,9 @@ function limitNumber(
   const verdict = caseResultOf(order.choices[0], "planned")?.verdict ?? "undecided";
   const remarks = [`${FOR_PLAN[verdict]}${order.withoutFaults ? " without its faults" : ""}`];
   if (system?.withoutFaults && !order.withoutFaults) remarks.unshift("without its faults");
+  const obstacle = isClusterFull(result) ? "the cluster is full" : "a budget is missed";
   if (status === "none holds" && result.workRangeDoubt === undefined)
-    return { value: "none found", remarks: [`a budget is missed even at ${rateText(from.number)} ${unit}`] };
+    return { value: "none found", remarks: [`${obstacle} even at ${rateText(from.number)} ${unit}`] };
   if (status === "all hold" && verdict === "met")
     return { value: `over ${rateText(to.number)}`, unit, remarks };
   const low = limitToday(result, order)?.number;

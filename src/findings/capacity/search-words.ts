@@ -116,10 +116,16 @@ export function atText(result: Pick<CapacityResult, "axis" | "system">, place: P
 export const numbersOf = ({ values, tested }: CapacityResult): readonly number[] =>
   values ?? tested.plan.points.map((point) => Number.parseFloat(point.values[0] ?? ""));
 
+/** Whether the lowest load without a pass only lacks nodes or quota. */
+export const isClusterFull = (result: CapacityResult): boolean =>
+  result.system?.clusterShortage !== undefined &&
+  result.first === null &&
+  brokenThroughout(result).length === 0;
+
 /** "Budget “fast” is missed" */
 export function missedText(result: CapacityResult): string {
   const ids = brokenThroughout(result).map(({ id }) => id);
-  if (ids.length === 0) return "A budget is missed";
+  if (ids.length === 0) return "A budget is missed or undecided";
   return `${capitalised(goalsText(ids))} ${ids.length === 1 ? "is" : "are"} missed`;
 }
 
@@ -170,8 +176,9 @@ export function sureText(result: CapacityResult): string[] {
     ];
   const passed = `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the budget was" : count === 2 ? "both budgets were" : `all ${count} budgets were`} met in ${simulationsText(proven)}${isGateOpen(result, proven.at.number) ? ", but the failure gate is not known to pass" : ""}.`;
   if (result.missed) {
-    const isOfCluster = result.first === null && result.system?.clusterShortage !== undefined;
-    const outcome = isOfCluster ? "the cluster is full, so there is no verdict" : "a budget was missed";
+    const outcome = isClusterFull(result)
+      ? "the cluster is full, so there is no verdict"
+      : "a budget was missed";
     return [passed, `${capitalised(atText(result, result.missed))}, ${outcome}.`];
   }
   // A second limit would compete with the proven one.
