@@ -31,6 +31,8 @@ export interface PooledQueue {
   /** Share of the messages in the busiest instance. */
   readonly busiestShare: number;
   readonly callsService: boolean;
+  /** Whether the consumers call a service, and the scenario has any fault. */
+  readonly mayCallFaultyService: boolean;
   /** Timeout of the consumers' calls. */
   readonly timeoutMs: number;
   readonly allowedLagMs: number;
@@ -38,6 +40,8 @@ export interface PooledQueue {
   readonly ratePerMs: number;
   rateDuring(atMs: number, forMs: number): number;
   messagesInRun(): number;
+  /** For each budget that counts messages, such as late or dead ones: how many it allows in all instances. */
+  allowedMessages(): number[];
   /** Whether dead letters count only as late, because reconciliation repairs them. */
   readonly repairsDeadLetters: boolean;
   /** Mean time that a consumer takes for a message. */
@@ -82,17 +86,21 @@ export function pooledQueue(
     [`queues.${name}.`, `partners.${calls}.`].some((key) => set.startsWith(key)),
   );
   const isBusy = (ratePerMs * usualMessageMs) / spec.consumers >= BUSY_MIN;
+  const callsService = Object.hasOwn(scenario.services ?? {}, serviceOf(calls ?? ""));
+  const messagesInRun = () => rateDuring(run.begin, run.to - run.begin) * (run.to - run.begin);
   return {
     spec,
     isBuiltIn: isBuiltIn(name, spec),
     count,
     busiestShare: count === 1 ? 1 : busiestSetShare(scenario),
-    callsService: Object.hasOwn(scenario.services ?? {}, serviceOf(calls ?? "")),
+    callsService,
+    mayCallFaultyService: callsService && activeFaults(scenario).length > 0,
     timeoutMs: timeout,
     allowedLagMs: spec.allowedLag ?? queues.allowedLag,
     ratePerMs,
     rateDuring,
-    messagesInRun: () => rateDuring(run.begin, run.to - run.begin) * (run.to - run.begin),
+    messagesInRun,
+    allowedMessages: () => allowedMessages(scenario, name, count * messagesInRun()),
     repairsDeadLetters: isBuiltIn(name, spec) && queues.reconciliation.enabled,
     usualMessageMs,
     faults,
@@ -103,6 +111,12 @@ export function pooledQueue(
     mayHaveBacklog: isBusy || faults.length > 0 || hasAction,
   };
 }
+
+const allowedMessages = ({ budgets }: Scenario, queue: string, messages: number): number[] =>
+  budgets.flatMap((budget) => {
+    if (budget.figure === "count" && budget.of.startsWith(`books.${queue}.`)) return budget.max ?? [];
+    return budget.figure === "lateRecords" && budget.of === queue ? (budget.max ?? 1) * messages : [];
+  });
 
 const messagesRps = (scenario: Scenario, flow: LoadEstimate, name: string): number =>
   flow.queues.get(name)?.loads[0]?.rateRps ?? builtInRps(scenario, flow, name);

@@ -32,7 +32,7 @@ const ANY_SCALE: Limits = [];
 const FULL_SCALE: Limits = [1];
 
 const COMMON_RULES = [stopLimits, slowdownLimits, depthLimits, deadLetterLimits];
-const OWN_RULES = [...COMMON_RULES, rareLossLimits, callLimits, poolLimits];
+const OWN_RULES = [...COMMON_RULES, rareLossLimits, budgetLimits, callLimits, poolLimits];
 const BUILT_IN_RULES = [...COMMON_RULES, brokerDownLimits, prefetchLimits, orderLimits, freezeLimits];
 
 /** The limits of all queues that get messages. */
@@ -102,6 +102,8 @@ function rareLossLimits(queue: PooledQueue): Limits {
   const { spec, count, faults, rateDuring, usualMessageMs, timeoutMs } = queue;
   const deadShare = (failedShare: number) => power(failedShare, spec.retries + 1);
   const inFaults = faults.map((fault) => {
+    if (hasTrait(fault, "loses messages"))
+      return fault.share * fault.forMs * rateDuring(fault.at, fault.forMs);
     if (!hasTrait(fault, "degrades partner")) return 0;
     const { failures = 0, silent = 0, at, forMs } = fault;
     const succeededShare = (1 - failures) * (1 - silent);
@@ -114,6 +116,12 @@ function rareLossLimits(queue: PooledQueue): Limits {
   return [withoutFaults, ...inFaults].flatMap((losses) =>
     count * losses > LOSSES_NEGLIGIBLE ? (count * losses) / RARE_MESSAGES_MIN : ANY_SCALE,
   );
+}
+
+/** No formula says how many messages every fault makes late or dead. So a scaled run must be able to show as few as a budget allows. */
+function budgetLimits({ faults, mayCallFaultyService, allowedMessages }: PooledQueue): Limits {
+  if (faults.length === 0 && !mayCallFaultyService) return ANY_SCALE;
+  return allowedMessages().map((messages) => messages / RARE_MESSAGES_MIN);
 }
 
 /** Simulated messages that a pool must get, or be able to process, during a slowdown. With fewer, chance decides its backlog. */

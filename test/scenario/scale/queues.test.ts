@@ -72,3 +72,31 @@ test("A scale must leave three of a queue's few lost messages or dead letters.",
   expect(failing("5%")).toBeGreaterThanOrEqual(20);
   expect([scaleOf("loss: 0.1%"), scaleOf("poison: 0.1%")]).toEqual([6, 6]);
 });
+
+test("A scale must leave three of the messages that a fault loses.", () => {
+  expect(scaleOf("", fault("kind: loseMessages, share: 0.1%"))).toBe(3);
+  expect(scaleOf("", fault("kind: loseMessages, share: 5%"))).toBeGreaterThanOrEqual(20);
+});
+
+const SLOWER = fault("kind: stopConsumers, slower: 2");
+const FAILING = "faults=[{kind: grayService, service: web, failures: 40%, at: 5s, for: 10s}]";
+
+test.each([
+  ["count, of: books.jobs.dead, max: 0", 1, FAILING],
+  ["count, of: books.jobs.late, max: 30", 10, SLOWER],
+  ["lateRecords, of: jobs, max: 0.1%", 6, SLOWER],
+])("With a fault, the budget {%s} needs the scale 1/%d.", (keys, k, faults) => {
+  const queue = "partitions: 400, consumers: 400, calls: web";
+  const budget = `budgets=[{id: few, figure: ${keys}}]`;
+  expect([scaleOf(queue, budget, faults), scaleOf(queue, budget), scaleOf(queue, faults)]).toEqual([
+    k,
+    20,
+    20,
+  ]);
+});
+
+test("Sets that join later do not allow a coarser scale.", () => {
+  const scaleWith = (...set: string[]) =>
+    coarsestScale(web("requests.get.does=[write: 1]", "sets.storage.commits=1250/s", ...set));
+  expect([scaleWith(), scaleWith("sets.joins=[{at: 15s, count: 3}]")]).toEqual([50, 50]);
+});
