@@ -1,6 +1,6 @@
 import type { ServerIndex, TaskSlot } from "../base/numbers.ts";
 import type { Cores } from "./cores.ts";
-import { TASK_FROZEN, TASK_HOLDS, type Tasks } from "./tasks.ts";
+import { TASK_DEAD, TASK_FROZEN, TASK_HOLDS, type Tasks } from "./tasks.ts";
 
 interface FrozenServersOptions {
   tasks: Tasks;
@@ -48,8 +48,9 @@ export class FrozenServers {
     this.kept.delete(server);
     for (const task of tasks.heldBy(server)) tasks.flags[task] = tasks.flags[task] & ~TASK_FROZEN;
     cores.thaw(server);
+    // The response of one task may cancel a later task, which then has no thread any more.
     for (const task of kept)
-      if ((tasks.flags[task] & TASK_HOLDS) === 0) admit(task);
+      if ((tasks.flags[task] & (TASK_HOLDS | TASK_DEAD)) === 0) admit(task);
       else goOn(task);
   }
 

@@ -44,3 +44,15 @@ test("A hedge that never comes changes nothing, and a call still ends at its tim
   expect(endings.reduce((sum, count) => sum + (count ?? 0), 0)).toBe(20);
   expect(services.audit()).toEqual([]);
 });
+
+test.each([true, false])("Both attempts return their threads after a freeze, with cancel: %s.", (cancel) => {
+  const { sim, services, call } = served(`
+web: {threads: none, does: [call: db], calls: {db: {hedge: 20ms, timeout: 5s, cancel: ${cancel}}}}
+db: {servers: 1, threads: 2, does: [wait: 100ms]}`);
+  const freeze = { slower: 1, delayMs: 0, failShare: 0, silentShare: 0, frozen: true };
+  call("web");
+  sim.callAt(50, () => services.servers.impair(1, freeze));
+  sim.callAt(500, () => services.servers.mend(1, freeze));
+  sim.runIdle();
+  expect([services.servers.busy[1], services.audit()]).toEqual([0, []]);
+});
