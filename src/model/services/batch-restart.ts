@@ -38,7 +38,9 @@ export function restartInBatches(
   let late: LateRestart | undefined;
 
   function stop(batch: number): void {
-    for (const server of serversOf(batch)) services.fleetOf(server).stop(server, drainMs);
+    // A batch that was planned before the start of the run has drained since then.
+    const drainedMs = late === undefined ? Math.min(drainMs, sim.now - stopMsOf(batch)) : 0;
+    for (const server of serversOf(batch)) services.fleetOf(server).stop(server, drainMs - drainedMs);
   }
 
   function start(batch: number): void {

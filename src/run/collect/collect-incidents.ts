@@ -25,6 +25,7 @@ import { WindowedCounts } from "../../stats/time-series.ts";
 import { harmOfFault, isOutage } from "../fault-impact.ts";
 import { reachTestOf, requestsPiledUp } from "../fault-reach.ts";
 import { collectSurvivors } from "./collect-survivors.ts";
+import { postponedEndsMs, withPostponedEnd } from "./postponed-ends.ts";
 
 type Incidents = NonNullable<Result["incidents"]>;
 type Parts = Result["series"]["parts"];
@@ -110,22 +111,6 @@ export function collectIncidents(world: WorldSnapshot, result: Result, latencies
         ),
       };
     });
-}
-
-/** When a restart in batches ended in each region in which it had to wait for old processes; Infinity if it has not ended [ms]. */
-const postponedEndsMs = ({ edges }: WorldSnapshot, { kind, service, atMs }: IncidentSnapshot): number[] =>
-  edges
-    .flatMap(({ services }) => services?.lateRestarts ?? [])
-    .filter(
-      (late) => hasTrait({ kind }, "restarts servers") && late.service === service && late.atMs === atMs,
-    )
-    .map(({ untilMs }) => untilMs ?? Number.POSITIVE_INFINITY);
-
-function withPostponedEnd(world: WorldSnapshot, incident: IncidentSnapshot): IncidentSnapshot {
-  const { untilMs = Number.POSITIVE_INFINITY, ...endless } = incident;
-  const endMs = Math.max(untilMs, ...postponedEndsMs(world, incident));
-  if (endMs === untilMs) return incident;
-  return Number.isFinite(endMs) ? { ...incident, untilMs: endMs } : endless;
 }
 
 /** How long a rolling update took, until the last region and shard had only new servers. */

@@ -14,6 +14,7 @@ import { queuesByName } from "../../scenario/parts/queues.ts";
 import { locationOfCampus } from "../../scenario/places/locations.ts";
 import { PART_WINDOW_MS, STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import { type CollectedDatabase, replicaLagsIn, seriesOfDatabases } from "../databases/collect-databases.ts";
+import { eventWithPostponedEnd } from "./postponed-ends.ts";
 
 type Parts = Result["series"]["parts"];
 
@@ -267,7 +268,7 @@ export function collectTimeline(
     });
   return [
     ...phases,
-    ...mergeTimelines(world.timelines),
+    ...mergeTimelines(world.timelines).map((event) => eventWithPostponedEnd(world, event)),
     ...failoverEvents(failovers),
     ...databases.flatMap(({ events }) => events),
     ...moneyEvents(world),

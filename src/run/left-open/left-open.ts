@@ -20,6 +20,7 @@ import {
   waitingAge,
   waitingMessages,
 } from "./messages.ts";
+import { postponedBatches } from "./postponed-batches.ts";
 import { unfeltLosses, unfeltWaits } from "./unfelt-waits.ts";
 import { overdueCommits, slowerCommits } from "./waiting-commits.ts";
 import {
@@ -86,6 +87,7 @@ export function leftOpen(budget: Budget, figure: Figure, run: ObservedRun): Doub
     lostMajority,
     exceededCluster,
     overdueCommits,
+    postponedBatches,
   ]) {
     const doubt = source(budget, figure, run);
     if (doubt && (doubt.worst === undefined || !isKeptWell(budget, doubt.worst))) return doubt;

@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import { FaultSchedule } from "../../../src/model/base/fault-schedule.ts";
+import { restartInBatches } from "../../../src/model/services/batch-restart.ts";
 import { ENDING_LOST, ENDING_OK } from "../../../src/model/services/link.ts";
 import { served } from "./served.ts";
 
@@ -32,4 +34,20 @@ test("A server that is removed while its restart waits ends its process, and doe
   fleet?.resize(1);
   sim.runIdle();
   expect([endsMs, services.servers.state]).toEqual([[30_000], ["absent", "running"]]);
+});
+
+test.each([
+  { startsS: 100, down: 0 },
+  { startsS: 5, down: 1 },
+])("A run that begins $startsS s after a restart has only the rest of its drain.", ({ startsS, down }) => {
+  const { sim, services } = served("a: {servers: 2, threads: 1, start: {takes: 0s}, does: [wait: 1s]}");
+  sim.runUntil(1000 * startsS);
+  restartInBatches(
+    services,
+    0,
+    { batches: 2, atMs: 0, untilMs: 60_000, drainMs: 20_000 },
+    new FaultSchedule(sim),
+  );
+  sim.runUntil(sim.now + 1000);
+  expect([services.fleets[0]?.serving, services.lateRestarts]).toEqual([2 - down, []]);
 });

@@ -61,6 +61,21 @@ test("a restart is unfinished if its drain postpones batches beyond the run", as
   expect(await incidentWith("2s")).toMatchObject({ untilMs: 90_000 });
 });
 
+test.each([
+  ["30s", "during: restartServers", true],
+  ["30s", "after: restartServers, for: 20s", true],
+  ["30s", "during: restartServers, margin: 2min", false],
+  ["30s", "after: restartServers", false],
+  ["200ms", "during: restartServers", false],
+])("batches that each wait %s leave a budget with {%s} undecided: %s", async (drain, when, isUndecided) => {
+  const { goals, timeline, incidents } = await runOf(
+    [`${RESTART}, batches: 4, for: 40s, drain: ${drain}`],
+    `budgets=[{id: up, figure: availability, when: {${when}}, min: 99%}]`,
+  );
+  expect.soft(goals?.[0]?.unsettled !== undefined).toBe(isUndecided);
+  expect(timeline.find(({ kind }) => kind === "fault")?.untilMs).toBe(incidents?.[0]?.untilMs);
+});
+
 describe("a liveness probe", () => {
   test("restarts a server that hangs again", async () => {
     const lost = ["kind: degradeCalls, from: web, to: api, loss: 100%, at: 10s, for: 90s"];
