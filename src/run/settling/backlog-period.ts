@@ -3,7 +3,7 @@ import { max } from "d3-array";
 import { endMsOf } from "../../result/derived/end-of-fault.ts";
 import { actsOn } from "../../result/fault-traits.ts";
 import type { Result } from "../../result/result.ts";
-import { mergedSpans, type Span } from "../../result/span.ts";
+import type { Span } from "../../result/span.ts";
 import { canReach } from "../../scenario/failures/fault-reach.ts";
 import { reachOfSteps, SETS } from "../../scenario/failures/reach.ts";
 import { activeFaults } from "../../scenario/names.ts";
@@ -15,6 +15,8 @@ import type { Backlog } from "./budget-backlogs.ts";
 import { mayLoad } from "./helped.ts";
 import {
   changesOf,
+  finalTrafficSpan,
+  lastLongGap,
   STEADY_MIN,
   type SteadySpan,
   settledAtMs,
@@ -49,10 +51,7 @@ const RELIEVING: readonly TimelineEvent["kind"][] = [
 export function backlogPeriod(backlog: Backlog, run: ObservedRun): BacklogPeriod | undefined {
   const { world, result } = run;
   const { scenario } = world.params;
-  const traffic =
-    steadyTrafficSpan(world) ??
-    steadyTrafficSpan(world, (request) => !mayFeed(request, backlog, scenario)) ??
-    steadySpan(world, { timeline: [] }, new Set());
+  const traffic = trafficPeriod(backlog, run);
   const outside = (events: readonly TimelineEvent[]) => lastPeriodOutside(events, traffic, run);
   const own = changesOf(world, result, new Set(backlog.components)).filter((event) =>
     canAffect(event, backlog, scenario),
@@ -75,6 +74,16 @@ export function backlogPeriod(backlog: Backlog, run: ObservedRun): BacklogPeriod
   return isOutdated && calm.toMs < latest.toMs ? latest : calm;
 }
 
+/** The latest period in which the traffic that feeds a backlog has its final rate, or repeats. It may be empty. */
+function trafficPeriod(backlog: Backlog, { world }: ObservedRun): SteadySpan {
+  const ofAll = steadyTrafficSpan(world);
+  if (ofAll !== undefined) return ofAll;
+  const own = finalTrafficSpan(world, (request) => !mayFeed(request, backlog, world.params.scenario));
+  if (own?.toMs === world.params.toMs) return own;
+  const periodic = steadySpan(world, { timeline: [] }, new Set());
+  return periodic.repeatsMs === undefined ? (own ?? periodic) : periodic;
+}
+
 function lastPeriodOutside(
   timeline: readonly TimelineEvent[],
   traffic: SteadySpan,
@@ -83,12 +92,7 @@ function lastPeriodOutside(
   const { world } = run;
   const runMs = world.params.toMs - world.params.fromMs;
   const events = timeline.map((event) => ownEventOf(event, run));
-  const excluded = mergedSpans(events.filter(({ fromMs, toMs }) => fromMs < toMs));
-  const gaps = [...excluded, { fromMs: traffic.toMs }].map((next, i) => ({
-    fromMs: Math.max(traffic.fromMs, excluded[i - 1]?.toMs ?? 0),
-    toMs: next.fromMs,
-  }));
-  const gap = gaps.findLast(({ fromMs, toMs }) => toMs - fromMs >= STEADY_MIN * runMs);
+  const gap = lastLongGap(events, traffic, world.params);
   if (gap === undefined) return undefined;
   // Backlogs need time to reach a stable length, so the period begins after the last change that leaves it long enough.
   const latestStartMs = gap.toMs - STEADY_MIN * runMs;

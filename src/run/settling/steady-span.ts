@@ -3,7 +3,7 @@ import type { Curve } from "../../model/traffic/curve.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
 import { nameAndQualifiers, splitCall } from "../../result/component-id.ts";
 import type { Result } from "../../result/result.ts";
-import type { Span } from "../../result/span.ts";
+import { mergedSpans, type Span } from "../../result/span.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { repetitionMs } from "./repetition.ts";
 
@@ -68,23 +68,37 @@ export const settledAtMs = (
 ): number =>
   untilMs != null && (untilMs < trafficEndMs || kind === "fault" || kind === "action") ? untilMs : atMs;
 
+/** The time since the last change of traffic, whatever happened to the parts; undefined if that time is short. */
+export function steadyTrafficSpan({ params }: Pick<WorldSnapshot, "params">): Span | undefined {
+  const { fromMs, toMs } = params;
+  const since = Math.max(fromMs, ...trafficSteadySince({ params }));
+  return toMs - since >= STEADY_MIN * (toMs - fromMs) ? { fromMs: since, toMs } : undefined;
+}
+
 /**
- * The time since the last change of traffic, whatever happened to the parts; undefined if that time is short.
+ * The last long period in which traffic has its final rate. It ends before a late spike.
  *
  * @param isIgnored whether the traffic of one of the scenario's own request types is left out
  */
-export function steadyTrafficSpan(
+export function finalTrafficSpan(
   { params }: Pick<WorldSnapshot, "params">,
-  isIgnored?: (request: string) => boolean,
+  isIgnored: (request: string) => boolean,
 ): Span | undefined {
-  const { fromMs, toMs, own } = params;
-  const ignored = own?.program.requests.flatMap(({ name }, i) => (isIgnored?.(name) ? [own.curves[i]] : []));
+  const { own } = params;
+  const ignored = own?.program.requests.flatMap(({ name }, i) => (isIgnored(name) ? [own.curves[i]] : []));
   const curves = curvesOf(params);
-  const since = Math.max(
-    fromMs,
-    ...trafficSteadySince({ params }).filter((_, i) => !ignored?.includes(curves[i])),
-  );
-  return toMs - since >= STEADY_MIN * (toMs - fromMs) ? { fromMs: since, toMs } : undefined;
+  const changes = spansAtOtherRates({ params }).filter((_, i) => !ignored?.includes(curves[i]));
+  return lastLongGap(changes.flat(), params, params);
+}
+
+/** The last part of `within` that is outside the excluded periods, and long enough to be steady in this run. */
+export function lastLongGap(excluded: readonly Span[], within: Span, run: Span): Span | undefined {
+  const merged = mergedSpans(excluded.filter(({ fromMs, toMs }) => fromMs < toMs));
+  const gaps = [...merged, { fromMs: within.toMs }].map((next, i) => ({
+    fromMs: Math.max(within.fromMs, merged[i - 1]?.toMs ?? 0),
+    toMs: Math.min(within.toMs, next.fromMs),
+  }));
+  return gaps.findLast(({ fromMs, toMs }) => toMs - fromMs >= STEADY_MIN * (run.toMs - run.fromMs));
 }
 
 const curvesOf = ({ shakes, sends, own }: WorldSnapshot["params"]): Curve[] =>
@@ -92,6 +106,11 @@ const curvesOf = ({ shakes, sends, own }: WorldSnapshot["params"]): Curve[] =>
 
 /** For each curve of traffic, the time of its last change; the end of the run if it ends in a short peak. `step` is as in `steadySpan`. */
 export function trafficSteadySince({ params }: Pick<WorldSnapshot, "params">, step = -1): number[] {
+  return spansAtOtherRates({ params }, step).map((spans) => spans.at(-1)?.toMs ?? params.fromMs);
+}
+
+/** For each curve of traffic, the periods in which it differs from its final rate, in order; the whole run if it ends in a short peak. */
+function spansAtOtherRates({ params }: Pick<WorldSnapshot, "params">, step = -1): Span[][] {
   const { fromMs, toMs, steps, own } = params;
   const curves = curvesOf(params);
   const ownCurve = own?.curves[own.program.requests.findIndex(({ name }) => name === steps[step])];
@@ -99,16 +118,16 @@ export function trafficSteadySince({ params }: Pick<WorldSnapshot, "params">, st
   const allRps = sum(curves, lastRps);
   return curves.map((curve) => {
     const tolerance = RATE_TOLERANCE * (curve === ownCurve ? lastRps(curve) : allRps);
-    let sinceMs = fromMs;
+    const spans: Span[] = [];
     for (let i = 0; i < curve.segments; i++) {
       const startMs = curve.knotMs[i] as number;
       const endMs = curve.knotMs[i + 1] as number;
       const isOther = [curve.startRps[i], curve.endRps[i]].some(
         (rate = 0) => Math.abs(rate - lastRps(curve)) > tolerance,
       );
-      if (isOther && startMs < toMs) sinceMs = Math.max(sinceMs, endMs);
+      if (isOther && startMs < toMs && endMs > fromMs) spans.push({ fromMs: startMs, toMs: endMs });
     }
-    return isRush(curve, sinceMs, params) ? toMs : sinceMs;
+    return isRush(curve, spans.at(-1)?.toMs ?? fromMs, params) ? [{ fromMs, toMs }] : spans;
   });
 }
 

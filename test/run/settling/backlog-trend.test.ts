@@ -108,6 +108,7 @@ budgets: [{id: age, figure: queueAge, queue: events, max: 60s}]`;
     followerCrash("at: 5s, for: 110s"),
     "faults=[{kind: setDatabaseDown, set: set-00, at: 90s, for: 10s}]",
     "faults=[{kind: stopConsumers, queue: events, at: 105s, for: 10s}]",
+    "traffic.order.background=[{rate: 36/s}, {from: 95s, to: 105s, rate: 40/s}]",
     "actions=[{set: requests.order.admit, to: 50%, at: 80s, for: 20s}]",
   ])("withholds the pass despite %s", async (event) => {
     expect(await growing(QUEUE, event)).toEqual(["events"]);
