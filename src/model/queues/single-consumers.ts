@@ -70,12 +70,16 @@ export class SingleConsumers implements Consumers {
     counts.batches++;
     if (buffers.length(consumer.number) === 0) this.busy.change(0, 1, nowMs);
     let partition = first;
+    let partitionsLeft = this.partitionsPerBatch;
     do {
       const count = Math.min(room, partitions.available(partition, nowMs));
-      if (count > 0) this.deliver(consumer, partition, count);
+      if (count > 0) {
+        this.deliver(consumer, partition, count);
+        partitionsLeft--;
+      }
       room -= count;
       partition = partitions.after(partition, this.readers);
-    } while (partitions.sharesBatches && room > 0 && partition !== first);
+    } while (partitionsLeft > 0 && room > 0 && partition !== first);
     const last = this.deliveries.all[buffers.last(consumer.number)];
     const lastPartition = last.partition;
     last.isLast = true;
@@ -85,6 +89,14 @@ export class SingleConsumers implements Consumers {
     this.proceed(consumer);
     this.parts.releaseFinished();
     return lastPartition;
+  }
+
+  /** A consumer that processes its messages one by one takes only its share of the partitions. More would leave other consumers idle. */
+  private get partitionsPerBatch(): number {
+    const { options, partitions } = this.parts;
+    if (!partitions.sharesBatches) return 1;
+    if (options.batchMs !== undefined) return partitions.count;
+    return Math.ceil(partitions.count / this.group.members.length);
   }
 
   private deliver(consumer: Consumer, partition: number, count: number): void {

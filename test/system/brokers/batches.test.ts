@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { jobs, traffic } from "./jobs.ts";
+import { consumers, jobs, traffic } from "./jobs.ts";
 
 const ageS = (rate: number, ...queue: string[]) =>
   jobs(["consumers=2", ...queue], [], traffic(`to: 20s, rate: ${rate}/s`), "run.to=20s").ageS;
@@ -48,3 +48,14 @@ test("A batch takes nothing from the partitions of another owner.", () => {
   expect(ageS(80, ...hot, "readBy=owner")).toBeGreaterThan(8);
   expect(ageS(80, ...hot, "readBy=any")).toBeLessThan(3);
 });
+
+test.each(["order=none", "order=user"])(
+  "Consumers of partitions share a backlog that fits into one batch, with %s.",
+  (order) => {
+    // One consumer alone would need 32 s for the messages of these 4 s.
+    const queue = [order, "partitions=12", "consumers=12", "batch.size=500"];
+    expect(jobs(queue, [consumers("for: 4s")], traffic("from: 19s, to: 30s, rate: 80/s")).ageS).toBeLessThan(
+      6,
+    );
+  },
+);
