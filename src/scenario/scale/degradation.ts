@@ -37,6 +37,12 @@ export function ofDegradation(scenario: Scenario, peak: LoadEstimate): number[] 
   });
 }
 
+/** No estimate tells how near waits, queues or failures are to their thresholds, so a rule with only these triggers needs 1/1. */
+export const ofOtherTriggers = (scenario: Scenario): number[] =>
+  scenario.ladder.rungs.flatMap((rung) =>
+    rung.on === undefined && planOfRung(rung, scenario).watched?.kind === "service" ? 1 : [],
+  );
+
 function periodLoads(scenario: Scenario): LoadEstimate[] {
   const { begin, to } = scenario.run;
   const times = range(PERIODS + 1).map((i) => begin + (i * (to - begin)) / PERIODS);

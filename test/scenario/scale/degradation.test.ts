@@ -21,6 +21,14 @@ test.each<[string, number, string[]]>([
   ["a load far below the threshold", 4, [traffic("rate: 3000/s")]],
   ["a spike far above the threshold", 4, [traffic("rate: 3000/s", "from: 15s, rate: 3000/s")]],
   [
+    "a threshold only for waits",
+    1,
+    [
+      traffic("rate: 4275/s"),
+      'ladder.rungs=[{name: history, gives: web/history, also: [{trigger: queueWait, "on": 9ms, "off": 1ms}]}]',
+    ],
+  ],
+  [
     "one shard just below the threshold",
     1,
     [traffic("rate: 3000/s"), "services.web.shards=4", "services.web.largest=38%"],
