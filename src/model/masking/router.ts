@@ -50,8 +50,7 @@ export class Router {
     this.maskedMax = maskLimits(params, present);
     this.health = Array.from({ length: params.sets }, (_, set) => {
       const peers = {
-        mayMask: (isGray: boolean) =>
-          this.maskedBesides(set) < (isGray ? this.maskedMax.gray : this.maskedMax.masked),
+        mayMask: (isGray: boolean) => this.mayMask(set, isGray),
         failureShare: (nowMs: number, proves: boolean) => this.failureShareBut(set, nowMs, proves),
       };
       return new Health(params.partOf(set), params.health, peers, sink, (nowMs) => failsAlike(set, nowMs));
@@ -137,11 +136,15 @@ export class Router {
     return this.health[set].isMasked || this.byHand.has(set);
   }
 
-  /** Number of the other sets on the ring that are masked. */
-  private maskedBesides(set: SetIndex): number {
-    let count = 0;
-    for (let other = 0; other < this.ring.nodes; other++) if (other !== set && this.isOut(other)) count++;
-    return count;
+  /** Whether the limits allow a set to be masked. A set that is only masked by hand leaves the limit for gray failures untouched. */
+  private mayMask(set: SetIndex, isGray: boolean): boolean {
+    let out = 0;
+    let unhealthy = 0;
+    for (let other = 0; other < this.ring.nodes; other++) {
+      if (other !== set && this.isOut(other)) out++;
+      if (this.health[other].isMasked) unhealthy++;
+    }
+    return out < this.maskedMax.masked && (!isGray || unhealthy < this.maskedMax.gray);
   }
 
   /** The next set on the ring that is not avoided. If all are avoided, a set that is ramping up. */

@@ -125,3 +125,7 @@ test("a drained set counts towards maskedMax, so the last set is not masked for 
   expect(lostIn(await runOf("drained-and-slow"))).toBe(0);
   expect(eventsOf(await runOf("drained-and-slow", "actions=[]"), "mask")).toHaveLength(1);
 });
+
+test("a slow set is masked beside a drained set if maskedMax allows both", async () => {
+  expect(eventsOf(await runOf("drained-and-slow", "sets.count=4"), "mask")).toHaveLength(1);
+});
