@@ -50,6 +50,8 @@ async function bundleForNode() {
       chunkFileNames: "[name].js",
       sourcemap: true,
       minify: false,
+      // Users read the documentation in the declarations, and commit the package.
+      comments: { jsdoc: false },
       // A report contains the functions of this module as text. In a separate file, the bundler does not rename them.
       codeSplitting: { groups: [{ name: "number-text", test: /\bresult[\\/]number-text\.js$/ }] },
     },
