@@ -4,6 +4,7 @@ import { goalsText } from "./run/verdict-text.ts";
 const DRAWBACKS: Readonly<Record<Exclude<Drawback["kind"], "breaksGoals">, string>> = {
   sellsLess: "sells fewer items",
   losesMessages: "loses or duplicates more messages",
+  losesWrites: "loses more acknowledged writes",
   staysDown: "keeps calls failing long after the fault",
   moreUnanswered: "causes more errors",
   moreLate: "delays more messages",

@@ -71,7 +71,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const endless = fault.for === undefined && missedMs === null ? (await run([])).unsettled : undefined;
   const isAllMet =
     endless === undefined &&
-    (fault.for ?? 0) < (missedMs ?? Number.POSITIVE_INFINITY) &&
+    (missedMs === null || (fault.for !== undefined && fault.for < missedMs)) &&
     anyway.length + limit.close.length + blocked.length === 0 &&
     limit.shorter === undefined &&
     !limit.kept?.outcome.hasCaveat;

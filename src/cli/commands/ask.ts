@@ -125,7 +125,9 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   );
 
   return withSearch(file, args, context, where, async ({ executor, signal, endProgress, onFinding }) => {
-    const { RunLimitError, Stopped, Trials } = await import("../../analysis/ask/trials/trials.ts");
+    const { InvalidVariant, RunLimitError, Stopped, Trials } = await import(
+      "../../analysis/ask/trials/trials.ts"
+    );
     const { Interrupted } = await import("../../run/interrupted.ts");
     const { answer } = await import("../../analysis/ask/answer.ts");
     const { buildVersion } = await import("../../analysis/execute/build-version.ts");
@@ -190,7 +192,9 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
       if (!(error instanceof RunLimitError)) throw error;
       endProgress();
       await terminal.stderr.write(
-        `No result within ${runsMax === 1 ? "one run" : `${runsMax} runs`}. To continue the search, repeat the command with a larger --runs.\n`,
+        error instanceof InvalidVariant
+          ? `No result: ${error.message}.\n`
+          : `No result within ${runsMax === 1 ? "one run" : `${runsMax} runs`}. To continue the search, repeat the command with a larger --runs.\n`,
       );
       return EXIT.undecided;
     }

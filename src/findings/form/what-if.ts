@@ -224,6 +224,7 @@ function ofRequests(result: Result): Measure[] {
       countOf: ({ waited }) => waited && sumOf(waited, stepsOf(result)),
     },
     { kind: "degraded", label: "responses degraded", countOf: ({ degraded }) => degraded },
+    { kind: "lostWrites", label: "acknowledged writes lost", countOf: ({ lostWrites }) => lostWrites },
     { kind: "kept", label: "items sold", countOf: ({ kept }) => kept },
   ];
 }

@@ -31,6 +31,8 @@ export interface Account {
   readonly missing?: SourcedNumber | undefined;
   /** Messages that were handled twice; undefined for estimates. */
   readonly twice?: SourcedNumber | undefined;
+  /** Acknowledged writes that databases lost. */
+  readonly lostWrites?: SourcedNumber | undefined;
   /** Degraded answers; undefined for estimates, and unless a missed goal demands full ones. */
   readonly degraded?: SourcedNumber | undefined;
   /** Units of items that users kept; undefined unless an item sold out in the run itself. */
@@ -48,6 +50,7 @@ export const ownAccount = (result: Result): Account => ({
   missing: sumAt(result, "books", "*", "missing"),
   // The gala's reconciliation takes repeated payments back.
   twice: hasPackets(result) ? undefined : repeatedMessages(result),
+  lostWrites: sumAt(result, "staleness", "lostWrites"),
   degraded: countsDegraded(result) ? sumAt(result, "totals", "*", "answered", "degraded") : undefined,
   kept: hasSoldOut(result) ? sumAt(result, "items", "*", "kept") : undefined,
   k: result.scale.k,
@@ -60,6 +63,10 @@ const hasSoldOut = ({ items = {} }: Result): boolean =>
 const countsDegraded = (result: Result): boolean =>
   result.reruns?.some(({ degraded }) => degraded !== undefined) === true &&
   (result.goals ?? []).some((goal) => goal.isKept === false && budgetOf(result, goal)?.answers === "full");
+
+/** Trials leave out a count of 0. Those of older results lack it even if the run itself lost writes. */
+const countsLostWrites = ({ staleness, search }: Result): boolean =>
+  !staleness.lostWrites || search?.unchanged?.people?.lostWrites !== undefined;
 
 export type Path = readonly [list: "reruns" | "cures" | "search", ...Key[]];
 
@@ -94,6 +101,10 @@ export function accountAt(
     twice:
       countsAt("twice") !== undefined || countsAt("messages") !== undefined
         ? sumAt(result, ...path, "twice")
+        : undefined,
+    lostWrites:
+      countsLostWrites(result) && countsAt("asked") !== undefined
+        ? sumAt(result, ...path, "lostWrites")
         : undefined,
     degraded: sumAt(result, ...path, "degraded"),
     kept: hasSoldOut(result) && countsAt("asked") !== undefined ? sumAt(result, ...path, "kept") : undefined,

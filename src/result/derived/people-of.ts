@@ -19,6 +19,7 @@ export function peopleOf(result: Result): People {
   const missing = sumAt(result, "books", "*", "missing").value;
   const twice = repeatedMessages(result).value;
   const messages = sumAt(result, "books", "*", "owed").value;
+  const { lostWrites = 0 } = result.staleness;
   const tooSlow = latencyLimits(result).map(({ id, count }) => [id, count.value] as const);
   const lostUntilMs = windowsWithLosses(result).at(-1)?.toMs;
   return {
@@ -27,6 +28,7 @@ export function peopleOf(result: Result): People {
     ...(messages > 0 && { messages }),
     ...(twice > 0 && { twice }),
     ...(missing > 0 && { missing }),
+    ...(lostWrites > 0 && { lostWrites }),
     ...(degraded > 0 && { degraded }),
     ...(sold > 0 && { sold }),
     ...(kept > 0 && { kept }),

@@ -73,7 +73,7 @@ const cellSchema = z.strictObject({
 const rowSchema = z.strictObject({
   kind: z.enum([
     ...(["goal", "figure", "sent", "unanswered", "slow", "waited", "degraded"] as const),
-    ...(["late", "missing", "lateOrMissing", "twice", "kept", "seeds"] as const),
+    ...(["late", "missing", "lateOrMissing", "twice", "lostWrites", "kept", "seeds"] as const),
   ]),
   /** The goal, kind of requests or queue; absent for a total. */
   about: z.string().optional(),

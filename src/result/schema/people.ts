@@ -23,6 +23,8 @@ export const peopleSchema = z.strictObject({
   missing: count.optional(),
   /** Messages that were published or handled twice; absent without any, and in older results. */
   twice: count.optional(),
+  /** Acknowledged writes that databases lost; absent without any, and in older results. */
+  lostWrites: count.optional(),
   /** Messages of all queues; absent without any, and in older results. */
   messages: count.optional(),
   /** The end of the last 10 s with many unanswered requests; absent without any, and in older results [ms]. */
@@ -31,10 +33,7 @@ export const peopleSchema = z.strictObject({
 
 export type People = z.infer<typeof peopleSchema>;
 /** The counts by step or queue. */
-export type CountByName = Exclude<
-  keyof People,
-  "tooSlow" | "degraded" | "sold" | "kept" | "missing" | "twice" | "messages" | "lostUntilMs"
->;
+export type CountByName = "asked" | "unanswered" | "waited" | "late";
 
 /** How users fared in a run with a change and another seed, and in the unchanged run with that seed; older results lack the seed and the latter. */
 export const otherSeedSchema = z.strictObject({

@@ -37,6 +37,7 @@ export const rerunSchema = z.strictObject({
   kept: peopleSchema.shape.kept,
   missing: peopleSchema.shape.missing,
   twice: peopleSchema.shape.twice,
+  lostWrites: peopleSchema.shape.lostWrites,
   messages: peopleSchema.shape.messages,
   lostUntilMs: peopleSchema.shape.lostUntilMs,
   /** Goals and counts, in the same form for every trial; absent in older results. */

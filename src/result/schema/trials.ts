@@ -49,6 +49,7 @@ const drawbackSchema = z.strictObject({
     "breaksGoals",
     "sellsLess",
     "losesMessages",
+    "losesWrites",
     "staysDown",
     "moreUnanswered",
     "moreLate",

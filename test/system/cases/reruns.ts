@@ -74,6 +74,8 @@ function valueIn(result: Result, kind: Exclude<Row["kind"], "goal" | "seeds">, a
       return total(books, ({ late, missing }) => late + missing);
     case "twice":
       return total(books, ({ writtenTwice = 0, publishedTwice = 0 }) => writtenTwice + publishedTwice);
+    case "lostWrites":
+      return result.staleness.lostWrites ?? 0;
     case "kept":
       return total(items, ({ kept }) => kept);
   }

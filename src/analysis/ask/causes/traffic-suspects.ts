@@ -12,12 +12,11 @@ import { meanMs, timesNeeded } from "../../../scenario/flow/times.ts";
 import { curvesOf, endOfRound } from "../../../scenario/parts/traffic.ts";
 import type { Scenario, TrafficCurve } from "../../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../../scenario/steps.ts";
-import { rate } from "../../../scenario/units/unit.ts";
+import { duration, rate } from "../../../scenario/units/unit.ts";
 import { type Suspect, suspectOf } from "./suspects.ts";
 
 /** Traffic during a smaller share of the run is a burst or a job. */
 const SHORT = 0.5;
-const NOTHING = "[{after: 0s, rate: 0/s}, {after: 1s, rate: 0/s}]";
 
 /** Traffic as suspects: bursts, kinds of requests that come only for a while, and kinds that the system does not exist for. Other users are never to blame. */
 export function trafficUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
@@ -173,6 +172,7 @@ export const trafficPartsOf = ({ background, rounds }: TrafficCurve): TrafficPar
     toMs: endOfRound({ at, frames }),
     called: name,
     rate: Math.max(...frames.map(({ rate }) => rate)),
-    path: `rounds.${i}.frames=${NOTHING}`,
+    // Budgets may cover the period of a spike, so it keeps its length.
+    path: `rounds.${i}.frames=[{after: 0s, rate: 0/s}, {after: ${duration.print(endOfRound({ at: 0, frames }))}, rate: 0/s}]`,
   })),
 ];

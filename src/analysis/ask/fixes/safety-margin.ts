@@ -20,9 +20,7 @@ export async function withSafetyMargin(search: CureSearch, found: Found): Promis
   if (!isRefuted || unconfirmedGoals.length === 0) return found;
   for (const { change, way, mayHarm } of largerThan(search, found)) {
     const { overrides } = change;
-    const outcome = trials.isValid(overrides)
-      ? await trials.runIfAffordable({ overrides, k: own.trial.k, seeds: SEEDS_MAX })
-      : undefined;
+    const outcome = await trials.runIfAffordable({ overrides, k: own.trial.k, seeds: SEEDS_MAX });
     const goals = list.missed.filter((goal) => outcome?.stateOf(goal) === "kept");
     const isEnough = [...cure.goals, ...unconfirmedGoals].every((goal) => goals.includes(goal));
     if (outcome === undefined || !isEnough || isRegression(own, outcome)) continue;

@@ -27,7 +27,7 @@ export async function withManyRuns({ trials }: Search, own: TrialOutcome, found:
 export async function inOtherTroubles(search: Search, own: TrialOutcome, found: Found): Promise<Found> {
   const { trials, scenario } = search;
   const run = (overrides: Overrides, within = trials) =>
-    trials.isValid(overrides) ? within.runIfAffordable({ overrides, k: own.trial.k, seeds: 1 }) : undefined;
+    within.runIfAffordable({ overrides, k: own.trial.k, seeds: 1 });
   const harder = await inHarderTrouble(search, run, own, found);
   const withMembers = (more: Partial<Cure>) => ({ ...found, cure: { ...found.cure, ...harder, ...more } });
   for (const { when, overrides } of harder.backfires

@@ -69,7 +69,9 @@ export async function lastingLimit(varied: Varied): Promise<LastingLimit> {
 /** Doubles or halves the duration until the outcome changes, then bisects. */
 async function searchLimit(varied: Varied): Promise<LastingLimit> {
   const { ownMs, shortestMs, longestMs, close, isValid = () => true, run } = varied;
-  const firstMs = Math.max(shortestMs, Math.min(ownMs, longestMs));
+  const wantedMs = Math.max(shortestMs, Math.min(ownMs, longestMs));
+  const starts = [1, ...powers(longestMs / wantedMs)].map((factor) => factor * wantedMs);
+  const firstMs = starts.find((ms) => isValid(twoDigits(ms))) ?? wantedMs;
   const msOf = (factor: number) => twoDigits(Math.max(shortestMs, Math.min(longestMs, factor * firstMs)));
   const tries = new Map<number, Lasting>();
   const tried = async (ms: number, seeds: number): Promise<Lasting> => {

@@ -15,7 +15,7 @@ import { estimateLoad, utilisationOf } from "../../../scenario/flow/flow.ts";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { missingTimeouts } from "../fixes/changes/blocking-calls.ts";
-import { regressedGoals } from "../fixes/drawbacks.ts";
+import { losesWrites, regressedGoals } from "../fixes/drawbacks.ts";
 import { harmsQuietDay } from "../fixes/quiet-day.ts";
 import { type Boundary, findBoundary, twoDigits } from "../limit/boundary.ts";
 import { type LastingLimit, lastingLimit, unmetIn } from "../limit/lasting.ts";
@@ -270,10 +270,11 @@ async function helpfulRemedies(
   return { remedies, changes: all.map((one) => `${one.what}${noteOn(one)}`), hasHarmful: harmful.size > 0 };
 }
 
-/** Whether a remedy misses a goal that the scenario meets, or does harm without the trouble. */
+/** Whether a remedy misses a goal that the scenario meets, loses writes, or does harm without the trouble. */
 async function isHarmful(trials: Trials, { overrides }: Remedy): Promise<boolean> {
   const { k } = trials.setup.window;
   const [before, after] = await trials.run([[], overrides].map((overrides) => ({ overrides, k, seeds: 1 })));
-  if (before !== undefined && after !== undefined && regressedGoals(before, after).length > 0) return true;
+  if (before && after && (regressedGoals(before, after).length > 0 || losesWrites(before, after)))
+    return true;
   return harmsQuietDay({ trials, scenario: trials.scenarioAt([]) as Scenario }, overrides, k);
 }

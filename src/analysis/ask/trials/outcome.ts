@@ -10,6 +10,7 @@ import type { Result } from "../../../result/result.ts";
 import type { CountByName, OtherSeed, People } from "../../../result/schema/people.ts";
 import { isBeyondLimit, isMissed, isTooClose } from "../../../run/budgets.ts";
 import { limitsOf } from "../../../scenario/budgets/limits-of.ts";
+import { isOnLostWrites } from "../../../scenario/budgets/lost-writes.ts";
 import type { AnyScenario, Budget, Scenario } from "../../../scenario/scenario.ts";
 import { type Excess, hasFigure } from "../../experiment/excess.ts";
 import { SEEDS, SEEDS_AT_LIMIT, SEEDS_MAX, type Trial } from "./base-run.ts";
@@ -94,6 +95,12 @@ export class TrialOutcome {
     return budgets.some(
       ({ id, figure, max = 0 }) => figure === "latency" && max > LONG_MS && this.stateOf(id) === "kept",
     );
+  }
+
+  /** Whether the scenario has a goal that allows some lost writes, and meets it. */
+  get allowsLostWrites(): boolean {
+    const { budgets = [] } = this.scenario as Partial<Scenario>;
+    return budgets.some((one) => isOnLostWrites(one) && one.max !== 0 && this.stateOf(one.id) === "kept");
   }
 
   /** Whether `hongbao run` would call a goal undecided, because the first seed's figure is close to its limit. */
@@ -212,8 +219,8 @@ export class TrialOutcome {
     return this.people("unanswered") - sum(others, (step) => this.people("unanswered", step));
   }
 
-  /** Degraded answers, kept units of items that sold out or of all items, or repeated or missing messages, with the first seed. */
-  totalOf(kind: "degraded" | "sold" | "kept" | "twice" | "missing"): number {
+  /** Degraded answers, kept units of items that sold out or of all items, repeated or missing messages, or lost writes, with the first seed. */
+  totalOf(kind: "degraded" | "sold" | "kept" | "twice" | "missing" | "lostWrites"): number {
     return this.peopleBySeed[0]?.[kind] ?? 0;
   }
 

@@ -62,6 +62,13 @@ export class Stopped extends Interrupted {
 /** The next runs would exceed the limit. */
 export class RunLimitError extends Error {}
 
+/** A search needs a variant that the scenario does not accept. The user's file is valid, so the search ends as it does at its limit. */
+export class InvalidVariant extends RunLimitError {
+  constructor(overrides: Overrides) {
+    super(`the search needs a run with ${overrides.join(", ")}, which is not possible in this scenario`);
+  }
+}
+
 type Blame = Extract<FinishedOutcome, { kind: "failed" }>["blame"];
 
 /** A run threw an error. */
@@ -200,8 +207,10 @@ export class Trials<Of extends Window = Required<Window>> {
     }
   }
 
-  /** Returns the outcome of each trial. @throws as `replications` does */
+  /** Returns the outcome of each trial. @throws InvalidVariant, or as `replications` does */
   async run(trials: readonly Trial[]): Promise<TrialOutcome[]> {
+    const invalid = trials.find(({ overrides }) => !this.isValid(overrides));
+    if (invalid !== undefined) this.refuse(new InvalidVariant(invalid.overrides));
     const { own } = this;
     const { seeds } = this.setup;
     const isOwn = ({ overrides, k, seeds: count }: Trial) =>
@@ -222,8 +231,9 @@ export class Trials<Of extends Window = Required<Window>> {
     });
   }
 
-  /** The outcome of a trial; undefined if no more runs are allowed. */
+  /** The outcome of a trial; undefined if it was not run, because it is invalid or no more runs are allowed. */
   async runIfAffordable(trial: Trial): Promise<TrialOutcome | undefined> {
+    if (!this.isValid(trial.overrides)) return undefined;
     try {
       return (await this.run([trial]))[0];
     } catch (error) {
@@ -319,9 +329,9 @@ export class Trials<Of extends Window = Required<Window>> {
     this.isOwnScale ||= missing.size > 0 && k === this.options.own?.scale.k;
   }
 
-  private refuse(): never {
+  private refuse(reason = new RunLimitError()): never {
     this.noteLimit();
-    throw new RunLimitError();
+    throw reason;
   }
 
   private async areStored(jobs: readonly Job[]): Promise<boolean> {

@@ -11,6 +11,8 @@ test.each<[Drawback, before: Script, after: Script]>([
   [{ kind: "breaksGoals", goals: ["b"] }, {}, { b: MISSED }],
   [{ kind: "sellsLess" }, { sold: 1000, kept: 1000 }, { kept: 500 }],
   [{ kind: "losesMessages" }, { messages: 9000 }, { messages: 9000, missing: 3000 }],
+  [{ kind: "losesWrites" }, {}, { lostWrites: 1 }],
+  [{ kind: "losesWrites" }, { lostWrites: 10 }, { lostWrites: 90 }],
   [{ kind: "staysDown" }, {}, { caveats: [{ kind: "unrecovered", text: "" }] }],
   [{ kind: "moreUnanswered" }, {}, { lost: 20_000 }],
   [{ kind: "moreLate" }, {}, { a: MISSED, lost: 9000, late: { wallet: 5000 } }],
@@ -24,6 +26,10 @@ test.each<[string, Script]>([
   ["long waits of under half of the spared requests", { waited: { shake: 4000 } }],
 ])("A change that ends an outage may cause %s.", (_, after) => {
   expect(drawbackOf(scripted(OUTAGE), scripted(after))).toBeUndefined();
+});
+
+test("A change may lose about as many writes as the unchanged run.", () => {
+  expect(drawbackOf(scripted({ ...OUTAGE, lostWrites: 10 }), scripted({ lostWrites: 12 }))).toBeUndefined();
 });
 
 test("Requests that a change refuses on purpose do not count against it.", () => {
