@@ -2,7 +2,8 @@ import { hasLateCredits, hasLateWithoutGoal, lateQueues } from "../result/derive
 import { REPORTED_MIN } from "../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../result/derived/losses.ts";
 import { unansweredRequests } from "../result/derived/unanswered.ts";
-import { keysSentence, needsTold, rareNeeds } from "../result/parts/needs.ts";
+import { rareNeeds } from "../result/parts/needs.ts";
+import { keysSentence, needsTold } from "../result/parts/needs-text.ts";
 import type { Result } from "../result/result.ts";
 import { coreStepsOf, stepsOf } from "../result/steps.ts";
 import { msg, type Sentence, sumAt, withText } from "../result/text/message.ts";

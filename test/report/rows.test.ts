@@ -222,7 +222,7 @@ test("a comparison has the run before the change in every row: as a line with it
   expect(busy(rowsOf("load", night, extras))).toEqual(a.flatMap((values, i) => [values, b[i]]));
 });
 
-test("a system of services gets no count of affected orders, and no idle pool where calls pass", async () => {
+test("a system of services gets no count of affected orders, and no row for a pool without a limit", async () => {
   const result = await run(
     load(`version: 1
 name: two regions
@@ -241,5 +241,5 @@ faults: [{kind: cutLine, line: atlantic, at: 5s, for: 10s}]
   expect(table).toContain("detected after");
   expect(table).not.toMatch(/affected requests/i);
   const pools = rowsOf("load", result).filter(({ name }) => name.startsWith("web → db"));
-  expect(pools.map(({ figures }) => plainText(figures[0] ?? []))).toEqual(["no limit", "no limit"]);
+  expect(pools).toEqual([]);
 });

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { conditionsOf, needsSentence } from "../../src/result/parts/needs.ts";
+import { conditionsOf } from "../../src/result/parts/needs.ts";
+import { needsSentence } from "../../src/result/parts/needs-text.ts";
 import { plainText } from "../../src/result/text/message.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../system/laws/small-night.ts";

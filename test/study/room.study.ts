@@ -5,7 +5,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
-import { smallestHeadroom } from "../../src/findings/headroom-left.ts";
+import { systemHeadroom } from "../../src/findings/headroom-left.ts";
+import { headroomText } from "../../src/findings/headroom-text.ts";
 import { brokeFirst } from "../../src/findings/moments/broke-first.ts";
 import { momentsOf } from "../../src/findings/run/findings.ts";
 import { plainText } from "../../src/result/text/message.ts";
@@ -37,7 +38,10 @@ test("the headroom on a page is within a tenth of the limit that a search finds"
   const off: number[] = [];
   for (const [part, text, set = []] of BOTTLENECKS) {
     const at = (load: number) => run(scenarioOf(text, [...set, `traffic.load=${load}`]));
-    const more = Number(/^At most (\d+)/.exec(plainText(smallestHeadroom(await at(1)).short))?.[1]);
+    const today = await at(1);
+    const more = Number(
+      /^At most (\d+)/.exec(plainText(headroomText(today, systemHeadroom(today)).short))?.[1],
+    );
     const limit = await capacityOf(text, set);
     const broken = await at(1.5 * limit);
     const first = brokeFirst(broken, momentsOf(broken));

@@ -6,6 +6,7 @@ import { GOAL_STATES, NOTABLE_LOSS } from "../../result/ask/failures.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import { durationText, wholeText } from "../../result/number-text.ts";
 import { stuckQueues } from "../../result/parts/stuck-queues.ts";
+import { consumerRows } from "../../result/parts/utilisation.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { budgetsAreText, undecidedBudgetsText } from "../../result/text/failure-text.ts";
@@ -248,7 +249,9 @@ const NEARLY_FULL = 0.93;
 
 function isNearlyFull({ series }: Result, queue: string, { fromMs, toMs }: Span): boolean {
   const [first, last] = [fromMs, toMs].map((ms) => Math.floor((ms - series.fromMs) / series.partWindowMs));
-  return (mean(series.parts.queues?.[queue]?.utilisation?.slice(first, last) ?? []) ?? 0) >= NEARLY_FULL;
+  return consumerRows({ series }, queue).some(
+    ({ busy }) => (mean(busy.slice(first, last)) ?? 0) >= NEARLY_FULL,
+  );
 }
 
 type Reading = ReturnType<typeof readingOf>;

@@ -4,7 +4,8 @@ import { BUSY_MIN, type Larger, type System, type SystemPart } from "../../resul
 import { theLimit } from "../../result/capacity/the-limit.ts";
 import { countText, percentText } from "../../result/number-text.ts";
 import { PART_KINDS } from "../../result/parts/kinds.ts";
-import { conditionsOf, keysSentence, needsSentence, rareNeeds } from "../../result/parts/needs.ts";
+import { conditionsOf, rareNeeds } from "../../result/parts/needs.ts";
+import { keysSentence, needsSentence } from "../../result/parts/needs-text.ts";
 import type { Answer } from "../../result/schema/answer.ts";
 import { costText } from "../../result/schema/bill.ts";
 import { changedCommand } from "../../result/text/command-text.ts";

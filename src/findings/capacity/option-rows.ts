@@ -132,16 +132,17 @@ function utilisationRow({ choices }: Order): OptionRow {
   const period = [...new Set(lengths.flatMap((ms) => (ms === undefined ? [] : durationText(ms))))].join(
     " to ",
   );
+  // Consumers that work off a backlog are always busy, so a queue shows its lag.
+  const metrics = new Set(choices.map(({ lagMs }) => (lagMs === undefined ? "utilisation" : "lag")));
   return {
     kind: "utilisation",
-    name: component === undefined ? "Peak utilisation" : `Peak utilisation of ${component}`,
+    name: `Peak ${[...metrics].join(" or ")}${component === undefined ? "" : ` of ${component}`}`,
     remarks: [
       ...(component === undefined ? ["of what the plan increases"] : []),
       ...(period ? [`mean over ${period}`] : []),
     ],
-    cells: choices.map(({ busy, busiest }) => ({
-      text: busyText(busy),
-      busy,
+    cells: choices.map(({ busy, busiest, lagMs }) => ({
+      ...(lagMs === undefined ? { text: busyText(busy), busy } : { text: durationText(lagMs, 2) }),
       ...(!isOneComponent && busiest !== undefined && { subject: busiest }),
     })),
   };

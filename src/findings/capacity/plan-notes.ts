@@ -14,7 +14,7 @@ import {
 } from "../../result/capacity/order.ts";
 import { theLimit } from "../../result/capacity/the-limit.ts";
 import { countText, durationText, percentText } from "../../result/number-text.ts";
-import { needsSentence } from "../../result/parts/needs.ts";
+import { needsSentence } from "../../result/parts/needs-text.ts";
 import { FULL } from "../../result/parts/part-loads.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
 import { listText } from "../../result/text/listed.ts";

@@ -8,6 +8,7 @@ import {
   withoutOwner,
   withoutPlace,
 } from "../../result/component-id.ts";
+import { setOfRow, type UtilisationRow } from "../../result/parts/utilisation.ts";
 import { isJsonRecord, scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
 import type { Result, Step } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
@@ -95,6 +96,12 @@ export function carrierLabel(
   const [region = "", id = ""] = segmentsOf(part);
   if (node === undefined || ownWord(result, part) !== "") return undefined;
   return `${marked(ownWord(result, id) || node.name)} in ${regionName(result, region)}`;
+}
+
+/** A row of the table of utilisation: "mails in set-02", "backup from North to South". */
+export function rowLabel(result: Result, row: UtilisationRow): string {
+  const set = setOfRow(result, row);
+  return set === undefined ? partLabel(result, row.part) : `${partLabel(result, row.name)} in ${set}`;
 }
 
 /** A part's own word or its name: "Mobile in Shanghai" for a part of a region, "web to store" for calls. */

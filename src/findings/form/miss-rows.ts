@@ -4,6 +4,7 @@ import { countsUnanswered } from "../../result/figures/metric-notes.ts";
 import { countText, durationText, percentText, wholeText } from "../../result/number-text.ts";
 import { PART_KINDS } from "../../result/parts/kinds.ts";
 import { FULL } from "../../result/parts/part-loads.ts";
+import { componentOf, utilisationRows } from "../../result/parts/utilisation.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import type { Line } from "../../result/schema/form.ts";
@@ -31,6 +32,7 @@ import {
   placeName,
   regionName,
   requestNoun,
+  rowLabel,
   shardWord,
 } from "../first-screen/words.ts";
 import { LOST_AT } from "../moments/lost-at.ts";
@@ -177,7 +179,7 @@ function fullRow(result: Result, full: FullParts, isPeak: boolean): MissRow {
   const detail = present([
     parts.length > 1 &&
       parts.length < of &&
-      `${parts.length} of ${of} ${family === "services" ? unitsOfService(result, parts) : kind?.many}`,
+      `${parts.length} of ${of} ${family === "services" ? unitsOfService(result, parts) : family === "queues" ? "sets" : kind?.many}`,
     `${resource}${isPeak ? "up to " : ""}${percent(Math.round(100 * busy) / 100)} ${kind?.used ?? "busy"}${!isPeak && busy < FULL ? " on average" : ""}`,
     waitsFor !== undefined && `waiting for ${partLabel(result, waitsFor)}`,
   ]).join(", ");
@@ -197,8 +199,9 @@ function fullName(result: Result, { family, parts: [part = "", ...others], of, r
   if (family === "clusters" && region !== undefined && isAll) return `${familyWord(result, family)}${place}`;
   if (family === "clusters") return `access servers of ${part}`;
   if (family === "calls") return `connection pool from ${partLabel(result, part)}`;
-  if (others.length === 0) return partLabel(result, part);
-  return `${familyWord(result, family) ?? partLabel(result, withoutPlace(part))}${place}`;
+  const row = utilisationRows(result, family).find((one) => one.part === part);
+  if (others.length === 0) return row ? rowLabel(result, row) : partLabel(result, part);
+  return `${familyWord(result, family) ?? partLabel(result, componentOf(family, part))}${place}`;
 }
 
 function noConnectionRow(result: Result, { part, share }: NonNullable<MissPeriod["noConnection"]>): MissRow {

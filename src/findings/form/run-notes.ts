@@ -1,13 +1,8 @@
 import { ROUGH_BELOW, ROUGH_MARK } from "../../result/derived/significance.ts";
 import type { Caveat } from "../../result/figures/figure.ts";
 import { wholeText } from "../../result/number-text.ts";
-import {
-  conditionsOf,
-  defaultLimits,
-  keysSentence,
-  needsTold,
-  whenSlowedText,
-} from "../../result/parts/needs.ts";
+import { conditionsOf } from "../../result/parts/needs.ts";
+import { defaultLimits, keysSentence, needsTold, whenSlowedText } from "../../result/parts/needs-text.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import type { Note } from "../../result/schema/form.ts";

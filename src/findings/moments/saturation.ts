@@ -126,11 +126,12 @@ function overloadsOf(
   windows: readonly Window[],
   lateQueues: readonly string[],
 ): SaturatedPart[] {
-  const { kind, part, full, lost, late, metric } = load;
+  const { kind, name, full, lost, late, metric } = load;
   const { lost: turned } = kind;
   const first = (values: PartLoad["full"], above: number, counts = (_window: number) => true) =>
     values.findIndex(
-      (value, window) => value !== null && value > above && !isStruck(result, part, window) && counts(window),
+      (value, window) =>
+        value !== null && value > above && !isStruck(result, subjectOf(load), window) && counts(window),
     );
   const since = (
     window: number,
@@ -145,7 +146,7 @@ function overloadsOf(
       ...since(first(lost, REPORTED_SHARE_MIN, isHarmful), turned?.metric ?? "", REPORTED_SHARE_MIN, turned),
     ];
   }
-  if (!lateQueues.includes(part)) return [];
+  if (!lateQueues.includes(name)) return [];
   const isWorse = (window: number) => !catchesUp(result, load, window) && hasBacklog(result, load, window);
   const window = first(late, 1, isWorse);
   // Any backlog shrinks once the traffic is over.
@@ -156,7 +157,7 @@ function overloadsOf(
       ? "so far behind that messages are late"
       : "late with its messages";
   const text = isCatchingUp ? "catching up, but its messages are still late" : lagging;
-  return since(window, "oldestAgeMs", allowedLagMs(result, part).value, { how: text });
+  return since(window, "oldestAgeMs", allowedLagMs(result, name).value, { how: text });
 }
 
 /** A backlog is past its peak below this share of it. */
@@ -191,10 +192,13 @@ function isMinorEpisode(lost: PartLoad["lost"], window: number): boolean {
 /** The first window of a saturation that began soon after a fault of the part, which had calmed down before. Otherwise the given window. */
 function startOfSaturation(result: Result, load: PartLoad, window: number): number {
   const calm = load.full.slice(0, Math.max(0, window)).findLastIndex((value) => (value ?? 0) <= FULL);
-  const isWithoutFault = (at: number) => !isStruck(result, load.part, at, 0);
+  const isWithoutFault = (at: number) => !isStruck(result, subjectOf(load), at, 0);
   const hasCalmedDown = calm >= 0 && !wasSaturated(load, calm) && range(calm, window).every(isWithoutFault);
   return hasCalmedDown ? calm + 1 : window;
 }
+
+/** Faults and moments name a queue without its set. */
+const subjectOf = ({ kind, name, part }: PartLoad): string => (kind.family === "queues" ? name : part);
 
 /** Whether a fault of the part, or of a part that it calls, explains the window: during the fault, and shortly after. */
 function isStruck(
@@ -218,22 +222,26 @@ const isDuringFault = (result: Result, window: number): boolean =>
   (result.incidents ?? []).some(({ part }) => isStruck(result, part, window));
 
 /** Whether the backlog is no longer than when a fault of the part ended: its messages are late, but it is catching up. */
-function catchesUp({ incidents = [], series }: Result, { kind, part }: PartLoad, window: number): boolean {
+function catchesUp(
+  { incidents = [], series }: Result,
+  { kind, part, name }: PartLoad,
+  window: number,
+): boolean {
   const { depth = [] } = series.parts[kind.family]?.[part] ?? {};
   return incidents.some((incident) => {
     const end = Math.floor(
       ((incident.untilMs ?? Number.POSITIVE_INFINITY) - series.fromMs) / series.partWindowMs,
     );
-    return incident.part === part && end <= window && (depth[window] ?? 0) <= (depth[end] ?? 0);
+    return incident.part === name && end <= window && (depth[window] ?? 0) <= (depth[end] ?? 0);
   });
 }
 
 /** Single messages may be late, as those that always fail are. A backlog holds at least this share of what is published in the allowed lag. */
 const BACKLOG_MIN = 0.25;
 
-function hasBacklog(result: Result, { kind, part }: PartLoad, window: number): boolean {
+function hasBacklog(result: Result, { kind, part, name }: PartLoad, window: number): boolean {
   const { depth = [], publishedRps = [] } = result.series.parts[kind.family]?.[part] ?? {};
-  const published = ((publishedRps[window] ?? 0) * allowedLagMs(result, part).value) / 1000;
+  const published = ((publishedRps[window] ?? 0) * allowedLagMs(result, name).value) / 1000;
   return (
     Math.max(depth[window - 1] ?? 0, depth[window] ?? 0) >=
     Math.max(BACKLOG_MIN * published, REPORTED_MIN / 2)
@@ -260,7 +268,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
   const together = countAt(result, ["series", "parts", family, "*", metric, span], [">", above]);
   // Not every service has threads, or cores.
   const all = countAt(result, ["series", "parts", family, "*", family === "services" ? "callsRps" : metric]);
-  const isAlone = isOnly || together.value === 1 || load.late !== undefined;
+  const isAlone = isOnly || together.value === 1 || family === "queues";
   // A service may be saturated in only one of its regions.
   const isInRegion =
     family === "services" && together.value === 1 && part !== load.name && partLabel(result, part) !== part;
@@ -311,7 +319,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
     family === "partners" &&
     metric === load.metric &&
     (load.lost[window - 1] ?? 0) > LOSS_SHARES.many &&
-    !isStruck(result, part, window - 1);
+    !isStruck(result, subjectOf(load), window - 1);
   // It cannot have been saturated for longer than it was busy.
   const busyMs = isEarlier ? Math.min(1, load.full[window - 1] ?? 1) * series.partWindowMs : 0;
   const start = sinceFault(
@@ -330,7 +338,9 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
   const isTold = isAlone && metric === load.metric && kind.howNamesResource;
   // While a fault lasts, it is a moment of its own.
   const isStill =
-    window === saturated.window && wasSaturated(load, window - 1) && isStruck(result, part, window - 1);
+    window === saturated.window &&
+    wasSaturated(load, window - 1) &&
+    isStruck(result, subjectOf(load), window - 1);
   return {
     ...moment(
       result,
@@ -338,7 +348,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
       load.late === undefined ? "overload" : "queueLag",
       msg`${isStill ? msg`a minute after the fault, ${describe("still ")}` : text}${waits}`,
       waits.length > 0 || isTold ? [] : isAlone ? measure : msg`the first is ${name}: ${measure}`,
-      part,
+      subjectOf(load),
     ),
     ...(load.late === undefined && {
       full: { text, spans: whileFull(result, family, isAlone ? load.name : undefined) },
@@ -348,9 +358,9 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
 
 /** Why the messages of a queue are late; empty if the series show no reason. */
 function whyLate(result: Result, load: PartLoad, window: number): Sentence {
-  const { kind, part, full } = load;
+  const { kind, name, full } = load;
   if (isShrinking(result, load, window)) return [];
-  const has = (key: string) => Number(scenarioValue(result, "queues", part, key) ?? 0) > 0;
+  const has = (key: string) => Number(scenarioValue(result, "queues", name, key) ?? 0) > 0;
   // Beside a hot partition, only a run without one of them tells which it is.
   if (has("poison") && !isDuringFault(result, window))
     return has("largest") ? [] : ["messages that always fail hold up the others"];
@@ -363,7 +373,7 @@ function whyLate(result: Result, load: PartLoad, window: number): Sentence {
     late = 0,
     duplicatesStopped = 0,
     writtenTwice = 0,
-  } = result.books?.[part] ?? {};
+  } = result.books?.[name] ?? {};
   // A message that outlasts its visibility timeout is tried again, although it does not fail.
   const failed = dead + Math.max(0, byRetry - duplicatesStopped - writtenTwice);
   // A few messages fail in any queue. They are the reason only if they can be most of the late ones.
@@ -430,7 +440,7 @@ function whileFull(result: Result, family: string, only: string | undefined): Sp
   return mergedSpans(
     loads.flatMap((load) => {
       const first = load.full.findIndex(
-        (_, window) => wasSaturated(load, window) && !isStruck(result, load.part, window),
+        (_, window) => wasSaturated(load, window) && !isStruck(result, subjectOf(load), window),
       );
       return load.full.flatMap((_, window) => {
         const atMs = fromMs + window * partWindowMs;

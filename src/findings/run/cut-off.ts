@@ -7,6 +7,7 @@ import { lastPartWindow } from "../../result/derived/last-window.ts";
 import { REPORTED_MIN, WINDOW_MS } from "../../result/derived/loss-windows.ts";
 import { lostIn } from "../../result/derived/unanswered.ts";
 import { durationText } from "../../result/number-text.ts";
+import { metricsOfRow, utilisationRows } from "../../result/parts/utilisation.ts";
 import { isJsonRecord, scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
 import type { Incident, Result } from "../../result/result.ts";
 import { serversOf } from "../../result/servers.ts";
@@ -95,12 +96,12 @@ const FILLED = 0.1;
 /** A queue whose consumers fall behind at the end. Once it is full, the requests that publish to it fail. */
 function fillingQueue(result: Result): Sentence | undefined {
   const last = lastPartWindow(result);
-  const name = Object.keys(hasPackets(result) ? {} : (result.books ?? {})).find((queue) => {
-    const atEnd = (metric: string) => result.series.parts.queues?.[queue]?.[metric]?.[last] ?? 0;
+  const filling = (hasPackets(result) ? [] : utilisationRows(result, "queues")).find((row) => {
+    const atEnd = (metric: string) => metricsOfRow(result, row)[metric]?.[last] ?? 0;
     const isBehind = atEnd("publishedRps") > BEHIND * atEnd("doneRps") && atEnd("placesUtilisation") > FILLED;
-    return isBehind && scenarioValue(result, "queues", queue, "whenFull") === "refuse";
+    return isBehind && scenarioValue(result, "queues", row.name, "whenFull") === "refuse";
   });
-  return name === undefined ? undefined : msg`the queue ${{ name }} was filling up at the end`;
+  return filling && msg`the queue ${{ name: filling.name }} was filling up at the end`;
 }
 
 /** A rule stops servers for certain if they are less busy than this share of its target. */

@@ -4,6 +4,7 @@ import { CROWDED } from "../../result/parts/headroom.ts";
 import { FULL, partLoads } from "../../result/parts/part-loads.ts";
 import { consumerSkew } from "../../result/parts/queue-utilisation.ts";
 import { LAST_WINDOWS, stuckQueues } from "../../result/parts/stuck-queues.ts";
+import { consumerRows, metricsOfRow, type Values } from "../../result/parts/utilisation.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
@@ -70,25 +71,25 @@ const NEARLY_FULL = 0.9;
 
 /** Consumers that are nearly always busy: "the consumers of events were nearly". The owner of a hot partition may be busy while the others are idle. */
 function busyConsumers(result: Result, last: number): Sentence | undefined {
-  for (const name of Object.keys(hasPackets(result) ? {} : (result.books ?? {}))) {
-    const series = result.series.parts.queues?.[name] ?? {};
+  const queues = Object.keys(hasPackets(result) ? {} : (result.books ?? {}));
+  for (const row of queues.flatMap((queue) => consumerRows(result, queue))) {
+    const { name } = row;
+    const series = metricsOfRow(result, row);
     const recent = (metric: string) => lastWindowsOf(series[metric], last);
     // A consumer that is always busy with batches that are not full can take more.
     const batch = Number(scenarioValue(result, "queues", name, "batch", "size"));
     if (batch > 1 && ((series.ready ?? series.depth)?.[last] ?? 0) < batch) continue;
-    const busy = mean(recent("utilisation")) ?? 0;
+    const busy = mean(lastWindowsOf(row.busy, last)) ?? 0;
     const ofOwner = (consumerSkew(result, name) ?? 0) * busy;
     if (scenarioValue(result, "queues", name, "largest") !== undefined && ofOwner > NEARLY_FULL)
       return msg`the hot partition of ${{ name }} was${ofOwner < FULL ? " nearly" : ""}`;
     // Consumers that work off a backlog are busier than new messages keep them.
     const needed = busy * Math.min(1, sum(recent("publishedRps")) / sum(recent("doneRps")));
-    if (needed > NEARLY_FULL && isCrowded(recent("utilisation")))
+    if (needed > NEARLY_FULL && isCrowded(lastWindowsOf(row.busy, last)))
       return msg`the consumers of ${{ name }} were${needed < FULL ? " nearly" : ""}`;
   }
   return undefined;
 }
-
-type Values = readonly (number | null)[];
 
 const lastWindowsOf = (values: Values | undefined, last: number): Values =>
   values?.slice(0, last + 1).slice(-LAST_WINDOWS) ?? [];

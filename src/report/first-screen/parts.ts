@@ -1,17 +1,25 @@
-import { greatest, maxIndex } from "d3-array";
+import { greatest } from "d3-array";
 import { commandOn, nextQuestion } from "../../findings/first-screen/next-question.ts";
-import { familyWord, partLabel, placeName, shardWord } from "../../findings/first-screen/words.ts";
+import {
+  familyWord,
+  partLabel,
+  placeName,
+  regionName,
+  shardWord,
+} from "../../findings/first-screen/words.ts";
 import { queueLagOf } from "../../findings/form/reactions.ts";
-import { segmentsOf } from "../../result/component-id.ts";
+import { placeIn, segmentsOf } from "../../result/component-id.ts";
 import { lateQueues } from "../../result/derived/late-messages.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
 import { type Headroom, hasNoHeadroom } from "../../result/parts/headroom.ts";
 import type { PartKind } from "../../result/parts/kinds.ts";
-import { defaultLimits, usedWithoutLimit } from "../../result/parts/needs.ts";
+import { capacityNeeds } from "../../result/parts/needs.ts";
+import { defaultLimits, usageText } from "../../result/parts/needs-text.ts";
 import { FULL, wasSaturated } from "../../result/parts/part-loads.ts";
 import { outOfConnections } from "../../result/parts/refused-connections.ts";
 import { isGrowing } from "../../result/parts/stuck-queues.ts";
+import { busiestOf, consumerRows, setOfRow } from "../../result/parts/utilisation.ts";
 import { scenarioValue, shardsIn } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { serversOf } from "../../result/servers.ts";
@@ -22,7 +30,6 @@ import {
   constant,
   msg,
   type Sentence,
-  type SourcedNumber,
   sumAt,
   times,
   withText,
@@ -57,7 +64,9 @@ export function parts(view: View): Markup | null {
     .filter((room, i) => i === 0 || hasNoHeadroom(room) || room.full.value >= IDLE)
     .slice(0, ROWS_MAX);
   const [first] = found;
-  const open = usedWithoutLimit(result).slice(0, ROWS_MAX);
+  const open = capacityNeeds(result)
+    .slice(0, ROWS_MAX)
+    .map((need) => usageText(result, need));
   if (first === undefined && open.length === 0) return null;
   const full = found.filter(hasNoHeadroom);
   const refusers = outOfConnections(result);
@@ -85,7 +94,7 @@ export function parts(view: View): Markup | null {
     return [
       html`<bdi>${familyWord(result, room.load.kind.family) === undefined ? name : capitalised(name)}</bdi><small><bdi>${resourceText(result, room)}</bdi></small>`,
       barOf(
-        showsPeak(result, room) ? Math.min(1, peakOf(result, room).value) : room.full.value,
+        showsPeak(result, room) ? Math.min(1, peakOf(result, room).utilisation.value) : room.full.value,
         hasNoHeadroom(room) ? "full" : "did",
         true,
       ),
@@ -111,8 +120,8 @@ const refuserRow = ({ services }: Result, name: string): PageCell[] => [
 ];
 
 /** A part without a limit in the scenario has no bar, because its utilisation is unknown. */
-const openRow = ({ who, used }: ReturnType<typeof usedWithoutLimit>[number]): PageCell[] => [
-  html`<bdi>${who}</bdi>`,
+const openRow = ({ component, used }: ReturnType<typeof usageText>): PageCell[] => [
+  html`<bdi>${component}</bdi>`,
   "",
   html`${sentence(used)}, no limit set`,
 ];
@@ -136,6 +145,8 @@ function resourceText(result: Result, room: Headroom): string {
     const section = sectionOf(result, room);
     const resource =
       kind.family === "partners" && kind.metric === "limitUtilisation" ? "rate limit" : kind.what;
+    const set = setOfRow(result, showsPeak(result, room) ? peakOf(result, room).row : room.load);
+    if (set !== undefined) return `${resource} of the ${noun}'s busiest set, ${set}`;
     return `${resource} of the ${noun}${section === undefined ? "" : `'s ${section}`}`;
   }
   const [dataCentre = "", carrier] = segmentsOf(part);
@@ -151,8 +162,11 @@ const isDatabase = (result: Result, name: string): boolean => result.databases?.
 /** "busiest shard"; undefined if the figures are those of a whole part. */
 function sectionOf(result: Result, { load: { kind, part, name } }: Headroom): string | undefined {
   if (kind.family !== "services" || part === name) return undefined;
-  if (isDatabase(result, name)) return "busiest instance";
-  return shardsIn(result, name) > 1 ? `busiest ${shardWord(result, name)}` : "busiest region";
+  const place = placeIn(part) ?? "";
+  if (isDatabase(result, name)) return `busiest instance, ${place}`;
+  return shardsIn(result, name) > 1
+    ? `busiest ${shardWord(result, name)}`
+    : `busiest region, ${regionName(result, place)}`;
 }
 
 const isLate = (result: Result, name: string): boolean =>
@@ -170,17 +184,9 @@ const showsPeak = (result: Result, { full, load }: Headroom): boolean =>
     isLate(result, load.name) ||
     scenarioValue(result, "queues", load.name, "calls") !== undefined);
 
-/** The load in a part's busiest window. */
-const peakOf = (result: Result, { load: { kind, part, metric, full } }: Headroom): SourcedNumber =>
-  sumAt(
-    result,
-    "series",
-    "parts",
-    kind.family,
-    part,
-    metric,
-    maxIndex(full, (share) => share),
-  );
+/** The busiest window of a queue's consumers in any set. */
+const peakOf = (result: Result, { load, full }: Headroom) =>
+  busiestOf(result, consumerRows(result, load.name)) ?? { row: load, utilisation: full };
 
 /** A part may also have been full for most of the windows before and after, which matters beside so few full ones. */
 const FEW_WINDOWS = 3;
@@ -192,7 +198,7 @@ function busy(result: Result, room: Headroom): Sentence {
     withText(times(constant(windows), sumAt(result, "series", "partWindowMs")), durationText);
   const spilled = result.books?.[load.name]?.spilled ? "; the queue spilled messages to disks" : "";
   if (showsPeak(result, room)) {
-    const peak = withText(peakOf(result, room), (value) => percentText(Math.min(1, value), 2));
+    const peak = withText(peakOf(result, room).utilisation, (value) => percentText(Math.min(1, value), 2));
     const how = result.books?.[load.name]?.late === 0 ? "lost" : "late";
     return msg`up to ${peak} busy${isLate(result, load.name) ? `; some messages were ${how}` : spilled}`;
   }

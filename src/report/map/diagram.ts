@@ -131,7 +131,7 @@ function regionOf(system: SystemParts, parts: readonly MapPart[], frame: MapPart
     shape === "stub" ||
     (part.id === BUILT_IN_DATABASE && frame !== undefined) ||
     (part.kind === "partner" && [...system.links.values()].some(({ to }) => to === part.id));
-  const sets = partsOfKind(system, "set").map((set) => setOf(set, parts));
+  const sets = partsOfKind(system, "set").map((set) => setNode(set, parts));
   const tiles = [...sets, ...instancesOf(system)];
   return {
     frame: frame && nodeOf(frame, "frame", region),
@@ -149,7 +149,8 @@ function callerOf({ parts }: SystemParts, part: MapPart, region: string | undefi
   return { ...nodeOf(part, "stub", region), detail: `in ${hosts.join(", ")}` };
 }
 
-function setOf(set: MapPart, parts: readonly MapPart[]): MapNode {
+/** A set, with a node for each of its services. */
+export function setNode(set: MapPart, parts: readonly MapPart[]): MapNode {
   const inside = parts
     .filter((part) => isInCells(part) && part.regions?.includes(set.region ?? "") !== false)
     .map((part) => ({ ...nodeOf(part, "tile", set.region), key: `${part.id} ${set.id}`, set }));

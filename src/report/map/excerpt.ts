@@ -1,6 +1,7 @@
 import { max, sort } from "d3-array";
 import { isCallId, splitCall } from "../../result/component-id.ts";
 import { appearanceOf, FULL_MIN, type Moment } from "./appearance.ts";
+import { type MapNode, setNode } from "./diagram.ts";
 import { wholePercentText } from "./figures.ts";
 import {
   BUILT_IN_DATABASE,
@@ -43,11 +44,11 @@ export function excerptOf(system: SystemParts, moments: readonly Moment[], wante
   const callers = parts.filter(
     ({ id, kind, settings }) => kind !== "replica" && (settings !== undefined || id === BUILT_IN_DATABASE),
   );
-  const sets = partsOfKind(system, "set");
+  const sets = partsOfKind(system, "set").map((set) => setNode(set, callers));
   const others: RatedPart[] = [];
   let drawnLinks = links;
   if (callers.length > WHOLE_MAX.parts || links.length > WHOLE_MAX.links) {
-    const rated = byTrouble(callers, moments, wanted);
+    const rated = byTrouble(callers.map(tileOf), moments, wanted);
     const near = neighbourhood(rated, links);
     others.push(...rated.filter(({ part }) => !near.ids.has(part.id)));
     drawnLinks = near.links;
@@ -63,11 +64,16 @@ export function excerptOf(system: SystemParts, moments: readonly Moment[], wante
   };
 }
 
-/** Parts with faults come first, then those with losses, then the busiest. */
-function byTrouble(parts: readonly MapPart[], moments: readonly Moment[], wanted?: string): RatedPart[] {
+const tileOf = (part: MapPart): MapNode => ({ key: part.id, part, shape: "tile" });
+
+/** Parts with faults come first, then those with losses, then the busiest. A set is rated with its services. */
+function byTrouble(nodes: readonly MapNode[], moments: readonly Moment[], wanted?: string): RatedPart[] {
   const onLinks = moments[0]?.figures.conditions.filter(({ id }) => isCallId(id)) ?? [];
-  const rated = parts.map((part) => {
-    const appearances = moments.map((moment) => appearanceOf({ key: part.id, part, shape: "tile" }, moment));
+  const rated = nodes.map((node) => {
+    const { part, inside = [] } = node;
+    const appearances = [node, ...inside].flatMap((one) =>
+      moments.map((moment) => appearanceOf(one, moment)),
+    );
     const notes = [
       ...appearances.flatMap((appearance) => appearance.notes),
       ...onLinks.flatMap(({ id, text }) => (splitCall(id).includes(part.id) ? { text, tone: "fault" } : [])),

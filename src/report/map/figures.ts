@@ -2,6 +2,13 @@ import { group, max, mean, sum } from "d3-array";
 import { callId, memberId, ownerOf } from "../../result/component-id.ts";
 import { windowsWithLosses } from "../../result/derived/loss-windows.ts";
 import { unansweredForChart } from "../../result/derived/unanswered.ts";
+import {
+  consumerRows,
+  setOfRow,
+  type UtilisationRow,
+  utilisationRows,
+  type Values,
+} from "../../result/parts/utilisation.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
@@ -11,7 +18,7 @@ import { type Condition, overlaps } from "./condition.ts";
 import type { MapArrow, MapNode } from "./diagram.ts";
 import { faultConditions, regionOfSet, setNames } from "./faults.ts";
 import { BUILT_IN_DATABASE } from "./parts.ts";
-import { isEverBusy } from "./places.ts";
+import { hasBusySets } from "./places.ts";
 import { reactionConditions } from "./reactions.ts";
 import type { ReplicaState } from "./replica-marks.ts";
 import { type SeriesName, SeriesNames } from "./series-names.ts";
@@ -35,7 +42,7 @@ export interface Load {
 }
 
 interface FigureOptions {
-  /** Maximum number of windows. A wider window has the highest values of the time that it covers. */
+  /** Maximum number of windows. A wider window has the means of the time that it covers, and its highest lag. */
   readonly countMax?: number;
   /** Whether faults are left out, because the players of a rehearsal have to find them. */
   readonly isSecret?: boolean;
@@ -69,6 +76,7 @@ export class MapFigures {
   readonly conditions: readonly Condition[];
   readonly #byId: ReadonlyMap<string, readonly Condition[]>;
   readonly #names: SeriesNames;
+  readonly #rowsByPart = new Map<string, ReadonlyMap<string, UtilisationRow[]>>();
   readonly #sets: ReadonlyMap<string, readonly string[]>;
   readonly #replicas: ReadonlyMap<string, readonly SetReplica[]>;
   /** Whether the sets have limits. Otherwise they are never busy. */
@@ -102,7 +110,7 @@ export class MapFigures {
     this.#names = new SeriesNames(result);
     this.#sets = group(setNames(result), (set) => regionOfSet(result, set));
     this.#replicas = group(setReplicasOf(isSecret ? { ...result, incidents: [] } : result), ({ set }) => set);
-    this.#hasLimits = isEverBusy(result.series.parts.sets);
+    this.#hasLimits = hasBusySets(result);
   }
 
   /** The start of a window [ms since the start of the run's clock]. */
@@ -173,8 +181,7 @@ export class MapFigures {
     const { id, name, members = [] } = node.part;
     // `is` may give a service or a partner any kind, so the id decides where its series are.
     const family = ownerOf(id);
-    const highest = (names: readonly string[], ...metrics: string[]) =>
-      this.#highest(window, family === "access" ? "clusters" : family, names, ...metrics);
+    const busy = (rows = utilisationRows(this.result, family, name)) => this.#busiest(window, rows);
     switch (family) {
       case "requests":
         return this.#requested(name, window);
@@ -189,7 +196,7 @@ export class MapFigures {
       }
       case "partners":
         return {
-          busy: highest([name], "connectionsUtilisation", "limitUtilisation"),
+          busy: busy(),
           failed: this.#ofCalls(
             window,
             "calls",
@@ -197,24 +204,28 @@ export class MapFigures {
             "failShare",
           ),
         };
-      case "queues":
-        return {
-          busy: highest([name], "utilisation"),
-          lagMs: highest([name], "peakAgeMs") ?? highest([name], "oldestAgeMs"),
-        };
+      case "queues": {
+        const sets = this.setsIn(node.region);
+        const rows = consumerRows(this.result, name).filter((row) => {
+          const set = setOfRow(this.result, row);
+          return set === undefined || sets.includes(set);
+        });
+        const parts = rows.map(({ part }) => part);
+        return { busy: busy(rows), lagMs: this.#highest(window, family, parts, "peakAgeMs", "oldestAgeMs") };
+      }
       case "carriers": {
         const entry = [memberId(node.part.region ?? "", name)];
         return {
-          busy: highest(entry, "upUtilisation", "downUtilisation"),
-          failed: highest(entry, "dropShare"),
+          busy: busy(this.#rows(family, entry)),
+          failed: this.#worst(window, family, entry, "dropShare"),
         };
       }
       case "lines":
-        return { busy: highest(wholeNames(this.#names.of("lines", name)), "utilisation") };
+        return { busy: busy() };
       case "access":
         return {
-          busy: highest(members, "utilisation", "workersUtilisation"),
-          refused: highest(members, "rejectShare"),
+          busy: busy(this.#rows("clusters", members)),
+          refused: this.#worst(window, "clusters", members, "rejectShare"),
         };
       default:
         return {};
@@ -226,7 +237,7 @@ export class MapFigures {
     if (link.kind === "publish") {
       // A queue counts the messages of all regions together.
       const isKnown = from.region === undefined || this.#sets.size === 1;
-      return isKnown ? { rate: this.#highest(window, "queues", [to.part.name], "publishedRps") } : {};
+      return isKnown ? { rate: this.#worst(window, "queues", [to.part.name], "publishedRps") } : {};
     }
     if (link.kind !== "call" || from.part.kind === "access") return {};
     const calls = wholeNames(this.#names.of("calls", callId(from.part.name, to.part.name), from.region));
@@ -261,12 +272,12 @@ export class MapFigures {
     const names = namesIn("services");
     if (names.length === 0) return {};
     return {
-      busy: this.#highest(window, "services", names, "threadsUtilisation", "coresUtilisation"),
+      busy: this.#busiest(window, this.#rows("services", names)),
       rate: this.#total(window, "services", names, "callsRps"),
       refused: max(
         [
           this.#ofCalls(window, "services", names, "refusedShare"),
-          this.#highest(window, "connections", [part.name, ...names], "crowdedOutShare"),
+          this.#worst(window, "connections", [part.name, ...names], "crowdedOutShare"),
         ],
         (share) => share,
       ),
@@ -280,10 +291,10 @@ export class MapFigures {
       .flatMap((set) => this.#replicas.get(set) ?? [])
       .filter(({ outages }) => !outages.some((outage) => overlaps(outage, this.span(window))))
       .map(({ id }) => id);
-    // Sets get equal shares of the calls.
-    const share = (metric: string) => mean(sets, (set) => this.#highest(window, "sets", [set], metric));
+    // The sets of a region get equal shares of the calls.
+    const share = (metric: string) => mean(sets, (set) => this.#worst(window, "sets", [set], metric));
     return {
-      busy: this.#hasLimits ? this.#highest(window, "sets", sets, "utilisation") : undefined,
+      busy: this.#hasLimits ? this.#busiest(window, this.#rows("sets", sets)) : undefined,
       rate: sum(["readsRps", "commitsRps"], (metric) => this.#total(window, "sets", sets, metric)),
       failed: share("failShare"),
       refused: share("rejectShare"),
@@ -293,28 +304,52 @@ export class MapFigures {
 
   /** A share of the calls of several parts together. Calls may fail in a window in which none begins. */
   #ofCalls(window: number, family: string, names: readonly string[], metric: string): number | undefined {
-    const rate = this.#total(window, family, names, "callsRps");
-    if (names.length === 1 || rate === 0) return this.#highest(window, family, names, metric);
-    const of = (name: string, figure: string) => this.#total(window, family, [name], figure);
-    return sum(names, (name) => of(name, metric) * of(name, "callsRps")) / rate;
+    const samples = names.flatMap((name) => {
+      const rates = this.#valuesIn(window, family, name, "callsRps");
+      return this.#valuesIn(window, family, name, metric).map((share, i) => ({ share, rate: rates[i] ?? 0 }));
+    });
+    const total = sum(samples, ({ rate }) => rate);
+    if (samples.length === 1 || total === 0) return max(samples, ({ share }) => share);
+    return sum(samples, ({ share, rate }) => share * rate) / total;
   }
 
+  #rows(family: string, parts: readonly string[]): UtilisationRow[] {
+    const byPart =
+      this.#rowsByPart.get(family) ?? group(utilisationRows(this.result, family), ({ part }) => part);
+    this.#rowsByPart.set(family, byPart);
+    return parts.flatMap((part) => byPart.get(part) ?? []);
+  }
+
+  #busiest(window: number, rows: readonly UtilisationRow[]): number | undefined {
+    return max(rows, ({ busy }) => mean(this.#covered(window, busy)));
+  }
+
+  /** The sum of the means of several parts. */
   #total(window: number, family: string, names: readonly string[], metric: string): number {
-    return sum(names, (name) => this.#highest(window, family, [name], metric));
+    return sum(names, (name) => mean(this.#valuesIn(window, family, name, metric)));
   }
 
-  /** The highest value of several parts and metrics. A window without a sample counts as 0; a last, partial window is not recorded. */
+  /** The highest of the means of several parts. */
+  #worst(window: number, family: string, names: readonly string[], metric: string): number | undefined {
+    return max(names, (name) => mean(this.#valuesIn(window, family, name, metric)));
+  }
+
+  /** The highest single value of several parts and metrics. */
   #highest(
     window: number,
     family: string,
     names: readonly string[],
     ...metrics: string[]
   ): number | undefined {
-    return max(names, (name) =>
-      max(metrics, (metric) => {
-        const values = this.result.series.parts[family]?.[name]?.[metric];
-        return values && max(values.slice(window * this.#each, (window + 1) * this.#each), Number);
-      }),
-    );
+    return max(names, (name) => max(metrics, (metric) => max(this.#valuesIn(window, family, name, metric))));
+  }
+
+  #valuesIn(window: number, family: string, name: string, metric: string): number[] {
+    return this.#covered(window, this.result.series.parts[family]?.[name]?.[metric]);
+  }
+
+  /** The recorded values that a window covers. A value without a sample counts as 0; a last, partial window is not recorded. */
+  #covered(window: number, values: Values = []): number[] {
+    return values.slice(window * this.#each, (window + 1) * this.#each).map(Number);
   }
 }

@@ -1,4 +1,5 @@
 import { callId, hasOwner, isMemberOf, mapId, memberName, ownerOf } from "../../result/component-id.ts";
+import { utilisationRows } from "../../result/parts/utilisation.ts";
 import { isJsonRecord, scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
@@ -33,10 +34,7 @@ export function withPlaces(system: SystemParts, result: SimulatedPlaces): System
   const isGala = hasPackets(result) || own.length === 0;
   const faults = scenarioList(result, "faults").filter(({ off }) => off !== true);
   const usesSets =
-    isGala ||
-    system.parts.has(BUILT_IN_DATABASE) ||
-    own.some(isInCells) ||
-    isEverBusy(result.series.parts.sets);
+    isGala || system.parts.has(BUILT_IN_DATABASE) || own.some(isInCells) || hasBusySets(result);
   const storesData = isGala || system.parts.has(BUILT_IN_DATABASE);
   const sets = (usesSets ? setsOf(result) : []).map((set) =>
     storesData ? { ...set, replicasOf: set.name } : set,
@@ -81,9 +79,9 @@ const withOnlySet = (parts: MapPart[], set: MapPart | undefined, result: Simulat
     ? parts.map((part) => (part.id === BUILT_IN_DATABASE ? { ...part, replicasOf: set.name } : part))
     : parts;
 
-/** Whether any part of a family has a limit, and work. */
-export const isEverBusy = (family: Result["series"]["parts"][string] = {}): boolean =>
-  Object.values(family).some(({ utilisation = [] }) => utilisation.some((busy) => (busy ?? 0) > 0));
+/** Whether any set has a limit, and work. */
+export const hasBusySets = (result: SimulatedPlaces): boolean =>
+  utilisationRows(result, "sets").some(({ busy }) => busy.some(Boolean));
 
 /** A neutral scenario without `regions` gets a region that its readers have never heard of. */
 const hasDefaultRegion = (result: SimulatedPlaces): boolean =>

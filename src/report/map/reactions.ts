@@ -6,7 +6,7 @@ import { scenarioList, scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { rungSpans } from "../spans.ts";
 import type { Condition } from "./condition.ts";
-import { calledId, linesBetween, setNames } from "./faults.ts";
+import { calledId, linesBetween, regionOfSet, setNames } from "./faults.ts";
 import { BUILT_IN_DATABASE } from "./parts.ts";
 import { namesIn } from "./places.ts";
 
@@ -108,6 +108,11 @@ const rungs = (result: Result, sets: readonly string[]): Condition[] =>
         .map(([name]) => mapId(family, name)),
     );
     return sets.includes(part)
-      ? [mapId("sets", part), ...doers].map((id) => ({ ...condition, id, members: [part] }))
+      ? [mapId("sets", part), ...doers].map((id) => ({
+          ...condition,
+          id,
+          region: regionOfSet(result, part),
+          members: [part],
+        }))
       : doers.map((id) => ({ ...condition, id, region }));
   });

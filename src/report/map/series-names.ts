@@ -3,7 +3,7 @@ import { nameAndQualifiers, splitCall } from "../../result/component-id.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 
-/** The name of a service, call, line or replica in `series.parts`, taken apart. */
+/** The name of a service, call or replica in `series.parts`, taken apart. */
 export interface SeriesName {
   /** "store:east/3", "web > store:east", "db:us-a", "set-00/1". */
   readonly whole: string;
@@ -15,7 +15,7 @@ export interface SeriesName {
   readonly member: string | undefined;
 }
 
-type Family = "services" | "calls" | "lines" | "replicas";
+type Family = "services" | "calls" | "replicas";
 
 /** Finds the series of a part without a search, which would be slow with thousands of calls. */
 export class SeriesNames {

@@ -1,11 +1,13 @@
 import { greatest, groups, sort } from "d3-array";
 import { commandOn } from "../../findings/first-screen/next-question.ts";
-import { databaseWords, partLabel, regionName } from "../../findings/first-screen/words.ts";
-import { smallestHeadroom } from "../../findings/headroom-left.ts";
+import { databaseWords, partLabel, regionName, rowLabel } from "../../findings/first-screen/words.ts";
+import { systemHeadroom } from "../../findings/headroom-left.ts";
+import { headroomText } from "../../findings/headroom-text.ts";
 import { mapId, ownerOf } from "../../result/component-id.ts";
 import { REPORTED_SHARE_MIN } from "../../result/derived/loss-windows.ts";
 import { percentText } from "../../result/number-text.ts";
 import { allowedLagMs, FULL, type PartLoad, partLoads } from "../../result/parts/part-loads.ts";
+import { highestByWindow, metricsOfRow, setOfRow } from "../../result/parts/utilisation.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
@@ -126,8 +128,9 @@ const inRun = (row: Row, run: string): Row => ({
 });
 
 function headroom(result: Result): Markup {
-  const { short, why, isEstimate } = smallestHeadroom(result);
-  return html`<p>Headroom: <b>${sentence(short)}</b>; ${sentence(why)}.${isEstimate && html` This estimate uses the mean load in each component's busiest period. <code>${commandOn(result, "capacity")}</code> finds the limit.`}</p>`;
+  const left = systemHeadroom(result);
+  const { short, why } = headroomText(result, left);
+  return html`<p>Headroom: <b>${sentence(short)}</b>; ${sentence(why)}.${left.state === "estimated" && html` This estimate uses the mean load in each component's busiest period. <code>${commandOn(result, "capacity")}</code> finds the limit.`}</p>`;
 }
 
 function familiesOf(result: Result, axis: Span): [family: string, rows: Row[]][] {
@@ -135,7 +138,7 @@ function familiesOf(result: Result, axis: Span): [family: string, rows: Row[]][]
   const outagesOf = outagesIn(result);
   return sort(
     groups(
-      partLoads(result),
+      partLoads(result).filter((one) => !isUnlimited(result, one)),
       (one) => familyOf(result, one),
       (one) => rowName(result, one),
     ),
@@ -148,13 +151,21 @@ function familiesOf(result: Result, axis: Span): [family: string, rows: Row[]][]
       fullName:
         family === "clusters"
           ? `busiest access cluster in ${name}`
-          : partLabel(result, loads[0]?.part ?? name),
+          : family === "queues"
+            ? partLabel(result, name)
+            : rowLabel(result, loads[0] as PartLoad),
       outages: outagesOf(loads[0] as PartLoad)
         .filter((span) => overlaps(span, axis))
         .slice(0, OUTAGES_MAX),
     })),
   ]);
 }
+
+const WORK_METRICS = ["callsRps", "commitsRps", "readsRps", "loadPerServerRps", "doneRps"];
+
+/** Only a resource without a limit does work, and is never busy. */
+const isUnlimited = (result: Result, one: PartLoad): boolean =>
+  !one.busy.some(Boolean) && WORK_METRICS.some((metric) => metricsOfRow(result, one)[metric]?.some(Boolean));
 
 function familyOf(result: Result, { kind: { family }, name }: PartLoad): string {
   const isDatabase =
@@ -166,13 +177,14 @@ function familyOf(result: Result, { kind: { family }, name }: PartLoad): string 
   return isDatabase ? "databases" : family;
 }
 
-/** The access clusters of a region share a row, because there is one for each campus and carrier. */
-const rowName = (result: Result, { kind, part }: PartLoad): string =>
-  kind.family === "clusters"
-    ? regionName(result, regionOfCluster(result, part))
-    : (kind.family === "services" ? partLabel : databaseWords)(result, part)
-        .replace(":", " ")
-        .replace(/ ?> ?/, " → ");
+/** The access clusters of a region share a row, because there is one for each campus and carrier. So do the sets of a queue. */
+function rowName(result: Result, one: PartLoad): string {
+  const { family } = one.kind;
+  if (family === "clusters") return regionName(result, regionOfCluster(result, one.part));
+  if (family === "queues") return one.name;
+  const label = family === "services" ? rowLabel(result, one) : databaseWords(result, one.part);
+  return label.replace(":", " ").replace(/ ?> ?/, " → ");
+}
 
 const regionOfCluster = (result: Result, cluster: string): string =>
   placeOf(result, "idc", ownerOf(cluster)) || cluster;
@@ -180,7 +192,7 @@ const regionOfCluster = (result: Result, cluster: string): string =>
 /** A part is as busy as its busiest resource. */
 function rowOf(result: Result, loads: readonly PartLoad[], axis: Span, isDetailed: boolean) {
   const curveOf = (name: string, some: readonly PartLoad[]): Curve => ({
-    ...inPartWindows(result, highestOfAll(some.map(({ full }) => full))),
+    ...inPartWindows(result, highestByWindow(some)),
     name,
     unit: "share",
   });
@@ -188,38 +200,40 @@ function rowOf(result: Result, loads: readonly PartLoad[], axis: Span, isDetaile
   const resources = groups(loads, resourceOf);
   const peak = peakOf([busy], axis);
   const window = peak === undefined ? -1 : Math.round((peak.fromMs - busy.fromMs) / busy.windowMs);
-  const busiest = greatest(loads, ({ full }) => full[window] ?? 0) as PartLoad;
-  const { kind, part, metric } = busiest;
+  const { kind, part, metric } = greatest(loads, (one) => one.busy[window] ?? 0) as PartLoad;
+  // Threads that wait for saturated cores are as busy as the cores.
+  const scarcest = greatest(loads, ({ full }) => full[window] ?? 0) as PartLoad;
+  const set = kind.family === "queues" ? setOfRow(result, scarcest) : undefined;
   const share = withText(sumAt(result, "series", "parts", kind.family, part, metric, window), (value) =>
     twoDigitPercentText(Math.min(1, value)),
   );
-  // Only a pool without a limit has calls, but no connections in use.
-  const isUnlimited = kind.family === "calls" && result.series.parts.calls?.[part]?.callsRps?.some(Boolean);
   return {
     curves: [
       busy,
       ...(isDetailed && resources.length > 1 ? resources.map(([name, some]) => curveOf(name, some)) : []),
-      ...(isDetailed ? detailsOf(result, busiest) : []),
+      ...(isDetailed ? detailsOf(result, scarcest) : []),
       ...troubleOf(result, loads),
     ],
     peak,
-    figures: peak ? [[share], [resourceOf(busiest)]] : [[isUnlimited ? "no limit" : "idle"], []],
+    figures: peak
+      ? [[share], [resourceOf(scarcest), ...(set ? [{ name: `, ${set}` }] : [])]]
+      : [["idle"], []],
   };
 }
 
 const resourceOf = ({ kind }: PartLoad): string => kind.what ?? "bandwidth";
 
-const detailsOf = (result: Result, { kind, part }: PartLoad): Curve[] =>
+const detailsOf = (result: Result, { kind, part, name }: PartLoad): Curve[] =>
   DETAILS.flatMap(({ metric, ...curve }) => {
-    const values = result.series.parts[kind.family]?.[part]?.[metric];
+    const values = result.series.parts[kind.family]?.[kind.family === "queues" ? name : part]?.[metric];
     return values ? { ...inPartWindows(result, values), ...curve } : [];
   });
 
 /** Late messages, and work that the part rejected or dropped. */
 function troubleOf(result: Result, loads: readonly PartLoad[]): Curve[] {
-  const { kind, part } = loads[0] as PartLoad;
-  const { oldestAgeMs, lostFullCount } = result.series.parts[kind.family]?.[part] ?? {};
-  const lagMs = loads.some(({ late }) => late) ? allowedLagMs(result, part).value : undefined;
+  const { name, overflows } = loads[0] as PartLoad;
+  const { oldestAgeMs } = result.series.parts.queues?.[name] ?? {};
+  const lagMs = loads.some(({ late }) => late) ? allowedLagMs(result, name).value : undefined;
   const lost = highestOfAll(loads.map((one) => one.lost));
   const all: Curve[] = [
     ...(lagMs === undefined
@@ -239,7 +253,7 @@ function troubleOf(result: Result, loads: readonly PartLoad[]): Curve[] {
       look: cellsFrom(REPORTED_SHARE_MIN, LOST),
     },
     {
-      ...inPartWindows(result, lostFullCount),
+      ...inPartWindows(result, overflows),
       name: "messages dropped by a full buffer",
       unit: "count",
       look: cellsFrom(1, LOST),

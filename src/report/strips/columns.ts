@@ -75,8 +75,14 @@ export function splitAt(level: Level, spans: readonly Span[]): Level[] {
  * idle window next to it, and the other share gets the rest of the window's count.
  *
  * @param idle periods in which the part was out of use
+ * @param exactFromMs for a part whose traffic stops at once: the shortest piece that may get a higher rate than the windows around it
  */
-export function clippedRates(result: Result, values: Values, idle: readonly Span[]): Level[] {
+export function clippedRates(
+  result: Result,
+  values: Values,
+  idle: readonly Span[],
+  exactFromMs = Infinity,
+): Level[] {
   const spans = mergedSpans(idle);
   const isIdle = (piece: Span) =>
     spans.some(({ fromMs, toMs }) => fromMs <= piece.fromMs && piece.toMs <= toMs);
@@ -87,8 +93,8 @@ export function clippedRates(result: Result, values: Values, idle: readonly Span
     const low = Math.min(level.value, near.find(isIdle)?.value ?? 0);
     const idleMs = sum(pieces.filter(isIdle), lengthMs);
     const rest = (level.value * lengthMs(level) - low * idleMs) / (lengthMs(level) - idleMs);
-    // The rate of a very short piece would be chance.
-    const high = Math.min(rest, max(near, ({ value }) => value) ?? 0);
+    const isExact = lengthMs(level) - idleMs >= exactFromMs;
+    const high = isExact ? rest : Math.min(rest, max(near, ({ value }) => value) ?? 0);
     return pieces.map((piece) => ({ ...piece, value: isIdle(piece) ? low : high }));
   });
 }

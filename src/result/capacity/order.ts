@@ -80,12 +80,14 @@ const choice = z.strictObject({
   items: z.array(item),
   /** The sizes, in the form of `--set`. */
   sets: z.array(z.string()),
-  /** Utilisation at the planned peak, of the busiest part that the order is about; 1 if it is saturated. */
+  /** Utilisation at the planned peak, of the busiest part that the order is about; 1 if it is saturated. For a queue, its share of the work that can be done within the allowed lag. */
   busy: amount,
   /** The name of that component. Older plans lack it. */
   busiest: z.string().optional(),
   /** The time over which `busy` is the mean [ms]. Older plans lack it. */
   busyMs: amount.optional(),
+  /** If that component is a queue: the age of its oldest message in the run [ms]. */
+  lagMs: amount.optional(),
   /** If today's system is saturated at the planned peak: its busiest component at today's limit, and the rate that would saturate it. */
   saturation: z.strictObject({ component: z.string(), perSecond: amount }).optional(),
   /** The rate at which `busiest` would be full; null if its utilisation does not tell. */

@@ -38,7 +38,7 @@ export function burstUtilisation(
 }
 
 function worstBurst(result: Result, load: PartLoad, searched: readonly Span[]): Burst | undefined {
-  const lagWindows = allowedLagMs(result, load.part).value / result.series.partWindowMs;
+  const lagWindows = allowedLagMs(result, load.name).value / result.series.partWindowMs;
   const sums = rangeSumsOf(result, load);
   let worst: Burst | undefined;
   let highest = 0;

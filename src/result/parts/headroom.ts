@@ -5,10 +5,12 @@
  *     no headroom       it is saturated (busy all the time), or it refuses requests
  *     little headroom   it has none, or its peak utilisation is at least `CROWDED`
  */
+
+import { range } from "d3-array";
 import type { Result } from "../result.ts";
 import type { SourcedNumber } from "../text/message.ts";
 import { isSaturated, peakIn, type Span, spansWithData, type WindowFilter } from "./load-windows.ts";
-import { type PartLoad, partLoads } from "./part-loads.ts";
+import { type PartLoad, partLoads, wasOverflowing } from "./part-loads.ts";
 import { peakUtilisation } from "./peak-utilisation.ts";
 import { queueUtilisation } from "./queue-utilisation.ts";
 
@@ -35,8 +37,10 @@ const SATURATION_AS_REFUSED_SHARE = 0.05;
 const isRefusing = (refusedShare: number): boolean => refusedShare > REFUSED_BY_CHANCE;
 
 /** Refusals count, too, because overload control refuses requests before a component is saturated. */
-export const hasNoHeadroom = ({ full, lost }: Pick<Headroom, "full" | "lost">): boolean =>
-  isSaturated(full.value) || isRefusing(lost);
+export const hasNoHeadroom = ({ full, lost, load, span }: Headroom): boolean =>
+  isSaturated(full.value) ||
+  isRefusing(lost) ||
+  range(...span).every((window) => wasOverflowing(load, window));
 
 export const hasLittleHeadroom = (part: Headroom): boolean =>
   hasNoHeadroom(part) || part.full.value >= CROWDED;

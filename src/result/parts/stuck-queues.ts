@@ -4,6 +4,7 @@ import { isUnsettledAbout } from "../json/older-members.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { FULL, type PartLoad } from "./part-loads.ts";
+import { consumerRows, metricsOfRow, type UtilisationRow } from "./utilisation.ts";
 
 /** Number of windows before the end of the traffic in which a queue must not have caught up. */
 export const LAST_WINDOWS = 6;
@@ -13,17 +14,17 @@ export const isGrowing = (result: Result, { load }: { readonly load: Pick<PartLo
   stuckQueues(result).includes(load.name) ||
   (result.goals ?? []).some((goal) => isUnsettledAbout(goal, load.name));
 
-/** Queues whose consumers were busy all the time at the end, and whose backlogs did not become both younger and shorter. */
+/** Queues whose consumers in some set were busy all the time at the end, and whose backlogs did not become both younger and shorter. */
 export function stuckQueues(result: Result): string[] {
   const last = lastPartWindow(result);
   if (hasPackets(result) || last < LAST_WINDOWS) return [];
   const queues = Object.keys(result.books ?? {});
-  return queues.filter((queue) => isStuck(result, queue, last));
+  return queues.filter((queue) => consumerRows(result, queue).some((row) => isStuck(result, row, last)));
 }
 
-function isStuck(result: Result, queue: string, lastWindow: number): boolean {
-  const { utilisation = [], oldestAgeMs = [], depth = [] } = result.series.parts.queues?.[queue] ?? {};
-  const lastIdleWindow = utilisation.slice(0, lastWindow + 1).findLastIndex((share) => Number(share) <= FULL);
+function isStuck(result: Result, row: UtilisationRow, lastWindow: number): boolean {
+  const { oldestAgeMs = [], depth = [] } = metricsOfRow(result, row);
+  const lastIdleWindow = row.busy.slice(0, lastWindow + 1).findLastIndex((share) => Number(share) <= FULL);
   const endsSaturated = lastWindow - lastIdleWindow >= LAST_WINDOWS;
   const isNoYounger = Number(oldestAgeMs[lastWindow]) >= Number(oldestAgeMs[lastWindow + 1 - LAST_WINDOWS]);
   // A backlog that grows slowly may shrink for a minute by chance, so its depth is compared over half of the saturated time.

@@ -3,6 +3,7 @@ import { max, range, sum } from "d3-array";
 import { BACKLOGS } from "../../model/assembly/services.ts";
 import { isMemberNamed, memberId, withoutMemberName } from "../../result/component-id.ts";
 import type { Figure } from "../../result/figures/figure.ts";
+import { consumerRows, highestByWindow } from "../../result/parts/utilisation.ts";
 import { countsRequests } from "../../scenario/budgets/counts-requests.ts";
 import { firstRoles, instancesOf } from "../../scenario/databases/instances.ts";
 import { hasPartitions, queuesByName } from "../../scenario/parts/queues.ts";
@@ -59,6 +60,7 @@ function queueBacklogs(queue: string, { world, result }: ObservedRun): Backlog[]
       (i) => combine(all.map((series) => series[i] ?? 0)) ?? 0,
     );
   };
+  const utilisation = highestByWindow(consumerRows(result, queue));
   const arrivalsRps = combined(sum, "publishedRps");
   const isUnderControl = (fromWindow: number, toWindow: number, growth: number) => {
     const inRange = (values: Series = []) => values.slice(fromWindow, toWindow).map(Number);
@@ -66,7 +68,7 @@ function queueBacklogs(queue: string, { world, result }: ObservedRun): Backlog[]
     const isBlocked = growth >= BLOCKED.growth && processed < BLOCKED.processed * sum(inRange(arrivalsRps));
     // An idle consumer cannot help if messages wait for each other, or for the owner of their partition.
     const canAnyConsumerHelp = !blocksOthers && readBy !== "owner";
-    const hasIdleConsumers = inRange(combined(max, "utilisation")).every((share) => share < UTILISATION_BUSY);
+    const hasIdleConsumers = inRange(utilisation).every((share) => share < UTILISATION_BUSY);
     // If consumers keep up, the age varies only because the oldest message may be waiting for a retry.
     return (
       (canAnyConsumerHelp && hasIdleConsumers && !isBlocked) ||

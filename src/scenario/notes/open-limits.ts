@@ -1,6 +1,7 @@
 import { sum } from "d3-array";
 import type { Need } from "../../result/parts/need.ts";
-import { conditionsOf, keysSentence, needsSentence, roundedUp } from "../../result/parts/needs.ts";
+import { conditionsOf, roundedUp } from "../../result/parts/needs.ts";
+import { keysSentence, needsSentence } from "../../result/parts/needs-text.ts";
 import { serviceKey } from "../../result/service-key.ts";
 import { msg, plainText } from "../../result/text/message.ts";
 import { busyCores, type LoadEstimate, type PartLoad } from "../flow/flow.ts";

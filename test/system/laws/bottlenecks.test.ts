@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { smallestHeadroom } from "../../../src/findings/headroom-left.ts";
+import { systemHeadroom } from "../../../src/findings/headroom-left.ts";
+import { headroomText } from "../../../src/findings/headroom-text.ts";
 import { brokeFirst } from "../../../src/findings/moments/broke-first.ts";
 import { momentsOf } from "../../../src/findings/run/findings.ts";
 import type { Result } from "../../../src/result/result.ts";
@@ -15,7 +16,7 @@ test.each(BOTTLENECKS)(
   async (part, text, set = []) => {
     const at = (load: number) => run(scenarioOf(text, [...set, `traffic.load=${load}`]));
     const night = await at(1);
-    const { short, why } = smallestHeadroom(night);
+    const { short, why } = headroomText(night, systemHeadroom(night));
     expect(plainText(why)).toContain(part.split(" ").at(-1));
     const more = Number(/^(?:At most )?(\d+)/.exec(plainText(short))?.[1]);
     const limit = 1 + more / 100;
@@ -29,6 +30,6 @@ test.each(BOTTLENECKS)(
     // A cache that is lost comes before what stands behind it.
     const named = first?.role === "fault" ? happened.find(({ role }) => role === "broke") : first;
     expect(plainText([...(named?.text ?? []), " ", ...(named?.detail ?? [])])).toContain(part);
-    expect(plainText(smallestHeadroom(broken).short)).toBe("None");
+    expect(plainText(headroomText(broken, systemHeadroom(broken)).short)).toBe("None");
   },
 );

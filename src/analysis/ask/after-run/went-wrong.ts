@@ -5,6 +5,7 @@ import { LOSS_SHARES } from "../../../result/derived/losses.ts";
 import { repeatedMessages } from "../../../result/derived/people-of.ts";
 import { unansweredRequests } from "../../../result/derived/unanswered.ts";
 import { FULL } from "../../../result/parts/part-loads.ts";
+import { consumerRows } from "../../../result/parts/utilisation.ts";
 import type { Result } from "../../../result/result.ts";
 import { coreStepsOf, hasPackets } from "../../../result/steps.ts";
 import { sumAt } from "../../../result/text/message.ts";
@@ -20,7 +21,7 @@ export function wentWrong(own: Result): boolean {
     count >= Math.max(LOSS_SHARES.some * of, REPORTED_MIN * scale.k);
   const isUnsettled = goals.some(({ unsettled }) => unsettled !== undefined);
   const isBusyAtEnd = (queue: string) =>
-    (own.series.parts.queues?.[queue]?.utilisation?.[lastPartWindow(own)] ?? 0) > FULL;
+    consumerRows(own, queue).some(({ busy }) => (busy[lastPartWindow(own)] ?? 0) > FULL);
   return (
     isMany(unansweredRequests(own).value, isUnsettled ? 0 : sumAt(own, "totals", "*", "offered").value) ||
     coreStepsOf(own).some((step) => isMany(unansweredRequests(own, step).value, totals[step].offered)) ||

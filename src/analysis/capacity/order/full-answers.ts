@@ -1,5 +1,4 @@
 import { isDegraded } from "../../../result/capacity/order.ts";
-import { memberName } from "../../../result/component-id.ts";
 import type { PartLoad } from "../../../result/parts/part-loads.ts";
 import type { Result } from "../../../result/result.ts";
 import { planOfRung } from "../../../scenario/rungs.ts";
@@ -23,7 +22,7 @@ export function takenRungs(scenario: Scenario, result: Result): TakenRung[] {
       const family = { service: "services", queue: "queues", sets: "sets" }[kind];
       return {
         ...rung,
-        watches: (load) => load.kind.family === family && (kind === "sets" || memberName(load.name) === name),
+        watches: (load) => load.kind.family === family && (kind === "sets" || load.name === name),
       };
     }),
     ...access.rungs.map(

@@ -1,20 +1,12 @@
-import { greatest, groups, max, sort, sum } from "d3-array";
+import { greatest, groups, sort, sum } from "d3-array";
 import { partLabel } from "../../../findings/first-screen/words.ts";
 import { lasting, percent, present } from "../../../findings/form/cells.ts";
 import { actsOn, hasTrait, type Trait } from "../../../result/fault-traits.ts";
+import { highestByWindow, utilisationRows } from "../../../result/parts/utilisation.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";
 import { constant, maxAt, msg } from "../../../result/text/message.ts";
-import {
-  clippedRates,
-  combined,
-  lengthMs,
-  overlaps,
-  spanOf,
-  splitAt,
-  wholeRun,
-  withScale,
-} from "../columns.ts";
+import { clippedRates, lengthMs, overlaps, spanOf, splitAt, wholeRun, withScale } from "../columns.ts";
 import type { Fact, Label, Lane, StripSource } from "../strip.ts";
 import { faultsWith, startsOf } from "./reaction.ts";
 
@@ -81,8 +73,7 @@ function laneOf(result: Result, carrier: string, incidents: readonly Incident[],
     );
   const congested = periods("degrades carrier");
   const outages = periods("cuts carrier");
-  const { upUtilisation = [], downUtilisation = [] } = result.series.parts.carriers?.[carrier] ?? {};
-  const busy = combined([upUtilisation, downUtilisation], (values) => max(values));
+  const busy = highestByWindow(utilisationRows(result, "carriers", carrier));
   const columns = clippedRates(result, busy, outages)
     .flatMap((level) => splitAt(level, congested))
     .map(({ value, ...span }) => ({

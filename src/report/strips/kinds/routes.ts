@@ -1,4 +1,4 @@
-import { greatest, groups } from "d3-array";
+import { greatest, groups, sort } from "d3-array";
 import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
 import { partLabel, regionName } from "../../../findings/first-screen/words.ts";
 import { percent } from "../../../findings/form/cells.ts";
@@ -6,10 +6,11 @@ import { reroutingOf } from "../../../findings/form/reactions.ts";
 import { directionId, hasDirection, parseDirection } from "../../../result/component-id.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
 import { bandwidthText } from "../../../result/number-text.ts";
+import { busiestOf, utilisationRows } from "../../../result/parts/utilisation.ts";
 import { scenarioList, textMember } from "../../../result/resolved.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import type { Span } from "../../../result/span.ts";
-import { maxAt, msg } from "../../../result/text/message.ts";
+import { constant, msg, type SourcedNumber } from "../../../result/text/message.ts";
 import {
   clippedRates,
   highestOf,
@@ -38,15 +39,27 @@ const LANE_PX = 27;
 const BUSY_MIN = 0.01;
 /** A shorter wait may be only the time to detect the repair and to switch. */
 const HOLD_DOWN_MIN_MS = 5000;
+/** The rate of a line in a shorter piece of a window would be chance. */
+const MEASURED_MIN_MS = 2000;
 
 const endsOf = ({ id }: Route) => parseDirection(id) ?? { name: id, from: "", to: "" };
 
-/** A strip for each route on which a line in use failed, or that switched to a backup. It shows one direction. */
+/** A strip for each route on which a line in use failed, or that switched to a backup. It shows the direction that loads its backups most. */
 export const routeStrips: StripSource = (result, faults) =>
   groups(result.network?.routes ?? [], (route) => endsOf(route).name).flatMap(([, directions]) => {
-    const route = greatest(directions, ({ switches }) => switches.length);
+    const [route] = sort(
+      directions,
+      ({ switches }) => switches.length === 0,
+      (one) => -peakOf(result, pathsOf(result, one).slice(1)).value,
+      (one) => -peakOf(result, pathsOf(result, one)).value,
+    );
     return (route && routeStrip(result, faults, route)) ?? [];
   });
+
+function peakOf(result: Result, paths: readonly Path[]): SourcedNumber {
+  const rows = utilisationRows(result, "lines").filter((row) => paths.some(({ part }) => part === row.part));
+  return busiestOf(result, rows)?.utilisation ?? constant(0);
+}
 
 function routeStrip(result: Result, faults: readonly FaultGroup[], route: Route): EventStrip | undefined {
   const { from, to } = endsOf(route);
@@ -145,12 +158,13 @@ function pathLane(
 ): Lane {
   const used = uses.filter(({ path }) => path === name);
   const idle = [...cuts, ...uses.filter(({ path }) => path !== name)];
-  const busy = maxAt(result, "series", "parts", "lines", part, "utilisation");
+  const busy = peakOf(result, [{ name, part }]);
+  const { bytesPerS = [] } = result.series.parts.lines?.[part] ?? {};
   const called = msg`${{ name: partLabel(result, name) }}`;
   return {
     heightPx: LANE_PX,
     // The line of a detour carries the traffic of its own route, too.
-    columns: clippedRates(result, result.series.parts.lines?.[part]?.bytesPerS ?? [], idle).flatMap((level) =>
+    columns: clippedRates(result, bytesPerS, idle, MEASURED_MIN_MS).flatMap((level) =>
       inTone([level], used.some((use) => overlaps(use, level)) ? "served" : "context"),
     ),
     outages: cuts,
