@@ -28,7 +28,10 @@ export function rateText(perSecond: number, digits = 3): string {
   return `${countText(perSecond, digits)}/s`;
 }
 
-/** A share as a percentage: "92.3 %". Never 0 % or 100 % unless exact: "99.998 %". */
+/**
+ * A share as a percentage: "92.3 %". Never 0 % or 100 % unless exact: "99.9984 %". With three digits or more, further digits are cut off, so that
+ * no availability is rounded up: 99.985 % has no fourth nine.
+ */
 export function percentText(share: number, digits = 3): string {
   const percent = 100 * share;
   const missing = 100 - percent;
@@ -40,8 +43,12 @@ export function percentText(share: number, digits = 3): string {
   // Near 100 %, the digits of the missing part count.
   const isNearlyAll = missing > 0 && missing < 1;
   const size = isNearlyAll ? 100 * missing : Math.abs(percent);
-  const wanted = (isNearlyAll ? Math.max(3, digits) : digits) - 1 - Math.floor(Math.log10(size));
-  return `${withoutZeros(percent.toFixed(Math.min(places, Math.max(0, wanted))))} %`;
+  const wanted = (isNearlyAll ? Math.max(3, digits + 1) : digits) - 1 - Math.floor(Math.log10(size));
+  const shown = Math.min(places, Math.max(0, wanted));
+  // Rounding at a far digit removes the error of a binary fraction.
+  const cutOff = Number(percent.toFixed(12).slice(0, shown - 12));
+  const isCutOff = (digits >= 3 || isNearlyAll) && percent > 0 && percent < 100;
+  return `${withoutZeros((isCutOff ? cutOff : percent).toFixed(shown))} %`;
 }
 
 /** A factor without a unit: "14.2". Near 1 it keeps a digit that differs: "1.003". */

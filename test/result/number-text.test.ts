@@ -10,7 +10,7 @@ import {
   rateText,
   sizeText,
 } from "../../src/result/number-text.ts";
-import { figureText, limitText, relativeText } from "../../src/result/text/figure-text.ts";
+import { figureText, limitText, relativeText, roughFigureText } from "../../src/result/text/figure-text.ts";
 
 describe("a number has three digits and a unit", () => {
   test.each([
@@ -29,7 +29,7 @@ describe("a number has three digits and a unit", () => {
     [moneyText, [3, 163e9], "0.03 CNY|1.63 bn CNY"],
     [sizeText, [0, 12, 1.15e9], "0 B|12 B|1.15 GB"],
     [factorText, [0.5, 1, 1.0034, 14.23], "0.5|1|1.003|14.2"],
-    [percentText, [0, 0.0000158, 0.5, 0.9231, 1, 1.0261], "0 %|0.0016 %|50 %|92.3 %|100 %|103 %"],
+    [percentText, [0, 0.0000158, 0.5, 0.9231, 1, 1.0261], "0 %|0.0015 %|50 %|92.3 %|100 %|103 %"],
   ])("%o of %j", (text, values, expected) => {
     expect(values.map((value) => text(value)).join("|")).toBe(expected);
   });
@@ -38,11 +38,18 @@ describe("a number has three digits and a unit", () => {
 test("A share near 100 % has enough digits to differ from 100 %.", () => {
   expect([0.99003, 0.9953, 0.99984, 0.999984, 0.99999999].map((share) => percentText(share))).toEqual([
     "99 %",
-    "99.5 %",
-    "99.98 %",
-    "99.998 %",
+    "99.53 %",
+    "99.984 %",
+    "99.9984 %",
     ">99.9999 %",
   ]);
+});
+
+test("An availability is never rounded up, and an exact one keeps its digits.", () => {
+  const shares = [0.999855, 0.99896, 0.9896, 2 / 7, 0.9999, 0.999, 0.58, 1 - 0.07];
+  const texts = ["99.985 %", "99.89 %", "98.9 %", "28.5 %", "99.99 %", "99.9 %", "58 %", "93 %"];
+  expect(shares.map((share) => percentText(share))).toEqual(texts);
+  expect(shares.map((share) => roughFigureText(share, "share"))).toEqual(texts);
 });
 
 test("A share is printed as 0 % or 100 % only if it is exactly that.", () => {
@@ -73,7 +80,8 @@ test("A figure that misses its limit has enough digits to differ from it.", () =
   expect(figureText(2604, "ms", 2600)).toBe("2.604 s");
   expect(figureText(2604, "ms", 2604 + 1e-10)).toBe("2.6 s");
   expect(figureText(2600, "ms", 2600)).toBe("2.6 s");
-  expect(figureText(0.99896, "share", null, 0.999)).toBe("99.896 %");
+  expect(figureText(0.99896, "share", null, 0.999)).toBe("99.89 %");
+  expect(figureText(0.999004, "share", null, 0.999)).toBe("99.9004 %");
 });
 
 test("A limit is printed with all digits of the scenario.", () => {

@@ -26,12 +26,12 @@ const DIGITS_MAX = 10;
 export const figureText = (value: number, unit: FigureUnit, ...others: readonly (number | null)[]): string =>
   distinctText(3, value, unit, others);
 
-/** Like `figureText`, but with two digits: a single run is no more precise. */
+/** Like `figureText`, but with two digits: a single run is no more precise. A share keeps three, so that it is not rounded up. */
 export const roughFigureText = (
   value: number,
   unit: FigureUnit,
   ...others: readonly (number | null)[]
-): string => distinctText(2, value, unit, others);
+): string => distinctText(unit === "share" ? 3 : 2, value, unit, others);
 
 export function distinctText(
   digitsMin: number,

@@ -102,8 +102,8 @@ describe("text", () => {
       "scenarios/night.yaml: A night (5 runs with different seeds, simulating 1 in 319 requests)
 
       MISSED     Budget “core”: across all runs, the availability of core requests is
-                 99 %; it must be at least 99.9 % (99 % confidence interval: 98.5 % to
-                 99 %).
+                 98.9 %; it must be at least 99.9 % (99 % confidence interval: 98.5 %
+                 to 99 %).
                  Worst run: 98.5 %, from 20:00:31 to 20:00:32 (run 3 of 5).
 
       no data    Budget “p9999”: the p99 latency of grab requests has no data; it must
@@ -212,7 +212,7 @@ describe("GitHub's annotations", () => {
     const [line = "", ...rest] = checkAnnotations(hostile(name)).trimEnd().split("\n");
     expect(rest).toEqual([]);
     expect(line).toContain(
-      "title=missed%3A core (100%25 a%2C b%3A c%0Ad)::Across all runs, the 100%25 a, b: c%0Ad is 99 %25",
+      "title=missed%3A core (100%25 a%2C b%3A c%0Ad)::Across all runs, the 100%25 a, b: c%0Ad is 98.9 %25",
     );
   });
 
