@@ -82,7 +82,10 @@ function addFigures(known: Map<string, SweepFigure>, { budgets, figures }: Repli
 
 function whyUnsettled(replications: readonly Replication[]): string | undefined {
   const figures = replications.flatMap(({ budgets }) => budgets);
-  return [...group(figures, ({ id }) => id).values()].flatMap((same) => unsettledIn(same)?.why ?? [])[0];
+  return [...group(figures, ({ id }) => id)].flatMap(
+    ([id, same]) =>
+      unsettledIn(same)?.why ?? (estimateOf(same, ALPHA) === undefined ? `“${id}” has too little data` : []),
+  )[0];
 }
 
 function allOf({ budgets, figures }: Replication): Map<string, Figure> {

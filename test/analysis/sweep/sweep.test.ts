@@ -5,6 +5,7 @@ import { jobKey } from "../../../src/analysis/execute/job-key.ts";
 import type { Task, TaskOutcome } from "../../../src/analysis/execute/task.ts";
 import { makePlan } from "../../../src/analysis/sweep/make-plan.ts";
 import { tabulate } from "../../../src/analysis/sweep/tabulate.ts";
+import { bestOfSweep } from "../../../src/report/sweep/best-point.ts";
 import { sweepTables } from "../../../src/result/csv/sweep.ts";
 import { csvText } from "../../../src/result/csv/table.ts";
 import type { Figure, Observation } from "../../../src/result/figures/figure.ts";
@@ -200,4 +201,22 @@ test("if a figure has slices, a table shows the slice that a check judges, or an
 
 test("if the first seed lacks a figure, the table has the mean of the others", async () => {
   expect(await tabulated([], [figureOf(level(3))], [figureOf(level(5))])).toEqual({ f: 4 });
+});
+
+test.each([
+  [0, false],
+  [999, false],
+  [1000, true],
+])("a point meets a budget only with enough samples for a verdict: %i of 1,000", async (samples, isMet) => {
+  const { plan } = planned(10);
+  const budgets = [
+    figureOf(level(1), { id: "slow" }),
+    figureOf(ratio(0, samples), { id: "full", samplesMin: 1000 }),
+  ];
+  const replication = { seed: "s", events: 1, complete: true, incompleteBecause: [], figures: [], budgets };
+  const result = await tabulate(plan, async (job) =>
+    job === plan.points[0]?.jobs[0] ? { kind: "done", replication } : undefined,
+  );
+  expect(result.points[0]?.unsettled === undefined).toBe(isMet);
+  expect(bestOfSweep(result).details.join().includes("meets all")).toBe(isMet);
 });
