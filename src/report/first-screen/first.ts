@@ -31,7 +31,12 @@ export function first(view: View, map?: Markup): Markup {
   const run = stripsOf(view.recorded, { before: before?.recorded });
   // An answer to `cure` has its own fixes.
   const hasCure = view.answers.some(({ question }) => question === "cure");
-  const form = explanationOf(result, hasCure ? ["why"] : ["why", "help"]);
+  const ofRun = explanationOf(result, hasCure ? ["why"] : ["why", "help"]);
+  // The note "gate" advises the check whose verdict the page has.
+  const form = {
+    ...ofRun,
+    notes: ofRun.notes.filter(({ code }) => code !== "gate" || view.gate === undefined),
+  };
   const onTop = before === undefined ? form.lines.filter((line) => isOnTop(form, line)) : [];
   const rest = {
     ...form,

@@ -8,6 +8,7 @@ import { percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Explanation, Line, Note } from "../../result/schema/form.ts";
 import { dividedBy, msg, plainText, type Sentence, sumAt, withText } from "../../result/text/message.ts";
+import { checkAnswer } from "../check/check-answer.ts";
 import { linesMarkup, notesMarkup } from "../form-markup.ts";
 import { html, type Markup } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
@@ -60,7 +61,6 @@ function scopeOf({ rows, columns }: Explanation, { kind, column }: Line): Markup
 /** @param form the answer, with only the lines for the first screen */
 export function header(view: View, form: Explanation): Markup {
   const { result, clock, seeds } = view;
-  const title = titleOf(result);
   const { length: warnings } = form.notes.filter((note) => note.level === "warning" && isOnRun(note));
   const finer = finerCommand(result);
   const lead = finer
@@ -71,9 +71,19 @@ export function header(view: View, form: Explanation): Markup {
     line.kind === "goals" ? { ...line, text: quotedList(line.goals ?? []) } : line,
   );
   return html`<header class="top"><p class="kicker"><b>A simulation: ${scenarioName(view)},</b> ${clock.date()}. <bdi>${shorten(aboutOf(result), TEXT_MAX)}</bdi></p>
-<h1 class="headline ${form.tone}${plainText(title).length > HEADLINE_MAX ? " long" : ""}">${stressed(title, form)}</h1>
+${headline(view, form)}
 <p class="stand">${lead}${seeds.length > 0 && html` ${sentence(judge(view), TEXT_MAX)}.`}${warnings > 0 && html` <a href="#impact"><bdi>${counted(warnings, "warning")}</bdi></a>`}</p>
 ${linesMarkup({ ...form, lines }, (line) => html`${scopeOf(form, line)}${tryLink(form, line)}`)}${notesMarkup({ ...form, notes: form.notes.filter((note) => isWarningOn(lines, note)) })}${published(view)}</header>`;
+}
+
+/** A check has more seeds than the run, and tests failures. So its verdict is the headline, unless everything passed. */
+function headline({ result, budgets: verdicts, gate: failures }: View, form: Explanation): Markup {
+  const title = titleOf(result);
+  if ([...verdicts, ...(failures?.verdicts ?? [])].every(({ verdict }) => verdict === "pass"))
+    return html`<h1 class="headline ${form.tone}${plainText(title).length > HEADLINE_MAX ? " long" : ""}">${stressed(title, form)}</h1>`;
+  const check = checkAnswer([{ name: result.scenario.name, error: null, verdicts, failures }]);
+  return html`<h1 class="headline ${check.tone} long">${check.tone === "bad" ? html`<em>The check fails.</em>` : html`<em class="late">Check:</em>`} <bdi>${check.headline}</bdi></h1>
+<p class="stand"><bdi>${check.details.join(" ")}</bdi> The run on this page: ${sentence(title, TEXT_MAX)}.</p>`;
 }
 
 /** Colours the count of goals, with which a verdict begins. Without goals, or if met goals hide a harm, it colours the count of the harm. */
