@@ -94,7 +94,7 @@ export function tableMarkup({
 }
 
 const notesMarkup = (notes: readonly string[]): Markup =>
-  html`${notes.map((note) => html`<p class="note">${cellMarkup(note)}</p>`)}`;
+  html`${notes.map((note) => html`<p class="note">${cellMarkup(note, Infinity)}</p>`)}`;
 
 /** What few readers need stands behind its title. */
 export const folded = (title: string, body: Markup | null): Markup | null =>

@@ -207,6 +207,7 @@ describe("the report in a real Chromium", () => {
     await fault.locator(".number").click();
     expect(await page.locator("#slider").inputValue()).toBe(await fault.getAttribute("data-at"));
     expect(`#at=${await page.locator("#now").textContent()}`).toBe(await fault.getAttribute("href"));
+    expect(new URL(page.url()).hash).toBe(await fault.getAttribute("href"));
     await page.evaluate(`document.getElementById("map").scrollIntoView()`);
     expect((await page.locator(".strip-axis").boundingBox())?.y).toBeCloseTo(0, 0);
     await page.locator("#slider").fill(before);

@@ -230,6 +230,7 @@ export function settingText(path: string, written: string): string {
     return `${settingText(last, written)} for calls from ${clip(part, 40)} to ${clip(group, 40)}`;
   if (group === "scaling" && ["min", "max"].includes(last) && /^\d+$/.test(written))
     return `with at ${last === "min" ? "least" : "most"} ${written} server${written === "1" ? "" : "s"} of ${clip(part, 40)}`;
+  if (path === "traffic.load" && written === ABSENT) return "with the traffic as written";
   if (path === "traffic.load" && /^[\d.]+$/.test(written)) return `with ${written} times the traffic`;
   if (names.length === 3 && last === "admit") return `with ${written} of ${clip(part, 40)} requests admitted`;
   if (names.length === 3 && ["services", "partners", "queues", "requests"].includes(family))

@@ -78,7 +78,7 @@ const follow = (link) => link && moveTo(Number(link.dataset.at));
 for (const link of links)
   link.addEventListener("click", (event) => {
     event.preventDefault();
-    history.replaceState(null, "", link.hash);
+    history.replaceState(null, "", link.getAttribute("href"));
     follow(link);
     byId("map").scrollIntoView({ block: "nearest" });
   });

@@ -3,8 +3,9 @@
 /** "#access.servers=560&faults.0.for=30s" */
 export const hashOf = (sets) => `#${sets.map(encodeURIComponent).join("&").replaceAll("%3D", "=")}`;
 
-/** The overrides in an address; none if it links to a section. Wrong names are kept, so that the reader sees the error. */
+/** The overrides in an address; none if it links to a section or a time. Wrong names are kept, so that the reader sees the error. */
 export function setsIn(hash) {
+  if (hash.startsWith("#at=")) return [];
   const parts = hash.slice(1).split("&");
   try {
     const sets = parts.map(decodeURIComponent);

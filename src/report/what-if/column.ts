@@ -24,11 +24,9 @@ export interface Column {
   readonly cells: readonly Cell[];
 }
 
-const CELLS_MAX = 14;
-
 /** The verdict and goals of a run, and the answered share of each step. */
 export function columnOf(result: Result): Column {
-  const cells = [...goalCells(result), ...answeredCells(result)].slice(0, CELLS_MAX);
+  const cells = [...goalCells(result), ...answeredCells(result)];
   return { headline: plainText(titleOf(result)), tone: judgementOf(result).tone, cells };
 }
 

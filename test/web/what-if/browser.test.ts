@@ -175,6 +175,12 @@ describe("a report that is asked in a real Chromium without a network", () => {
     return page;
   }
 
+  test("an address with a time of the run sets no parameter", async () => {
+    const page = await open("#at=22:30:05");
+    expect(await page.locator("#what-if [name=path]").inputValue()).toBe("");
+    await page.close();
+  });
+
   test("an address with an unknown key gets a message that names the key", async () => {
     const page = await onPhone();
     await waitForText(page, 'unknown key "banana"');
