@@ -136,7 +136,8 @@ function whenRow(result: Result, goal: Goal, when: NonNullable<MissPeriod["when"
   const { were, noun } = badRequestWords(result, goal);
   const which = plainText(kinds(result, stepsOfGoal(result, goal))) || "requests";
   const load = `at ${countText(requests.rps, 2)} requests/s`;
-  const coverage = requests.ofMiss < COVERAGE_MIN ? `; ${percent(requests.ofMiss)} of the run's ${noun}` : "";
+  const coverage =
+    requests.ofMiss < COVERAGE_MIN ? `; ${percent(requests.ofMiss)} of this budget's ${noun}` : "";
   return {
     kind: "when",
     what,

@@ -1,4 +1,4 @@
-import { mean } from "d3-array";
+import { sum } from "d3-array";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
 import { scaledCountText } from "../../result/derived/significance.ts";
 import { countText, durationText, moneyText, percentText } from "../../result/number-text.ts";
@@ -30,11 +30,12 @@ const counterAt =
 
 /** The share of calls that the cache of each caller answered. */
 function cacheHits({ series }: Result): string[] {
-  const hits = Object.entries(series.parts.calls ?? {}).flatMap(([call, { hitShare = [] }]) => {
-    const share = mean(hitShare);
-    return share === undefined ? [] : `${percentText(share, 2)} of calls ${pairText(call)}`;
+  const hits = Object.entries(series.parts.calls ?? {}).flatMap(([call, { hitShare, callsRps = [] }]) => {
+    if (hitShare === undefined || sum(callsRps) === 0) return [];
+    const share = sum(hitShare, (hit, w) => (hit ?? 0) * (callsRps[w] ?? 0)) / sum(callsRps);
+    return `${percentText(share, 2)} of calls ${pairText(call)}`;
   });
-  return hits.length === 0 ? [] : [`Mean cache hit rate: ${hits.join("; ")}`];
+  return hits.length === 0 ? [] : [`Cache hit rate: ${hits.join("; ")}`];
 }
 
 /** Latencies without the users' network, as a dashboard measures them. */

@@ -1,9 +1,11 @@
 import { sort } from "d3-array";
 import { countIn } from "../../findings/form/cells.ts";
 import { countText } from "../../result/number-text.ts";
+import type { Result } from "../../result/result.ts";
 import { cellAt, membersAt, memberTable } from "../../result/text/member-table.ts";
 import { sumAt } from "../../result/text/message.ts";
 import { html, type Markup } from "../markup.ts";
+import { rungSpans } from "../spans.ts";
 import { tableMarkup } from "../table-markup.ts";
 import type { View } from "../view.ts";
 import { counted } from "../words.ts";
@@ -18,10 +20,7 @@ export function rungTable({ result }: View): Markup | null {
       caption: "Durations are sums over all sets or regions.",
       columns: {
         "degradation rule": "rung",
-        where: ([, place]) => {
-          const { parts = 0, where } = result.ladder?.[Number(place)] ?? {};
-          return parts === 0 ? "nowhere" : counted(parts, where === "sets" ? "set" : "region");
-        },
+        where: ([, place]) => placesText(result, Number(place)),
         "turned off for": (rung) =>
           sumAt(result, ...rung, "parts").value === 0 ? "–" : cellAt(result, [...rung, "heldMs"]),
         "degraded requests": (rung) => [countIn(result, sumAt(result, ...rung, "requests"), countText)],
@@ -29,4 +28,15 @@ export function rungTable({ result }: View): Markup | null {
     }),
     style: "numbers",
   });
+}
+
+/** "6 sets", "2 regions". A rule for a service acts in each set if the service runs in sets, which only the timeline shows. */
+function placesText({ ladder, timeline, topology, clock }: Result, place: number): string {
+  const { parts = 0, where, rung } = ladder?.[place] ?? {};
+  const isSet = (part: string) => topology.nodes.some(({ id, kind }) => kind === "set" && id === part);
+  const isInSets =
+    where === "services"
+      ? rungSpans(timeline, clock.endedMs).some((span) => span.rung === rung && isSet(span.part))
+      : where === "sets";
+  return parts === 0 ? "nowhere" : counted(parts, isInSets ? "set" : "region");
 }
