@@ -72,21 +72,20 @@ describe("availability", () => {
     steps.grab.offered.fill(100 * k, 0, 900);
     steps.grab.full.fill(100 * k, 0, 900);
     change(steps.grab);
-    return named(rowsOf("availability", withSteps(night, steps)), "grab");
+    const clock = { ...night.clock, toMs: 900_000 };
+    return named(rowsOf("availability", { ...withSteps(night, steps), clock }), "grab");
   };
 
-  test("has the share of the requests that ended without an answer, in the ten seconds in which they did", () => {
+  test("of an older result has the errors in the ten seconds in which they ended", () => {
     const { peak, curves } = losing(({ failed }) => failed.fill(100 * night.scale.k, 600, 610));
     expect(peak).toMatchObject({ value: 0.5, fromMs: 600_000, toMs: 610_000 });
     expect(sum(named(curves, "error rate").values)).toBe(0.5);
     expect(losing(() => {}).peak).toBeUndefined();
   });
 
-  test("leaves out a single lost request after the traffic, but not a crowd", () => {
-    const losingLate = (simulated: number) =>
-      losing(({ failed }) => failed.fill(simulated * night.scale.k, 950, 951));
-    expect(losingLate(1).peak).toBeUndefined();
-    expect(losingLate(20).peak?.value).toBe(1);
+  test("of an older result counts errors after the traffic in its last ten seconds", () => {
+    const { peak } = losing(({ failed }) => failed.fill(250 * night.scale.k, 950, 951));
+    expect(peak).toMatchObject({ value: 0.2, fromMs: 890_000 });
   });
 
   test("has a row of attempts only for a kind of request with many retries", () => {

@@ -21,17 +21,9 @@ export function demandOf(
   peakPerSecond = begunTogether(scenario),
 ): Demand {
   const curves = curvesOf(scenario.traffic).map(([, curve]) => curve);
-  const { corners, rateAt } = outlineOf({
-    background: curves.flatMap(({ background }) => background),
-    rounds: curves.flatMap(({ rounds }) => rounds),
-    measured: curves.flatMap(({ measured = [] }) => measured),
-  });
-  const factor = peakPerSecond / (max(corners, rateAt) || 1);
-  const highestIn = (fromMs: number, toMs: number) => {
-    // A jump at an end belongs to the neighbouring period.
-    const times = [fromMs + 1e-3, toMs - 1e-3, ...corners.filter((ms) => fromMs < ms && ms < toMs)];
-    return roundFigure(factor * Math.max(0, max(times, rateAt) ?? 0), "rate");
-  };
+  const { corners, peakIn } = outlineOf(...curves);
+  const factor = peakPerSecond / (peakIn(-Infinity, Infinity) || 1);
+  const highestIn = (fromMs: number, toMs: number) => roundFigure(factor * peakIn(fromMs, toMs), "rate");
   const curveIn = (fromMs: number, toMs: number): DemandCurve => {
     const timeOf = (point: number) => fromMs + (point * (toMs - fromMs)) / POINTS;
     return { fromMs, toMs, perSecond: range(POINTS).map((i) => highestIn(timeOf(i), timeOf(i + 1))) };

@@ -116,7 +116,13 @@ const scenario = z.strictObject({
   events: z.number(),
   /** The peak of the traffic [1/s], its closed-loop clients, and warnings on its files. Absent for labs, and in older checks. */
   load: z
-    .strictObject({ peakRps: z.number(), clients: z.number(), warnings: z.array(z.string()) })
+    .strictObject({
+      peakRps: z.number(),
+      clients: z.number(),
+      /** Whether further requests follow those of the curves (`then`). */
+      hasFollowing: z.literal(true).optional(),
+      warnings: z.array(z.string()),
+    })
     .optional(),
   /** The user stopped the check before everything was decided. */
   interrupted: z.boolean(),

@@ -1,6 +1,6 @@
 import { greatest, max, mean, range, sort, sum } from "d3-array";
 import type { Span } from "../../result/span.ts";
-import { outlineOf } from "../../scenario/checks/traffic.ts";
+import { outlineOf, peakLoadOf } from "../../scenario/checks/traffic.ts";
 import type { Failure } from "../../scenario/failures/catalogue.ts";
 import { isAmong, reachOfSteps } from "../../scenario/failures/reach.ts";
 import { curvesOf, type TrafficCurve } from "../../scenario/parts/traffic.ts";
@@ -8,7 +8,6 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { FAILURE_MS, JUDGED_MS } from "./timing.ts";
-import { peakRateOf } from "./traffic.ts";
 
 /** A system starts empty, and needs this time to fill [ms]. */
 const LEAD_MS = 30_000;
@@ -16,9 +15,8 @@ const LEAD_MS = 30_000;
 /** The first moment, on a grid of 10 s, from which a minute has most requests [ms]. */
 export function busiestMs(scenario: Scenario, { fromMs, toMs }: Span): number {
   const firstMs = 1000 * Math.floor(Math.min(fromMs + LEAD_MS, (fromMs + toMs) / 2) / 1000);
-  const rates = range(firstMs + PART_WINDOW_MS / 2, toMs, PART_WINDOW_MS).map((ms) =>
-    peakRateOf(scenario, ms, ms),
-  );
+  const peakIn = peakLoadOf(scenario);
+  const rates = range(firstMs + PART_WINDOW_MS / 2, toMs, PART_WINDOW_MS).map((ms) => peakIn(ms, ms));
   const windows = FAILURE_MS / PART_WINDOW_MS;
   let best = { start: 0, requests: 0 };
   for (let start = 0; start + windows <= rates.length; start++) {
@@ -44,7 +42,8 @@ export interface Peak extends Span {
 
 export function peakOf(scenario: Scenario, { fromMs, toMs }: Span): Peak {
   const stepMs = 1000 * Math.ceil((toMs - fromMs) / 1000 / MOMENTS_MAX);
-  const rates = range(fromMs, toMs, stepMs).map((ms) => peakRateOf(scenario, ms, ms + stepMs - 1));
+  const peakIn = peakLoadOf(scenario);
+  const rates = range(fromMs, toMs, stepMs).map((ms) => peakIn(ms, ms + stepMs - 1));
   const perSecond = max(rates) ?? 0;
   const top = rates.findIndex((rate) => rate >= TOP * perSecond);
   const above = (share: number): Span => {

@@ -1,5 +1,5 @@
-import { sum } from "d3-array";
 import type { Overrides } from "../../result/override-path.ts";
+import { peakLoadOf, peakRpsIn, roundRateAt } from "../../scenario/checks/traffic.ts";
 import { flowText } from "../../scenario/edit/flow-text.ts";
 import { curvesOf, endOfRound, type TrafficCurve } from "../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -9,45 +9,20 @@ import { type Runs, secondsText } from "./runs.ts";
 export type Round = TrafficCurve["rounds"][number];
 
 /** The rate of a round at a moment [1/s]. */
-export function rateIn({ at, frames }: Round, ms: number): number {
-  const next = frames.findIndex(({ after }) => at + after >= ms);
-  const before = frames[next - 1];
-  const then = frames[next];
-  if (then === undefined || (before === undefined && at + then.after > ms)) return 0;
-  if (before === undefined || then.after === before.after) return then.rate;
-  return before.rate + ((then.rate - before.rate) * (ms - at - before.after)) / (then.after - before.after);
-}
-
-const steadyAt = ({ background, measured = [] }: TrafficCurve, ms: number): number =>
-  [...background, ...measured].reduce(
-    (sum, { from, to, rate }) => sum + (from <= ms && ms < to ? rate : 0),
-    0,
-  );
+export const rateIn = ({ at, frames }: Round, ms: number): number => roundRateAt(frames, ms - at);
 
 /** First attempts a second at a moment, without those of clients that wait for their answers. */
-export const rateAt = ({ traffic }: Scenario, ms: number): number =>
-  (traffic.load ?? 1) *
-  sum(
-    curvesOf(traffic),
-    ([, curve]) => steadyAt(curve, ms) + sum(curve.rounds, (round) => rateIn(round, ms)),
-  );
+export const rateAt = (scenario: Scenario, ms: number): number => peakRateOf(scenario, ms, ms);
 
 /** The highest rate in a period [1/s]. */
-export function peakRateOf(scenario: Scenario, fromMs: number, toMs: number): number {
-  const moments = curvesOf(scenario.traffic).flatMap(([, { background, measured = [], rounds }]) => [
-    ...[...background, ...measured].map(({ from }) => from),
-    ...rounds.flatMap(({ at, frames }) => frames.map(({ after }) => at + after)),
-  ]);
-  return Math.max(
-    ...[fromMs, ...moments.filter((ms) => ms >= fromMs && ms <= toMs)].map((ms) => rateAt(scenario, ms)),
-  );
-}
+export const peakRateOf = (scenario: Scenario, fromMs: number, toMs: number): number =>
+  peakLoadOf(scenario)(fromMs, toMs);
 
 /** The scenario's own run, made longer with the traffic of its end. */
 export function goingOn(scenario: Scenario, endMs: number, toMs: number): Scenario {
   const changed = structuredClone(scenario);
   for (const [, curve] of curvesOf(changed.traffic)) {
-    const rate = steadyAt(curve, endMs - 1) + sum(curve.rounds, (round) => rateIn(round, endMs - 1));
+    const rate = peakRpsIn([curve], endMs - 1, endMs - 1);
     const until = <Of extends { from: number; to: number }>(all: readonly Of[]) =>
       all.filter(({ from }) => from < endMs).map((part) => ({ ...part, to: Math.min(part.to, endMs) }));
     curve.background = [...until(curve.background), ...(rate > 0 ? [{ from: endMs, to: toMs, rate }] : [])];
@@ -59,7 +34,8 @@ export function goingOn(scenario: Scenario, endMs: number, toMs: number): Scenar
 
 function cutRound(round: Round, endMs: number): Round {
   if (endOfRound(round) <= endMs) return round;
-  const last = { after: endMs - round.at, rate: rateIn(round, endMs), approach: "linear" };
+  const next = round.frames.find(({ after }) => round.at + after >= endMs);
+  const last = { ...next, after: endMs - round.at, rate: rateIn(round, endMs) };
   return { ...round, frames: [...round.frames.filter(({ after }) => after < last.after), last] } as Round;
 }
 

@@ -5,6 +5,7 @@ import {
   constant,
   dividedBy,
   minus,
+  plus,
   type Sentence,
   type SourcedNumber,
   sumAt,
@@ -12,7 +13,7 @@ import {
 import { failuresOf, optionalCalls } from "./gone-without.ts";
 import { partLabel } from "./words.ts";
 
-/** Degraded answers are reported if they are at least this share of all answers. */
+/** Degraded answers are reported if they are at least this share of all requests. */
 const MANY = 0.1;
 /** The missing feature is named if at least this share of the degraded answers lacked it. */
 const DOMINANT_SHARE_MIN = 0.95;
@@ -25,17 +26,18 @@ export const degradedAnswers = (result: Result, step: Step): SourcedNumber =>
 export const cameBack = (result: Result, step: Step): SourcedNumber =>
   step === "open" ? sumAt(result, "later", "answered") : constant(0);
 
-/** Share of degraded answers of a step; undefined if it is small. */
-function muchReduced(result: Result, step: Step): SourcedNumber | undefined {
-  const share = dividedBy(degradedAnswers(result, step), sumAt(result, "totals", step, "answered", "*"));
-  return share.value >= MANY ? share : undefined;
-}
+/** The share of the requests of some types that got a degraded response. */
+export const degradedShare = (result: Result, steps: readonly Step[]): SourcedNumber =>
+  dividedBy(
+    steps.map((step) => degradedAnswers(result, step)).reduce(plus),
+    steps.map((step) => sumAt(result, "totals", step, "offered")).reduce(plus),
+  );
 
 /** The step with the most degraded answers among those with about the largest share of them, and its share; undefined if that is small. */
 export function mostReduced(result: Result): { step: Step; share: SourcedNumber } | undefined {
   const all = stepsOf(result).flatMap((step) => {
-    const share = muchReduced(result, step);
-    return share === undefined ? [] : [{ step, share }];
+    const share = degradedShare(result, [step]);
+    return share.value >= MANY ? [{ step, share }] : [];
   });
   const largest = max(all, ({ share }) => share.value) ?? 0;
   return greatest(

@@ -1,23 +1,20 @@
-import { greatest, least, median, quantile, range, sum } from "d3-array";
+import { greatest, range, sum } from "d3-array";
 import { WINDOW_MS, windowsOf } from "../../result/derived/loss-windows.ts";
 import type { Spell } from "../../result/derived/spells.ts";
+import { countText } from "../../result/number-text.ts";
 import type { Result, Step } from "../../result/result.ts";
-import { constant, dividedBy, plus, type SourcedNumber, sumAt } from "../../result/text/message.ts";
+import {
+  constant,
+  dividedBy,
+  type FormattedNumber,
+  plus,
+  type SourcedNumber,
+  sumAt,
+  withText,
+} from "../../result/text/message.ts";
+import { countWithDigits } from "../../result/text/people-text.ts";
+import { perSecond } from "../run/count-text.ts";
 
-/** The period of 1 to 10 s in which requests of some steps were offered at the highest rate. Every output takes its peak from here. */
-export interface Peak {
-  readonly fromMs: number;
-  readonly toMs: number;
-  /** Requests a second. */
-  readonly rate: SourcedNumber;
-  /** Requests a second in the ten seconds with the median number. */
-  readonly usualRate: SourcedNumber;
-  /** Whether the rate hardly changes, so that no time stands out. */
-  readonly isFlat: boolean;
-}
-
-/** A peak is at least this many times as high as the rate of the quieter times. */
-const PEAK_MIN = 1.3;
 /** Lengths of the periods that are compared [ms]. */
 const PERIODS_MS = [WINDOW_MS, 5000, 2000, 1000];
 /** Random arrivals can make the busiest of many periods this many standard deviations too high. */
@@ -25,11 +22,21 @@ const DEVIATIONS = 4;
 /** Counts that are certain to this share are equally exact, so that the peak of heavy traffic is its busiest second. */
 const EXACT = 0.05;
 
-export function peakOf(result: Result, ...steps: [Step, ...Step[]]): Peak {
-  const windows = windowsOf(result, steps);
-  const busiest = greatest(windows, ({ offered }) => offered);
-  if (busiest === undefined)
-    return { fromMs: 0, toMs: 0, rate: constant(0), usualRate: constant(0), isFlat: true };
+/**
+ * The peak load of one request type, or of all together [1/s]. It is the peak of the scenario's curves, as in `check`. Only traffic that no
+ * curve states is measured.
+ */
+export function peakOf(result: Result, ...steps: [Step, ...Step[]]): FormattedNumber {
+  if (steps.some((step) => result.curvePeakRps?.steps[step] === undefined))
+    return perSecond(measuredPeak(result, steps));
+  const peak = sumAt(result, "curvePeakRps", ...(steps.length === 1 ? ["steps", steps[0]] : ["all"]));
+  return withText(peak, (rps) => (rps < 100 ? countText(rps) : countWithDigits(rps, 3)));
+}
+
+/** The rate of the busiest period of 1 to 10 s. */
+function measuredPeak(result: Result, steps: readonly Step[]): SourcedNumber {
+  const busiest = greatest(windowsOf(result, steps), ({ offered }) => offered);
+  if (busiest === undefined) return constant(0);
   const { fromMs, stepWindowMs } = result.series;
   const rateIn = (span: Spell) =>
     dividedBy(
@@ -51,16 +58,5 @@ export function peakOf(result: Result, ...steps: [Step, ...Step[]]): Peak {
     return (count - Math.max(DEVIATIONS * Math.sqrt(count), EXACT * count)) / (to - from);
   };
   const certain = periods.filter((period) => certainRate(period) > 0);
-  const peak = greatest(certain, certainRate) ?? cut(busiest.span);
-  // Without the time after the last request.
-  const usual = median(windows, ({ offered }) => offered || undefined) ?? 0;
-  return {
-    fromMs: fromMs + peak[0] * stepWindowMs,
-    toMs: fromMs + peak[1] * stepWindowMs,
-    rate: rateIn(peak),
-    usualRate: rateIn(cut((least(windows, ({ offered }) => Math.abs(offered - usual)) ?? busiest).span)),
-    // A rush may last for most of the run.
-    isFlat:
-      busiest.offered < PEAK_MIN * (quantile(windows, 0.25, ({ offered }) => offered || undefined) ?? 0),
-  };
+  return rateIn(greatest(certain, certainRate) ?? cut(busiest.span));
 }

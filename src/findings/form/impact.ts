@@ -22,7 +22,7 @@ import {
 import { roundedCountText } from "../../result/text/people-text.ts";
 import { typeName } from "../../result/text/type-name.ts";
 import { faultGroupsOf } from "../first-screen/fault-groups.ts";
-import { cameBack, serviceMissing } from "../first-screen/left-out.ts";
+import { cameBack, degradedAnswers, serviceMissing } from "../first-screen/left-out.ts";
 import { partLabel, requestNoun } from "../first-screen/words.ts";
 import { judgementOf } from "../judgement.ts";
 import { sumOf } from "../run/accounts.ts";
@@ -76,10 +76,9 @@ export const harmLines = (result: Result): Line[] =>
       return { ...line, text: msg`${harmCount(result, count)} ${what}` };
     const share = count.value === 0 || isFew(result, count) ? [] : msg` (${percent(dividedBy(count, of))})`;
     const some = harmCount(result, count);
-    const text =
-      harm.kind === "unanswered" || harm.kind === "answered"
-        ? msg`${some} ${what} in ${countIn(result, of)} requests${share}`
-        : msg`${some} of ${countIn(result, of)} ${what}${share}`;
+    const text = ["unanswered", "answered", "reduced"].includes(harm.kind)
+      ? msg`${some} ${what} in ${countIn(result, of)} requests${share}`
+      : msg`${some} of ${countIn(result, of)} ${what}${share}`;
     return { ...line, of: of.value, text };
   });
 
@@ -163,8 +162,6 @@ function ofAnswers(result: Result): Harm[] {
   // Requests whose work alone takes that long have no count of waits.
   const waiting = usedSteps(result).filter((step) => result.totals[step].waited);
   const missing = serviceMissing(result);
-  // The totals count these requests as degraded.
-  const postponed = cameBack(result, "open");
   return present<Harm>([
     ...slowAnswers(result).map(
       (slow): Harm => ({
@@ -184,14 +181,14 @@ function ofAnswers(result: Result): Harm[] {
     },
     {
       kind: "reduced",
-      count: minus(total("answered", "degraded"), postponed),
-      of,
-      what: msg`responses degraded${missing === undefined ? [] : msg`, without a reply from ${{ name: partLabel(result, missing) }}`}`,
+      count: sumOf((step) => degradedAnswers(result, step), usedSteps(result)),
+      of: total("offered"),
+      what: msg`responses degraded${missing === undefined ? [] : msg` (no reply from ${{ name: partLabel(result, missing) }})`}`,
     },
     {
       kind: "reduced",
       about: ["open"],
-      count: postponed,
+      count: cameBack(result, "open"),
       what: ["requests succeeded only after their users were told to try later"],
     },
     hasRetriesByUsers(result) && {

@@ -11,6 +11,7 @@ import type { ReportDocument, ReportTable } from "../../result/text/report-table
 import { seedName } from "../../result/text/seed-text.ts";
 import { clip } from "../../result/text/terminal-text.ts";
 import { unseenText, usedOf } from "../first-screen/budget-words.ts";
+import { degradedAnswers } from "../first-screen/left-out.ts";
 import { present } from "./cells.ts";
 import { type Form, formOf } from "./form.ts";
 import { isMissRow } from "./miss-rows.ts";
@@ -115,11 +116,11 @@ export function goalsTable(
 /** The columns on degraded responses and on the two kinds of errors are left out where they would say little. */
 export function requestsTable(result: Result): ReportTable {
   const all = stepsOf(result).map((step) => {
-    const { offered, answered, refused, failed, inFlight } = result.totals[step];
+    const { offered, refused, failed, inFlight } = result.totals[step];
     const counts = {
       refused: sum(Object.values(refused)),
       failed: sum(Object.values(failed)) + inFlight,
-      degraded: answered.degraded,
+      degraded: degradedAnswers(result, step).value,
     };
     return { step, offered, errors: counts.refused + counts.failed, ...counts };
   });

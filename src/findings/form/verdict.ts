@@ -4,7 +4,7 @@ import { hasPackets, usedSteps } from "../../result/steps.ts";
 import { msg, type Sentence } from "../../result/text/message.ts";
 import { peakOf } from "../first-screen/peak.ts";
 import { judgementOf } from "../judgement.ts";
-import { kinds, perSecond } from "../run/count-text.ts";
+import { kinds } from "../run/count-text.ts";
 import { quotedList } from "./cells.ts";
 
 export type GoalState = NonNullable<Cell["state"]>;
@@ -71,9 +71,9 @@ export const goalCount = (result: Result, state: GoalState): Sentence => [
 
 /** "a peak of 230 requests a second". The gala is known by its shakes alone. */
 export function peakText(result: Result): Sentence {
-  const rateOf = (step: Step) => peakOf(result, step).rate.value;
+  const rateOf = (step: Step) => peakOf(result, step).value;
   const [most, ...others] = usedSteps(result).sort((a, b) => rateOf(b) - rateOf(a));
   if (most === undefined) return ["no load"];
   const beside = hasPackets(result) ? [] : others;
-  return msg`a peak of ${perSecond(peakOf(result, most, ...beside).rate)} ${kinds(result, [most, ...beside])} a second`;
+  return msg`a peak of ${peakOf(result, most, ...beside)} ${kinds(result, [most, ...beside])} a second`;
 }

@@ -1,7 +1,15 @@
 import { max, range, sum } from "d3-array";
+import { degradedShare } from "../../findings/first-screen/left-out.ts";
 import { countIn } from "../../findings/form/cells.ts";
-import { REPORTED_MIN, WINDOW_MS } from "../../result/derived/loss-windows.ts";
-import { unansweredForChart, unansweredRequests } from "../../result/derived/unanswered.ts";
+import {
+  type ErrorCounts,
+  errorCountsByEnd,
+  errorCountsOf,
+  errorRates,
+  trafficEnd,
+} from "../../result/derived/error-rate.ts";
+import { WINDOW_MS } from "../../result/derived/loss-windows.ts";
+import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import { countText, factorText, percentText } from "../../result/number-text.ts";
 import type { Result, Step } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
@@ -32,8 +40,6 @@ import {
 
 /** Up to this length, a run is drawn in its shortest windows [ms]. */
 const SHORT_RUN_MS = 90_000;
-/** A window with few requests is left out if it has less than this share of the requests of the busiest window. */
-const TRICKLE = 0.1;
 /** Attempts per request from which on retries are a noticeable load. */
 const AMPLIFIED = 1.05;
 /** In the order of drawing. */
@@ -77,20 +83,16 @@ export function availability(view: View, axis: Span): Panel | undefined {
   };
 }
 
-function summed({ series: { fromMs, stepWindowMs } }: Result, counts: Counts, windowMs: number) {
-  const each = Math.max(1, Math.round(windowMs / stepWindowMs));
-  const values = range(0, counts.length, each).map((w) => sum(counts.slice(w, w + each)));
-  return { fromMs, windowMs: each * stepWindowMs, values };
+/** The windows of a row, each of which joins `length` windows of `series.steps`. */
+function gridOf({ series: { fromMs, stepWindowMs } }: Result, windowMs: number) {
+  const length = Math.max(1, Math.round(windowMs / stepWindowMs));
+  return { length, fromMs, windowMs: length * stepWindowMs };
 }
 
 function rateOf(result: Result, name: string, counts: Counts, windowMs: number): Curve {
-  const windows = summed(result, counts, windowMs);
-  return {
-    ...windows,
-    name,
-    unit: "rate",
-    values: windows.values.map((count) => (1000 * count) / windows.windowMs),
-  };
+  const { length, ...grid } = gridOf(result, windowMs);
+  const sums = range(0, counts.length, length).map((w) => sum(counts.slice(w, w + length)));
+  return { ...grid, name, unit: "rate", values: sums.map((count) => (1000 * count) / grid.windowMs) };
 }
 
 /** The kinds of requests whose retries were a noticeable load. */
@@ -121,22 +123,12 @@ function retries(result: Result, axis: Span, windowMs: number): RowGroup[] {
     : [{ about, keys: SENT.toReversed(), heads: ["attempts", "per request"], rows }];
 }
 
-function lossesOf(result: Result, step: Step, windowMs: number): WindowValues | undefined {
-  if (!usedSteps(result).includes(step)) return undefined;
-  const { full, degraded } = result.series.steps[step];
-  const answered = full.map((count, w) => count + (degraded[w] ?? 0));
-  return lostShares(result, answered, unansweredForChart(result, step), windowMs);
-}
+const lossesOf = (result: Result, step: Step, windowMs: number): WindowValues | undefined =>
+  usedSteps(result).includes(step) ? errorCurve(result, errorCountsOf(result, step), windowMs) : undefined;
 
-/** One lost request of the three that end after a rush would set the scale of all rows. */
-function lostShares(result: Result, answered: Counts, unanswered: Counts, windowMs: number): WindowValues {
-  const lost = summed(result, unanswered, windowMs);
-  const ended = summed(result, answered, windowMs).values.map((count, w) => count + (lost.values[w] ?? 0));
-  const least = Math.min(REPORTED_MIN * result.scale.k, TRICKLE * (max(ended) ?? 0));
-  return {
-    ...lost,
-    values: ended.map((count, w) => (count > 0 && count >= least ? (lost.values[w] ?? 0) / count : null)),
-  };
+function errorCurve(result: Result, counts: ErrorCounts, windowMs: number): WindowValues {
+  const { length, ...grid } = gridOf(result, windowMs);
+  return { ...grid, values: errorRates(counts, length) };
 }
 
 function rowOf(name: string, losses: WindowValues | undefined, axis: Span, more: readonly Curve[] = []) {
@@ -162,19 +154,19 @@ const figures = (
   result: Result,
   all: SourcedNumber,
   answered: SourcedNumber,
-  degraded: SourcedNumber,
+  shareDegraded: SourcedNumber,
 ): Sentence[] =>
   all.value === 0
     ? []
     : [
         [countIn(result, all, countText)],
         [withText(dividedBy(answered, all), percentText)],
-        [withText(dividedBy(degraded, all), twoDigitPercentText)],
+        [withText(shareDegraded, twoDigitPercentText)],
       ];
 
 function figuresOf(result: Result, step: Step): Sentence[] {
   const total = (...path: string[]) => sumAt(result, "totals", step, ...path);
-  return figures(result, total("offered"), total("answered", "*"), total("answered", "degraded"));
+  return figures(result, total("offered"), total("answered", "*"), degradedShare(result, [step]));
 }
 
 function besides(result: Result, axis: Span, windowMs: number): RowGroup[] {
@@ -183,14 +175,11 @@ function besides(result: Result, axis: Span, windowMs: number): RowGroup[] {
       const counts = series[step];
       if (counts === undefined) return [];
       const total = (name: string) => sumAt(result, "reruns", place, "series", step, name);
+      const all = plus(total("answered"), total("unanswered"));
+      const errors = errorCountsByEnd(counts.answered, counts.unanswered, trafficEnd(result));
       return {
-        ...rowOf(step, lostShares(result, counts.answered, counts.unanswered, windowMs), axis),
-        figures: figures(
-          result,
-          plus(total("answered"), total("unanswered")),
-          total("answered"),
-          total("degraded"),
-        ),
+        ...rowOf(step, errorCurve(result, errors, windowMs), axis),
+        figures: figures(result, all, total("answered"), dividedBy(total("degraded"), all)),
       };
     });
     return rows.length === 0 ? [] : groupOf(html`<b><bdi>${shorten(what, 80)}</bdi>.</b>`, rows, axis);

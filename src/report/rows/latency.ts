@@ -1,32 +1,29 @@
-import { count, extent } from "d3-array";
-import { answersMin } from "../../result/measured/simulated-figure.ts";
+import { extent } from "d3-array";
 import { durationText } from "../../result/number-text.ts";
 import type { Result, Step } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { usedSteps } from "../../result/steps.ts";
 import { type Sentence, sumAt, withText } from "../../result/text/message.ts";
+import {
+  QUANTILES,
+  type Quantile,
+  quantileOverTime,
+  type Side,
+  singleQuantile,
+} from "../latency-over-time.ts";
 import { html } from "../markup.ts";
 import type { View } from "../view.ts";
 import { inPartWindows, otherRunKeys, otherRuns, peakOf, topOf } from "./curves.ts";
 import { MEASURED, MEASURED_KEY, measuredLines } from "./measured.ts";
 import { area, type Panel, type Row, type RowGroup } from "./row.ts";
 
-/** In the order of drawing. */
-const QUANTILES = [
-  { name: "p99", metric: "P99Ms", colour: "var(--ok)" },
-  { name: "p90", metric: "P90Ms", colour: "var(--l4)" },
-  { name: "p50", metric: "P50Ms", colour: "var(--whole)" },
-] as const;
-type Quantile = (typeof QUANTILES)[number];
+const COLOURS = { p99: "var(--ok)", p90: "var(--l4)", p50: "var(--whole)" };
 const HEADS = QUANTILES.map(({ name }) => name).toReversed();
 
 const SIDES = { client: "At the client", service: "Service latency" } as const;
-type Side = keyof typeof SIDES;
 
 /** Rows share a scale if their peaks differ by at most this factor. */
 const SHARED_MAX = 5;
-/** Share of the windows that a quantile needs for the line of another run. */
-const DENSE = 0.9;
 
 const answeredSteps = (result: Result, side: Side): Step[] =>
   usedSteps(result).filter((step) => result.latencyMs[step][side].count > 0);
@@ -44,9 +41,9 @@ function groupOf(view: View, side: Side, axis: Span): RowGroup {
   const rows = answeredSteps(view.result, side).map((step) => rowOf(view, step, side, compared, axis));
   const [least = 0, most = 0] = extent(rows, ({ max }) => max || undefined);
   const isShared = rows.length > 1 && most <= SHARED_MAX * least;
-  const quantileKeys = QUANTILES.toReversed().map(({ name, colour }) => ({
+  const quantileKeys = QUANTILES.toReversed().map(({ name }) => ({
     text: name === "p99" ? "p99 (only where enough responses were simulated)" : name,
-    colour,
+    colour: COLOURS[name],
   }));
   const isMeasured = rows.some(({ curves }) => curves.some(({ look }) => look === MEASURED));
   return {
@@ -62,42 +59,29 @@ function groupOf(view: View, side: Side, axis: Span): RowGroup {
   };
 }
 
-/** A quantile over time, without the windows that have too few answers for it. Older results lack the number of answers. */
-function quantileOf(result: Result, step: Step, side: Side, metric: string) {
-  if (!answeredSteps(result, side).includes(step)) return undefined;
-  const { answered, [`${side}${metric}`]: recorded = [] } = result.series.latency[step];
-  const least = answered === undefined ? 0 : answersMin(metric) * result.scale.k;
-  return inPartWindows(
-    result,
-    recorded.map((value, w) => ((answered?.[w] ?? 0) >= least ? value : null)),
-  );
-}
+const quantileOf = (result: Result, step: Step, side: Side, quantile: Quantile) =>
+  answeredSteps(result, side).includes(step)
+    ? inPartWindows(result, quantileOverTime(result, step, side, quantile))
+    : undefined;
 
-/** Other runs get a line for one quantile: the highest that nearly all windows have, because windows with trouble have few answers. */
+/** Other runs get a line for one quantile. */
 function comparedQuantile({ result, before }: View, side: Side): Quantile {
-  const isDense = (run: Result, step: Step, metric: string) => {
-    const windowsWith = (name: string) => count(quantileOf(run, step, side, name)?.values ?? []);
-    return windowsWith(metric) >= DENSE * windowsWith("P50Ms");
-  };
   const runs = before ? [result, before.result] : [result];
-  return (
-    QUANTILES.find(({ metric }) =>
-      runs.every((run) => answeredSteps(run, side).every((step) => isDense(run, step, metric))),
-    ) ?? QUANTILES[2]
-  );
+  const charts = runs.flatMap((run) => answeredSteps(run, side).map((step) => [run, step] as const));
+  return singleQuantile(charts, side);
 }
 
 function rowOf(view: View, step: Step, side: Side, compared: Quantile, axis: Span): Row {
   const { result, before } = view;
-  const own = QUANTILES.flatMap(({ name, metric, colour }) => {
-    const windows = quantileOf(result, step, side, metric);
-    return windows ? { ...windows, name, metric, unit: "ms" as const, look: area(colour) } : [];
+  const own = QUANTILES.flatMap((quantile) => {
+    const windows = quantileOf(result, step, side, quantile);
+    return windows
+      ? { ...windows, ...quantile, unit: "ms" as const, look: area(COLOURS[quantile.name]) }
+      : [];
   });
   const curves = [
     ...own,
-    ...otherRuns(view, { name: compared.name, unit: "ms" }, (run) =>
-      quantileOf(run, step, side, compared.metric),
-    ),
+    ...otherRuns(view, { name: compared.name, unit: "ms" }, (run) => quantileOf(run, step, side, compared)),
     ...own.flatMap(({ name, metric }) => measuredLines(view, `latency.${step}.${side}${metric}`, name)),
   ];
   const peak = peakOf(own, axis);

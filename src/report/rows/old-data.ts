@@ -1,15 +1,14 @@
-import { groups } from "d3-array";
-import { countIn } from "../../findings/form/cells.ts";
-import { ownerOf } from "../../result/component-id.ts";
-import { countText, durationText } from "../../result/number-text.ts";
+import { countIn, lasting } from "../../findings/form/cells.ts";
+import { countText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { hasPackets } from "../../result/steps.ts";
-import { maxAt, type Sentence, sumAt, withText } from "../../result/text/message.ts";
+import { type Sentence, sumAt } from "../../result/text/message.ts";
 import { html } from "../markup.ts";
+import { replicaLagsOf } from "../replica-lag.ts";
 import type { View } from "../view.ts";
 import { duration } from "../words.ts";
-import { highestOfAll, inPartWindows, otherRunKeys, otherRuns, peakOf, topOf } from "./curves.ts";
+import { inPartWindows, otherRunKeys, otherRuns, peakOf, topOf } from "./curves.ts";
 import { area, type Curve, type Panel, type Row, type RowGroup, type WindowValues } from "./row.ts";
 
 /** In the order of drawing. Each count includes those that follow it. */
@@ -61,7 +60,7 @@ function reads(view: View, axis: Span): RowGroup {
     figures: figuresOf(result),
     figuresBefore: before && figuresOf(before.result),
   };
-  const hasReplicas = hasPackets(result) || replicasOf(result).length > 0;
+  const hasReplicas = hasPackets(result) || Object.keys(result.series.parts.replicas ?? {}).length > 0;
   const meaning =
     Object.keys(result.databases ?? {}).length > 0
       ? " A read of a named database is stale only if it misses a write of its own user."
@@ -74,44 +73,30 @@ function reads(view: View, axis: Span): RowGroup {
   };
 }
 
-/** The replicas of each named database; those of all sets are under "". */
-const replicasOf = ({ series, databases = {} }: Result) =>
-  groups(Object.entries(series.parts.replicas ?? {}), ([part]) => {
-    const name = ownerOf(part);
-    return Object.hasOwn(databases, name) ? name : "";
-  });
-
-/** Some runs record the lag only at the end of each window. */
-const lagMetric = (metrics: object): string => (Object.hasOwn(metrics, "lagMaxMs") ? "lagMaxMs" : "lagMs");
-
-function lagOf(result: Result, database: string): WindowValues | undefined {
-  const [, replicas] = replicasOf(result).find(([name]) => name === database) ?? [];
-  return replicas && inPartWindows(result, highestOfAll(replicas.map(([, of]) => of[lagMetric(of)] ?? [])));
+function lagOf(result: Result, database: string | undefined): WindowValues | undefined {
+  const lag = replicaLagsOf(result).find((one) => one.database === database);
+  return lag && inPartWindows(result, lag.values);
 }
 
-function longestLag(result: Result, database: string): Sentence[] {
-  const [, replicas = []] = replicasOf(result).find(([name]) => name === database) ?? [];
-  return replicas
-    .map(([part, metrics]) => maxAt(result, "series", "parts", "replicas", part, lagMetric(metrics)))
-    .toSorted((a, b) => b.value - a.value)
-    .slice(0, 1)
-    .map((longest) => [withText(longest, (ms) => durationText(ms, 2))]);
-}
+const longestLag = (result: Result, database: string | undefined): Sentence[] =>
+  replicaLagsOf(result)
+    .filter((one) => one.database === database)
+    .map(({ peak }) => [lasting(peak, 2)]);
 
 function lags(view: View, axis: Span): RowGroup {
   const { result, before } = view;
   const { mark, shades } = area("var(--ok)");
   const look = { mark, shades: [...shades, [NOTICED_MS, "var(--late)"] as const] };
-  const rows = replicasOf(result).flatMap(([database]): Row[] => {
-    const own = { ...(lagOf(result, database) as WindowValues), ...LAG, look };
+  const rows = replicaLagsOf(result).flatMap(({ database, values, peak }): Row[] => {
+    const own = { ...inPartWindows(result, values), ...LAG, look };
     const curves = [own, ...otherRuns(view, LAG, (run) => lagOf(run, database))];
     const top = topOf(curves, axis);
     const row = {
-      name: database || "all replicas",
+      name: database ?? "all replicas",
       max: Math.max(NOTICED_MS, top),
       curves,
       peak: peakOf([own], axis),
-      figures: longestLag(result, database),
+      figures: [[lasting(peak, 2)]],
       figuresBefore: before && longestLag(before.result, database),
     };
     return top > 0 ? [row] : [];

@@ -43,6 +43,7 @@ import {
   collectTimeline,
   collectTopology,
 } from "./collect-parts.ts";
+import { collectPeaks } from "./collect-peaks.ts";
 import {
   collectHistograms,
   collectLatency,
@@ -109,6 +110,7 @@ export function collect(
     latencyMs: collectLatency(latencies, params.steps),
     histograms: collectHistograms(latencies, params.steps),
     headline: collectHeadline(world, counts),
+    curvePeakRps: collectPeaks(world),
     series,
     timeline: collectTimeline(world, failovers, databases),
     money: collectMoney(world),

@@ -86,49 +86,61 @@ interface Stretch {
 
 /** @param answerMs shortest response time of closed clients */
 export function peakRps(curve: TrafficCurve, answerMs = ANSWER_MS): number {
-  const { corners, rateAt } = outlineOf(curve);
   return (
-    corners.reduce((highest, atMs) => Math.max(highest, rateAt(atMs)), 0) +
+    outlineOf(curve).peakIn(-Infinity, Infinity) +
     (curve.closed === undefined ? 0 : peakOfClients(curve.closed, answerMs))
   );
 }
 
 /** The peak of some curves together in a period, without closed clients [1/s]. */
-export function peakRpsIn(curves: readonly TrafficCurve[], fromMs: number, toMs: number): number {
-  const { corners, rateAt } = outlineOf({
-    background: curves.flatMap(({ background }) => background),
-    rounds: curves.flatMap(({ rounds }) => rounds),
-    measured: curves.flatMap(({ measured = [] }) => measured),
-  });
-  // At a jump, `rateAt` gives the higher side, which may be outside the period.
-  const moments = [fromMs + 1e-6, ...corners.filter((ms) => fromMs < ms && ms < toMs), toMs - 1e-6];
-  return Number((max(moments, (ms) => rateAt(ms)) ?? 0).toPrecision(9));
+export const peakRpsIn = (curves: readonly TrafficCurve[], fromMs: number, toMs: number): number =>
+  Number(
+    outlineOf(...curves)
+      .peakIn(fromMs, toMs)
+      .toPrecision(9),
+  );
+
+/** Gives `Outline.peakIn` for a scenario's curves, by default all, at its `traffic.load`. */
+export function peakLoadOf(
+  { traffic }: Scenario,
+  curves = curvesOf(traffic).map(([, curve]) => curve),
+): Outline["peakIn"] {
+  const { peakIn } = outlineOf(...curves);
+  return (fromMs, toMs) => Number(((traffic.load ?? 1) * peakIn(fromMs, toMs)).toFixed(6));
 }
 
-/** The peak of all traffic in a period [1/s], and the number of closed-loop clients, whose rate depends on the responses. */
+/** The request types that users send after another request. */
+export const followingRequests = ({ requests = {} }: Scenario): string[] =>
+  Object.values(requests).flatMap(({ then }) => then.map(({ request }) => request));
+
+/** The peak of all curves in a period [1/s], and the traffic whose rate depends on the responses. */
 export function offeredLoad(
-  { traffic }: Scenario,
+  scenario: Scenario,
   fromMs: number,
   toMs: number,
-): { peakRps: number; clients: number } {
-  const curves = curvesOf(traffic).map(([, curve]) => curve);
-  const load = traffic.load ?? 1;
+): { peakRps: number; clients: number; hasFollowing?: true } {
+  const { traffic } = scenario;
   return {
-    peakRps: Number((load * peakRpsIn(curves, fromMs, toMs)).toFixed(6)),
-    clients: Math.round(load * sum(curves, ({ closed }) => closed?.clients)),
+    peakRps: peakLoadOf(scenario)(fromMs, toMs),
+    clients: Math.round((traffic.load ?? 1) * sum(curvesOf(traffic), ([, { closed }]) => closed?.clients)),
+    ...(followingRequests(scenario).length > 0 && { hasFollowing: true }),
   };
 }
 
-/** The times at which a curve bends or jumps, and its rate; at a jump the higher one. Between two corners the rate is never higher than at both. */
-export function outlineOf({
-  background,
-  rounds,
-  measured = [],
-}: Pick<TrafficCurve, "background" | "rounds" | "measured">): {
+/** The sum of some curves, without closed clients. */
+interface Outline {
+  /** The times at which it bends or jumps. Between two corners the rate is never higher than at both. */
   corners: number[];
+  /** At a jump, the higher rate [1/s]. */
   rateAt(atMs: number): number;
-} {
-  const levels = levelsOf(measured);
+  /** The highest rate in [fromMs, toMs); for an empty period, the rate from `fromMs` on [1/s]. */
+  peakIn(fromMs: number, toMs: number): number;
+}
+
+export function outlineOf(...curves: Pick<TrafficCurve, "background" | "rounds" | "measured">[]): Outline {
+  const background = curves.flatMap((curve) => curve.background);
+  const rounds = curves.flatMap((curve) => curve.rounds);
+  const levels = levelsOf(curves.flatMap(({ measured = [] }) => measured));
   const stretches: Stretch[] = [
     ...background.map(({ from, to, rate }) => ({ fromMs: from, toMs: to, rateAt: () => rate })),
     ...rounds.map(({ at, frames }) => ({
@@ -142,16 +154,20 @@ export function outlineOf({
     ...rounds.flatMap(({ at, frames }) => frames.map(({ after }) => at + after)),
     ...levels.atMs,
   ];
-  const rateAt = (atMs: number) => {
-    const rateOf = (active: Stretch[]) => active.reduce((total, { rateAt }) => total + rateAt(atMs), 0);
-    return Math.max(
-      rateOf(stretches.filter(({ fromMs, toMs }) => fromMs < atMs && atMs <= toMs)) +
-        (levels.rate[bisectLeft(levels.atMs, atMs) - 1] ?? 0),
-      rateOf(stretches.filter(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs)) +
-        (levels.rate[bisectRight(levels.atMs, atMs) - 1] ?? 0),
+  const rateBefore = (atMs: number) =>
+    sum(stretches, ({ fromMs, toMs, rateAt }) => (fromMs < atMs && atMs <= toMs ? rateAt(atMs) : 0)) +
+    (levels.rate[bisectLeft(levels.atMs, atMs) - 1] ?? 0);
+  const rateFrom = (atMs: number) =>
+    sum(stretches, ({ fromMs, toMs, rateAt }) => (fromMs <= atMs && atMs < toMs ? rateAt(atMs) : 0)) +
+    (levels.rate[bisectRight(levels.atMs, atMs) - 1] ?? 0);
+  const rateAt = (atMs: number) => Math.max(rateBefore(atMs), rateFrom(atMs));
+  const peakIn = (fromMs: number, toMs: number) =>
+    Math.max(
+      rateFrom(fromMs),
+      max(corners, (ms) => (fromMs < ms && ms < toMs ? rateAt(ms) : 0)) ?? 0,
+      fromMs < toMs ? rateBefore(toMs) : 0,
     );
-  };
-  return { corners, rateAt };
+  return { corners, rateAt, peakIn };
 }
 
 /** Assumed shortest response time, for clients that send their next request without a pause [ms]. */
@@ -236,7 +252,8 @@ function levelsOf(measured: MeasuredTraffic): { atMs: number[]; rate: number[] }
   };
 }
 
-function roundRateAt(frames: TrafficCurve["rounds"][number]["frames"], afterMs: number): number {
+/** The rate of a round some time after its start [1/s]. */
+export function roundRateAt(frames: TrafficCurve["rounds"][number]["frames"], afterMs: number): number {
   const next = frames.findIndex(({ after }) => after >= afterMs);
   const to = frames[next];
   if (to === undefined) return 0;

@@ -1,5 +1,5 @@
 import { mean, range, sum } from "d3-array";
-import { peakRateOf } from "../../analysis/experiment/traffic.ts";
+import { peakLoadOf } from "../../scenario/checks/traffic.ts";
 import { begunIn } from "../../scenario/flow/rates.ts";
 import { curvesOf } from "../../scenario/parts/traffic.ts";
 import { coarsestScale, finerScale } from "../../scenario/scale/scale-notes.ts";
@@ -28,7 +28,8 @@ export function pageScale(scenario: Scenario): PageScale {
 function requestsOf(scenario: Scenario): number {
   const { begin, to } = scenario.run;
   const moments = range(SAMPLES).map((i) => begin + ((i + 0.5) * (to - begin)) / SAMPLES);
-  const openRps = mean(moments, (ms) => peakRateOf(scenario, ms, ms)) ?? 0;
+  const peakIn = peakLoadOf(scenario);
+  const openRps = mean(moments, (ms) => peakIn(ms, ms)) ?? 0;
   const { requests } = begunIn(scenario, undefined);
   const closedRps = sum(curvesOf(scenario.traffic), ([name, { closed }]) => closed && requests.get(name));
   return ((openRps + closedRps) * (to - begin)) / 1000;

@@ -50,10 +50,11 @@ export function runText(scenario: CheckedScenario): string {
 /** "Load: requests peak at 230/s.", and the warnings on files of traffic. */
 export function loadTexts({ load }: CheckedScenario): string[] {
   if (load === undefined) return [];
-  const { peakRps, clients, warnings } = load;
+  const { peakRps, clients, hasFollowing, warnings } = load;
   const parts = [
     ...(peakRps > 0 || clients === 0 ? [`requests peak at ${rateText(peakRps)}`] : []),
     ...(clients > 0 ? [countWithNoun(clients, "closed-loop client")] : []),
+    ...(hasFollowing ? ["the requests that follow them"] : []),
   ];
   return [`Load: ${parts.join(", plus ")}.`, ...warnings.map((warning) => `Warning: ${warning}.`)];
 }

@@ -1,4 +1,4 @@
-import { greatest, groups, max, maxIndex, sort } from "d3-array";
+import { greatest, max, sort } from "d3-array";
 import { budgetOf, figureOfGoal } from "../../../findings/first-screen/budget-words.ts";
 import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
 import { partLabel } from "../../../findings/first-screen/words.ts";
@@ -7,14 +7,12 @@ import { harmsOf } from "../../../findings/form/impact.ts";
 import { hasReplicaFault, hits, queueLagMetric, queueLagOf } from "../../../findings/form/reactions.ts";
 import { count } from "../../../findings/run/count-text.ts";
 import { harmAtTimeOf } from "../../../findings/run/impact-at-time.ts";
-import { isMemberOf } from "../../../result/component-id.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
 import { budgetFigure } from "../../../result/figures/budget-figures.ts";
 import { allowedLagMs } from "../../../result/parts/part-loads.ts";
 import { withoutUnnamed } from "../../../result/parts/unnamed.ts";
 import type { Result } from "../../../result/result.ts";
-import type { Span } from "../../../result/span.ts";
 import { hasPackets } from "../../../result/steps.ts";
 import {
   type FormattedNumber,
@@ -24,14 +22,13 @@ import {
   sumAt,
   withTimeText,
 } from "../../../result/text/message.ts";
-import { LAG_MIN_MS, setReplicasOf } from "../../set-replicas.ts";
+import { replicaLagsOf } from "../../replica-lag.ts";
+import { LAG_MIN_MS } from "../../set-replicas.ts";
 import {
-  combined,
   extentOf,
   inTone,
   type Level,
   levelsOf,
-  overlaps,
   spanOf,
   splitAt,
   type Values,
@@ -101,36 +98,11 @@ function quorumText(result: Result): Sentence | undefined {
     : undefined;
 }
 
-/** A replica's lag while it serves reads. It serves none from the start of an outage until it has caught up. */
-function servingLag(result: Result, replica: string, outages: readonly Span[] = []): Values {
-  const { lagMaxMs = [], lagMs = [] } = result.series.parts.replicas?.[replica] ?? {};
-  const recoveryMs = sumAt(result, "scenario", "resolved", "sets", "storage", "recovery").value;
-  return levelsOf(result, lagMaxMs).map((window, w) => {
-    const catchUpMs = (lagMs[w - 1] ?? 0) > LAG_MIN_MS.replica ? recoveryMs : 0;
-    return outages.some(({ fromMs, toMs }) => overlaps(window, { fromMs, toMs: toMs + catchUpMs }))
-      ? 0
-      : window.value;
-  });
-}
-
 /** The replicas of each named database, and those of all sets together. */
 function replicaLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
-  const { replicas = {} } = result.series.parts;
   const crashes = faultsWith(result, faults, (one) => hasTrait(one, "stops replica"));
-  const databaseOf = (part: string) =>
-    Object.keys(result.databases ?? {}).find((name) => isMemberOf(part, name));
-  // The budget `lag` counts replicas that are down, too, and the chart must show what missed it.
-  const isLagMissed = result.goals?.some(
-    (goal) => goal.isKept === false && figureOfGoal(result, goal) === "lag",
-  );
-  const outages = new Map(isLagMissed ? [] : setReplicasOf(result).map((one) => [one.id, one.outages]));
-  return groups(Object.keys(replicas), databaseOf).flatMap(([database, parts]) => {
-    const lags = parts.map((part) => servingLag(result, part, outages.get(part)));
-    const values = combined(lags, (all) => max(all));
-    const worst = maxIndex(values);
-    if ((values[worst] ?? 0) <= LAG_MIN_MS.replica) return [];
-    const slowest = parts[maxIndex(lags, (lag) => lag[worst])] ?? "";
-    const peak = sumAt(result, "series", "parts", "replicas", slowest, "lagMaxMs", worst);
+  return replicaLagsOf(result).flatMap(({ database, values, peak }) => {
+    if (peak.value <= LAG_MIN_MS.replica) return [];
     const starts = result.timeline.filter(({ kind, part }) => kind === "lag" && part === database);
     return {
       name: database === undefined ? ["replicas"] : msg`replicas of ${{ name: partLabel(result, database) }}`,

@@ -1,9 +1,10 @@
-import { greatest, median, quantile, sort } from "d3-array";
+import { greatest, quantile, sort } from "d3-array";
 import { requestNoun } from "../../../findings/first-screen/words.ts";
 import { lasting } from "../../../findings/form/cells.ts";
 import type { Result, Step } from "../../../result/result.ts";
 import { usedSteps } from "../../../result/steps.ts";
 import { msg, sumAt } from "../../../result/text/message.ts";
+import { quantileOverTime, singleQuantile } from "../../latency-over-time.ts";
 import { inTone, levelsOf, wholeRun } from "../columns.ts";
 import type { EventStrip, Fact, Lane } from "../strip.ts";
 
@@ -11,13 +12,6 @@ const LANES_MAX = 3;
 const LANE_PX = 30;
 /** A window is slow from this multiple of the fastest quarter of the windows on. */
 const SLOW = 3;
-
-/** A quantile is shown only if five simulated answers of a usual window are beyond it. */
-const QUANTILES = [
-  { name: "p99", metric: "clientP99Ms", answersMin: 500 },
-  { name: "p90", metric: "clientP90Ms", answersMin: 50 },
-  { name: "p50", metric: "clientP50Ms", answersMin: 0 },
-] as const;
 
 const LOWER_QUANTILE_NOTE = msg`. A chart with too few requests for a ${{ name: "p99" }} shows ${{ name: "p90" }} or ${{ name: "p50" }}.`;
 
@@ -33,9 +27,9 @@ export function latencyStrips(result: Result): EventStrip[] {
       what: msg`${{ name: "p99" }} latency of successful ${requestNoun(result, step)}`,
     }),
   );
-  if (figure === undefined) return [];
   const { fromMs } = wholeRun(result);
   const lanes = steps.flatMap((step) => laneOf(result, step) ?? []);
+  if (figure === undefined || lanes.length === 0) return [];
   const hasLowerQuantile = steps.some((step) => quantileOf(result, step).name !== "p99");
   return [
     {
@@ -51,21 +45,21 @@ export function latencyStrips(result: Result): EventStrip[] {
   ];
 }
 
-function quantileOf(result: Result, step: Step): (typeof QUANTILES)[number] {
-  const { answered = [] } = result.series.latency[step];
-  const usualCount = (median(answered.filter(Boolean)) ?? 0) / result.scale.k;
-  return QUANTILES.find(({ answersMin }) => usualCount >= answersMin) ?? QUANTILES[2];
-}
+const quantileOf = (result: Result, step: Step) => singleQuantile([[result, step]], "client");
 
 function laneOf(result: Result, step: Step): Lane | undefined {
-  const series = result.series.latency[step];
-  const { name, metric } = quantileOf(result, step);
-  const levels = levelsOf(result, series[metric] ?? []).filter(({ fromMs }) => fromMs < result.clock.toMs);
+  const shown = quantileOf(result, step);
+  const { name, metric } = shown;
+  const values = quantileOverTime(result, step, "client", shown);
+  const levels = levelsOf(result, values).filter(({ fromMs }) => fromMs < result.clock.toMs);
   const peak = greatest(levels, ({ value }) => value);
-  if (peak === undefined) return undefined;
+  if (!peak?.value) return undefined;
   const usual = quantile(levels, 0.25, ({ value }) => value || undefined) ?? 0;
   const toneOf = (ms: number) => (ms > SLOW * usual ? "late" : "served");
-  const highest = lasting(sumAt(result, "series", "latency", step, metric, levels.indexOf(peak)), 2);
+  const highest = lasting(
+    sumAt(result, "series", "latency", step, `client${metric}`, levels.indexOf(peak)),
+    2,
+  );
   return {
     heightPx: LANE_PX,
     columns: levels.flatMap((level) => inTone([level], toneOf(level.value))),

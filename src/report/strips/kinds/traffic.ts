@@ -1,12 +1,17 @@
 import { greatest, groups, max, pairs, range, sort, sum } from "d3-array";
 import { type Columns, columnsOf } from "../../../findings/first-screen/columns.ts";
-import { degradedAnswers, missingFeatureText, mostReduced } from "../../../findings/first-screen/left-out.ts";
+import {
+  degradedAnswers,
+  degradedShare,
+  missingFeatureText,
+  mostReduced,
+} from "../../../findings/first-screen/left-out.ts";
 import { peakOf } from "../../../findings/first-screen/peak.ts";
 import { countIn, lasting, percent, present } from "../../../findings/form/cells.ts";
 import { harmCount, isFew } from "../../../findings/form/impact.ts";
 import { judgementOf } from "../../../findings/judgement.ts";
 import { rungOffText } from "../../../findings/moments/events.ts";
-import { kinds, perSecond } from "../../../findings/run/count-text.ts";
+import { kinds } from "../../../findings/run/count-text.ts";
 import { momentsOf } from "../../../findings/run/findings.ts";
 import { REPORTED_SHARE_MIN, windowsWithLosses } from "../../../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../../../result/derived/losses.ts";
@@ -17,7 +22,6 @@ import { hasPackets, usedSteps } from "../../../result/steps.ts";
 import {
   capitaliseSentence,
   constant,
-  dividedBy,
   msg,
   plainText,
   plus,
@@ -75,7 +79,7 @@ export function trafficStrips(
     ...twin,
     columns: columnsIn(twin.counts),
   }));
-  const peak = perSecond(peakOf(result, ...steps).rate);
+  const peak = peakOf(result, ...steps);
   const highest = Math.max(peak.value, highestOf([...own, ...others.flatMap(({ columns }) => columns)]));
   const noun = kinds(result, steps);
   const lacking = missingFeatureText(
@@ -98,7 +102,7 @@ export function trafficStrips(
         {
           ...lane,
           levels: [
-            { value: peak.value, texts: [msg`peak load: ${peak} a second`, msg`peak: ${rateLabel(peak)}`] },
+            { value: peak.value, texts: [msg`peak load: ${peak} a second`, msg`peak: ${peak}/s`] },
             ...degradationLevel(result, steps, peak.value),
           ],
         },
@@ -118,7 +122,7 @@ export function trafficStrips(
       lanes: [
         {
           ...laneOf(columns, highest, ["degraded"]),
-          levels: [{ value: peak.value, texts: [rateLabel(peak)] }],
+          levels: [{ value: peak.value, texts: [msg`${peak}/s`] }],
         },
       ],
       figure: {
@@ -257,7 +261,7 @@ function factsOf(result: Result, steps: readonly Step[], lacking: Sentence): [Fa
           },
     ];
   const degraded: Fact = {
-    value: percent(dividedBy(reduced, offered)),
+    value: percent(degradedShare(result, steps)),
     tone: "served",
     what: msg`of ${noun} got a response ${lacking}`,
   };
