@@ -34,6 +34,7 @@ const SEARCHES = [
   "analysis/ask/fixes/margin-near-collapse",
   "analysis/ask/plan-sheet",
   "analysis/ask/rules",
+  "analysis/ask/fixes/protections",
   "analysis/ask/fixes/setting-changes",
   "analysis/ask/causes/why",
   "system/cases/long-*",

@@ -59,6 +59,10 @@ export const isTimeout = (edit: Edit): edit is TimeoutEdit =>
 export const sizesOf = (change: Description): SizeEdit[] =>
   editsOf(change).filter((edit) => typeof edit !== "string" && edit.kind === "size");
 
+/** Whether a change does more than enlarge sizes. Such work has no price, which is not a price of 0: `cost` covers only the purchases. */
+export const changesDesign = (change: Description): boolean =>
+  sizesOf(change).length < editsOf(change).length;
+
 export const isUnconditional = ({ condition }: Pick<Description, "condition">): boolean =>
   condition === undefined;
 
@@ -94,7 +98,7 @@ export function changeRecord(change: Description) {
   const { condition, cost, refuses, isUntuned } = change;
   const edits = editsOf(change);
   const sizes = sizesOf(change);
-  const isOnlySizes = sizes.length === edits.length && !sizes.some(({ isMinimum }) => isMinimum);
+  const isOnlySizes = !changesDesign(change) && !sizes.some(({ isMinimum }) => isMinimum);
   return {
     ...(!isOnlySizes && { what: changeText(change) }),
     changes: edits.map(editText),

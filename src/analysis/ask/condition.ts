@@ -45,6 +45,12 @@ const WORDS = {
   isOwnChange: (part: string) => `your team changed “${part}”`,
   shorterLock: () => "the lock can be shortened, as in an online schema change",
   hasRemoteReplicas: () => "the other data centre has replicas of these databases",
+  hasDataInOtherRegion: () => "the other region has a current, writable copy of the data",
+  hasSecondCable: (line: string) =>
+    `the new line has its own cable, which does not fail together with ${line}`,
+  mayCreateTwice: () => "it does no damage if both sets store the new data",
+  canApplyFaster: () => "the replicas can be that fast, for example by applying writes in parallel",
+  canRebuildMessages: () => "lost messages can be rebuilt from stored records",
   mayCommitAlone: (database: string) => `${database} may acknowledge writes that no replica has`,
   fastFailover: () => "the failover can be that fast",
   fastDatabaseFailover: () =>
@@ -64,6 +70,10 @@ export type Condition = readonly Clause[];
 export const onlyIf = <Kind extends keyof Subjects>(kind: Kind, ...about: Subjects[Kind]): Condition => [
   { kind, about },
 ];
+
+/** Whether a change works only with a copy of the data in another region, which the scenario does not describe. */
+export const assumesRemoteData = (condition: readonly { readonly kind: string }[] = []): boolean =>
+  condition.some(({ kind }) => kind === ("hasDataInOtherRegion" satisfies keyof Subjects));
 
 export const isSameCondition = (a: Condition | undefined, b: Condition | undefined): boolean =>
   JSON.stringify(a) === JSON.stringify(b);

@@ -85,7 +85,9 @@ export class FailureJudge {
     if (isOfLasting) return found;
     const isUntested = verdict === "no data" || seen?.untested !== undefined;
     const goals = seen ? judgedGoals(misses > 0 ? seen.missed : seen.undecided) : [];
-    const omitted = seen?.omitted.length ? ` (the scenario does not set ${listText(seen.omitted)})` : "";
+    const omitted = seen?.omitted.length
+      ? ` (the scenario does not set ${listText(seen.omitted)}; untested as a fix)`
+      : "";
     return {
       ...found,
       state: misses > 0 ? "missed" : isUntested ? "untested" : "undecided",

@@ -41,21 +41,24 @@ export function reactionsText(reactions: readonly Reaction[]): string {
   return listText(clauses, clauses.length);
 }
 
-/** What applies without a key, by the end of the key's path. */
-const WITHOUT_KEY: readonly (readonly [ending: string, effect: string])[] = [
+/** What applies without a key, by the end of the key's path, and what setting the key assumes. */
+const WITHOUT_KEY: readonly (readonly [ending: string, effect: string, needs?: string])[] = [
   [".timeout", "Calls have no timeout"],
   [".health", "Health checks have their default settings"],
   [".failover", "No replica is promoted"],
   [".ackTimeout", "Commits wait forever for a synchronous replica"],
   [".replaceAfter", "Servers that are down are not replaced"],
+  [".sessionTimeout", "A hanging consumer stays connected"],
   [".reconciliation", "Nothing repairs lost messages"],
-  ["access.elsewhere", "Users do not move to another region"],
-  ["sets.elsewhere", "Sets do not move to another data centre"],
+  ["access.elsewhere", "Users do not move to another region", "a copy of any data in that region"],
+  ["sets.elsewhere", "Sets do not move to another data centre", "replicas there"],
 ];
 
 /** A sentence for each kind of key that governs a failure, and that the scenario does not set. */
 export const omittedKeyTexts = (keys: readonly string[]): string[] =>
-  WITHOUT_KEY.flatMap(([ending, effect]) => {
+  WITHOUT_KEY.flatMap(([ending, effect, needs]) => {
     const some = keys.filter((key) => key.endsWith(ending));
-    return some.length === 0 ? [] : `${effect}: the file does not set ${listText(some, some.length, "or")}.`;
+    return some.length === 0
+      ? []
+      : `${effect}: the file does not set ${listText(some, some.length, "or")} (untested as a fix${needs ? `; needs ${needs}` : ""}).`;
   });

@@ -1,4 +1,4 @@
-import { greatest, sum } from "d3-array";
+import { greatest } from "d3-array";
 import { percentText } from "../../result/number-text.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
 import { listText } from "../../result/text/listed.ts";
@@ -6,6 +6,7 @@ import type { ScenarioSource } from "../load.ts";
 import { activeFaults, isActiveFault } from "../names.ts";
 import { isBuiltIn, queuesByName } from "../parts/queues.ts";
 import { customTraffic } from "../parts/traffic.ts";
+import { confinedServices } from "../places/confined-services.ts";
 import { type LinkInUse, linksInUse, slowsLog } from "../places/links.ts";
 import {
   campusesOfQueue,
@@ -138,30 +139,15 @@ function onMovedUsers({ scenario, reads, writes, hasPackets }: PartsInUse): stri
 /** `sets.elsewhere` moves only a set's database. Its services survive a data centre only with servers in another one. */
 function onMovedSets({ scenario, called }: PartsInUse): string[] {
   if (scenario.sets.elsewhere === NO_LIMIT) return [];
-  return Object.entries(scenario.services ?? {}).flatMap(([name, service]) => {
-    if (!called.has(name) || !isInCells(service)) return [];
-    const regions = scenario.regions.map((_, region) => spreadServers(scenario, region, service));
-    const confined = regions.filter(({ isConfined }) => isConfined);
-    if (confined.length === 0) return [];
-    const places = regions.flatMap(({ spread }) => spread.map(([campus, count]) => `${campus}: ${count}`));
-    const remedy = confined.some(({ spread }) => spread.length > 1)
-      ? `To spread each set's servers, set services.${name}.servers={${places.join(", ")}}`
-      : "To spread them, their region needs a second data centre";
+  return confinedServices(scenario, called).flatMap(({ name, override }) => {
+    const remedy =
+      override !== undefined
+        ? `To spread each set's servers, set ${override}`
+        : "To spread them, their region needs a second data centre";
     return [
       `sets.elsewhere: this moves a set's database, but not its servers of ${name}, so the set stays down with their data centre. ${remedy}`,
     ];
   });
-}
-
-/** Whether some set has all its servers of a service in one data centre of a region, and servers by data centre with which no set has. */
-function spreadServers(scenario: Scenario, region: number, service: ServiceSpec) {
-  const ofSets = serversIn(scenario, region, service).filter((count) => count > 0);
-  const named = namedCampuses(scenario, region, service);
-  const campuses = ofSets.length === 0 ? [] : (scenario.regions[region]?.campuses ?? []);
-  const isConfined = ofSets.length > 0 && (named.length < 2 || ofSets.includes(1));
-  const total = Math.max(sum(ofSets), Math.min(2, campuses.length) * ofSets.length);
-  const even = campuses.map((campus, i) => [campus, Math.ceil((total - i) / campuses.length)] as const);
-  return { isConfined, spread: isConfined ? even.filter(([, count]) => count > 0) : named };
 }
 
 function onRouting({ services = {}, regions }: Scenario): string[] {

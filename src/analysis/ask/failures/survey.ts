@@ -15,11 +15,11 @@ import { completeRun, type FinishedRun, flagsOf, secondsText } from "../../exper
 import { prepare, survival } from "../../experiment/survival.ts";
 import { timingOf } from "../../experiment/timing.ts";
 import { dependsOnTraffic, goalsThat, isMissed, notJudgedIn } from "../../experiment/window-budgets.ts";
+import { omittedKeys } from "../fixes/changes/protections/table.ts";
 import type { Trials } from "../trials/trials.ts";
 import { type Effects, effectsOf, hasRequests, stepsWithTraffic } from "./effects.ts";
-import { omittedKeys } from "./omitted-keys.ts";
 import { recoveryOf, recoveryTask } from "./recovery.ts";
-import { isSurvived, outlastsRun, ranked, verdictOf, withSurvival, worstRow } from "./verdict.ts";
+import { isSurvived, outlastsRun, ranked, verdictOf, withSurvival, worstLoss, worstRow } from "./verdict.ts";
 
 export interface SurveyOptions {
   /** By default, the usual failures of all parts that the file describes. */
@@ -228,7 +228,7 @@ function rowOf(
     like: [...like],
     ...judged,
     verdict: verdictOf(judged),
-    omitted: omittedKeys(experiment, effects),
+    omitted: omittedIn(broken.scenario, effects),
     ...timing,
     set,
     k,
@@ -236,6 +236,16 @@ function rowOf(
     toMs,
     command: commandOf(flagsOf(trials, broken, set)),
   };
+}
+
+function omittedIn(scenario: Scenario, effects: Effects): string[] {
+  const { data, lostWrites, missed } = effects;
+  if (worstLoss(effects) + data.lost + data.missing + missed.settled.length === 0) return [];
+  return omittedKeys({
+    scenario,
+    hasLostMessages: data.lost > lostWrites,
+    isBrief: missed.settled.length === 0,
+  });
 }
 
 /** Gives missed goals their windows, so that a row's command misses them, too, and looks for fixes that meet them there. */

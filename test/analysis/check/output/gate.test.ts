@@ -65,7 +65,8 @@ test("the terminal lists the failures by rule, the worst first, and ends with th
     until it is back.
       FAILED  External service “bank” hangs            id: partner/bank/hangs
               No recovery: the outage continues after the component is back.
-              Calls have no timeout: the file does not set partners.bank.timeout.
+              Calls have no timeout: the file does not set partners.bank.timeout
+              (untested as a fix).
               Not tolerated in 2 of 2 runs (error rate 100 %): budget “up” is
               missed.
               To accept this outcome (\`as\`) and error rate (\`upTo\`), add to

@@ -1,7 +1,7 @@
 import type { Overrides } from "../../../../result/override-path.ts";
 import type { Change } from "../../change.ts";
 
-/** Another value of a setting, at no additional cost. */
+/** Another value of a setting, or a spare for a component that failed. */
 export interface SettingChange extends Change {
   /** The same change in a trouble that lasts `LONGER` times as long, if it ends with the trouble. */
   readonly overridesIfLonger?: Overrides;

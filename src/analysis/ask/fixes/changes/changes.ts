@@ -3,7 +3,6 @@ import { pathOf } from "../../../../result/override-path.ts";
 import type { Result } from "../../../../result/result.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
 import { combined } from "../../change.ts";
-import { advisedChanges } from "./advised.ts";
 import { missingTimeouts } from "./blocking-calls.ts";
 import { callChanges, missingBreakers } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
@@ -12,14 +11,13 @@ import { connectionChanges } from "./connections.ts";
 import { fewerConsumers, sharedPartitions, withoutRepeats } from "./consumers.ts";
 import { cpuLimitChanges, fewerThreads } from "./cpu-limits.ts";
 import { databaseChanges } from "./databases.ts";
-import { campusFailovers, fasterFailovers } from "./failover.ts";
 import { hedges, withoutHedges } from "./hedges.ts";
 import { longerHolds } from "./holds.ts";
-import { backupLines } from "./lines.ts";
 import { lossyChanges } from "./lossy.ts";
 import { operatorChanges } from "./operators.ts";
 import { badServerChanges, failedCallChanges, lostCallChanges, warmUpChanges } from "./partial-failures.ts";
 import { callsOfSpares, partnerTimeouts, standbyLimits } from "./partners.ts";
+import { protectionChanges } from "./protections/table.ts";
 import { queueAndRetryChanges, userRetryChanges } from "./queues-and-retries.ts";
 import { scalingAndHealthChanges } from "./scaling-and-health.ts";
 import { longerQueues } from "./short-queues.ts";
@@ -27,8 +25,8 @@ import { shorterStops } from "./shorter-stops.ts";
 import { outlastsItsCause } from "./trouble.ts";
 
 /**
- * Changes without a price that may have helped, in the order in which an experienced engineer tries them: do what a warning advises; take single bad servers and lines out; undo
- * or stage what people did; limit waiting; answer less, or fewer at a time; ask users to retry less. Larger sizes come later, because they cost money.
+ * Changes that may have helped, in the order in which an experienced engineer tries them: protect what failed; take single bad servers out; undo
+ * or stage what people did; limit waiting; answer less, or fewer at a time; ask users to retry less. Only a spare for a failed component has a price.
  */
 export function settingChanges(scenario: Scenario, result: Result): SettingChange[] {
   const calls = callChanges(scenario, result);
@@ -36,10 +34,9 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
   const operators = operatorChanges(scenario, result);
   const warmUp = warmUpChanges(scenario);
   return [
-    ...advisedChanges(scenario, result),
+    ...protectionChanges(scenario, result, "line", "primary", "database", "replica", "set"),
     ...databaseChanges(scenario, result),
     ...badServerChanges(scenario, result),
-    ...backupLines(scenario),
     ...operators,
     // A higher minimum of servers comes with smaller pools, which may be enough alone.
     ...connectionChanges(scenario, result),
@@ -51,8 +48,7 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
     ...failedCallChanges(scenario),
     ...missingTimeouts(scenario),
     ...callsOfSpares(scenario, result),
-    ...campusFailovers(scenario, result),
-    ...fasterFailovers(scenario, result),
+    ...protectionChanges(scenario, result, "dataCentre", "region", "consumer", "messages"),
     ...standbyLimits(scenario, result),
     ...withoutRepeats(scenario, result),
     ...withoutHedges(scenario, result),

@@ -5,62 +5,29 @@ import { instancesOf, primaryCampus } from "../../../../scenario/databases/insta
 import { callsWithSource } from "../../../../scenario/databases/queries.ts";
 import { accessToDatabase, readsAfterWrites } from "../../../../scenario/databases/rereads.ts";
 import { flowText } from "../../../../scenario/edit/flow-text.ts";
-import { activeFaults, idcIds } from "../../../../scenario/names.ts";
+import { idcIds } from "../../../../scenario/names.ts";
 import type { DatabaseSpec, ReplicaSpec } from "../../../../scenario/parts/databases.ts";
-import { campusesTakenBy, mainDelayMs, regionOfCampus } from "../../../../scenario/places/locations.ts";
+import { mainDelayMs, regionOfCampus } from "../../../../scenario/places/locations.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
 import { duration, rate } from "../../../../scenario/units/unit.ts";
-import { onlyIf } from "../../condition.ts";
 import type { SettingChange } from "./change.ts";
-import { FAILOVER_MS, shorterTimesMs } from "./failover.ts";
+import { ACK_TIMEOUT_MS, campusesHit, failedDatabases } from "./protections/databases.ts";
+import { FAILOVER_MS } from "./protections/protection.ts";
 
-/** What managed databases do, and a new synchronous replica needs: without it, that replica's loss would stop all writes. */
-export const ACK_TIMEOUT_MS = 10_000;
-
-const lostCampuses = (scenario: Scenario): string[] =>
-  activeFaults(scenario).flatMap((fault) => ("idc" in fault ? fault.idc : campusesTakenBy(fault, scenario)));
-
-const hadFailover = ({ timeline }: Result, name: string): boolean =>
-  timeline.some(({ kind, part }) => kind === "failover" && part === name);
-
-/** Whether a fault of the run acts on an instance of a named database. */
-export function isDatabaseHit(scenario: Scenario, result: Result, name: string): boolean {
-  const database = scenario.databases?.[name];
-  const lost = lostCampuses(scenario);
-  return (
-    hadFailover(result, name) ||
-    (database !== undefined && instancesOf(scenario, database).some(({ campus }) => lost.includes(campus))) ||
-    activeFaults(scenario).some((fault) => "service" in fault && fault.service === name)
-  );
-}
-
-/** For each named database that the run shows to need them: a quicker failover, a synchronous replica, another replica, reads from the primary. */
+/** For each named database that the run shows to need them: a synchronous replica, another replica, reads from the primary. */
 export function databaseChanges(scenario: Scenario, result: Result): SettingChange[] {
-  const lost = lostCampuses(scenario);
+  const lost = campusesHit(scenario);
+  const hit = failedDatabases({ scenario, result }).map(({ name }) => name);
   return Object.entries(scenario.databases ?? {}).flatMap(([name, database]) => {
     const { lostWrites = 0, staleReads = 0, rpoMs } = result.databases?.[name] ?? {};
     const ackTimeout = withAckTimeout(name, database, rpoMs ?? 0);
-    const hasFailover = hadFailover(result, name);
-    const isHit = isDatabaseHit(scenario, result, name);
-    const canFailOver =
-      hasFailover || (isHit && database.failover === undefined && database.replicas.length > 0);
     return [
-      ...(canFailOver ? quickerFailovers(name, database) : []),
       ...(lostWrites > 0 ? synchronousReplicas(name, database, lost, ackTimeout) : []),
-      ...(isHit ? furtherReplicas(name, database, lost, ackTimeout, scenario) : []),
+      ...(hit.includes(name) ? furtherReplicas(name, database, lost, ackTimeout, scenario) : []),
       ...(staleReads > 0 ? [readsFromPrimary(name, scenario)] : []),
     ];
   });
 }
-
-const quickerFailovers = (name: string, { failover }: DatabaseSpec): SettingChange[] =>
-  (failover === undefined ? [FAILOVER_MS, ...shorterTimesMs(FAILOVER_MS)] : shorterTimesMs(failover)).map(
-    (ms) => ({
-      what: `a failover of ${name} after ${durationText(ms)}${failover === undefined ? "" : ` instead of ${durationText(failover)}`}`,
-      overrides: [`databases.${name}.failover=${duration.print(ms)}`],
-      condition: onlyIf("fastDatabaseFailover"),
-    }),
-  );
 
 const lacksAckTimeout = ({ ackTimeout, replicas }: DatabaseSpec): boolean =>
   ackTimeout === undefined && !replicas.some(({ sync }) => sync);

@@ -20,6 +20,7 @@ import { blockingCalls, timeoutFor, whenFailing } from "./blocking-calls.ts";
 import type { SettingChange } from "./change.ts";
 import { dispensableParts, needOf, readsAllShards } from "./essential-work.ts";
 import { olderAnswers } from "./older-answers.ts";
+import { protectionChanges } from "./protections/table.ts";
 import { partsToSpare, troubleOfRun } from "./trouble.ts";
 import { waitingRooms } from "./waiting-rooms.ts";
 
@@ -31,6 +32,7 @@ export function lossyChanges(scenario: Scenario, result: Result): SettingChange[
   const trouble = troubleOfRun(scenario, result);
   return [
     ...withoutAnswers(scenario, result),
+    ...protectionChanges(scenario, result, "spike"),
     ...(trouble === undefined ? [] : withoutParts(scenario, result, trouble)),
     ...waitingRooms(scenario, result),
     ...(trouble === undefined ? [] : withoutTheLeastImportant(scenario, result, trouble)),

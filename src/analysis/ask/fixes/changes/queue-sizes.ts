@@ -9,11 +9,13 @@
 import { wholeText } from "../../../../result/number-text.ts";
 import type { Result } from "../../../../result/result.ts";
 import { serviceKey } from "../../../../result/service-key.ts";
+import { callersIn, traverseCalls } from "../../../../scenario/flow/call-graph.ts";
 import { estimateLoad } from "../../../../scenario/flow/flow.ts";
 import { silencesIn } from "../../../../scenario/flow/silence.ts";
 import type { ServiceWork } from "../../../../scenario/parts/services.ts";
 import { timeoutOf } from "../../../../scenario/patience.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
+import { callsOfService } from "../../../../scenario/services/work.ts";
 import { combined } from "../../change.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 import { blockingCalls, callsTo, timeoutFor } from "./blocking-calls.ts";
@@ -99,7 +101,7 @@ function dequeueIntervalOf(scenario: Scenario, name: string): number {
   return Math.max(0, ...loads.map(({ heldMs, workMs }) => Math.max(heldMs / threads, workMs / cores)));
 }
 
-/** The timeouts of a service's callers, the shortest first: of users whose requests need it, and of other services. */
+/** The timeouts of a service's callers, the shortest first: of users whose requests need it, and of calls anywhere above it. */
 function timeoutsOfCallers(scenario: Scenario, name: string): number[] {
   const { services = {}, requests = {}, client } = scenario;
   const dependenceOf = silencesIn(scenario)(name);
@@ -109,7 +111,11 @@ function timeoutsOfCallers(scenario: Scenario, name: string): number[] {
     return needsService ? [Math.max(wifi, cellular)] : [];
   });
   const defaultTimeout = Math.max(client.timeout.wifi, client.timeout.cellular);
-  const serviceTimeouts = Object.values(services).flatMap(({ calls }) => calls[name]?.timeout ?? []);
+  const graph = new Map(Object.entries(services).map(([from, service]) => [from, callsOfService(service)]));
+  const above = traverseCalls([name], callersIn(graph)).met;
+  const serviceTimeouts = Object.values(services).flatMap(({ calls }) =>
+    Object.entries(calls).flatMap(([to, terms]) => (above.has(to) ? (terms?.timeout ?? []) : [])),
+  );
   if (userTimeouts.length === 0) userTimeouts.push(defaultTimeout);
   return [...userTimeouts, ...serviceTimeouts].filter(Number.isFinite).sort((a, b) => a - b);
 }

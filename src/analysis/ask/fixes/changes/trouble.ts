@@ -1,4 +1,4 @@
-import { group } from "d3-array";
+import { group, max, min } from "d3-array";
 import { RECOVERY_MS, windowsOf, windowsWithLosses } from "../../../../result/derived/loss-windows.ts";
 import { actsOn, hasTrait, takesCampuses } from "../../../../result/fault-traits.ts";
 import type { Result } from "../../../../result/result.ts";
@@ -25,18 +25,25 @@ export function outlastsItsCause(result: Result): boolean {
   return sum("lost") > LASTING * (sum("lost") + sum("answered"));
 }
 
+/** The periods in which a budget was missed while a component on its requests' path was saturated. */
+export const saturatedPeriods = ({ goals = [], clock }: Result): Span[] =>
+  goals
+    .flatMap(({ miss }) => miss?.periods ?? [])
+    .flatMap(({ when = clock, full = [] }) => (full.length > 0 ? when : []));
+
 /** Losses during this share of a run without faults and rushes show that its everyday load is too high. */
 const EVERYDAY = 0.8;
 
 /**
- * The time in which the system had more to do or less to do it with: of the faults and rounds of traffic around the losses. Undefined if everyday
- * load is too high.
+ * The time in which the system had more to do or less to do it with: of the faults and rounds of traffic around the losses, or else around
+ * the slow responses. Undefined if everyday load is too high.
  */
 export function troubleOfRun(scenario: Scenario, result: Result): Span | undefined {
   const { fromMs, toMs } = result.clock;
   const lost = windowsWithLosses(result);
-  const first = lost[0]?.atMs ?? fromMs;
-  const last = lost.at(-1)?.toMs ?? toMs;
+  const slow = saturatedPeriods(result);
+  const first = lost[0]?.atMs ?? min(slow, (period) => period.fromMs) ?? fromMs;
+  const last = lost.at(-1)?.toMs ?? max(slow, (period) => period.toMs) ?? toMs;
   const faults = scenario.faults
     .filter(isActiveFault)
     .map(({ at, for: lasts }) => ({ fromMs: at, toMs: lasts === undefined ? toMs : at + lasts }));

@@ -1,17 +1,14 @@
 import { groups, max } from "d3-array";
-import { lateQueues } from "../../../../result/derived/late-messages.ts";
-import { REPORTED_MIN } from "../../../../result/derived/loss-windows.ts";
-import { unansweredRequests } from "../../../../result/derived/unanswered.ts";
 import { durationText } from "../../../../result/number-text.ts";
 import type { Result } from "../../../../result/result.ts";
-import { timeOfDay } from "../../../../result/text/clock-text.ts";
-import { maxAt } from "../../../../result/text/message.ts";
+import { listText } from "../../../../result/text/listed.ts";
 import { estimateLoad, partsOfFlow, utilisationOf } from "../../../../scenario/flow/flow.ts";
-import { curvesOf, customTraffic, endOfRound } from "../../../../scenario/parts/traffic.ts";
+import { curvesOf, endOfRound } from "../../../../scenario/parts/traffic.ts";
 import type { Scenario, TrafficCurve } from "../../../../scenario/scenario.ts";
 import { duration, rate } from "../../../../scenario/units/unit.ts";
 import { onlyIf } from "../../condition.ts";
 import type { SettingChange } from "./change.ts";
+import { saturatedPeriods } from "./trouble.ts";
 
 type Round = TrafficCurve["rounds"][number];
 
@@ -19,50 +16,21 @@ type Round = TrafficCurve["rounds"][number];
 const FLATTER = 0.7;
 /** Nobody waits for a rush that takes more than this many times as long. */
 const LONGER_MAX = 10;
-/** Two rates are worth a run each if one is this many times the other. */
-const CLEARLY_FASTER = 1.1;
 /** Share of its capacity that each part may use while a spread rush lasts. */
 const SAFE = 0.8;
 
-/** A waiting room for each rush of people: all of them come in, but at an even rate. Only a scenario's author knows whether they can wait. */
+/** A waiting room for the spikes that saturated a component: all users come in, but at an even rate. Only a scenario's author knows whether they can wait. */
 export function waitingRooms(scenario: Scenario, result: Result): SettingChange[] {
-  const all = spreadRushes(scenario, result, true).filter(({ waitMs }) => waitMs <= waitMaxMs(result));
-  const room = (what: string, rushes: readonly SpreadRush[]): SettingChange => ({
-    what: `a waiting room that spreads ${what}`,
+  const periods = saturatedPeriods(result);
+  const all = spreadRushes(scenario, result, true).filter(({ round }) =>
+    periods.some(({ fromMs, toMs }) => round.at < toMs && fromMs < endOfRound(round)),
+  );
+  return groups(all, ({ name }) => name).map(([name, rushes]) => ({
+    what: `a waiting room that spreads ${rushes.length === 1 ? "the spike" : `${rushes.length} spikes`} of “${name}” requests over ${listText([...new Set(rushes.map(({ lastsMs }) => durationText(lastsMs)))])}`,
     overrides: rushes.flatMap(({ overrides }) => overrides),
     condition: onlyIf("peopleWait", max(rushes, ({ waitMs }) => waitMs) ?? 0),
     isFeltByUsers: true,
-  });
-  return groups(all, ({ name }) => name).flatMap(([name, rushes]) => {
-    const heavy = rushes.some(({ isTooHigh }) => isTooHigh)
-      ? rushes.filter(({ isTooHigh }) => isTooHigh)
-      : rushes;
-    const shortest = heavy.filter((rush, i) => heavy[i - 1]?.atMs !== rush.atMs);
-    const isOnly = customTraffic(scenario.traffic, name)?.rounds.length === 1;
-    const when = ({ atMs }: SpreadRush) => (isOnly ? "" : ` at ${timeOfDay(scenario.run.from, atMs)}`);
-    return [
-      ...(shortest.length === 1
-        ? []
-        : [
-            room(
-              `${heavy.length < rushes.length ? "the highest spikes" : "each spike"} of “${name}” requests`,
-              shortest,
-            ),
-          ]),
-      ...[...new Set([...heavy, ...rushes])].map((rush) =>
-        room(`the spike of “${name}” requests${when(rush)} over ${durationText(rush.lastsMs)}`, [rush]),
-      ),
-    ];
-  });
-}
-
-/** If only messages are late, a longer wait than theirs merely moves the delay to where no goal measures it. */
-function waitMaxMs(result: Result): number {
-  const isOnlyLate =
-    lateQueues(result).length > 0 &&
-    unansweredRequests(result).value < REPORTED_MIN * result.scale.k &&
-    !result.goals?.some(({ figure, isKept }) => isKept === false && figure === "latency");
-  return isOnlyLate ? maxAt(result, "books", "*", "lagMs", "max").value : Number.POSITIVE_INFINITY;
+  }));
 }
 
 /** A slower start of non-core requests that begin in a rush, such as the visits that an own newsletter causes. */
@@ -75,16 +43,14 @@ export const slowerStarts = (scenario: Scenario, result: Result): SettingChange[
 
 interface SpreadRush {
   readonly name: string;
-  readonly atMs: number;
+  readonly round: Round;
   readonly lastsMs: number;
   /** The longest time that anybody waits. */
   readonly waitMs: number;
-  /** Whether its peak alone gives some part more work than it can do. */
-  readonly isTooHigh: boolean;
   readonly overrides: readonly string[];
 }
 
-/** Rushes of core or other requests at an even rate: the highest that all parts can answer, and one until the end of the run. */
+/** Rushes of core or other requests at an even rate: the highest that all parts can answer, or else one that lasts until the end of the run. */
 function spreadRushes(scenario: Scenario, { clock }: Result, areCore: boolean): SpreadRush[] {
   const { traffic, run, requests = {} } = scenario;
   return curvesOf(traffic).flatMap(([name, { rounds }]) =>
@@ -94,27 +60,20 @@ function spreadRushes(scenario: Scenario, { clock }: Result, areCore: boolean): 
       const users = usersIn(frames);
       const least = users / (run.to - at);
       const most = answerableRate(scenario, name, i);
-      return [...(most > CLEARLY_FASTER * least ? [most] : []), least].flatMap((perSecond) => {
-        const lastsMs = Math.min(toSeconds(users / perSecond), run.to - at);
-        const isTooLong = lastsMs > LONGER_MAX * Math.max(...frames.map(({ after }) => after));
-        if (isTooLong || !(perSecond < FLATTER * peakOf(round))) return [];
-        const even = rate.print(Number((users / lastsMs).toPrecision(3)));
-        const lasts = duration.print(lastsMs);
-        const path = `traffic.${name}.rounds.${i}.frames`;
-        const waits = waitsIn(frames, perSecond);
-        const waitMs = Math.max(0, ...waits);
-        // At an even rate, the users of a slow ramp would come in long before they arrive.
-        const earlyMs = -Math.min(0, ...(waitMs === 0 ? waits : waits.slice(0, waits.indexOf(waitMs))));
-        if (areCore && earlyMs > waitMs / 2) return [];
-        return {
-          name,
-          atMs: at,
-          lastsMs,
-          waitMs: toSeconds(waitMs),
-          isTooHigh: most < FLATTER * peakOf(round),
-          overrides: [`${path}=[{after: 0s, rate: ${even}}, {after: ${lasts}, rate: ${even}}]`],
-        };
-      });
+      const perSecond = most < FLATTER * peakOf(round) ? Math.max(least, most) : least;
+      const lastsMs = Math.min(toSeconds(users / perSecond), run.to - at);
+      const isTooLong = lastsMs > LONGER_MAX * Math.max(...frames.map(({ after }) => after));
+      if (isTooLong || !(perSecond < FLATTER * peakOf(round))) return [];
+      const even = rate.print(Number((users / lastsMs).toPrecision(3)));
+      const lasts = duration.print(lastsMs);
+      const path = `traffic.${name}.rounds.${i}.frames`;
+      const waits = waitsIn(frames, perSecond);
+      const waitMs = Math.max(0, ...waits);
+      // At an even rate, the users of a slow ramp would come in long before they arrive.
+      const earlyMs = -Math.min(0, ...(waitMs === 0 ? waits : waits.slice(0, waits.indexOf(waitMs))));
+      if (areCore && earlyMs > waitMs / 2) return [];
+      const overrides = [`${path}=[{after: 0s, rate: ${even}}, {after: ${lasts}, rate: ${even}}]`];
+      return [{ name, round, lastsMs, waitMs: toSeconds(waitMs), overrides }];
     }),
   );
 }
