@@ -14,7 +14,7 @@ const BACKLOG_MIN = { ms: 1000, count: 10 };
 type Period = { readonly atMs: number; readonly untilMs?: number | null | undefined };
 type ReachTest = (incident: Pick<Incident, "kind" | "part"> & Period, measured: Measured) => boolean;
 
-/** Returns whether a fault of a run can have changed a metric. The impact of a fault and the rows of a missed budget both follow this rule. */
+/** Returns whether a fault of a run can have changed a metric. The estimated impact of a fault and the rows of a missed budget both follow this rule. */
 export function reachTestOf(scenario: Scenario, result: Result): ReachTest {
   const loads = partLoads(result);
   const isSharedSaturated = loads.some(

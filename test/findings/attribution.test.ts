@@ -1,8 +1,9 @@
+import { sum } from "d3-array";
 import { expect, test } from "vitest";
 import { partLabel } from "../../src/findings/first-screen/words.ts";
-import { faultHarmsOf } from "../../src/findings/form/fault-impacts.ts";
 import { brief, formOf } from "../../src/findings/form/form.ts";
 import { moments } from "../../src/findings/moments/moments.ts";
+import { observationsOf } from "../../src/findings/run/impact-at-time.ts";
 import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
 import { plainText, type SourcedNumber, sumAt } from "../../src/result/text/message.ts";
 import { run } from "../../src/run/run.ts";
@@ -48,25 +49,9 @@ test("Late messages are the impact of stopped consumers, but not of a line that 
   const cut = await runWith([CUT]);
   expect(cut.books?.credits?.late).toBeGreaterThan(100);
   expect(cut.incidents?.[0]?.harm).toMatchObject({ kind: "unanswered", of: "give" });
+  expect(observationsOf(cut).map(({ kind }) => kind)).not.toContain("late");
   const stopped = await runWith(["{kind: stopConsumers, queue: credits, at: 15s, for: 5s}"]);
   expect(stopped.incidents?.[0]?.harm?.kind).toBe("late");
-});
-
-test("Late messages are no impact of a fault if a run without it has as many.", async () => {
-  const result = await runWith(["{kind: setDatabaseDown, set: set-00, at: 12s, for: 5s}"]);
-  const kindsWith = (credits = 0) => {
-    const rerun = {
-      set: ["faults.0.off=true"],
-      without: [0],
-      k: 1,
-      unanswered: {},
-      missed: [],
-      late: { credits },
-    };
-    return faultHarmsOf({ ...result, reruns: [rerun] }).map(({ kind }) => kind);
-  };
-  expect(kindsWith(0)).toContain("late");
-  expect(kindsWith(result.books?.credits?.late)).toEqual(["unanswered"]);
 });
 
 const runGala = (...set: string[]) =>
@@ -102,21 +87,23 @@ test.each([
   "The impact of %s counts each of the gala's errors and unseen packets once.",
   async (_, workers, faults) => {
     const result = await runBlocking(workers, faults);
-    const sharesOf = (kind: string, total: SourcedNumber) =>
-      faultHarmsOf(result).flatMap((harm) => (harm.kind === kind ? harm.count.value / total.value : []));
-    expect(sharesOf("unanswered", unansweredRequests(result))).toEqual([expect.closeTo(1, 1)]);
-    expect(sharesOf("unseen", sumAt(result, "totals", "*", "unseen"))).toEqual([expect.closeTo(1, 1)]);
+    const shareOf = (kind: string, total: SourcedNumber) =>
+      sum(observationsOf(result), (one) => (one.kind === kind ? one.count.value / total.value : 0));
+    expect(shareOf("unanswered", unansweredRequests(result))).toBeCloseTo(1, 1);
+    expect(shareOf("unseen", sumAt(result, "totals", "*", "unseen"))).toBeCloseTo(1, 1);
   },
 );
 
-test("An overload is no impact of a set's fault if the access servers have free workers.", async () => {
+test("An earlier overload is observed during a set's fault, but is not its estimated impact.", async () => {
   const result = await runBlocking(
     1000,
     [GALA_DOWN],
-    'traffic.shake.background=[{from: "22:30:22", to: "22:30:30", rate: 2400/s}]',
+    'traffic.shake.background=[{from: "22:30:05", to: "22:30:45", rate: 2400/s}]',
     "access.overload={kind: tokenBucket, rate: 80/s, burst: 20}",
   );
-  expect(result.incidents?.[0]?.harm?.count).toBeLessThan(unansweredRequests(result).value / 10);
+  const [errors] = observationsOf(result);
+  expect(errors?.before?.value).toBeGreaterThan(0);
+  expect(result.incidents?.[0]?.harm?.count).toBeLessThan((errors?.count.value ?? 0) / 10);
 });
 
 test("Requests that still wait when the run ends are no errors at a later time.", async () => {

@@ -133,7 +133,6 @@ test("The timeline has what the system did about each fault.", () => {
     ["set-07", "masking"],
     ["all sets", "replicaLag"],
     ["wallet", "repair"],
-    ["wallet", "queueLag"],
   ]);
 });
 

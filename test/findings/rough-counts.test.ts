@@ -15,9 +15,12 @@ test("A count is marked as rough only if it is scaled, and rests on few simulate
   expect(marksAt(1)).toEqual([false, false, false, false]);
 });
 
-test("The night's timeline marks the errors of the congested carrier as rough, but not those of the cut line.", () => {
-  const counts = summary(stored("night"), { colour: false }).matchAll(/^ +Impact +(\S+)/gm);
-  expect([...counts].slice(0, 2).map(([, count = ""]) => isMarked(count))).toEqual([true, false]);
+test("The night's timeline marks the errors of the congested carrier as rough, but not the late payments.", () => {
+  const text = summary(stored("night"), { colour: false });
+  const counts = [/(\S+)\s+errors\s+in\s+shakes/, /(\S+)\smillion\s+payments\s+late/].map(
+    (words) => words.exec(text)?.[1],
+  );
+  expect(counts.map((count) => count && isMarked(count))).toEqual([true, false]);
 });
 
 test.each([

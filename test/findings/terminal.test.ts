@@ -16,7 +16,8 @@ const shop = stored("shop");
 const openingKinds = (result: Result) => openingLines(result, formOf(result)).map(({ kind }) => kind);
 
 test("A terminal leaves out impact that its tables repeat only if all budgets are met.", () => {
-  expect(openingKinds(night)).toEqual(["goals", "beside"]);
+  // This older result does not say when packets were not shown.
+  expect(openingKinds(night)).toEqual(["goals", "unseen", "beside"]);
   expect(formOf(night).lines.map(({ kind }) => kind)).toContain("unanswered");
   expect(openingKinds(shop)).toEqual(["goals", "unanswered", "waited", "outage"]);
 });

@@ -1,59 +1,25 @@
 import { sum } from "d3-array";
 import { expect, test } from "vitest";
 import { faultGroupsOf } from "../../src/findings/first-screen/fault-groups.ts";
-import { faultHarmsOf } from "../../src/findings/form/fault-impacts.ts";
 import { reroutingOf } from "../../src/findings/form/reactions.ts";
 import { timelineOf } from "../../src/findings/form/timeline.ts";
 import { momentsOf } from "../../src/findings/run/findings.ts";
-import { harmAtTimeOf } from "../../src/findings/run/impact-at-time.ts";
+import { observationsOf } from "../../src/findings/run/impact-at-time.ts";
 import { captionsOf } from "../../src/report/map/captions.ts";
-import type { Incident, Result } from "../../src/result/result.ts";
+import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
+import type { Result } from "../../src/result/result.ts";
 import { plainText } from "../../src/result/text/message.ts";
 import { steady } from "../analysis/ask/small-system.ts";
 import { resultOf } from "../system/cases/small-result.ts";
 import { stored } from "./stored.ts";
 
 const night = stored("night");
-const withIncident = (kind: string, change: (incident: Incident) => Partial<Incident>): Result => ({
-  ...night,
-  incidents: night.incidents?.map((one) => (one.kind === kind ? { ...one, ...change(one) } : one)),
-});
-const outcomesOf = (result: Result) =>
-  faultGroupsOf(result).map((fault) =>
-    harmAtTimeOf(result, fault)?.parts?.map(({ outcomes }) => outcomes.join(" or ")),
-  );
 
-test("the harm at a broken part has each outcome that its count includes, and other harms have none", () => {
-  // Of the 111,300 requests that met the hanging disk, 83,740 were postponed, and 63,600 answered later.
-  expect(outcomesOf(night)).toEqual([
-    undefined,
-    ["unanswered", "unseen"],
-    ["unanswered", "postponed"],
-    undefined,
-    undefined,
-  ]);
-  const allPostponed = withIncident("setDatabaseDown", ({ harm, blast }) => ({
-    harm: harm && { ...harm, count: blast?.inside.later ?? 0 },
-  }));
-  expect(outcomesOf(allPostponed)[2]).toEqual(["postponed"]);
-});
-
-test("the counts of a harm's outcomes add up to it", () => {
-  const [, line, disk] = faultGroupsOf(night).map((fault) => harmAtTimeOf(night, fault));
-  expect(disk?.parts?.map(({ count }) => count.value)).toEqual([111_300 - 83_740, 83_740]);
-  expect(sum(line?.parts ?? [], ({ count }) => count.value)).toBe(line?.count.value);
-});
-
-test("a line's harm is not divided if the counts of its outcomes may include a later fault", () => {
-  const later = withIncident("cutLine", ({ touched }) => ({
-    touched: { ...touched, membersUnseen: 10 * touched.membersUnseen },
-  }));
-  expect(outcomesOf(later)[1]).toEqual(["unanswered or unseen"]);
-});
-
-test("a carrier's unanswered requests of several kinds are not called packets", () => {
-  const mixed = withIncident("congestCarrier", ({ harm }) => ({ harm: harm && { ...harm, of: undefined } }));
-  expect(plainText(faultHarmsOf(mixed)[0]?.what ?? [])).toBe("errors");
+test("an older result shows the errors of its series, and the stale reads and late messages of its incidents", () => {
+  const countOf = (kind: string) =>
+    sum(observationsOf(night), (one) => (one.kind === kind ? one.count.value : 0));
+  expect(countOf("unanswered") / unansweredRequests(night).value).toBeCloseTo(1, 1);
+  expect(["stale", "late"].map(countOf)).toEqual([3, 4].map((at) => night.incidents?.[at]?.harm?.count));
 });
 
 const twoRegions = (faults: string) => `

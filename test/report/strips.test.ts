@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { timelineOf } from "../../src/findings/form/timeline.ts";
 import { titleOf } from "../../src/findings/form/title.ts";
+import { observationsOf } from "../../src/findings/run/impact-at-time.ts";
 import { first } from "../../src/report/first-screen/first.ts";
 import { stripsWithCurves } from "../../src/report/missed/open-strips.ts";
 import { stripsOf } from "../../src/report/strips/choose.ts";
@@ -13,6 +14,7 @@ import { viewOf } from "../../src/report/view.ts";
 import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
 import type { Result, TimelineEvent } from "../../src/result/result.ts";
 import { CORE_STEPS } from "../../src/result/schema/step-names.ts";
+import { plainText } from "../../src/result/text/message.ts";
 import { steady } from "../analysis/ask/small-system.ts";
 import { STORED, stored } from "../findings/stored.ts";
 import { resultOf } from "../system/cases/small-result.ts";
@@ -35,25 +37,23 @@ ${more}`);
 test.each([
   ["routes", "route"],
   ["masking", "masking"],
-  ["lag", "queueLag"],
+  ["lag", "users"],
 ] as const)("the strip of %s has the figure of the terminal's timeline", (kind, event) => {
-  expect(timelineOf(night).find((entry) => entry.event === event)?.text).toContainEqual(
-    stripOf(night, kind)?.figure.value,
+  expect(timelineOf(night).findLast((entry) => entry.event === event)?.text).toContainEqual(
+    expect.objectContaining({ text: plainText([stripOf(night, kind)?.figure.value ?? ""]) }),
   );
 });
 
-test("each fault shows its own harm, once, although another fault misses a goal", async () => {
+test("each fault shows the counts of its period once, although another fault misses a goal", async () => {
   const result = await PAGES.cities();
   const harms = stripsOf(result).strips.flatMap(({ kind, facts }) =>
     facts.flatMap(({ faults, value }) => (faults ? [[kind, value]] : [])),
   );
-  const [cut, down = 0, lag] = (result.incidents ?? []).map(({ harm }) => harm?.count);
-  const postponed = result.incidents?.[1]?.blast?.inside.later ?? 0;
+  const [cut, down, lag] = observationsOf(result).map(({ count }) => count.value);
   expect(harms).toMatchObject([
     ["lag", { value: lag }],
     ["routes", { value: cut }],
-    ["masking", { value: postponed }],
-    ["masking", { value: down - postponed }],
+    ["masking", { value: down }],
   ]);
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { faultHarmsOf } from "../../src/findings/form/fault-impacts.ts";
+import { observationsOf } from "../../src/findings/run/impact-at-time.ts";
 import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
 import type { Incident, Result } from "../../src/result/result.ts";
 import { run } from "../../src/run/run.ts";
@@ -30,8 +30,10 @@ async function faultsOf(...faults: string[]): Promise<{ result: Result; incident
 }
 
 const sum = (counts: readonly number[] = []) => counts.reduce((total, count) => total + count, 0);
+const errorsOf = (result: Result) =>
+  observationsOf(result).flatMap(({ kind, count }) => (kind === "unanswered" ? count.value : []));
 
-test("the harm of a fault is the number of unanswered requests from its beginning until ten seconds after its end", async () => {
+test("the harm of a fault is the number of unanswered requests that began during it, whenever they ended", async () => {
   const { result, incidents } = await faultsOf(SILENT);
   const { refused, failed } = result.series.steps["buy" as "shake"];
   const lost = sum(refused.slice(30, 60)) + sum(failed.slice(30, 60));
@@ -46,7 +48,7 @@ test("an outage that begins 13 s after a fault has ended does not prolong that f
   const { result, incidents } = await faultsOf(failing("20s"), failing("43s"));
   const { failed } = result.series.steps["buy" as "shake"];
   expect(incidents.map(({ harm }) => harm?.count)).toEqual([sum(failed.slice(0, 43)), sum(failed.slice(43))]);
-  expect(faultHarmsOf(result).map(({ faults }) => faults.length)).toEqual([1, 1]);
+  expect(errorsOf(result)).toEqual(incidents.map(({ harm }) => harm?.count));
 });
 
 test("a fault has no harm if no more requests fail than before", async () => {
@@ -64,13 +66,18 @@ test("the harm of a fault that only slows answers down is the number of answers 
   expect(incidents[0]?.harm?.count).toBeLessThanOrEqual(1100);
 });
 
-test("the harm of a cut line counts unanswered requests, and members who did not see a packet", async () => {
-  const cut = '{kind: cutLine, line: sz-sh-main, at: "20:00:20"}';
-  const { incidents = [] } = await run(smallNight(`faults=[${cut}]`));
-  const [{ harm, blast, touched } = {} as Incident] = incidents;
-  const { refused = 0, failed = 0, later = 0 } = blast?.inside ?? {};
-  expect(harm?.count).toBeGreaterThan(0);
-  expect(harm?.count).toBe(refused + failed + later + touched.membersUnseen);
+test.each([
+  '{kind: cutLine, line: sz-sh-main, at: "20:00:20"}',
+  '{kind: setDatabaseDown, set: set-00, at: "20:00:20"}',
+  '{kind: loseIdc, idc: sz-1, at: "20:00:20"}',
+])("the gala counts all errors, and apart from them the unseen packets, during %s", async (fault) => {
+  const result = await run(smallNight(`faults=[${fault}]`));
+  const count = unansweredRequests(result).value;
+  const [{ harm, unanswered = harm } = {} as Incident] = result.incidents ?? [];
+  expect(unanswered).toMatchObject({ kind: "unanswered", count });
+  expect(errorsOf(result)).toEqual([count]);
+  const unseen = result.faultPeriods?.[0]?.counts.find(({ kind }) => kind === "unseen");
+  expect(unseen?.count).toBe(result.totals.grab.unseen);
 });
 
 test("the harm of a slow partner counts the messages that it delays", async () => {
@@ -109,7 +116,7 @@ traffic: {send: {background: [{from: 0s, to: 3min, rate: 10.4k/s}]}}
 
 test("answers that are always slow are no harm of a fault with which the run begins", async () => {
   const idle = scenarioOf(SENDS, ["faults=[{kind: cutLine, line: sz-sh-backup, at: 60s, for: 60s}]"]);
-  expect(faultHarmsOf(await run(idle, { fromMs: 60_000 }))).toEqual([]);
+  expect(observationsOf(await run(idle, { fromMs: 60_000 }))).toEqual([]);
 });
 
 test("unanswered requests count beside a larger harm, and the recovery follows them", async () => {
@@ -122,12 +129,11 @@ test("unanswered requests count beside a larger harm, and the recovery follows t
     ]),
   );
   expect(result.incidents?.[0]).toMatchObject({ harm: { kind: "late" }, unanswered: { of: "send" } });
-  expect(result.incidents?.[0]?.recoveredAfterMs).toBeGreaterThan(55_000);
-  expect(
-    faultHarmsOf(result)
-      .map(({ kind }) => kind)
-      .sort(),
-  ).toEqual(["late", "unanswered"]);
+  const lastSecond = result.series.unanswered?.send?.findLastIndex((count) => count > 0) ?? 0;
+  expect(result.incidents?.[0]?.recoveredAfterMs).toBe(1000 * (lastSecond + 1 - 30));
+  expect(observationsOf(result).map(({ kind }) => kind)).toEqual(
+    expect.arrayContaining(["late", "unanswered"]),
+  );
 });
 
 test("requests that overlapping faults have both counted stand once", async () => {
@@ -137,7 +143,8 @@ test("requests that overlapping faults have both counted stand once", async () =
   );
   const lost = unansweredRequests(result).value;
   expect(sum(incidents.map(({ harm }) => harm?.count ?? 0))).toBeGreaterThan(lost);
-  expect(faultHarmsOf(result).map(({ faults, count }) => [faults.length, count.value])).toEqual([[2, lost]]);
+  expect(sum(errorsOf(result))).toBe(lost);
+  expect(observationsOf(result).at(-1)?.ongoing).toEqual([1]);
 });
 
 const TWO_STORES = `client: {retries: 0}
@@ -171,5 +178,5 @@ faults:
   - {kind: loseServers, service: rooms, at: 50s, for: 10s}`,
     "to: 2min",
   );
-  expect(faultHarmsOf(result).map(({ count }) => count.value)).toEqual([unansweredRequests(result).value]);
+  expect(sum(errorsOf(result))).toBe(unansweredRequests(result).value);
 });

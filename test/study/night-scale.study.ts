@@ -38,7 +38,10 @@ const FIGURES: readonly Figure[] = [
   },
   {
     name: "impact of the cut line",
-    of: (result) => incident(result, "cutLine")?.harm?.count,
+    of: (result) => {
+      const { harm, touched } = incident(result, "cutLine") ?? {};
+      return harm && touched && harm.count + touched.membersUnseen;
+    },
     text: countText,
     offMax: 0.1,
   },

@@ -6,13 +6,13 @@ import type { Note } from "../../result/schema/form.ts";
 import { joined, msg } from "../../result/text/message.ts";
 import { faultName } from "../causes/fault-names.ts";
 import { faultGroupsOf } from "../first-screen/fault-groups.ts";
-import { countIn } from "../form/cells.ts";
+import { observedText } from "../form/fault-impacts.ts";
 import { explanationOf } from "../form/form.ts";
 import { type NoteCode, note } from "../form/note-codes.ts";
 import { type FindingRecord, recordsOf, storedExplanation } from "../form/records.ts";
 import { type AnswerFinding, answerRecords } from "../run/answer-text.ts";
 import { findingsOf } from "../run/findings.ts";
-import { harmAtTimeOf, labelledCounts } from "../run/impact-at-time.ts";
+import { estimatedImpact, observedDuring } from "../run/impact-at-time.ts";
 
 /** The codes of what a long search has found besides causes and fixes; default "search". */
 const CODES: Readonly<Partial<Record<AnswerFinding["kind"], NoteCode>>> = {
@@ -65,13 +65,9 @@ export function askedForm(
 function unprovenFaults(result: Result): Note[] {
   const judged = findingsOf(result, ["why"]).flatMap((one) => ("faults" in one ? one.faults : []));
   return faultGroupsOf(result).flatMap((fault) => {
-    const found = fault.places.some((place) => judged.includes(place))
-      ? undefined
-      : harmAtTimeOf(result, fault);
-    if (found === undefined || found.count.value < REPORTED_MIN) return [];
-    const counts = labelledCounts(result, found).map(
-      ({ count, what }) => msg`${countIn(result, count)} ${what}`,
-    );
+    const counts = observedDuring(result, fault).map((one) => observedText(result, one));
+    const isJudged = fault.places.some((place) => judged.includes(place));
+    if (isJudged || counts.length === 0 || estimatedImpact(result, fault) < REPORTED_MIN) return [];
     return note(
       "unexplained",
       msg`${joined(counts, " and ")} at the time of ${faultName(result, fault)}, but no run proves that this fault is the cause`,

@@ -6,7 +6,7 @@ import { accountsOf, ownAccount } from "../run/accounts.ts";
 import { hasRetries } from "../run/caveat.ts";
 import { gainWithOtherSeed, savedBy } from "../run/comparison.ts";
 import type { Finding } from "../run/finding.ts";
-import { harmAtTimeOf } from "../run/impact-at-time.ts";
+import { estimatedImpact } from "../run/impact-at-time.ts";
 import { lossesOf } from "../run/outage.ts";
 import { faultName } from "./fault-names.ts";
 import { ENOUGH, stillMissed, TOGETHER, type Tried } from "./tried.ts";
@@ -76,9 +76,6 @@ function mayHaveTriggered(result: Result, groups: readonly FaultGroup[]): boolea
 
 /** A difference that chance could explain is no chance if about as many requests were lost at the time of the faults. */
 function isSavedAtItsTime(result: Result, groups: readonly FaultGroup[], saved: number): boolean {
-  const lost = sum(groups, (group) => {
-    const { harm, count } = harmAtTimeOf(result, group) ?? {};
-    return harm?.kind === "unanswered" ? count?.value : 0;
-  });
+  const lost = sum(groups, (group) => estimatedImpact(result, group, "unanswered"));
   return lost >= REPORTED_MIN * result.scale.k && 2 * saved >= lost;
 }

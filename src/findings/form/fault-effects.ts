@@ -1,31 +1,24 @@
+import { groups } from "d3-array";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { queueMessagesText } from "../../result/figures/metric-text.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import { isJsonRecord, routeOfLine, scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
-import { constant, maxAt, msg, plus, type Sentence, sumAt, withTimeText } from "../../result/text/message.ts";
+import { maxAt, msg, plus, type Sentence, sumAt, withTimeText } from "../../result/text/message.ts";
 import { failoverText, isUnusedSet } from "../first-screen/failover-text.ts";
 import type { FaultGroup } from "../first-screen/fault-groups.ts";
 import { regionOfOnlySet } from "../first-screen/words.ts";
 import { newWorkText } from "../moments/events.ts";
-import { count, inNumber } from "../run/count-text.ts";
-import { harmAtTimeOf } from "../run/impact-at-time.ts";
+import { inNumber } from "../run/count-text.ts";
+import { type Observation, observedDuring } from "../run/impact-at-time.ts";
 import { countIn, lasting } from "./cells.ts";
-import { faultHarmsOf } from "./fault-impacts.ts";
-import { hasReplicaFault, hits, incidentsOf, maskingOf, queueLagOf, reroutingOf } from "./reactions.ts";
+import { observedText, periodText } from "./fault-impacts.ts";
+import { hasReplicaFault, hits, incidentsOf, maskingOf, queueLagMetric, reroutingOf } from "./reactions.ts";
 
 /** What the system did about a fault, or what the fault did to it. */
 interface Effect {
-  readonly event:
-    | "route"
-    | "masking"
-    | "health"
-    | "failover"
-    | "repair"
-    | "replicaLag"
-    | "queueLag"
-    | "users";
+  readonly event: "route" | "masking" | "health" | "failover" | "repair" | "replicaLag" | "users";
   readonly text: Sentence;
 }
 
@@ -40,7 +33,6 @@ const SOURCES: readonly Source[] = [
   brokerFailover,
   reconciliation,
   replicaLag,
-  queueLag,
   users,
 ];
 
@@ -152,35 +144,30 @@ function replicaLag(result: Result, fault: FaultGroup): Effect[] {
   return lag.value > 0 ? [{ event: "replicaLag", text: msg`replica lag of up to ${lasting(lag, 2)}` }] : [];
 }
 
-function queueLag(result: Result, fault: FaultGroup): Effect[] {
-  const { kind, of = "" } = harmAtTimeOf(result, fault)?.harm ?? {};
-  // A queue has one maximum for the whole run.
-  const isShared = result.incidents?.some(
-    ({ harm }, place) => harm?.of === of && harm.count > 0 && !fault.places.includes(place),
+/** The highest lag of the messages that were published until the end of a period. */
+function queueLag(result: Result, { of: queue = "", fromMs, toMs }: Observation): Sentence {
+  const { series } = result;
+  const metric = queueLagMetric(result, queue);
+  const first = Math.floor((fromMs - series.fromMs) / series.partWindowMs);
+  const last = (series.parts.queues?.[queue]?.[metric] ?? []).findLastIndex(
+    (ageMs, w) => series.fromMs + w * series.partWindowMs - (ageMs ?? 0) < toMs,
   );
-  if (kind !== "late" || !result.books?.[of]?.late || isShared) return [];
-  const lag = queueLagOf(result, of);
-  return lag.value > allowedLagMs(result, of).value
-    ? [{ event: "queueLag", text: msg`queue lag of up to ${lag}` }]
+  const lag = maxAt(result, "series", "parts", "queues", queue, metric, [first, last + 1]);
+  return result.books?.[queue]?.late && lag.value > allowedLagMs(result, queue).value
+    ? msg`; queue lag of up to ${lasting(lag, 2)}`
     : [];
 }
 
-/** An impact that mostly comes later than this after the start of its fault gets its own period, or it would seem to come at once [ms]. */
-const SOON_MS = 60_000;
-
-/** A harm that several faults share follows the last of them. */
+/** A period that several faults share follows the last of them. Only its first line states it. */
 function users(result: Result, fault: FaultGroup): Effect[] {
-  return faultHarmsOf(result)
-    .filter(({ faults }) => faults.at(-1)?.places[0] === fault.places[0])
-    .map(({ faults, count: harmed, what, fromMs, toMs, medianMs }) => {
-      const shared =
-        faults.length > 1 ? msg`, during ${count(constant(faults.length))} faults taken together` : [];
-      const time = (ms: number) => withTimeText(result, constant(ms));
-      const sinceMs = Math.max(fromMs, faults[0]?.atMs ?? fromMs);
-      const period =
-        medianMs > fault.atMs + SOON_MS
-          ? msg`, from ${time(sinceMs)} to ${time(Math.min(toMs, result.clock.endedMs))}`
-          : [];
-      return { event: "users", text: msg`${harmed} ${what}${period}${shared}` };
-    });
+  const own = observedDuring(result, fault).filter(
+    ({ faults }) => faults.at(-1)?.places[0] === fault.places[0],
+  );
+  return groups(own, ({ toMs, faults }) => [toMs, faults.length].join()).flatMap(([, samePeriod]) =>
+    samePeriod.map((one, i): Effect => {
+      const period = i === 0 ? msg`${periodText(result, one)}: ` : [];
+      const lag = one.kind === "late" ? queueLag(result, one) : [];
+      return { event: "users", text: msg`${period}${observedText(result, one)}${lag}` };
+    }),
+  );
 }

@@ -1,145 +1,80 @@
-import { bisectLeft, cumsum, greatest, sort, sum } from "d3-array";
-import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
-import { lostIn } from "../../result/derived/unanswered.ts";
-import type { FaultHarm, Result } from "../../result/result.ts";
-import { usedSteps } from "../../result/steps.ts";
-import {
-  constant,
-  type FormattedNumber,
-  msg,
-  plus,
-  type Sentence,
-  sumAt,
-} from "../../result/text/message.ts";
-import { type FaultGroup, faultGroupsOf } from "../first-screen/fault-groups.ts";
-import { windowAt } from "../moments/moment.ts";
-import { oncePerResult } from "../once.ts";
-import {
-  type HarmAtTime,
-  harmAtTimeOf,
-  isOfBrokenPart,
-  isSameBlast,
-  type LabelledCount,
-  labelledCounts,
-  outcomeCounts,
-} from "../run/impact-at-time.ts";
+import { SLOW_MS, WINDOW_MS } from "../../result/derived/loss-windows.ts";
+import type { Result, Step } from "../../result/result.ts";
+import { hasPackets } from "../../result/steps.ts";
+import { listText } from "../../result/text/listed.ts";
+import { constant, joined, msg, plus, type Sentence, withTimeText } from "../../result/text/message.ts";
+import { typeName } from "../../result/text/type-name.ts";
+import { partLabel, requestNoun } from "../first-screen/words.ts";
+import { inNumber, lateWords } from "../run/count-text.ts";
+import type { Observation } from "../run/impact-at-time.ts";
 import { countIn, lasting } from "./cells.ts";
 
-/** What users suffered from the start of a fault until the recovery. Only a run without the fault proves it to be the cause. */
-export interface HarmOfFaults extends Pick<FaultHarm, "of" | "fromMs"> {
-  readonly kind: LabelledCount["kind"];
-  readonly toMs: number;
-  /** When half of the count was reached. */
-  readonly medianMs: number;
-  /** Several faults, in order of time, if their harms overlap. A single run cannot divide such a harm. */
-  readonly faults: readonly FaultGroup[];
-  readonly count: FormattedNumber;
-  /** Follows the count: "errors". */
-  readonly what: Sentence;
-}
+export const UNSEEN_LABEL = "group members never shown a shared red packet";
 
-interface Counted extends HarmAtTime {
-  readonly faults: readonly FaultGroup[];
-  readonly toMs: number;
-}
+/** The age from which the series `oldReads` counts a read [ms]. */
+const OLD_MS = 1000;
+/** Maximum number of request types that a line names. */
+const TYPES_MAX = 5;
 
-/** The harms of all faults. Requests that several faults have counted stand once. */
-export const faultHarmsOf = oncePerResult((result): readonly HarmOfFaults[] =>
-  mergedHarms(result).flatMap((one) => withWords(result, one)),
-);
+export const messagesOf = (result: Result, queue: string): Sentence =>
+  hasPackets(result) && queue === "wallet"
+    ? ["payments"]
+    : msg`messages in “${{ name: partLabel(result, queue) }}”`;
 
-function mergedHarms(result: Result): Counted[] {
-  const all = faultGroupsOf(result).flatMap((fault) => countedFor(result, fault));
-  const merged: Counted[] = [];
-  for (const next of sort(all, ({ harm }) => harm.fromMs)) {
-    // A union may overlap harms that neither of its halves did.
-    let joined = next;
-    for (const other of sort(merged, ({ toMs }) => -toMs)) {
-      const [earlier, later] = other.harm.fromMs <= joined.harm.fromMs ? [other, joined] : [joined, other];
-      if (!isSameHarm(result, earlier, later)) continue;
-      joined = union(result, earlier, later);
-      merged.splice(merged.indexOf(other), 1);
-    }
-    merged.push(joined);
+/** The words after a count: "payments late", "errors in browse requests" */
+export function observedLabel(result: Result, { kind, of, count, parts }: Observation): Sentence {
+  const names = parts.map((part) => typeName(part.of));
+  const types = names.length > TYPES_MAX || names.includes("") ? [] : msg`${{ name: listText(names) }} `;
+  switch (kind) {
+    case "unanswered":
+      return msg`${inNumber(count, ["errors"])}${of === undefined ? [] : msg` in ${requestNoun(result, of as Step)}`}`;
+    case "slow":
+      return msg`${types}responses slower than ${lasting(constant(SLOW_MS))}`;
+    case "degraded":
+      return msg`${types}${inNumber(count, ["responses"])} degraded`;
+    case "unseen":
+      return [UNSEEN_LABEL];
+    case "late":
+      return msg`${messagesOf(result, of ?? "")} ${lateWords(result)}`;
+    case "stale":
+      return msg`${inNumber(count, ["reads"])} got data over ${lasting(constant(OLD_MS))} old`;
   }
-  return sort(merged, ({ harm }) => harm.fromMs);
 }
 
-const endMsOf = ({ fromMs, windowMs, counts }: FaultHarm): number => fromMs + counts.length * windowMs;
-
-const medianMsOf = ({ fromMs, windowMs, counts }: FaultHarm): number =>
-  fromMs + windowMs * bisectLeft(cumsum(counts), sum(counts) / 2);
-
-function countedFor(result: Result, fault: FaultGroup): Counted[] {
-  const found = harmAtTimeOf(result, fault);
-  if (found === undefined) return [];
-  const main: Counted = { ...found, faults: [fault], toMs: endMsOf(found.harm) };
-  if (found.beside !== undefined) return [main, { ...main, parts: found.beside }];
-  const harm = result.incidents?.[found.place]?.unanswered;
-  if (harm === undefined || harm === found.harm || harm.count < REPORTED_MIN * result.scale.k) return [main];
-  const count = sumAt(result, "incidents", found.place, "unanswered", "count");
-  const own = isOfBrokenPart(result, found.place, harm) && {
-    parts: outcomeCounts(result, found.place, "unanswered"),
-  };
-  return [{ ...main, ...own, member: "unanswered", harm, count, toMs: endMsOf(harm) }, main];
+/** "1,210 errors in pay requests, 703 in ship requests (already 50 in the 10 s before)" */
+export function observedText(result: Result, observation: Observation): Sentence {
+  const { kind, parts, mostOverMs } = observation;
+  const [first, ...others] = kind === "unanswered" ? parts : [];
+  const main = { ...observation, ...first };
+  const rest = others.slice(TYPES_MAX - 1).map(({ count }) => count);
+  const counts = [
+    msg`${countIn(result, main.count)} ${observedLabel(result, main)}`,
+    ...others
+      .slice(0, TYPES_MAX - 1)
+      .map((part) => msg`${countIn(result, part.count)} in ${requestNoun(result, part.of as Step)}`),
+    ...(rest.length > 0 ? [msg`${countIn(result, rest.reduce(plus))} in other requests`] : []),
+    ...(mostOverMs === undefined ? [] : [msg`most of them over ${lasting(constant(mostOverMs))}`]),
+  ];
+  return msg`${joined(counts, ", ")}${beforeText(result, observation)}`;
 }
 
-function isSameHarm(result: Result, earlier: Counted, next: Counted): boolean {
-  // These counts are of the requests that met the broken part. All others are taken from the totals of the run.
-  if (earlier.parts !== undefined && next.parts !== undefined)
-    return isSameBlast(result, earlier.place, next.place);
-  const isOwn = ({ harm, parts }: Counted) => harm.kind === "again" || parts !== undefined;
-  const a = earlier.harm;
-  const b = next.harm;
-  // Unanswered requests without a type include those of each type.
-  const isIncluded = a.kind === "unanswered" && !(a.of && b.of);
-  return (
-    a.kind === b.kind &&
-    (a.of === b.of || isIncluded) &&
-    b.fromMs < earlier.toMs &&
-    !isOwn(earlier) &&
-    !isOwn(next)
-  );
+export const beforeText = (result: Result, { before }: Observation): Sentence =>
+  before === undefined
+    ? []
+    : msg` (already ${countIn(result, before)} in the ${lasting(constant(WINDOW_MS))} before)`;
+
+export function ongoingText({ ongoing }: Observation): Sentence {
+  const numbers = { name: listText(ongoing.map(String)) };
+  return ongoing.length === 0
+    ? []
+    : msg`, with fault${ongoing.length > 1 ? "s" : ""} ${numbers} still active`;
 }
 
-function union(result: Result, earlier: Counted, next: Counted): Counted {
-  const both = {
-    ...earlier,
-    faults: sort([...earlier.faults, ...next.faults], ({ atMs }) => atMs),
-    toMs: Math.max(earlier.toMs, next.toMs),
-  };
-  if (next.parts !== undefined)
-    return next.count.value > earlier.count.value ? { ...next, faults: both.faults } : both;
-  const { of, ...ofAllTypes } = earlier.harm;
-  if (of !== next.harm.of || next.faults.length > 1) {
-    const windows = [windowAt(result, earlier.harm.fromMs), windowAt(result, both.toMs)] as const;
-    const lost = usedSteps(result)
-      .map((step) => lostIn(result, step, windows))
-      .reduce(plus);
-    // A crowd that retries in vain fails only after the windows of its harm.
-    const count = greatest([lost, earlier.count, next.count], ({ value }) => value) ?? lost;
-    return { ...both, harm: ofAllTypes, count };
-  }
-  const { fromMs, windowMs, counts } = next.harm;
-  const rest = [Math.round((earlier.toMs - fromMs) / windowMs), counts.length] as const;
-  const more = sumAt(result, "incidents", next.place, next.member, "counts", rest);
-  // How slow most answers were is known only of each harm by itself.
-  const { mostOverMs, ...ofAnyDelay } = earlier.harm;
-  return { ...both, harm: more.value > 0 ? ofAnyDelay : earlier.harm, count: plus(earlier.count, more) };
-}
-
-function withWords(result: Result, counted: Counted): HarmOfFaults[] {
-  const { faults, harm, toMs } = counted;
-  const { of, fromMs, mostOverMs } = harm;
-  const most = mostOverMs === undefined ? [] : msg`, most of them over ${lasting(constant(mostOverMs))}`;
-  return labelledCounts(result, counted).map(({ kind, count, what }) => ({
-    faults,
-    kind,
-    of,
-    fromMs,
-    toMs,
-    medianMs: medianMsOf(harm),
-    count: countIn(result, count),
-    what: msg`${what}${most}`,
-  }));
+/** "from 20:01:00 to 20:02:00, with fault 1 still active" */
+export function periodText(result: Result, observation: Observation): Sentence {
+  const { fromMs, toMs, faults } = observation;
+  const time = (ms: number) => withTimeText(result, constant(ms));
+  const shared =
+    faults.length > 1 ? msg`, during ${{ name: String(faults.length) }} simultaneous faults` : [];
+  return msg`from ${time(fromMs)} to ${time(toMs)}${shared}${ongoingText(observation)}`;
 }

@@ -1,5 +1,5 @@
 import { greatest } from "d3-array";
-import { LONG_MS, REPORTED_MIN } from "../../result/derived/loss-windows.ts";
+import { LONG_MS, REPORTED_MIN, SLOW_MS } from "../../result/derived/loss-windows.ts";
 import { type LatencyLimit, repeatedMessages, slowerThan } from "../../result/derived/people-of.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
@@ -21,17 +21,17 @@ import {
 } from "../../result/text/message.ts";
 import { roundedCountText } from "../../result/text/people-text.ts";
 import { typeName } from "../../result/text/type-name.ts";
-import { faultGroupsOf } from "../first-screen/fault-groups.ts";
 import { cameBack, degradedAnswers, serviceMissing } from "../first-screen/left-out.ts";
 import { partLabel, requestNoun } from "../first-screen/words.ts";
 import { judgementOf } from "../judgement.ts";
 import { sumOf } from "../run/accounts.ts";
 import { hasRetriesByUsers } from "../run/caveat.ts";
 import { inNumber } from "../run/count-text.ts";
-import { harmAtTimeOf, messagesOf, SLOW_MS, UNSEEN_LABEL } from "../run/impact-at-time.ts";
+import { observationsOf } from "../run/impact-at-time.ts";
 import { slowAnswers } from "../run/slow-answers.ts";
 import { lossWords } from "../undelivered.ts";
 import { countIn, lasting, percent, present } from "./cells.ts";
+import { messagesOf, UNSEEN_LABEL } from "./fault-impacts.ts";
 
 /** Requests or messages that suffered in one way. */
 export interface Harm {
@@ -199,20 +199,22 @@ function ofAnswers(result: Result): Harm[] {
   ]);
 }
 
-/** Without a missed goal on latency, the fault with most slow answers tells what is slow. */
+/** Without a missed goal on latency, the fault with most slow answers and no other impact tells what is slow. */
 function slowDuringFault(result: Result): Harm[] {
-  const all = faultGroupsOf(result).flatMap((fault) => harmAtTimeOf(result, fault) ?? []);
+  const isOnlySlow = (place: number) => result.incidents?.[place]?.harm?.kind === "slow";
   const most = greatest(
-    all.filter(({ harm }) => harm.kind === "slow"),
+    observationsOf(result).filter(
+      ({ kind, faults }) => kind === "slow" && faults.some(({ places }) => places.some(isOnlySlow)),
+    ),
     ({ count }) => count.value,
   );
   if (most === undefined) return [];
-  const { harm, count } = most;
-  const which = harm.of === undefined ? [] : msg`${{ name: typeName(harm.of) }} `;
+  const { of, count } = most;
+  const which = of === undefined ? [] : msg`${{ name: typeName(of) }} `;
   return [
     {
       kind: "slow",
-      about: present([harm.of]),
+      about: present([of]),
       count,
       what: msg`${which}responses slower than ${lasting(constant(SLOW_MS))} during a fault`,
     },

@@ -2,7 +2,7 @@ import { LOSS_SHARES } from "../../result/derived/losses.ts";
 import type { Result } from "../../result/result.ts";
 import type { Explanation, Line } from "../../result/schema/form.ts";
 import { sumAt } from "../../result/text/message.ts";
-import { faultHarmsOf } from "./fault-impacts.ts";
+import { observationsOf } from "../run/impact-at-time.ts";
 
 /** Lines whose counts the table of requests has, too. */
 const IN_REQUESTS: readonly Line["kind"][] = ["answered", "unanswered", "reduced"];
@@ -14,7 +14,7 @@ const WITH_FAULTS: readonly Line["kind"][] = ["outage", "worstMinute", "slow", "
 const IF_IN_TIMELINE = ["unseen", "late"] as const;
 
 function repeatedKinds(result: Result): Line["kind"][] {
-  const impacts = faultHarmsOf(result);
+  const impacts = observationsOf(result);
   return [
     ...IN_REQUESTS,
     ...(impacts.length > 0 ? WITH_FAULTS : []),

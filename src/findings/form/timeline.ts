@@ -16,12 +16,12 @@ import { windowAt } from "../moments/moment.ts";
 import { kinds, SHARE_MIN } from "../run/count-text.ts";
 import type { FindingOf, Moment } from "../run/finding.ts";
 import { momentsOf } from "../run/findings.ts";
+import { observationsOf } from "../run/impact-at-time.ts";
 import { lossesOf } from "../run/outage.ts";
 import { GAP_MS, offeredIn } from "../run/outage-times.ts";
 import { countIn, percent, present } from "./cells.ts";
 import { databaseEntries } from "./database-entries.ts";
 import { effectsOf } from "./fault-effects.ts";
-import { faultHarmsOf } from "./fault-impacts.ts";
 
 /** The closed list of words for what happens in a run. */
 export const EVENT_LABELS = {
@@ -49,11 +49,11 @@ export const EVENT_LABELS = {
   repair: "Mitigation",
   replicaLag: "Replica lag",
   queueLag: "Queue lag",
-  users: "Impact",
+  users: "Observed",
   reach: "Details",
 } as const satisfies Record<Moment["event"], string> & Record<string, string>;
 
-/** Below a fault, these events are what the system did about it. Its other effects are its impact. */
+/** Below a fault, these events are what the system did about it. The others were observed at its time. */
 const MITIGATIONS: readonly TimelineEntry["event"][] = ["route", "masking", "health", "failover", "repair"];
 
 export interface TimelineEntry {
@@ -141,7 +141,7 @@ export function timelineOf(result: Result): TimelineEntry[] {
 
 /** "from fault 3: ", if the errors of one of several faults end with this recovery. */
 function recoveredFrom(result: Result, all: readonly FaultGroup[], atMs: number): Sentence {
-  const ending = faultHarmsOf(result).filter(
+  const ending = observationsOf(result).filter(
     ({ kind, fromMs, toMs }) => kind === "unanswered" && fromMs < atMs && atMs <= toMs + WINDOW_MS,
   );
   const { faults = [] } = greatest(ending, ({ fromMs }) => fromMs) ?? {};

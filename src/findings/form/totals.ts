@@ -10,7 +10,7 @@ import { hasPackets, stepsOf } from "../../result/steps.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
 import { clip, clipMiddle } from "../../result/text/terminal-text.ts";
 import { timesOf, timeText } from "../first-screen/at-servers.ts";
-import { faultHarmsOf } from "./fault-impacts.ts";
+import { observationsOf } from "../run/impact-at-time.ts";
 
 /** Figures of the whole run that neither a table nor the timeline has, a line each: service latency, caches, stock, money and cost. */
 export const totalsOf = (result: Result): string[] => [
@@ -91,7 +91,7 @@ function remainingErrors({ money, books = {}, scale }: Result): string[] {
 
 function staleReads(result: Result): string[] {
   const { staleness: of, caches, scale } = result;
-  const isInTimeline = faultHarmsOf(result).some(({ kind }) => kind === "stale");
+  const isInTimeline = observationsOf(result).some(({ kind }) => kind === "stale");
   if (of.staleReads === 0 || isInTimeline) return [];
   const age = of.ageMs.p99 === null ? "" : `; p99 of their age ${durationText(of.ageMs.p99)}`;
   // Most reads are served by caches. So the share of stale ones is far smaller than among the reads from replicas.

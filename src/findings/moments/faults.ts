@@ -19,6 +19,7 @@ import {
   plainText,
   plus,
   type Sentence,
+  type SourcedNumber,
   sumAt,
   withText,
 } from "../../result/text/message.ts";
@@ -182,10 +183,8 @@ const STEPS_S = [1, 5, 10, 15, 20, 30, 60];
 function harmOf(result: Result, places: readonly number[]): Sentence[] {
   const { k } = result.scale;
   const sum = (...path: Key[]) => places.map((i) => sumAt(result, "incidents", i, ...path)).reduce(plus);
-  const effectText = (what: string, above: number, words: string): Sentence[] => {
-    const count = sum("touched", what);
-    return count.value > above ? [msg`${approximateCountIn(result, count)} ${words}`] : [];
-  };
+  const countedText = (count: SourcedNumber, words: string): Sentence[] =>
+    count.value > 0 ? [msg`${approximateCountIn(result, count)} ${words}`] : [];
   const needed = sum("blast", "inside", "requests");
   const answered = dividedBy(sum("blast", "inside", "answered"), needed);
   const share = answered.value === 1 ? "all" : msg`${withText(answered, percentText)} of`;
@@ -199,10 +198,12 @@ function harmOf(result: Result, places: readonly number[]): Sentence[] {
       : requests.value > 0
         ? [msg`calls of ${countIn(result, requests, countText)} ${inNumber(requests, ["requests"])} failed`]
         : []),
-    ...effectText("membersUnseen", 0, "group members were not shown a red packet"),
-    ...effectText("attemptsWithoutAccess", 0, "attempts were sent to access servers that were down"),
-    ...effectText("messagesLost", 0, "messages were lost on its links"),
-    ...effectText("creditsLate", k * REPORTED_MIN - 1, "payments were late"),
+    ...countedText(sum("blast", "inside", "later"), "requests were told to try later"),
+    ...countedText(
+      sum("touched", "attemptsWithoutAccess"),
+      "attempts were sent to access servers that were down",
+    ),
+    ...countedText(sum("touched", "messagesLost"), "messages were lost on its links"),
     ...(places.length === 1 ? reactionTo(result, places[0] as number) : []),
   ];
 }

@@ -2,12 +2,14 @@ import { max, sort, sum } from "d3-array";
 import { budgetOf, figureOfGoal } from "../../findings/first-screen/budget-words.ts";
 import { type FaultGroup, faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
 import { faultId } from "../../findings/first-screen/fault-words.ts";
-import { faultHarmsOf } from "../../findings/form/fault-impacts.ts";
+import { countIn } from "../../findings/form/cells.ts";
+import { beforeText, observedLabel, ongoingText } from "../../findings/form/fault-impacts.ts";
 import { incidentsOf } from "../../findings/form/reactions.ts";
+import { estimatedImpact, OBSERVED_KINDS, observationsOf } from "../../findings/run/impact-at-time.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
-import { plainText } from "../../result/text/message.ts";
+import { msg, plainText } from "../../result/text/message.ts";
 import { breakerStrips } from "./kinds/breakers.ts";
 import { carrierStrips } from "./kinds/carriers.ts";
 import { databaseStrips, leaderStrips } from "./kinds/failover.ts";
@@ -70,7 +72,7 @@ export function stripsOf(result: Result, { before, hasLatency = false }: Options
   const faults = faultGroupsOf(result);
   const harms = harmFacts(result, faults);
   const harmOf = (some: readonly FaultGroup[]) =>
-    sum(harms, (harm) => (harm.faults.some((fault) => some.includes(fault)) ? harm.value.value : 0));
+    sum(new Set(some), (fault) => estimatedImpact(result, fault));
   const events = sort(
     SOURCES.flatMap((source) => source(result, faults)),
     (strip) => -missedGoalsIn(result, strip),
@@ -131,15 +133,19 @@ export function stripsOf(result: Result, { before, hasLatency = false }: Options
 const isSame = (a: Fact, b: Fact): boolean =>
   a.isErrorCount === true && b.isErrorCount === true && plainText([a.value]) === plainText([b.value]);
 
-/** The harms of all faults, the largest first. */
+/** What was observed during faults, the most severe first. */
 function harmFacts(result: Result, all: readonly FaultGroup[]) {
-  return sort(faultHarmsOf(result), ({ count }) => -count.value).map(({ kind, count, what, faults }) => ({
-    kind,
-    value: count,
-    isErrorCount: kind === "unanswered",
-    tone: kind === "unanswered" || kind === "unseen" ? ("lost" as const) : ("late" as const),
-    what,
-    faults: all.filter(({ places }) => faults.some((fault) => fault.places[0] === places[0])),
+  return sort(
+    observationsOf(result),
+    ({ kind }) => OBSERVED_KINDS.indexOf(kind),
+    ({ count }) => -count.value,
+  ).map((one) => ({
+    kind: one.kind,
+    value: countIn(result, one.count),
+    isErrorCount: one.kind === "unanswered",
+    tone: one.kind === "unanswered" || one.kind === "unseen" ? ("lost" as const) : ("late" as const),
+    what: msg`${observedLabel(result, one)} meanwhile${ongoingText(one)}${beforeText(result, one)}`,
+    faults: all.filter(({ places }) => one.faults.some((fault) => fault.places[0] === places[0])),
   }));
 }
 

@@ -12,6 +12,8 @@ export const REPORTED_SHARE_MIN = 0.001;
 export const WINDOW_MS = 10_000;
 /** How long a system may need to recover after a fault [ms]. */
 export const RECOVERY_MS = 30_000;
+/** Responses that take longer than this are slow for a user [ms]. */
+export const SLOW_MS = 1000;
 /** Answers slower than this are reported next to unanswered requests [ms]. */
 export const LONG_MS = 10_000;
 

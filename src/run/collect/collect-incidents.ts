@@ -10,20 +10,15 @@ import {
   ENDS,
   FIRST_CALL_FAILED,
 } from "../../model/measure/blast-counts.ts";
-import type { Latencies } from "../../model/measure/latencies.ts";
 import type { TimelineEntry, TimelineKind } from "../../model/measure/timeline.ts";
 import type { IncidentSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
 import { unqualified } from "../../result/component-id.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
-import type { FaultHarm, Result } from "../../result/result.ts";
-import { spreadsAcrossSets } from "../../scenario/failures/fault-reach.ts";
+import type { Result } from "../../result/result.ts";
 import { activeFaults, isRemembered, isWithin } from "../../scenario/names.ts";
 import { wordsOf } from "../../scenario/parts/faults.ts";
-import { queuesByName } from "../../scenario/parts/queues.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { WindowedCounts } from "../../stats/time-series.ts";
-import { harmOfFault, isOutage } from "../fault-impact.ts";
-import { reachTestOf, requestsPiledUp } from "../fault-reach.ts";
 import { collectSurvivors } from "./collect-survivors.ts";
 import { postponedEndsMs, withPostponedEnd } from "./postponed-ends.ts";
 
@@ -35,13 +30,13 @@ const CALM_WINDOWS = 10;
 
 /**
  * The effect of each fault: when it was detected and avoided, when users had recovered, the affected requests, and which parts took over.
+ * `withFaultImpacts` adds its impact, and the recovery of a fault without a blast radius.
  */
-export function collectIncidents(world: WorldSnapshot, result: Result, latencies: Latencies): Incidents {
+export function collectIncidents(world: WorldSnapshot, result: Result): Incidents {
   const { scenario, startMs, fromMs, k } = world.params;
   if (world.incidents.length === 0) return [];
   const { series } = result;
   const { parts } = series;
-  const reaches = reachTestOf(scenario, result);
   return world.incidents
     .map((incident) => withPostponedEnd(world, incident))
     .filter(
@@ -56,27 +51,9 @@ export function collectIncidents(world: WorldSnapshot, result: Result, latencies
       const sinceMs = findableFromMs(world, incident);
       const moments = momentsOf(world, incident, sinceMs, parts);
       const { avoidedAfterMs } = moments;
-      const sets = requestsPiledUp(result, incident) ? undefined : faultySets(world, incident);
-      const late = lateMessages(world, incident, sets).filter(({ queue }) => reaches(incident, { queue }));
       const missed = withoutAccess(world, incident);
       const update = updateDuration(world, incident);
-      // A rolling update has no end of its own. Its last server may still be slow for a while.
-      const warmMs = scenario.services?.[incident.service ?? ""]?.start.for ?? 0;
-      const endMs =
-        untilMs ?? (update.updatedAfterMs == null ? undefined : atMs + update.updatedAfterMs + warmMs);
       const own = avoidedAfterMs === null ? windows.length : windowsUntilRerouted(world, incident, windows);
-      const harms = harmOfFault(
-        world,
-        { ...incident, ...(endMs !== undefined && { untilMs: endMs }) },
-        series,
-        {
-          rows: windows.slice(0, own),
-          missed,
-          late,
-          steps: world.params.steps.filter((step) => reaches(incident, { step })),
-          latencies,
-        },
-      );
       return {
         kind,
         part,
@@ -88,20 +65,13 @@ export function collectIncidents(world: WorldSnapshot, result: Result, latencies
         untilMs: untilMs ?? null,
         ...update,
         ...moments,
-        recoveredAfterMs:
-          incident.counts.length === 0
-            ? endOfHarm(harms.unanswered ?? harms.harm, atMs, world.params)
-            : recovery(windows, own, Math.max(0, startMs - atMs)),
+        recoveredAfterMs: recovery(windows, own, Math.max(0, startMs - atMs)),
         touched: {
           requests: k * sum(BLAST_INSIDE + FIRST_CALL_FAILED),
           membersUnseen: k * sum(BLAST_UNSEEN),
           attemptsWithoutAccess: k * missed,
           ...messagesLost(parts, world.params.fromMs, incident),
-          ...(part === "wallet"
-            ? { creditsLate: k * sumOf(late.find(({ queue }) => queue === part)?.counts) }
-            : {}),
         },
-        ...harms,
         blast: incident.counts.length === 0 ? null : blastOf(world, incident, windows),
         survivors: collectSurvivors(
           world,
@@ -163,9 +133,9 @@ function unanswered(window: readonly number[], side: number): number {
   return all > 0 ? 1 - (window[side + END_ANSWERED] as number) / all : 0;
 }
 
-/** Whether clearly more requests went unanswered inside the blast radius than outside. */
+/** Whether 2 percentage points more requests went unanswered inside the blast radius than outside. */
 const isAffected = (window: readonly number[]): boolean =>
-  isOutage(unanswered(window, BLAST_INSIDE), unanswered(window, BLAST_OUTSIDE));
+  unanswered(window, BLAST_INSIDE) - unanswered(window, BLAST_OUTSIDE) > 0.02;
 
 /**
  * The number of seconds that belong to the fault of a line: until the backup route has ended the outage. A later outage belongs to the
@@ -199,13 +169,6 @@ function recovery(windows: readonly (readonly number[])[], own: number, quietMs:
   const last = windows.slice(0, own).findLastIndex(isAffected);
   const lastSeen = windows.findLastIndex((window) => endedRequests(window, BLAST_INSIDE) > 0);
   return last >= 0 && last === lastSeen ? null : Math.max(0, (last + 1) * BLAST_WINDOW_MS - quietMs);
-}
-
-/** For a fault without a blast radius: the time until its last unanswered request; null if that came with the end of the traffic. */
-function endOfHarm(harm: FaultHarm, atMs: number, { startMs, toMs }: WorldSnapshot["params"]): number | null {
-  if (harm.kind !== "unanswered" || harm.count === 0) return 0;
-  const endMs = harm.fromMs + harm.counts.length * harm.windowMs;
-  return endMs >= toMs ? null : endMs - Math.max(atMs, startMs);
 }
 
 /** Requests that ended while the fault lasted, inside and outside its blast radius. */
@@ -383,71 +346,4 @@ function messagesLost(
     return startMs + PART_WINDOW_MS > atMs && startMs < untilMs;
   });
   return { messagesLost: within.reduce<number>((total, count) => total + (count ?? 0), 0) };
-}
-
-/** The sets of a fault, and of simultaneous faults, which share their impact. Undefined if the fault is not confined to sets. */
-function faultySets(
-  { incidents, plan, nowMs }: WorldSnapshot,
-  incident: IncidentSnapshot,
-): string[] | undefined {
-  const setsOf = ({ sets, cells }: IncidentSnapshot) => [
-    ...cells,
-    ...sets.flatMap((set) => plan.sets[set]?.name ?? []),
-  ];
-  if (incident.idcs !== undefined || setsOf(incident).length === 0) return undefined;
-  const span = { fromMs: incident.atMs, toMs: incident.untilMs ?? nowMs };
-  return [incident, ...incidents.filter(({ atMs, untilMs }) => isWithin(atMs, untilMs, span))].flatMap(
-    setsOf,
-  );
-}
-
-/**
- * Late and missing messages, by part window in which they were due: of the fault's own queue until its next fault, otherwise of all queues
- * without faults of their own, until no more messages are late.
- */
-function lateMessages(
-  world: WorldSnapshot,
-  { part, atMs, untilMs }: IncidentSnapshot,
-  sets?: readonly string[],
-): LateMessages[] {
-  const { incidents, params, nowMs } = world;
-  const windowOf = (ms: number) => Math.max(0, Math.floor((ms - params.fromMs) / PART_WINDOW_MS));
-  const first = windowOf(atMs);
-  return queuesOf(world, sets).flatMap(({ queue, counts }) => {
-    const faults = incidents.filter((other) => other.part === queue);
-    // Messages that were late before have another cause.
-    if (queue !== part && (faults.length > 0 || (counts[first - 1] ?? 0) > 0)) return [];
-    // Messages count when they are due, so those of an earlier fault may fall into the time of the next one.
-    const due = Math.floor(
-      (queuesByName(params.scenario.queues).get(queue)?.allowedLag ?? 0) / PART_WINDOW_MS,
-    );
-    const from = first + (queue === part && faults.some((other) => other.atMs < atMs) ? due : 0);
-    const next = faults.filter((other) => other.atMs > atMs).map((other) => windowOf(other.atMs) + due);
-    const over = counts.findIndex((count, w) => w > windowOf(untilMs ?? nowMs) && count === 0);
-    const end = queue === part ? Math.min(...next) : over < 0 ? counts.length : over;
-    return [{ queue, counts: counts.map((count, w) => (w < from || w >= end ? 0 : count)) }];
-  });
-}
-
-interface LateMessages {
-  readonly queue: string;
-  readonly counts: readonly number[];
-}
-
-/** Late messages of each queue, over all sets that a fault of these sets can delay. */
-function queuesOf({ idcs, params }: WorldSnapshot, sets?: readonly string[]): LateMessages[] {
-  const books = idcs.flatMap(({ cells }) =>
-    cells.flatMap(({ books, parts }) => books.map((book) => ({ ...book, set: parts.name }))),
-  );
-  return [...new Set(books.map(({ name }) => name))].map((queue) => {
-    const isAll = sets === undefined || spreadsAcrossSets(queue, params.scenario);
-    const all = books.flatMap(({ name, centre, set }) =>
-      name === queue && (isAll || sets.includes(set)) ? [centre.lateByWindow] : [],
-    );
-    const windows = Math.max(0, ...all.map(({ length }) => length));
-    const counts = Array.from({ length: windows }, (_, w) =>
-      all.reduce((sum, late) => sum + (late[w] ?? 0), 0),
-    );
-    return { queue, counts };
-  });
 }

@@ -29,6 +29,7 @@ import { recordOf } from "../../scenario/write/canonical.ts";
 import { WindowedCounts } from "../../stats/time-series.ts";
 import { collectDatabases } from "../databases/collect-databases.ts";
 import { collectSetDatabases } from "../databases/collect-set-databases.ts";
+import { withFaultImpacts } from "../fault-impact.ts";
 import { forgottenFaults } from "../settling/earlier-faults.ts";
 import { withoutPackets } from "../without-packets.ts";
 import { collectIncidents } from "./collect-incidents.ts";
@@ -132,7 +133,8 @@ export function collect(
     ...(costs === undefined ? {} : { costs }),
     topology: collectTopology(world),
   };
-  return withoutPackets({ ...result, incidents: collectIncidents(world, result, latencies) });
+  const incidents = collectIncidents(world, result);
+  return withoutPackets(withFaultImpacts(world, { ...result, incidents }, counts, latencies));
 }
 
 /** The counts and latencies of all edges. */

@@ -138,7 +138,7 @@ test("a fault is listed with the users it hurt and the time until it was avoided
 });
 
 test("simultaneous faults of a part share a line if they have the same end and effect", () => {
-  const figureOf = (kind: string, creditsLate: number, untilMs = 90_000): Incident => ({
+  const figureOf = (kind: string, messagesLost: number, untilMs = 90_000): Incident => ({
     kind,
     part: "wallet",
     text: kind,
@@ -148,13 +148,13 @@ test("simultaneous faults of a part share a line if they have the same end and e
     avoidedAfterMs: null,
     recoveredAfterMs: null,
     returnedAfterMs: null,
-    touched: { requests: 0, membersUnseen: 0, attemptsWithoutAccess: 0, creditsLate },
+    touched: { requests: 0, membersUnseen: 0, attemptsWithoutAccess: 0, messagesLost },
     blast: null,
     survivors: null,
   });
   const lines = (...incidents: Incident[]) => eventsIn({ ...night(() => 1), incidents });
   expect(lines(figureOf("stopConsumers", 5e6), figureOf("loseMessages", 5e6))).toEqual([
-    "60 queue wallet stops processing and loses messages for 30 s; about 5 million payments were late",
+    "60 queue wallet stops processing and loses messages for 30 s; about 5 million messages were lost on its links",
   ]);
   expect(lines(figureOf("stopConsumers", 5e6), figureOf("loseMessages", 4e6))).toHaveLength(2);
   expect(lines(figureOf("stopConsumers", 5e6), figureOf("loseMessages", 5e6, 80_000))).toHaveLength(2);

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { END_ANSWERED, END_FAILED, FIRST_CALL_FAILED } from "../../../src/model/measure/blast-counts.ts";
-import type { Latencies } from "../../../src/model/measure/latencies.ts";
 import type { TimelineEntry } from "../../../src/model/measure/timeline.ts";
 import { World } from "../../../src/model/world.ts";
 import type { Result } from "../../../src/result/result.ts";
@@ -21,7 +20,6 @@ function incidentsOf(world: World, parts: Result["series"]["parts"] = {}) {
   return collectIncidents(
     { ...world.snapshot, nowMs: 60_000 },
     { ...result, series: { ...result.series, parts } },
-    world.snapshot.edges[0]?.latencies[0] as Latencies,
   );
 }
 

@@ -1,6 +1,7 @@
 import { formOf } from "../../../src/findings/form/form.ts";
 import { outagesOf } from "../../../src/findings/form/outages.ts";
 import { stateOf } from "../../../src/findings/form/verdict.ts";
+import { observationsOf } from "../../../src/findings/run/impact-at-time.ts";
 import type { AskResult } from "../../../src/result/ask/asked.ts";
 import type { Result } from "../../../src/result/result.ts";
 import type { Cell, Column, Explanation } from "../../../src/result/schema/form.ts";
@@ -15,6 +16,16 @@ export function factsOfRun(result: Result) {
     goals: Object.fromEntries((result.goals ?? []).map((goal) => [goal.id, stateOf(result, goal)])),
     timeline: form.timeline.map(({ event, atMs, part, text }) =>
       plain({ event, at: atMs / 1000, part, text }),
+    ),
+    observed: observationsOf(result).flatMap(({ kind, fromMs, toMs, parts, before }) =>
+      parts.map(({ of, count }) => ({
+        kind,
+        of,
+        count: count.value,
+        from: fromMs / 1000,
+        to: toMs / 1000,
+        before: before?.value ?? 0,
+      })),
     ),
     result,
   };

@@ -6,7 +6,7 @@ import { countIn, lasting } from "../../../findings/form/cells.ts";
 import { harmsOf } from "../../../findings/form/impact.ts";
 import { hasReplicaFault, hits, queueLagMetric, queueLagOf } from "../../../findings/form/reactions.ts";
 import { count } from "../../../findings/run/count-text.ts";
-import { harmAtTimeOf } from "../../../findings/run/impact-at-time.ts";
+import { observedDuring } from "../../../findings/run/impact-at-time.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
 import { budgetFigure } from "../../../result/figures/budget-figures.ts";
@@ -128,10 +128,8 @@ function queueLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
   const harms = harmsOf(result).filter(({ kind }) => kind === "late" || kind === "missing");
   return (hasPackets(result) ? ["wallet"] : Object.keys(result.books ?? {})).map((queue) => {
     const name = { name: partLabel(result, queue) };
-    const isDelayedBy = (fault: FaultGroup) => {
-      const { kind, of } = harmAtTimeOf(result, fault)?.harm ?? {};
-      return kind === "late" && of === queue;
-    };
+    const isDelayedBy = (fault: FaultGroup) =>
+      observedDuring(result, fault).some(({ kind, of }) => kind === "late" && of === queue);
     const caughtUp = sumAt(result, ...(hasPackets(result) ? ["money"] : ["books", queue]), "rightAgainAtMs");
     const common = {
       faults: faults.filter((fault) => hits(result, fault, queue) || isDelayedBy(fault)),

@@ -2,7 +2,7 @@ import { greatest } from "d3-array";
 import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
 import { incidentsOf, isDuring } from "../../../findings/form/reactions.ts";
 import { count } from "../../../findings/run/count-text.ts";
-import { harmAtTimeOf } from "../../../findings/run/impact-at-time.ts";
+import { estimatedImpact } from "../../../findings/run/impact-at-time.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import type { Span } from "../../../result/span.ts";
 import { constant, type FormattedNumber, type Sentence } from "../../../result/text/message.ts";
@@ -38,7 +38,7 @@ export const faultsNear = (result: Result, faults: readonly FaultGroup[], databa
 /** A fault that hurt nobody needed no reaction. Older results have no harm, only the requests with a failed call. */
 export const isNotable = (result: Result, { fault, after }: Reaction): boolean =>
   after !== undefined ||
-  harmAtTimeOf(result, fault) !== undefined ||
+  estimatedImpact(result, fault) > 0 ||
   incidentsOf(result, fault).some(({ harm, touched }) => harm === undefined && touched.requests > 0);
 
 /** The time of the slowest reaction, or a red "never". Undefined without faults. */

@@ -1,0 +1,192 @@
+import { greatest, groups, max, median, min, range, sort, sum } from "d3-array";
+import type { FaultPeriod, Incident, ObservedCount, Result, Step } from "../result.ts";
+import { usedSteps } from "../steps.ts";
+import { endMsOf } from "./end-of-fault.ts";
+import { errorCountsOf } from "./error-rate.ts";
+import { WINDOW_MS } from "./loss-windows.ts";
+import { maxSeedDifference } from "./significance.ts";
+import { unansweredByWindow } from "./unanswered.ts";
+
+/** One kind of impact on one request type or queue, by the window in which the requests began or the messages were published. */
+export interface ImpactSeries extends Pick<ObservedCount, "kind" | "of"> {
+  readonly fromMs: number;
+  readonly windowMs: number;
+  readonly counts: readonly number[];
+  /** All requests of each window. Without them, rates are per window instead of per request. */
+  readonly totals?: readonly number[];
+  /** The first window that counts for a fault at this time. Default: the window of that time. */
+  readonly firstWindow?: (atMs: number) => number;
+}
+
+export const windowOf = ({ fromMs, windowMs }: ImpactSeries, ms: number, round = Math.floor): number =>
+  Math.max(0, round((ms - fromMs) / windowMs));
+
+export function firstWindowOf(series: ImpactSeries, atMs: number): number {
+  const window = windowOf(series, atMs);
+  return window < series.counts.length ? (series.firstWindow?.(atMs) ?? window) : series.counts.length;
+}
+
+export function errorSeries(result: Result, step: Step): ImpactSeries {
+  const { fromMs, stepWindowMs: windowMs, partWindowMs, latency } = result.series;
+  const { errors: counts, requests: totals } = errorCountsOf(result, step);
+  const ended = unansweredByWindow(result, step);
+  const series = { kind: "unanswered", of: step, fromMs, windowMs, counts, totals } as const;
+  // A fault also hits the requests in progress, but not those that were already stuck.
+  const firstWindow = (atMs: number) => {
+    let first = windowOf(series, atMs);
+    const usualMs = median(
+      latency[step]?.clientP99Ms?.slice(0, Math.ceil((atMs - fromMs) / partWindowMs)) ?? [],
+    );
+    const earliest = windowOf(series, atMs - (usualMs ?? 0));
+    const endedBefore = Math.round(sum(ended.slice(0, first)));
+    while (first > earliest && Math.round(sum(counts.slice(0, first - 1))) >= endedBefore) first--;
+    return first;
+  };
+  return { ...series, firstWindow };
+}
+
+/** Rates are compared in blocks of ten seconds. Returns their number of windows. */
+export const blockLength = ({ windowMs }: ImpactSeries): number => Math.ceil(WINDOW_MS / windowMs);
+
+/** The sums of the block that begins with a window. Without requests it has no rate. */
+export function blockAt(series: ImpactSeries, first: number, end = Number.POSITIVE_INFINITY) {
+  const span = [Math.max(0, first), Math.min(end, first + blockLength(series))] as const;
+  const counts = series.counts.slice(...span);
+  const total = series.totals ? sum(series.totals.slice(...span)) : counts.length;
+  return { count: sum(counts), total, rate: total > 0 ? sum(counts) / total : undefined };
+}
+
+type Block = ReturnType<typeof blockAt>;
+
+export const blockBefore = (series: ImpactSeries, atMs: number): Block =>
+  blockAt(series, firstWindowOf(series, atMs) - blockLength(series));
+
+/** A share of requests has risen if it has doubled, or grown by this much. */
+const RISE_MIN = 0.1;
+/** Mobile networks alone can make up to this share of responses slow. */
+const SLOW_SHARE_MIN = 0.02;
+
+/** Whether a block's rate is clearly above the usual one, which was measured in a single block, too. */
+export function isRaised(
+  { kind, totals }: ImpactSeries,
+  { count, total, rate = 0 }: Block,
+  usual: number,
+  k: number,
+): boolean {
+  if (kind === "slow" && rate <= SLOW_SHARE_MIN) return false;
+  const isLarger = rate > 2 * usual || (totals !== undefined && rate > usual + RISE_MIN);
+  const variance = 2 * usual * total * (totals ? 1 - usual : 1);
+  return isLarger && count - usual * total > maxSeedDifference(variance, k);
+}
+
+/** The first window from a time on with which ten calm seconds begin, or else `limit`. */
+export function calmWindow(
+  series: ImpactSeries,
+  ms: number,
+  limit: number,
+  usual: number,
+  k: number,
+): number {
+  let window = Math.min(limit, windowOf(series, ms, Math.ceil));
+  while (window < limit && isRaised(series, blockAt(series, window, limit), usual, k)) window++;
+  return window;
+}
+
+export const faultEndMs = (result: Result, incident: Incident): number =>
+  Math.min(endMsOf(result, incident) ?? Number.POSITIVE_INFINITY, result.clock.endedMs);
+
+/** The rate without a fault: that before it, or that after it if the rate halves with its end. */
+export function usualRate(series: ImpactSeries, atMs: number, untilMs: number): number {
+  const before = blockBefore(series, atMs).rate;
+  const after = blockAt(series, windowOf(series, untilMs, Math.ceil)).rate;
+  const last = blockBefore(series, untilMs).rate ?? 0;
+  // The traffic begins with the fault.
+  if (before === undefined) return NORMAL_KINDS.includes(series.kind) ? (after ?? 0) : 0;
+  // A backlog of messages also ends by itself.
+  return series.kind !== "late" && after !== undefined && 2 * after < last ? Math.min(before, after) : before;
+}
+
+/**
+ * Cuts the run at the start of each of some faults, and counts each series in each period. See "The impact of a fault" in the README of `result`.
+ *
+ * @param faults members of `result.incidents`
+ */
+export function faultPeriods(
+  result: Result,
+  faults: readonly Incident[],
+  all: readonly ImpactSeries[],
+): FaultPeriod[] {
+  const { incidents = [], clock, scale } = result;
+  const startOf = ({ atMs }: Incident) => Math.max(atMs, clock.fromMs);
+  const starts = groups(sort(faults, startOf), startOf);
+  return starts.map(([fromMs, own], i) => {
+    const nextMs = starts[i + 1]?.[0] ?? Number.POSITIVE_INFINITY;
+    const begun = faults.filter((fault) => startOf(fault) <= fromMs);
+    const lastEndMs = (some: readonly Incident[]) =>
+      Math.max(fromMs, ...some.map((one) => faultEndMs(result, one)));
+    const overMs = lastEndMs(begun);
+    const listed = all.flatMap((series) => {
+      const first = firstWindowOf(series, fromMs);
+      const limit = firstWindowOf(series, nextMs);
+      const usual = usualRate(series, fromMs, lastEndMs(own));
+      const healthy = min(begun, (fault) => blockBefore(series, startOf(fault)).rate) ?? usual;
+      const end = calmWindow(series, overMs, limit, healthy, scale.k);
+      const calmMs =
+        end > windowOf(series, overMs, Math.ceil) ? series.fromMs + end * series.windowMs : overMs;
+      const isListed =
+        !NORMAL_KINDS.includes(series.kind) ||
+        range(first, end, blockLength(series)).some((w) =>
+          isRaised(series, blockAt(series, w, end), usual, scale.k),
+        );
+      return isListed ? { series, first, limit, calmMs } : [];
+    });
+    const endMs = Math.min(nextMs, clock.endedMs, max(listed, ({ calmMs }) => calmMs) ?? overMs);
+    const found = listed.flatMap(({ series, first, limit }) => {
+      const { kind, of } = series;
+      const counts = series.counts.slice(first, Math.min(limit, windowOf(series, endMs, Math.ceil)));
+      const lastMs =
+        series.fromMs + (first + counts.findLastIndex((count) => count > 0) + 1) * series.windowMs;
+      const observed = {
+        kind,
+        ...(of && { of }),
+        count: sum(counts),
+        before: blockBefore(series, fromMs).count,
+      };
+      return observed.count > 0 ? { observed, lastMs } : [];
+    });
+    return {
+      incidents: own.map((one) => incidents.indexOf(one)),
+      fromMs,
+      toMs: Math.min(
+        endMs,
+        Math.max(fromMs + result.series.stepWindowMs, ...found.map(({ lastMs }) => lastMs)),
+      ),
+      counts: found.map(({ observed }) => observed),
+    };
+  });
+}
+
+/** An older result has no periods. Its series have the errors, and its incidents the largest of their other effects. */
+export function olderFaultPeriods(result: Result): FaultPeriod[] {
+  const { incidents = [], clock } = result;
+  const same = groups(incidents, ({ atMs, harm }) =>
+    [atMs, harm?.kind, harm?.kind === "late" && harm.of].join(),
+  );
+  const others = same.flatMap(([, faults]): FaultPeriod[] => {
+    const { atMs = 0, harm } = greatest(faults, (fault) => fault.harm?.count ?? 0) ?? {};
+    if (!harm?.count) return [];
+    const { kind, of, count, fromMs, windowMs, counts, mostOverMs } = harm;
+    if (kind !== "late" && kind !== "stale" && kind !== "slow") return [];
+    const span = {
+      fromMs: Math.max(atMs, clock.fromMs),
+      toMs: Math.min(fromMs + counts.length * windowMs, clock.endedMs),
+    };
+    const places = faults.map((fault) => incidents.indexOf(fault));
+    return [{ incidents: places, ...span, counts: [{ kind, of, count, before: 0 }], mostOverMs }];
+  });
+  const errors = usedSteps(result).map((step) => errorSeries(result, step));
+  return [...faultPeriods(result, incidents, errors), ...others];
+}
+
+/** Healthy systems have these, too, so they are listed only if their rate has risen. */
+const NORMAL_KINDS: readonly ImpactSeries["kind"][] = ["slow", "degraded", "stale"];
