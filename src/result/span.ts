@@ -15,3 +15,8 @@ export function mergedSpans(spans: readonly Span[]): Span[] {
   }
   return all;
 }
+
+/** The time that two spans have in common, as a share of the longer span. */
+export const overlapShare = (a: Span, b: Span): number =>
+  Math.max(0, Math.min(a.toMs, b.toMs) - Math.max(a.fromMs, b.fromMs)) /
+  Math.max(a.toMs - a.fromMs, b.toMs - b.fromMs);

@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import { expect, test } from "vitest";
-import { outagesOf } from "../../src/findings/form/outages.ts";
+import { outagesOf } from "../../src/result/derived/outages.ts";
 import type { Result, Step } from "../../src/result/result.ts";
 import { stored } from "./stored.ts";
 
@@ -46,7 +46,11 @@ test.each([
   ["that began long before it, and fail in it", { ...ENDED, 1: 65 }, { ...STRAYS_BEGUN, ...BEGUN }],
 ])("An outage is dated by where its errors are, with stray errors: %s.", (_, ended, begun) => {
   const result = nightWith({ shake: [CARRIER, CARRIER], grab: [ended, begun], open: [DISK, DISK] });
-  const outage = outagesOf(result).find(({ about }) => about?.includes("grab"));
+  const outage = outagesOf(result).find(({ steps }) => steps.includes("grab"));
   const cutMs = fromMs + CUT * stepWindowMs;
-  expect(outage).toMatchObject({ fromMs: cutMs, toMs: cutMs + 5000, share: expect.closeTo(0.17, 1) });
+  expect(outage).toMatchObject({
+    fromMs: cutMs,
+    toMs: cutMs + 5000,
+    share: { value: expect.closeTo(0.17, 1) },
+  });
 });

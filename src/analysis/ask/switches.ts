@@ -1,4 +1,4 @@
-import { lossesOf } from "../../findings/run/outage.ts";
+import { LEAD_MS, mainOutagesOf } from "../../findings/run/outage.ts";
 import { windowsWithLosses } from "../../result/derived/loss-windows.ts";
 import type { Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
@@ -95,8 +95,8 @@ export function switchesThrown(scenario: Scenario, own: Result, { fromMs, toMs }
   const lastMs = Math.max(firstMs, ...starts.filter((atMs) => atMs < troubleMs));
   const usual = [...new Set([lastMs, firstMs, troubleMs])];
   // An earlier fault may have cost only a few requests. A switch that is thrown then degrades answers for nothing.
-  const [outage] = lossesOf(own)?.spells ?? [];
-  const mainMs = Math.max(lastMs, ...starts.filter((atMs) => atMs <= (outage?.fromMs.value ?? 0)));
+  const [outage] = mainOutagesOf(own);
+  const mainMs = Math.max(lastMs, ...starts.filter((atMs) => outage && atMs <= outage.fromMs + LEAD_MS));
   const atOutage = usual.includes(mainMs) ? [] : switches.map((one) => ({ switch: one, atMs: mainMs }));
   const atOwnFault = switches.flatMap((one) => {
     const fault = faults.find((suspect) => hitsPartOf(scenario, suspect, one));

@@ -7,7 +7,7 @@ import { hasRetries } from "../run/caveat.ts";
 import { gainWithOtherSeed, savedBy } from "../run/comparison.ts";
 import type { Finding } from "../run/finding.ts";
 import { estimatedImpact } from "../run/impact-at-time.ts";
-import { lossesOf } from "../run/outage.ts";
+import { LEAD_MS, lastingOutageOf } from "../run/outage.ts";
 import { faultName } from "./fault-names.ts";
 import { ENOUGH, stillMissed, TOGETHER, type Tried } from "./tried.ts";
 
@@ -69,9 +69,10 @@ const TRIGGER_MS = 30_000;
 
 /** Whether a lasting outage with retries began just after one of these faults. A single run without it may have collapsed by chance. */
 function mayHaveTriggered(result: Result, groups: readonly FaultGroup[]): boolean {
-  const lost = hasRetries(result) ? lossesOf(result) : undefined;
-  const beganMs = lost?.isOpenEnded ? lost.spells.at(-1)?.fromMs.value : undefined;
-  return groups.some(({ atMs }) => beganMs !== undefined && atMs <= beganMs && beganMs < atMs + TRIGGER_MS);
+  const beganMs = hasRetries(result) ? lastingOutageOf(result)?.fromMs : undefined;
+  return groups.some(
+    ({ atMs }) => beganMs !== undefined && atMs <= beganMs + LEAD_MS && beganMs < atMs + TRIGGER_MS,
+  );
 }
 
 /** A difference that chance could explain is no chance if about as many requests were lost at the time of the faults. */

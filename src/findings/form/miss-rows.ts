@@ -171,24 +171,30 @@ function unitsOfService(result: Result, [part = ""]: readonly string[]): string 
 
 /** @param isPeak whether the figure is the highest one, and no mean */
 function fullRow(result: Result, full: FullParts, isPeak: boolean): MissRow {
-  const { family, metric, parts, of, busy, refused, waitsFor } = full;
-  const kind = PART_KINDS.find((one) => one.family === family && one.metric === metric);
-  const what = fullName(result, full);
-  // The name of access servers already says "servers".
-  const isInName = family === "clusters" && metric === "utilisation";
-  const resource = kind?.what === undefined || isInName ? "" : `${kind.what} `;
+  const { family, parts, of, waitsFor } = full;
+  const many = PART_KINDS.find((one) => one.family === family)?.many;
   const detail = present([
     parts.length > 1 &&
       parts.length < of &&
-      `${parts.length} of ${of} ${family === "services" ? unitsOfService(result, parts) : family === "queues" ? "sets" : kind?.many}`,
-    `${resource}${isPeak ? "up to " : ""}${percent(Math.round(100 * busy) / 100)} ${kind?.used ?? "busy"}${!isPeak && busy < FULL ? " on average" : ""}`,
-    waitsFor !== undefined && `waiting for ${partLabel(result, waitsFor)}`,
+      `${parts.length} of ${of} ${family === "services" ? unitsOfService(result, parts) : family === "queues" ? "sets" : many}`,
+    usageText(full, isPeak, waitsFor && partLabel(result, waitsFor)),
   ]).join(", ");
-  return {
-    kind: "full",
-    what,
-    detail: refused > NOTABLE ? `${detail}; ${refusedText(family, refused)}` : detail,
-  };
+  return { kind: "full", what: fullName(result, full), detail };
+}
+
+/** "threads 100 % busy, waiting for db; 30 % of incoming calls refused" */
+export function usageText(
+  { family, metric, busy, refused }: Pick<FullParts, "family" | "metric" | "busy" | "refused">,
+  isPeak: boolean,
+  callee?: string,
+): string {
+  const kind = PART_KINDS.find((one) => one.family === family && one.metric === metric);
+  // The name of access servers already says "servers".
+  const isInName = family === "clusters" && metric === "utilisation";
+  const resource = kind?.what === undefined || isInName ? "" : `${kind.what} `;
+  const usage = `${resource}${isPeak ? "up to " : ""}${percent(Math.round(100 * busy) / 100)} ${kind?.used ?? "busy"}${!isPeak && busy < FULL ? " on average" : ""}`;
+  const waiting = callee === undefined ? "" : `, waiting for ${callee}`;
+  return `${usage}${waiting}${refused > NOTABLE ? `; ${refusedText(family, refused)}` : ""}`;
 }
 
 function fullName(result: Result, { family, parts: [part = "", ...others], of, region }: FullParts): string {

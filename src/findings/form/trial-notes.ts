@@ -221,7 +221,6 @@ export function findingNotes(result: Result, finding: Finding): Note[] {
     case "remedy":
     case "harmful":
     // Lines
-    case "unanswered":
     case "standby":
     // The timeline
     case "moment":

@@ -2,13 +2,13 @@ import { greatest, groups } from "d3-array";
 import { callEnds, isCallId, ownerOf } from "../../result/component-id.ts";
 import { withFacts } from "../../result/derived/event-facts.ts";
 import { hasLateCredits, lateCredits } from "../../result/derived/late-messages.ts";
-import type { Window } from "../../result/derived/loss-windows.ts";
 import { hasTrait, takesCampuses } from "../../result/fault-traits.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import { connectionRefusers } from "../../result/parts/bottlenecks.ts";
 import { pairText } from "../../result/parts/kinds.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
+import type { Span } from "../../result/span.ts";
 import { mergedSpans } from "../../result/span.ts";
 import { hasPackets } from "../../result/steps.ts";
 import {
@@ -64,9 +64,9 @@ export function byHand(result: Result): Moment[] {
 }
 
 /** Scaling events: the first start and stop of each service's servers, the first ones after requests were lost, and an overload that a rule missed. */
-export function scaled(result: Result, [trouble]: readonly Window[]): Moment[] {
+export function scaled(result: Result, [trouble]: readonly Span[]): Moment[] {
   const groupOf = ({ atMs, kind, part, servers = 0 }: Event) =>
-    `${kind} ${part} ${Math.sign(servers)} ${trouble !== undefined && atMs >= trouble.atMs}`;
+    `${kind} ${part} ${Math.sign(servers)} ${trouble !== undefined && atMs >= trouble.fromMs}`;
   return firstEvents(result, ["scale", "scaleMissed"], groupOf).map(({ at, part, text }) =>
     moment(result, at, "scaling", msg`${{ name: part }} ${{ name: text }}`),
   );

@@ -1,9 +1,8 @@
-import type { Window } from "../../result/derived/loss-windows.ts";
+import type { Spell } from "../../result/derived/spells.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
 import {
   constant,
-  dividedBy,
   joined,
   plainText,
   plus,
@@ -25,6 +24,12 @@ export function startOf(
   return plus(sumAt(result, "series", "fromMs"), times(constant(window), sumAt(result, "series", length)));
 }
 
+/** The start and the end of some windows of `series.steps`. */
+export const timesOf = (result: Result, [from, to]: Spell) => ({
+  at: startOf(result, "stepWindowMs", from),
+  until: startOf(result, "stepWindowMs", to),
+});
+
 /** The window of `series.steps` that begins at a time. */
 export const windowAt = ({ series }: Result, atMs: number): number =>
   Math.ceil((atMs - series.fromMs) / series.stepWindowMs);
@@ -37,13 +42,6 @@ export function requests(
 ): SourcedNumber {
   return outcomes.map((name) => sumAt(result, "series", "steps", "*", name, span)).reduce(plus);
 }
-
-/** The share of answered requests in some windows. */
-export const answeredIn = (result: Result, { span }: Pick<Window, "span">): SourcedNumber =>
-  dividedBy(
-    requests(result, span, "full", "degraded"),
-    requests(result, span, "full", "degraded", "refused", "failed"),
-  );
 
 /** The time of a timeline event. */
 export const eventAt = (result: Result, event: number): SourcedNumber =>

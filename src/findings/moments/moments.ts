@@ -1,6 +1,7 @@
 import { withoutPlace } from "../../result/component-id.ts";
 import { lateQueues } from "../../result/derived/late-messages.ts";
-import { windowsOf } from "../../result/derived/loss-windows.ts";
+import { REPORTED_SHARE_MIN, windowsOf } from "../../result/derived/loss-windows.ts";
+import { outagesOf } from "../../result/derived/outages.ts";
 import type { Result } from "../../result/result.ts";
 import type { Moment } from "../run/finding.ts";
 import { answeredWithout } from "./answered-without.ts";
@@ -17,7 +18,8 @@ import {
 } from "./events.ts";
 import { faults } from "./faults.ts";
 import { leftOut } from "./left-out.ts";
-import { firstLosses, silence, troubleOf } from "./losses.ts";
+import { errorStarts, stalls } from "./losses.ts";
+import { queueLags } from "./queue-lag.ts";
 import { saturationMoments } from "./saturation.ts";
 import { throttled } from "./throttled.ts";
 import { callsAgain, retries, surges } from "./traffic.ts";
@@ -25,8 +27,8 @@ import { callsAgain, retries, surges } from "./traffic.ts";
 /** The course of the run in order of time: faults, overloaded parts, retries, degraded features, masked sets, outages and recovery. */
 export function moments(result: Result): Moment[] {
   const windows = windowsOf(result);
-  const trouble = troubleOf(result, windows);
-  const { troubled } = trouble;
+  const outages = outagesOf(result);
+  const troubled = outagesOf(result, REPORTED_SHARE_MIN);
   const faultMoments = faults(result);
   const late = lateQueues(result).map(({ queue }) => queue);
   const isHarmed =
@@ -38,7 +40,7 @@ export function moments(result: Result): Moment[] {
     ...(isHarmed
       ? [
           ...scaled(result, troubled),
-          ...surges(result, trouble),
+          ...surges(result, troubled),
           ...refusedConnections(result),
           ...failedChecks(result).filter(
             ({ part }) =>
@@ -47,9 +49,10 @@ export function moments(result: Result): Moment[] {
         ]
       : []),
     ...throttled(result),
-    ...(isHarmed ? saturationMoments(result, windows, late) : []),
+    ...(isHarmed ? saturationMoments(result, troubled) : []),
+    ...queueLags(result, late),
     ...(troubled.length > 0
-      ? [...retries(result, windows), ...callsAgain(result), ...silence(result, windows)]
+      ? [...retries(result, windows), ...callsAgain(result), ...stalls(result, outages)]
       : []),
     // A breaker may make an outage far longer than its fault.
     ...(faultMoments.length === 0
@@ -63,7 +66,7 @@ export function moments(result: Result): Moment[] {
     ...answeredWithout(result),
     ...money(result),
   ];
-  return [...earlier, ...firstLosses(result, trouble, earlier), ...ends(result, windows, trouble)].sort(
+  return [...earlier, ...ends(result, outages), ...errorStarts(result, troubled, earlier)].sort(
     (a, b) => a.atMs - b.atMs,
   );
 }

@@ -11,6 +11,7 @@ import { isSignificant } from "../../result/derived/significance.ts";
 import { factorText } from "../../result/number-text.ts";
 import { scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
 import type { Result, Step } from "../../result/result.ts";
+import type { Span } from "../../result/span.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
 import {
   constant,
@@ -26,8 +27,8 @@ import { requestNoun } from "../first-screen/words.ts";
 import { hasClosedClients } from "../run/closed-clients.ts";
 import { perSecond } from "../run/count-text.ts";
 import type { Moment } from "../run/finding.ts";
+import { LEAD_MS } from "../run/outage.ts";
 import { endOfRound } from "../run/outlasted.ts";
-import type { Trouble } from "./losses.ts";
 import { moment, requests, sinceFault, startOf } from "./moment.ts";
 
 /** From this many attempts for each request on, retries are reported. */
@@ -37,11 +38,10 @@ const RETRIES_BEGIN = 1.1;
 /** A surge is an increase by at least this factor within 10 s. */
 const SURGE_MIN = 1.5;
 
-/** Steps whose traffic began or surged just before the first losses, or before a later outage. */
-export function surges(result: Result, { troubled: [first], lost }: Trouble): Moment[] {
-  if (first === undefined || hasPackets(result)) return [];
-  const later = (lost?.spells ?? []).map(({ fromMs }) => fromMs.value).filter((ms) => ms > first.toMs);
-  const all = [first.atMs, ...later].flatMap((ms) => surgesBefore(result, ms));
+/** Steps whose traffic began or surged just before a period with errors. */
+export function surges(result: Result, periods: readonly Span[]): Moment[] {
+  if (hasPackets(result)) return [];
+  const all = periods.flatMap(({ fromMs }) => surgesBefore(result, fromMs + LEAD_MS));
   return groups(all, ({ atMs, text }) => `${atMs} ${plainText(text)}`).flatMap(([, same]) =>
     same.slice(0, 1),
   );

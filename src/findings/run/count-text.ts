@@ -10,8 +10,6 @@ import { countIn } from "../form/cells.ts";
 
 /** Maximum number of kinds of requests that a sentence names. */
 export const NAMED_MAX = 3;
-/** A smaller share than 1 in 100 says less than the count beside it. */
-export const SHARE_MIN = 0.01;
 export const TENTH = 0.1;
 
 /** "browse and buy requests"; "requests" if these are all kinds, or too many to name. */

@@ -1,11 +1,10 @@
-import type { Step } from "../../result/result.ts";
 import type { Cure } from "../../result/schema/fixes.ts";
 import type { Span } from "../../result/span.ts";
 import type { FormattedNumber, Sentence, SourcedNumber } from "../../result/text/message.ts";
 import { type Comparison, isMinor } from "./comparison.ts";
 
-/** The questions that findings answer, in the order of every medium: what happened, why, what would help, and when each thing happened. */
-export const QUESTIONS = ["what", "why", "help", "when"] as const;
+/** The questions that findings answer, in the order of every medium: why, what would help, and when each thing happened. */
+export const QUESTIONS = ["why", "help", "when"] as const;
 export type Question = (typeof QUESTIONS)[number];
 
 /**
@@ -17,45 +16,6 @@ export type Finding = {
   /** Number of requests or messages that it is about; ten slow answers weigh as much as a missing one. Findings on one question are sorted by it. */
   readonly weight: number;
 } & (
-  | {
-      readonly kind: "unanswered";
-      /** Kinds of requests with nearly all losses, the most affected first. */
-      readonly steps: readonly Step[];
-      /** Unanswered requests of all kinds, and all requests. */
-      readonly count: SourcedNumber;
-      readonly of: SourcedNumber;
-      /** The times in which nearly all of them went unanswered, each with its most affected kinds and their share. */
-      readonly spells: readonly {
-        readonly fromMs: SourcedNumber;
-        readonly toMs: SourcedNumber;
-        readonly steps: readonly Step[];
-        readonly share: SourcedNumber;
-      }[];
-      /** The share of `steps` that went unanswered in all these times. */
-      readonly share: SourcedNumber;
-      /** Whether a single spell has several calm times in it. */
-      readonly isOnAndOff: boolean;
-      /** Whether requests still went unanswered when the traffic ended. */
-      readonly isOpenEnded: boolean;
-      /** Whether hardly any request got an answer during a single spell, although many did not fail. */
-      readonly isStandstill: boolean;
-      /** The time until which hardly any request got an answer, if a standstill took only the greater part of the spell. */
-      readonly stalledUntilMs?: SourcedNumber;
-      /** The time from which on requests piled up, if that was well before the first of them failed. */
-      readonly waitingSinceMs?: SourcedNumber;
-      /** Many requests that went unanswered well before the first spell, and the time of the first of them. */
-      readonly earlier?: { readonly count: SourcedNumber; readonly fromMs: SourcedNumber };
-      /** A short time within a single spell that has most of its losses. */
-      readonly peak?: {
-        readonly fromMs: SourcedNumber;
-        readonly toMs: SourcedNumber;
-        readonly share: SourcedNumber;
-      };
-      /** Unanswered `steps` that follow the last spell without a break, and their end. */
-      readonly later?: { readonly count: SourcedNumber; readonly untilMs: SourcedNumber };
-      /** The last seconds of the traffic and their share of unanswered `steps`, if the outage has only eased. */
-      readonly rest?: { readonly forMs: SourcedNumber; readonly share: SourcedNumber };
-    }
   | {
       /** Faults, a burst, a rule or another change of the run, without which fewer requests are lost. */
       readonly kind: "cause";
@@ -153,6 +113,8 @@ export type Finding = {
       readonly part?: string;
       readonly event: keyof typeof ROLES;
       readonly role: (typeof ROLES)[keyof typeof ROLES];
+      /** Whether a terminal leaves it out. */
+      readonly isDetail?: boolean;
       /** For a fault: its indexes in `incidents`. */
       readonly incidents?: readonly number[];
       /** The end of a fault or rush, if it has one. */

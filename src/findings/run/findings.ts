@@ -12,11 +12,10 @@ import {
   QUESTIONS,
   type Question,
 } from "./finding.ts";
-import { lossesOf } from "./outage.ts";
 import { remedies } from "./remedies.ts";
 
 /**
- * All findings of a run and of the experiments in its result (`reruns`, `cures`): what happened, why, what would help, and the course of
+ * All findings of a run and of the experiments in its result (`reruns`, `cures`): why it went wrong, what would help, and the course of
  * the run. The form shows them.
  *
  * @param questions only the findings on these questions are worked out
@@ -43,7 +42,6 @@ export const momentsOf = oncePerResult((result): readonly Moment[] =>
 );
 
 const SOURCES: Readonly<Record<Question, (result: Result) => Finding[]>> = {
-  what: (result) => [lossesOf(result) ?? []].flat(),
   why: causes,
   help: remedies,
   when: moments,

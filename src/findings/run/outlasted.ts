@@ -5,16 +5,14 @@ import type { Result } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";
 import { maxAt, plus, type SourcedNumber, sumAt } from "../../result/text/message.ts";
 import { endOfFault } from "./impact-at-time.ts";
-import { hasLastingOutage, isAfterTraffic, lossesOf } from "./outage.ts";
+import { hasLastingOutage, LEAD_MS, lastingOutageOf, mainOutagesOf } from "./outage.ts";
 
 /** Whether an outage began during a trouble, and still goes on at the end of the run, long after it. */
 export function isOutlasted(result: Result, sinceMs: number, overMs: number): boolean {
-  const lost = lossesOf(result);
-  const beganMs = lost?.spells.at(-1)?.fromMs.value ?? 0;
+  const beganMs = lastingOutageOf(result)?.fromMs;
   return (
-    lost?.isOpenEnded === true &&
-    !isAfterTraffic(result, lost) &&
-    sinceMs <= beganMs + result.series.stepWindowMs &&
+    beganMs !== undefined &&
+    sinceMs <= beganMs + LEAD_MS &&
     beganMs <= overMs + WINDOW_MS &&
     overMs + RECOVERY_MS <= result.clock.toMs
   );
@@ -64,8 +62,7 @@ export function endBeforeOutage(
   const end = others.length === 0 ? endOfFault(result, place) : undefined;
   if (end === undefined || end.value - (result.incidents?.[place]?.atMs ?? 0) < LONG_FAULT_MS)
     return undefined;
-  const lost = lossesOf(result);
-  const isLater =
-    lost?.earlier === undefined && lost?.spells.every(({ fromMs }) => fromMs.value >= end.value);
-  return isLater ? end : undefined;
+  // An older result does not know when its failed requests began.
+  const [first] = result.series.unanswered ? mainOutagesOf(result) : [];
+  return first !== undefined && first.fromMs >= end.value ? end : undefined;
 }

@@ -1,126 +1,115 @@
 /**
- * Finds when outages began and ended, by segmenting a time series with an iterated threshold. A *spell* is a period with many errors, which one
- * error rate describes well. Together, the spells contain nearly all errors.
+ * Divides a time series of requests into *spells*: periods with errors, each of which one error rate describes well.
  *
- *     errors   . 1 . . 8 9 7 9 . . . . . . 6 8 7 . .
- *     spells           [-----]             [---]
+ *     errors   . . . . 8 9 7 9 . . . . . . 9 8 9 1 2 1 1 . .
+ *     spells           [-----]             [---] [-----]
  *
- * 1. Start with the time from the first error to the last, and narrow it while that raises its error rate.
- * 2. Split the spells at long gaps without errors.
- * 3. If there is one spell, split it into a severe and a mild phase, if it has both. If there are several, refine the edges of each.
+ * The method is bottom-up segmentation. Each window begins as a segment of its own. The most similar neighbours are merged, until all
+ * neighbours clearly differ.
  */
-import { cumsum, sum } from "d3-array";
-import {
-  errorRateIn,
-  NEARLY_ALL,
-  type RequestCounts,
-  type Spell,
-  shifted,
-  spellsAbove,
-  sumIn,
-} from "./spell-counts.ts";
-import { splitAtGaps } from "./spell-gaps.ts";
-import { splitIntoPhases } from "./spell-phases.ts";
+import { sum } from "d3-array";
+import { REPORTED_MIN, WINDOW_MS } from "./loss-windows.ts";
+import { LOSS_SHARES } from "./losses.ts";
 
-export type { Spell };
+/** A range of time windows; `to` is excluded. */
+export type Spell = readonly [from: number, to: number];
 
-/** The spells in order of time, at least one. Both arguments have a count of requests for each time window. */
-export function spellsOf(errors: readonly number[], responses: readonly number[]): Spell[] {
-  const counts = { errors, responses };
-  const narrowest = narrowestSpells(counts);
-  const errorRate = errorRateIn(counts, narrowest);
-  const spells = narrowest.flatMap((spell) => splitAtGaps(counts, spell, errorRate));
-  return spells.length === 1 ? splitIntoPhases(counts, spells[0] as Spell) : withRefinedEdges(counts, spells);
+export const sumIn = (counts: readonly number[], spell: Spell): number => sum(counts.slice(...spell));
+
+/** A range without the windows at its ends whose count is zero. It must have another window. */
+export function trimmed(counts: readonly number[], [from, to]: Spell): Spell {
+  const own = counts.slice(from, to);
+  return [from + own.findIndex(Boolean), from + own.findLastIndex(Boolean) + 1];
 }
 
-/** Each round excludes calmer times. That raises the error rate of the spells, and so the threshold of the next round. */
-function narrowestSpells(counts: RequestCounts): Spell[] {
-  let spells = [firstToLastError(counts.errors)];
-  for (;;) {
-    const errorRate = errorRateIn(counts, spells);
-    const next = spellsWithNearlyAllErrors(counts, errorRate);
-    const isImprovement = next.length > 0 && errorRateIn(counts, next) > errorRate;
-    if (!isImprovement) return spells;
-    spells = next;
+/** The ranges of consecutive windows that meet a condition. */
+export const spellsWhere = (isMet: readonly boolean[]): Spell[] =>
+  isMet.flatMap((begins, from): Spell[] => {
+    if (!begins || isMet[from - 1]) return [];
+    const to = isMet.indexOf(false, from);
+    return [[from, to < 0 ? isMet.length : to]];
+  });
+
+/** Neighbours stay apart only if one has this many times the error rate of the other. */
+const RATE_RATIO_MIN = 4;
+/** A peak that is shorter than this needs a higher ratio, because errors come in bursts. */
+const SHORT_PEAK = { ms: 8000, ratioMin: 10 };
+/** Below this log-likelihood ratio, two error rates may differ by chance. */
+const EVIDENCE_MIN = 8;
+/** In a series with few errors, a spell needs only this share of them. */
+const NOTABLE_SHARE = 0.1;
+/** From this number on, errors are not stray if their rate is that of an outage. */
+const FREQUENT_MIN = 8;
+
+interface Segment {
+  readonly from: number;
+  readonly to: number;
+  readonly errors: number;
+  readonly requests: number;
+}
+
+/**
+ * The spells in order of time, each from its first error to its last. Stray errors belong to none.
+ *
+ * @param errors simulated errors in each window
+ * @param requests simulated requests in each window, including the errors
+ */
+export function spellsOf(errors: readonly number[], requests: readonly number[], windowMs: number): Spell[] {
+  const errorsMin = Math.min(REPORTED_MIN, NOTABLE_SHARE * sum(errors));
+  if (errorsMin === 0) return [];
+  const lengthMs = ({ from, to }: Segment) => (to - from) * windowMs;
+  const mergeCost = (a: Segment, b: Segment): number => {
+    const [mild, severe] = rateOf(a) < rateOf(b) ? [a, b] : [b, a];
+    const evidence = logLikelihood(a) + logLikelihood(b) - logLikelihood(merged(a, b));
+    const ratioMin = lengthMs(severe) < SHORT_PEAK.ms ? SHORT_PEAK.ratioMin : RATE_RATIO_MIN;
+    const areDistinct =
+      evidence >= EVIDENCE_MIN &&
+      severe.errors >= errorsMin &&
+      rateOf(severe) >= ratioMin * rateOf(mild) &&
+      lengthMs(mild) >= WINDOW_MS;
+    return areDistinct ? Number.POSITIVE_INFINITY : evidence;
+  };
+  const windows = requests.flatMap((count, w) =>
+    count > 0 ? { from: w, to: w + 1, errors: errors[w] ?? 0, requests: count } : [],
+  );
+  return mergeNeighbours(windows, mergeCost)
+    .filter(
+      (one) => one.errors >= errorsMin || (one.errors >= FREQUENT_MIN && rateOf(one) >= LOSS_SHARES.some),
+    )
+    .map(({ from, to }) => trimmed(errors, [from, to]));
+}
+
+/** Merges two segments if each is the other's cheaper neighbour, until all costs are infinite. This nearest-neighbour chain takes linear time. */
+function mergeNeighbours(
+  segments: readonly Segment[],
+  costOf: (a: Segment, b: Segment) => number,
+): Segment[] {
+  const done: Segment[] = [];
+  const waiting = segments.toReversed();
+  for (let current = waiting.pop(); current !== undefined; current = waiting.pop()) {
+    const previous = done.at(-1);
+    const next = waiting.at(-1);
+    const cost = previous ? costOf(previous, current) : Number.POSITIVE_INFINITY;
+    if (previous && Number.isFinite(cost) && (next === undefined || cost <= costOf(current, next))) {
+      done.pop();
+      // The segment before these two has a new neighbour, so it is examined again.
+      waiting.push(merged(previous, current), ...done.splice(-1));
+    } else done.push(current);
   }
+  return done;
 }
 
-/** The whole series if it has no error. */
-function firstToLastError(errors: readonly number[]): Spell {
-  const first = errors.findIndex((count) => count > 0);
-  return first < 0 ? [0, errors.length] : [first, errors.findLastIndex((count) => count > 0) + 1];
-}
+const merged = (a: Segment, b: Segment): Segment => ({
+  from: a.from,
+  to: b.to,
+  errors: a.errors + b.errors,
+  requests: a.requests + b.requests,
+});
 
-const THRESHOLD_FACTOR = 2 / 3;
-const THRESHOLD_MIN = 1e-9;
+const rateOf = ({ errors, requests }: Segment): number => errors / requests;
 
-/** Lowers a threshold step by step from `errorRate`, until the spells above it contain nearly all errors. Empty if they never do. */
-function spellsWithNearlyAllErrors(counts: RequestCounts, errorRate: number): Spell[] {
-  let threshold = errorRate;
-  do {
-    threshold *= THRESHOLD_FACTOR;
-    const candidates = spellsAbove(counts, threshold);
-    const main = mainSpells(candidates, counts.errors);
-    if (main.length > 0) return joinedWithNeighbours(main, candidates, counts.errors);
-  } while (threshold > THRESHOLD_MIN);
-  return [];
-}
-
-/** A spell is about as bad as another if it has this share of the other's errors. */
-const SIMILAR_SHARE = 0.75;
-
-/** The fewest candidates that contain nearly all errors, and any that are about as bad. Empty if all candidates together have too few. */
-function mainSpells(candidates: readonly Spell[], errors: readonly number[]): Spell[] {
-  const needed = NEARLY_ALL * sum(errors);
-  const largestFirst = candidates.map((spell) => sumIn(errors, spell)).sort((a, b) => b - a);
-  const smallestNeeded = largestFirst[cumsum(largestFirst).findIndex((total) => total >= needed)];
-  if (smallestNeeded === undefined) return [];
-  return candidates.filter((spell) => sumIn(errors, spell) >= SIMILAR_SHARE * smallestNeeded);
-}
-
-/** A candidate with a smaller share of all errors is noise, and prolongs no main spell. */
-const NOTABLE_SHARE = 0.005;
-/** Two spells are neighbours if their gap is below this share of the time from the first main spell to the last. */
-const NEIGHBOUR_GAP_SHARE = 0.2;
-
-/** Merges each main spell with its neighbours among the candidates. All other candidates are dropped. */
-function joinedWithNeighbours(
-  main: readonly Spell[],
-  candidates: readonly Spell[],
-  errors: readonly number[],
-): Spell[] {
-  const gapLimit = NEIGHBOUR_GAP_SHARE * ((main.at(-1)?.[1] ?? 0) - (main[0]?.[0] ?? 0));
-  const areNeighbours = ([from, to]: Spell, [otherFrom, otherTo]: Spell) =>
-    from - otherTo < gapLimit && otherFrom - to < gapLimit;
-  const isNotable = (spell: Spell) =>
-    main.includes(spell) || sumIn(errors, spell) >= NOTABLE_SHARE * sum(errors);
-  const isNearMain = (spell: Spell) => main.some((other) => areNeighbours(spell, other));
-  const joined: Spell[] = [];
-  for (const spell of candidates.filter(isNotable).filter(isNearMain)) {
-    const previous = joined.at(-1);
-    if (previous !== undefined && areNeighbours(spell, previous))
-      joined[joined.length - 1] = [previous[0], spell[1]];
-    else joined.push(spell);
-  }
-  return joined;
-}
-
-/** A severe outage raises the threshold, so only the peak of a mild outage may have been found. Each spell is therefore examined alone. */
-function withRefinedEdges(counts: RequestCounts, spells: readonly Spell[]): Spell[] {
-  const refined: Spell[] = [];
-  for (const [i, spell] of spells.entries()) {
-    const previousEnd = refined.at(-1)?.[1] ?? 0;
-    const nextStart = spells[i + 1]?.[0] ?? counts.errors.length;
-    refined.push(widened(counts, spell, [previousEnd, nextStart]));
-  }
-  return refined;
-}
-
-/** Repeats the whole search within a spell's surroundings. They exclude the other spells, so the series gets shorter and the recursion ends. */
-function widened({ errors, responses }: RequestCounts, spell: Spell, surroundings: Spell): Spell {
-  const hasNearlyAllErrors = sumIn(errors, spell) >= NEARLY_ALL * sumIn(errors, surroundings);
-  if (hasNearlyAllErrors) return spell;
-  const containsSpell = ([from, to]: Spell) => from <= spell[0] && to >= spell[1];
-  const localSpells = spellsOf(errors.slice(...surroundings), responses.slice(...surroundings));
-  return localSpells.map((local) => shifted(local, surroundings[0])).find(containsSpell) ?? spell;
+/** The binomial log-likelihood of a segment's counts at its own error rate. */
+function logLikelihood({ errors, requests }: Segment): number {
+  const term = (count: number) => (count > 0 ? count * Math.log(count / requests) : 0);
+  return term(errors) + term(requests - errors);
 }

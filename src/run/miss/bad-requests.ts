@@ -2,19 +2,18 @@
  * Says when, for whom and where a run missed a budget (an SLO) on requests. A *bad request* counts against the budget, for example
  * because it failed or was too slow.
  *
- *     1. timelineOf       counts good and bad requests in short windows, by the time at which they began
- *     2. mainSpells       picks the one or two *spells*, ranges of consecutive windows, with most bad requests
+ *     1. timelineOf       counts all requests and the bad ones in short windows, by the time at which they began
+ *     2. mainSpells       picks up to three *spells*, ranges of consecutive windows, with most bad requests
  *     3. describeSpell    adds who was affected, which components were saturated, and where requests failed
  */
 import { greatest, sort, sum } from "d3-array";
 import { ownerOf } from "../../result/component-id.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
-import { worstPartOf } from "../../result/derived/spell-core.ts";
-import { sumIn } from "../../result/derived/spell-counts.ts";
-import { type Spell, spellsOf } from "../../result/derived/spells.ts";
+import { errorPeriodsOf } from "../../result/derived/outages.ts";
+import { type Spell, spellsOf, sumIn } from "../../result/derived/spells.ts";
 import type { Observation } from "../../result/figures/figure.ts";
 import type { MissPeriod } from "../../result/schema/miss.ts";
-import type { Span } from "../../result/span.ts";
+import { overlapShare, type Span } from "../../result/span.ts";
 import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import { LogBinSum } from "../../stats/log-bins.ts";
 import { observeLatency, observeRequests } from "../observe/observe-requests.ts";
@@ -33,22 +32,22 @@ interface Timeline {
   readonly fromMs: number;
   readonly windowMs: number;
   readonly all: readonly number[];
-  readonly good: readonly number[];
   readonly bad: readonly number[];
 }
 
 /** A group stands out if its share of all requests is at most this factor times its share of the bad requests. */
 const STANDS_OUT_FACTOR = 0.75;
 
-/** The one or two periods in which most bad requests began, in the order of time. Undefined for a budget that is not about requests. */
+/** The periods in which most bad requests began, in the order of time. Undefined for a budget that is not about requests. */
 export function badRequestsOf(missed: MissedLimit, run: ObservedRun): Period[] | undefined {
   const budget = requestBudgetOf(missed);
   if (budget === undefined) return undefined;
   const timeline = timelineOf(budget, countedSpan(missed), run);
   if (sum(timeline.bad) === 0) return [];
   const { spells, isOnAndOff } = mainSpells(timeline);
+  const outages = isOfLatency(budget) ? [] : errorPeriodsOf(run.result);
   return sort(spells, ([from]) => from).map((spell) =>
-    describeSpell(spell, isOnAndOff, timeline, budget, run),
+    describeSpell(asOutage(spell, timeline, outages), isOnAndOff, timeline, budget, run),
   );
 }
 
@@ -74,26 +73,42 @@ function timelineOf(budget: RequestBudget, span: Span, run: ObservedRun): Timeli
     fromMs,
     windowMs,
     all: windows.map(({ all }) => all),
-    good: windows.map(({ all, bad }) => all - bad),
     bad: windows.map(({ bad }) => bad),
   };
 }
 
-/** The largest spell, and the second if it matters. If they have under half of the bad requests, one "on and off" spell covers all. */
-function mainSpells({ good, bad }: Timeline): { spells: Spell[]; isOnAndOff: boolean } {
-  const spells = spellsOf(bad, good);
+const SPELLS_MAX = 3;
+
+/** The largest spell, and others that matter. If they have under half of the bad requests, one "on and off" spell covers all. */
+function mainSpells({ all, bad, windowMs }: Timeline): { spells: Spell[]; isOnAndOff: boolean } {
   const badIn = (spell: Spell) => sumIn(bad, spell);
+  // A few requests may be bad all the time.
+  const isBackground = (spell: Spell) => badIn(spell) / sumIn(all, spell) < sum(bad) / sum(all) / 2;
+  const spells = spellsOf(bad, all, windowMs).filter((spell) => !isBackground(spell));
   const matters = (spell: Spell) => badIn(spell) >= (1 - MOST_OF_A_MISS) * sum(bad);
   const largest = sort(spells, (spell) => -badIn(spell))
-    .slice(0, 2)
+    .slice(0, SPELLS_MAX)
     .filter((spell, rank) => rank === 0 || matters(spell));
   const isOnAndOff = spells.length > largest.length && sum(largest, badIn) < sum(bad) / 2;
-  if (isOnAndOff) {
-    const firstToLast: Spell = [spells[0]?.[0] ?? 0, spells.at(-1)?.[1] ?? 0];
-    return { spells: [firstToLast], isOnAndOff };
-  }
-  // A few requests are bad all the time, and can prolong a spell far beyond its outage.
-  return { spells: largest.map((spell) => worstPartOf(spell, bad, good) ?? spell), isOnAndOff };
+  const firstToLast: Spell = [spells[0]?.[0] ?? 0, spells.at(-1)?.[1] ?? 0];
+  return { spells: isOnAndOff ? [firstToLast] : largest, isOnAndOff };
+}
+
+const spanOf = ([from, to]: Spell, { fromMs, windowMs }: Timeline): Span => ({
+  fromMs: fromMs + from * windowMs,
+  toMs: fromMs + to * windowMs,
+});
+
+/** A spell and an outage are the same event if they have this share of their time in common. */
+const SAME_EVENT = 0.9;
+
+/** A budget may count only some requests of an outage. Its spell takes the times of that outage, within the budget's period. */
+function asOutage(spell: Spell, timeline: Timeline, outages: readonly Span[]): Spell {
+  const overlapOf = (outage: Span) => overlapShare(outage, spanOf(spell, timeline));
+  const outage = greatest(outages, overlapOf);
+  if (outage === undefined || overlapOf(outage) < SAME_EVENT) return spell;
+  const windowAt = (ms: number) => Math.round((ms - timeline.fromMs) / timeline.windowMs);
+  return [Math.max(0, windowAt(outage.fromMs)), Math.min(timeline.all.length, windowAt(outage.toMs))];
 }
 
 function describeSpell(
@@ -103,8 +118,7 @@ function describeSpell(
   budget: RequestBudget,
   run: ObservedRun,
 ): Period {
-  const startOf = (window: number) => timeline.fromMs + window * timeline.windowMs;
-  const span = { fromMs: startOf(spell[0]), toMs: startOf(spell[1]) };
+  const span = spanOf(spell, timeline);
   const all = sumIn(timeline.all, spell);
   const bad = sumIn(timeline.bad, spell);
   const requests = {

@@ -48,10 +48,11 @@ test("an overload is described step by step: saturated servers, retries, no answ
   const part = { utilisation: windows };
   result.series.parts = { clusters: { "sh-1/mobile": part, "sh-2/mobile": part } };
   expect(eventsIn(result)).toEqual([
-    "30 both access clusters are saturated; the first is sh-1/mobile: nearly all of its servers are busy",
+    "30 all access clusters are saturated; 100 % busy",
+    "60 88 % of shakes are errors until the end of the run",
     "90 clients retry; up to 4 attempts per new request",
-    "120 fewer than 1 % of requests get a response; 0 responses to 10 M requests in ten seconds",
-    "300 requests are still failing when the traffic ends",
+    "120 almost no shakes get a response until 20:05:00",
+    "300 shakes are still failing when the traffic ends",
   ]);
 });
 
@@ -59,7 +60,7 @@ test("A single late loss after an outage does not mean that requests still fail.
   const result = night((second) => (second >= 280 && second < 290 ? 0.4 : second === 295 ? 0.9 : 1));
   // Ten simulated requests a second.
   expect(eventsIn({ ...result, scale: { ...result.scale, k: 1e5 } }).at(-1)).toBe(
-    "296 requests succeed again",
+    "290 nearly all requests succeed again",
   );
 });
 
@@ -105,7 +106,7 @@ test("An action does not explain requests that were lost before it.", () => {
   const result = night(() => 0.9);
   const action = { kind: "action", part: "web", text: "6 servers", atMs: 6000 } as const;
   const events = (atMs: number) => eventsIn({ ...result, timeline: [{ ...action, atMs }] });
-  expect(events(6000)[0]).toMatch(/^0 .* of the requests were errors/);
+  expect(events(6000)[0]).toMatch(/^0 .* are errors/);
   expect(events(0)[0]).toBe("0 web: 6 servers");
 });
 
@@ -160,16 +161,14 @@ test("simultaneous faults of a part share a line if they have the same end and e
   expect(lines(figureOf("stopConsumers", 5e6), figureOf("loseMessages", 5e6, 80_000))).toHaveLength(2);
 });
 
-test("events include late messages of a custom queue, and the time from which none was late", () => {
+test("events include the time from which no message of a custom queue was late", () => {
   const result = night(() => 1);
   const own = { published: 100, owed: 100, written: 100, missing: 0, rightAgainAtMs: 120_000 };
   const books = (late: number) => ({ wages: { ...result.books?.wallet, ...own, late } }) as Result["books"];
   result.steps = [{ name: "shake", core: true }];
   const { k } = result.scale;
   expect(eventsIn({ ...result, books: books(19 * k) })).toEqual([]);
-  expect(eventsIn({ ...result, books: books(20 * k) })).toEqual([
-    "120 the queue wages is on time again; ~200 messages were late",
-  ]);
+  expect(eventsIn({ ...result, books: books(20 * k) })).toEqual(["120 the queue wages is on time again"]);
 });
 
 test("events include late credits if at least 20 were simulated, and the time from which all payments had arrived", () => {

@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { openStream } from "../../../src/kernel/random.ts";
 import { spellsOf } from "../../../src/result/derived/spells.ts";
 
-/** By second, the number of requests lost and answered: "60 s: 90 %, 120 s: 0 %". */
-function counts(losses: string, perS = 100, seed = "spells"): [number[], number[]] {
+/** By second, the number of requests lost and of all requests: "60 s: 90 %, 120 s: 0 %". */
+function counts(losses: string, perS = 100, seed = "spells"): Parameters<typeof spellsOf> {
   const draws = openStream(seed, "losses");
   const shares = [...losses.matchAll(/(\d+) s: (\d+) %/g)].flatMap(([, seconds, percent]) =>
     Array.from({ length: Number(seconds) }, () => Number(percent) / 100),
@@ -12,12 +12,12 @@ function counts(losses: string, perS = 100, seed = "spells"): [number[], number[
   const lost = shares.map(
     (share) => Array.from({ length: perS }, () => draws.chance(share)).filter(Boolean).length,
   );
-  return [lost, lost.map((count) => perS - count)];
+  return [lost, lost.map(() => perS), 1000];
 }
 
 test.each([
   ["120 s: 0 %, 60 s: 90 %, 120 s: 0 %", "120-180", 1],
-  ["100 s: 0 %, 30 s: 5 %, 60 s: 95 %, 100 s: 0 %", "130-190", 1],
+  ["100 s: 0 %, 30 s: 5 %, 60 s: 95 %, 100 s: 0 %", "100-130 130-190", 1],
   ["50 s: 0 %, 90 s: 80 %, 60 s: 0 %, 40 s: 80 %, 50 s: 0 %", "50-140 200-240", 1],
   // The end of an overload is a part of it, although its share is far below the mean.
   ["60 s: 0 %, 1 s: 5 %, 9 s: 0 %, 45 s: 100 %, 60 s: 55 %, 45 s: 27 %, 20 s: 0 %", "70-220", 3],
@@ -30,7 +30,6 @@ test.each([
   ["60 s: 100 %, 600 s: 10 %", "0-60 60-660", 10],
   // The peak of a second, mild outage is not all of it.
   ["60 s: 0 %, 27 s: 100 %, 50 s: 0 %, 10 s: 20 %, 1 s: 100 %, 10 s: 20 %, 80 s: 0 %", "60-87 137-158", 2],
-  ["60 s: 0 %", "0-60", 0],
 ])(
   "A sentence about losses names the times in which nearly all of them happened: %s",
   (losses, times, within) => {
@@ -50,15 +49,15 @@ test("With two requests a second, a stray loss minutes before or after an outage
   expect(mean(off)).toBeLessThan(10);
 });
 
-test("A series without any counts has one spell.", () => {
-  expect(spellsOf([0, 0], [0, 0])).toEqual([[0, 2]]);
+test("A series without any counts has no spell.", () => {
+  expect(spellsOf([0, 0], [0, 0], 1000)).toEqual([]);
 });
 
 test("Three bursts of losses are three spells, although few requests come between them.", () => {
   const isBurst = (second: number) => second % 60 < 5 && second >= 60;
   const seconds = Array.from({ length: 200 }, (_, second) => second);
-  const [lost, answered] = [0, 2].map((usual) => seconds.map((second) => (isBurst(second) ? 100 : usual)));
-  expect(spellsOf(lost ?? [], answered ?? [])).toEqual([
+  const [lost, all] = [0, 2].map((usual) => seconds.map((second) => (isBurst(second) ? 100 : usual)));
+  expect(spellsOf(lost ?? [], all ?? [], 1000)).toEqual([
     [60, 65],
     [120, 125],
     [180, 185],

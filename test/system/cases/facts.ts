@@ -1,5 +1,5 @@
 import { formOf } from "../../../src/findings/form/form.ts";
-import { outagesOf } from "../../../src/findings/form/outages.ts";
+import { outageLines } from "../../../src/findings/form/outages.ts";
 import { stateOf } from "../../../src/findings/form/verdict.ts";
 import { observationsOf } from "../../../src/findings/run/impact-at-time.ts";
 import type { AskResult } from "../../../src/result/ask/asked.ts";
@@ -12,7 +12,7 @@ export function factsOfRun(result: Result) {
   const form = formOf(result);
   return {
     ...factsOfForm(form),
-    outages: outagesIn(outagesOf(result)),
+    outages: outagesIn(outageLines(result)),
     goals: Object.fromEntries((result.goals ?? []).map((goal) => [goal.id, stateOf(result, goal)])),
     timeline: form.timeline.map(({ event, atMs, part, text }) =>
       plain({ event, at: atMs / 1000, part, text }),

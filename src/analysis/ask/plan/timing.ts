@@ -1,6 +1,6 @@
 import { greatest } from "d3-array";
 import { endOfFault } from "../../../findings/run/impact-at-time.ts";
-import { lossesOf } from "../../../findings/run/outage.ts";
+import { LEAD_MS, mainOutagesOf } from "../../../findings/run/outage.ts";
 import type { Result } from "../../../result/result.ts";
 import type { Span } from "../../../result/span.ts";
 import { activeActions } from "../../../scenario/names.ts";
@@ -130,12 +130,12 @@ function isBetter({ unchanged, troubles }: Rehearsal, best: TimedSwitch, next: T
 
 /** The last rush that begins before the first losses, in whole seconds. */
 function lastRush(scenario: Scenario, result: Result): Span | undefined {
-  const lost = lossesOf(result);
+  const [outage] = mainOutagesOf(result);
   const rushes = curvesOf(scenario.traffic)
     .flatMap(([, curve]) => trafficPartsOf(curve))
     .filter(
       ({ fromMs }) =>
-        fromMs > result.clock.fromMs && fromMs <= (lost?.spells[0]?.fromMs.value ?? result.clock.toMs),
+        fromMs > result.clock.fromMs && fromMs <= (outage ? outage.fromMs + LEAD_MS : result.clock.toMs),
     );
   const last = greatest(rushes, ({ fromMs }) => fromMs);
   return last && { fromMs: 1000 * Math.floor(last.fromMs / 1000), toMs: 1000 * Math.ceil(last.toMs / 1000) };

@@ -1,4 +1,4 @@
-import { hasLastingOutage, lossesOf } from "../../../findings/run/outage.ts";
+import { lastingOutageOf } from "../../../findings/run/outage.ts";
 import { LOSS_SHARES } from "../../../result/derived/losses.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
 import type { Result } from "../../../result/result.ts";
@@ -8,7 +8,7 @@ import { goingOn } from "../../experiment/traffic.ts";
 import type { Trials } from "../trials/trials.ts";
 
 const failsAtEnd = (result: Result): boolean =>
-  hasLastingOutage(result) && (lossesOf(result)?.spells.at(-1)?.share.value ?? 0) > LOSS_SHARES.many;
+  (lastingOutageOf(result)?.share.value ?? 0) > LOSS_SHARES.many;
 
 /**
  * How long the scenario's own run was made longer, if it still failed then although its faults were over [ms]. The search moves faults and holds

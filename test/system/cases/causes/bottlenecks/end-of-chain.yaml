@@ -5,7 +5,7 @@ x-expect:
     verdict: missed
     causes:
       first: {keys: services.rows.servers}
-    timeline: {event: overload, text: "*web and store wait for rows*"}
+    timeline: {event: overload, part: rows}
 
 version: 1
 name: hidden cause

@@ -5,7 +5,7 @@ x-expect:
     verdict: missed
     causes:
       first: {keys: services.shop.calls.db.pool}
-    timeline: {event: overload, text: "*connection from shop to db*"}
+    timeline: {event: overload, text: "*shop, * connection to db"}
 
 version: 1
 name: hidden cause

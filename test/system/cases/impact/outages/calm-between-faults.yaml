@@ -1,10 +1,11 @@
-# Two faults with a long calm time between them are told as two outages.
+# Faults with ten calm seconds or more between them have an outage each.
 x-expect:
   - ask: run
     search: none
     verdict: noGoals
     outages:
-      - {from: 19..21, to: 49..51}
+      - {from: 19..21, to: 29..31}
+      - {from: 39..41, to: 49..51}
       - {from: 239..241, to: 259..261}
 
 version: 1

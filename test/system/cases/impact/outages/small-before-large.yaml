@@ -3,8 +3,8 @@ x-expect:
   - ask: run
     search: none
     verdict: noGoals
-    outages: {from: 34..36}
-    timeline: {event: losses, at: 1..3}
+    outages: [{from: 1..3}, {from: 34..36}]
+    timeline: {event: recovery, at: 6..8}
 
 version: 1
 name: small

@@ -2,7 +2,7 @@
 x-expect:
   - ask: run
     verdict: missed
-    timeline: {event: overload, at: 69..71, text: "*cores are busy*"}
+    timeline: {event: overload, at: 69..71, text: "*cores * busy*"}
     fixes: {keys: [services.app.servers, services.app.calls.pg.pool], notes: includes}
 
 version: 1

@@ -3,7 +3,7 @@ x-expect:
   - ask: run
     search: none
     verdict: undecided
-    timeline: {event: overload, text: "*web waits for store*"}
+    timeline: {event: overload, text: "web * waiting for store"}
 
 version: 1
 name: hidden cause

@@ -1,0 +1,143 @@
+/** The one list of a run's periods with errors. Requests count by when they began; older results know only when they ended. */
+import { max, pairs, range, sort, sum } from "d3-array";
+import type { Result, Step } from "../result.ts";
+import type { Span } from "../span.ts";
+import { stepsOf } from "../steps.ts";
+import { dividedBy, plus, type SourcedNumber, sumAt } from "../text/message.ts";
+import { REPORTED_MIN, WINDOW_MS } from "./loss-windows.ts";
+import { LOSS_SHARES } from "./losses.ts";
+import { type Spell, spellsOf, sumIn } from "./spells.ts";
+import { lostIn, unansweredByWindow } from "./unanswered.ts";
+
+/** A period in which some request types had about the same error rate. Periods of different types may overlap. */
+export interface ErrorPeriod extends Span {
+  /** Its windows of `series.steps`. */
+  readonly spell: Spell;
+  /** The type with most errors comes first. */
+  readonly steps: readonly Step[];
+  readonly errors: number;
+  /** The error rate of `steps`. */
+  readonly share: SourcedNumber;
+  /** Whether the run shows no recovery. The period then lasts until the traffic ends. */
+  readonly isOpenEnded: boolean;
+}
+
+/** Simulated requests of one type in each window. */
+interface Counts {
+  readonly step: Step;
+  readonly errors: readonly number[];
+  readonly requests: readonly number[];
+}
+
+interface TypeSpell extends Counts {
+  readonly spell: Spell;
+  readonly isOpenEnded: boolean;
+}
+
+/** The periods with an error rate of at least `shareMin`, if their request types had too many errors for chance. */
+export const outagesOf = (result: Result, shareMin: number = LOSS_SHARES.some): ErrorPeriod[] =>
+  errorPeriodsOf(result).filter(
+    ({ share, steps }) =>
+      share.value >= shareMin && sum(steps, (step) => sum(countsOf(result, step).errors)) >= REPORTED_MIN,
+  );
+
+/** All periods with errors, however low their rate, in order of their start. */
+export function errorPeriodsOf(result: Result): ErrorPeriod[] {
+  const all = stepsOf(result).flatMap((step) => spellsOfType(result, countsOf(result, step)));
+  const groups: { largest: TypeSpell; steps: Step[] }[] = [];
+  for (const one of sort(all, ({ errors, spell }) => -sumIn(errors, spell))) {
+    const group = groups.find(({ largest }) => describes(largest, one));
+    if (group === undefined) groups.push({ largest: one, steps: [one.step] });
+    else if (!group.steps.includes(one.step)) group.steps.push(one.step);
+  }
+  const periods = groups.map(({ largest, steps }) => periodOf(result, largest, steps));
+  return sort(periods, ({ fromMs }) => fromMs);
+}
+
+/** Whether a period follows another without a recovery, so that only the error rate changes. */
+export const continues = (later: ErrorPeriod, earlier: ErrorPeriod): boolean =>
+  later.fromMs > earlier.fromMs &&
+  later.toMs > earlier.toMs &&
+  later.fromMs < earlier.toMs + WINDOW_MS &&
+  later.steps.some((step) => earlier.steps.includes(step));
+
+function countsOf(result: Result, step: Step): Counts {
+  const { unanswered, steps } = result.series;
+  const { offered, full, degraded } = steps[step];
+  const errors = unanswered ? (unanswered[step] ?? []) : unansweredByWindow(result, step);
+  const requests = unanswered ? offered : errors.map((count, w) => sum([count, full[w], degraded[w]]));
+  const simulated = (counts: readonly number[]) =>
+    counts.slice(0, trafficWindows(result)).map((count) => count / result.scale.k);
+  return { step, errors: simulated(errors), requests: simulated(requests) };
+}
+
+const trafficWindows = ({ clock, series }: Result): number =>
+  Math.ceil((clock.toMs - series.fromMs) / series.stepWindowMs);
+
+function spellsOfType(result: Result, counts: Counts): TypeSpell[] {
+  return spellsOf(counts.errors, counts.requests, result.series.stepWindowMs).map((spell, i, all) => {
+    const isOpenEnded = i === all.length - 1 && !hasEnded(result, counts, spell);
+    return { ...counts, isOpenEnded, spell: isOpenEnded ? [spell[0], trafficWindows(result)] : spell };
+  });
+}
+
+const rateIn = ({ errors, requests }: Counts, spell: Spell): number =>
+  sumIn(errors, spell) / sumIn(requests, spell);
+
+/** Whether the time from a spell to the end of the traffic shows a recovery. */
+function hasEnded(result: Result, counts: Counts, spell: Spell): boolean {
+  const rest: Spell = [spell[1], trafficWindows(result)];
+  const isIdle =
+    sumIn(counts.requests, rest) === 0 && (rest[1] - rest[0]) * result.series.stepWindowMs >= WINDOW_MS;
+  // Clients that wait forever send no further requests.
+  if (isIdle) return result.totals[counts.step].inFlight === 0;
+  const withErrors = range(...spell).filter((w) => counts.errors[w]);
+  const longestPause = max(pairs(withErrors, (before, after) => after - before)) ?? 1;
+  if (rest[1] - rest[0] <= longestPause) return false;
+  if (sum(unansweredByWindow(result, counts.step).slice(rest[1] - longestPause)) === 0) return true;
+  // The last requests of an overload may succeed only because the traffic ends while they wait.
+  const { offered, full, degraded } = result.series.steps[counts.step];
+  const backlog = sumIn(offered, rest) - sumIn(full, rest) - sumIn(degraded, rest);
+  const expectedErrors = rateIn(counts, spell) * sumIn(offered, rest);
+  return backlog < Math.max(expectedErrors / 2, REPORTED_MIN * result.scale.k);
+}
+
+/** Request types share a period only if their error rates differ by less than this factor. */
+const SIMILAR_RATIO = 2;
+/** A shared period must keep this share of each type's errors, and of its error rate. */
+const KEPT_MIN = 0.75;
+
+/** Whether the times and the error rate of one type's spell describe the spell of another type, too. */
+function describes(main: TypeSpell, other: TypeSpell): boolean {
+  const rate = rateIn(other, main.spell);
+  const ratio = rate / rateIn(main, main.spell);
+  const common: Spell = [Math.max(main.spell[0], other.spell[0]), Math.min(main.spell[1], other.spell[1])];
+  return (
+    (main.isOpenEnded || !other.isOpenEnded) &&
+    sumIn(other.errors, common) >=
+      KEPT_MIN * Math.max(sumIn(other.errors, other.spell), sumIn(other.errors, main.spell)) &&
+    rate >= KEPT_MIN * rateIn(other, other.spell) &&
+    Math.max(ratio, 1 / ratio) < SIMILAR_RATIO
+  );
+}
+
+function periodOf(result: Result, { spell, isOpenEnded }: TypeSpell, steps: readonly Step[]): ErrorPeriod {
+  const { fromMs, stepWindowMs, unanswered } = result.series;
+  const total = (name: string) =>
+    steps.map((step) => sumAt(result, "series", "steps", step, name, spell)).reduce(plus);
+  const errors = steps
+    .map((step) =>
+      unanswered ? sumAt(result, "series", "unanswered", step, spell) : lostIn(result, step, spell),
+    )
+    .reduce(plus);
+  const requests = unanswered ? total("offered") : [errors, total("full"), total("degraded")].reduce(plus);
+  return {
+    fromMs: fromMs + spell[0] * stepWindowMs,
+    toMs: fromMs + spell[1] * stepWindowMs,
+    spell,
+    steps,
+    errors: errors.value,
+    share: dividedBy(errors, requests),
+    isOpenEnded,
+  };
+}

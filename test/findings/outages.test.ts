@@ -1,0 +1,68 @@
+import { expect, test } from "vitest";
+import { outageLines } from "../../src/findings/form/outages.ts";
+import { timelineOf } from "../../src/findings/form/timeline.ts";
+import { outagesOf } from "../../src/result/derived/outages.ts";
+import type { Result } from "../../src/result/result.ts";
+import { run } from "../../src/run/run.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
+
+const SHOP = `
+version: 1
+name: shop
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 150s, scale: 1/1}
+client: {retries: 0, timeout: {wifi: 30s, cellular: 30s}}
+traffic: {pay: {background: [{rate: 20/s}]}}
+requests: {pay: {does: [call: shop]}}
+services: {shop: {servers: 2, cores: 1, threads: 500, does: [logic: 40ms, call: psp]}}
+partners: {psp: {serviceTime: 10ms}}
+budgets: [{id: up, figure: availability, min: 99%}]
+`;
+
+const withFaults = (...faults: string[]) =>
+  run(scenarioOf(SHOP, [`faults=[${faults.map((keys) => `{kind: grayPartner, partner: psp, ${keys}}`)}]`]));
+
+const secondsOf = (result: Result, wanted: string) =>
+  timelineOf(result).flatMap(({ event, atMs }) => (event === wanted ? atMs / 1000 : []));
+
+test("A run without errors has no outage and no recovery.", async () => {
+  const result = await withFaults();
+  expect([outagesOf(result), timelineOf(result)]).toEqual([[], []]);
+});
+
+test("Each of three outages has the same times in the opening lines, the timeline and the rows of its budget.", async () => {
+  const starts = [20, 65, 110];
+  const result = await withFaults(...starts.map((at) => `failures: 100%, at: ${at}s, for: 15s`));
+  const spans = starts.map((at) => ({ fromMs: 1000 * at, toMs: 1000 * (at + 15) }));
+  expect(outageLines(result)).toMatchObject(spans);
+  expect(result.goals?.[0]?.miss?.periods.map(({ when }) => when)).toMatchObject(spans);
+  expect(secondsOf(result, "recovery")).toEqual([35, 80, 125]);
+  expect(secondsOf(result, "over")).toEqual([]);
+});
+
+test.each([20, 115])(
+  "A hang at %i s ends when new requests succeed, not when old requests time out.",
+  async (at) => {
+    const result = await withFaults(`silent: 100%, at: ${at}s, for: 15s`);
+    expect(secondsOf(result, "recovery")).toEqual([at + 15]);
+  },
+);
+
+test("Each of two spikes has its overload and its recovery.", async () => {
+  const spikes = [20, 90].map((at) => `{from: ${at}s, to: ${at + 20}s, rate: 80/s}`);
+  const result = await run(
+    scenarioOf(SHOP, [
+      `traffic.pay.background=[{rate: 20/s}, ${spikes}]`,
+      "services.shop.threads=20",
+      "services.shop.queue=20",
+    ]),
+  );
+  expect(outagesOf(result)).toHaveLength(2);
+  expect(secondsOf(result, "overload")).toEqual([20, 90]);
+  expect(secondsOf(result, "recovery")).toEqual(outagesOf(result).map(({ toMs }) => toMs / 1000));
+});
+
+test("The label of a period depends on its error rate, not on its length.", async () => {
+  const result = await withFaults("failures: 30%, at: 10s, for: 10s", "failures: 5%, at: 70s, for: 60s");
+  expect(outageLines(result).map(({ label }) => label)).toEqual(["Outage", "Errors"]);
+});
