@@ -4,6 +4,7 @@ import { hasPackets } from "../../result/steps.ts";
 import { listText } from "../../result/text/listed.ts";
 import { constant, joined, msg, plus, type Sentence, withTimeText } from "../../result/text/message.ts";
 import { typeName } from "../../result/text/type-name.ts";
+import { cameBack } from "../first-screen/left-out.ts";
 import { partLabel, requestNoun } from "../first-screen/words.ts";
 import { inNumber, lateWords } from "../run/count-text.ts";
 import type { Observation } from "../run/impact-at-time.ts";
@@ -30,8 +31,11 @@ export function observedLabel(result: Result, { kind, of, count, parts }: Observ
       return msg`${inNumber(count, ["errors"])}${of === undefined ? [] : msg` in ${requestNoun(result, of as Step)}`}`;
     case "slow":
       return msg`${types}responses slower than ${lasting(constant(SLOW_MS))}`;
-    case "degraded":
-      return msg`${types}${inNumber(count, ["responses"])} degraded`;
+    case "degraded": {
+      // Only the totals of a run tell these apart.
+      const hasPostponed = parts.some((part) => cameBack(result, part.of as Step).value > 0);
+      return msg`${types}${inNumber(count, ["responses"])} degraded${hasPostponed ? " or postponed" : ""}`;
+    }
     case "unseen":
       return [UNSEEN_LABEL];
     case "late":
