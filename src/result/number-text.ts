@@ -47,7 +47,8 @@ export function percentText(share: number, digits = 3): string {
   const shown = Math.min(places, Math.max(0, wanted));
   // Rounding at a far digit removes the error of a binary fraction.
   const cutOff = Number(percent.toFixed(12).slice(0, shown - 12));
-  const isCutOff = (digits >= 3 || isNearlyAll) && percent > 0 && percent < 100;
+  // A tiny share has too few digits left to lose one.
+  const isCutOff = isNearlyAll || (digits >= 3 && shown === wanted && percent > 0 && percent < 100);
   return `${withoutZeros((isCutOff ? cutOff : percent).toFixed(shown))} %`;
 }
 

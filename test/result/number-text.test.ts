@@ -29,7 +29,7 @@ describe("a number has three digits and a unit", () => {
     [moneyText, [3, 163e9], "0.03 CNY|1.63 bn CNY"],
     [sizeText, [0, 12, 1.15e9], "0 B|12 B|1.15 GB"],
     [factorText, [0.5, 1, 1.0034, 14.23], "0.5|1|1.003|14.2"],
-    [percentText, [0, 0.0000158, 0.5, 0.9231, 1, 1.0261], "0 %|0.0015 %|50 %|92.3 %|100 %|103 %"],
+    [percentText, [0, 0.0000158, 0.5, 0.9231, 1, 1.0261], "0 %|0.0016 %|50 %|92.3 %|100 %|103 %"],
   ])("%o of %j", (text, values, expected) => {
     expect(values.map((value) => text(value)).join("|")).toBe(expected);
   });

@@ -76,9 +76,10 @@ export const harmLines = (result: Result): Line[] =>
       return { ...line, text: msg`${harmCount(result, count)} ${what}` };
     const share = count.value === 0 || isFew(result, count) ? [] : msg` (${percent(dividedBy(count, of))})`;
     const some = harmCount(result, count);
-    const text = ["unanswered", "answered", "reduced"].includes(harm.kind)
-      ? msg`${some} ${what} in ${countIn(result, of)} requests${share}`
-      : msg`${some} of ${countIn(result, of)} ${what}${share}`;
+    const text =
+      harm.kind === "unanswered" || harm.kind === "answered"
+        ? msg`${some} ${what} in ${countIn(result, of)} requests${share}`
+        : msg`${some} of ${countIn(result, of)} ${what}${share}`;
     return { ...line, of: of.value, text };
   });
 
@@ -183,7 +184,7 @@ function ofAnswers(result: Result): Harm[] {
       kind: "reduced",
       count: sumOf((step) => degradedAnswers(result, step), usedSteps(result)),
       of: total("offered"),
-      what: msg`responses degraded${missing === undefined ? [] : msg` (no reply from ${{ name: partLabel(result, missing) }})`}`,
+      what: msg`requests degraded${missing === undefined ? [] : msg`, without a reply from ${{ name: partLabel(result, missing) }}`}`,
     },
     {
       kind: "reduced",

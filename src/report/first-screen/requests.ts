@@ -23,7 +23,7 @@ import { sentence } from "../sentence.ts";
 import { tableMarkup } from "../table-markup.ts";
 import type { View } from "../view.ts";
 
-const COLUMNS = ["Type", "Requests", "Degraded", "Errors", "Availability in the worst ten seconds"];
+const COLUMNS = ["Type", "Requests", "Degraded", "Errors", "Availability in the worst ten-second window"];
 
 /** A row for each kind of request. */
 export function requests({ result }: View): Markup | null {
