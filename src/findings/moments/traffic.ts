@@ -32,7 +32,7 @@ import { endOfRound } from "../run/outlasted.ts";
 import { moment, requests, sinceFault, startOf } from "./moment.ts";
 
 /** From this many attempts for each request on, retries are reported. */
-export const RETRIES_MIN = 1.5;
+const RETRIES_MIN = 1.5;
 /** Reported retries are dated from this many attempts for each request on. */
 const RETRIES_BEGIN = 1.1;
 /** A surge is an increase by at least this factor within 10 s. */

@@ -3,11 +3,12 @@ import { max, pairs, range, sort, sum } from "d3-array";
 import type { Result, Step } from "../result.ts";
 import type { Span } from "../span.ts";
 import { stepsOf } from "../steps.ts";
-import { dividedBy, plus, type SourcedNumber, sumAt } from "../text/message.ts";
+import type { SourcedNumber } from "../text/message.ts";
+import { type ErrorCounts, errorCountsOf, errorsIn, trafficEnd } from "./error-rate.ts";
 import { REPORTED_MIN, WINDOW_MS } from "./loss-windows.ts";
 import { LOSS_SHARES } from "./losses.ts";
 import { type Spell, spellsOf, sumIn } from "./spells.ts";
-import { lostIn, unansweredByWindow } from "./unanswered.ts";
+import { unansweredByWindow } from "./unanswered.ts";
 
 /** A period in which some request types had about the same error rate. Periods of different types may overlap. */
 export interface ErrorPeriod extends Span {
@@ -23,10 +24,8 @@ export interface ErrorPeriod extends Span {
 }
 
 /** Simulated requests of one type in each window. */
-interface Counts {
+interface Counts extends ErrorCounts {
   readonly step: Step;
-  readonly errors: readonly number[];
-  readonly requests: readonly number[];
 }
 
 interface TypeSpell extends Counts {
@@ -62,22 +61,15 @@ export const continues = (later: ErrorPeriod, earlier: ErrorPeriod): boolean =>
   later.steps.some((step) => earlier.steps.includes(step));
 
 function countsOf(result: Result, step: Step): Counts {
-  const { unanswered, steps } = result.series;
-  const { offered, full, degraded } = steps[step];
-  const errors = unanswered ? (unanswered[step] ?? []) : unansweredByWindow(result, step);
-  const requests = unanswered ? offered : errors.map((count, w) => sum([count, full[w], degraded[w]]));
-  const simulated = (counts: readonly number[]) =>
-    counts.slice(0, trafficWindows(result)).map((count) => count / result.scale.k);
-  return { step, errors: simulated(errors), requests: simulated(requests) };
+  const { errors, requests } = errorCountsOf(result, step);
+  const simulated = (count: number) => count / result.scale.k;
+  return { step, errors: errors.map(simulated), requests: requests.map(simulated) };
 }
-
-const trafficWindows = ({ clock, series }: Result): number =>
-  Math.ceil((clock.toMs - series.fromMs) / series.stepWindowMs);
 
 function spellsOfType(result: Result, counts: Counts): TypeSpell[] {
   return spellsOf(counts.errors, counts.requests, result.series.stepWindowMs).map((spell, i, all) => {
     const isOpenEnded = i === all.length - 1 && !hasEnded(result, counts, spell);
-    return { ...counts, isOpenEnded, spell: isOpenEnded ? [spell[0], trafficWindows(result)] : spell };
+    return { ...counts, isOpenEnded, spell: isOpenEnded ? [spell[0], trafficEnd(result)] : spell };
   });
 }
 
@@ -86,7 +78,7 @@ const rateIn = ({ errors, requests }: Counts, spell: Spell): number =>
 
 /** Whether the time from a spell to the end of the traffic shows a recovery. */
 function hasEnded(result: Result, counts: Counts, spell: Spell): boolean {
-  const rest: Spell = [spell[1], trafficWindows(result)];
+  const rest: Spell = [spell[1], trafficEnd(result)];
   const isIdle =
     sumIn(counts.requests, rest) === 0 && (rest[1] - rest[0]) * result.series.stepWindowMs >= WINDOW_MS;
   // Clients that wait forever send no further requests.
@@ -122,22 +114,15 @@ function describes(main: TypeSpell, other: TypeSpell): boolean {
 }
 
 function periodOf(result: Result, { spell, isOpenEnded }: TypeSpell, steps: readonly Step[]): ErrorPeriod {
-  const { fromMs, stepWindowMs, unanswered } = result.series;
-  const total = (name: string) =>
-    steps.map((step) => sumAt(result, "series", "steps", step, name, spell)).reduce(plus);
-  const errors = steps
-    .map((step) =>
-      unanswered ? sumAt(result, "series", "unanswered", step, spell) : lostIn(result, step, spell),
-    )
-    .reduce(plus);
-  const requests = unanswered ? total("offered") : [errors, total("full"), total("degraded")].reduce(plus);
+  const { fromMs, stepWindowMs } = result.series;
+  const { count, rate } = errorsIn(result, steps, spell);
   return {
     fromMs: fromMs + spell[0] * stepWindowMs,
     toMs: fromMs + spell[1] * stepWindowMs,
     spell,
     steps,
-    errors: errors.value,
-    share: dividedBy(errors, requests),
+    errors: count.value,
+    share: rate,
     isOpenEnded,
   };
 }

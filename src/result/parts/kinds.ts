@@ -85,10 +85,6 @@ export interface PartKind {
   readonly used?: string;
   /** `how` for several parts, if it differs. */
   readonly howOfMany?: string;
-  /** Set if `how` names the resource, so that its share in use adds nothing. */
-  readonly howNamesResource?: true;
-  /** Set if `what` takes "is", not "are". */
-  readonly isSingular?: true;
   /** For background work, which may wait: metrics of work that arrives and is done [1/s]. The part is saturated when work is later than allowed. */
   readonly mayLag?: { readonly came: string; readonly done: readonly string[] };
   /** The cause in words, if the settings below do not name it: "too few cores of *". */
@@ -166,8 +162,8 @@ const SERVICE = {
  * "What if", budgets and the bill follow from this list.
  */
 export const PART_KINDS: readonly PartKind[] = [
-  { ...CARRIER, metric: "upUtilisation", what: "uplink", isSingular: true, larger: [UPLINKS] },
-  { ...CARRIER, metric: "downUtilisation", what: "downlink", isSingular: true, larger: [DOWNLINKS] },
+  { ...CARRIER, metric: "upUtilisation", what: "uplink", larger: [UPLINKS] },
+  { ...CARRIER, metric: "downUtilisation", what: "downlink", larger: [DOWNLINKS] },
   { ...CLUSTER, metric: "utilisation", what: "servers", larger: [ACCESS_SERVERS] },
   {
     ...CLUSTER,
@@ -271,8 +267,6 @@ export const PART_KINDS: readonly PartKind[] = [
     ...SERVICE,
     metric: "limitUtilisation",
     what: "admission limit",
-    isSingular: true,
-    howNamesResource: true,
     how: "at its admission limit",
     howOfMany: "at their admission limits",
     used: "used",
