@@ -70,6 +70,8 @@ interface Overload {
   line?: string;
   /** Whether `room` are calls that a rate limit allows in advance. Further calls are rejected. */
   isBurst?: boolean;
+  /** Whether it is a replica of a named database that applies its writes. No request waits for that, unless the replica is promoted. */
+  isReplay?: boolean;
 }
 
 /**
@@ -78,8 +80,16 @@ interface Overload {
  * them.
  *
  * @param run a finished run, in which chance may have filled a queue sooner than its mean load does
+ * @param isOfRequests whether to leave out overloads that no request waits for
  */
-export function steadyOverload(scenario: Scenario, window: Span, run?: Result): Doubt | undefined {
+export function steadyOverload(
+  scenario: Scenario,
+  window: Span,
+  run?: Result,
+  isOfRequests = false,
+): Doubt | undefined {
+  const hasFailedOver = (id: string) =>
+    run?.timeline.some(({ kind, part }) => kind === "failover" && part === id);
   const wasFull = (id: string) => (run?.services?.[id]?.refused ?? 0) >= REPORTED_MIN * (run?.scale.k ?? 1);
   const minimumLoad = admittedLoad(scenario, window);
   const calledForUsers = traverseCalls(callsOfAccess(scenario), callGraphOf(scenario)).met;
@@ -93,8 +103,9 @@ export function steadyOverload(scenario: Scenario, window: Span, run?: Result): 
     ...replicasAsked(scenario, minimumLoad),
   ];
   const overloaded = asks.find(
-    ({ id, leastRps, capacityRps, room }) =>
+    ({ id, leastRps, capacityRps, room, isReplay }) =>
       leastRps >= capacityRps &&
+      !(isOfRequests && isReplay && !hasFailedOver(id)) &&
       (1000 * room) / (leastRps - capacityRps) >= window.toMs - window.fromMs &&
       !isHelped(id, scenario) &&
       !wasFull(id),

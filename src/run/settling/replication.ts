@@ -31,7 +31,7 @@ function ofDatabases(scenario: Scenario, flow: LoadEstimate) {
     }));
   });
   return streams.flatMap(({ asked, applyRps, line, region }) => {
-    const ofReplica = { ...asked, capacityRps: applyRps };
+    const ofReplica = { ...asked, capacityRps: applyRps, isReplay: true };
     if (line === undefined || asked.leastRps === 0) return [ofReplica];
     const all = sum(streams, (other) =>
       other.line === line && other.region === region ? other.bitsPerSecond : 0,
