@@ -23,7 +23,6 @@ const CODES: Readonly<Partial<Record<AnswerFinding["kind"], NoteCode>>> = {
   growingInSome: "unsettled",
   unprovable: "few",
   unseen: "few",
-  brokeFirst: "why",
   assumedGoal: "assumed",
 };
 

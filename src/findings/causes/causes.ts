@@ -8,7 +8,7 @@ import { comparisonOf, type Finding } from "../run/finding.ts";
 import { areOverlappingLists, causesOf, withAllGoals } from "./changes.ts";
 import { explainsAll, withContext } from "./context.ts";
 import { harmless } from "./other-faults.ts";
-import { besideSizes, isOtherSizeEnough, tooSmall } from "./too-small.ts";
+import { besideSizes, isOtherSizeEnough, onlyReveals, plainSpikes, tooSmall } from "./too-small.ts";
 import {
   goalsMetIn,
   isDueToChance,
@@ -56,6 +56,7 @@ export function causes(result: Result): Finding[] {
         isWithin(size.rerun, rerun) &&
         savedLike(result, size.at, comparison) > TOGETHER * savedBy(comparison),
     );
+  const spikes = plainSpikes(changes);
   // Requests and messages may each lack another size.
   const sizes = [false, true].flatMap((areMessages) =>
     tooSmall(
@@ -64,13 +65,19 @@ export function causes(result: Result): Finding[] {
         (size) =>
           size.isSize && isOfMessages(size.comparison) === areMessages && !isOtherSizeEnough(result, size),
       ),
-      changes.filter((change) => mainSizeOf(change) === undefined),
+      changes.filter((change) => mainSizeOf(change) === undefined && !spikes.includes(change)),
     ),
   );
   const ofChanges = causesOf(result, changes, tried)
     .filter((cause, at, all) => !all.slice(0, at).some((other) => areOverlappingLists(cause, other)))
     .map((cause) => besideSizes(cause, sizes));
-  const proven = [...withContext(result, ofChanges), ...sizes];
+  const proven = [
+    ...withContext(result, ofChanges).filter(
+      (cause) =>
+        !(spikes.some(({ comparison }) => comparison === cause.without) && onlyReveals(cause, sizes)),
+    ),
+    ...sizes,
+  ];
   const unblamed = groups.filter((group) => !blamed.includes(group));
   // If harm is left without each cause, other faults may have done it. A little is enough to miss a goal.
   const isExplained = proven.some(

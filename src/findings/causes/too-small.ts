@@ -44,6 +44,23 @@ export function tooSmall(
   return [{ question: "why", kind: "tooSmall", weight, ...shortage, goals, enlarged: comparison }];
 }
 
+/** Whether a run only leaves out spikes of requests that also come at other times. The system exists to take these, unlike a bot or a job. */
+const isOfSpike = ({ rerun: { set, asked = {} } }: Tried): boolean =>
+  set.every((change) => Object.keys(asked).some((step) => change.startsWith(`traffic.${step}.`)));
+
+/** The spikes among these changes, unless they have set off another cause, such as retries, a breaker or a late autoscaler. */
+export function plainSpikes(changes: readonly Tried[]): Tried[] {
+  const isReaction = (one: Tried) => one.leftOut !== undefined && !isOfSpike(one);
+  return changes.some(isReaction) ? [] : changes.filter(isOfSpike);
+}
+
+/** Whether a spike only reveals that a size is too small: a larger size does as much as leaving out the spike, and the impact ends with the spike. */
+export const onlyReveals = (spike: FindingOf<"cause">, sizes: readonly FindingOf<"tooSmall">[]): boolean =>
+  spike.overMs === undefined &&
+  (spike.goals.length > 0
+    ? spike.goals.every((goal) => sizes.some(({ goals }) => goals.includes(goal)))
+    : sizes.some(({ enlarged }) => enlarged.measure === spike.without.measure && leavesLittle(enlarged)));
+
 /** Ten times a size that leaves much harm and meets no goal is not what was lacking, if a fix meets the goals with other sizes alone. */
 export const isOtherSizeEnough = ({ cures = [] }: Result, { rerun, comparison, goals }: Tried): boolean =>
   goals.length === 0 &&

@@ -111,7 +111,6 @@ const LISTED = {
   unmet: (all, tried) =>
     `No ${tried === undefined ? "fix was found for" : `${tried} was found that meets`} ${goals(all)}.`,
   /** The moment at which a burst overloaded the first part. */
-  brokeFirst: ([moment], at) => `The overload begins at ${at} (${moment}).`,
   /** Changes that a search has tried. */
   tried: (all) => `Tested, but not advised: ${all.join("; ")}.`,
   /** Values or changes that decide no goal. */

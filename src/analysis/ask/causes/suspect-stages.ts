@@ -23,6 +23,7 @@ import {
   messagesUnderSuspicion,
   partsUnderSuspicion,
   queueLossesUnderSuspicion,
+  replicasUnderSuspicion,
   rulesUnderSuspicion,
   type Suspect,
   shortQueuesUnderSuspicion,
@@ -60,6 +61,7 @@ export function stagesOf(scenario: Scenario, result: Result, { fromMs, toMs }: S
       ...hedgesUnderSuspicion(scenario, result),
       ...messagesUnderSuspicion(scenario, result),
       ...queueLossesUnderSuspicion(scenario, result),
+      ...replicasUnderSuspicion(scenario, result),
       ...shortTimesUnderSuspicion(scenario, result),
     ],
     [

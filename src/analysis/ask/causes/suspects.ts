@@ -1,7 +1,8 @@
+import { group, min } from "d3-array";
 import { isHiddenLimit } from "../../../findings/run/shortage.ts";
 import { lateQueues } from "../../../result/derived/late-messages.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
-import { durationText, percentText, wholeText } from "../../../result/number-text.ts";
+import { durationText, percentText, rateText, wholeText } from "../../../result/number-text.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import { bottlenecks } from "../../../result/parts/bottlenecks.ts";
 import { outOfConnections } from "../../../result/parts/refused-connections.ts";
@@ -270,6 +271,31 @@ export const shortTimesUnderSuspicion = (scenario: Scenario, result: Result): Su
     suspectOf(`the limit of ${durationText(hold)} on reservations of ${item}`, [`items.${item}.hold=null`]),
   ),
 ];
+
+/** If a goal on replication is missed: the limits on the writes that the replicas of each database apply. */
+export function replicasUnderSuspicion(
+  { databases = {}, sets }: Scenario,
+  { goals = [] }: Result,
+): Suspect[] {
+  const figures = ["lag", "staleReads", "staleAge"];
+  if (!goals.some(({ figure = "", isKept }) => !isKept && figures.includes(figure))) return [];
+  const all = [
+    { owner: "a set’s database", key: "sets.storage", limit: sets.storage.applyRate },
+    ...Object.entries(databases).flatMap(([owner, { replicas }]) =>
+      replicas.map(({ applyRate }, i) => ({
+        owner,
+        key: `databases.${owner}.replicas.${i}`,
+        limit: applyRate,
+      })),
+    ),
+  ].filter(({ limit }) => limit !== undefined);
+  return [...group(all, ({ owner }) => owner)].map(([owner, replicas]) =>
+    suspectOf(
+      `the limit of ${rateText(min(replicas, ({ limit }) => limit) ?? 0)} on the writes that a replica of ${owner} applies`,
+      replicas.map(({ key }) => `${key}.applyRate=null`),
+    ),
+  );
+}
 
 /** Scaling rules that did not see an overload, because waiting threads use no cores. */
 export const idleRulesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>

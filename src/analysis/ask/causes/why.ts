@@ -1,13 +1,8 @@
-import { brokeFirst } from "../../../findings/moments/broke-first.ts";
-import { type AnswerFinding, growingIn } from "../../../findings/run/answer-text.ts";
+import { growingIn } from "../../../findings/run/answer-text.ts";
 import { hasRetries } from "../../../findings/run/caveat.ts";
-import { comparisonOf } from "../../../findings/run/finding.ts";
-import { findingsOf, momentsOf } from "../../../findings/run/findings.ts";
 import { hasLastingOutage } from "../../../findings/run/outage.ts";
 import { rerunsOf } from "../../../result/ask/reruns-of.ts";
 import { suspectsRunText } from "../../../result/ask/suspects-text.ts";
-import type { Result } from "../../../result/result.ts";
-import { joined, plainText } from "../../../result/text/message.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { seedsForChance } from "../after-run/event-budget.ts";
 import { wentWrong } from "../after-run/went-wrong.ts";
@@ -56,7 +51,6 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   return {
     tone: "bad",
     findings: [
-      ...(isOnlyTraffic(explained) ? firstOverload(result) : []),
       growingIn(result, own.goalsThatAre("missed")),
       { kind: "unprovable", all: open.filter((goal) => own.isUnprovable(goal)) },
       ...borderline,
@@ -75,26 +69,6 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       },
     },
   };
-}
-
-/** A burst and retries as causes do not say which part was too small for them. */
-function isOnlyTraffic(result: Result): boolean {
-  const overrides = findingsOf(result, ["why"]).flatMap(
-    (one) => (one.kind !== "harmless" && comparisonOf(one)?.set) || [],
-  );
-  const others = overrides.filter((set) => !set.endsWith(".retries=0"));
-  return others.length > 0 && others.every((set) => set.startsWith("traffic."));
-}
-
-/** The moment at which the first part was overloaded; none if only symptoms are known. */
-function firstOverload(result: Result): AnswerFinding[] {
-  const first = brokeFirst(
-    result,
-    momentsOf(result).filter(({ role, part }) => role === "broke" && part !== undefined),
-  );
-  if (first === undefined) return [];
-  const words = plainText(joined([first.text, first.detail].filter(({ length }) => length > 0)));
-  return [{ kind: "brokeFirst", all: [words], tried: first.at.text }];
 }
 
 /** The unchanged run, then those without suspects. */

@@ -1,12 +1,12 @@
-# Equal bursts are one cause.
+# Equal bursts are left out together. The cause is the size that they show to be too small.
 x-expect:
   - ask: run
     search: causes
     verdict: missed
     causes:
-      only:
-        keys: [traffic.sync.rounds.0.frames, traffic.sync.rounds.1.frames, traffic.sync.rounds.2.frames]
-        counts: {unanswered: 0}
+      only: {keys: services.hub.threads, counts: {unanswered: 0}}
+    result:
+      reruns: {set: [traffic.sync.rounds.0.*, traffic.sync.rounds.1.*, traffic.sync.rounds.2.*]}
 
 version: 1
 name: small

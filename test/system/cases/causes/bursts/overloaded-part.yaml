@@ -1,10 +1,9 @@
-# A burst as the only cause comes with the part that it overloaded.
+# The full search, too, names the component that a burst overloaded.
 x-expect:
   - ask: why
     verdict: missed
     causes:
-      first: {keys: traffic.login.rounds.0.frames}
-    findings: {kind: brokeFirst, text: "*idp is saturated*"}
+      only: {kind: tooSmall, keys: "*.idp.*"}
 
 version: 1
 name: small

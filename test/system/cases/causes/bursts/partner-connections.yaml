@@ -1,4 +1,4 @@
-# The connections of a partner that a burst runs into are a cause beside that burst.
+# The connections of a partner that a burst runs into are the cause.
 x-expect:
   - ask: run
     search: causes

@@ -1,11 +1,10 @@
-# The quota of a partner is a cause beside the burst that ran into it.
+# The quota of a partner is the cause if a burst runs into it.
 x-expect:
   - ask: run
     search: causes
     verdict: missed
     causes:
-      - {keys: traffic.quote.background.1.rate}
-      - {keys: partners.carrier.limit}
+      only: {keys: partners.carrier.limit}
 
 version: 1
 name: small

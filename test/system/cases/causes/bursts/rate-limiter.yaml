@@ -1,4 +1,4 @@
-# A rate limiter that a burst runs into is a cause, too.
+# A rate limiter that a burst runs into is the cause.
 x-expect:
   - ask: run
     search: causes

@@ -1,4 +1,4 @@
-# The cause of a saturated service is a burst, or a kind of request that the system does not exist for, but no
+# The cause of a saturated service is its size, or a kind of request that the system does not exist for, but no
 # ordinary customer.
 # Variant: a burst.
 x-expect:
@@ -6,7 +6,7 @@ x-expect:
     search: causes
     verdict: missed
     causes:
-      first: {keys: traffic.page.background.1.rate}
+      only: {keys: services.web.servers}
 
 version: 1
 name: hidden cause

@@ -1,4 +1,4 @@
-# The cause of a saturated service is a burst, or a kind of request that the system does not exist for, but no
+# The cause of a saturated service is its size, or a kind of request that the system does not exist for, but no
 # ordinary customer.
 # Variant: a job.
 x-expect:

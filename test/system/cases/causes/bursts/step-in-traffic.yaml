@@ -3,7 +3,9 @@ x-expect:
   - ask: run
     search: causes
     verdict: missed
-    causes: {keys: traffic.ask.background.1.rate, text: "*1.8 times*"}
+    causes: {keys: partners.model.limit}
+    result:
+      reruns: {set: traffic.ask.background.1.rate=*, what: "*1.8 times*"}
 
 version: 1
 name: small
