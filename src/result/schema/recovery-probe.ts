@@ -26,7 +26,7 @@ export const recoveryProbeSchema = z.strictObject({
   trigger,
   /** The end of the observation [ms since the scenario's start]. */
   untilMs: z.number(),
-  /** Steady shakes a second after the trigger, in the scenario. */
+  /** Steady requests a second after the trigger, in the scenario; in the gala, only shakes. */
   steadyRps: z.number(),
   /** By load. */
   tries: z.array(tried),

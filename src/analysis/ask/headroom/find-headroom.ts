@@ -4,6 +4,7 @@ import { LOSS_SHARES } from "../../../result/derived/losses.ts";
 import type { Replication } from "../../../result/figures/figure.ts";
 import { unsettledIn } from "../../../result/figures/unsettled.ts";
 import type { Overrides } from "../../../result/override-path.ts";
+import { limitedQueue } from "../../../run/queues-behind.ts";
 import { countsRequests } from "../../../scenario/budgets/counts-requests.ts";
 import { limitsOf } from "../../../scenario/budgets/limits-of.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
@@ -243,7 +244,7 @@ export async function roomOf(
 function uncoveredHarm({ budgets, requests = {} }: Scenario, outcome: TrialOutcome): UncoveredHarm[] {
   const { late = {}, messages = 0 } = outcome.peopleBySeed[0] ?? {};
   const least = Math.max(REPORTED_MIN * outcome.trial.k, LOSS_SHARES.some * messages);
-  const hasGoal = (queue: string) => budgets.some((budget) => Object.values(budget).includes(queue));
+  const hasGoal = (queue: string) => budgets.some((budget) => limitedQueue(budget) === queue);
   const queues = Object.keys(late).filter((queue) => (late[queue] ?? 0) > least && !hasGoal(queue));
   const isDegraded = outcome.totalOf("degraded") > LOSS_SHARES.most * outcome.people("asked");
   const steps = Object.keys(requests);

@@ -5,8 +5,9 @@
  * At scale 1/k, each simulated request represents k real ones. The search explores at a cheap *coarse* scale, and confirms the
  * effect of each switch at the *fine* scale, which the user asked for.
  */
-import type { Overrides } from "../../../result/override-path.ts";
+import { mergeOverrides, type Overrides } from "../../../result/override-path.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import { actionsUnderSuspicion } from "../causes/action-suspects.ts";
 import { faultsUnderSuspicion, type Suspect } from "../causes/suspects.ts";
 import { switchOverrides, type Thrown } from "../switches.ts";
 import { SEEDS } from "../trials/base-run.ts";
@@ -39,13 +40,21 @@ export interface PlanSearch {
 }
 
 /** Chooses the coarse scale, and runs the baselines. */
-export async function startSearch(trials: Trials, scenario: Scenario): Promise<PlanSearch> {
+export async function startSearch(asWritten: Trials, scenario: Scenario): Promise<PlanSearch> {
+  // The file may turn on some switches itself.
+  const allOff = actionsUnderSuspicion(scenario, await asWritten.result())
+    .flatMap(({ overrides }) => overrides)
+    .filter((set) => set.startsWith("switches."));
+  const trials = asWritten.on(allOff);
   const { k: fineK, fromMs, toMs } = trials.setup.window;
   const run: PlanSearch["run"] = async (switches, seeds, k) => {
-    const overrides = switches.length === 0 ? [] : switchOverrides(scenario, ...switches);
+    const overrides = mergeOverrides(
+      allOff,
+      switches.length === 0 ? [] : switchOverrides(scenario, ...switches),
+    );
     return (await trials.run([{ overrides, k, seeds }]))[0] as TrialOutcome;
   };
-  const fineBaseline = await ownOutcome(trials, scenario);
+  const fineBaseline = await ownOutcome(trials, scenario, allOff);
   const coarseK = await coarseScale(trials, fineBaseline, fineBaseline.goalsThatAre("missed"));
   const coarseBaseline = await run([], SEEDS, coarseK);
   const faults = faultsUnderSuspicion(scenario, fromMs, toMs);

@@ -13,6 +13,7 @@ import type { AnswerDetails, Experiment } from "../answer-details.ts";
 import type { Description } from "../change.ts";
 import { cureRecord } from "../fixes/fix-list.ts";
 import { combinedText, switchText, thrownText } from "../switches.ts";
+import { ownOutcome } from "../trials/losses.ts";
 import type { TrialOutcome } from "../trials/outcome.ts";
 import type { SwitchEffect } from "./assess-switch.ts";
 import { findPlan } from "./find-plan.ts";
@@ -44,7 +45,7 @@ async function rehearsed({
     clashing,
     harmless,
   } = await findPlan(trials, scenario);
-  const result = await trials.result();
+  const result = await trials.result(own.trial.overrides);
   const missed = own.goalsThatAre("missed");
   const clock = (atMs: number | undefined) =>
     atMs === undefined ? null : timeOfDay(scenario.run.from, atMs);
@@ -131,16 +132,17 @@ async function rehearsed({
     );
   const helpful = findingsThat("helps");
   const hasTradeOff = missed.length > 0 && rows.some(({ isTradeOff }) => isTradeOff);
-  const unhelped: AnswerFinding =
-    missed.length === 0
-      ? { kind: "noneMissed", isClear: own.marginalGoals.length === 0 }
-      : { kind: "helpless", tried: "switch" };
+  // A switch that the file turns on may be the reason for a missed goal.
+  const isMet = missed.length + (await ownOutcome(trials, scenario)).goalsThatAre("missed").length === 0;
+  const unhelped: AnswerFinding = isMet
+    ? { kind: "noneMissed", isClear: own.marginalGoals.length === 0 }
+    : { kind: "helpless", tried: "switch" };
   const advised = combined.length > 0 ? rows.filter(({ inPlan }) => inPlan) : rowsThat("helps").slice(0, 1);
   const spare = rowsThat("helps").filter((row) => !advised.includes(row));
   const quoted = (some: typeof rows) => some.map(({ text }) => `“${text}”`);
   const isWorseTogether = spare.some(({ isClashing }) => isClashing);
   return {
-    tone: missed.length === 0 ? "good" : helpful.length > 0 ? "warn" : "bad",
+    tone: isMet ? "good" : helpful.length > 0 ? "warn" : "bad",
     findings: [
       ...ofAll,
       ...(helpful.length > 0 || hasTradeOff ? helpful : [unhelped]),

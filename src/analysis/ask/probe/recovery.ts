@@ -8,9 +8,11 @@ import {
 } from "../../../result/schema/recovery-probe.ts";
 import { coreStepsOf } from "../../../result/steps.ts";
 import { isBad } from "../../../run/recovery/recovered.ts";
+import { peakRpsIn } from "../../../scenario/checks/traffic.ts";
 import { activeFaults } from "../../../scenario/names.ts";
 import { curvesOf, endOfRound } from "../../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import { hasOnlyCustomRequests } from "../../../scenario/steps.ts";
 import { findBoundary } from "../limit/boundary.ts";
 
 /** A window is good if at least this share of its core requests is answered. */
@@ -123,19 +125,19 @@ function latestTrigger(triggers: readonly Trigger[], fromMs: number, toMs: numbe
 /** Multiplies the load that the probe varies. */
 export function withLoad(scenario: Scenario, factor: number, varied: Trigger["varied"]): Scenario {
   const changed = structuredClone(scenario);
-  const scale = (frame: { rate: number }) => {
-    frame.rate *= factor;
-  };
-  for (const [, curve] of curvesOf(changed.traffic)) {
-    curve.background.forEach(scale);
-    if (varied === "traffic") for (const { frames } of curve.rounds) frames.forEach(scale);
-  }
+  const { traffic } = changed;
+  traffic.load = (traffic.load ?? 1) * factor;
+  // A spike that is the trigger keeps its height.
+  if (varied === "background")
+    for (const [, { rounds }] of curvesOf(traffic))
+      for (const { frames } of rounds) for (const frame of frames) frame.rate /= factor;
   return changed;
 }
 
-/** Steady shakes a second at a moment. */
-export function steadyRps({ traffic }: Scenario, atMs: number): number {
-  return traffic.shake.background
-    .filter(({ from, to }) => from <= atMs && atMs < to)
-    .reduce((sum, { rate }) => sum + rate * (traffic.load ?? 1), 0);
+/** Steady requests a second at a moment; in the gala, only shakes. */
+export function steadyRps(scenario: Scenario, atMs: number): number {
+  const { traffic } = scenario;
+  const curves = curvesOf(traffic).filter(([name]) => name === "shake" || hasOnlyCustomRequests(scenario));
+  const steady = curves.map(([, curve]) => ({ ...curve, rounds: [] }));
+  return (traffic.load ?? 1) * peakRpsIn(steady, atMs, atMs);
 }

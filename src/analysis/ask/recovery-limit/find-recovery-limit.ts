@@ -244,14 +244,19 @@ async function helpfulRemedies(
   const recoversMs = Math.min(longest, twoDigits(2 * tooMuchMs));
   const down = await runs.resultAfter(recoversMs);
   const isSmall = await runs.isSmall();
-  const all = remediesFor(runs.changed(), down)
+  const all = remediesFor(runs.changed(), down, await trials.result(overrides))
     .filter((remedy) => trials.isValid([...overrides, ...remedy.overrides]))
-    .filter(({ isFree }, i) => i < Math.max(TRIED_MIN, runs.runs.left) || (isSmall && !isFree));
+    .filter(
+      ({ isFree, isAction }, i) =>
+        i < Math.max(TRIED_MIN, runs.runs.left) || (isSmall && (!isFree || isAction)),
+    );
   const isHelpful = await Promise.all(all.map((remedy) => runs.recovers(1, recoversMs, remedy.overrides)));
   const remedies: RecoveryFindings["remedies"][number][] = [];
   const harmful = new Set<Remedy>();
   for (const remedy of all.filter((_, i) => isHelpful[i])) {
-    const alike = remedies.filter(({ isFree }) => isFree === remedy.isFree);
+    const alike = remedies.filter(
+      ({ isFree, isAction }) => isFree === remedy.isFree && isAction === remedy.isAction,
+    );
     // A change of the same settings as an advised one adds only risks.
     const isRedundant = remedies.some(({ overrides }) =>
       overrides.every((set) => remedy.overrides.map(pathOf).includes(pathOf(set))),

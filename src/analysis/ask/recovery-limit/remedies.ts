@@ -19,6 +19,8 @@ export interface Remedy {
   readonly condition?: Condition | undefined;
   readonly overrides: Overrides;
   readonly isFree: boolean;
+  /** Whether operators make it when the trouble begins. */
+  readonly isAction?: boolean;
   /** Additional cost by the scenario's prices, if it has any. */
   readonly cost: number | undefined;
 }
@@ -26,22 +28,29 @@ export interface Remedy {
 /** Saturated sizes are enlarged by this factor. */
 const MORE = 2;
 
-/** Free changes, then larger sizes for parts that were saturated while the system was down. */
-export function remediesFor(scenario: Scenario, down: Result): Remedy[] {
-  // The search sets the traffic itself, so a change that reshapes it would be tried on another one.
+/**
+ * Free changes, then larger sizes for parts that were saturated while the system was down, then actions of operators.
+ *
+ * @param down a run of the search, which has other times than the scenario
+ * @param own the scenario's own run
+ */
+export function remediesFor(scenario: Scenario, down: Result, own: Result): Remedy[] {
+  // The search sets traffic, faults and the times of actions itself, which would undo a change of them.
   const changes = settingChanges(scenario, down).filter(
-    ({ overrides }) => !overrides.some((set) => set.startsWith("traffic.")),
+    ({ overrides }) => !overrides.some((set) => /^(traffic\.|faults\b|actions=)/.test(set)),
   );
+  const actions = settingChanges(scenario, own)
+    .filter(({ overrides }) => overrides.every((set) => set.startsWith("actions=")))
+    .map(freeRemedy)
+    .map((remedy) => ({
+      ...remedy,
+      what: `${remedy.what} (for as long as the incident lasts)`,
+      isAction: true,
+    }));
   // If a part of a change is enough, the whole change is not advised.
   const hasPart = ({ overrides }: SettingChange) =>
     changes.some((other) => isWithin({ set: other.overrides }, { set: overrides }));
-  const free = sort(changes, hasPart).map(({ what, condition, overrides }) => ({
-    what: changeText({ what }),
-    condition,
-    overrides,
-    isFree: true,
-    cost: undefined,
-  }));
+  const free = sort(changes, hasPart).map(freeRemedy);
   const paid = undersizedParameters(scenario, down).flatMap(([lever]) => {
     if (lever === undefined) return [];
     const to = MORE * lever.count;
@@ -55,5 +64,13 @@ export function remediesFor(scenario: Scenario, down: Result): Remedy[] {
       },
     ];
   });
-  return [...free, ...paid].filter(({ overrides }) => overrides.length > 0);
+  return [...free, ...paid, ...actions].filter(({ overrides }) => overrides.length > 0);
 }
+
+const freeRemedy = ({ what, condition, overrides }: SettingChange): Remedy => ({
+  what: changeText({ what }),
+  condition,
+  overrides,
+  isFree: true,
+  cost: undefined,
+});

@@ -6,7 +6,7 @@ import { steadyMs } from "../../../run/recovery/recovered.ts";
 import { queueOverload } from "../../../run/settling/overload.ts";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
 import { coarsestScale } from "../../../scenario/scale/scale-notes.ts";
-import type { Scenario } from "../../../scenario/scenario.ts";
+import type { Action, Scenario } from "../../../scenario/scenario.ts";
 import type { Task } from "../../execute/task.ts";
 import { TrialOutcome } from "../trials/outcome.ts";
 import type { Trials } from "../trials/trials.ts";
@@ -128,7 +128,14 @@ export class TroubleRuns {
   }
 
   private task(load: number, lastsMs: number, { overrides, seed = 0, steadyMs, k = this.k }: Changes): Task {
-    const { scenario, ...how } = runOf(this.changed(overrides), this.disturbance, load, lastsMs, steadyMs);
+    const changed = this.changed(overrides);
+    const isOwn = ({ set, at }: Action) =>
+      this.changed().actions.some((own) => own.set === set && own.at === at);
+    const before = { ...changed, actions: changed.actions.filter(isOwn) };
+    const { scenario, ...how } = runOf(before, this.disturbance, load, lastsMs, steadyMs);
+    // The actions of a remedy begin and end with the trouble.
+    for (const action of changed.actions.filter((one) => !isOwn(one)))
+      scenario.actions.push({ ...action, at: how.trouble.atMs, for: lastsMs });
     return { scenario, seed: this.trials.setup.seeds[seed] ?? "", k, ...how };
   }
 }

@@ -1,3 +1,4 @@
+import type { Overrides } from "../../../result/override-path.ts";
 import type { LossLimit } from "../../../run/run-options.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { reportedSteps } from "../../../scenario/steps.ts";
@@ -44,12 +45,18 @@ export function lossesOfOne(
 /**
  * Runs the unchanged scenario with several seeds. Long runs with other seeds end once the goal is missed. Short runs are complete, so that a
  * changed run compares with the unchanged run of its own seed.
+ *
+ * @param overrides turn the scenario into the baseline of a question
  */
-export async function ownOutcome(trials: Trials, scenario: Scenario): Promise<TrialOutcome> {
+export async function ownOutcome(
+  trials: Trials,
+  scenario: Scenario,
+  overrides: Overrides = [],
+): Promise<TrialOutcome> {
   const { k } = trials.setup.window;
-  const [first] = (await trials.run([{ overrides: [], k, seeds: 1 }])) as [TrialOutcome];
+  const [first] = (await trials.run([{ overrides, k, seeds: 1 }])) as [TrialOutcome];
   const until = first.isShort ? [] : lossesOfOne(first.goalsThatAre("missed"), scenario, first);
-  const [own] = (await trials.run([{ overrides: [], k, seeds: SEEDS, until }])) as [TrialOutcome];
+  const [own] = (await trials.run([{ overrides, k, seeds: SEEDS, until }])) as [TrialOutcome];
   return withMissesOfRun(own, scenario, trials.setup.oftenMissed);
 }
 

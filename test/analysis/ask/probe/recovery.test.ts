@@ -75,12 +75,19 @@ describe("the trigger after which recovery is probed", () => {
   test("does not change the scenario: the background alone, or all traffic, is varied in a copy", () => {
     const rates = ({ traffic }: Scenario) => [
       steadyRps({ traffic } as Scenario, 110_000),
-      traffic.shake.rounds[0]?.frames[1]?.rate,
-      traffic.send.background[0]?.rate,
+      ...[traffic.shake.rounds[0]?.frames[1], traffic.send.background[0]].map(
+        (part) => (part?.rate ?? 0) * (traffic.load ?? 1),
+      ),
     ];
     expect(rates(withLoad(scenario, 0.5, "background"))).toEqual([5000, 20_000, 50]);
     expect(rates(withLoad(scenario, 2, "traffic"))).toEqual([20_000, 40_000, 200]);
     expect(rates(scenario)).toEqual([10_000, 20_000, 100]);
+  });
+
+  test("varies measured traffic, too", () => {
+    const measured = structuredClone(scenario);
+    measured.traffic.shake.measured = measured.traffic.shake.background.splice(0);
+    expect(steadyRps(withLoad(measured, 2, "traffic"), 110_000)).toBe(20_000);
   });
 });
 
@@ -94,7 +101,7 @@ describe("the probe", () => {
     const at = (factor: number) => badFor(factor < limit ? Math.floor((40 * factor) / limit) : 60);
     const reported: RecoveryTry[] = [];
     const run = async ({ traffic }: Scenario) => {
-      const factor = (traffic.shake.background[0]?.rate ?? 0) / 10_000;
+      const factor = traffic.load ?? 1;
       tried.push(factor);
       return at(factor);
     };
