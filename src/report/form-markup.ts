@@ -1,17 +1,10 @@
-import { asSentence } from "../findings/form/cells.ts";
 import { noteLabel, noteText } from "../findings/form/note-codes.ts";
-import { isFact, linesTable, whatIfTable } from "../findings/form/tables.ts";
+import { isFact, linesTable } from "../findings/form/tables.ts";
 import type { Column, Explanation, Line } from "../result/schema/form.ts";
-import type { ReportCell } from "../result/text/report-table.ts";
 import { html, type Markup } from "./markup.ts";
-import { sentence } from "./sentence.ts";
-import { tableMarkup } from "./table-markup.ts";
-import { withNbsp } from "./words.ts";
-
-/** Warnings and joint fixes are long, and none may be cut. */
-const TEXT_MAX = 1000;
-
-const text = (cell: ReportCell = ""): Markup => sentence(asSentence(cell), TEXT_MAX);
+import { runsTable } from "./runs-table.ts";
+import { wholeSentence as text } from "./sentence.ts";
+import { folded } from "./table-markup.ts";
 
 /** @param extra returns what follows the text of a line, such as a button */
 export function linesMarkup(
@@ -34,34 +27,6 @@ export function linesMarkup(
   return lines.length === 0 ? null : html`<dl class="form-lines">${items}</dl>`;
 }
 
-/** The title of a column, above the change that it tests if one of `lines` names it. */
-function columnHead({ id, title }: Column, lines: readonly Line[]): Markup {
-  const change = lines.find((line) => line.column === id && !isFact(line));
-  return html`<bdi>${withNbsp(title)}</bdi>${change && html`<small>${text(change.text)}</small>`}`;
-}
-
-/** @param distant lines that the page shows far from the table */
-function whatIfMarkup(form: Explanation, distant: readonly Line[]): Markup | null {
-  const table = whatIfTable(form);
-  const rows = table.rows.map((row, r) =>
-    row.map((cell, i) => {
-      const { state, isMore } = form.rows[r]?.cells[i - 1] ?? {};
-      return html`<span class="cell-${state ?? (isMore ? "more" : "plain")}">${text(i === 0 && typeof cell === "string" ? withNbsp(cell) : cell)}</span>`;
-    }),
-  );
-  const shown = {
-    ...table,
-    caption: "This run, compared with runs in which something was changed",
-    columns: ["Metric", ...table.columns.slice(1)],
-    ...(distant.length > 0 && {
-      heads: [html`Metric`, ...form.columns.map((one) => columnHead(one, distant))],
-    }),
-    rows,
-    style: "numbers",
-  };
-  return rows.length === 0 ? null : html`<div class="form-table">${tableMarkup(shown)}</div>`;
-}
-
 const NOTE_LABELS = {
   warning: html`<dt class="warn">Warning</dt>`,
   note: html`<dt class="fact">Note</dt>`,
@@ -75,9 +40,14 @@ export function notesMarkup({ notes, columns }: Pick<Explanation, "notes" | "col
   return notes.length === 0 ? null : html`<dl class="form-lines form-notes">${items}</dl>`;
 }
 
-/** The labelled lines, the table "What if" and the notes. */
-export const explanationMarkup = (
-  form: Explanation,
-  extra?: (line: Line) => Markup | null,
-  distant: readonly Line[] = [],
-): Markup => html`${linesMarkup(form, extra)}${whatIfMarkup(form, distant)}${notesMarkup(form)}`;
+/**
+ * The labelled lines, the table of runs and the notes. Changes that did not help are folded.
+ *
+ * @param link returns the link that tries these overrides
+ */
+export function explanationMarkup(form: Explanation, link?: (set: Column["set"]) => Markup): Markup {
+  const others = form.lines.filter(({ column }) => column === undefined);
+  const tried = others.filter(({ kind }) => kind === "tried");
+  const lines = others.filter((line) => !tried.includes(line));
+  return html`${linesMarkup({ ...form, lines })}${runsTable(form, link)}${notesMarkup(form)}${folded("Other changes that were tested", linesMarkup({ ...form, lines: tried }))}`;
+}

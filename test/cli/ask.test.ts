@@ -38,7 +38,7 @@ test("ask prints an answer with the commands that reproduce it, and writes it as
   ]);
   const page = readFileSync(join(folder, "whole/why.html"), "utf8").replaceAll("\u00a0", " ");
   expect(answer.form?.rows[0]?.cells.map(({ state }) => state)).toEqual(["missed", "met", "missed"]);
-  expect(page).toMatch(/data-line="cause".*p1 was slow and often failed.*class="cell-met"/s);
+  expect(page).toMatch(/data-run="cause".*p1 was slow and often failed.*class="cell-met"/s);
   expect(page).not.toMatch(/<script/);
 });
 

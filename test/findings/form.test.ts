@@ -168,3 +168,12 @@ test("A line may have the name of its route.", () => {
   for (const node of night.topology.nodes) if (node.kind === "line") node.in = node.id;
   expect(formOf(night).timeline.map(({ event }) => event)).toContain("route");
 });
+
+test("If all budgets are met, a search that found no fix is not mentioned.", () => {
+  const search: Result["search"] = {
+    fixes: "complete",
+    tried: [{ what: "a change", set: ["x=1"], meets: [], helps: false }],
+  };
+  expect(kindsOn("help", { ...stored("night"), cures: undefined, search })).toEqual([]);
+  expect(kindsOn("help", { ...unsearched, search })).toEqual(["notFound", "tried"]);
+});

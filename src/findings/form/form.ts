@@ -13,6 +13,7 @@ import {
   decidingDefaultLines,
   fixSearchLines,
   incompleteLines,
+  isSearchMoot,
   triedLines,
 } from "./search-lines.ts";
 import { type TimelineEntry, timelineOf } from "./timeline.ts";
@@ -47,15 +48,17 @@ export function formOf(result: Result): Form {
  * @param questions whether to show causes ("why"), fixes ("help"), both or neither
  * @param pick selects the findings that are no details
  * @param notes further notes on the run
+ * @param hasAllRuns whether to add the runs of minor faults, and of changes that made things worse
  */
 export function explanationOf(
   result: Result,
   questions: readonly ("why" | "help")[] = ["why", "help"],
-  { pick = firstOf, notes = [] as readonly Note[] } = {},
+  { pick = firstOf, notes = [] as readonly Note[], hasAllRuns = false } = {},
 ): Explanation {
   const findings = findingsOf(result, questions);
-  const all = trialsOf(result, findings, pick(result, findings));
-  const trials = all.filter(({ kind }) => kind !== "rejected" || questions.includes("help"));
+  const all = trialsOf(result, findings, pick(result, findings), hasAllRuns);
+  const showsFixes = questions.includes("help") && !isSearchMoot(result, findings);
+  const trials = all.filter(({ kind }) => kind !== "rejected" || showsFixes);
   const linesOf = (kind: Trial["kind"]) =>
     trials.flatMap((trial) => (trial.kind === kind ? trialLines(result, trial) : []));
   const isCoarse = isTooCoarse(result);
@@ -72,12 +75,12 @@ export function explanationOf(
       ...(questions.includes("why")
         ? [...decidingDefaultLines(result), ...causeSearchLines(result, findings), ...linesOf("rerun")]
         : []),
-      ...(questions.includes("help")
+      ...(showsFixes
         ? [
             ...fixSearchLines(result, findings),
             ...linesOf("cure"),
             ...linesOf("rejected"),
-            ...triedLines(result, findings),
+            ...triedLines(result, findings, trials),
           ]
         : []),
     ],
@@ -86,7 +89,7 @@ export function explanationOf(
     notes: mergedNotes([
       ...ofRun,
       ...findings.flatMap((finding) => findingNotes(result, finding)),
-      ...trials.flatMap((trial) => trialNotes(result, trial)),
+      ...trials.flatMap((trial) => (trial.isContext ? [] : trialNotes(result, trial))),
     ]),
   };
 }

@@ -8,7 +8,7 @@ import { partLabel } from "../first-screen/words.ts";
 import type { Finding } from "../run/finding.ts";
 import { triedText, UNTRIED } from "../trial-text.ts";
 import { goalsWithMiss } from "./miss-rows.ts";
-import { isRejected, meetsAll } from "./trials.ts";
+import { isRejected, meetsAll, type Trial } from "./trials.ts";
 import { verdictOf } from "./verdict.ts";
 
 /** What a search without a find says, by how it ended. */
@@ -79,6 +79,10 @@ export function causeSearchLines(result: Result, findings: readonly Finding[]): 
   );
 }
 
+/** If all budgets are met, a search that found no fix is no news. */
+export const isSearchMoot = (result: Result, findings: readonly Finding[]): boolean =>
+  verdictOf(result) === "met" && !findings.some(({ kind }) => kind === "remedy");
+
 export function fixSearchLines(result: Result, findings: readonly Finding[]): Line[] {
   if (findings.some(({ kind }) => kind === "remedy")) return [];
   if (result.search?.tried?.some(isRejected))
@@ -88,11 +92,13 @@ export function fixSearchLines(result: Result, findings: readonly Finding[]): Li
 }
 
 /** What else may help, what was tried in vain, and what was not tried. Beside a fix for all goals, these are details. */
-export function triedLines(result: Result, findings: readonly Finding[]): Line[] {
+export function triedLines(result: Result, findings: readonly Finding[], trials: readonly Trial[]): Line[] {
   const { search, changesTried = [] } = result;
   const isFixed = findings.some((one) => one.kind === "remedy" && meetsAll(one));
   const tried =
-    search?.tried?.filter((change) => !isRejected(change)).map((change) => triedText(change)) ?? changesTried;
+    search?.tried
+      ?.filter((change) => trials.every(({ record }) => record !== change))
+      .map((change) => triedText(change)) ?? changesTried;
   const question = "help";
   return [
     ...findings

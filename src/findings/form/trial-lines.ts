@@ -32,7 +32,11 @@ type Fact = readonly [kind: keyof typeof FACT_LABELS, text: ReportCell, goals?: 
 export function trialLines(result: Result, trial: Trial): Line[] {
   const { id: column, kind, isDetail } = trial.column;
   const common = { question: trial.kind === "rerun" ? "why" : "help", column, isDetail } as const;
-  const facts = trial.kind === "rerun" ? causeFacts(result, trial) : changeFacts(result, trial);
+  const facts = trial.isContext
+    ? []
+    : trial.kind === "rerun"
+      ? causeFacts(result, trial)
+      : changeFacts(result, trial);
   return [
     { ...common, kind: kind as Line["kind"], label: trial.label, text: nameOf(trial) },
     ...facts.map(([kind, text, goals]) => ({

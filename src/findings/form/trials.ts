@@ -1,10 +1,16 @@
+import { sum } from "d3-array";
+import { isClearlyMore } from "../../result/derived/significance.ts";
+import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import type { Result } from "../../result/result.ts";
 import type { Cure } from "../../result/schema/fixes.ts";
 import type { Column } from "../../result/schema/form.ts";
 import type { Rerun } from "../../result/schema/reruns.ts";
 import type { Evidence, TriedChange } from "../../result/schema/trials.ts";
 import { capitalised } from "../../result/text/message.ts";
+import { clauseOf, faultName } from "../causes/fault-names.ts";
+import { faultGroupsOf } from "../first-screen/fault-groups.ts";
 import { type Account, accountAt, accountOfCure, accountsOf } from "../run/accounts.ts";
+import { compareRerun } from "../run/comparison.ts";
 import { comparisonOf, type Finding, type FindingOf } from "../run/finding.ts";
 
 /** A cause and a fix are the same thing: a run with one change. Each is a column of the table "What if". */
@@ -14,6 +20,8 @@ export type Trial = {
   readonly label: string;
   readonly account: Account;
   readonly evidence: Evidence | undefined;
+  /** Set if it is shown only for comparison, without facts and notes. */
+  readonly isContext?: true;
 } & (
   | {
       readonly kind: "rerun";
@@ -34,7 +42,12 @@ const REJECTED_MAX = 2;
  *
  * @param first the findings that are no details. They come first, so that all media use the same letters and numbers
  */
-export function trialsOf(result: Result, all: readonly Finding[], first: readonly Finding[]): Trial[] {
+export function trialsOf(
+  result: Result,
+  all: readonly Finding[],
+  first: readonly Finding[],
+  hasAllRuns: boolean,
+): Trial[] {
   const findings = [...new Set([...first, ...all])];
   const reruns = findings.filter(
     (one) => one.kind === "cause" || one.kind === "tooSmall" || one.kind === "harmless",
@@ -43,11 +56,61 @@ export function trialsOf(result: Result, all: readonly Finding[], first: readonl
   const rejected = (result.search?.tried ?? []).filter(isRejected);
   return [
     ...reruns.flatMap((finding) => rerunTrial(result, finding, reruns, !first.includes(finding))),
+    ...(hasAllRuns ? minorFaults(result, reruns) : []),
     ...remedies.map((finding, i) => cureTrial(result, finding, i + 1, !first.includes(finding))),
     ...rejected.map((change, i) =>
       rejectedTrial(result, change, i + 1, i >= REJECTED_MAX || remedies.some(meetsAll)),
     ),
+    ...(hasAllRuns ? worseChanges(result) : []),
   ];
+}
+
+const asContext = (trial: Trial, label: string, at: number): Trial => ({
+  ...trial,
+  label,
+  column: { ...trial.column, id: `${label} ${at}` },
+  isContext: true,
+});
+
+/** Beside a cause: the runs without each other fault, if that changed about nothing. */
+function minorFaults(result: Result, named: readonly Finding[]): Trial[] {
+  const { reruns = [], staleness } = result;
+  if (named.every(({ kind }) => kind === "harmless")) return [];
+  return faultGroupsOf(result).flatMap((fault) => {
+    const { places: faults } = fault;
+    if (named.some((one) => "faults" in one && one.faults.some((place) => faults.includes(place)))) return [];
+    const at = reruns.findIndex((one) => one.what === undefined && one.without.join() === faults.join());
+    const rerun = reruns[at];
+    const without = rerun && compareRerun(result, at);
+    if (without?.effect !== "none" || rerun?.lostWrites !== staleness.lostWrites) return [];
+    const what = [clauseOf(result, fault) ?? faultName(result, fault)];
+    const finding = {
+      question: "why",
+      kind: "harmless",
+      weight: 0,
+      isDuringOutage: false,
+      without,
+      what,
+      faults,
+    } as const;
+    return rerunTrial(result, finding, [finding], true).map((trial) => asContext(trial, "Minor", at));
+  });
+}
+
+/** A change made things worse if it multiplied the errors by more than this. */
+const WORSE = 1.1;
+
+/** The errors of a coarser scale cannot be compared with those of the run itself. */
+function worseChanges(result: Result): Trial[] {
+  const { k } = result.scale;
+  const before = unansweredRequests(result).value;
+  return (result.search?.tried ?? []).flatMap((change, at) => {
+    const errors = sum(Object.values(change.evidence?.people?.unanswered ?? {}));
+    const isWorse = change.evidence?.k === k && errors > WORSE * before && isClearlyMore(errors, before, k);
+    return isWorse && !isRejected(change)
+      ? asContext(rejectedTrial(result, change, at, true), "Worse", at)
+      : [];
+  });
 }
 
 export const meetsAll = ({ cure }: FindingOf<"remedy">): boolean =>

@@ -1,4 +1,5 @@
 import { explanationOf } from "../../findings/form/form.ts";
+import { withoutNeedlessIds } from "../../findings/form/without-ids.ts";
 import { findingsOf } from "../../findings/run/findings.ts";
 import { answerHeader } from "../answer.ts";
 import { html, type Markup } from "../markup.ts";
@@ -31,7 +32,9 @@ export function first(view: View, map?: Markup): Markup {
   const run = stripsOf(view.recorded, { before: before?.recorded });
   // An answer to `cure` has its own fixes.
   const hasCure = view.answers.some(({ question }) => question === "cure");
-  const ofRun = explanationOf(result, hasCure ? ["why"] : ["why", "help"]);
+  const ofRun = withoutNeedlessIds(
+    explanationOf(result, hasCure ? ["why"] : ["why", "help"], { hasAllRuns: true }),
+  );
   // The note "gate" advises the check whose verdict the page has.
   const form = {
     ...ofRun,

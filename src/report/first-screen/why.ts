@@ -1,25 +1,24 @@
 import { commandOn } from "../../findings/first-screen/next-question.ts";
 import { isFact } from "../../findings/form/tables.ts";
 import type { Explanation, Line, Note } from "../../result/schema/form.ts";
-import { explanationMarkup, linesMarkup } from "../form-markup.ts";
+import { explanationMarkup } from "../form-markup.ts";
 import { html, type Markup } from "../markup.ts";
-import { folded } from "../table-markup.ts";
 import type { View } from "../view.ts";
 import { tryIt } from "./try-it.ts";
 
-/** The causes and fixes that are not on the first screen, the table that compares all runs, and the notes on these runs. */
+/** The table of all runs, and the notes on these runs. The table also names the runs that are on the first screen. */
 export function why({ result, answers }: View, form: Explanation, onTop: readonly Line[]): Markup | null {
-  const lines = form.lines.filter(({ question }) => question === "why" || question === "help");
+  const lines = [
+    ...onTop.filter(({ column }) => column !== undefined),
+    ...form.lines.filter(({ question }) => question === "why" || question === "help"),
+  ];
   const notes = form.notes.filter((one) => !isOnRun(one));
-  if (lines.length + notes.length === 0 && form.columns.length < 2) return null;
+  if (lines.length + notes.length === 0) return null;
   const open = (["why", "cure"] as const).filter(
     (question) => !answers.some((of) => of.question === question),
   );
-  const tried = lines.filter(({ kind, isDetail }) => kind === "tried" && isDetail);
-  const main = lines.filter((line) => !tried.includes(line));
-  const link = (line: Line) => tryLink(form, line);
   return html`<section id="why" aria-labelledby="why-title"><h2 id="why-title">Causes and fixes</h2>
-${explanationMarkup({ ...form, lines: main, notes }, link, onTop)}${folded("Other changes that were tested", linesMarkup({ ...form, lines: tried }, link))}
+${explanationMarkup({ ...form, lines, notes }, tryIt)}
 ${open.map((question) => html`<p class="note">${question === "why" ? "To test more causes" : "To test more fixes"}, with more seeds: <code>${commandOn(result, "ask", question)}</code></p>`)}</section>`;
 }
 

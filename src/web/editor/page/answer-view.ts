@@ -105,7 +105,7 @@ function findings(answer: Answer, acts: AnswerActs): TemplateResult {
   return html`${list(main.lines.filter(({ kind }) => !omitted.includes(kind)))}
     <details ?hidden=${details.length + form.rows.length + notes.length === 0}>
       <summary>${form.rows.length > 0 ? "All changes that were simulated" : "Details"}</summary>
-      ${list(details)}${fromReport(explanationMarkup({ ...form, lines: [], notes }))}
+      ${list(details)}${fromReport(explanationMarkup({ ...form, lines: form.lines.filter(({ column }) => column !== undefined), notes }))}
     </details>`;
 }
 
