@@ -1,15 +1,17 @@
-import { greatest, sort, sum } from "d3-array";
+import { greatest, pairs, sort, sum } from "d3-array";
 import { oncePerResult } from "../findings/once.ts";
 import { unqualified } from "../result/component-id.ts";
 import { withFacts } from "../result/derived/event-facts.ts";
-import { scenarioList } from "../result/resolved.ts";
+import { scenarioList, scenarioValue } from "../result/resolved.ts";
 import type { Result } from "../result/result.ts";
 import { serversOf } from "../result/servers.ts";
 
 /** The number of servers from a moment on, with those that are still starting. */
-export interface ServerCount {
+interface ServerCount {
   readonly atMs: number;
   readonly count: number;
+  /** Servers of `count` that are down, and that a scaling rule removes later. */
+  readonly failed: number;
 }
 
 /** The servers of a service in all regions together: at the start, and after each change by an operator or a scaling rule. */
@@ -27,9 +29,16 @@ function countsOf(result: Result, service: string): ServerCount[] {
   const initial = serversOf(result, service).count;
   // Events count simulated servers. At a coarse scale, each of them stands for several.
   const each = initial / Math.max(1, Math.round(initial / result.scale.k));
+  // Older results do not say how many servers a replacement concerned.
   const scalings = result.timeline.filter(
-    ({ kind, part }) => kind === "scale" && unqualified(part) === service,
+    ({ kind, part, servers, downForMs }) =>
+      kind === "scale" && unqualified(part) === service && (servers !== 0 || downForMs),
   );
+  const outages = scalings.flatMap(({ atMs, downForMs = [] }) =>
+    downForMs.map((ms) => ({ fromMs: atMs - ms, toMs: atMs })),
+  );
+  const failedAt = (ms: number) =>
+    Math.round(each * outages.filter(({ fromMs, toMs }) => fromMs <= ms && ms < toMs).length);
   const actions = scenarioList(result, "actions")
     .filter(({ set, off }) => off !== true && set === `services.${service}.servers`)
     .map(({ at, for: length = Infinity, to }) => ({
@@ -46,8 +55,29 @@ function countsOf(result: Result, service: string): ServerCount[] {
   };
   const moments = [
     ...scalings.map(({ atMs }) => atMs),
-    ...actions.flatMap(({ fromMs, toMs }) => [fromMs, toMs]),
+    ...[...actions, ...outages].flatMap(({ fromMs, toMs }) => [fromMs, toMs]),
   ];
   const changes = sort(new Set(moments.filter((ms) => ms < result.clock.toMs)));
-  return [{ atMs: 0, count: initial }, ...changes.map((atMs) => ({ atMs, count: countAt(atMs) }))];
+  return [
+    { atMs: 0, count: initial, failed: 0 },
+    ...changes.map((atMs) => ({ atMs, count: countAt(atMs), failed: failedAt(atMs) })),
+  ];
+}
+
+/** The servers that serve are those that have worked for the whole time that a start takes. */
+export function serverPeriods(result: Result, service: string) {
+  const startMs = Number(scenarioValue(result, "services", service, "start", "takes") ?? 0);
+  const { endedMs } = result.clock;
+  const sizes = serverCounts(result, service).map((size) => ({ ...size, working: size.count - size.failed }));
+  const edges = sizes.flatMap(({ atMs, working }, i) =>
+    working > (sizes[i - 1]?.working ?? working) ? [atMs, atMs + startMs] : atMs,
+  );
+  return pairs([...sort(new Set(edges.filter((ms) => ms < endedMs))), endedMs], (fromMs, toMs) => {
+    const recent = sizes.filter(
+      ({ atMs }, i) => atMs <= fromMs && (sizes[i + 1]?.atMs ?? endedMs) + startMs > fromMs,
+    );
+    const serving = Math.min(...recent.map(({ working }) => working));
+    const { working = serving, failed = 0 } = recent.at(-1) ?? {};
+    return { fromMs, toMs, serving, starting: working - serving, failed };
+  });
 }

@@ -43,15 +43,7 @@ export function withContext(result: Result, causes: readonly FindingOf<"cause">[
         whole: whole.without,
       };
     if (!decisive.includes(cause)) return cause;
-    const { measure, set, only = [] } = cause.without;
-    // Of several changes, a reader could not tell which one needs the partner.
-    const hasPartner = (cause.isList ? [] : decisive).some(
-      ({ without, isList }) =>
-        !isList &&
-        without.measure === measure &&
-        (without.only ?? []).join() === only.join() &&
-        !set.some((change) => without.set.includes(change)),
-    );
+    const { measure, set } = cause.without;
     // A limit that is part of the cause does its harm with or without a recovery.
     const isTemporary = set.every((change) => /^(faults|traffic)\./.test(change));
     const end =
@@ -61,7 +53,6 @@ export function withContext(result: Result, causes: readonly FindingOf<"cause">[
     return {
       ...cause,
       ...(afterMs && { afterMs }),
-      ...(hasPartner && { hasPartner }),
       ...(overMs && { overMs }),
     };
   });

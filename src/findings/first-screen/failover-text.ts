@@ -21,12 +21,6 @@ export function failoverText(result: Result, place: number): Sentence {
   const first = result.failovers?.[place];
   if (first === undefined) return [];
   const after = timeText(sumAt(result, "failovers", place, "servesAfterMs"));
-  const isBack = (result.incidents ?? []).some(
-    ({ part, atMs, untilMs }) =>
-      part === first.from &&
-      atMs <= first.atMs &&
-      (untilMs ?? Number.POSITIVE_INFINITY) <= first.atMs + first.servesAfterMs,
-  );
   const { fromMs, partWindowMs, parts } = result.series;
   const { commitsUtilisation: commits = [] } = parts.sets?.[first.set] ?? {};
   const windowAt = (ms: number) => Math.floor((ms - fromMs) / partWindowMs);
@@ -34,9 +28,7 @@ export function failoverText(result: Result, place: number): Sentence {
     (commits[windowAt(first.atMs) - 1] ?? 0) > 0 &&
     commits[windowAt(first.atMs + first.servesAfterMs) + 1] === 0;
   const limitation = waitForRequests(result, first) ?? [isStuck ? ", but commits no writes at first" : ""];
-  return isBack
-    ? msg`none: no replica takes over before the primary is back after ${after}`
-    : msg`a replica takes over after ${after}${limitation}`;
+  return msg`a replica takes over after ${after}${limitation}`;
 }
 
 /** The leader of a lost data centre may be replaced long before requests are sent elsewhere, if they ever are. */

@@ -50,9 +50,9 @@ function consumersClause({ consumers, frozen, slower }: JsonRecord): string {
 }
 
 function serversClause({ servers, replica, in: place }: JsonRecord): string {
-  if (place !== undefined) return `the instance of * in data centre ${place} {is} down`;
-  if (servers === 1 || (servers === undefined && replica)) return "a server of * {is} down";
-  return servers === undefined ? "* {is} down" : `${servers} servers of * {are} down`;
+  const where = place === undefined ? "*" : `* in data centre ${place}`;
+  if (servers === 1 || (servers === undefined && replica)) return `a server of ${where} {is} down`;
+  return servers === undefined ? `${where} {is} down` : `${servers} servers of ${where} {are} down`;
 }
 
 function callsClause({ loss, delay }: JsonRecord): string {

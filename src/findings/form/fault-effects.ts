@@ -1,20 +1,31 @@
-import { groups } from "d3-array";
+import { greatest, groups } from "d3-array";
+import { ownerOf } from "../../result/component-id.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { queueMessagesText } from "../../result/figures/metric-text.ts";
+import { hitOf } from "../../result/json/older-incidents.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import { isJsonRecord, routeOfLine, scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
-import { maxAt, msg, plus, type Sentence, sumAt, withTimeText } from "../../result/text/message.ts";
+import { listText } from "../../result/text/listed.ts";
+import { constant, maxAt, msg, plus, type Sentence, sumAt, withTimeText } from "../../result/text/message.ts";
 import { failoverText, isUnusedSet } from "../first-screen/failover-text.ts";
 import type { FaultGroup } from "../first-screen/fault-groups.ts";
-import { regionOfOnlySet } from "../first-screen/words.ts";
+import { partLabel, regionOfOnlySet } from "../first-screen/words.ts";
 import { newWorkText } from "../moments/events.ts";
-import { inNumber } from "../run/count-text.ts";
+import { count, inNumber } from "../run/count-text.ts";
 import { type Observation, observedDuring } from "../run/impact-at-time.ts";
 import { countIn, lasting } from "./cells.ts";
 import { observedText, periodText } from "./fault-impacts.ts";
-import { hasReplicaFault, hits, incidentsOf, maskingOf, queueLagMetric, reroutingOf } from "./reactions.ts";
+import {
+  hasReplicaFault,
+  hits,
+  incidentsOf,
+  maskingOf,
+  queueLagMetric,
+  removalOf,
+  reroutingOf,
+} from "./reactions.ts";
 
 /** What the system did about a fault, or what the fault did to it. */
 interface Effect {
@@ -76,28 +87,27 @@ function maskedSets(result: Result, fault: FaultGroup): Effect[] {
       { event: "masking", text: ["none: masking stays within a region, and this region has no other set"] },
     ];
   const found = maskingOf(result, fault);
-  return found
-    ? [
-        {
-          event: "masking",
-          text: msg`the set is masked after ${found.after}, until ${found.until ?? "the end of the run"}: ${newWorkText(result)}`,
-        },
-      ]
-    : [];
+  if (found === undefined) return [];
+  const which = found.sets === 1 ? "the set is" : msg`${count(constant(found.sets))} sets are`;
+  const text = msg`${which} masked after ${found.after}, until ${found.until ?? "the end of the run"}: ${newWorkText(result)}`;
+  return [{ event: "masking", text }];
 }
 
-function healthChecks(result: Result, { places }: FaultGroup): Effect[] {
-  const place = places.find((at) => {
-    const { part = "", avoidedAfterMs = null, maskedSets } = result.incidents?.[at] ?? {};
-    return avoidedAfterMs !== null && maskedSets === undefined && result.services?.[part] !== undefined;
-  });
-  if (place === undefined) return [];
-  return [
-    {
-      event: "health",
-      text: msg`health checks take the affected servers out of rotation after ${lasting(sumAt(result, "incidents", place, "avoidedAfterMs"), 2)}`,
-    },
-  ];
+function healthChecks(result: Result, fault: FaultGroup): Effect[] {
+  const removals = Object.keys(result.services ?? {})
+    .filter(
+      (service) => !incidentsOf(result, fault).some(({ part, maskedSets }) => part === service && maskedSets),
+    )
+    .flatMap((service) => removalOf(result, fault, service) ?? []);
+  const removal = greatest(removals, ({ afterMs }) => afterMs);
+  if (!removal?.afterMs) return [];
+  const names = removals.map(({ service }) => partLabel(result, service));
+  const servers = msg`the affected servers of ${{ name: listText(names, 3) }}`;
+  const what = removal.isByHealthChecks
+    ? msg`health checks take ${servers} out of rotation`
+    : msg`${servers} are removed`;
+  const back = removal.isTemporary ? ", but they return before the fault ends" : "";
+  return [{ event: "health", text: msg`${what} after ${removal.after}${back}` }];
 }
 
 /** Another broker takes over, unless none can or the lost one is back first. A built-in queue always has a replica. */
@@ -112,10 +122,19 @@ function brokerFailover(result: Result, { places, atMs, untilMs }: FaultGroup): 
 }
 
 function failovers(result: Result, fault: FaultGroup): Effect[] {
+  const incidents = incidentsOf(result, fault);
+  const primaries = incidents.flatMap((incident) => hitOf(result, incident).primaries);
   const place = (result.failovers ?? []).findIndex(
-    ({ atMs, set }) => atMs === fault.atMs && hits(result, fault, set) && !isUnusedSet(result, set),
+    ({ atMs, set, from }) =>
+      atMs === fault.atMs &&
+      (primaries.includes(from) || hits(result, fault, set)) &&
+      !isUnusedSet(result, set),
   );
-  return place < 0 ? [] : [{ event: "failover", text: failoverText(result, place) }];
+  if (place >= 0) return [{ event: "failover", text: failoverText(result, place) }];
+  if (!incidents.some(({ part }) => primaries.includes(part) && !isUnusedSet(result, ownerOf(part))))
+    return [];
+  const end = (fault.untilMs ?? Infinity) < result.clock.endedMs ? "the primary is back" : "the run ends";
+  return [{ event: "failover", text: [`none: no replica takes over before ${end}`] }];
 }
 
 /** A queue has one count for the whole run, so only its single loss of messages can have it. */

@@ -2,6 +2,7 @@
 
 import { greatest, groups } from "d3-array";
 import { hasTrait } from "../../result/fault-traits.ts";
+import { hitOf, reroutedToOf } from "../../result/json/older-incidents.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Incident, Result } from "../../result/result.ts";
 import {
@@ -20,19 +21,9 @@ import { lasting } from "./cells.ts";
 export const incidentsOf = ({ incidents = [] }: Result, { places }: FaultGroup): Incident[] =>
   places.flatMap((place) => incidents[place] ?? []);
 
-/** Whether a part is another one, or lies within it: a replica within its set, a set within its data centre. */
-function isPartOf({ topology }: Result, part: string, whole: string): boolean {
-  // A set, because ids of different kinds may be equal: a line may have the name of its route.
-  const places = new Set([part]);
-  for (const place of places) places.add(topology.nodes.find(({ id }) => id === place)?.in || place);
-  return places.has(whole);
-}
-
+/** Whether a fault names a component, or hit a set with this name. */
 export const hits = (result: Result, fault: FaultGroup, part: string): boolean =>
-  incidentsOf(result, fault).some(
-    (one) =>
-      one.maskedSets?.includes(part) || isPartOf(result, part, one.part) || isPartOf(result, one.part, part),
-  );
+  incidentsOf(result, fault).some((one) => one.part === part || hitOf(result, one).sets.includes(part));
 
 export const isDuring = ({ atMs, untilMs }: Pick<FaultGroup, "atMs" | "untilMs">, ms: number): boolean =>
   atMs <= ms && ms <= (untilMs ?? ms);
@@ -41,44 +32,40 @@ export const isDuring = ({ atMs, untilMs }: Pick<FaultGroup, "atMs" | "untilMs">
 export const timeAfter = ({ atMs }: FaultGroup, at: SourcedNumber): FormattedNumber =>
   lasting(minus(at, constant(atMs)), 2);
 
-/** The path of a route without a working line, in `network.routes`. */
-const NO_LINE = "no line";
-
-/** A route may switch to a line that is cut, too. A line that is only slow or lossy still works. */
-const isCut = ({ incidents = [] }: Result, line: string, ms: number): boolean =>
-  incidents.some(
-    (one) =>
-      isDuring(one, ms) &&
-      (hasTrait(one, "cuts line") ? one.part === line : hasTrait(one, "partitions region", "stops region")),
-  );
-
-/** The path that took over from a faulty line; null if no path was left. Each end of a route switches by itself, so the last end counts. */
+/** The path that took over from a faulty line, and when; null if no path was left. The slowest route counts. */
 export function reroutingOf(
   result: Result,
-  fault: FaultGroup,
+  { places }: FaultGroup,
 ): { to: string | null; after: FormattedNumber } | undefined {
-  const switches = (result.network?.routes ?? []).flatMap(({ switches }, route) => {
-    const place = switches.findIndex(({ from, atMs }) => hits(result, fault, from) && isDuring(fault, atMs));
-    const to = switches[place]?.to;
+  const all = places.flatMap((place) => {
+    const to = reroutedToOf(result, result.incidents?.[place] as Incident);
     return to === undefined
       ? []
-      : { to, at: sumAt(result, "network", "routes", route, "switches", place, "atMs") };
+      : { to, after: lasting(sumAt(result, "incidents", place, "avoidedAfterMs"), 2) };
   });
-  const last = greatest(switches, ({ at }) => at.value);
-  if (last === undefined) return undefined;
-  const isAvoided = incidentsOf(result, fault).some(({ avoidedAfterMs }) => avoidedAfterMs !== null);
-  const isCutOff = last.to === NO_LINE || (!isAvoided && isCut(result, last.to, last.at.value));
-  return { to: isCutOff ? null : last.to, after: timeAfter(fault, last.at) };
+  return greatest(all, ({ to, after }) => (to === null ? Infinity : after.value));
+}
+
+/** When the last of a service's faulty servers stopped getting requests; undefined if one never did. */
+export function removalOf(result: Result, { places }: FaultGroup, service: string) {
+  const all = places.flatMap((place) => {
+    const { part, removals = [] } = result.incidents?.[place] ?? {};
+    const i = removals.findIndex((one) => one.service === service);
+    const removal = removals[i];
+    if (removal === undefined) return part === service ? [undefined] : [];
+    return { ...removal, after: lasting(sumAt(result, "incidents", place, "removals", i, "afterMs"), 2) };
+  });
+  return greatest(all, (removal) => removal?.afterMs ?? Infinity);
 }
 
 /** When the sets that a fault hit were masked. As in the budget `timeToMask`, the last set and the slowest region count. */
 export function maskingOf(
   result: Result,
   fault: FaultGroup,
-): { after: FormattedNumber; until: FormattedNumber | undefined } | undefined {
+): { sets: number; after: FormattedNumber; until: FormattedNumber | undefined } | undefined {
   const masks = result.timeline.flatMap(({ kind, part, observer, atMs, untilMs }, place) =>
     kind === "mask" && result.series.parts.sets?.[part] && isDuring(fault, atMs) && hits(result, fault, part)
-      ? { place, key: `${part} ${observer}`, untilMs: untilMs ?? Number.POSITIVE_INFINITY }
+      ? { place, part, key: `${part} ${observer}`, untilMs: untilMs ?? Number.POSITIVE_INFINITY }
       : [],
   );
   const [slowest] = groups(masks, ({ key }) => key).at(-1)?.[1] ?? [];
@@ -87,6 +74,7 @@ export function maskingOf(
   if (slowest === undefined || last === undefined || scenarioValue(result, "sets", "count") === 1)
     return undefined;
   return {
+    sets: new Set(masks.map(({ part }) => part)).size,
     after: timeAfter(fault, eventAt(result, slowest.place)),
     until: Number.isFinite(last.untilMs)
       ? withTimeText(result, sumAt(result, "timeline", last.place, "untilMs"))

@@ -1,12 +1,9 @@
 import { max, min } from "d3-array";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
-import { countText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { msg, sumAt } from "../../result/text/message.ts";
 import { failuresOf, optionalCalls } from "../first-screen/gone-without.ts";
-import { serviceMissing } from "../first-screen/left-out.ts";
-import { countIn } from "../form/cells.ts";
 import { TENTH } from "../run/count-text.ts";
 import type { Moment } from "../run/finding.ts";
 import { moment, sinceFault, startOf, windowAt } from "./moment.ts";
@@ -33,10 +30,6 @@ export function answeredWithout(result: Result): Moment[] {
     // Single calls may fail long before any user notices.
     const at = start.value + partWindowMs <= noticed.value ? noticed : start;
     const text = msg`${{ name: call.caller }} responds without ${{ name: call.to }}`;
-    const many =
-      serviceMissing(result) === undefined
-        ? []
-        : msg`${countIn(result, degraded, countText)} responses degraded`;
-    return [moment(result, at, "fallback", text, many, call.caller)];
+    return [moment(result, at, "fallback", text, [], call.caller)];
   });
 }

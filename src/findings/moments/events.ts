@@ -1,9 +1,10 @@
 import { greatest, groups } from "d3-array";
-import { callEnds, isCallId, ownerOf } from "../../result/component-id.ts";
+import { callEnds, isCallId } from "../../result/component-id.ts";
 import { withFacts } from "../../result/derived/event-facts.ts";
 import { hasLateCredits, lateCredits } from "../../result/derived/late-messages.ts";
-import { hasTrait, takesCampuses } from "../../result/fault-traits.ts";
-import { countText, durationText } from "../../result/number-text.ts";
+import { takesCampuses } from "../../result/fault-traits.ts";
+import { hitOf } from "../../result/json/older-incidents.ts";
+import { durationText } from "../../result/number-text.ts";
 import { connectionRefusers } from "../../result/parts/bottlenecks.ts";
 import { pairText } from "../../result/parts/kinds.ts";
 import { scenarioValue } from "../../result/resolved.ts";
@@ -13,7 +14,6 @@ import { mergedSpans } from "../../result/span.ts";
 import { hasPackets } from "../../result/steps.ts";
 import {
   constant,
-  countAt,
   joined,
   minus,
   msg,
@@ -22,11 +22,12 @@ import {
   withText,
   withTimeText,
 } from "../../result/text/message.ts";
+import { partLabel } from "../first-screen/words.ts";
 import { countIn } from "../form/cells.ts";
+import { isDuring } from "../form/reactions.ts";
 import { keepsConnections } from "../run/connections-text.ts";
 import { count, lateWords } from "../run/count-text.ts";
 import type { Moment } from "../run/finding.ts";
-import { failedChecksText, isOneOut } from "./left-out.ts";
 import { eventAt, moment } from "./moment.ts";
 
 type Event = Result["timeline"][number];
@@ -44,10 +45,8 @@ function firstEvents(
   return groups(all, groupOf).flatMap(([, some]) => some.slice(0, 1));
 }
 
-/** Operators' actions. The first one that limits admission also shows how many requests that rejected. */
+/** Operators' actions. */
 export function byHand(result: Result): Moment[] {
-  const keptOut = sumAt(result, "totals", "*", "refused", "admission");
-  const door = result.timeline.findIndex(({ kind, part }) => kind === "action" && part === "access servers");
   return result.timeline.flatMap(({ kind, untilMs = null, part, text }, i) => {
     if (kind !== "action") return [];
     const at = eventAt(result, i);
@@ -55,11 +54,7 @@ export function byHand(result: Result): Moment[] {
       untilMs === null || untilMs > result.clock.endedMs
         ? []
         : msg` for ${withText(minus(sumAt(result, "timeline", i, "untilMs"), at), durationText)}`;
-    const others =
-      i === door && keptOut.value > 0
-        ? msg`; ${countIn(result, keptOut, countText)} requests were refused`
-        : [];
-    return [moment(result, at, "operator", msg`${{ name: part }}: ${{ name: text }}${lasts}${others}`)];
+    return [moment(result, at, "operator", msg`${{ name: part }}: ${{ name: text }}${lasts}`)];
   });
 }
 
@@ -72,20 +67,18 @@ export function scaled(result: Result, [trouble]: readonly Span[]): Moment[] {
   );
 }
 
-/**
- * When health checks first took out servers of a service that no fault had hit: checks that need another part, or a free thread. Also when they took
- * out a single bad server, which ends its harm before its fault.
- */
+/** When the first server of a service failed its health checks without a fault of its own: checks may need another part, or a free thread. */
 export function failedChecks(result: Result): Moment[] {
-  const { incidents = [] } = result;
-  const isNews = ({ part }: Event) =>
+  const isWithoutFault = ({ part, atMs }: Event) =>
     scenarioValue(result, "services", part) !== undefined &&
-    incidents
-      .filter((fault) => takesCampuses(fault.kind) || callEnds(fault.part).at(-1) === part)
-      .every((one) => hasTrait(one, "degrades servers") && isOneOut(result, part));
-  return firstEvents(result, ["mask"], ({ part }) => part, isNews).map(({ at, part }) =>
-    moment(result, at, "health", failedChecksText(result, part), [], part),
-  );
+    !result.incidents?.some(
+      (fault) => (takesCampuses(fault.kind) || callEnds(fault.part).at(-1) === part) && isDuring(fault, atMs),
+    );
+  return firstEvents(result, ["mask"], ({ part }) => part, isWithoutFault).map(({ at, part }) => {
+    const restart = scenarioValue(result, "services", part, "health", "restart") ? " and are restarted" : "";
+    const text = msg`servers of ${{ name: partLabel(result, part) }} begin to fail their health checks${restart}`;
+    return moment(result, at, "health", text, [], part);
+  });
 }
 
 /** Nobody notices a lack of connections up to this length [ms], as when an old server finishes its last requests. */
@@ -207,21 +200,17 @@ export const newWorkText = (result: Result): string =>
 
 /** Masked sets without a fault. */
 export function masks(result: Result): Moment[] {
-  const { timeline, series, incidents = [] } = result;
-  const struck = new Set(
-    incidents.flatMap(({ part, maskedSets = [] }) => [part, ownerOf(part), ...maskedSets]),
-  );
-  const first = timeline.findIndex(
-    ({ kind, part }) => kind === "mask" && !struck.has(part) && part in (series.parts.sets ?? {}),
-  );
-  const part = timeline[first]?.part;
-  if (part === undefined) return [];
-  const masked = countAt(result, ["series", "parts", "sets", "*", "maskedShare"], [">", 0]);
-  const text =
-    masked.value < 2
-      ? msg`${{ name: part }} is masked`
-      : msg`${withText(masked, countText)} sets are masked, ${{ name: part }} first`;
-  return [moment(result, eventAt(result, first), "masking", text, [newWorkText(result)], part)];
+  const { series, incidents = [] } = result;
+  const struck = new Set(incidents.flatMap((incident) => hitOf(result, incident).sets));
+  const isWithoutFault = ({ part }: Event) => !struck.has(part) && part in (series.parts.sets ?? {});
+  const masked = firstEvents(result, ["mask"], ({ part }) => part, isWithoutFault);
+  return masked.slice(0, 1).map(({ at, part }) => {
+    const text =
+      masked.length === 1
+        ? msg`${{ name: part }} is masked`
+        : msg`${count(constant(masked.length))} sets are masked, ${{ name: part }} first`;
+    return moment(result, at, "masking", text, [newWorkText(result)], part);
+  });
 }
 
 /** Late credits without a fault of their queue. */

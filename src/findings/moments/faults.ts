@@ -1,10 +1,11 @@
 import { groups } from "d3-array";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
-import { actsOn, hasTrait } from "../../result/fault-traits.ts";
+import { hasTrait } from "../../result/fault-traits.ts";
+import { faultKeysOf } from "../../result/json/older-incidents.ts";
 import { ownFaultName } from "../../result/json/older-members.ts";
 import { countText, durationText, percentText } from "../../result/number-text.ts";
 import { PART_KINDS } from "../../result/parts/kinds.ts";
-import { scenarioList, scenarioValue } from "../../result/resolved.ts";
+import { scenarioList } from "../../result/resolved.ts";
 import type { Incident, Result } from "../../result/result.ts";
 import { serversOf } from "../../result/servers.ts";
 import { hasPackets } from "../../result/steps.ts";
@@ -24,13 +25,7 @@ import {
   withText,
 } from "../../result/text/message.ts";
 import { roundedCountText } from "../../result/text/people-text.ts";
-import {
-  faultStatement,
-  faultsOf,
-  inRegionText,
-  isOfPrimary,
-  serversHitText,
-} from "../first-screen/fault-words.ts";
+import { faultStatement, inRegionText, isOfPrimary, serversHitText } from "../first-screen/fault-words.ts";
 import { approximateCountIn, countIn } from "../form/cells.ts";
 import { inNumber } from "../run/count-text.ts";
 import type { Moment } from "../run/finding.ts";
@@ -51,15 +46,23 @@ export function faults(result: Result): Moment[] {
     })),
     ({ text, atMs, untilMs }) => JSON.stringify([text, atMs, untilMs]),
   );
-  const nameOf = (incident: Incident) =>
-    `${serversHitText(result, incident) ?? incident.part}${inRegionText(result, incident)}`;
+  const nameOf = (incident: Incident, equal: readonly Incident[]) =>
+    `${serversHitText(result, incident, equal) ?? incident.part}${inRegionText(result, incident)}`;
   const faultsByPart = byFault.flatMap(([, equal]) => {
     const [first] = equal;
     const places = equal.map(({ place }) => place);
     const harm = joined(harmOf(result, places));
     return first === undefined
       ? []
-      : [{ first, harm, places, parts: equal.map(({ part }) => part), names: equal.map(nameOf) }];
+      : [
+          {
+            first,
+            harm,
+            places,
+            parts: equal.map(({ part }) => part),
+            names: equal.map((one) => nameOf(one, equal)),
+          },
+        ];
   });
   const byParts = groups(faultsByPart, ({ first: { atMs, untilMs }, harm, names }) =>
     JSON.stringify([names, atMs, untilMs, plainText(harm)]),
@@ -172,13 +175,6 @@ function fatesOf(result: Result, queue: string): Sentence[] {
   });
 }
 
-/** "within 5 s", in coarse steps that hardly depend on the seed: the fault is noticed by the next call, whose time is random. */
-function withinText(ms: number): string {
-  return `within ${durationText(1000 * (STEPS_S.find((step) => 1000 * step >= ms) ?? 60 * Math.ceil(ms / 60_000)))}`;
-}
-
-const STEPS_S = [1, 5, 10, 15, 20, 30, 60];
-
 /** The total harm of the incidents at these indexes. */
 function harmOf(result: Result, places: readonly number[]): Sentence[] {
   const { k } = result.scale;
@@ -204,63 +200,16 @@ function harmOf(result: Result, places: readonly number[]): Sentence[] {
       "attempts were sent to access servers that were down",
     ),
     ...countedText(sum("touched", "messagesLost"), "messages were lost on its links"),
-    ...(places.length === 1 ? reactionTo(result, places[0] as number) : []),
+    ...(places.length === 1 ? fatesOf(result, result.incidents?.[places[0] as number]?.part ?? "") : []),
   ];
 }
 
 /** By default, the update of an only server starts a second one before it stops the first one. Not every platform does. */
 function hasSpareServer(result: Result, incident: Incident): boolean {
+  const { batches, maxUnavailable } = faultKeysOf(result, incident);
   return (
     incident.updatedAfterMs !== undefined &&
     serversOf(result, incident.part).count === 1 &&
-    faultsOf(result, incident).every(
-      ({ batches, maxUnavailable }) => (batches ?? maxUnavailable) === undefined,
-    )
+    (batches ?? maxUnavailable) === undefined
   );
-}
-
-/** How the system reacted to a single incident. */
-function reactionTo(result: Result, place: number): Sentence[] {
-  const {
-    kind = "",
-    part = "",
-    atMs = 0,
-    untilMs = null,
-    avoidedAfterMs = null,
-    foundAfterMs = null,
-  } = result.incidents?.[place] ?? {};
-  // Other requests may still fail then, so nothing says that harm was avoided.
-  const isService = scenarioValue(result, "services", part) !== undefined;
-  const reaction = actsOn({ kind }, "line") ? "rerouted" : "taken out of rotation";
-  // A server that fails only some calls passes some health checks.
-  const isTakenBack =
-    hasTrait({ kind }, "degrades servers") &&
-    result.timeline.some(
-      (event) =>
-        event.kind === "unmask" &&
-        event.part === part &&
-        event.atMs > atMs &&
-        event.atMs < (untilMs ?? result.clock.toMs),
-    );
-  const health = (key: string) => scenarioValue(result, "services", part, "health", key);
-  const servers = serversOf(result, part);
-  // Health checks change nothing for an only server that is neither restarted nor taken out.
-  const staysInUse =
-    isService &&
-    (servers.isDefault || servers.count === 1) &&
-    !health("restart") &&
-    health("whenMore") !== "askNone";
-  const after = (name: string) => sumAt(result, "incidents", place, name);
-  return [
-    ...fatesOf(result, part),
-    ...(avoidedAfterMs !== null
-      ? [msg`${reaction} ${withText(after("avoidedAfterMs"), withinText)}`]
-      : foundAfterMs !== null && !hasTrait({ kind }, "restarts servers") && !staysInUse
-        ? [
-            isService && isTakenBack
-              ? ["health checks detect the fault only intermittently"]
-              : msg`${isService ? "detected by health checks" : "detected"} after ${withText(after("foundAfterMs"), durationText)}`,
-          ]
-        : []),
-  ];
 }

@@ -1,4 +1,3 @@
-import { withoutPlace } from "../../result/component-id.ts";
 import { lateQueues } from "../../result/derived/late-messages.ts";
 import { REPORTED_SHARE_MIN, windowsOf } from "../../result/derived/loss-windows.ts";
 import { outagesOf } from "../../result/derived/outages.ts";
@@ -17,7 +16,6 @@ import {
   scaled,
 } from "./events.ts";
 import { faults } from "./faults.ts";
-import { leftOut } from "./left-out.ts";
 import { errorStarts, stalls } from "./losses.ts";
 import { queueLags } from "./queue-lag.ts";
 import { saturationMoments } from "./saturation.ts";
@@ -33,7 +31,6 @@ export function moments(result: Result): Moment[] {
   const late = lateQueues(result).map(({ queue }) => queue);
   const isHarmed =
     troubled.length + late.length > 0 || result.goals?.some(({ isKept }) => isKept === false) === true;
-  const withoutServers = leftOut(result);
   const earlier = [
     ...faultMoments,
     ...byHand(result),
@@ -42,10 +39,7 @@ export function moments(result: Result): Moment[] {
           ...scaled(result, troubled),
           ...surges(result, troubled),
           ...refusedConnections(result),
-          ...failedChecks(result).filter(
-            ({ part }) =>
-              !withoutServers.some((one) => one.part !== undefined && withoutPlace(one.part) === part),
-          ),
+          ...failedChecks(result),
         ]
       : []),
     ...throttled(result),
@@ -62,7 +56,6 @@ export function moments(result: Result): Moment[] {
         : []),
     ...givenUp(result),
     ...masks(result),
-    ...withoutServers,
     ...answeredWithout(result),
     ...money(result),
   ];

@@ -39,8 +39,6 @@ export type Finding = {
       readonly rest?: { readonly what: Sentence; readonly main: Comparison };
       /** Sizes that its run enlarges, too, as in `tooSmall`. */
       readonly shortage?: { readonly what: Sentence; readonly more: Sentence };
-      /** Whether the list has another cause without which nearly no harm is left either. */
-      readonly hasPartner?: boolean;
       /** The end of its faults, if the outage went on to the end of the run, long after them. */
       readonly overMs?: SourcedNumber;
       /** When the outage ends without it, if it otherwise lasts to the end of the run, and much other harm is left. */

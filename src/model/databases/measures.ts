@@ -1,6 +1,7 @@
 import { bisectLeft, max, sum } from "d3-array";
 import { memberId } from "../../result/component-id.ts";
-import type { Span } from "../../result/span.ts";
+import { OUTAGE_MIN_MS } from "../../result/derived/loss-windows.ts";
+import { mergedSpans, type Span } from "../../result/span.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { NEVER } from "../base/never.ts";
 import { Steps, turnsOf } from "../network/step-function.ts";
@@ -174,20 +175,24 @@ export function writeOutagesOf(
   journals: readonly Pick<Journal, "triedMs" | "succeededMs">[],
   run: Span,
   trafficEndMs: number,
-): { outageMs: number[]; isDown: boolean } {
+): { outageMs: number[]; outages: Span[]; isDown: boolean } {
   const acks = Float64Array.from(journals.flatMap(({ succeededMs }) => succeededMs)).sort();
   const nextAckMs = (atMs: number) => acks[bisectLeft(acks, atMs)] ?? NEVER;
   const failures = allFailures.filter(({ fromMs, toMs }) => fromMs < Math.min(toMs, trafficEndMs));
   // Writes that a cut-off primary still takes do not end its failure.
   const endsMs = new Map(failures.toReversed().map(({ fromMs, toMs }) => [fromMs, toMs]));
   const ages = new Ages(run);
+  const outages: Span[] = [];
   let isDown = false;
   for (const fromMs of Float64Array.from(
     journals.flatMap(({ triedMs }) => triedMs).concat([...endsMs.keys()]),
   ).sort()) {
     const toMs = nextAckMs(endsMs.get(fromMs) ?? fromMs);
     isDown ||= toMs === NEVER && (endsMs.has(fromMs) || fromMs + LAST_MS < trafficEndMs);
-    ages.add(fromMs, toMs === NEVER ? trafficEndMs : toMs);
+    const endMs = toMs === NEVER ? trafficEndMs : toMs;
+    ages.add(fromMs, endMs);
+    if (endMs - fromMs >= OUTAGE_MIN_MS && endMs > (outages.at(-1)?.toMs ?? run.fromMs))
+      outages.push({ fromMs, toMs: endMs });
   }
-  return { outageMs: ages.values, isDown };
+  return { outageMs: ages.values, outages: mergedSpans(outages), isDown };
 }

@@ -14,6 +14,8 @@ const AFTERMATH_MS = 600_000;
 
 /** A fault of the scenario, and the requests counted for it. */
 export interface WatchedFault {
+  /** Its index in the scenario's faults. */
+  fault: number;
   kind: Fault["kind"];
   part: string;
   text: string;
@@ -54,6 +56,7 @@ export function makeIncidents(scenario: Scenario, plan: SitePlan, endMs: number)
       ...Array.from(broken.lines === undefined ? parts : [broken.lines.route], countedUntilMs),
     );
     return {
+      fault: scenario.faults.indexOf(fault),
       kind: fault.kind,
       part: faultTarget(fault).part,
       text: incidentText(fault, scenario),

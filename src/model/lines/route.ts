@@ -3,6 +3,9 @@ import type { Simulation } from "../../kernel/simulation.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
 import type { IncomingLine, Line } from "./line.ts";
 
+/** The name of the path of a route without a working line. */
+export const NO_PATH_NAME = "no line";
+
 /** A line as one end sees it, with both directions. */
 export interface RouteLine {
   /** Name of the line in the timeline: "sz-sh-main". */
@@ -130,7 +133,7 @@ export class Route {
 
   nameOf(path: number): string {
     const { lines, via } = this.params;
-    return lines[path]?.name ?? via[path - lines.length] ?? "no line";
+    return lines[path]?.name ?? via[path - lines.length] ?? NO_PATH_NAME;
   }
 
   /** Sets whether probes find a path degraded. Its hellos may still arrive. */

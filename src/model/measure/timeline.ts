@@ -39,6 +39,8 @@ export interface TimelineEntry {
   to?: string | null;
   /** Servers that a scaling rule adds, or stops if it is negative; servers that have no connection. */
   servers?: number;
+  /** For a scaling rule that removes failed servers: how long each had been down. */
+  downForMs?: number[];
   /** For a circuit breaker that opens: the reason. */
   openedBy?: string;
 }

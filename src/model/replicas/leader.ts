@@ -37,6 +37,8 @@ export class Leader {
   detectedMs = -NEVER;
   /** Whether the detection is in progress. */
   isSuspected = false;
+  /** Each leader that was lost, even if it was back before a failover. */
+  readonly losses: { replica: number; atMs: number }[] = [];
 
   private readonly delays: FailoverDelays | undefined;
   private readonly completed: Failover[] = [];
@@ -75,6 +77,7 @@ export class Leader {
       this.from = this.replica;
       this.goneMs = nowMs;
     }
+    this.losses.push({ replica: this.replica, atMs: nowMs });
     this.previous = this.replica;
     this.replica = -1;
     this.isSuspected = delays !== undefined;

@@ -15,7 +15,7 @@ import { InvariantError } from "../../kernel/invariant.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import { NEVER } from "../base/never.ts";
 import type { ApplyLimit } from "./appliers.ts";
-import type { Failover, FailoverDelays } from "./leader.ts";
+import type { Failover, FailoverDelays, Leader } from "./leader.ts";
 import type { WriteLoss } from "./lost-writes.ts";
 import { nthSmallest } from "./nth-smallest.ts";
 import { type CopyLines, RemoteCopies } from "./remote-copies.ts";
@@ -395,6 +395,10 @@ export class ReplicaGroup {
     for (let i = 0; i < this.replicas; i++)
       if (isOrdered ? state.inStep(i, nowMs) : state.servesTo(i, state.sides.main, nowMs)) ready++;
     return ready >= replication.writeQuorum;
+  }
+
+  get lostPrimaries(): Leader["losses"] {
+    return this.state.leader.losses;
   }
 
   /** Changes of the primary. */

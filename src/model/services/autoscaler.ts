@@ -78,6 +78,7 @@ export class Autoscaler {
     const overdue = fleet.all.filter((server) => lostSinceMs(server) + terms.replaceMs <= sim.now);
     const lost = overdue.length;
     if (lost === 0) return;
+    const downForMs = overdue.map((server) => sim.now - lostSinceMs(server));
     fleet.replace(overdue, () => this.limits.max);
     this.wasSteady = false;
     const servers = fleet.size - before;
@@ -86,7 +87,7 @@ export class Autoscaler {
       servers === 0
         ? `replaces ${all}`
         : `removes ${all}, and can replace ${lost + servers} within its maximum`;
-    sink?.({ atMs: sim.now, kind: "scale", part: name, text, servers });
+    sink?.({ atMs: sim.now, kind: "scale", part: name, text, servers, downForMs });
   }
 
   private evaluate(): void {

@@ -6,6 +6,8 @@ import type { Servers } from "./servers.ts";
 
 /** An outage or a gray failure of servers. */
 export interface ServerFault {
+  /** Its index in the scenario's faults. */
+  readonly index?: number;
   readonly effect: FaultEffect | "outage";
   readonly groups: readonly number[];
   /** The campus of the servers; default: any. */
@@ -27,8 +29,10 @@ interface ServerFaultsOptions {
 /** The servers that a fault holds, with its effect on each. */
 type Victims = Map<ServerIndex, ServerFault["effect"]>;
 
-/** Chooses the victims of each fault of servers, and remembers them until the fault ends. */
+/** Chooses the victims of each fault of servers, and remembers them. */
 export class ServerFaults {
+  /** By index: the victims of each fault that has begun, also after its end. */
+  readonly history = new Map<number, Victims>();
   private readonly options: ServerFaultsOptions;
   private readonly active = new Map<ServerFault, Victims>();
 
@@ -41,6 +45,7 @@ export class ServerFaults {
     const chosen = this.choose(fault);
     const victims: Victims = new Map();
     this.active.set(fault, victims);
+    if (fault.index !== undefined) this.history.set(fault.index, victims);
     for (const server of chosen) this.strike(server, fault.effect, victims);
   }
 

@@ -6,6 +6,7 @@ import type { ServerIndex, TaskSlot } from "../base/numbers.ts";
 import type { OverloadControl } from "../overload/overload-control.ts";
 import { combinedEffect, type FaultEffect } from "./fault-effect.ts";
 import { Gauges } from "./levels.ts";
+import { RotationLog } from "./rotation-log.ts";
 
 /** Size of a server. */
 interface ServerTerms {
@@ -103,6 +104,7 @@ export class Servers extends ServerTable {
   /** By group: the servers that the balancer knows, and the servers that get tasks. */
   readonly members: number[][];
   readonly open: number[][];
+  readonly rotationLog = new RotationLog();
   readonly controls: (OverloadControl | undefined)[] = [];
   /** By group: tasks that arrived, and tasks that were rejected. */
   readonly came: Float64Array;
@@ -217,6 +219,7 @@ export class Servers extends ServerTable {
     if (wasMember === this.isMember(server)) this.countSpare(group, nowMs);
     else if (wasMember) {
       members.splice(members.indexOf(server), 1);
+      this.rotationLog.record(server, "unknown", nowMs);
       this.keepThreads(server, 0, nowMs);
     } else members.push(server);
     this.updatePeerThreads(group, nowMs);
@@ -239,6 +242,7 @@ export class Servers extends ServerTable {
   /** Sets the servers of a group that get tasks. */
   openTo(group: number, servers: number[], nowMs: number): void {
     this.open[group] = servers;
+    this.rotationLog.recordGroup(this.members[group], servers, nowMs);
     this.zones[group] = [];
     const leftOut = this.members[group].length - servers.length;
     this.leftOut.change(group, leftOut - this.leftOut.value[group], nowMs);

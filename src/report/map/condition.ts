@@ -25,6 +25,8 @@ export interface Condition extends Span {
   readonly region?: string | undefined;
   /** The cells or instances that it is limited to, by the names of their sets or machines. */
   readonly members?: readonly string[] | undefined;
+  /** For the fault of a service: the ids of the shards that it hit, as in the series. */
+  readonly shards?: readonly string[];
 }
 
 export const overlaps = (a: Span, b: Span): boolean => a.fromMs < b.toMs && a.toMs > b.fromMs;

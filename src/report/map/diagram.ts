@@ -158,7 +158,7 @@ export function setNode(set: MapPart, parts: readonly MapPart[]): MapNode {
 }
 
 /** The names that results give to the machines of a database, from their campuses. */
-export const instanceNames = (campuses: readonly string[]): string[] =>
+const instanceNames = (campuses: readonly string[]): string[] =>
   campuses.map((campus, i) => {
     const earlier = campuses.slice(0, i).filter((other) => other === campus).length;
     return earlier === 0 ? campus : `${campus}#${earlier + 1}`;

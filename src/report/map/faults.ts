@@ -1,14 +1,13 @@
-import { group } from "d3-array";
 import { faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
 import { faultyServersText } from "../../findings/first-screen/fault-words.ts";
-import { callId, mapId, segmentsOf, splitCall } from "../../result/component-id.ts";
+import { callId, mapId } from "../../result/component-id.ts";
 import { endMsOf } from "../../result/derived/end-of-fault.ts";
 import { type FaultKind, hasTrait, isFaultKind } from "../../result/fault-traits.ts";
+import { faultKeysOf, hasUnknownServers, hitOf } from "../../result/json/older-incidents.ts";
 import { faultKindText } from "../../result/json/older-members.ts";
-import { type JsonRecord, scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
+import { scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
 import type { Incident, Result } from "../../result/result.ts";
 import type { Condition } from "./condition.ts";
-import { instanceNames } from "./diagram.ts";
 import { BUILT_IN_DATABASE } from "./parts.ts";
 import { namesIn, placeOf } from "./places.ts";
 
@@ -57,10 +56,7 @@ export function faultConditions(result: Result): Condition[] {
         : [],
     );
   const groups = faultGroupsOf(result);
-  const unmatched = scenarioList(result, "faults").filter(({ off }) => off !== true);
   const ofFaults = incidents.flatMap((incident, place) => {
-    const found = unmatched.findIndex((fault) => describes(fault, incident));
-    const [fault] = found < 0 ? [] : unmatched.splice(found, 1);
     const text = faultKindText(result, incident);
     const condition: Omit<Condition, "id"> = {
       kind: "fault",
@@ -70,8 +66,7 @@ export function faultConditions(result: Result): Condition[] {
       toMs: endMsOf(result, incident) ?? Infinity,
       ...(isFaultKind(incident.kind) && STYLES[incident.kind]),
     };
-    const targets = fault ? targetsOf(result, fault, text) : incident.part.split(", ").map((id) => ({ id }));
-    return targets.map((target) => ({ ...condition, ...target }));
+    return targetsOf(result, incident, text).map((target) => ({ ...condition, ...target }));
   });
   return [...ofFaults, ...queuesWithoutBroker(result)];
 }
@@ -89,16 +84,6 @@ const queuesWithoutBroker = ({ books = {} }: Result): Condition[] =>
     ),
   );
 
-/** Incidents are in the order of the scenario's faults, but a fault without any effect has none. */
-function describes(
-  { kind, at, service, partner, line, set, carrier, to }: JsonRecord,
-  incident: Incident,
-): boolean {
-  const name = service ?? partner ?? line ?? set ?? carrier ?? to;
-  const isOfPart = name === undefined || splitCall(incident.part).flatMap(segmentsOf).includes(String(name));
-  return kind === incident.kind && at === incident.atMs && isOfPart;
-}
-
 /** The id of the service, database or partner with a name. */
 export const calledId = (result: Result, name: string): string =>
   mapId(["databases", "partners"].find((family) => scenarioValue(result, family, name)) ?? "services", name);
@@ -114,15 +99,20 @@ export const linesBetween = (result: Result, ends: readonly string[]): string[] 
     .filter(({ between }) => ends.every((end) => namesIn(between).includes(end)))
     .map(({ id }) => mapId("lines", String(id)));
 
-function targetsOf(result: Result, fault: JsonRecord, text: string): Target[] {
-  const { line, idc, carrier, queue, partner, service, from, to, set, sets, between } = fault;
+/** The ids on the map of the parts that a fault names. */
+function targetsOf(result: Result, incident: Incident, text: string): Target[] {
+  const fault = faultKeysOf(result, incident);
+  if (fault.kind === undefined) return incident.part.split(", ").map((id) => ({ id }));
+  const { sets, lines } = hitOf(result, incident);
+  const { idc, carrier, queue, partner, service, from, to, between } = fault;
   const region = textMember(fault, "region") || undefined;
-  if (line) return [{ id: mapId("lines", String(line)) }];
+  if (lines.length > 0) return lines.map((line) => ({ id: mapId("lines", line) }));
   if (idc) return [{ id: mapId("campuses", String(idc)), region: placeOf(result, "idc", String(idc)) }];
   if (carrier) return [{ id: mapId("carriers", String(region), String(carrier)) }];
   if (queue) return [{ id: mapId("queues", String(queue)) }];
   if (partner) return [{ id: mapId("partners", String(partner)) }];
-  if (service) return [{ id: calledId(result, String(service)), ...serversHit(result, fault, text) }];
+  if (service)
+    return [{ id: calledId(result, String(service)), region, ...onShards(result, incident, text) }];
   if (to)
     return [
       {
@@ -132,43 +122,25 @@ function targetsOf(result: Result, fault: JsonRecord, text: string): Target[] {
     ];
   if (hasTrait(fault, "partitions dataCentre"))
     return namesIn(between).map((campus) => ({ id: mapId("campuses", campus) }));
-  if (between) return linesBetween(result, namesIn(between)).map((id) => ({ id }));
   if (region) return [{ id: mapId("regions", region) }];
-  return (sets === "all" ? setNames(result) : namesIn(sets ?? [set])).flatMap((name) => [
+  return sets.flatMap((name) => [
     { id: mapId("sets", name) },
     { id: BUILT_IN_DATABASE, region: regionOfSet(result, name), members: [name] },
   ]);
 }
 
-/** The instances, cells or region that a fault of a service hits. Unless it names one, it counts from the first. */
-function serversHit(result: Result, fault: JsonRecord, text: string): Partial<Condition> {
-  const name = textMember(fault, "service");
-  const region = textMember(fault, "region") || undefined;
-  const cell = textMember(fault, "cell");
-  const shards = fault.shard === undefined ? Number(fault.shards ?? Infinity) : 1;
-  const servers = Number(fault.servers ?? Infinity);
-  const isLoss = hasTrait(fault, "stops servers");
-  if (scenarioValue(result, "databases", name) !== undefined) {
-    const first = result.topology.nodes.find(({ kind }) => kind === "idc")?.id;
-    const campuses = namesIn([
-      scenarioValue(result, "databases", name, "primary") ?? first,
-      ...scenarioList(result, "databases", name, "replicas").map((replica) => replica.in),
-    ]);
-    const isHit = (campus = "") =>
-      (fault.in ?? campus) === campus && (region === undefined || placeOf(result, "idc", campus) === region);
-    const members = instanceNames(campuses)
-      .filter((_, i) => isHit(campuses[i]) && (fault.replica ?? i) === i)
-      .slice(0, Math.min(shards, servers));
-    return isLoss ? { members, kind: "down", text: "down" } : { members, text };
-  }
-  if (scenarioValue(result, "services", name, "shards") !== "sets")
-    return { region, ...(isLoss && Math.min(shards, servers) === Infinity && { kind: "down" }) };
-  // Servers are taken from the cells in turn.
-  const byRegion = group(setNames(result), (set) => regionOfSet(result, set));
-  const members = cell
-    ? [cell]
-    : [...byRegion.values()].flatMap((sets) => sets.slice(0, Math.min(shards, servers)));
-  const memberText = isLoss ? "servers down" : text;
-  const count = members.filter((set) => region === undefined || regionOfSet(result, set) === region).length;
-  return { region, members, memberText, text: `fault in ${count} ${count === 1 ? "set" : "sets"}` };
+/** How the fault of a service looks on its instances or sets. */
+function onShards(result: Result, incident: Incident, text: string): Partial<Condition> {
+  if (hasUnknownServers(result, incident)) return { members: [], shards: [incident.part] };
+  if (incident.hit === undefined) return {};
+  const { sets, portion } = incident.hit;
+  const shards = incident.hit.shards.map(({ part }) => part);
+  const instances = incident.hit.shards.flatMap(({ instance }) => instance ?? []);
+  const isLoss = hasTrait(incident, "stops servers");
+  if (instances.length > 0)
+    return { shards, members: instances, ...(isLoss ? { kind: "down", text: "down" } : { text }) };
+  const isAll = portion === undefined && incident.hit.shards.some(({ isWhole }) => isWhole);
+  if (sets.length === 0) return { shards, ...(isLoss && isAll && { kind: "down" }) };
+  const inSets = `fault in ${sets.length} ${sets.length === 1 ? "set" : "sets"}`;
+  return { shards, members: sets, memberText: isLoss ? "servers down" : text, text: inSets };
 }

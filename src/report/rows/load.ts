@@ -286,12 +286,8 @@ function outagesIn(result: Result): (load: PartLoad) => Outage[] {
 function isHitBy(
   result: Result,
   { kind: { family }, name, part }: PartLoad,
-  { id, region, members }: Condition,
+  { id, region, shards }: Condition,
 ): boolean {
-  if (id !== name && id !== (family === "services" ? calledId(result, name) : mapId(family, name)))
-    return false;
-  const section = part.slice(name.length + 1);
-  return (
-    family !== "services" || section === "" || (members?.includes(section) ?? (region ?? section) === section)
-  );
+  if (family !== "services") return id === name || id === mapId(family, name);
+  return shards?.includes(part) ?? (id === calledId(result, name) && region === undefined);
 }

@@ -1,8 +1,10 @@
 import { type FaultGroup, faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
 import { partsText } from "../../findings/moments/faults.ts";
+import { actsOn } from "../../result/fault-traits.ts";
 import { faultKindText, ownFaultName } from "../../result/json/older-members.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Incident, Result } from "../../result/result.ts";
+import { hasPackets } from "../../result/steps.ts";
 import { cellAt, memberTable } from "../../result/text/member-table.ts";
 import { msg, type Sentence, sumAt, withTimeText } from "../../result/text/message.ts";
 import type { ReportCell } from "../../result/text/report-table.ts";
@@ -19,10 +21,11 @@ const TEXT_MAX = 160;
 
 type Path = readonly (string | number)[];
 
-/** Only faults of sets and lines can be avoided. */
-const isAvoidable = (incident?: Incident): boolean => incident?.blast != null;
+/** Whether a route, a mask or a failover is the reaction to a fault. Other faults have several reactions, or need none. */
+const isAvoidable = (incident?: Incident): boolean =>
+  incident !== undefined &&
+  (actsOn(incident, "line", "setDatabase") || incident.hit?.primaries.includes(incident.part) === true);
 
-/** `blast` counts only requests to sets, so it says nothing about those of services. */
 const meetsOrders = (incident?: Incident): boolean => incident?.blast?.share != null;
 
 /** The faults, and all events in order. */
@@ -49,11 +52,13 @@ function faultTable(result: Result): Markup | null {
       if (others.length > 0) return "";
       return cellAt(result, [...path, ...name.split(".")]) || (hasIt(incident) ? none : "");
     };
+  // `blast` counts only calls to sets. In other systems than the gala, requests need much else.
+  const hasBlast = hasPackets(result) && result.incidents?.some(meetsOrders) === true;
   const table = memberTable(
     result,
     groups.map((group) => ["incidents", first(group)]),
     {
-      caption: result.incidents?.some(meetsOrders)
+      caption: hasBlast
         ? "A request is affected if its set failed, or is reached over the failed line."
         : "Faults are numbered as on the time axis.",
       columns: {
@@ -66,8 +71,10 @@ function faultTable(result: Result): Markup | null {
         },
         "detected after": figure("foundAfterMs", "never", isAvoidable),
         "mitigated after": figure("avoidedAfterMs", "never", isAvoidable),
-        "affected requests": figure("blast.share", "", meetsOrders),
-        "their availability": figure("blast.inside.availability", "no data", meetsOrders),
+        ...(hasBlast && {
+          "affected requests": figure("blast.share", "", meetsOrders),
+          "their availability": figure("blast.inside.availability", "no data", meetsOrders),
+        }),
       },
     },
   );

@@ -2,6 +2,7 @@ import { groups } from "d3-array";
 import { type FaultGroup, faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
 import { faultWordsIn } from "../../findings/first-screen/fault-words.ts";
 import { incidentsOf } from "../../findings/form/reactions.ts";
+import { faultIndexOf } from "../../result/json/older-incidents.ts";
 import { hasNoHeadroom } from "../../result/parts/headroom.ts";
 import { withName } from "../../result/parts/kinds.ts";
 import type { Result } from "../../result/result.ts";
@@ -144,12 +145,6 @@ interface ScenarioParts {
   /** Keys that a neutral scenario's file does not set. */
   readonly silent?: readonly string[];
   readonly traffic?: { readonly load?: number };
-  readonly faults?: readonly {
-    readonly kind: string;
-    readonly at: number;
-    readonly for?: number;
-    readonly off?: boolean;
-  }[];
   readonly switches?: readonly {
     readonly name?: string;
     readonly set: string;
@@ -163,9 +158,10 @@ const partsIn = ({ scenario }: Result): ScenarioParts => scenario.resolved as Sc
 
 /** Sliders for the durations of faults. A group of faults has one slider. */
 function faults(result: Result): Knob[] {
-  const places = placesOf(result);
   const lasting = faultGroupsOf(result).flatMap((fault, index): Knob[] => {
-    const paths = fault.places.flatMap((place) => places[place] ?? []).map((i) => `faults.${i}.for`);
+    const paths = incidentsOf(result, fault)
+      .flatMap((incident) => faultIndexOf(result, incident) ?? [])
+      .map((i) => `faults.${i}.for`);
     const [first, ...also] = paths;
     if (first === undefined || fault.untilMs === null) return [];
     const value = (fault.untilMs - fault.atMs) / 1000;
@@ -188,20 +184,6 @@ function kindOf(result: Result, fault: FaultGroup): string {
   const words = incidentsOf(result, fault).map((incident) => faultWordsIn(result, incident));
   const kinds = groups(words, ({ one }) => one).map(([one, [, second]]) => second?.many ?? one);
   return kinds.join(", ");
-}
-
-/** The index in the scenario of each incident's fault. Faults without effect have no incident. */
-function placesOf(result: Result): number[] {
-  const faults = partsIn(result).faults ?? [];
-  let next = 0;
-  return (result.incidents ?? []).map(({ kind, atMs }) => {
-    next =
-      1 +
-      faults.findIndex(
-        (fault, i) => i >= next && fault.off !== true && fault.kind === kind && fault.at === atMs,
-      );
-    return next - 1;
-  });
 }
 
 /** Stocks and connections that the scenario's own requests compete for. */

@@ -1,6 +1,7 @@
-import { transpose } from "d3-array";
+import { greatest, transpose } from "d3-array";
 import { missedBefore } from "../../model/access/access-layer.ts";
 import { nextFaultMs } from "../../model/faults/incidents.ts";
+import { NO_PATH_NAME } from "../../model/lines/route.ts";
 import {
   BLAST_INSIDE,
   BLAST_OUTSIDE,
@@ -12,14 +13,16 @@ import {
 } from "../../model/measure/blast-counts.ts";
 import type { TimelineEntry, TimelineKind } from "../../model/measure/timeline.ts";
 import type { IncidentSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
-import { unqualified } from "../../result/component-id.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import type { Result } from "../../result/result.ts";
+import type { FaultHit, Removal } from "../../result/schema/fault-hit.ts";
 import { activeFaults, isRemembered, isWithin } from "../../scenario/names.ts";
 import { wordsOf } from "../../scenario/parts/faults.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { WindowedCounts } from "../../stats/time-series.ts";
 import { collectSurvivors } from "./collect-survivors.ts";
+import { collectHit } from "./fault-hit.ts";
+import { removalsOf } from "./fault-servers.ts";
 import { postponedEndsMs, withPostponedEnd } from "./postponed-ends.ts";
 
 type Incidents = NonNullable<Result["incidents"]>;
@@ -49,12 +52,16 @@ export function collectIncidents(world: WorldSnapshot, result: Result): Incident
       const sum = (column: number) =>
         windows.reduce((total, window) => total + (window[column] as number), 0);
       const sinceMs = findableFromMs(world, incident);
-      const moments = momentsOf(world, incident, sinceMs, parts);
+      const hit = collectHit(world, incident);
+      const removals = removalsOf(world, incident, sinceMs);
+      const moments = momentsOf(world, incident, sinceMs, hit, removals);
       const { avoidedAfterMs } = moments;
       const missed = withoutAccess(world, incident);
       const update = updateDuration(world, incident);
       const own = avoidedAfterMs === null ? windows.length : windowsUntilRerouted(world, incident, windows);
       return {
+        fault: incident.fault,
+        hit,
         kind,
         part,
         text,
@@ -65,6 +72,8 @@ export function collectIncidents(world: WorldSnapshot, result: Result): Incident
         untilMs: untilMs ?? null,
         ...update,
         ...moments,
+        ...failoverMoments(result, incident, moments),
+        removals,
         recoveredAfterMs: recovery(windows, own, Math.max(0, startMs - atMs)),
         touched: {
           requests: k * sum(BLAST_INSIDE + FIRST_CALL_FAILED),
@@ -206,12 +215,18 @@ function blastOf(
   };
 }
 
+type Moments = Pick<
+  Incidents[number],
+  "foundAfterMs" | "avoidedAfterMs" | "returnedAfterMs" | "maskedSets" | "reroutedTo"
+>;
+
 function momentsOf(
   world: WorldSnapshot,
   incident: IncidentSnapshot,
   sinceMs: number,
-  series: Parts,
-): Pick<Incidents[number], "foundAfterMs" | "avoidedAfterMs" | "returnedAfterMs" | "maskedSets"> {
+  hit: FaultHit,
+  removals: readonly Removal[],
+): Moments {
   const { atMs, lines } = incident;
   const first = (kinds: readonly TimelineKind[], parts: readonly string[], isCounted?: IsCounted) =>
     timeSince(sinceMs, latestEventMs(world, incident, kinds, parts, "first", isCounted));
@@ -220,12 +235,12 @@ function momentsOf(
   if (lines !== undefined) {
     return {
       foundAfterMs: first(["detect"], lines.ids),
-      avoidedAfterMs: first(["switch"], [lines.route], (entry) => isWayOut(world, entry)),
+      ...reroutingOf(world, incident, lines.ids),
       returnedAfterMs: last(["switchBack"], [lines.route]),
     };
   }
-  const { sets, service } = incident;
-  const parts = service === undefined ? sets.map((set) => world.plan.sets[set]?.name ?? "") : [service];
+  const { service } = incident;
+  const parts = service === undefined ? hit.sets : [service];
   // Servers that fail their checks later, or when a campus is lost, have another fault.
   const lostCampuses = world.incidents.filter((other) => other.idcs !== undefined && other.atMs > atMs);
   const endMs = Math.min(
@@ -233,14 +248,13 @@ function momentsOf(
     ...lostCampuses.map((other) => other.atMs),
   );
   const isOwn: IsCounted = (entry) => service === undefined || entry.atMs <= endMs;
-  const maskedSets = incident.cells.filter((set) => first(["mask"], [set], isOwn) !== null);
+  const maskedSets =
+    service === undefined ? [] : hit.sets.filter((set) => first(["mask"], [set], isOwn) !== null);
   if (maskedSets.length > 0) {
     const foundAfterMs = first(["mask"], maskedSets, isOwn);
-    const avoidedAfterMs = maskedSets.length === incident.cells.length ? foundAfterMs : null;
+    const avoidedAfterMs = maskedSets.length === hit.sets.length ? foundAfterMs : null;
     return { foundAfterMs, avoidedAfterMs, returnedAfterMs: last(["unmask"], maskedSets), maskedSets };
   }
-  const maskedAfterMs = first(["mask"], parts, isOwn);
-  const isAsked = maskedAfterMs !== null && getsRequests(world, incident, sinceMs + maskedAfterMs, series);
   // A later fault of another part may take the same servers out again, if their checks need that part.
   const isOfLaterFault: IsCounted = (entry) =>
     !isOwn(entry) && world.incidents.some((other) => other.atMs >= endMs && other.atMs <= entry.atMs);
@@ -248,42 +262,57 @@ function momentsOf(
   const isBefore: IsCounted = (entry) => entry.atMs < (maskedAgainMs ?? Number.POSITIVE_INFINITY);
   return {
     foundAfterMs: first(["mask", "detect"], parts, isOwn),
-    avoidedAfterMs: isAsked ? null : maskedAfterMs,
+    avoidedAfterMs: service === undefined ? first(["mask"], parts) : (removals[0]?.afterMs ?? null),
     returnedAfterMs: last(["unmask"], parts, isBefore) ?? last(["unmask"], parts),
   };
 }
 
-/** Whether all servers of a faulty service got requests again before the fault ended, as they do if too many fail their health checks. */
-function getsRequests(
-  { params, nowMs }: WorldSnapshot,
-  { service, untilMs = nowMs }: IncidentSnapshot,
-  maskedMs: number,
-  { services = {} }: Parts,
-): boolean {
-  const own = Object.entries(services).flatMap(([part, { serversLeftOut = [] }]) =>
-    unqualified(part) === service ? [serversLeftOut] : [],
-  );
-  const first = Math.ceil((maskedMs - params.fromMs) / PART_WINDOW_MS);
-  const end = Math.floor((untilMs - params.fromMs) / PART_WINDOW_MS);
-  return (own[0] ?? []).some((_, w) => w >= first && w < end && own.every((out) => out[w] === 0));
+/** The failover after a primary's crash, unless masking avoided its set first. */
+function failoverMoments(
+  { failovers = [] }: Result,
+  { part, atMs }: IncidentSnapshot,
+  { avoidedAfterMs }: Moments,
+): Partial<Moments> {
+  const failover = failovers.find((one) => one.from === part && one.atMs === atMs);
+  if (failover === undefined || (avoidedAfterMs ?? Infinity) < failover.servesAfterMs) return {};
+  return { foundAfterMs: failover.detectedAfterMs, avoidedAfterMs: failover.servesAfterMs };
+}
+
+/** When and where a route went that left a faulty line. Each end of a route switches by itself, so the last end counts. */
+function reroutingOf(
+  world: WorldSnapshot,
+  { atMs, untilMs = Infinity }: IncidentSnapshot,
+  lines: readonly string[],
+): Pick<Moments, "avoidedAfterMs" | "reroutedTo"> {
+  const ends = world.edges
+    .flatMap(({ ways }) => ways)
+    .flatMap((way) => {
+      const switches = (way?.route.switches ?? []).filter((one) => atMs <= one.atMs && one.atMs < untilMs);
+      const left = switches.findIndex(({ from }) => lines.includes(from));
+      return left < 0
+        ? []
+        : [switches.slice(left).find((one) => !lines.includes(one.to) && isWayOut(world, one))];
+    });
+  if (ends.length === 0) return { avoidedAfterMs: null };
+  const last = greatest(ends, (end) => end?.atMs ?? -Infinity);
+  return { avoidedAfterMs: timeSince(atMs, last?.atMs ?? null), reroutedTo: last?.to ?? null };
 }
 
 type IsCounted = (entry: TimelineEntry) => boolean;
 
 /** Whether a route switched to a working path. If all of its lines are cut, there is none. */
-function isWayOut({ incidents, params }: WorldSnapshot, { atMs: nowMs, to }: TimelineEntry): boolean {
+function isWayOut(
+  { incidents, params }: WorldSnapshot,
+  { atMs: nowMs, to }: { atMs: number; to: string },
+): boolean {
   const isPassable = activeFaults(params.scenario).map(
     (fault) => fault.kind === "degradeLine" && fault.loss !== 1,
   );
   return (
-    to !== null &&
+    to !== NO_PATH_NAME &&
     !incidents.some(
       ({ lines, atMs, untilMs = Number.POSITIVE_INFINITY }, fault) =>
-        !isPassable[fault] &&
-        to !== undefined &&
-        lines?.ids.includes(to) === true &&
-        atMs <= nowMs &&
-        nowMs < untilMs,
+        !isPassable[fault] && lines?.ids.includes(to) === true && atMs <= nowMs && nowMs < untilMs,
     )
   );
 }

@@ -101,8 +101,8 @@ function addQueueTotals({ params }: WorldSnapshot, queues: Parts[string], window
 
 type Metrics = Parts[string][string];
 
-/** Counts of the calls that each district makes to a partner. */
-const OF_CALLERS = ["calledCount", "crowdedOutCount"];
+/** Counts of the calls that each district makes to a partner, or to a set's services. */
+const OF_CALLERS = ["calledCount", "crowdedOutCount", "serviceCallsRps", "serviceErrorsRps"];
 
 /** Merges the series of a part that several districts use: it is as full as in the district where it is fullest. Their calls add up. */
 function fullest(there: Metrics | undefined, other: Metrics): Metrics {

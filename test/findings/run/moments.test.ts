@@ -110,7 +110,7 @@ test("An action does not explain requests that were lost before it.", () => {
   expect(events(0)[0]).toBe("0 web: 6 servers");
 });
 
-test("a fault is listed with the users it hurt and the time until it was avoided", () => {
+test("a fault is listed with the users it hurt", () => {
   const line: Incident = {
     kind: "cutLine",
     part: "main",
@@ -127,7 +127,7 @@ test("a fault is listed with the users it hurt and the time until it was avoided
   };
   const result = { ...night((second) => (second >= 60 && second < 66 ? 0.9 : 1)), incidents: [line] };
   expect(eventsIn(result)).toEqual([
-    "60 the inter-region line main is cut for 1 min 30 s; calls of 1.1 M requests failed; rerouted within 5 s",
+    "60 the inter-region line main is cut for 1 min 30 s; calls of 1.1 M requests failed",
     "66 nearly all requests succeed again",
   ]);
   const later = { ...line, atMs: 200_000, untilMs: 210_000 };

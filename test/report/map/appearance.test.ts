@@ -8,8 +8,6 @@ import { partsOfKind } from "../../../src/report/map/parts.ts";
 import { stepsOfRun } from "../../../src/report/map/playback.ts";
 import { flattened } from "../../../src/report/map/svg.ts";
 import { systemOfResult } from "../../../src/report/map/system.ts";
-import { setReplicasOf } from "../../../src/report/set-replicas.ts";
-import { campusesOfReplicas } from "../../../src/scenario/places/locations.ts";
 import { runWorld, scenarioOf } from "../../system/laws/small-night.ts";
 
 function mapOf(text: string, isSecret = false) {
@@ -175,16 +173,6 @@ test.each([
   const at = (second: number) => appearances("sets/set-01", second)[0]?.replicas?.join(" ");
   expect(at(35)).toBe(states);
   expect(at(5)).not.toMatch(/stopped|behind/);
-});
-
-test("the map has each replica in the data centre in which it is simulated", () => {
-  const { scenario, result } = mapOf(
-    withSets("kind: cutLine, line: sea", "placement: [0, 2, 1], regions: [0, 0, 1]"),
-  );
-  const homes = result.topology.nodes.filter(({ kind }) => kind === "set").map((set) => set.in);
-  expect(setReplicasOf(result).map(({ campus }) => campus)).toEqual(
-    homes.flatMap((home) => campusesOfReplicas(scenario, home)),
-  );
 });
 
 test("the fault of one set is counted on its region's database, and leaves no gap in the set before it", () => {

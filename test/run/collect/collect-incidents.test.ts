@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { NO_PATH, NO_PATH_NAME, type Route } from "../../../src/model/lines/route.ts";
 import { END_ANSWERED, END_FAILED, FIRST_CALL_FAILED } from "../../../src/model/measure/blast-counts.ts";
 import type { TimelineEntry } from "../../../src/model/measure/timeline.ts";
 import { World } from "../../../src/model/world.ts";
@@ -139,17 +140,16 @@ test("if two of three campuses fail, only the third one is reported as carrying 
 
 test("a cut line counts as avoided only once its route has switched to a line that works", () => {
   const cut = (line: string) => `{kind: cutLine, line: ${line}, at: "20:00:10", for: 30s}`;
-  const avoided = (faults: string[], ...paths: (string | null)[]) => {
+  const avoided = (faults: string[], ...paths: number[]) => {
     const world = worldWith(faults.join(", "));
-    for (const [i, to] of paths.entries())
-      world.timelines[0]?.sink({ atMs: 13_000 + 1000 * i, kind: "switch", part: "sz-sh", text: "", to });
+    const route = world.edges[0]?.ways[1]?.route as Route;
+    route.nameOf = (path) => ["sz-sh-main", "sz-sh-backup", "via cd"][path] ?? NO_PATH_NAME;
+    for (const [i, to] of paths.entries()) route.switches.push({ atMs: 13_000 + 1000 * i, from: i, to });
     return incidentsOf(world).map(({ avoidedAfterMs }) => avoidedAfterMs);
   };
-  expect(avoided([cut("sz-sh-main")], "sz-sh-backup")).toEqual([3000]);
-  expect(avoided([cut("sz-sh-main"), cut("sz-sh-backup")], "sz-sh-backup", null)).toEqual([null, null]);
-  expect(avoided([cut("sz-sh-main"), cut("sz-sh-backup")], "sz-sh-backup", "by way of cd")).toEqual([
-    4000, 4000,
-  ]);
+  expect(avoided([cut("sz-sh-main")], 1)).toEqual([3000]);
+  expect(avoided([cut("sz-sh-main"), cut("sz-sh-backup")], 1, NO_PATH)).toEqual([null, null]);
+  expect(avoided([cut("sz-sh-main"), cut("sz-sh-backup")], 1, 2)).toEqual([4000, 4000]);
 });
 
 test("a fault of all servers is found by health checks, but not avoided: all of them keep getting requests", async () => {

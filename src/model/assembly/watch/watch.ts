@@ -103,11 +103,12 @@ function watchEdge(series: PartSeries, edge: RegionEdge, params: WorldParams): v
   const { services, cells } = edge.users;
   // The result has the higher of a set's two shares of failures: that of its data, and that of its cell.
   if (cells !== undefined)
-    for (const { name, index } of params.plan.sets)
-      new PartRecorder(series, "sets", name).share("failShare", () => [
-        cells.failed[index],
-        cells.ended[index],
-      ]);
+    for (const { name, index } of params.plan.sets) {
+      const record = new PartRecorder(series, "sets", name, params.k);
+      record.share("failShare", () => [cells.failed[index], cells.ended[index]]);
+      record.rate("serviceCallsRps", () => cells.ended[index]);
+      record.rate("serviceErrorsRps", () => cells.failed[index]);
+    }
   if (services !== undefined) watchServices(series, services, edge.sim, params, edge.name);
   if (services !== undefined) watchSharedCalls(series, edge, params);
   watchWaits(series, edge, params);

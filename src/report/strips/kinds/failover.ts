@@ -13,7 +13,6 @@ import {
   barLanes,
   clippedRates,
   inTone,
-  levelsOf,
   overlaps,
   spanOf,
   summed,
@@ -29,10 +28,10 @@ const NOT_RECOVERED: Fact = { value: "never", tone: "lost", what: ["accepted wri
 
 /** A strip for each named database that stopped writing. */
 export const databaseStrips: StripSource = (result, faults) =>
-  Object.entries(result.databases ?? {}).flatMap(([name, { isDown, lostWrites }]) => {
+  Object.entries(result.databases ?? {}).flatMap(([name, { isDown, lostWrites, outages: recorded = [] }]) => {
     const failovers = result.timeline.filter(({ kind, part }) => kind === "failover" && part === name);
     const switches = failovers.map((event) => spanOf(result, event));
-    const outages = mergedSpans([...switches, ...writeOutages(result, name)]);
+    const outages = mergedSpans([...switches, ...recorded]);
     if (outages.length === 0) return [];
     const unswitched = outages.filter((outage) => !switches.some((one) => overlaps(one, outage)));
     const own = faultsAt(
@@ -84,17 +83,6 @@ export const databaseStrips: StripSource = (result, faults) =>
       ],
     };
   });
-
-/** Each window has the age of its outage. So the first window of an outage tells its start, and the last window its length. */
-function writeOutages(result: Result, name: string): Span[] {
-  const ages = levelsOf(result, summed(result, "databases", [name], "outageMs"));
-  let fromMs = 0;
-  return ages.flatMap(({ toMs, value }, w) => {
-    const before = ages[w - 1]?.value ?? 0;
-    if (before < OUTAGE_MIN_MS || value <= before) fromMs = toMs - value;
-    return value < OUTAGE_MIN_MS ? [] : { fromMs, toMs: fromMs + value };
-  });
-}
 
 /** A strip for the slowest failover of a set's replicas, or for the failed database of an only set. */
 export const leaderStrips: StripSource = (result, faults) => {

@@ -1,11 +1,11 @@
 import { greatest, groups, sum } from "d3-array";
 import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
-import { faultsOf } from "../../../findings/first-screen/fault-words.ts";
 import { regionName } from "../../../findings/first-screen/words.ts";
-import { hits, maskingOf } from "../../../findings/form/reactions.ts";
+import { hits, incidentsOf, maskingOf } from "../../../findings/form/reactions.ts";
 import { count } from "../../../findings/run/count-text.ts";
-import { actsOn, takesCampuses } from "../../../result/fault-traits.ts";
-import { scenarioList, scenarioValue } from "../../../result/resolved.ts";
+import { actsOn, hasTrait, takesCampuses } from "../../../result/fault-traits.ts";
+import { hitOf } from "../../../result/json/older-incidents.ts";
+import { scenarioList } from "../../../result/resolved.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";
 import { hasPackets } from "../../../result/steps.ts";
@@ -76,7 +76,7 @@ export const maskingStrips: StripSource = (result, faults) => {
       kind: "masking",
       title: "Set masking",
       about: [
-        `${hasPackets(result) ? "New packets" : "Calls"}, by set: servers with their own data. Masking sends new work to the region's other sets.`,
+        `${hasPackets(result) ? "New packets" : hasServiceCalls(result) ? "Calls" : "Database calls"}, by set: servers with their own data. Masking sends new work to the region's other sets.`,
       ],
       lanes: [
         ...lanes.map((lane) => ({ ...lane, max })),
@@ -99,7 +99,7 @@ function failureOf(
   fault: FaultGroup,
 ): SetFailure | undefined {
   const after = maskingOf(result, fault)?.after;
-  const broken = fault.places.flatMap((place) => setsHit(result, sets, result.incidents?.[place]));
+  const broken = incidentsOf(result, fault).flatMap((incident) => brokenSets(result, sets, incident));
   const isHarmful = broken.length > 0 && isNotable(result, { fault, after: undefined });
   if (after === undefined && !isHarmful) return undefined;
   const masked = new Set(
@@ -125,12 +125,8 @@ function failedLane(
   const masked = mergedSpans(masks.filter(({ part }) => isHere(part)));
   const unmasked = inUse.map(({ fault }) => spanOf(result, fault));
   const gaps = gapsOf(own.filter((failure) => !inUse.includes(failure)));
-  const rates = summed(result, "sets", sets, "createsRps");
-  const failShares = summed(result, "sets", sets, "failShare");
-  const errorRates = levelsOf(
-    result,
-    rates.map((rate, w) => (rate * (failShares[w] ?? 0)) / sets.length),
-  );
+  const rates = callRates(result, sets);
+  const errorRates = levelsOf(result, errorRatesOf(result, sets));
   const broken = mergedSpans([...masked, ...unmasked, ...gaps]);
   const isBroken = (span: Span) => broken.some((other) => overlaps(other, span));
   // Requests that need the data of a failed set still reach it. A window's errors belong to the time in which the set had failed.
@@ -150,7 +146,7 @@ function failedLane(
     columns.some(
       (one) => one.fromMs > mask.fromMs && one.toMs <= mask.toMs && one.lost > VISIBLE_MIN * highest,
     )
-      ? [["masked; calls for its data still fail"]]
+      ? [["masked; its remaining calls fail"]]
       : [["masked"]];
   return {
     heightPx: FAILED_PX,
@@ -171,16 +167,26 @@ const placeOf = ({ topology }: Result, part: string): string =>
 
 const regionOf = (result: Result, set: string): string => placeOf(result, placeOf(result, set));
 
-function setsHit(result: Result, sets: readonly string[], incident: Incident | undefined): string[] {
-  if (incident === undefined) return [];
-  const { kind, part } = incident;
-  if (actsOn({ kind }, "setDatabase")) return sets.filter((set) => set === part);
-  if (takesCampuses(kind))
-    return hasPackets(result) ? sets.filter((set) => placeOf(result, set) === part) : [];
-  if (scenarioValue(result, "services", part, "shards") !== "sets") return [];
-  return faultsOf(result, incident).flatMap(({ shards, cell }) =>
-    cell === undefined ? sets.slice(0, Number(shards ?? 0)) : String(cell),
-  );
+/** The sets that masking should avoid. It cannot help if a service fails in all sets. */
+function brokenSets(result: Result, all: readonly string[], incident: Incident): string[] {
+  const { sets, shards } = hitOf(result, incident);
+  if (actsOn(incident, "setDatabase") || (takesCampuses(incident.kind) && hasPackets(result))) return sets;
+  const broken = shards.flatMap(({ set, isWhole }) => (isWhole ? (set ?? []) : []));
+  return hasTrait(incident, "stops servers", "degrades servers") && broken.length < all.length ? broken : [];
+}
+
+/** Calls enter a set through its services, if it has any, and otherwise at its database. */
+const hasServiceCalls = (result: Result): boolean =>
+  !hasPackets(result) &&
+  Object.values(result.series.parts.sets ?? {}).some((set) => set.serviceCallsRps?.some(Boolean));
+
+const callRates = (result: Result, sets: readonly string[]): number[] =>
+  summed(result, "sets", sets, hasServiceCalls(result) ? "serviceCallsRps" : "createsRps");
+
+function errorRatesOf(result: Result, sets: readonly string[]): number[] {
+  if (hasServiceCalls(result)) return summed(result, "sets", sets, "serviceErrorsRps");
+  const failShares = summed(result, "sets", sets, "failShare");
+  return callRates(result, sets).map((rate, w) => (rate * (failShares[w] ?? 0)) / sets.length);
 }
 
 /** New work goes only to the other sets of the region. */
@@ -211,9 +217,9 @@ function peersLane(
   failedMax: number,
 ): Lane {
   const relieved = peersOf(result, failed, peers);
-  const all = summed(result, "sets", [...peers, ...relieved], "createsRps");
+  const all = callRates(result, [...peers, ...relieved]);
   const share = peers.length / (peers.length + relieved.length);
-  const columns = levelsOf(result, summed(result, "sets", peers, "createsRps")).flatMap((level, w) =>
+  const columns = levelsOf(result, callRates(result, peers)).flatMap((level, w) =>
     splitAt(level, masked).map(({ value, ...span }) => {
       const served = masked.some((mask) => overlaps(mask, span))
         ? Math.max(0, value - share * (all[w] ?? 0))

@@ -5,6 +5,7 @@ import { percent } from "../../../findings/form/cells.ts";
 import { reroutingOf } from "../../../findings/form/reactions.ts";
 import { directionId, hasDirection, parseDirection } from "../../../result/component-id.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
+import { hitOf } from "../../../result/json/older-incidents.ts";
 import { bandwidthText } from "../../../result/number-text.ts";
 import { busiestOf, utilisationRows } from "../../../result/parts/utilisation.ts";
 import { scenarioList, textMember } from "../../../result/resolved.ts";
@@ -68,10 +69,8 @@ function routeStrip(result: Result, faults: readonly FaultGroup[], route: Route)
     ...spanOf(result, { atMs, untilMs: all[i + 1]?.atMs }),
     path,
   }));
-  const isSplit = ({ kind, part }: Incident) =>
-    hasTrait({ kind }, "partitions region") && [`${from}-${to}`, `${to}-${from}`].includes(part);
-  const hitsPath = (incident: Incident, path = "") =>
-    incident.part === path || (isSplit(incident) && linesOf(result, route).includes(path));
+  const isSplit = ({ kind }: Incident) => hasTrait({ kind }, "partitions region");
+  const hitsPath = (incident: Incident, path = "") => hitOf(result, incident).lines.includes(path);
   const reactions = faultsWith(result, faults, (incident) =>
     uses.some((use) => hitsPath(incident, use.path) && overlaps(use, spanOf(result, incident))),
   )

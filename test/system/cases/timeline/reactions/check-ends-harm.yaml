@@ -1,9 +1,10 @@
-# The health check that ends the harm of a bad server has its moment.
+# The health check that ends the harm of a bad server is its fault's mitigation.
 x-expect:
   - ask: run
     search: none
     verdict: noGoals
-    timeline: {event: health, at: 20..29}
+    timeline: {has: {event: health, at: 10}, none: {event: health, at: 11..}}
+    result: {incidents: {first: {avoidedAfterMs: 10000..19000}}}
 
 version: 1
 name: small

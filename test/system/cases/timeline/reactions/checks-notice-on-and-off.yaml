@@ -3,7 +3,7 @@ x-expect:
   - ask: run
     search: none
     verdict: noGoals
-    timeline: {event: reach, text: "*intermittently*"}
+    result: {incidents: {first: {removals: {first: {isTemporary: true}}}}}
 
 version: 1
 name: small

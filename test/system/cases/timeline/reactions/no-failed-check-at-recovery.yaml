@@ -3,8 +3,8 @@ x-expect:
   - ask: run
     search: none
     verdict: noGoals
+    result: {incidents: {first: {foundAfterMs: 21000..31000}}}
     timeline:
-      has: {event: health, at: 81..91}
       none: {event: health, at: 92..}
 
 version: 1
