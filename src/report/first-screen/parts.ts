@@ -80,11 +80,13 @@ export function parts(view: View): Markup | null {
         .map((room) => `${room.load.kind.family === "calls" ? "the pool from " : ""}${nameOf(result, room)}`),
     ]),
   ];
+  const shareOf = (room: Headroom) =>
+    showsPeak(result, room) ? Math.min(1, peakOf(result, room).utilisation.value) : room.full.value;
   const heading =
     first === undefined
       ? ["Resources in use"]
       : fullNames.length === 0
-        ? msg`Busiest component: ${{ name: nameOf(result, greatest(found, (room) => room.full.value) ?? first) }}`
+        ? msg`Busiest component: ${{ name: nameOf(result, greatest(found, shareOf) ?? first) }}`
         : fullNames.length <= NAMED_MAX
           ? msg`Saturated at times: ${{ name: listText(fullNames) }}`
           : ["Several components were saturated at times"];
@@ -93,11 +95,7 @@ export function parts(view: View): Markup | null {
     const name = nameOf(result, room);
     return [
       html`<bdi>${familyWord(result, room.load.kind.family) === undefined ? name : capitalised(name)}</bdi><small><bdi>${resourceText(result, room)}</bdi></small>`,
-      barOf(
-        showsPeak(result, room) ? Math.min(1, peakOf(result, room).utilisation.value) : room.full.value,
-        hasNoHeadroom(room) ? "full" : "did",
-        true,
-      ),
+      barOf(shareOf(room), hasNoHeadroom(room) ? "full" : "did", true),
       html`${sentence(busy(result, room))}${rejected(result, room)}`,
     ];
   };
@@ -184,9 +182,9 @@ const showsPeak = (result: Result, { full, load }: Headroom): boolean =>
     isLate(result, load.name) ||
     scenarioValue(result, "queues", load.name, "calls") !== undefined);
 
-/** The busiest window of a queue's consumers in any set. */
+/** The busiest window of a queue's consumers in any set. Of equally busy sets, that with the least headroom counts. */
 const peakOf = (result: Result, { load, full }: Headroom) =>
-  busiestOf(result, consumerRows(result, load.name)) ?? { row: load, utilisation: full };
+  busiestOf(result, [load, ...consumerRows(result, load.name)]) ?? { row: load, utilisation: full };
 
 /** A part may also have been full for most of the windows before and after, which matters beside so few full ones. */
 const FEW_WINDOWS = 3;

@@ -9,7 +9,7 @@
  */
 import type { Result } from "../result.ts";
 import { constant, dividedBy, times } from "../text/message.ts";
-import { metricSum, type Peak, prefixSums, type Span } from "./load-windows.ts";
+import { metricSum, type Peak, prefixSums, type Span, sumBetween } from "./load-windows.ts";
 import { allowedLagMs, type PartLoad } from "./part-loads.ts";
 
 interface Burst {
@@ -46,13 +46,15 @@ function worstBurst(result: Result, load: PartLoad, searched: readonly Span[]): 
     for (let from = dataStart; from < dataEnd; from++)
       for (let to = from + 1; to <= dataEnd; to++) {
         const lagEnd = Math.min(dataEnd, Math.ceil(to + lagWindows));
-        const processed = sums.processed(from, lagEnd);
+        const processed = sumBetween(sums.processed, from, lagEnd);
         // The capacity is unknown until a message has been processed.
         if (processed <= 0) continue;
         // The exact deadline is `to + lagWindows`. It may lie within the last window, or beyond the data.
-        const availableTime = sums.availableTime(from, lagEnd) + to + lagWindows - lagEnd;
+        const availableTime = sumBetween(sums.availableTime, from, lagEnd) + to + lagWindows - lagEnd;
         const utilisation =
-          (sums.arrived(from, to) * sums.busyTime(from, lagEnd)) / processed / availableTime;
+          (sumBetween(sums.arrived, from, to) * sumBetween(sums.busyTime, from, lagEnd)) /
+          processed /
+          availableTime;
         if (utilisation > highest) {
           highest = utilisation;
           worst = { span: [from, to], spanWithLag: [from, lagEnd], availableTime };
@@ -61,7 +63,7 @@ function worstBurst(result: Result, load: PartLoad, searched: readonly Span[]): 
   return worst;
 }
 
-/** For each term of the formula, a function that adds it up over a range of windows. */
+/** The prefix sums of each term of the formula. */
 function rangeSumsOf(result: Result, load: PartLoad) {
   const { metrics, arrivedMetric, processedMetric } = metricsOf(result, load);
   const busyShares = load.full;

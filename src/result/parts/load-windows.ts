@@ -46,13 +46,13 @@ export function spansWithData(values: readonly (number | null)[], isIncluded: Wi
   return spans;
 }
 
-/** Returns a function that adds up the values of any range of windows in constant time. */
-export function prefixSums(
-  windows: number,
-  valueIn: (window: number) => number,
-): (from: number, to: number) => number {
+/** The sum of all values before each window, with which `sumBetween` takes constant time. */
+export function prefixSums(windows: number, valueIn: (window: number) => number): Float64Array {
   const upTo = new Float64Array(windows + 1);
   for (let window = 0; window < windows; window++)
     upTo[window + 1] = (upTo[window] as number) + valueIn(window);
-  return (from, to) => (upTo[to] as number) - (upTo[from] as number);
+  return upTo;
 }
+
+export const sumBetween = (sums: Float64Array, from: number, to: number): number =>
+  (sums[to] as number) - (sums[from] as number);

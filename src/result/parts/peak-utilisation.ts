@@ -11,6 +11,7 @@ import {
   prefixSums,
   type Span,
   spansWithData,
+  sumBetween,
 } from "./load-windows.ts";
 import type { PartLoad } from "./part-loads.ts";
 
@@ -38,10 +39,10 @@ function busiestSpan(utilisations: Utilisations, searched: readonly Span[]): Spa
   let best: { span: Span; lowerBound: number } | undefined;
   for (const [from, to] of searched) {
     const windows = to - from;
-    const sumBetween = prefixSums(windows, (offset) => utilisations[from + offset] ?? 0);
+    const sums = prefixSums(windows, (offset) => utilisations[from + offset] ?? 0);
     for (let length = 1; length <= windows; length *= 2)
       for (let offset = 0; offset + length <= windows; offset++) {
-        const lowerBound = sumBetween(offset, offset + length) / length - noise / Math.sqrt(length);
+        const lowerBound = sumBetween(sums, offset, offset + length) / length - noise / Math.sqrt(length);
         if (best === undefined || lowerBound > best.lowerBound)
           best = { span: [from + offset, from + offset + length], lowerBound };
       }
