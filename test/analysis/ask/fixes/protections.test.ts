@@ -13,7 +13,7 @@ name: small
 defaults: neutral
 run: {to: 60s}
 client: {retries: 0}
-regions: [{id: north, users: 40%, campuses: [n1, n2]}, {id: south, users: 60%, campuses: [s1, s2, s3]}]
+regions: [{id: north, users: 70%, campuses: [n1, n2, n3]}, {id: south, users: 30%, campuses: [s1, s2]}]
 lines:
   - {id: main, between: [north, south], bandwidth: 100Mbps, delay: 15ms}
   - {id: backup, between: [north, south], bandwidth: 10Mbps, delay: 40ms}
@@ -67,7 +67,7 @@ test.each<[name: string, healthy: string[], failure: string, keys: string[]]>([
   ["a set that takes new data", ["requests.give.home=new"], DEAD_SET, ["sets.createTries"]],
   [
     "a set with little traffic",
-    ["requests.give.home=new"],
+    ["requests.give.home=new", "traffic.load=3"],
     DEAD_SET,
     ["sets.health.minCalls", "sets.health.window"],
   ],
