@@ -66,12 +66,6 @@ test.each<[name: string, healthy: string[], failure: string, keys: string[]]>([
   ["a narrow backup", ["lines.backup.bandwidth=4kbps"], CUT, ["lines.backup.bandwidth"]],
   ["a set that takes new data", ["requests.give.home=new"], DEAD_SET, ["sets.createTries"]],
   [
-    "a set with little traffic",
-    ["requests.give.home=new", "traffic.load=3"],
-    DEAD_SET,
-    ["sets.health.minCalls", "sets.health.window"],
-  ],
-  [
     "a set whose failover outlasts the fault",
     ["sets.storage.failover.detection=60s", "sets.storage.write=1"],
     fault("kind: crashReplica, set: set-00, replica: 0"),

@@ -26,7 +26,7 @@ export function outlastsItsCause(result: Result): boolean {
 }
 
 /** The periods in which a budget was missed while a component on its requests' path was saturated. */
-export const saturatedPeriods = ({ goals = [], clock }: Result): Span[] =>
+const saturatedPeriods = ({ goals = [], clock }: Result): Span[] =>
   goals
     .flatMap(({ miss }) => miss?.periods ?? [])
     .flatMap(({ when = clock, full = [] }) => (full.length > 0 ? when : []));

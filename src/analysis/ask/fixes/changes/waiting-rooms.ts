@@ -1,5 +1,6 @@
 import { groups, max } from "d3-array";
 import { durationText } from "../../../../result/number-text.ts";
+import { hasNoHeadroom, headroomByPart } from "../../../../result/parts/headroom.ts";
 import type { Result } from "../../../../result/result.ts";
 import { listText } from "../../../../result/text/listed.ts";
 import { estimateLoad, partsOfFlow, utilisationOf } from "../../../../scenario/flow/flow.ts";
@@ -8,7 +9,6 @@ import type { Scenario, TrafficCurve } from "../../../../scenario/scenario.ts";
 import { duration, rate } from "../../../../scenario/units/unit.ts";
 import { onlyIf } from "../../condition.ts";
 import type { SettingChange } from "./change.ts";
-import { saturatedPeriods } from "./trouble.ts";
 
 type Round = TrafficCurve["rounds"][number];
 
@@ -21,16 +21,26 @@ const SAFE = 0.8;
 
 /** A waiting room for the spikes that saturated a component: all users come in, but at an even rate. Only a scenario's author knows whether they can wait. */
 export function waitingRooms(scenario: Scenario, result: Result): SettingChange[] {
-  const periods = saturatedPeriods(result);
-  const all = spreadRushes(scenario, result, true).filter(({ round }) =>
-    periods.some(({ fromMs, toMs }) => round.at < toMs && fromMs < endOfRound(round)),
-  );
+  const all = spreadRushes(scenario, result, true).filter(({ round }) => saturates(round, result));
   return groups(all, ({ name }) => name).map(([name, rushes]) => ({
     what: `a waiting room that spreads ${rushes.length === 1 ? "the spike" : `${rushes.length} spikes`} of “${name}” requests over ${listText([...new Set(rushes.map(({ lastsMs }) => durationText(lastsMs)))])}`,
     overrides: rushes.flatMap(({ overrides }) => overrides),
     condition: onlyIf("peopleWait", max(rushes, ({ waitMs }) => waitMs) ?? 0),
     isFeltByUsers: true,
   }));
+}
+
+/**
+ * Whether a component lacked capacity during a spike. A component that refuses far more than it is busy is broken instead. Consumers do not
+ * count, because a waiting room would only move their delay to where no budget measures it.
+ */
+function saturates(round: Round, result: Result): boolean {
+  const { fromMs, partWindowMs } = result.series;
+  const startOf = (window: number) => fromMs + window * partWindowMs;
+  const isDuring = (window: number) => startOf(window) < endOfRound(round) && startOf(window + 1) > round.at;
+  return headroomByPart(result, isDuring).some(
+    (part) => hasNoHeadroom(part) && 2 * part.full.value >= part.lost && part.load.kind.mayLag === undefined,
+  );
 }
 
 /** A slower start of non-core requests that begin in a rush, such as the visits that an own newsletter causes. */

@@ -28,27 +28,15 @@ export function hasSetFailed({ scenario }: Symptoms): boolean {
 }
 
 const MASKED_MAX = 0.5;
-/** A set with little traffic never has the usual number of calls in its window. */
-const SENSITIVE = { calls: 5, windowMs: 5000 };
 
 export function masking({ scenario }: Symptoms): Protection[] {
-  const { maskedMax, byCalls, minCalls, window } = scenario.sets.health;
-  const enabled = [
+  const { maskedMax, byCalls } = scenario.sets.health;
+  const overrides = [
     ...(maskedMax < MASKED_MAX ? [`sets.health.maskedMax=${share.print(MASKED_MAX)}`] : []),
     ...(byCalls === false ? ["sets.health.byCalls=true"] : []),
   ];
-  const plain = { what: "masking failing sets, so that new data goes to the other sets", overrides: enabled };
-  const { calls, windowMs } = SENSITIVE;
-  const sensitive = {
-    what: `masking a failing set after as few as ${calls} calls in ${durationText(windowMs)}`,
-    overrides: [
-      ...enabled,
-      `sets.health.minCalls=${calls}`,
-      `sets.health.window=${duration.print(windowMs)}`,
-    ],
-  };
-  const isInsensitive = hasOnlyCustomRequests(scenario) && minCalls / window > calls / windowMs;
-  return [...(enabled.length > 0 ? [plain] : []), ...(isInsensitive ? [sensitive] : [])];
+  if (overrides.length === 0) return [];
+  return [{ what: "masking failing sets, so that new data goes to the other sets", overrides }];
 }
 
 export const secondSet = ({ scenario }: Symptoms): Protection[] =>
