@@ -206,6 +206,7 @@ const SLOW = [
   "report/several",
   "report/strips",
   "run/fault-impact",
+  "system/lopsided/fault-counts",
   "run/headline",
   "run/miss",
   "run/observe/lost-messages",

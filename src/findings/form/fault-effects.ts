@@ -8,7 +8,16 @@ import { isJsonRecord, routeOfLine, scenarioValue } from "../../result/resolved.
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { listText } from "../../result/text/listed.ts";
-import { constant, maxAt, msg, plus, type Sentence, sumAt, withTimeText } from "../../result/text/message.ts";
+import {
+  constant,
+  joined,
+  maxAt,
+  msg,
+  plus,
+  type Sentence,
+  sumAt,
+  withTimeText,
+} from "../../result/text/message.ts";
 import { failoverText, isUnusedSet } from "../first-screen/failover-text.ts";
 import type { FaultGroup } from "../first-screen/fault-groups.ts";
 import { partLabel, regionOfOnlySet } from "../first-screen/words.ts";
@@ -173,20 +182,19 @@ function queueLag(result: Result, { of: queue = "", fromMs, toMs }: Observation)
   );
   const lag = maxAt(result, "series", "parts", "queues", queue, metric, [first, last + 1]);
   return result.books?.[queue]?.late && lag.value > allowedLagMs(result, queue).value
-    ? msg`; queue lag of up to ${lasting(lag, 2)}`
+    ? msg`, with a queue lag of up to ${lasting(lag, 2)}`
     : [];
 }
 
-/** A period that several faults share follows the last of them. Only its first line states it. */
+/** A period that several faults share follows the last of them. */
 function users(result: Result, fault: FaultGroup): Effect[] {
   const own = observedDuring(result, fault).filter(
     ({ faults }) => faults.at(-1)?.places[0] === fault.places[0],
   );
-  return groups(own, ({ toMs, faults }) => [toMs, faults.length].join()).flatMap(([, samePeriod]) =>
-    samePeriod.map((one, i): Effect => {
-      const period = i === 0 ? msg`${periodText(result, one)}: ` : [];
-      const lag = one.kind === "late" ? queueLag(result, one) : [];
-      return { event: "users", text: msg`${period}${observedText(result, one)}${lag}` };
-    }),
-  );
+  return groups(own, ({ toMs, faults }) => [toMs, faults.length].join()).map(([, same]) => {
+    const counts = same.map(
+      (one) => msg`${observedText(result, one)}${one.kind === "late" ? queueLag(result, one) : []}`,
+    );
+    return { event: "users", text: msg`${periodText(result, same[0] as Observation)}: ${joined(counts)}` };
+  });
 }

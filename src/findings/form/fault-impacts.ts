@@ -4,6 +4,7 @@ import { hasPackets } from "../../result/steps.ts";
 import { listText } from "../../result/text/listed.ts";
 import { constant, joined, msg, plus, type Sentence, withTimeText } from "../../result/text/message.ts";
 import { typeName } from "../../result/text/type-name.ts";
+import type { FaultGroup } from "../first-screen/fault-groups.ts";
 import { cameBack } from "../first-screen/left-out.ts";
 import { partLabel, requestNoun } from "../first-screen/words.ts";
 import { inNumber, lateWords } from "../run/count-text.ts";
@@ -25,7 +26,7 @@ export const messagesOf = (result: Result, queue: string): Sentence =>
 /** The words after a count: "payments late", "errors in browse requests" */
 export function observedLabel(result: Result, { kind, of, count, parts }: Observation): Sentence {
   const names = parts.map((part) => typeName(part.of));
-  const types = names.length > TYPES_MAX || names.includes("") ? [] : msg`${{ name: listText(names) }} `;
+  const types = names.length >= TYPES_MAX || names.includes("") ? [] : msg`${{ name: listText(names) }} `;
   switch (kind) {
     case "unanswered":
       return msg`${inNumber(count, ["errors"])}${of === undefined ? [] : msg` in ${requestNoun(result, of as Step)}`}`;
@@ -67,7 +68,17 @@ export const beforeText = (result: Result, { before }: Observation): Sentence =>
     ? []
     : msg` (already ${countIn(result, before)} in the ${lasting(constant(WINDOW_MS))} before)`;
 
-export function ongoingText({ ongoing }: Observation): Sentence {
+/** "during the fault", "during and after the fault", "during faults 2 and 3" */
+export function duringText({ ongoing, faults, toMs }: Observation, all: readonly FaultGroup[]): Sentence {
+  const own = faults.map(({ places }) => 1 + all.findIndex((fault) => fault.places[0] === places[0]));
+  const numbers = [...ongoing, ...own].map(String);
+  const isOutlasted =
+    ongoing.length === 0 && faults.every(({ untilMs }) => untilMs !== null && toMs > untilMs + WINDOW_MS);
+  const which = numbers.length === 1 ? "the fault" : msg`faults ${{ name: listText(numbers) }}`;
+  return msg`during ${isOutlasted ? "and after " : ""}${which}`;
+}
+
+function ongoingText({ ongoing }: Observation): Sentence {
   const numbers = { name: listText(ongoing.map(String)) };
   return ongoing.length === 0
     ? []

@@ -27,7 +27,7 @@ import { judgementOf } from "../judgement.ts";
 import { sumOf } from "../run/accounts.ts";
 import { hasRetriesByUsers } from "../run/caveat.ts";
 import { inNumber } from "../run/count-text.ts";
-import { observationsOf } from "../run/impact-at-time.ts";
+import { mainObservationsOf } from "../run/impact-at-time.ts";
 import { slowAnswers } from "../run/slow-answers.ts";
 import { lossWords } from "../undelivered.ts";
 import { countIn, lasting, percent, present } from "./cells.ts";
@@ -200,13 +200,10 @@ function ofAnswers(result: Result): Harm[] {
   ]);
 }
 
-/** Without a missed goal on latency, the fault with most slow answers and no other impact tells what is slow. */
+/** Without a missed goal on latency, the fault with most slow answers and no worse impact tells what is slow. */
 function slowDuringFault(result: Result): Harm[] {
-  const isOnlySlow = (place: number) => result.incidents?.[place]?.harm?.kind === "slow";
   const most = greatest(
-    observationsOf(result).filter(
-      ({ kind, faults }) => kind === "slow" && faults.some(({ places }) => places.some(isOnlySlow)),
-    ),
+    mainObservationsOf(result).filter(({ kind }) => kind === "slow"),
     ({ count }) => count.value,
   );
   if (most === undefined) return [];

@@ -73,6 +73,8 @@ const MAIN: readonly TimelineEntry["event"][] = [
   "rush",
   "over",
   "overload",
+  ...MITIGATIONS,
+  "users",
 ];
 
 /** The course of the run: each fault with its effects, and all other events at their own times. */

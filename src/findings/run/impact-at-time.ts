@@ -89,6 +89,17 @@ export const observationsOf = oncePerResult((result): readonly Observation[] => 
   );
 });
 
+/** The requests still succeeded, with current data. */
+const isMild = ({ kind }: Observation): boolean => kind === "slow" || kind === "degraded";
+
+/** For places with little room: mild observations only of faults with no worse ones. */
+export function mainObservationsOf(result: Result): Observation[] {
+  const all = observationsOf(result);
+  return all.filter(
+    (one) => !isMild(one) || all.every((other) => other.fromMs !== one.fromMs || isMild(other)),
+  );
+}
+
 export const observedDuring = (result: Result, { places }: FaultGroup): Observation[] =>
   observationsOf(result).filter(({ faults }) => faults.some((fault) => fault.places[0] === places[0]));
 

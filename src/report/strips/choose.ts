@@ -3,9 +3,9 @@ import { budgetOf, figureOfGoal } from "../../findings/first-screen/budget-words
 import { type FaultGroup, faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
 import { faultId } from "../../findings/first-screen/fault-words.ts";
 import { countIn } from "../../findings/form/cells.ts";
-import { beforeText, observedLabel, ongoingText } from "../../findings/form/fault-impacts.ts";
+import { beforeText, duringText, observedLabel } from "../../findings/form/fault-impacts.ts";
 import { incidentsOf } from "../../findings/form/reactions.ts";
-import { estimatedImpact, OBSERVED_KINDS, observationsOf } from "../../findings/run/impact-at-time.ts";
+import { estimatedImpact, mainObservationsOf, OBSERVED_KINDS } from "../../findings/run/impact-at-time.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
@@ -136,7 +136,7 @@ const isSame = (a: Fact, b: Fact): boolean =>
 /** What was observed during faults, the most severe first. */
 function harmFacts(result: Result, all: readonly FaultGroup[]) {
   return sort(
-    observationsOf(result),
+    mainObservationsOf(result),
     ({ kind }) => OBSERVED_KINDS.indexOf(kind),
     ({ count }) => -count.value,
   ).map((one) => ({
@@ -144,7 +144,7 @@ function harmFacts(result: Result, all: readonly FaultGroup[]) {
     value: countIn(result, one.count),
     isErrorCount: one.kind === "unanswered",
     tone: one.kind === "unanswered" || one.kind === "unseen" ? ("lost" as const) : ("late" as const),
-    what: msg`${observedLabel(result, one)} meanwhile${ongoingText(one)}${beforeText(result, one)}`,
+    what: msg`${observedLabel(result, one)} ${duringText(one, all)}${beforeText(result, one)}`,
     faults: all.filter(({ places }) => one.faults.some((fault) => fault.places[0] === places[0])),
   }));
 }
