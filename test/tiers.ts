@@ -207,6 +207,7 @@ const SLOW = [
   "report/strips",
   "run/fault-impact",
   "system/lopsided/fault-counts",
+  "system/lopsided/requests",
   "run/headline",
   "run/miss",
   "run/observe/lost-messages",
