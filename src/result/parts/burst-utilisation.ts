@@ -26,7 +26,7 @@ export function burstUtilisation(
   load: PartLoad,
   searched: readonly Span[],
 ): Peak | undefined {
-  const burst = worstBurst(result, load, searched);
+  const burst = cachedWorstBurst(result, load, searched);
   if (burst === undefined) return undefined;
   // The search uses plain numbers for speed. Its result is calculated again, with numbers that record their source.
   const { arrivedMetric, processedMetric } = metricsOf(result, load);
@@ -35,6 +35,17 @@ export function burstUtilisation(
   const busyTime = metricSum(result, load, load.metric, burst.spanWithLag);
   const capacity = times(dividedBy(processed, busyTime), constant(burst.availableTime));
   return { span: burst.span, utilisation: dividedBy(arrived, capacity) };
+}
+
+/** The search takes quadratic time in each set, and many parts of a report ask for it. */
+const knownBursts = new WeakMap<object, Map<string, Burst | undefined>>();
+
+function cachedWorstBurst(result: Result, load: PartLoad, searched: readonly Span[]): Burst | undefined {
+  const { metrics } = metricsOf(result, load);
+  const known = knownBursts.get(metrics) ?? new Map<string, Burst | undefined>();
+  const key = `${allowedLagMs(result, load.name).value} ${searched}`;
+  if (!known.has(key)) knownBursts.set(metrics, known.set(key, worstBurst(result, load, searched)));
+  return known.get(key);
 }
 
 function worstBurst(result: Result, load: PartLoad, searched: readonly Span[]): Burst | undefined {

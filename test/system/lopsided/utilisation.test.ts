@@ -11,8 +11,10 @@ import { stripsOf } from "../../../src/report/strips/choose.ts";
 import { lengthMs, totalOf, wholeRun } from "../../../src/report/strips/columns.ts";
 import { viewOf } from "../../../src/report/view.ts";
 import { hasNoHeadroom, headroomByPart } from "../../../src/result/parts/headroom.ts";
+import { usageText } from "../../../src/result/parts/needs-text.ts";
 import { stuckQueues } from "../../../src/result/parts/stuck-queues.ts";
 import type { Result } from "../../../src/result/result.ts";
+import { plainText } from "../../../src/result/text/message.ts";
 import { HOT_SET, runLopsided } from "./systems.ts";
 
 /** The recorded values of all series of a family whose ids and metrics match. */
@@ -63,6 +65,11 @@ describe.for([
     const row = (parts(viewOf(result))?.text ?? "").split("<tr").findLast((text) => text.includes("payout"));
     expect(row).toContain(HOT_SET);
     expect(row).toMatch(new RegExp(`\\b${Math.round(100 * Number(max(hot)))}\\s%`));
+  });
+
+  test("the need of a database without a limit says that it is of one set", () => {
+    const need = result.needs?.find(({ key }) => key === "sets.storage.commits");
+    expect(need && plainText(usageText(result, need).used)).toMatch(/\bset\b/);
   });
 
   test("the heat map draws a queue's busiest set, and no database without a limit", () => {

@@ -136,6 +136,16 @@ test("A service, its database and a queue without a goal grow together, and pool
   ]);
 });
 
+test("An option whose busiest component is a queue shows its lag, and no utilisation.", async () => {
+  const order = await orderOf(
+    "services.web.does=[logic: 1ms, publish: mails]",
+    "queues={mails: {consumers: 1, serviceTime: 60ms}}",
+  );
+  expect(order.choices[0]?.lagMs).toBeGreaterThan(Number(choiceFor(order, "minimum")?.lagMs));
+  const row = optionRows(order).find(({ kind }) => kind === "utilisation");
+  expect(row?.cells.filter((cell) => "busy" in cell)).toEqual([]);
+});
+
 test("Each cell gets the same number of servers.", async () => {
   const order = await orderOf("sets.count=3", "services.web.shards=sets", "services.web.servers=3");
   expect(choiceFor(order, "minimum")?.sets).toEqual(["services.web.servers=6"]);
