@@ -1,8 +1,10 @@
+import { groups, sum } from "d3-array";
 import { endMsOf } from "../../result/derived/end-of-fault.ts";
 import { ownFaultName } from "../../result/json/older-members.ts";
 import type { Incident, Result } from "../../result/result.ts";
+import { listText } from "../../result/text/listed.ts";
 import { judgementOf } from "../judgement.ts";
-import { faultSentence, faultWordsIn } from "./fault-words.ts";
+import { type FaultStatement, faultSentence, faultStatement, faultWordsIn } from "./fault-words.ts";
 import { partLabel } from "./words.ts";
 
 /** Faults that a reader counts as one: 24 databases that are slow at the same time. */
@@ -24,17 +26,19 @@ export interface FaultGroup {
 
 /** The run's faults by time. Faults of one kind, or of one name, that begin and end together form a group. */
 export function faultGroupsOf(result: Result): FaultGroup[] {
-  const groups = new Map<string, number[]>();
-  (result.incidents ?? []).forEach((incident, place) => {
-    const { kind, atMs, untilMs } = incident;
-    const key = JSON.stringify([ownFaultName(result, incident) || kind, atMs, untilMs]);
-    groups.set(key, [...(groups.get(key) ?? []), place]);
-  });
+  const together = groups((result.incidents ?? []).entries(), ([, incident]) =>
+    JSON.stringify([ownFaultName(result, incident) || incident.kind, incident.atMs, incident.untilMs]),
+  );
   // A fault that ended before the simulated hours matters only if requests still fail.
   const isRelevant = ({ untilMs }: FaultGroup) =>
     untilMs === null || untilMs > result.clock.fromMs || judgementOf(result).harm !== undefined;
-  const faults = [...groups.values()]
-    .map((places) => faultGroupOf(result, places))
+  const faults = together
+    .map(([, entries]) =>
+      faultGroupOf(
+        result,
+        entries.map(([place]) => place),
+      ),
+    )
     .filter(isRelevant)
     .sort((a, b) => a.atMs - b.atMs);
   const isUnique = ({ short }: FaultGroup) => faults.filter((other) => other.short === short).length === 1;
@@ -76,4 +80,38 @@ export function faultGroupOf(result: Result, places: readonly number[]): FaultGr
     called:
       name === "" ? `the ${incidents.length === 1 ? faultWordsIn(result, first).one : counted}` : `“${name}”`,
   };
+}
+
+/** More faults of one kind are counted instead of stated. */
+const STATED_MAX = 3;
+
+/** What a group of faults does: "queue wallet stops processing and loses messages". Sizes that differ stand beside their clauses. */
+export function groupStatement(
+  result: Result,
+  { places, text }: FaultGroup,
+): Omit<FaultStatement, "subject"> {
+  const incidents = places.flatMap((place) => result.incidents?.[place] ?? []);
+  const equal = groups(incidents, (incident) => JSON.stringify(faultStatement(result, incident)));
+  const all = equal.map(([, same]) => faultStatement(result, withAllServers(same)));
+  const sizes = new Set(all.map((one) => one.size));
+  const [size = ""] = sizes.size === 1 ? sizes : [];
+  if (all.length > STATED_MAX && new Set(incidents.map(({ kind }) => kind)).size === 1)
+    return { what: text, size };
+  const clauses = all.map((one, i) => {
+    const clause = one.subject === all[i - 1]?.subject ? one.what.replace(`${one.subject} `, "") : one.what;
+    return one.size === size ? clause : `${clause} (${one.size})`;
+  });
+  return { what: listText(clauses), size };
+}
+
+/** Equal faults of a service hit different servers, which add up. */
+function withAllServers(equal: readonly Incident[]): Incident {
+  const first = equal[0] as Incident;
+  if (first.hit?.portion === undefined) return first;
+  const { portion } = first.hit;
+  const count = Math.min(
+    portion.of,
+    sum(equal, ({ hit }) => hit?.portion?.count),
+  );
+  return { ...first, hit: { ...first.hit, portion: { ...portion, count } } };
 }

@@ -1,4 +1,3 @@
-import { sum } from "d3-array";
 import { ownerOf } from "../../result/component-id.ts";
 import { type ByTrait, byTrait, hasTrait, isFaultKind } from "../../result/fault-traits.ts";
 import { kind, OLDER } from "../../result/json/older-fault-words.ts";
@@ -74,7 +73,7 @@ export const faultId = (result: Result, incident: Incident): string =>
   ownFaultName(result, incident) || incident.kind;
 
 /** " in Frankfurt", if a fault hit a service in only one of several regions. */
-export function inRegionText(result: Result, incident: Incident): string {
+function inRegionText(result: Result, incident: Incident): string {
   const { service, region, in: campus } = faultKeysOf(result, incident);
   return service && region && !campus && scenarioList(result, "regions").length > 1
     ? ` in ${regionName(result, String(region))}`
@@ -190,22 +189,13 @@ export function faultyServersText(result: Result, incident: Incident): string | 
   return hit === undefined ? undefined : `${hit} ${hit === 1 ? one : many}`;
 }
 
-/**
- * The servers that a fault hit: "1 of 4 servers of node"; undefined if it hit the whole part.
- *
- * @param together equal faults that are told as one. Their servers add up.
- */
-export function serversHitText(
-  result: Result,
-  incident: Incident,
-  together: readonly Incident[] = [incident],
-): string | undefined {
+/** The servers that a fault hit: "1 of 4 servers of node"; undefined if it hit the whole part. */
+function serversHitText(result: Result, incident: Incident): string | undefined {
   const portion = portionOf(result, incident);
-  if (portion === undefined) return undefined;
-  const { of, unit } = portion;
-  const alike = together.filter((one) => labelOf(result, one) === labelOf(result, incident));
-  const count = sum(alike, ({ hit }) => (hit?.portion?.unit === unit ? hit.portion.count : 0));
-  return `${Math.min(count, of)} of ${of} ${unit}s of ${partLabel(result, incident.part)}`;
+  return (
+    portion &&
+    `${portion.count} of ${portion.of} ${portion.unit}s of ${partLabel(result, incident.part)}${inRegionText(result, incident)}`
+  );
 }
 
 /** The part that was hit, and how many of its kind there are: "set-07 (1 of 12 sets)", "1 of 9 shards of data". */

@@ -23,8 +23,12 @@ import { budgetText } from "../../result/text/figure-text.ts";
 import { plainText } from "../../result/text/message.ts";
 import { withoutRepeatedRows } from "../../result/text/repeated-rows.ts";
 import { budgetOf, figureOfGoal, stepsOfGoal, usedOf } from "../first-screen/budget-words.ts";
-import { type FaultGroup, faultGroupOf, faultGroupsOf } from "../first-screen/fault-groups.ts";
-import { faultStatement } from "../first-screen/fault-words.ts";
+import {
+  type FaultGroup,
+  faultGroupOf,
+  faultGroupsOf,
+  groupStatement,
+} from "../first-screen/fault-groups.ts";
 import {
   databaseWords,
   familyWord,
@@ -38,7 +42,6 @@ import {
 import { LOST_AT } from "../moments/lost-at.ts";
 import { kinds } from "../run/count-text.ts";
 import { present } from "./cells.ts";
-import { incidentsOf } from "./reactions.ts";
 
 /** A row, with the fault that it names. */
 export type RowWithFault = MissRow & { readonly fault?: FaultGroup };
@@ -52,8 +55,6 @@ const NOTABLE = 0.01;
 
 /** A period with a smaller share of the run's bad requests says so, because the others came at other times. */
 const COVERAGE_MIN = 0.9;
-/** More faults that begin together are counted instead of stated. */
-const STATED_MAX = 3;
 
 const percent = (share: number): string => percentText(share, 2);
 
@@ -294,12 +295,8 @@ function refusedPromotionRows(
 
 /** "provider is slow: calls take 20 s longer" */
 function statedFault(result: Result, fault: FaultGroup): string {
-  if (fault.places.length > STATED_MAX) return fault.text;
-  const statements = incidentsOf(result, fault).map((incident) => {
-    const { what, size } = faultStatement(result, incident);
-    return size === "" ? what : `${what}: ${size}`;
-  });
-  return [...new Set(statements)].join("; ");
+  const { what, size } = groupStatement(result, fault);
+  return size === "" ? what : `${what}: ${size}`;
 }
 
 function periodOf({ clock }: Result, { atMs, untilMs }: FaultGroup): string {

@@ -81,12 +81,6 @@ const MAIN: readonly TimelineEntry["event"][] = [
 export function timelineOf(result: Result): TimelineEntry[] {
   const moments = momentsOf(result);
   const faults = faultGroupsOf(result);
-  const lastOf = new Map(
-    faults.map((fault) => [
-      fault,
-      moments.findLast((one) => one.incidents?.some((place) => fault.places.includes(place))),
-    ]),
-  );
   const entries = moments.flatMap((moment): Entry[] => {
     const { event, atMs, at, text, detail, part } = moment;
     if (event !== "fault")
@@ -100,8 +94,9 @@ export function timelineOf(result: Result): TimelineEntry[] {
           isDetail: moment.isDetail === true,
         },
       ];
-    const effects = faults.flatMap((fault) => (lastOf.get(fault) === moment ? effectsOf(result, fault) : []));
     const number = 1 + faults.findIndex(({ places }) => places.includes(moment.incidents?.[0] ?? -1));
+    const fault = faults[number - 1];
+    const effects = fault ? effectsOf(result, fault) : [];
     return present<Entry>([
       { event, atMs, at, part, text, ...(number > 0 && faults.length > 1 && { label: `Fault ${number}` }) },
       ...effects.map((effect) => ({

@@ -1,4 +1,4 @@
-import { groups } from "d3-array";
+import { greatest, groups } from "d3-array";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { faultKeysOf } from "../../result/json/older-incidents.ts";
@@ -9,7 +9,6 @@ import { scenarioList } from "../../result/resolved.ts";
 import type { Incident, Result } from "../../result/result.ts";
 import { serversOf } from "../../result/servers.ts";
 import { hasPackets } from "../../result/steps.ts";
-import { listText } from "../../result/text/listed.ts";
 import {
   constant,
   dividedBy,
@@ -17,7 +16,6 @@ import {
   type Key,
   minus,
   msg,
-  plainText,
   plus,
   type Sentence,
   type SourcedNumber,
@@ -25,80 +23,43 @@ import {
   withText,
 } from "../../result/text/message.ts";
 import { roundedCountText } from "../../result/text/people-text.ts";
-import { faultStatement, inRegionText, isOfPrimary, serversHitText } from "../first-screen/fault-words.ts";
+import { faultGroupsOf, groupStatement } from "../first-screen/fault-groups.ts";
 import { approximateCountIn, countIn } from "../form/cells.ts";
 import { inNumber } from "../run/count-text.ts";
 import type { Moment } from "../run/finding.ts";
 import { endOfFault } from "../run/impact-at-time.ts";
 import { eventAt, moment } from "./moment.ts";
 
-/**
- * The run's faults. Equal faults of several parts at the same time are one moment, and so are several faults of the same parts with the
- * same harm.
- */
+/** A moment for each group of faults. */
 export function faults(result: Result): Moment[] {
-  const { incidents = [], timeline, clock } = result;
-  const byFault = groups(
-    incidents.map((incident, place) => ({
-      ...incident,
-      place,
-      text: incidentText(result, incident),
-    })),
-    ({ text, atMs, untilMs }) => JSON.stringify([text, atMs, untilMs]),
-  );
-  const nameOf = (incident: Incident, equal: readonly Incident[]) =>
-    `${serversHitText(result, incident, equal) ?? incident.part}${inRegionText(result, incident)}`;
-  const faultsByPart = byFault.flatMap(([, equal]) => {
-    const [first] = equal;
-    const places = equal.map(({ place }) => place);
-    const harm = joined(harmOf(result, places));
-    return first === undefined
-      ? []
-      : [
-          {
-            first,
-            harm,
-            places,
-            parts: equal.map(({ part }) => part),
-            names: equal.map((one) => nameOf(one, equal)),
-          },
-        ];
-  });
-  const byParts = groups(faultsByPart, ({ first: { atMs, untilMs }, harm, names }) =>
-    JSON.stringify([names, atMs, untilMs, plainText(harm)]),
-  );
-  const moments = byParts.flatMap(([, sameParts]) => {
-    const [group] = sameParts;
-    if (group === undefined) return [];
-    const { first, harm, parts, names } = group;
-    const at = sumAt(result, "incidents", first.place, "atMs");
-    const lasts =
-      first.updatedAfterMs === null
-        ? ", not finished when the run ends"
-        : first.updatedAfterMs === 0
-          ? []
-          : first.updatedAfterMs !== undefined
-            ? msg` for ${withText(sumAt(result, "incidents", first.place, "updatedAfterMs"), durationText)}`
-            : first.untilMs === null || first.untilMs > clock.endedMs
-              ? msg`${hasTrait(first, "stops replica") ? " and stays down" : ""} until the end of the run`
-              : msg` for ${withText(minus(sumAt(result, "incidents", first.place, "untilMs"), at), durationText)}`;
-    const places = sameParts.flatMap((same) => same.places);
-    const texts = sameParts.map(({ first: { text } }) => text);
-    const { what: stated, size } =
-      parts.length === 1
-        ? statementOf(result, places)
-        : {
-            what: msg`${partsText(result, parts.length > NAMED_MAX ? parts : names)}: ${{ name: mergedText(texts) }}`,
-            size: [],
-          };
-    const what = msg`${stated}${lasts}${size}${hasSpareServer(result, first) ? "; a second server starts first" : ""}`;
-    return [
-      {
-        ...moment(result, at, "fault", what, harm, parts.join(", ")),
-        incidents: places,
-        until: endOfFault(result, first.place),
-      },
-    ];
+  const { incidents = [], timeline } = result;
+  const moments = faultGroupsOf(result).map((group): Moment => {
+    const { places } = group;
+    const own = places.flatMap((place) => incidents[place] ?? []);
+    // Rolling updates that begin together may end at different times.
+    const last =
+      greatest(places, (place) => endOfFault(result, place)?.value ?? Number.POSITIVE_INFINITY) ?? 0;
+    const { what, size } = groupStatement(result, group);
+    const name = own
+      .map((incident) => ownFaultName(result, incident))
+      .find((called) => scenarioList(result, "budgets").some(({ fault }) => fault === called));
+    const spare = own.some((incident) => hasSpareServer(result, incident))
+      ? "; a second server starts first"
+      : "";
+    const text = msg`${{ name: what }}${durationOf(result, last)}${size ? msg`: ${{ name: size }}` : []}${name ? msg` (fault “${{ name }}”)` : []}${spare}`;
+    const parts = [...new Set(own.map(({ part }) => part))].join(", ");
+    return {
+      ...moment(
+        result,
+        sumAt(result, "incidents", last, "atMs"),
+        "fault",
+        text,
+        joined(harmOf(result, places)),
+        parts,
+      ),
+      incidents: places,
+      until: endOfFault(result, last),
+    };
   });
   // Older results have no incidents.
   const others = timeline.flatMap(({ kind, atMs, part, text }, i) => {
@@ -111,36 +72,17 @@ export function faults(result: Result): Moment[] {
   return [...moments, ...others];
 }
 
-/** Readers take a replica for a copy that only answers reads, so a primary has a text of its own. */
-function incidentText(result: Result, incident: Incident): string {
-  if (!isOfPrimary(result, incident)) return incident.text;
-  const name = ownFaultName(result, incident);
-  return name === "" ? "the primary crashed" : `the primary crashed (${name})`;
-}
-
-/** What the faults of one component do, and what follows their period: their size, and a name by which a budget refers to them. */
-function statementOf(result: Result, places: readonly number[]): { what: Sentence; size: Sentence } {
-  const incidents = places.flatMap((place) => result.incidents?.[place] ?? []);
-  const all = incidents.map((incident) => faultStatement(result, incident));
-  const statements = all.filter(({ what }, i) => all.findIndex((one) => one.what === what) === i);
-  const size = all.flatMap((one) => one.size || []).join(", ");
-  const name = incidents
-    .map((incident) => ownFaultName(result, incident))
-    .find((own) => scenarioList(result, "budgets").some(({ fault }) => fault === own));
-  const clauses = statements.map(({ what, subject }, i) =>
-    subject === statements[i - 1]?.subject ? what.replace(`${subject} `, "") : what,
-  );
-  return {
-    what: [{ name: listText(clauses) }],
-    size: msg`${size ? msg`: ${{ name: size }}` : []}${name ? msg` (fault “${{ name }}”)` : []}`,
-  };
-}
-
-/** "consumers stopped and messages lost (wallet restarts)": a name that all texts end with stands once. */
-function mergedText(texts: readonly string[]): string {
-  const [name = ""] = / \([^()]*\)$/.exec(texts[0] ?? "") ?? [];
-  if (name === "" || !texts.every((text) => text.endsWith(name))) return listText(texts);
-  return `${listText(texts.map((text) => text.slice(0, -name.length)))}${name}`;
+/** " for 30 s", " until the end of the run"; empty for a restart that takes no time. */
+function durationOf(result: Result, place: number): Sentence {
+  const incident = result.incidents?.[place] as Incident;
+  const { updatedAfterMs, untilMs } = incident;
+  const time = (name: string) => sumAt(result, "incidents", place, name);
+  if (updatedAfterMs === null) return [", not finished when the run ends"];
+  if (updatedAfterMs === 0) return [];
+  if (updatedAfterMs !== undefined) return msg` for ${withText(time("updatedAfterMs"), durationText)}`;
+  if (untilMs === null || untilMs > result.clock.endedMs)
+    return [`${hasTrait(incident, "stops replica") ? " and stays down" : ""} until the end of the run`];
+  return msg` for ${withText(minus(time("untilMs"), time("atMs")), durationText)}`;
 }
 
 /** Maximum number of parts to name. More are counted. */
@@ -178,7 +120,11 @@ function fatesOf(result: Result, queue: string): Sentence[] {
 /** The total harm of the incidents at these indexes. */
 function harmOf(result: Result, places: readonly number[]): Sentence[] {
   const { k } = result.scale;
-  const sum = (...path: Key[]) => places.map((i) => sumAt(result, "incidents", i, ...path)).reduce(plus);
+  // Simultaneous faults of one part count the same requests.
+  const counted = groups(places, (place) => result.incidents?.[place]?.part).flatMap(
+    ([, [first]]) => first ?? [],
+  );
+  const sum = (...path: Key[]) => counted.map((i) => sumAt(result, "incidents", i, ...path)).reduce(plus);
   const countedText = (count: SourcedNumber, words: string): Sentence[] =>
     count.value > 0 ? [msg`${approximateCountIn(result, count)} ${words}`] : [];
   const needed = sum("blast", "inside", "requests");

@@ -63,8 +63,6 @@ export interface PartKind {
   readonly many: string;
   /** The resource. Absent if the part has only one. */
   readonly what?: string;
-  /** Set if the resource is a limit on a rate, not a number of units. */
-  readonly isRate?: true;
   /** Set if the metric is a level at the end of a window, not a mean over it. */
   readonly isLevel?: true;
   /**
@@ -188,7 +186,6 @@ export const PART_KINDS: readonly PartKind[] = [
     ...SET,
     metric: "commitsUtilisation",
     what: "commits",
-    isRate: true,
     larger: [
       SETS,
       amount("sets.storage.commits", "commits a second of each set", {
@@ -200,7 +197,6 @@ export const PART_KINDS: readonly PartKind[] = [
     ...SET,
     metric: "readsUtilisation",
     what: "reads of the database",
-    isRate: true,
     larger: [
       SETS,
       amount("sets.storage.reads", "reads a second of each database", {
@@ -294,7 +290,6 @@ export const PART_KINDS: readonly PartKind[] = [
     ...PARTNER,
     metric: "limitUtilisation",
     what: "calls a second",
-    isRate: true,
     how: "at its rate limit",
     howOfMany: "at their rate limits",
     used: "used",
@@ -306,14 +301,12 @@ export const PART_KINDS: readonly PartKind[] = [
     ...BANK,
     metric: "paymentsUtilisation",
     what: "payments a second",
-    isRate: true,
     larger: [amount("bank.payments", "payments a second that the bank takes")],
   },
   {
     ...BANK,
     metric: "creditsUtilisation",
     what: "credits a second",
-    isRate: true,
     larger: [amount("bank.credits", "credits a second that the bank takes")],
   },
   {

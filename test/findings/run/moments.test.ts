@@ -138,11 +138,12 @@ test("a fault is listed with the users it hurt", () => {
   ]);
 });
 
-test("simultaneous faults of a part share a line if they have the same end and effect", () => {
+test("simultaneous faults of a part share a line if they have the same name and end", () => {
   const figureOf = (kind: string, messagesLost: number, untilMs = 90_000): Incident => ({
     kind,
     part: "wallet",
-    text: kind,
+    text: `${kind} (restart)`,
+    name: "restart",
     atMs: 60_000,
     untilMs,
     foundAfterMs: null,
@@ -157,7 +158,6 @@ test("simultaneous faults of a part share a line if they have the same end and e
   expect(lines(figureOf("stopConsumers", 5e6), figureOf("loseMessages", 5e6))).toEqual([
     "60 queue wallet stops processing and loses messages for 30 s; about 5 million messages were lost on its links",
   ]);
-  expect(lines(figureOf("stopConsumers", 5e6), figureOf("loseMessages", 4e6))).toHaveLength(2);
   expect(lines(figureOf("stopConsumers", 5e6), figureOf("loseMessages", 5e6, 80_000))).toHaveLength(2);
 });
 
