@@ -67,8 +67,10 @@ export const healthChecks = (name: string, { scenario: { silent = [] } }: Sympto
 
 type Rule = Scenario["ladder"]["rungs"][number];
 
-/** Utilisations, with the feature: it is turned off at the first, and comes back if the service would stay below the second. */
-const RULE = { on: 0.8, back: 0.7 };
+/** Utilisation at which a feature is turned off. */
+const ON = 0.8;
+/** With a higher utilisation outside the spike, a feature would hardly ever come back. */
+const USUAL_MAX = 0.7;
 /** A shorter window reacts sooner, but also to chance [ms]. */
 const WINDOWS_MS = [2000, 5000];
 
@@ -77,26 +79,33 @@ function utilisationIn({ services }: LoadEstimate, name: string): number {
   return load === undefined ? 0 : utilisationOf(load);
 }
 
-/** Saturated services that have headroom at their lowest traffic. Otherwise a feature would never come back. */
-export const serversInSpike = ({ scenario, result }: Symptoms): string[] =>
-  result === undefined
-    ? []
-    : [...partsWithoutHeadroom(result, "services")].filter(
-        (name) => utilisationIn(estimateLowestLoad(scenario, result.clock), name) < RULE.back,
-      );
+/** A service that was saturated, with its utilisation at the lowest traffic. */
+interface ServersInSpike {
+  readonly name: string;
+  readonly usual: number;
+}
 
-export function degradationRule(name: string, { scenario }: Symptoms): Protection[] {
+export function serversInSpike({ scenario, result }: Symptoms): ServersInSpike[] {
+  if (result === undefined) return [];
+  return [...partsWithoutHeadroom(result, "services")]
+    .map((name) => ({ name, usual: utilisationIn(estimateLowestLoad(scenario, result.clock), name) }))
+    .filter(({ usual }) => usual < USUAL_MAX);
+}
+
+export function degradationRule({ name, usual }: ServersInSpike, { scenario }: Symptoms): Protection[] {
+  // The feature comes back halfway to the usual load. Any sooner, chance would turn it on during the spike.
+  const back = (usual + ON) / 2;
   const { ladder } = scenario;
   // All rules share the window, so only a first rule may choose it.
   const windows = ladder.rungs.length > 0 ? [ladder.window] : WINDOWS_MS;
   return dispensableParts(scenario).flatMap(({ service, part, isOptional }) => {
     const gives = `${service}/${part}`;
     if (service !== name || ladder.rungs.some((rung) => rung.gives === gives)) return [];
-    const off = Math.max(1, Math.round(100 * RULE.back * shareWithout(scenario, service, part))) / 100;
-    const rungs = [...ladder.rungs, { name: gives, gives, on: RULE.on, off, saves: 0, also: [] } as Rule];
+    const off = Math.max(1, Math.round(100 * back * shareWithout(scenario, service, part))) / 100;
+    const rungs = [...ladder.rungs, { name: gives, gives, on: ON, off, saves: 0, also: [] } as Rule];
     const rules = listOverride({ ...scenario, ladder: { ...ladder, rungs } }, "ladder.rungs");
     return windows.map((ms) => ({
-      what: `a degradation rule that turns off “${part}” when ${service} is ${percentText(RULE.on)} busy for ${durationText(ms)}`,
+      what: `a degradation rule that turns off “${part}” when ${service} is ${percentText(ON)} busy for ${durationText(ms)}`,
       overrides: [rules, ...(ms === ladder.window ? [] : [`ladder.window=${duration.print(ms)}`])],
       ...(!isOptional && { condition: onlyIf("mayLackPart", service, part) }),
     }));
