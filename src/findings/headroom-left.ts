@@ -8,12 +8,9 @@ import { judgementOf } from "./judgement.ts";
 /** What limits the load of a whole system. */
 export type SystemHeadroom =
   | { readonly state: "no load" }
-  | { readonly state: "budget missed" | "users affected" | "backlog grows"; readonly limit: Headroom }
   | {
-      readonly state: "estimated";
+      readonly state: "estimated" | "budget missed" | "users affected" | "backlog grows";
       readonly limit: Headroom;
-      /** The limit while no fault was active, if it leaves more headroom. */
-      readonly withoutFaults?: Headroom;
     };
 
 /** The smallest headroom of any component, with the run's faults. */
@@ -37,9 +34,6 @@ function failureOf(result: Result): "budget missed" | "users affected" | undefin
   return isAffected ? "users affected" : undefined;
 }
 
-/** Minimum ratio of two headrooms that differ. */
-const MORE = 1.03;
-
 function estimate(result: Result, all: readonly Headroom[]): SystemHeadroom {
   const faultFree = headroomWithoutFaults(result);
   // If parts of a kind were saturated during faults and all goals were met, that does not limit the kind.
@@ -50,13 +44,7 @@ function estimate(result: Result, all: readonly Headroom[]): SystemHeadroom {
         (tolerated.has(part.load.kind) && faultFree.find(({ load }) => isSame(load, part.load))) || part,
     )
     .reduce((a, b) => (headroomFactor(b) < headroomFactor(a) ? b : a));
-  const [first] = faultFree;
-  const isLarger =
-    first !== undefined &&
-    headroomFactor(first) > MORE * headroomFactor(limit) &&
-    // Between the faults of other components, a queue has more headroom merely because the time is shorter.
-    (!isQueue(first) || result.incidents?.some(({ part }) => part === first.load.name));
-  return { state: "estimated", limit, ...(isLarger && { withoutFaults: first }) };
+  return { state: "estimated", limit };
 }
 
 const isQueue = ({ load }: Headroom): boolean => load.kind.mayLag !== undefined;

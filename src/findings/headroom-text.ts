@@ -30,14 +30,8 @@ export function headroomText(result: Result, headroom: SystemHeadroom): { short:
   switch (headroom.state) {
     case "backlog grows":
       return { short: ["None"], why: msg`the backlog of ${{ name: load.name }} still grows at the end` };
-    case "estimated": {
-      const { withoutFaults } = headroom;
-      const more = withoutFaults ? [msg`without the faults, ${roomTold(withoutFaults)} load`] : [];
-      return {
-        short: estimateText(result, headroom.limit),
-        why: joined([msg`limited by ${limit}`, ...more]),
-      };
-    }
+    case "estimated":
+      return { short: estimateText(result, headroom.limit), why: msg`limited by ${limit}` };
     default:
       return {
         short: ["None"],

@@ -134,9 +134,12 @@ function harmOf(result: Result, places: readonly number[]): Sentence[] {
   // A service may call a database several times for one request, and a client may try several times.
   const noun =
     Object.keys(result.services ?? {}).length > 0 ? "calls" : hasPackets(result) ? "requests" : "attempts";
+  // The count covers the whole set, also if only its database failed.
+  const isOfSets = places.some((place) => result.incidents?.[place]?.blast?.theory);
+  const needs = isOfSets ? "any component of an affected set" : "this component";
   return [
     ...(needed.value / k >= REPORTED_MIN
-      ? [msg`${share} ${countIn(result, needed, countText)} ${noun} that needed this component succeeded`]
+      ? [msg`${share} ${countIn(result, needed, countText)} ${noun} that needed ${needs} succeeded`]
       : requests.value > 0
         ? [msg`calls of ${countIn(result, requests, countText)} ${inNumber(requests, ["requests"])} failed`]
         : []),

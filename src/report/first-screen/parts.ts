@@ -1,4 +1,4 @@
-import { greatest } from "d3-array";
+import { sort } from "d3-array";
 import { commandOn, nextQuestion } from "../../findings/first-screen/next-question.ts";
 import {
   familyWord,
@@ -82,11 +82,12 @@ export function parts(view: View): Markup | null {
   ];
   const shareOf = (room: Headroom) =>
     showsPeak(result, room) ? Math.min(1, peakOf(result, room).utilisation.value) : room.full.value;
+  const ranked = sort(found, (room) => (hasNoHeadroom(room) ? -Infinity : -shareOf(room)));
   const heading =
     first === undefined
       ? ["Resources in use"]
       : fullNames.length === 0
-        ? msg`Busiest component: ${{ name: nameOf(result, greatest(found, shareOf) ?? first) }}`
+        ? msg`Busiest component: ${{ name: nameOf(result, ranked[0] ?? first) }}`
         : fullNames.length <= NAMED_MAX
           ? msg`Saturated at times: ${{ name: listText(fullNames) }}`
           : ["Several components were saturated at times"];
@@ -101,7 +102,7 @@ export function parts(view: View): Markup | null {
   };
   return html`<section id="fullest" aria-labelledby="fullest-title"><h2 id="fullest-title">${sentence(heading, 200)}</h2>
 <p>Peak utilisation of the busiest components.${limits.length === 0 ? null : html` ${sentence(limits, 200)}`}</p>
-${tableMarkup({ caption: "", columns: [], rows: [...refusers.map((name) => refuserRow(result, name)), ...found.map(row), ...open.map(openRow)], style: "shares counted" })}${more(view)}</section>`;
+${tableMarkup({ caption: "", columns: [], rows: [...refusers.map((name) => refuserRow(result, name)), ...ranked.map(row), ...open.map(openRow)], style: "shares counted" })}${more(view)}</section>`;
 }
 
 /** A server that stands still rejects calls, although not even that one server is busy. So does a carrier that is cut off. */

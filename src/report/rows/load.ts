@@ -203,7 +203,7 @@ function rowOf(result: Result, loads: readonly PartLoad[], axis: Span, isDetaile
   const { kind, part, metric } = greatest(loads, (one) => one.busy[window] ?? 0) as PartLoad;
   // Threads that wait for saturated cores are as busy as the cores.
   const scarcest = greatest(loads, ({ full }) => full[window] ?? 0) as PartLoad;
-  const set = kind.family === "queues" ? setOfRow(result, scarcest) : undefined;
+  const set = kind.family === "queues" ? busiestSetsText(result, scarcest, loads) : undefined;
   const share = withText(sumAt(result, "series", "parts", kind.family, part, metric, window), (value) =>
     twoDigitPercentText(Math.min(1, value)),
   );
@@ -219,6 +219,14 @@ function rowOf(result: Result, loads: readonly PartLoad[], axis: Span, isDetaile
       ? [[share], [resourceOf(scarcest), ...(set ? [{ name: `, ${set}` }] : [])]]
       : [["idle"], []],
   };
+}
+
+/** "set-02", or "6 sets" if several were saturated, because none of these is busier than another. */
+function busiestSetsText(result: Result, busiest: PartLoad, loads: readonly PartLoad[]): string | undefined {
+  const { length } = loads.filter(
+    ({ kind, busy }) => kind === busiest.kind && busy.some((share) => (share ?? 0) >= FULL),
+  );
+  return length > 1 ? `${length} sets` : setOfRow(result, busiest);
 }
 
 const resourceOf = ({ kind }: PartLoad): string => kind.what ?? "bandwidth";
