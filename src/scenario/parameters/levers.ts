@@ -1,4 +1,4 @@
-import { sum } from "d3-array";
+import { groups, sum } from "d3-array";
 import {
   mapWords,
   PART_KINDS,
@@ -15,6 +15,8 @@ import { withDatabaseMachines } from "../databases/machines.ts";
 import { setCount } from "../names.ts";
 import type { ServerCounts } from "../parts/access.ts";
 import { queuesByName } from "../parts/queues.ts";
+import { hostsOfCells } from "../places/cell-places.ts";
+import { namedServers } from "../places/service-places.ts";
 import { byPlace } from "../places/surviving.ts";
 import type { Scenario } from "../scenario.ts";
 import { isInCells } from "../services/shards.ts";
@@ -31,6 +33,8 @@ export interface SizeParameter extends SizeWords {
   readonly isCounted: boolean;
   /** The current number, in the unit of the key; the total if each region has its own number. */
   readonly count: number;
+  /** For servers in sets: the number that gives each set one more. */
+  readonly step?: number | undefined;
   /** The kinds of parts that it enlarges, and their name; undefined for all names. */
   readonly kinds: readonly PartKind[];
   readonly name: string | undefined;
@@ -67,12 +71,28 @@ export function sizeParametersOf(written: Scenario): SizeParameter[] {
         ...mapWords(words, (text) => withName(text, name)),
         isCounted: size.isCounted,
         count: places.reduce((sum, { value }) => sum + value, 0),
+        ...(key === "services.*.servers" && { step: setsSharing(scenario, name) }),
         kinds: PART_KINDS.filter(({ larger }) => larger.some(({ what }) => what === size.what)),
         name,
         size,
       };
     });
   });
+}
+
+/**
+ * Number of sets that share the servers of a service equally, in one region or in all. Undefined for a service outside sets, and if the
+ * file gives the sets of some regions more servers than others.
+ */
+function setsSharing(scenario: Scenario, name = "", region?: string): number | undefined {
+  const service = scenario.services?.[name];
+  if (service === undefined || !isInCells(service)) return undefined;
+  const named = namedServers(scenario, service);
+  const hosts = hostsOfCells(scenario, named).filter(
+    (host) => region === undefined || scenario.regions[host]?.id === region,
+  );
+  const each = groups(hosts, (host) => host).map(([host, sets]) => (named?.[host] ?? 0) / sets.length);
+  return new Set(each).size === 1 ? hosts.length : undefined;
 }
 
 /**
@@ -105,6 +125,7 @@ export function inRegion(scenario: Scenario, lever: SizeParameter, region: strin
     ...lever,
     ...mapWords(lever, (text) => `${text} in ${region}`),
     count: place.value,
+    step: setsSharing(scenario, lever.name, region),
     size: { ...lever.size, keys: [key] },
   };
 }

@@ -1,26 +1,22 @@
 import type { Result } from "../../../result/result.ts";
 import type { KindOfChange, TriedChange } from "../../../result/schema/trials.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { workRangeOf } from "../../../scenario/services/work-range.ts";
 import type { Settings } from "../settings/setting-ranges.ts";
 import { switchesThrown } from "../switches.ts";
 import { coarseScale, finestFor } from "../trials/coarse-scale.ts";
 import { ownOutcome } from "../trials/losses.ts";
 import type { TrialOutcome } from "../trials/outcome.ts";
 import { RunLimitError, type Trials, unlessRunLimit } from "../trials/trials.ts";
-import { settingChanges } from "./changes/changes.ts";
+import { addSecondServers, combineSettings, completeFixes, improveFixes } from "./find-combination.ts";
 import { findNeededSizes } from "./find-needed-sizes.ts";
-import { addUnconditional, trySettings, tuneSettings } from "./find-settings.ts";
+import { addUnconditional, safeSettings, trySettings, tuneSettings } from "./find-settings.ts";
 import { trySizes, trySizesAlone, tuneSizes } from "./find-sizes.ts";
 import { findValues } from "./find-values.ts";
 import { CureList, type CureSearch, type Found } from "./fix-list.ts";
 import { lossOf, MOST_ANSWERED_GOAL } from "./halved-impact.ts";
 import { fullWithoutFault } from "./observed-parts.ts";
-import { addBestPair, addCheaper, addLeastTogether, addTogether } from "./pairs.ts";
 import { fullRanking, type Ranking, shortRanking } from "./rank.ts";
 import { withSafetyMargin } from "./safety-margin.ts";
-import { addBoth, addOnTopOfPartial, addSecondChanges } from "./second-change.ts";
-import { addSecondServers } from "./second-server.ts";
 import { standbyAdvice } from "./standby.ts";
 import { inOtherTroubles, withManyRuns } from "./stress-tests.ts";
 import { triedRecord } from "./tried-changes.ts";
@@ -43,31 +39,31 @@ export interface Cures extends Pick<CureList, "own" | "left" | "maybe"> {
 }
 
 /** The search of `hongbao run`: a single fix for each goal, among saturated parts only. Out of runs, it keeps what it has found. */
-export async function quickCures(trials: Trials, scenario: Scenario): Promise<Cures> {
+export async function quickCures(
+  trials: Trials,
+  scenario: Scenario,
+  seeds = trials.setup.seeds,
+): Promise<Cures> {
   const search = await quickSearch(trials, scenario);
   const { list } = search;
   const standbysFor = await standbyAdvice(search);
   await trySingleChanges(search);
+  await completeFixes(search, seeds);
   const isStuck = list.found.length === 0;
   const isComplete = !list.isOutOfRuns;
   await addUnconditional(search);
-  await addSecondChanges(search, curesOnTop);
   const cures = await stressed(search, shortRanking(search));
   return report(search, [...cures, ...(isStuck ? await standbysFor(list.left, isComplete) : [])]);
 }
 
-/** The search of `hongbao ask cure`: it tunes each change to the smallest value that is enough, and tries many pairs. */
+/** The search of `hongbao ask cure`: it tunes each change to the smallest value that is enough, and tries more combinations. */
 export async function cure(trials: Trials, scenario: Scenario): Promise<Cures> {
   const search = await fullSearch(trials, scenario);
   const { list } = search;
   const standbysFor = await standbyAdvice(search);
-  const values = await tuneSingleChanges(search);
-  const hasTimeLeft = list.own.isShort && !list.isOutOfRuns;
-  if (hasTimeLeft) await addCuresOfRun(search);
+  const values = await tuneChanges(search);
   const hasNoFix = list.found.length === 0;
   await addUnconditional(search);
-  await addSecondChanges(search, curesOnTop);
-  if (hasTimeLeft) await addPairs(search);
   const cures = await stressed(search, fullRanking(search), (outcome) => list.own.isQuick || outcome.isQuick);
   const staysDown =
     list.isOutageLeft && cures.every(({ cure }) => 2 * cure.unanswered > list.own.people("unanswered"));
@@ -77,28 +73,19 @@ export async function cure(trials: Trials, scenario: Scenario): Promise<Cures> {
   return { ...report(search, cures), values };
 }
 
-/** A quick search in a scenario that has a first change already. It starts no further search. */
-async function curesOnTop(trials: Trials): Promise<readonly Found[]> {
-  const search = await quickSearch(trials, trials.scenarioAt([]) as Scenario);
-  await trySingleChanges(search);
-  await addUnconditional(search);
-  await addBoth(search);
-  return stressed(search, shortRanking(search));
-}
-
 async function quickSearch(trials: Trials, scenario: Scenario): Promise<CureSearch> {
   const list = await emptyList(trials, scenario);
   // Many unanswered requests are reason enough for a cure, even if no goal is missed.
   if (lossOf(list.own) !== undefined) list.aimAtLosses();
   const factorMax = finestFor(trials, QUICK_RUNS) / trials.setup.window.k;
   const coarse = await coarseScale(trials, list.own, list.missed, factorMax).catch(unlessRunLimit);
-  return { trials, scenario, list, coarse: coarse ?? list.own.trial.k, addPair: addTogether };
+  return { trials, scenario, list, coarse: coarse ?? list.own.trial.k };
 }
 
 async function fullSearch(trials: Trials, scenario: Scenario): Promise<CureSearch> {
   const list = await emptyList(trials, scenario);
   const coarse = await coarseScale(trials, list.own, list.missed);
-  return { trials, scenario, list, coarse, addPair: addLeastTogether };
+  return { trials, scenario, list, coarse };
 }
 
 async function emptyList(trials: Trials, scenario: Scenario): Promise<CureList> {
@@ -123,22 +110,24 @@ async function trySingleChanges(search: CureSearch): Promise<void> {
   await findNeededSizes(search);
 }
 
-/** The kinds of changes of a quick search, and last other values of all settings. */
-async function tuneSingleChanges(search: CureSearch): Promise<Settings | undefined> {
+/** The kinds of changes of a quick search, their combinations, and last other values of all settings, which take most runs. */
+async function tuneChanges(search: CureSearch): Promise<Settings | undefined> {
   const { list, scenario } = search;
   await stage(search, "settings", () => tuneSettings(search, settingsFor(search)));
+  await combineSettings(search);
   // A setting that halves the losses does not make more servers needless.
   if (list.isOutageLeft) list.open = [...new Set([...list.open, MOST_ANSWERED_GOAL])];
   await stage(search, "sizes", () => tuneSizes(search).then(() => addSecondServers(search)));
   if (scenario.switches) await stage(search, "switches", () => tuneSettings(search, switchesFor(search)));
-  const values = await stage(search, "values", () => findValues(search));
   await findNeededSizes(search);
+  await improveFixes(search);
+  const known = list.found.length;
+  const values = await stage(search, "values", () => findValues(search));
+  if (list.found.length > known) await improveFixes(search);
   return values;
 }
 
-/** Timeouts and queues for the most work that measurements allow are safe for less. */
-const settingsFor = ({ scenario, list }: CureSearch) =>
-  settingChanges(workRangeOf(scenario)?.ends[1] ?? scenario, list.result);
+const settingsFor = ({ scenario, list }: CureSearch) => safeSettings(scenario, list.result);
 
 const switchesFor = ({ trials, scenario, list }: CureSearch) =>
   switchesThrown(scenario, list.result, trials.setup.window);
@@ -161,35 +150,6 @@ async function stage<Out>(
   }
   if (list.isOutOfRuns || list.skipped > skipped) list.untried.push(kind);
   return found;
-}
-
-/** If goals are left, adds the fixes that `hongbao run` finds for them with its one seed. A longer search must not know less. */
-async function addCuresOfRun({ trials, scenario, list }: CureSearch): Promise<void> {
-  const { own } = list;
-  const isLeft = (goal: string) =>
-    list.left.includes(goal) && !list.found.some(({ outcome }) => outcome.stateOf(goal) === "borderline");
-  if (!list.missed.some(isLeft)) return;
-  const quick = await quickCures(trials.on([], trials.setup.seeds.slice(0, 1)), scenario).catch(
-    unlessRunLimit,
-  );
-  for (const found of quick?.cures ?? []) {
-    if (!found.cure.goals.some(isLeft)) continue;
-    const outcome = await trials.runIfAffordable({
-      overrides: found.change.overrides,
-      k: own.trial.k,
-      seeds: own.seedsAtLimit,
-    });
-    if (outcome !== undefined) list.addAgain(outcome, found, { place: found.place });
-  }
-}
-
-/** Two troubles may need two fixes, and two changes may help only together. */
-async function addPairs(search: CureSearch): Promise<void> {
-  await addOnTopOfPartial(search, curesOnTop);
-  // One of these pairs may leave only a goal that a third change meets.
-  await addBoth(search);
-  await addBestPair(search);
-  await addCheaper(search);
 }
 
 /** The cures in their final order, after the best ones, and any with cheap runs, were tried with many seeds and in other troubles. */

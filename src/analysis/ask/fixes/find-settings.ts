@@ -4,12 +4,15 @@ import type { Result } from "../../../result/result.ts";
 import { billOf } from "../../../scenario/parameters/bill.ts";
 import { coarsestScale } from "../../../scenario/scale/scale-notes.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import { workRangeOf } from "../../../scenario/services/work-range.ts";
 import { type Change, combined, isUnconditional } from "../change.ts";
 import { SEEDS } from "../trials/base-run.ts";
 import { finestFor } from "../trials/coarse-scale.ts";
 import { brokenGoals, reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
+import type { Trials } from "../trials/trials.ts";
 import { missingTimeouts } from "./changes/blocking-calls.ts";
 import type { SettingChange } from "./changes/change.ts";
+import { settingChanges } from "./changes/changes.ts";
 import {
   leastFirst,
   overridesIfLonger,
@@ -27,6 +30,10 @@ import { addIfHarmless, degradesForGood, harmsQuietDay } from "./quiet-day.ts";
 const FIRST_RUNS = 6;
 /** Share of all runs that a quick search uses for changes without a price. */
 const FIRST_SHARE = 0.7;
+
+/** The settings that may help. Timeouts and queues for the most work that measurements allow are safe for less. */
+export const safeSettings = (scenario: Scenario, result: Result): SettingChange[] =>
+  settingChanges(workRangeOf(scenario)?.ends[1] ?? scenario, result);
 
 /** Returns the values of a fix that are worth confirming, the smallest first. */
 type Fit = (way: SettingFix) => Promise<SettingFix[]>;
@@ -113,9 +120,14 @@ async function confirm(
   }
 }
 
-function pricedChange({ trials, scenario }: CureSearch, { changes, overrides }: SettingFix): Change {
-  const cost = (billOf(trials.scenarioAt(overrides))?.total ?? 0) - (billOf(scenario)?.total ?? 0);
-  return { ...combined(changes), ...(cost > 0 && { cost }), refuses: changes[0]?.refuses };
+const pricedChange = ({ trials }: CureSearch, { changes }: SettingFix): Change =>
+  withPrice(trials, { ...combined(changes), refuses: changes[0]?.refuses });
+
+/** A change with the amount that it adds to the scenario's bill. */
+export function withPrice<One extends Change>(trials: Trials, change: One): One {
+  const totalWith = (overrides: Overrides) => billOf(trials.scenarioAt(overrides))?.total ?? 0;
+  const cost = totalWith(change.overrides) - totalWith([]);
+  return cost > 0 ? { ...change, cost } : change;
 }
 
 /** If there is no cure without a condition, adds the change without one that spares most requests. */

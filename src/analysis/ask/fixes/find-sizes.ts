@@ -24,8 +24,11 @@ import {
   type ResizeFix,
   resizeFixes,
   Sizing,
+  sizeChange,
+  sizeCost,
   sizeEdit,
   sizeOf,
+  sizeOverrides,
 } from "./sizing.ts";
 
 /** Precision of the search for the smallest sufficient size at the scenario's own scale. */
@@ -80,7 +83,6 @@ export async function tuneSizes(search: CureSearch): Promise<void> {
     { kind: "lastResort", levers: last, factor: MORE },
     { kind: "cores", levers: cores, factor: MORE },
   ];
-  list.lacking = [...lacked, ...last, ...crowded].filter((lever) => size.isPossible(lever, MORE));
   for (const k of new Set([coarse, list.own.trial.k])) {
     await unchangedAt(search, k);
     const hopeless = k === coarse ? [] : await size.lostWithPlenty(list.open);
@@ -107,7 +109,8 @@ const notYetAdvised = ({ found }: CureList, levers: readonly Lever[]): Lever[] =
 const isUnpaid = ({ levers }: ResizeFix): boolean => levers.every(({ size }) => size.price === undefined);
 
 /** In a longer queue, messages only wait longer. */
-const isWaiting = ({ levers }: ResizeFix): boolean => levers.some(({ key }) => key.endsWith(".depthMax"));
+export const isWaiting = ({ levers }: Pick<ResizeFix, "levers">): boolean =>
+  levers.some(({ key }) => key.endsWith(".depthMax"));
 
 /** Without a goal, the smallest size would be one that still loses half as much. */
 const meetsNoGoal = ({ goals }: ResizeFix): boolean => goals.every((goal) => goal === MOST_ANSWERED_GOAL);
@@ -137,7 +140,7 @@ const closeFitting = (search: CureSearch, size: Sizing): Fitting => ({
     return least && size.trimmed(least, THOROUGH);
   },
   equivalents: async (advised, others, k) =>
-    size.timeouts.length > 0 ? [] : equivalentSizes(search, size, advised, others, k),
+    size.timeouts.length > 0 ? [] : equivalentSizes(search, advised, others, k),
 });
 
 async function addRounds(
@@ -186,7 +189,7 @@ function triedSizes({ scenario, size }: SizeSearch, levers: readonly Lever[], fa
       pools: poolsToMatch(scenario, lever, edit.size.to).length > 0 ? "smaller" : { exceeded },
     };
   });
-  return { ...size.changeOf({ levers, factor }), what: [...size.timeouts.flatMap(editsOf), ...edits] };
+  return { ...sizeChange(scenario, { levers, factor }), what: [...size.timeouts.flatMap(editsOf), ...edits] };
 }
 
 /** Groups of sizes that meet the same goals, most goals first. Goals of an earlier group are skipped. */
@@ -204,13 +207,14 @@ function alternatives(ways: readonly ResizeFix[]): ResizeFix[][] {
 
 /** Adds the cheapest of several sizes with the same effect that is confirmed with other seeds at the scenario's own scale. */
 async function addCheapest(search: SizeSearch, ways: readonly ResizeFix[], k: number): Promise<void> {
-  const { list, size, fitting } = search;
+  const { scenario, list, size, fitting } = search;
   const measured = await Promise.all(
     ways.map(async (way) => ({ ...way, factor: await fitting.estimate(way, k) })),
   );
   const triedFactor = ways[0]?.factor ?? MORE;
-  const hasPrices = measured.every((way) => isUnpaid(way) || size.costOf(way) !== undefined);
-  const priceOf = (way: ResizeFix) => (hasPrices && !isUnpaid(way) ? (size.costOf(way) ?? 0) : way.factor);
+  const hasPrices = measured.every((way) => isUnpaid(way) || sizeCost(scenario, way) !== undefined);
+  const priceOf = (way: ResizeFix) =>
+    hasPrices && !isUnpaid(way) ? (sizeCost(scenario, way) ?? 0) : way.factor;
   // Pools and limits are free, servers are not.
   const ranked = [...measured].sort(
     (a, b) =>
@@ -240,7 +244,7 @@ async function addCheapest(search: SizeSearch, ways: readonly ResizeFix[], k: nu
       continue;
     }
     const others = await fitting.equivalents(way, ranked.slice(place + 1), k);
-    const change = size.changeOf(way, tooFew);
+    const change = sizeChange(scenario, way, tooFew);
     if (isUnconditional(change)) await addFewerServers(search, way);
     if (!list.add(outcome, change, { way, others })) reject();
     else if (isUnconditional(change)) return;
@@ -262,22 +266,22 @@ async function leastInTime(
 
 /** The sizes that do as much as the advised one at scale 1/k, and no other harm. */
 async function equivalentSizes(
-  { trials, list }: CureSearch,
-  size: Sizing,
+  { trials, scenario, list }: CureSearch,
   advised: ResizeFix,
   ways: readonly ResizeFix[],
   k: number,
 ): Promise<ResizeFix[]> {
   const run = (overrides: Overrides, seeds = 1) => trials.runIfAffordable({ overrides, k, seeds });
   const before = await run([]);
-  const best = ways.length === 0 ? undefined : await run(size.overridesOf(advised.levers, advised.factor));
+  const best =
+    ways.length === 0 ? undefined : await run(sizeOverrides(scenario, advised.levers, advised.factor));
   if (before === undefined || best === undefined) return [];
   const isAlike = (after: TrialOutcome) =>
     best.goalsThatAre("kept").every((goal) => after.stateOf(goal) === "kept") &&
     !isClearlyMore(after.people("unanswered"), SAME_EFFECT_RATIO_MAX * best.people("unanswered"), k);
   const found: ResizeFix[] = [];
   for (const way of ways) {
-    const after = await run(size.overridesOf(way.levers, way.factor));
+    const after = await run(sizeOverrides(scenario, way.levers, way.factor));
     if (after === undefined || !isAlike(after) || isRegression(before, after)) continue;
     // The size was fitted to the first seed, so it is held to as many seeds as the advised one.
     const seeds = list.own.isQuick && trials.hasRunsToSpare ? SEEDS_MAX : list.own.seedsAtLimit;
@@ -285,7 +289,7 @@ async function equivalentSizes(
     // The sentence about such a size has no room for a warning.
     if (confirmed === undefined || !confirmed.hasOnlyCaveatsOf(best)) continue;
     if (advised.goals.every((goal) => list.isKept(confirmed, goal) && !confirmed.isClose(goal)))
-      found.push({ ...way, condition: size.changeOf(way).condition });
+      found.push({ ...way, condition: sizeChange(scenario, way).condition });
   }
   return found;
 }
@@ -295,7 +299,7 @@ async function equivalentSizes(
  * some. Many servers only lower the share of requests that reach the failed ones.
  */
 async function addFewerServers(
-  { trials, scenario, list, size }: SizeSearch,
+  { trials, scenario, list }: CureSearch,
   { levers, goals, factor }: ResizeFix,
 ): Promise<void> {
   const { own } = list;
@@ -309,12 +313,12 @@ async function addFewerServers(
   for (let more = halfOf(advisedAmount(lever, factor) - count); more > 0; more = halfOf(more)) {
     // Sizes are rounded up.
     const less = (count + more - 0.5) / count;
-    const overrides = size.overridesOf([lever], less);
+    const overrides = sizeOverrides(scenario, [lever], less);
     const outcome = await trials.runIfAffordable({ overrides, k: own.trial.k, seeds: SEEDS });
     if (outcome === undefined || outcome.people("unanswered") > NEARLY_PAID * own.people("unanswered")) break;
     fewest = { factor: less, outcome };
   }
   if (fewest === undefined) return;
   const way = { levers, goals, factor: fewest.factor };
-  list.add(fewest.outcome, size.changeOf(way), { way });
+  list.add(fewest.outcome, sizeChange(scenario, way), { way });
 }

@@ -14,11 +14,10 @@ import { type Change, changeRecord, type Description } from "../change.ts";
 import type { TrialOutcome } from "../trials/outcome.ts";
 import { keyOf } from "../trials/overrides.ts";
 import type { Trials } from "../trials/trials.ts";
-import type { SettingChange } from "./changes/change.ts";
-import type { PartialFix, SettingFix } from "./changes/fixes.ts";
+import type { SettingFix } from "./changes/fixes.ts";
 import { drawbackOf, effectOf, isRegression } from "./drawbacks.ts";
 import { type IsKept, keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "./halved-impact.ts";
-import type { Lever, ResizeFix } from "./sizing.ts";
+import type { ResizeFix } from "./sizing.ts";
 import { TriedChanges } from "./tried-changes.ts";
 
 /** A change that meets goals, or answers most of the unanswered requests. */
@@ -48,16 +47,7 @@ export interface CureSearch {
   readonly list: CureList;
   /** The scale 1/k at which changes are tried before they are confirmed at the scenario's own scale. */
   readonly coarse: number;
-  readonly addPair: AddPair;
 }
-
-/** Adds two changes as one, if the goals that they meet together are worth it. */
-export type AddPair = (
-  search: CureSearch,
-  first: Change,
-  second: Change,
-  isWorthIt: (outcome: TrialOutcome) => boolean,
-) => Promise<boolean>;
 
 type Details = Partial<Omit<Found, "change" | "cure" | "outcome">>;
 
@@ -72,12 +62,6 @@ export class CureList {
   unmet: readonly string[] = [];
   /** Changes without a condition that meet no goal, but spare some requests, best first. */
   readonly sparing: SettingFix[] = [];
-  /** The harmless changes that were tried alone. */
-  readonly partial: PartialFix[] = [];
-  /** The changes without a condition that spare requests, but do another harm. */
-  readonly mixed: SettingChange[] = [];
-  /** The sizes of parts that were saturated, or nearly so. */
-  lacking: readonly Lever[] = [];
   /** Larger sizes that help at a coarse scale, but were not confirmed. */
   maybe: readonly ResizeFix[] = [];
   readonly tried = new TriedChanges();

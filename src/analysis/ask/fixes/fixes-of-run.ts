@@ -16,7 +16,7 @@ import { onsetOfLosses } from "./changes/trouble.ts";
 import { drawbackOf, effectOf } from "./drawbacks.ts";
 import { type Cures, quickCures } from "./find-fixes.ts";
 import { CureList, type Found as FoundCure } from "./fix-list.ts";
-import { type ResizeFix, Sizing } from "./sizing.ts";
+import { type ResizeFix, sizeChange } from "./sizing.ts";
 import { triedRecord } from "./tried-changes.ts";
 
 /** For runs with more events, fixes are searched on the minutes in which their losses begin, and this many are confirmed on the whole run. */
@@ -60,7 +60,12 @@ export async function curesOfRun(
   const isLong = own.events > LONG.events && !isThorough;
   const { cures, tried, untried } = isLong
     ? await curesOfLongRun(own, asked, scenario)
-    : await confirmedSizes(own, asked, scenario, await quickCures(trials, scenario));
+    : await confirmedSizes(
+        own,
+        asked,
+        scenario,
+        await quickCures(trials, scenario, seedsFrom(own, asked, 1 + seedsForChance(own))),
+      );
   const tries = cures.flatMap(({ cure: { goals, unanswered, more }, outcome }): Tried[] => {
     const [{ what, from, to, isCounted } = {}, ...others] = more;
     if (what === undefined || from === undefined || to === undefined || others.length > 0) return [];
@@ -115,7 +120,7 @@ async function confirmedSizes(
       factorMax: HEADROOM * (lever.factorMax ?? fitted.factor),
     }));
     const way = { ...fitted, levers, factor: HEADROOM * fitted.factor };
-    const change = new Sizing(trials, scenario, unchanged, list.isKept).changeOf(way, fitted.factor);
+    const change = sizeChange(scenario, way, fitted.factor);
     if (!(await isEnough(change.overrides, found.cure.goals, true))) return undefined;
     const [outcome] = (await trials.run([{ overrides: change.overrides, k, seeds: 1 }])) as [TrialOutcome];
     list.addAgain(outcome, { ...found, change }, { ...found, way });

@@ -8,8 +8,9 @@ import { trafficUnderSuspicion } from "../causes/traffic-suspects.ts";
 import type { TrialOutcome } from "../trials/outcome.ts";
 import type { CureList, CureSearch } from "./fix-list.ts";
 
-/** Changes that apply only while the trouble lasts, or to the fault itself. */
-const OF_TROUBLE = /^(actions|switches|faults|traffic)\b/;
+/** Whether a change applies only while the trouble lasts, or to the fault itself. */
+export const changesTrouble = (change: Overrides): boolean =>
+  change.some((set) => /^(actions|switches|faults|traffic)\b/.test(pathOf(set)));
 
 /**
  * Whether a lasting change does harm on a day without faults and bursts: it misses a goal, loses requests, makes users retry or degrades answers. A tight limit, or a short
@@ -28,7 +29,7 @@ export async function harmsQuietDay(
     faultless,
     bursts.flatMap(({ overrides }) => overrides),
   );
-  if (off.length === 0 || change.some((set) => OF_TROUBLE.test(pathOf(set)))) return false;
+  if (off.length === 0 || changesTrouble(change)) return false;
   const run = (overrides: Overrides) => trials.withoutEventLimit.runIfAffordable({ overrides, k, seeds: 1 });
   /** The runs of a day with and without the change. Most changes do no harm at all, which needs no second run. */
   const troubledDay = async (day: Overrides) => {

@@ -9,11 +9,12 @@ import { isUnconditional, sizesOf } from "../change.ts";
 import { isSameCondition } from "../condition.ts";
 import { reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
 import { haveSameKeys, keyOf } from "../trials/overrides.ts";
-import { NEARLY } from "./changes/fixes.ts";
 import { partsHit } from "./changes/trouble.ts";
 import type { CureList, CureSearch, Found } from "./fix-list.ts";
 import type { ResizeFix } from "./sizing.ts";
 
+/** Share of the unanswered requests that a setting may leave to be as good as one that meets the goals. */
+const NEARLY = 0.2;
 /** Share that a larger size may leave, because it costs money. */
 export const NEARLY_PAID = 0.15;
 /** Minimum share of unanswered requests that do not need the failed part, to judge cures by these requests. */

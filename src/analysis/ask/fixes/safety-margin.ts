@@ -2,7 +2,7 @@ import { SEEDS_MAX } from "../trials/base-run.ts";
 import { isRegression } from "./drawbacks.ts";
 import { type CureSearch, cureRecord, type Found } from "./fix-list.ts";
 import { harmsQuietDay } from "./quiet-day.ts";
-import { advisedAmount, Sizing } from "./sizing.ts";
+import { advisedAmount, Sizing, sizeChange } from "./sizing.ts";
 
 /** Factors on a size that was too small for some seeds. */
 const MARGINS = [1.2, 1.5];
@@ -50,7 +50,7 @@ function largerThan({ trials, scenario, list }: CureSearch, { way, larger = [] }
   return MARGINS.map((margin) => {
     const more = { ...way, factor: margin * fitted };
     return {
-      change: size.changeOf(more, way.factor),
+      change: sizeChange(scenario, more, way.factor),
       way: more,
       mayHarm: way.levers.some((one) => size.mayHarm(one)),
     };

@@ -124,7 +124,58 @@ export interface Least {
   readonly outcome: TrialOutcome;
 }
 
-/** Runs the scenario with larger sizes, and computes their cost. */
+/**
+ * Enlarged sizes as a change, with their condition and price.
+ *
+ * @param tooFew the largest factor that was not enough
+ */
+export function sizeChange(
+  scenario: Scenario,
+  { levers, factor }: Pick<ResizeFix, "levers" | "factor">,
+  tooFew?: number,
+): Change {
+  const sizes = levers.map((lever) => sizeEdit(scenario, lever, sizeOf(lever, factor, tooFew)));
+  return {
+    what: [...missingTimeouts(scenario).flatMap(editsOf), ...sizes],
+    overrides: sizeOverrides(scenario, levers, factor),
+    condition: allOf(...levers.map((lever) => conditionOf(scenario, lever))),
+    cost: sizeCost(scenario, { levers, factor }),
+  };
+}
+
+export function sizeOverrides(
+  scenario: Scenario,
+  levers: readonly SizeParameter[],
+  factor: number,
+): Overrides {
+  // Two settings may share a key.
+  return [poolsToMatch, resizeOverrides]
+    .flatMap((change) => levers.map((lever) => change(scenario, lever, advisedAmount(lever, factor))))
+    .reduce(
+      mergeOverrides,
+      missingTimeouts(scenario).flatMap(({ overrides }) => overrides),
+    );
+}
+
+/** Undefined without prices, and for autoscaled services, whose servers are billed by their largest number. */
+export function sizeCost(
+  scenario: Scenario,
+  { levers, factor }: Pick<ResizeFix, "levers" | "factor">,
+): number | undefined {
+  const { services = {} } = scenario;
+  if (levers.some(({ name = "" }) => services[name]?.scaling !== undefined)) return undefined;
+  const paid = levers.filter(
+    (lever) => lever.size.price !== undefined || extraCost(scenario, lever, 2 * lever.count),
+  );
+  if (paid.length === 0) return undefined;
+  const costs = paid.map((lever) => extraCost(scenario, lever, advisedAmount(lever, factor)));
+  return costs.reduce<number | undefined>(
+    (sum, cost) => (sum === undefined || cost === undefined || cost === 0 ? undefined : sum + cost),
+    0,
+  );
+}
+
+/** Runs the scenario with larger sizes. */
 export class Sizing {
   private readonly trials: Trials;
   private readonly scenario: Scenario;
@@ -141,33 +192,8 @@ export class Sizing {
     this.timeouts = missingTimeouts(scenario);
   }
 
-  /**
-   * Enlarged sizes as a change, with their condition and price.
-   *
-   * @param tooFew the largest factor that was not enough
-   */
-  changeOf({ levers, factor }: Pick<ResizeFix, "levers" | "factor">, tooFew?: number): Change {
-    const sizes = levers.map((lever) => sizeEdit(this.scenario, lever, sizeOf(lever, factor, tooFew)));
-    return {
-      what: [...this.timeouts.flatMap(editsOf), ...sizes],
-      overrides: this.overridesOf(levers, factor),
-      condition: allOf(...levers.map((lever) => conditionOf(this.scenario, lever))),
-      cost: this.costOf({ levers, factor }),
-    };
-  }
-
   keeps(outcome: TrialOutcome, goals: readonly string[]): boolean {
     return goals.every((goal) => this.isKept(outcome, goal));
-  }
-
-  overridesOf(levers: readonly SizeParameter[], factor: number): Overrides {
-    // Two settings may share a key.
-    return [poolsToMatch, resizeOverrides]
-      .flatMap((change) => levers.map((lever) => change(this.scenario, lever, advisedAmount(lever, factor))))
-      .reduce(
-        mergeOverrides,
-        this.timeouts.flatMap(({ overrides }) => overrides),
-      );
   }
 
   /** Whether a size can be changed: faults may name sets that a new number of sets renames, and a scenario may not use the size. */
@@ -198,21 +224,6 @@ export class Sizing {
     return conditionOf(this.scenario, lever) === undefined ? Number(lever.size.price !== undefined) : 2;
   }
 
-  /** Undefined without prices, and for autoscaled services, whose servers are billed by their largest number. */
-  costOf({ levers, factor }: Pick<ResizeFix, "levers" | "factor">): number | undefined {
-    const { services = {} } = this.scenario;
-    if (levers.some(({ name = "" }) => services[name]?.scaling !== undefined)) return undefined;
-    const paid = levers.filter(
-      (lever) => lever.size.price !== undefined || extraCost(this.scenario, lever, 2 * lever.count),
-    );
-    if (paid.length === 0) return undefined;
-    const costs = paid.map((lever) => extraCost(this.scenario, lever, advisedAmount(lever, factor)));
-    return costs.reduce<number | undefined>(
-      (sum, cost) => (sum === undefined || cost === undefined || cost === 0 ? undefined : sum + cost),
-      0,
-    );
-  }
-
   /** Goals that are met with each group of sizes enlarged by a factor. */
   async kept(
     goals: readonly string[],
@@ -220,7 +231,11 @@ export class Sizing {
     factor: number,
     k: number,
   ): Promise<ReadonlySet<string>[]> {
-    const trials = groups.map((levers) => ({ overrides: this.overridesOf(levers, factor), k, seeds: 1 }));
+    const trials = groups.map((levers) => ({
+      overrides: sizeOverrides(this.scenario, levers, factor),
+      k,
+      seeds: 1,
+    }));
     const outcomes = await this.trials.run(trials);
     return outcomes.map((outcome) => new Set(goals.filter((goal) => this.isKept(outcome, goal))));
   }
@@ -237,7 +252,7 @@ export class Sizing {
   async with({ levers, goals }: ResizeFix, factor: number, { k, seeds }: Pick<Trial, "k" | "seeds">) {
     const until = lossesOf(this.scenario, this.own).filter(({ goal }) => goals.includes(goal));
     const [outcome] = await this.trials.run([
-      { overrides: this.overridesOf(levers, factor), k, seeds, until },
+      { overrides: sizeOverrides(this.scenario, levers, factor), k, seeds, until },
     ]);
     return outcome as TrialOutcome;
   }
@@ -311,7 +326,7 @@ export class Sizing {
   async unfitted({ levers, factor }: ResizeFix): Promise<Least | undefined> {
     const { trial, seedsAtLimit: seeds } = this.own;
     const outcome = await this.trials.runIfAffordable({
-      overrides: this.overridesOf(levers, factor),
+      overrides: sizeOverrides(this.scenario, levers, factor),
       k: trial.k,
       seeds,
     });
@@ -397,12 +412,12 @@ export async function resizeFixes(
     .sort((a, b) => placeOf(a) - placeOf(b));
 }
 
-/** A size enlarged by a factor: rounded up to whole units, or to three digits. */
+/** A size enlarged by a factor: rounded up to whole units in each set, or to three digits. */
 export function amountOf(
-  { count, isCounted }: Pick<SizeParameter, "count" | "isCounted">,
+  { count, isCounted, step = 1 }: Pick<SizeParameter, "count" | "isCounted" | "step">,
   factor: number,
 ): number {
-  return isCounted ? Math.ceil(factor * count) : Number((factor * count).toPrecision(3));
+  return isCounted ? step * Math.ceil((factor * count) / step) : Number((factor * count).toPrecision(3));
 }
 
 /** The enlarged size that advice recommends. Sizes with a price grow by a factor of `BOUGHT_MAX` at most. */

@@ -1,63 +1,48 @@
 import { sum } from "d3-array";
 import { type Overrides, pathOf } from "../../../../result/override-path.ts";
 import type { Drawback } from "../../../../result/schema/trials.ts";
-import { fewest } from "../../causes/causes.ts";
 import { combined, isUnconditional } from "../../change.ts";
 import type { TrialOutcome } from "../../trials/outcome.ts";
-import { shareKey } from "../../trials/overrides.ts";
 import type { Trials } from "../../trials/trials.ts";
 import { drawbackOf, effectOf, isRegression, sellsLess } from "../drawbacks.ts";
 import { type IsKept, MOST_ANSWERED_GOAL } from "../halved-impact.ts";
 import type { TriedChanges } from "../tried-changes.ts";
 import type { SettingChange } from "./change.ts";
 
-/** A minimal group of free changes that meets goals. */
+/** A free change that meets goals, with the timeouts that it needs. */
 export interface SettingFix {
   readonly changes: readonly SettingChange[];
   readonly overrides: Overrides;
   readonly goals: readonly string[];
-  /** Number of requests that remain unanswered, and of core requests among them, for single changes. */
+  /** Number of requests that remain unanswered, and of core requests among them. */
   readonly lost?: number;
   readonly lostCore?: number;
   /** Whether the fix meets a goal so narrowly that other seeds may miss the goal. */
   readonly isNarrow?: boolean;
 }
 
-/** A harmless change, and its distance from the limits of the missed goals, as a share of the distance without it. */
-export interface PartialFix extends SettingChange {
-  readonly distance: number;
-}
-
 /** How a search judges changes, and where it records them. */
 interface Records {
   readonly isKept: IsKept;
   readonly tried: TriedChanges;
-  readonly partial: PartialFix[];
-  /** Changes that spare requests, but do a harm that another change may make up for. */
-  readonly mixed: SettingChange[];
 }
 
 /**
  * Changes that meet goals at some scale, most goals first, then in the given order. They are tried one after another until one meets all goals.
- * If that one has a condition, only changes without a condition are tried after it. If none is enough alone, the harmless ones without a
- * condition are tried together. Changes without a condition that only spare some requests come last, without a goal.
+ * If that one has a condition, only changes without a condition are tried after it.
+ * Changes without a condition that only spare some requests come last, without a goal.
  */
 export async function settingFixes(
   trials: Trials,
   all: readonly SettingChange[],
   goals: readonly string[],
   as: TrialOutcome,
-  { isKept, tried: triedChanges, partial, mixed: allMixed }: Records,
+  { isKept, tried }: Records,
 ): Promise<SettingFix[]> {
-  const tried = (groups: readonly (readonly SettingChange[])[]) =>
-    trials.run(groups.map((group) => ({ overrides: overridesOf(group), k: as.trial.k, seeds: 1 })));
   const keptIn = (outcome: TrialOutcome, refuses?: readonly string[]) =>
     isRegression(as, outcome, refuses) ? [] : goals.filter((goal) => isKept(outcome, goal));
   const missed = goals.filter((goal) => goal !== MOST_ANSWERED_GOAL);
-  const distanceOf = (outcome: TrialOutcome) => sum(missed, (goal) => Math.max(0, outcome.distanceOf(goal)));
   const ways: SettingFix[] = [];
-  const harmless: SettingChange[] = [];
-  const mixed: SettingChange[] = [];
   const isCured = () =>
     ways.some((way) => way.goals.length > 0 && missed.every((goal) => way.goals.includes(goal)));
   for (const change of all) {
@@ -68,7 +53,9 @@ export async function settingFixes(
     )
       continue;
     if (!trials.isValid(change.overrides)) continue;
-    const [outcome] = (await tried([[change]])) as [TrialOutcome];
+    const [outcome] = (await trials.run([{ overrides: change.overrides, k: as.trial.k, seeds: 1 }])) as [
+      TrialOutcome,
+    ];
     const kept = keptIn(outcome, change.refuses);
     const isOnlyMoved = kept.length > 0 && (await failsAlone(trials, change, as));
     // No count in the answer shows lower sales, so a reader would not know why such a change is in no fix.
@@ -79,7 +66,7 @@ export async function settingFixes(
       : isHarmful
         ? drawbackOf(as, outcome, change.refuses)
         : undefined;
-    triedChanges.add({ change, k: as.trial.k, effect: effectOf(as, outcome, drawback) });
+    tried.add({ change, k: as.trial.k, effect: effectOf(as, outcome, drawback) });
     if (isOnlyMoved) continue;
     const way = {
       ...wayOf([change]),
@@ -88,45 +75,22 @@ export async function settingFixes(
       lostCore: outcome.lostCore,
       isNarrow: kept.some((goal) => outcome.isClose(goal)),
     };
-    const isWorse = isRegression(as, outcome);
-    const isHarmless = isUnconditional(change) && !isWorse;
+    const isHarmless = isUnconditional(change) && !isRegression(as, outcome);
     const isSparing = isHarmless && way.lost < SPARED * as.people("unanswered") && !costsMore(as, outcome);
     const milder = ways.find((other) => isMilder(other, way));
     if (milder?.isNarrow && !way.isNarrow && kept.length === milder.goals.length)
       ways[ways.indexOf(milder)] = way;
     else if ((kept.length > 0 || isSparing) && milder === undefined) ways.push(way);
-    if (!isWorse) partial.push({ ...change, distance: distanceOf(outcome) / distanceOf(as) });
-    // Two values of the same setting exclude each other.
-    if (isHarmless && !harmless.some((other) => shareKey(other.overrides, change.overrides)))
-      harmless.push(change);
-    if (isUnconditional(change) && !isHarmless && way.lost < as.people("unanswered")) mixed.push(change);
-  }
-  allMixed.push(...mixed);
-  const isNearlyEnough = ways.some(
-    (way) => way.changes.every(isUnconditional) && (way.lost ?? 0) <= NEARLY * as.people("unanswered"),
-  );
-  const withMixed = [...harmless, ...mixed].filter(
-    (change, i, some) => !some.slice(0, i).some((other) => shareKey(other.overrides, change.overrides)),
-  );
-  for (const some of withMixed.length > harmless.length ? [harmless, withMixed] : [harmless]) {
-    const left = goals.filter((goal) => !ways.some((way) => way.goals.includes(goal)));
-    if (left.length === 0 || some.length < 2 || isCured() || isNearlyEnough) continue;
-    const together = await fewest(some, left, async (groups) =>
-      (await tried(groups)).map((outcome) => new Set(keptIn(outcome))),
-    );
-    ways.push(...together.map(({ changes, goals: kept }) => ({ ...wayOf(changes), goals: kept })));
   }
   // Changes that only reduce losses are sorted by these.
   const lostBy = ({ goals: kept, lost = 0 }: SettingFix) =>
     kept.some((goal) => goal !== MOST_ANSWERED_GOAL) ? 0 : lost;
   const keptBy = ({ goals: kept }: SettingFix) => kept.filter((goal) => goal !== MOST_ANSWERED_GOAL).length;
-  return ways.sort(
-    (a, b) => keptBy(b) - keptBy(a) || lostBy(a) - lostBy(b) || a.changes.length - b.changes.length,
-  );
+  return ways.sort((a, b) => keptBy(b) - keptBy(a) || lostBy(a) - lostBy(b));
 }
 
 /** Whether a change only moves the harm to another time. */
-async function failsAlone(trials: Trials, { jobAlone }: SettingChange, as: TrialOutcome) {
+export async function failsAlone(trials: Trials, { jobAlone }: SettingChange, as: TrialOutcome) {
   if (jobAlone === undefined) return false;
   const outcome = await trials.runIfAffordable({ overrides: jobAlone, k: as.trial.k, seeds: 1 });
   return outcome === undefined || outcome.goalsThatAre("missed").length > 0;
@@ -134,9 +98,6 @@ async function failsAlone(trials: Trials, { jobAlone }: SettingChange, as: Trial
 
 /** Beside a change with a condition, one without is worth telling if at most this share of the unanswered requests remains. */
 const SPARED = 0.8;
-
-/** Share of the unanswered requests that a setting may leave to be as good as one that meets the goals. */
-export const NEARLY = 0.2;
 
 /** Whether a change costs requests of some kinds more answers than all kinds together gain. */
 function costsMore(before: TrialOutcome, after: TrialOutcome): boolean {
@@ -157,7 +118,7 @@ export const SAME_EFFECT_RATIO_MAX = 1.25;
 const overridesOf = (changes: readonly SettingChange[]): Overrides => combined(changes).overrides;
 
 /** The overrides of a fix in a trouble that lasts longer. */
-export const overridesIfLonger = ({ changes }: SettingFix): Overrides =>
+export const overridesIfLonger = ({ changes }: Pick<SettingFix, "changes">): Overrides =>
   overridesOf(
     changes.map((change) => ({ ...change, overrides: change.overridesIfLonger ?? change.overrides })),
   );

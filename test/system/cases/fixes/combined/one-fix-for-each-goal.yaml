@@ -4,10 +4,9 @@ x-expect:
     verdict: missed
     fixes:
       first:
-        keys: [queues.readings.depthMax, services.db.servers]
-        meets: fresh
-        hasCondition: true
-        misses: []
+        keys: [queues.readings.depthMax, services.db.cores]
+        meets: [charts, fresh]
+        hasCondition: false
 
 version: 1
 name: small outage

@@ -1,11 +1,11 @@
-# A pair of changes for one goal is joined with the fix of another goal.
+# Several changes for one goal are joined with the fix of another goal.
 x-expect:
   - ask: cure
     verdict: missed
     fixes:
-      keys: [services.gw.calls.airline.retries, services.index.servers, services.index.health.passive]
-      meets: searching
-      misses: []
+      first:
+        keys: [services.gw.calls.airline.retries, services.index.servers, services.gw.calls.index.retries]
+        meets: [searching, booking]
 
 version: 1
 name: small

@@ -1,9 +1,10 @@
-# Two sizes of which neither helps alone are found as a pair.
+# A size that loses messages alone is found as a pair with a change that saves them.
 x-expect:
   - ask: cure
     verdict: missed
     fixes:
-      first: {keys: [queues.mails.consumers, partners.smtp.limit], hasCondition: true}
+      first: {keys: [queues.mails.consumers, queues.mails.replayAfter], meets: soon, hasCondition: true}
+      none: {more: missing}
 
 version: 1
 name: small

@@ -1,8 +1,8 @@
-# A fix that many runs miss narrowly does not probably meet its goal, and a longer search finds a better one.
+# A fix that many runs miss narrowly does not probably meet its goal.
 x-expect:
   - ask: run
     verdict: missed
-    fixes: {set: {services.shop.calls.tax.breaker.open: 5s}, unsure: carts}
+    fixes: {set: {services.shop.calls.tax.breaker.open: 1s}, unsure: carts}
 
 version: 1
 name: small

@@ -1,6 +1,6 @@
 # More consumers come with more connections to their slow partner.
 x-expect:
-  - ask: cure
+  - ask: run
     verdict: missed
     fixes:
       first: {keys: [partners.crm.connections, queues.hooks.consumers], meets: prompt}

@@ -3,7 +3,9 @@ x-expect:
   - ask: run
     verdict: missed
     fixes:
-      first: {set: {services.web.servers: 4}, changes: 1}
+      first:
+        - {set: {services.web.servers: 4}, keys: services.web.health.passive, meets: pages}
+        - {set: {services.web.servers: 4}, changes: 1}
 
 version: 1
 name: small outage

@@ -3,7 +3,7 @@ x-expect:
   - ask: cure
     verdict: missed
     fixes:
-      first: {set: {services.shop.calls.tax.retries: 2}, hasCondition: true}
+      first: {set: {services.shop.calls.tax.retries: 3}, meets: carts, hasCondition: true}
 
 version: 1
 name: small

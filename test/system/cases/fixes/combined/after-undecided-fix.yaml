@@ -1,11 +1,11 @@
-# Runs that lack a verdict only because of assumed retries are not told as bad luck.
+# Changes that meet a goal only by assumed retries of clients get a further change.
 x-expect:
   - ask: cure
     verdict: missed
     fixes:
-      keys: [services.api.calls.maps.retries, services.api.servers]
-      unsure: rides
-      seeds: {rides: {missed: 0, undecided: 1..}}
+      first:
+        keys: [services.api.calls.maps.retries, services.api.servers, services.api.health.passive]
+        meets: [rides, tracking]
 
 version: 1
 name: small
