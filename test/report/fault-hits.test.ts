@@ -90,6 +90,19 @@ test.each([
   },
 );
 
+test.each([
+  ["50%", false],
+  ["100%", true],
+])(
+  "a fault is mitigated only if its server stays out of rotation: %s of calls fail",
+  async (share, staysOut) => {
+    const fault = `{kind: grayService, service: web, servers: 1, failures: ${share}, at: 10s, for: 40s}`;
+    const { removals, avoidedAfterMs } = incidentOf(await system(`servers: 4, ${CHECKED}`, fault));
+    expect(removals).toMatchObject([{ isTemporary: !staysOut }]);
+    expect(avoidedAfterMs !== null).toBe(staysOut);
+  },
+);
+
 test("the mitigation of a lost data centre is the removal of its last server", async () => {
   const result = await system(`servers: 12, ${CHECKED}`, "{kind: loseIdc, idc: n2, at: 10s}", REGIONS);
   const [removal] = incidentOf(result).removals ?? [];
@@ -105,6 +118,14 @@ const withDatabase = (fault: string) =>
     `${REGIONS}\ndatabases: {db: {primary: n1, replicas: [{in: n2}, {in: s1}], failover: 10s, writes: {put: [wait: 2ms]}}}`,
   );
 
+test.each([
+  ["n1", 10_000],
+  ["n2", null],
+])("the loss of a database's instance in %s is mitigated by a failover after %s ms", async (campus, ms) => {
+  const result = await withDatabase(`{kind: loseServers, service: db, in: ${campus}, at: 12s, for: 30s}`);
+  expect(incidentOf(result).avoidedAfterMs).toBe(ms);
+});
+
 test("an outage of writes within one window is drawn at its own time", async () => {
   const result = await withDatabase("{kind: loseServers, service: db, servers: 1, at: 22s, for: 4s}");
   const { outages = [] } = stripOf(databaseStrips, result)?.lanes[0] ?? {};
@@ -113,6 +134,7 @@ test("an outage of writes within one window is drawn at its own time", async () 
 
 test.each([
   ["kind: grayService, service: db, servers: 1, slower: 2", /^1 of 3 /],
+  ["kind: grayService, service: web, servers: 1, region: south, slower: 2", /^1 of 2 /],
   ["kind: loseServers, service: web, servers: 2, in: n1, region: north", /^2 servers .* down$/],
 ])("the fault {%s} states how much it hit", async (fault, text) => {
   const result = await withDatabase(`{${fault}, at: 22s, for: 4s}`);

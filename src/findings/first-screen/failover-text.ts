@@ -21,14 +21,7 @@ export function failoverText(result: Result, place: number): Sentence {
   const first = result.failovers?.[place];
   if (first === undefined) return [];
   const after = timeText(sumAt(result, "failovers", place, "servesAfterMs"));
-  const { fromMs, partWindowMs, parts } = result.series;
-  const { commitsUtilisation: commits = [] } = parts.sets?.[first.set] ?? {};
-  const windowAt = (ms: number) => Math.floor((ms - fromMs) / partWindowMs);
-  const isStuck =
-    (commits[windowAt(first.atMs) - 1] ?? 0) > 0 &&
-    commits[windowAt(first.atMs + first.servesAfterMs) + 1] === 0;
-  const limitation = waitForRequests(result, first) ?? [isStuck ? ", but commits no writes at first" : ""];
-  return msg`a replica takes over after ${after}${limitation}`;
+  return msg`a replica takes over after ${after}${waitForRequests(result, first) ?? []}`;
 }
 
 /** The leader of a lost data centre may be replaced long before requests are sent elsewhere, if they ever are. */

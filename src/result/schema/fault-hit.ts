@@ -22,7 +22,7 @@ export const faultHit = z.strictObject({
       isWhole: z.boolean(),
     }),
   ),
-  /** How much of the service it hit, in all regions, if that was not all. */
+  /** How much of the service it hit, if that was not all. For a fault of a region without `in`, only that region counts. */
   portion: z
     .strictObject({ unit: z.enum(["server", "shard", "set", "instance"]), count: z.number(), of: z.number() })
     .optional(),

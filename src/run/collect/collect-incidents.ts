@@ -260,19 +260,24 @@ function momentsOf(
     !isOwn(entry) && world.incidents.some((other) => other.atMs >= endMs && other.atMs <= entry.atMs);
   const maskedAgainMs = latestEventMs(world, incident, ["mask"], parts, "first", isOfLaterFault);
   const isBefore: IsCounted = (entry) => entry.atMs < (maskedAgainMs ?? Number.POSITIVE_INFINITY);
+  const removedAfterMs = removals.find(({ isTemporary }) => !isTemporary)?.afterMs ?? null;
   return {
     foundAfterMs: first(["mask", "detect"], parts, isOwn),
-    avoidedAfterMs: service === undefined ? first(["mask"], parts) : (removals[0]?.afterMs ?? null),
+    avoidedAfterMs: service === undefined ? first(["mask"], parts) : removedAfterMs,
     returnedAfterMs: last(["unmask"], parts, isBefore) ?? last(["unmask"], parts),
   };
 }
 
-/** The failover after a primary's crash, unless masking avoided its set first. */
+/** The failover of a named database or a set whose primary failed, unless masking avoided that set first. */
 function failoverMoments(
-  { failovers = [] }: Result,
-  { part, atMs }: IncidentSnapshot,
+  { failovers = [], timeline }: Result,
+  { part, service, atMs }: IncidentSnapshot,
   { avoidedAfterMs }: Moments,
 ): Partial<Moments> {
+  const ofDatabase = timeline.find(
+    (one) => one.kind === "failover" && one.part === service && one.atMs === atMs,
+  );
+  if (ofDatabase !== undefined) return { avoidedAfterMs: timeSince(atMs, ofDatabase.untilMs ?? null) };
   const failover = failovers.find((one) => one.from === part && one.atMs === atMs);
   if (failover === undefined || (avoidedAfterMs ?? Infinity) < failover.servesAfterMs) return {};
   return { foundAfterMs: failover.detectedAfterMs, avoidedAfterMs: failover.servesAfterMs };

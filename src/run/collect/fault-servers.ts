@@ -80,13 +80,14 @@ export function shardsHit(
   });
   const fault = scenario.faults[incident.fault] as Fault;
   if (!hasTrait(fault, "stops servers", "degrades servers")) return { shards };
+  const inScope = all.filter(({ region }) => fault.in !== undefined || (fault.region ?? region) === region);
   const portion: FaultHit["portion"] =
     database === undefined && (fault.servers ?? fault.in) !== undefined
-      ? { unit: "server", count: realVictims(all, fault.servers), of: realCount(all) }
+      ? { unit: "server", count: realVictims(all, fault.servers), of: realCount(inScope) }
       : {
           unit: database ? "instance" : hasSets ? "set" : "shard",
           count: shardCount(all.filter(({ isHit }) => isHit)),
-          of: shardCount(all),
+          of: shardCount(inScope),
         };
   return { shards, ...(portion.count > 0 && portion.count < portion.of && { portion }) };
 }

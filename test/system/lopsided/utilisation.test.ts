@@ -158,6 +158,14 @@ test.for([
   ).toEqual(stuck);
 });
 
+test("a full queue has its refusals in the row of its set", async () => {
+  const queue = "queues.payout={consumers: 2, serviceTime: 250ms, depthMax: 30, whenFull: refuse}";
+  const refusing = headroomByPart(await runLopsided("a", undefined, queue)).filter(
+    (room) => room.load.name === "payout" && room.lost > 0,
+  );
+  expect(refusing.map((room) => room.load.part)).toEqual([`${HOT_SET}/payout`]);
+});
+
 test("the map marks a service as degraded only in the region whose sets degrade", async () => {
   const result = await runLopsided(
     "a",

@@ -329,7 +329,10 @@ function watchSet(series: PartSeries, cell: SetCell, idc: IdcDistrict, { k, scen
       const overflow = series.peak(queue.name, "overflow", () => Number(queue.takeOverflow()));
       ofQueue.level("placesUtilisation", () => overflow() || queue.filledShare);
     }
-    if (book.refusesWhenFull) ofQueue.rate("refusedRps", () => book.refused);
+    if (book.refusesWhenFull) {
+      ofQueue.rate("refusedRps", () => book.refused);
+      ofQueue.share("refusedShare", () => [book.refused, book.refused + queue.published]);
+    }
   }
 }
 
