@@ -98,11 +98,16 @@ function whatIfLines(form: Explanation): string[] {
 }
 
 function furtherChanges({ lines }: Form): string[] {
-  const { length } = lines.filter(
+  const left = lines.filter(
     (line) => line.isDetail && !isFact(line) && line.kind !== "miss" && line.kind !== "notFound",
   );
-  if (length === 0) return [];
-  return [`The report has ${length} more ${length === 1 ? "change that was" : "changes that were"} tested.`];
+  const causes = left.filter(({ kind }) => kind === "cause" || kind === "tooSmall").length;
+  const changes = left.length - causes;
+  const parts = present([
+    causes > 0 && `${causes} more ${causes === 1 ? "cause" : "causes"}`,
+    changes > 0 && `${changes} more ${changes === 1 ? "change that was" : "changes that were"} tested`,
+  ]);
+  return parts.length === 0 ? [] : [`The report has ${parts.join(", and ")}.`];
 }
 
 function timelineLines(result: Result, whole: Form, shown: Form): string[] {

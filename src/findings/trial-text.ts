@@ -32,7 +32,8 @@ export function effectOfTriedText({
 /** A change with its effect, without which a reader would take it for useless. */
 export function triedText(tried: Omit<TriedChange, "set">): string {
   const effect = effectOfTriedText(tried);
-  return effect === "" ? tried.what : `${tried.what} (${effect})`;
+  const condition = tried.condition && !tried.drawback ? `; only if ${tried.condition}` : "";
+  return effect === "" ? tried.what : `${tried.what} (${effect}${condition})`;
 }
 
 export const UNTRIED: Readonly<Record<KindOfChange, string>> = {

@@ -87,7 +87,8 @@ const errorMetrics = (form: Explanation): Metric[] =>
       if (!isCause(run)) return html`<b>${text(count)}</b>${bar(value)}`;
       if (caused <= 0 || !isAlone(form, run)) return html`${text(count)}${small(without(form, run))}`;
       const digits = scaledCountText(caused, run.k, (n) => countWithDigits(n, run.k > 1 ? 2 : 3));
-      const mark = run.k === form.columns[0]?.k || digits.startsWith(ROUGH_MARK) ? "" : ROUGH_MARK;
+      // Two runs also differ by chance, so the errors of all causes need not add up.
+      const mark = digits.startsWith(ROUGH_MARK) ? "" : "about ";
       return html`<b>${text(`causes ${mark}${digits}`)}</b>${bar(caused)}<small>${text(count)} without it</small>`;
     },
   }));
@@ -101,17 +102,20 @@ const budgetMetrics = (form: Explanation): Metric[] =>
       return {
         name: `“${about}”`,
         detail: figures?.label,
-        cellOf: (run, at) => html`${verdictCell(cells[at], figures?.cells[at])}${small(without(form, run))}`,
+        cellOf: (run, at) =>
+          html`${verdictCell(cells.some(isUnclear), cells[at], figures?.cells[at])}${small(without(form, run))}`,
       };
     });
 
-/** The verdict is that of the worst seed, so it is spelled out if seeds disagree. */
-function verdictCell(verdict: Cell = { text: "-" }, figure?: Cell): Markup {
-  const { state = "unknown", seeds = {} } = verdict;
+const isUnclear = ({ state, seeds }: Cell): boolean =>
+  state === "undecided" || Object.values(seeds ?? {}).filter(Boolean).length > 1;
+
+/** @param hasRuns whether to count the runs. If seeds disagree, rows with equal values but fewer seeds can have another verdict */
+function verdictCell(hasRuns: boolean, verdict: Cell = { text: "-" }, figure?: Cell): Markup {
+  const { state = "unknown" } = verdict;
   const words = verdictInRuns(verdict);
   const hasValue = figure?.value !== undefined;
-  const isUnclear = state === "undecided" || Object.values(seeds).filter(Boolean).length > 1;
-  return html`<b class="cell-${state}" title="${words}">${VERDICT_MARKS[state]}\u00a0${text(hasValue ? figure.text : words)}</b>${small(hasValue && isUnclear && words)}`;
+  return html`<b class="cell-${state}" title="${words}">${VERDICT_MARKS[state]}\u00a0${text(hasValue ? figure.text : words)}</b>${small(hasValue && hasRuns && words)}`;
 }
 
 /** Further counts: those that a fix or an option raises, sales, and, without a budget to show a gain, those that some run halves. */

@@ -177,3 +177,19 @@ test("If all budgets are met, a search that found no fix is not mentioned.", () 
   expect(kindsOn("help", { ...stored("night"), cures: undefined, search })).toEqual([]);
   expect(kindsOn("help", { ...unsearched, search })).toEqual(["notFound", "tried"]);
 });
+
+test.each([
+  [6, "met"],
+  [0, "undecided"],
+])("If %i other seeds leave a met budget undecided, a change with such a seed has it %s.", (open, state) => {
+  const evidence = (undecided: number) => {
+    const browsing: GoalEvidence = { value: 1, state: "met", met: 20 - undecided, missed: 0, undecided };
+    return { k: 1, seeds: 20, caveats: [], goals: { browsing } };
+  };
+  const { rows } = formOf({
+    ...withFix({ evidence: evidence(1) }),
+    goals: shop.goals?.map((goal) => ({ ...goal, isKept: true })),
+    search: { unchanged: evidence(open) },
+  });
+  expect([0, -1].map((at) => rows[0]?.cells.at(at)?.state)).toEqual(["met", state]);
+});

@@ -113,11 +113,16 @@ export const needsText = ({ max, min, unit }: Goal): string => limitText(max, mi
 
 const stateCell = (state: GoalState): Cell => ({ state, text: STATE_WORDS[state] });
 
+/** Whether the run's verdict on a goal is "met", although other seeds leave it undecided. No cell may then be stricter than that verdict. */
+const isMetDespiteDoubts = (result: Result, goal: Goal): boolean =>
+  stateOf(result, goal) === "met" && (result.search?.unchanged?.goals[goal.id]?.undecided ?? 0) > 0;
+
 /** The worst verdict of any seed, and how many seeds gave each verdict. Once a goal is missed, its narrow misses count, too. */
-function seedsCell(found: GoalEvidence, isMissed: boolean): Cell {
+function seedsCell(result: Result, goal: Goal, found: GoalEvidence, isMissed: boolean): Cell {
   const narrow = isMissed ? (found.narrowlyMissed ?? 0) : 0;
   const seeds = { met: found.met, missed: found.missed + narrow, undecided: found.undecided - narrow };
-  const state = seeds.missed > 0 ? "missed" : seeds.undecided > 0 ? "undecided" : "met";
+  const isOpen = isMetDespiteDoubts(result, goal) ? found.state !== "met" : seeds.undecided > 0;
+  const state = seeds.missed > 0 ? "missed" : isOpen ? "undecided" : "met";
   return { ...stateCell(state), seeds };
 }
 
@@ -125,7 +130,7 @@ function ownGoalCell(result: Result, goal: Goal): Cell {
   const seeds = result.search?.unchanged?.goals[goal.id];
   if (seeds === undefined || goal.value === null) return stateCell(stateOf(result, goal));
   // Many narrow misses may have decided a goal that each seed leaves undecided.
-  return seedsCell(seeds, goal.isKept === false);
+  return seedsCell(result, goal, seeds, goal.isKept === false);
 }
 
 /** Whether a goal is about a fault that the trial leaves out, so that its figure proves nothing. */
@@ -140,7 +145,7 @@ export function goalCell(result: Result, trial: Trial, goal: Goal): Cell {
   const seeds = trial.evidence.goals[goal.id];
   return seeds === undefined || (seeds.value === null && seeds.met + seeds.missed === 0)
     ? stateCell("unknown")
-    : seedsCell(seeds, seeds.state === "missed");
+    : seedsCell(result, goal, seeds, seeds.state === "missed");
 }
 
 /** Older results have only lists of goals, and none for a goal that the run itself leaves undecided. */

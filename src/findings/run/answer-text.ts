@@ -110,7 +110,6 @@ const LISTED = {
   /** Goals that no change meets, unless it does other harm. */
   unmet: (all, tried) =>
     `No ${tried === undefined ? "fix was found for" : `${tried} was found that meets`} ${goals(all)}.`,
-  /** The moment at which a burst overloaded the first part. */
   /** Changes that a search has tried. */
   tried: (all) => `Tested, but not advised: ${all.join("; ")}.`,
   /** Values or changes that decide no goal. */
