@@ -75,6 +75,17 @@ export const onlyIf = <Kind extends keyof Subjects>(kind: Kind, ...about: Subjec
 export const assumesRemoteData = (condition: readonly { readonly kind: string }[] = []): boolean =>
   condition.some(({ kind }) => kind === ("hasDataInOtherRegion" satisfies keyof Subjects));
 
+const HARDWARE: readonly (keyof Subjects)[] = [
+  "hasSecondCable",
+  "hasDataInOtherRegion",
+  "hasRemoteReplicas",
+  "hasCacheServer",
+];
+
+/** Whether a change needs a line or servers that the scenario does not have. */
+export const needsHardware = (condition: Condition = []): boolean =>
+  condition.some(({ kind }) => HARDWARE.includes(kind));
+
 export const isSameCondition = (a: Condition | undefined, b: Condition | undefined): boolean =>
   JSON.stringify(a) === JSON.stringify(b);
 

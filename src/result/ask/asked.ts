@@ -98,12 +98,14 @@ const recoveryLimit = z.strictObject({
     .optional(),
   /** Longest time to recover at the scenario's own load; null if unknown. */
   backAfterMs: z.number().nullable(),
-  /** Changes that move the limit: free changes first, then by effect. */
+  /** Changes that move the limit: free settings, then purchases, then actions of operators. */
   remedies: z.array(
     z.strictObject({
       ...line,
       what: z.string(),
       set: z.array(z.string()),
+      /** What must be true for the change, and the scenario does not say. */
+      condition: z.string().optional(),
       isFree: z.boolean(),
       cost: z.number().nullable(),
     }),

@@ -21,7 +21,7 @@ export function drawbackOf(
   if (broken.length > 0) return { kind: "breaksGoals", goals: broken };
   if (sellsLess(before, after)) return { kind: "sellsLess" };
   if (after.losesMoreMessages(before)) return { kind: "losesMessages" };
-  if (losesWrites(before, after)) return { kind: "losesWrites" };
+  if (losesWrites(before, after) && !after.allowsLostWrites) return { kind: "losesWrites" };
   if (isUnrecovered(after) && !isUnrecovered(before)) return { kind: "staysDown" };
   if (refuses.length > 0) return undefined;
   // The reader is told the counts of the first seed.
@@ -44,11 +44,11 @@ export function drawbackOf(
     : undefined;
 }
 
-/** Whether a change loses more acknowledged writes, without a budget that allows it. Where none were lost, a single one counts. */
+/** Whether a change loses more acknowledged writes. Where none were lost, a single one counts. */
 export function losesWrites(before: TrialOutcome, after: TrialOutcome): boolean {
   const was = before.totalOf("lostWrites");
   const is = after.totalOf("lostWrites");
-  return !after.allowsLostWrites && (was === 0 ? is > 0 : isClearlyMore(is, was, before.trial.k));
+  return was === 0 ? is > 0 : isClearlyMore(is, was, before.trial.k);
 }
 
 /** “Sold out” is an answer, too: a change that sells less would seem to help. */

@@ -327,8 +327,9 @@ function dataOf(found: RecoveryFindings, check: string | null): NonNullable<AskR
         missed: goal.missed?.outcome.goalsThatAre("missed") ?? [],
       },
     }),
-    remedies: remedies.map(({ what, overrides, isFree, cost, recoversMs }) => ({
+    remedies: remedies.map(({ what, condition, overrides, isFree, cost, recoversMs }) => ({
       what,
+      ...(condition && { condition: conditionText(condition) }),
       set: [...overrides],
       isFree,
       cost: cost ?? null,

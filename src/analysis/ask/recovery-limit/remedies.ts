@@ -4,8 +4,8 @@ import type { Overrides } from "../../../result/override-path.ts";
 import type { Result } from "../../../result/result.ts";
 import { extraCost } from "../../../scenario/parameters/levers.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { changeText } from "../change.ts";
-import type { Condition } from "../condition.ts";
+import { changeText, sizesOf } from "../change.ts";
+import { type Condition, needsHardware } from "../condition.ts";
 import type { SettingChange } from "../fixes/changes/change.ts";
 import { settingChanges } from "../fixes/changes/changes.ts";
 import { resizeOverrides, undersizedParameters } from "../fixes/lacking.ts";
@@ -29,7 +29,7 @@ export interface Remedy {
 const MORE = 2;
 
 /**
- * Free changes, then larger sizes for parts that were saturated while the system was down, then actions of operators.
+ * Settings and spares, then larger sizes for parts that were saturated while the system was down, then actions of operators.
  *
  * @param down a run of the search, which has other times than the scenario
  * @param own the scenario's own run
@@ -41,7 +41,7 @@ export function remediesFor(scenario: Scenario, down: Result, own: Result): Reme
   );
   const actions = settingChanges(scenario, own)
     .filter(({ overrides }) => overrides.every((set) => set.startsWith("actions=")))
-    .map(freeRemedy)
+    .map(remedyOf)
     .map((remedy) => ({
       ...remedy,
       what: `${remedy.what} (for as long as the incident lasts)`,
@@ -50,7 +50,7 @@ export function remediesFor(scenario: Scenario, down: Result, own: Result): Reme
   // If a part of a change is enough, the whole change is not advised.
   const hasPart = ({ overrides }: SettingChange) =>
     changes.some((other) => isWithin({ set: other.overrides }, { set: overrides }));
-  const free = sort(changes, hasPart).map(freeRemedy);
+  const settings = sort(sort(changes, hasPart).map(remedyOf), ({ isFree }) => !isFree);
   const paid = undersizedParameters(scenario, down).flatMap(([lever]) => {
     if (lever === undefined) return [];
     const to = MORE * lever.count;
@@ -64,13 +64,13 @@ export function remediesFor(scenario: Scenario, down: Result, own: Result): Reme
       },
     ];
   });
-  return [...free, ...paid, ...actions].filter(({ overrides }) => overrides.length > 0);
+  return [...settings, ...paid, ...actions].filter(({ overrides }) => overrides.length > 0);
 }
 
-const freeRemedy = ({ what, condition, overrides }: SettingChange): Remedy => ({
+const remedyOf = ({ what, condition, overrides, cost }: SettingChange): Remedy => ({
   what: changeText({ what }),
   condition,
   overrides,
-  isFree: true,
-  cost: undefined,
+  isFree: cost === undefined && sizesOf({ what }).length === 0 && !needsHardware(condition),
+  cost,
 });

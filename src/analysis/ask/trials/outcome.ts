@@ -10,7 +10,7 @@ import type { Result } from "../../../result/result.ts";
 import type { CountByName, OtherSeed, People } from "../../../result/schema/people.ts";
 import { isBeyondLimit, isMissed, isTooClose } from "../../../run/budgets.ts";
 import { limitsOf } from "../../../scenario/budgets/limits-of.ts";
-import { isOnLostWrites } from "../../../scenario/budgets/lost-writes.ts";
+import { allowLostWrites } from "../../../scenario/budgets/lost-writes.ts";
 import type { AnyScenario, Budget, Scenario } from "../../../scenario/scenario.ts";
 import { type Excess, hasFigure } from "../../experiment/excess.ts";
 import { SEEDS, SEEDS_AT_LIMIT, SEEDS_MAX, type Trial } from "./base-run.ts";
@@ -97,10 +97,11 @@ export class TrialOutcome {
     );
   }
 
-  /** Whether the scenario has a goal that allows some lost writes, and meets it. */
+  /** Whether the goals that are met allow some lost writes. */
   get allowsLostWrites(): boolean {
     const { budgets = [] } = this.scenario as Partial<Scenario>;
-    return budgets.some((one) => isOnLostWrites(one) && one.max !== 0 && this.stateOf(one.id) === "kept");
+    const met = budgets.filter(({ id }) => this.stateOf(id) === "kept");
+    return allowLostWrites(met, this.scenario as Scenario);
   }
 
   /** Whether `hongbao run` would call a goal undecided, because the first seed's figure is close to its limit. */

@@ -1,9 +1,11 @@
 import { expect, test } from "vitest";
 import { drawbackOf } from "../../../../src/analysis/ask/fixes/drawbacks.ts";
 import { CureList } from "../../../../src/analysis/ask/fixes/fix-list.ts";
+import { TrialOutcome } from "../../../../src/analysis/ask/trials/outcome.ts";
 import type { Drawback } from "../../../../src/result/schema/trials.ts";
 import { sampleResult } from "../../../result/sample-result.ts";
-import { MISSED, type Script, scripted } from "../scripted.ts";
+import { scenarioOf } from "../../../system/laws/small-night.ts";
+import { MISSED, type Script, scripted, scriptedRun } from "../scripted.ts";
 
 const OUTAGE: Script = { a: MISSED, lost: 10_000 };
 
@@ -56,4 +58,22 @@ test("A part of an advised change is listed as tried only if it does harm alone.
   list.reject(scripted({ b: MISSED }, ["y=1"]), { what: "" });
   const listed = list.tried.beside([{ what: "", overrides: ["x=1", "y=1"] }]);
   expect(listed.flatMap(({ change }) => change.overrides)).toEqual(["z=1", "y=1"]);
+});
+
+test.each([
+  ["logs", "losesWrites"],
+  ["db", undefined],
+])("Budgets allow lost writes only if they cover each database: logs and %s.", (second, drawback) => {
+  const database = "{primary: main-1, replicas: [{in: main-2}], writes: {save: [wait: 2ms]}}";
+  const scenario = scenarioOf(`version: 1
+name: two databases
+defaults: neutral
+traffic: {pay: {background: [{rate: 1/s}]}}
+requests: {pay: {does: [call: web]}}
+services: {web: {threads: 9, does: [call: db/save, call: logs/save]}}
+databases: {db: ${database}, logs: ${database}}
+budgets: [{id: a, figure: lostWrites, of: logs, max: 500}, {id: b, figure: lostWrites, of: ${second}, max: 500}]`);
+  const losing = (lostWrites: number) =>
+    new TrialOutcome({ overrides: [], k: 1, seeds: 1 }, scenario, [scriptedRun({ lostWrites })]);
+  expect(drawbackOf(losing(0), losing(90))?.kind).toBe(drawback);
 });

@@ -3,6 +3,7 @@ import { changesDesign } from "../../../../src/analysis/ask/change.ts";
 import { assumesRemoteData } from "../../../../src/analysis/ask/condition.ts";
 import { settingChanges } from "../../../../src/analysis/ask/fixes/changes/changes.ts";
 import { omittedKeys } from "../../../../src/analysis/ask/fixes/changes/protections/table.ts";
+import { remediesFor } from "../../../../src/analysis/ask/recovery-limit/remedies.ts";
 import { mergeOverrides, pathOf } from "../../../../src/result/override-path.ts";
 import { run } from "../../../../src/run/run.ts";
 import { scenarioOf } from "../../../system/laws/small-night.ts";
@@ -136,4 +137,15 @@ test("an inner service gets a queue that fits the shortest timeout above it", as
   ]);
   // Half of the timeout of gift is the work for 4 calls.
   expect(changesOf(["services.store.queue"])[0]?.overrides).toEqual(["services.store.queue=4"]);
+});
+
+test.each<[key: string, isFree: boolean, cost: number | undefined, set: string[]]>([
+  ["queues.jobs.sessionTimeout", true, undefined, [...QUEUE, HANGS]],
+  ["queues.jobs.consumers", false, 20, [...QUEUE, HANGS]],
+  ["access.elsewhere", false, undefined, [LOST_REGION]],
+])("for the limit of recovery, %s is free: %s", async (key, isFree, cost, set) => {
+  const scenario = scenarioOf(SYSTEM, set);
+  const result = await run(scenario);
+  const remedy = remediesFor(scenario, result, result).find(({ overrides }) => overrides[0]?.startsWith(key));
+  expect(remedy).toMatchObject({ isFree, cost });
 });

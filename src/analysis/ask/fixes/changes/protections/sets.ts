@@ -1,6 +1,6 @@
 import { actsOn, failsSetCalls, hasTrait } from "../../../../../result/fault-traits.ts";
 import { durationText } from "../../../../../result/number-text.ts";
-import { estimateLoad } from "../../../../../scenario/flow/flow.ts";
+import { estimateLoad, usesDatabase } from "../../../../../scenario/flow/flow.ts";
 import { meanMs } from "../../../../../scenario/flow/times.ts";
 import { activeFaults, setCount } from "../../../../../scenario/names.ts";
 import { notesOnFailover } from "../../../../../scenario/notes/notes-on-failover.ts";
@@ -53,7 +53,7 @@ export const secondSet = ({ scenario }: Symptoms): Protection[] =>
 /** A failover that takes longer than the fault is in no timeline, so the faults count, too. */
 export const hasPrimaryFailed = ({ scenario, result }: Symptoms): boolean =>
   activeFaults(scenario).some((fault) => hasTrait(fault, "stops replica", "partitions replica")) ||
-  (result?.staleness.lostWrites ?? 0) > 0 ||
+  ((result?.staleness.lostWrites ?? 0) > 0 && usesDatabase(estimateLoad(scenario))) ||
   (result?.timeline ?? []).some(({ kind, instance }) => kind === "failover" && instance === undefined);
 
 /** What the warning about a primary with a single standby advises. */
