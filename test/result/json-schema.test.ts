@@ -54,6 +54,8 @@ test("the published schema describes every member of a result and allows no othe
         "search",
         "setDatabases",
         "missedByChance",
+        "curvePeakRps",
+        "faultPeriods",
       ].includes(name),
   );
   expect(described).toEqual(Object.keys(sampleResult()));

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { databaseChanges } from "../../../src/analysis/ask/fixes/changes/databases.ts";
+import { settingChanges } from "../../../src/analysis/ask/fixes/changes/changes.ts";
 import { resizeOverrides } from "../../../src/analysis/ask/fixes/lacking.ts";
 import { systemOfScenario } from "../../../src/report/map/system.ts";
 import { oldData } from "../../../src/report/rows/old-data.ts";
@@ -86,7 +86,7 @@ test.each([
   const before = await run(scenario);
   const isOfKey = (one = "") => one.startsWith(`${key}=`);
   const { overrides = [] } =
-    databaseChanges(scenario, before).find((change) => isOfKey(change.overrides[0])) ?? {};
+    settingChanges(scenario, before).find((change) => isOfKey(change.overrides[0])) ?? {};
   const after = await run(shop(faults, ...set.filter((one) => !isOfKey(one)), ...overrides));
   expect([before, after].map(({ databases }) => Boolean(databases?.db?.[harm]))).toEqual([true, false]);
 });
