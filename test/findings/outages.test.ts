@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
 import { outageLines } from "../../src/findings/form/outages.ts";
 import { timelineOf } from "../../src/findings/form/timeline.ts";
-import { outagesOf } from "../../src/result/derived/outages.ts";
+import { errorPeriodsOf, outagesOf } from "../../src/result/derived/outages.ts";
 import type { Result } from "../../src/result/result.ts";
+import { plainText } from "../../src/result/text/message.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../system/laws/small-night.ts";
 
@@ -65,4 +66,31 @@ test("Each of two spikes has its overload and its recovery.", async () => {
 test("The label of a period depends on its error rate, not on its length.", async () => {
   const result = await withFaults("failures: 30%, at: 10s, for: 10s", "failures: 5%, at: 70s, for: 60s");
   expect(outageLines(result).map(({ label }) => label)).toEqual(["Outage", "Errors"]);
+});
+
+test("A stray error long after the others does not hide their end.", async () => {
+  const result = await withFaults();
+  const isOpenEnded = (...seconds: number[]) => {
+    const pay = Array.from({ length: 150 }, (_, second) => Number(seconds.includes(second)));
+    return errorPeriodsOf({ ...result, series: { ...result.series, unanswered: { pay } } }).at(-1)
+      ?.isOpenEnded;
+  };
+  expect([isOpenEnded(70, 75, 80, 125), isOpenEnded(20, 55, 90, 125)]).toEqual([false, true]);
+});
+
+test("The share of failing calls leaves out the calls after an outage.", async () => {
+  const result = await withFaults("failures: 100%, at: 20s, for: 15s");
+  expect(result.goals?.[0]?.miss?.periods[0]?.lost?.share).toBeCloseTo(1, 1);
+});
+
+test("An overload that outlasts a fault of its component does not read as a new overload.", async () => {
+  const overloadOf = async (faults: string) => {
+    const spike = "traffic.pay.background=[{rate: 20/s}, {from: 20s, to: 150s, rate: 50/s}]";
+    const result = await run(scenarioOf(SHOP, [spike, `faults=[${faults}]`]));
+    return plainText(timelineOf(result).find(({ event }) => event === "overload")?.text ?? []);
+  };
+  expect(await overloadOf("{kind: loseServers, service: shop, servers: 1, at: 20s, for: 5s}")).toContain(
+    "still",
+  );
+  expect(await overloadOf("")).not.toContain("still");
 });

@@ -36,7 +36,7 @@ export function errorStarts(
     const where = isFirstEvent ? (failingCall(result, { atMs: fromMs, toMs }) ?? reason) : [];
     return {
       ...moment(result, at, "losses", text, where),
-      isDetail: !isFirstEvent && !isChange && share.value < LOSS_SHARES.some,
+      isDetail: !isFirstEvent && share.value < LOSS_SHARES.some,
     };
   });
 }

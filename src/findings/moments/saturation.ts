@@ -139,7 +139,10 @@ function momentOf(result: Result, overload: Overload, all: readonly Overload[]):
   const isRefusing = kind.lost !== undefined && (load.full[spell[0]] ?? 0) <= FULL;
   const { how = "saturated", howOfMany = how } = (isRefusing && kind.lost) || kind;
   const { name, isPlural } = subjectOf(result, overload);
-  const text = msg`${{ name }} ${isPlural ? `are ${howOfMany}` : `is ${how}`}`;
+  const stateText = (adverb = "") =>
+    msg`${{ name }} ${isPlural ? `are ${adverb}${howOfMany}` : `is ${adverb}${how}`}`;
+  // The overload began earlier, when a fault still explained it.
+  const outlastsFault = wasSaturated(load, spell[0] - 1) && isOfFault(result, load, spell[0] - 1);
   const waits = waitText(result, overload);
   const usage = usageText({ family: kind.family, metric, busy, refused: 0 }, busy < FULL);
   const own = all.filter((other) => componentOf(other.load) === componentOf(load));
@@ -148,11 +151,11 @@ function momentOf(result: Result, overload: Overload, all: readonly Overload[]):
       result,
       beginOf(result, overload, isRefusing),
       "overload",
-      msg`${text}${waits}`,
+      msg`${stateText(outlastsFault ? "still " : "")}${waits}`,
       waits.length > 0 ? [] : [{ name: usage }],
       partOf(load),
     ),
-    full: { text, spans: own.map((one) => spanOf(result, one.spell)) },
+    full: { text: stateText(), spans: own.map((one) => spanOf(result, one.spell)) },
   };
 }
 

@@ -84,7 +84,8 @@ function hasEnded(result: Result, counts: Counts, spell: Spell): boolean {
   // Clients that wait forever send no further requests.
   if (isIdle) return result.totals[counts.step].inFlight === 0;
   const withErrors = range(...spell).filter((w) => counts.errors[w]);
-  const longestPause = max(pairs(withErrors, (before, after) => after - before)) ?? 1;
+  // The last error may be a stray one, so the pause before it does not count.
+  const longestPause = max(pairs(withErrors.slice(0, -1), (before, after) => after - before)) ?? 1;
   if (rest[1] - rest[0] <= longestPause) return false;
   if (sum(unansweredByWindow(result, counts.step).slice(rest[1] - longestPause)) === 0) return true;
   // The last requests of an overload may succeed only because the traffic ends while they wait.

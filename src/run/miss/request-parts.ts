@@ -25,11 +25,15 @@ const FAILURES_MIN = 1 / 3;
 const FULL_MAX = 2;
 
 /** The windows of parts in a period, each with the share of the period that lies in it. */
-function windowsIn({ series }: Result, { fromMs, toMs }: Span): { at: number; weight: number }[] {
+function windowsIn(
+  { series }: Result,
+  { fromMs, toMs }: Span,
+): { at: number; weight: number; isWhole: boolean }[] {
   const [from = 0, to = 0] = [fromMs, toMs].map((ms) => (ms - series.fromMs) / series.partWindowMs);
   return range(Math.floor(from), Math.ceil(to)).map((at) => ({
     at,
     weight: (Math.min(to, at + 1) - Math.max(from, at)) / (to - from),
+    isWhole: from <= at && at + 1 <= to,
   }));
 }
 
@@ -161,10 +165,12 @@ export function lostIn(
   const { scenario } = world.params;
   const windows = windowsIn(result, period);
   const dependsOn = dependenceOf(budget, scenario);
+  const whole = windows.filter(({ isWhole }) => isWhole);
   const counts = "answers" in budget && budget.answers === "full" ? "isCalled" : "isNeeded";
   const calls = Object.entries(result.series.parts.calls ?? {}).flatMap(([name, { failShare, callsRps }]) => {
     const [from = "", to = ""] = callEnds(name);
-    const share = meanIn(windows, failShare);
+    // Calls outside the period dilute its first and last window. But calls that time out may fail only in the last.
+    const share = Math.max(meanIn(whole, failShare), meanIn(windows, failShare));
     const failedRps = sum(windows, ({ at }) => (failShare?.[at] ?? 0) * (callsRps?.[at] ?? 0));
     return share > NOTABLE && dependsOn(from).isCalled && dependsOn(to)[counts]
       ? { name, from, to, share, failures: (failedRps * result.series.partWindowMs) / 1000 }
