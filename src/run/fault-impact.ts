@@ -58,7 +58,9 @@ export function withFaultImpacts(
       );
     const errors = excess("unanswered");
     const late = Object.keys(result.books ?? {}).map((queue) => excess("late", queue));
-    const largest = greatest([errors, ...late, excess("stale")], ({ count }) => count);
+    // They are an effect of their own only if most of them did not end as errors.
+    const repeated = repeatedRequests(result, fault).filter(({ count }) => count > 2 * errors.count);
+    const largest = greatest([errors, ...late, ...repeated, excess("stale")], ({ count }) => count);
     const harm = largest?.count ? largest : excess("slow");
     const outage = excess("unanswered", undefined, true);
     const recoveredMs = outage.fromMs + outage.counts.length * outage.windowMs;
@@ -79,6 +81,27 @@ export function withFaultImpacts(
     incidents: incidents.map(withHarm),
     faultPeriods: periods.filter((period) => period.counts.length > 0),
   };
+}
+
+/** Postponed requests, and attempts that found no access server. Only their totals are known, so the whole fault is one window. */
+function repeatedRequests(result: Result, fault: Incident): FaultHarm[] {
+  const { atMs, blast, touched } = fault;
+  const windowMs = Math.max(1, faultEndMs(result, fault) - atMs);
+  const harm = (kind: FaultHarm["kind"], count = 0) => ({
+    kind,
+    count,
+    fromMs: atMs,
+    windowMs,
+    counts: [count],
+  });
+  // Requests that do not need the broken part may be postponed by an overload.
+  const [inside = 0, outside = 0] = [blast?.inside, blast?.outside].map(
+    (side) => (side?.later ?? 0) / (side?.requests || 1),
+  );
+  return [
+    harm("putOff", inside > 2 * outside ? blast?.inside.later : 0),
+    harm("again", touched.attemptsWithoutAccess),
+  ];
 }
 
 function requestSeries(

@@ -180,3 +180,36 @@ faults:
   );
   expect(sum(errorsOf(result))).toBe(unansweredRequests(result).value);
 });
+
+test.each([
+  { servers: 1, at: "20s", isHit: true },
+  { servers: 2, at: "20s", isHit: true },
+  { servers: 2, at: "40s", isHit: false },
+])("a fault after the last request began gets those in progress: %o", async ({ servers, at, isHit }) => {
+  const result = await resultOf(`client: {retries: 0, timeout: {wifi: 30s, cellular: 30s}}
+traffic: {job: {background: [{from: 10s, to: 15s, rate: 20/s}]}}
+requests: {job: {does: [call: worker]}}
+services: {worker: {servers: 2, threads: 500, does: [wait: 20s]}}
+faults: [{kind: loseServers, service: worker, servers: ${servers}, at: ${at}, for: 10s}]`);
+  const count = unansweredRequests(result).value;
+  expect(errorsOf(result)).toEqual(isHit ? [count] : []);
+  if (isHit) expect(result.incidents?.[0]?.harm).toMatchObject({ kind: "unanswered", count });
+});
+
+test.each([
+  [5, "again"],
+  [0, "unanswered"],
+])("with %i retries, the harm of a lost data centre is of the kind %s", async (retries, kind) => {
+  const { incidents } = await resultOf(`regions: [{id: eu, users: 100%, campuses: [a, b, c]}]
+client: {retries: ${retries}}
+traffic: {pay: {background: [{rate: 20/s}]}}
+requests: {pay: {does: [logic: 1ms]}}
+faults: [{kind: loseIdc, idc: a, at: 20s, for: 20s}]`);
+  expect(incidents?.[0]?.harm?.kind).toBe(kind);
+});
+
+test("postponed requests are the harm if their users come back and succeed", async () => {
+  const down = 'faults=[{kind: setDatabaseDown, set: set-00, at: "20:00:40", for: 20s}]';
+  const [fault] = (await run(smallNight(down, "client.later={share: 100%, pause: 25s}"))).incidents ?? [];
+  expect(fault?.harm).toMatchObject({ kind: "putOff", count: fault?.blast?.inside.later });
+});

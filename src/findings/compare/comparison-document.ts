@@ -130,7 +130,7 @@ function countsText({ figures, pairs }: Comparison, listed: number): string {
 /** The basis of the intervals, and the meaning of "better" and "perhaps". */
 function methodText({ pairs, paired, confidence, figures }: Comparison): string {
   const traffic = paired
-    ? "Both runs of a pair had the same seed, and so the same traffic."
+    ? "Both runs of a pair had the same seed."
     : "The two sides ran with different seeds, so part of every difference is chance.";
   if (pairs < 2) return `Each side ran once; a confidence interval needs several seeds. ${traffic}`;
   return `${pairs} pairs of runs. ${traffic} ${surenessText({ confidence, figures })}`;

@@ -91,5 +91,6 @@ export function periodText(result: Result, observation: Observation): Sentence {
   const time = (ms: number) => withTimeText(result, constant(ms));
   const shared =
     faults.length > 1 ? msg`, during ${{ name: String(faults.length) }} simultaneous faults` : [];
-  return msg`from ${time(fromMs)} to ${time(toMs)}${shared}${ongoingText(observation)}`;
+  const when = toMs - fromMs < 1000 ? msg`at ${time(fromMs)}` : msg`from ${time(fromMs)} to ${time(toMs)}`;
+  return msg`${when}${shared}${ongoingText(observation)}`;
 }

@@ -105,7 +105,9 @@ export const observedDuring = (result: Result, { places }: FaultGroup): Observat
 
 /** The run's estimate of the requests or messages that a fault affected. Faults of one group count the same ones. */
 export function estimatedImpact(result: Result, { places }: FaultGroup, kind?: FaultHarm["kind"]): number {
-  const harms = places.flatMap((place) => result.incidents?.[place]?.harm ?? []);
+  const harms = places
+    .flatMap((place) => result.incidents?.[place] ?? [])
+    .flatMap(({ harm = [], unanswered = [] }) => [harm, unanswered].flat());
   return (
     max(harms, (harm) =>
       harm.kind === (kind ?? harm.kind) && !isFew(result, harm.kind, harm.count) ? harm.count : 0,

@@ -10,10 +10,11 @@ import {
 import type { FaultGroup } from "../../findings/first-screen/fault-groups.ts";
 import type { Finding, FindingOf } from "../../findings/run/finding.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
-import { countText, percentText } from "../../result/number-text.ts";
+import { countText } from "../../result/number-text.ts";
 import { scenarioList, textMember } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import { passAssumptionText } from "../../result/schema/verdict-assumption.ts";
+import { distinctText } from "../../result/text/figure-text.ts";
 import {
   constant,
   countAt,
@@ -146,7 +147,7 @@ function shortfallNote(result: Result, goal: Goal): Markup | null {
   const place = result.goals?.indexOf(goal) ?? 0;
   const gapOf = (member: "value" | "min") =>
     withText(minus(constant(1), sumAt(result, "goals", place, member)), (gap) =>
-      percentText(gap, gap < 0.1 ? 2 : 3),
+      distinctText(gap < 0.1 ? 2 : 3, gap, "share", [1 - (value ?? 1), 1 - (min ?? 1)]),
     );
   return html`<small>${sentence(msg`Error budget: ${gapOf("value")} used, ${gapOf("min")} allowed.`)}</small>`;
 }

@@ -78,7 +78,7 @@ export function mapSection({ recorded, clock, toMs }: View): { markup: Markup; p
   const markup = html`<section id="map" aria-labelledby="map-title"><div class="map-caption">
 <h2 id="map-title">The system at <output id="now" aria-live="off">${clock.second(stillMs)}</output></h2>
 <p id="said">${captions.findLast(([atMs]) => atMs <= stillMs)?.[1]}</p>
-<p class="muted">Percentages show utilisation${Object.keys(recorded.books ?? {}).length > 0 && " (for a queue: of its consumers)"}, measured over ${duration(figures.windowMs)}.</p></div>
+<p class="muted">Percentages show utilisation${Object.keys(recorded.books ?? {}).length > 0 && " (for a queue: of its consumers)"}, measured over ${duration(figures.windowMs)}. Errors count when requests end.</p></div>
 ${maps}
 </section>`;
   const startsMs = steps.map(({ fromMs }) => fromMs);

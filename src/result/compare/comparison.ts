@@ -81,7 +81,7 @@ export const comparisonSchema = z.strictObject({
   engine: z.strictObject({ name: z.literal("hongbao"), version: z.string() }),
   a: side,
   b: side,
-  /** Whether each pair of runs had the same seed, and so the same traffic. */
+  /** Whether each pair of runs had the same seed. */
   paired: z.boolean(),
   /** Number of pairs of runs from which the intervals are computed. */
   pairs: z.number(),

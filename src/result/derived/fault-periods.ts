@@ -22,8 +22,10 @@ export const windowOf = ({ fromMs, windowMs }: ImpactSeries, ms: number, round =
   Math.max(0, round((ms - fromMs) / windowMs));
 
 export function firstWindowOf(series: ImpactSeries, atMs: number): number {
-  const window = windowOf(series, atMs);
-  return window < series.counts.length ? (series.firstWindow?.(atMs) ?? window) : series.counts.length;
+  const { length } = series.counts;
+  return Number.isFinite(atMs)
+    ? Math.min(length, series.firstWindow?.(atMs) ?? windowOf(series, atMs))
+    : length;
 }
 
 export function errorSeries(result: Result, step: Step): ImpactSeries {
@@ -37,7 +39,9 @@ export function errorSeries(result: Result, step: Step): ImpactSeries {
     const usualMs = median(
       latency[step]?.clientP99Ms?.slice(0, Math.ceil((atMs - fromMs) / partWindowMs)) ?? [],
     );
-    const earliest = windowOf(series, atMs - (usualMs ?? 0));
+    // If no request got a response, the first fault gets them all.
+    const isFirst = result.incidents?.every((other) => other.atMs >= atMs);
+    const earliest = windowOf(series, atMs - (usualMs ?? (isFirst ? Number.POSITIVE_INFINITY : 0)));
     const endedBefore = Math.round(sum(ended.slice(0, first)));
     while (first > earliest && Math.round(sum(counts.slice(0, first - 1))) >= endedBefore) first--;
     return first;

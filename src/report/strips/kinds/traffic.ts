@@ -96,7 +96,7 @@ export function trafficStrips(
       kind: "traffic",
       title: isDegraded ? "Degradation" : "Requests",
       about: capitaliseSentence(
-        msg`${isDegraded ? "the traffic: " : ""}${noun} a second, by outcome${before ? ". B, after the change" : ""}`,
+        msg`${isDegraded ? "the traffic: " : ""}${noun} a second, by outcome, counted when they end${before ? ". B, after the change" : ""}`,
       ),
       lanes: [
         {

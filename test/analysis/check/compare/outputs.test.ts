@@ -31,7 +31,7 @@ test("The text has the better side, both sides, the changes and the figures.", (
       ? perhaps better  grab.refused         2 %     1 %  -1 point     -50 %                         -
       ✗ worse           shake.client.p99  100 ms  150 ms    +50 ms     +50 %          +40 ms to +60 ms
       3 metrics, of which 2 are listed. The others hardly changed, or follow from the listed metrics (--json has all).
-      5 pairs of runs. Both runs of a pair had the same seed, and so the same traffic. "Better" and "worse" are significant at 95 % confidence, after a correction for testing 3 metrics at once. "Perhaps" is significant only without that correction.
+      5 pairs of runs. Both runs of a pair had the same seed. "Better" and "worse" are significant at 95 % confidence, after a correction for testing 3 metrics at once. "Perhaps" is significant only without that correction.
     "
   `);
 });
