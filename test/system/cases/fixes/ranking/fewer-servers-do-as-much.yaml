@@ -1,10 +1,13 @@
-# More servers are not advised beside fewer ones that do as much. The search has no change for these slow health checks.
+# More servers are not advised beside fewer ones that do as much. Only six servers with passive health checks do more.
 x-expect:
   - ask: cure
     verdict: missed
     fixes:
       has: {set: {services.web.scaling.min: 4}}
-      none: {set: {services.web.scaling.min: 5..}}
+      only:
+        - {set: {services.web.scaling.min: 6}, keys: services.web.health.passive, meets: [up, p95]}
+        - {set: {services.web.scaling.min: 4}}
+        - {keys: {none: services.web.scaling.min}}
 
 version: 1
 name: small
@@ -20,12 +23,12 @@ services:
     threads: 30
     cores: 1
     queue: 50
-    health: {every: 2s, failures: 13, passive: {failures: 5000, rest: 30s}}
+    health: {every: 10s, failures: 3}
     start: {takes: 60s}
     scaling: {min: 3, max: 6, target: 80%}
     does: [logic: 22ms, call: cart]
     calls: {cart: {timeout: 1s}}
-  cart: {servers: 3, threads: 30, cores: 1, health: {every: 2s, failures: 13, passive: {failures: 5000, rest: 30s}}, does: [logic: 8ms]}
+  cart: {servers: 3, threads: 30, cores: 1, health: {every: 10s, failures: 3}, does: [logic: 8ms]}
 faults: [{kind: loseIdc, idc: b, at: 1min}]
 budgets:
   - {id: up, figure: availability, min: 99%}
