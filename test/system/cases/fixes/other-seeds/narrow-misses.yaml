@@ -1,4 +1,4 @@
-# A fix that many runs miss narrowly does not probably meet its goal.
+# A value that many runs miss narrowly gives way to a better one, which some runs still leave undecided.
 x-expect:
   - ask: run
     verdict: missed

@@ -3,7 +3,6 @@ x-expect:
   - ask: cure
     verdict: missed
     fixes:
-      has: {set: {services.web.scaling.min: 4}}
       only:
         - {set: {services.web.scaling.min: 6}, keys: services.web.health.passive, meets: [up, p95]}
         - {set: {services.web.scaling.min: 4}}

@@ -67,7 +67,7 @@ export function backupLine({ route, main, backup, isCut }: FailedLine, { scenari
 }
 
 /** Factors on a busy backup's bandwidth. The last try has the bandwidth of the main line. */
-const WIDER = [2, 4, 10];
+const WIDER = [2, 4, 10, 30, 100];
 
 export function widerBackup({ main, backup }: FailedLine, { scenario, result }: Symptoms): Protection[] {
   if (backup === undefined || result === undefined) return [];
