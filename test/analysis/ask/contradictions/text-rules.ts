@@ -52,9 +52,6 @@ const claims: Rule = async ({ text, own }) => {
   return isBetter ? [`${before.tone}, but ${after.tone} with a budget that expects an outage`] : [];
 };
 
-/** Below this share of answered requests, answers can come "again". */
-const DOWN = 0.5;
-
 /** Sentences about a run follow its figures: its end, the order of its events, and its praise. */
 const course: Rule = async ({ own }) => {
   const moments = momentsOf(own);
@@ -70,13 +67,11 @@ const course: Rule = async ({ own }) => {
   const early = moments.filter(({ role, atMs }) => role === "broke" && atMs < firstFault);
   const has = (wanted: string) => moments.some(({ role }) => role === wanted);
   const wasDown = moments.some(({ event }) => event === "standstill");
-  const isAgain = texts.some((text) => text.startsWith("requests succeed again"));
   const lastFault = Math.max(...(own.incidents ?? []).map(({ untilMs }) => untilMs ?? own.clock.endedMs));
   const goesOn = lostBetween(own, lastFault + AFTERMATH_MS, own.clock.endedMs);
   return [
     ...(tone === "good" && (isMissed || worst > 0.1) ? [`praised: ${plainText(titleOf(own))}`] : []),
     ...(wasDown && !has("open") && !has("end") ? ["an outage without an end"] : []),
-    ...(isAgain && leastAnswered(own) > DOWN ? ["requests are answered again, but always were"] : []),
     ...(Number.isFinite(firstFault) && lostBetween(own, 0, firstFault) === 0
       ? early.map(({ text }) => `before its cause: ${plainText(text)}`)
       : []),
@@ -107,17 +102,5 @@ function countsBetween({ series }: Result, fromMs: number, toMs: number) {
 
 const lostBetween = (result: Result, fromMs: number, toMs: number): number =>
   countsBetween(result, fromMs, toMs).lost;
-
-/** The smallest share of answered requests in any second with losses. */
-function leastAnswered(result: Result): number {
-  const { fromMs, endedMs } = result.clock;
-  const seconds = Array.from({ length: Math.ceil((endedMs - fromMs) / 1000) }, (_, i) => fromMs + 1000 * i);
-  return Math.min(
-    ...seconds.map((ms) => {
-      const { answered, lost } = countsBetween(result, ms, ms + 1000);
-      return lost === 0 ? 1 : answered / (answered + lost);
-    }),
-  );
-}
 
 export const TEXT_RULES = { figures, claims, course } satisfies Record<string, Rule>;
