@@ -108,9 +108,7 @@ export function timelineOf(result: Result): TimelineEntry[] {
       detail.length > 0 && { event: "reach", atMs, part, text: detail, isDetail: true },
     ]);
   });
-  const all: Entry[] = [...entries, ...databaseEntries(result), ...outlastedEntries(result, moments)].sort(
-    (a, b) => a.atMs - b.atMs,
-  );
+  const all = inOrder([...entries, ...databaseEntries(result), ...outlastedEntries(result, moments)]);
   const rankOf = ({ event }: Entry) => (MAIN.includes(event) ? MAIN.indexOf(event) : MAIN.length);
   const shown = new Set(
     sort(
@@ -119,6 +117,14 @@ export function timelineOf(result: Result): TimelineEntry[] {
     ).slice(0, ENTRIES_MAX),
   );
   return all.map((entry) => ({ label: EVENT_LABELS[entry.event], ...entry, isDetail: !shown.has(entry) }));
+}
+
+/** A recovery is dated in whole seconds, and follows the failover of its second. */
+function inOrder(entries: readonly Entry[]): Entry[] {
+  const followsFailover = ({ event, atMs }: Entry) =>
+    event === "recovery" &&
+    entries.some((other) => other.event === "failover" && atMs <= other.atMs && other.atMs < atMs + 1000);
+  return sort(entries, (entry) => entry.atMs + (followsFailover(entry) ? 999 : 0));
 }
 
 /** The ends of faults and spikes, if an outage began during them and continues. */

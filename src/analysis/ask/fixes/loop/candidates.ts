@@ -66,7 +66,8 @@ export async function candidatesFor(trials: Trials, made: readonly Candidate[]):
 function settingsFor(trials: Trials, result: Result, isWanted: (change: Overrides) => boolean): Candidate[] {
   const scenario = trials.scenarioAt([]) as Scenario;
   const switches = scenario.switches ? switchesThrown(scenario, result, trials.setup.window) : [];
-  return [...safeSettings(scenario, result), ...switches]
+  // A switch is an emergency measure, and comes after settings and sizes.
+  return [...safeSettings(scenario, result), ...switches.map((one) => ({ ...one, isFeltByUsers: true }))]
     .filter(({ overrides }) => isWanted(overrides) && trials.isValid(overrides))
     .map((change) => settingCandidate(trials, change));
 }
