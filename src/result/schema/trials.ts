@@ -82,7 +82,7 @@ const triedChangeSchema = z.strictObject({
  * How a search ended. It is `limited` if it ran out of events or runs, and has `failed` if one of its runs did. It does not begin if the run is
  * `tooLong`, or its scale is `tooCoarse` for a verdict.
  */
-const endSchema = z.enum(["complete", "limited", "interrupted", "failed", "tooLong", "tooCoarse"]);
+export const endSchema = z.enum(["complete", "limited", "interrupted", "failed", "tooLong", "tooCoarse"]);
 
 /** The record of the searches for causes and fixes. What they found is in `reruns` and `cures`. */
 export const searchSchema = z.strictObject({
