@@ -104,6 +104,17 @@ const choice = z.strictObject({
   caveat: z.string().optional(),
 });
 
+/** A change of design on top of the recommended choice. Its cost is unknown, so it is never recommended. */
+const redesign = z.strictObject({
+  /** The sizes of the recommended choice and the change, in the form of `--set`. */
+  sets: z.array(z.string()),
+  /** Each single change in words. */
+  changes: z.array(z.string()),
+  /** What must be true for the change, and the scenario does not say. The text fits after "if". */
+  conditions: z.array(z.strictObject({ kind: z.string(), text: z.string() })),
+  cells: z.array(caseResult),
+});
+
 /** The purchases for a planned traffic. */
 export const orderSchema = z.strictObject({
   /** The planned `traffic.load`, and its factor on today's. */
@@ -157,6 +168,8 @@ export const orderSchema = z.strictObject({
       command: z.string(),
     }),
   ),
+  /** If no purchase survives the loss of a data centre: a change that does. `unmet` still lists that purpose. */
+  redesign: redesign.optional(),
   /** The busiest part that the recommended choice does not enlarge. */
   next: busyPart.nullable(),
   /** The goals that the file's own faults break with any purchase. All cases then leave out these faults. */
@@ -166,6 +179,7 @@ export const orderSchema = z.strictObject({
 
 export type Order = z.infer<typeof orderSchema>;
 export type Choice = z.infer<typeof choice>;
+export type Redesign = z.infer<typeof redesign>;
 export type CaseResult = z.infer<typeof caseResult>;
 export type OrderItem = z.infer<typeof item>;
 export type Purpose = (typeof PURPOSES)[number];
