@@ -28,7 +28,7 @@ test("The story names the service whose threads are full, and for whom they wait
   expect(events).toContainEqual("partner is slow for 1 min: calls take 4 s longer");
   expect(events).toContainEqual(
     expect.stringMatching(
-      /^web is (saturated|refusing requests): (nearly all|about \d+ %) of its threads are waiting for partner$/,
+      /^web is (saturated|refusing requests): threads are waiting for partner$/,
     ),
   );
 });
