@@ -14,12 +14,14 @@ export interface RunsContext {
   signal: AbortSignal;
   /** Removes the progress from the terminal, before anything else is written. */
   endProgress: () => void;
+  /** Takes a search's count of its runs and its estimate of their total, which progress shows until it is reached. */
+  onProgress: (done: number, total: number) => void;
 }
 
 /**
  * Executes work that needs many runs. Closes the executor afterwards, even after an error.
  *
- * @param isSearch whether the number of runs depends on their outcomes, so that progress has no total
+ * @param isSearch whether the number of runs depends on their outcomes, so that progress has no exact total
  */
 export async function withRuns<Found>(
   args: Arguments,
@@ -29,12 +31,17 @@ export async function withRuns<Found>(
   isSearch = false,
 ): Promise<Found> {
   const executor = await openExecutor(where, context);
+  const planned = { done: 0, total: 0 };
   try {
     return await withProgress(args, context.terminal, ({ progress, signal }) =>
       work({
-        executor: progress === undefined ? executor : withProgressLine(progress, executor, isSearch),
+        executor:
+          progress === undefined
+            ? executor
+            : withProgressLine(progress, executor, isSearch ? planned : undefined),
         signal,
         endProgress: () => progress?.end(),
+        onProgress: (done, total) => Object.assign(planned, { done, total }),
       }),
     );
   } finally {
@@ -74,7 +81,11 @@ export async function withSearch(
 }
 
 /** An executor that shows the total progress of all lists of runs that it executes in parallel. */
-function withProgressLine(line: ProgressLine, executor: Executor, isSearch: boolean): Executor {
+function withProgressLine(
+  line: ProgressLine,
+  executor: Executor,
+  search?: { done: number; total: number },
+): Executor {
   const lists: ListProgress[] = [];
   const sum = (amountOf: (list: ListProgress) => number) =>
     lists.reduce((total, list) => total + amountOf(list), 0);
@@ -87,11 +98,11 @@ function withProgressLine(line: ProgressLine, executor: Executor, isSearch: bool
         const tasks = sum((list) => list.tasks);
         const worked = sum((list) => list.share * list.tasks);
         const events = sum((list) => list.events);
-        line.update(
-          isSearch
-            ? { clock: `${done} runs done${runningText(tasks - done, worked - done)}`, events }
-            : { clock: `${done} of ${tasks} runs`, share: worked / tasks, events },
-        );
+        if (search === undefined)
+          line.update({ clock: `${done} of ${tasks} runs`, share: worked / tasks, events });
+        else if (search.done < search.total)
+          line.update({ clock: `${search.done} of about ${search.total} runs`, events });
+        else line.update({ clock: `${done} runs done${runningText(tasks - done, worked - done)}`, events });
       };
       return executor.execute(runs, { ...options, onProgress });
     },

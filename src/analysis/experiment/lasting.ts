@@ -72,11 +72,11 @@ export class LastingPlanner {
     this.goals = lastingGoals(this.scenario);
   }
 
-  /** Breaks a part for good at each peak of its traffic, and in the period of each goal. */
-  plan(failure: Failure, seed: string, shiftMs = 0): LastingPlan {
+  /** Breaks a part for good at each peak of its traffic, and in the period of each goal. For `isBrief`, see `Peaks`. */
+  plan(failure: Failure, seed: string, shiftMs = 0, isBrief = false): LastingPlan {
     const { scenario, runs } = this;
     const { withinMs } = timingOf(failure, 0, scenario.failures?.within);
-    const found = this.peaks.ofAllTraffic(failure, withinMs);
+    const found = this.peaks.ofAllTraffic(failure, withinMs, isBrief);
     const { starts } = found;
     for (const { goal } of this.goals) {
       const own = periodOf(goal, scenario);

@@ -59,6 +59,9 @@ const COVERED = 0.8;
 /** The peak of all traffic decides a system's limit, so a window has to cover nearly all of it. */
 const ALL_COVERED = 0.99;
 
+/** A brief survey leaves the peak to its run without a repair if the repaired run is judged by this share of the peak's requests. */
+const BRIEFLY_COVERED = 0.5;
+
 /** The busiest half minute of some traffic. */
 interface JudgedPeak {
   readonly name: string;
@@ -118,26 +121,44 @@ export class Peaks {
     this.reach = reachOfSteps(scenario);
   }
 
-  /** The busiest minute, and the peaks of those of the file's own requests that use the part. */
-  ofRequests(failure: Failure, withinMs: number): Starts {
+  /**
+   * The busiest minute, and the peaks of those of the file's own requests that use the part.
+   *
+   * @param isBrief of two starts in the same spike, keeps only the busiest minute
+   */
+  ofRequests(failure: Failure, withinMs: number, isBrief = false): Starts {
     const found: Starts = { starts: [this.busiestMs], tooEarly: [] };
     for (const { name, atMs, coveredFrom } of this.peaksFor(withinMs).ofRequests) {
       const isCovered = found.starts.some((ms) => coveredFrom(ms) >= COVERED);
       if (isCovered || !isAmong(failure, this.reach.get(name)?.loads)) continue;
-      if (!found.starts.includes(atMs)) found.starts.push(atMs);
+      const isSkipped = isBrief && this.isJustBefore(atMs) && coveredFrom(this.busiestMs) >= BRIEFLY_COVERED;
+      if (!isSkipped && !found.starts.includes(atMs)) found.starts.push(atMs);
       if (coveredFrom(atMs) < COVERED) found.tooEarly.push(name);
     }
     return found;
   }
 
-  /** As `ofRequests`, and a start that has the spare judged at the peak of all traffic. */
-  ofAllTraffic(failure: Failure, withinMs: number): Starts {
+  /**
+   * As `ofRequests`, and a start that has the spare judged at the peak of all traffic.
+   *
+   * @param isBrief of two starts in the same spike, keeps only the earlier start, whose failure lasts through the busiest minute
+   */
+  ofAllTraffic(failure: Failure, withinMs: number, isBrief = false): Starts {
     const { name, atMs, coveredFrom } = this.peaksFor(withinMs).all;
     const { starts, tooEarly } = this.ofRequests(failure, withinMs);
-    if (starts.some((ms) => coveredFrom(ms) >= ALL_COVERED)) return { starts, tooEarly };
+    const isCovered = starts.some((ms) => coveredFrom(ms) >= ALL_COVERED);
+    if (!isCovered) starts.push(atMs);
     // The file's own requests have peaks of their own.
-    const isEarly = !hasOnlyCustomRequests(this.scenario) && coveredFrom(atMs) < COVERED;
-    return { starts: [...starts, atMs], tooEarly: isEarly ? [name] : tooEarly };
+    const isEarly = !isCovered && !hasOnlyCustomRequests(this.scenario) && coveredFrom(atMs) < COVERED;
+    return {
+      starts: isBrief && starts.some((ms) => this.isJustBefore(ms)) ? starts.slice(1) : starts,
+      tooEarly: isEarly ? [name] : tooEarly,
+    };
+  }
+
+  /** Whether a failure that begins then reaches into the busiest minute. */
+  private isJustBefore(atMs: number): boolean {
+    return atMs < this.busiestMs && this.busiestMs < atMs + FAILURE_MS;
   }
 
   private peaksFor(withinMs: number) {

@@ -124,81 +124,96 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     written.source,
   );
 
-  return withSearch(file, args, context, where, async ({ executor, signal, endProgress, onFinding }) => {
-    const { InvalidVariant, RunLimitError, Stopped, Trials } = await import(
-      "../../analysis/ask/trials/trials.ts"
-    );
-    const { Interrupted } = await import("../../run/interrupted.ts");
-    const { answer } = await import("../../analysis/ask/answer.ts");
-    const { buildVersion } = await import("../../analysis/execute/build-version.ts");
-    const { mergeOverrides } = await import("../../result/override-path.ts");
-    const eventsMax = args.runs === undefined ? EVENTS : Number.POSITIVE_INFINITY;
-    const trials = new Trials(setup, {
-      version: buildVersion(),
-      store,
-      executor,
-      signal,
-      runsMax,
-      eventsMax,
-      onFinding,
-    });
-    const [firstSeed = ""] = seeds;
-    const commandOf = (set: readonly string[], seed = firstSeed): string => {
-      const changed = mergeOverrides(overrides, set).flatMap((override) => ["--set", override]);
-      return replayCommand(file, [`--seed=${seed}`, ...changed, ...judged.flags]);
-    };
-    let isDelivered = false;
-    try {
-      const isOnPage = !flag(args, "no-report") && "isAboutRun" in QUESTIONS[question];
-      // The report's run comes first, so that the search can reuse it.
-      if (isOnPage) await trials.result();
-      const { Promtool } = await import("../../analysis/ask/alerts/promtool.ts");
-      const alerts = inputs && { ...inputs, promtool: new Promtool(signal) };
-      const found = await answer(question, { trials, scenario, commandOf, alerts, survey, ...notes });
-      endProgress();
-      await deliver(found, folder, args, terminal);
-      const notRun = found.failures?.notRun.length ?? 0;
-      if (found.search?.isInterrupted || (notRun > 0 && signal.aborted)) throw new Stopped();
-      isDelivered = true;
-      if (isOnPage) {
-        const seed = found.tries[0]?.seeds[0] ?? firstSeed;
-        const { writeAnswersReport } = await import("../answers-report.ts");
-        const command = repeatCommand({
-          file,
-          seed,
-          k: setup.window.k,
-          overrides,
-          from: textOption(args, "from"),
-          to: textOption(args, "to"),
-        });
-        const { withOrigins } = await import("../../scenario/parameters/assumptions.ts");
-        const own = withOrigins(await trials.on([], [seed]).result(), scenario, written.source.tree);
-        const reportResult = { ...own, ...notes, command };
-        await writeAnswersReport(reportResult, found, {
-          folder,
-          questions: WORDS,
-          setup,
-          executor,
-          signal,
-          context,
+  return withSearch(
+    file,
+    args,
+    context,
+    where,
+    async ({ executor, signal, endProgress, onFinding, onProgress }) => {
+      const { InvalidVariant, RunLimitError, Stopped, Trials } = await import(
+        "../../analysis/ask/trials/trials.ts"
+      );
+      const { Interrupted } = await import("../../run/interrupted.ts");
+      const { answer } = await import("../../analysis/ask/answer.ts");
+      const { buildVersion } = await import("../../analysis/execute/build-version.ts");
+      const { mergeOverrides } = await import("../../result/override-path.ts");
+      const eventsMax = args.runs === undefined ? EVENTS : Number.POSITIVE_INFINITY;
+      const trials = new Trials(setup, {
+        version: buildVersion(),
+        store,
+        executor,
+        signal,
+        runsMax,
+        eventsMax,
+        onFinding,
+      });
+      const [firstSeed = ""] = seeds;
+      const commandOf = (set: readonly string[], seed = firstSeed): string => {
+        const changed = mergeOverrides(overrides, set).flatMap((override) => ["--set", override]);
+        return replayCommand(file, [`--seed=${seed}`, ...changed, ...judged.flags]);
+      };
+      let isDelivered = false;
+      try {
+        const isOnPage = !flag(args, "no-report") && "isAboutRun" in QUESTIONS[question];
+        // The report's run comes first, so that the search can reuse it.
+        if (isOnPage) await trials.result();
+        const { Promtool } = await import("../../analysis/ask/alerts/promtool.ts");
+        const alerts = inputs && { ...inputs, promtool: new Promtool(signal) };
+        const found = await answer(question, {
+          trials,
+          scenario,
+          commandOf,
+          alerts,
+          survey: { ...survey, onProgress },
+          ...notes,
         });
         endProgress();
-        await terminal.stderr.write(`Report of the run, with this result: ${join(folder, "report.html")}\n`);
+        await deliver(found, folder, args, terminal);
+        const notRun = found.failures?.notRun.length ?? 0;
+        if (found.search?.isInterrupted || (notRun > 0 && signal.aborted)) throw new Stopped();
+        isDelivered = true;
+        if (isOnPage) {
+          const seed = found.tries[0]?.seeds[0] ?? firstSeed;
+          const { writeAnswersReport } = await import("../answers-report.ts");
+          const command = repeatCommand({
+            file,
+            seed,
+            k: setup.window.k,
+            overrides,
+            from: textOption(args, "from"),
+            to: textOption(args, "to"),
+          });
+          const { withOrigins } = await import("../../scenario/parameters/assumptions.ts");
+          const own = withOrigins(await trials.on([], [seed]).result(), scenario, written.source.tree);
+          const reportResult = { ...own, ...notes, command };
+          await writeAnswersReport(reportResult, found, {
+            folder,
+            questions: WORDS,
+            setup,
+            executor,
+            signal,
+            context,
+          });
+          endProgress();
+          await terminal.stderr.write(
+            `Report of the run, with this result: ${join(folder, "report.html")}\n`,
+          );
+        }
+        return found.untried === undefined && notRun === 0 ? EXIT.ok : EXIT.undecided;
+      } catch (error) {
+        if (isDelivered && signal.aborted)
+          throw new Interrupted("Interrupted. The result is complete; only report.html is missing.");
+        if (!(error instanceof RunLimitError)) throw error;
+        endProgress();
+        await terminal.stderr.write(
+          error instanceof InvalidVariant
+            ? `No result: ${error.message}.\n`
+            : `No result within ${runsMax === 1 ? "one run" : `${runsMax} runs`}. To continue the search, repeat the command with a larger --runs.\n`,
+        );
+        return EXIT.undecided;
       }
-      return found.untried === undefined && notRun === 0 ? EXIT.ok : EXIT.undecided;
-    } catch (error) {
-      if (isDelivered && signal.aborted)
-        throw new Interrupted("Interrupted. The result is complete; only report.html is missing.");
-      if (!(error instanceof RunLimitError)) throw error;
-      endProgress();
-      await terminal.stderr.write(
-        error instanceof InvalidVariant
-          ? `No result: ${error.message}.\n`
-          : `No result within ${runsMax === 1 ? "one run" : `${runsMax} runs`}. To continue the search, repeat the command with a larger --runs.\n`,
-      );
-      return EXIT.undecided;
-    }
-  });
+    },
+  );
 }
 
 async function deliver(

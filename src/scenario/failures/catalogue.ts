@@ -88,10 +88,11 @@ export function everyFailureNamed(
   );
 }
 
+/** Equal for the same failure of like parts. */
+export const kindOf = ({ group, like, mode }: Failure): string => `${group}/${like[0]}/${mode}`;
+
 export const firstOfLike = (failures: readonly Failure[]): Failure[] =>
-  groups(failures, ({ group, like, mode }) => `${group}/${like[0]}/${mode}`).flatMap(([, alike]) =>
-    alike.slice(0, 1),
-  );
+  groups(failures, kindOf).flatMap(([, alike]) => alike.slice(0, 1));
 
 /** The entries of `faults` for a failure at "20:02" that lasts "1min", or to the end. */
 export const faultsAt = ({ faults }: Pick<Failure, "faults">, at: string, length?: string): WrittenFault[] =>

@@ -6,6 +6,7 @@ import { doubtsOnBudgets } from "../../../scenario/budgets/doubts-on-budgets.ts"
 import { flowText } from "../../../scenario/edit/flow-text.ts";
 import { allFailures, type Failure, surveyedFailures } from "../../../scenario/failures/catalogue.ts";
 import { reachOfSteps } from "../../../scenario/failures/reach.ts";
+import { isRequiredIn } from "../../../scenario/failures/required.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { clusterShortageIn } from "../../experiment/cluster-shortage.ts";
 import { type FailureExperiment, repairedExperiment, setWithGoals } from "../../experiment/failure.ts";
@@ -30,6 +31,7 @@ export interface SurveyOptions {
   readonly shiftMs?: number;
   /** Returns `hongbao run` for the file with these flags, which include the overrides of the trials. */
   readonly commandOf?: (flags: readonly string[]) => string;
+  /** The total is an estimate, because outcomes decide which further runs are needed. */
   readonly onProgress?: (done: number, total: number) => void;
 }
 
@@ -43,16 +45,21 @@ const keyOf = ({ failure, timing }: FailureExperiment, id = failure.id): string 
  * a limit or a failed run only leaves failures in `notRun`, or rows `untested`.
  */
 export async function surveyFailures(trials: Trials, options: SurveyOptions = {}): Promise<FailureSurvey> {
-  const survey = await repairedSurvey(trials, options);
-  const all = allFailures(trials.scenarioAt([]) as Scenario);
+  const scenario = trials.scenarioAt([]) as Scenario;
+  const { failures = surveyedFailures(allFailures(scenario)) } = options;
+  const isRequired = isRequiredIn(scenario);
+  const isBrief = (failure: Failure) => !isRequired(failure);
+  // Each failure may need a run without a repair.
+  const onProgress = (done: number, total: number) => options.onProgress?.(done, total + failures.length);
+  const survey = await repairedSurvey(trials, { ...options, failures, onProgress }, isBrief);
   const planner = new LastingPlanner(trials);
   const plans = new Map(
     survey.rows
       .filter((row) => isSurvived(row) && row.verdict !== "no spare" && row.unused === undefined)
-      .map(({ id }) => [
-        id,
-        planner.plan(all.find((failure) => failure.id === id) as Failure, survey.seed, options.shiftMs),
-      ]),
+      .map(({ id }) => {
+        const failure = failures.find((one) => one.id === id) as Failure;
+        return [id, planner.plan(failure, survey.seed, options.shiftMs, isBrief(failure))];
+      }),
   );
   const before = trials.runs;
   await prepare(trials, [...plans.values()], (done, total) =>
@@ -75,18 +82,25 @@ const usualCommand = (flags: readonly string[]): string => hongbao("run", "FILE"
 export const stillUnjudged = (ids: readonly string[], judged: readonly (readonly string[])[]): string[] =>
   ids.filter((id) => judged.length === 0 || judged.some((some) => !some.includes(id)));
 
-/** The first half of a survey, in which each failure is repaired. */
-export async function repairedSurvey(trials: Trials, options: SurveyOptions): Promise<FailureSurvey> {
+/**
+ * The first half of a survey, in which each failure is repaired.
+ *
+ * @param isBrief whether one start is enough for each spike
+ */
+export async function repairedSurvey(
+  trials: Trials,
+  options: SurveyOptions,
+  isBrief = (_: Failure) => false,
+): Promise<FailureSurvey> {
   const scenario = trials.scenarioAt([]) as Scenario;
   const all = allFailures(scenario);
   const { failures = surveyedFailures(all), seed = trials.setup.seeds[0] ?? "", shiftMs = 0 } = options;
   const withinMs = scenario.failures?.within;
   const peaks = new Peaks(scenario, trials.setup.window);
   const wanted = new Set(failures.map(({ id }) => id));
-  const needed = new Set([...wanted, ...failures.map(plainLossOf)]);
-  const tried = all.filter(({ id }) => needed.has(id));
-  const plans = tried.map((failure) => {
-    const found = peaks.ofRequests(failure, timingOf(failure, 0, withinMs).withinMs);
+  const asked = all.filter(({ id }) => wanted.has(id));
+  const plans = asked.map((failure) => {
+    const found = peaks.ofRequests(failure, timingOf(failure, 0, withinMs).withinMs, isBrief(failure));
     const timings = found.starts.map((ms) => timingOf(failure, ms + shiftMs, withinMs));
     return {
       failure,
@@ -94,15 +108,22 @@ export async function repairedSurvey(trials: Trials, options: SurveyOptions): Pr
       experiments: timings.map((timing) => repairedExperiment(trials, failure, timing, seed)),
     };
   });
-  const experimentsOf = (some: typeof plans) => some.flatMap(({ experiments }) => experiments);
-  const { findings, baselines, loaded, shortages } = await perform(trials, experimentsOf(plans), options);
-  const asked = plans.filter(({ failure }) => wanted.has(failure.id));
-  await testRecoveries(trials, experimentsOf(asked), findings, options);
+  const planned = plans.flatMap(({ experiments }) => experiments);
+  const needed = new Map<string, FailureExperiment>();
+  for (const experiment of planned) {
+    const { failure, timing } = experiment;
+    const plain = all.find(({ id }) => id === plainLossOf(failure)) ?? failure;
+    if (plain !== failure)
+      needed.set(keyOf(experiment, plain.id), repairedExperiment(trials, plain, timing, seed));
+    needed.set(keyOf(experiment), experiment);
+  }
+  const { findings, baselines, loaded, shortages } = await perform(trials, [...needed.values()], options);
+  await testRecoveries(trials, planned, findings, options);
   const [doubt] = [
     ...(scenario.doubts ?? []),
     ...doubtsOnBudgets(scenario.budgets.filter(({ severity }) => severity === "error")),
   ];
-  const rows = asked.map(({ failure, tooEarly, experiments }) => {
+  const rows = plans.map(({ failure, tooEarly, experiments }) => {
     const found = experiments.map((experiment) => rowOf(trials, experiment, findings, options));
     const row = found.find((one) => "why" in one) ?? worstRow(found.filter((one) => "verdict" in one));
     const untested =
