@@ -35,15 +35,15 @@ export async function largerFor(
     if (layout === undefined || runsMax < 1 || !searching.trials.isValid(layout.sets)) return layout ?? null;
     // The next part is full at `next`, so goals are missed before that load.
     const load = roundFigure(Math.max(Math.sqrt(limit * next), next / NEXT_MARGIN), "figure");
-    const { holds } = await tryOnce(searching, [...layout.sets, `${LOAD}=${load}`]);
-    return { ...layout, load, holds };
+    const { holds, values } = await tryOnce(searching, [...layout.sets, `${LOAD}=${load}`]);
+    return { ...layout, load, holds, values };
   }
   let found: Larger | undefined;
   for (const margin of MARGINS.slice(0, runsMax)) {
     const layout = layoutFor(findings, parts, wanted, margin);
     if (layout === undefined || !searching.trials.isValid(layout.sets)) break;
-    const { holds } = await tryOnce(searching, [...layout.sets, `${LOAD}=${wanted}`]);
-    found = { ...layout, holds };
+    const { holds, values } = await tryOnce(searching, [...layout.sets, `${LOAD}=${wanted}`]);
+    found = { ...layout, holds, values };
     if (holds) break;
   }
   return found ?? null;

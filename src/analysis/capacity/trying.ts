@@ -1,9 +1,9 @@
+import type { BudgetValues } from "../../result/capacity/curve.ts";
 import type { System } from "../../result/capacity/system.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
 import type { Overrides } from "../../result/override-path.ts";
 import type { SweepResult } from "../../result/sweep/sweep-result.ts";
-import { roundFigure } from "../../result/text/round-figure.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { faultsUnderSuspicion } from "../ask/causes/suspects.ts";
@@ -11,13 +11,13 @@ import type { SearchPoint, SearchRuns, SearchSpace } from "../ask/limit/tested.t
 import { windowOf } from "../ask/trials/base-run.ts";
 import { overridesOf } from "../ask/trials/overrides.ts";
 import { Trials } from "../ask/trials/trials.ts";
-import { answeredIn, budgetFigures } from "../check/figures-of-runs.ts";
+import { budgetFigures } from "../check/figures-of-runs.ts";
 import type { Limit } from "../check/limit.ts";
 import type { Window } from "../execute/task.ts";
 import { clusterShortageIn } from "../experiment/cluster-shortage.ts";
 import { requiredIn, screen } from "../experiment/judge.ts";
 import { makePlan } from "../sweep/make-plan.ts";
-import { tabulate } from "../sweep/tabulate.ts";
+import { budgetValues, tabulate } from "../sweep/tabulate.ts";
 
 /** The scenario and the options of a search. */
 export interface SearchContext {
@@ -108,11 +108,11 @@ export function overloads<Searched extends SearchSpace>(
   return all.slice(0, 1);
 }
 
-/** Simulates the scenario once with overrides. Returns whether all required goals are met, and the share of answered requests. */
+/** Simulates the scenario once with overrides. Returns whether all required goals are met, and their metrics. */
 export async function tryOnce(
   { trials, limits }: SearchContext,
   overrides: Overrides,
-): Promise<{ holds: boolean; answered: number }> {
+): Promise<{ holds: boolean; values: BudgetValues }> {
   const architecture = architectureOf(trials.scenarioAt([]));
   const { k } = architecture === undefined ? { k: 1 } : windowOf(architecture, trials.setup.window);
   const [outcome] = await trials.run([{ overrides, k, seeds: 1 }]);
@@ -121,7 +121,7 @@ export async function tryOnce(
   // One seed may have too few samples of a goal.
   return {
     holds: state === "met" || state === "untested",
-    answered: roundFigure(answeredIn(runs), "figure"),
+    values: budgetValues(runs),
   };
 }
 

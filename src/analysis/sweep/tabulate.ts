@@ -123,6 +123,16 @@ function estimateFor(figures: readonly Figure[]): Estimate | undefined {
   );
 }
 
+/** The metric of each budget over the complete runs, as a point of a table has it. */
+export function budgetValues(replications: readonly Replication[]): Record<string, number> {
+  const whole = replications.flatMap((run) => (run.complete ? { ...run, figures: [] } : []));
+  return Object.fromEntries(
+    [...estimates(whole)].flatMap(([id, { estimate }]) =>
+      Number.isFinite(estimate) ? [[id, estimate]] : [],
+    ),
+  );
+}
+
 function ownValues(outcome: FinishedOutcome | undefined): ReadonlyMap<string, number> {
   if (outcome?.kind !== "done") return new Map();
   const values = [...allOf(outcome.replication)].flatMap(([id, figure]) => {

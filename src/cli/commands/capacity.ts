@@ -273,7 +273,8 @@ async function find(
     searching,
     best.map(({ text }) => overridesAt(ranges, [text])),
   );
-  const found = path === LOAD ? await withOrder(limit, searching) : limit;
+  const { withCurve } = await import("../../analysis/capacity/curve.ts");
+  const found = path === LOAD ? await withCurve(await withOrder(limit, searching), hardest) : limit;
   const notes = [...found.notes, ...notesOnScale(scenarioAt([found.limit?.at.text ?? ends[0]]), k)];
   const { runAtLimit } = await import("../../analysis/capacity/run-at-limit.ts");
   const run = await runAtLimit(found, hardest);

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { needSchema } from "../parts/need.ts";
+import { budgetValuesSchema, verdictSchema } from "./curve.ts";
 import { demandSchema } from "./demand.ts";
 
 const amount = z.number().nonnegative();
@@ -21,13 +22,14 @@ export const NEXT_COMMANDS = {
 /** How one choice fared in one case. Of several failures, it shows the worst. */
 const caseResult = z.strictObject({
   case: z.enum([...CASES, "lessWork"]),
-  /** overloaded: no goal is missed yet, but a backlog grows, or a part is saturated at the end. */
-  verdict: z.enum(["met", "undecided", "overloaded", "missed"]),
+  verdict: verdictSchema,
   /** Ids of the goals that are missed or undecided. */
   goals: z.array(z.string()),
   /** Why a failure is not survived, if no goal says so. */
   why: z.string().optional(),
   seeds: amount,
+  /** Absent after a failure, and in older plans. */
+  values: budgetValuesSchema.optional(),
   /** Shares of the requests of these runs, from their start: without an answer, and with a degraded one, if there is a ladder or any such answer. */
   lost: amount,
   degraded: amount.optional(),

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { needSchema } from "../parts/need.ts";
 import { billSchema } from "../schema/bill.ts";
+import { budgetValuesSchema } from "./curve.ts";
 import { demandSchema } from "./demand.ts";
 
 const positive = z.number().positive();
@@ -90,6 +91,8 @@ export const systemSchema = z.strictObject({
       cost: share.nullable(),
       /** Whether a run met all goals; null without a run. */
       holds: z.boolean().nullable(),
+      /** Absent without a run, and in older results. */
+      values: budgetValuesSchema.optional(),
     })
     .nullable(),
   /** The planned or current traffic in a run after the loss of the largest data centre; null if there is only one. */

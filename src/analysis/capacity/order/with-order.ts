@@ -78,7 +78,8 @@ function largerOf({ load, choices: [, choice] }: Order, { parts }: System): Syst
     return size && isFirstOfSize && added > 0 ? { part, count: size.count + added } : [];
   });
   const cost = items.some((item) => item.cost === null) ? null : costOf(choice);
-  return { load, to, sets, cost, holds: caseResultOf(choice, "planned")?.verdict === "met" };
+  const { verdict, values } = caseResultOf(choice, "planned") ?? {};
+  return { load, to, sets, cost, holds: verdict === "met", ...(values && { values }) };
 }
 
 /** Today's system without a campus. */

@@ -1,0 +1,103 @@
+import { sort } from "d3-array";
+import { LOAD } from "../../result/capacity/axis.ts";
+import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
+import type { Curve } from "../../result/capacity/curve.ts";
+import { theLimit } from "../../result/capacity/the-limit.ts";
+import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
+import type { Result } from "../../result/result.ts";
+import { roundFigure } from "../../result/text/round-figure.ts";
+import { architectureOf } from "../../scenario/by-kind.ts";
+import { coarsestScale } from "../../scenario/scale/scale-notes.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { plainDecimal } from "../../scenario/units/decimal.ts";
+import { windowOf } from "../ask/trials/base-run.ts";
+import { requiredIn, screen } from "../experiment/judge.ts";
+import { budgetValues } from "../sweep/tabulate.ts";
+import { hasHiddenOverload } from "./order/hidden-overload.ts";
+import { busyParts } from "./parts-full.ts";
+import { faultlessOverrides, type SearchContext } from "./trying.ts";
+
+const RUNS = 3;
+/** The load grows by this factor until a budget is missed. The remaining runs bisect the last step. */
+const STEP = 1.3;
+
+/** Adds the curve of the recommended purchase. Without a plan, its runs count towards `--runs`. */
+export async function withCurve(found: CapacityResult, searching: SearchContext): Promise<CapacityResult> {
+  const { trials, runsMax, spareRuns } = searching;
+  const scenario = architectureOf(trials.scenarioAt([]));
+  const purchase = purchaseOf(found);
+  if (scenario === undefined || purchase === undefined) return found;
+  if (!found.order && !spareRuns && trials.runs + RUNS >= runsMax) return found;
+  const isFaultless = (found.order ?? found.system)?.withoutFaults !== undefined;
+  const sizes = mergeOverrides(
+    isFaultless ? faultlessOverrides(scenario, trials.setup.window) : [],
+    purchase.sets,
+  );
+  const curve = await curveOf({ ...searching, trials: trials.on(sizes) }, purchase.load);
+  return curve ? { ...found, curve } : found;
+}
+
+/** The recommended sizes, and the load that they are for; undefined if nothing has to be bought. */
+function purchaseOf(found: CapacityResult): { sets: Overrides; load: number } | undefined {
+  const { order, system, tooCoarse } = found;
+  if (order) {
+    const sets = order.choices[order.recommended ?? 0]?.sets ?? [];
+    return sets.length > 0 ? { sets, load: order.load } : undefined;
+  }
+  const isNeeded = system !== undefined && system.own.load > (theLimit(found)?.number ?? 0);
+  return isNeeded && !tooCoarse && system.larger?.holds ? system.larger : undefined;
+}
+
+const atLoad = (load: number): Overrides => [`${LOAD}=${plainDecimal(load)}`];
+
+async function curveOf(searching: SearchContext, start: number): Promise<Curve | undefined> {
+  const points: Curve["points"] = [];
+  const first = await runAt(searching, start);
+  let met = first;
+  let missed: typeof first | undefined;
+  while (points.length < RUNS) {
+    const next = missed ? Math.sqrt(met.point.load * missed.point.load) : STEP * met.point.load;
+    const load = Number(next.toPrecision(4));
+    if (!searching.trials.isValid(atLoad(load))) break;
+    const run = await runAt(searching, load);
+    points.push(run.point);
+    if (run.point.verdict === "met") met = run;
+    else missed = run;
+  }
+  if (points.length === 0) return undefined;
+  return {
+    points: sort(points, ({ load }) => load),
+    busiest: busiestIn((missed ?? met).result, first.result),
+  };
+}
+
+async function runAt(
+  { trials, limits }: SearchContext,
+  load: number,
+): Promise<{ point: Curve["points"][number]; result: Result }> {
+  const { window, seeds } = trials.setup;
+  const scenario = trials.scenarioAt(atLoad(load)) as Scenario;
+  const k = coarsestScale(scenario);
+  const seed = seeds[0] ?? scenario.run.seed;
+  const task = { scenario, seed, ...window, ...(k < windowOf(scenario, window).k && { k }) };
+  const result = await trials.resultOf(task);
+  const runs = await trials.runAll([task]);
+  const { state, goals } = screen(requiredIn(limits, runs), runs);
+  const values = budgetValues(runs);
+  // One seed may have too few samples of a goal.
+  if (state !== "met" && state !== "untested")
+    return { point: { load, verdict: state, goals, values }, result };
+  const verdict = hasHiddenOverload(scenario, result) ? "overloaded" : "met";
+  return { point: { load, verdict, goals: [], values }, result };
+}
+
+/** A fault may saturate a component at any load. So of several saturated components, the one that was least busy at first counts. */
+function busiestIn(result: Result, first: Result): Curve["busiest"] {
+  const before = busyParts(first, () => true);
+  const [busiest] = sort(
+    busyParts(result, () => true),
+    ([, { busy }]) => -busy,
+    ([part]) => before.get(part)?.busy ?? 0,
+  );
+  return busiest ? { part: busiest[0], busy: roundFigure(busiest[1].busy, "share") } : null;
+}
