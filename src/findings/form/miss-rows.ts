@@ -193,7 +193,9 @@ export function usageText(
   // The name of access servers already says "servers".
   const isInName = family === "clusters" && metric === "utilisation";
   const resource = kind?.what === undefined || isInName ? "" : `${kind.what} `;
-  const usage = `${resource}${isPeak ? "up to " : ""}${percent(Math.round(100 * busy) / 100)} ${kind?.used ?? "busy"}${!isPeak && busy < FULL ? " on average" : ""}`;
+  // The callers' shares of an external service's limit can add up to slightly more than the limit.
+  const share = Math.min(1, Math.round(100 * busy) / 100);
+  const usage = `${resource}${isPeak ? "up to " : ""}${percent(share)} ${kind?.used ?? "busy"}${!isPeak && busy < FULL ? " on average" : ""}`;
   const waiting = callee === undefined ? "" : `, waiting for ${callee}`;
   return `${usage}${waiting}${refused > NOTABLE ? `; ${refusedText(family, refused)}` : ""}`;
 }

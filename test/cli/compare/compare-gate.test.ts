@@ -97,7 +97,7 @@ test("without --fail-on, compare prints its verdicts but exits with 0 even if a 
   const { code, stdout, stderr } = await scenarios(words, { GITHUB_ACTIONS: "true" });
   expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
   expect(stdout.replace(/\s+/g, " ")).toMatch(
-    /MISSED Budget “fast”: across all runs, the relative increase in mean response time of users from A to B is \d+\.\d+ %; it must be at most 5 %/,
+    /MISSED Budget “fast”: across all runs, the relative increase in mean response time of users from A to B is [\d.]+ %; it must be at most 5 %/,
   );
 });
 

@@ -79,7 +79,8 @@ budgets: [{id: answers, figure: availability, min: 99%}]
     );
   const own = await run(read([]));
   const { reruns } = await causesOfRun(own, { read, window: {}, executor: inProcess() });
-  const [cause] = causesIn({ ...own, reruns });
+  // A size that is too small for the bursts would be named instead of them.
+  const [cause] = causesIn({ ...own, reruns: reruns.filter(({ enlarged = [] }) => enlarged.length === 0) });
   expect(cause?.isEachEnough).toBe(true);
   expect(reruns.find(({ set }) => set === cause?.without.set)?.leftOut).toEqual([
     expect.stringContaining("question 1"),
