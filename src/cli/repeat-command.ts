@@ -38,6 +38,10 @@ export function repeatCommand(flags: RunFlags): string {
 export const replayCommand = (file: string, flags: readonly string[]): string =>
   `${hongbao("run")} ${fileWord(file)} ${commandText(flags)}`;
 
+/** The command that surveys the failures of a scenario with these options and overrides. */
+export const surveyCommand = (file: string, flags: readonly string[], overrides: readonly string[]): string =>
+  `${hongbao("ask")} ${fileWord(file)} ${commandText(["failures", ...flags, ...overrides.flatMap((set) => ["--set", set])])}`;
+
 /**
  * A file name for a command: relative to the working folder, so that ./shop.yaml and shop.yaml give the same text. For a scenario from
  * standard input it is FILE, because there is no file to name.

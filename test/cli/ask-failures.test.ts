@@ -29,7 +29,7 @@ async function hongbao(out: string, ...words: string[]) {
   };
 }
 
-const ask = (out: string, ...words: string[]) => hongbao(out, "ask", file, "failures", ...words);
+const ask = (out: string, ...words: string[]) => hongbao(out, "ask", file, "failures", "--no-why", ...words);
 const each = (option: string, values: readonly string[]) => values.flatMap((value) => [option, value]);
 
 test.each([

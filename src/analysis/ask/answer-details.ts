@@ -6,6 +6,7 @@ import type { CountByName } from "../../result/schema/people.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { AlertInputs } from "./alerts/alerts.ts";
 import type { SurveyOptions } from "./failures/survey.ts";
+import type { FixOptions } from "./failures/weak-points.ts";
 import type { GoalState } from "./trials/budgets.ts";
 import type { TrialOutcome } from "./trials/outcome.ts";
 import type { Trials } from "./trials/trials.ts";
@@ -22,6 +23,8 @@ export interface Experiment {
   readonly alerts?: AlertInputs | undefined;
   /** For the question on failures. */
   readonly survey?: SurveyOptions;
+  /** Without these options, the question on failures searches for no changes. */
+  readonly fixes?: FixOptions | undefined;
 }
 
 interface Try extends Pick<Tried, "leftOut" | "enlarged" | "isIntermediate"> {

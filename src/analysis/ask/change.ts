@@ -1,4 +1,4 @@
-import { sum } from "d3-array";
+import { groups, min, sum } from "d3-array";
 import { sizesText } from "../../findings/sizes-text.ts";
 import { durationText } from "../../result/number-text.ts";
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
@@ -6,6 +6,7 @@ import type { Cure } from "../../result/schema/fixes.ts";
 import { listText } from "../../result/text/listed.ts";
 import { plainText } from "../../result/text/message.ts";
 import { allOf, type Condition, clauseText, conditionText } from "./condition.ts";
+import { haveSameKeys } from "./trials/overrides.ts";
 
 /** New timeouts of some calls. A search may lengthen them, so their words take the time. */
 export interface TimeoutEdit {
@@ -56,8 +57,9 @@ export const editsOf = ({ what }: Description): Edit[] => [what].flat();
 export const isTimeout = (edit: Edit): edit is TimeoutEdit =>
   typeof edit !== "string" && edit.kind === "timeout";
 
-export const sizesOf = (change: Description): SizeEdit[] =>
-  editsOf(change).filter((edit) => typeof edit !== "string" && edit.kind === "size");
+const isSizeEdit = (edit: Edit): edit is SizeEdit => typeof edit !== "string" && edit.kind === "size";
+
+export const sizesOf = (change: Description): SizeEdit[] => editsOf(change).filter(isSizeEdit);
 
 /** Whether a change does more than enlarge sizes. Such work has no price, which is not a price of 0: `cost` covers only the purchases. */
 export const changesDesign = (change: Description): boolean =>
@@ -74,6 +76,23 @@ export const combined = (changes: readonly Change[]): Change => ({
   cost: sum(changes, ({ cost }) => cost) || undefined,
   isUntuned: changes.some(({ isUntuned }) => isUntuned),
 });
+
+/** Changes as one, where a later change may set a key again. It has no price, because prices of the same size would not add up. */
+export function stacked(changes: readonly Change[]): Change {
+  const { overrides, condition } = combined(changes);
+  const isReplaced = (change: Change, i: number) =>
+    sizesOf(change).length === 0 &&
+    changes
+      .slice(i + 1)
+      .some((later) => changesDesign(later) && haveSameKeys(later.overrides, change.overrides));
+  const edits = changes.filter((change, i) => !isReplaced(change, i)).flatMap(editsOf);
+  const what = groups(edits, (edit) => (isSizeEdit(edit) ? edit.key : editText(edit))).map(([, same]) => {
+    const last = same.at(-1) as Edit;
+    const from = min(same.filter(isSizeEdit), ({ size }) => size.from) ?? 0;
+    return isSizeEdit(last) ? { ...last, size: { ...last.size, from } } : last;
+  });
+  return { what, overrides, condition };
+}
 
 function editText(edit: Edit): string {
   if (typeof edit === "string") return edit;

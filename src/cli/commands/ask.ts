@@ -29,7 +29,7 @@ import { InputError } from "../input-error.ts";
 import { ALERT_OPTIONS, alertInputs, refuseAlertInputs } from "../options/alert-inputs.ts";
 import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
 import { judgedWindow, printCost, printFinerScales, WINDOW_OPTIONS } from "../options/window-options.ts";
-import { repeatCommand, replayCommand } from "../repeat-command.ts";
+import { repeatCommand, replayCommand, surveyCommand } from "../repeat-command.ts";
 import { reportLine } from "../report-line.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { withSearch } from "../with-runs.ts";
@@ -71,6 +71,11 @@ export const askCommand: Command = {
           "For failures: test only GROUP, GROUP/COMPONENT or GROUP/COMPONENT/MODE, and show the details of each failure; repeatable",
         ),
       )
+      .option("no-why", {
+        type: "boolean",
+        describe:
+          "For failures: do not search for changes that repair the weak points, which takes further runs",
+      })
       .options(ALERT_OPTIONS)
       .options(WHERE_OPTIONS)
       .option("json", { type: "boolean", describe: "Print the result as JSON instead of text" })
@@ -92,8 +97,9 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   if (question !== "alerts") refuseAlertInputs(args, question);
   const isSurvey = question === "failures";
   const only = listOption(args, "only");
-  if (only.length > 0 && !isSurvey)
-    throw new InputError(`--only: only for the question failures, not for ${question}`);
+  const surveyOption = only.length > 0 ? "--only" : flag(args, "no-why") && "--no-why";
+  if (surveyOption && !isSurvey)
+    throw new InputError(`${surveyOption}: only for the question failures, not for ${question}`);
   const runsMax = countOption("runs", textOption(args, "runs") ?? RUNS, 100_000);
   const folder = textOption(args, "out") ?? join("reports", `${nameOf(file)}-ask`);
   const where = whereOption(args, terminal.env);
@@ -152,6 +158,18 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
         const changed = mergeOverrides(overrides, set).flatMap((override) => ["--set", override]);
         return replayCommand(file, [`--seed=${seed}`, ...changed, ...judged.flags]);
       };
+      const surveyFlags = [...(args.seed === undefined ? [] : [`--seed=${firstSeed}`]), ...judged.flags];
+      const fixes = {
+        commandOf: survey.commandOf,
+        surveyCommandOf: (set: readonly string[]) => surveyCommand(file, surveyFlags, set),
+        onProgress: (done: number, total: number) => {
+          // The survey's estimate of its runs does not cover the search.
+          onProgress(0, 0);
+          onFinding(
+            `the survey is done, and the search for changes has finished ${done} of ${total} failures`,
+          );
+        },
+      };
       let isDelivered = false;
       try {
         const isOnPage = !flag(args, "no-report") && "isAboutRun" in QUESTIONS[question];
@@ -165,12 +183,14 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
           commandOf,
           alerts,
           survey: { ...survey, onProgress },
+          fixes: flag(args, "no-why") ? undefined : fixes,
           ...notes,
         });
         endProgress();
         await deliver(found, folder, args, terminal);
         const notRun = found.failures?.notRun.length ?? 0;
-        if (found.search?.isInterrupted || (notRun > 0 && signal.aborted)) throw new Stopped();
+        const isCut = notRun > 0 || found.failures?.fixes?.end === "interrupted";
+        if (found.search?.isInterrupted || (isCut && signal.aborted)) throw new Stopped();
         isDelivered = true;
         if (isOnPage) {
           const seed = found.tries[0]?.seeds[0] ?? firstSeed;

@@ -146,6 +146,7 @@ test("A survey leaves a part broken, too, if the repaired run shows no harm.", a
   const name = "database-without-a-spare";
   const { stdout } = await call("ask", name, [
     "failures",
+    "--no-why",
     "--only",
     "database/*/down",
     "--json",

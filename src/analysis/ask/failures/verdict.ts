@@ -16,7 +16,7 @@ import type { Effects } from "./effects.ts";
 type Judged = Effects & Pick<FailureRow, "hasSpare" | "unused" | "recovery">;
 
 /** A part without a spare may lose this much more than its share. */
-const EXCESS_MAX = 0.1;
+export const EXCESS_MAX = 0.1;
 
 /** The largest lost share of a kind of request. */
 export const worstLoss = (
