@@ -76,7 +76,7 @@ export class LastingPlanner {
   plan(failure: Failure, seed: string, shiftMs = 0, isBrief = false): LastingPlan {
     const { scenario, runs } = this;
     const { withinMs } = timingOf(failure, 0, scenario.failures?.within);
-    const found = this.peaks.ofAllTraffic(failure, withinMs, isBrief);
+    const found = this.peaks.of(failure).ofAllTraffic(failure, withinMs, isBrief);
     const { starts } = found;
     for (const { goal } of this.goals) {
       const own = periodOf(goal, scenario);

@@ -3,6 +3,7 @@ import type { Span } from "../../result/span.ts";
 import { outlineOf, peakLoadOf } from "../../scenario/checks/traffic.ts";
 import type { Failure } from "../../scenario/failures/catalogue.ts";
 import { isAmong, reachOfSteps } from "../../scenario/failures/reach.ts";
+import { allSets } from "../../scenario/failures/sets.ts";
 import { curvesOf, type TrafficCurve } from "../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
@@ -119,6 +120,14 @@ export class Peaks {
     this.span = span;
     this.busiestMs = busiestMs(scenario, span);
     this.reach = reachOfSteps(scenario);
+  }
+
+  /** The peaks at which a part can fail: those after its set has joined. */
+  of({ set }: Failure): Peaks {
+    const { scenario, span } = this;
+    const fromMs = allSets(scenario).find((one) => one.set === set)?.joinsAtMs ?? 0;
+    if (fromMs <= span.fromMs) return this;
+    return new Peaks(scenario, { fromMs, toMs: Math.max(span.toMs, fromMs + FAILURE_MS) });
   }
 
   /**

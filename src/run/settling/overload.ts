@@ -5,7 +5,7 @@ import { countText, durationText, rateText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { byKind } from "../../scenario/by-kind.ts";
-import { firstSets } from "../../scenario/failures/data-parts.ts";
+import { firstSets } from "../../scenario/failures/sets.ts";
 import { admittedLoad } from "../../scenario/flow/admitted-load.ts";
 import { traverseCalls } from "../../scenario/flow/call-graph.ts";
 import { busyCores, type LoadEstimate, utilisationOf } from "../../scenario/flow/flow.ts";

@@ -58,8 +58,10 @@ export function allFailures(scenario: Scenario): Failure[] {
 /** The failures that a survey tries: the usual modes of the parts that the file describes, and of like parts only the first. */
 export function surveyedFailures(all: readonly Failure[]): Failure[] {
   const usual = firstOfLike(all.filter(({ mode, isAssumed }) => !isAssumed && SURVEYED_MODES.includes(mode)));
-  // The only server of a service or shard counts once, as the larger part.
-  return groups(usual, ({ faults }) => JSON.stringify(faults)).flatMap(([, same]) => same.slice(-1));
+  // The only server of a service or shard counts once, as the larger part. A cell keeps its row, and shares the runs.
+  return groups(usual, ({ group, faults }) => JSON.stringify([faults, group === "cell"])).flatMap(
+    ([, same]) => same.slice(-1),
+  );
 }
 
 /**
@@ -83,10 +85,14 @@ export function everyFailureNamed(
   return all.filter(
     (failure) =>
       failure.group === group &&
-      (part === "*" || `${failure.part}.`.startsWith(`${part}.`)) &&
+      (part === "*" || `${failure.part}.`.startsWith(`${part}.`) || isWithSet(failure, part)) &&
       wanted.includes(failure.mode),
   );
 }
+
+/** The plain name includes all sets, so its own part can also be named with its set: "credits.set-00". */
+const isWithSet = ({ part, set }: Failure, name: string): boolean =>
+  set !== undefined && name === `${part}.${set}`;
 
 /** Equal for the same failure of like parts. */
 export const kindOf = ({ group, like, mode }: Failure): string => `${group}/${like[0]}/${mode}`;

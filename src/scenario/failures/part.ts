@@ -17,7 +17,9 @@ export interface PartFacts {
   readonly takeoverMs?: number;
   /** Its region, if other regions may have like parts. */
   readonly region?: string | undefined;
-  /** Whether it is a shard, or a server of a shard or cell, other than the first of its service. */
+  /** The set that it belongs to. */
+  readonly set?: string | undefined;
+  /** Whether it belongs to another shard or set than the part with the plain name of its service or queue. */
   readonly isLaterShard?: boolean;
   /** Whether only neutral defaults describe it, so that the author of the file may not know it. */
   readonly isAssumed?: boolean;

@@ -73,8 +73,20 @@ export async function surveyFailures(trials: Trials, options: SurveyOptions = {}
     rows.push(found ? withSurvival(row, found, options.commandOf ?? usualCommand) : row);
     if (found?.state === "met") judged.push(found.judged);
   }
-  return { ...survey, rows: ranked(rows), notJudged: stillUnjudged(survey.notJudged, judged) };
+  return {
+    ...survey,
+    rows: withDuplicatesMarked(ranked(rows)),
+    notJudged: stillUnjudged(survey.notJudged, judged),
+  };
 }
+
+/** If only one service runs in the sets, the loss of a cell is the loss of its shard. */
+const withDuplicatesMarked = (rows: readonly FailureRow[]): FailureRow[] =>
+  rows.map((row) => {
+    const first =
+      rows.find(({ verdict, set }) => verdict === row.verdict && set.join() === row.set.join()) ?? row;
+    return first === row ? row : { ...row, sameAs: first.id };
+  });
 
 const usualCommand = (flags: readonly string[]): string => hongbao("run", "FILE", ...flags);
 
@@ -100,7 +112,9 @@ export async function repairedSurvey(
   const wanted = new Set(failures.map(({ id }) => id));
   const asked = all.filter(({ id }) => wanted.has(id));
   const plans = asked.map((failure) => {
-    const found = peaks.ofRequests(failure, timingOf(failure, 0, withinMs).withinMs, isBrief(failure));
+    const found = peaks
+      .of(failure)
+      .ofRequests(failure, timingOf(failure, 0, withinMs).withinMs, isBrief(failure));
     const timings = found.starts.map((ms) => timingOf(failure, ms + shiftMs, withinMs));
     return {
       failure,

@@ -12,6 +12,7 @@ import {
 } from "../../../../src/scenario/failures/catalogue.ts";
 import { FAILURE_GROUPS } from "../../../../src/scenario/failures/modes.ts";
 import { isAmong, reachOfSteps } from "../../../../src/scenario/failures/reach.ts";
+import { requiredFailures } from "../../../../src/scenario/failures/required.ts";
 import { activeActions } from "../../../../src/scenario/names.ts";
 import { shop, shopTrials, TWO_REGIONS } from "./surveyed.ts";
 
@@ -144,4 +145,46 @@ test("requests need the confirming broker of a bounded queue, but not its consum
     reachOfSteps(shop(["queues.mails.confirms=true", "queues.mails.depthMax=99"])).get("buy") ?? {};
   const failures = ["broker/mails/down", "queue/mails/down"].flatMap((id) => failureIn(id) ?? []);
   expect(failures.map((failure) => isAmong(failure, needs))).toEqual([true, false]);
+});
+
+const IN_SETS = ["sets.count=3", "queues.mails.brokers.count=2"];
+
+test.each(["consumer", "broker"])("a %s fails in one set, and the gate tries each set", (group) => {
+  const setsOf = (part: string, ...more: string[]) =>
+    requiredFailures(shop([...IN_SETS, ...more, `failures.survive=[${group}/${part}/down]`])).map(
+      ({ failure }) => failure.faults[0]?.sets,
+    );
+  expect(setsOf("mails")).toEqual([["set-00"], ["set-01"], ["set-02"]]);
+  expect(setsOf("mails.set-00")).toEqual([["set-00"]]);
+  expect(setsOf("mails", "queues.mails.consumers={all: 4}")).toEqual([undefined]);
+});
+
+test.each([
+  ["equal sets", [], "set-00"],
+  [
+    "unequal regions",
+    [
+      "regions=[{id: us, users: 20%, campuses: [a]}, {id: eu, users: 80%, campuses: [b]}]",
+      "lines=[{id: sea, between: [us, eu], bandwidth: 1Gbps, delay: 40ms}]",
+    ],
+    "set-01",
+  ],
+  [
+    "a hot row",
+    [
+      "items={a: {count: 1}, b: {count: 99, hot: {count: 1, share: 50%}}}",
+      "requests.buy.does=[write: b, publish: mails]",
+    ],
+    "set-01",
+  ],
+])("a survey tries the consumer of the busiest set, with %s", (_, overrides, set) => {
+  const surveyed = surveyedFailures(allFailures(shop([...IN_SETS, ...overrides])));
+  expect(surveyed.filter(({ group, mode }) => group === "consumer" && mode === "down")).toMatchObject([
+    { id: "consumer/mails/down", faults: [{ sets: [set] }] },
+  ]);
+});
+
+test("the label of a server counts the servers of its set", () => {
+  const inSets = ["sets.count=3", "services.stock.shards=sets", "services.stock.servers=6"];
+  expect(failureIn("server/stock/down", ...inSets)?.label).toMatch(/ 2 servers .* set-00/);
 });

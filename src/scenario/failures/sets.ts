@@ -1,0 +1,31 @@
+import { sum } from "d3-array";
+import { setNames } from "../names.ts";
+import { campusesOfSets, regionOfCampus } from "../places/locations.ts";
+import type { Scenario } from "../scenario.ts";
+
+/**
+ * All sets, including those that join later. A set has a share of its region's users, and of the rows of items, which all sets divide. The
+ * shares are those before any set joins.
+ */
+export function allSets(
+  scenario: Scenario,
+): { set: string; region: number; share: number; joinsAtMs: number }[] {
+  const { regions, sets } = scenario;
+  const names = setNames(scenario);
+  const homes = campusesOfSets(scenario).map((campus) => regionOfCampus(scenario, campus));
+  const joinsMs = sets.joins.flatMap(({ at, count }) => new Array<number>(count).fill(at));
+  const shares = regions.map(
+    (home, region) =>
+      sum(regions, ({ id, orders = id, users }) => (orders === home.id ? users : 0)) /
+      Math.max(1, homes.slice(0, sets.count).filter((other) => other === region).length),
+  );
+  return homes.map((region, i) => ({
+    set: names[i] ?? "",
+    region,
+    share: Math.max(shares[region] ?? 0, 1 / sets.count),
+    joinsAtMs: joinsMs[i - sets.count] ?? 0,
+  }));
+}
+
+/** The sets with which a run begins. */
+export const firstSets = (scenario: Scenario) => allSets(scenario).slice(0, scenario.sets.count);
