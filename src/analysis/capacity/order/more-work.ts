@@ -20,7 +20,8 @@ const OWN_WORK = /^(?:requests|services|databases)\..+\.\d+\.(?:logic|wait)$/;
 /** The times of built-in parts, by family. Those of a nearly idle part would only lengthen commands. */
 const BUILT_IN_WORK: Readonly<Record<string, RegExp>> = {
   clusters: /^access\.(?:serviceTime|relayTime)$/,
-  sets: /^sets\.logic\.serviceTime$/,
+  sets: /^sets\.(?:logic\.serviceTime|storage\.(?:work|flush|workers\.(?:read|commit)))$/,
+  items: /^items\..+\.turn$/,
   queues: /^queues\..+\.serviceTime$/,
 };
 const IDLE = 0.1;
