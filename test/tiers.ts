@@ -65,6 +65,7 @@ const SLOW = [
   "cli/advice-passes-check",
   "cli/withheld-passes",
   "system/brokers/*",
+  "analysis/capacity/failure-limits",
   "analysis/capacity/order/cluster",
   "analysis/capacity/order/order",
   "analysis/capacity/order/printed-rows",

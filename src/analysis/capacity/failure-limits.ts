@@ -4,6 +4,7 @@ import type { FailureLimit } from "../../result/capacity/failure-limit.ts";
 import type { System } from "../../result/capacity/system.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
 import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
+import { shardLoads } from "../../scenario/flow/shard-loads.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { plainDecimal } from "../../scenario/units/decimal.ts";
 import { findBoundary } from "../ask/limit/boundary.ts";
@@ -14,7 +15,7 @@ import { lostServers } from "../experiment/lost-servers.ts";
 import { overloadIn } from "../experiment/survival.ts";
 import { type AfterFailure, FailureJudge, isPromising } from "./after-failure.ts";
 import { campusCase, type FailureCase, failureCases } from "./failure-cases.ts";
-import type { SearchContext } from "./trying.ts";
+import { faultlessOverrides, type SearchContext } from "./trying.ts";
 
 /** The most runs for the limit after a failure, for each of its rows of the gate. */
 const RUNS_EACH = 80;
@@ -26,7 +27,7 @@ const atLoad = (load: number): string[] => overridesOf([LOAD], [plainDecimal(loa
 /**
  * The limit after each failure that must be survived. If the scenario names none, the limit after the usual failure that takes most.
  *
- * @param limit the largest load that is tried
+ * @param limit the largest load that is tried, apart from today's
  * @param runsLeft for all failures together
  */
 export async function failureLimits(
@@ -35,14 +36,10 @@ export async function failureLimits(
   runsLeft: number,
 ): Promise<FailureLimit[]> {
   const scenario = searching.trials.scenarioAt(atLoad(limit)) as Scenario;
-  const all = failureCases(scenario);
-  const hardest = greatest(
-    all.filter(({ failure, campus }) => failure.hasSpare || campus !== undefined),
-    (one) => -shareLeft(scenario, one),
-  );
+  const hardest = hardestCase(scenario);
   const found: FailureLimit[] = [];
   let left = runsLeft;
-  for (const one of all.filter((one) => one.isRequired || one === hardest)) {
+  for (const one of failureCases(scenario).filter(({ isRequired, id }) => isRequired || id === hardest?.id)) {
     const after = await limitAfter(searching, one, limit, Math.min(RUNS_EACH * one.rows.length, left));
     left -= after.runs;
     found.push(after);
@@ -50,14 +47,27 @@ export async function failureLimits(
   return found;
 }
 
+/** The failure that leaves the least headroom, among those that the system may survive. */
+export const hardestCase = (scenario: Scenario): FailureCase | undefined =>
+  greatest(
+    failureCases(scenario).filter(({ failure, campus }) => failure.hasSpare || campus !== undefined),
+    (one) => -shareLeft(scenario, one),
+  );
+
 /** A guess of the share of the limit that a failure leaves, from the servers that it takes and their utilisation. It may be above 1. */
 function shareLeft(scenario: Scenario, { failure, campus = "" }: FailureCase): number {
-  const { services, access } = estimateLoad(scenario);
+  const flow = estimateLoad(scenario);
   const campuses = scenario.regions.find((region) => region.campuses.includes(campus))?.campuses ?? [];
   const parts = [
-    { part: access, servers: campuses.length, lost: 1 },
-    ...lostServers(scenario, failure).map((loss) => ({ ...loss, part: services.get(loss.service) })),
-  ].map(({ part, ...loss }) => ({ ...loss, busy: part === undefined ? 0 : utilisationOf(part) }));
+    { busy: utilisationOf(flow.access), servers: campuses.length, lost: 1 },
+    ...lostServers(scenario, failure).flatMap(({ service, region, servers, lost, shard }) =>
+      shardLoads(scenario, flow, service, region).map((part, index) => ({
+        busy: utilisationOf(part),
+        servers: shard?.servers ?? servers,
+        lost: (shard?.index ?? index) === index ? lost : 0,
+      })),
+    ),
+  ];
   const after = max(parts, ({ busy, servers, lost }) =>
     lost > 0 && lost < servers ? (busy * servers) / (servers - lost) : 0,
   );
@@ -72,7 +82,8 @@ async function limitAfter(
 ): Promise<FailureLimit> {
   const { id, label, isRequired } = one;
   const { trials, command } = searching;
-  const today = (trials.scenarioAt([]) as Scenario).traffic.load ?? 1;
+  const scenario = trials.scenarioAt([]) as Scenario;
+  const today = scenario.traffic.load ?? 1;
   const loads = new TriedLoads(new Trials(trials.setup, { ...trials.options, runsMax }), command, one);
   const { experiments, untested } = loads.judgeAt(limit).plan(one);
   const about = { id, label, isRequired, today, withinMs: experiments[0]?.timing.withinMs ?? 0 };
@@ -88,7 +99,13 @@ async function limitAfter(
   if (untested !== undefined) return { ...untried, unknown: "not possible in this run", why: untested };
 
   const guess = limit * Math.min(1, shareLeft(trials.scenarioAt(atLoad(limit)) as Scenario, one));
-  const load = await largestLoad(loads, guess, limit, today).catch(unlessRunLimit);
+  let load = await largestLoad(loads, guess, limit, today).catch(unlessRunLimit);
+  if (load && limit < today && loads.missedAt === undefined) {
+    // The failure replaces the file's own faults. Only if these have set the limit can a higher load be survived.
+    const hasFaults = faultlessOverrides(scenario, trials.setup.window).length > 0;
+    const holds = await loads.holds(today, hasFaults ? "confirm" : "screen").catch(unlessRunLimit);
+    if (holds && hasFaults) load = today;
+  }
   const { missedAt } = loads;
   const shown = loads.found.get(load ?? missedAt ?? Math.min(...loads.found.keys()));
   const tried = {

@@ -5,6 +5,7 @@ import { serverPlaces } from "../../run/server-places.ts";
 import { overloadMessage } from "../../run/settling/overload.ts";
 import { type Failure, faultsAt } from "../../scenario/failures/catalogue.ts";
 import { TOTAL_MODES } from "../../scenario/failures/modes.ts";
+import { setNames } from "../../scenario/names.ts";
 import { faultsSchema } from "../../scenario/parts/faults.ts";
 import { serversIn } from "../../scenario/places/service-places.ts";
 import { remember } from "../../scenario/remember.ts";
@@ -18,6 +19,8 @@ interface ServerLoss {
   readonly region: string;
   readonly servers: number;
   readonly lost: number;
+  /** For a single server: its shard or set, counted within the region. Only the other servers there take over its load. */
+  readonly shard?: { readonly index: number; readonly servers: number };
 }
 
 /** Placing servers builds the whole system, and a search asks for the same places at each load. */
@@ -43,7 +46,8 @@ export function lostServers(scenario: Scenario, failure: Failure): ServerLoss[] 
   const places = group === "campus" && services.length > 0 ? placesOf(scenario, failure) : undefined;
   return services.flatMap(([service, spec]) =>
     scenario.regions.map(({ id: region, campuses }, index) => {
-      const servers = sum(serversIn(scenario, index, spec));
+      const byShard = serversIn(scenario, index, spec);
+      const servers = sum(byShard);
       const lostHere = (): number => {
         if (!TOTAL_MODES.includes(mode) || servers === 0) return 0;
         if (group === "server")
@@ -52,9 +56,25 @@ export function lostServers(scenario: Scenario, failure: Failure): ServerLoss[] 
         const there = campuses.includes(part) ? (placed?.get(part) ?? 0) : 0;
         return there && Math.round((servers * there) / sum(campuses, (campus) => placed?.get(campus)));
       };
-      return { service, region, servers, lost: lostHere() };
+      const loss = { service, region, servers, lost: lostHere() };
+      return group === "server" && loss.lost > 0
+        ? { ...loss, shard: shardOf(scenario, failure, byShard) }
+        : loss;
     }),
   );
+}
+
+/** The shard or set that a failure names, or else the first with servers in the region. */
+function shardOf(scenario: Scenario, { faults: [fault] }: Failure, byShard: readonly number[]) {
+  const sets = setNames(scenario);
+  const shards = byShard.flatMap((servers, i) =>
+    servers > 0 ? { servers, isNamed: fault?.cell ? fault.cell === sets[i] : fault?.shard === i + 1 } : [],
+  );
+  const index = Math.max(
+    0,
+    shards.findIndex(({ isNamed }) => isNamed),
+  );
+  return { index, servers: shards[index]?.servers ?? 0 };
 }
 
 /** The message if steady traffic overloads the servers that a failure leaves. A short run may end before their queues show it. */

@@ -13,7 +13,7 @@ export const failureLimitSchema = z.strictObject({
   unjudged: z.array(z.string()),
   /** The scenario's own load. */
   today: z.number(),
-  /** The largest load at which the gate passes the failure with `seeds` of its seeds, up to the limit without the failure. */
+  /** The largest load at which the gate passes the failure with `seeds` of its seeds, up to the limit without the failure, or today's load. */
   met: z
     .strictObject({
       load: z.number(),

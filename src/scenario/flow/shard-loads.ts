@@ -4,21 +4,26 @@ import { type ServiceSpec, shardShares } from "../services/work.ts";
 import type { LoadEstimate, PartLoad } from "./flow.ts";
 import { regionShares } from "./region-shares.ts";
 
-/** The load of each shard of a service, in each region. For a database, the load of its busiest instance. */
-export function shardLoads(scenario: Scenario, flow: LoadEstimate, name: string): PartLoad[] {
+/** The load of each shard of a service, in one region or in each. For a database, the load of its busiest instance. */
+export function shardLoads(
+  scenario: Scenario,
+  flow: LoadEstimate,
+  name: string,
+  region?: string,
+): PartLoad[] {
   const service = scenario.services?.[name];
   const total = flow.services.get(name);
   if (service === undefined || total === undefined) return [];
   if (flow.databases.has(name)) return [total];
   const { threads, cores = Number.POSITIVE_INFINITY } = service;
-  return loadsByShard(scenario, service, total.loads, regionShares(scenario, flow)).map(
-    ({ servers, loads }) => ({
+  return loadsByShard(scenario, service, total.loads, regionShares(scenario, flow))
+    .filter(({ regionId }) => (region ?? regionId) === regionId)
+    .map(({ servers, loads }) => ({
       ...total,
       places: threads === "none" ? total.places : servers * threads,
       cores: servers * cores,
       loads,
-    }),
-  );
+    }));
 }
 
 /**

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { type FailureCase, failureCases } from "../../../src/analysis/capacity/failure-cases.ts";
+import { hardestCase } from "../../../src/analysis/capacity/failure-limits.ts";
 import { peakWindow } from "../../../src/analysis/capacity/peak.ts";
 import { withRequired } from "../../../src/analysis/experiment/budgets.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
@@ -46,4 +47,17 @@ test("Guesses use the peak alone, unless a fault at another time may decide.", (
   expect(peakWindow(scenarioOf(`${SHOP}faults: [{kind: loseServers, service: web, at: 9min}]`), {})).toEqual(
     {},
   );
+});
+
+test.each([
+  ["one of two in a set", ["services.web.shards=sets"], "web"],
+  ["not one of eight that share their load", [], "api"],
+])("The server that a system can least spare is %s.", (_, overrides, service) => {
+  const scenario = scenarioOf(SHOP, [
+    "sets.count=4",
+    "services.web={servers: 8, cores: 1, threads: 20, does: [logic: 2.4ms, call: api]}",
+    "services.api={servers: 3, cores: 1, threads: 20, does: [logic: 0.75ms]}",
+    ...overrides,
+  ]);
+  expect(hardestCase(scenario)?.failure.faults).toMatchObject([{ service }]);
 });
