@@ -11,17 +11,11 @@ import type { Result } from "../../result/result.ts";
 import { plainText } from "../../result/text/message.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
 import { begunTogether } from "../../scenario/flow/rates.ts";
-import {
-  extraCost,
-  resized,
-  type SizeParameter,
-  sizeParametersOf,
-} from "../../scenario/parameters/levers.ts";
+import { extraCost, type SizeParameter, sizeParametersOf } from "../../scenario/parameters/levers.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import { resizeOverrides } from "../ask/fixes/lacking.ts";
-import { grownByRegion } from "./by-region.ts";
 import { busyByLoad, busyParts } from "./parts-full.ts";
 import type { SystemFindings } from "./seen.ts";
 import { unlimitedParts } from "./unlimited-parts.ts";
@@ -44,14 +38,14 @@ export function findingsOf(
   // If a size was varied, windows with faults count, too, because the size must suffice during faults.
   const parts = isOfLoad ? busyByLoad(results, last) : results.map((result) => busyParts(result, () => true));
   const levers = sizeParametersOf(scenario);
-  const atLimit = results[last];
+  const atLimit = results[last] ?? first;
   return {
     own: {
       load: scenario.traffic.load ?? 1,
       perSecond: roundFigure(begunTogether(scenario), "figure"),
     },
     goals: goalsOf(first),
-    needs: (results[last] ?? first).needs ?? [],
+    needs: atLimit.needs ?? [],
     unlimited: unlimitedParts(scenario),
     tried: values.map((load, place) => ({ load, parts: parts[place] ?? new Map() })),
     sizeOf: (name) => {
@@ -62,18 +56,7 @@ export function findingsOf(
       const lever = levers.find((lever) => lever.key === key);
       return lever === undefined ? [] : resizeOverrides(scenario, lever, count);
     },
-    grown: (key, count) => {
-      const lever = levers.find((lever) => lever.key === key);
-      if (lever === undefined) return undefined;
-      const after = sizeParametersOf(resized(scenario, lever, count)).find((one) => one.key === key);
-      const whole = after?.isCounted ? after.count : count;
-      return (
-        (atLimit && grownByRegion(scenario, atLimit, lever, count / lever.count)) ?? {
-          count: whole,
-          overrides: resizeOverrides(scenario, lever, whole),
-        }
-      );
-    },
+    atLimit,
   };
 }
 

@@ -1,4 +1,4 @@
-import { groups, least } from "d3-array";
+import { groups, least, max, sum } from "d3-array";
 import { LOAD } from "../../result/capacity/axis.ts";
 import {
   type Larger,
@@ -7,9 +7,16 @@ import {
   type System,
   type SystemPart,
 } from "../../result/capacity/system.ts";
-import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
+import type { Overrides } from "../../result/override-path.ts";
+import { headroomByPart } from "../../result/parts/headroom.ts";
+import type { Result } from "../../result/result.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
+import { InputError } from "../../scenario/input-error.ts";
+import { sizeParametersOf } from "../../scenario/parameters/levers.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import { amountOf } from "../ask/fixes/sizing.ts";
+import { Layouts, TODAY, withCounts } from "./order/layout.ts";
+import { busyOf, sizeOfLever, sizesOf } from "./order/sizes.ts";
 import type { SystemFindings } from "./seen.ts";
 import { type SearchContext, tryOnce } from "./trying.ts";
 
@@ -31,7 +38,7 @@ export async function largerFor(
 ): Promise<System["larger"]> {
   if (wanted <= limit) {
     const next = nextFull(parts, limit);
-    const layout = layoutFor(findings, parts, next, NEXT_MARGIN, next);
+    const layout = layoutFor(searching, findings, parts, next, NEXT_MARGIN, next);
     if (layout === undefined || runsMax < 1 || !searching.trials.isValid(layout.sets)) return layout ?? null;
     // The next part is full at `next`, so goals are missed before that load.
     const load = roundFigure(Math.max(Math.sqrt(limit * next), next / NEXT_MARGIN), "figure");
@@ -40,7 +47,7 @@ export async function largerFor(
   }
   let found: Larger | undefined;
   for (const margin of MARGINS.slice(0, runsMax)) {
-    const layout = layoutFor(findings, parts, wanted, margin);
+    const layout = layoutFor(searching, findings, parts, wanted, margin);
     if (layout === undefined || !searching.trials.isValid(layout.sets)) break;
     const { holds, values } = await tryOnce(searching, [...layout.sets, `${LOAD}=${wanted}`]);
     found = { ...layout, holds, values };
@@ -51,32 +58,82 @@ export async function largerFor(
 
 /** Enlarges each part that is full below a load, in proportion to the missing capacity. */
 function layoutFor(
+  searching: SearchContext,
   seen: SystemFindings,
   parts: readonly SystemPart[],
   load: number,
   margin: number,
   before = load * margin,
 ): Larger | undefined {
-  const grown = (key: string, count: number) =>
-    seen.grown?.(key, count) ?? { count, overrides: seen.resized(key, count) };
-  const saturated = parts.flatMap(({ full, size }, part) =>
-    full === null || size === null || full.load >= before ? [] : [{ part, size, fullAt: full.load }],
+  const sized = parts.flatMap(({ full, size }, part) =>
+    size === null ? [] : { part, size, fullAt: full?.load ?? Number.POSITIVE_INFINITY },
   );
   // Parts that share a size need one purchase, for the part that is saturated first.
-  const to = groups(saturated, ({ size }) => size.key)
-    .flatMap(([, sharing]) => least(sharing, ({ fullAt }) => fullAt) ?? [])
-    .map(({ part, size, fullAt }) => ({
-      part,
-      size,
-      ...grown(size.key, amountOf(size, (margin * load) / fullAt)),
-    }));
+  const deciding = groups(sized, ({ size }) => size.key).flatMap(
+    ([, sharing]) => least(sharing, ({ fullAt }) => fullAt) ?? [],
+  );
+  const lacking = deciding.flatMap(({ size, fullAt }) =>
+    fullAt < before ? { size, factor: (margin * load) / fullAt } : [],
+  );
+  const bought = seen.atLimit ? inArchitecture(searching, seen.atLimit, lacking) : inLab(seen, lacking);
+  if (bought === undefined) return undefined;
+  const to = deciding
+    .map(({ part, size }) => ({ part, size, count: size.count + bought.addedTo(size.key) }))
+    .filter(({ size, count }) => count > size.count);
   if (to.length === 0 || to.some(({ size, count }) => count > largestUseful(size))) return undefined;
-  const cost = to.reduce((sum, { size, count }) => sum + (count - size.count) * (size.each ?? Number.NaN), 0);
+  const cost = to.reduce((all, { size, count }) => all + (count - size.count) * (size.each ?? Number.NaN), 0);
   return {
     load: roundFigure(load, "figure"),
     to: to.map(({ part, count }) => ({ part, count })),
-    sets: to.reduce<Overrides>((all, { overrides }) => mergeOverrides(all, overrides), []).slice(),
+    sets: [...bought.overrides],
     cost: Number.isNaN(cost) ? null : roundFigure(cost, "figure"),
     holds: null,
   };
+}
+
+/** A size, and the factor by which it has to grow where it is busiest. */
+interface Shortage {
+  readonly size: NonNullable<SystemPart["size"]>;
+  readonly factor: number;
+}
+
+interface Enlargement {
+  readonly overrides: Overrides;
+  addedTo(key: string): number;
+}
+
+const inLab = ({ resized }: SystemFindings, lacking: readonly Shortage[]): Enlargement => ({
+  overrides: lacking.flatMap(({ size, factor }) => resized(size.key, amountOf(size, factor))),
+  addedTo: (key) =>
+    sum(lacking, ({ size, factor }) => (size.key === key ? amountOf(size, factor) - size.count : 0)),
+});
+
+/** Buys servers as a plan does: a region with idle servers gets fewer, or none. Undefined if the scenario does not accept the sizes. */
+function inArchitecture(
+  { trials }: SearchContext,
+  result: Result,
+  lacking: readonly Shortage[],
+): Enlargement | undefined {
+  const read = (overrides: Overrides) => trials.scenarioAt(overrides) as Scenario;
+  const scenario = read([]);
+  const factors = new Map(lacking.map(({ size, factor }) => [size.key, factor]));
+  const servers = sizesOf(scenario, result).filter(({ places, scales }) => places && scales === undefined);
+  // Unlike a plan, this advice also raises limits that cannot be bought, such as those of a partner.
+  const others = sizeParametersOf(scenario)
+    .filter(({ key }) => factors.has(key) && servers.every((size) => size.key !== key))
+    .map(sizeOfLever);
+  const layouts = new Layouts([...servers, ...others], read);
+  const rooms = headroomByPart(result);
+  const layout = withCounts(TODAY, layouts.sizes, (size) => {
+    const { key, today, unit } = size;
+    const busiest = max(servers, (one) => (one.key === key ? busyOf(one, rooms) : 0));
+    const factor = (factors.get(key) ?? 1) * (busiest ? busyOf(size, rooms) / busiest : 1);
+    return factor > 1 ? amountOf({ count: today, isCounted: unit > 0, step: unit }, factor) : today;
+  });
+  try {
+    return { overrides: layouts.overridesOf(layout), addedTo: (key) => layouts.addedTo(key, layout) };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return undefined;
+  }
 }

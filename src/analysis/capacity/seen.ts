@@ -1,5 +1,6 @@
 import type { System, SystemPart } from "../../result/capacity/system.ts";
 import type { Overrides } from "../../result/override-path.ts";
+import type { Result } from "../../result/result.ts";
 import type { TestedLoad } from "./parts-full.ts";
 
 /** Findings of a search about the parts of a system, for either kind of scenario. */
@@ -12,6 +13,6 @@ export interface SystemFindings extends Pick<System, "own" | "goals" | "needs" |
   sizeOf(name: string): SystemPart["size"];
   /** The overrides that set a size parameter to `count`. */
   resized(key: string, count: number): Overrides;
-  /** The count and overrides with which a part carries as much as with `count`. Each region gets whole servers, and only if it needs more. */
-  grown?(key: string, count: number): { readonly count: number; readonly overrides: Overrides } | undefined;
+  /** For an architecture: the run at the largest value that meets all goals, or else at the lowest. */
+  readonly atLimit?: Result;
 }

@@ -1,11 +1,13 @@
-import { sum } from "d3-array";
+import { groups, sum } from "d3-array";
 import { isScalingMinimum, type OrderItem } from "../../../result/capacity/order.ts";
 import { mergeOverrides, type Overrides, pathOf } from "../../../result/override-path.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import { estimateLoad } from "../../../scenario/flow/flow.ts";
 import { setCount } from "../../../scenario/names.ts";
 import { billOf } from "../../../scenario/parameters/bill.ts";
+import { resized } from "../../../scenario/parameters/levers.ts";
 import { distributeByShares } from "../../../scenario/places/distribute.ts";
+import { serversIn } from "../../../scenario/places/service-places.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { connectionDemands, exceedsLimit, fittingPools } from "../../../scenario/services/connections.ts";
 import { serverCount } from "../../../scenario/services/work.ts";
@@ -47,14 +49,18 @@ export class Layouts {
     return this.written(this.completed(layout));
   }
 
+  /** The amount that a layout adds to a key, in all places together. */
+  addedTo(key: string, layout: Layout): number {
+    return sum(this.sizes, (size) => (size.key === key ? this.boughtCount(size, layout) - size.today : 0));
+  }
+
   itemsOf(wanted: Layout): OrderItem[] {
     const layout = this.completed(wanted);
     const changed = this.changedIn(layout);
     // The price of a size may depend on an earlier one: logic servers are bought for each set.
     const billUpTo = (end: number) => {
       const paid = changed.slice(0, end).filter((size) => !isScalingMinimum(size));
-      const some = withCounts(TODAY, paid, (size) => countIn(layout, size));
-      return billOf(this.read(this.written(some)))?.total ?? 0;
+      return billOf(this.read(this.written(layout, paid)))?.total ?? 0;
     };
     const bought = this.read(this.written(layout));
     const hasPrices = billOf(this.today) !== undefined;
@@ -74,10 +80,10 @@ export class Layouts {
   private rowsOf(size: Size, layout: Layout, bought: Scenario): ItemRow[] {
     const { key, what, one, places } = size;
     if (places === undefined)
-      return this.overridesOfSize(size, layout)
+      return this.written(layout, [size])
         .flatMap((set) => rowsAt(pathOf(set), size, this.today, bought))
         .sort((a, b) => Number(b.key === key) - Number(a.key === key));
-    return placed(size, countIn(layout, size)).map(({ id, today, servers }) =>
+    return this.placed(size, layout).map(({ id, today, servers }) =>
       serversRow(this.today, id, { key, what, one, from: today, to: servers }),
     );
   }
@@ -88,7 +94,34 @@ export class Layouts {
   }
 
   private changedIn(layout: Layout): Size[] {
-    return this.sizes.filter((size) => countIn(layout, size) !== size.today);
+    return this.sizes.filter((size) => this.boughtCount(size, layout) !== size.today);
+  }
+
+  private boughtCount(size: Size, layout: Layout): number {
+    return size.inSets ? sum(this.placed(size, layout), ({ servers }) => servers) : countIn(layout, size);
+  }
+
+  /** The servers of a size in each place. If a layout changes them or the sets, all sets of a region get the same number. */
+  private placed(size: Size, layout: Layout): PlacedServers[] {
+    const { places = [], inSets, key } = size;
+    const wanted = spread(places, countIn(layout, size));
+    if (inSets === undefined) return wanted;
+    const scenario = this.withSets(layout);
+    if (scenario === this.today && countIn(layout, size) === size.today) return wanted;
+    // Overrides name these places, so they also serve the sets of a region without servers.
+    const hosts = this.sizes.flatMap((one) => (one.key === key ? (one.places ?? []) : []));
+    const service = { ...inSets, servers: Object.fromEntries(hosts.map(({ id, today }) => [id, today])) };
+    return groups(wanted, ({ region }) => region).flatMap(([region, own]) => {
+      const index = scenario.regions.findIndex(({ id }) => id === region);
+      const sets = serversIn(scenario, index, service).filter((servers) => servers > 0).length;
+      return spread(own, sets * Math.ceil(sum(own, ({ servers }) => servers) / sets));
+    });
+  }
+
+  /** Today's system with the number of sets of a layout. */
+  private withSets(layout: Layout): Scenario {
+    const sets = this.sizes.find((size) => size.key === "sets.count" && countIn(layout, size) !== size.today);
+    return sets?.lever ? resized(this.today, sets.lever, countIn(layout, sets)) : this.today;
   }
 
   /** Adds the sizes that follow from others. More servers need smaller pools, if they would open more connections than a database takes. */
@@ -119,20 +152,19 @@ export class Layouts {
     });
   }
 
-  private written(layout: Layout): Overrides {
-    return this.changedIn(layout)
-      .map((size) => this.overridesOfSize(size, layout))
-      .reduce(mergeOverrides, []);
+  /** @param changed the sizes to write; the others stay as they are today */
+  private written(layout: Layout, changed = this.changedIn(layout)): Overrides {
+    return changed.map((size) => this.overridesOfSize(size, layout, changed)).reduce(mergeOverrides, []);
   }
 
-  private overridesOfSize(size: Size, layout: Layout): Overrides {
+  private overridesOfSize(size: Size, layout: Layout, changed: readonly Size[]): Overrides {
     const { key, lever, places } = size;
-    const count = countIn(layout, size);
+    const count = this.boughtCount(size, layout);
     if (lever) return resizeOverrides(this.today, lever, count);
     if (places === undefined) return [`${key}=${count}`, ...this.firstServers(size, count)];
     const all = this.sizes
       .filter((one) => one.key === key)
-      .flatMap((one) => placed(one, countIn(layout, one)));
+      .flatMap((one) => this.placed(one, changed.includes(one) ? layout : TODAY));
     const isOnePlace = this.today.regions.length === 1 && all.every(({ id, region }) => id === region);
     return [`${key}=${isOnePlace ? count : placesText(all.map(({ id, servers }) => [id, servers]))}`];
   }
@@ -157,8 +189,11 @@ export class Layouts {
 const placesText = (places: readonly (readonly [id: string, servers: number])[]): string =>
   `{${places.map(([id, servers]) => `${id}: ${servers}`).join(", ")}}`;
 
-/** Divides the new servers of a size among its places, in proportion to today's. */
-function placed({ places = [], today }: Size, count: number): (Place & { servers: number })[] {
+type PlacedServers = Place & { readonly servers: number };
+
+/** Divides the new servers among places, in proportion to today's. */
+function spread(places: readonly Place[], count: number): PlacedServers[] {
+  const today = sum(places, (place) => place.today);
   const added = distributeByShares(
     count - today,
     places.map((place) => place.today / today),

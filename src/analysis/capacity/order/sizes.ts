@@ -10,6 +10,7 @@ import { clustersOfCampus, serversByCarrier } from "../../../scenario/places/cam
 import { namedCampuses, serversIn } from "../../../scenario/places/service-places.ts";
 import { byPlace } from "../../../scenario/places/surviving.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import { isInCells } from "../../../scenario/services/shards.ts";
 import { type ServiceSpec, serverCount } from "../../../scenario/services/work.ts";
 import { isDatabase } from "../../ask/fixes/changes/essential-work.ts";
 import { serverWords } from "../findings.ts";
@@ -29,6 +30,8 @@ export interface Size extends Required<SizeWords> {
   readonly unit: number;
   /** Where its servers stand. Other places have other sizes with the same key. */
   readonly places?: readonly Place[];
+  /** The service, if each set has its own servers of it. */
+  readonly inSets?: ServiceSpec;
   /** The service whose scaling rule it limits. */
   readonly scales?: string;
   /** For the limit of a scaling rule: words for the servers with which the service starts, which rise with the minimum. */
@@ -82,7 +85,7 @@ export function sizesOf(scenario: Scenario, result: Result): Size[] {
   ].filter(({ today }) => today > 0);
 }
 
-function sizeOfLever(lever: SizeParameter): Size {
+export function sizeOfLever(lever: SizeParameter): Size {
   const { key, what, one = what, count, isCounted, kinds, name } = lever;
   // A fraction of a core would be a CPU limit, which makes servers stand still.
   const isWhole = isCounted || (key.endsWith(".cores") && Number.isInteger(count));
@@ -197,7 +200,9 @@ function serviceServers(
       key: `services.${name}.servers`,
       ...words,
       today,
-      unit: Math.max(shards.length, campuses.length),
+      // A shard without a new server would be saturated as early as before.
+      unit: campuses.length > 0 && campuses.length % shards.length === 0 ? campuses.length : shards.length,
+      ...(isInCells(service) && { inSets: service }),
       places: campuses.length > 0 ? campuses : [{ id, region: id, today }],
       relieves: (load) =>
         isOfService(name, load) && (scenario.regions.length === 1 || nameAndQualifiers(load.part)[1] === id),
