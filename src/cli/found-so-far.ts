@@ -18,10 +18,11 @@ export class FoundSoFar {
     this.#printedMs = terminal.now();
   }
 
-  /** Takes a finding that replaces earlier ones. */
-  readonly tell = (finding: string): void => {
+  /** Takes a finding that replaces earlier ones. A final finding is printed at once. */
+  readonly tell = (finding: string, isFinal = false): void => {
     this.#latest = finding;
-    if (this.#clear === undefined || this.#terminal.now() - this.#printedMs < EVERY_MS) return;
+    const isDue = isFinal || this.#terminal.now() - this.#printedMs >= EVERY_MS;
+    if (this.#clear === undefined || !isDue) return;
     this.#clear();
     void this.print();
   };

@@ -16,6 +16,8 @@ export interface RunsContext {
   endProgress: () => void;
   /** Takes a search's count of its runs and its estimate of their total, which progress shows until it is reached. */
   onProgress: (done: number, total: number) => void;
+  /** Names the stage that the progress belongs to. */
+  onStage: (stage: string) => void;
 }
 
 /**
@@ -42,6 +44,7 @@ export async function withRuns<Found>(
         signal,
         endProgress: () => progress?.end(),
         onProgress: (done, total) => Object.assign(planned, { done, total }),
+        onStage: (stage) => progress?.beginStage(stage),
       }),
     );
   } finally {
@@ -52,7 +55,7 @@ export async function withRuns<Found>(
 /** Execution of a search. */
 interface SearchRunsContext extends RunsContext {
   /** Takes what the search knows so far, which is printed if the search takes long or is interrupted. */
-  onFinding: (finding: string) => void;
+  onFinding: (finding: string, isFinal?: boolean) => void;
 }
 
 /** Like `withRuns`, for a search. A failed run ends the search; after an interruption, it says how to continue. */

@@ -66,9 +66,13 @@ export async function prove(
   for (let attempt = 0; attempt < TRIES + (tested.spareRuns > 0 ? FURTHER.length : 0); attempt++) {
     const least =
       attempt >= TRIES ? SEEDS_MAX : isLeap || (attempt > 0 && tested.spareRuns > 0) ? PROOF_SEEDS : 0;
-    const proof = await checkAt(tested, x, least);
+    // If a nearer value is proven, this value needs no whole check.
+    const look = await checkAt(tested, x, least, true);
+    const nearer = look?.passes ? await provenBetween(tested, x, unproven) : undefined;
+    if (nearer !== undefined) return nearer;
+    const proof = look?.passes ? await checkAt(tested, x, least) : look;
     if (proof === undefined) return undefined;
-    if (proof.passes) return (await provenBetween(tested, x, unproven)) ?? { x, seeds: proof.seeds };
+    if (proof.passes) return { x, seeds: proof.seeds };
     unproven = x;
     if (x === farthest || isTooShort(tested, x, shortfallAt(tested, x, mostSeeds(tested, x))))
       return undefined;
@@ -81,11 +85,12 @@ export async function prove(
 }
 
 /** A step may go much further than necessary. Spare runs try half of it. */
-async function provenBetween(tested: SearchRuns, proven: number, unproven: number) {
-  const x = tested.span.middle(proven, unproven);
-  const proof = tested.span.areClose(proven, unproven, STEP_MAX / 2)
-    ? undefined
-    : await checkAt(tested, x, SEEDS_MAX);
+async function provenBetween(tested: SearchRuns, passing: number, unproven: number) {
+  const x = tested.span.middle(passing, unproven);
+  // If the middle does not pass, the runs must still be enough for the check of the farther value.
+  const isWorthTrying =
+    !tested.span.areClose(passing, unproven, STEP_MAX / 2) && tested.affords([x, passing], SEEDS_MAX);
+  const proof = isWorthTrying ? await checkAt(tested, x, SEEDS_MAX) : undefined;
   return proof?.passes ? { x, seeds: proof.seeds } : undefined;
 }
 
@@ -123,11 +128,13 @@ interface Shortfall {
  * Runs a check at a value; undefined if too few runs are left.
  *
  * @param least if above 0, a pass needs all seeds that the search can afford, and at least this many
+ * @param isProvisional whether the first look that passes is enough
  */
 export async function checkAt(
   tested: SearchRuns<SearchSpace>,
   x: number,
   least = 0,
+  isProvisional = false,
 ): Promise<Proof | undefined> {
   const most = mostSeeds(tested, x);
   if (least > most) return undefined;
@@ -136,7 +143,11 @@ export async function checkAt(
     await tested.test([x], seeds);
     return tested.replications(x);
   };
-  const found = await check(tested.limits, runsOf, { seedsMax: most, seedsMin: least > 0 ? most : 0 });
+  const found = await check(tested.limits, runsOf, {
+    seedsMax: most,
+    seedsMin: least > 0 ? most : 0,
+    isProvisional,
+  });
   if (found === undefined) return undefined;
   const seeds = found.runs.length;
   return { ...shortfallAt(tested, x, Math.max(seeds, PROOF_SEEDS)), passes: found.state === "met", seeds };

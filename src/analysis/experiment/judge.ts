@@ -3,7 +3,7 @@
 import type { GOAL_STATES } from "../../result/ask/failures.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
-import { isMissed, verdictOn } from "../../run/budgets.ts";
+import { isMissed } from "../../run/budgets.ts";
 import type { Verdict } from "../check/check-report.ts";
 import { Decision, needsAllSeeds, SHORT_EVENTS } from "../check/decide.ts";
 import { budgetFigures } from "../check/figures-of-runs.ts";
@@ -39,14 +39,6 @@ export function screen(required: readonly Judged[], runs: readonly Replication[]
   return { state, goals: goals.map(({ id }) => id), runs };
 }
 
-/** Whether each run meets all goals by more than chance, and a check would not insist on all its seeds. */
-export const areClear = (required: readonly Judged[], runs: readonly Replication[]): boolean =>
-  required.every(
-    ({ id, limit }) =>
-      !needsAllSeeds(runs, limit.max) &&
-      budgetFigures(runs, id).every((figure) => verdictOn(figure, limit).isKept && !figure.untested),
-  );
-
 /** The verdicts on the required goals if a check had this many runs like these. A forecast may end a search, but never prove it. */
 export function forecast(limits: readonly Limit[], runs: readonly Replication[], seeds: number): Verdict[] {
   const decision = new Decision(limits);
@@ -55,6 +47,7 @@ export function forecast(limits: readonly Limit[], runs: readonly Replication[],
 }
 
 const isRequired = ({ severity }: Verdict): boolean => severity === "error";
+export const hasRetries = ({ isRetrying, mayRetry }: Replication): boolean => Boolean(isRetrying || mayRetry);
 const isOpen = ({ verdict }: Verdict): boolean => verdict !== "pass";
 
 /** A miss ends a check after any of these numbers of seeds, which come before its first look. */
@@ -66,6 +59,8 @@ interface CheckTerms {
   readonly seedsMax?: number;
   /** A pass needs this many seeds even if `hongbao check` takes fewer: where a figure leaps, a few may miss that it does. */
   readonly seedsMin?: number;
+  /** Whether the first look that passes is enough. It never is with retries, which may bring a system down with a few seeds only. */
+  readonly isProvisional?: boolean;
 }
 
 /**
@@ -77,7 +72,7 @@ interface CheckTerms {
 export async function check(
   limits: readonly Limit[],
   runsOf: (seeds: number) => Promise<readonly Replication[] | undefined>,
-  { seedsMax, seedsMin = 0 }: CheckTerms = {},
+  { seedsMax, seedsMin = 0, isProvisional = false }: CheckTerms = {},
 ): Promise<Judgement | undefined> {
   const decision = new Decision(limits);
   for (const seeds of [...EARLY, ...LOOKS, FURTHER_LOOK]) {
@@ -92,7 +87,10 @@ export async function check(
     const verdicts = seeds <= seedsMin ? forecast(limits, runs, seeds) : decision.all.filter(isRequired);
     const open = verdicts.filter(isOpen);
     if (open.length === 0) {
-      const isFinal = seeds >= USUAL_SEEDS || !verdicts.some(({ max }) => needsAllSeeds(runs, max));
+      const isFinal =
+        seeds >= USUAL_SEEDS ||
+        (isProvisional && !runs.some(hasRetries)) ||
+        !verdicts.some(({ max }) => needsAllSeeds(runs, max));
       if (isFinal && seeds >= seedsMin) return { ...seen, state: required.length > 0 ? "met" : "untested" };
       continue;
     }

@@ -132,6 +132,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const where = whereOption(args, terminal.env);
   const { goalsForQueues, withRequired } = await import("../../analysis/experiment/budgets.ts");
   const architecture = architectureOf(scenario);
+  const hasPlan = plan !== undefined && architecture !== undefined;
   const added = architecture
     ? goalsForQueues(
         architecture,
@@ -172,7 +173,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   await noteUnjudgedGoals(scenario, terminal);
   if (!flag(args, "quiet"))
     await terminal.stderr.write(
-      `Up to ${runsMax} runs${hasSpareRuns ? ", and more if they are short or test a failure" : ""}${plan && architecture ? ", then further runs for the capacity plan" : ""}\n`,
+      `Up to ${runsMax} runs${hasSpareRuns ? ", and more if they are short or test a failure" : ""}${hasPlan ? ", besides the runs for the capacity plan" : ""}\n`,
     );
   const { notesOn } = await import("../../scenario/notes/notes.ts");
   await printDoubts([{ file, doubts: notesOn(first, undefined, "check") }], terminal);
@@ -182,22 +183,23 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     );
 
   return withSearch(file, args, context, where, async (runs) => {
-    const { signal, endProgress, onFinding } = runs;
+    const { signal, endProgress, onFinding, onStage } = runs;
     const { withEstimate } = await import("../sweep/with-estimate.ts");
     const workedMs = () => {
       const { user, system } = process.cpuUsage();
       return (user + system) / 1000;
     };
     const search = mixes === undefined ? "limit" : "mix";
-    // No estimate for a queue, whose workers' processor time is not measured, nor for a search that continues an earlier one.
+    // No estimate for a queue, whose workers' processor time is not measured, for a search that continues an earlier one, or for a
+    // capacity plan, whose number of runs varies too much.
     const executor =
-      flag(args, "quiet") || isBegun || typeof where !== "number"
+      flag(args, "quiet") || isBegun || hasPlan || typeof where !== "number"
         ? runs.executor
         : withEstimate(runs, { search, atATime: where, workedMs }, terminal);
     const { Trials } = await import("../../analysis/ask/trials/trials.ts");
     const { searchLimitsOf } = await import("../../analysis/experiment/left-to-gate.ts");
     const found = await find(ranges, isOpen, mixes, {
-      trials: new Trials(setup, { version: buildVersion(), store, executor, signal, onFinding }),
+      trials: new Trials(setup, { version: buildVersion(), store, executor, signal, onFinding, onStage }),
       limits: searchLimitsOf(withRequired(first, added)),
       runsMax,
       spareRuns: hasSpareRuns ? SPARE_RUNS : 0,
@@ -264,17 +266,18 @@ async function find(
   const hasFractions =
     range.step === undefined && trials.isValid(overridesAt(ranges, [String(range.low + 0.5)]));
   const within = hasFractions ? { ...range, whole: false } : range;
-  const searched = await (path === LOAD
-    ? findLoad(isOpen ? undefined : within, hardest)
-    : findLimit(path, within, hardest));
-  const best = searched.proven === null ? [searched.to, searched.from] : [searched.proven.at];
-  const limit = await inWholeWorkRange(
-    { ...searched, ...doubt },
-    searching,
-    best.map(({ text }) => overridesAt(ranges, [text])),
-  );
-  const { withCurve } = await import("../../analysis/capacity/curve.ts");
-  const found = path === LOAD ? await withCurve(await withOrder(limit, searching), hardest) : limit;
+  const searchLimit = async (counted: SearchContext) => {
+    const searched = await (path === LOAD
+      ? findLoad(isOpen ? undefined : within, atMostWork(counted))
+      : findLimit(path, within, atMostWork(counted)));
+    const best = searched.proven === null ? [searched.to, searched.from] : [searched.proven.at];
+    return inWholeWorkRange(
+      { ...searched, ...doubt },
+      counted,
+      best.map(({ text }) => overridesAt(ranges, [text])),
+    );
+  };
+  const found = await withOrder(searchLimit, searching);
   const notes = [...found.notes, ...notesOnScale(scenarioAt([found.limit?.at.text ?? ends[0]]), k)];
   const { runAtLimit } = await import("../../analysis/capacity/run-at-limit.ts");
   const run = await runAtLimit(found, hardest);

@@ -27,12 +27,18 @@ export class ProgressLine {
   #shownMs: number;
   #recent: { atMs: number; events: number }[];
   #open = false;
+  #stage = "";
 
   constructor(terminal: Terminal) {
     this.#terminal = terminal;
     this.#startedMs = terminal.now();
     this.#shownMs = this.#startedMs;
     this.#recent = [{ atMs: this.#startedMs, events: 0 }];
+  }
+
+  /** Names the stage of the work in all further updates. */
+  beginStage(stage: string): void {
+    this.#stage = `${stage}  `;
   }
 
   update(step: Step): void {
@@ -66,7 +72,7 @@ export class ProgressLine {
       share !== undefined && share > 0 && share < 1
         ? `  ETA ${durationText((elapsedMs * (1 - share)) / share)}`
         : "";
-    return `${clock}${percent}${speed}${left}`;
+    return `${this.#stage}${clock}${percent}${speed}${left}`;
   }
 
   #show(text: string): void {

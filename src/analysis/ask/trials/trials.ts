@@ -34,8 +34,10 @@ interface TrialsOptions {
   readonly log?: RunLog | undefined;
   /** When aborted, no new run starts. */
   readonly signal?: AbortSignal | undefined;
-  /** Takes what a long search knows so far. */
-  readonly onFinding?: (finding: string) => void;
+  /** Takes what a long search knows so far. A final finding is part of the result. */
+  readonly onFinding?: (finding: string, isFinal?: boolean) => void;
+  /** Takes the name of the stage that a search begins. */
+  readonly onStage?: (stage: string) => void;
   /** Maximum number of runs; default unlimited. Beyond it, only stored runs are used. */
   readonly runsMax?: number;
   /** Maximum number of events of all runs. After it, questions with partial answers try nothing new. */

@@ -1,16 +1,8 @@
-import { sort } from "d3-array";
-import { PURPOSE_NAMES } from "../../../findings/capacity/order-table.ts";
-import {
-  isDegraded,
-  NEXT_COMMANDS,
-  type Order,
-  PURCHASE_FACTOR_MAX,
-} from "../../../result/capacity/order.ts";
+import { isDegraded, NEXT_COMMANDS, type Order } from "../../../result/capacity/order.ts";
 import { hasNoHeadroom } from "../../../result/parts/headroom.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import { begunTogether } from "../../../scenario/flow/rates.ts";
 import { billOf } from "../../../scenario/parameters/bill.ts";
-import { DEFAULT_RESERVE } from "../../../scenario/parts/plan.ts";
 import { curvesOf } from "../../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Trials } from "../../ask/trials/trials.ts";
@@ -19,13 +11,12 @@ import { clusterShortageIn } from "../../experiment/cluster-shortage.ts";
 import { demandOf } from "../demand.ts";
 import { goalsOf } from "../findings.ts";
 import { partName } from "../parts-full.ts";
-import { faultlessOverrides } from "../trying.ts";
-import { CaseSimulator, FAILURE, labelOf, type Outcome, PLANNED } from "./cases.ts";
-import { addLessWork, addRow, calmParts, choiceOf, nextBottleneck, type Row, rowsOf } from "./choices.ts";
-import { areEqual, countIn, type Layout, Layouts, TODAY } from "./layout.ts";
-import { marginsOf } from "./more-work.ts";
-import { lacksOnlyCluster, type Purchase, Purchases } from "./purchases.ts";
-import { type Size, sizesOf } from "./sizes.ts";
+import { type Case, FAILURE, labelOf, type Outcome, PLANNED } from "./cases.ts";
+import { addLessWork, choiceOf, nextBottleneck, rowsOf } from "./choices.ts";
+import { areEqual, type Layout, TODAY } from "./layout.ts";
+import { tellRecommendation, tellStage } from "./progress.ts";
+import { lacksOnlyCluster, type Purchase, type Purchases } from "./purchases.ts";
+import { grownIn, isFound, type Recommendation, recommend } from "./recommend.ts";
 
 /**
  * The purchases for a plan, each judged in all cases.
@@ -37,50 +28,32 @@ import { type Size, sizesOf } from "./sizes.ts";
  */
 export async function findOrder(trials: Trials<Window>, growth: number, command: string): Promise<Order> {
   const runsBefore = trials.runs;
-  const { purchases, minimum, withoutFaults } = await findMinimum(trials, growth, command);
+  tellStage(trials, "the recommendation");
+  const recommendation = await recommend(trials, growth, command);
+  tellRecommendation(trials, recommendation);
+  const { purchases, minimum, chosen, gate, reserve, more, less, assumption, withoutFaults } = recommendation;
   const { simulator, layouts } = purchases;
   const scenario = simulator.read([]);
-  const { reserve = DEFAULT_RESERVE, traffic } = scenario;
-  const { more, less, assumption } = marginsOf(
-    simulator.read,
-    minimum.outcome,
-    bottlenecksOf(layouts, minimum),
-    reserve,
-  );
+  const { traffic } = scenario;
   const failures = simulator.failuresWith([]);
-  const isRequired = failures.some((failure) => failure.isRequired);
-  const harder = failures.length > 0 ? [more, FAILURE] : [more];
+  const isRequired = recommendation.required.includes(FAILURE);
 
-  const tried = [minimum];
-  const found = () => tried.filter(({ outcome }) => outcome.isEnough);
-  const ceiling = purchases.times(minimum.layout, PURCHASE_FACTOR_MAX);
-  for (const column of harder) {
-    const last = found().at(-1);
-    if (last === undefined) break;
-    trials.options.onFinding?.(
-      `the option “${PURPOSE_NAMES[last.purpose]}” needs ${layouts.overridesOf(last.layout).join(", ") || "no added capacity"}`,
-    );
-    tried.push(await purchases.find(column === more ? "reserve" : "survives", column, last.layout, ceiling));
-  }
+  tellStage(trials, "other options");
+  const tried = [...recommendation.tried];
+  const last = tried.findLast(isFound);
+  if (last && failures.length > 0 && !isRequired)
+    tried.push(await purchases.find("survives", FAILURE, last.layout, recommendation.ceiling, "check"));
+  if (chosen && isDegraded(chosen.outcome.caseResult))
+    tried.push(await withoutDegradation(recommendation, chosen.layout));
 
-  const rows = await rowsOf(purchases, found(), [PLANNED, ...harder]);
-  const recommended = await recommendedOf(
-    purchases,
-    rows.filter(({ purposes }) => isRequired || purposes[0] !== "survives"),
-  );
-  const [asPlanned] = recommended?.outcomes ?? [];
-  if (recommended && isDegraded(asPlanned?.caseResult)) {
-    const kept = harder.filter(
-      (column, i) => recommended.outcomes[i + 1]?.isEnough && (isRequired || column !== FAILURE),
-    );
-    const purchase = await purchases.findFullAnswers(recommended.layout, ceiling, kept);
-    tried.push(purchase);
-    if (purchase.outcome.isEnough) await addRow(purchases, rows, purchase, harder);
-  }
+  tellStage(trials, "comparing the options");
+  const columns = failures.length > 0 ? [PLANNED, more, FAILURE] : [PLANNED, more];
+  const rows = await rowsOf(purchases, tried.filter(isFound), columns, chosen?.layout);
+  const recommended = chosen && rows.find(({ layout }) => areEqual(layout, chosen.layout));
+  const asPlanned = chosen?.outcome;
   // Less work cannot make the minimum smaller than no purchase.
   if (less && minimum.outcome.isEnough && !areEqual(minimum.layout, TODAY))
     await addLessWork(purchases, rows, less);
-  const gate = recommended && (await simulator.gate(layouts.overridesOf(recommended.layout)));
   const bought =
     [recommended, rows.at(-1)]
       .map((row) => grownIn(layouts, row?.layout ?? TODAY))
@@ -121,53 +94,15 @@ export async function findOrder(trials: Trials<Window>, growth: number, command:
   };
 }
 
-/** The largest of these choices that is enough for the plan in a whole check. */
-async function recommendedOf(purchases: Purchases, rows: readonly Row[]): Promise<Row | undefined> {
-  for (const row of rows.toReversed()) {
-    if (!row.outcomes[0]?.isEnough) continue;
-    row.outcomes[0] = await purchases.outcome(row.layout, PLANNED, "check");
-    if (row.outcomes[0].isEnough) return row;
-  }
-  return undefined;
-}
-
-/** The minimum with the file's own faults; if no purchase helps against them, without. */
-async function findMinimum(trials: Trials<Window>, growth: number, command: string) {
-  const search = async (simulator: CaseSimulator) => {
-    const { result } = await simulator.outcome([], PLANNED, "guess");
-    const purchases = new Purchases(
-      simulator,
-      new Layouts(sizesOf(simulator.read([]), result), simulator.read),
-    );
-    // Today's system may be too small for today's traffic, too.
-    const ceiling = purchases.times(TODAY, PURCHASE_FACTOR_MAX * Math.ceil(growth));
-    return {
-      purchases,
-      minimum: await purchases.find("minimum", PLANNED, TODAY, ceiling),
-      withoutFaults: undefined,
-    };
-  };
-  const simulator = new CaseSimulator(trials, command);
-  const written = await search(simulator);
-  const faultless = faultlessOverrides(simulator.read([]), trials.setup.window);
-  if (written.minimum.outcome.isEnough || faultless.length === 0) return written;
-  const calm = await search(new CaseSimulator(trials.on(faultless), command));
-  return calm.minimum.outcome.isEnough
-    ? { ...calm, withoutFaults: written.minimum.outcome.caseResult.goals }
-    : written;
-}
-
-const grownIn = ({ sizes }: Layouts, layout: Layout): Size[] =>
-  sizes.filter((size) => countIn(layout, size) > size.today);
-
-/** The parts that the minimum enlarges, the most enlarged first; without any, the busiest part. */
-function bottlenecksOf(layouts: Layouts, { layout, outcome }: Purchase) {
-  const parts = calmParts(outcome).map(({ load }) => load);
-  const grown = sort(
-    outcome.isEnough ? grownIn(layouts, layout) : [],
-    (size) => size.today / countIn(layout, size),
-  );
-  return grown.length === 0 ? parts.slice(0, 1) : grown.flatMap((size) => parts.find(size.relieves) ?? []);
+/** The purchase that ends degradation, and still meets the required cases that the recommended layout meets. */
+async function withoutDegradation(
+  { purchases, required, ceiling }: Recommendation,
+  recommended: Layout,
+): Promise<Purchase> {
+  const kept: Case[] = [];
+  for (const column of required)
+    if ((await purchases.outcome(recommended, column, "check")).isEnough) kept.push(column);
+  return purchases.findFullAnswers(recommended, ceiling, kept);
 }
 
 function requiredGoals({ result }: Outcome): Order["goals"] {

@@ -7,6 +7,8 @@ import type { Outcome } from "./cases.ts";
 
 export interface TakenRung {
   readonly name: string;
+  /** Its path in the scenario. */
+  readonly key: string;
   /** The utilisation at which it is taken, if it depends on one. */
   readonly on?: number | undefined;
   watches(load: PartLoad): boolean;
@@ -17,16 +19,21 @@ export function takenRungs(scenario: Scenario, result: Result): TakenRung[] {
   const { rungs, access } = scenario.ladder;
   // In the order of `result.ladder`.
   const all = [
-    ...rungs.map((rung): TakenRung => {
+    ...rungs.map((rung, i): TakenRung => {
       const { kind = "sets", name } = planOfRung(rung, scenario).watched ?? {};
       const family = { service: "services", queue: "queues", sets: "sets" }[kind];
       return {
         ...rung,
+        key: `ladder.rungs.${i}`,
         watches: (load) => load.kind.family === family && (kind === "sets" || load.name === name),
       };
     }),
     ...access.rungs.map(
-      (rung): TakenRung => ({ ...rung, watches: ({ kind }) => kind.family === "clusters" }),
+      (rung, i): TakenRung => ({
+        ...rung,
+        key: `ladder.access.rungs.${i}`,
+        watches: ({ kind }) => kind.family === "clusters",
+      }),
     ),
   ];
   return all.filter((_, i) => result.ladder?.[i]?.taken);

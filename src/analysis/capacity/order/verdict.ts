@@ -6,9 +6,9 @@ import type { Trials } from "../../ask/trials/trials.ts";
 import type { Task, Window } from "../../execute/task.ts";
 import { excessOf, hasFigure } from "../../experiment/excess.ts";
 import {
-  areClear,
   check,
   type GoalsState,
+  hasRetries,
   type Judgement,
   requiredIn,
   screen,
@@ -16,10 +16,15 @@ import {
 import { searchLimitsOf } from "../../experiment/left-to-gate.ts";
 
 /**
- * What it takes to call goals met. `guess`: the first seed meets them. `clear`: it does so beyond doubt, or else a check passes.
- * `check`: a check passes.
+ * What it takes to call budgets met, the weakest first.
+ *
+ *     guess   the first seed does not miss them, which only steers a search
+ *     clear   for sizes that should pass, because smaller sizes or a harder case did: the first seed meets them without retries, or a look passes
+ *     look    a check passes at one of its looks, although it might go on to rule out rare events
+ *     check   a whole check passes
  */
-export type Proof = "guess" | "clear" | "check";
+export const PROOFS = ["guess", "clear", "look", "check"] as const;
+export type Proof = (typeof PROOFS)[number];
 
 export interface CaseJudgement extends Judgement {
   /** Whether larger sizes are of no use: the goals are met, or runs have too few requests to prove it. */
@@ -48,12 +53,13 @@ export async function caseJudgement(
   const first = screen(required, runs);
   if (first.state === "missed" || first.state === "overloaded") return { ...first, isEnough: false };
   if (isOverloaded) return { state: "overloaded", goals: [], isEnough: false, runs };
-  if (proof === "guess" ? first.state !== "undecided" : proof === "clear" && areClear(required, runs))
+  const isClear = first.state === "met" && !runs.some(hasRetries);
+  if (proof === "guess" ? first.state !== "undecided" : proof === "clear" && isClear)
     return { state: "met", goals: [], isEnough: true, runs };
-  const own = await checked(trials, task);
+  const own = await checked(trials, task, proof);
   if (!own.isEnough) return own;
   for (const end of workRangeOf(scenario)?.ends.toReversed() ?? []) {
-    const atEnd = await checked(trials, { ...task, scenario: end });
+    const atEnd = await checked(trials, { ...task, scenario: end }, proof);
     if (atEnd.state !== "met") return { ...atEnd, state: "undecided", runs: own.runs };
   }
   return own;
@@ -62,12 +68,12 @@ export async function caseJudgement(
 /** A goal that is undecided although runs use less than this share of its budget lacks requests, not servers. */
 const USED_MAX = 0.25;
 
-async function checked(trials: Trials<Window>, task: ScenarioTask): Promise<CaseJudgement> {
+async function checked(trials: Trials<Window>, task: ScenarioTask, proof: Proof): Promise<CaseJudgement> {
   const limits = searchLimitsOf(task.scenario);
   const runsOf = (seeds: number) =>
     trials.runAll(seedsOf(task.seed, seeds).map((seed) => ({ ...task, seed })));
   // All seeds are allowed, so the check comes to a verdict.
-  const found = (await check(limits, runsOf)) as Judgement;
+  const found = (await check(limits, runsOf, { isProvisional: proof !== "check" })) as Judgement;
   const { state, goals, runs } = found;
   const lacksRequests = requiredIn(limits, runs)
     .filter(({ id }) => goals.includes(id))

@@ -8,38 +8,64 @@ import { theLimit } from "../../../result/capacity/the-limit.ts";
 import { FULL } from "../../../result/parts/part-loads.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import { architectureOf } from "../../../scenario/by-kind.ts";
+import { coarsestScale } from "../../../scenario/scale/scale-notes.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { overridesOf } from "../../ask/trials/overrides.ts";
+import { countRuns } from "../count-runs.ts";
+import { withCurve } from "../curve.ts";
+import { inputDoubt } from "../input-doubt.ts";
 import { overridesForPlan, usualLoads } from "../load-range.ts";
+import { atMostWork } from "../most-work.ts";
 import { partName } from "../parts-full.ts";
 import { faultlessOverrides, type SearchContext } from "../trying.ts";
 import { TooCoarse } from "./cases.ts";
 import { findOrder } from "./find-order.ts";
+import { tellStage } from "./progress.ts";
 import { peakUtilisations } from "./utilisations.ts";
 
-/** Adds the order to the largest load of an architecture that has a plan, unless the scale is too coarse or the input is ambiguous. */
-export async function withOrder(
-  limit: CapacityResult,
-  { trials, plan, command }: SearchContext,
-): Promise<CapacityResult> {
+type LimitSearch = (searching: SearchContext) => Promise<CapacityResult>;
+
+/** The limit, and the order of an architecture that has a plan. There is no order if the scale is too coarse or the input is ambiguous. */
+export async function withOrder(findLimit: LimitSearch, searching: SearchContext): Promise<CapacityResult> {
+  const { found, runs } = await countRuns(searching, async (counted) => {
+    const result = await limitAndOrder(findLimit, counted);
+    if (result.order) tellStage(counted.trials, "the next bottleneck");
+    return result.axis === LOAD ? withCurve(result, atMostWork(counted)) : result;
+  });
+  return found.order ? { ...found, order: { ...found.order, runs: runs - found.runs } } : { ...found, runs };
+}
+
+async function limitAndOrder(findLimit: LimitSearch, searching: SearchContext): Promise<CapacityResult> {
+  const { trials, plan, command } = searching;
   const scenario = architectureOf(trials.scenarioAt([]));
-  if (scenario === undefined || plan === undefined || limit.tooCoarse !== undefined) return limit;
-  if (ambiguityOf(limit) !== undefined) return limit;
+  if (scenario === undefined || plan === undefined) return findLimit(searching);
   const { own, planned } = usualLoads(scenario, plan);
-  try {
-    const order = await findOrder(trials.on(overridesForPlan(scenario, plan)), planned / own, command);
-    const { system } = limit;
-    return {
-      ...limit,
-      ...(system && {
-        system: { ...system, larger: system.larger ?? largerOf(order, system), lost: lostOf(order) },
-      }),
-      order: await withSaturation(order, limit, scenario, trials),
-    };
-  } catch (error) {
-    if (!(error instanceof TooCoarse)) throw error;
-    return { ...limit, proven: null, tooCoarse: error.scales };
-  }
+  const searchOrder = () =>
+    findOrder(trials.on(overridesForPlan(scenario, plan)), planned / own, command).catch(asTooCoarse);
+  // The order comes first, unless the limit is likely to show that there can be none.
+  const isDoubtful =
+    inputDoubt(scenario).doubt !== undefined ||
+    (trials.setup.window.k ?? scenario.run.scale) > coarsestScale(scenario);
+  const early = isDoubtful ? undefined : await searchOrder();
+  if (early) tellStage(trials, "today's limit");
+  const { found, runs } = await countRuns(searching, findLimit);
+  const limit = { ...found, runs };
+  if (limit.tooCoarse !== undefined || ambiguityOf(limit) !== undefined) return limit;
+  const order = early ?? (await searchOrder());
+  if (order instanceof TooCoarse) return { ...limit, proven: null, tooCoarse: order.scales };
+  const { system } = limit;
+  return {
+    ...limit,
+    ...(system && {
+      system: { ...system, larger: system.larger ?? largerOf(order, system), lost: lostOf(order) },
+    }),
+    order: await withSaturation(order, limit, scenario, trials),
+  };
+}
+
+function asTooCoarse(error: unknown): TooCoarse {
+  if (error instanceof TooCoarse) return error;
+  throw error;
 }
 
 /** If the planned traffic saturates today's system, the run at today's limit gives the estimate that the other options have. */

@@ -1,0 +1,111 @@
+import { sort } from "d3-array";
+import { type Order, PURCHASE_FACTOR_MAX } from "../../../result/capacity/order.ts";
+import { DEFAULT_RESERVE } from "../../../scenario/parts/plan.ts";
+import type { Trials } from "../../ask/trials/trials.ts";
+import type { Window } from "../../execute/task.ts";
+import { faultlessOverrides } from "../trying.ts";
+import { type Case, CaseSimulator, FAILURE, PLANNED } from "./cases.ts";
+import { calmParts } from "./choices.ts";
+import { countIn, type Layout, Layouts, TODAY } from "./layout.ts";
+import { type Margins, marginsOf } from "./more-work.ts";
+import { type FinalProof, type Purchase, Purchases } from "./purchases.ts";
+import { type Size, sizesOf } from "./sizes.ts";
+
+/** The purchases that a file requires, from which the rest of a capacity plan goes on. */
+export interface Recommendation extends Margins, Pick<Order, "reserve" | "withoutFaults" | "gate"> {
+  readonly purchases: Purchases;
+  readonly minimum: Purchase;
+  /** The cases that the file requires, besides the planned traffic. */
+  readonly required: readonly Case[];
+  /** The minimum, and the purchase for each required case. */
+  readonly tried: readonly Purchase[];
+  readonly ceiling: Layout;
+  /** The purchase to make, with its whole check as planned; undefined if no purchase is enough. */
+  readonly chosen: Purchase | undefined;
+}
+
+/**
+ * Finds and checks the recommended option.
+ *
+ * @param proof of the minimum, which is usually only a step on the way
+ */
+export async function recommend(
+  trials: Trials<Window>,
+  growth: number,
+  command: string,
+  proof: FinalProof = "look",
+): Promise<Recommendation> {
+  const first = await findMinimum(trials, growth, command, proof);
+  const { purchases, minimum } = first;
+  const { simulator, layouts } = purchases;
+  const { reserve = DEFAULT_RESERVE } = simulator.read([]);
+  const margins = marginsOf(simulator.read, minimum.outcome, bottlenecksOf(layouts, minimum), reserve);
+  const mustSurvive = simulator.failuresWith([]).some(({ isRequired }) => isRequired);
+  const required = mustSurvive ? [margins.more, FAILURE] : [margins.more];
+  const ceiling = purchases.times(minimum.layout, PURCHASE_FACTOR_MAX);
+  const tried = [minimum];
+  for (const column of required) {
+    const last = tried.findLast(isFound);
+    const purpose = column === FAILURE ? "survives" : "reserve";
+    if (last) tried.push(await purchases.find(purpose, column, last.layout, ceiling, "check"));
+  }
+  const chosen = await largestChecked(purchases, tried.filter(isFound));
+  // The whole check has refuted the first seeds of the minimum.
+  if (chosen === undefined && isFound(minimum) && proof === "look")
+    return recommend(trials, growth, command, "check");
+  const gate = chosen && (await simulator.gate(layouts.overridesOf(chosen.layout)));
+  return { ...first, ...margins, reserve, required, tried, ceiling, chosen, gate };
+}
+
+export const isFound = ({ outcome }: Purchase): boolean => outcome.isEnough;
+
+/** The last purchase that is enough for the planned traffic in a whole check. */
+async function largestChecked(
+  purchases: Purchases,
+  found: readonly Purchase[],
+): Promise<Purchase | undefined> {
+  for (const purchase of found.toReversed()) {
+    const outcome = await purchases.outcome(purchase.layout, PLANNED, "check");
+    if (outcome.isEnough) return { ...purchase, column: PLANNED, outcome };
+  }
+  return undefined;
+}
+
+/** The minimum with the file's own faults; if no purchase helps against them, without. */
+async function findMinimum(trials: Trials<Window>, growth: number, command: string, proof: FinalProof) {
+  const search = async (simulator: CaseSimulator) => {
+    const { result } = await simulator.outcome([], PLANNED, "guess");
+    const purchases = new Purchases(
+      simulator,
+      new Layouts(sizesOf(simulator.read([]), result), simulator.read),
+    );
+    // Today's system may be too small for today's traffic, too.
+    const ceiling = purchases.times(TODAY, PURCHASE_FACTOR_MAX * Math.ceil(growth));
+    return {
+      purchases,
+      minimum: await purchases.find("minimum", PLANNED, TODAY, ceiling, proof),
+      withoutFaults: undefined,
+    };
+  };
+  const simulator = new CaseSimulator(trials, command);
+  const written = await search(simulator);
+  const faultless = faultlessOverrides(simulator.read([]), trials.setup.window);
+  if (written.minimum.outcome.isEnough || faultless.length === 0) return written;
+  const calm = await search(new CaseSimulator(trials.on(faultless), command));
+  return calm.minimum.outcome.isEnough
+    ? { ...calm, withoutFaults: written.minimum.outcome.caseResult.goals }
+    : written;
+}
+
+export const grownIn = ({ sizes }: Layouts, layout: Layout): Size[] =>
+  sizes.filter((size) => countIn(layout, size) > size.today);
+
+/** The parts that the minimum enlarges, the most enlarged first; without any, the busiest part. */
+function bottlenecksOf(layouts: Layouts, { layout, outcome }: Purchase) {
+  const parts = calmParts(outcome).map(({ load }) => load);
+  const grown = sort(
+    outcome.isEnough ? grownIn(layouts, layout) : [],
+    (size) => size.today / countIn(layout, size),
+  );
+  return grown.length === 0 ? parts.slice(0, 1) : grown.flatMap((size) => parts.find(size.relieves) ?? []);
+}
