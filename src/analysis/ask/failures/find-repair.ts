@@ -1,16 +1,22 @@
 /** The loop of fixes proposes changes against failures. Only a survey of the changed system says whether they are repairs. */
+
+import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
 import { type FailureRow, type FailureSurvey, isWeakPoint } from "../../../result/ask/failures.ts";
+import type { Overrides } from "../../../result/override-path.ts";
 import { seedsOf } from "../../../result/seeds.ts";
+import { isOnLostWrites } from "../../../scenario/budgets/lost-writes.ts";
 import { allFailures, type Failure, firstOfLike } from "../../../scenario/failures/catalogue.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { type Change, stacked } from "../change.ts";
 import { withPrice } from "../fixes/find-settings.ts";
-import { commonFix } from "../fixes/loop/common-fix.ts";
 import type { LoopTerms } from "../fixes/loop/loop.ts";
+import { sharedFix } from "../fixes/loop/shared-fix.ts";
 import { SEEDS } from "../trials/base-run.ts";
+import { keyOf } from "../trials/overrides.ts";
 import { Stopped, type Trials } from "../trials/trials.ts";
 import { situationOf } from "./situation.ts";
 import { type SurveyOptions, surveyFailures } from "./survey.ts";
+import { ranked } from "./verdict.ts";
 
 /** After this many runs, a search tries no further change. It still tests the changes that it has. */
 export const REPAIR_RUNS = 60;
@@ -53,15 +59,26 @@ export async function findRepair(
   return repair.changes.length === 0 ? undefined : repair;
 }
 
-const needsChange = (row: FailureRow): boolean =>
-  isWeakPoint(row) || row.lasting?.state === "overloaded" || row.lasting?.state === "undecided";
+/** Whether a row is no weak point, and leaves no new doubt. */
+function isRepaired(before: FailureRow, after: FailureRow, { budgets }: Scenario): boolean {
+  const { state = "met", goals = [], why } = after.lasting ?? {};
+  // Data that stays down leaves these budgets undecided with any change. The run with a repair has judged them.
+  const isOnWrites = (id: string) =>
+    budgets.some((one) => one.id === budgetIdOf({ id }) && isOnLostWrites(one));
+  const isOpen = state === "overloaded" || (state === "undecided" && !goals.every(isOnWrites));
+  const isLessTested =
+    (after.untested !== undefined && before.untested === undefined) ||
+    (state === "untested" && why !== before.untested);
+  // A run may lose none of the exposed writes by luck.
+  const mayLoseWrites =
+    after.exposed !== undefined && (before.exposed === undefined || before.lostWrites > 0);
+  return !(isWeakPoint(after) || isOpen || isLessTested || mayLoseWrites);
+}
 
-/** A run may lose none of the exposed writes by luck. */
-const isRepaired = (before: FailureRow, after: FailureRow): boolean =>
-  !needsChange(after) &&
-  (after.lasting?.state !== "untested" || after.lasting.why === before.untested) &&
-  (after.untested === undefined || before.untested !== undefined) &&
-  (after.exposed === undefined || (before.exposed !== undefined && before.lostWrites === 0));
+/** One failure with a change. */
+interface Retest extends Pick<Repair, "rows" | "open"> {
+  readonly isDone: boolean;
+}
 
 const catalogueOf = (trials: Trials): Map<string, Failure> =>
   new Map(allFailures(trials.scenarioAt([]) as Scenario).map((failure) => [failure.id, failure]));
@@ -69,6 +86,8 @@ const catalogueOf = (trials: Trials): Map<string, Failure> =>
 /** Finds and tests changes for the rows of a survey. Its methods throw Stopped and RunFailed. */
 export class RepairSearch {
   readonly catalogue: ReadonlyMap<string, Failure>;
+  /** By change, then by failure. Runs are stored, but reading their results again is slow. */
+  private readonly retests = new Map<string, Map<string, Retest>>();
   private readonly trials: Trials;
   private readonly survey: FailureSurvey;
   private readonly options: RepairOptions;
@@ -91,7 +110,7 @@ export class RepairSearch {
       const changed = trials.on(now.change.overrides);
       const failure = catalogueOf(changed).get(now.open.id) as Failure;
       const situation = await situationOf(changed, failure, now.open, survey, options.shiftMs);
-      const fix = await commonFix(changed, [situation], { ...options, runsMax: lastRun - trials.runs });
+      const fix = await sharedFix(changed, [situation], { ...options, runsMax: lastRun - trials.runs });
       if (trials.end === "interrupted") throw new Stopped();
       if (fix === undefined) break;
       const next = await this.test(ids, [...now.changes, ...fix.changes]);
@@ -107,32 +126,49 @@ export class RepairSearch {
 
   /** Repeats the survey of these failures with changes. */
   async test(ids: readonly string[], changes: readonly Change[]): Promise<Repair> {
-    const { trials, survey } = this;
     const change = stacked(changes);
-    if (!trials.isValid(change.overrides))
+    if (!this.trials.isValid(change.overrides))
       return { change, changes, rows: [], repaired: [], unrepaired: ids, open: undefined };
-    const changed = trials.on(change.overrides);
-    const all = [...catalogueOf(changed).values()];
+    const known = this.retests.get(keyOf(change.overrides)) ?? new Map<string, Retest>();
+    this.retests.set(keyOf(change.overrides), known);
+    const missing = ids.filter((id) => !known.has(id));
+    for (const [id, retest] of await this.retest(missing, change.overrides)) known.set(id, retest);
+    const retests = ids.map((id) => known.get(id) as Retest);
+    const rows = new Map(retests.flatMap((one) => one.rows).map(({ equalTo: _, ...row }) => [row.id, row]));
+    return {
+      change: withPrice(this.trials, change),
+      changes,
+      rows: ranked([...rows.values()]),
+      repaired: ids.filter((id) => known.get(id)?.isDone),
+      unrepaired: ids.filter((id) => !known.get(id)?.isDone),
+      open: retests.find(({ open }) => open)?.open,
+    };
+  }
+
+  private async retest(ids: readonly string[], overrides: Overrides): Promise<[string, Retest][]> {
+    const { survey, options } = this;
+    if (ids.length === 0) return [];
+    const changed = this.trials.on(overrides);
+    const scenario = changed.scenarioAt([]) as Scenario;
+    const all = allFailures(scenario);
     const successors = new Map(ids.map((id) => [id, this.successorsOf(id, all)]));
     const failures = [...new Set([...successors.values()].flat())];
-    const after = await surveyFailures(changed, { ...this.options, seed: survey.seed, failures });
-    if (trials.end === "interrupted") throw new Stopped();
+    const after =
+      overrides.length === 0
+        ? survey
+        : await surveyFailures(changed, { ...options, seed: survey.seed, failures });
+    if (changed.end === "interrupted") throw new Stopped();
     // No row shows a budget that the change misses even without a failure.
     const isHarmless = after.missedAnyway.every((id) => survey.missedAnyway.includes(id));
-    const verdicts = [...successors].map(([id, own]) => {
+    return [...successors].map(([id, own]) => {
       const before = survey.rows.find((row) => row.id === id) as FailureRow;
       const rows = after.rows.filter((row) => own.some((failure) => failure.id === row.id));
-      const open = rows.find((row) => !isRepaired(before, row));
-      return { id, open, isDone: isHarmless && own.length > 0 && rows.length === own.length && !open };
+      const open = rows.find((row) => !isRepaired(before, row, scenario));
+      return [
+        id,
+        { rows, open, isDone: isHarmless && own.length > 0 && rows.length === own.length && !open },
+      ];
     });
-    return {
-      change: withPrice(trials, change),
-      changes,
-      rows: after.rows,
-      repaired: verdicts.flatMap(({ id, isDone }) => (isDone ? id : [])),
-      unrepaired: verdicts.flatMap(({ id, isDone }) => (isDone ? [] : id)),
-      open: verdicts.find(({ open }) => open)?.open,
-    };
   }
 
   /** A failure in a changed system, and the same failure of the servers or replicas that the change has added or renamed. */

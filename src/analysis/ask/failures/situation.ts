@@ -2,6 +2,7 @@
 import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
 import { type FailureRow, type FailureSurvey, NOTABLE_LOSS } from "../../../result/ask/failures.ts";
 import type { Span } from "../../../result/span.ts";
+import { isOnLostWrites } from "../../../scenario/budgets/lost-writes.ts";
 import type { Failure } from "../../../scenario/failures/catalogue.ts";
 import { isRequiredIn } from "../../../scenario/failures/required.ts";
 import { budgetsSchema } from "../../../scenario/parts/budgets.ts";
@@ -12,7 +13,7 @@ import { type FailureExperiment, repairedExperiment, setWithGoals } from "../../
 import { LastingPlanner } from "../../experiment/lasting.ts";
 import { survival } from "../../experiment/survival.ts";
 import { windowsOf } from "../../experiment/timing.ts";
-import type { Situation } from "../fixes/loop/common-fix.ts";
+import type { Situation } from "../fixes/loop/shared-fix.ts";
 import type { Trials } from "../trials/trials.ts";
 import { EXCESS_MAX } from "./verdict.ts";
 
@@ -24,40 +25,47 @@ export async function situationOf(
   { seed, missedAnyway }: FailureSurvey,
   shiftMs?: number,
 ): Promise<Situation> {
-  const situation = (experiment: FailureExperiment, windows: string[], more: Budget[] = []): Situation => {
-    const { scenario, k, fromMs, toMs } = experiment.broken;
-    const ofFile = scenario.budgets.flatMap((budget) => {
-      const [window = "", name] = budget.id.split(":");
-      const isWanted = windows.includes(window) && !missedAnyway.some((id) => budgetIdOf({ id }) === name);
-      return isWanted ? budget : [];
-    });
-    const budgets = [...ofFile, ...more].map((budget, i) => ({ ...budget, id: `budget-${i}` }));
-    return { overrides: setWithGoals(trials, experiment, budgets), window: { k, fromMs, toMs } };
-  };
-  if (row.lasting !== undefined && row.lasting.state !== "met") {
-    const isBrief = !isRequiredIn(trials.scenarioAt([]) as Scenario)(failure);
-    const plan = new LastingPlanner(trials).plan(failure, seed, shiftMs, isBrief);
-    const { experiment, lostRecords } = await survival(trials, plan, "survey");
-    return situation(
-      experiment,
-      ["lasting", "peak"],
-      lostRecords > 0 ? noLostMessages(experiment.broken.scenario) : [],
-    );
+  const { lasting, data, lostWrites } = row;
+  const scenario = trials.scenarioAt([]) as Scenario;
+  if (lasting !== undefined && lasting.state !== "met") {
+    const plan = new LastingPlanner(trials).plan(failure, seed, shiftMs, !isRequiredIn(scenario)(failure));
+    const { experiment } = await survival(trials, plan, "survey");
+    // No change decides a budget on the lost writes of data that stays down.
+    const isDecidable = (budget: Budget) =>
+      !isOnLostWrites(budget) || (lasting.state === "missed" && isAmong(budget, lasting.goals));
+    return withBudgets(trials, experiment, [
+      ...budgetsIn(experiment, ["lasting", "peak"], missedAnyway).filter(isDecidable),
+      ...(lasting.lostRecords > 0 ? noLostMessages(scenario) : []),
+    ]);
   }
   const experiment = repairedExperiment(trials, failure, row, seed);
   const mustGoOn = row.hasSpare || row.group === "campus";
-  return situation(
-    experiment,
-    [...(mustGoOn ? ["settled"] : []), "after", "data"],
-    [
-      ...errorBudgets(row),
-      ...(row.lostWrites > 0 || row.exposed ? NO_LOST_WRITES : []),
-      ...(row.data.lost + row.data.missing > row.lostWrites
-        ? noLostMessages(experiment.broken.scenario)
-        : []),
-    ],
-  );
+  return withBudgets(trials, experiment, [
+    ...budgetsIn(experiment, [...(mustGoOn ? ["settled"] : []), "after", "data"], missedAnyway),
+    ...errorBudgets(row),
+    ...(lostWrites > 0 ? NO_LOST_WRITES : []),
+    ...(data.lost + data.missing > lostWrites ? noLostMessages(scenario) : []),
+  ]);
 }
+
+function withBudgets(trials: Trials, experiment: FailureExperiment, budgets: readonly Budget[]): Situation {
+  const { k, fromMs, toMs } = experiment.broken;
+  const numbered = budgets.map((budget, i) => ({ ...budget, id: `budget-${i}` }));
+  return { overrides: setWithGoals(trials, experiment, numbered), window: { k, fromMs, toMs } };
+}
+
+/** An experiment names its budgets "window:id". */
+const isAmong = (budget: Budget, ids: readonly string[]): boolean =>
+  ids.some((id) => budget.id.endsWith(`:${budgetIdOf({ id })}`));
+
+const budgetsIn = (
+  { broken }: FailureExperiment,
+  windows: readonly string[],
+  except: readonly string[],
+): Budget[] =>
+  broken.scenario.budgets.filter(
+    (budget) => windows.some((window) => budget.id.startsWith(`${window}:`)) && !isAmong(budget, except),
+  );
 
 /** A budget for each request type and window with more errors than a verdict allows, because the file's budgets may all be met. */
 function errorBudgets(row: FailureRow): Budget[] {

@@ -53,7 +53,7 @@ function endOf(error: unknown): SearchEnd {
 }
 
 class WeakPointSearch {
-  private readonly repairs: Repair[] = [];
+  private repairs: Repair[] = [];
   /** The failures for which no change was found, and how each search ended. */
   private readonly ends = new Map<string, SearchEnd>();
   private readonly weak: readonly FailureRow[];
@@ -67,7 +67,7 @@ class WeakPointSearch {
     this.trials = trials;
     this.survey = survey;
     this.options = options;
-    this.weak = survey.rows.filter(isWeakPoint);
+    this.weak = survey.rows.filter((row) => isWeakPoint(row) && row.sameAs === undefined);
     this.search = this.searchWith(() => true);
     this.limit = {
       runs: Math.min(trials.runs + WORK_MAX.runs, trials.options.runsMax ?? Number.POSITIVE_INFINITY),
@@ -122,30 +122,49 @@ class WeakPointSearch {
     const lastRun = trials.runs + runsLeft;
     const found = await search.complete([worst.id], [], runsLeft);
     if (found.repaired.length === 0) return trials.runs < lastRun ? "complete" : "limited";
+    const { change, changes } = found;
     // A change that stays out of the combined command must not claim failures that another change can repair.
-    const others = this.unrepaired.filter(
-      (row) => row !== worst && (isLocal(found.change) || row.group === "region"),
+    const others = this.unrepaired.filter((row) => isLocal(change) || row.group === worst.group);
+    const repaired = [worst.id, ...(await this.repairedBy(changes, [...new Set([worst, ...others])]))];
+    const included = await this.includedIn(found, worst);
+    repaired.push(...included.flatMap((earlier) => earlier.repaired));
+    const repair = await search.test(
+      idsOf(this.weak).filter((id) => repaired.includes(id)),
+      changes,
     );
-    const repaired = [...found.repaired, ...(await this.repairedBy(found.changes, others))];
-    const ids = idsOf(this.weak).filter((id) => repaired.includes(id));
-    this.repairs.push(await search.test(ids, found.changes));
+    this.repairs = [...this.repairs.filter((earlier) => !included.includes(earlier)), repair];
     return undefined;
   }
 
-  /** Of failures with nearly the same figures, the others are run only if the changes repair the first one. */
+  /** Of the failures of one component and mode, the others are run only if the changes repair the first one. */
   private async repairedBy(
     changes: readonly Change[],
     rows: readonly FailureRow[],
   ): Promise<readonly string[]> {
-    const equals = groups(rows, ({ id, equalTo = id }) => equalTo)
-      .map(([, equal]) => idsOf(equal))
-      .slice(0, Math.max(0, this.runsLeft));
+    const affordable = rows.slice(0, Math.max(0, this.runsLeft));
+    const similar = groups(affordable, (row) => `${this.componentOf(row)} ${row.mode}`).map(([, some]) =>
+      idsOf(some),
+    );
     const { repaired } = await this.search.test(
-      equals.flatMap((ids) => ids.slice(0, 1)),
+      similar.flatMap((ids) => ids.slice(0, 1)),
       changes,
     );
-    const promising = equals.filter((ids) => ids.some((id) => repaired.includes(id)));
+    const promising = similar.filter((ids) => ids.some((id) => repaired.includes(id)));
     return (await this.search.test(promising.flat(), changes)).repaired;
+  }
+
+  /** The earlier repairs of the same component that a new one makes needless, because it has all their overrides. */
+  private async includedIn({ change, changes }: Repair, worst: FailureRow): Promise<Repair[]> {
+    const ofComponent = idsOf(this.weak.filter((row) => this.componentOf(row) === this.componentOf(worst)));
+    const included: Repair[] = [];
+    for (const earlier of isLocal(change) ? this.repairs : [])
+      if (
+        earlier.change.overrides.every((override) => change.overrides.includes(override)) &&
+        earlier.repaired.every((id) => ofComponent.includes(id)) &&
+        (await this.search.test(earlier.repaired, changes)).unrepaired.length === 0
+      )
+        included.push(earlier);
+    return included;
   }
 
   private weakPoints(): WeakPoint[] {

@@ -15,7 +15,7 @@ export interface Situation {
   readonly window?: Window;
 }
 
-export interface CommonFix {
+export interface SharedFix {
   /** All changes as one, with their conditions and price. */
   readonly change: Change;
   readonly changes: readonly Change[];
@@ -29,7 +29,7 @@ export interface CommonFix {
  *
  * @throws Stopped, RunFailed
  */
-export async function commonFix(
+export async function sharedFix(
   trials: Trials,
   situations: readonly Situation[],
   {
@@ -37,7 +37,7 @@ export async function commonFix(
     seeds = SEEDS,
     allows = () => true,
   }: Pick<LoopTerms, "runsMax"> & Partial<Pick<LoopTerms, "seeds" | "allows">>,
-): Promise<CommonFix | undefined> {
+): Promise<SharedFix | undefined> {
   const all = situations.map(({ overrides, window }) =>
     trials.on(overrides).in({ ...trials.setup.window, ...window }),
   );

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { isUnconditional } from "../../../../../src/analysis/ask/change.ts";
-import { commonFix, type Situation } from "../../../../../src/analysis/ask/fixes/loop/common-fix.ts";
+import { sharedFix, type Situation } from "../../../../../src/analysis/ask/fixes/loop/shared-fix.ts";
 import { pathOf } from "../../../../../src/result/override-path.ts";
 import { questioned } from "../../../../system/cases/ask.ts";
 
@@ -21,9 +21,9 @@ const HEALTHY = { overrides: [] };
 const LOST_SERVER = withFault("kind: loseServers, service: web, servers: 1");
 const ERRORS = withFault("kind: grayPartner, partner: maps, failures: 15%");
 
-async function search(situations: Situation[], terms: Partial<Parameters<typeof commonFix>[2]> = {}) {
+async function search(situations: Situation[], terms: Partial<Parameters<typeof sharedFix>[2]> = {}) {
   const { trials } = questioned(SYSTEM, 2);
-  const fix = await commonFix(trials, situations, { runsMax: 60, ...terms });
+  const fix = await sharedFix(trials, situations, { runsMax: 60, ...terms });
   return {
     keys: fix?.change.overrides.map(pathOf),
     states: fix?.outcomes.map((outcome) => outcome.stateOf("up")),
@@ -33,7 +33,7 @@ async function search(situations: Situation[], terms: Partial<Parameters<typeof 
   };
 }
 
-test("a common fix has a change for each failure, with its condition", async () => {
+test("a shared fix has a change for each failure, with its condition", async () => {
   expect(await search([LOST_SERVER, ERRORS])).toMatchObject({
     keys: ["services.web.health.passive", "services.web.calls.maps.retries"],
     states: ["kept", "kept"],
@@ -42,7 +42,7 @@ test("a common fix has a change for each failure, with its condition", async () 
   });
 });
 
-test("a common fix leaves a failure unrepaired if its change is not allowed", async () => {
+test("a shared fix leaves a failure unrepaired if its change is not allowed", async () => {
   expect(await search([LOST_SERVER, ERRORS], { allows: isUnconditional })).toMatchObject({
     keys: ["services.web.health.passive"],
     states: ["kept", "missed"],
@@ -53,7 +53,7 @@ test("a healthy situation takes one run, and gets no fix", async () => {
   expect(await search([HEALTHY])).toMatchObject({ keys: undefined, runs: 1, end: "complete" });
 });
 
-test("a common fix does not undo the action that makes the situation", async () => {
+test("a shared fix does not undo the action that makes the situation", async () => {
   const throttled = { overrides: ["actions=[{set: access.admit, to: 50%, at: 5s, for: 25s}]"] };
   expect(await search([throttled])).toMatchObject({ keys: undefined, end: "complete" });
 });
