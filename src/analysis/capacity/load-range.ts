@@ -1,6 +1,8 @@
 import { LOAD } from "../../result/capacity/axis.ts";
+import type { Overrides } from "../../result/override-path.ts";
 import { architectureOf, byKind } from "../../scenario/by-kind.ts";
 import { begunTogether } from "../../scenario/flow/rates.ts";
+import { InputError } from "../../scenario/input-error.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import { plainDecimal } from "../../scenario/units/decimal.ts";
 import { parseRange, type Range } from "../../scenario/units/range.ts";
@@ -32,6 +34,31 @@ export function usualLoads(scenario: AnyScenario, plan: SearchContext["plan"]) {
   const own = traffic.load;
   const planned = plan?.(traffic) ?? 0;
   return { own, planned, high: Math.max(2 * own, BEYOND_PLAN * planned) };
+}
+
+/**
+ * The loads for which the scenario is read, and a scale chosen, before the search. It may try others, too.
+ *
+ * @param read throws an InputError if the scenario does not accept the overrides
+ * @throws InputError if the scenario does not accept the planned load
+ */
+export function usualRange(read: (overrides: Overrides) => AnyScenario, plan: SearchContext["plan"]): Range {
+  const { own, planned, high } = usualLoads(read([]), plan);
+  const problemAt = (load: number) => {
+    try {
+      read(overridesOf([LOAD], [plainDecimal(rounded(load))]));
+      return undefined;
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      return error.message;
+    }
+  };
+  const problem = planned > 0 ? problemAt(planned) : undefined;
+  if (problem !== undefined)
+    throw new InputError(
+      `plan: it needs --set ${LOAD}=${plainDecimal(rounded(planned))}, which the scenario does not accept\n${problem}`,
+    );
+  return loadsBetween(own / 2, problemAt(high) === undefined ? high : Math.max(own, planned));
 }
 
 /** The override that sets the planned load, for a search that varies something else. */
@@ -95,16 +122,14 @@ export async function rangeAroundLimit(searching: SearchContext, isFaulty: boole
   // A scenario may have too few users for a load.
   const isPossible = (load: number) => trials.isValid(overridesOf([LOAD], tested.span.texts(load)));
   const eventsAt = (load: number) => tested.replications(load)[0]?.events ?? 0;
+  const endAfter = (missed: number) => (isPossible(rounded(FURTHER * missed)) ? FURTHER * missed : missed);
 
   if (await isMissed(own)) {
     let low = own / 2;
     while (!isFaulty && low / 2 > TIMES_MIN * own && (await isMissed(rounded(low)))) low /= 2;
-    return { range: loadsBetween(low, FURTHER * own), tested };
+    return { range: loadsBetween(low, endAfter(own)), tested };
   }
-  const upTo = (missed: number) => {
-    const further = rounded(FURTHER * missed);
-    return loadsBetween(own / 2, isPossible(further) ? further : missed);
-  };
+  const upTo = (missed: number) => loadsBetween(own / 2, endAfter(missed));
   const guess = await guessLimit(searching, tested, own);
   const missed = tested.values.findLast((load) => tested.breaks(load));
   if (missed !== undefined) return { range: upTo(missed), tested, guess };

@@ -119,7 +119,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   // A load on the command line replaces the file's plan, which would multiply it.
   const hasOwnLoad = planned === undefined && ownOverrides.some((set) => set.startsWith(`${LOAD}=`));
   const plannedLoad = hasOwnLoad ? undefined : await planOption(planned, scenario);
-  const ranges = await rangesOf(args, scenario, plannedLoad);
+  const ranges = await rangesOf(args, (more) => read([...ownOverrides, ...more]).scenario, plannedLoad);
   const isForPlan = plannedLoad !== undefined && ranges.every(({ path }) => path !== LOAD);
   const { overridesForPlan } = await import("../../analysis/capacity/load-range.ts");
   const overrides = isForPlan
@@ -300,21 +300,19 @@ async function planOption(text: string | undefined, scenario: AnyScenario): Prom
 }
 
 /** The ranges of --vary; by default one, of the load. */
-async function rangesOf(args: Arguments, scenario: AnyScenario, plan: Plan): Promise<Ranges> {
+async function rangesOf(args: Arguments, read: ExperimentSetup["read"], plan: Plan): Promise<Ranges> {
   const { searchedOptions } = await import("../sweep/vary-option.ts");
   const vary = listOption(args, "vary");
   if (vary.length === 0 && listOption(args, "set").some((set) => set.startsWith(`${LOAD}=`)))
     throw new InputError(`--set: this command varies ${LOAD} itself. To test one load, use --plan`);
-  const ranges = searchedOptions(vary.length > 0 ? vary : [await usualRange(scenario, plan)]);
+  const ranges = searchedOptions(vary.length > 0 ? vary : [await usualVary(read, plan)]);
   for (const { path } of ranges) refuseSetByOption(path, args);
   return ranges;
 }
 
-/** The loads for which the scenario is read, and a scale chosen, before the search. It may try others, too. */
-async function usualRange(scenario: AnyScenario, plan: Plan): Promise<string> {
-  const { loadsBetween, usualLoads } = await import("../../analysis/capacity/load-range.ts");
-  const { own, high } = usualLoads(scenario, plan);
-  const range = loadsBetween(own / 2, high);
+async function usualVary(read: ExperimentSetup["read"], plan: Plan): Promise<string> {
+  const { usualRange } = await import("../../analysis/capacity/load-range.ts");
+  const range = usualRange(read, plan);
   return `${LOAD}=${range.text(range.low)}..${range.text(range.high)}`;
 }
 

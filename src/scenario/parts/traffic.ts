@@ -91,7 +91,8 @@ export function trafficSchema(custom?: CustomNames) {
         description: "Factor by which all traffic rates are multiplied",
         assumed: "1 by default",
       },
-      { max: 1000 },
+      // A search for the capacity tries up to 100 times a file's own load.
+      { max: 1_000_000 },
     ).optional(),
     shake: curve("shakes", CURVE),
     send: curve("personal packets sent", SENDS),
