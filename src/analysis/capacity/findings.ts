@@ -16,7 +16,7 @@ import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import { resizeOverrides } from "../ask/fixes/lacking.ts";
-import { busyByLoad, busyParts } from "./parts-full.ts";
+import { busyByLoad, busyParts, utilisationsByName } from "./parts-full.ts";
 import type { SystemFindings } from "./seen.ts";
 import { unlimitedParts } from "./unlimited-parts.ts";
 
@@ -47,7 +47,11 @@ export function findingsOf(
     goals: goalsOf(first),
     needs: atLimit.needs ?? [],
     unlimited: unlimitedParts(scenario),
-    tried: values.map((load, place) => ({ load, parts: parts[place] ?? new Map() })),
+    tried: values.map((load, place) => ({
+      load,
+      parts: parts[place] ?? new Map(),
+      utilisations: utilisationsByName(results[place] ?? first),
+    })),
     sizeOf: (name) => {
       const deciding = parts.findLast((part) => part.has(name))?.get(name)?.load;
       return deciding === undefined ? null : sizeOf(scenario, levers, first, deciding);

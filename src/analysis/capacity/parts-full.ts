@@ -1,11 +1,13 @@
-import { mean } from "d3-array";
+import { max, mean, rollup } from "d3-array";
 import { familyWord, partLabel } from "../../findings/first-screen/words.ts";
 import type { SystemPart } from "../../result/capacity/system.ts";
 import { lastPartWindow } from "../../result/derived/last-window.ts";
 import { saturatedBottlenecks } from "../../result/parts/bottlenecks.ts";
 import { type Headroom, hasNoHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import { pairText } from "../../result/parts/kinds.ts";
+import { type Span, spansWithData } from "../../result/parts/load-windows.ts";
 import type { PartLoad } from "../../result/parts/part-loads.ts";
+import { peakUtilisation } from "../../result/parts/peak-utilisation.ts";
 import { wholeIn } from "../../result/parts/whole.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
@@ -14,8 +16,9 @@ import { hasPackets } from "../../result/steps.ts";
 /** The fullest part of a kind in one run. */
 interface Fullest {
   readonly load: PartLoad;
-  /** Utilisation; 1 if it was full. */
+  /** How near it is to its limit; 1 if it was full. For a queue this allows for its lag, so it serves only to rank and extrapolate. */
   readonly busy: number;
+  readonly utilisation: number;
   readonly when?: NonNullable<SystemPart["full"]>["when"];
 }
 
@@ -23,10 +26,36 @@ interface Fullest {
 const NEARLY = 0.9;
 
 /** Utilisations that differ by a larger factor have a cause other than chance, such as a cold cache, scaling or degradation. */
-export const CHANCE_FACTOR_MAX = 1.2;
+const CHANCE_FACTOR_MAX = 1.2;
+
+/** The peak utilisation of a resource, and its period. Unlike the headroom of a queue, that of its consumers does not allow for any lag. */
+export function peakOf(result: Result, { load, full, span }: Headroom): { utilisation: number; span: Span } {
+  const ofConsumers =
+    load.kind.mayLag &&
+    peakUtilisation(
+      result,
+      load,
+      spansWithData(load.full, () => true),
+    );
+  return {
+    utilisation: Math.min(1, (ofConsumers?.utilisation ?? full).value),
+    span: ofConsumers?.span ?? span,
+  };
+}
+
+const utilisationOf = (result: Result, room: Headroom): number =>
+  hasNoHeadroom(room) ? 1 : peakOf(result, room).utilisation;
+
+/** The peak utilisation of each kind of part in a whole run, by its name in texts. */
+export const utilisationsByName = (result: Result): Map<string, number> =>
+  rollup(
+    headroomByPart(result),
+    (rooms) => max(rooms, (room) => utilisationOf(result, room)) ?? 0,
+    (room) => partName(result, room),
+  );
 
 /**
- * The utilisation of each kind of part in a run, by its name in texts. A part that is full only because it waits for another full part is
+ * The possible bottlenecks of a run, by their names in texts. A resource that is full only because it waits for another full part is
  * left out.
  *
  * @param isSeen selects the windows that count; by default those without faults, because a fault changes the load of parts
@@ -39,7 +68,8 @@ export function busyParts(result: Result, isSeen = wholeIn(result)): Map<string,
     if (hasNoHeadroom(room) && !own.has(idOf(room.load))) continue;
     const name = partName(result, room);
     const busy = hasNoHeadroom(room) ? 1 : Math.max(room.full.value, steadyUse(result, room.load));
-    if (busy > (parts.get(name)?.busy ?? 0)) parts.set(name, { load: room.load, busy });
+    if (busy > (parts.get(name)?.busy ?? 0))
+      parts.set(name, { load: room.load, busy, utilisation: utilisationOf(result, room) });
   }
   return parts;
 }
@@ -51,15 +81,13 @@ const steadyUse = (result: Result, { kind, full }: PartLoad): number =>
     : (mean(full.slice(0, lastPartWindow(result) + 1)) ?? 0);
 
 /**
- * The utilisation of parts at each tested load, apart from faults. If no part is full then at the first load that misses a goal, the limit is
- * that of parts which are busier during a fault, so their utilisation includes the faults.
+ * The possible bottlenecks at each tested load, including the times of faults. A fault may saturate a part without limiting the load: at the
+ * lowest load already, or while goals are met until another part is full. Only the other times count for that part.
  *
  * @param last index of the last load that meets all goals
  */
 export function busyByLoad(results: readonly Result[], last: number): Map<string, Fullest>[] {
   const calm = results.map((result) => withPeriod(result, "calm", busyParts(result)));
-  const isFull = (part: Fullest | undefined) => (part?.busy ?? 0) >= 1;
-  if (last < 0 || [...(calm[last + 1]?.values() ?? [])].some(isFull)) return calm;
   const always = results.map((result) =>
     withPeriod(
       result,
@@ -67,11 +95,12 @@ export function busyByLoad(results: readonly Result[], last: number): Map<string
       busyParts(result, () => true),
     ),
   );
-  const busiest = Math.max(0, ...[...(calm[last + 1]?.values() ?? [])].map(({ busy }) => busy));
-  const limiting = (name: string) =>
-    (always[last + 1]?.get(name)?.busy ?? 0) > busiest && !isFull(always[0]?.get(name));
-  return calm.map(
-    (parts, i) => new Map([...parts, ...[...(always[i] ?? [])].filter(([name]) => limiting(name))]),
+  const isFull = (part: Fullest | undefined) => (part?.busy ?? 0) >= 1;
+  const hasCalmLimit = last >= 0 && [...(calm[last + 1]?.values() ?? [])].some(isFull);
+  const tolerated = always[hasCalmLimit ? last : 0];
+  return always.map(
+    (parts, i) =>
+      new Map([...(calm[i] ?? []), ...[...parts].filter(([name]) => !isFull(tolerated?.get(name)))]),
   );
 }
 
@@ -100,7 +129,9 @@ export function partName(result: Result, { load }: Pick<Headroom, "load">): stri
 /** A tested load, and the utilisation of parts. */
 export interface TestedLoad {
   readonly load: number;
-  readonly parts: ReadonlyMap<string, Pick<Fullest, "busy" | "when">>;
+  readonly parts: ReadonlyMap<string, Pick<Fullest, "busy" | "when"> & { readonly utilisation?: number }>;
+  /** For an architecture: the peak utilisation of every part, also if it only waits for another. */
+  readonly utilisations?: ReadonlyMap<string, number>;
 }
 
 /**

@@ -112,7 +112,9 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
     ...(isOfLoad ? {} : variedIn(searching, scenario, axis, span)),
     loads: tried.map((testedLoad, place) => ({
       answered: figure(answered?.[place] ?? answeredIn(tested.replications(testedLoad.load))),
-      busy: parts.map(({ name }) => figureOr(testedLoad.parts.get(name)?.busy)),
+      busy: parts.map(({ name }) =>
+        figureOr(testedLoad.utilisations?.get(name) ?? testedLoad.parts.get(name)?.busy),
+      ),
     })),
     larger:
       isOfLoad && hasBottleneck && !(isOrdered && wanted > at)
@@ -164,7 +166,7 @@ function variedIn(
 }
 
 const namesIn = (tried: readonly TestedLoad[]): string[] => [
-  ...new Set(tried.flatMap(({ parts }) => [...parts.keys()])),
+  ...new Set(tried.flatMap(({ parts, utilisations }) => [...parts.keys(), ...(utilisations?.keys() ?? [])])),
 ];
 
 /** The parts with the loads at which they are full, in ascending order. The first part determines the limit, unless it was full before. */
@@ -183,12 +185,12 @@ function partsByLoad({ tried, sizeOf }: SystemFindings, { at, isFound, isProven 
         (a.name < b.name ? -1 : 1),
     );
   const [first] = parts;
-  const { busy = 1, when } = atLimit?.get(first?.name ?? "") ?? {};
+  const { busy = 1, utilisation = busy, when } = atLimit?.get(first?.name ?? "") ?? {};
   if (first?.full && isFound && first.full.load >= figure(at))
     first.full = {
       load: figure(at),
       how: isProven ? "proven" : "seen",
-      busy: figure(busy),
+      busy: figure(utilisation),
       ...(when && { when }),
     };
   return parts;

@@ -82,7 +82,7 @@ const choice = z.strictObject({
   items: z.array(item),
   /** The sizes, in the form of `--set`. */
   sets: z.array(z.string()),
-  /** Utilisation at the planned peak, of the busiest part that the order is about; 1 if it is saturated. For a queue, its share of the work that can be done within the allowed lag. */
+  /** Peak utilisation as planned, faults included, of the part with the least headroom that the order is about. For a queue, that of its consumers. */
   busy: amount,
   /** The name of that component. Older plans lack it. */
   busiest: z.string().optional(),
@@ -90,7 +90,7 @@ const choice = z.strictObject({
   busyMs: amount.optional(),
   /** If that component is a queue: the age of its oldest message in the run [ms]. */
   lagMs: amount.optional(),
-  /** If today's system is saturated at the planned peak: its busiest component at today's limit, and the rate that would saturate it. */
+  /** If today's system is saturated at the planned peak: its busiest component at today's limit, and a rate that saturates it. */
   saturation: z.strictObject({ component: z.string(), perSecond: amount }).optional(),
   /** The rate at which `busiest` would be full; null if its utilisation does not tell. */
   fullAtPerSecond: amount.nullable(),

@@ -74,7 +74,7 @@ export const systemSchema = z.strictObject({
   clusterShortage: z.string().optional(),
   /** The kinds of parts, in the order in which they are full. */
   parts: z.array(part),
-  /** For each tested value, in the order of `tested.points`: the answered share of requests, and the utilisation of each part. */
+  /** For each tested value, in the order of `tested.points`: the answered share of requests, and the peak utilisation of each part, faults included. */
   loads: z.array(z.strictObject({ answered: share, busy: z.array(share.nullable()) })),
   /**
    * A larger layout. It carries the planned or current traffic, if today's layout does not. Otherwise it carries the load at which the

@@ -1,27 +1,78 @@
-import { mean } from "d3-array";
 import { expect, test } from "vitest";
 import { demandOf } from "../../../src/analysis/capacity/demand.ts";
-import { peakUtilisations } from "../../../src/analysis/capacity/order/utilisations.ts";
-import { fullAt } from "../../../src/analysis/capacity/parts-full.ts";
+import { busiestIn, nextBottleneck } from "../../../src/analysis/capacity/order/utilisations.ts";
+import { busyByLoad, fullAt, utilisationsByName } from "../../../src/analysis/capacity/parts-full.ts";
 import { unsimulatedSpans } from "../../../src/report/capacity/demand-chart.ts";
 import { endsDuringPeak } from "../../../src/result/capacity/demand.ts";
+import { headroomByPart } from "../../../src/result/parts/headroom.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 import { SHOP, shopTrials } from "./order/order-of.ts";
 
-const HIGHER_AT_END =
-  "traffic.page.background=[{from: 0s, to: 30s, rate: 12/s}, {from: 30s, to: 40s, rate: 13/s}]";
+/** 14 requests a second from 10 s to 30 s, and otherwise 2. */
+const SPIKE = ["run.to=90s", "traffic.page.background=[{rate: 2/s}, {from: 10s, to: 30s, rate: 12/s}]"];
 
-test("A plan reports the mean utilisation of constant traffic, but keeps a peak that has a cause.", async () => {
-  const result = await shopTrials([]).result([]);
-  const reported = (coresUtilisation: number[], ...overrides: string[]) => {
-    const series = { ...result.series, parts: { services: { web: { coresUtilisation } } } };
-    return peakUtilisations(scenarioOf(SHOP, overrides), { ...result, series })[0]?.full.value;
+async function reported(...overrides: string[]) {
+  const scenario = scenarioOf(SHOP, [...SPIKE, ...overrides]);
+  const result = await shopTrials([...SPIKE, ...overrides]).result([]);
+  const run = { result, rooms: headroomByPart(result), isEnough: true };
+  return {
+    ...busiestIn(scenario, run, [], demandOf(scenario, {})),
+    next: nextBottleneck(run, []),
+    byName: Object.fromEntries(utilisationsByName(result)),
   };
-  const byWindow = [0.6, 0.6, 0.6, 0.66];
-  expect(reported(byWindow)).toBeCloseTo(Number(mean(byWindow)));
-  expect(reported(byWindow, HIGHER_AT_END)).toBeCloseTo(0.66);
-  expect(reported([0.9, 0.6, 0.6, 0.6])).toBeCloseTo(0.9);
+}
+
+test("A fault during the peak does not hide the utilisation of that peak.", async () => {
+  const healthy = await reported();
+  expect(healthy.busy).toBeGreaterThan(0.6);
+  expect(healthy.fullAtPerSecond).toBeCloseTo(14 / healthy.busy, 1);
+  expect(await reported("faults=[{kind: crashReplica, set: set-00, replica: 2, at: 10s, for: 20s}]")).toEqual(
+    healthy,
+  );
 });
+
+test("A queue has the utilisation of its consumers, although its lag is allowed.", async () => {
+  const busy = expect.closeTo(1, 1);
+  expect(
+    await reported(
+      "services.web.does=[logic: 1ms, publish: mails]",
+      "queues={mails: {consumers: 1, serviceTime: 90ms, allowedLag: 1min}}",
+    ),
+  ).toMatchObject({ busy, fullAtPerSecond: null, next: { busy }, byName: { "queue mails": busy } });
+});
+
+test("The utilisation of a service that degrades gives no rate at which it is saturated.", async () => {
+  const { fullAtPerSecond } = await reported(
+    "services.web.does=[logic: 15ms, {part: extras, does: [logic: 100ms]}]",
+    'ladder={window: 2s, rungs: [{name: extras, gives: web/extras, watches: web, "on": 50%, "off": 5%}]}',
+  );
+  expect(fullAtPerSecond).toBeNull();
+});
+
+test("A service whose threads all wait for a saturated database is saturated, too.", async () => {
+  const { byName } = await reported(
+    "services.web={servers: 1, threads: 5, cores: 1, does: [logic: 1ms, call: db/get]}",
+    "databases={db: {cores: 1, reads: {get: [logic: 150ms]}}}",
+  );
+  expect(byName).toMatchObject({ "service web": 1, "database db": 1 });
+});
+
+test.each([
+  [2, "fault"],
+  [50, "calm"],
+])(
+  "A fault counts in the ranking of bottlenecks, unless it saturates a service at any load: %i times as slow",
+  async (slower, when) => {
+    const trials = shopTrials([
+      "services.web.does=[logic: 100ms, call: tips]",
+      "services.web.calls={tips: {whenFailed: goOn, timeout: 100ms}}",
+      "services.tips={servers: 1, threads: 1, queue: 5, does: [logic: 15ms]}",
+      `faults=[{kind: grayService, service: tips, slower: ${slower}, at: 20s}]`,
+    ]);
+    const [atLimit] = busyByLoad([await trials.result([]), await trials.result(["traffic.load=2"])], 0);
+    expect(atLimit?.get("service tips")?.when).toBe(when);
+  },
+);
 
 test("A service that degradation relieves at higher loads is not named before the queue that limits the load.", () => {
   const at = (load: number, service: number, queue: number) => ({

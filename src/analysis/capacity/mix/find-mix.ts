@@ -90,7 +90,9 @@ export async function findMix(
 function fullestOf(result: Result | undefined): Pick<TriedMix, "fullest"> {
   const parts = result === undefined ? [] : [...busyParts(result, () => true)];
   const [most] = parts.sort(([, a], [, b]) => b.busy - a.busy);
-  return most === undefined ? {} : { fullest: { name: most[0], busy: roundFigure(most[1].busy, "figure") } };
+  return most === undefined
+    ? {}
+    : { fullest: { name: most[0], busy: roundFigure(most[1].utilisation, "figure") } };
 }
 
 /** The share of each axis in a mix's cost. If two axes multiply, such as sets and servers in a set, the second gets only the rest. */

@@ -12,11 +12,12 @@ import { demandOf } from "../demand.ts";
 import { goalsOf } from "../findings.ts";
 import { partName } from "../parts-full.ts";
 import { type Case, FAILURE, labelOf, type Outcome, PLANNED } from "./cases.ts";
-import { addLessWork, choiceOf, nextBottleneck, rowsOf } from "./choices.ts";
+import { addLessWork, choiceOf, rowsOf } from "./choices.ts";
 import { areEqual, type Layout, TODAY } from "./layout.ts";
 import { tellRecommendation, tellStage } from "./progress.ts";
 import { lacksOnlyCluster, type Purchase, type Purchases } from "./purchases.ts";
 import { grownIn, isFound, type Recommendation, recommend } from "./recommend.ts";
+import { nextBottleneck } from "./utilisations.ts";
 
 /**
  * The purchases for a plan, each judged in all cases.
@@ -85,10 +86,7 @@ export async function findOrder(trials: Trials<Window>, growth: number, command:
     unmet: tried
       .filter(({ outcome }) => !outcome.isEnough)
       .map((purchase) => unmetOf(purchases, purchase, recommended?.layout ?? TODAY)),
-    next:
-      recommended && asPlanned
-        ? nextBottleneck(scenario, asPlanned, grownIn(layouts, recommended.layout))
-        : null,
+    next: recommended && asPlanned ? nextBottleneck(asPlanned, grownIn(layouts, recommended.layout)) : null,
     ...(withoutFaults && { withoutFaults }),
     runs: trials.runs - runsBefore,
   };

@@ -1,88 +1,77 @@
-import { max, mean as meanOf, sort } from "d3-array";
-import { lastPartWindow } from "../../../result/derived/last-window.ts";
-import { type Headroom, hasNoHeadroom, headroomByPart } from "../../../result/parts/headroom.ts";
-import { wholeIn } from "../../../result/parts/whole.ts";
+import { greatest } from "d3-array";
+import { regionName } from "../../../findings/first-screen/words.ts";
+import { queueLagOf } from "../../../findings/form/reactions.ts";
+import type { Demand } from "../../../result/capacity/demand.ts";
+import type { Choice, Order } from "../../../result/capacity/order.ts";
+import { nameAndQualifiers } from "../../../result/component-id.ts";
+import { type Headroom, hasNoHeadroom } from "../../../result/parts/headroom.ts";
+import { FULL } from "../../../result/parts/utilisation.ts";
+import { scenarioList } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
-import { constant, dividedBy, sumAt } from "../../../result/text/message.ts";
-import { outlineOf } from "../../../scenario/checks/traffic.ts";
-import { isBuiltIn, queuesByName } from "../../../scenario/parts/queues.ts";
-import { curvesOf } from "../../../scenario/parts/traffic.ts";
+import { roundFigure } from "../../../result/text/round-figure.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { CHANCE_FACTOR_MAX } from "../parts-full.ts";
+import { partName, peakOf } from "../parts-full.ts";
+import type { Outcome } from "./cases.ts";
 import { takenRungs } from "./full-answers.ts";
+import type { Size } from "./sizes.ts";
+
+type PlannedRun = Pick<Outcome, "result" | "rooms" | "isEnough">;
 
 /**
- * The utilisations that a plan reports, apart from faults, the highest first. While the traffic stays the same, some seconds are the busiest
- * by chance, so the mean of that whole time counts.
+ * The members of a choice about the part with the least headroom.
+ *
+ * @param bought the sizes whose parts count; without any, all parts do
  */
-export function peakUtilisations(scenario: Scenario, result: Result): Headroom[] {
-  const isCalm = wholeIn(result) ?? (() => true);
-  const { fromMs, partWindowMs } = result.series;
-  const outlines = curvesOf(scenario.traffic).map(([, curve]) => outlineOf(curve));
-  const isConstant = (from: number, to: number) => {
-    // A jump at an end belongs to the neighbouring window.
-    const [startMs, endMs] = [fromMs + from * partWindowMs + 1, fromMs + to * partWindowMs - 1];
-    return outlines.every(({ corners, rateAt }) =>
-      [endMs, ...corners.filter((ms) => startMs < ms && ms < endMs)].every(
-        (ms) => Math.abs(rateAt(ms) - rateAt(startMs)) <= 1e-6 * rateAt(startMs),
-      ),
-    );
-  };
-  const averaged = (room: Headroom): Headroom => {
-    const { kind, part, metric, full } = room.load;
-    // The value of a queue is already that of its whole backlog.
-    if (kind.mayLag !== undefined) return room;
-    const isUsable = (window: number) =>
-      window <= lastPartWindow(result) && typeof full[window] === "number" && isCalm(window);
-    let [from, to] = room.span;
-    while (isUsable(from - 1) && isConstant(from - 1, to)) from--;
-    while (isUsable(to) && isConstant(from, to + 1)) to++;
-    const span = [from, to] as const;
-    const mean = dividedBy(
-      sumAt(result, "series", "parts", kind.family, part, metric, span),
-      constant(to - from),
-    );
-    return room.full.value > CHANCE_FACTOR_MAX * mean.value ? room : { ...room, span, full: mean };
-  };
-  const rungs = takenRungs(scenario, result);
-  const hasOwnPace = ({ load }: Headroom) =>
-    load.kind.family === "queues" && keepsPace(scenario, result, load.name);
-  const others = headroomByPart(result, isCalm)
-    .filter((room) => !hasOwnPace(room))
-    .map(
-      (room) =>
-        (rungs.some((rung) => rung.watches(room.load)) && atMostCalls(result, room, isCalm)) ||
-        averaged(room),
-    );
-  return sort([...others, ...headroomByPart(result).filter(hasOwnPace)], ({ full }) => -full.value);
-}
-
-/** Whether a queue has no fault, and its consumers call nothing. Its backlog then counts during faults, too, which would cut it into pieces. */
-function keepsPace({ queues }: Scenario, { incidents = [] }: Result, name: string): boolean {
-  const queue = queuesByName(queues).get(name);
-  if (queue === undefined || isBuiltIn(name, queue) || queue.calls !== undefined) return false;
-  return incidents.every(({ part }) => part !== name);
-}
-
-/**
- * A service that degrades may be busiest at a low rate, while all its features are on. More traffic would only turn them off, so the time with
- * the most calls counts. Undefined if that is its busiest time anyway, or if it is saturated.
- */
-function atMostCalls(
-  result: Result,
-  room: Headroom,
-  isCalm: (window: number) => boolean,
-): Headroom | undefined {
-  const { kind, part, metric } = room.load;
-  const { callsRps = [] } = result.series.parts[kind.family]?.[part] ?? {};
-  const rates = callsRps.map((rate, window) => (isCalm(window) ? (rate ?? 0) : 0));
-  const most = max(rates) ?? 0;
-  if (hasNoHeadroom(room) || most <= CHANCE_FACTOR_MAX * (meanOf(rates.slice(...room.span)) ?? 0))
-    return undefined;
-  const window = rates.indexOf(most);
+export function busiestIn(
+  scenario: Scenario,
+  { result, rooms, isEnough }: PlannedRun,
+  bought: readonly Size[],
+  demand: Demand | null,
+): Pick<Choice, "busy" | "busiest" | "busyMs" | "lagMs" | "fullAtPerSecond"> {
+  const isLacking = (room: Headroom) => hasNoHeadroom(room) && !isEnough;
+  const room = greatest(
+    rooms.filter(({ load }) => bought.length === 0 || bought.some((size) => size.relieves(load))),
+    (one) => (isLacking(one) ? 1 : Math.min(1, one.full.value)),
+  );
+  if (room === undefined) return { busy: 0, fullAtPerSecond: null };
+  const { load } = room;
+  const { utilisation, span } = peakOf(result, room);
+  const busy = isLacking(room) ? 1 : utilisation;
+  // Scaling and degradation keep a utilisation from growing with the traffic.
+  const isRegulated =
+    bought.some(({ scales }) => scales !== undefined) ||
+    takenRungs(scenario, result).some((rung) => rung.watches(load));
   return {
-    ...room,
-    span: [window, window + 1],
-    full: sumAt(result, "series", "parts", kind.family, part, metric, window),
+    busy: roundFigure(busy, "share"),
+    busiest: partName(result, room),
+    busyMs: (span[1] - span[0]) * result.series.partWindowMs,
+    ...(load.kind.mayLag && { lagMs: queueLagOf(result, load.name).value }),
+    fullAtPerSecond:
+      demand && busy < FULL && !isRegulated
+        ? roundFigure(demand.simulated.peakPerSecond / busy, "rate")
+        : null,
   };
+}
+
+/** A part that is less busy is too far from its limit to be named. */
+const NEXT_MIN = 0.02;
+
+/** The part with the least headroom that none of these sizes relieves. */
+export function nextBottleneck({ result, rooms }: PlannedRun, grown: readonly Size[]): Order["next"] {
+  const next = greatest(
+    rooms.filter(({ load }) => !grown.some((size) => size.relieves(load))),
+    ({ full }) => full.value,
+  );
+  return next && next.full.value >= NEXT_MIN
+    ? { part: placedName(result, next), busy: roundFigure(peakOf(result, next).utilisation, "share") }
+    : null;
+}
+
+/** "service web in Europe", because the order may enlarge the same part in another region. */
+function placedName(result: Result, room: Headroom): string {
+  const { kind, part } = room.load;
+  const [campus = "", region = ""] = nameAndQualifiers(part);
+  const place = { services: regionName(result, region), clusters: campus }[kind.family];
+  const name = partName(result, room);
+  return place && scenarioList(result, "regions").length > 1 ? `${name} in ${place}` : name;
 }

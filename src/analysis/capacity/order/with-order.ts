@@ -1,10 +1,11 @@
-import { sum } from "d3-array";
+import { greatest, sum } from "d3-array";
 import { ambiguityOf } from "../../../result/capacity/ambiguity.ts";
 import { LOAD } from "../../../result/capacity/axis.ts";
 import type { CapacityResult } from "../../../result/capacity/capacity-result.ts";
 import { caseResultOf, costOf, type Order } from "../../../result/capacity/order.ts";
 import type { System } from "../../../result/capacity/system.ts";
 import { theLimit } from "../../../result/capacity/the-limit.ts";
+import { headroomByPart } from "../../../result/parts/headroom.ts";
 import { FULL } from "../../../result/parts/part-loads.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import { architectureOf } from "../../../scenario/by-kind.ts";
@@ -16,12 +17,11 @@ import { withCurve } from "../curve.ts";
 import { inputDoubt } from "../input-doubt.ts";
 import { overridesForPlan, usualLoads } from "../load-range.ts";
 import { atMostWork } from "../most-work.ts";
-import { partName } from "../parts-full.ts";
+import { partName, peakOf } from "../parts-full.ts";
 import { faultlessOverrides, type SearchContext } from "../trying.ts";
 import { TooCoarse } from "./cases.ts";
 import { findOrder } from "./find-order.ts";
 import { tellStage } from "./progress.ts";
-import { peakUtilisations } from "./utilisations.ts";
 
 type LimitSearch = (searching: SearchContext) => Promise<CapacityResult>;
 
@@ -84,9 +84,9 @@ async function withSaturation(
   if (text === undefined) return order;
   const faultless = found.system?.withoutFaults ? faultlessOverrides(scenario, trials.setup.window) : [];
   const result = await trials.result([...faultless, ...overridesOf([LOAD], [text])]);
-  const [busiest] = peakUtilisations(scenario, result);
-  if (busiest === undefined || busiest.full.value >= FULL) return order;
-  const shareOfPlan = Math.min(1, Number(text) / load / busiest.full.value);
+  const busiest = greatest(headroomByPart(result), ({ full }) => full.value);
+  if (busiest === undefined) return order;
+  const shareOfPlan = Math.min(1, Number(text) / load / peakOf(result, busiest).utilisation);
   const saturation = {
     component: partName(result, busiest),
     perSecond: roundFigure(shareOfPlan * demand.simulated.peakPerSecond, "rate"),
