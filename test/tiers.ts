@@ -56,6 +56,7 @@ const SLOW = [
   "analysis/ask/after-run/explain",
   "analysis/ask/failures/coverage",
   "analysis/ask/failures/sets",
+  "analysis/ask/failures/starts",
   "analysis/ask/failures/survey",
   "analysis/ask/plan",
   "analysis/ask/settings/settings",

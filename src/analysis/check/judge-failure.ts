@@ -3,12 +3,16 @@ import { FAILURE_VERDICTS, type FailureVerdict } from "../../result/ask/failure-
 import type { GateVerdict } from "../../result/schema/gate-verdict.ts";
 import type { AcceptedRisk } from "../../scenario/failures/required.ts";
 
+type Risk = NonNullable<GateVerdict["risk"]>;
+
 /** A run with a failure, as the gate sees it. */
 export interface GateRun extends Pick<GateVerdict, "omitted" | "reactions"> {
   readonly outcome: FailureVerdict;
   /** The share that `upTo` limits. */
   readonly loss: number;
   readonly lostRecords: number;
+  /** What an entry of `accept` has to cover; by default, `outcome` and `lostRecords`. */
+  readonly risk?: Risk;
   /** Whether the run meets its rule. */
   readonly isMet: boolean;
   /** The goals that the rule asks for and the run misses, in words. */
@@ -24,6 +28,11 @@ export interface MissingRun {
 }
 
 const rankOf = (outcome: FailureVerdict): number => FAILURE_VERDICTS.indexOf(outcome);
+
+export const worstRisk = (risks: readonly Risk[]): Risk => ({
+  outcome: least(risks, ({ outcome }: Risk) => rankOf(outcome))?.outcome ?? "no harm",
+  lostRecords: max(risks, ({ lostRecords }) => lostRecords) ?? 0,
+});
 
 /**
  * A failure passes if no run misses its rule, and fails if all do. Intervals would not help here: half a minute has too few requests to
@@ -57,6 +66,7 @@ export function judgeFailure(
     outcome: worst?.outcome ?? null,
     loss: max(runs, ({ loss }) => loss) ?? null,
     lostRecords: max(runs, ({ lostRecords }) => lostRecords) ?? null,
+    ...(misses.length > 0 && { risk: worstRisk(runs.map((run) => run.risk ?? run)) }),
     ...(accepted && { accepted: { ...accepted, isNeeded } }),
     ...(worst?.reactions?.length && { reactions: worst.reactions }),
     ...(worst?.omitted?.length && { omitted: worst.omitted }),

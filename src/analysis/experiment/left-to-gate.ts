@@ -2,34 +2,21 @@
 
 import { limitsOf } from "../../scenario/budgets/limits-of.ts";
 import { provokedBudgets } from "../../scenario/budgets/provoked.ts";
-import { setsCoveredBy } from "../../scenario/budgets/set-databases.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
-import { replicasHitBy } from "../../scenario/databases/replica-names.ts";
-import { type Failure, faultsAt } from "../../scenario/failures/catalogue.ts";
-import { TOTAL_MODES } from "../../scenario/failures/modes.ts";
+import { stopsWrites } from "../../scenario/failures/primaries.ts";
 import { requiredFailures } from "../../scenario/failures/required.ts";
-import { faultsSchema } from "../../scenario/parts/faults.ts";
-import type { AnyScenario, Budget, Scenario } from "../../scenario/scenario.ts";
+import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import { isRequired } from "./budgets.ts";
 import { goalsOf } from "./window-budgets.ts";
 
-/** Whether a failure takes the primary of a database that a budget covers. */
-export function takesPrimary(failure: Failure, budget: Budget, scenario: Scenario): boolean {
-  if (!TOTAL_MODES.includes(failure.mode) || !("of" in budget)) return false;
-  const covered = [budget.of, ...setsCoveredBy(budget, scenario)];
-  return replicasHitBy(faultsSchema.parse(faultsAt(failure, "0s")), scenario).some(
-    ({ of, number }) => covered.includes(of) && number === 0,
-  );
-}
-
-/** The goals on a database whose primary a row of `survive` takes, in a file without faults. A search needs some other goal. */
+/** The goals on a database whose writes a row of `survive` stops, in a file without faults. A search needs some other goal. */
 export function leftToGate(scenario: Scenario): string[] {
   const provoked = provokedBudgets(scenario);
   if (scenario.faults.length > 0 || provoked.length === 0) return [];
   const rows = requiredFailures(scenario).filter(({ rule, accepted }) => rule === "survive" && !accepted);
   const ids = goalsOf(scenario).flatMap(({ id }) => {
     const budget = provoked.find((one) => one.id === id);
-    return budget !== undefined && rows.some(({ failure }) => takesPrimary(failure, budget, scenario))
+    return budget !== undefined && rows.some(({ failure }) => stopsWrites(failure, budget, scenario))
       ? id
       : [];
   });

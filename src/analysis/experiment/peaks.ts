@@ -2,8 +2,10 @@ import { greatest, max, mean, range, sort, sum } from "d3-array";
 import type { Span } from "../../result/span.ts";
 import { outlineOf, peakLoadOf } from "../../scenario/checks/traffic.ts";
 import type { Failure } from "../../scenario/failures/catalogue.ts";
+import { primariesTakenBy } from "../../scenario/failures/primaries.ts";
 import { isAmong, reachOfSteps } from "../../scenario/failures/reach.ts";
 import { allSets } from "../../scenario/failures/sets.ts";
+import { writeCurves } from "../../scenario/flow/write-curves.ts";
 import { curvesOf, type TrafficCurve } from "../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
@@ -99,6 +101,31 @@ function judgedPeak(
   return { name, atMs: atMs ?? 0, coveredFrom: (ms) => (peak === 0 ? 1 : rateFrom(ms + withinMs) / peak) };
 }
 
+/** A crash loses the writes that replicas lack. The periods before it stand for a short and a long lag [ms]. */
+const LAGS_MS = [1000, 10_000] as const;
+/** A crash meets the peak of writes if both periods have this share of the peak's writes. */
+const WRITES_COVERED = 0.95;
+
+/** The moment at which a crash loses most writes, and whether a crash at another moment loses nearly as many. */
+function peakOfWrites(curves: readonly TrafficCurve[], { fromMs, toMs }: Span) {
+  const { corners, rateAt } = outlineOf(...curves);
+  const rateBefore = (ms: number, lagMs: number) => mean(range(ms - lagMs + 500, ms, 1000), rateAt) ?? 0;
+  const [shortMs, longMs] = LAGS_MS;
+  const moments = [fromMs, ...corners]
+    .flatMap((ms) => [ms, ms + shortMs, ms + longMs])
+    .map((ms) => 1000 * Math.round(Math.max(fromMs + shortMs, Math.min(ms, toMs)) / 1000));
+  const atMs =
+    greatest(
+      sort(new Set(moments)),
+      (ms: number) => rateBefore(ms, shortMs) + rateBefore(ms, longMs) / 1000,
+    ) ?? toMs;
+  return {
+    atMs,
+    isCoveredAt: (ms: number) =>
+      LAGS_MS.every((lagMs) => rateBefore(ms, lagMs) >= WRITES_COVERED * rateBefore(atMs, lagMs)),
+  };
+}
+
 /** The moments at which a failure has to begin, and the traffic whose peak comes too early for any of them. */
 export interface Starts {
   readonly starts: number[];
@@ -114,6 +141,8 @@ export class Peaks {
   private readonly reach: ReturnType<typeof reachOfSteps>;
   /** By the time that spares get. */
   private readonly known = new Map<number, { all: JudgedPeak; ofRequests: JudgedPeak[] }>();
+  /** By database; undefined stands for the sets. */
+  private readonly knownWrites = new Map<string | undefined, ReturnType<typeof peakOfWrites>>();
 
   constructor(scenario: Scenario, span: Span) {
     this.scenario = scenario;
@@ -163,6 +192,22 @@ export class Peaks {
       starts: isBrief && starts.some((ms) => this.isJustBefore(ms)) ? starts.slice(1) : starts,
       tooEarly: isEarly ? [name] : tooEarly,
     };
+  }
+
+  /** The further starts that a failure needs to take each primary at its highest rate of writes. */
+  ofWrites(failure: Failure, starts: readonly number[]): number[] {
+    const { scenario, span, knownWrites } = this;
+    const further: number[] = [];
+    for (const name of primariesTakenBy(failure, scenario)) {
+      const database = scenario.databases?.[name];
+      // Only a failover loses writes.
+      if ((database?.replicas.length ?? scenario.sets.storage.replicas - 1) === 0) continue;
+      const key = database && name;
+      const peak = knownWrites.get(key) ?? peakOfWrites(writeCurves(scenario, key), span);
+      knownWrites.set(key, peak);
+      if (![...starts, ...further].some(peak.isCoveredAt)) further.push(peak.atMs);
+    }
+    return further;
   }
 
   /** Whether a failure that begins then reaches into the busiest minute. */

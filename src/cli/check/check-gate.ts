@@ -50,8 +50,7 @@ export async function withGate(
     ...checked,
     ...(checked.error === null && broken),
     verdicts: checked.verdicts.map((written) => {
-      const { verdict, row } = withProvoked(written, scenario, gate.provoking(written.id));
-      const replay = gate.rows.find(({ entry }) => entry.failure.id === row)?.seen[0]?.command;
+      const { verdict, replay } = withProvoked(written, scenario, gate.provoking(written.id));
       return replay === undefined ? written : { ...verdict, replay, level: levelOf(verdict, options.policy) };
     }),
     events: checked.events + events,

@@ -25,6 +25,8 @@ export const gateVerdictSchema = z.strictObject({
   loss: z.number().nullable(),
   /** The most writes and messages that a run lost, or left stuck in a queue. */
   lostRecords: z.number().nullable(),
+  /** After a miss: what an entry of `accept` has to cover. That includes the lost writes that a budget allows. */
+  risk: z.strictObject({ outcome: z.enum(FAILURE_VERDICTS), lostRecords: z.number() }).optional(),
   /** Of the worst run: how the system reacted, and the keys that govern the failure but that the file does not set. Absent if there are none. */
   reactions: z.array(reactionSchema).optional(),
   omitted: z.array(z.string()).optional(),

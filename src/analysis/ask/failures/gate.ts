@@ -9,7 +9,7 @@ import { mergedAssumptions } from "../../../result/schema/verdict-assumption.ts"
 import { budgetsAreText, undecidedBudgetsText } from "../../../result/text/failure-text.ts";
 import { listText } from "../../../result/text/listed.ts";
 import type { RequiredFailure } from "../../../scenario/failures/required.ts";
-import { type GateRun, judgeFailure, type MissingRun } from "../../check/judge-failure.ts";
+import { type GateRun, judgeFailure, type MissingRun, worstRisk } from "../../check/judge-failure.ts";
 import { LastingPlanner } from "../../experiment/lasting.ts";
 import { prepare, survival } from "../../experiment/survival.ts";
 import { SHIFTS_MS } from "../../experiment/timing.ts";
@@ -19,6 +19,7 @@ import { type GateRow, labelled } from "./gate-row.ts";
 import type { ProvokingRow } from "./provoked.ts";
 import { repairedSurvey } from "./survey.ts";
 import { isContained, isSurvived, withoutLimitedLoss, withSurvival } from "./verdict.ts";
+import { mergedStarts } from "./worst-start.ts";
 
 type CommandOf = (flags: readonly string[]) => string;
 
@@ -63,31 +64,31 @@ export class Gate {
     const { open, commandOf } = this;
     const shiftMs = SHIFTS_MS[this.surveys.length] ?? 0;
     const failures = open.map(({ entry }) => entry.failure);
-    const survey = await repairedSurvey(trials, { failures, seed, shiftMs, commandOf });
+    const { survey, starts } = await repairedSurvey(trials, { failures, seed, shiftMs, commandOf });
     const planner = new LastingPlanner(trials);
     const repaired = open.map((gateRow) => {
       const { entry, survivals } = gateRow;
-      const found = survey.rows.find(({ id }) => id === entry.failure.id);
-      const row = found && (entry.mustKeepData ? found : withoutLimitedLoss(found));
-      const isMissed = judgeFailure([gateRunOf(entry, row, survey)], entry.accepted).misses > 0;
+      const { atPeaks = [], atWrites = [] } = starts.get(entry.failure.id) ?? {};
+      const asJudged = (one: FailureRow) => (entry.mustKeepData ? one : withoutLimitedLoss(one));
+      const row =
+        atPeaks[0] && mergedStarts({ atPeaks: atPeaks.map(asJudged), atWrites: atWrites.map(asJudged) });
+      const others = [...atPeaks, ...atWrites].map((one) => gateRunOf(entry, one, survey));
+      const runOf = (one: FailureRow | undefined) => withRisk(entry, gateRunOf(entry, one, survey), others);
+      const isMissed = judgeFailure([runOf(row)], entry.accepted).misses > 0;
       // Minutes of a broken part depend little on the seed, so one run that meets all goals is enough.
       const mustLast =
         entry.rule === "survive" && survivals[0]?.state !== "met" && !(isMissed && isVerdictEnough);
       const plan = row && row.unused === undefined && mustLast && planner.plan(entry.failure, seed, shiftMs);
-      return { gateRow, row, plan, isMissed };
+      return { gateRow, row, plan, isMissed, runOf };
     });
     await prepare(
       trials,
       repaired.flatMap(({ plan }) => plan || []),
     );
-    for (const { gateRow, row, plan, isMissed } of repaired) {
+    for (const { gateRow, row, plan, isMissed, runOf } of repaired) {
       const found = plan ? await survival(trials, plan, "gate") : undefined;
       const judged = row && found ? withSurvival(row, found, commandOf) : row;
-      gateRow.runs.push(
-        found?.isMissing && !isMissed
-          ? { why: `not run: ${found.why}` }
-          : gateRunOf(gateRow.entry, judged, survey),
-      );
+      gateRow.runs.push(found?.isMissing && !isMissed ? { why: `not run: ${found.why}` } : runOf(judged));
       if (judged) gateRow.seen.push(judged);
       if (found) gateRow.survivals.push(found);
     }
@@ -118,9 +119,31 @@ export class Gate {
         .flatMap(({ provoked = [] }) => provoked)
         .filter(({ id, isUntilRepair }) => id === budget && (rule === "survive" || !isUntilRepair));
       const isComplete = !open.includes(row) && readings.length === row.runs.length;
-      return accepted || readings.length === 0 ? [] : { id: failure.id, readings, isComplete };
+      const isExempt = accepted !== undefined && !readings.every(({ isKept }) => isKept);
+      return isExempt || readings.length === 0 ? [] : { id: failure.id, readings, isComplete };
     });
   }
+}
+
+/**
+ * An accepted risk has to cover each start that misses the rule, and also the lost writes that a budget allows.
+ *
+ * @param starts the runs of all starts, with all their lost writes
+ */
+function withRisk(
+  { mustKeepData }: RequiredFailure,
+  run: GateRun | MissingRun,
+  starts: readonly (GateRun | MissingRun)[],
+): GateRun | MissingRun {
+  if ("why" in run) return run;
+  const all = [run, ...starts.flatMap((one) => ("why" in one || one.isMet ? [] : one))];
+  const risk = worstRisk(all);
+  return {
+    ...run,
+    loss: Math.max(...all.map(({ loss }) => loss)),
+    ...(mustKeepData && { lostRecords: risk.lostRecords }),
+    risk,
+  };
 }
 
 const luckText = (databases: readonly string[]): string =>

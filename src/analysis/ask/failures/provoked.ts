@@ -8,12 +8,12 @@ import {
   isOnLostWritesOfSet,
 } from "../../../scenario/budgets/lost-writes.ts";
 import { setsCoveredBy } from "../../../scenario/budgets/set-databases.ts";
+import { stopsWrites } from "../../../scenario/failures/primaries.ts";
 import { activeFaults, periodOfFault } from "../../../scenario/names.ts";
 import type { Budget, Scenario } from "../../../scenario/scenario.ts";
 import type { Verdict } from "../../check/check-report.ts";
 import { marginOf } from "../../check/judge.ts";
 import type { FailureExperiment } from "../../experiment/failure.ts";
-import { takesPrimary } from "../../experiment/left-to-gate.ts";
 import { provokedId } from "../../experiment/window-budgets.ts";
 
 type Provoked = NonNullable<FailureRow["provoked"]>[number];
@@ -72,7 +72,7 @@ function provokedBy(
   if (databases?.[budget.of]?.failovers) return seen;
   const sets = setsCoveredBy(budget, scenario).flatMap((set) => setDatabases?.[set] ?? []);
   const failedUntilMs = max(sets, (set) => set.failedUntilMs);
-  if (failedUntilMs === undefined && !takesPrimary(failure, budget, scenario)) return undefined;
+  if (failedUntilMs === undefined && !stopsWrites(failure, budget, scenario)) return undefined;
   const repairMs = max(activeFaults(scenario), (fault) => periodOfFault(fault).toMs) ?? 0;
   const hasRecovered = sets.length > 0 && (failedUntilMs ?? 0) < repairMs;
   // Without a failover, only the experiment's repair ends the outage.
@@ -93,29 +93,35 @@ export interface ProvokingRow {
  * Gives a budget the verdict of the failures that provoke it. A miss counts in any file. A pass counts only in a file without faults, because
  * other files have a test of their own.
  *
- * @returns the verdict, and the failure that decides it, if any
+ * @returns the verdict, and the command of the run that decides it, if any
  */
 export function withProvoked<Of extends Verdict>(
   written: Of,
   { faults }: Scenario,
   rows: readonly ProvokingRow[],
-): { verdict: Of; row?: string } {
+): { verdict: Of; replay?: string | undefined } {
   const { max, min } = written;
   const rankOf = ({ readings, isComplete }: ProvokingRow) => {
     if (isComplete && readings.every(({ isKept }) => isKept === false)) return 2;
     return isComplete && readings.every(({ isKept }) => isKept) ? 0 : 1;
   };
   const seen = rows.flatMap((row) =>
-    row.readings.map(({ value }) => ({ row, value, rank: rankOf(row), margin: marginOf(value, max, min) })),
+    row.readings.map(({ value, command }) => ({
+      row,
+      value,
+      command,
+      rank: rankOf(row),
+      margin: marginOf(value, max, min),
+    })),
   );
   const worst = greatest(seen, (a, b) => a.rank - b.rank || b.margin - a.margin);
   if (worst === undefined || written.verdict === "fail") return { verdict: written };
-  const { row, value, rank, margin } = worst;
+  const { row, value, command, rank, margin } = worst;
   if (rank === 0 && (faults.length > 0 || written.verdict === "undecided")) return { verdict: written };
   const values = row.readings.map((reading) => reading.value);
   const isUntilRepair = row.readings.some((reading) => reading.isUntilRepair);
   return {
-    row: row.id,
+    replay: command,
     verdict: {
       ...written,
       verdict: (["pass", "undecided", "fail"] as const)[rank],

@@ -1,18 +1,15 @@
-import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
 import { type FailureRow, type FailureSurvey, judgedGoals } from "../../../result/ask/failures.ts";
-import type { Overrides } from "../../../result/override-path.ts";
 import { hongbao } from "../../../result/text/command-text.ts";
 import { doubtsOnBudgets } from "../../../scenario/budgets/doubts-on-budgets.ts";
-import { flowText } from "../../../scenario/edit/flow-text.ts";
 import { allFailures, type Failure, surveyedFailures } from "../../../scenario/failures/catalogue.ts";
 import { reachOfSteps } from "../../../scenario/failures/reach.ts";
 import { isRequiredIn } from "../../../scenario/failures/required.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { clusterShortageIn } from "../../experiment/cluster-shortage.ts";
-import { type FailureExperiment, repairedExperiment, setWithGoals } from "../../experiment/failure.ts";
+import { type FailureExperiment, repairedExperiment } from "../../experiment/failure.ts";
 import { LastingPlanner } from "../../experiment/lasting.ts";
 import { Peaks, tooEarlyText } from "../../experiment/peaks.ts";
-import { completeRun, type FinishedRun, flagsOf, secondsText } from "../../experiment/runs.ts";
+import { completeRun, type FinishedRun, flagsOf } from "../../experiment/runs.ts";
 import { prepare, survival } from "../../experiment/survival.ts";
 import { timingOf } from "../../experiment/timing.ts";
 import { dependsOnTraffic, goalsThat, isMissed, notJudgedIn } from "../../experiment/window-budgets.ts";
@@ -20,7 +17,9 @@ import { omittedKeys } from "../fixes/changes/protections/table.ts";
 import type { Trials } from "../trials/trials.ts";
 import { type Effects, effectsOf, hasRequests, stepsWithTraffic } from "./effects.ts";
 import { recoveryOf, recoveryTask } from "./recovery.ts";
-import { isSurvived, outlastsRun, ranked, verdictOf, withSurvival, worstLoss, worstRow } from "./verdict.ts";
+import { rowOverrides } from "./row-overrides.ts";
+import { isSurvived, outlastsRun, ranked, verdictOf, withSurvival, worstLoss } from "./verdict.ts";
+import { type RowsByStart, worstStart } from "./worst-start.ts";
 
 export interface SurveyOptions {
   /** By default, the usual failures of all parts that the file describes. */
@@ -51,7 +50,7 @@ export async function surveyFailures(trials: Trials, options: SurveyOptions = {}
   const isBrief = (failure: Failure) => !isRequired(failure);
   // Each failure may need a run without a repair.
   const onProgress = (done: number, total: number) => options.onProgress?.(done, total + failures.length);
-  const survey = await repairedSurvey(trials, { ...options, failures, onProgress }, isBrief);
+  const { survey } = await repairedSurvey(trials, { ...options, failures, onProgress }, isBrief);
   const planner = new LastingPlanner(trials);
   const plans = new Map(
     survey.rows
@@ -103,7 +102,7 @@ export async function repairedSurvey(
   trials: Trials,
   options: SurveyOptions,
   isBrief = (_: Failure) => false,
-): Promise<FailureSurvey> {
+): Promise<{ survey: FailureSurvey; starts: Map<string, RowsByStart> }> {
   const scenario = trials.scenarioAt([]) as Scenario;
   const all = allFailures(scenario);
   const { failures = surveyedFailures(all), seed = trials.setup.seeds[0] ?? "", shiftMs = 0 } = options;
@@ -112,15 +111,14 @@ export async function repairedSurvey(
   const wanted = new Set(failures.map(({ id }) => id));
   const asked = all.filter(({ id }) => wanted.has(id));
   const plans = asked.map((failure) => {
-    const found = peaks
-      .of(failure)
-      .ofRequests(failure, timingOf(failure, 0, withinMs).withinMs, isBrief(failure));
-    const timings = found.starts.map((ms) => timingOf(failure, ms + shiftMs, withinMs));
-    return {
-      failure,
-      tooEarly: tooEarlyText(found),
-      experiments: timings.map((timing) => repairedExperiment(trials, failure, timing, seed)),
-    };
+    const own = peaks.of(failure);
+    const found = own.ofRequests(failure, timingOf(failure, 0, withinMs).withinMs, isBrief(failure));
+    const atPeaks = found.starts.map((ms) => ms + shiftMs);
+    // The starts for writes are not shifted, because they would miss a short spike.
+    const experiments = [...atPeaks, ...own.ofWrites(failure, atPeaks)].map((ms) =>
+      repairedExperiment(trials, failure, timingOf(failure, ms, withinMs), seed),
+    );
+    return { failure, tooEarly: tooEarlyText(found), peakCount: atPeaks.length, experiments };
   });
   const planned = plans.flatMap(({ experiments }) => experiments);
   const needed = new Map<string, FailureExperiment>();
@@ -137,24 +135,31 @@ export async function repairedSurvey(
     ...(scenario.doubts ?? []),
     ...doubtsOnBudgets(scenario.budgets.filter(({ severity }) => severity === "error")),
   ];
-  const rows = plans.map(({ failure, tooEarly, experiments }) => {
+  const starts = new Map<string, RowsByStart>();
+  const notRun: FailureSurvey["notRun"] = [];
+  for (const { failure, tooEarly, peakCount, experiments } of plans) {
     const found = experiments.map((experiment) => rowOf(trials, experiment, findings, options));
-    const row = found.find((one) => "why" in one) ?? worstRow(found.filter((one) => "verdict" in one));
     const untested =
       doubt ?? shortages.get(failure.id) ?? tooEarly ?? (loaded.has(failure.id) ? undefined : TOO_FEW);
-    return "why" in row || row.unused !== undefined || untested === undefined ? row : { ...row, untested };
-  });
+    const rows = found
+      .filter((row) => "verdict" in row)
+      .map((row) => (row.unused !== undefined || untested === undefined ? row : { ...row, untested }));
+    const missing = found.find((one) => "why" in one);
+    if (missing) notRun.push(missing);
+    else starts.set(failure.id, { atPeaks: rows.slice(0, peakCount), atWrites: rows.slice(peakCount) });
+  }
   const goals = baselines.flatMap(({ result }) => result.goals ?? []);
-  return {
+  const survey = {
     seed,
     start: scenario.run.from,
     atMs: peaks.busiestMs + shiftMs,
     steps: [...new Set(baselines.flatMap(({ result }) => stepsWithTraffic(result)))],
     missedAnyway: judgedGoals(goalsThat((goal) => isMissed(goal) && !dependsOnTraffic(goal), goals)),
     notJudged: notJudgedIn(scenario, goals),
-    rows: ranked(rows.filter((row) => "verdict" in row)),
-    notRun: rows.filter((row) => "why" in row),
+    rows: ranked([...starts.values()].map(worstStart)),
+    notRun,
   };
+  return { survey, starts };
 }
 
 const TOO_FEW = "too few requests use the component; raise their rate";
@@ -252,7 +257,7 @@ function rowOf(
     plain === effects ? step : { ...step, expected: Math.min(step.expected, plain.steps[i]?.during ?? 1) },
   );
   const judged = { ...effects, steps, hasSpare, ...(unused !== undefined && { unused }) };
-  const set = [...setWithMissed(trials, experiment, effects)];
+  const set = [...rowOverrides(trials, experiment, effects)];
   const { k, fromMs, toMs } = broken;
   return {
     id,
@@ -281,25 +286,4 @@ function omittedIn(scenario: Scenario, effects: Effects): string[] {
     hasLostMessages: data.lost > lostWrites,
     isBrief: missed.settled.length === 0,
   });
-}
-
-/** Gives missed goals their windows, so that a row's command misses them, too, and looks for fixes that meet them there. */
-function setWithMissed(trials: Trials, experiment: FailureExperiment, { missed }: Effects): Overrides {
-  const { set, broken } = experiment;
-  const goals = [...new Set([...missed.after, ...missed.settled].map((id) => budgetIdOf({ id })))].flatMap(
-    (id) => {
-      const window = missed.after.some((other) => budgetIdOf({ id: other }) === id) ? "after" : "settled";
-      const goal = broken.scenario.budgets.find((budget) => budget.id === `${window}:${id}`);
-      return goal !== undefined && "when" in goal && goal.when ? { ...goal, id } : [];
-    },
-  );
-  const overrides = goals.flatMap((goal) => [
-    `budgets.${goal.id}.when={from: ${secondsText(goal.when?.from ?? 0)}, to: ${secondsText(goal.when?.to ?? 0)}}`,
-    ...("except" in goal && goal.except ? [`budgets.${goal.id}.except=${flowText(goal.except)}`] : []),
-  ]);
-  if (trials.isValid([...set, ...overrides])) return [...set, ...overrides];
-  // An override cannot add the default goal to a list.
-  const { budgets } = trials.scenarioAt(set) as Scenario;
-  const others = budgets.filter(({ id }) => goals.every((goal) => goal.id !== id));
-  return setWithGoals(trials, experiment, [...others, ...goals]);
 }
