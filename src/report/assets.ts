@@ -14,7 +14,6 @@ const STYLES = [
   "style/capacity.css",
   "style/verdict.css",
   "style/tables.css",
-  "style/order.css",
   "style/form.css",
   "style/plan.css",
   "style/failures.css",

@@ -6,6 +6,7 @@ import { findLimit } from "../../src/analysis/capacity/find-limit.ts";
 import { givenRange, loadsBetween } from "../../src/analysis/capacity/load-range.ts";
 import { main } from "../../src/cli/main.ts";
 import { capacityAnswer } from "../../src/findings/capacity/capacity-answer.ts";
+import { shownLimit } from "../../src/findings/capacity/loads.ts";
 import { capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import { optionsOf, overridesInCommand } from "../../src/result/text/command-text.ts";
@@ -125,7 +126,8 @@ test("An order does not draw today's limit above a plan that overloads a queue w
   );
   expect(found.limit?.low.number).toBeGreaterThan(2);
   expect(found.order?.choices[0]?.cells[0]?.verdict).toBe("overloaded");
-  expect(page).toMatch(/Today’s limit<\/dt><dd><b>\D+<\/b>/);
+  expect([shownLimit(found), capacityAnswer(found).tone]).toEqual([undefined, "bad"]);
+  expect(page).not.toContain(">Limit<");
 });
 
 test("A plan between the proven load and the missed one is checked, too.", async () => {

@@ -39,7 +39,7 @@ test("Without a limit in the file, the load is doubled up to 100 times today's, 
   expect(code).toBe(3);
   expect(found).toMatchObject({ status: "all hold", to: { number: 100 } });
   expect(found.system?.unlimited).toEqual([{ name: "web", limits: ["cores", "threads"] }]);
-  expect(stdout).toMatch(/^No limit found up to 5,000 requests\/s: .* neither cores nor threads of web\./);
+  expect(stdout).toMatch(/^No limit found up to 5,000 requests\/s; .* neither cores nor threads of web\./);
 });
 
 test("The search begins at the file's own load, however small it is, and finds a limit far beyond it.", async () => {

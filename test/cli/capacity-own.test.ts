@@ -91,14 +91,10 @@ test.each(SYSTEMS)(
     expect(
       printedRate / (system?.own.perSecond ?? 0) / ((proven?.at ?? limit?.low)?.number ?? 0),
     ).toBeCloseTo(1, 2);
-    expect(said).toMatch(
-      new RegExp(
-        ` The ${first} is (?:saturated first|the bottleneck(?:, \\d+ % busy near the limit)?)\\. One run met all budgets at \\d+ requests/s with [^:]*${next}`,
-      ),
-    );
+    expect(said).toMatch(new RegExp(`you can add [^:]*${next}.* Bottleneck ${first}`, "i"));
     const page = readFileSync(join(out, "report.html"), "utf8").replace(/<[^>]*>/g, " ");
     expect(page.replace(/\s+/g, " ")).toMatch(
-      new RegExp(`met up to ${printedRate} requests.* At the limit ${first} `, "i"),
+      new RegExp(`handles? ${printedRate} requests.* Bottleneck ${first}`, "i"),
     );
 
     const { sets = [], load = 0 } = system?.larger ?? {};

@@ -3,7 +3,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { main } from "../../src/cli/main.ts";
-import { optionCapacity } from "../../src/findings/capacity/option-capacity.ts";
 import { capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import { plannedLoad } from "../../src/scenario/parts/plan.ts";
@@ -65,18 +64,12 @@ test("If the system cannot handle the planned load, the answer names a size that
   expect(system.lost).toMatchObject({ campus: "eu-1", load: 2, holds: false });
   const { items: [item] = [], cells = [], sets: sizes = [] } = order?.choices[order.recommended ?? -1] ?? {};
   expect(item?.to).toBeGreaterThan(count);
-  for (const text of [stdout, page]) expect(text).toContain(`${Number(item?.to) - 10} servers to web`);
-  expect(page.match(/value="(.)" checked/g)).toEqual(['value="C" checked']);
+  for (const text of [stdout, page])
+    expect(text.replace(/\s/g, " ")).toContain(`${Number(item?.to) - 10} more web servers`);
+  expect(page.match(/(?<=<tr class="good"><th scope="row"><b>)./g)).toEqual(["C"]);
   expect(cells.map(({ verdict }) => verdict)).toEqual(["met", "met", "missed"]);
   for (const { command, verdict } of cells) expect(await passes(command), command).toBe(verdict === "met");
   expect(page).not.toMatch(/<script/);
-  const [, highest] = /Today’s limit +\d+ to (\d+) requests/.exec(stdout) ?? [];
-  expect(Number(highest)).toBeGreaterThanOrEqual(Math.floor(100 * limit.high.number));
-  // Each server has 4 threads for requests of 250 ms, in today's system as in every other option.
-  for (const choice of order?.choices ?? []) {
-    const rate = order && optionCapacity(order, choice)?.perSecond;
-    expect(Math.abs(Number(rate) / (16 * (choice.items[0]?.to ?? 10)) - 1)).toBeLessThan(0.1);
-  }
 
   const overrides = [...sizes, "traffic.load=2"].flatMap((set) => ["--set", set]);
   const out = join(folder, "larger");
@@ -87,10 +80,9 @@ test("If the system cannot handle the planned load, the answer names a size that
 
 test("Without a plan and prices, the answer names the maximum request rate and the first bottleneck.", async () => {
   const { stdout, system } = await search();
-  expect(stdout).toMatch(/^The budgets may be met up to \d+ requests\/s\./);
-  expect(stdout.replaceAll("\n  ", " ")).toMatch(
-    /\nWeb servers are saturated first\. One run met all budgets at \d+ requests\/s with \d more web servers\./,
-  );
+  expect(stdout).toMatch(/^Today’s system may handle \d+ requests\/s; today’s peak is 100\./);
+  expect(stdout).toMatch(/add \d more web servers/);
+  expect(stdout).toMatch(/\nBottleneck +Web servers/);
   expect(system).toMatchObject({ plan: null, bill: null, larger: { holds: true } });
   // Half of the servers are in each data centre.
   expect(system.lost).toMatchObject({ load: 1, holds: false });

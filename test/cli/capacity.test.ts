@@ -51,9 +51,13 @@ test("capacity prints the limit up to which all budgets hold, and writes it as J
   expect(stdout).toMatch(
     /^All budgets are met if sources\.users\.arrivals\.poisson is at most [\d.]+\/s\.\n/,
   );
-  expect(stdout).toMatch(/\nWith \S+poisson=[\d.]+\/s, budget “wait” is missed\.\n/);
-  expect(stdout).toMatch(/\nThe limit lies between [\d.]+\/s and [\d.]+\/s\. Results that close/);
-  expect(stdout).toMatch(/\nWith \S+poisson=[\d.]+\/s, the budget was met in 10\s+runs\s/);
+  expect(stdout).toMatch(/\nMissed +[\d.]+\/s +× /);
+  expect(stdout.replace(/\s+/g, " ")).toMatch(
+    / The limit lies between [\d.]+\/s and [\d.]+\/s\. Results that close/,
+  );
+  expect(stdout.replace(/\s+/g, " ")).toMatch(
+    / With \S+poisson=[\d.]+\/s, the budget was met in 10\s+runs\s/,
+  );
   const found = documents("here");
   expect(Object.keys(found).sort()).toEqual(["capacity.json", "points.csv", "report.html", "runs.csv"]);
   expect(capacityResultSchema.parse(JSON.parse(found["capacity.json"] ?? ""))).toMatchObject({
@@ -140,7 +144,7 @@ services: {web: {threads: 30, queue: 0, does: [wait: 300ms]}}
   const terminal = fakeTerminal();
   const words = [join(folder, "shop.yaml"), "--vary", "traffic.load=0.1..2", "--runs", "10", "--quiet"];
   await main(["capacity", ...words, "--workers", "1", "--out", out("asks-nothing")], terminal);
-  expect(terminal.printed.stdout).toMatch(/\nBeyond the limit, budget “answered” is missed first \(/);
+  expect(terminal.printed.stdout).toMatch(/ Beyond the limit, budget “answered” is missed first/);
 });
 
 test.each<[words: string[], complaint: RegExp]>([

@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { capacityLines } from "../../findings/capacity/capacity-answer.ts";
+import { capacityLines } from "../../findings/capacity/capacity-lines.ts";
 import { mixLines } from "../../findings/capacity/mix-words.ts";
 import type { LimitRun } from "../../report/capacity/capacity-report.ts";
 import { type CapacityResult, capacityResultSchema } from "../../result/capacity/capacity-result.ts";

@@ -31,7 +31,7 @@ export const brokenThroughout = ({ tested, budgets }: CapacityResult): CapacityB
 /** With a limit of 0, a figure of 0 uses none of it, and any other figure is infinitely beyond it. */
 const partOf = (used: number, limit: number): number => (used === 0 ? 0 : used / limit);
 
-function shareUsed({ max, min, unit }: SearchedBudget): (value: number) => number {
+export function shareUsed({ max, min, unit }: SearchedBudget): (value: number) => number {
   const ofMax = (value: number) => (max === null ? 0 : partOf(value, max));
   const ofMin = (value: number) =>
     min === null

@@ -1,70 +1,93 @@
-import { max, range, sum } from "d3-array";
-import type { Order } from "../../result/capacity/order.ts";
-import type { ReportTable } from "../../result/text/report-table.ts";
-import { columnsOf, wrapped } from "../../result/text/terminal-text.ts";
-import { type OptionCell, type OptionRow, optionRows } from "./option-rows.ts";
-import { letterOf, markOf, PURPOSE_NAMES, purposeOf, recommendedOf } from "./order-table.ts";
+import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
+import { CASES } from "../../result/capacity/order.ts";
+import { percentText } from "../../result/number-text.ts";
+import { amountText } from "../../result/schema/bill.ts";
+import { listText } from "../../result/text/listed.ts";
+import { capitalised } from "../../result/text/message.ts";
+import type { Tone } from "../../result/text/report-table.ts";
+import { loadsOf, placeOf } from "./loads.ts";
+import { type Cell, cellOf, type Option, type Options } from "./options.ts";
+import { NO_PRICE, signedText, VISIBLE_SHARE_MIN, visibleShareText } from "./order-table.ts";
+import { valueTexts } from "./search-words.ts";
 
-/** Widths of the terminal, of the gap before a column, and of the narrowest names of rows [columns]. */
-const TERMINAL = 80;
-const GAP = 2;
-const NAME_MIN = 24;
-
-const INDENT = "\u00a0";
-
-/** A row before its texts are wrapped. Each text begins a line. */
-interface TextRow {
-  readonly name: readonly string[];
-  readonly isIndented?: boolean;
-  readonly cells: readonly (readonly string[])[];
+export interface TableCell {
+  readonly text: string;
+  /** The colour of a verdict. */
+  readonly tone?: Tone;
+  /** The number of seeds on which a pass rests. */
+  readonly seeds?: number | undefined;
+  /** Smaller lines, for which only the page has room. */
+  readonly remarks?: readonly string[];
 }
 
-/** The options side by side, for a terminal. Texts are wrapped, so that all options fit into one table. */
-export function optionsTable(order: Order): ReportTable {
-  const { choices } = order;
-  const cellMax = Math.floor((TERMINAL - NAME_MIN) / choices.length) - GAP;
-  const rows = textRows(order).map((row) => ({
-    ...row,
-    cells: row.cells.map((texts) => linesOf(texts, cellMax)),
-  }));
-  const widths = choices.map((_, i) => max(rows, ({ cells }) => max(cells[i] ?? [], columnsOf)) ?? 0);
-  const nameMax = TERMINAL - sum(widths, (width) => width + GAP);
-  const [[, ...columns] = [], ...below] = rows.flatMap((row) => tableRows(row, nameMax));
-  return { caption: "Option", columns: ["", ...columns], rows: below };
+interface Column {
+  /** Two short lines. */
+  readonly head: readonly [string, string];
+  readonly cell: (option: Option) => TableCell;
 }
 
-const linesOf = (texts: readonly string[], width: number): string[] =>
-  texts.flatMap((text) => wrapped(text, width, ""));
+/** The columns that compare the options, for the page and the terminal. */
+export function optionColumns(result: CapacityResult, { all }: Options): Column[] {
+  const bill = (result.order ?? result.system)?.bill;
+  const degraded = (option: Option) => cellOf(option, "planned")?.degraded ?? 0;
+  const columns: Column[] = CASES.filter((kind) => all.some((option) => cellOf(option, kind))).map(
+    (kind) => ({
+      head: headOf(result, kind),
+      cell: (option) => verdictCell(cellOf(option, kind)),
+    }),
+  );
+  if (bill)
+    columns.unshift({ head: ["Added cost", bill.unit], cell: (option) => costCell(option, bill.total) });
+  if (all.some((option) => degraded(option) >= VISIBLE_SHARE_MIN))
+    columns.push({
+      head: ["Degraded", "responses"],
+      cell: (option) => ({ text: visibleShareText(degraded(option)) }),
+    });
+  return columns;
+}
 
-function textRows(order: Order): TextRow[] {
-  const rows = optionRows(order);
-  const mark = markOf(order).text.toLowerCase();
-  const heads = order.choices.map((choice) => [
-    letterOf(order, choice),
-    PURPOSE_NAMES[purposeOf(choice)],
-    ...(choice === recommendedOf(order) ? [`(${mark})`] : []),
-  ]);
-  return [
-    { name: [], cells: heads },
-    ...rows.filter(({ kind }) => kind !== "verdict").map(textRow),
-    { name: ["Budgets, error rate"], cells: [] },
-    ...rows.filter(({ kind }) => kind === "verdict").map(textRow),
+/** The mark beside the name of an option. */
+export function markOf({ advised, purchase, isGateOpen }: Options, option: Option): string | undefined {
+  if (option === advised) return isGateOpen ? "gate not passed" : "recommended";
+  return option === purchase ? "optional" : undefined;
+}
+
+function headOf(result: CapacityResult, kind: (typeof CASES)[number]): Column["head"] {
+  const { order, system, afterFailures } = result;
+  const { plan, wanted } = loadsOf(result);
+  const rate = (load = 0) => `${valueTexts(result, placeOf(load))[0]}${system ? "/s" : " times"}`;
+  const failures = order?.failures.count ?? afterFailures?.length ?? 1;
+  if (kind === "planned") return [plan === undefined ? "Today" : "Plan", rate(wanted)];
+  if (kind === "failure") return ["Failure", failures > 1 ? `worst of ${failures}` : `at ${rate(wanted)}`];
+  if (order === undefined) return ["More traffic", rate(system?.larger?.load)];
+  const reserve = percentText(order.reserve);
+  return order.assumption ? ["Processing", `${reserve} slower`] : ["Traffic", `${reserve} higher`];
+}
+
+function costCell({ cost, isPartlyPriced }: Option, today: number): TableCell {
+  if (cost === null) return { text: NO_PRICE };
+  const least = isPartlyPriced ? "≥ " : "";
+  return { text: `${least}${signedText(cost)}`, remarks: [`total ${least}${amountText(today + cost)}`] };
+}
+
+const TONES = { met: "good", undecided: "warn", overloaded: "bad", missed: "bad" } as const;
+
+function verdictCell(cell: Cell | undefined): TableCell {
+  if (cell === undefined) return { text: "not run" };
+  const { verdict, seeds, goals = [], failure, errorRate = 0 } = cell;
+  if (verdict === "met") return { text: verdict, tone: TONES.met, seeds };
+  const remarks = [
+    ...(goals.length > 0
+      ? [
+          listText(
+            goals.map((id) => `“${id}”`),
+            2,
+          ),
+        ]
+      : []),
+    ...(failure
+      ? [`${capitalised(failure.label)}${errorRate > 0 ? `: ${visibleShareText(errorRate)} errors` : ""}`]
+      : []),
   ];
-}
-
-const textRow = ({ kind, name, remarks = [], cells }: OptionRow): TextRow => ({
-  name: [name, ...remarks.map((remark) => `(${remark})`)],
-  isIndented: kind === "verdict",
-  cells: cells.map((cell) => [cellText(cell), ...(cell.subject === undefined ? [] : [cell.subject])]),
-});
-
-function cellText({ text, change, tone, errorRate }: OptionCell): string {
-  if (errorRate !== undefined) return `${tone === "bad" ? text.toUpperCase() : text}, ${errorRate}`;
-  return change === undefined ? text : `${text} (${change})`;
-}
-
-function tableRows({ name, isIndented, cells }: TextRow, nameMax: number): string[][] {
-  const names = linesOf(name, nameMax - GAP).map((line, i) => (isIndented || i > 0 ? INDENT + line : line));
-  const height = Math.max(names.length, ...cells.map(({ length }) => length));
-  return range(height).map((i) => [names[i] ?? "", ...cells.map((lines) => lines[i] ?? "")]);
+  return { text: verdict, tone: TONES[verdict], remarks };
 }

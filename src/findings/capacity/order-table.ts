@@ -3,16 +3,14 @@ import {
   type CaseResult,
   type Choice,
   costOf,
-  missesGate,
   type Order,
   type OrderItem,
   type Purpose,
 } from "../../result/capacity/order.ts";
 import { percentText } from "../../result/number-text.ts";
 import { amountText } from "../../result/schema/bill.ts";
-import { listText } from "../../result/text/listed.ts";
 import { capitalised } from "../../result/text/message.ts";
-import type { ReportTable, Tone } from "../../result/text/report-table.ts";
+import type { ReportTable } from "../../result/text/report-table.ts";
 
 export const PURPOSE_NAMES: Readonly<Record<Purpose, string>> = {
   nothing: "no change",
@@ -22,31 +20,19 @@ export const PURPOSE_NAMES: Readonly<Record<Purpose, string>> = {
   fullAnswers: "no degradation",
 };
 
-export const letterOf = ({ choices }: Order, choice: Choice): string =>
-  "ABCDE".charAt(choices.indexOf(choice));
+export const letterAt = (index: number): string => "ABCDEF".charAt(index);
 
 /** Of merged choices, doing nothing gives the name, or else the reserve. */
 export const purposeOf = ({ purposes }: Choice): Purpose =>
   purposes.find((purpose) => purpose !== "minimum") ?? "minimum";
-
-/** "C (with headroom)" */
-export const choiceName = (order: Order, choice: Choice): string =>
-  `${letterOf(order, choice)} (${PURPOSE_NAMES[purposeOf(choice)]})`;
-
-export const recommendedOf = ({ choices, recommended }: Order): Choice | undefined =>
-  choices[recommended ?? -1];
-
-/** The mark of the choice that an answer is about. */
-export const markOf = (order: Order): { text: string; tone: Tone } =>
-  missesGate(order) ? { text: "Gate not passed", tone: "bad" } : { text: "Recommended", tone: "good" };
 
 /** "with 20 % more traffic" */
 export function planCaseText({ reserve, assumption }: Order, kind: CaseResult["case"]): string {
   const margin = percentText(reserve);
   return {
     planned: "at the planned traffic",
-    moreWork: assumption ? `if processing takes ${margin} longer` : `with ${margin} more traffic`,
-    lessWork: assumption ? `if processing takes ${margin} less time` : `with ${margin} less traffic`,
+    moreWork: assumption ? `if processing is ${margin} slower` : `with ${margin} more traffic`,
+    lessWork: assumption ? `if processing is ${margin} faster` : `with ${margin} less traffic`,
     failure: "after a failure",
   }[kind];
 }
@@ -54,7 +40,7 @@ export function planCaseText({ reserve, assumption }: Order, kind: CaseResult["c
 export const signedText = (amount: number): string =>
   `${amount < 0 ? "−" : "+"}${amountText(Math.abs(amount))}`;
 
-const NO_PRICE = "no price";
+export const NO_PRICE = "no price";
 
 export function extraCostText(choice: Pick<Choice, "items">): string {
   const cost = costOf(choice);
@@ -62,7 +48,7 @@ export function extraCostText(choice: Pick<Choice, "items">): string {
 }
 
 /** Whether the cost of a choice leaves out a part that it enlarges. */
-export const isPartlyPriced = ({ items }: Choice): boolean =>
+export const isPartlyPriced = ({ items }: Pick<Choice, "items">): boolean =>
   items.some(({ from, to, cost }) => to > from && cost === null);
 
 /** The rows by which an option is larger than today's system. */
@@ -71,7 +57,7 @@ export const grownItems = ({ items }: Choice): OrderItem[] =>
 
 export const addedBy = (items: readonly OrderItem[]): number => sum(items, ({ from, to }) => to - from);
 
-/** The growth of an amount, for the headline and both tables: "7.1 %". */
+/** The growth of an amount: "7.1 %". */
 export const growthText = (items: readonly OrderItem[]): string =>
   percentText(addedBy(items) / (sum(items, ({ from }) => from) || 1), 2);
 
@@ -84,12 +70,6 @@ export const visibleShareText = (share: number): string =>
     : share < VISIBLE_SHARE_MIN
       ? `<${percentText(VISIBLE_SHARE_MIN)}`
       : percentText(share, 2);
-
-export const goalIds = (goals: readonly string[]): string =>
-  listText(
-    goals.map((id) => `“${id}”`),
-    2,
-  );
 
 /** "Servers of shop in Europe" */
 function itemName({ what, label = what, region, campus }: OrderItem): string {
@@ -128,28 +108,24 @@ function itemRows(item: OrderItem, hasPrices: boolean): string[][] {
   ];
 }
 
-export const hasTotalRow = ({ bill }: Order, { items }: Choice): boolean => bill !== null && items.length > 1;
-
-export const UNIT_PRICE_COLUMN = 3;
-
 /** Each value that an option changes, by component and place. */
-export function itemsTable(order: Order, choice: Choice): ReportTable {
-  const { bill } = order;
+export function itemsTable({ bill }: Order, choice: Pick<Choice, "items">): ReportTable {
   const rows = choice.items.flatMap((item) => itemRows(item, bill !== null));
   return {
     caption: "",
     columns: ["Resource", "Today → new", "Added", ...(bill ? [`${bill.unit} each`, bill.unit] : [])],
-    rows: hasTotalRow(order, choice)
-      ? [
-          ...rows,
-          [
-            isPartlyPriced(choice) && costOf(choice) ? "Total of the known prices" : "Total",
-            "",
-            "",
-            "",
-            extraCostText(choice),
-          ],
-        ]
-      : rows,
+    rows:
+      bill !== null && choice.items.length > 1
+        ? [
+            ...rows,
+            [
+              isPartlyPriced(choice) && costOf(choice) ? "Total of the known prices" : "Total",
+              "",
+              "",
+              "",
+              extraCostText(choice),
+            ],
+          ]
+        : rows,
   };
 }

@@ -13,12 +13,10 @@ import { goalsText } from "../run/verdict-text.ts";
 import { brokenThroughout } from "./budget-used.ts";
 import { groupedText, nounAt, partText } from "./size-words.ts";
 
-/** A labelled number below a headline. */
-export interface LeadNumber {
+/** Labelled sentences. Each text begins a line. */
+export interface Fact {
   readonly label: string;
-  readonly value: string;
-  readonly unit?: string;
-  readonly remarks: readonly string[];
+  readonly texts: readonly string[];
 }
 
 /** The answer of a search. Its page and the terminal begin with it. */
@@ -29,9 +27,10 @@ export interface SearchAnswer extends Answer {
   readonly more: readonly string[];
   /** Sentences with options or commands. The page folds them away. */
   readonly hints?: readonly string[];
-  /** A warning after the details. */
-  readonly caveat?: string | undefined;
-  /** A warning in red: a failure that today's traffic does not survive. */
+  /** What to buy, and its price. */
+  readonly purchase?: string | undefined;
+  readonly risks?: Fact | undefined;
+  /** A warning in red, about failures that must be survived. */
   readonly but?: string | undefined;
 }
 
@@ -67,7 +66,7 @@ export function withUntestedSurvival(
 }
 
 /** "163,000", "8.4". With two digits, the rates on both sides of a limit would look alike. */
-export const rateText = (perSecond: number): string =>
+const rateText = (perSecond: number): string =>
   perSecond < 100 ? countText(perSecond) : countWithDigits(perSecond, 3);
 
 /** The requests in the busiest second at a load. */
@@ -76,15 +75,6 @@ export const perSecondText = ({ own }: Pick<System, "own">, load: number): strin
 
 /** "160,000 requests/s" */
 export const requestsText = (figure: string): string => `${figure} requests/s`;
-
-/** A factor before the noun that it is compared with: "12 % more than", "twice", "2.5 times". */
-export function comparisonText(factor: number): string {
-  const text = countText(factor, 2);
-  if (factor === 1) return "the same as";
-  if (text === "2") return "twice";
-  if (factor > 2) return `${text} times`;
-  return `${percentText(Math.abs(factor - 1), 2)} ${factor > 1 ? "more" : "less"} than`;
-}
 
 export const uncapitalised = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
 
@@ -158,10 +148,10 @@ export function fullestText(
   return `; ${most.name} ${most.busy >= 1 ? "saturated" : `${busyText(most.busy)} busy`}`;
 }
 
-/** How well the limit is known, in sentences. */
+/** How well the limit is known, in sentences without their full stops. */
 export function sureText(result: CapacityResult): string[] {
   const { limit, proven, axis, budgets } = result;
-  if (limit === null || result.gap !== undefined) return [];
+  if (limit === null) return [];
   const [low] = valueTexts(result, limit.low);
   const [high, most] = valueTexts(result, limit.high);
   const count = budgets.filter(({ severity }) => severity === "error").length;
@@ -172,14 +162,14 @@ export function sureText(result: CapacityResult): string[] {
       : `lies between ${low} and ${most}`;
   if (proven === null)
     return [
-      `${axis === LOAD ? "The limit" : `The ${what} ${where}. That`} is only an estimate: the runs could not confirm any value near it. Longer runs may do so.`,
+      `${axis === LOAD ? "The limit" : `The ${what} ${where}. That`} is only an estimate: the runs could not confirm any value near it. Longer runs may do so`,
     ];
-  const passed = `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the budget was" : count === 2 ? "both budgets were" : `all ${count} budgets were`} met in ${simulationsText(proven)}${isGateOpen(result, proven.at.number) ? ", but the failure gate is not known to pass" : ""}.`;
+  const passed = `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the budget was" : count === 2 ? "both budgets were" : `all ${count} budgets were`} met in ${simulationsText(proven)}${isGateOpen(result, proven.at.number) ? ", but the failure gate is not known to pass" : ""}`;
   if (result.missed) {
     const outcome = isClusterFull(result)
       ? "the cluster is full, so there is no verdict"
       : "a budget was missed";
-    return [passed, `${capitalised(atText(result, result.missed))}, ${outcome}.`];
+    return [passed, `${capitalised(atText(result, result.missed))}, ${outcome}`];
   }
   // A second limit would compete with the proven one.
   if (axis === LOAD || (result.find === "smallest" && nounAt(axis) !== undefined)) return [passed];
@@ -187,7 +177,7 @@ export function sureText(result: CapacityResult): string[] {
   const nearest = result.find === "smallest" ? limit.high : limit.low;
   const isApart = Math.abs(nearest.number / proven.at.number - 1) > APART;
   return [
-    `The ${what} ${where}${isApart ? ". Results that close to it vary from run to run, so the value above keeps a safety margin" : ""}.`,
+    `The ${what} ${where}${isApart ? ". Results that close to it vary from run to run, so the value above keeps a safety margin" : ""}`,
     passed,
   ];
 }

@@ -30,16 +30,12 @@ type StoredSize = NonNullable<SystemPart["size"]>;
 type StoredWords = Pick<StoredSize, "what" | "one">;
 
 /** "2 more access servers", "1 more set", "20 % more bandwidth of atlantic" */
-export function moreText(size: StoredSize, to: number): string {
+export function moreText(size: StoredWords & Pick<StoredSize, "count" | "isCounted">, to: number): string {
   const { what, isCounted, count } = size;
   if (isCounted) return `${amountText(to - count)} more ${nounFor(size, to - count)}`;
   return to < 2 * count
     ? `${percentText(to / count - 1, 2)} more ${what}`
     : `${countText(to / count, 2)} times the ${what}`;
 }
-
-/** "2 access servers", "1 set" */
-export const unitsText = (size: StoredWords, count: number): string =>
-  `${amountText(count)} ${nounFor(size, count)}`;
 
 const nounFor = (size: StoredWords, count: number): string => (count === 1 ? singularOf(size) : size.what);

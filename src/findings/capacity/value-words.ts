@@ -18,7 +18,7 @@ import { nounAt } from "./size-words.ts";
 
 /** The values that meet all goals, if the search varied another key than the load, such as servers or a partner's latency. */
 export function valueAnswer(result: CapacityResult): SearchAnswer {
-  const { axis, from, to, bound, assumes, status, find, limit, proven, inside, system } = result;
+  const { axis, from, to, bound, status, find, limit, proven, inside, system } = result;
   const valueWords = (place: Place): string => valueTexts(result, place)[1];
   const [odd] = result.budgets.flatMap((budget) =>
     budget.severity === "error" ? sharesOfLimit(result.tested, budget).filter(({ value }) => value > 1) : [],
@@ -38,7 +38,6 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
     more: [],
     hints: hintsOf(result),
     details: [
-      ...(assumes === undefined ? [] : [`This assumes that ${assumes}.`]),
       ...details,
       ...(system?.hasFaults && status === "found" ? ["These runs include the scenario’s faults."] : []),
       ...(bound === undefined ? [] : [`Values above ${to.text} were not tested: ${bound}.`]),

@@ -1,18 +1,24 @@
 import { capacityAnswer } from "../../findings/capacity/capacity-answer.ts";
-import { keysText, proofCommand } from "../../findings/capacity/load-words.ts";
-import { atText, busyText, perSecondText, sureText } from "../../findings/capacity/search-words.ts";
+import { testedPoints } from "../../findings/capacity/curves.ts";
+import { factsOf, nextCommands } from "../../findings/capacity/facts.ts";
+import { isWithheld } from "../../findings/capacity/loads.ts";
+import { itemsTable, letterAt, planCaseText } from "../../findings/capacity/order-table.ts";
+import { atText, busyText, perSecondText } from "../../findings/capacity/search-words.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
+import type { CaseResult, Order } from "../../result/capacity/order.ts";
 import type { Result } from "../../result/result.ts";
+import { capitalised } from "../../result/text/message.ts";
+import { startDrawing } from "../drawing/draw.ts";
 import { busiestMap } from "../map/map-section.ts";
 import { html, type Markup } from "../markup.ts";
 import { escapeControls } from "../safe-text.ts";
 import { tableMarkup } from "../table-markup.ts";
 import { counted, figureWords, share } from "../words.ts";
-import { overloadSentence } from "./beyond.ts";
-import { limitSections, limitsMarkup } from "./limit-sections.ts";
-import { orderPage } from "./order-page.ts";
-import { searchPage, withKeys } from "./search-page.ts";
+import { budgetCurves } from "./budget-curves.ts";
+import { demandChart } from "./demand-chart.ts";
+import { optionsSection } from "./options-section.ts";
+import { factsMarkup, searchPage } from "./search-page.ts";
 import { valueRungs } from "./value-rungs.ts";
 
 /** Maximum number of parts with a column in the table of all values. */
@@ -25,58 +31,48 @@ export interface LimitRun {
   readonly result: Result;
 }
 
-/** A search for a limit as one HTML file: whether the load fits, which part is full first, and the cost of more capacity. */
+/** A search for a limit as one HTML file, with or without a plan. */
 export function renderCapacity(result: CapacityResult, run?: LimitRun): string {
-  if (result.order) return orderPage(result, result.order, valueTable(result));
-  const { tested, runs, notes, system, axis } = result;
-  const page = (picture: Markup | null, below: readonly (Markup | null)[], folded: Markup | null) =>
-    searchPage(tested, capacityAnswer(result), {
-      about: `${counted(runs, "run")} at ${counted(tested.points.length, "value")} of ${axis}`,
-      all: "commands, and all tested values",
-      table: html`${folded}${valueTable(result)}`,
-      picture,
-      below,
-      notes,
-    });
-  if (result.tooCoarse !== undefined) return page(null, [], null);
-  const map = run && mapOf(result, run);
-  if (axis === LOAD && system !== undefined)
-    return page(
-      html`${limitSections(result, system)}${map}`,
-      [],
-      html`${commandsOf(result)}${overloadSentence(result)}`,
-    );
-  return page(
-    html`${limitsMarkup(result)}${valueRungs(result)}${map}`,
-    [certaintyOf(result), overloadSentence(result)],
-    commandsOf(result),
-  );
+  const { tested, runs, order, axis, afterFailures = [] } = result;
+  startDrawing();
+  const isShown = !isWithheld(result);
+  const facts = factsOf(result);
+  return searchPage(tested, capacityAnswer(result), {
+    about: counted(runs + (order?.runs ?? 0), "run"),
+    picture: html`${isShown && [axis === LOAD ? null : valueRungs(result), budgetCurves(result), optionsSection(result)]}
+${facts.length > 0 && html`<section><h2>What this rests on</h2>${factsMarkup(facts, nextCommands(result))}</section>`}`,
+    below: [],
+    all: `${order ? "itemised costs, " : ""}commands, and all tested values`,
+    table: html`${isShown && html`${demandChart(result)}${run && mapOf(result, run)}`}${order && optionDetails(order)}
+${afterFailures.map(({ label, command }) => commandBlock(label, command))}${valueTable(result)}`,
+    notes: [],
+  });
 }
 
 /** How full each part is when the system carries as much as it can. */
 const mapOf = (found: CapacityResult, { at, result }: LimitRun): Markup =>
   html`<section class="limit-map"><h2>Utilisation of each component ${escapeControls(atText(found, at))}</h2>${busiestMap(result)}</section>`;
 
-function certaintyOf(result: CapacityResult): Markup | null {
-  const all = [...sureText(result), ...keysText(result.system?.needs ?? [])];
-  return all.length === 0
-    ? null
-    : html`<section><h2>How certain this is</h2><p>${withKeys(all.join(" "))}</p></section>`;
+const commandBlock = (title: string, command: string): Markup =>
+  html`<p>${escapeControls(title)}</p><pre><code>${escapeControls(command)}</code></pre>`;
+
+/** What each option adds, by component and place, and the check that repeats each of its results. */
+function optionDetails(order: Order): Markup {
+  const { choices, redesign, unmet } = order;
+  const command = (cell: CaseResult) =>
+    commandBlock(
+      `${capitalised(cell.failure?.label ?? planCaseText(order, cell.case))} (${cell.verdict}, ${counted(cell.seeds, "seed")})`,
+      cell.command,
+    );
+  const options = [...choices, ...(redesign ? [{ ...redesign, items: [] }] : [])].map(
+    (option, i) =>
+      html`<h3>Option ${letterAt(i)}</h3>${option.items.length > 0 && tableMarkup({ ...itemsTable(order, option), caption: "What it adds", style: "numbers" })}${option.cells.map(command)}`,
+  );
+  return html`${options}${unmet.length > 0 && html`<h3>The largest purchases that were not enough</h3>${unmet.map(({ cell }) => command(cell))}`}`;
 }
 
-function commandsOf({ system, afterFailures = [] }: CapacityResult): Markup {
-  const block = (title: string, command: string | undefined) =>
-    command === undefined
-      ? null
-      : html`<p>${escapeControls(title)}</p><pre><code>${escapeControls(command)}</code></pre>`;
-  return html`${block("Find the limit of the larger system", system && proofCommand(system))}${afterFailures.map(({ label, command }) => block(label, command))}`;
-}
-
-function valueTable({ tested, budgets, proven, system, axis }: CapacityResult): Markup {
-  const goals = budgets.flatMap(({ id, unit }) => {
-    const at = tested.figures.findIndex((figure) => figure.budgeted && figure.id === id);
-    return at < 0 ? [] : [{ id, unit, at }];
-  });
+function valueTable(result: CapacityResult): Markup {
+  const { budgets, proven, system, axis } = result;
   const parts = (system?.parts ?? []).slice(0, PARTS_MAX);
   const ofLoad = axis === LOAD ? system : undefined;
   return tableMarkup({
@@ -85,18 +81,17 @@ function valueTable({ tested, budgets, proven, system, axis }: CapacityResult): 
       escapeControls(axis),
       ...(ofLoad === undefined ? [] : ["requests/s"]),
       "runs",
-      ...goals.map(({ id }) => escapeControls(id)),
+      ...budgets.map(({ id }) => escapeControls(id)),
       ...(system === undefined ? [] : ["availability of all requests"]),
       ...parts.map(({ name }) => `utilisation of ${escapeControls(name)}`),
     ],
-    rows: tested.points.map(({ figures, runs }, i) => {
-      const text = tested.plan.points[i]?.values[0] ?? "";
+    rows: testedPoints(result).map(({ text, seeds, values }, i) => {
       const { answered = null, busy = [] } = system?.loads[i] ?? {};
       return [
         `${escapeControls(text)}${text === proven?.at.text ? ", confirmed" : ""}`,
         ...(ofLoad === undefined ? [] : [perSecondText(ofLoad, Number(text))]),
-        String(runs.length),
-        ...goals.map(({ at, unit }) => figureWords(figures[at]?.estimate ?? null, unit)),
+        String(seeds),
+        ...budgets.map(({ id, unit }) => figureWords(values[id] ?? null, unit)),
         ...(system === undefined ? [] : [share(answered)]),
         ...parts.map((_, part) => busyText(busy[part] ?? null)),
       ];

@@ -1,4 +1,4 @@
-import type { LeadNumber, SearchAnswer } from "../../findings/capacity/search-words.ts";
+import type { Fact, SearchAnswer } from "../../findings/capacity/search-words.ts";
 import type { SweepResult } from "../../result/sweep/sweep-result.ts";
 import { html, type Markup } from "../markup.ts";
 import { escapeControls, shorten } from "../safe-text.ts";
@@ -16,7 +16,6 @@ export function searchPage(
   shown: {
     /** The number of runs: "35 runs at 9 loads". */
     readonly about: string;
-    readonly numbers?: readonly LeadNumber[];
     readonly picture: Markup | null;
     readonly below: readonly (Markup | null)[];
     /** The title of the folded table. */
@@ -31,7 +30,7 @@ export function searchPage(
     name: scenario.name,
     description: scenario.description,
     about: `${about}${flags.length === 0 ? "" : `, ${flags.join(" ")}`}; hongbao ${engine.version}`,
-    top: top(scenario.name, answer, shown.numbers),
+    top: top(scenario.name, answer),
     sections: [],
     body: html`${picture}
 ${below.length === 0 ? null : html`<div class="below">${below}</div>`}
@@ -39,18 +38,21 @@ ${below.length === 0 ? null : html`<div class="below">${below}</div>`}
   });
 }
 
-const numberMarkup = ({ label, value, unit, remarks }: LeadNumber): Markup =>
-  html`<div><dt>${label}</dt><dd><b>${withNbsp(value)}</b> ${unit && escapeControls(unit)} <small>${withNbsp(remarks.join(", "))}</small></dd></div>`;
+export const factsMarkup = (
+  facts: readonly Fact[],
+  commands: readonly (readonly [label: string, command: string])[] = [],
+): Markup =>
+  html`<dl class="capacity-facts">${facts.map(({ label, texts }) => html`<dt>${label}</dt>${texts.map((text) => html`<dd>${withKeys(withNbsp(text))}</dd>`)}`)}${commands.map(([label, command]) => html`<dt>${label}</dt><dd><code>${escapeControls(command)}</code></dd>`)}</dl>`;
 
-function top(name: string, answer: SearchAnswer, numbers: readonly LeadNumber[] | undefined): Markup {
-  const { tone, headline, details, caveat, but } = answer;
+function top(name: string, answer: SearchAnswer): Markup {
+  const { tone, headline, purchase, details, but, risks } = answer;
   const figure = headline.includes(answer.figure) ? answer.figure : "";
   const at = headline.indexOf(figure);
   const before = headline.slice(0, at);
   const after = withNbsp(headline.slice(at + figure.length));
-  return html`<header class="top"><p class="kicker"><b>Simulated capacity:</b> <bdi>${shorten(escapeControls(name), NAME_MAX)}</bdi></p>
+  return html`<header class="top of-search"><p class="kicker"><b>Simulated capacity:</b> <bdi>${shorten(escapeControls(name), NAME_MAX)}</bdi></p>
 <h1 class="headline ${tone}${headline.length > LONG ? " long" : ""}"><bdi>${escapeControls(before)}<em>${escapeControls(figure)}</em>${escapeControls(after)}</bdi></h1>
-${numbers && html`<dl class="lead-numbers">${numbers.map(numberMarkup)}</dl>`}<p class="stand"><bdi>${withKeys(withNbsp(details.join(" ")))}</bdi>${caveat && html` <b class="amber"><bdi>${withKeys(withNbsp(caveat))}</bdi></b>`}${but === undefined ? null : html` <b class="red">${escapeControls(but)}</b>`}</p></header>`;
+<p class="stand">${purchase && html`<b><bdi>${withKeys(withNbsp(purchase))}</bdi></b> `}<bdi>${withKeys(withNbsp(details.join(" ")))}</bdi>${but === undefined ? null : html` <b class="red">${escapeControls(but)}</b>`}</p>${risks && factsMarkup([risks])}</header>`;
 }
 
 /** Keys of the scenario stand between backticks. */

@@ -67,7 +67,11 @@ function svgOf(
     .render((view.scenegraph() as unknown as { root: unknown }).root)
     .svg();
   const opening = `<svg class="plot ${name}" role="img" aria-label="${escaped(label)}" viewBox="0 0 ${across} ${down}">`;
-  return slimSvg(svg.replace(/^<svg[^>]*>/, () => opening));
+  // The clip paths of a hidden drawing have no effect, so the drawings for desktops and phones need their own ids.
+  return slimSvg(svg.replace(/^<svg[^>]*>/, () => opening)).replace(
+    /(?:<clipPath id="|"url\(#)clip\d+/g,
+    `$&-${name}`,
+  );
 }
 
 /** A chart as static SVG, for desktops and for phones. */

@@ -195,7 +195,7 @@ export const judgedLoss = ({ lost, failure }: CaseResult): number => failure?.lo
 /** Answers count as full if a smaller share of them is degraded. */
 const DEGRADED_MIN = 0.001;
 
-export const isDegraded = (caseResult: CaseResult | undefined): boolean =>
+export const isDegraded = (caseResult: Pick<CaseResult, "degraded"> | undefined): boolean =>
   (caseResult?.degraded ?? 0) >= DEGRADED_MIN;
 
 /** Whether the recommended choice does not pass the file's failure gate. */

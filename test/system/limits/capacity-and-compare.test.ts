@@ -41,10 +41,10 @@ test("A limit that is too high, and a size that is too small, are found.", async
   expect(await refuted()).toEqual([]);
   const doubled = (pattern: RegExp) =>
     lines.map((line) => line.replace(pattern, (rate) => String(2 * Number(rate))));
-  expect(await refuted(doubled(/(?<=met up to )\d+/))).toEqual([
-    expect.stringMatching(/ met up to .*\(\w+ is missed with traffic\.load=/),
+  expect(await refuted(doubled(/(?<=handles? )\d+/))).toEqual([
+    expect.stringMatching(/ handles? .*\(\w+ is missed with traffic\.load=/),
   ]);
-  expect(await refuted(doubled(/(?<=One run met all budgets at )\d+/))).toEqual([
+  expect(await refuted(["One run met all budgets at 220 requests/s."])).toEqual([
     expect.stringMatching(/^One run .*\(\w+ is missed with .*services\.web\.servers=3\)$/),
   ]);
 });
@@ -114,7 +114,7 @@ test("A change that is better says which goals it still misses, and a harmful on
 
 test("If today's traffic does not fit, the limit is still a load that meets the goals.", async () => {
   const { lines, refuted } = await (await searched(SHOP.replace("50/s", "150/s"))).capacity();
-  expect(lines[0]).toMatch(/^Today’s traffic is too high: .+ met up to [\d.]+ requests\/s/);
+  expect(lines[0]).toMatch(/^Today’s system handles [\d.]+ requests\/s; today’s peak is 150/);
   expect(await refuted()).toEqual([]);
 });
 

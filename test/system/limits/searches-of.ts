@@ -30,6 +30,21 @@ export function changesFor(seed: string, count: number): string[] {
   return Array.from({ length: count }, (_, i) => CHANGES[(first + 4 * i) % CHANGES.length] as string);
 }
 
+/** A summary of `capacity` without its tables, its empty lines and the labels of its facts. Notes keep their label. */
+function sentenceLines(stdout: string): string {
+  const blocks = stdout.split("\n\n").filter((block) => !/^(?:BUDGETS|OPTION) /.test(block));
+  return blocks
+    .flatMap((block) => {
+      const width = /^\w+(?: \w+)? {2,}/.exec(block)?.[0].length ?? 0;
+      let label = "";
+      return block.split("\n").map((line) => {
+        label = line.slice(0, width).trim() || label;
+        return line.slice(width).replace(/^(?=\S)/, label === "Note" ? "Note: " : "");
+      });
+    })
+    .join("\n");
+}
+
 /** The lines that a command prints about a system before its details, and the file that it wrote. */
 async function printed(text: string, command: string, words: readonly string[], written?: string) {
   const folder = mkdtempSync(join(tmpdir(), "hongbao-search-"));
@@ -40,11 +55,8 @@ async function printed(text: string, command: string, words: readonly string[], 
     const out = written === undefined ? [] : ["--out", folder];
     const exitCode = await main([command, file, "--quiet", "--workers", "1", ...out, ...words], terminal);
     if (exitCode === 2) return undefined;
-    // The table of limits has no sentences. `cli/capacity-failures` repeats its rows.
-    const all = terminal.printed.stdout
-      .replace(/\nCASE .*?\n\n/s, "")
-      .replace(/\n {2}/g, " ")
-      .split("\n");
+    const { stdout } = terminal.printed;
+    const all = (command === "capacity" ? sentenceLines(stdout) : stdout).replace(/\n {2}/g, " ").split("\n");
     const end = all.findIndex((line) => /^(A: |Tested in \d+ runs: )/.test(line));
     return { lines: all.slice(0, end), json: written && readFileSync(join(folder, written), "utf8") };
   } finally {

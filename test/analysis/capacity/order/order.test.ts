@@ -1,14 +1,8 @@
 import { expect, test } from "vitest";
 import { TooCoarse } from "../../../../src/analysis/capacity/order/cases.ts";
-import { optionRows } from "../../../../src/findings/capacity/option-rows.ts";
-import { markOf, visibleShareText } from "../../../../src/findings/capacity/order-table.ts";
-import {
-  commonChoice,
-  risksOf,
-  risksTitle,
-  workCases,
-} from "../../../../src/findings/capacity/plan-notes.ts";
+import { visibleShareText } from "../../../../src/findings/capacity/order-table.ts";
 import { CASES, caseResultOf, costOf, missesGate } from "../../../../src/result/capacity/order.ts";
+import { shownPlan } from "../../../findings/capacity/shown-plan.ts";
 import { choiceFor, orderOf } from "./order-of.ts";
 
 const TWO_REGIONS = "regions=[{id: east, campuses: [e], users: 50%}, {id: west, campuses: [w], users: 50%}]";
@@ -34,14 +28,13 @@ test("Each purchase is the smallest for its case, and a queue that only a longer
     assumption: { key: "services.web.does.0.logic", meanMs: 100 },
   });
   expect(caseResultOf(order.choices[2], "moreWork")?.seeds).toBeGreaterThanOrEqual(5);
-  expect(commonChoice(workCases(order))).toBeUndefined();
-  expect(optionRows(order).find(({ kind }) => kind === "utilisation")?.name).toContain("web");
+  expect(order.choices[2]?.busiest).toContain("web");
+  expect(caseResultOf(order.choices[2], "planned")?.values).toEqual({ up: 1 });
 });
 
 test("A system that is large enough has a single choice, until the file asks for a larger reserve.", async () => {
   const order = await orderOf("services.web.servers=7");
   const { choices, recommended } = order;
-  expect(commonChoice(workCases(order))).toBe(choices[0]);
   expect(choices).toMatchObject([{ purposes: ["nothing", "minimum", "reserve", "survives"], items: [] }]);
   expect(recommended).toBe(0);
   expect(choiceFor(await orderOf("services.web.servers=7", "reserve=100%"), "reserve")?.sets).toEqual([
@@ -56,25 +49,17 @@ test("The spare of a single server is recommended only if the file demands it.",
   for (const order of [free, required])
     expect(order.choices[1]).toMatchObject({ purposes: ["survives"], sets: ["services.web.servers=2"] });
   expect([free.recommended, required.recommended]).toEqual([0, 1]);
-  expect(markOf(required).tone).toBe("good");
-  expect(free.choices.map((choice) => risksTitle(free, choice))).toEqual([
-    "Remaining risk",
-    "Remaining risk",
-  ]);
-  expect(required.choices.map((choice) => risksTitle(required, choice))).toEqual([
-    "Open risk",
-    "Remaining risk",
-  ]);
+  for (const order of [free, required]) expect(shownPlan(order).options?.isGateOpen).toBe(false);
 });
 
-test("If no purchase survives a required failure, no choice looks recommended, and each names an open risk.", async () => {
+test("If no purchase survives a required failure, no choice looks recommended, and the answer names the failure.", async () => {
   const order = await orderOf("services.web.servers=7", "failures={survive: [service/web/down]}");
   expect(missesGate(order)).toBe(true);
-  expect(markOf(order).tone).toBe("bad");
-  for (const choice of order.choices) {
-    expect(risksOf(order, choice).join()).toContain("service/web/down");
-    expect(risksTitle(order, choice)).toBe("Open risk");
-  }
+  expect(shownPlan(order)).toMatchObject({
+    tone: "bad",
+    but: expect.stringContaining("service/web/down"),
+    options: { isGateOpen: true },
+  });
 });
 
 test("A cell shows the losses of the time that was judged, and apart from them those until then.", async () => {
@@ -89,11 +74,8 @@ test("A cell shows the losses of the time that was judged, and apart from them t
   expect(lost).toBeGreaterThan(0);
   // The first 30 s have all losses of a run of 160 s.
   expect((failure?.lost?.atFirst ?? 0) / (lost ?? 1)).toBeCloseTo(160 / 30, 0);
-  expect(optionRows(order).at(-1)).toMatchObject({
-    remarks: [expect.stringContaining("30 s")],
-    cells: [{ text: "met", errorRate: visibleShareText(0) }],
-  });
-  expect(today && risksOf(order, today)[0]).toContain(visibleShareText(failure?.lost?.atFirst ?? 0));
+  expect(shownPlan(order).risks?.texts[0]).toContain("30 s");
+  expect(shownPlan(order).risks?.texts[0]).toContain(visibleShareText(failure?.lost?.atFirst ?? 0));
 });
 
 test("Only the region that lacks servers gets more, and no purchase saves users who cannot leave a lost campus.", async () => {
@@ -136,14 +118,12 @@ test("A service, its database and a queue without a goal grow together, and pool
   ]);
 });
 
-test("An option whose busiest component is a queue shows its lag, and no utilisation.", async () => {
+test("An option whose busiest component is a queue has its lag.", async () => {
   const order = await orderOf(
     "services.web.does=[logic: 1ms, publish: mails]",
     "queues={mails: {consumers: 1, serviceTime: 60ms}}",
   );
   expect(order.choices[0]?.lagMs).toBeGreaterThan(Number(choiceFor(order, "minimum")?.lagMs));
-  const row = optionRows(order).find(({ kind }) => kind === "utilisation");
-  expect(row?.cells.filter((cell) => "busy" in cell)).toEqual([]);
 });
 
 test("Each cell gets the same number of servers.", async () => {
@@ -223,9 +203,8 @@ test("If the recommended choice degrades answers, that is a risk, and the smalle
   const order = await orderOf(...LADDER);
   const [today] = order.choices;
   const share = visibleShareText(caseResultOf(today, "planned")?.degraded ?? Number.NaN);
-  expect(today && risksOf(order, today)[0]).toContain(share);
+  expect(shownPlan(order).risks?.texts[0]).toContain(share);
   for (const kind of CASES) expect(caseResultOf(today, kind)?.degraded).toBeGreaterThan(0.5);
-  expect(optionRows(order).find(({ kind }) => kind === "degradation")?.cells[0]?.text).toBe(share);
   expect(caseResultOf(today, "planned")?.verdict).toBe("met");
   expect({ recommended: order.recommended, rungs: today?.rungs }).toEqual({
     recommended: 0,

@@ -1,12 +1,10 @@
 import { expect, test } from "vitest";
 import { type Layout, Layouts, TODAY, withCounts } from "../../../../src/analysis/capacity/order/layout.ts";
 import { type Size, sizesOf } from "../../../../src/analysis/capacity/order/sizes.ts";
-import { optionRows } from "../../../../src/findings/capacity/option-rows.ts";
 import { itemsTable } from "../../../../src/findings/capacity/order-table.ts";
-import { orderAnswer } from "../../../../src/findings/capacity/order-words.ts";
-import type { CapacityResult } from "../../../../src/result/capacity/capacity-result.ts";
 import { type Choice, type Order, orderSchema } from "../../../../src/result/capacity/order.ts";
 import { fittedTable } from "../../../../src/result/text/terminal-table.ts";
+import { shownPlan } from "../../../findings/capacity/shown-plan.ts";
 import { stored } from "../../../findings/stored.ts";
 import { scenarioOf } from "../../../system/laws/small-night.ts";
 
@@ -125,7 +123,7 @@ test.each([
   },
 );
 
-test("Carrier bandwidth is bought for each entry, and the headline has the number of the tables.", () => {
+test("Carrier bandwidth is bought for each entry, and the purchase has the number of the tables.", () => {
   const layouts = layoutsOf(GALA);
   const sizes = layouts.sizes.filter(({ key }) => key === "carriers.downlink.bandwidth");
   const [order, option] = planOf(
@@ -137,9 +135,7 @@ test("Carrier bandwidth is bought for each entry, and the headline has the numbe
   ]);
   const { rows } = itemsTable(order, option);
   expect(rows.join()).toMatch(/all 6.*7\.2Gbps/);
-  const { headline } = orderAnswer({} as CapacityResult, order);
-  for (const text of [headline, rows.join(), optionRows(order)[0]?.cells[1]?.text])
-    expect(text).toContain("7.1 %");
+  for (const text of [shownPlan(order).purchase, rows.join()]) expect(text).toContain("7.1 %");
 });
 
 test("The price of each logic server is that of one server, although every set gets it.", () => {
@@ -153,7 +149,7 @@ test("The price of each logic server is that of one server, although every set g
   expect(itemsTable(order, option).rows[1]).toContain("600");
 });
 
-test("A plan of an older version, whose rows have no counts, still has its table and headline.", () => {
+test("A plan of an older version, whose rows have no counts, still has its table and purchase.", () => {
   const [order, option] = planOf(layoutsOf(SHOP), new Map());
   const item = {
     key: "carriers.downlink.bandwidth",
@@ -165,7 +161,7 @@ test("A plan of an older version, whose rows have no counts, still has its table
   const older = { ...option, items: [{ ...item, texts: ["8Gbps", "9Gbps"], cost: null }] };
   const opened = orderSchema.parse({ ...order, choices: [order.choices[0], older] });
   expect(itemsTable(opened, opened.choices[1] ?? option).rows).toHaveLength(1);
-  expect(orderAnswer({} as CapacityResult, opened).headline).toContain("13 %");
+  expect(shownPlan(opened).purchase).toContain("13 %");
 });
 
 test("A carrier's own link is bought, too, and a link that no carrier uses has no row.", () => {

@@ -9,7 +9,7 @@ import {
   verdictOn,
   withoutFaults,
 } from "./answer-runs.ts";
-import { answeredOf, COUNT, checked, type Form, numberIn, offeredOf, type Verdict } from "./figures.ts";
+import { COUNT, checked, type Form, numberIn, type Verdict } from "./figures.ts";
 
 /** The members of `capacity.json` that are read. */
 export interface Search {
@@ -19,7 +19,7 @@ export interface Search {
   readonly proven: { readonly at: { readonly number: number } } | null;
   readonly system?: {
     readonly own: { readonly load: number; readonly perSecond: number };
-    readonly larger: { readonly sets: Changes } | null;
+    readonly larger: { readonly load: number; readonly sets: Changes } | null;
   };
 }
 
@@ -90,39 +90,27 @@ async function breakFirst(searched: Searched, named: string): Promise<Verdict> {
   return !areMet || isCarried(searched, set);
 }
 
-async function losesCampus(searched: Searched, campus: string, percent: string): Promise<Verdict> {
-  const faults = (searched.own.scenario.resolved.faults ?? []).length;
-  const set = [...withoutFaults(searched), `faults.${faults}={kind: loseIdc, idc: ${campus}, at: 0s}`];
-  const run = await searched.simulate(
-    searched.isValid(set) ? set : [`faults=[{kind: loseIdc, idc: ${campus}, at: 0s}]`],
-  );
-  const answered = answeredOf(run) / offeredOf(run);
-  return Math.abs(1 - answered - Number(percent) / 100) < 0.07 || `${answered} are answered`;
-}
-
 const RATE = `${COUNT} requests/s`;
-const REACH = `(?:[Aa]ll budgets are|[Tt]he budgets (may) be) met up to ${RATE}`;
+const NEED = `; (?:today’s peak is|the plan needs) ${COUNT}`;
 const SIZE = String.raw`(\d+) [^,]+?`;
 
 const FORMS: readonly Form<Searched>[] = [
   [
-    "That is (?:twice|([\\d.]+) (times|% more than)) today’s traffic, which peaks at .+",
-    (searched, number, how) => {
-      const factor = how === "" ? 2 : how === "times" ? Number(number) : 1 + Number(number) / 100;
-      const { proven, limit, system } = searched.search;
-      const real = ((proven?.at ?? limit?.low)?.number ?? 0) / (system?.own.load ?? 1);
-      return Math.abs(factor / real - 1) > 0.06 ? `it is ${real} times` : isCarried(searched, searched.base);
-    },
-  ],
-  [
-    `Today’s traffic is too high: ${REACH}`,
-    (searched, about, rate) =>
+    `Today’s system is enough: it handles (?:at least )?${RATE}${NEED}`,
+    (searched, rate, need) =>
       allOf(
-        () => isMetUpTo(searched, about, rate),
-        () => isTooMuch(searched, searched.base),
+        () => isMetUpTo(searched, "", rate),
+        () => isCarried(searched, atRate(searched, need)),
       ),
   ],
-  [`(?:The planned|Today’s) traffic (?:may be|is) too high: ${REACH}`, isMetUpTo],
+  [`Today’s system (?:handles|handles at least|(may) handle) ${RATE}${NEED}`, isMetUpTo],
+  [
+    "(?:Add|For more headroom, you can add) .+ \\(option B\\)",
+    (searched) => {
+      const { load = 1, sets = [] } = searched.search.system?.larger ?? {};
+      return isCarried(searched, [...atLoad(searched, load), ...sets]);
+    },
+  ],
   [
     "(?:All budgets are|The budgets may be) met (?:with \\S+=|if \\S+ is at (?:most|least) )([^, ]+).*",
     (searched, value) => isCarried(searched, [`${searched.search.axis}=${value}`]),
@@ -131,7 +119,6 @@ const FORMS: readonly Form<Searched>[] = [
     "The unchanged system met all budgets in one run",
     (searched) => isCarried(searched, withoutFaults(searched)),
   ],
-  [REACH, isMetUpTo],
   [`No limit found up to ${RATE}.*`, (searched, rate) => isMetUpTo(searched, "", rate)],
   [
     "Not even ([\\d.]+) times the scenario’s traffic meets all budgets",
@@ -146,24 +133,19 @@ const FORMS: readonly Form<Searched>[] = [
       ]),
   ],
   ["The scenario’s traffic is too high: .+", (searched) => isTooMuch(searched, atLoad(searched, 1))],
-  [`A budget is missed even at ${RATE}`, (searched, rate) => isTooMuch(searched, atRate(searched, rate))],
+  [
+    `A budget is missed even at ${RATE}${NEED}`,
+    (searched, rate) => isTooMuch(searched, atRate(searched, rate)),
+  ],
   [
     `At ${RATE}, .+ met in (?:\\d+ runs with different seeds(?:, but the failure gate .+)?|one whole run, .+)`,
     (searched, rate) => isCarried(searched, atRate(searched, rate)),
   ],
   [`At ${RATE}, a budget was missed`, (searched, rate) => isTooMuch(searched, atRate(searched, rate))],
   [
-    `One run met all budgets at ${RATE} with .+`,
+    `One run met all budgets at ${RATE}`,
     (searched, rate) =>
       isCarried(searched, [...atRate(searched, rate), ...(searched.search.system?.larger?.sets ?? [])]),
-  ],
-  [
-    `.+ saturated at or above ${RATE}, but no budget is missed because of that`,
-    (searched, rate) => isCarried(searched, atRate(searched, rate)),
-  ],
-  [
-    String.raw`With (?:\S+=)?([^, ]+)[^“]*, budgets? “.+ (?:is|are) missed(?:, too)?`,
-    (searched, value) => isTooMuch(searched, [`${searched.search.axis}=${value}`]),
   ],
   ["Beyond the limit, budget (“.+?”) is missed first.*", breakFirst],
   [
@@ -176,7 +158,6 @@ const FORMS: readonly Form<Searched>[] = [
         false,
       ),
   ],
-  ["If data centre (\\S+) is down, (?:the error rate is ([\\d.]+) %|there are no errors)", losesCampus],
   [
     `Not even ${SIZE} (?:is|are) enough.*`,
     (searched, count) => isTooMuch(searched, withSize(searched, Number(count))),
@@ -196,11 +177,13 @@ const FORMS: readonly Form<Searched>[] = [
   // These sentences say what was tried or how sure the answer is, or repeat figures that others are checked by.
   [
     [
-      ".+ peaks at .+|Next bottleneck: .+|At today’s peak, a budget is missed if .+|But a budget was missed with .+|Just beyond the limit, queues .+|Results that close to it .+|The (?:limit|minimum) (?:is|lies between) .+|No clear limit: .+|Plan for .+|All budgets are met from .+|At [\\d.]+ times .+|That is .+|Saturated at every tested value: .+|To find the cause, .+",
-      ".+ (?:is|are) missed at every tested (?:load|value)|.+ (?:is|are) (?:saturated first|saturated next|the (?:bottleneck|busiest component)(?:, .+)?)",
-      "Warning: .+|Also, .+|Longer runs may do so|To (?:test|search) .+|The budgets may be met at or above .+|All budgets are met at .+, but .+ saturated|Values above .+",
-      "This (?:assumes|applies to) .+|Not set in the file: .+|Adding more has a limit: .+|You can use at most .+|Beyond that, .+|These runs include the scenario’s faults|With .+, the limit was still below .+|Note: .+",
-      "No tested value .+|To find the limits: .+|The limit is not known|At one end .+|A budget has no data .+",
+      "(?:Next bottleneck|Busiest component): .+|One run (?:missed|did not meet|was overloaded) .+|But a budget was missed with .+|Results that close to it .+|The (?:limit|minimum) (?:is|lies between) .+|No clear limit: .+|Plan for .+|All budgets are met from .+|At [\\d.]+ times .+|That is .+|Saturated at every tested value: .+|To find the cause, .+",
+      ".+ (?:is|are) missed at every tested (?:load|value)|.+ at the limit\\).*|Queue .+|The runs end during .+|From .+|The scenario (?:limits|does not set) .+",
+      // `cli/capacity-failures` repeats the limits after failures.
+      "If .+ misses a budget.*|.+: (?:met at|missed even at|too few|not possible) .+|Each failure .+|The system has .+|Not evaluated .+|The failure gate .+|Option B rests .+",
+      "Warning: .+|Also, .+|Longer runs may do so|To (?:test|search) .+|The budgets may be met at or above .+|Values above .+",
+      "This (?:assumes|applies to) .+|Not set in the file: .+|With more .+|These runs include the scenario’s faults|Note: .+",
+      "No tested value .+|To find the limits: .+|The limit is not known.*|At one end .+|A budget has no data .+",
     ].join("|"),
     () => true,
   ],

@@ -1,0 +1,139 @@
+import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
+import { peakOf } from "../../result/capacity/demand.ts";
+import { CASES, isDegraded, type Order } from "../../result/capacity/order.ts";
+import { durationText, percentText } from "../../result/number-text.ts";
+import { costText } from "../../result/schema/bill.ts";
+import { listText } from "../../result/text/listed.ts";
+import { capitalised } from "../../result/text/message.ts";
+import { goalsText } from "../run/verdict-text.ts";
+import { type Cell, cellOf, type Option, type Options } from "./options.ts";
+import { planCaseText, visibleShareText } from "./order-table.ts";
+import { type Fact, ifText, type SearchAnswer } from "./search-words.ts";
+
+/** Adds the purchase with its price, and the risks that remain. */
+export function withAdvice(result: CapacityResult, options: Options, answer: SearchAnswer): SearchAnswer {
+  const { order } = result;
+  const { advised, isGateOpen } = options;
+  const isUnsure = isGateOpen || (order && untestedTexts(order).length > 0);
+  const open = order?.gate?.open ?? [];
+  const gate = order
+    ? `does not pass${open.length > 0 ? ` for ${listText(open, 3)}` : ""}`
+    : "is not known to pass";
+  return {
+    ...answer,
+    tone:
+      order && (isGateOpen || !advised) ? "bad" : isUnsure && answer.tone === "good" ? "warn" : answer.tone,
+    purchase: purchaseText(result, options),
+    but: isGateOpen
+      ? `${order && advised ? `With option ${advised.letter}, the` : "The"} failure gate ${gate}.`
+      : undefined,
+    risks: risksOf(order, options),
+  };
+}
+
+const ADDITIONS_MAX = 4;
+
+function purchaseText(
+  { order, system }: CapacityResult,
+  { all: [today], advised, purchase, isGateOpen }: Options,
+): string | undefined {
+  if (order && !advised)
+    return `${order.unmet[0]?.clusterShortage ? "The cluster is too small" : "Adding capacity is not enough"} for the planned traffic.`;
+  if (purchase === undefined)
+    return order && !isGateOpen && cellOf(today, "planned")?.verdict === "met"
+      ? "Nothing has to be bought."
+      : undefined;
+  const { additions, changes, cost, isPartlyPriced, letter } = purchase;
+  const bill = (order ?? system)?.bill;
+  const price =
+    bill && cost !== null ? `, for ${isPartlyPriced ? "at least " : ""}${costText(cost, bill.unit)}` : "";
+  const isForSurvival =
+    order?.failures.isRequired && !isGateOpen && cellOf(today, "failure")?.verdict !== "met";
+  const opening =
+    purchase !== advised
+      ? "For more headroom, you can add"
+      : isForSurvival
+        ? "To survive a failure as well, add"
+        : "Add";
+  return `${opening} ${listText(additions.length > 0 ? additions : changes, ADDITIONS_MAX)}${price} (option ${letter}).`;
+}
+
+const quoted = (names: readonly string[]): string => listText(names.map((name) => `“${name}”`));
+
+const whenText = (order: Order | undefined, { case: kind, failure }: Cell): string =>
+  failure ? ifText(failure.label) : order ? planCaseText(order, kind) : "at the peak";
+
+/** "with 20 % more traffic, it misses budget “fast” (error rate 14 %)" */
+export function missText(order: Order | undefined, cell: Cell, system: string): string {
+  const { verdict, goals = [], why, errorRate = 0 } = cell;
+  const budgets = goals.length > 0 ? goalsText(goals) : "a budget";
+  const miss =
+    verdict === "overloaded"
+      ? `${system} is overloaded, so a longer run would be worse`
+      : (why ?? `${verdict === "missed" ? "" : "it is undecided whether "}${system} misses ${budgets}`);
+  return `${whenText(order, cell)}, ${miss}${errorRate > 0 ? ` (error rate ${visibleShareText(errorRate)})` : ""}`;
+}
+
+function risksOf(
+  order: Order | undefined,
+  { all: [today], advised = today, isGateOpen }: Options,
+): Fact | undefined {
+  const name = advised === today ? "today’s system" : `option ${advised.letter}`;
+  // Without a plan, only today's system is tested with failures, and the headline has its other verdict.
+  const clauses = order
+    ? [
+        ...degradationRisk(order, advised),
+        ...CASES.flatMap((kind) => caseRisk(order, cellOf(advised, kind), name)),
+        ...(advised.caveat ? [advised.caveat] : []),
+        ...untestedTexts(order),
+      ]
+    : [
+        ...caseRisk(order, cellOf(today, "failure"), "today’s system"),
+        ...(advised === today ? [] : [`${name} rests on one run, without an added failure`]),
+      ];
+  const texts = clauses.map((clause) => `${capitalised(clause)}.`);
+  return texts.length === 0 ? undefined : { label: isGateOpen ? "Open risks" : "Risks", texts };
+}
+
+/** The first case in which an option degrades responses. */
+function degradationRisk(order: Order, option: Option): string[] {
+  const cell = CASES.map((kind) => cellOf(option, kind)).find(isDegraded);
+  if (cell === undefined) return [];
+  const features = cell.case === "planned" && option.rungs ? `, with ${quoted(option.rungs)} turned off` : "";
+  return [
+    `${whenText(order, cell)}, ${visibleShareText(cell.degraded ?? 0)} of responses are degraded${features}`,
+  ];
+}
+
+/** A case that is not met, or the errors after a failure that budgets do not count. */
+function caseRisk(order: Order | undefined, cell: Cell | undefined, name: string): string[] {
+  if (cell === undefined) return [];
+  if (cell.verdict !== "met") return [missText(order, cell, name)];
+  const { lost, atMs = 0, judgedFromMs = 0 } = cell.failure ?? {};
+  return lost?.atFirst
+    ? [
+        `${whenText(order, cell)}, ${name} has an error rate of ${visibleShareText(lost.atFirst)} in the first ${durationText(judgedFromMs - atMs)}`,
+      ]
+    : [];
+}
+
+/** Runs have covered the peak if they reach this share of it. */
+const PEAK_MIN = 0.99;
+
+/** What a plan leaves out, for all options. */
+function untestedTexts({ withoutFaults, demand, failures }: Order): string[] {
+  const covered = demand ? demand.simulated.peakPerSecond / peakOf(demand) : 1;
+  return [
+    ...(withoutFaults
+      ? [
+          "the options leave out the scenario’s faults: with them, a budget is missed with every capacity that was tested",
+        ]
+      : []),
+    ...(covered < PEAK_MIN
+      ? [`the simulated period reaches only ${percentText(covered, 2)} of the peak traffic`]
+      : []),
+    ...(failures.untested.length > 0
+      ? [`these failures could not be simulated: ${quoted(failures.untested)}`]
+      : []),
+  ];
+}

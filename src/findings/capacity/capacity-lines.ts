@@ -1,0 +1,102 @@
+import { LOAD } from "../../result/capacity/axis.ts";
+import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
+import { figureText, limitText } from "../../result/text/figure-text.ts";
+import { fittedTable, terminalTable } from "../../result/text/terminal-table.ts";
+import { clip, plainLine, wrapped } from "../../result/text/terminal-text.ts";
+import { capacityAnswer } from "./capacity-answer.ts";
+import { curvesOf, isBeyond, type Point, pointAt } from "./curves.ts";
+import { factsOf, nextCommands } from "./facts.ts";
+import { isWithheld } from "./loads.ts";
+import { optionsOf } from "./options.ts";
+import { markOf, optionColumns, type TableCell } from "./options-table.ts";
+import { type Fact, valueTexts } from "./search-words.ts";
+
+const COLUMNS = 80;
+/** The page has the other budgets. */
+const BUDGETS_MAX = 3;
+
+/** The result of a search for a terminal, in the order of its page. @param footer lines above the commands */
+export function capacityLines(result: CapacityResult, footer: readonly string[] = []): string[] {
+  const { runs, order, axis, tested } = result;
+  const { headline, purchase, details, but, risks, hints = [] } = capacityAnswer(result);
+  const { flags, points } = tested.plan;
+  const about = `Tested in ${runs + (order?.runs ?? 0)} runs: ${axis} from ${points[0]?.values[0]} to ${points.at(-1)?.values[0]}${flags.length === 0 ? "" : `, with ${flags.join(" ")}`}`;
+  const blocks = [
+    [`${headline}.`, purchase, ...details, but, ...hints].flatMap((text) => (text ? wrapped(text) : [])),
+    factLines(risks ? [risks] : []),
+    isWithheld(result) ? [] : curveLines(result),
+    optionLines(result),
+    factLines(factsOf(result)),
+    [
+      clip(about, 300),
+      ...footer,
+      ...nextCommands(result).map(([label, command]) => `${label}: ${plainLine(command)}`),
+    ],
+  ];
+  return blocks.filter((lines) => lines.length > 0).flatMap((lines, i) => (i === 0 ? lines : ["", ...lines]));
+}
+
+/** The metrics at the marks of the curves, and with the purchase. */
+function curveLines(result: CapacityResult): string[] {
+  const { today, bought, letter, marks, budgets: all } = curvesOf(result);
+  const budgets = all.slice(0, BUDGETS_MAX);
+  const row = (name: string, point: Point) => [
+    name,
+    valueTexts(result, point)[0],
+    ...budgets.map((budget) => {
+      const value = point.values[budget.id];
+      if (value === undefined) return "no data";
+      return `${isBeyond(budget, value) ? "× " : ""}${figureText(value, budget.unit, budget.max, budget.min)}`;
+    }),
+  ];
+  const rows = [
+    ...marks.flatMap(({ name, number }) => {
+      const point = pointAt(today, number);
+      return point ? [row(name, point)] : [];
+    }),
+    ...bought.map((point) => row(`With ${letter}`, point)),
+  ];
+  if (rows.length === 0 || budgets.length === 0) return [];
+  const limits = budgets.map(({ max, min, unit }) => limitText(max, min, unit, ["≥", "≤"]));
+  const columns = [
+    "",
+    result.axis === LOAD && result.system ? "requests/s" : "value",
+    ...budgets.map(({ id }) => id),
+  ];
+  return fittedTable({ caption: "Budgets", columns, rows: [["", "", ...limits], ...rows] }, "figures");
+}
+
+const cellText = ({ text, tone, seeds }: TableCell): string =>
+  tone === "bad" ? text.toUpperCase() : seeds ? `${text} (${seeds})` : text;
+
+function optionLines(result: CapacityResult): string[] {
+  const options = optionsOf(result);
+  if (options === undefined || (options.all.length === 1 && !result.order)) return [];
+  const columns = optionColumns(result, options);
+  const below = options.all.map((option) => ({
+    more: [markOf(options, option)?.toUpperCase() ?? [], option.changes]
+      .flat()
+      .flatMap((text) => wrapped(text, COLUMNS - 4, "")),
+  }));
+  return terminalTable({
+    caption: "",
+    columns: ["OPTION", ...columns.map(({ head }) => head[0])],
+    rows: [
+      ["(seeds in brackets)", ...columns.map(({ head }) => head[1])],
+      ...options.all.map((option) => [
+        `${option.letter} ${option.name}`,
+        ...columns.map(({ cell }) => cellText(cell(option))),
+      ]),
+    ],
+    marks: [{}, ...below],
+  });
+}
+
+function factLines(facts: readonly Fact[]): string[] {
+  const width = 2 + Math.max(...facts.map(({ label }) => label.length));
+  return facts.flatMap(({ label, texts }) =>
+    texts
+      .flatMap((text) => wrapped(text, COLUMNS - width))
+      .map((line, i) => `${(i === 0 ? label : "").padEnd(width)}${line}`),
+  );
+}

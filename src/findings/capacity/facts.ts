@@ -1,0 +1,226 @@
+import { extent } from "d3-array";
+import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
+import { endsDuringPeak } from "../../result/capacity/demand.ts";
+import type { FailureLimit } from "../../result/capacity/failure-limit.ts";
+import { caseResultOf, isDegraded, type Order } from "../../result/capacity/order.ts";
+import { BUSY_MIN, type SystemPart } from "../../result/capacity/system.ts";
+import { countText, durationText } from "../../result/number-text.ts";
+import { conditionsOf, rareNeeds } from "../../result/parts/needs.ts";
+import { keysSentence, needsSentence } from "../../result/parts/needs-text.ts";
+import { timeOfDay } from "../../result/text/clock-text.ts";
+import { listText } from "../../result/text/listed.ts";
+import { capitalised, plainText } from "../../result/text/message.ts";
+import { goalsText } from "../run/verdict-text.ts";
+import { missText } from "./advice.ts";
+import { isWithheld, loadText, shownLimit } from "./loads.ts";
+import { cellFrom, optionsOf } from "./options.ts";
+import { extraCostText, letterAt, planCaseText, visibleShareText } from "./order-table.ts";
+import { busyText, type Fact, numbersOf, sureText } from "./search-words.ts";
+
+/** A fact with those of its clauses that apply, each as a sentence. */
+function fact(label: string, ...clauses: readonly (string | false | null | undefined)[]): Fact[] {
+  const texts = clauses.flatMap((clause) => (clause ? `${capitalised(clause)}.` : []));
+  return texts.length === 0 ? [] : [{ label, texts }];
+}
+
+/** What the answer of a search rests on. */
+export function factsOf(result: CapacityResult): Fact[] {
+  const { order, system, notes } = result;
+  const remarks = notes.length === 0 ? [] : [{ label: "Note", texts: notes.map((note) => `${note}.`) }];
+  if (isWithheld(result)) return remarks;
+  const demand = (order ?? system)?.demand;
+  return [
+    ...limitFacts(result),
+    ...bottleneckFacts(result),
+    ...curveFacts(result),
+    ...fact("Not found", ...(order?.unmet.map((unmet) => unmetText(order, unmet)) ?? [])),
+    ...failureFacts(result),
+    ...assumptionFacts(result),
+    ...(order ? sensitivityFacts(order) : []),
+    ...fact(
+      "Simulated",
+      demand &&
+        `from ${timeOfDay(demand.start, demand.simulated.fromMs)} to ${timeOfDay(demand.start, demand.simulated.toMs)}`,
+    ),
+    ...remarks,
+  ];
+}
+
+/** The commands to run next, each with its label. */
+export function nextCommands(result: CapacityResult): [label: string, command: string][] {
+  const { advised, purchase = advised } = optionsOf(result) ?? {};
+  const further = (result.order?.unmet ?? []).map(({ purpose, command }): [string, string] => [
+    UNMET[purpose][1],
+    command,
+  ]);
+  return purchase?.command ? [[`Verify option ${purchase.letter}`, purchase.command], ...further] : further;
+}
+
+function limitFacts(result: CapacityResult): Fact[] {
+  const { first, isGrowing, order, system } = result;
+  if (shownLimit(result) === undefined) return [];
+  return fact(
+    "Limit",
+    ...sureText(result),
+    first &&
+      `beyond the limit, ${goalsText([first])} is missed first${isGrowing ? ", but only in a longer run, because queues keep growing" : ""}`,
+    order && system?.caveat && `at the limit, ${system.caveat}`,
+  );
+}
+
+/** Consumers that work off a backlog are always busy, so the utilisation of a queue says little. */
+const isQueue = ({ size }: SystemPart): boolean => size?.key.startsWith("queues.") === true;
+
+const useText = (busy: number): string => (busy >= 1 ? "saturated" : `${busyText(busy)} busy`);
+
+function bottleneckFacts(result: CapacityResult): Fact[] {
+  const { parts = [], loads = [], clusterShortage, demand, larger } = result.system ?? {};
+  const limit = shownLimit(result)?.number;
+  const [first] = parts;
+  if (limit === undefined) return [];
+  if (clusterShortage !== undefined) return fact("Bottleneck", `beyond the limit, ${clusterShortage}`);
+  if (!first?.full) return [];
+  const { busy = [] } = loads[numbersOf(result).findLastIndex((load) => load <= limit)] ?? {};
+  // A component that is saturated long before the limit need not be its cause, so all that are saturated by then are named.
+  const named = parts.filter(
+    ({ full }, i) => i === 0 || (full && full.load <= (result.limit?.high.number ?? limit)),
+  );
+  const texts = named.map(
+    (part, i) => `${part.name}${busy[i] && !isQueue(part) ? ` (${useText(busy[i])} at the limit)` : ""}`,
+  );
+  const { most, count = 0, what } = first.size ?? {};
+  return fact(
+    first.full.busy < BUSY_MIN ? "Busiest" : "Bottleneck",
+    listText(texts, 3),
+    !larger &&
+      most &&
+      `with more ${most.count > count ? `than ${countText(most.count)} ` : ""}${what}, ${most.why}`,
+    isQueue(first) &&
+      demand &&
+      endsDuringPeak(demand) &&
+      "the runs end during the peak, so the backlog may keep growing, and the real limit may be lower",
+  );
+}
+
+/** How far the purchase reaches, and its next bottleneck. */
+function curveFacts(result: CapacityResult): Fact[] {
+  const { points = [], busiest } = result.curve ?? {};
+  const letter = optionsOf(result)?.purchase?.letter;
+  if (letter === undefined) return [];
+  const met = points.findLast(({ verdict }) => verdict === "met");
+  const missed = points.find(({ verdict }) => verdict !== "met");
+  const miss = missed?.goals.length
+    ? `${missed.verdict === "missed" ? "missed" : "did not meet"} ${goalsText(missed.goals)}`
+    : "was overloaded";
+  return fact(
+    `Option ${letter}`,
+    met && `one run met all budgets at ${loadText(result, met.load)}`,
+    missed && `one run ${miss} at ${loadText(result, missed.load)}`,
+    busiest &&
+      `${missed && busiest.busy >= BUSY_MIN ? "next bottleneck" : "busiest component"}: ${busiest.part} (${useText(busiest.busy)} in that run)`,
+  );
+}
+
+/** For a purpose that no purchase serves: what it lacks, and the label of the command that says more. */
+const UNMET = {
+  minimum: ["meets the budgets", "Look for other fixes"],
+  reserve: ["has the headroom", "Look for other fixes"],
+  survives: ["survives a failure", "Examine the failures"],
+  fullAnswers: ["avoids degradation", "See why responses are degraded"],
+} as const;
+
+function unmetText(order: Order, { purpose, cell, full, clusterShortage }: Order["unmet"][number]): string {
+  const opening = `no tested purchase ${UNMET[purpose][0]}`;
+  if (clusterShortage !== undefined)
+    return `${opening}, because ${clusterShortage}. Raise that key, and plan again`;
+  const reason =
+    purpose === "fullAnswers" && isDegraded(cell)
+      ? `${visibleShareText(cell.degraded ?? 0)} of responses stay degraded`
+      : missText(order, cellFrom(cell), "the largest");
+  return `${opening}: ${reason}${full === null ? "" : `. Still saturated: ${full}`}`;
+}
+
+function failureFacts(result: CapacityResult): Fact[] {
+  const { order, afterFailures = [] } = result;
+  const shown = order?.choices.flatMap((choice) => caseResultOf(choice, "failure")?.failure ?? []) ?? [];
+  const graces = [
+    ...afterFailures.map(({ withinMs }) => withinMs),
+    ...shown.map((one) => one.judgedFromMs - one.atMs),
+  ];
+  const grace = [...new Set(extent(graces).map((ms = 0) => durationText(ms)))].join(" to ");
+  const unjudged = order?.failures.unjudged ?? [...new Set(afterFailures.flatMap((after) => after.unjudged))];
+  const tested = order?.failures.tested?.map((label) => `“${label}”`) ?? [];
+  const others = order?.gate?.others ?? [];
+  return fact(
+    "Failures",
+    ...afterFailures.map((after) => failureLimitText(result, after)),
+    order?.failures.count === 0 && "the options were not tested with failures",
+    tested.length > 0 && `the options were tested only with ${listText(tested, tested.length)}`,
+    others.length > 0 &&
+      `for the failure gate, option ${letterAt(order?.recommended ?? 0)} was also tested with ${listText(others, others.length)}`,
+    graces.length > 0 &&
+      `each failure strikes at the peak. The system has ${grace} to react before budgets count`,
+    unjudged.length > 0 && `not evaluated after a failure: ${goalsText(unjudged)}`,
+  );
+}
+
+function failureLimitText(
+  result: CapacityResult,
+  { label, met, missed, unknown, why }: FailureLimit,
+): string {
+  const clauses = [
+    met && `met at ${loadText(result, met.load)}`,
+    missed && `missed ${met ? "" : "even "}at ${loadText(result, missed.load)}`,
+    met?.avoidedAfterMs && `removed after ${durationText(met.avoidedAfterMs, 2)}`,
+    unknown,
+    why,
+  ];
+  return `${label}: ${clauses.filter(Boolean).join("; ")}`;
+}
+
+/** What the answer needs of components whose limits the file does not give. */
+function assumptionFacts({ order, system, assumes: ofLimit }: CapacityResult): Fact[] {
+  const { needs = [], assumes } = order?.choices[order.recommended ?? 0] ?? {
+    needs: system?.needs,
+    assumes: ofLimit,
+  };
+  const conditions = conditionsOf(needs);
+  const unset = rareNeeds(needs).length > 0 ? rareNeeds(needs) : conditions;
+  return fact(
+    "Assumed",
+    assumes && `this assumes that ${assumes}`,
+    conditions.length > 0 && `this assumes that ${plainText(needsSentence(conditions, "has"))}`,
+    unset.length > 0 && plainText(keysSentence(unset)),
+  );
+}
+
+/** "170 µs", "50 ms" */
+const workText = (ms: number): string => (ms < 1 ? `${countText(1000 * ms)} µs` : durationText(ms));
+
+/** The time on which a plan depends most, and the smallest option that is enough if it is shorter, as assumed, or longer. */
+function sensitivityFacts(order: Order): Fact[] {
+  const { assumption, choices, reserve, bill, recommended } = order;
+  if (recommended === null) return [];
+  const cases = (["lessWork", "planned", "moreWork"] as const).map((kind, i) => {
+    const verdicts = choices.map((choice) => caseResultOf(choice, kind)?.verdict);
+    const enough = choices[verdicts.indexOf("met")];
+    const when = assumption
+      ? `at ${workText(assumption.meanMs * (1 + (i - 1) * reserve))}`
+      : planCaseText(order, kind);
+    const price =
+      enough && bill && enough.items.some(({ cost }) => cost)
+        ? ` (${extraCostText(enough)} ${bill.unit})`
+        : "";
+    return (
+      verdicts[0] &&
+      `${when}, ${enough ? `option ${letterAt(choices.indexOf(enough))} is` : "no option is known to be"} enough${price}`
+    );
+  });
+  const origin = assumption?.mark === "yours" ? "from your file" : `a default: ${assumption?.source}`;
+  return fact(
+    "Key input",
+    assumption &&
+      `the plan depends most on \`${assumption.key}\` (${workText(assumption.meanMs)}, ${origin}). Confirm it with a load test`,
+    ...cases,
+  );
+}
