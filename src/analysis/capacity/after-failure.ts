@@ -68,13 +68,18 @@ export class FailureJudge {
     return this.resultOf(found);
   }
 
-  /** The failure's rows of the gate. @throws Stopped */
-  async confirm(one: FailureCase): Promise<AfterFailure> {
+  /**
+   * The failure's rows of the gate.
+   *
+   * @param isBrief whether one seed is enough, unless the file requires the failure
+   * @throws Stopped
+   */
+  async confirm(one: FailureCase, isBrief = false): Promise<AfterFailure> {
     const screened = await this.screen(one);
     if (screened.state === "missed" || screened.survival.isMissing) return screened;
     const run = await this.trials.storedRun(screened.survival.experiment.broken);
     const isLong = typeof run !== "string" && run.replication.events >= EVENTS_MAX;
-    const gate = await this.gate(one.rows, one.isRequired || !isLong ? SHIFTS_MS.length : 1);
+    const gate = await this.gate(one.rows, one.isRequired || !(isLong || isBrief) ? SHIFTS_MS.length : 1);
     const row = gate.rows.find((some) => gate.verdictOf(some).verdict !== "pass") ?? gate.rows[0];
     if (row === undefined) return screened;
     const { verdict, misses, why, outcome, replay, runs } = gate.verdictOf(row);

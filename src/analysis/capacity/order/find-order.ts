@@ -17,6 +17,7 @@ import { areEqual, type Layout, TODAY } from "./layout.ts";
 import { tellRecommendation, tellStage } from "./progress.ts";
 import { lacksOnlyCluster, type Purchase, type Purchases } from "./purchases.ts";
 import { grownIn, isFound, type Recommendation, recommend } from "./recommend.ts";
+import { redesignOf } from "./redesign.ts";
 import { nextBottleneck } from "./utilisations.ts";
 
 /**
@@ -46,6 +47,7 @@ export async function findOrder(trials: Trials<Window>, growth: number, command:
     tried.push(await purchases.find("survives", FAILURE, last.layout, recommendation.ceiling, "check"));
   if (chosen && isDegraded(chosen.outcome.caseResult))
     tried.push(await withoutDegradation(recommendation, chosen.layout));
+  const redesign = await redesignOf(recommendation, tried);
 
   tellStage(trials, "comparing the options");
   const columns = failures.length > 0 ? [PLANNED, more, FAILURE] : [PLANNED, more];
@@ -86,6 +88,7 @@ export async function findOrder(trials: Trials<Window>, growth: number, command:
     unmet: tried
       .filter(({ outcome }) => !outcome.isEnough)
       .map((purchase) => unmetOf(purchases, purchase, recommended?.layout ?? TODAY)),
+    ...(redesign && { redesign }),
     next: recommended && asPlanned ? nextBottleneck(asPlanned, grownIn(layouts, recommended.layout)) : null,
     ...(withoutFaults && { withoutFaults }),
     runs: trials.runs - runsBefore,
