@@ -55,6 +55,7 @@ const SLOW = [
   "analysis/ask/recovery-limit/partner-storm",
   "analysis/ask/after-run/explain",
   "analysis/ask/failures/coverage",
+  "analysis/ask/failures/needs",
   "analysis/ask/failures/sets",
   "analysis/ask/failures/starts",
   "analysis/ask/failures/survey",

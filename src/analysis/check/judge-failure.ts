@@ -8,6 +8,8 @@ type Risk = NonNullable<GateVerdict["risk"]>;
 /** A run with a failure, as the gate sees it. */
 export interface GateRun extends Pick<GateVerdict, "omitted" | "reactions"> {
   readonly outcome: FailureVerdict;
+  /** A milder outcome under which a file may accept it, too: a set has a spare for new orders, but none for its data. */
+  readonly acceptedAs?: FailureVerdict;
   /** The share that `upTo` limits. */
   readonly loss: number;
   readonly lostRecords: number;
@@ -74,5 +76,8 @@ export function judgeFailure(
   };
 }
 
-const isWithin = ({ outcome, loss, lostRecords }: GateRun, accepted: AcceptedRisk): boolean =>
-  rankOf(outcome) >= rankOf(accepted.as) && loss <= accepted.upTo && lostRecords <= accepted.lostRecords;
+const isWithin = (
+  { outcome, acceptedAs = outcome, loss, lostRecords }: GateRun,
+  accepted: AcceptedRisk,
+): boolean =>
+  rankOf(acceptedAs) >= rankOf(accepted.as) && loss <= accepted.upTo && lostRecords <= accepted.lostRecords;

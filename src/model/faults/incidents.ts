@@ -6,6 +6,7 @@ import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { setsHitBy } from "../../scenario/services/cells.ts";
 import type { RegionIndex } from "../base/numbers.ts";
 import { BlastCounts } from "../measure/blast-counts.ts";
+import type { SetFault } from "../measure/set-requests.ts";
 import type { SitePlan } from "../parameters/plan.ts";
 import { regionsCutOff } from "../places/make-paths.ts";
 
@@ -35,6 +36,8 @@ export interface WatchedFault {
   service?: string;
   /** Names of the sets to which these servers belong, if the service is in cells. */
   cells: readonly string[];
+  /** Absent unless it hits the data, the servers or the data centre of a set. */
+  setFault?: SetFault;
   /** Names of all affected parts. */
   parts: ReadonlySet<string>;
   /** By region: ends of its requests. Empty for a fault that affects no set and no line, or begins after the end. */
@@ -55,6 +58,10 @@ export function makeIncidents(scenario: Scenario, plan: SitePlan, endMs: number)
     const allUntilMs = Math.max(
       ...Array.from(broken.lines === undefined ? parts : [broken.lines.route], countedUntilMs),
     );
+    const cells = broken.service === undefined ? [] : setsHitBy(fault, scenario);
+    const isHit = Uint8Array.from(plan.sets, ({ index, name }) =>
+      Number(broken.sets.includes(index) || cells.includes(name)),
+    );
     return {
       fault: scenario.faults.indexOf(fault),
       kind: fault.kind,
@@ -65,7 +72,8 @@ export function makeIncidents(scenario: Scenario, plan: SitePlan, endMs: number)
       atMs: fault.at,
       ...(untilMs === undefined ? {} : { untilMs }),
       ...broken,
-      cells: broken.service === undefined ? [] : setsHitBy(fault, scenario),
+      cells,
+      ...(isHit.includes(1) && { setFault: { fromMs: fault.at, untilMs: untilMs ?? endMs, isHit } }),
       parts,
       counts: !counted
         ? []

@@ -13,6 +13,7 @@ import type {
 import type { RequestTable } from "../base/request-table.ts";
 import { FIRST_OWN } from "../base/step.ts";
 import type { CarrierEntry } from "../carriers/carrier.ts";
+import type { SetRequests } from "../measure/set-requests.ts";
 import {
   COLUMN_DEGRADED,
   COLUMN_FULL,
@@ -51,6 +52,8 @@ interface OutwardJourney {
 export class Responses {
   /** Good responses to users who were told to come back later, and did. */
   answeredLater = 0;
+  /** Only if a fault hits a set. */
+  setRequests: SetRequests | undefined;
   private readonly journey: OutwardJourney;
   private readonly sim: Simulation;
   private readonly requests: RequestTable;
@@ -95,6 +98,7 @@ export class Responses {
       const serviceMs = leaveMs - requests.enteredMs(slot);
       const firstMs = requests.firstMs(slot);
       tally.answered(column, outcome, firstMs, readMs, serviceMs);
+      this.setRequests?.count(slot, false);
       if (requests.attempts(slot) > 1) tally.triedAgain(firstMs);
       if (isBack) {
         this.answeredLater++;
@@ -224,6 +228,7 @@ export class Responses {
   }
 
   private endRequest(slot: RequestSlot, atMs: number, refusedBy: Refuser): void {
+    if (this.journey.isCounted(slot)) this.setRequests?.count(slot, true);
     this.steps.ended(this.requests.step(slot), slot, atMs, refusedBy);
     this.requests.free(slot);
   }

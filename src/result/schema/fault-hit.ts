@@ -30,6 +30,25 @@ export const faultHit = z.strictObject({
 
 export type FaultHit = z.infer<typeof faultHit>;
 
+/** The requests of one type that began during a fault of sets, and have ended. */
+export const requestsBySet = z.strictObject({
+  step: z.string(),
+  /** Requests that only a set that the fault hit could serve. */
+  bound: z.number(),
+  /** New orders that belong to such a set, but that another set of the region could take. */
+  movable: z.number(),
+  /** Requests that belong to other sets. */
+  other: z.number(),
+  /**
+   * Errors of movable requests whose set was not masked, and of other requests. They are listed by the second of the fault in which their
+   * requests began, up to the last error.
+   */
+  unmaskedErrors: z.array(z.number()),
+  otherErrors: z.array(z.number()),
+});
+
+export type RequestsBySet = z.infer<typeof requestsBySet>;
+
 /** The first time at which none of a service's faulty servers got requests. The slowest region counts. */
 export const removal = z.strictObject({
   service: z.string(),

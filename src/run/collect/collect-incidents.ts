@@ -22,6 +22,7 @@ import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { WindowedCounts } from "../../stats/time-series.ts";
 import { collectSurvivors } from "./collect-survivors.ts";
 import { collectHit } from "./fault-hit.ts";
+import { requestsBySet } from "./fault-requests.ts";
 import { removalsOf } from "./fault-servers.ts";
 import { postponedEndsMs, withPostponedEnd } from "./postponed-ends.ts";
 
@@ -62,6 +63,7 @@ export function collectIncidents(world: WorldSnapshot, result: Result): Incident
       return {
         fault: incident.fault,
         hit,
+        ...(incident.setFault && { requestsBySet: requestsBySet(world, incident) }),
         kind,
         part,
         text,

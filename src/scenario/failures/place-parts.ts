@@ -103,6 +103,13 @@ function regionLoss(scenario: Scenario, users: number) {
   };
 }
 
+/** The loss of one of a region's campuses. The others take over its servers, but its sets only with `sets.elsewhere`. */
+const campusLoss = (scenario: Scenario, hasSets: boolean) => ({
+  share: hasSets && scenario.sets.elsewhere === NO_LIMIT ? 1 : 0,
+  isOfSets: hasSets,
+  takeoverMs: slowestMs(scenario),
+});
+
 function campusParts(scenario: Scenario): Part[] {
   const isAssumed = !describesCampuses(scenario);
   const homes = campusesOfSets(scenario);
@@ -116,7 +123,7 @@ function campusParts(scenario: Scenario): Part[] {
       part: idc,
       title: `Data centre ${idc}`,
       owner: mapId("campuses", idc),
-      ...(campuses.length > 1 ? { share: 0, takeoverMs: slowestMs(scenario) } : regionLoss(scenario, users)),
+      ...(campuses.length > 1 ? campusLoss(scenario, homes.includes(idc)) : regionLoss(scenario, users)),
       isAssumed,
       modes: MODES.campus,
       targets: [{ idc }],

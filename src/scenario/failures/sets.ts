@@ -29,3 +29,6 @@ export function allSets(
 
 /** The sets with which a run begins. */
 export const firstSets = (scenario: Scenario) => allSets(scenario).slice(0, scenario.sets.count);
+
+/** A component that the requests of its set need. The only set of a system is like any other component without a spare. */
+export const lossOfSet = (scenario: Scenario) => ({ share: 1, isOfSets: setNames(scenario).length > 1 });

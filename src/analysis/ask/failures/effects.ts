@@ -12,7 +12,6 @@ import {
   beyondChance,
   inBooks,
   lostRecords,
-  lostShare,
   moreLost,
   outcomesIn,
   REQUESTS_MIN,
@@ -28,11 +27,13 @@ import {
   isUndecided,
   tooQuietFor,
 } from "../../experiment/window-budgets.ts";
+import { withNeeds } from "./needs.ts";
 import { effectsOnGoals } from "./provoked.ts";
 
 export type Effects = Pick<
   FailureRow,
   | "steps"
+  | "hasSpare"
   | "lostRequests"
   | "lostOutside"
   | "strip"
@@ -67,7 +68,7 @@ export function effectsOf(
   baseline: FinishedRun,
   reach: ReadonlyMap<string, Reach>,
 ): Effects {
-  const { failure, timing, broken } = experiment;
+  const { timing, broken } = experiment;
   const { result } = run;
   const { result: usual } = baseline;
   const { during, settled, after, whole } = windowsOf(timing);
@@ -89,19 +90,17 @@ export function effectsOf(
   const lost = bars.map((bar) => max(steps, (step) => lostIn(bar, step)) ?? 0);
   const assumed = (result.needs ?? []).filter(isOfPromotion).map(({ key }) => key);
   const tooQuiet = tooQuietFor(result.goals ?? [], usual.goals ?? []);
+  const losses = steps.map((step) => ({
+    step,
+    during: lostIn(during, step),
+    settled: lostIn(settled, step),
+    after: lostIn(after, step),
+    degraded: Math.max(0, lostIn(during, step, "full") - lostIn(during, step)),
+    slowP99Ms: slowP99Ms(result, usual, step, during),
+  }));
   return {
-    steps: steps.map((step) => ({
-      step,
-      during: lostIn(during, step),
-      settled: lostIn(settled, step),
-      after: lostIn(after, step),
-      expected: isAmong(failure, reach.get(step)?.needs) ? failure.share : 0,
-      isBystander: !isAmong(failure, reach.get(step)?.uses),
-      degraded: Math.max(0, lostIn(during, step, "full") - lostIn(during, step)),
-      slowP99Ms: slowP99Ms(result, usual, step, during),
-    })),
+    ...withNeeds(losses, experiment, run, baseline, reach),
     lostRequests: more((of) => unansweredRequests(of).value),
-    lostOutside: failure.group === "set" ? lostOutside(result, baseline, steps, during) : 0,
     strip: { lost, overdue: bars.map((bar) => more((of) => overdueAt(of, bar.fromMs))) },
     lossesEndMs: lossesEndMs(lost),
     reactions: reactionsOf(result, usual, during),
@@ -136,21 +135,6 @@ export function hasRequests(
     .filter(([, { loads }]) => isAmong(failure, loads))
     .map(([step]) => outcomesIn(baseline, counterId("any", step), windowsOf(timing).settled).all);
   return counts.length === 0 || sum(counts) >= REQUESTS_MIN;
-}
-
-/** The run counts the requests to other sets, but its baseline does not. So the worst kind of request stands for them. */
-function lostOutside(
-  { incidents, scale }: Result,
-  baseline: FinishedRun,
-  steps: readonly string[],
-  span: Span,
-) {
-  const { requests = 0, answered = 0 } = incidents?.[0]?.blast?.outside ?? {};
-  const usual = max(steps, (step) => lostShare(outcomesIn(baseline, counterId("any", step), span))) ?? 0;
-  return moreLost(
-    { all: requests / scale.k, lost: (requests - answered) / scale.k },
-    { all: 1, lost: usual },
-  );
 }
 
 /** The end of the last bar with losses; null if that is the last bar. A single bar after a good one counts only if there is no other. */

@@ -18,7 +18,7 @@ import type { Trials } from "../trials/trials.ts";
 import { type GateRow, labelled } from "./gate-row.ts";
 import type { ProvokingRow } from "./provoked.ts";
 import { repairedSurvey } from "./survey.ts";
-import { isContained, isSurvived, withoutLimitedLoss, withSurvival } from "./verdict.ts";
+import { excessOf, isContained, isSurvived, withoutLimitedLoss, withSurvival, worstLoss } from "./verdict.ts";
 import { mergedStarts } from "./worst-start.ts";
 
 type CommandOf = (flags: readonly string[]) => string;
@@ -161,10 +161,7 @@ function gateRunOf(
   const mustSurvive = rule === "survive";
   const goalsIn = (goals: FailureRow["missed"]) =>
     judgedGoals(mustSurvive ? goals : { ...goals, settled: [] });
-  const lost = row.steps.flatMap(({ during, expected, after }) => [
-    mustSurvive ? during : during - expected,
-    after,
-  ]);
+  const lost = mustSurvive ? worstLoss(row) : excessOf(row);
   // A row has only the goals that its failure breaks.
   const missedAnyway =
     mustSurvive && survey.missedAnyway.length > 0
@@ -179,7 +176,10 @@ function gateRunOf(
   const exposed = [...(row.exposed ?? []), ...((mustKeepData && row.exposedWithinLimits) || [])];
   return {
     outcome: row.verdict,
-    loss: Math.max(row.lostOutside, unrepaired?.loss ?? 0, ...lost),
+    ...(row.verdict === "spare fails" &&
+      failure.isOfSets &&
+      failure.group !== "campus" && { acceptedAs: "no spare" }),
+    loss: Math.max(lost, worstLoss(row, "after"), unrepaired?.loss ?? 0),
     lostRecords: Math.max(
       row.data.lost + (row.verdict === "stays down" ? row.data.missing : 0),
       unrepaired?.lostRecords ?? 0,

@@ -168,8 +168,8 @@ const TOO_FEW = "too few requests use the component; raise their rate";
  * A part without a spare should cost no more requests when it hangs or is slow than when it is down. Returns the id of the failure
  * that shows this cost, or else the failure's own id.
  */
-const plainLossOf = ({ id, group, part, mode, share, reachedAs }: Failure): string =>
-  share === 1 && reachedAs !== undefined && (mode === "hangs" || mode === "slow")
+const plainLossOf = ({ id, group, part, mode, share, isOfSets, reachedAs }: Failure): string =>
+  share === 1 && !isOfSets && reachedAs !== undefined && (mode === "hangs" || mode === "slow")
     ? `${group}/${part}/down`
     : id;
 
@@ -247,7 +247,7 @@ function rowOf(
   { commandOf = usualCommand }: SurveyOptions,
 ): FailureRow | FailureSurvey["notRun"][number] {
   const { failure, timing, unused, broken } = experiment;
-  const { id, group, part, mode, label, like, hasSpare } = failure;
+  const { id, group, part, mode, label, like } = failure;
   const [effects = "", plain = ""] = [id, plainLossOf(failure)].map((of) =>
     findings.get(keyOf(experiment, of)),
   );
@@ -256,7 +256,7 @@ function rowOf(
   const steps = effects.steps.map((step, i) =>
     plain === effects ? step : { ...step, expected: Math.min(step.expected, plain.steps[i]?.during ?? 1) },
   );
-  const judged = { ...effects, steps, hasSpare, ...(unused !== undefined && { unused }) };
+  const judged = { ...effects, steps, ...(unused !== undefined && { unused }) };
   const set = [...rowOverrides(trials, experiment, effects)];
   const { k, fromMs, toMs } = broken;
   return {

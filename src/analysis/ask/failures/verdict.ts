@@ -13,7 +13,7 @@ import {
 import type { Survival } from "../../experiment/survival.ts";
 import type { Effects } from "./effects.ts";
 
-type Judged = Effects & Pick<FailureRow, "hasSpare" | "unused" | "recovery">;
+type Judged = Effects & Pick<FailureRow, "unused" | "recovery">;
 
 /** A part without a spare may lose this much more than its share. */
 export const EXCESS_MAX = 0.1;
@@ -24,9 +24,13 @@ export const worstLoss = (
   window: "during" | "settled" | "after" = "during",
 ): number => max(steps, (step) => step[window]) ?? 0;
 
-/** The largest loss beyond the expected share. */
-const excessOf = ({ steps }: Effects): number =>
-  Math.max(0, ...steps.map(({ during, expected }) => during - expected));
+/** The largest loss among requests that would not have gone to the component, as a share of their request type. */
+export const excessOf = ({ steps }: Pick<FailureRow, "steps">): number =>
+  Math.max(0, ...steps.map(({ during, expected, outside }) => outside ?? during - expected));
+
+/** Where the run has not counted who needed the component, errors have spread only if they are far above its share. */
+const exceedsShare = ({ during, expected, avoidable }: FailureRow["steps"][number]): boolean =>
+  avoidable === undefined && during - expected >= EXCESS_MAX;
 
 /** Whether the harm is still there at the end of the run. */
 export const outlastsRun = (row: Effects): boolean =>
@@ -40,9 +44,11 @@ const RULES: Readonly<Record<FailureVerdict, (row: Judged) => boolean>> = {
   "loses data": ({ data, missed }) => data.lost > 0 || missed.data.length > 0,
   spreads: (row) =>
     row.steps.some(isHarmedBystander) ||
-    (!row.hasSpare && (row.lostOutside >= NOTABLE_LOSS || excessOf(row) >= EXCESS_MAX)),
-  "spare fails": (row) =>
-    row.hasSpare && (worstLoss(row, "settled") >= NOTABLE_LOSS || row.missed.settled.length > 0),
+    row.lostOutside >= NOTABLE_LOSS ||
+    (!row.hasSpare && row.steps.some(exceedsShare)),
+  "spare fails": ({ steps, hasSpare, missed }) =>
+    steps.some(({ avoidable, settled }) => (avoidable ?? (hasSpare ? settled : 0)) >= NOTABLE_LOSS) ||
+    (hasSpare && missed.settled.length > 0),
   "short gap": (row) =>
     worstLoss(row) > 0 && worstLoss(row, "settled") === 0 && row.missed.settled.length === 0,
   "no spare": (row) => !row.hasSpare && isHarmed(row),

@@ -45,17 +45,26 @@ export const TWO_REGIONS = [
   "services.web.threads=50",
 ];
 
-export function shop(set: readonly string[] = []): Scenario {
-  const loaded = loadScenario({ text: SHOP, name: "shop.yaml" }, { set });
+function read(text: string, set: readonly string[]): Scenario {
+  const loaded = loadScenario({ text, name: "shop.yaml" }, { set });
   if (!loaded.ok) throw new InputError(loaded.problems.map(formatProblem).join("\n"));
   return loaded.scenario;
 }
 
-export const shopTrials = (overrides: readonly string[] = [], options: Partial<Trials["options"]> = {}) =>
+export const shop = (set: readonly string[] = []): Scenario => read(SHOP, set);
+
+export const trialsOf = (
+  text: string,
+  overrides: readonly string[] = [],
+  options: Partial<Trials["options"]> = {},
+) =>
   new Trials(
-    { overrides, read: shop, window: windowOf(shop(overrides)), seeds: ["1"] },
+    { overrides, read: (set) => read(text, set), window: windowOf(read(text, overrides)), seeds: ["1"] },
     { version: "", store: memoryStore(), executor: inProcess(), ...options },
   );
+
+export const shopTrials = (overrides?: readonly string[], options?: Partial<Trials["options"]>) =>
+  trialsOf(SHOP, overrides, options);
 
 /** A survey of the failures that these patterns name. */
 export function surveyed(patterns: readonly string[], trials = shopTrials(), options: SurveyOptions = {}) {

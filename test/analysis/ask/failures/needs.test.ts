@@ -1,0 +1,130 @@
+import { expect, test } from "vitest";
+import { Gate } from "../../../../src/analysis/ask/failures/gate.ts";
+import { repairedSurvey } from "../../../../src/analysis/ask/failures/survey.ts";
+import { isContained, isSurvived } from "../../../../src/analysis/ask/failures/verdict.ts";
+import type { FailureRow } from "../../../../src/result/ask/failures.ts";
+import { allFailures, failuresNamed } from "../../../../src/scenario/failures/catalogue.ts";
+import { requiredFailures } from "../../../../src/scenario/failures/required.ts";
+import type { Scenario } from "../../../../src/scenario/scenario.ts";
+import { trialsOf } from "./surveyed.ts";
+
+/** Each data centre holds one set, and nothing else. */
+const GIFTS = `version: 1
+name: Gifts
+defaults: neutral
+run: {to: 1min}
+client: {retries: 0}
+regions: [{id: eu, users: 100%, campuses: [a, b]}]
+sets: {count: 2, createTries: 1, health: {window: 5s, minCalls: 5}}
+services: {gift: {shards: sets, servers: 2, cores: 1, threads: 20, health: {every: 2s, timeout: 1s}, does: [logic: 10ms, write: 1]}}
+requests:
+  give: {home: new, timeout: 3s, does: [call: gift]}
+  claim: {timeout: 3s, does: [call: gift]}
+traffic: {give: {background: [{rate: 10/s}]}, claim: {background: [{rate: 5/s}]}}
+budgets: [{id: giving, figure: availability, steps: [give], min: 80%}, {id: claiming, figure: availability, steps: [claim], min: 30%}]
+`;
+const [DATA_CENTRE, CELL, DATABASE] = ["campus/a/down", "cell/set-00/down", "set/set-00/down"];
+const TIGHT = ["services.gift.does=[logic: 100ms, write: 1]", "sets.health.byCalls=false"];
+const NO_MASKS = "sets.health.maskedMax=0%";
+const ONLY_NEW = "requests.claim.home=new";
+const withAccount = (servers: string) => [
+  `services.account={servers: ${servers}, threads: 20, does: [logic: 1ms]}`,
+  "requests.give.does=[call: account, call: gift]",
+];
+
+async function rowOf(id: string, ...overrides: string[]) {
+  const trials = trialsOf(GIFTS, overrides);
+  const failures = failuresNamed(allFailures(trials.scenarioAt([]) as Scenario), id);
+  return (await repairedSurvey(trials, { failures })).rows[0] as FailureRow;
+}
+const neededShares = ({ steps }: FailureRow) => steps.map(({ expected }) => expected);
+const about = (share: number) => expect.toSatisfy((found: number) => Math.abs(found - share) < 0.1);
+
+test.each([
+  ["only its own claims fail", "no spare", true, []],
+  ["its new gifts overload the other set", "spreads", false, TIGHT],
+  ["only new gifts arrive, and overload the other set", "spreads", false, [...TIGHT, ONLY_NEW]],
+  ["its new gifts do not move", "spare fails", false, [NO_MASKS]],
+  ["all its requests move", "short gap", true, [ONLY_NEW]],
+])(
+  "a data centre with one set gets the verdict of that set if %s",
+  async (_, verdict, survives, overrides) => {
+    for (const id of [DATA_CENTRE, CELL]) {
+      const row = await rowOf(id, ...overrides);
+      expect([row.verdict, isSurvived(row), isContained(row)], id).toEqual([
+        verdict,
+        survives,
+        verdict !== "spreads",
+      ]);
+    }
+  },
+);
+
+test.each([
+  ["has a spare", "no spare", withAccount("2")],
+  ["has no spare", "spare fails", withAccount("{a: 1}")],
+  ["has a spare, but the other set is overloaded", "spreads", [...withAccount("2"), ...TIGHT]],
+  [
+    "has no spare, and the other set waits for it",
+    "spare fails",
+    [
+      "services.account={servers: {a: 1}, threads: 20, health: {answeredBy: nobody}, does: [logic: 1ms]}",
+      "services.gift.does=[call: account, write: 1]",
+      "services.gift.calls={account: {timeout: 2s}}",
+    ],
+  ],
+])("if a shared server in a lost data centre %s, the verdict is '%s'", async (_, verdict, overrides) => {
+  expect((await rowOf(DATA_CENTRE, ...overrides)).verdict).toBe(verdict);
+});
+
+test("no request needs a data centre whose sets are meant to move", async () => {
+  const row = await rowOf(DATA_CENTRE, "sets.elsewhere=5s");
+  expect([row.verdict, ...neededShares(row)]).toEqual(["spare fails", 0, 0]);
+});
+
+test("errors of new orders are failed redundancy, unless they only probe a masked set", async () => {
+  expect(await rowOf(DATABASE, ONLY_NEW, NO_MASKS)).toMatchObject({ verdict: "spare fails", hasSpare: true });
+  const masked = await rowOf(DATABASE, ONLY_NEW);
+  expect(masked.steps[0]?.settled).toBeGreaterThan(0.01);
+  expect(masked).toMatchObject({ verdict: "degrades", hasSpare: true });
+});
+
+test.each([
+  [DATABASE, 0.8],
+  ["shard/gift/down", 0.8],
+  ["set/set-01/down", 0.2],
+  ["campus/b/down", 0.2],
+])("with a hot row in the first set, %s costs the share %d of the claims", async (id, share) => {
+  const row = await rowOf(
+    id,
+    "items={seats: {count: 100, hot: {count: 1, share: 60%}}}",
+    "requests.claim.does=[call: gift, write: seats]",
+  );
+  expect([row.verdict, ...neededShares(row)]).toEqual(["no spare", 0, about(share)]);
+});
+
+test("new orders need a set that is alone in its region", async () => {
+  const unequal = [
+    "regions=[{id: eu, users: 20%, campuses: [a, b]}, {id: us, users: 80%, campuses: [c, d]}]",
+    "lines=[{id: main, between: [eu, us], bandwidth: 1Gbps, delay: 10ms}]",
+  ];
+  for (const [id, share] of [
+    [CELL, 0.2],
+    ["cell/set-01/down", 0.8],
+  ] as const) {
+    const row = await rowOf(id, ...unequal);
+    expect([row.verdict, ...neededShares(row)]).toEqual(["no spare", about(share), about(share)]);
+  }
+});
+
+test.each([
+  [DATABASE, "no spare", "70%", "pass"],
+  [DATABASE, "no spare", "20%", "fail"],
+  [DATA_CENTRE, "spare fails", "70%", "pass"],
+])("without masking, %s accepted as '%s' up to %s gets a %s", async (id, as, upTo, verdict) => {
+  const accept = `{failure: ${id}, as: ${as}, upTo: ${upTo}, why: rare}`;
+  const trials = trialsOf(GIFTS, [NO_MASKS, `failures={survive: [${id}], accept: [${accept}]}`]);
+  const gate = new Gate(requiredFailures(trials.scenarioAt([]) as Scenario), (flags) => flags.join(" "));
+  await gate.addSeed(trials, "1");
+  expect(gate.rows.map((row) => gate.verdictOf(row))).toMatchObject([{ verdict, outcome: "spare fails" }]);
+});
