@@ -59,6 +59,7 @@ const SLOW = [
   "analysis/ask/failures/sets",
   "analysis/ask/failures/starts",
   "analysis/ask/failures/survey",
+  "analysis/ask/failures/weak-points",
   "analysis/ask/plan",
   "analysis/ask/settings/settings",
   "analysis/ask/causes/suspects",

@@ -79,6 +79,17 @@ test("with too few runs the answer is undecided; resumed, it has the same bytes 
   expect(renderAskResult(resumed.answer())).toBe(resumed.text("failures.html"));
 });
 
+test("the command of all changes has the question's seed and overrides, and --no-why skips the search", async () => {
+  const words = ["--only=partner/mailer/down", "--workers=1", "--seed=7", "--set=faults.0.for=5s"];
+  const plain = await ask("fixes", ...words);
+  expect(plain.answer().failures?.fixes).toBeUndefined();
+  const { code, answer } = await hongbao("fixes", "ask", file, "failures", ...words);
+  const { set = [], command } = answer().failures?.fixes?.together ?? {};
+  expect(code).toBe(plain.code);
+  for (const word of ["--seed=7", "faults.0.for=5s", ...set]) expect(command).toContain(word);
+  expect(command).not.toContain("--only");
+});
+
 test.each([
   ["failures", "servers", '"server"'],
   ["failures", "server/stok/down", '"server/stock/down"'],

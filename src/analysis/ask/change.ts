@@ -1,4 +1,4 @@
-import { groups, min, sum } from "d3-array";
+import { greatest, group, min, sum } from "d3-array";
 import { sizesText } from "../../findings/sizes-text.ts";
 import { durationText } from "../../result/number-text.ts";
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
@@ -6,7 +6,7 @@ import type { Cure } from "../../result/schema/fixes.ts";
 import { listText } from "../../result/text/listed.ts";
 import { plainText } from "../../result/text/message.ts";
 import { allOf, type Condition, clauseText, conditionText } from "./condition.ts";
-import { haveSameKeys } from "./trials/overrides.ts";
+import { haveSameKeys, shareKey } from "./trials/overrides.ts";
 
 /** New timeouts of some calls. A search may lengthen them, so their words take the time. */
 export interface TimeoutEdit {
@@ -77,21 +77,27 @@ export const combined = (changes: readonly Change[]): Change => ({
   isUntuned: changes.some(({ isUntuned }) => isUntuned),
 });
 
-/** Changes as one, where a later change may set a key again. It has no price, because prices of the same size would not add up. */
-export function stacked(changes: readonly Change[]): Change {
-  const { overrides, condition } = combined(changes);
-  const isReplaced = (change: Change, i: number) =>
-    sizesOf(change).length === 0 &&
-    changes
-      .slice(i + 1)
-      .some((later) => changesDesign(later) && haveSameKeys(later.overrides, change.overrides));
-  const edits = changes.filter((change, i) => !isReplaced(change, i)).flatMap(editsOf);
-  const what = groups(edits, (edit) => (isSizeEdit(edit) ? edit.key : editText(edit))).map(([, same]) => {
-    const last = same.at(-1) as Edit;
-    const from = min(same.filter(isSizeEdit), ({ size }) => size.from) ?? 0;
-    return isSizeEdit(last) ? { ...last, size: { ...last.size, from } } : last;
+/** Changes that may set a key twice, as one. The later setting and the larger size count. It has no price, because their prices overlap. */
+export function stacked(all: readonly Change[]): Change {
+  const isReplacedBy = (change: Change, later: Change) =>
+    [change, later].flatMap(sizesOf).length === 0 && haveSameKeys(change.overrides, later.overrides);
+  const changes = all.filter((change, i) => !all.slice(i + 1).some((later) => isReplacedBy(change, later)));
+  const sizes = group(changes.flatMap(sizesOf), ({ key }) => key);
+  const largest = (edit: SizeEdit) => greatest(sizes.get(edit.key) ?? [], ({ size }) => size.to) ?? edit;
+  const withoutSmaller = (change: Change): Change => {
+    const owners = changes.filter(
+      (other) => other !== change && sizesOf(change).some((edit) => sizesOf(other).includes(largest(edit))),
+    );
+    const taken = owners.flatMap(({ overrides }) => overrides);
+    return { ...change, overrides: change.overrides.filter((override) => !shareKey([override], taken)) };
+  };
+  const edits = changes.flatMap(editsOf).map((edit) => {
+    if (!isSizeEdit(edit)) return edit;
+    const from = min(sizes.get(edit.key) ?? [], ({ size }) => size.from) ?? 0;
+    return { ...largest(edit), size: { ...largest(edit).size, from } };
   });
-  return { what, overrides, condition };
+  const { overrides, condition } = combined(changes.map(withoutSmaller));
+  return { what: [...new Map(edits.map((edit) => [editText(edit), edit])).values()], overrides, condition };
 }
 
 function editText(edit: Edit): string {

@@ -2,17 +2,18 @@
 
 import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
 import { type FailureRow, type FailureSurvey, isWeakPoint } from "../../../result/ask/failures.ts";
-import type { Overrides } from "../../../result/override-path.ts";
+import { mergeOverrides, type Overrides } from "../../../result/override-path.ts";
 import { seedsOf } from "../../../result/seeds.ts";
 import { isOnLostWrites } from "../../../scenario/budgets/lost-writes.ts";
 import { allFailures, type Failure, firstOfLike } from "../../../scenario/failures/catalogue.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { type Change, stacked } from "../change.ts";
 import { withPrice } from "../fixes/find-settings.ts";
+import { candidatesFor } from "../fixes/loop/candidates.ts";
 import type { LoopTerms } from "../fixes/loop/loop.ts";
-import { sharedFix } from "../fixes/loop/shared-fix.ts";
+import { sharedFix, trialsIn } from "../fixes/loop/shared-fix.ts";
 import { SEEDS } from "../trials/base-run.ts";
-import { keyOf } from "../trials/overrides.ts";
+import { keyOf, shareKey } from "../trials/overrides.ts";
 import { Stopped, type Trials } from "../trials/trials.ts";
 import { situationOf } from "./situation.ts";
 import { type SurveyOptions, surveyFailures } from "./survey.ts";
@@ -75,6 +76,18 @@ function isRepaired(before: FailureRow, after: FailureRow, { budgets }: Scenario
   return !(isWeakPoint(after) || isOpen || isLessTested || mayLoseWrites);
 }
 
+/** Adds changes. Where a candidate for the unchanged file has the same effect, it takes their place, because its words name the file's values. */
+function withAdded(
+  { change, changes }: Repair,
+  added: readonly Change[],
+  ofFile: readonly Change[],
+): Change[] {
+  const effectOf = ({ overrides }: Change) => keyOf(mergeOverrides(change.overrides, overrides));
+  const isAgain = (one: Change) => shareKey(one.overrides, change.overrides);
+  const reworded = (one: Change) => ofFile.find((other) => effectOf(other) === effectOf(one)) ?? one;
+  return [...changes, ...added.map((one) => (isAgain(one) ? reworded(one) : one))];
+}
+
 /** One failure with a change. */
 interface Retest extends Pick<Repair, "rows" | "open"> {
   readonly isDone: boolean;
@@ -105,6 +118,7 @@ export class RepairSearch {
     const lastRun = trials.runs + runsMax;
     let best = await this.test(ids, changes);
     let now = best;
+    let ofFile: readonly Change[] = [];
     for (let round = 0; now.open !== undefined && round < ROUNDS && trials.runs < lastRun; round++) {
       // A change can alter a failure's faults and times, so each round starts from the changed system.
       const changed = trials.on(now.change.overrides);
@@ -113,7 +127,8 @@ export class RepairSearch {
       const fix = await sharedFix(changed, [situation], { ...options, runsMax: lastRun - trials.runs });
       if (trials.end === "interrupted") throw new Stopped();
       if (fix === undefined) break;
-      const next = await this.test(ids, [...now.changes, ...fix.changes]);
+      if (now.changes.length === 0) ofFile = await candidatesFor(trialsIn(trials, situation), []);
+      const next = await this.test(ids, withAdded(now, fix.changes, ofFile));
       if (
         next.repaired.length > best.repaired.length &&
         best.repaired.every((id) => next.repaired.includes(id))

@@ -1,5 +1,5 @@
 /** Groups the weak points of a survey by the changes that repair them. */
-import { groups, max, sort } from "d3-array";
+import { groups, sort } from "d3-array";
 import {
   type FailureRow,
   type FailureSurvey,
@@ -12,7 +12,7 @@ import { mergeOverrides, type Overrides } from "../../../result/override-path.ts
 import type { SearchEnd } from "../../../result/schema/trials.ts";
 import { hongbao } from "../../../result/text/command-text.ts";
 import { billOf } from "../../../scenario/parameters/bill.ts";
-import { type Change, changeRecord, changesDesign, sizesOf } from "../change.ts";
+import { type Change, changeRecord, changesDesign } from "../change.ts";
 import { assumesRemoteData } from "../condition.ts";
 import { RunFailed, RunLimitError, Stopped, type Trials } from "../trials/trials.ts";
 import { REPAIR_RUNS, type Repair, RepairSearch } from "./find-repair.ts";
@@ -190,7 +190,7 @@ class WeakPointSearch {
     if (local.length === 0) return undefined;
     const all = await this.searchWith(isLocal).complete(
       local.flatMap(({ repaired }) => repaired),
-      withLargestSizes(local.flatMap(({ changes }) => changes)),
+      local.flatMap(({ changes }) => changes),
       this.runsLeft,
     );
     const { overrides } = all.change;
@@ -223,7 +223,3 @@ class WeakPointSearch {
     };
   }
 }
-
-/** Of two values of a key the later one counts, so larger sizes come later. */
-const withLargestSizes = (changes: readonly Change[]): Change[] =>
-  sort(changes, (change) => max(sizesOf(change), ({ size }) => size.to) ?? 0);

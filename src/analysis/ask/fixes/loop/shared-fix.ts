@@ -15,6 +15,9 @@ export interface Situation {
   readonly window?: Window;
 }
 
+export const trialsIn = (trials: Trials, { overrides, window }: Situation): Trials =>
+  trials.on(overrides).in({ ...trials.setup.window, ...window });
+
 export interface SharedFix {
   /** All changes as one, with their conditions and price. */
   readonly change: Change;
@@ -38,9 +41,7 @@ export async function sharedFix(
     allows = () => true,
   }: Pick<LoopTerms, "runsMax"> & Partial<Pick<LoopTerms, "seeds" | "allows">>,
 ): Promise<SharedFix | undefined> {
-  const all = situations.map(({ overrides, window }) =>
-    trials.on(overrides).in({ ...trials.setup.window, ...window }),
-  );
+  const all = situations.map((situation) => trialsIn(trials, situation));
   const design = await findDesign(all, {
     runsMax,
     seeds,

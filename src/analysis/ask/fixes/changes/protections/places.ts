@@ -114,6 +114,16 @@ function serversInOtherRegion(scenario: Scenario, called: ReadonlySet<string>): 
   });
 }
 
+/** Clients that reconnect within the usual time of a failover, and within the time that the file allows, need no change. */
+export function fasterReconnects({ scenario: { access, failures } }: Symptoms): Protection[] {
+  if (access.failover <= Math.min(FAILOVER_MS, failures?.within ?? NO_LIMIT)) return [];
+  return failoverTimesMs(access.failover).map((ms) => ({
+    what: `clients that reconnect to another data centre ${afterText(ms, access.failover)}`,
+    overrides: [`access.failover=${duration.print(ms)}`],
+    condition: onlyIf("fastFailover"),
+  }));
+}
+
 const REPLACED_MS = 60_000;
 
 export function replacedServers({ scenario: { services = {} }, isBrief }: Symptoms): Protection[] {

@@ -6,7 +6,14 @@ import type { Scenario } from "../../../../../scenario/scenario.ts";
 import type { SettingChange } from "../change.ts";
 import { ackTimeout, failedDatabases, higherApplyRate, laggingReplicas, promotion } from "./databases.ts";
 import { backupLine, failedLines, fasterHellos, moveToBackup, widerBackup } from "./lines.ts";
-import { isDataCentreLost, isRegionLost, movedSets, movedUsers, replacedServers } from "./places.ts";
+import {
+  fasterReconnects,
+  isDataCentreLost,
+  isRegionLost,
+  movedSets,
+  movedUsers,
+  replacedServers,
+} from "./places.ts";
 import type { Protection, Symptoms } from "./protection.ts";
 import { failedConsumers, oneMoreConsumer, reconciliation, sessionTimeout } from "./queues.ts";
 import {
@@ -51,7 +58,7 @@ const PROTECTIONS = {
   set: forAll(hasSetFailed, [masking, secondSet]),
   primary: forAll(hasPrimaryFailed, [workingStandby, largerQuorum, fasterFailover]),
   region: forAll(isRegionLost, [movedUsers]),
-  dataCentre: forAll(isDataCentreLost, [movedSets, replacedServers]),
+  dataCentre: forAll(isDataCentreLost, [movedSets, replacedServers, fasterReconnects]),
   database: forEach(failedDatabases, [ackTimeout, promotion]),
   replica: forEach(laggingReplicas, [higherApplyRate]),
   consumer: forEach(failedConsumers, [sessionTimeout, oneMoreConsumer]),

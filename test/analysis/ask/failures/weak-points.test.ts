@@ -1,0 +1,136 @@
+import { expect, test } from "vitest";
+import { findRepair, RepairSearch } from "../../../../src/analysis/ask/failures/find-repair.ts";
+import { withFixes } from "../../../../src/analysis/ask/failures/weak-points.ts";
+import { memoryStore } from "../../../../src/analysis/ask/trials/memory-store.ts";
+import { failureSurveySchema, isWeakPoint, judgedGoals } from "../../../../src/result/ask/failures.ts";
+import { pathOf } from "../../../../src/result/override-path.ts";
+import { allFailures, failuresNamed } from "../../../../src/scenario/failures/catalogue.ts";
+import { steady } from "../small-system.ts";
+import { shop, shopTrials, surveyed } from "./surveyed.ts";
+
+const store = memoryStore();
+const SMALL = ["faults=[]", "client.retries=0", `traffic={browse: ${steady(5)}, buy: ${steady(5)}}`];
+const budgets = (keys: string) => `budgets=[{id: own, ${keys}}]`;
+const LENIENT = budgets("figure: availability, min: 10%");
+
+/** One consumer handles 2 of the 5 messages a second. */
+const QUEUE = [
+  ...SMALL,
+  "queues.mails={consumers: 3, serviceTime: 500ms}",
+  budgets("figure: queueAge, queue: mails, max: 15s"),
+  "costs={consumer: 20 EUR/month}",
+];
+const SLOW_SERVER = [
+  ...SMALL,
+  LENIENT,
+  "services.stock={servers: 2, cores: 1, threads: 50, does: [logic: 60ms]}",
+  "services.web.calls={stock: {timeout: 2s}}",
+];
+
+async function searched(patterns: string[], overrides: string[]) {
+  const trials = shopTrials(overrides, { store });
+  return failureSurveySchema.parse(await withFixes(trials, await surveyed(patterns, trials)));
+}
+
+test("a survey without a weak point takes no further run", async () => {
+  const trials = shopTrials([...SMALL, LENIENT]);
+  const survey = await surveyed(["server/stock/down"], trials);
+  const { runs } = trials;
+  expect([(await withFixes(trials, survey)).fixes, trials.runs]).toEqual([undefined, runs]);
+});
+
+test("a weak point that misses no budget gets a change, which has no price", async () => {
+  const { rows, fixes } = await searched(["server/stock/slow"], SLOW_SERVER);
+  expect(rows.map(({ verdict, missed }) => [verdict, judgedGoals(missed)])).toEqual([["spare fails", []]]);
+  const { change } = fixes?.weakPoints[0] ?? {};
+  expect(change).toMatchObject({ changesDesign: true, rows: [{ lasting: { state: "met" } }] });
+  expect(change).not.toHaveProperty("cost");
+});
+
+test("the failures that one change repairs are one weak point, and the survey with all changes has none", async () => {
+  const { fixes } = await searched(["consumer"], QUEUE);
+  expect(fixes?.weakPoints.map(({ failures }) => failures.length)).toEqual([3]);
+  expect(fixes?.together).toMatchObject({
+    cost: { amount: 20, unit: "EUR/month" },
+    unrepaired: [],
+    budgets: { missed: [] },
+  });
+  const changed = shopTrials(QUEUE, { store }).on(fixes?.together?.set ?? []);
+  expect((await surveyed(["consumer"], changed)).rows.filter(isWeakPoint)).toEqual([]);
+});
+
+test.each([
+  ["fails only in the run without a repair", "queues.mails.serviceTime=440ms", []],
+  ["misses the budget even without the failure", "queues.mails.serviceTime=2s", []],
+  ["has a spare consumer", "queues.mails.consumers=4", ["consumer/mails/down"]],
+])("a changed system that %s is judged by the survey", async (_, override, repaired) => {
+  const trials = shopTrials(QUEUE, { store });
+  const ids = ["consumer/mails/down"];
+  const search = new RepairSearch(trials, await surveyed(ids, trials), {});
+  expect(await search.test(ids, [{ what: "", overrides: [override] }])).toMatchObject({ repaired });
+});
+
+test("a failure whose id changes is tested under its new ids", async () => {
+  const trials = shopTrials([...SLOW_SERVER, "regions=[{id: eu, users: 100%, campuses: [a, b]}]"]);
+  const ids = ["server/stock/slow"];
+  const search = new RepairSearch(trials, await surveyed(ids, trials), {});
+  const overrides = [
+    "regions=[{id: eu, users: 50%, campuses: [a]}, {id: us, users: 50%, campuses: [b]}]",
+    "services.stock.servers={eu: 2, us: 3}",
+    "services.stock.does=[logic: 2ms]",
+  ];
+  const { rows, repaired } = await search.test(ids, [{ what: "", overrides }]);
+  expect([rows.map(({ part }) => part).sort(), repaired]).toEqual([["stock.eu", "stock.us"], ids]);
+});
+
+test("lost messages get a change with its condition, although no budget counts them", async () => {
+  const { rows, fixes } = await searched(["partner/mailer/down"], [...SMALL, LENIENT]);
+  expect(rows).toMatchObject([{ verdict: "loses data" }]);
+  expect(fixes?.weakPoints[0]?.change?.rows).toMatchObject([{ data: { lost: 0 } }]);
+});
+
+test("a change that assumes data in another region stays out of the combined command", async () => {
+  const { fixes } = await searched(
+    ["campus/a"],
+    [
+      ...SMALL,
+      budgets("figure: availability, min: 95%"),
+      "regions=[{id: eu, users: 50%, campuses: [a]}, {id: us, users: 50%, campuses: [b]}]",
+      "lines=[{id: main, between: [eu, us], bandwidth: 1Gbps, delay: 10ms}]",
+      "services={web: {servers: {eu: 2}, threads: 10, does: {browse: [logic: 2ms], buy: [logic: 2ms]}}}",
+    ],
+  );
+  expect(fixes?.weakPoints).toMatchObject([{ isLeftOut: true }]);
+  expect(fixes?.together).toBeUndefined();
+});
+
+test("a lost data centre gets faster reconnects if clients take longer than the file allows", async () => {
+  const overrides = [
+    ...SMALL,
+    LENIENT,
+    "regions=[{id: eu, users: 100%, campuses: [a, b, c]}]",
+    "requests={browse: {does: [call: stock]}, buy: {does: [call: stock]}}",
+    "access.failover=2min",
+    "failures={survive: [campus/b], within: 40s}",
+  ];
+  const repair = await findRepair(
+    shopTrials(overrides),
+    failuresNamed(allFailures(shop(overrides)), "campus/b"),
+  );
+  expect(repair?.change.overrides.map(pathOf)).toEqual(["access.failover"]);
+});
+
+test.each(["interrupted", "limited"])("a search that is %s keeps the survey", async (end) => {
+  const survey = await surveyed(["consumer"], shopTrials(QUEUE, { store }));
+  const stop = new AbortController();
+  const own = memoryStore();
+  const keep: typeof own.keep = (key, outcome) => {
+    stop.abort();
+    return own.keep(key, outcome);
+  };
+  const options = end === "limited" ? { runsMax: 2 } : { signal: stop.signal, store: { ...own, keep } };
+  expect(await withFixes(shopTrials(QUEUE, options), survey)).toEqual({
+    ...survey,
+    fixes: { weakPoints: [{ failures: survey.rows.map(({ id }) => id), end }], end },
+  });
+});
