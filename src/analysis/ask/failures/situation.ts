@@ -39,14 +39,16 @@ export async function situationOf(
     ]);
   }
   const experiment = repairedExperiment(trials, failure, row, seed);
-  const mustGoOn = row.hasSpare || row.group === "campus";
   return withBudgets(trials, experiment, [
-    ...budgetsIn(experiment, [...(mustGoOn ? ["settled"] : []), "after", "data"], missedAnyway),
+    ...budgetsIn(experiment, [...(mustGoOn(row) ? ["settled"] : []), "after", "data"], missedAnyway),
     ...errorBudgets(row),
     ...(lostWrites > 0 ? NO_LOST_WRITES : []),
     ...(data.lost + data.missing > lostWrites ? noLostMessages(scenario) : []),
   ]);
 }
+
+/** Whether all requests should succeed again while the component is still broken. */
+const mustGoOn = ({ hasSpare, group }: FailureRow): boolean => hasSpare || group === "campus";
 
 function withBudgets(trials: Trials, experiment: FailureExperiment, budgets: readonly Budget[]): Situation {
   const { k, fromMs, toMs } = experiment.broken;
@@ -72,8 +74,8 @@ function errorBudgets(row: FailureRow): Budget[] {
   const windows = windowsOf(row);
   return row.steps.flatMap((step) => {
     const allowed = {
-      during: step.isBystander ? NOTABLE_LOSS : row.hasSpare ? 1 : step.expected + EXCESS_MAX,
-      settled: row.hasSpare ? NOTABLE_LOSS : 1,
+      during: allowedDuring(row, step),
+      settled: (mustGoOn(row) ? 0 : step.settled - (step.avoidable ?? 0)) + NOTABLE_LOSS,
       after: NOTABLE_LOSS,
     };
     return (["during", "settled", "after"] as const)
@@ -83,6 +85,17 @@ function errorBudgets(row: FailureRow): Budget[] {
         min: 1 - allowed[window],
       }));
   });
+}
+
+/** The error rate from which a failure spreads. */
+function allowedDuring(
+  row: FailureRow,
+  { isBystander, during, outside, expected }: FailureRow["steps"][number],
+): number {
+  if (isBystander) return NOTABLE_LOSS;
+  if (row.verdict !== "spreads" || (row.group === "campus" && outside !== undefined)) return 1;
+  if (outside !== undefined) return during - outside + NOTABLE_LOSS;
+  return row.hasSpare ? 1 : expected + EXCESS_MAX;
 }
 
 const availabilityIn = (step: string, { fromMs: from, toMs: to }: Span): Budget =>
