@@ -58,6 +58,7 @@ const SLOW = [
   "analysis/ask/failures/needs",
   "analysis/ask/failures/sets",
   "analysis/ask/failures/starts",
+  "analysis/ask/failures/summary",
   "analysis/ask/failures/survey",
   "analysis/ask/failures/weak-points",
   "analysis/ask/plan",

@@ -5,12 +5,13 @@ import { startingSystems } from "./starting-systems.js";
 const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
 const hashOf = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 
-/** The colours, the map, the strips and the form are those of reports. */
+/** The colours, the map, the strips, the form and the survey are those of reports. */
 const STYLES = [
   "../report/style/tokens.css",
   "../report/style/system-map.css",
   "../report/style/form.css",
   "../report/style/strips.css",
+  "../report/style/failures.css",
   ...["base", "layout", "panel", "map", "answer", "survey", "run", "dialogs"].map(
     (name) => `../web/editor/page/style/${name}.css`,
   ),

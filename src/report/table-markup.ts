@@ -14,9 +14,9 @@ import { withNbsp } from "./words.ts";
 export type PageCell = ReportCell | Markup;
 
 export interface PageTable extends Omit<ReportTable<PageCell>, "marks"> {
-  /** Also "whole" for the sum of the rows above. */
+  /** Also "whole" for the sum of the rows above, and "opening" for the first row of a section. */
   readonly marks?: readonly {
-    readonly tone?: Tone | "whole" | undefined;
+    readonly tone?: Tone | "whole" | "opening" | undefined;
     readonly more?: readonly string[];
   }[];
   /**

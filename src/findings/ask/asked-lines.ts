@@ -3,21 +3,21 @@ import { plainLine, wrapped } from "../../result/text/terminal-text.ts";
 import { CONTINUE_SEARCH } from "../run/answer-text.ts";
 import { explanationLines } from "../summary.ts";
 import { timetableLines } from "./alert-lines.ts";
-import { failureLines } from "./failure-lines.ts";
+import { surveyLines } from "./survey-lines.ts";
 
 /**
  * An answer as lines for a terminal: the sentences, and commands that reproduce them.
  *
- * @param isUnfolded see `failureLines`
+ * @param hasDetails see `surveyLines`
  * @param footer lines above the commands
  */
 export function askResultLines(
   asked: AskResult,
-  isUnfolded = false,
+  hasDetails = false,
   footer: readonly string[] = [],
 ): string[] {
   const { headline, told: details, tries, edge, alerts, form } = asked;
-  if (asked.failures !== undefined) return failureLines(asked.failures, isUnfolded, footer);
+  if (asked.failures !== undefined) return surveyLines(asked.failures, hasDetails, footer);
   // A search for causes keeps runs that no sentence needs.
   const isTold = (set: readonly string[]) =>
     asked.question !== "why" ||

@@ -1,4 +1,6 @@
+import { surveySummary } from "../../findings/ask/survey-summary.ts";
 import type { AskResult } from "../../result/ask/asked.ts";
+import type { FailureSurvey } from "../../result/ask/failures.ts";
 import { commandText } from "../../result/text/command-text.ts";
 import { numberWord } from "../../result/text/people-text.ts";
 import { explanationMarkup } from "../form-markup.ts";
@@ -8,9 +10,9 @@ import { staticPage } from "../static-page.ts";
 import { counted } from "../words.ts";
 import { alertsPicture } from "./alerts-picture.ts";
 import { triesTable } from "./answers-found.ts";
-import { failuresMarkup } from "./failures-table.ts";
 import { planSheet, useOf } from "./plan-sheet.ts";
 import { recoveryLimitPicture } from "./recovery-limit-picture.ts";
+import { surveyMarkup } from "./survey-markup.ts";
 
 /** An answer of `hongbao ask` as a page: its sentences, and the runs that support them. */
 export function renderAskResult(answer: AskResult): string {
@@ -49,7 +51,7 @@ export function renderAskResult(answer: AskResult): string {
           ? { tone, headline: first, details: [...(rest.length > 0 ? [rest.join(" ")] : []), ...details] }
           : { tone, headline: planTitle(plan, tone), details: warnings },
     ...(form && { body: explanationMarkup(form) }),
-    ...(answer.failures && { body: failuresMarkup(answer.failures) }),
+    ...(escaped.failures && surveyPage(escaped.failures)),
     sections: [
       ...(plan === undefined
         ? []
@@ -83,6 +85,16 @@ export function renderAskResult(answer: AskResult): string {
       ...repeatCommands(escaped),
     ],
   });
+}
+
+/** The stored headline of an older survey counts failures, so it would not match the matrix. */
+function surveyPage(survey: FailureSurvey) {
+  const { tone, headline, terms } = surveySummary(survey);
+  return {
+    kind: "simulated failures",
+    answer: { tone, headline, details: [terms] },
+    body: surveyMarkup(survey),
+  };
 }
 
 /** Commands that repeat the runs of the answer, or check it in CI. */

@@ -8,6 +8,8 @@ export const roundedSecondsText = (ms: number): string =>
 export const secondsRangeText = (allMs: readonly number[]): string =>
   [...new Set([Math.min(...allMs), Math.max(...allMs)].map(roundedSecondsText))].join(" to ");
 
+export const MISSED_ANYWAY = "Budgets that are missed even without a failure";
+
 const IDS_MAX = 12;
 
 /** "budget “up” is", "budgets “up” and “fast” are" */

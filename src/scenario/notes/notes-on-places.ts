@@ -3,19 +3,12 @@ import { percentText } from "../../result/number-text.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
 import { listText } from "../../result/text/listed.ts";
 import type { ScenarioSource } from "../load.ts";
-import { activeFaults, isActiveFault } from "../names.ts";
+import { isActiveFault } from "../names.ts";
 import { isBuiltIn, queuesByName } from "../parts/queues.ts";
 import { customTraffic } from "../parts/traffic.ts";
 import { confinedServices } from "../places/confined-services.ts";
 import { type LinkInUse, linksInUse, slowsLog } from "../places/links.ts";
-import {
-  campusesOfQueue,
-  campusesOfReplicas,
-  campusesOfSets,
-  campusesTakenBy,
-  hasReplicasAbroad,
-  regionOfCampus,
-} from "../places/locations.ts";
+import { campusesOfQueue, campusesOfReplicas, campusesOfSets, regionOfCampus } from "../places/locations.ts";
 import { isCalledFromAfar, namedCampuses, serversIn } from "../places/service-places.ts";
 import { furtherRounds, roundBytes } from "../places/tcp.ts";
 import { childOf, isWritten } from "../read/located.ts";
@@ -24,6 +17,7 @@ import { isInCells } from "../services/shards.ts";
 import type { ServiceSpec } from "../services/work.ts";
 import type { PartsInUse } from "../tested/parts-in-use.ts";
 import { crossingsInUse, partsInUse } from "../tested/parts-in-use.ts";
+import { assumedRemoteData, evacuatedRegion } from "../tested/remote-data.ts";
 import { NO_LIMIT, size } from "../units/unit.ts";
 import type { KindOfNote } from "./kind-of-note.ts";
 
@@ -113,22 +107,19 @@ function onWrapping(scenario: Scenario): string[] {
   );
 }
 
-function onMovedUsers({ scenario, reads, writes, hasPackets }: PartsInUse): string[] {
-  const { access, sets, regions, requests = {}, traffic } = scenario;
-  const taken = activeFaults(scenario).flatMap((fault) => campusesTakenBy(fault, scenario));
-  const lost = regions.find(
-    ({ campuses, users }) => users > 0 && campuses.every((campus) => taken.includes(campus)),
-  );
-  if (access.elsewhere === NO_LIMIT || lost === undefined || regions.length === 1) return [];
+function onMovedUsers(use: PartsInUse): string[] {
+  const { scenario, reads, writes, hasPackets } = use;
+  const { sets, requests = {}, traffic } = scenario;
+  const lost = evacuatedRegion(scenario);
+  if (lost === undefined) return [];
   if (hasPackets || Object.keys(requests).some((name) => customTraffic(traffic, name)?.closed !== undefined))
     return [
       `access.elsewhere: only requests that the scenario defines with a rate move to another region. Closed clients, and users who shake or send packets, stay in ${lost.id}`,
     ];
   if (!reads && !writes) return [];
-  if (!hasReplicasAbroad(scenario))
-    return [
-      `access.elsewhere: this assumes that the other regions have replicas of the data of ${lost.id}, without lag and writable at once. To simulate their failover, place them with sets.storage.regions, and set sets.elsewhere`,
-    ];
+  const [assumed] = assumedRemoteData(use);
+  if (assumed !== undefined)
+    return [`${assumed.key}: this assumes that ${assumed.text}. ${assumed.advice.replace(/\.$/, "")}`];
   return sets.elsewhere === NO_LIMIT
     ? [
         `sets.elsewhere: the users of ${lost.id} move, but without this key no other data centre serves their sets`,

@@ -2,6 +2,7 @@ import { searchedEvents } from "../../analysis/ask/after-run/event-budget.ts";
 import { explain, type Wanted } from "../../analysis/ask/after-run/explain.ts";
 import { runWithWorkRange } from "../../analysis/ask/after-run/work-range.ts";
 import { surveyFailures } from "../../analysis/ask/failures/survey.ts";
+import { withFixes } from "../../analysis/ask/failures/weak-points.ts";
 import { windowOf } from "../../analysis/ask/trials/base-run.ts";
 import { memoryStore } from "../../analysis/ask/trials/memory-store.ts";
 import { Trials } from "../../analysis/ask/trials/trials.ts";
@@ -113,7 +114,7 @@ async function answerSystem(scenario: Scenario, source: ScenarioSource, question
 
 /** Breaks each part in turn, as `hongbao ask FILE failures` does. @throws InputError if that would take too long */
 async function answerSurvey(scenario: Scenario, question: Question): Promise<void> {
-  const { signal, tell } = question;
+  const { survey, signal, tell } = question;
   const { k, ownK } = pageScale(scenario);
   const decidingK = coarsestScale(scenario);
   if (k > ownK && k > decidingK)
@@ -125,8 +126,14 @@ async function answerSurvey(scenario: Scenario, question: Question): Promise<voi
     { overrides: [], read, window: windowOf(scenario, { k }), seeds: [scenario.run.seed] },
     { version: "", store: memoryStore(), executor: inProcess(), signal },
   );
-  const onProgress = (done: number, total: number) => tell({ kind: "surveying", done, total });
-  tell({ kind: "survey", survey: await surveyFailures(trials, { onProgress }) });
+  const unit = survey ? "failures" : "runs";
+  const options = {
+    onProgress: (done: number, total: number) => tell({ kind: "surveying", done, total, unit }),
+  };
+  tell({
+    kind: "survey",
+    survey: await (survey ? withFixes(trials, survey, options) : surveyFailures(trials, options)),
+  });
 }
 
 /** @throws InputError if the system refuses the overrides */

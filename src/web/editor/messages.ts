@@ -21,6 +21,8 @@ export interface SystemTask {
    * out the strips, too, and lists the possible actions. "survey" breaks each part in turn.
    */
   readonly wanted?: "fixes" | "run" | "rehearsal" | "survey";
+  /** With "survey": its earlier result, to which the engine adds tested changes. */
+  readonly survey?: FailureSurvey;
   /** Overrides, as `--set` takes them. */
   readonly set?: readonly string[];
   readonly window?: Window;
@@ -102,8 +104,13 @@ export type AnswerPart =
   /** The findings once causes are proven. */
   | { readonly kind: "causes"; readonly findings: Findings }
   | { readonly kind: "fixes"; readonly findings: Findings }
-  /** A survey tells how many of its runs are done, and ends with its rows. */
-  | { readonly kind: "surveying"; readonly done: number; readonly total: number }
+  /** A survey tells how many runs are done, and its search for changes how many failures. Both end with the survey. */
+  | {
+      readonly kind: "surveying";
+      readonly done: number;
+      readonly total: number;
+      readonly unit: "runs" | "failures";
+    }
   | { readonly kind: "survey"; readonly survey: FailureSurvey }
   | { readonly kind: "failed"; readonly message: string };
 

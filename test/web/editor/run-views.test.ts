@@ -105,11 +105,12 @@ test("the survey plays a row with its figures, and the user's own fault stays", 
   await pressButton(page, "Failures");
   await press(page.locator("#start-survey"));
   await page.locator("#survey progress").waitFor();
-  const row = page.locator('[data-failure="service/web/down"]');
-  await press(page.locator("#survey details", { has: row }).locator("summary"));
+  const row = page.locator('.matrix [data-failure="service/web/down"]');
   await press(row);
   await simulated(page);
-  expect(await row.innerText()).toContain(` ${await figure(page, "unanswered")} errors`);
+  const details = page.locator('.each-failure tr:has([data-failure="service/web/down"])');
+  expect(await details.textContent()).toContain(`All errors${await figure(page, "unanswered")} `);
+  expect(await row.getAttribute("aria-pressed")).toBe("true");
   expect(await page.innerText("#faults")).not.toContain("mine");
   expect(await fileIn(page)).toBe(WITH_FAULT);
   expect(await violations(page)).toEqual([]);
@@ -124,6 +125,21 @@ test("the survey plays a row with its figures, and the user's own fault stays", 
     { kind: "loseServers", service: "web" },
   ]);
   expect(await row.isDisabled()).toBe(true);
+});
+
+test("the survey searches for changes only on request", async () => {
+  const page = await openLink(
+    "system",
+    system("4/s").replace("threads: 100", "threads: 100, health: {answeredBy: nobody}"),
+  );
+  await pressButton(page, "Failures");
+  await press(page.locator("#start-survey"));
+  await page.locator("#survey article").first().waitFor();
+  const changes = page.locator("#survey article pre");
+  expect(await changes.count()).toBe(0);
+  await pressButton(page, "Search for changes");
+  expect(await changes.first().textContent()).toContain("=");
+  expect(await violations(page)).toEqual([]);
 });
 
 test("a survey that is stopped lists the failures that it has not run", async () => {

@@ -3,10 +3,13 @@ import { BAR_MS, type FailureRow, judgedGoals } from "../../../result/ask/failur
 import { unansweredRequests } from "../../../result/derived/unanswered.ts";
 import { isOfPromotion } from "../../../result/parts/needs.ts";
 import type { Result, Step, TimelineEvent } from "../../../result/result.ts";
+import { mergedAssumptions } from "../../../result/schema/verdict-assumption.ts";
 import type { Span } from "../../../result/span.ts";
 import { stepsOf } from "../../../result/steps.ts";
 import { isAmong, type Reach } from "../../../scenario/failures/reach.ts";
 import { isOfClosedClients } from "../../../scenario/parts/traffic.ts";
+import { partsInUse } from "../../../scenario/tested/parts-in-use.ts";
+import { assumedRemoteData } from "../../../scenario/tested/remote-data.ts";
 import type { FailureExperiment } from "../../experiment/failure.ts";
 import {
   beyondChance,
@@ -28,6 +31,7 @@ import {
   tooQuietFor,
 } from "../../experiment/window-budgets.ts";
 import { withNeeds } from "./needs.ts";
+import { observationsOf } from "./observations.ts";
 import { effectsOnGoals } from "./provoked.ts";
 
 export type Effects = Pick<
@@ -48,6 +52,8 @@ export type Effects = Pick<
   | "exposed"
   | "exposedWithinLimits"
   | "provoked"
+  | "observed"
+  | "budgets"
   | "missed"
   | "undecided"
   | "tooQuiet"
@@ -111,7 +117,11 @@ export function effectsOf(
       stale: more(({ series }) => sum(series.parts.staleness?.all?.oldReads ?? [])),
     },
     ...(assumed.length > 0 && { assumed }),
-    ...assumptionsOfFailure(result.goals ?? [], usual.goals ?? []),
+    ...mergedAssumptions([
+      assumptionsOfFailure(result.goals ?? [], usual.goals ?? []),
+      { assumes: assumedRemoteData(partsInUse(broken.scenario)) },
+    ]),
+    ...observationsOf(result, usual, settled),
     rtoMs:
       max(
         [...Object.values(result.databases ?? {}), ...Object.values(result.setDatabases ?? {})],

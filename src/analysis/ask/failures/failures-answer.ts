@@ -1,4 +1,4 @@
-import { failuresHeadline, surveyNotes } from "../../../findings/ask/failure-tables.ts";
+import { surveySummary } from "../../../findings/ask/survey-summary.ts";
 import type { AnswerDetails, Experiment } from "../answer-details.ts";
 import { surveyFailures } from "./survey.ts";
 import { withFixes } from "./weak-points.ts";
@@ -7,11 +7,11 @@ import { withFixes } from "./weak-points.ts";
 export async function answer({ trials, survey, fixes }: Experiment): Promise<AnswerDetails> {
   const surveyed = await surveyFailures(trials, survey);
   const failures = fixes ? await withFixes(trials, surveyed, fixes) : surveyed;
-  const { tone, headline } = failuresHeadline(failures);
+  const { tone, headline, terms, warnings } = surveySummary(failures);
   return {
     tone,
     findings: [],
-    heading: { headline, told: surveyNotes(failures) },
+    heading: { headline, told: [terms, ...warnings] },
     tries: [],
     more: { failures },
   };

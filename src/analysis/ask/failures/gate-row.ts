@@ -1,8 +1,7 @@
-import { MISSED_ANYWAY, OTHER_PEAK, otherStarts } from "../../../findings/ask/failure-tables.ts";
 import { type FailureRow, type FailureSurvey, NOTABLE_LOSS } from "../../../result/ask/failures.ts";
 import { durationText } from "../../../result/number-text.ts";
 import { timeOfDay } from "../../../result/text/clock-text.ts";
-import { secondsRangeText } from "../../../result/text/failure-text.ts";
+import { MISSED_ANYWAY, secondsRangeText } from "../../../result/text/failure-text.ts";
 import { listText } from "../../../result/text/listed.ts";
 import type { RequiredFailure } from "../../../scenario/failures/required.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
@@ -54,7 +53,12 @@ export function gateNotes(
   const hasSingleRuns = rows.some(({ isLikeEarlier, runs }) => isLikeEarlier && runs.length === 1);
   return [
     `Each failure was simulated alone${lengthsMs.length === 0 ? "" : ` for ${secondsRangeText(lengthsMs)}`}, from about ${timeOfDay(first.start, first.atMs)}, in ${SHIFTS_MS.length} runs with different seeds. It passes only if all runs pass.${hasSingleRuns ? " One run is enough if an equivalent component was tested before." : ""}`,
-    labelled(OTHER_PEAK, otherStarts(first)),
+    labelled(
+      "Shown at another time, where the impact is larger",
+      first.rows.flatMap(({ id, atMs }) =>
+        atMs === first.atMs ? [] : `${id} (${timeOfDay(first.start, atMs)})`,
+      ),
+    ),
     `Each error rate is that of the worst request type during the failure.${rows.some(({ entry }) => entry.rule === "contain") ? " Errors that are allowed under “Must be contained” are not counted." : ""}`,
     labelled(
       `These failures pass although their errors last over ${durationText(OUTAGE_MAX_MS)}, because the file does not set failures.within`,

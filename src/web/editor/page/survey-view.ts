@@ -1,19 +1,13 @@
-import { errorRatesText, failureFindings } from "../../../findings/ask/failure-findings.ts";
-import {
-  failureGroups,
-  failuresHeadline,
-  type ShownRow,
-  surveyNotes,
-} from "../../../findings/ask/failure-tables.ts";
+import { surveySummary } from "../../../findings/ask/survey-summary.ts";
+import { surveyMarkup } from "../../../report/ask/survey-markup.ts";
+import { type Markup, html as markup } from "../../../report/markup.ts";
 import type { FailureRow, FailureSurvey } from "../../../result/ask/failures.ts";
-import { OUTAGE_MIN_MS } from "../../../result/derived/loss-windows.ts";
-import { durationText } from "../../../result/number-text.ts";
 import type { AnswerPart } from "../messages.ts";
-import { byId, html, render, repeat, type TemplateResult } from "./dom.ts";
+import { byId, fromReport, html, render, type TemplateResult } from "./dom.ts";
 import type { Draft } from "./draft.ts";
 import { Engine } from "./engine.ts";
 
-/** The tab "Failures": the survey of `hongbao ask FILE failures`, with a button for each row. */
+/** The tab "Failures": the survey of `hongbao ask FILE failures`, with a button for each failure. */
 export class SurveyView {
   private readonly play: (row: FailureRow) => void;
   /** The survey has a worker of its own, so that people can go on meanwhile. */
@@ -39,14 +33,18 @@ export class SurveyView {
     this.draw();
   }
 
-  private start(draft: Draft): void {
+  /** @param survey a finished survey, for whose weak points the engine then searches changes */
+  private start(draft: Draft, survey?: FailureSurvey): void {
     const tell = (part: AnswerPart): void => {
       this.asked = { draft, part };
       this.draw();
     };
     this.engine ??= new Engine();
-    this.engine.ask({ text: draft.text, files: draft.files, wanted: "survey" }, tell);
-    tell({ kind: "surveying", done: 0, total: 0 });
+    this.engine.ask(
+      { text: draft.text, files: draft.files, wanted: "survey", ...(survey && { survey }) },
+      tell,
+    );
+    tell({ kind: "surveying", done: 0, total: 0, unit: "runs" });
   }
 
   private draw(): void {
@@ -63,12 +61,17 @@ export class SurveyView {
         ${this.content(asked?.part, isOutdated)}`,
       byId("survey"),
     );
+    // New markup would replace the buttons, and take the focus from them.
+    for (const button of byId("survey").querySelectorAll<HTMLButtonElement>("[data-failure]")) {
+      button.disabled = isOutdated;
+      button.setAttribute("aria-pressed", String(button.dataset.failure === this.playedId));
+    }
   }
 
   private content(part: AnswerPart | undefined, isOutdated: boolean): TemplateResult {
     switch (part?.kind) {
       case "surveying":
-        return html`<p><label><progress max=${part.total || 1} value=${part.done}></progress> ${part.total === 0 ? "Preparing …" : `${part.done} of ${part.total} runs`}</label></p>`;
+        return html`<p><label><progress max=${part.total || 1} value=${part.done}></progress> ${part.total === 0 ? "Preparing …" : `${part.done} of ${part.total} ${part.unit}`}</label></p>`;
       case "survey":
         return this.findings(part.survey, isOutdated);
       case "failed":
@@ -79,31 +82,20 @@ export class SurveyView {
   }
 
   private findings(survey: FailureSurvey, isOutdated: boolean): TemplateResult {
-    const { headline, tone } = failuresHeadline(survey);
-    const button = (row: ShownRow) =>
-      html`<button type="button" class="failure" data-failure=${row.id} ?disabled=${isOutdated} aria-pressed=${row.id === this.playedId} @click=${() => this.play(row)}>
-        <b>${row.label}</b> <span>${findingsText(row)}</span>
-      </button>`;
+    const { headline, tone, terms, weakPoints } = surveySummary(survey);
+    const canSearch =
+      weakPoints.length > 0 && (survey.fixes === undefined || survey.fixes.end === "interrupted");
+    const replay = ({ target }: Event): void => {
+      const id = (target as Element).closest("button")?.dataset.failure;
+      const row = survey.rows.find((one) => one.id === id);
+      if (row !== undefined && !isOutdated) this.play(row);
+    };
     return html`<h2 class=${tone}>${headline}</h2>
-      <p class="meaning">Click a failure to replay it.</p>
-      ${repeat(
-        failureGroups(survey),
-        ({ verdict }) => verdict,
-        ({ heading, count, meaning, isFolded, rows }) => html`<details ?open=${!isFolded}>
-          <summary><b class=${isFolded ? "" : "bad"}>${heading}: ${count}</b> <span class="meaning">${meaning}</span></summary>
-          ${rows.map(button)}
-        </details>`,
-      )}
-      <details id="not-run" ?hidden=${survey.notRun.length === 0}>
-        <summary><b>Not tested: ${survey.notRun.length}</b></summary>
-        ${survey.notRun.map(({ label, why }) => html`<p>${label} <span class="meaning">(${why})</span></p>`)}
-      </details>
-      ${surveyNotes(survey).map((note) => html`<p class="meaning">${note}</p>`)}`;
+      <p class="meaning">${terms} Click a failure to replay it.</p>
+      <button type="button" id="search-changes" class="try" ?hidden=${!canSearch} ?disabled=${isOutdated} @click=${() => this.draft && this.start(this.draft, survey)}>Search for changes</button>
+      <div @click=${replay}>${fromReport(surveyMarkup(survey, replayButton))}</div>`;
   }
 }
 
-function findingsText(row: ShownRow): string {
-  const rtoMs = row.rtoMs ?? 0;
-  const rto = rtoMs < OUTAGE_MIN_MS ? "" : `No writes for ${durationText(rtoMs)} (RTO).`;
-  return [errorRatesText(row), rto, ...failureFindings(row)].filter(Boolean).join(" ");
-}
+const replayButton = ({ id, label }: FailureRow, content: Markup): Markup =>
+  markup`<button type="button" data-failure="${id}" title="${label}">${content}</button>`;

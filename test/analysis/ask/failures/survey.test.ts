@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { isContained, isSurvived } from "../../../../src/analysis/ask/failures/verdict.ts";
 import { memoryStore } from "../../../../src/analysis/ask/trials/memory-store.ts";
-import { failuresMarkup } from "../../../../src/report/ask/failures-table.ts";
+import { surveyMarkup } from "../../../../src/report/ask/survey-markup.ts";
 import type { FailureRow } from "../../../../src/result/ask/failures.ts";
 import { shopTrials, surveyed, TWO_REGIONS } from "./surveyed.ts";
 
@@ -121,6 +121,6 @@ test("an interrupted survey keeps its rows, and goes on where it stopped", async
 test("names stay text on the page", async () => {
   const survey = await surveyed(["server/web/down"]);
   const odd = JSON.parse(JSON.stringify(survey).replaceAll(/web|browse/g, "<i>"));
-  expect(failuresMarkup(odd).text).toContain("&lt;i&gt;");
-  expect(failuresMarkup(odd).text).not.toContain("<i>");
+  expect(surveyMarkup(odd).text).toContain("&lt;i&gt;");
+  expect(surveyMarkup(odd).text).not.toContain("<i>");
 });

@@ -1,0 +1,67 @@
+import { range, sum } from "d3-array";
+import { rowLabel } from "../../../findings/first-screen/words.ts";
+import type { FailureRow } from "../../../result/ask/failures.ts";
+import { calleeOf } from "../../../result/component-id.ts";
+import { saturatedBottlenecks } from "../../../result/parts/bottlenecks.ts";
+import { type PartLoad, partLoads, wasSaturated } from "../../../result/parts/part-loads.ts";
+import { utilisationRows, type Values } from "../../../result/parts/utilisation.ts";
+import type { Result } from "../../../result/result.ts";
+import type { Span } from "../../../result/span.ts";
+
+const SETTLED = "settled:";
+
+/** What a failure's run shows once failovers have had time to act. No outcome depends on it. */
+export function observationsOf(
+  result: Result,
+  baseline: Result,
+  settled: Span,
+): Pick<FailureRow, "observed" | "budgets"> {
+  const { fromMs, partWindowMs } = result.series;
+  const windows = range(
+    Math.ceil((settled.fromMs - fromMs) / partWindowMs),
+    Math.floor((settled.toMs - fromMs) / partWindowMs),
+  );
+  const observed = [
+    ...silentServices(result, baseline, windows).map((name) => ({ state: "down" as const, name })),
+    ...newBottlenecks(result, baseline, windows).map((name) => ({ state: "saturated" as const, name })),
+  ];
+  return {
+    ...(observed.length > 0 && { observed }),
+    budgets: (result.goals ?? []).flatMap(({ id, unit, value, min, max }) =>
+      id.startsWith(SETTLED) ? { id: id.slice(SETTLED.length), unit, value, min, max } : [],
+    ),
+  };
+}
+
+/** The services, or their shards, that are called but do no work. */
+function silentServices(result: Result, baseline: Result, windows: readonly number[]): string[] {
+  const isPositive = (values: Values = []) => sum(windows, (window) => values[window]) > 0;
+  const works = ({ series }: Result, part: string) =>
+    isPositive(series.parts.services?.[part]?.threadsUtilisation);
+  const { services = {}, calls = {} } = result.series.parts;
+  const rows = utilisationRows(result, "services");
+  const names = rows.flatMap((row) => {
+    if (works(result, row.part) || !works(baseline, row.part)) return [];
+    // Calls into a lost region never arrive, so only their callers count them.
+    const isAllDown =
+      !rows.some(({ name, part }) => name === row.name && works(result, part)) &&
+      Object.entries(calls).some(
+        ([call, { failShare }]) => calleeOf(call) === row.name && isPositive(failShare),
+      );
+    return isAllDown || isPositive(services[row.part]?.callsRps) ? rowLabel(result, row) : [];
+  });
+  return [...new Set(names)];
+}
+
+function newBottlenecks(result: Result, baseline: Result, windows: readonly number[]): string[] {
+  const isSaturated = (load: PartLoad) => windows.some((window) => wasSaturated(load, window));
+  const usual = partLoads(baseline).filter(isSaturated);
+  const names = saturatedBottlenecks(result)
+    .map(({ load }) => load)
+    .filter(
+      (load) =>
+        isSaturated(load) && !usual.some(({ kind, part }) => kind === load.kind && part === load.part),
+    )
+    .map((load) => `${rowLabel(result, load)} (${load.kind.what ?? load.kind.one})`);
+  return [...new Set(names)];
+}

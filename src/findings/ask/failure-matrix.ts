@@ -1,0 +1,178 @@
+/** The failures of a survey, with a row for each kind of component and a column for each mode. */
+import { groups, max, sort } from "d3-array";
+import { type FailureRow, type FailureSurvey, isWeakPoint, judgedGoals } from "../../result/ask/failures.ts";
+import { segmentsOf } from "../../result/component-id.ts";
+import { durationText } from "../../result/number-text.ts";
+import {
+  degradedShare,
+  errorRateText,
+  failureCountText,
+  lastingRate,
+  lostRecordsOf,
+  missedBudgets,
+} from "./failure-facts.ts";
+
+/** The names of rows by the groups of failures: places, services, data, queues and external services. `$` is the component's owner. */
+const SECTIONS: readonly Readonly<Record<string, string>>[] = [
+  { region: "Region $", campus: "Data centre", line: "Line", carrier: "Carrier" },
+  {
+    server: "$: one server",
+    shard: "$: one shard",
+    service: "$: all servers",
+    call: "$: calls",
+    cell: "$: all servers",
+  },
+  {
+    database: "$: primary",
+    leader: "$: primary",
+    replica: "$: one replica",
+    set: "$: database",
+    cache: "$: cache",
+  },
+  { consumer: "$: one consumer", queue: "$: all consumers", broker: "$: one broker" },
+  { partner: "$ (external)" },
+];
+const NAMES = new Map(SECTIONS.flatMap((section) => Object.entries(section)));
+const USUAL_MODES = ["down", "hangs", "slow"];
+
+/** Whether the name of a component, such as "gift.north.set-01", has that of a set. */
+export const namesSet = (part: string): boolean => part.split(".").some((name) => /^set-\d+$/.test(name));
+
+/** A failure's row and column. They follow from its id, because a failure that was not run has nothing else. */
+export function positionOf(id: string, { rows }: FailureSurvey) {
+  const [group = "", part = "", written = ""] = segmentsOf(id);
+  const [first = ""] = part.split(".");
+  const owner = namesSet(first) ? "Set" : first;
+  const mode = written === "lossy" ? "slow" : written;
+  const isInSets =
+    group === "shard" &&
+    rows.some(({ like }) => like.some((one) => one.startsWith(`${first}.`) && namesSet(one)));
+  // The other modes of databases and queues act on the whole component.
+  const isWhole = ["database", "queue"].includes(group) && !USUAL_MODES.includes(mode);
+  const pattern = isWhole ? "$" : isInSets ? "$: one set" : (NAMES.get(group) ?? "$");
+  return { id, group, owner, mode, name: pattern.replace("$", () => owner) };
+}
+
+/** How much attention a failure deserves, the most first. */
+export const IMPACTS = ["weak", "expected", "mild", "ok", "unused"] as const;
+export type Impact = (typeof IMPACTS)[number];
+
+export function impactOf(row: FailureRow): Impact {
+  if (isWeakPoint(row)) return "weak";
+  if (row.verdict === "no spare") return "expected";
+  if (row.verdict === "not in use") return "unused";
+  return row.verdict === "no harm" ? "ok" : "mild";
+}
+
+/** Why a failure may be worse than it looks; undefined if its outcome is decided. */
+export function doubtOf(row: FailureRow): string | undefined {
+  const { untested, lasting, undecided } = row;
+  if (untested !== undefined) return `Not fully tested (${untested})`;
+  if (lasting?.state === "undecided" || lasting?.state === "overloaded")
+    return "Undecided if the component is not repaired";
+  const isTolerated = ["mild", "ok"].includes(impactOf(row));
+  return isTolerated && judgedGoals(undecided).length > 0 ? "A budget is undecided" : undefined;
+}
+
+/** With fewer errors, slow responses say more about a failure. */
+const ERRORS_MIN = 20;
+
+const raisedP99Ms = ({ steps }: FailureRow): number => max(steps, ({ slowP99Ms }) => slowP99Ms) ?? 0;
+const counted = (noun: string) => (count: number) => `${failureCountText(count)} ${noun}`;
+const errorCountText = (count: number) => counted(count === 1 ? "error" : "errors")(count);
+
+/** The metrics that a cell can show, the most serious first. */
+const METRICS: readonly (readonly [value: (row: FailureRow) => number, text: (value: number) => string])[] = [
+  [({ verdict }) => Number(verdict === "stays down"), () => "stays down"],
+  [lostRecordsOf, counted("lost")],
+  [lastingRate, errorRateText],
+  [({ lostRequests }) => (lostRequests < ERRORS_MIN ? 0 : lostRequests), errorCountText],
+  [raisedP99Ms, (ms) => `p99 ${durationText(ms, 2)}`],
+  [({ lostRequests }) => lostRequests, errorCountText],
+  [({ data }) => Math.max(data.late, data.missing), counted("late")],
+  [degradedShare, () => "degraded"],
+  [({ data }) => data.stale, counted("stale")],
+  [(row) => missedBudgets(row).length, () => "missed"],
+];
+
+function metricText(row: FailureRow): string {
+  const impact = impactOf(row);
+  if (impact === "ok" || impact === "unused") return impact;
+  const [text = "brief"] = METRICS.flatMap(([value, textOf]) => (value(row) > 0 ? textOf(value(row)) : []));
+  return impact === "expected" ? `(${text})` : text;
+}
+
+export const worstFirst = (rows: readonly FailureRow[]): FailureRow[] =>
+  sort(
+    rows,
+    (row) => IMPACTS.indexOf(impactOf(row)),
+    ...METRICS.map(
+      ([value]) =>
+        (row: FailureRow) =>
+          -value(row),
+    ),
+  );
+
+export interface MatrixCell {
+  /** The worst first. Empty if none was run. */
+  readonly failures: readonly FailureRow[];
+  /** The metric of the worst failure, then "?" if any failure is in doubt, and "*" if any depends on an assumption. */
+  readonly text: string;
+}
+
+export interface FailureMatrix {
+  readonly modes: readonly string[];
+  readonly rows: readonly {
+    /** "Data centre ×6" */
+    readonly name: string;
+    /** The number of components that it merges. */
+    readonly count: number;
+    readonly section: number;
+    /** Whether it has a weak point, or may have one. */
+    readonly needsAttention: boolean;
+    readonly cells: readonly (MatrixCell | undefined)[];
+  }[];
+}
+
+export function failureMatrix(survey: FailureSurvey): FailureMatrix {
+  const byId = new Map(survey.rows.map((row) => [row.id, row]));
+  const all = sort(
+    [...survey.rows, ...survey.notRun].map(({ id }) => {
+      const position = positionOf(id, survey);
+      return {
+        ...position,
+        section: SECTIONS.findIndex((names) => position.group in names),
+        row: byId.get(id),
+      };
+    }),
+    ({ section }) => section,
+    ({ section, owner }) => (section === 0 ? "" : owner.toLowerCase()),
+    ({ group }) => [...NAMES.keys()].indexOf(group),
+    ({ id }) => id,
+  );
+  const used = all.map(({ mode }) => mode);
+  const modes = [...new Set([...USUAL_MODES, ...used])].filter((mode) => used.includes(mode));
+  const isOpen = ({ row }: (typeof all)[number]) => row === undefined || doubtOf(row) !== undefined;
+  const cellOf = (some: typeof all): MatrixCell | undefined => {
+    if (some.length === 0) return undefined;
+    const failures = worstFirst(some.flatMap(({ row }) => row ?? []));
+    const marks = `${some.some(isOpen) ? " ?" : ""}${failures.some(({ assumes }) => assumes) ? " *" : ""}`;
+    return { failures, text: failures[0] === undefined ? "not run" : metricText(failures[0]) + marks };
+  };
+  const rows = groups(all, ({ name }) => name).map(([name, some]) => {
+    // "one server ×6" would read as the number of servers, but counts their sets or regions.
+    const { size } = new Set(
+      some.flatMap(({ group, row }) =>
+        ["server", "consumer", "broker"].includes(group) ? [] : (row?.like ?? []),
+      ),
+    );
+    return {
+      name: size > 1 ? `${name} ×${size}` : name,
+      count: size,
+      section: some[0]?.section ?? 0,
+      needsAttention: some.some((one) => isOpen(one) || (one.row && isWeakPoint(one.row))),
+      cells: modes.map((mode) => cellOf(some.filter((one) => one.mode === mode))),
+    };
+  });
+  return { modes, rows };
+}

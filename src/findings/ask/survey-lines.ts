@@ -1,0 +1,98 @@
+import { type FailureRow, type FailureSurvey, verdictCommand } from "../../result/ask/failures.ts";
+import { commandText } from "../../result/text/command-text.ts";
+import { failureLine } from "../../result/text/failure-line.ts";
+import { indentedLines } from "../../result/text/indented-lines.ts";
+import { fittedTable } from "../../result/text/terminal-table.ts";
+import { columnsOf, plainLine, wrapped } from "../../result/text/terminal-text.ts";
+import { failureFacts } from "./failure-facts.ts";
+import type { Impact, MatrixCell } from "./failure-matrix.ts";
+import { type SurveySummary, surveySummary, tagsIn } from "./survey-summary.ts";
+import type { WeakPointView } from "./weak-point-views.ts";
+
+/** A longer matrix shows only the rows that need attention. */
+const ROWS_MAX = 45;
+const INDENT = "    ";
+const SIGNS: Readonly<Partial<Record<Impact, string>>> = { weak: "[A] ", expected: "( ) " };
+
+/** A survey for a terminal. @param hasDetails whether each failure is listed with its details and its command */
+export function surveyLines(
+  survey: FailureSurvey,
+  hasDetails: boolean,
+  footer: readonly string[] = [],
+): string[] {
+  const summary = surveySummary(survey);
+  const { headline, terms, counts, legend, warnings, weakPoints, together } = summary;
+  const [worst] = survey.rows;
+  const counted = counts.map(({ impact, count, text }) => `${SIGNS[impact] ?? ""}${count} ${text}`);
+  const blocks = [
+    [headline, ...indentedLines(terms, 0)],
+    matrixLines(summary),
+    [
+      ...(worst ? indentedLines([`Failures: ${counted.join("; ")}.`, ...legend].join(" "), 0) : []),
+      ...warnings.flatMap((text) => wrapped(text)),
+    ],
+    weakPoints.flatMap(weakPointLines),
+    [
+      ...(together ? indentedLines(`${together.title}. ${together.sentences.join(" ")}`, 0) : []),
+      ...(together?.command ? [`  ${together.command}`] : []),
+    ],
+    ...(hasDetails ? survey.rows.map((row) => detailLines(row, survey)) : []),
+    [
+      ...(worst && !hasDetails
+        ? wrapped(`For the details of a failure, add its id: --only ${worst.id}`)
+        : []),
+      ...footer,
+    ],
+  ];
+  return blocks.filter((block) => block.length > 0).flatMap((block, i) => (i === 0 ? block : ["", ...block]));
+}
+
+function matrixLines(summary: SurveySummary): string[] {
+  const { modes, rows } = summary.matrix;
+  const shown = rows.filter(({ needsAttention }) => needsAttention || rows.length <= ROWS_MAX);
+  const textOf = (cell: MatrixCell) =>
+    [...tagsIn(cell, summary).map((tag) => `[${tag}]`), cell.text].join(" ");
+  const table = {
+    caption: "Component",
+    columns: ["", ...modes.map((mode) => mode.toUpperCase())],
+    rows: shown.map(({ name, cells }) => [name, ...cells.map((cell) => (cell ? textOf(cell) : "-"))]),
+  };
+  const folded = rows.length - shown.length;
+  return [
+    ...fittedTable(table, "figures"),
+    ...(folded > 0 ? [`Rows without a weak point, which only the report shows: ${folded}`] : []),
+  ];
+}
+
+const weakPointLines = ({ tag, title, finding, metrics, change, warnings }: WeakPointView): string[] => [
+  ...wrapped(`[${tag}] ${title}`, 80, INDENT),
+  ...indentedLines(`${finding}.`, INDENT.length),
+  ...packed(
+    metrics.map(({ label, before, after }) => `${label}: ${before}${after ? ` → ${after}` : ""}`),
+    "   ",
+  ),
+  ...packed(change?.set.map((override) => commandText(["--set", override])) ?? [], " "),
+  ...(change || warnings.length > 0
+    ? indentedLines([...(change ? [`Cost: ${change.price}.`] : []), ...warnings].join(" "), INDENT.length)
+    : []),
+];
+
+/** Fills indented lines with texts that must stay whole. */
+function packed(texts: readonly string[], gap: string): string[] {
+  const lines: string[] = [];
+  for (const text of texts.map(plainLine)) {
+    const fits = lines.length > 0 && columnsOf(lines.at(-1) + gap + text) <= 80;
+    lines.push(fits ? lines.pop() + gap + text : INDENT + text);
+  }
+  return lines;
+}
+
+const detailLines = (row: FailureRow, { start }: FailureSurvey): string[] => [
+  failureLine(row.label, row.id, 0),
+  ...fittedTable({
+    caption: "",
+    columns: [],
+    rows: failureFacts(row, start).map(([label, value]) => [`  ${label}`, value]),
+  }),
+  `  ${verdictCommand(row)}`,
+];

@@ -1,0 +1,137 @@
+import { groups, max } from "d3-array";
+import type { FailureRow, FailureSurvey } from "../../result/ask/failures.ts";
+import { wholeText } from "../../result/number-text.ts";
+import { mergedAssumptions, passAssumptionText } from "../../result/schema/verdict-assumption.ts";
+import { MISSED_ANYWAY, secondsRangeText } from "../../result/text/failure-text.ts";
+import { listText } from "../../result/text/listed.ts";
+import type { Tone } from "../../result/text/report-table.ts";
+import { failureCountText, lastingRate } from "./failure-facts.ts";
+import {
+  type FailureMatrix,
+  failureMatrix,
+  IMPACTS,
+  type Impact,
+  impactOf,
+  type MatrixCell,
+  namesSet,
+} from "./failure-matrix.ts";
+import {
+  doubtTexts,
+  type TogetherView,
+  togetherView,
+  type WeakPointView,
+  weakPointViews,
+} from "./weak-point-views.ts";
+
+/** A survey as the terminal, the page and the editor show it. */
+export interface SurveySummary {
+  readonly headline: string;
+  readonly tone: Tone;
+  /** How the failures were simulated. */
+  readonly terms: string;
+  readonly matrix: FailureMatrix;
+  /** The number of failures with each impact. */
+  readonly counts: readonly { readonly impact: Impact; readonly count: number; readonly text: string }[];
+  /** How to read the matrix. */
+  readonly legend: readonly string[];
+  /** What the matrix leaves open or assumes. */
+  readonly warnings: readonly string[];
+  readonly weakPoints: readonly WeakPointView[];
+  readonly together: TogetherView | undefined;
+}
+
+const IMPACT_TEXTS: Readonly<Record<Impact, string>> = {
+  weak: "in weak points",
+  expected: "expected: nothing can take over",
+  mild: "brief or mild",
+  ok: "without impact",
+  unused: "not in use",
+};
+
+const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`;
+
+export function surveySummary(all: FailureSurvey): SurveySummary {
+  // A failure that has two ids counts once.
+  const survey = { ...all, rows: all.rows.filter(({ sameAs }) => sameAs === undefined) };
+  const { rows, notRun, missedAnyway, notJudged } = survey;
+  const weakPoints = weakPointViews(survey);
+  const matrix = failureMatrix(survey);
+  const doubts = [
+    ...doubtTexts(rows).map((text) => `? ${text}`),
+    ...groups(notRun, ({ why }) => why).map(
+      ([why, some]) =>
+        `Not run (${why}): ${listText(
+          some.map(({ id }) => id),
+          5,
+        )}.`,
+    ),
+    ...(missedAnyway.length === 0 ? [] : [`${MISSED_ANYWAY}: ${missedAnyway.join(", ")}.`]),
+  ];
+  const isTested = doubts.length === 0 && rows.some(({ unused }) => unused === undefined);
+  return {
+    headline: `${plural(weakPoints.length, "weak point")} in ${plural(rows.length, "single failure")}${notRun.length > 0 ? `; ${notRun.length} more could not be run` : ""}`,
+    tone: weakPoints.length > 0 ? "bad" : isTested ? "good" : "warn",
+    terms: termsOf(survey),
+    matrix,
+    counts: IMPACTS.flatMap((impact) => {
+      const count = rows.filter((row) => impactOf(row) === impact).length;
+      return count === 0 ? [] : { impact, count, text: IMPACT_TEXTS[impact] };
+    }),
+    legend: legendOf(rows, matrix),
+    warnings: [
+      ...doubts,
+      ...(mergedAssumptions(rows).assumes ?? []).map((one) => `* ${passAssumptionText(one)}`),
+      ...(notJudged.length === 0 ? [] : [`Budgets that are not judged: ${notJudged.join(", ")}.`]),
+    ],
+    weakPoints,
+    together: togetherView(survey),
+  };
+}
+
+/** The letters of the weak points that have a failure in a cell. */
+export const tagsIn = ({ failures }: MatrixCell, { weakPoints }: SurveySummary): string[] =>
+  weakPoints.flatMap((point) => (failures.some(({ id }) => point.failures.includes(id)) ? point.tag : []));
+
+function termsOf({ seed, rows }: FailureSurvey): string {
+  if (rows.length === 0) return "No failure was simulated.";
+  const k = max(rows, (row) => row.k) ?? 1;
+  const lost = max(rows, ({ lostWrites }) => lostWrites) ?? 0;
+  // Where writes were exposed, only luck has saved them.
+  const isSafe =
+    rows.some(({ rtoMs }) => rtoMs !== null) && !rows.some((row) => row.exposed ?? row.exposedWithinLimits);
+  return [
+    `Each component failed alone for ${secondsRangeText(rows.map(({ forMs }) => forMs))} at a peak (seed ${seed}).`,
+    lost > 0 ? `Lost writes: up to ${failureCountText(lost)}.` : isSafe && "Lost writes: 0.",
+    k > 1 && `Counts are estimates: at least 1 in ${wholeText(k)} requests was simulated.`,
+  ]
+    .filter(Boolean)
+    .join(" ");
+}
+
+function legendOf(rows: readonly FailureRow[], matrix: FailureMatrix): string[] {
+  const onlyIf = (test: (row: FailureRow) => boolean, text: string) => (rows.some(test) ? [text] : []);
+  const exceptions = [
+    ...onlyIf(({ mode }) => mode === "lossy", "line: 5 % packet loss"),
+    ...onlyIf(({ group, mode }) => group === "carrier" && mode === "slow", "carrier: half its bandwidth"),
+    ...onlyIf(
+      ({ group, part, mode }) => group === "replica" && namesSet(part) && mode === "slow",
+      "set's replica: lags",
+    ),
+  ];
+  return [
+    ...onlyIf(
+      (row) => lastingRate(row) > 0,
+      `% = lasting errors of the worst request type, after the first ${secondsRangeText(rows.map(({ withinMs }) => withinMs))}.`,
+    ),
+    ...(matrix.rows.some(({ count }) => count > 1) ? ["×N = the worst of N."] : []),
+    ...onlyIf(({ data }) => data.late > 0, "Late = messages beyond their allowed lag."),
+    ...onlyIf(
+      ({ mode }) => mode === "slow" || mode === "lossy",
+      `Slow = 10× slower${exceptions.length === 0 ? "" : ` (${exceptions.join("; ")})`}.`,
+    ),
+    ...onlyIf(
+      ({ like }) => like.some(namesSet),
+      "Set = a group of servers with its own database and queues.",
+    ),
+  ];
+}

@@ -1,0 +1,189 @@
+/** The weak points of a survey and their tested changes, in words. */
+import { greatest, groups, sort } from "d3-array";
+import {
+  type FailureRow,
+  type FailureSurvey,
+  isWeakPoint,
+  NOTABLE_LOSS,
+  type TestedChange,
+  type WeakPoint,
+} from "../../result/ask/failures.ts";
+import { costText } from "../../result/schema/bill.ts";
+import type { SearchEnd } from "../../result/schema/trials.ts";
+import { mergedAssumptions } from "../../result/schema/verdict-assumption.ts";
+import { FAILURE_OUTCOMES } from "../../result/text/failure-outcomes.ts";
+import { budgetsAreText } from "../../result/text/failure-text.ts";
+import { roughFigureText } from "../../result/text/figure-text.ts";
+import { listText } from "../../result/text/listed.ts";
+import { usedOf } from "../first-screen/budget-words.ts";
+import {
+  errorRateText,
+  errorsText,
+  failureCountText,
+  lastingRate,
+  lostRecordsOf,
+  missedBudgets,
+  observedText,
+  rtoText,
+  writeOutageMs,
+} from "./failure-facts.ts";
+import { doubtOf, positionOf, worstFirst } from "./failure-matrix.ts";
+
+export interface WeakPointView {
+  readonly tag: string;
+  readonly failures: readonly string[];
+  /** "db: primary down/hangs; Data centre down (5 failures)" */
+  readonly title: string;
+  /** The missed budgets, and the components that a run saw down or saturated. */
+  readonly finding: string;
+  /** The worst values of its failures; `after` is with the change. */
+  readonly metrics: readonly { label: string; before: string; after: string | undefined }[];
+  readonly change: (Pick<TestedChange, "set" | "changes"> & { readonly price: string }) | undefined;
+  /** The conditions of the change, or why there is no change. */
+  readonly warnings: readonly string[];
+}
+
+const ENDS: Readonly<Record<SearchEnd, string>> = {
+  complete: "",
+  limited: ": the search reached its limit",
+  interrupted: ": the search was interrupted",
+  failed: ": a run of the search failed",
+  tooLong: ": the runs are too long for a search",
+  tooCoarse: ": the scale is too coarse for a search",
+};
+
+/** A to Z, then AA. */
+const tagAt = (index: number): string =>
+  (index < 26 ? "" : tagAt(Math.floor(index / 26) - 1)) + String.fromCharCode(65 + (index % 26));
+
+/** Without a search, each row of the matrix is one weak point. */
+const weakPointsOf = (survey: FailureSurvey): WeakPoint[] =>
+  survey.fixes?.weakPoints ??
+  groups(survey.rows.filter(isWeakPoint), ({ id }) => positionOf(id, survey).name).map(([, rows]) => ({
+    failures: rows.map(({ id }) => id),
+  }));
+
+export const weakPointViews = (survey: FailureSurvey): WeakPointView[] =>
+  weakPointsOf(survey).map((point, i) => {
+    const { failures, change } = point;
+    const rows = worstFirst(survey.rows.filter(({ id }) => failures.includes(id)));
+    const names = groups(
+      failures.map((id) => positionOf(id, survey)),
+      ({ name }) => name,
+    ).map(([name, some]) => `${name} ${sort(new Set(some.map(({ mode }) => mode))).join("/")}`);
+    return {
+      tag: tagAt(i),
+      failures,
+      title: `${names.join("; ")}${rows.length > 1 ? ` (${rows.length} failures)` : ""}`,
+      finding: findingOf(rows),
+      metrics: metricsOf(rows, change?.rows ?? []),
+      change: change && { set: change.set, changes: change.changes, price: priceText(change) },
+      warnings: warningsOf(point),
+    };
+  });
+
+function findingOf(rows: readonly FailureRow[]): string {
+  const [worst] = rows;
+  if (worst === undefined) return "";
+  const missed = [...new Set(rows.flatMap(missedBudgets))].map((id) => `“${id}”`);
+  const outcome =
+    missed.length === 0
+      ? FAILURE_OUTCOMES[worst.verdict].heading
+      : `Misses budget${missed.length === 1 ? "" : "s"} ${listText(missed)}`;
+  return [outcome, rows.map(observedText).find(Boolean)].filter(Boolean).join("; ");
+}
+
+function metricsOf(before: readonly FailureRow[], after: readonly FailureRow[]): WeakPointView["metrics"] {
+  const metric = (label: string, size: (row: FailureRow) => number, text: (row: FailureRow) => string) => {
+    const [now, then] = [before, after].map((rows) => greatest(rows, size));
+    const isShown = now !== undefined && size(now) + size(then ?? now) > 0;
+    return isShown ? [{ label, before: text(now), after: then && text(then) }] : [];
+  };
+  const ofBudget = (id: string) => {
+    const goalOf = ({ budgets }: FailureRow) => budgets?.find((goal) => goal.id === id);
+    return metric(
+      `“${id}”`,
+      (row) => usedOf(goalOf(row) ?? NO_VALUE) ?? 0,
+      (row) => {
+        const { value, unit, max, min } = goalOf(row) ?? NO_VALUE;
+        return value === null ? "no data" : roughFigureText(value, unit, max, min);
+      },
+    );
+  };
+  const lasting = metric("lasting errors", lastingRate, (row) => errorRateText(lastingRate(row)));
+  return [
+    ...metric("lost writes or messages", lostRecordsOf, (row) => failureCountText(lostRecordsOf(row))),
+    ...(before.some((row) => lastingRate(row) >= NOTABLE_LOSS)
+      ? lasting
+      : [...new Set(before.flatMap(({ missed }) => missed.settled))].flatMap(ofBudget)),
+    ...metric("all errors", ({ lostRequests }) => lostRequests, errorsText),
+    ...metric("RTO", writeOutageMs, rtoText),
+  ];
+}
+
+const NO_VALUE = { value: null, max: null, min: null, unit: "ms" } as const;
+
+function priceText({ cost, changesDesign }: TestedChange): string {
+  const price = cost && `${cost.amount < 0 ? "-" : "+"}${costText(Math.abs(cost.amount), cost.unit)}`;
+  if (!changesDesign) return price ?? "no price in the file";
+  return `${price ? `${price}, and ` : ""}a change of design (not priced)`;
+}
+
+const conditionTexts = (conditions: readonly { text: string }[]): string[] =>
+  conditions.length === 0 ? [] : [`Only if ${conditions.map(({ text }) => text).join(", and ")}.`];
+
+/** A line for each reason why some of the failures may be worse than they look. */
+export const doubtTexts = (rows: readonly FailureRow[]): string[] =>
+  groups(rows, doubtOf).flatMap(([doubt, some]) =>
+    doubt === undefined
+      ? []
+      : `${doubt}: ${listText(
+          some.map(({ id }) => id),
+          5,
+        )}.`,
+  );
+
+function warningsOf({ change, end, isLeftOut }: WeakPoint): string[] {
+  if (change === undefined) return end === undefined ? [] : [`No change found${ENDS[end]}.`];
+  const { assumes = [] } = mergedAssumptions(change.rows);
+  // A change that is left out has the data in another region among its own conditions.
+  const others = assumes.filter(({ key }) => !(isLeftOut && key === "access.elsewhere"));
+  return [...conditionTexts([...change.conditions, ...others]), ...doubtTexts(change.rows)];
+}
+
+export interface TogetherView {
+  readonly title: string;
+  readonly sentences: readonly string[];
+  readonly command: string | undefined;
+}
+
+/** The test of all changes at once; undefined if there is no change to combine. */
+export function togetherView({ fixes }: FailureSurvey): TogetherView | undefined {
+  const points = (fixes?.weakPoints ?? []).flatMap((point, i) =>
+    point.change && !point.isLeftOut ? { ...point, tag: tagAt(i) } : [],
+  );
+  if (fixes === undefined || points.length === 0) return undefined;
+  const title = `With change${points.length === 1 ? "" : "s"} ${listText(
+    points.map(({ tag }) => tag),
+    points.length,
+  )}`;
+  const { together, end } = fixes;
+  if (together === undefined)
+    return { title, sentences: [`Not tested as a whole${ENDS[end]}.`], command: undefined };
+  const { unrepaired, budgets, conditions, command } = together;
+  const count = points.flatMap(({ failures }) => failures).length;
+  const states = Object.entries({
+    "newly missed": budgets.missed.filter((id) => !budgets.missedBefore.includes(id)),
+    "still missed": budgets.missed.filter((id) => budgets.missedBefore.includes(id)),
+    undecided: budgets.undecided,
+  }).flatMap(([state, ids]) => (ids.length === 0 ? [] : `${budgetsAreText(ids)} ${state}`));
+  const known = points.flatMap(({ change }) => change?.conditions ?? []).map(({ text }) => text);
+  const sentences = [
+    `Failures fixed: ${count - unrepaired.length} of ${count}${unrepaired.length === 0 ? "" : `, but not ${listText(unrepaired, 5)}`}.`,
+    `In the file's own run, ${states.join(", and ") || "no budget is missed"}.`,
+    `Cost: ${priceText(together)}.`,
+    ...conditionTexts(conditions.filter(({ text }) => !known.includes(text))),
+    ...doubtTexts(together.rows),
+  ];
+  return { title, sentences, command };
+}

@@ -1,0 +1,96 @@
+import { failureFacts } from "../../findings/ask/failure-facts.ts";
+import { type Impact, impactOf, type MatrixCell } from "../../findings/ask/failure-matrix.ts";
+import { type SurveySummary, surveySummary, tagsIn } from "../../findings/ask/survey-summary.ts";
+import type { TogetherView, WeakPointView } from "../../findings/ask/weak-point-views.ts";
+import {
+  type FailureRow,
+  type FailureSurvey,
+  NOTABLE_LOSS,
+  verdictCommand,
+} from "../../result/ask/failures.ts";
+import { capitalised } from "../../result/text/message.ts";
+import { html, type Markup, withCode } from "../markup.ts";
+import { escapeControlsIn } from "../safe-text.ts";
+import { folded, tableMarkup } from "../table-markup.ts";
+import { withNbsp } from "../words.ts";
+
+/** Makes the element that a user clicks to choose a failure. */
+type Control = (row: FailureRow, content: Markup) => Markup;
+
+const linkToDetails: Control = ({ id, label }, content) =>
+  html`<a href="#${id}" title="${label}">${content}</a>`;
+
+const tagMarkup = (tag: string): Markup => html`<b class="tag">${tag}</b>`;
+const textMarkup = (text: string): Markup => html`<bdi>${withCode(withNbsp(text))}</bdi>`;
+const warningMarkup = (text: string): Markup => html`<p class="note warn">${textMarkup(text)}</p>`;
+
+const SAMPLES: Readonly<Record<Impact, Markup | string>> = {
+  weak: tagMarkup("A"),
+  expected: "( )",
+  mild: "errors",
+  ok: "ok",
+  unused: "unused",
+};
+
+/** A survey below its headline, for the page and the editor. */
+export function surveyMarkup(given: FailureSurvey, control = linkToDetails): Markup {
+  const survey = escapeControlsIn(given);
+  const summary = surveySummary(survey);
+  const { counts, legend, warnings, weakPoints, together } = summary;
+  const key = counts.map(
+    ({ impact, count, text }) =>
+      html`<li><span class="impact-${impact}">${SAMPLES[impact]}</span> ${count} ${count === 1 ? "failure" : "failures"} ${text}`,
+  );
+  return html`<div class="failures"><div class="halves"><section><h2>What users see</h2>${matrixMarkup(summary, control)}
+<ul>${key}</ul>${warnings.map(warningMarkup)}
+<p class="note">${withNbsp(legend.join(" "))} Blank = not tested. <span class="of-charts">Charts show the error rate over time, from 0 to 100&nbsp;%.</span></p></section>
+${weakPoints.length > 0 && html`<section><h2>${survey.fixes ? "What to change" : "Weak points"}</h2>${weakPoints.map(weakPointMarkup)}${together && togetherMarkup(together)}</section>`}</div>
+${folded("All failures, with recovery times and commands", detailsMarkup(survey, control))}</div>`;
+}
+
+function matrixMarkup(summary: SurveySummary, control: Control): Markup {
+  const { modes, rows } = summary.matrix;
+  const cellMarkup = (cell: MatrixCell): Markup => {
+    const [worst] = cell.failures;
+    return worst === undefined
+      ? html`<span class="impact-unused">${cell.text}</span>`
+      : control(
+          worst,
+          html`<span class="impact-${impactOf(worst)}">${tagsIn(cell, summary).map(tagMarkup)}${withNbsp(cell.text)}${chartMarkup(worst)}</span>`,
+        );
+  };
+  return tableMarkup({
+    caption: "",
+    style: "matrix",
+    columns: ["Component", ...modes.map(capitalised)],
+    rows: rows.map(({ name, cells }) => [name, ...cells.map((cell) => (cell ? cellMarkup(cell) : ""))]),
+    marks: rows.map(({ section }, i) => (section === rows[i - 1]?.section ? {} : { tone: "opening" })),
+  });
+}
+
+const chartMarkup = ({ strip: { lost } }: FailureRow): Markup | false =>
+  lost.some((share) => share >= NOTABLE_LOSS) &&
+  html`<svg viewBox="0 0 ${lost.length} 100" preserveAspectRatio="none" aria-hidden="true"><path d="M0 100${lost.map((share) => `V${Math.round(100 * (1 - share))}h1`)}V100"/></svg>`;
+
+const weakPointMarkup = ({ tag, title, finding, metrics, change, warnings }: WeakPointView): Markup =>
+  html`<article><h3>${tagMarkup(tag)}${textMarkup(title)}</h3><p class="note">${textMarkup(finding)}.</p>
+${change && html`<p>${textMarkup(capitalised(change.changes.join("; ")))}.</p>`}
+<dl class="effect">${metrics.map(({ label, before, after }) => html`<div><dt>${textMarkup(capitalised(label))}<dd><span>${before}</span>${after && html` → <span>${after}</span>`}</div>`)}</dl>
+${change && html`<pre>${change.set.join("\n")}</pre><p class="note">Cost: ${change.price}.</p>`}${warnings.map(warningMarkup)}</article>`;
+
+const togetherMarkup = ({ title, sentences, command }: TogetherView): Markup =>
+  html`<article><h3>${title}</h3><p>${textMarkup(sentences.join(" "))}</p>${command && html`<p class="note">To test all failures again:</p><pre>${command}</pre>`}</article>`;
+
+const detailsMarkup = ({ rows, notRun, start }: FailureSurvey, control: Control): Markup =>
+  tableMarkup({
+    caption: "",
+    style: "each-failure",
+    columns: [],
+    rows: [
+      ...rows.map((row) => [
+        html`<p id="${row.id}">${control(row, textMarkup(row.label))}</p><code>${row.id}</code>`,
+        html`<dl>${failureFacts(row, start).map(([label, value]) => html`<dt>${label}<dd>${textMarkup(value)}`)}</dl><pre>${verdictCommand(row)}</pre>`,
+      ]),
+      ...notRun.map(({ label, why }) => [label, `Not run: ${why}`]),
+    ],
+  });

@@ -1,0 +1,156 @@
+import { expect, test } from "vitest";
+import { surveyLines } from "../../../../src/findings/ask/survey-lines.ts";
+import { surveySummary } from "../../../../src/findings/ask/survey-summary.ts";
+import { surveyMarkup } from "../../../../src/report/ask/survey-markup.ts";
+import type { FailureRow, FailureSurvey, TestedChange } from "../../../../src/result/ask/failures.ts";
+import { shopTrials, surveyed, TWO_REGIONS } from "./surveyed.ts";
+
+const healthy = await surveyed(["server/web/slow"]);
+const base = healthy.rows[0] as FailureRow;
+
+function row(id: string, changes: Partial<FailureRow> = {}): FailureRow {
+  const [group = "", part = "", mode = ""] = id.split("/");
+  return { ...base, id, group, part, mode, like: [part], ...changes };
+}
+
+const stepsWith = (changes: Partial<FailureRow["steps"][number]>) =>
+  base.steps.map((step) => ({ ...step, ...changes }));
+const weak = (id: string, settled = 0.2) =>
+  row(id, { verdict: "spare fails", steps: stepsWith({ settled }) });
+const cellsOf = (changes: Partial<FailureSurvey>) =>
+  surveySummary({ ...healthy, ...changes }).matrix.rows.map(({ name, cells }) => [
+    name,
+    ...cells.map((cell) => cell?.text),
+  ]);
+const outputsOf = (survey: FailureSurvey) =>
+  [surveyLines(survey, false).join(" "), surveyMarkup(survey).text.split("<details")[0] ?? ""].map((text) =>
+    text.replace(/\s+/g, " "),
+  );
+
+test("the matrix merges components of one kind into their worst, and keeps regions and services apart", () => {
+  const others = [
+    "partner/pay/down",
+    "server/web.eu/slow",
+    "server/api/down",
+    "line/main/lossy",
+    "region/us/down",
+    "region/eu/down",
+  ];
+  const rows = [
+    weak("campus/a/down"),
+    weak("campus/b/down", 0.4),
+    row("campus/c/down"),
+    row("cell/set-00/down", { sameAs: "server/api/down" }),
+    ...others.map((id) => row(id)),
+  ];
+  expect(cellsOf({ rows })).toEqual([
+    ["Region eu", "ok", undefined],
+    ["Region us", "ok", undefined],
+    ["Data centre ×3", "40 %", undefined],
+    ["Line", undefined, "ok"],
+    ["api: one server", "ok", undefined],
+    ["web: one server", undefined, "ok"],
+    ["pay (external)", "ok", undefined],
+  ]);
+});
+
+const lasting = base.lasting ?? expect.fail("no run without a repair");
+
+test.each<[string, Partial<FailureRow>]>([
+  ["stays down", { verdict: "stays down", data: { ...base.data, lost: 3 } }],
+  ["3 lost", { data: { ...base.data, lost: 3 }, steps: stepsWith({ settled: 0.5 }) }],
+  ["(50 %)", { verdict: "no spare", steps: stepsWith({ settled: 0.5 }), lostRequests: 90 }],
+  ["30 %", { verdict: "spare fails", lasting: { ...lasting, state: "missed", loss: 0.3 } }],
+  ["90 errors", { steps: stepsWith({ slowP99Ms: 2000 }), lostRequests: 90 }],
+  ["p99 2 s", { steps: stepsWith({ slowP99Ms: 2000 }), lostRequests: 9 }],
+  ["7 late", { data: { ...base.data, late: 7 } }],
+])("a cell shows the most serious metric: %s", (text, changes) => {
+  expect(cellsOf({ rows: [row("server/web/down", { verdict: "degrades", ...changes })] })[0]?.[1]).toBe(text);
+});
+
+test.each<Partial<FailureSurvey>>([
+  { rows: [base, row("server/web.eu/slow", { lasting: { ...lasting, state: "overloaded" } })] },
+  { rows: [base, row("server/web.eu/slow", { untested: "too few requests" })] },
+  { notRun: [{ id: "server/web.eu/slow", label: "", why: "interrupted" }] },
+])("a healthy failure does not hide an open one in its cell (%#)", (changes) => {
+  expect(cellsOf(changes)[0]?.[1]).toBe("ok ?");
+  expect([healthy, { ...healthy, ...changes }].map((one) => surveySummary(one).tone)).toEqual([
+    "good",
+    "warn",
+  ]);
+});
+
+const WEAK = [weak("server/web/down"), weak("campus/a/down"), weak("server/web/hangs")];
+
+test("without a search, each row is one weak point, and none claims that no change exists", () => {
+  expect(surveySummary({ ...healthy, rows: [...WEAK, base] }).weakPoints).toMatchObject([
+    { failures: ["server/web/down", "server/web/hangs"], warnings: [] },
+    { failures: ["campus/a/down"], warnings: [] },
+  ]);
+});
+
+test("a terminal folds only the healthy rows of a long matrix", () => {
+  const rows = [...WEAK, ...Array.from({ length: 50 }, (_, i) => row(`server/s${i}/down`))];
+  expect(outputsOf({ ...healthy, rows }).map((text) => text.includes("s49"))).toEqual([false, true]);
+});
+
+test("conditions, prices and what the combined changes leave open are never folded", () => {
+  const change: TestedChange = {
+    set: ["services.web.servers=4"],
+    changes: ["1 more server"],
+    conditions: [{ kind: "", text: "the racks have room" }],
+    cost: { amount: 120, unit: "EUR/month" },
+    changesDesign: true,
+    rows: [row("server/web/down")],
+  };
+  const budgets = { missed: ["broken"], undecided: ["close"], missedBefore: [] };
+  const fixes: FailureSurvey["fixes"] = {
+    weakPoints: [
+      { failures: ["server/web/down", "server/web/hangs"], change },
+      { failures: ["campus/a/down"], end: "limited" },
+    ],
+    together: { ...change, unrepaired: ["server/web/hangs"], budgets, command: "ask again" },
+    end: "limited",
+  };
+  const survey = { ...healthy, rows: WEAK, fixes };
+  expect(surveySummary(survey).weakPoints[0]?.metrics).toMatchObject([{ before: "20 %", after: "0 %" }]);
+  for (const text of outputsOf(survey))
+    for (const fact of [
+      "servers=4",
+      "racks",
+      "+120 EUR/month",
+      "not priced",
+      "limit",
+      "1 of 2",
+      "broken",
+      "close",
+      "ask again",
+    ])
+      expect(text).toContain(fact);
+});
+
+const lostRegion = (...set: string[]) =>
+  surveyed(["region/us"], shopTrials([...TWO_REGIONS.slice(0, 3), ...set]));
+
+test("a lost region shows the assumption that its data is in the other region, if it has data", async () => {
+  const sizes = ["web", "stock"].map((name) => `services.${name}.servers={us: 2, eu: 2}`);
+  const survey = await lostRegion(...sizes, "sets.count=2", "services.stock.does=[write: 1]");
+  const assumption = survey.rows[0]?.assumes?.find(({ key }) => key === "access.elsewhere");
+  for (const text of outputsOf(survey))
+    expect(text).toContain(assumption?.text ?? expect.fail("no assumption"));
+  expect((await lostRegion(...sizes)).rows[0]?.assumes).toBeUndefined();
+});
+
+test("a row names the service that its run saw down or saturated", async () => {
+  const down = await lostRegion(
+    "services.web.servers={us: 2, eu: 2}",
+    "services.web.calls={stock: {timeout: 100ms}}",
+    "services.stock.servers={us: 2}",
+  );
+  expect(down.rows[0]?.observed).toEqual([{ state: "down", name: expect.stringContaining("stock") }]);
+  const small = shopTrials(["services.stock={servers: 2, threads: 1, does: [logic: 130ms]}"]);
+  expect((await surveyed(["server/stock/down"], small)).rows[0]?.observed).toEqual([
+    { state: "saturated", name: expect.stringContaining("stock") },
+  ]);
+  expect(base.observed).toBeUndefined();
+});
