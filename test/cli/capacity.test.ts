@@ -55,9 +55,7 @@ test("capacity prints the limit up to which all budgets hold, and writes it as J
   expect(stdout.replace(/\s+/g, " ")).toMatch(
     / The limit lies between [\d.]+\/s and [\d.]+\/s\. Results that close/,
   );
-  expect(stdout.replace(/\s+/g, " ")).toMatch(
-    / With \S+poisson=[\d.]+\/s, the budget was met in 10\s+runs\s/,
-  );
+  expect(stdout.replace(/\s+/g, " ")).toMatch(/ With \S+poisson=[\d.]+\/s, the budget was met in 10 runs/);
   const found = documents("here");
   expect(Object.keys(found).sort()).toEqual(["capacity.json", "points.csv", "report.html", "runs.csv"]);
   expect(capacityResultSchema.parse(JSON.parse(found["capacity.json"] ?? ""))).toMatchObject({

@@ -83,12 +83,12 @@ function risksOf(
   const clauses = order
     ? [
         ...degradationRisk(order, advised),
-        ...CASES.flatMap((kind) => caseRisk(order, cellOf(advised, kind), name)),
         ...(advised.caveat ? [advised.caveat] : []),
+        ...CASES.flatMap((kind) => caseRisk(order, cellOf(advised, kind), name)),
         ...untestedTexts(order),
       ]
     : [
-        ...caseRisk(order, cellOf(today, "failure"), "today’s system"),
+        ...today.cells.flatMap((cell) => (cell.failure ? caseRisk(order, cell, "today’s system") : [])),
         ...(advised === today ? [] : [`${name} rests on one run, without an added failure`]),
       ];
   const texts = clauses.map((clause) => `${capitalised(clause)}.`);

@@ -8,7 +8,7 @@ import { curvesOf, isBeyond, type Point, pointAt } from "./curves.ts";
 import { factsOf, nextCommands } from "./facts.ts";
 import { isWithheld } from "./loads.ts";
 import { optionsOf } from "./options.ts";
-import { markOf, optionColumns, type TableCell } from "./options-table.ts";
+import { hasTable, markOf, optionColumns, type TableCell } from "./options-table.ts";
 import { type Fact, valueTexts } from "./search-words.ts";
 
 const COLUMNS = 80;
@@ -54,7 +54,7 @@ function curveLines(result: CapacityResult): string[] {
       const point = pointAt(today, number);
       return point ? [row(name, point)] : [];
     }),
-    ...bought.map((point) => row(`With ${letter}`, point)),
+    ...bought.slice(0, 1).map((point) => row(`With ${letter}`, point)),
   ];
   if (rows.length === 0 || budgets.length === 0) return [];
   const limits = budgets.map(({ max, min, unit }) => limitText(max, min, unit, ["≥", "≤"]));
@@ -71,12 +71,10 @@ const cellText = ({ text, tone, seeds }: TableCell): string =>
 
 function optionLines(result: CapacityResult): string[] {
   const options = optionsOf(result);
-  if (options === undefined || (options.all.length === 1 && !result.order)) return [];
+  if (options === undefined || !hasTable(result, options)) return [];
   const columns = optionColumns(result, options);
   const below = options.all.map((option) => ({
-    more: [markOf(options, option)?.toUpperCase() ?? [], option.changes]
-      .flat()
-      .flatMap((text) => wrapped(text, COLUMNS - 4, "")),
+    more: option.changes.flatMap((text) => wrapped(text, COLUMNS - 4)),
   }));
   return terminalTable({
     caption: "",
@@ -84,7 +82,7 @@ function optionLines(result: CapacityResult): string[] {
     rows: [
       ["(seeds in brackets)", ...columns.map(({ head }) => head[1])],
       ...options.all.map((option) => [
-        `${option.letter} ${option.name}`,
+        `${option.letter} ${markOf(options, option)?.toUpperCase() ?? option.name}`,
         ...columns.map(({ cell }) => cellText(cell(option))),
       ]),
     ],

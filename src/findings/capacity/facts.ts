@@ -64,7 +64,7 @@ function limitFacts(result: CapacityResult): Fact[] {
     ...sureText(result),
     first &&
       `beyond the limit, ${goalsText([first])} is missed first${isGrowing ? ", but only in a longer run, because queues keep growing" : ""}`,
-    order && system?.caveat && `at the limit, ${system.caveat}`,
+    order && system?.caveat && `warning at the limit: ${system.caveat}`,
   );
 }
 
@@ -125,7 +125,7 @@ function curveFacts(result: CapacityResult): Fact[] {
 const UNMET = {
   minimum: ["meets the budgets", "Look for other fixes"],
   reserve: ["has the headroom", "Look for other fixes"],
-  survives: ["survives a failure", "Examine the failures"],
+  survives: ["survives a failure", "See the failures"],
   fullAnswers: ["avoids degradation", "See why responses are degraded"],
 } as const;
 
@@ -155,11 +155,10 @@ function failureFacts(result: CapacityResult): Fact[] {
     "Failures",
     ...afterFailures.map((after) => failureLimitText(result, after)),
     order?.failures.count === 0 && "the options were not tested with failures",
-    tested.length > 0 && `the options were tested only with ${listText(tested, tested.length)}`,
+    tested.length > 0 && `only these were tested: ${listText(tested, tested.length)}`,
     others.length > 0 &&
       `for the failure gate, option ${letterAt(order?.recommended ?? 0)} was also tested with ${listText(others, others.length)}`,
-    graces.length > 0 &&
-      `each failure strikes at the peak. The system has ${grace} to react before budgets count`,
+    graces.length > 0 && `budgets apply from ${grace} after a failure, which strikes at the peak`,
     unjudged.length > 0 && `not evaluated after a failure: ${goalsText(unjudged)}`,
   );
 }
@@ -216,11 +215,10 @@ function sensitivityFacts(order: Order): Fact[] {
       `${when}, ${enough ? `option ${letterAt(choices.indexOf(enough))} is` : "no option is known to be"} enough${price}`
     );
   });
-  const origin = assumption?.mark === "yours" ? "from your file" : `a default: ${assumption?.source}`;
+  const origin = assumption?.mark === "yours" ? "in your file" : `a default: ${assumption?.source}`;
   return fact(
     "Key input",
-    assumption &&
-      `the plan depends most on \`${assumption.key}\` (${workText(assumption.meanMs)}, ${origin}). Confirm it with a load test`,
+    assumption && `measure \`${assumption.key}\` (${workText(assumption.meanMs)}, ${origin})`,
     ...cases,
   );
 }

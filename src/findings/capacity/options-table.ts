@@ -3,7 +3,6 @@ import { CASES } from "../../result/capacity/order.ts";
 import { percentText } from "../../result/number-text.ts";
 import { amountText } from "../../result/schema/bill.ts";
 import { listText } from "../../result/text/listed.ts";
-import { capitalised } from "../../result/text/message.ts";
 import type { Tone } from "../../result/text/report-table.ts";
 import { loadsOf, placeOf } from "./loads.ts";
 import { type Cell, cellOf, type Option, type Options } from "./options.ts";
@@ -25,6 +24,10 @@ interface Column {
   readonly head: readonly [string, string];
   readonly cell: (option: Option) => TableCell;
 }
+
+/** Without a plan, a mere offer was tested at another load than today's system, so there is nothing to compare. */
+export const hasTable = ({ order }: CapacityResult, { all }: Options): boolean =>
+  order !== undefined || cellOf(all[1], "planned") !== undefined;
 
 /** The columns that compare the options, for the page and the terminal. */
 export function optionColumns(result: CapacityResult, { all }: Options): Column[] {
@@ -59,9 +62,8 @@ function headOf(result: CapacityResult, kind: (typeof CASES)[number]): Column["h
   const failures = order?.failures.count ?? afterFailures?.length ?? 1;
   if (kind === "planned") return [plan === undefined ? "Today" : "Plan", rate(wanted)];
   if (kind === "failure") return ["Failure", failures > 1 ? `worst of ${failures}` : `at ${rate(wanted)}`];
-  if (order === undefined) return ["More traffic", rate(system?.larger?.load)];
-  const reserve = percentText(order.reserve);
-  return order.assumption ? ["Processing", `${reserve} slower`] : ["Traffic", `${reserve} higher`];
+  const reserve = percentText(order?.reserve ?? 0);
+  return order?.assumption ? ["Processing", `${reserve} slower`] : ["Traffic", `${reserve} higher`];
 }
 
 function costCell({ cost, isPartlyPriced }: Option, today: number): TableCell {
@@ -85,9 +87,7 @@ function verdictCell(cell: Cell | undefined): TableCell {
           ),
         ]
       : []),
-    ...(failure
-      ? [`${capitalised(failure.label)}${errorRate > 0 ? `: ${visibleShareText(errorRate)} errors` : ""}`]
-      : []),
+    ...(failure && errorRate > 0 ? [`${visibleShareText(errorRate)} errors`] : []),
   ];
   return { text: verdict, tone: TONES[verdict], remarks };
 }

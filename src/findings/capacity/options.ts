@@ -1,4 +1,4 @@
-import { greatest, groups, sum } from "d3-array";
+import { groups, sort, sum } from "d3-array";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import {
   type CaseResult,
@@ -124,9 +124,9 @@ function optionAt({ choices, gate, recommended }: Order, index: number): Option 
 function redesignOf({ redesign, choices, recommended }: Order): Option[] {
   if (redesign === undefined) return [];
   const changes = [
-    `as ${letterAt(recommended ?? 0)}, and: ${redesign.changes.join("; ")}`,
-    ...redesign.conditions.map(({ text }) => `only if ${text}`),
-    "not recommended, because the cost of this change is unknown",
+    `As ${letterAt(recommended ?? 0)}, with ${redesign.changes.join(", and ")}.`,
+    ...redesign.conditions.map(({ text }) => `Only if ${text}.`),
+    "Not recommended, because its cost is unknown.",
   ];
   const cells = redesign.cells.map(cellFrom);
   return [
@@ -137,14 +137,14 @@ function redesignOf({ redesign, choices, recommended }: Order): Option[] {
 function optionsOfLimit(result: CapacityResult, wanted: number): Options {
   const verdict = verdictAt(result, wanted);
   const failures = failureCells(result);
-  const worst = greatest(failures, ({ verdict }) => ["met", "undecided", "missed"].indexOf(verdict));
+  const worstFirst = sort(failures, ({ verdict }) => ["missed", "undecided", "met"].indexOf(verdict));
   const today: Option = {
     letter: letterAt(0),
     name: PURPOSE_NAMES.nothing,
     additions: [],
     changes: [],
     cost: 0,
-    cells: [{ case: "planned", verdict }, ...(worst ? [worst] : [])],
+    cells: [{ case: "planned", verdict }, ...worstFirst],
   };
   const larger = largerOption(result, wanted);
   const isEnough = cellOf(larger, "planned")?.verdict === "met";

@@ -189,7 +189,7 @@ const isGateOpen = ({ afterFailures = [], isSurvivalUntested }: CapacityResult, 
 
 const simulationsText = ({ seeds, firstMs }: NonNullable<CapacityResult["proven"]>): string =>
   firstMs === undefined
-    ? `${seeds} runs with different seeds`
+    ? `${seeds} runs`
     : `one whole run, and in ${seeds} runs of its first ${durationText(firstMs)} (different seeds)`;
 
 /** A proven value that is further from the limit needs a reason. */

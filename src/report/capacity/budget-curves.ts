@@ -80,7 +80,7 @@ function chart(result: CapacityResult, curves: Curves, budget: CapacityBudget, i
   const wide = isLarge ? LARGE : SMALL;
   const phone: Frame = { ...wide, name: "phone", width: 290, height: isLarge ? 200 : 80 };
   const compared = isLarge ? bought[0] : undefined;
-  const plain = { grid: false, labelOverlap: false };
+  const plain = { grid: false, tickCount: 10 };
   const layers = [
     ...layer({ type: "rect", color: LIMIT.colour, opacity: 0.08 }, bounds, {
       y: {

@@ -1,5 +1,5 @@
 import { type Option, type Options, optionsOf } from "../../findings/capacity/options.ts";
-import { markOf, optionColumns, type TableCell } from "../../findings/capacity/options-table.ts";
+import { hasTable, markOf, optionColumns, type TableCell } from "../../findings/capacity/options-table.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { capitalised } from "../../result/text/message.ts";
 import { html, type Markup } from "../markup.ts";
@@ -18,7 +18,7 @@ const small = (line: string): Markup => html` <small>${withKeys(withNbsp(line))}
 /** The options as rows, and the cases in which they were tested as columns. */
 export function optionsSection(result: CapacityResult): Markup | null {
   const options = optionsOf(result);
-  if (options === undefined || (options.all.length === 1 && !result.order)) return null;
+  if (options === undefined || !hasTable(result, options)) return null;
   const columns = optionColumns(result, options);
   const hasSets = result.order?.choices.some(({ items }) =>
     items.some(({ key, copies }) => key.startsWith("sets.") || (key.startsWith("queues.") && copies)),

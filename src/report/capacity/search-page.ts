@@ -51,7 +51,7 @@ function top(name: string, answer: SearchAnswer): Markup {
   const before = headline.slice(0, at);
   const after = withNbsp(headline.slice(at + figure.length));
   return html`<header class="top of-search"><p class="kicker"><b>Simulated capacity:</b> <bdi>${shorten(escapeControls(name), NAME_MAX)}</bdi></p>
-<h1 class="headline ${tone}${headline.length > LONG ? " long" : ""}"><bdi>${escapeControls(before)}<em>${escapeControls(figure)}</em>${escapeControls(after)}</bdi></h1>
+<h1 class="headline ${tone}${headline.length > LONG ? " long" : ""}"><bdi>${escapeControls(before)}<em>${withNbsp(escapeControls(figure))}</em>${escapeControls(after)}</bdi></h1>
 <p class="stand">${purchase && html`<b><bdi>${withKeys(withNbsp(purchase))}</bdi></b> `}<bdi>${withKeys(withNbsp(details.join(" ")))}</bdi>${but === undefined ? null : html` <b class="red">${escapeControls(but)}</b>`}</p>${risks && factsMarkup([risks])}</header>`;
 }
 

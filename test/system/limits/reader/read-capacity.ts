@@ -138,7 +138,7 @@ const FORMS: readonly Form<Searched>[] = [
     (searched, rate) => isTooMuch(searched, atRate(searched, rate)),
   ],
   [
-    `At ${RATE}, .+ met in (?:\\d+ runs with different seeds(?:, but the failure gate .+)?|one whole run, .+)`,
+    `At ${RATE}, .+ met in (?:\\d+ runs(?:, but the failure gate .+)?|one whole run, .+)`,
     (searched, rate) => isCarried(searched, atRate(searched, rate)),
   ],
   [`At ${RATE}, a budget was missed`, (searched, rate) => isTooMuch(searched, atRate(searched, rate))],
@@ -171,7 +171,7 @@ const FORMS: readonly Form<Searched>[] = [
     (searched, count) => isCarried(searched, withSize(searched, Number(count))),
   ],
   [
-    `(?:With )?${SIZE}(?: (?:is|are|may be) enough.*|, .+ runs with different seeds.*|, the budgets are met, but with a warning)`,
+    `(?:With )?${SIZE}(?: (?:is|are|may be) enough.*|, .+ met in \\d+ runs.*|, the budgets are met, but with a warning)`,
     (searched, count) => isCarried(searched, withSize(searched, Number(count))),
   ],
   // These sentences say what was tried or how sure the answer is, or repeat figures that others are checked by.
@@ -180,7 +180,7 @@ const FORMS: readonly Form<Searched>[] = [
       "(?:Next bottleneck|Busiest component): .+|One run (?:missed|did not meet|was overloaded) .+|But a budget was missed with .+|Results that close to it .+|The (?:limit|minimum) (?:is|lies between) .+|No clear limit: .+|Plan for .+|All budgets are met from .+|At [\\d.]+ times .+|That is .+|Saturated at every tested value: .+|To find the cause, .+",
       ".+ (?:is|are) missed at every tested (?:load|value)|.+ at the limit\\).*|Queue .+|The runs end during .+|From .+|The scenario (?:limits|does not set) .+",
       // `cli/capacity-failures` repeats the limits after failures.
-      "If .+ misses a budget.*|.+: (?:met at|missed even at|too few|not possible) .+|Each failure .+|The system has .+|Not evaluated .+|The failure gate .+|Option B rests .+",
+      "If .+ misses a budget.*|.+: (?:met at|missed even at|too few|not possible) .+|Budgets apply from .+|Not evaluated .+|The failure gate .+|Option B rests .+",
       "Warning: .+|Also, .+|Longer runs may do so|To (?:test|search) .+|The budgets may be met at or above .+|Values above .+",
       "This (?:assumes|applies to) .+|Not set in the file: .+|With more .+|These runs include the scenario’s faults|Note: .+",
       "No tested value .+|To find the limits: .+|The limit is not known.*|At one end .+|A budget has no data .+",
