@@ -71,8 +71,9 @@ function isRepaired(before: FailureRow, after: FailureRow, { budgets }: Scenario
     (after.untested !== undefined && before.untested === undefined) ||
     (state === "untested" && why !== before.untested);
   // A run may lose none of the exposed writes by luck.
-  const mayLoseWrites =
-    after.exposed !== undefined && (before.exposed === undefined || before.lostWrites > 0);
+  const mayLoseWrites = after.exposed?.some(
+    (name) => before.lostWrites > 0 || !before.exposed?.includes(name),
+  );
   return !(isWeakPoint(after) || isOpen || isLessTested || mayLoseWrites);
 }
 
