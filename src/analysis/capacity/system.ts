@@ -191,7 +191,7 @@ function partsByLoad({ tried, sizeOf }: SystemFindings, { at, isFound, isProven 
       load: figure(at),
       how: isProven ? "proven" : "seen",
       busy: figure(utilisation),
-      ...(when && { when }),
     };
+  if (first?.full && when) first.full.when = when;
   return parts;
 }

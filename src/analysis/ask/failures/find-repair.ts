@@ -24,7 +24,8 @@ export const REPAIR_RUNS = 60;
 /** Maximum number of times that the loop adds changes. */
 const ROUNDS = 4;
 
-type RepairOptions = Pick<SurveyOptions, "shiftMs" | "commandOf"> & Partial<Pick<LoopTerms, "allows">>;
+type RepairOptions = Pick<SurveyOptions, "shiftMs" | "commandOf"> &
+  Partial<Pick<LoopTerms, "allows" | "seeds">>;
 
 /** Failures with a change. */
 export interface Repair {

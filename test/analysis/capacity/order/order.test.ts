@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
+import { assumesRemoteData } from "../../../../src/analysis/ask/condition.ts";
 import { TooCoarse } from "../../../../src/analysis/capacity/order/cases.ts";
 import { visibleShareText } from "../../../../src/findings/capacity/order-table.ts";
 import { CASES, caseResultOf, costOf, missesGate } from "../../../../src/result/capacity/order.ts";
+import { pathOf } from "../../../../src/result/override-path.ts";
 import { shownPlan } from "../../../findings/capacity/shown-plan.ts";
 import { choiceFor, orderOf } from "./order-of.ts";
 
@@ -90,6 +92,28 @@ test("Only the region that lacks servers gets more, and no purchase saves users 
   expect(order.unmet).toMatchObject([
     { purpose: "survives", command: expect.stringContaining(" failures ") },
   ]);
+});
+
+const IN_SETS = [
+  "sets.count=2",
+  "services.web={shards: sets, servers: 4, threads: 20, cores: 1, health: {every: 1s}, does: [logic: 10ms, write: 1]}",
+  "traffic.page.background.0.rate=4/s",
+];
+
+test("If no purchase survives a lost data centre, a change of design does, but is not recommended.", async () => {
+  const campuses = "regions=[{id: eu, campuses: [a, b, c], users: 100%}]";
+  const order = await orderOf(campuses, ...IN_SETS);
+  expect(order).toMatchObject({ recommended: 0, choices: [{ sets: [] }], unmet: [{ purpose: "survives" }] });
+  const { sets = [], cells } = order.redesign ?? {};
+  expect(sets.map(pathOf).sort()).toEqual(["services.web.servers", "sets.elsewhere"]);
+  expect(cells).toMatchObject(CASES.map((kind) => ({ case: kind, verdict: "met" })));
+  const changed = await orderOf(campuses, ...IN_SETS, ...sets);
+  expect([changed.unmet, changed.redesign]).toEqual([[], undefined]);
+});
+
+test("A change of design that needs the data in another region says so.", async () => {
+  const { redesign } = await orderOf(TWO_REGIONS, ...IN_SETS);
+  expect(assumesRemoteData(redesign?.conditions)).toBe(true);
 });
 
 test("Access servers that a file gives as one number go to the region with most users.", async () => {
