@@ -109,7 +109,7 @@ test("the survey plays a row with its figures, and the user's own fault stays", 
   await press(row);
   await simulated(page);
   const details = page.locator('.each-failure tr:has([data-failure="service/web/down"])');
-  expect(await details.textContent()).toContain(`All errors${await figure(page, "unanswered")} `);
+  expect(await details.textContent()).toMatch(new RegExp(`All errors${await figure(page, "unanswered")}\\s`));
   expect(await row.getAttribute("aria-pressed")).toBe("true");
   expect(await page.innerText("#faults")).not.toContain("mine");
   expect(await fileIn(page)).toBe(WITH_FAULT);
