@@ -36,7 +36,7 @@ export interface WatchedFault {
   service?: string;
   /** Names of the sets to which these servers belong, if the service is in cells. */
   cells: readonly string[];
-  /** Absent unless it hits the data, the servers or the data centre of a set. */
+  /** Absent unless it hits the data, the servers, a queue or the data centre of a set. */
   setFault?: SetFault;
   /** Names of all affected parts. */
   parts: ReadonlySet<string>;
@@ -59,8 +59,9 @@ export function makeIncidents(scenario: Scenario, plan: SitePlan, endMs: number)
       ...Array.from(broken.lines === undefined ? parts : [broken.lines.route], countedUntilMs),
     );
     const cells = broken.service === undefined ? [] : setsHitBy(fault, scenario);
+    const named = "sets" in fault && fault.sets !== "all" ? fault.sets : cells;
     const isHit = Uint8Array.from(plan.sets, ({ index, name }) =>
-      Number(broken.sets.includes(index) || cells.includes(name)),
+      Number(broken.sets.includes(index) || named.includes(name)),
     );
     return {
       fault: scenario.faults.indexOf(fault),

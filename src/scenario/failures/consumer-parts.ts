@@ -16,13 +16,14 @@ export function consumerParts({ scenario, queues }: PartsInUse): Part[] {
     const { spareConsumers = 0, sessionTimeout = 0, visibilityTimeout = 0 } = spec;
     const all = spec.consumers + spareConsumers;
     const some = all < NO_LIMIT ? `One of ${countText(all)} consumers` : "One consumer";
-    return queueCopies(scenario, queue, spec).map(({ name, share, target, ...copy }) => ({
+    return queueCopies(scenario, queue, spec).map(({ name, target, ...copy }) => ({
       ...copy,
       group: "consumer",
       title: `${all === 1 ? "The only consumer" : some} of ${name}`,
       owner: mapId("queues", queue),
       reachedAs: [queueName(queue)],
-      share: all === 1 ? share : 0,
+      share: all === 1 ? 1 : 0,
+      isOfSets: all === 1 && copy.set !== undefined,
       takeoverMs: failoverMs(Math.max(sessionTimeout, visibilityTimeout)),
       modes: MODES.consumer,
       targets: [{ ...target, consumers: 1 }],

@@ -13,7 +13,7 @@ export interface PartFacts {
   readonly reachedAs?: readonly string[];
   /** Of the requests that need such a part, the share that no other part can serve; 0 if it has a spare. */
   readonly share: number;
-  /** Whether it takes whole sets with it. `share` is then 0 or 1, and refers to the requests of these sets, which the run counts. */
+  /** Whether its sets cannot replace it. `share` is then 0 or 1, and refers to the requests of those sets, which the run counts. */
   readonly isOfSets?: boolean;
   /** The longest time that the file gives health checks and failovers to replace it [ms]. */
   readonly takeoverMs?: number;

@@ -1,4 +1,4 @@
-import { max, maxIndex, sum } from "d3-array";
+import { maxIndex, sum } from "d3-array";
 import { operationsOf } from "../flow/operations.ts";
 import { begunIn } from "../flow/rates.ts";
 import type { QueueSpec } from "../parts/queues.ts";
@@ -12,15 +12,13 @@ import { allSets } from "./sets.ts";
 interface QueueCopy extends Pick<Part, "part" | "set" | "region" | "likeness" | "isLaterShard"> {
   /** "credits in set-01" */
   readonly name: string;
-  /** The largest share of a request type's messages that it gets. */
-  readonly share: number;
   readonly target: WrittenFault;
 }
 
 /** The copy that gets most messages comes first, has the plain name, and stands for the others in a survey. */
 export function queueCopies(scenario: Scenario, queue: string, { isShared }: QueueSpec): QueueCopy[] {
   const sets = allSets(scenario);
-  if (isShared || sets.length <= 1) return [{ part: queue, name: queue, share: 1, target: { queue } }];
+  if (isShared || sets.length <= 1) return [{ part: queue, name: queue, target: { queue } }];
   const rates = begunIn(scenario, undefined).requests;
   const publishers = [...reachOfSteps(scenario)].flatMap(([step, { loads }]) =>
     loads.has(queueName(queue))
@@ -32,14 +30,13 @@ export function queueCopies(scenario: Scenario, queue: string, { isShared }: Que
   );
   const busiest = maxIndex(sets, (_, i) => sum(publishers, ({ rate, shares }) => rate * (shares[i] ?? 0)));
   return sets
-    .map(({ set, region, share }, i) => ({
+    .map(({ set, region }, i) => ({
       part: i === busiest ? queue : `${queue}.${set}`,
       name: `${queue} in ${set}`,
       set,
       region: scenario.regions[region]?.id,
       likeness: queue,
       isLaterShard: i !== busiest,
-      share: max(publishers, ({ shares }) => shares[i]) || share,
       target: { queue, sets: [set] },
     }))
     .sort((a, b) => Number(a.isLaterShard) - Number(b.isLaterShard));

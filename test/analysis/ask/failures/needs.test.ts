@@ -35,7 +35,7 @@ const withAccount = (servers: string) => [
 async function rowOf(id: string, ...overrides: string[]) {
   const trials = trialsOf(GIFTS, overrides);
   const failures = failuresNamed(allFailures(trials.scenarioAt([]) as Scenario), id);
-  return (await repairedSurvey(trials, { failures })).rows[0] as FailureRow;
+  return (await repairedSurvey(trials, { failures })).survey.rows[0] as FailureRow;
 }
 const neededShares = ({ steps }: FailureRow) => steps.map(({ expected }) => expected);
 const about = (share: number) => expect.toSatisfy((found: number) => Math.abs(found - share) < 0.1);
@@ -77,6 +77,10 @@ test.each([
   expect((await rowOf(DATA_CENTRE, ...overrides)).verdict).toBe(verdict);
 });
 
+test("a budget can require that a lost data centre costs no claims", async () => {
+  expect(isSurvived(await rowOf(DATA_CENTRE, "budgets.claiming.min=99%"))).toBe(false);
+});
+
 test("no request needs a data centre whose sets are meant to move", async () => {
   const row = await rowOf(DATA_CENTRE, "sets.elsewhere=5s");
   expect([row.verdict, ...neededShares(row)]).toEqual(["spare fails", 0, 0]);
@@ -92,13 +96,14 @@ test("errors of new orders are failed redundancy, unless they only probe a maske
 test.each([
   [DATABASE, 0.8],
   ["shard/gift/down", 0.8],
-  ["set/set-01/down", 0.2],
+  ["broker/credits/down", 0.8],
   ["campus/b/down", 0.2],
 ])("with a hot row in the first set, %s costs the share %d of the claims", async (id, share) => {
   const row = await rowOf(
     id,
     "items={seats: {count: 100, hot: {count: 1, share: 60%}}}",
-    "requests.claim.does=[call: gift, write: seats]",
+    "requests.claim.does=[call: gift, write: seats, publish: credits]",
+    "queues.credits={consumers: 2, serviceTime: 1ms, confirms: true, brokers: {count: 1}}",
   );
   expect([row.verdict, ...neededShares(row)]).toEqual(["no spare", 0, about(share)]);
 });
