@@ -30,5 +30,9 @@ function isStuck(result: Result, row: UtilisationRow, lastWindow: number): boole
   // A backlog that grows slowly may shrink for a minute by chance, so its depth is compared over half of the saturated time.
   const halfway = Math.ceil((lastIdleWindow + lastWindow) / 2);
   const isNoShorter = Number(depth[lastWindow]) >= Number(depth[halfway]);
-  return endsSaturated && (isNoYounger || isNoShorter);
+  // After a spike, the age peaks much later than the depth, so a nearly drained backlog may be older than it was a minute ago.
+  const isDraining =
+    Number(depth[lastWindow]) < Number(depth[halfway]) / 2 &&
+    Number(oldestAgeMs[lastWindow]) < Number(oldestAgeMs[lastWindow - 1]);
+  return endsSaturated && !isDraining && (isNoYounger || isNoShorter);
 }

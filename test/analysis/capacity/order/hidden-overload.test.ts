@@ -1,5 +1,20 @@
 import { expect, test } from "vitest";
 import { shedsSteadily } from "../../../../src/analysis/capacity/order/hidden-overload.ts";
+import { stuckQueues } from "../../../../src/result/parts/stuck-queues.ts";
+import { shopTrials } from "./order-of.ts";
+
+test.each([
+  ["drains after a spike", "4/s", []],
+  ["keeps growing", "12/s", ["mails"]],
+])("A queue is stuck only if it does not catch up: its backlog %s.", async (_, rate, stuck) => {
+  const trials = shopTrials([
+    "run.to=90s",
+    `traffic.page.background=[{from: 0s, to: 40s, rate: 18/s}, {from: 40s, to: 90s, rate: ${rate}}]`,
+    "services.web.does=[publish: mails]",
+    "queues={mails: {consumers: 1, serviceTime: 100ms, allowedLag: 1min}}",
+  ]);
+  expect(stuckQueues(await trials.result())).toEqual(stuck);
+});
 
 test.each([
   ["varies by chance", [0.53, 0.37, 0.52, 0.44, 0.38, 0.43, 0.61, 0.48], true],
