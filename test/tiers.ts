@@ -73,6 +73,7 @@ const SLOW = [
   "analysis/capacity/order/cluster",
   "analysis/capacity/order/order",
   "analysis/capacity/order/printed-rows",
+  "analysis/capacity/order/recommend",
   "analysis/capacity/search",
   "system/catastrophes/*",
   "system/cells/callers",

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -40,16 +40,25 @@ async function hongbao(command: string, ...words: string[]) {
 
 const search = async (...words: string[]) => {
   const out = join(folder, words.join("-").replaceAll("/", "") || "none");
-  const found = await hongbao("capacity", "--workers", "1", "--runs", "24", "--out", out, ...words);
-  const { system, limit, order } = capacityResultSchema.parse(
+  const terminal = fakeTerminal();
+  // Each update of the progress is due.
+  terminal.now = () => (terminal.nowMs += 10_000);
+  const code = await main(
+    ["capacity", file, "--workers", "1", "--runs", "24", "--out", out, ...words],
+    terminal,
+  );
+  const found = { code, ...terminal.printed };
+  const { system, limit, order, runs } = capacityResultSchema.parse(
     JSON.parse(readFileSync(join(out, "capacity.json"), "utf8")),
   );
   if (system === undefined || limit === null) throw new Error(found.stdout);
+  const stored = new Set(readdirSync(join(out, "runs")).map((name) => name.split(".")[0]));
+  expect(runs + (order?.runs ?? 0), "the reported number of runs").toBe(stored.size);
   return { ...found, order, system, limit, page: readFileSync(join(out, "report.html"), "utf8") };
 };
 
 test("If the system cannot handle the planned load, the answer names a size that can, with other seeds, too.", async () => {
-  const { stdout, system, limit, page, order } = await search(
+  const { stdout, stderr, system, limit, page, order } = await search(
     "--plan",
     "200/s",
     "--set",
@@ -70,6 +79,10 @@ test("If the system cannot handle the planned load, the answer names a size that
   expect(cells.map(({ verdict }) => verdict)).toEqual(["met", "met", "missed"]);
   for (const { command, verdict } of cells) expect(await passes(command), command).toBe(verdict === "met");
   expect(page).not.toMatch(/<script/);
+  const stages = stderr
+    .split(String(sizes[0]))
+    .map((text) => [...new Set(text.match(/^\d(?= of \d:)/gm))].join());
+  expect(stages, "the stages before and after the recommendation").toEqual(["1", "2,3,4,5"]);
 
   const overrides = [...sizes, "traffic.load=2"].flatMap((set) => ["--set", set]);
   const out = join(folder, "larger");

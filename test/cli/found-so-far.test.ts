@@ -26,3 +26,9 @@ test("with --quiet, a search tells its finding only when it is interrupted", asy
   await found.print();
   expect(terminal.printed.stderr).toBe("So far: one\n");
 });
+
+test("a final finding is printed at once", () => {
+  const terminal = fakeTerminal();
+  new FoundSoFar(terminal, () => {}).tell("one", true);
+  expect(terminal.printed.stderr).toBe("So far: one\n");
+});

@@ -1,0 +1,96 @@
+import { expect, test } from "vitest";
+import { Trials } from "../../../../src/analysis/ask/trials/trials.ts";
+import { findOrder } from "../../../../src/analysis/capacity/order/find-order.ts";
+import { type Recommendation, recommend } from "../../../../src/analysis/capacity/order/recommend.ts";
+import type { Executor } from "../../../../src/analysis/execute/executor.ts";
+import type { Task } from "../../../../src/analysis/execute/task.ts";
+import type { Scenario } from "../../../../src/scenario/scenario.ts";
+import { shopTrials } from "./order-of.ts";
+
+const COMMAND = "hongbao capacity shop.yaml";
+const SHORT = ["run.to=20s", "traffic.page.background=[{rate: 12/s}]"];
+/** A limit of 0 makes a whole check take 20 seeds. */
+const withWrites = (logic: string) => [
+  ...SHORT,
+  `services.web.does=[logic: ${logic}, write: 1]`,
+  "sets.count=1",
+  "faults=[{kind: crashReplica, set: set-00, replica: 0, at: 5s, for: 1s}]",
+  "sets.storage={replicas: 3, write: 2}",
+  "budgets=[{id: up, figure: availability, min: 80%}, {id: safe, figure: lostWrites, of: sets, max: 0}]",
+];
+
+/** Trials of the shop as written, which pass each run through `replace`. */
+function watchedTrials(overrides: readonly string[], replace: (task: Task) => Task) {
+  const { setup, options } = shopTrials(overrides);
+  const executor: Executor = {
+    execute: (tasks, terms) => options.executor.execute(tasks.map(replace), terms),
+    close: () => options.executor.close(),
+  };
+  return new Trials(setup, { ...options, executor });
+}
+
+const sizesOf = ({ purchases, chosen }: Recommendation) =>
+  chosen && purchases.layouts.overridesOf(chosen.layout);
+
+test("The recommended option gets whole checks, and other options record their fewer seeds.", async () => {
+  const { choices, recommended } = await findOrder(shopTrials(withWrites("220ms")), 1, COMMAND);
+  const seeds = choices.map(({ cells }) =>
+    Object.fromEntries(cells.flatMap((cell) => (cell.verdict === "met" ? [[cell.case, cell.seeds]] : []))),
+  );
+  expect(recommended).toBe(2);
+  expect(seeds.slice(1, 3)).toMatchObject([
+    { planned: 5, lessWork: 1 },
+    { planned: 20, moreWork: 20 },
+  ]);
+});
+
+test("Today's system is called enough only after a whole check, even if more is recommended.", async () => {
+  const found = await recommend(shopTrials([...withWrites("100ms"), "reserve=100%"]), 1, COMMAND);
+  expect(sizesOf(found)).toEqual(["services.web.servers=3"]);
+  expect(found.minimum.outcome.caseResult).toMatchObject({ verdict: "met", seeds: 20 });
+});
+
+test("If a late seed refutes the smallest purchase, a larger purchase is recommended.", async () => {
+  const shop = withWrites("180ms");
+  const healthy = shopTrials(shop);
+  const smallest = JSON.stringify(healthy.scenarioAt(["services.web.servers=3"]));
+  const collapsed = healthy.scenarioAt(["services.web.does.0.logic=2s"]);
+  const trials = watchedTrials(shop, (task) =>
+    task.seed === healthy.setup.seeds[7] && JSON.stringify(task.scenario) === smallest
+      ? { ...task, scenario: collapsed }
+      : task,
+  );
+  expect(sizesOf(await recommend(trials, 1, COMMAND))).toEqual(["services.web.servers=4"]);
+});
+
+test("If only a queue misses its budget, the search starts with more consumers, although a service is busier.", async () => {
+  const servers = new Set<unknown>();
+  const shop = [
+    "services.web.does=[logic: 100ms, publish: mails]",
+    "queues={mails: {consumers: 1, serviceTime: 120ms, allowedLag: 10min}}",
+    "traffic.page.background=[{from: 0s, to: 20s, rate: 12/s}]",
+    "run.to=60s",
+    "budgets=[{id: mails, figure: queueAge, queue: mails, max: 4s}]",
+  ];
+  const trials = watchedTrials(shop, (task) => {
+    servers.add((task.scenario as Scenario).services?.web?.servers);
+    return task;
+  });
+  expect(sizesOf(await recommend(trials, 1, COMMAND))).toEqual(["queues.mails.consumers=2"]);
+  // Today's system, and the ample system that measures the demand.
+  expect(servers.size).toBe(2);
+});
+
+test("A plan that buys sets buys no more servers than these sets need.", async () => {
+  const shop = [
+    ...SHORT,
+    "sets={count: 2, storage: {commits: 3/s}}",
+    "services.web={shards: sets, servers: 2, cores: 1, threads: 100, does: [logic: 1ms, write: 1]}",
+    "costs.set=600 EUR/month",
+  ];
+  const trials = shopTrials(shop);
+  const sizes = sizesOf(await recommend(trials, 1, COMMAND)) ?? [];
+  const [servers, sets] = sizes.map((size) => size.split("="));
+  expect(sets?.[0]).toBe("sets.count");
+  expect(servers).toEqual(["services.web.servers", sets?.[1]]);
+});
