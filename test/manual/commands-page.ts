@@ -10,7 +10,7 @@ const EXIT_MEANINGS: Readonly<Record<ExitCode, string>> = {
     "A budget was missed, a lab missed its exact value, or `results diff` found a difference",
   [EXIT.inputAtFault]: "Wrong input: an option, a file or a folder",
   [EXIT.undecided]:
-    "No verdict: a budget is [undecided or has no data](../how-to/ci.md#if-a-budget-is-undecided), or a run or search was cut short",
+    "No verdict: a budget is [undecided or has no data](../how-to/troubleshooting.md#no-verdict), or a run or search was cut short",
   [EXIT.bug]: "A bug in hongbao. The message says what to report",
   [EXIT.interrupted]: "Interrupted. The results so far are written, and marked as incomplete",
 };
