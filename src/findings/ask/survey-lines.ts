@@ -12,7 +12,7 @@ import type { WeakPointView } from "./weak-point-views.ts";
 /** A longer matrix shows only the rows that need attention. */
 const ROWS_MAX = 45;
 const INDENT = "    ";
-const SIGNS: Readonly<Partial<Record<Impact, string>>> = { weak: "[A] ", expected: "( ) " };
+const SIGNS: Readonly<Partial<Record<Impact, string>>> = { weak: " [ ]", expected: " ( )" };
 
 /** A survey for a terminal. @param hasDetails whether each failure is listed with its details and its command */
 export function surveyLines(
@@ -23,7 +23,7 @@ export function surveyLines(
   const summary = surveySummary(survey);
   const { headline, terms, counts, legend, warnings, weakPoints, together } = summary;
   const [worst] = survey.rows;
-  const counted = counts.map(({ impact, count, text }) => `${SIGNS[impact] ?? ""}${count} ${text}`);
+  const counted = counts.map(({ impact, count, text }) => `${count} ${text}${SIGNS[impact] ?? ""}`);
   const blocks = [
     [headline, ...indentedLines(terms, 0)],
     matrixLines(summary),
@@ -33,7 +33,12 @@ export function surveyLines(
     ],
     weakPoints.flatMap(weakPointLines),
     [
-      ...(together ? indentedLines(`${together.title}. ${together.sentences.join(" ")}`, 0) : []),
+      ...(together
+        ? indentedLines(
+            `${together.title}: ${together.sentences.join(" ")}${together.command ? " To retest:" : ""}`,
+            0,
+          )
+        : []),
       ...(together?.command ? [`  ${together.command}`] : []),
     ],
     ...(hasDetails ? survey.rows.map((row) => detailLines(row, survey)) : []),
@@ -64,18 +69,18 @@ function matrixLines(summary: SurveySummary): string[] {
   ];
 }
 
-const weakPointLines = ({ tag, title, finding, metrics, change, warnings }: WeakPointView): string[] => [
-  ...wrapped(`[${tag}] ${title}`, 80, INDENT),
-  ...indentedLines(`${finding}.`, INDENT.length),
-  ...packed(
-    metrics.map(({ label, before, after }) => `${label}: ${before}${after ? ` → ${after}` : ""}`),
-    "   ",
-  ),
-  ...packed(change?.set.map((override) => commandText(["--set", override])) ?? [], " "),
-  ...(change || warnings.length > 0
-    ? indentedLines([...(change ? [`Cost: ${change.price}.`] : []), ...warnings].join(" "), INDENT.length)
-    : []),
-];
+function weakPointLines({ tag, title, finding, metrics, change, warnings }: WeakPointView): string[] {
+  const values = metrics.map(
+    ({ label, before, after }) => `${label}: ${before}${after ? ` → ${after}` : ""}`,
+  );
+  return [
+    ...wrapped(`[${tag}] ${title}`, 80, INDENT),
+    ...indentedLines(`${finding}.`, INDENT.length),
+    ...packed(change ? [...values, `cost: ${change.price}`] : values, "   "),
+    ...packed(change?.set.map((override) => commandText(["--set", override])) ?? [], " "),
+    ...warnings.flatMap((text) => indentedLines(text, INDENT.length)),
+  ];
+}
 
 /** Fills indented lines with texts that must stay whole. */
 function packed(texts: readonly string[], gap: string): string[] {

@@ -112,7 +112,7 @@ function legendOf(rows: readonly FailureRow[], matrix: FailureMatrix): string[] 
   const onlyIf = (test: (row: FailureRow) => boolean, text: string) => (rows.some(test) ? [text] : []);
   const exceptions = [
     ...onlyIf(({ mode }) => mode === "lossy", "line: 5 % packet loss"),
-    ...onlyIf(({ group, mode }) => group === "carrier" && mode === "slow", "carrier: half its bandwidth"),
+    ...onlyIf(({ group, mode }) => group === "carrier" && mode === "slow", "carrier: half bandwidth"),
     ...onlyIf(
       ({ group, part, mode }) => group === "replica" && namesSet(part) && mode === "slow",
       "set's replica: lags",
@@ -124,14 +124,11 @@ function legendOf(rows: readonly FailureRow[], matrix: FailureMatrix): string[] 
       `% = lasting errors of the worst request type, after the first ${secondsRangeText(rows.map(({ withinMs }) => withinMs))}.`,
     ),
     ...(matrix.rows.some(({ count }) => count > 1) ? ["×N = the worst of N."] : []),
-    ...onlyIf(({ data }) => data.late > 0, "Late = messages beyond their allowed lag."),
+    ...onlyIf(({ data }) => data.late > 0, "Late = overdue messages."),
     ...onlyIf(
       ({ mode }) => mode === "slow" || mode === "lossy",
       `Slow = 10× slower${exceptions.length === 0 ? "" : ` (${exceptions.join("; ")})`}.`,
     ),
-    ...onlyIf(
-      ({ like }) => like.some(namesSet),
-      "Set = a group of servers with its own database and queues.",
-    ),
+    ...onlyIf(({ like }) => like.some(namesSet), "Set = servers with their own database and queues."),
   ];
 }

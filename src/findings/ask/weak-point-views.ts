@@ -56,12 +56,13 @@ const ENDS: Readonly<Record<SearchEnd, string>> = {
 const tagAt = (index: number): string =>
   (index < 26 ? "" : tagAt(Math.floor(index / 26) - 1)) + String.fromCharCode(65 + (index % 26));
 
-/** Without a search, each row of the matrix is one weak point. */
-const weakPointsOf = (survey: FailureSurvey): WeakPoint[] =>
-  survey.fixes?.weakPoints ??
-  groups(survey.rows.filter(isWeakPoint), ({ id }) => positionOf(id, survey).name).map(([, rows]) => ({
-    failures: rows.map(({ id }) => id),
-  }));
+/** In the order of their worst cells. Without a search, the weak failures of each row of the matrix are one weak point. */
+function weakPointsOf(survey: FailureSurvey): WeakPoint[] {
+  const ids = worstFirst(survey.rows.filter(isWeakPoint)).map(({ id }) => id);
+  return survey.fixes
+    ? sort(survey.fixes.weakPoints, ({ failures }) => ids.findIndex((id) => failures.includes(id)))
+    : groups(ids, (id) => positionOf(id, survey).name).map(([, failures]) => ({ failures }));
+}
 
 export const weakPointViews = (survey: FailureSurvey): WeakPointView[] =>
   weakPointsOf(survey).map((point, i) => {
@@ -126,7 +127,7 @@ const NO_VALUE = { value: null, max: null, min: null, unit: "ms" } as const;
 function priceText({ cost, changesDesign }: TestedChange): string {
   const price = cost && `${cost.amount < 0 ? "-" : "+"}${costText(Math.abs(cost.amount), cost.unit)}`;
   if (!changesDesign) return price ?? "no price in the file";
-  return `${price ? `${price}, and ` : ""}a change of design (not priced)`;
+  return `${price ? `${price} and ` : ""}design work (not priced)`;
 }
 
 const conditionTexts = (conditions: readonly { text: string }[]): string[] =>
@@ -158,8 +159,9 @@ export interface TogetherView {
 }
 
 /** The test of all changes at once; undefined if there is no change to combine. */
-export function togetherView({ fixes }: FailureSurvey): TogetherView | undefined {
-  const points = (fixes?.weakPoints ?? []).flatMap((point, i) =>
+export function togetherView(survey: FailureSurvey): TogetherView | undefined {
+  const { fixes } = survey;
+  const points = weakPointsOf(survey).flatMap((point, i) =>
     point.change && !point.isLeftOut ? { ...point, tag: tagAt(i) } : [],
   );
   if (fixes === undefined || points.length === 0) return undefined;
@@ -179,7 +181,7 @@ export function togetherView({ fixes }: FailureSurvey): TogetherView | undefined
   }).flatMap(([state, ids]) => (ids.length === 0 ? [] : `${budgetsAreText(ids)} ${state}`));
   const known = points.flatMap(({ change }) => change?.conditions ?? []).map(({ text }) => text);
   const sentences = [
-    `Failures fixed: ${count - unrepaired.length} of ${count}${unrepaired.length === 0 ? "" : `, but not ${listText(unrepaired, 5)}`}.`,
+    `${count - unrepaired.length} of ${count} ${count === 1 ? "failure" : "failures"} fixed${unrepaired.length === 0 ? "" : `, but not ${listText(unrepaired, 5)}`}.`,
     `In the file's own run, ${states.join(", and ") || "no budget is missed"}.`,
     `Cost: ${priceText(together)}.`,
     ...conditionTexts(conditions.filter(({ text }) => !known.includes(text))),
