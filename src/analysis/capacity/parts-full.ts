@@ -143,7 +143,11 @@ export interface TestedLoad {
  */
 export function fullAt(name: string, tried: readonly TestedLoad[], limit: number): SystemPart["full"] {
   const busyAt = ({ parts }: TestedLoad): number => parts.get(name)?.busy ?? 0;
-  const full = tried.find((testedLoad) => busyAt(testedLoad) >= 1);
+  // A run may saturate a part by chance, which the next higher load then refutes.
+  const full = tried.find(
+    (testedLoad, i) =>
+      busyAt(testedLoad) >= 1 && CHANCE_FACTOR_MAX * (tried[i + 1]?.parts.get(name)?.busy ?? 1) >= 1,
+  );
   // While another part is nearly full, callers that wait for it are busier than their own load explains.
   const good = tried.filter(
     (testedLoad) => testedLoad.load <= limit && busyAt(testedLoad) > 0 && busyAt(testedLoad) < 1,

@@ -84,6 +84,17 @@ test("A service that degradation relieves at higher loads is not named before th
   expect(fullAt("queue", tried, 1.9)?.load).toBeCloseTo(2);
 });
 
+test.each([
+  [0.5, { how: "estimated", load: 2.5 }],
+  [0.95, { how: "seen", load: 1.2 }],
+])(
+  "A single saturated run counts only if the next higher load is nearly saturated, too: %f",
+  (next, full) => {
+    const at = (load: number, busy: number) => ({ load, parts: new Map([["link", { busy }]]) });
+    expect(fullAt("link", [at(1, 0.4), at(1.2, 1), at(1.25, next)], 1.1)).toMatchObject(full);
+  },
+);
+
 test("Traffic that the runs leave out is marked, and a peak that they cut short is noticed.", () => {
   const cut = demandOf(scenarioOf(SHOP), { toMs: 10_000 });
   const whole = demandOf(scenarioOf(SHOP), {});
