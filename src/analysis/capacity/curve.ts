@@ -1,4 +1,4 @@
-import { sort } from "d3-array";
+import { sort, sum } from "d3-array";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import type { Curve } from "../../result/capacity/curve.ts";
@@ -50,31 +50,33 @@ function purchaseOf(found: CapacityResult): { sets: Overrides; load: number } | 
 
 const atLoad = (load: number): Overrides => [`${LOAD}=${plainDecimal(load)}`];
 
+interface Run {
+  readonly point: Curve["points"][number];
+  readonly result: Result;
+}
+
 async function curveOf(searching: SearchContext, start: number): Promise<Curve | undefined> {
   const points: Curve["points"] = [];
   const first = await runAt(searching, start);
   let met = first;
-  let missed: typeof first | undefined;
+  const missed: Run[] = [];
   while (points.length < RUNS) {
-    const next = missed ? Math.sqrt(met.point.load * missed.point.load) : STEP * met.point.load;
+    const next = missed[0] ? Math.sqrt(met.point.load * missed[0].point.load) : STEP * met.point.load;
     const load = Number(next.toPrecision(4));
     if (!searching.trials.isValid(atLoad(load))) break;
     const run = await runAt(searching, load);
     points.push(run.point);
     if (run.point.verdict === "met") met = run;
-    else missed = run;
+    else missed.unshift(run);
   }
   if (points.length === 0) return undefined;
   return {
     points: sort(points, ({ load }) => load),
-    busiest: busiestIn((missed ?? met).result, first.result),
+    busiest: busiestIn(missed.length > 0 ? missed : [met], first),
   };
 }
 
-async function runAt(
-  { trials, limits }: SearchContext,
-  load: number,
-): Promise<{ point: Curve["points"][number]; result: Result }> {
+async function runAt({ trials, limits }: SearchContext, load: number): Promise<Run> {
   const { window, seeds } = trials.setup;
   const scenario = trials.scenarioAt(atLoad(load)) as Scenario;
   const k = coarsestScale(scenario);
@@ -91,13 +93,16 @@ async function runAt(
   return { point: { load, verdict, goals: [], values }, result };
 }
 
-/** A fault may saturate a component at any load. So of several saturated components, the one that was least busy at first counts. */
-function busiestIn(result: Result, first: Result): Curve["busiest"] {
-  const before = busyParts(first, () => true);
+/**
+ * The component that is busiest in these runs on average, because a single run may saturate one by chance. A fault may saturate a component at any load,
+ * so of several saturated components, the one that was least busy at the start counts.
+ */
+function busiestIn(runs: readonly Run[], start: Run): Curve["busiest"] {
+  const [before, ...all] = [start, ...runs].map(({ result }) => busyParts(result, () => true));
   const [busiest] = sort(
-    busyParts(result, () => true),
-    ([, { busy }]) => -busy,
-    ([part]) => before.get(part)?.busy ?? 0,
+    all[0] ?? [],
+    ([part]) => -sum(all, (parts) => parts.get(part)?.busy),
+    ([part]) => before?.get(part)?.busy ?? 0,
   );
-  return busiest ? { part: busiest[0], busy: roundFigure(busiest[1].busy, "share") } : null;
+  return busiest ? { part: busiest[0], busy: roundFigure(busiest[1].utilisation, "share") } : null;
 }

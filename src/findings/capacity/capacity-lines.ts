@@ -80,7 +80,7 @@ function optionLines(result: CapacityResult): string[] {
     caption: "",
     columns: ["OPTION", ...columns.map(({ head }) => head[0])],
     rows: [
-      ["(seeds in brackets)", ...columns.map(({ head }) => head[1])],
+      ["(n) = seeds", ...columns.map(({ head }) => head[1])],
       ...options.all.map((option) => [
         `${option.letter} ${markOf(options, option)?.toUpperCase() ?? option.name}`,
         ...columns.map(({ cell }) => cellText(cell(option))),

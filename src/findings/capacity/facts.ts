@@ -1,4 +1,4 @@
-import { extent } from "d3-array";
+import { extent, sort } from "d3-array";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { endsDuringPeak } from "../../result/capacity/demand.ts";
 import type { FailureLimit } from "../../result/capacity/failure-limit.ts";
@@ -14,7 +14,7 @@ import { goalsText } from "../run/verdict-text.ts";
 import { missText } from "./advice.ts";
 import { isWithheld, loadText, shownLimit } from "./loads.ts";
 import { cellFrom, optionsOf } from "./options.ts";
-import { extraCostText, letterAt, planCaseText, visibleShareText } from "./order-table.ts";
+import { extraCostText, letterAt, visibleShareText } from "./order-table.ts";
 import { busyText, type Fact, numbersOf, sureText } from "./search-words.ts";
 
 /** A fact with those of its clauses that apply, each as a sentence. */
@@ -81,16 +81,18 @@ function bottleneckFacts(result: CapacityResult): Fact[] {
   if (clusterShortage !== undefined) return fact("Bottleneck", `beyond the limit, ${clusterShortage}`);
   if (!first?.full) return [];
   const { busy = [] } = loads[numbersOf(result).findLastIndex((load) => load <= limit)] ?? {};
+  const measured = parts.map((part, i) => ({ ...part, busy: busy[i] ?? 0 }));
+  const isKnown = first.full.busy >= BUSY_MIN;
   // A component that is saturated long before the limit need not be its cause, so all that are saturated by then are named.
-  const named = parts.filter(
-    ({ full }, i) => i === 0 || (full && full.load <= (result.limit?.high.number ?? limit)),
-  );
+  const named = isKnown
+    ? measured.filter(({ full }, i) => i === 0 || (full && full.load <= (result.limit?.high.number ?? limit)))
+    : sort(measured, (part) => -part.busy).slice(0, 2);
   const texts = named.map(
-    (part, i) => `${part.name}${busy[i] && !isQueue(part) ? ` (${useText(busy[i])} at the limit)` : ""}`,
+    (part) => `${part.name}${part.busy && !isQueue(part) ? ` (${useText(part.busy)} at the limit)` : ""}`,
   );
   const { most, count = 0, what } = first.size ?? {};
   return fact(
-    first.full.busy < BUSY_MIN ? "Busiest" : "Bottleneck",
+    isKnown ? "Bottleneck" : "Busiest",
     listText(texts, 3),
     !larger &&
       most &&
@@ -155,7 +157,7 @@ function failureFacts(result: CapacityResult): Fact[] {
     "Failures",
     ...afterFailures.map((after) => failureLimitText(result, after)),
     order?.failures.count === 0 && "the options were not tested with failures",
-    tested.length > 0 && `only these were tested: ${listText(tested, tested.length)}`,
+    tested.length > 0 && `tested only with ${listText(tested, tested.length)}`,
     others.length > 0 &&
       `for the failure gate, option ${letterAt(order?.recommended ?? 0)} was also tested with ${listText(others, others.length)}`,
     graces.length > 0 && `budgets apply from ${grace} after a failure, which strikes at the peak`,
@@ -199,13 +201,11 @@ const workText = (ms: number): string => (ms < 1 ? `${countText(1000 * ms)} µs`
 /** The time on which a plan depends most, and the smallest option that is enough if it is shorter, as assumed, or longer. */
 function sensitivityFacts(order: Order): Fact[] {
   const { assumption, choices, reserve, bill, recommended } = order;
-  if (recommended === null) return [];
+  if (recommended === null || assumption === null) return [];
   const cases = (["lessWork", "planned", "moreWork"] as const).map((kind, i) => {
     const verdicts = choices.map((choice) => caseResultOf(choice, kind)?.verdict);
     const enough = choices[verdicts.indexOf("met")];
-    const when = assumption
-      ? `at ${workText(assumption.meanMs * (1 + (i - 1) * reserve))}`
-      : planCaseText(order, kind);
+    const when = `at ${workText(assumption.meanMs * (1 + (i - 1) * reserve))}`;
     const price =
       enough && bill && enough.items.some(({ cost }) => cost)
         ? ` (${extraCostText(enough)} ${bill.unit})`
@@ -215,10 +215,10 @@ function sensitivityFacts(order: Order): Fact[] {
       `${when}, ${enough ? `option ${letterAt(choices.indexOf(enough))} is` : "no option is known to be"} enough${price}`
     );
   });
-  const origin = assumption?.mark === "yours" ? "in your file" : `a default: ${assumption?.source}`;
+  const origin = assumption.mark === "yours" ? "in your file" : `a default: ${assumption.source}`;
   return fact(
     "Key input",
-    assumption && `measure \`${assumption.key}\` (${workText(assumption.meanMs)}, ${origin})`,
+    `measure \`${assumption.key}\` (${workText(assumption.meanMs)}, ${origin})`,
     ...cases,
   );
 }

@@ -50,8 +50,12 @@ export function optionColumns(result: CapacityResult, { all }: Options): Column[
 }
 
 /** The mark beside the name of an option. */
-export function markOf({ advised, purchase, isGateOpen }: Options, option: Option): string | undefined {
-  if (option === advised) return isGateOpen ? "gate not passed" : "recommended";
+export function markOf(
+  { all: [today], advised, purchase, isGateOpen }: Options,
+  option: Option,
+): string | undefined {
+  if (option === advised)
+    return isGateOpen ? "gate not passed" : option === today && purchase ? "enough" : "recommended";
   return option === purchase ? "optional" : undefined;
 }
 
@@ -61,7 +65,7 @@ function headOf(result: CapacityResult, kind: (typeof CASES)[number]): Column["h
   const rate = (load = 0) => `${valueTexts(result, placeOf(load))[0]}${system ? "/s" : " times"}`;
   const failures = order?.failures.count ?? afterFailures?.length ?? 1;
   if (kind === "planned") return [plan === undefined ? "Today" : "Plan", rate(wanted)];
-  if (kind === "failure") return ["Failure", failures > 1 ? `worst of ${failures}` : `at ${rate(wanted)}`];
+  if (kind === "failure") return ["Failure", failures > 1 ? `worst of ${failures}` : "at peak"];
   const reserve = percentText(order?.reserve ?? 0);
   return order?.assumption ? ["Processing", `${reserve} slower`] : ["Traffic", `${reserve} higher`];
 }

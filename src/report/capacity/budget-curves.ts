@@ -209,9 +209,10 @@ function pointLabel(
   domain: Range,
 ): Spec[] {
   const value = point?.values[budget.id];
-  if (point === undefined || value === undefined) return [];
-  // The curve of a purchase goes to the right.
   const isOfPurchase = letter !== "A";
+  // Within the budget, today's point may be too near that of the purchase for two labels.
+  if (point === undefined || value === undefined || !(isOfPurchase || isBeyond(budget, value))) return [];
+  // The curve of a purchase goes to the right.
   const isLeft = shareOf(point.number, domain) > (isOfPurchase ? 0.3 : 0.7);
   const mark = {
     type: "text",

@@ -18,7 +18,7 @@ export const curveSchema = z.strictObject({
       values: budgetValuesSchema,
     }),
   ),
-  /** The busiest component at the first load that is not met, or else at the highest. Periods with faults count. */
+  /** The busiest component at the loads that are not met, or else at the highest, with its utilisation at the first of them. Periods with faults count. */
   busiest: z.strictObject({ part: z.string(), busy: z.number() }).nullable(),
 });
 
