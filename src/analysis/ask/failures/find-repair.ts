@@ -95,6 +95,9 @@ interface Retest extends Pick<Repair, "rows" | "open"> {
   readonly isDone: boolean;
 }
 
+const repairsAllOf = (one: Repair, other: Repair): boolean =>
+  other.repaired.every((id) => one.repaired.includes(id));
+
 const catalogueOf = (trials: Trials): Map<string, Failure> =>
   new Map(allFailures(trials.scenarioAt([]) as Scenario).map((failure) => [failure.id, failure]));
 
@@ -120,6 +123,7 @@ export class RepairSearch {
     const lastRun = trials.runs + runsMax;
     let best = await this.test(ids, changes);
     let now = best;
+    let earlier: readonly Change[] = [];
     let ofFile: readonly Change[] = [];
     for (let round = 0; now.open !== undefined && round < ROUNDS && trials.runs < lastRun; round++) {
       // A change can alter a failure's faults and times, so each round starts from the changed system.
@@ -131,12 +135,27 @@ export class RepairSearch {
       if (fix === undefined) break;
       if (now.changes.length === 0) ofFile = await candidatesFor(trialsIn(trials, situation), []);
       const next = await this.test(ids, withAdded(now, fix.changes, ofFile));
-      if (
-        next.repaired.length > best.repaired.length &&
-        best.repaired.every((id) => next.repaired.includes(id))
-      )
+      if (next.repaired.length > best.repaired.length && repairsAllOf(next, best)) {
         best = next;
+        earlier = now.changes.slice(changes.length);
+      }
       now = next;
+    }
+    return this.withoutNeedless(ids, best, earlier);
+  }
+
+  /** Drops those of the earlier changes that a later round has made needless. */
+  private async withoutNeedless(
+    ids: readonly string[],
+    repair: Repair,
+    earlier: readonly Change[],
+  ): Promise<Repair> {
+    let best = repair;
+    for (const change of earlier) {
+      const others = best.changes.filter((other) => other !== change);
+      if (others.some(({ overrides }) => shareKey(overrides, change.overrides))) continue;
+      const less = await this.test(ids, others);
+      if (repairsAllOf(less, best)) best = less;
     }
     return best;
   }

@@ -83,7 +83,7 @@ test("a failure whose id changes is tested under its new ids", async () => {
   expect([rows.map(({ part }) => part).sort(), repaired]).toEqual([["stock.eu", "stock.us"], ids]);
 });
 
-test("lost messages get a change with its condition, although no budget counts them", async () => {
+test("lost messages get a change, although no budget counts them", async () => {
   const { rows, fixes } = await searched(["partner/mailer/down"], [...SMALL, LENIENT]);
   expect(rows).toMatchObject([{ verdict: "loses data" }]);
   expect(fixes?.weakPoints[0]?.change?.rows).toMatchObject([{ data: { lost: 0 } }]);
