@@ -8,8 +8,8 @@ test.each([
   ["keeps growing", "12/s", ["mails"]],
 ])("A queue is stuck only if it does not catch up: its backlog %s.", async (_, rate, stuck) => {
   const trials = shopTrials([
-    "run.to=90s",
-    `traffic.page.background=[{from: 0s, to: 40s, rate: 18/s}, {from: 40s, to: 90s, rate: ${rate}}]`,
+    "run.to=80s",
+    `traffic.page.background=[{from: 0s, to: 40s, rate: 17/s}, {from: 40s, to: 80s, rate: ${rate}}]`,
     "services.web.does=[publish: mails]",
     "queues={mails: {consumers: 1, serviceTime: 100ms, allowedLag: 1min}}",
   ]);
