@@ -29,7 +29,7 @@ interface SetRequestsOptions {
   requests: RequestTable;
   /** By fault; undefined if it hit no set. */
   faults: readonly (SetFault | undefined)[];
-  /** By request type: whether it can reach a set. */
+  /** By request type: whether it needs a set. */
   usesSets: readonly boolean[];
   /** The order or row with which a request began; negative if any set can serve the request. */
   orderOf: (slot: RequestSlot) => number;

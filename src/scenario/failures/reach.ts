@@ -3,6 +3,7 @@ import { callsOfOperation, operationsOf, type WorkStep } from "../flow/operation
 import { BANK } from "../parts/bank.ts";
 import { QUEUES, queuesByName } from "../parts/queues.ts";
 import type { Scenario } from "../scenario.ts";
+import { isInCells } from "../services/shards.ts";
 import { fallbackOf, kindsOfWork, type ServiceSpec, serviceOf } from "../services/work.ts";
 import { reportedSteps } from "../steps.ts";
 import type { PartFacts } from "./part.ts";
@@ -66,6 +67,20 @@ export function reachOfSteps(scenario: Scenario): Map<string, Reach> {
       ];
     }),
   );
+}
+
+/** The kinds of requests that need a set: for its data, its servers, or its way to a queue without `in`. */
+export function stepsNeedingSets(scenario: Scenario): string[] {
+  const { services = {}, requests = {} } = scenario;
+  const queues = [...queuesByName(scenario.queues)].filter(([, spec]) => spec.in === undefined);
+  return [...reachOfSteps(scenario)].flatMap(([step, { uses, needs }]) => {
+    const isNeeded =
+      [...needs].some((name) => name === SETS || isInCells(services[name])) ||
+      queues.some(([queue]) => uses.has(brokersName(queue))) ||
+      // The logic of a request itself runs in its set.
+      operationsOf(requests[step]?.does ?? []).some(({ operation }) => operation.logic !== undefined);
+    return isNeeded ? step : [];
+  });
 }
 
 /** The parts that some work uses directly. */

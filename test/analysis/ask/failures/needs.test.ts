@@ -81,6 +81,16 @@ test("a budget can require that a lost data centre costs no claims", async () =>
   expect(isSurvived(await rowOf(DATA_CENTRE, "budgets.claiming.min=99%"))).toBe(false);
 });
 
+test.each([
+  ["logic: 1ms", 0.5],
+  ["publish: local", 0.5],
+  ["publish: placed", 0],
+])("of the requests with only '%s', the share %d needs a data centre", async (work, share) => {
+  const queues = "queues={local: {serviceTime: 1ms}, placed: {in: [a, b], serviceTime: 1ms}}";
+  const row = await rowOf(DATA_CENTRE, queues, `requests.claim.does=[${work}]`);
+  expect(row.steps[1]).toMatchObject({ expected: about(share), settled: about(share) });
+});
+
 test("no request needs a data centre whose sets are meant to move", async () => {
   const row = await rowOf(DATA_CENTRE, "sets.elsewhere=5s");
   expect([row.verdict, ...neededShares(row)]).toEqual(["spare fails", 0, 0]);
