@@ -93,16 +93,15 @@ async function runAt({ trials, limits }: SearchContext, load: number): Promise<R
   return { point: { load, verdict, goals: [], values }, result };
 }
 
-/**
- * The component that is busiest in these runs on average, because a single run may saturate one by chance. A fault may saturate a component at any load,
- * so of several saturated components, the one that was least busy at the start counts.
- */
+/** The busiest component over these runs. A fault may saturate a component at any load, so those that only more load saturates come first. */
 function busiestIn(runs: readonly Run[], start: Run): Curve["busiest"] {
   const [before, ...all] = [start, ...runs].map(({ result }) => busyParts(result, () => true));
+  const isNewlySaturated = (part: string) =>
+    before?.get(part)?.busy !== 1 && all.some((parts) => parts.get(part)?.busy === 1);
   const [busiest] = sort(
     all[0] ?? [],
+    ([part]) => (isNewlySaturated(part) ? 0 : 1),
     ([part]) => -sum(all, (parts) => parts.get(part)?.busy),
-    ([part]) => before?.get(part)?.busy ?? 0,
   );
   return busiest ? { part: busiest[0], busy: roundFigure(busiest[1].utilisation, "share") } : null;
 }
