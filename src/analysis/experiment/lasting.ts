@@ -24,7 +24,7 @@ const REQUESTS_MAX = 300_000;
 /** A quantile needs this share of the samples that a check demands, which is 300 for a p99. */
 const SAMPLES_SHARE = 0.3;
 /** Minimum number of samples for a quantile. */
-export const SAMPLES_MIN = 20;
+const SAMPLES_MIN = 20;
 
 /** Figures of a whole run that the first seconds of a failure would spoil. They are missed only while their queue grows or stands still. */
 export const isByTrend = ({ figure }: Budget): boolean =>

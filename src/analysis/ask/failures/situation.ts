@@ -10,7 +10,7 @@ import { isBuiltIn, queuesByName } from "../../../scenario/parts/queues.ts";
 import type { Budget, Scenario } from "../../../scenario/scenario.ts";
 import { partsInUse } from "../../../scenario/tested/parts-in-use.ts";
 import { type FailureExperiment, repairedExperiment, setWithGoals } from "../../experiment/failure.ts";
-import { LastingPlanner, SAMPLES_MIN } from "../../experiment/lasting.ts";
+import { LastingPlanner } from "../../experiment/lasting.ts";
 import { survival } from "../../experiment/survival.ts";
 import { windowsOf } from "../../experiment/timing.ts";
 import type { Situation } from "../fixes/loop/shared-fix.ts";
@@ -50,14 +50,9 @@ export async function situationOf(
 /** Whether all requests should succeed again while the component is still broken. */
 const mustGoOn = ({ hasSpare, group }: FailureRow): boolean => hasSpare || group === "campus";
 
-/** A window may have enough samples to miss a quantile, but too few to meet it. So fewer suffice here, and the survey has the last word. */
 function withBudgets(trials: Trials, experiment: FailureExperiment, budgets: readonly Budget[]): Situation {
   const { k, fromMs, toMs } = experiment.broken;
-  const numbered = budgets.map((budget, i) => ({
-    ...budget,
-    id: `budget-${i}`,
-    ...(budget.figure === "latency" && { samples: SAMPLES_MIN }),
-  }));
+  const numbered = budgets.map((budget, i) => ({ ...budget, id: `budget-${i}` }));
   return { overrides: setWithGoals(trials, experiment, numbered), window: { k, fromMs, toMs } };
 }
 
