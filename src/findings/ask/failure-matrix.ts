@@ -50,7 +50,8 @@ export function positionOf(id: string, { rows }: FailureSurvey) {
   // The other modes of databases and queues act on the whole component.
   const isWhole = ["database", "queue"].includes(group) && !USUAL_MODES.includes(mode);
   const pattern = isWhole ? "$" : isInSets ? "$: one set" : (NAMES.get(group) ?? "$");
-  return { id, group, owner, mode, name: pattern.replace("$", () => owner) };
+  const section = SECTIONS.findIndex((names) => group in names);
+  return { id, group, owner, mode, section, name: pattern.replace("$", () => owner) };
 }
 
 /** How much attention a failure deserves, the most first. */
@@ -66,12 +67,14 @@ export function impactOf(row: FailureRow): Impact {
 
 /** Why a failure may be worse than it looks; undefined if its outcome is decided. */
 export function doubtOf(row: FailureRow): string | undefined {
-  const { untested, lasting, undecided } = row;
+  const { untested, lasting, undecided, tooQuiet, exposed } = row;
   if (untested !== undefined) return `Not fully tested (${untested})`;
   if (lasting?.state === "undecided" || lasting?.state === "overloaded")
     return "Undecided if the component is not repaired";
-  const isTolerated = ["mild", "ok"].includes(impactOf(row));
-  return isTolerated && judgedGoals(undecided).length > 0 ? "A budget is undecided" : undefined;
+  if (!["mild", "ok"].includes(impactOf(row))) return undefined;
+  if (missedBudgets(row).length > 0) return "A budget is missed after the repair";
+  if (exposed) return "May lose writes that no surviving replica has yet";
+  return judgedGoals(undecided).length > 0 || tooQuiet?.settled.length ? "A budget is undecided" : undefined;
 }
 
 /** With fewer errors, slow responses say more about a failure. */
@@ -102,16 +105,10 @@ function metricText(row: FailureRow): string {
   return impact === "expected" ? `(${text})` : text;
 }
 
+const LARGEST_FIRST = METRICS.map((metric) => (row: FailureRow) => -metric[0](row));
+
 export const worstFirst = (rows: readonly FailureRow[]): FailureRow[] =>
-  sort(
-    rows,
-    (row) => IMPACTS.indexOf(impactOf(row)),
-    ...METRICS.map(
-      ([value]) =>
-        (row: FailureRow) =>
-          -value(row),
-    ),
-  );
+  sort(rows, (row) => IMPACTS.indexOf(impactOf(row)), ...LARGEST_FIRST);
 
 export interface MatrixCell {
   /** The worst first. Empty if none was run. */
@@ -137,14 +134,7 @@ export interface FailureMatrix {
 export function failureMatrix(survey: FailureSurvey): FailureMatrix {
   const byId = new Map(survey.rows.map((row) => [row.id, row]));
   const all = sort(
-    [...survey.rows, ...survey.notRun].map(({ id }) => {
-      const position = positionOf(id, survey);
-      return {
-        ...position,
-        section: SECTIONS.findIndex((names) => position.group in names),
-        row: byId.get(id),
-      };
-    }),
+    [...survey.rows, ...survey.notRun].map(({ id }) => ({ ...positionOf(id, survey), row: byId.get(id) })),
     ({ section }) => section,
     ({ section, owner }) => (section === 0 ? "" : owner.toLowerCase()),
     ({ group }) => [...NAMES.keys()].indexOf(group),

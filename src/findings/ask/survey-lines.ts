@@ -7,7 +7,7 @@ import { columnsOf, plainLine, wrapped } from "../../result/text/terminal-text.t
 import { failureFacts } from "./failure-facts.ts";
 import type { Impact, MatrixCell } from "./failure-matrix.ts";
 import { type SurveySummary, surveySummary, tagsIn } from "./survey-summary.ts";
-import type { WeakPointView } from "./weak-point-views.ts";
+import type { TogetherView, WeakPointView } from "./weak-point-views.ts";
 
 /** A longer matrix shows only the rows that need attention. */
 const ROWS_MAX = 45;
@@ -26,21 +26,12 @@ export function surveyLines(
   const counted = counts.map(({ impact, count, text }) => `${count} ${text}${SIGNS[impact] ?? ""}`);
   const blocks = [
     [headline, ...indentedLines(terms, 0)],
-    matrixLines(summary),
     [
-      ...(worst ? indentedLines([`Failures: ${counted.join("; ")}.`, ...legend].join(" "), 0) : []),
+      ...matrixLines(summary),
+      ...(worst ? indentedLines(`Failures: ${counted.join("; ")}. ${legend.brief}`.trim(), 0) : []),
       ...warnings.flatMap((text) => wrapped(text)),
     ],
-    weakPoints.flatMap(weakPointLines),
-    [
-      ...(together
-        ? indentedLines(
-            `${together.title}: ${together.sentences.join(" ")}${together.command ? " To retest:" : ""}`,
-            0,
-          )
-        : []),
-      ...(together?.command ? [`  ${together.command}`] : []),
-    ],
+    [...weakPoints.flatMap(weakPointLines), ...(together ? togetherLines(together) : [])],
     ...(hasDetails ? survey.rows.map((row) => detailLines(row, survey)) : []),
     [
       ...(worst && !hasDetails
@@ -73,14 +64,26 @@ function weakPointLines({ tag, title, finding, metrics, change, warnings }: Weak
   const values = metrics.map(
     ({ label, before, after }) => `${label}: ${before}${after ? ` → ${after}` : ""}`,
   );
+  const heading = plainLine(`[${tag}] ${title}`);
+  const cost = change ? `cost: ${plainLine(change.price)}` : "";
+  const gap = 80 - columnsOf(heading + cost);
+  const isBeside = cost !== "" && gap >= 2;
   return [
-    ...wrapped(`[${tag}] ${title}`, 80, INDENT),
+    ...(isBeside ? [heading + " ".repeat(gap) + cost] : wrapped(heading, 80, INDENT)),
     ...indentedLines(`${finding}.`, INDENT.length),
-    ...packed(change ? [...values, `cost: ${change.price}`] : values, "   "),
+    ...packed(values, "   ").flatMap((line) =>
+      columnsOf(line) > 80 ? indentedLines(line, INDENT.length) : line,
+    ),
     ...packed(change?.set.map((override) => commandText(["--set", override])) ?? [], " "),
+    ...(cost && !isBeside ? indentedLines(cost, INDENT.length) : []),
     ...warnings.flatMap((text) => indentedLines(text, INDENT.length)),
   ];
 }
+
+const togetherLines = ({ title, text, command }: TogetherView): string[] => [
+  ...indentedLines(`${title}: ${text}${command ? " To retest:" : ""}`, 0),
+  ...(command ? [`  ${command}`] : []),
+];
 
 /** Fills indented lines with texts that must stay whole. */
 function packed(texts: readonly string[], gap: string): string[] {

@@ -1,12 +1,12 @@
-import { groups, max } from "d3-array";
+import { max } from "d3-array";
 import type { FailureRow, FailureSurvey } from "../../result/ask/failures.ts";
 import { wholeText } from "../../result/number-text.ts";
 import { mergedAssumptions, passAssumptionText } from "../../result/schema/verdict-assumption.ts";
 import { MISSED_ANYWAY, secondsRangeText } from "../../result/text/failure-text.ts";
-import { listText } from "../../result/text/listed.ts";
 import type { Tone } from "../../result/text/report-table.ts";
 import { failureCountText, lastingRate } from "./failure-facts.ts";
 import {
+  doubtOf,
   type FailureMatrix,
   failureMatrix,
   IMPACTS,
@@ -16,7 +16,7 @@ import {
   namesSet,
 } from "./failure-matrix.ts";
 import {
-  doubtTexts,
+  reasonTexts,
   type TogetherView,
   togetherView,
   type WeakPointView,
@@ -32,8 +32,8 @@ export interface SurveySummary {
   readonly matrix: FailureMatrix;
   /** The number of failures with each impact. */
   readonly counts: readonly { readonly impact: Impact; readonly count: number; readonly text: string }[];
-  /** How to read the matrix. */
-  readonly legend: readonly string[];
+  /** How to read the matrix, and further details for which only a page has room. */
+  readonly legend: { readonly brief: string; readonly details: string };
   /** What the matrix leaves open or assumes. */
   readonly warnings: readonly string[];
   readonly weakPoints: readonly WeakPointView[];
@@ -48,6 +48,7 @@ const IMPACT_TEXTS: Readonly<Record<Impact, string>> = {
   unused: "not in use",
 };
 
+const paragraph = (...sentences: (string | false)[]): string => sentences.filter(Boolean).join(" ");
 const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`;
 
 export function surveySummary(all: FailureSurvey): SurveySummary {
@@ -57,14 +58,8 @@ export function surveySummary(all: FailureSurvey): SurveySummary {
   const weakPoints = weakPointViews(survey);
   const matrix = failureMatrix(survey);
   const doubts = [
-    ...doubtTexts(rows).map((text) => `? ${text}`),
-    ...groups(notRun, ({ why }) => why).map(
-      ([why, some]) =>
-        `Not run (${why}): ${listText(
-          some.map(({ id }) => id),
-          5,
-        )}.`,
-    ),
+    ...reasonTexts(rows, doubtOf).map((text) => `? ${text}`),
+    ...reasonTexts(notRun, ({ why }) => `Not run (${why})`),
     ...(missedAnyway.length === 0 ? [] : [`${MISSED_ANYWAY}: ${missedAnyway.join(", ")}.`]),
   ];
   const isTested = doubts.length === 0 && rows.some(({ unused }) => unused === undefined);
@@ -99,36 +94,26 @@ function termsOf({ seed, rows }: FailureSurvey): string {
   // Where writes were exposed, only luck has saved them.
   const isSafe =
     rows.some(({ rtoMs }) => rtoMs !== null) && !rows.some((row) => row.exposed ?? row.exposedWithinLimits);
-  return [
+  return paragraph(
     `Each component failed alone for ${secondsRangeText(rows.map(({ forMs }) => forMs))} at a peak (seed ${seed}).`,
     lost > 0 ? `Lost writes: up to ${failureCountText(lost)}.` : isSafe && "Lost writes: 0.",
     k > 1 && `Counts are estimates: at least 1 in ${wholeText(k)} requests was simulated.`,
-  ]
-    .filter(Boolean)
-    .join(" ");
+  );
 }
 
-function legendOf(rows: readonly FailureRow[], matrix: FailureMatrix): string[] {
-  const onlyIf = (test: (row: FailureRow) => boolean, text: string) => (rows.some(test) ? [text] : []);
-  const exceptions = [
-    ...onlyIf(({ mode }) => mode === "lossy", "line: 5 % packet loss"),
-    ...onlyIf(({ group, mode }) => group === "carrier" && mode === "slow", "carrier: half bandwidth"),
-    ...onlyIf(
-      ({ group, part, mode }) => group === "replica" && namesSet(part) && mode === "slow",
-      "set's replica: lags",
-    ),
-  ];
-  return [
-    ...onlyIf(
-      (row) => lastingRate(row) > 0,
-      `% = lasting errors of the worst request type, after the first ${secondsRangeText(rows.map(({ withinMs }) => withinMs))}.`,
-    ),
-    ...(matrix.rows.some(({ count }) => count > 1) ? ["×N = the worst of N."] : []),
-    ...onlyIf(({ data }) => data.late > 0, "Late = overdue messages."),
-    ...onlyIf(
-      ({ mode }) => mode === "slow" || mode === "lossy",
-      `Slow = 10× slower${exceptions.length === 0 ? "" : ` (${exceptions.join("; ")})`}.`,
-    ),
-    ...onlyIf(({ like }) => like.some(namesSet), "Set = servers with their own database and queues."),
-  ];
-}
+const legendOf = (rows: readonly FailureRow[], matrix: FailureMatrix): SurveySummary["legend"] => ({
+  brief: paragraph(
+    rows.some(lastingRate) && "% = lasting errors of the worst request type.",
+    matrix.rows.some(({ count }) => count > 1) && "×N = worst of N.",
+    matrix.modes.includes("slow") && "Slow = usually 10× slower.",
+    rows.some(({ like }) => like.some(namesSet)) && "Set = servers with their own data.",
+  ),
+  details: paragraph(
+    rows.some(lastingRate) &&
+      `Lasting = after the first ${secondsRangeText(rows.map(({ withinMs }) => withinMs))}.`,
+    rows.some(({ data }) => data.late > 0) && "Late = overdue messages.",
+    rows.some(({ group }) => group === "line") && "A slow line loses 5 % of its packets.",
+    rows.some(({ group }) => group === "carrier") && "A slow carrier has half its bandwidth.",
+    rows.some(({ group, part }) => group === "replica" && namesSet(part)) && "A set's slow replica lags.",
+  ),
+});

@@ -1,5 +1,5 @@
 /** The weak points of a survey and their tested changes, in words. */
-import { greatest, groups, sort } from "d3-array";
+import { greatest, groups, rollups, sort } from "d3-array";
 import {
   type FailureRow,
   type FailureSurvey,
@@ -68,14 +68,17 @@ export const weakPointViews = (survey: FailureSurvey): WeakPointView[] =>
   weakPointsOf(survey).map((point, i) => {
     const { failures, change } = point;
     const rows = worstFirst(survey.rows.filter(({ id }) => failures.includes(id)));
-    const names = groups(
+    const modesByName = rollups(
       failures.map((id) => positionOf(id, survey)),
+      (some) => sort(new Set(some.map(({ mode }) => mode))),
       ({ name }) => name,
-    ).map(([name, some]) => `${name} ${sort(new Set(some.map(({ mode }) => mode))).join("/")}`);
+    );
+    const title = modesByName.map(([name, modes]) => `${name} ${modes.join("/")}`).join("; ");
+    const namesEach = rows.length === modesByName.flatMap(([, modes]) => modes).length;
     return {
       tag: tagAt(i),
       failures,
-      title: `${names.join("; ")}${rows.length > 1 ? ` (${rows.length} failures)` : ""}`,
+      title: namesEach ? title : `${title} (${rows.length} failures)`,
       finding: findingOf(rows),
       metrics: metricsOf(rows, change?.rows ?? []),
       change: change && { set: change.set, changes: change.changes, price: priceText(change) },
@@ -101,15 +104,12 @@ function metricsOf(before: readonly FailureRow[], after: readonly FailureRow[]):
     return isShown ? [{ label, before: text(now), after: then && text(then) }] : [];
   };
   const ofBudget = (id: string) => {
-    const goalOf = ({ budgets }: FailureRow) => budgets?.find((goal) => goal.id === id);
-    return metric(
-      `“${id}”`,
-      (row) => usedOf(goalOf(row) ?? NO_VALUE) ?? 0,
-      (row) => {
-        const { value, unit, max, min } = goalOf(row) ?? NO_VALUE;
-        return value === null ? "no data" : roughFigureText(value, unit, max, min);
-      },
-    );
+    const goalOf = (row?: FailureRow) => row?.budgets?.find((goal) => goal.id === id) ?? NO_VALUE;
+    const used = (row: FailureRow) => usedOf(goalOf(row)) ?? 0;
+    return metric(goalOf(greatest(before, used)).text ?? `“${id}”`, used, (row) => {
+      const { value, unit, max, min } = goalOf(row);
+      return value === null ? "no data" : roughFigureText(value, unit, max, min);
+    });
   };
   const lasting = metric("lasting errors", lastingRate, (row) => errorRateText(lastingRate(row)));
   return [
@@ -118,30 +118,28 @@ function metricsOf(before: readonly FailureRow[], after: readonly FailureRow[]):
       ? lasting
       : [...new Set(before.flatMap(({ missed }) => missed.settled))].flatMap(ofBudget)),
     ...metric("all errors", ({ lostRequests }) => lostRequests, errorsText),
-    ...metric("RTO", writeOutageMs, rtoText),
+    ...metric("RTO", writeOutageMs, rtoText).filter((rto) => rto.before !== rto.after),
   ];
 }
 
-const NO_VALUE = { value: null, max: null, min: null, unit: "ms" } as const;
+const NO_VALUE = { text: undefined, value: null, max: null, min: null, unit: "ms" } as const;
 
-function priceText({ cost, changesDesign }: TestedChange): string {
-  const price = cost && `${cost.amount < 0 ? "-" : "+"}${costText(Math.abs(cost.amount), cost.unit)}`;
-  if (!changesDesign) return price ?? "no price in the file";
-  return `${price ? `${price} and ` : ""}design work (not priced)`;
+function priceText({ cost, unpriced = [], changesDesign }: TestedChange): string {
+  const rest = listText([...unpriced, ...(changesDesign ? ["design work"] : [])]);
+  if (cost === undefined) return rest ? `${rest} (not priced)` : "not priced";
+  return `+${costText(cost.amount, cost.unit)}${rest && ` plus ${rest}`}`;
 }
 
 const conditionTexts = (conditions: readonly { text: string }[]): string[] =>
   conditions.length === 0 ? [] : [`Only if ${conditions.map(({ text }) => text).join(", and ")}.`];
 
-/** A line for each reason why some of the failures may be worse than they look. */
-export const doubtTexts = (rows: readonly FailureRow[]): string[] =>
-  groups(rows, doubtOf).flatMap(([doubt, some]) =>
-    doubt === undefined
-      ? []
-      : `${doubt}: ${listText(
-          some.map(({ id }) => id),
-          5,
-        )}.`,
+/** A line for each reason, with the ids of the failures that have it. */
+export const reasonTexts = <One extends { id: string }>(
+  failures: readonly One[],
+  reasonOf: (failure: One) => string | undefined,
+): string[] =>
+  rollups(failures, (some) => some.map(({ id }) => id), reasonOf).flatMap(([reason, ids]) =>
+    reason === undefined ? [] : `${reason}: ${listText(ids, 5)}.`,
   );
 
 function warningsOf({ change, end, isLeftOut }: WeakPoint): string[] {
@@ -149,13 +147,13 @@ function warningsOf({ change, end, isLeftOut }: WeakPoint): string[] {
   const { assumes = [] } = mergedAssumptions(change.rows);
   // A change that is left out has the data in another region among its own conditions.
   const others = assumes.filter(({ key }) => !(isLeftOut && key === "access.elsewhere"));
-  return [...conditionTexts([...change.conditions, ...others]), ...doubtTexts(change.rows)];
+  return [...conditionTexts([...change.conditions, ...others]), ...reasonTexts(change.rows, doubtOf)];
 }
 
 export interface TogetherView {
   readonly title: string;
-  readonly sentences: readonly string[];
-  readonly command: string | undefined;
+  readonly text: string;
+  readonly command?: string;
 }
 
 /** The test of all changes at once; undefined if there is no change to combine. */
@@ -165,13 +163,10 @@ export function togetherView(survey: FailureSurvey): TogetherView | undefined {
     point.change && !point.isLeftOut ? { ...point, tag: tagAt(i) } : [],
   );
   if (fixes === undefined || points.length === 0) return undefined;
-  const title = `With change${points.length === 1 ? "" : "s"} ${listText(
-    points.map(({ tag }) => tag),
-    points.length,
-  )}`;
+  const tags = points.map(({ tag }) => tag);
+  const title = `With change${tags.length === 1 ? "" : "s"} ${listText(tags, tags.length)}`;
   const { together, end } = fixes;
-  if (together === undefined)
-    return { title, sentences: [`Not tested as a whole${ENDS[end]}.`], command: undefined };
+  if (together === undefined) return { title, text: `Not tested as a whole${ENDS[end]}.` };
   const { unrepaired, budgets, conditions, command } = together;
   const count = points.flatMap(({ failures }) => failures).length;
   const states = Object.entries({
@@ -185,7 +180,7 @@ export function togetherView(survey: FailureSurvey): TogetherView | undefined {
     `In the file's own run, ${states.join(", and ") || "no budget is missed"}.`,
     `Cost: ${priceText(together)}.`,
     ...conditionTexts(conditions.filter(({ text }) => !known.includes(text))),
-    ...doubtTexts(together.rows),
+    ...reasonTexts(together.rows, doubtOf),
   ];
-  return { title, sentences, command };
+  return { title, text: sentences.join(" "), command };
 }

@@ -43,7 +43,7 @@ export function surveyMarkup(given: FailureSurvey, control = linkToDetails): Mar
   );
   return html`<div class="failures"><div class="halves"><section><h2>What users see</h2>${matrixMarkup(summary, control)}
 <ul>${key}</ul>${warnings.map(warningMarkup)}
-<p class="note">${withNbsp(legend.join(" "))} Blank = not tested. <span class="of-charts">Charts show the error rate over time, from 0 to 100&nbsp;%.</span></p></section>
+<p class="note">${withNbsp(`${legend.brief} ${legend.details}`)} Blank = not tested. <span class="of-charts">Charts show the error rate over time, from 0 to 100&nbsp;%.</span></p></section>
 ${weakPoints.length > 0 && html`<section><h2>${survey.fixes ? "What to change" : "Weak points"}</h2>${weakPoints.map(weakPointMarkup)}${together && togetherMarkup(together)}</section>`}</div>
 ${folded("All failures, with recovery times and commands", detailsMarkup(survey, control))}</div>`;
 }
@@ -78,8 +78,8 @@ ${change && html`<p>${textMarkup(capitalised(change.changes.join("; ")))}.</p>`}
 <dl class="effect">${metrics.map(({ label, before, after }) => html`<div><dt>${textMarkup(capitalised(label))}<dd><span>${before}</span>${after && html` → <span>${after}</span>`}</div>`)}</dl>
 ${change && html`<pre>${change.set.join("\n")}</pre><p class="note">Cost: ${change.price}.</p>`}${warnings.map(warningMarkup)}</article>`;
 
-const togetherMarkup = ({ title, sentences, command }: TogetherView): Markup =>
-  html`<article><h3>${title}</h3><p>${textMarkup(sentences.join(" "))}</p>${command && html`<p class="note">To test all failures again:</p><pre>${command}</pre>`}</article>`;
+const togetherMarkup = ({ title, text, command }: TogetherView): Markup =>
+  html`<article><h3>${title}</h3><p>${textMarkup(text)}</p>${command && html`<p class="note">To test all failures again:</p><pre>${command}</pre>`}</article>`;
 
 const detailsMarkup = ({ rows, notRun, start }: FailureSurvey, control: Control): Markup =>
   tableMarkup({

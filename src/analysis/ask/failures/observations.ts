@@ -27,8 +27,8 @@ export function observationsOf(
   ];
   return {
     ...(observed.length > 0 && { observed }),
-    budgets: (result.goals ?? []).flatMap(({ id, unit, value, min, max }) =>
-      id.startsWith(SETTLED) ? { id: id.slice(SETTLED.length), unit, value, min, max } : [],
+    budgets: (result.goals ?? []).flatMap(({ id, text, unit, value, min, max }) =>
+      id.startsWith(SETTLED) ? { id: id.slice(SETTLED.length), text, unit, value, min, max } : [],
     ),
   };
 }

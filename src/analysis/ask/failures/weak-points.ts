@@ -12,7 +12,9 @@ import { mergeOverrides, type Overrides } from "../../../result/override-path.ts
 import type { SearchEnd } from "../../../result/schema/trials.ts";
 import { hongbao } from "../../../result/text/command-text.ts";
 import { billOf } from "../../../scenario/parameters/bill.ts";
-import { type Change, changeRecord, changesDesign } from "../change.ts";
+import { extraCost, sizeParametersOf } from "../../../scenario/parameters/levers.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { type Change, changeRecord, changesDesign, sizesOf } from "../change.ts";
 import { assumesRemoteData } from "../condition.ts";
 import { RunFailed, RunLimitError, Stopped, type Trials } from "../trials/trials.ts";
 import { REPAIR_RUNS, type Repair, RepairSearch } from "./find-repair.ts";
@@ -212,12 +214,19 @@ class WeakPointSearch {
 
   private recordOf({ change, rows }: Repair): TestedChange {
     const { changes, conditions = [], cost } = changeRecord(change);
-    const unit = billOf(this.trials.scenarioAt(change.overrides))?.unit;
+    const changed = this.trials.scenarioAt(change.overrides) as Scenario;
+    const unit = billOf(changed)?.unit;
+    const unpriced = sizesOf(change).flatMap(({ key, size }) =>
+      sizeParametersOf(changed).some((one) => one.key === key && extraCost(changed, one, 2 * size.to))
+        ? []
+        : size.what,
+    );
     return {
       set: [...change.overrides],
       changes,
       conditions,
       ...(cost !== undefined && unit !== undefined && { cost: { amount: cost, unit } }),
+      ...(unpriced.length > 0 && { unpriced }),
       changesDesign: changesDesign(change),
       rows: [...rows],
     };

@@ -71,6 +71,9 @@ test.each<[string, Partial<FailureRow>]>([
 test.each<Partial<FailureSurvey>>([
   { rows: [base, row("server/web.eu/slow", { lasting: { ...lasting, state: "overloaded" } })] },
   { rows: [base, row("server/web.eu/slow", { untested: "too few requests" })] },
+  { rows: [base, row("server/web.eu/slow", { exposed: ["db"] })] },
+  { rows: [base, row("server/web.eu/slow", { missed: { ...base.missed, after: ["up"] } })] },
+  { rows: [base, row("server/web.eu/slow", { tooQuiet: { ...base.missed, settled: ["sold"] } })] },
   { notRun: [{ id: "server/web.eu/slow", label: "", why: "interrupted" }] },
 ])("a healthy failure does not hide an open one in its cell (%#)", (changes) => {
   expect(cellsOf(changes)[0]?.[1]).toBe("ok ?");
@@ -89,6 +92,13 @@ test("without a search, each row is one weak point, and none claims that no chan
   ]);
 });
 
+test("the value of a missed budget is labelled with its metric", () => {
+  const budgets = base.budgets?.map((budget) => ({ ...budget, value: 0.5 }));
+  const missed = { ...base.missed, settled: ["browsing"] };
+  const rows = [row("server/web/down", { verdict: "spare fails", budgets, missed })];
+  expect(surveySummary({ ...healthy, rows }).weakPoints[0]?.metrics[0]?.label).toContain("availability");
+});
+
 test("a terminal folds only the healthy rows of a long matrix", () => {
   const rows = [...WEAK, ...Array.from({ length: 50 }, (_, i) => row(`server/s${i}/down`))];
   expect(outputsOf({ ...healthy, rows }).map((text) => text.includes("s49"))).toEqual([false, true]);
@@ -100,6 +110,7 @@ test("conditions, prices and what the combined changes leave open are never fold
     changes: ["1 more server"],
     conditions: [{ kind: "", text: "the racks have room" }],
     cost: { amount: 120, unit: "EUR/month" },
+    unpriced: ["cores of db"],
     changesDesign: true,
     rows: [row("server/web/down")],
   };
@@ -119,7 +130,8 @@ test("conditions, prices and what the combined changes leave open are never fold
       "servers=4",
       "racks",
       "+120 EUR/month",
-      "not priced",
+      "cores of db",
+      "design work",
       "limit",
       "1 of 2",
       "broken",

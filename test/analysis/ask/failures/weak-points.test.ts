@@ -55,8 +55,14 @@ test("the failures that one change repairs are one weak point, and the survey wi
     unrepaired: [],
     budgets: { missed: [] },
   });
+  expect(fixes?.together).not.toHaveProperty("unpriced");
   const changed = shopTrials(QUEUE, { store }).on(fixes?.together?.set ?? []);
   expect((await surveyed(["consumer"], changed)).rows.filter(isWeakPoint)).toEqual([]);
+});
+
+test("a change names the purchases that have no price", async () => {
+  const { fixes } = await searched(["consumer/mails/down"], QUEUE.slice(0, -1));
+  expect(fixes?.together?.unpriced).toEqual([expect.stringContaining("consumers")]);
 });
 
 test.each([
