@@ -3,7 +3,7 @@ import { goalWords } from "../../findings/first-screen/budget-words.ts";
 import { partLabel } from "../../findings/first-screen/words.ts";
 import { warningText } from "../../findings/run/caveat.ts";
 import type { SystemPart } from "../../result/capacity/system.ts";
-import type { Replication } from "../../result/figures/figure.ts";
+import type { Caveat, Replication } from "../../result/figures/figure.ts";
 import { countText } from "../../result/number-text.ts";
 import { mapWords, type SizeWords, units, withName, wordsOfSize } from "../../result/parts/kinds.ts";
 import type { PartLoad } from "../../result/parts/part-loads.ts";
@@ -64,17 +64,20 @@ export function findingsOf(
   };
 }
 
-/** The warnings that a check would print about the runs at a value, as a clause. */
+/** The warnings that a check would print about the runs at a value, as a clause. @param omitted a kind that the caller reports itself */
 export function caveatAt(
   scenario: Scenario,
   result: Result | undefined,
   runs: readonly Replication[],
+  omitted?: Caveat["kind"],
 ): string | undefined {
   const alone = result && partlyMet(result);
   if (alone) return plainText(aloneText(result, alone));
   // The gala degrades answers by design.
-  const warned = hasOnlyCustomRequests(scenario) ? runs.filter(({ caveats }) => caveats) : [];
-  const text = warningText(warned[0]?.caveats);
+  const warned = hasOnlyCustomRequests(scenario)
+    ? runs.flatMap(({ caveats }) => warningText(caveats?.filter(({ kind }) => kind !== omitted)) ?? [])
+    : [];
+  const [text] = warned;
   return (
     text && (warned.length < runs.length ? `${text} (in ${warned.length} of ${runs.length} runs)` : text)
   );

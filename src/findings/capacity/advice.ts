@@ -14,7 +14,7 @@ import { type Fact, ifText, type SearchAnswer } from "./search-words.ts";
 export function withAdvice(result: CapacityResult, options: Options, answer: SearchAnswer): SearchAnswer {
   const { order } = result;
   const { advised, isGateOpen } = options;
-  const isUnsure = isGateOpen || (order && untestedTexts(order).length > 0);
+  const isUnsure = isGateOpen || advised?.caveat || (order && untestedTexts(order).length > 0);
   const open = order?.gate?.open ?? [];
   const gate = order
     ? `does not pass${open.length > 0 ? ` for ${listText(open, 3)}` : ""}`
@@ -41,7 +41,7 @@ function purchaseText(
     return `${order.unmet[0]?.clusterShortage ? "The cluster is too small" : "Adding capacity is not enough"} for the planned traffic.`;
   if (purchase === undefined)
     return order && !isGateOpen && cellOf(today, "planned")?.verdict === "met"
-      ? "Nothing has to be bought."
+      ? `${order.withoutFaults ? "Without the faults, nothing" : "Nothing"} has to be bought.`
       : undefined;
   const { additions, changes, cost, isPartlyPriced, letter } = purchase;
   const bill = (order ?? system)?.bill;
@@ -63,7 +63,7 @@ const quoted = (names: readonly string[]): string => listText(names.map((name) =
 const whenText = (order: Order | undefined, { case: kind, failure }: Cell): string =>
   failure ? ifText(failure.label) : order ? planCaseText(order, kind) : "at the peak";
 
-/** "with 20 % more traffic, it misses budget “fast” (error rate 14 %)" */
+/** "with 20 % more traffic, it misses budget “fast” (14 % of all requests fail)" */
 export function missText(order: Order | undefined, cell: Cell, system: string): string {
   const { verdict, goals = [], why, errorRate = 0 } = cell;
   const budgets = goals.length > 0 ? goalsText(goals) : "a budget";
@@ -71,7 +71,7 @@ export function missText(order: Order | undefined, cell: Cell, system: string): 
     verdict === "overloaded"
       ? `${system} is overloaded, so a longer run would be worse`
       : (why ?? `${verdict === "missed" ? "" : "it is undecided whether "}${system} misses ${budgets}`);
-  return `${whenText(order, cell)}, ${miss}${errorRate > 0 ? ` (error rate ${visibleShareText(errorRate)})` : ""}`;
+  return `${whenText(order, cell)}, ${miss}${errorRate > 0 ? ` (${visibleShareText(errorRate)} of all requests ${cell.failure ? "keep failing" : "fail"})` : ""}`;
 }
 
 function risksOf(

@@ -3,6 +3,7 @@ import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { figureText, limitText } from "../../result/text/figure-text.ts";
 import { fittedTable, terminalTable } from "../../result/text/terminal-table.ts";
 import { clip, plainLine, wrapped } from "../../result/text/terminal-text.ts";
+import { goalsText } from "../run/verdict-text.ts";
 import { capacityAnswer } from "./capacity-answer.ts";
 import { curvesOf, isBeyond, type Point, pointAt } from "./curves.ts";
 import { factsOf, nextCommands } from "./facts.ts";
@@ -13,7 +14,7 @@ import { type Fact, valueTexts } from "./search-words.ts";
 
 const COLUMNS = 80;
 /** The page has the other budgets. */
-const BUDGETS_MAX = 3;
+const BUDGETS_MAX = 4;
 
 /** The result of a search for a terminal, in the order of its page. @param footer lines above the commands */
 export function capacityLines(result: CapacityResult, footer: readonly string[] = []): string[] {
@@ -38,7 +39,7 @@ export function capacityLines(result: CapacityResult, footer: readonly string[] 
 
 /** The metrics at the marks of the curves, and with the purchase. */
 function curveLines(result: CapacityResult): string[] {
-  const { today, bought, letter, marks, budgets: all } = curvesOf(result);
+  const { today, bought, letter, marks, budgets: all, alwaysZero } = curvesOf(result);
   const budgets = all.slice(0, BUDGETS_MAX);
   const row = (name: string, point: Point) => [
     name,
@@ -63,7 +64,12 @@ function curveLines(result: CapacityResult): string[] {
     result.axis === LOAD && result.system ? "requests/s" : "value",
     ...budgets.map(({ id }) => id),
   ];
-  return fittedTable({ caption: "Budgets", columns, rows: [["", "", ...limits], ...rows] }, "figures");
+  const others = all.slice(BUDGETS_MAX).map(({ id }) => id);
+  const notes = [
+    ...(others.length > 0 ? [`The report also has ${goalsText(others)}.`] : []),
+    ...(alwaysZero.length > 0 ? [`Always 0: ${goalsText(alwaysZero)}.`] : []),
+  ];
+  return fittedTable({ caption: "Budgets", columns, rows: [["", "", ...limits], ...rows], notes }, "figures");
 }
 
 const cellText = ({ text, tone, seeds }: TableCell): string =>

@@ -4,7 +4,7 @@ import type { BudgetValues } from "../../result/capacity/curve.ts";
 import { shareUsed } from "./budget-used.ts";
 import { isSameLoad, loadsOf, placeOf, shownLimit } from "./loads.ts";
 import { type Option, optionsOf } from "./options.ts";
-import { numbersOf } from "./search-words.ts";
+import { isClusterFull, numbersOf } from "./search-words.ts";
 
 /** The metrics of the budgets at a tested value. */
 export interface Point extends Place {
@@ -88,7 +88,7 @@ function marksOf(result: CapacityResult): Curves["marks"] {
   const places = [
     ["Today", today && placeOf(today)],
     ["Limit", limit],
-    ["Missed", limit && first && (result.missed ?? first.between?.[1])],
+    ["Missed", limit && !isClusterFull(result) && (result.missed ?? first?.between?.[1])],
     ["Plan", plan && placeOf(plan)],
   ] as const;
   return sort(

@@ -2,9 +2,9 @@ import { extent, sort } from "d3-array";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { endsDuringPeak } from "../../result/capacity/demand.ts";
 import type { FailureLimit } from "../../result/capacity/failure-limit.ts";
-import { caseResultOf, isDegraded, type Order } from "../../result/capacity/order.ts";
+import { type CaseResult, caseResultOf, isDegraded, type Order } from "../../result/capacity/order.ts";
 import { BUSY_MIN, type SystemPart } from "../../result/capacity/system.ts";
-import { countText, durationText } from "../../result/number-text.ts";
+import { countText, durationText, percentText } from "../../result/number-text.ts";
 import { conditionsOf, rareNeeds } from "../../result/parts/needs.ts";
 import { keysSentence, needsSentence } from "../../result/parts/needs-text.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
@@ -14,7 +14,7 @@ import { goalsText } from "../run/verdict-text.ts";
 import { missText } from "./advice.ts";
 import { isWithheld, loadText, shownLimit } from "./loads.ts";
 import { cellFrom, optionsOf } from "./options.ts";
-import { extraCostText, letterAt, visibleShareText } from "./order-table.ts";
+import { letterAt, visibleShareText } from "./order-table.ts";
 import { busyText, type Fact, numbersOf, sureText } from "./search-words.ts";
 
 /** A fact with those of its clauses that apply, each as a sentence. */
@@ -49,11 +49,16 @@ export function factsOf(result: CapacityResult): Fact[] {
 /** The commands to run next, each with its label. */
 export function nextCommands(result: CapacityResult): [label: string, command: string][] {
   const { advised, purchase = advised } = optionsOf(result) ?? {};
-  const further = (result.order?.unmet ?? []).map(({ purpose, command }): [string, string] => [
-    UNMET[purpose][1],
-    command,
-  ]);
-  return purchase?.command ? [[`Verify option ${purchase.letter}`, purchase.command], ...further] : further;
+  const { unmet = [], choices = [], redesign } = result.order ?? {};
+  const commands: [string, string | undefined][] = [
+    [`Verify option ${purchase?.letter}`, purchase?.command],
+    [
+      `Verify option ${letterAt(choices.length)}`,
+      redesign?.cells.find((cell) => cell.case === "failure")?.command,
+    ],
+    ...unmet.map(({ purpose, command }): [string, string] => [UNMET[purpose][1], command]),
+  ];
+  return commands.flatMap(([label, command]) => (command ? [[label, command]] : []));
 }
 
 function limitFacts(result: CapacityResult): Fact[] {
@@ -135,11 +140,14 @@ function unmetText(order: Order, { purpose, cell, full, clusterShortage }: Order
   const opening = `no tested purchase ${UNMET[purpose][0]}`;
   if (clusterShortage !== undefined)
     return `${opening}, because ${clusterShortage}. Raise that key, and plan again`;
+  const missOf = (one: CaseResult) => missText(order, cellFrom(one), "the largest");
+  const known = caseResultOf(order.choices[order.recommended ?? 0], cell.case);
   const reason =
     purpose === "fullAnswers" && isDegraded(cell)
       ? `${visibleShareText(cell.degraded ?? 0)} of responses stay degraded`
-      : missText(order, cellFrom(cell), "the largest");
-  return `${opening}: ${reason}${full === null ? "" : `. Still saturated: ${full}`}`;
+      : missOf(cell);
+  const isKnown = known !== undefined && missOf(known) === reason;
+  return `${opening}${isKnown ? "" : `: ${reason}`}${full === null ? "" : `. Still saturated: ${full}`}`;
 }
 
 function failureFacts(result: CapacityResult): Fact[] {
@@ -198,27 +206,15 @@ function assumptionFacts({ order, system, assumes: ofLimit }: CapacityResult): F
 /** "170 µs", "50 ms" */
 const workText = (ms: number): string => (ms < 1 ? `${countText(1000 * ms)} µs` : durationText(ms));
 
-/** The time on which a plan depends most, and the smallest option that is enough if it is shorter, as assumed, or longer. */
-function sensitivityFacts(order: Order): Fact[] {
-  const { assumption, choices, reserve, bill, recommended } = order;
+/** The time on which a plan depends most, and the smallest option if it is shorter. The table of options has the other cases. */
+function sensitivityFacts({ assumption, choices, reserve, recommended }: Order): Fact[] {
   if (recommended === null || assumption === null) return [];
-  const cases = (["lessWork", "planned", "moreWork"] as const).map((kind, i) => {
-    const verdicts = choices.map((choice) => caseResultOf(choice, kind)?.verdict);
-    const enough = choices[verdicts.indexOf("met")];
-    const when = `at ${workText(assumption.meanMs * (1 + (i - 1) * reserve))}`;
-    const price =
-      enough && bill && enough.items.some(({ cost }) => cost)
-        ? ` (${extraCostText(enough)} ${bill.unit})`
-        : "";
-    return (
-      verdicts[0] &&
-      `${when}, ${enough ? `option ${letterAt(choices.indexOf(enough))} is` : "no option is known to be"} enough${price}`
-    );
-  });
-  const origin = assumption.mark === "yours" ? "in your file" : `a default: ${assumption.source}`;
+  const { key, meanMs, mark, source } = assumption;
+  const smallest = choices.findIndex((choice) => caseResultOf(choice, "lessWork")?.verdict === "met");
   return fact(
     "Key input",
-    `measure \`${assumption.key}\` (${workText(assumption.meanMs)}, ${origin})`,
-    ...cases,
+    `measure \`${key}\` (${workText(meanMs)}, ${mark === "yours" ? "in your file" : `a default: ${source}`})`,
+    smallest >= 0 &&
+      `if processing is ${percentText(reserve)} faster, option ${letterAt(smallest)} handles the plan`,
   );
 }

@@ -62,7 +62,13 @@ export function loadAnswer(
       `It is undecided whether the budgets are met at ${figure}`,
       `${capitalised(plainText(needsSentence(rare, "would")))}.`,
     );
-  const handles = status === "all hold" ? "handles at least" : proven ? "handles" : "may handle";
+  // The end of a range gets no check. Only a plan has a check of its own.
+  if (status === "all hold")
+    return answer(
+      isEnough ? "good" : "warn",
+      `${isEnough && result.order ? "Today’s system is enough: no" : "No"} limit found up to ${figure}`,
+    );
+  const handles = proven ? "handles" : "may handle";
   return isEnough
     ? answer("good", `Today’s system is enough: it ${handles} ${figure}`)
     : answer(verdict === "missed" ? "bad" : "warn", `Today’s system ${handles} ${figure}`);

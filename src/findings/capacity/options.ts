@@ -8,9 +8,11 @@ import {
   judgedLoss,
   missesGate,
   type Order,
+  type OrderItem,
 } from "../../result/capacity/order.ts";
 import { amountText } from "../../result/schema/bill.ts";
 import { changedCommand } from "../../result/text/command-text.ts";
+import { listText } from "../../result/text/listed.ts";
 import { isSameLoad, isWithheld, loadsOf, verdictAt, verdictBetween } from "./loads.ts";
 import {
   addedBy,
@@ -20,6 +22,7 @@ import {
   letterAt,
   PURPOSE_NAMES,
   purposeOf,
+  signedText,
 } from "./order-table.ts";
 import { moreText } from "./size-words.ts";
 
@@ -97,21 +100,11 @@ function optionAt({ choices, gate, recommended }: Order, index: number): Option 
   const choice = choices[index] as Choice;
   const grown = grownItems(choice);
   const paid = grown.filter((item) => !isScalingMinimum(item));
-  const sizes = groups(paid.length > 0 ? paid : grown, ({ what }) => what).map(([what, items]) => {
-    const { one, texts, total = 0 } = items[0] ?? {};
-    const count = texts ? sum(items, ({ from }) => from) : total;
-    const to = count + addedBy(items);
-    const amounts = texts && (items.length > 1 ? `+${growthText(items)}` : texts.join(" → "));
-    return {
-      addition: moreText({ what, one, count, isCounted: !texts }, to),
-      change: `${what}: ${amounts ?? `${amountText(count)} → ${amountText(to)}`}`,
-    };
-  });
   return {
     letter: letterAt(index),
     name: PURPOSE_NAMES[purposeOf(choice)],
-    additions: sizes.map(({ addition }) => addition),
-    changes: sizes.map(({ change }) => change),
+    additions: sizeTexts(paid.length > 0 ? paid : grown).map(({ addition }) => addition),
+    changes: sizeTexts(grown).map(({ change }) => change),
     cost: costOf(choice),
     isPartlyPriced: isPartlyPriced(choice),
     cells: choice.cells.map(cellFrom),
@@ -121,12 +114,31 @@ function optionAt({ choices, gate, recommended }: Order, index: number): Option 
   };
 }
 
+const PLACES_MAX = 4;
+
+/** Each size of a purchase, with the places that get it. */
+function sizeTexts(grown: readonly OrderItem[]): { addition: string; change: string }[] {
+  return groups(grown, ({ what }) => what).map(([what, items]) => {
+    const { one, texts, total = 0 } = items[0] ?? {};
+    const count = texts ? sum(items, ({ from }) => from) : total;
+    const to = count + addedBy(items);
+    const amounts = texts && (items.length > 1 ? `+${growthText(items)}` : texts.join(" → "));
+    const places = groups(items, ({ campus, region }) => campus ?? region).flatMap(([place, here]) =>
+      place === undefined ? [] : `${signedText(addedBy(here))} in ${place}`,
+    );
+    const where = places.length > 0 ? ` (${listText(places, PLACES_MAX)})` : "";
+    return {
+      addition: moreText({ what, one, count, isCounted: !texts }, to),
+      change: `${what}: ${amounts ?? `${amountText(count)} → ${amountText(to)}${where}`}`,
+    };
+  });
+}
+
 function redesignOf({ redesign, choices, recommended }: Order): Option[] {
   if (redesign === undefined) return [];
   const changes = [
     `As ${letterAt(recommended ?? 0)}, with ${redesign.changes.join(", and ")}.`,
     ...redesign.conditions.map(({ text }) => `Only if ${text}.`),
-    "Not recommended, because its cost is unknown.",
   ];
   const cells = redesign.cells.map(cellFrom);
   return [

@@ -42,7 +42,7 @@ export const signedText = (amount: number): string =>
 
 export const NO_PRICE = "no price";
 
-export function extraCostText(choice: Pick<Choice, "items">): string {
+function extraCostText(choice: Pick<Choice, "items">): string {
   const cost = costOf(choice);
   return cost === null ? NO_PRICE : signedText(cost);
 }

@@ -165,12 +165,11 @@ export function sureText(result: CapacityResult): string[] {
       `${axis === LOAD ? "The limit" : `The ${what} ${where}. That`} is only an estimate: the runs could not confirm any value near it. Longer runs may do so`,
     ];
   const passed = `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the budget was" : count === 2 ? "both budgets were" : `all ${count} budgets were`} met in ${simulationsText(proven)}${isGateOpen(result, proven.at.number) ? ", but the failure gate is not known to pass" : ""}`;
-  if (result.missed) {
-    const outcome = isClusterFull(result)
-      ? "the cluster is full, so there is no verdict"
-      : "a budget was missed";
-    return [passed, `${capitalised(atText(result, result.missed))}, ${outcome}`];
-  }
+  if (result.missed && isClusterFull(result))
+    return [
+      passed,
+      `${capitalised(atText(result, result.missed))}, the cluster is full, so there is no verdict`,
+    ];
   // A second limit would compete with the proven one.
   if (axis === LOAD || (result.find === "smallest" && nounAt(axis) !== undefined)) return [passed];
   if (low === high && limit.at.number === proven.at.number && result.find === "smallest") return [passed];

@@ -1,6 +1,6 @@
 import { extent, ticks } from "d3-array";
 import { type Curves, curvesOf, isBeyond, type Point, pointAt } from "../../findings/capacity/curves.ts";
-import { valueTexts } from "../../findings/capacity/search-words.ts";
+import { atText, valueTexts } from "../../findings/capacity/search-words.ts";
 import { goalsText } from "../../findings/run/verdict-text.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityBudget, CapacityResult } from "../../result/capacity/capacity-result.ts";
@@ -43,9 +43,10 @@ export function budgetCurves(result: CapacityResult): Markup | null {
   const charts = budgets
     .slice(0, DRAWN)
     .map((budget, i) => chart(result, { ...curves, today }, budget, i === 0));
+  const missed = marks.find(({ name }) => name === "Missed");
   const more = charts.slice(SHOWN);
   return html`<section><h2>Budgets ${isOfLoad ? "as the traffic grows" : "at each tested value"}</h2><div class="curves">${charts.slice(0, SHOWN)}</div>
-<p class="note">${isOfLoad && `Today’s system${result.system?.withoutFaults ? " without its faults" : ""}: `}● several runs, ○ one run, △ off the scale. ${bought.length > 0 && html`<b class="tone good">◆ Option ${letter}.</b> `}Red: beyond the budget. ${marks.some(({ name }) => name === "Missed") && "Grey: between the limit and the first miss. "}${alwaysZero.length > 0 && escapeControls(`Always 0: ${goalsText(alwaysZero)}.`)}</p>
+<p class="note">${isOfLoad && `Today’s system${result.system?.withoutFaults ? " without its faults" : ""}: `}● several runs, ○ one run, △ off the scale. ${bought.length > 0 && html`<b class="tone good">◆ Option ${letter}.</b> `}Red: beyond the budget. ${missed && escapeControls(`Grey: between the limit and the first miss, ${atText(result, missed)}. `)}${alwaysZero.length > 0 && escapeControls(`Always 0: ${goalsText(alwaysZero)}.`)}</p>
 ${more.length > 0 && folded(counted(more.length, "more budget"), html`<div class="curves">${more}</div>`)}</section>`;
 }
 

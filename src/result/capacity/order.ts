@@ -102,7 +102,7 @@ const choice = z.strictObject({
   /** Loads of parts without a limit in the file, and connections that it does not promise. */
   needs: z.array(needSchema),
   assumes: z.string().optional(),
-  /** The warning of a check about the plan with these sizes. */
+  /** The warning of a check about the plan with these sizes, apart from degradation that `cells` show. */
   caveat: z.string().optional(),
 });
 

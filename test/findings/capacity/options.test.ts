@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { capacityAnswer } from "../../../src/findings/capacity/capacity-answer.ts";
 import { capacityLines } from "../../../src/findings/capacity/capacity-lines.ts";
 import { cellOf, optionsOf } from "../../../src/findings/capacity/options.ts";
 import { renderCapacity } from "../../../src/report/capacity/capacity-report.ts";
@@ -12,7 +13,7 @@ const cells = (...verdicts: string[]) =>
     goals: [],
     seeds: 5,
     lost: 0,
-    command: "",
+    command: `check ${kind}`,
   }));
 
 /** A plan for 150 requests a second, in which today's system has this verdict. */
@@ -74,7 +75,7 @@ test.each([
   },
 );
 
-test("A change of design is the last option, has no price, is not advised, and shows its condition.", () => {
+test("A change of design is the last option, has no price, is not advised, and shows its condition and its command.", () => {
   const conditions = [{ kind: "any", text: "the replicas exist" }];
   const order = planWith("missed", {
     redesign: { sets: [], changes: ["move"], conditions, cells: cells("met", "met", "met") },
@@ -83,7 +84,8 @@ test("A change of design is the last option, has no price, is not advised, and s
     all: [{}, { cost: 80 }, { cost: null }],
     advised: { letter: "B" },
   });
-  for (const text of outputsOf(order)) expect(text).toContain("the replicas exist");
+  for (const text of outputsOf(order))
+    expect(text).toMatch(/the replicas exist.*Verify option C.{0,20}check failure/s);
 });
 
 test.each([
@@ -101,3 +103,26 @@ test.each([
     expect(cellOf(optionsOf(result)?.all[0], "failure")?.verdict).toBe(verdict);
   },
 );
+
+test("Without a limit in the range, only the check of a plan shows that today's system is enough.", () => {
+  const headlineOf = (order?: Order) =>
+    capacityAnswer(searchWithLimit(1, { status: "all hold", limit: null, proven: null, order })).headline;
+  expect(headlineOf()).not.toMatch(/enough|handles/);
+  expect(headlineOf(planWith("met"))).toContain("enough");
+});
+
+test("A plan does not hide that today's system passes only with a warning, or without its faults.", () => {
+  const choices = planWith("met").choices.map((choice) => ({ ...choice, caveat: "web is saturated" }));
+  expect(shownPlan(planWith("met", { choices }), 1.6).tone).toBe("warn");
+  expect(shownPlan(planWith("met", { recommended: 0, withoutFaults: ["up"] })).purchase).toContain("faults");
+});
+
+test("An option names the region of its servers, and a scaling minimum that costs nothing.", () => {
+  const [today, larger] = planWith("missed").choices;
+  const items = [
+    { key: "services.web.servers", what: "web", region: "east", from: 4, to: 6, total: 8, cost: 80 },
+    { key: "services.api.scaling.min", what: "minimum", from: 1, to: 3, total: 1, cost: 0 },
+  ];
+  const { options } = shownPlan(planWith("missed", { choices: [today, { ...larger, items }] }));
+  expect(options?.purchase?.changes).toEqual(["web: 8 → 10 (+2 in east)", "minimum: 1 → 3"]);
+});

@@ -44,6 +44,7 @@ test("A limit that is too high, and a size that is too small, are found.", async
   expect(await refuted(doubled(/(?<=handles? )\d+/))).toEqual([
     expect.stringMatching(/ handles? .*\(\w+ is missed with traffic\.load=/),
   ]);
+  expect(await refuted(lines.map((line) => line.replace(/(?<=^Missed: )[\d.]+/, "20")))).toHaveLength(1);
   expect(await refuted(["One run met all budgets at 220 requests/s."])).toEqual([
     expect.stringMatching(/^One run .*\(\w+ is missed with .*services\.web\.servers=3\)$/),
   ]);

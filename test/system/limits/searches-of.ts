@@ -30,9 +30,13 @@ export function changesFor(seed: string, count: number): string[] {
   return Array.from({ length: count }, (_, i) => CHANGES[(first + 4 * i) % CHANGES.length] as string);
 }
 
-/** A summary of `capacity` without its tables, its empty lines and the labels of its facts. Notes keep their label. */
+/** A summary of `capacity` without its tables, its empty lines and the labels of its facts. Notes keep their label, and the row "Missed" its value. */
 function sentenceLines(stdout: string): string {
-  const blocks = stdout.split("\n\n").filter((block) => !/^(?:BUDGETS|OPTION) /.test(block));
+  const blocks = stdout.split("\n\n").flatMap((block) => {
+    if (!/^(?:BUDGETS|OPTION) /.test(block)) return block;
+    const [, unit, value] = /^BUDGETS +(\S+).*?\nMissed +(\S+(?: \S+)?) {2}/s.exec(block) ?? [];
+    return value === undefined ? [] : `Missed: ${value}${unit === "value" ? "" : ` ${unit}`}`;
+  });
   return blocks
     .flatMap((block) => {
       const width = /^\w+(?: \w+)? {2,}/.exec(block)?.[0].length ?? 0;

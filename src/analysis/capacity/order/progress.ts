@@ -3,6 +3,7 @@ import { costText } from "../../../result/schema/bill.ts";
 import { billOf } from "../../../scenario/parameters/bill.ts";
 import type { Trials } from "../../ask/trials/trials.ts";
 import type { Window } from "../../execute/task.ts";
+import { areEqual, TODAY } from "./layout.ts";
 import type { Recommendation } from "./recommend.ts";
 
 const STAGES = [
@@ -21,15 +22,19 @@ export function tellStage({ options }: Trials<Window>, stage: (typeof STAGES)[nu
 /** Shows the recommendation before the rest of the plan, which may take minutes. */
 export function tellRecommendation(
   { options }: Trials<Window>,
-  { purchases, chosen, gate, withoutFaults }: Recommendation,
+  { purchases, minimum, chosen, gate, withoutFaults }: Recommendation,
 ): void {
   if (chosen === undefined) return;
   const { layouts, simulator } = purchases;
   const items = layouts.itemsOf(chosen.layout);
   const [cost, bill] = [costOf({ items }), billOf(simulator.read([]))];
   const atLeast = items.some((item) => item.cost === null) ? "at least " : "";
+  // Whether more capacity is only an offer depends on today's limit, which is not known yet.
+  const mayBeOffer = items.length > 0 && areEqual(minimum.layout, TODAY);
+  const purpose =
+    chosen.purpose === "survives" ? "that has headroom and survives a failure" : "with headroom";
   const clauses = [
-    `the recommended option needs ${layouts.overridesOf(chosen.layout).join(", ") || "no added capacity"}`,
+    `the ${mayBeOffer ? `option ${purpose}` : "recommended option"} needs ${layouts.overridesOf(chosen.layout).join(", ") || "no added capacity"}`,
     cost && bill && `it adds ${atLeast}${costText(cost, bill.unit)}`,
     `its budgets are ${chosen.outcome.caseResult.verdict} at the planned traffic${withoutFaults ? ", but only without the file's faults" : ""}`,
     gate?.open.length && "it does not pass the failure gate",

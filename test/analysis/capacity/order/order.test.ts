@@ -228,6 +228,7 @@ test("If the recommended choice degrades answers, that is a risk, and the smalle
   const [today] = order.choices;
   const share = visibleShareText(caseResultOf(today, "planned")?.degraded ?? Number.NaN);
   expect(shownPlan(order).risks?.texts[0]).toContain(share);
+  expect(today?.caveat ?? "").not.toContain("degraded");
   for (const kind of CASES) expect(caseResultOf(today, kind)?.degraded).toBeGreaterThan(0.5);
   expect(caseResultOf(today, "planned")?.verdict).toBe("met");
   expect({ recommended: order.recommended, rungs: today?.rungs }).toEqual({

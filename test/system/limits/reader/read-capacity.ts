@@ -9,7 +9,7 @@ import {
   verdictOn,
   withoutFaults,
 } from "./answer-runs.ts";
-import { COUNT, checked, type Form, numberIn, type Verdict } from "./figures.ts";
+import { answeredOf, COUNT, checked, type Form, numberIn, offeredOf, type Verdict } from "./figures.ts";
 
 /** The members of `capacity.json` that are read. */
 export interface Search {
@@ -90,20 +90,41 @@ async function breakFirst(searched: Searched, named: string): Promise<Verdict> {
   return !areMet || isCarried(searched, set);
 }
 
+async function losesCampus(searched: Searched, campus: string, percent: string): Promise<Verdict> {
+  const faults = (searched.own.scenario.resolved.faults ?? []).length;
+  const set = [...withoutFaults(searched), `faults.${faults}={kind: loseIdc, idc: ${campus}, at: 0s}`];
+  const run = await searched.simulate(
+    searched.isValid(set) ? set : [`faults=[{kind: loseIdc, idc: ${campus}, at: 0s}]`],
+  );
+  const answered = answeredOf(run) / offeredOf(run);
+  return Math.abs(1 - answered - Number(percent) / 100) < 0.07 || `${answered} are answered`;
+}
+
+/** The rate that the system handles, and today's traffic, which is too much if it lies clearly beyond the limit. */
+function handles(searched: Searched, about: string, rate: string, need: string): Promise<Verdict> {
+  const { limit, system } = searched.search;
+  const { load = 1, perSecond = 1 } = system?.own ?? {};
+  const isBeyond = (load * numberIn(need)) / perSecond > (limit?.high.number ?? Infinity);
+  return allOf(
+    () => isMetUpTo(searched, about, rate),
+    async () => !isBeyond || isTooMuch(searched, atRate(searched, need)),
+  );
+}
+
 const RATE = `${COUNT} requests/s`;
 const NEED = `; (?:today’s peak is|the plan needs) ${COUNT}`;
 const SIZE = String.raw`(\d+) [^,]+?`;
 
 const FORMS: readonly Form<Searched>[] = [
   [
-    `Today’s system is enough: it handles (?:at least )?${RATE}${NEED}`,
+    `Today’s system is enough: it handles ${RATE}${NEED}`,
     (searched, rate, need) =>
       allOf(
         () => isMetUpTo(searched, "", rate),
         () => isCarried(searched, atRate(searched, need)),
       ),
   ],
-  [`Today’s system (?:handles|handles at least|(may) handle) ${RATE}${NEED}`, isMetUpTo],
+  [`Today’s system (?:handles|(may) handle) ${RATE}${NEED}`, handles],
   [
     "(?:Add|For more headroom, you can add) .+ \\(option B\\)",
     (searched) => {
@@ -141,7 +162,9 @@ const FORMS: readonly Form<Searched>[] = [
     `At ${RATE}, .+ met in (?:\\d+ runs(?:, but the failure gate .+)?|one whole run, .+)`,
     (searched, rate) => isCarried(searched, atRate(searched, rate)),
   ],
-  [`At ${RATE}, a budget was missed`, (searched, rate) => isTooMuch(searched, atRate(searched, rate))],
+  ["If data centre (\\S+) is down, .+ \\(<?([\\d.]+) % of all requests keep failing\\)", losesCampus],
+  ["Missed: (\\S+)", (searched, value) => isTooMuch(searched, [`${searched.search.axis}=${value}`])],
+  [`Missed: ${RATE}`, (searched, rate) => isTooMuch(searched, atRate(searched, rate))],
   [
     `One run met all budgets at ${RATE}`,
     (searched, rate) =>
