@@ -93,6 +93,7 @@ export class Health {
   private probesInARow = 0;
   private openMs: number;
   private nextProbeMs = Number.POSITIVE_INFINITY;
+  private maskedMs = Number.POSITIVE_INFINITY;
   private unmaskedMs = Number.NEGATIVE_INFINITY;
   private rampsFromMs = Number.NEGATIVE_INFINITY;
   private heldBackMs = Number.NEGATIVE_INFINITY;
@@ -132,6 +133,11 @@ export class Health {
   /** Whether new work is kept away from the set, except for probes. */
   get isMasked(): boolean {
     return this.state !== "inUse";
+  }
+
+  /** Whether its latest mask covered that time. */
+  wasMaskedAt(ms: number): boolean {
+    return this.maskedMs <= ms && (this.isMasked || ms < this.unmaskedMs);
   }
 
   /** Adds the set at nowMs. Its caches are cold, so it starts on a ramp. */
@@ -244,6 +250,7 @@ export class Health {
 
   private beginMask(state: "open" | "noServers", nowMs: number, why: string): void {
     this.state = state;
+    this.maskedMs = nowMs;
     this.masks++;
     this.needsProof = false;
     this.probesInARow = 0;

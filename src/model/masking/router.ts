@@ -131,6 +131,10 @@ export class Router {
     return this.health[set].isMasked;
   }
 
+  wasMaskedAt(set: SetIndex, ms: number): boolean {
+    return this.health[set].wasMaskedAt(ms);
+  }
+
   /** Whether a set is masked, for its health or by hand. */
   private isOut(set: SetIndex): boolean {
     return this.health[set].isMasked || this.byHand.has(set);

@@ -7,7 +7,7 @@ import type { Ring } from "../base/ring.ts";
 
 /** Groups of requests. A bound request can be served only by a set that the fault hit. */
 export const GROUP_BOUND = 0;
-/** New orders of such a set, which another set could take: while the set is in use, and while it is masked and gets only probes. */
+/** New orders of such a set, which another set could take. They began while the set was in use, or while it was masked and got only probes. */
 export const GROUP_UNMASKED = 1;
 export const GROUP_MASKED = 2;
 /** Requests that belong to other sets. */
@@ -35,7 +35,7 @@ interface SetRequestsOptions {
   orderOf: (slot: RequestSlot) => number;
   /** The sets that take this region's new orders, and the router that chooses among them. */
   ownSets: readonly SetIndex[];
-  router: { readonly ring: Ring; isMasked(node: number): boolean };
+  router: { readonly ring: Ring; wasMaskedAt(node: number, ms: number): boolean };
 }
 
 /**
@@ -75,7 +75,8 @@ export class SetRequests {
     const home = router.ring.lookup(requests.ringKey(slot));
     if (isHit[ownSets[home]] !== 1) return GROUP_OTHER;
     for (let node = 0; node < router.ring.nodes; node++)
-      if (isHit[ownSets[node]] === 0) return router.isMasked(home) ? GROUP_MASKED : GROUP_UNMASKED;
+      if (isHit[ownSets[node]] === 0)
+        return router.wasMaskedAt(home, requests.askedMs(slot)) ? GROUP_MASKED : GROUP_UNMASKED;
     return GROUP_BOUND;
   }
 }

@@ -1,32 +1,28 @@
 /** Which requests needed a failed component, and which errors that leaves unexplained. */
-import { max, range, sum } from "d3-array";
+import { max, sum } from "d3-array";
 import type { FailureRow } from "../../../result/ask/failures.ts";
-import { blockingCallees, callerOf } from "../../../result/parts/bottlenecks.ts";
-import { partLoads, wasSaturated } from "../../../result/parts/part-loads.ts";
-import { setOfRow } from "../../../result/parts/utilisation.ts";
-import type { Result } from "../../../result/result.ts";
 import type { RequestsBySet } from "../../../result/schema/fault-hit.ts";
 import type { Span } from "../../../result/span.ts";
 import { isAmong, type Reach } from "../../../scenario/failures/reach.ts";
-import type { Scenario } from "../../../scenario/scenario.ts";
-import { isInCells } from "../../../scenario/services/shards.ts";
 import { STEP_WINDOW_MS } from "../../../scenario/windows.ts";
 import type { FailureExperiment } from "../../experiment/failure.ts";
 import { moreLost, outcomesIn } from "../../experiment/losses.ts";
 import type { FinishedRun } from "../../experiment/runs.ts";
 import { windowsOf } from "../../experiment/timing.ts";
 import { counterId } from "../../experiment/window-budgets.ts";
+import { hasCascade } from "./cascade.ts";
 
 type StepRow = FailureRow["steps"][number];
 
 /** Adds to each request type how it depends on the component. The run has counted that for sets. For other components, the file says it. */
 export function withNeeds(
   steps: readonly Omit<StepRow, "expected" | "isBystander">[],
-  { failure, timing, broken }: FailureExperiment,
+  experiment: FailureExperiment,
   run: FinishedRun,
   baseline: FinishedRun,
   reach: ReadonlyMap<string, Reach>,
 ): Pick<FailureRow, "steps" | "hasSpare" | "lostOutside"> {
+  const { failure, timing } = experiment;
   const { result } = run;
   const { during, settled } = windowsOf(timing);
   const isDataCentre = failure.group === "campus" && failure.isOfSets === true;
@@ -56,13 +52,14 @@ export function withNeeds(
     };
   };
 
-  // A data centre also holds access servers, replicas and shared servers. The errors from their loss have not spread from its sets.
-  const canSpread = !isDataCentre || isSaturatedBySets(result, broken.scenario, settled);
-  const lostOutside = max(
-    counted.filter(({ other }) => canSpread && other > 0),
-    (counts) =>
-      errorShare(counts.step, isDataCentre ? settled : during, counts.otherErrors) / shareOf(counts, "other"),
-  );
+  const lostOutside =
+    max(
+      counted.filter(({ other }) => other > 0),
+      (counts) =>
+        errorShare(counts.step, isDataCentre ? settled : during, counts.otherErrors) /
+        shareOf(counts, "other"),
+    ) ?? 0;
+  const hasSpread = lostOutside > 0 && (!isDataCentre || hasCascade(experiment, result));
   const canMove = isDataCentre || counted.some(({ movable }) => movable > 0);
   return {
     steps: steps.map((row) => ({
@@ -71,24 +68,9 @@ export function withNeeds(
       isBystander: !isAmong(failure, reach.get(row.step)?.uses),
     })),
     hasSpare: failure.hasSpare || (canMove && counted.every(({ bound }) => bound === 0)),
-    lostOutside: Math.min(1, lostOutside ?? 0),
+    lostOutside: hasSpread ? Math.min(1, lostOutside) : 0,
   };
 }
 
 const shareOf = (counts: RequestsBySet, group: "bound" | "other"): number =>
   counts[group] / (counts.bound + counts.movable + counts.other);
-
-/** Whether a component that still worked was saturated by the work of a set, or by waiting for a service in sets. */
-function isSaturatedBySets(result: Result, { services = {} }: Scenario, span: Span): boolean {
-  const { fromMs, partWindowMs } = result.series;
-  const first = Math.floor((span.fromMs - fromMs) / partWindowMs);
-  const end = Math.ceil((span.toMs - fromMs) / partWindowMs);
-  const lost = result.incidents?.[0]?.hit?.sets ?? [];
-  return partLoads(result).some((load) => {
-    const set = load.kind.family === "sets" ? load.part : setOfRow(result, load);
-    if (load.kind.mayLag !== undefined || (set !== undefined && lost.includes(set))) return false;
-    if (!range(first, end).some((window) => wasSaturated(load, window))) return false;
-    const awaited = blockingCallees(result, callerOf(load.kind, load.name), [first, end]).at(-1);
-    return awaited === undefined ? set !== undefined : isInCells(services[awaited.to]);
-  });
-}

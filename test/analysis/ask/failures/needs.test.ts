@@ -77,6 +77,50 @@ test.each([
   expect((await rowOf(DATA_CENTRE, ...overrides)).verdict).toBe(verdict);
 });
 
+const breakerPer = (per: string) =>
+  `{servers: 2, threads: 200, does: [call: gift], calls: {gift: {timeout: 1s, breaker: {per: ${per}, minCalls: 5, failures: 10%, open: 30s}}}}`;
+
+test.each([
+  ["has one breaker for all sets", "spreads", breakerPer("service")],
+  ["has a breaker for each set", "no spare", breakerPer("shard")],
+  ["uses all threads to wait for the lost database", "spreads", "{servers: 2, threads: 2, does: [write: 1]}"],
+  [
+    "has too few cores left",
+    "spare fails",
+    "{servers: 2, cores: 1, threads: 50, queue: 0, does: [logic: 90ms, write: 1]}",
+  ],
+  [
+    "is elsewhere, and retries overload it",
+    "spreads",
+    "{servers: {b: 1}, cores: 1, threads: 50, queue: 0, does: [logic: 45ms, call: gift], calls: {gift: {timeout: 200ms}}}",
+    "requests.claim.retries=8",
+  ],
+])(
+  "if a shared service in front of the sets %s, a lost data centre is '%s'",
+  async (_, verdict, front, ...more) => {
+    const calls = ["give", "claim"].map((step) => `requests.${step}.does=[call: front]`);
+    expect((await rowOf(DATA_CENTRE, `services.front=${front}`, ...calls, ...more)).verdict).toBe(verdict);
+  },
+);
+
+test.each([
+  ["5s", false],
+  ["35s", true],
+])(
+  "new orders that began before a late mask count from %s on, although they time out after it",
+  async (within, survives) => {
+    const row = await rowOf(
+      "cell/set-00/hangs",
+      "requests.give.timeout=30s",
+      "sets.health.byCalls=false",
+      "services.gift.health={every: 10s, failures: 3, timeout: 1s}",
+      "budgets.giving.min=30%",
+      `failures={survive: [cell], within: ${within}}`,
+    );
+    expect(isSurvived(row)).toBe(survives);
+  },
+);
+
 test("a budget can require that a lost data centre costs no claims", async () => {
   expect(isSurvived(await rowOf(DATA_CENTRE, "budgets.claiming.min=99%"))).toBe(false);
 });
