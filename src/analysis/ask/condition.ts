@@ -44,7 +44,6 @@ const WORDS = {
   isMovedAtOnce: (line: string) => `operators react as soon as ${line} loses messages`,
   isOwnChange: (part: string) => `your team changed “${part}”`,
   shorterLock: () => "the lock can be shortened, as in an online schema change",
-  hasRemoteReplicas: () => "the other data centre has replicas of these databases",
   hasDataInOtherRegion: () => "the other region has a current, writable copy of the data",
   hasSecondCable: (line: string) =>
     `the new line has its own cable, which does not fail together with ${line}`,
@@ -75,12 +74,7 @@ export const onlyIf = <Kind extends keyof Subjects>(kind: Kind, ...about: Subjec
 export const assumesRemoteData = (condition: readonly { readonly kind: string }[] = []): boolean =>
   condition.some(({ kind }) => kind === ("hasDataInOtherRegion" satisfies keyof Subjects));
 
-const HARDWARE: readonly (keyof Subjects)[] = [
-  "hasSecondCable",
-  "hasDataInOtherRegion",
-  "hasRemoteReplicas",
-  "hasCacheServer",
-];
+const HARDWARE: readonly (keyof Subjects)[] = ["hasSecondCable", "hasDataInOtherRegion", "hasCacheServer"];
 
 /** Whether a change needs a line or servers that the scenario does not have. */
 export const needsHardware = (condition: Condition = []): boolean =>

@@ -1,20 +1,26 @@
 /** The loop of fixes proposes changes against failures. Only a survey of the changed system says whether they are repairs. */
 
 import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
-import { type FailureRow, type FailureSurvey, isWeakPoint } from "../../../result/ask/failures.ts";
+import {
+  type FailureRow,
+  type FailureSurvey,
+  isWeakPoint,
+  judgedGoals,
+} from "../../../result/ask/failures.ts";
 import { mergeOverrides, type Overrides } from "../../../result/override-path.ts";
 import { seedsOf } from "../../../result/seeds.ts";
 import { isOnLostWrites } from "../../../scenario/budgets/lost-writes.ts";
 import { allFailures, type Failure, firstOfLike } from "../../../scenario/failures/catalogue.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { type Change, stacked } from "../change.ts";
+import { protectionChanges } from "../fixes/changes/protections/table.ts";
 import { withPrice } from "../fixes/find-settings.ts";
 import { candidatesFor } from "../fixes/loop/candidates.ts";
 import type { LoopTerms } from "../fixes/loop/loop.ts";
 import { sharedFix, trialsIn } from "../fixes/loop/shared-fix.ts";
 import { SEEDS } from "../trials/base-run.ts";
 import { keyOf, shareKey } from "../trials/overrides.ts";
-import { Stopped, type Trials } from "../trials/trials.ts";
+import { Stopped, type Trials, unlessRunLimit } from "../trials/trials.ts";
 import { situationOf } from "./situation.ts";
 import { type SurveyOptions, surveyFailures } from "./survey.ts";
 import { ranked } from "./verdict.ts";
@@ -75,7 +81,12 @@ function isRepaired(before: FailureRow, after: FailureRow, { budgets }: Scenario
   const mayLoseWrites = after.exposed?.some(
     (name) => before.lostWrites > 0 || !before.exposed?.includes(name),
   );
-  return !(isWeakPoint(after) || isOpen || isLessTested || mayLoseWrites);
+  // A data centre without a spare gets no longer run that could decide its budgets.
+  const mayStillMiss =
+    after.group === "campus" &&
+    after.lasting === undefined &&
+    judgedGoals(after.undecided).some((id) => judgedGoals(before.missed).includes(id));
+  return !(isWeakPoint(after) || isOpen || mayStillMiss || isLessTested || mayLoseWrites);
 }
 
 /** Adds changes. Where a candidate for the unchanged file has the same effect, it takes their place, because its words name the file's values. */
@@ -88,6 +99,12 @@ function withAdded(
   const isAgain = (one: Change) => shareKey(one.overrides, change.overrides);
   const reworded = (one: Change) => ofFile.find((other) => effectOf(other) === effectOf(one)) ?? one;
   return [...changes, ...added.map((one) => (isAgain(one) ? reworded(one) : one))];
+}
+
+/** The protections against a lost data centre. The loop would reach them only after every kind of health check. */
+async function failoversIn(trials: Trials): Promise<Change[]> {
+  const result = trials.isValid([]) && (await trials.result().catch(unlessRunLimit));
+  return result ? protectionChanges(trials.scenarioAt([]) as Scenario, result, "dataCentre") : [];
 }
 
 /** One failure with a change. */
@@ -130,7 +147,13 @@ export class RepairSearch {
       const changed = trials.on(now.change.overrides);
       const failure = catalogueOf(changed).get(now.open.id) as Failure;
       const situation = await situationOf(changed, failure, now.open, survey, options.shiftMs);
-      const fix = await sharedFix(changed, [situation], { ...options, runsMax: lastRun - trials.runs });
+      const fix = await sharedFix(changed, [situation], {
+        ...options,
+        runsMax: lastRun - trials.runs,
+        known: await failoversIn(trialsIn(changed, situation)),
+        // Only a further round could complete a design that still misses a budget.
+        isWanted: ({ distance }) => distance === 0 || trials.runs < lastRun,
+      });
       if (trials.end === "interrupted") throw new Stopped();
       if (fix === undefined) break;
       if (now.changes.length === 0) ofFile = await candidatesFor(trialsIn(trials, situation), []);

@@ -126,6 +126,34 @@ test("a lost data centre gets faster reconnects if clients take longer than the 
   expect(repair?.change.overrides.map(pathOf)).toEqual(["access.failover"]);
 });
 
+const IN_SETS = [
+  ...SMALL,
+  budgets("figure: availability, min: 90%"),
+  "regions=[{id: eu, users: 100%, campuses: [a, b, c]}]",
+  "sets.count=3",
+  "requests={browse: {does: [read: 1]}, buy: {does: [read: 1]}}",
+];
+
+test("a lost data centre is not repaired if its budget only becomes undecided", async () => {
+  const trials = shopTrials(IN_SETS, { store });
+  const ids = ["campus/b/down"];
+  const search = new RepairSearch(trials, await surveyed(ids, trials), {});
+  const repairedAt = async (min: string) =>
+    (await search.test(ids, [{ what: "", overrides: [`budgets.own.min=${min}`] }])).repaired;
+  // A third of the requests need the lost set.
+  expect([await repairedAt("70%"), await repairedAt("30%")]).toEqual([[], ids]);
+});
+
+test("a lost data centre first gets the usual failover to its replicas, which has no condition", async () => {
+  const overrides = [...IN_SETS, "requests.buy.does=[call: stock, read: 1]"];
+  const failures = failuresNamed(allFailures(shop(overrides)), "campus/b");
+  const repair = await findRepair(shopTrials(overrides), failures, { seeds: 1, runsMax: 2 });
+  expect(repair).toMatchObject({
+    change: { overrides: ["sets.elsewhere=30s"], condition: undefined },
+    unrepaired: [],
+  });
+});
+
 test.each(["interrupted", "limited"])("a search that is %s keeps the survey", async (end) => {
   const survey = await surveyed(["consumer"], shopTrials(QUEUE, { store }));
   const stop = new AbortController();

@@ -35,15 +35,11 @@ export interface SharedFix {
 export async function sharedFix(
   trials: Trials,
   situations: readonly Situation[],
-  {
-    runsMax,
-    seeds = SEEDS,
-    allows = () => true,
-  }: Pick<LoopTerms, "runsMax"> & Partial<Pick<LoopTerms, "seeds" | "allows">>,
+  { seeds = SEEDS, allows = () => true, ...terms }: Pick<LoopTerms, "runsMax"> & Partial<LoopTerms>,
 ): Promise<SharedFix | undefined> {
   const all = situations.map((situation) => trialsIn(trials, situation));
   const design = await findDesign(all, {
-    runsMax,
+    ...terms,
     seeds,
     allows: (change, made) => !changesTrouble(change.overrides) && allows(change, made),
   });

@@ -32,7 +32,10 @@ export function isRegionLost({ scenario }: Symptoms): boolean {
   return lost.length < scenario.regions.length && lost.some(({ users }) => users > 0);
 }
 
-const MOVES = { sets: "databases to another data centre", access: "users to another region" };
+const MOVES = {
+  sets: "databases to their replicas in another data centre",
+  access: "users to another region",
+};
 
 /**
  * New or faster failovers.
@@ -75,7 +78,7 @@ export function movedSets({ scenario }: Symptoms): Protection[] {
       : { what: `spreading each set’s servers of ${name} over data centres`, overrides: [override] },
   );
   const isOmitted = scenario.sets.elsewhere === NO_LIMIT;
-  const ofData = leavesRegion ? remoteData(scenario) : isOmitted ? onlyIf("hasRemoteReplicas") : undefined;
+  const ofData = leavesRegion ? remoteData(scenario) : undefined;
   return [
     ...omittedIf(isOmitted && spread.length === 0, "sets.elsewhere"),
     ...failovers(scenario, "sets", spread, ofData),
