@@ -33,6 +33,6 @@ function isStuck(result: Result, row: UtilisationRow, lastWindow: number): boole
   // After a spike, the age peaks much later than the depth, so a nearly drained backlog may be older than it was a minute ago.
   const isDraining =
     Number(depth[lastWindow]) < Number(depth[halfway]) / 2 &&
-    Number(oldestAgeMs[lastWindow]) < Number(oldestAgeMs[lastWindow - 1]);
+    [depth, oldestAgeMs].every((values) => Number(values[lastWindow]) < Number(values[lastWindow - 1]));
   return endsSaturated && !isDraining && (isNoYounger || isNoShorter);
 }

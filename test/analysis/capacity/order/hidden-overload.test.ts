@@ -4,12 +4,13 @@ import { stuckQueues } from "../../../../src/result/parts/stuck-queues.ts";
 import { shopTrials } from "./order-of.ts";
 
 test.each([
-  ["drains after a spike", "4/s", []],
-  ["keeps growing", "12/s", ["mails"]],
-])("A queue is stuck only if it does not catch up: its backlog %s.", async (_, rate, stuck) => {
+  ["drains after a spike", [17, 4, 4], []],
+  ["keeps growing", [17, 12, 12], ["mails"]],
+  ["grows again after a lull", [18, 2, 14], ["mails"]],
+])("A queue is stuck only if it does not catch up: its backlog %s.", async (_, rates, stuck) => {
   const trials = shopTrials([
     "run.to=80s",
-    `traffic.page.background=[{from: 0s, to: 40s, rate: 17/s}, {from: 40s, to: 80s, rate: ${rate}}]`,
+    `traffic.page.background=[{from: 0s, to: 40s, rate: ${rates[0]}/s}, {from: 40s, to: 70s, rate: ${rates[1]}/s}, {from: 70s, to: 80s, rate: ${rates[2]}/s}]`,
     "services.web.does=[publish: mails]",
     "queues={mails: {consumers: 1, serviceTime: 100ms, allowedLag: 1min}}",
   ]);
