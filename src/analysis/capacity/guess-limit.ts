@@ -7,7 +7,7 @@ import { SearchRuns } from "../ask/limit/tested.ts";
 import { SEEDS } from "../ask/trials/base-run.ts";
 import { overridesOf } from "../ask/trials/overrides.ts";
 import type { Window } from "../execute/task.ts";
-import { busyParts } from "./parts-full.ts";
+import { busyByLoad } from "./parts-full.ts";
 import { peakWindow } from "./peak.ts";
 import { measure, type SearchContext, trialsIn } from "./trying.ts";
 
@@ -40,7 +40,8 @@ export async function loadWhenFull(
   { span }: SearchRuns,
   load: number,
 ): Promise<number> {
-  const parts = [...busyParts(await trials.result(overridesOf([LOAD], span.texts(load)))).values()];
+  const result = await trials.result(overridesOf([LOAD], span.texts(load)));
+  const parts = busyByLoad([result], 0).flatMap((byName) => [...byName.values()]);
   return load / Math.max(0, ...parts.map(({ busy }) => busy));
 }
 

@@ -9,7 +9,7 @@ import { type Span, spansWithData } from "../../result/parts/load-windows.ts";
 import type { PartLoad } from "../../result/parts/part-loads.ts";
 import { peakUtilisation } from "../../result/parts/peak-utilisation.ts";
 import { wholeIn } from "../../result/parts/whole.ts";
-import { scenarioValue } from "../../result/resolved.ts";
+import { scenarioList, scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
 
@@ -92,7 +92,10 @@ export function busyByLoad(results: readonly Result[], last: number): Map<string
     withPeriod(
       result,
       "fault",
-      busyParts(result, () => true),
+      withLateQueues(
+        result,
+        busyParts(result, () => true),
+      ),
     ),
   );
   const isFull = (part: Fullest | undefined) => (part?.busy ?? 0) >= 1;
@@ -102,6 +105,18 @@ export function busyByLoad(results: readonly Result[], last: number): Map<string
     (parts, i) =>
       new Map([...(calm[i] ?? []), ...[...parts].filter(([name]) => !isFull(tolerated?.get(name)))]),
   );
+}
+
+/** A queue that misses its budget is at its limit, although its `allowedLag` may leave it headroom. */
+function withLateQueues(result: Result, parts: Map<string, Fullest>): Map<string, Fullest> {
+  const missed = (result.goals ?? []).filter(
+    ({ isKept, severity }) => isKept === false && severity === "error",
+  );
+  const queues = scenarioList(result, "budgets")
+    .filter(({ id, figure }) => figure === "queueAge" && missed.some((goal) => goal.id === id))
+    .map(({ queue }) => queue);
+  const isLate = ({ load }: Fullest) => load.kind.family === "queues" && queues.includes(load.name);
+  return new Map([...parts].map(([name, part]) => [name, isLate(part) ? { ...part, busy: 1 } : part]));
 }
 
 /** Marks the time that utilisations are of, if a run has times with a fault and times without one. */

@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
 import { demandOf } from "../../../src/analysis/capacity/demand.ts";
+import { loadWhenFull } from "../../../src/analysis/capacity/guess-limit.ts";
+import { loadsBetween, runsIn } from "../../../src/analysis/capacity/load-range.ts";
 import { busiestIn, nextBottleneck } from "../../../src/analysis/capacity/order/utilisations.ts";
 import { busyByLoad, fullAt, utilisationsByName } from "../../../src/analysis/capacity/parts-full.ts";
 import { unsimulatedSpans } from "../../../src/report/capacity/demand-chart.ts";
@@ -73,6 +75,28 @@ test.each([
     expect(atLimit?.get("service tips")?.when).toBe(when);
   },
 );
+
+test("A queue is at its limit when it misses its budget, although a longer lag is allowed.", async () => {
+  const trials = shopTrials([
+    ...SPIKE,
+    "services.web.does=[publish: mails]",
+    "queues={mails: {consumers: 1, serviceTime: 50ms, allowedLag: 5min}}",
+    "budgets=[{id: sent, figure: queueAge, queue: mails, max: 3s}]",
+  ]);
+  const parts = busyByLoad([await trials.result([]), await trials.result(["traffic.load=2"])], 0);
+  expect(parts.map((byName) => byName.get("queue mails")?.busy === 1)).toEqual([false, true]);
+});
+
+test("A fault during the peak does not raise the first guess of the limit.", async () => {
+  const guess = (...faults: string[]) => {
+    const trials = shopTrials([...SPIKE, ...faults]);
+    const searching = { trials, limits: [], runsMax: 10, flags: [], command: "" };
+    return loadWhenFull(searching, runsIn(loadsBetween(1, 2), searching), 1);
+  };
+  expect(await guess("faults=[{kind: crashReplica, set: set-00, replica: 2, at: 10s, for: 20s}]")).toBe(
+    await guess(),
+  );
+});
 
 test("A service that degradation relieves at higher loads is not named before the queue that limits the load.", () => {
   const at = (load: number, service: number, queue: number) => ({
