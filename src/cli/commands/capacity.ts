@@ -173,7 +173,9 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   await noteUnjudgedGoals(scenario, terminal);
   if (!flag(args, "quiet"))
     await terminal.stderr.write(
-      `Up to ${runsMax} runs${hasSpareRuns ? ", and more if they are short or test a failure" : ""}${hasPlan ? ", besides the runs for the capacity plan" : ""}\n`,
+      hasPlan
+        ? `A capacity plan often takes 100 to 300 runs${hasSpareRuns ? "" : "; --runs applies only to the search for today's limit"}\n`
+        : `Up to ${runsMax} runs${hasSpareRuns ? ", and more if they are short or test a failure" : ""}\n`,
     );
   const { notesOn } = await import("../../scenario/notes/notes.ts");
   await printDoubts([{ file, doubts: notesOn(first, undefined, "check") }], terminal);
