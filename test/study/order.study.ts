@@ -47,6 +47,9 @@ test.each([
       await Promise.all(
         CASES.map((kind) => {
           const { verdict, command } = caseResultOf(choice, kind) ?? {};
+          // Any other "met" may rest on fewer seeds than a check takes.
+          const isChecked = choice === recommended || (choice === order.choices[0] && kind === "planned");
+          if (verdict === "met" && !isChecked) return undefined;
           return expectCheck(`${choice.purposes.join("+")}, ${kind}, ${verdict}`, verdict === "met", command);
         }),
       );
