@@ -27,9 +27,7 @@ test("The story names the service whose threads are full, and for whom they wait
   const events = momentsOf(runWorld(loaded.scenario).result).map(({ text }) => plainText(text));
   expect(events).toContainEqual("partner is slow for 1 min: calls take 4 s longer");
   expect(events).toContainEqual(
-    expect.stringMatching(
-      /^web is (saturated|refusing requests): threads are waiting for partner$/,
-    ),
+    expect.stringMatching(/^web is (saturated|refusing requests): threads are waiting for partner$/),
   );
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { isUnconditional } from "../../../../../src/analysis/ask/change.ts";
-import { sharedFix, type Situation } from "../../../../../src/analysis/ask/fixes/loop/shared-fix.ts";
+import { type Situation, sharedFix } from "../../../../../src/analysis/ask/fixes/loop/shared-fix.ts";
 import { pathOf } from "../../../../../src/result/override-path.ts";
 import { questioned } from "../../../../system/cases/ask.ts";
 
