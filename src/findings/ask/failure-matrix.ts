@@ -71,7 +71,9 @@ export function doubtOf(row: FailureRow): string | undefined {
   if (untested !== undefined) return `Not fully tested (${untested})`;
   if (lasting?.state === "undecided" || lasting?.state === "overloaded")
     return "Undecided if the component is not repaired";
-  if (!["mild", "ok"].includes(impactOf(row))) return undefined;
+  // Budgets decide whether a lost data centre is a weak point, even if its errors are expected.
+  const tolerated = row.group === "campus" ? ["expected", "mild", "ok"] : ["mild", "ok"];
+  if (!tolerated.includes(impactOf(row))) return undefined;
   if (missedBudgets(row).length > 0) return "A budget is missed after the repair";
   if (exposed) return "May lose writes that no surviving replica has yet";
   return judgedGoals(undecided).length > 0 || tooQuiet?.settled.length ? "A budget is undecided" : undefined;

@@ -83,6 +83,16 @@ test.each<Partial<FailureSurvey>>([
   ]);
 });
 
+test.each([
+  ["campus/a/down", ["up"], "(50 %) ?"],
+  ["campus/a/down", [], "(50 %)"],
+  ["service/web/down", ["up"], "(50 %)"],
+])("an undecided budget leaves expected errors open only for a data centre: %s, %j", (id, settled, text) => {
+  const undecided = { ...base.undecided, settled };
+  const rows = [row(id, { verdict: "no spare", steps: stepsWith({ settled: 0.5 }), undecided })];
+  expect(cellsOf({ rows })[0]?.[1]).toBe(text);
+});
+
 const WEAK = [weak("server/web/down"), weak("campus/a/down"), weak("server/web/hangs")];
 
 test("without a search, each row is one weak point, and none claims that no change exists", () => {
