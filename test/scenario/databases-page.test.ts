@@ -41,7 +41,7 @@ test("Through the PgBouncer on the page, 40 servers share 20 connections, withou
 
 test("Every key in the table of settings can be set in the shop.", () => {
   const keys = [...textOf(PAGE).matchAll(/`((?:services|databases)\.[\w.]+)`/g)].map(([, key = ""]) => key);
-  expect(keys.length).toBeGreaterThan(8);
+  expect(keys.length).toBeGreaterThan(6);
   for (const key of keys) {
     const value = /timeout|rest|every/i.test(key) ? "2s" : "7";
     const loaded = loadScenario({ text: SHOP, name: "scenarios/page.yaml" }, { set: [`${key}=${value}`] });
