@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import { REPORTED_MIN } from "../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../result/derived/losses.ts";
 import { unansweredRequests } from "../result/derived/unanswered.ts";
@@ -10,8 +11,6 @@ import { budgetIdOf } from "./first-screen/budget-words.ts";
 /** The requests that a report is about: those of the step that lost most, and of other steps that lost many. */
 export interface Impact {
   readonly step: Step;
-  /** In the scenario's order, because chance may decide which step lost most. */
-  readonly steps: readonly Step[];
   /** Unanswered requests, and those that were never sent if these are many. */
   readonly lost: SourcedNumber;
   /** Share of all requests, including those never sent. */
@@ -31,12 +30,7 @@ export function impactOf(result: Result): Impact {
   const withUnseen = (count: SourcedNumber) => (isUnseen ? plus(count, unseen) : count);
   const offered = sumOf((other) => sumAt(result, "totals", other, "offered"));
   const lost = withUnseen(sumOf((other) => unansweredRequests(result, other)));
-  return {
-    step,
-    lost,
-    share: dividedBy(lost, withUnseen(offered)),
-    steps: stepsOf(result).filter((other) => steps.includes(other)),
-  };
+  return { step, lost, share: dividedBy(lost, withUnseen(offered)) };
 }
 
 /** Another step is included if it lost at least this share of the main step's losses. */
@@ -55,10 +49,10 @@ function mostAffectedStep(result: Result): Step {
   const core = coreStepsOf(result);
   const unanswered = stepsUnanswered(result);
   const all = unanswered.length > 0 ? unanswered : core.length > 0 ? core : stepsOf(result);
-  const sum = (count: (step: Step) => number) => all.reduce((total, step) => total + count(step), 0);
   const lost = (step: Step) => unansweredRequests(result, step).value;
   const offered = (step: Step) => result.totals[step].offered;
-  const most = unanswered.length === 0 && sum(lost) < LOSS_SHARES.few * sum(offered) ? offered : lost;
+  const most =
+    unanswered.length === 0 && sum(all, lost) < LOSS_SHARES.few * sum(all, offered) ? offered : lost;
   const [first] = all.toSorted((a, b) => most(b) - most(a) || offered(b) - offered(a));
   return first ?? "shake";
 }

@@ -1,10 +1,11 @@
+import { greatest } from "d3-array";
 import { hasLateCredits, hasLateWithoutGoal, lateQueues } from "../result/derived/late-messages.ts";
 import { REPORTED_MIN } from "../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../result/derived/losses.ts";
 import { unansweredRequests } from "../result/derived/unanswered.ts";
 import { rareNeeds } from "../result/parts/needs.ts";
 import { keysSentence, needsTold } from "../result/parts/needs-text.ts";
-import type { Result } from "../result/result.ts";
+import type { Goal, Result } from "../result/result.ts";
 import { coreStepsOf, stepsOf } from "../result/steps.ts";
 import { msg, type Sentence, sumAt, withText } from "../result/text/message.ts";
 import type { Tone } from "../result/text/report-table.ts";
@@ -130,7 +131,7 @@ function hasCollapsed(result: Result): boolean {
 function harmOf(result: Result, { lost, share }: Impact): Harm | undefined {
   const isSlow = missedGoal(result, "latency") !== undefined;
   // Unanswered requests also count as too late, and weigh more than slow ones.
-  const isExcused = hasGoal(result, "availability") && !isSlow;
+  const isExcused = hasAvailabilityGoal(result) && !isSlow;
   const unmet = missedGoal(result, "availability");
   const isReduced = unmet !== undefined && wereMostDegraded(result, unmet, share.value);
   const isSome = (unmet !== undefined && !isReduced) || (!isExcused && share.value >= LOSS_SHARES.some);
@@ -143,11 +144,8 @@ function harmOf(result: Result, { lost, share }: Impact): Harm | undefined {
 }
 
 /** Whether a goal for full answers was missed mainly because of degraded ones. */
-function wereMostDegraded(result: Result, place: number, lost: number): boolean {
-  const goal = result.goals?.[place];
-  const budget = goal && budgetOf(result, goal);
-  return budget?.answers === "full" && 1 - (goal?.value ?? 0) > 2 * lost;
-}
+const wereMostDegraded = (result: Result, goal: Goal, lost: number): boolean =>
+  budgetOf(result, goal)?.answers === "full" && 1 - (goal.value ?? 0) > 2 * lost;
 
 const LATENESS = ["lateCredits", "moneyRight", "lateRecords", "allRight"];
 
@@ -155,7 +153,7 @@ const LATENESS = ["lateCredits", "moneyRight", "lateRecords", "allRight"];
 function toneOf(result: Result, found: Pick<Judgement, "who" | "harm" | "worst">): Tone {
   const { goals = [] } = result;
   const { who, harm, worst } = found;
-  const isUncovered = harm === "unanswered" && !hasGoal(result, "availability");
+  const isUncovered = harm === "unanswered" && !hasAvailabilityGoal(result);
   const isMissed = goals.some(({ isKept, severity }) => isKept === false && severity === "error");
   if (isMissed || isUncovered || isMuch(found) || isWorse(worst, LOSS_SHARES.most)) return "bad";
   if (goals.length > 0)
@@ -172,21 +170,14 @@ function toneOf(result: Result, found: Pick<Judgement, "who" | "harm" | "worst">
 export const isWorse = (worst: WorstMinute | undefined, share: number): boolean =>
   worst !== undefined && worst.answered.value < 1 - share;
 
-/** Index of the figure's missed goal that is furthest beyond its limit. */
-function missedGoal(result: Result, figure: string): number | undefined {
-  const places = placesOf(result, figure).filter((place) => result.goals?.[place]?.isKept === false);
-  const beyond = (place: number): number => {
-    const goal = result.goals?.[place];
-    return (goal && usedOf(goal)) ?? 0;
-  };
-  return places.sort((a, b) => beyond(b) - beyond(a))[0];
+/** The figure's missed goal that is furthest beyond its limit. */
+function missedGoal(result: Result, figure: string): Goal | undefined {
+  const missed = goalsOn(result, figure).filter(({ isKept }) => isKept === false);
+  return greatest(missed, (goal) => usedOf(goal) ?? 0);
 }
 
-const hasGoal = (result: Result, figure: string): boolean => placesOf(result, figure).length > 0;
+const hasAvailabilityGoal = (result: Result): boolean => goalsOn(result, "availability").length > 0;
 
-function placesOf(result: Result, figure: string): number[] {
-  // A budget that reproduces a failure is no goal.
-  return (result.goals ?? []).flatMap((goal, place) =>
-    figureOfGoal(result, goal) === figure && !isClaim(result, goal) ? [place] : [],
-  );
-}
+/** A budget that reproduces a failure is no goal. */
+const goalsOn = (result: Result, figure: string): Goal[] =>
+  (result.goals ?? []).filter((goal) => figureOfGoal(result, goal) === figure && !isClaim(result, goal));

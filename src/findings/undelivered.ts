@@ -9,6 +9,10 @@ import { countIn } from "./form/cells.ts";
 /** Queues of the gala. */
 const BUILT_IN = ["wallet", "lists", "orders", "avatars"];
 
+/** Of the gala's queues, only that of payments affects users. */
+export const userFacingQueues = (result: Result): string[] =>
+  hasPackets(result) ? ["wallet"] : Object.keys(result.books ?? {});
+
 /**
  * Unprocessed work at the end of a run: opened money that is in no wallet, or messages of the scenario's own queues. Undefined if it is no more than usual.
  *

@@ -1,25 +1,14 @@
 import { errorCountsOf, errorsIn } from "../result/derived/error-rate.ts";
 import { REPORTED_MIN } from "../result/derived/loss-windows.ts";
+import type { Spell } from "../result/derived/spells.ts";
 import { percentText } from "../result/number-text.ts";
 import type { Result, Step } from "../result/result.ts";
 import { stepsOf } from "../result/steps.ts";
-import {
-  constant,
-  minus,
-  msg,
-  plus,
-  type Sentence,
-  type SourcedNumber,
-  sumAt,
-  times,
-  withText,
-} from "../result/text/message.ts";
+import { constant, minus, msg, type Sentence, type SourcedNumber, withText } from "../result/text/message.ts";
 import { typeName } from "../result/text/type-name.ts";
+import { timesOf } from "./moments/moment.ts";
 
 const MINUTE_MS = 60_000;
-
-/** A minute as a half-open range of windows. */
-type Minute = readonly [from: number, to: number];
 
 /** The worst minute of any step. */
 export interface WorstMinute {
@@ -35,7 +24,7 @@ export interface WorstMinute {
  */
 export function worstMinute(result: Result): WorstMinute | undefined {
   const { series, scale } = result;
-  let worst: { step: Step; rate: number; span: Minute } | undefined;
+  let worst: { step: Step; rate: number; span: Spell } | undefined;
   for (const step of stepsOf(result)) {
     const { requests, errors } = errorCountsOf(result, step);
     const length = Math.min(requests.length, Math.max(1, Math.round(MINUTE_MS / series.stepWindowMs)));
@@ -50,13 +39,10 @@ export function worstMinute(result: Result): WorstMinute | undefined {
   }
   if (worst === undefined) return undefined;
   const { step, span } = worst;
-  const startOf = (window: number) =>
-    plus(sumAt(result, "series", "fromMs"), times(constant(window), sumAt(result, "series", "stepWindowMs")));
   return {
     step,
     answered: minus(constant(1), errorsIn(result, [step], span).rate),
-    at: startOf(span[0]),
-    until: startOf(span[1]),
+    ...timesOf(result, span),
   };
 }
 

@@ -12,7 +12,7 @@ export interface StaticPage {
   description: string;
   /** One line about what was run. */
   about: string;
-  /** The first lines of the page. Default: its name. */
+  /** The first lines of the page. */
   answer?: Answer;
   /** Replaces `answer` if the page has a header of its own. */
   top?: Markup;
@@ -41,7 +41,7 @@ export function staticPage({
   return html`${pageHead(`${shorten(called, 60)} · hongbao ${kind}`, policy, style)}
 <body>
 ${patterns()}
-${top ?? (answer === undefined ? html`<header class="top"><p class="kicker">${kind}</p><h1 class="headline said"><bdi>${called}</bdi></h1></header>` : answerHeader(answer, html`${kind.charAt(0).toUpperCase()}${kind.slice(1)}: <bdi>${called}</bdi>`))}
+${top ?? (answer && answerHeader(answer, html`${kind.charAt(0).toUpperCase()}${kind.slice(1)}: <bdi>${called}</bdi>`))}
 <main>
 ${body}${sections.map(({ id, title, body }) => html`<section id="${id}" aria-labelledby="${id}-title"><h2 id="${id}-title">${title}</h2>\n${body}</section>\n`)}
 </main>

@@ -2,7 +2,7 @@ import { sum } from "d3-array";
 import { expect, test } from "vitest";
 import { partLabel } from "../../src/findings/first-screen/words.ts";
 import { brief, formOf } from "../../src/findings/form/form.ts";
-import { moments } from "../../src/findings/moments/moments.ts";
+import { momentsOf } from "../../src/findings/moments/moments.ts";
 import { observationsOf } from "../../src/findings/run/impact-at-time.ts";
 import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
 import { plainText, type SourcedNumber, sumAt } from "../../src/result/text/message.ts";
@@ -108,8 +108,8 @@ test("An earlier overload is observed during a set's fault, but is not its estim
 
 test("Requests that still wait when the run ends are no errors at a later time.", async () => {
   const result = await runGala("run.to=22:30:10", "run.drain=0s", "traffic.load=20");
-  expect(moments(result).map(({ event }) => event)).toContain("unrecovered");
-  expect(moments(result).filter(({ atMs }) => atMs > result.clock.endedMs)).toEqual([]);
+  expect(momentsOf(result).map(({ event }) => event)).toContain("unrecovered");
+  expect(momentsOf(result).filter(({ atMs }) => atMs > result.clock.endedMs)).toEqual([]);
 });
 
 const STEADY = ["traffic.give.rounds=[]", "traffic.give.background=[{rate: 24/s}]"];

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { faultGroupsOf } from "../../src/findings/first-screen/fault-groups.ts";
 import { reroutingOf } from "../../src/findings/form/reactions.ts";
 import { timelineOf } from "../../src/findings/form/timeline.ts";
-import { momentsOf } from "../../src/findings/run/findings.ts";
+import { momentsOf } from "../../src/findings/moments/moments.ts";
 import { observationsOf } from "../../src/findings/run/impact-at-time.ts";
 import { captionsOf } from "../../src/report/map/captions.ts";
 import { unansweredRequests } from "../../src/result/derived/unanswered.ts";

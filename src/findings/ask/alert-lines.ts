@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import {
   type AlertAnswer,
   type AlertsAnswer,
@@ -30,9 +31,9 @@ export function timetableLines(alerts: AlertsAnswer): string[] {
     periods.some(([first, last]) => first < endMs && last + alerts.everyMs > beginMs);
   const lostIn = (beginMs: number, endMs: number) => {
     const [first, end] = [beginMs, endMs].map((ms) => Math.round((ms - alerts.fromMs) / 1000));
-    return alerts.lost.slice(first, end).reduce((sum, lost) => sum + lost, 0);
+    return sum(alerts.lost.slice(first, end));
   };
-  const total = alerts.lost.reduce((sum, lost) => sum + lost, 0);
+  const total = sum(alerts.lost);
   const errors = drawn((beginMs, endMs) => (lostIn(beginMs, endMs) > total / 1000 ? "×" : "·"));
   const barOf = ({ pending, firing }: AlertAnswer) =>
     drawn((...column) => (touches(firing, ...column) ? "█" : touches(pending, ...column) ? "░" : "·"));

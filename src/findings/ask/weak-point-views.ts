@@ -16,6 +16,7 @@ import { budgetsAreText } from "../../result/text/failure-text.ts";
 import { roughFigureText } from "../../result/text/figure-text.ts";
 import { listText } from "../../result/text/listed.ts";
 import { usedOf } from "../first-screen/budget-words.ts";
+import { goalsText } from "../run/verdict-text.ts";
 import {
   errorRateText,
   errorsText,
@@ -89,11 +90,9 @@ export const weakPointViews = (survey: FailureSurvey): WeakPointView[] =>
 function findingOf(rows: readonly FailureRow[]): string {
   const [worst] = rows;
   if (worst === undefined) return "";
-  const missed = [...new Set(rows.flatMap(missedBudgets))].map((id) => `“${id}”`);
+  const missed = [...new Set(rows.flatMap(missedBudgets))];
   const outcome =
-    missed.length === 0
-      ? FAILURE_OUTCOMES[worst.verdict].heading
-      : `Misses budget${missed.length === 1 ? "" : "s"} ${listText(missed)}`;
+    missed.length === 0 ? FAILURE_OUTCOMES[worst.verdict].heading : `Misses ${goalsText(missed)}`;
   return [outcome, rows.map(observedText).find(Boolean)].filter(Boolean).join("; ");
 }
 

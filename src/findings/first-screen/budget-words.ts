@@ -17,10 +17,6 @@ import { calledFault, faultId } from "./fault-words.ts";
 
 /** A budget in words, with the metric and the numbers that the terminal prints. */
 export interface GoalWords {
-  /** "availability of browse requests" */
-  readonly metric: Sentence;
-  /** "at least 99.9 %" */
-  readonly limit: Sentence;
   /** "availability of browse requests must be at least 99.9 %" */
   readonly text: Sentence;
   /** The run's value, with a remark if it would mislead without one: "83.2 %". */
@@ -42,8 +38,6 @@ export function goalWords(result: Result, place: number): GoalWords {
   ];
   const used = usedInTime(goal, context.budget) ?? usedOf(goal);
   return {
-    metric,
-    limit,
     text: msg`${metric} must be ${limit}`,
     value: valueText(context),
     ...(used === undefined ? {} : { used }),

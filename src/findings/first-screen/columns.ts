@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import { lostInCrowd } from "../../result/derived/unanswered.ts";
 import type { Result, Step } from "../../result/result.ts";
 
@@ -33,9 +34,7 @@ export function columnsOf(result: Result, step: Step, untilMs: number): Columns 
     Math.ceil((Math.min(untilMs, clock.endedMs) - series.fromMs) / windowMs),
     Math.ceil((clock.toMs - series.fromMs) / windowMs),
   );
-  const total = [full, degraded, lost]
-    .flatMap((counts) => counts.slice(0, windows))
-    .reduce((sum, count) => sum + count, 0);
+  const total = sum([full, degraded, lost].flatMap((counts) => counts.slice(0, windows)));
   const isEnough = (width: number) =>
     windows / width <= COLUMNS_MAX && (total / scale.k / windows) * width >= REQUESTS_MIN;
   const fits = WIDTHS.find(isEnough) ?? WIDTHS.find((width) => windows / width <= COLUMNS_MAX) ?? windows;
@@ -56,7 +55,7 @@ function ratesInColumns(counts: readonly number[], width: number, windows: numbe
   return Array.from({ length: Math.ceil(windows / width) }, (_, column) => {
     const from = column * width;
     const to = Math.min(windows, from + width);
-    return (counts.slice(from, to).reduce((sum, count) => sum + count, 0) * 1000) / ((to - from) * eachMs);
+    return (sum(counts.slice(from, to)) * 1000) / ((to - from) * eachMs);
   });
 }
 
@@ -67,7 +66,6 @@ function windowsUntil(
   least: number,
   asked: number,
 ): number {
-  const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
   const total = sum(ended);
   let seen = 0;
   let badLeft = sum(lost);

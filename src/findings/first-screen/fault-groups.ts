@@ -24,6 +24,9 @@ export interface FaultGroup {
   readonly called: string;
 }
 
+export const incidentsOf = ({ incidents = [] }: Result, { places }: Pick<FaultGroup, "places">): Incident[] =>
+  places.flatMap((place) => incidents[place] ?? []);
+
 /** The run's faults by time. Faults of one kind, or of one name, that begin and end together form a group. */
 export function faultGroupsOf(result: Result): FaultGroup[] {
   const together = groups((result.incidents ?? []).entries(), ([, incident]) =>
@@ -63,7 +66,7 @@ const saysKind = (name: string, what: string): boolean =>
 
 /** The faults at these indexes of `incidents`, as one group. */
 export function faultGroupOf(result: Result, places: readonly number[]): FaultGroup {
-  const incidents = places.flatMap((place) => result.incidents?.[place] ?? []);
+  const incidents = incidentsOf(result, { places });
   const [first] = incidents as [Incident, ...Incident[]];
   const name = ownFaultName(result, first);
   const isSeveral = incidents.length > 1 && incidents.every(({ kind }) => kind === first.kind);
@@ -86,17 +89,14 @@ export function faultGroupOf(result: Result, places: readonly number[]): FaultGr
 const STATED_MAX = 3;
 
 /** What a group of faults does: "queue wallet stops processing and loses messages". Sizes that differ stand beside their clauses. */
-export function groupStatement(
-  result: Result,
-  { places, text }: FaultGroup,
-): Omit<FaultStatement, "subject"> {
-  const incidents = places.flatMap((place) => result.incidents?.[place] ?? []);
+export function groupStatement(result: Result, group: FaultGroup): Omit<FaultStatement, "subject"> {
+  const incidents = incidentsOf(result, group);
   const equal = groups(incidents, (incident) => JSON.stringify(faultStatement(result, incident)));
   const all = equal.map(([, same]) => faultStatement(result, withAllServers(same)));
   const sizes = new Set(all.map((one) => one.size));
   const [size = ""] = sizes.size === 1 ? sizes : [];
   if (all.length > STATED_MAX && new Set(incidents.map(({ kind }) => kind)).size === 1)
-    return { what: text, size };
+    return { what: group.text, size };
   const clauses = all.map((one, i) => {
     const clause = one.subject === all[i - 1]?.subject ? one.what.replace(`${one.subject} `, "") : one.what;
     return one.size === size ? clause : `${clause} (${one.size})`;

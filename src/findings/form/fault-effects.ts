@@ -20,21 +20,14 @@ import {
 } from "../../result/text/message.ts";
 import { failoverText, isUnusedSet } from "../first-screen/failover-text.ts";
 import type { FaultGroup } from "../first-screen/fault-groups.ts";
+import { incidentsOf } from "../first-screen/fault-groups.ts";
 import { partLabel, regionOfOnlySet } from "../first-screen/words.ts";
 import { newWorkText } from "../moments/events.ts";
 import { count, inNumber } from "../run/count-text.ts";
 import { type Observation, observedDuring } from "../run/impact-at-time.ts";
 import { countIn, lasting } from "./cells.ts";
 import { observedText, periodText } from "./fault-impacts.ts";
-import {
-  hasReplicaFault,
-  hits,
-  incidentsOf,
-  maskingOf,
-  queueLagMetric,
-  removalOf,
-  reroutingOf,
-} from "./reactions.ts";
+import { hasReplicaFault, hits, maskingOf, queueLagMetric, removalOf, reroutingOf } from "./reactions.ts";
 
 /** What the system did about a fault, or what the fault did to it. */
 interface Effect {

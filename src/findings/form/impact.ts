@@ -29,7 +29,7 @@ import { hasRetriesByUsers } from "../run/caveat.ts";
 import { inNumber } from "../run/count-text.ts";
 import { mainObservationsOf } from "../run/impact-at-time.ts";
 import { slowAnswers } from "../run/slow-answers.ts";
-import { lossWords } from "../undelivered.ts";
+import { lossWords, userFacingQueues } from "../undelivered.ts";
 import { countIn, lasting, percent, present } from "./cells.ts";
 import { messagesOf, UNSEEN_LABEL } from "./fault-impacts.ts";
 
@@ -129,10 +129,10 @@ function lostWrites(result: Result): Harm[] {
       ];
 }
 
-/** Of the gala's queues, only payments affect users, and its reconciliation takes repeated ones back. */
+/** The gala's reconciliation takes repeated payments back. */
 function ofMessages(result: Result): Harm[] {
   const isGala = hasPackets(result);
-  return (isGala ? ["wallet"] : Object.keys(result.books ?? {})).flatMap((queue) => {
+  return userFacingQueues(result).flatMap((queue) => {
     const harm = (kind: Harm["kind"], count: SourcedNumber, how: Sentence): Harm => ({
       kind,
       about: [queue],

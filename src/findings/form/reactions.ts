@@ -15,11 +15,9 @@ import {
   withTimeText,
 } from "../../result/text/message.ts";
 import type { FaultGroup } from "../first-screen/fault-groups.ts";
+import { incidentsOf } from "../first-screen/fault-groups.ts";
 import { eventAt } from "../moments/moment.ts";
 import { lasting } from "./cells.ts";
-
-export const incidentsOf = ({ incidents = [] }: Result, { places }: FaultGroup): Incident[] =>
-  places.flatMap((place) => incidents[place] ?? []);
 
 /** Whether a fault names a component, or hit a set with this name. */
 export const hits = (result: Result, fault: FaultGroup, part: string): boolean =>

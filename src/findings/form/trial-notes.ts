@@ -222,8 +222,6 @@ export function findingNotes(result: Result, finding: Finding): Note[] {
     case "harmful":
     // Lines
     case "standby":
-    // The timeline
-    case "moment":
       return [];
   }
 }

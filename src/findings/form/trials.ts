@@ -84,15 +84,7 @@ function minorFaults(result: Result, named: readonly Finding[]): Trial[] {
     const without = rerun && compareRerun(result, at);
     if (without?.effect !== "none" || rerun?.lostWrites !== staleness.lostWrites) return [];
     const what = [clauseOf(result, fault) ?? faultName(result, fault)];
-    const finding = {
-      question: "why",
-      kind: "harmless",
-      weight: 0,
-      isDuringOutage: false,
-      without,
-      what,
-      faults,
-    } as const;
+    const finding = { question: "why", kind: "harmless", weight: 0, without, what, faults } as const;
     return rerunTrial(result, finding, [finding], true).map((trial) => asContext(trial, "Minor", at));
   });
 }

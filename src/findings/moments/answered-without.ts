@@ -5,8 +5,7 @@ import type { Span } from "../../result/span.ts";
 import { msg, sumAt } from "../../result/text/message.ts";
 import { failuresOf, optionalCalls } from "../first-screen/gone-without.ts";
 import { TENTH } from "../run/count-text.ts";
-import type { Moment } from "../run/finding.ts";
-import { moment, sinceFault, startOf, windowAt } from "./moment.ts";
+import { type Moment, moment, sinceFault, startOf, windowAt } from "./moment.ts";
 
 /** Services that answered without a failed service, if enough users got a degraded answer. */
 export function answeredWithout(result: Result): Moment[] {

@@ -1,7 +1,7 @@
 import { isMemberOf, isSelfOrPlaced } from "../../result/component-id.ts";
 import type { Result } from "../../result/result.ts";
-import type { Moment } from "../run/finding.ts";
 import { mostLostAt } from "./lost-at.ts";
+import type { Moment } from "./moment.ts";
 
 /**
  * The first fault or overloaded part where most requests were lost; if there is none, the first of the run. Symptoms come last.

@@ -9,9 +9,8 @@ import { minus, msg, sumAt, withText } from "../../result/text/message.ts";
 import { roundedCountText } from "../../result/text/people-text.ts";
 import { countIn } from "../form/cells.ts";
 import { kinds } from "../run/count-text.ts";
-import type { Moment } from "../run/finding.ts";
 import { lossWords, unprocessedMessages } from "../undelivered.ts";
-import { moment, timesOf } from "./moment.ts";
+import { type Moment, moment, timesOf } from "./moment.ts";
 
 /** The end of each outage, and of the lag of payments and of each of the scenario's own queues. */
 export const ends = (result: Result, outages: readonly ErrorPeriod[]): Moment[] => [

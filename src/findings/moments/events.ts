@@ -27,8 +27,7 @@ import { countIn } from "../form/cells.ts";
 import { isDuring } from "../form/reactions.ts";
 import { keepsConnections } from "../run/connections-text.ts";
 import { count, lateWords } from "../run/count-text.ts";
-import type { Moment } from "../run/finding.ts";
-import { eventAt, moment } from "./moment.ts";
+import { eventAt, type Moment, moment } from "./moment.ts";
 
 type Event = Result["timeline"][number];
 

@@ -23,19 +23,18 @@ import {
   withText,
 } from "../../result/text/message.ts";
 import { roundedCountText } from "../../result/text/people-text.ts";
-import { faultGroupsOf, groupStatement } from "../first-screen/fault-groups.ts";
+import { faultGroupsOf, groupStatement, incidentsOf } from "../first-screen/fault-groups.ts";
 import { approximateCountIn, countIn } from "../form/cells.ts";
 import { inNumber } from "../run/count-text.ts";
-import type { Moment } from "../run/finding.ts";
 import { endOfFault } from "../run/impact-at-time.ts";
-import { eventAt, moment } from "./moment.ts";
+import { eventAt, type Moment, moment } from "./moment.ts";
 
 /** A moment for each group of faults. */
 export function faults(result: Result): Moment[] {
   const { incidents = [], timeline } = result;
   const moments = faultGroupsOf(result).map((group): Moment => {
     const { places } = group;
-    const own = places.flatMap((place) => incidents[place] ?? []);
+    const own = incidentsOf(result, group);
     // Rolling updates that begin together may end at different times.
     const last =
       greatest(places, (place) => endOfFault(result, place)?.value ?? Number.POSITIVE_INFINITY) ?? 0;

@@ -9,10 +9,9 @@ import { stepsOf } from "../../result/steps.ts";
 import { msg, withTimeText } from "../../result/text/message.ts";
 import { percent } from "../form/cells.ts";
 import { kinds } from "../run/count-text.ts";
-import type { Moment } from "../run/finding.ts";
 import { LEAD_MS } from "../run/outage.ts";
 import { failingCall, mostLostAt } from "./lost-at.ts";
-import { moment, timesOf } from "./moment.ts";
+import { type Moment, moment, timesOf } from "./moment.ts";
 
 /** The start of each period with errors, unless another moment marks that time. A change of the error rate is always a moment. */
 export function errorStarts(

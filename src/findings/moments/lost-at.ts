@@ -1,8 +1,9 @@
+import { greatest, sum } from "d3-array";
 import { callEnds } from "../../result/component-id.ts";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
 import type { Result, Step } from "../../result/result.ts";
-import { stepsOf } from "../../result/steps.ts";
-import { msg, type Sentence, type SourcedNumber, sumAt } from "../../result/text/message.ts";
+import { usedSteps } from "../../result/steps.ts";
+import { msg, type Sentence, sumAt } from "../../result/text/message.ts";
 
 /** A place where requests fail: the families of parts there, and a sentence. */
 interface LostAt {
@@ -36,15 +37,11 @@ export const LOST_AT: Readonly<Record<string, LostAt>> = {
 
 /** Where the step with the largest share of losses lost most requests. Undefined if no reason is known. */
 export function mostLostAt(result: Result): LostAt | undefined {
-  const used = stepsOf(result).filter((step) => result.totals[step].offered > 0);
-  const lost = used.map((step) => {
-    const reasons = reasonsOf(result, step);
-    const count = reasons.reduce((sum, reason) => sum + reason.count.value, 0);
-    return { reasons, share: count / result.totals[step].offered };
-  });
-  const [worst] = lost.filter(({ share }) => share > 0).sort((a, b) => b.share - a.share);
-  const [most] = (worst?.reasons ?? []).toSorted((a, b) => b.count.value - a.count.value);
-  return LOST_AT[most?.reason ?? ""];
+  const shareOf = (step: Step) =>
+    sum(reasonsOf(result, step), ({ count }) => count) / result.totals[step].offered;
+  const worst = greatest(usedSteps(result), shareOf);
+  if (worst === undefined || shareOf(worst) === 0) return undefined;
+  return LOST_AT[greatest(reasonsOf(result, worst), ({ count }) => count)?.reason ?? ""];
 }
 
 /** "calls from shop to bank fail": in a chain of failing calls the last one, whose callee does not lose calls itself. */
@@ -72,11 +69,11 @@ export function failingCall(
   );
 }
 
-function reasonsOf(result: Result, step: Step): { reason: string; count: SourcedNumber }[] {
+function reasonsOf(result: Result, step: Step): { reason: string; count: number }[] {
   return (["refused", "failed"] as const).flatMap((how) =>
     Object.keys(result.totals[step][how]).map((why) => ({
       reason: `${how}.${why}`,
-      count: sumAt(result, "totals", step, how, why),
+      count: sumAt(result, "totals", step, how, why).value,
     })),
   );
 }

@@ -1,8 +1,10 @@
 import type { Spell } from "../../result/derived/spells.ts";
 import type { Result } from "../../result/result.ts";
+import type { Span } from "../../result/span.ts";
 import { hasPackets } from "../../result/steps.ts";
 import {
   constant,
+  type FormattedNumber,
   joined,
   plainText,
   plus,
@@ -13,7 +15,51 @@ import {
   withTimeText,
 } from "../../result/text/message.ts";
 import { databaseWords } from "../first-screen/words.ts";
-import { type Moment, ROLES } from "../run/finding.ts";
+
+/** An event in the course of the run, or a window in which a part was saturated. It names no cause. */
+export interface Moment {
+  readonly atMs: number;
+  readonly at: FormattedNumber;
+  readonly text: Sentence;
+  /** Empty if there is nothing to add. */
+  readonly detail: Sentence;
+  /** The faulty or overloaded part. Absent if it is unknown, and the moment is only a symptom. */
+  readonly part?: string;
+  readonly event: keyof typeof ROLES;
+  readonly role: (typeof ROLES)[keyof typeof ROLES];
+  /** Whether a terminal leaves it out. */
+  readonly isDetail?: boolean;
+  /** For a fault: its indexes in `incidents`. */
+  readonly incidents?: readonly number[];
+  /** The end of a fault or rush, if it has one. */
+  readonly until?: SourcedNumber | undefined;
+  /** Saturated or missing parts, and when. */
+  readonly full?: { readonly text: Sentence; readonly spans: readonly Span[] };
+}
+
+/** The kinds of moments. Each is a trigger, a part that gave way, a protection, an intervention, the end of the trouble, or trouble without end. */
+const ROLES = {
+  fault: "fault",
+  rush: "fault",
+  overload: "broke",
+  throttling: "broke",
+  health: "broke",
+  connections: "broke",
+  breaker: "broke",
+  route: "broke",
+  masking: "broke",
+  queueLag: "broke",
+  retries: "broke",
+  losses: "broke",
+  standstill: "broke",
+  degradation: "saved",
+  fallback: "saved",
+  operator: "hand",
+  scaling: "hand",
+  recovery: "end",
+  caughtUp: "end",
+  unrecovered: "open",
+} as const;
 
 /** The start of a window of `series.steps` or `series.parts`. */
 export function startOf(
@@ -55,21 +101,14 @@ export function sinceFault(result: Result, at: SourcedNumber, windowMs: number):
   return struck < 0 ? at : eventAt(result, struck);
 }
 
-/** Replaces "set-03" by "database set-03", or by "database" if there is only one. The gala keeps its sets. */
+/** Calls an only set "database", and "set-03/1" a replica. The gala keeps its sets. */
 function withDatabaseWords(result: Result, text: Sentence): Sentence {
   if (hasPackets(result)) return text;
   const words = text.map((part) =>
     typeof part === "object" && "name" in part ? { name: databaseWords(result, part.name) } : part,
   );
   // "database: database down" repeats itself.
-  if (/^database: database\b/.test(plainText(words))) return words.slice(2);
-  // "database set-01: database 3 times as slow" repeats itself, too.
-  const isNumbered = /^database set-\d+: database /.test(plainText(words));
-  return words.map((part, i) =>
-    isNumbered && i === 2 && typeof part === "object" && "name" in part
-      ? { name: part.name.replace(/^database /, "") }
-      : part,
-  );
+  return /^database: database\b/.test(plainText(words)) ? words.slice(2) : words;
 }
 
 /** @param part the faulty or overloaded part, if it is a single one */
@@ -81,9 +120,6 @@ export const moment = (
   detail: Sentence = [],
   part?: string,
 ): Moment => ({
-  question: "when",
-  kind: "moment",
-  weight: 0,
   atMs: at.value,
   at: withTimeText(result, at),
   text: withDatabaseWords(result, text),

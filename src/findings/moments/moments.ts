@@ -1,8 +1,7 @@
 import { lateQueues } from "../../result/derived/late-messages.ts";
 import { REPORTED_SHARE_MIN, windowsOf } from "../../result/derived/loss-windows.ts";
 import { outagesOf } from "../../result/derived/outages.ts";
-import type { Result } from "../../result/result.ts";
-import type { Moment } from "../run/finding.ts";
+import { oncePerResult } from "../once.ts";
 import { answeredWithout } from "./answered-without.ts";
 import { ends } from "./ending.ts";
 import {
@@ -17,13 +16,14 @@ import {
 } from "./events.ts";
 import { faults } from "./faults.ts";
 import { errorStarts, stalls } from "./losses.ts";
+import type { Moment } from "./moment.ts";
 import { queueLags } from "./queue-lag.ts";
 import { saturationMoments } from "./saturation.ts";
 import { throttled } from "./throttled.ts";
 import { callsAgain, retries, surges } from "./traffic.ts";
 
 /** The course of the run in order of time: faults, overloaded parts, retries, degraded features, masked sets, outages and recovery. */
-export function moments(result: Result): Moment[] {
+export const momentsOf = oncePerResult((result): readonly Moment[] => {
   const windows = windowsOf(result);
   const outages = outagesOf(result);
   const troubled = outagesOf(result, REPORTED_SHARE_MIN);
@@ -62,4 +62,4 @@ export function moments(result: Result): Moment[] {
   return [...earlier, ...ends(result, outages), ...errorStarts(result, troubled, earlier)].sort(
     (a, b) => a.atMs - b.atMs,
   );
-}
+});

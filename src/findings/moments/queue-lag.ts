@@ -5,8 +5,7 @@ import { allowedLagMs, type PartLoad, partLoads } from "../../result/parts/part-
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { msg, type Sentence } from "../../result/text/message.ts";
-import type { Moment } from "../run/finding.ts";
-import { moment, sinceFault, startOf } from "./moment.ts";
+import { type Moment, moment, sinceFault, startOf } from "./moment.ts";
 import { isStruck, UTILISATION_QUEUEING } from "./saturation.ts";
 
 /** When the messages of these queues began to be late, unless a fault of the queue explains it. */

@@ -19,8 +19,7 @@ import { hasPackets } from "../../result/steps.ts";
 import { msg, type Sentence, type SourcedNumber } from "../../result/text/message.ts";
 import { databaseWords, partLabel, shardWord } from "../first-screen/words.ts";
 import { usageText } from "../form/miss-rows.ts";
-import type { Moment } from "../run/finding.ts";
-import { moment, requests, sinceFault, startOf } from "./moment.ts";
+import { type Moment, moment, requests, sinceFault, startOf } from "./moment.ts";
 
 /** Work waits for a part that is this busy. */
 export const UTILISATION_QUEUEING = 0.9;

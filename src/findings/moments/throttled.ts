@@ -3,8 +3,7 @@ import { percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { listText } from "../../result/text/listed.ts";
 import { maxAt, msg, withText } from "../../result/text/message.ts";
-import type { Moment } from "../run/finding.ts";
-import { moment, startOf } from "./moment.ts";
+import { type Moment, moment, startOf } from "./moment.ts";
 
 /** Throttling is reported from this share of throttled periods on. With less, hardly 1 request in 100 waits for the next period. */
 const THROTTLED_MIN = 0.05;

@@ -26,10 +26,9 @@ import {
 import { requestNoun } from "../first-screen/words.ts";
 import { hasClosedClients } from "../run/closed-clients.ts";
 import { perSecond } from "../run/count-text.ts";
-import type { Moment } from "../run/finding.ts";
 import { LEAD_MS } from "../run/outage.ts";
 import { endOfRound } from "../run/outlasted.ts";
-import { moment, requests, sinceFault, startOf } from "./moment.ts";
+import { type Moment, moment, requests, sinceFault, startOf } from "./moment.ts";
 
 /** From this many attempts for each request on, retries are reported. */
 const RETRIES_MIN = 1.5;

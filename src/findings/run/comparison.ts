@@ -4,7 +4,7 @@ import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { isOnlyRepeating, type LatencyLimit } from "../../result/derived/people-of.ts";
 import type { Result, Step } from "../../result/result.ts";
 import type { OtherSeed } from "../../result/schema/people.ts";
-import { stepsOf } from "../../result/steps.ts";
+import { stepsOf, usedSteps } from "../../result/steps.ts";
 import { constant, type Key, minus, type SourcedNumber } from "../../result/text/message.ts";
 import {
   type Account,
@@ -205,7 +205,7 @@ function compare(
 ): Comparison {
   const before = ownAccount(result);
   const runs = new RunPair(before, after);
-  const all = stepsOf(result).filter((step) => result.totals[step].offered > 0);
+  const all = usedSteps(result);
   const steps = all.filter((step) => after.asked === undefined || after.asked(step).value > 0);
   const unanswered = runs.change(runs.lostOf(steps), "fewer");
   const answered = runs.answeredOf(steps);

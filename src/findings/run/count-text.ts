@@ -1,7 +1,7 @@
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
 import { countText, wholeText } from "../../result/number-text.ts";
 import type { Result, Step } from "../../result/result.ts";
-import { hasPackets, stepsOf } from "../../result/steps.ts";
+import { hasPackets, usedSteps } from "../../result/steps.ts";
 import { msg, type Sentence, type SourcedNumber, sumAt, withText } from "../../result/text/message.ts";
 import { countWithDigits, roundedCountText } from "../../result/text/people-text.ts";
 import { typeName } from "../../result/text/type-name.ts";
@@ -14,7 +14,7 @@ export const TENTH = 0.1;
 
 /** "browse and buy requests"; "requests" if these are all kinds, or too many to name. */
 export function kinds(result: Result, steps: readonly Step[]): Sentence {
-  const all = stepsOf(result).filter((step) => result.totals[step].offered > 0);
+  const all = usedSteps(result);
   if (steps.length === all.length && all.length > 1) return ["requests"];
   if (steps.length > NAMED_MAX) return ["requests"];
   const isPlain = steps.every((step) => ownRequestNoun(result, step) === undefined);
@@ -47,10 +47,12 @@ interface Part {
   readonly of: SourcedNumber;
 }
 
-/** "21,700 of 22,400" */
-function exactPartOf(part: Part): Sentence {
-  const [some, all] = pairOf(part.count, part.of);
-  return msg`${some} of ${all}`;
+/** "21,700 of 22,400", with as many digits as distinguish the two counts. */
+function exactPartOf({ count, of }: Part): Sentence {
+  const digits = [2, 3].find((n) => countWithDigits(count.value, n) !== countWithDigits(of.value, n));
+  const text = (value: number) =>
+    digits === undefined ? wholeText(Math.round(value)) : countWithDigits(value, digits);
+  return msg`${withText(count, text)} of ${withText(of, text)}`;
 }
 
 /** "11,300 of 66,000" */
@@ -65,16 +67,6 @@ export function partOf(result: Result, part: Part): Sentence {
 /** A number of requests a second, which may be small. */
 export const perSecond = (number: SourcedNumber) =>
   withText(number, (value) => (value < 10 ? countText(value, 2) : roundedCountText(value)));
-
-/** Two counts, with as many digits as distinguish them. */
-function pairOf(a: SourcedNumber, b: SourcedNumber) {
-  const digits = [2, 3].find(
-    (digits) => a.value === b.value || countWithDigits(a.value, digits) !== countWithDigits(b.value, digits),
-  );
-  const text = (value: number) =>
-    digits === undefined ? wholeText(Math.round(value)) : countWithDigits(value, digits);
-  return [withText(a, text), withText(b, text)] as const;
-}
 
 /** Whether a count is a large enough share of all requests to need a sentence. */
 export const areManyRequests = (result: Result, { value }: SourcedNumber): boolean =>

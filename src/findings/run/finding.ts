@@ -1,11 +1,9 @@
 import type { Cure } from "../../result/schema/fixes.ts";
-import type { Span } from "../../result/span.ts";
-import type { FormattedNumber, Sentence, SourcedNumber } from "../../result/text/message.ts";
+import type { Sentence, SourcedNumber } from "../../result/text/message.ts";
 import { type Comparison, isMinor } from "./comparison.ts";
 
-/** The questions that findings answer, in the order of every medium: why, what would help, and when each thing happened. */
-export const QUESTIONS = ["why", "help", "when"] as const;
-export type Question = (typeof QUESTIONS)[number];
+/** The questions that findings answer: why it went wrong, and what would help. */
+export type Question = "why" | "help";
 
 /**
  * What a run and its experiments have shown. Each kind needs its own evidence: a count, or two runs that differ in one change. The
@@ -69,7 +67,7 @@ export type Finding = {
       /** Whether most requests failed just before the first of these faults, so that a sound system may not survive them. */
       readonly isDuringOutage?: boolean;
       /** The counts with another seed, if most of its harm is gone without these faults. */
-      readonly otherSeed?: { readonly before: SourcedNumber; readonly after: SourcedNumber };
+      readonly otherSeed?: Comparison["doubt"];
     }
   | {
       /** A change that would help. */
@@ -99,55 +97,9 @@ export type Finding = {
       readonly kind: "standby";
       readonly part: string;
     }
-  | {
-      /** An event in the course of the run, or a window in which a part was saturated. It names no cause. */
-      readonly kind: "moment";
-      readonly atMs: number;
-      readonly at: FormattedNumber;
-      readonly text: Sentence;
-      /** Empty if there is nothing to add. */
-      readonly detail: Sentence;
-      /** The faulty or overloaded part. Absent if it is unknown, and the moment is only a symptom. */
-      readonly part?: string;
-      readonly event: keyof typeof ROLES;
-      readonly role: (typeof ROLES)[keyof typeof ROLES];
-      /** Whether a terminal leaves it out. */
-      readonly isDetail?: boolean;
-      /** For a fault: its indexes in `incidents`. */
-      readonly incidents?: readonly number[];
-      /** The end of a fault or rush, if it has one. */
-      readonly until?: SourcedNumber | undefined;
-      /** Saturated or missing parts, and when. */
-      readonly full?: { readonly text: Sentence; readonly spans: readonly Span[] };
-    }
 );
 
-/** The kinds of moments. Each is a trigger, a part that gave way, a protection, an intervention, the end of the trouble, or trouble without end. */
-export const ROLES = {
-  fault: "fault",
-  rush: "fault",
-  overload: "broke",
-  throttling: "broke",
-  health: "broke",
-  connections: "broke",
-  breaker: "broke",
-  route: "broke",
-  masking: "broke",
-  queueLag: "broke",
-  retries: "broke",
-  losses: "broke",
-  standstill: "broke",
-  degradation: "saved",
-  fallback: "saved",
-  operator: "hand",
-  scaling: "hand",
-  recovery: "end",
-  caughtUp: "end",
-  unrecovered: "open",
-} as const;
-
 export type FindingOf<Kind extends Finding["kind"]> = Extract<Finding, { readonly kind: Kind }>;
-export type Moment = FindingOf<"moment">;
 
 /** A cause of few losses is not minor if it keeps the system from recovering, or does most of the harm with another seed. */
 export const isMinorCause = ({ without, goals, recoveredMs, otherSeed }: FindingOf<"cause">): boolean =>

@@ -2,25 +2,15 @@ import { group } from "d3-array";
 import type { Result } from "../../result/result.ts";
 import { causes } from "../causes/causes.ts";
 import { goalsLeft } from "../causes/unexplained.ts";
-import { moments } from "../moments/moments.ts";
-import { oncePerResult } from "../once.ts";
-import {
-  comparisonOf,
-  type Finding,
-  isMinorCause,
-  type Moment,
-  QUESTIONS,
-  type Question,
-} from "./finding.ts";
+import { comparisonOf, type Finding, isMinorCause, type Question } from "./finding.ts";
 import { remedies } from "./remedies.ts";
 
 /**
- * All findings of a run and of the experiments in its result (`reruns`, `cures`): why it went wrong, what would help, and the course of
- * the run. The form shows them.
+ * All findings of a run and of the experiments in its result (`reruns`, `cures`): why it went wrong, and what would help. The form shows them.
  *
  * @param questions only the findings on these questions are worked out
  */
-export const findingsOf = (result: Result, questions: readonly Question[] = QUESTIONS): Finding[] =>
+export const findingsOf = (result: Result, questions: readonly Question[]): Finding[] =>
   questions.flatMap((question) =>
     withPartsInPlace(SOURCES[question](result).sort((a, b) => rankOf(a) - rankOf(b) || b.weight - a.weight)),
   );
@@ -36,15 +26,9 @@ function withPartsInPlace(all: readonly Finding[]): Finding[] {
   ]);
 }
 
-/** The findings on the course of the run, in order of time. */
-export const momentsOf = oncePerResult((result): readonly Moment[] =>
-  findingsOf(result, ["when"]).filter((finding) => finding.kind === "moment"),
-);
-
 const SOURCES: Readonly<Record<Question, (result: Result) => Finding[]>> = {
   why: causes,
   help: remedies,
-  when: moments,
 };
 
 /** Main causes come before minor causes. A size weighs only what other causes leave, which may be less than a minor cause weighs. */
@@ -60,7 +44,7 @@ const SMALL = 0.1;
 const CAUSES_MAX = 3;
 
 /** The causes and fixes that a reader should see first. */
-export const firstFindings = (result: Result, questions: readonly ("why" | "help")[]): Finding[] =>
+export const firstFindings = (result: Result, questions: readonly Question[]): Finding[] =>
   firstOf(result, findingsOf(result, questions));
 
 export function firstOf(result: Result, all: readonly Finding[]): Finding[] {

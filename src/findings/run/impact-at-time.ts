@@ -4,7 +4,7 @@ import { REPORTED_MIN, WINDOW_MS } from "../../result/derived/loss-windows.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import type { FaultHarm, FaultPeriod, ObservedCount, Result } from "../../result/result.ts";
 import { constant, plus, type SourcedNumber, sumAt } from "../../result/text/message.ts";
-import { type FaultGroup, faultGroupsOf } from "../first-screen/fault-groups.ts";
+import { type FaultGroup, faultGroupsOf, incidentsOf } from "../first-screen/fault-groups.ts";
 import { oncePerResult } from "../once.ts";
 
 /** One kind of impact in the period of some faults. Only a run without these faults proves that they caused it. */
@@ -104,10 +104,10 @@ export const observedDuring = (result: Result, { places }: FaultGroup): Observat
   observationsOf(result).filter(({ faults }) => faults.some((fault) => fault.places[0] === places[0]));
 
 /** The run's estimate of the requests or messages that a fault affected. Faults of one group count the same ones. */
-export function estimatedImpact(result: Result, { places }: FaultGroup, kind?: FaultHarm["kind"]): number {
-  const harms = places
-    .flatMap((place) => result.incidents?.[place] ?? [])
-    .flatMap(({ harm = [], unanswered = [] }) => [harm, unanswered].flat());
+export function estimatedImpact(result: Result, fault: FaultGroup, kind?: FaultHarm["kind"]): number {
+  const harms = incidentsOf(result, fault).flatMap(({ harm = [], unanswered = [] }) =>
+    [harm, unanswered].flat(),
+  );
   return (
     max(harms, (harm) =>
       harm.kind === (kind ?? harm.kind) && !isFew(result, harm.kind, harm.count) ? harm.count : 0,

@@ -1,6 +1,5 @@
-import { listText } from "../../result/text/listed.ts";
 import { capitalised } from "../../result/text/message.ts";
-import { goalsText } from "./verdict-text.ts";
+import { goalsText, quotedIds } from "./verdict-text.ts";
 
 /** The goals of runs with one value or change, by their state. */
 export interface Tested {
@@ -74,10 +73,7 @@ function heldText({ at, met, others }: Held): string {
   if (others.length === 0) return `all budgets are met ${at}`;
   return met.length <= Math.max(NAMED_GOALS, others.length)
     ? `${goals(met)} ${isAre(met)} met ${at}`
-    : `all budgets except ${listText(
-        others.map((id) => `“${id}”`),
-        NAMES_MAX,
-      )} are met ${at}`;
+    : `all budgets except ${quotedIds(others, NAMES_MAX)} are met ${at}`;
 }
 
 /** "if provider stays slow for 9 s, budget “browsing” is missed" */

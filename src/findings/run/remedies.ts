@@ -17,8 +17,8 @@ export function remedies(result: Result): Finding[] {
     const stateOf = (id: string) => result.goals?.find((goal) => goal.id === id)?.isKept;
     const met = goals.filter((id) => stateOf(id) !== true && (id !== "answered" || stateOf(id) === false));
     // A goal that chance decides, and no count that is better, are no evidence.
-    const isShown =
-      changed?.effect === "better" || met.some((id) => !changed?.unconfirmedGoals?.includes(id));
+    const isAnyConfirmed = met.some((id) => !changed?.unconfirmedGoals?.includes(id));
+    const isShown = changed?.effect === "better" || isAnyConfirmed;
     if (changed === undefined || !isShown) return [];
     // What one kind of requests gains, others may lose.
     const savedInAll = unansweredRequests(result).value - cure.unanswered;
@@ -30,11 +30,7 @@ export function remedies(result: Result): Finding[] {
     const isFixed = result.cures?.some((other) => other.goals.length > 0 && other.missed?.length === 0);
     if (met.length === 0 && isFixed && changed.worse.some(({ limit }) => limit !== undefined)) return [];
     // A goal that all seeds meet is worth a change whose other effect depends on chance.
-    if (
-      (isRefuted(changed) || isUselessWithOtherSeed(changed)) &&
-      !met.some((id) => !changed.unconfirmedGoals?.includes(id))
-    )
-      return [];
+    if ((isRefuted(changed) || isUselessWithOtherSeed(changed)) && !isAnyConfirmed) return [];
     const words = what === undefined ? sizesText(more) : [{ name: what }];
     return [{ question: "help", kind: "remedy", weight, what: words, cure, changed, goals: met }];
   });

@@ -1,6 +1,6 @@
 import { listText } from "../../result/text/listed.ts";
 
-const quoted = (ids: readonly string[], most?: number, word?: "or"): string =>
+export const quotedIds = (ids: readonly string[], most?: number, word?: "or"): string =>
   listText(
     ids.map((id) => `“${id}”`),
     most,
@@ -9,4 +9,4 @@ const quoted = (ids: readonly string[], most?: number, word?: "or"): string =>
 
 /** An id may be any word, so it never stands bare in a sentence: budget “up”, budgets “up” and “fast”. */
 export const goalsText = (ids: readonly string[], most?: number, word?: "or"): string =>
-  `budget${ids.length === 1 ? "" : "s"} ${quoted(ids, most, word)}`;
+  `budget${ids.length === 1 ? "" : "s"} ${quotedIds(ids, most, word)}`;

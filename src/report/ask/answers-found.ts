@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import type { AskResult, Tried } from "../../result/ask/asked.ts";
 import { listText } from "../../result/text/listed.ts";
 import { linesMarkup, notesMarkup } from "../form-markup.ts";
@@ -35,8 +36,7 @@ ${plan === undefined ? null : planSheet(plan)}${triesTable(tries)}`,
 const MISSED_COLUMN = "budgets missed";
 
 export function triesTable(tries: readonly Tried[]) {
-  const total = (counts: Readonly<Record<string, number>>) =>
-    Object.values(counts).reduce((sum, count) => sum + count, 0);
+  const total = (counts: Readonly<Record<string, number>>) => sum(Object.values(counts));
   const most = Math.max(1, ...tries.map(({ people }) => total(people.unanswered)));
   const goalsThat = ({ goals }: Tried, state: string) =>
     listText(

@@ -42,14 +42,14 @@ export function titleSvg({ text, abovePx }: AxisTitle, frame: Frame): string {
 }
 
 /** The horizontal axis, its title under the plot. Which ticks are shown is a signal, as a phone has fewer. */
-export function axisBelow(title: string, ticks: readonly (readonly [number, string])[], grid = true): Spec {
+export function axisBelow(title: string, ticks: readonly (readonly [number, string])[]): Spec {
   return {
     values: { expr: "ticks" },
     labelExpr: labels(ticks),
     title,
     titleY: 31,
     titleBaseline: "bottom",
-    grid,
+    grid: true,
     labelFlush: LABEL_FLUSH_PX,
     labelOverlap: false,
     tickCount: TICKS_MAX,

@@ -29,6 +29,4 @@ export interface Drawing {
   readonly frame?: (frame: Frame) => Frame;
   readonly keys: readonly Key[];
   readonly table: PageTable;
-  /** More to say under the chart. */
-  readonly notes?: readonly string[];
 }

@@ -27,6 +27,5 @@ export function drawnFigure(id: string, title: string, drawn: Drawing | string):
 <p class="lead">${drawn.lead}</p></figcaption>
 ${legend(drawn)}
 <div class="plots">${drawSvgs(drawn, [framed(HALF), framed(PHONE)], `${title}. ${drawn.lead}`).map(raw)}</div>
-${(drawn.notes ?? []).map((note) => html`<p class="note">${note}</p>`)}
 ${folded(`Table: ${title}`, tableMarkup(drawn.table))}</figure>`;
 }

@@ -27,10 +27,11 @@ export interface PointChart {
   /** Horizontal lines at the limits of budgets. */
   limits: readonly number[];
   table: PageTable;
-  notes?: readonly string[];
 }
 
 const LEVELS = 4;
+const across = { field: "x", type: "quantitative" };
+const up = { field: "y", type: "quantitative" };
 
 /** Means with their intervals, over the varied value. */
 export function pointChart(chart: PointChart): Drawing {
@@ -45,7 +46,6 @@ export function pointChart(chart: PointChart): Drawing {
     frame: (frame) => roomForTitle(chart.y.title, { ...frame, top: 26 }),
     keys: [...(many ? keys : []), ...limit],
     table: chart.table,
-    notes: chart.notes ?? [],
   };
 }
 
@@ -64,8 +64,6 @@ function specOf(chart: PointChart): Spec {
   const { series, x, y, limits } = chart;
   const domain = domainOf(chart);
   const levels = ticks(...domain, LEVELS);
-  const across = { field: "x", type: "quantitative" };
-  const up = { field: "y", type: "quantitative" };
   const axes = {
     x: {
       ...across,
@@ -112,14 +110,12 @@ function breakLayer(at: number): Spec {
   return {
     data: { values: [{ x: at }] },
     mark: { type: "rule", aria: false, stroke: "var(--ink)", strokeDash: [2, 6], strokeWidth: 1 },
-    encoding: { x: { field: "x", type: "quantitative" } },
+    encoding: { x: across },
   };
 }
 
 function layersOf(points: readonly Point[], i: number, { scattered, dots = true }: PointChart): Spec[] {
   const { colour, dash } = seriesInk(i);
-  const across = { field: "x", type: "quantitative" };
-  const up = { field: "y", type: "quantitative" };
   const sorted = [...points].sort((a, b) => a.x - b.x);
   const whiskers = sorted.filter(({ low, high }) => low !== null && high !== null);
   const values = sorted.map(({ x, y }, order) => ({ x, y, order }));

@@ -96,7 +96,7 @@ export function parts(view: View): Markup | null {
     const name = nameOf(result, room);
     return [
       html`<bdi>${familyWord(result, room.load.kind.family) === undefined ? name : capitalised(name)}</bdi><small><bdi>${resourceText(result, room)}</bdi></small>`,
-      barOf(shareOf(room), hasNoHeadroom(room) ? "full" : "did", true),
+      barOf(shareOf(room), hasNoHeadroom(room) ? "full" : "did"),
       html`${sentence(busy(result, room))}${rejected(result, room)}`,
     ];
   };
@@ -114,7 +114,7 @@ const isOnlyRejecting = (result: Result, { full, load }: Headroom): boolean =>
 
 const refuserRow = ({ services }: Result, name: string): PageCell[] => [
   html`<bdi>${name}</bdi><small>open connections</small>`,
-  barOf(1, "full", true),
+  barOf(1, "full"),
   `all were in use, so some callers got no connection${services?.[name]?.timedOut ? "; a call that times out holds its connection until its work is done" : ""}`,
 ];
 

@@ -1,4 +1,4 @@
-import { extent, ticks } from "d3-array";
+import { extent, mean, ticks } from "d3-array";
 import type { Drawing } from "../../report/drawing/chart.ts";
 import { startDrawing } from "../../report/drawing/draw.ts";
 import { drawnFigure } from "../../report/drawing/figure.ts";
@@ -118,7 +118,7 @@ function chartOf(windowMs: number, parts: LabSeries["parts"], isLevel: boolean):
   const stride = Math.ceil(windows / ROWS_MAX);
   const rows = Array.from({ length: Math.ceil(windows / stride) }, (_, row) => [
     duration(row * stride * windowMs),
-    ...parts.map(({ values }) => text(meanOf(values.slice(row * stride, (row + 1) * stride)))),
+    ...parts.map(({ values }) => text(mean(values.slice(row * stride, (row + 1) * stride)) ?? null)),
   ]);
   return {
     lead: `Means of ${duration(windowMs)}: ${most.join(", ")}.`,
@@ -141,8 +141,4 @@ function chartOf(windowMs: number, parts: LabSeries["parts"], isLevel: boolean):
       rows,
     },
   };
-}
-
-function meanOf(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0) / values.length;
 }

@@ -28,5 +28,3 @@ export interface Condition extends Span {
   /** For the fault of a service: the ids of the shards that it hit, as in the series. */
   readonly shards?: readonly string[];
 }
-
-export const overlaps = (a: Span, b: Span): boolean => a.fromMs < b.toMs && a.toMs > b.fromMs;

@@ -1,5 +1,6 @@
 import { isUnusedSet } from "../../findings/first-screen/failover-text.ts";
-import { faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
+import { faultGroupsOf, incidentsOf } from "../../findings/first-screen/fault-groups.ts";
+import { isDuring } from "../../findings/form/reactions.ts";
 import { callEnds, mapId, segmentsOf } from "../../result/component-id.ts";
 import { type EventWithFacts, withFacts } from "../../result/derived/event-facts.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
@@ -18,10 +19,8 @@ export function reactionConditions(result: Result): Condition[] {
   /** A set may be masked for a fault of one of its cells. */
   const numberOfMask = (set: string, ms: number) =>
     faults.findLastIndex(
-      ({ atMs, untilMs, places }) =>
-        atMs <= ms &&
-        ms <= (untilMs ?? ms) &&
-        places.some((place) => result.incidents?.[place]?.maskedSets?.includes(set)),
+      (fault) =>
+        isDuring(fault, ms) && incidentsOf(result, fault).some(({ maskedSets }) => maskedSets?.includes(set)),
     ) + 1 || undefined;
   const ofEvents = events.flatMap((event): Condition[] => {
     const { kind, part, atMs: fromMs, untilMs } = event;

@@ -12,6 +12,7 @@ import { layersSvg } from "../strips/chart.ts";
 import type { RunStrips } from "../strips/choose.ts";
 import { SPACE_PX, WIDTHS } from "../strips/labels.ts";
 import { shareOf } from "../strips/shapes.ts";
+import { forAllWidths } from "../strips/strips-markup.ts";
 import { withNbsp } from "../words.ts";
 import { peakOf } from "./curves.ts";
 import { piecesOf, type Scale } from "./pieces.ts";
@@ -49,11 +50,9 @@ export const scaleOf = ({ max }: Row): Scale =>
 export const rowsIn = (panels: readonly Panel[]): Row[] =>
   panels.flatMap((panel) => panel.groups.flatMap(({ rows }) => rows));
 
-/** The panels below the time axis of the strips. They need no script; `live/rows.js` adds the pointer and the zoom. */
+/** The panels below the time axis of the strips. They need no script; `live/` adds the pointer and the zoom. */
 export function rowsMarkup(panels: readonly Panel[], run: RunStrips, clock: Clock): Markup {
-  const axis = Object.entries(WIDTHS).map(
-    ([name, px]) => html`<div class="strip-${name}">${axisSvg(run, clock, px)}</div>`,
-  );
+  const axis = forAllWidths((px) => axisSvg(run, clock, px));
   return html`<div class="time-rows">
 <div class="time-row row-axis"><b>${run.faults.length > 0 ? "Faults" : "Time"}</b><div class="strip-plot">${axis}</div><p id="zoom" hidden><span>Hover for values, drag to zoom.</span><button type="button" id="reset" hidden>Whole run</button></p></div>
 ${panels.map((panel) => panelMarkup(panel, run, clock))}</div>`;

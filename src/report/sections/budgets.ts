@@ -1,4 +1,5 @@
 import { aloneText } from "../../findings/first-screen/alone-text.ts";
+import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import { commandOn } from "../../findings/first-screen/next-question.ts";
 import { scenarioList } from "../../result/resolved.ts";
 import type { Goal } from "../../result/result.ts";
@@ -76,10 +77,10 @@ function worst(
   return msg`; worst ${sliceOf(result, id)}: ${withText(sumAt(result, ...path, "value"), text)} at ${withTimeText(result, sumAt(result, ...path, "atMs"))}`;
 }
 
-/** "minute", or the length of the budget's slices: "second", "10 s". The id of a goal may end with its part: "core[sz]". */
+/** "minute", or the length of the budget's slices: "second", "10 s". */
 function sliceOf(result: View["result"], goalId: string): FormattedNumber | string {
   const budgets = scenarioList(result, "budgets");
-  const at = budgets.findIndex(({ id }) => id === goalId.replace(/\[.*$/s, ""));
+  const at = budgets.findIndex(({ id }) => id === budgetIdOf({ id: goalId }));
   const each = sumAt(result, "scenario", "resolved", "budgets", at, "slices", "each");
   return each.value === 0 ? "minute" : withText(each, sliceText);
 }

@@ -1,4 +1,4 @@
-import { type FaultGroup, faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
+import { type FaultGroup, faultGroupsOf, incidentsOf } from "../../findings/first-screen/fault-groups.ts";
 import { partsText } from "../../findings/moments/faults.ts";
 import { actsOn } from "../../result/fault-traits.ts";
 import { faultKindText, ownFaultName } from "../../result/json/older-members.ts";
@@ -42,8 +42,7 @@ function faultTable(result: Result): Markup | null {
   // A group has one row, at the path of its first fault.
   const first = ({ places }: FaultGroup) => places[0] ?? 0;
   const groupAt = (path: Path) => groups.find((group) => first(group) === path[1]) as FaultGroup;
-  const incidentsAt = (path: Path): Incident[] =>
-    groupAt(path).places.flatMap((place) => result.incidents?.[place] ?? []);
+  const incidentsAt = (path: Path): Incident[] => incidentsOf(result, groupAt(path));
   /** A figure that only a single fault has. `none` stands for a missing value, if the fault could have one. */
   const figure =
     (name: string, none: string, hasIt: (incident?: Incident) => boolean) =>
@@ -79,7 +78,7 @@ function faultTable(result: Result): Markup | null {
     },
   );
   const rows = groups.map((group, i) => [
-    html`${badges(groups, [group])}${sentence(faultText(result, incidentsAt(["incidents", first(group)])), TEXT_MAX)}`,
+    html`${badges(groups, [group])}${sentence(faultText(result, incidentsOf(result, group)), TEXT_MAX)}`,
     ...(table.rows[i] ?? []).map((cell) => cell || "–"),
   ]);
   const notes = rows.length > ROWS_MAX ? [`The first ${ROWS_MAX} of ${rows.length} faults.`] : [];

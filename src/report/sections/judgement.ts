@@ -1,7 +1,7 @@
 import { titleOf } from "../../findings/form/title.ts";
 import { judgementOf } from "../../findings/judgement.ts";
 import type { Result, Step } from "../../result/result.ts";
-import { stepsOf } from "../../result/steps.ts";
+import { usedSteps } from "../../result/steps.ts";
 import { msg, plainText, type Sentence } from "../../result/text/message.ts";
 import { shorten } from "../safe-text.ts";
 import type { View } from "../view.ts";
@@ -13,10 +13,10 @@ interface Outcome {
 
 /** The answered share of each step that had requests, the lowest first. */
 export function outcomes(result: Result): Outcome[] {
-  return stepsOf(result)
-    .flatMap((step) => {
+  return usedSteps(result)
+    .map((step) => {
       const { offered, answered } = result.totals[step];
-      return offered === 0 ? [] : [{ step, answeredShare: (answered.full + answered.degraded) / offered }];
+      return { step, answeredShare: (answered.full + answered.degraded) / offered };
     })
     .sort((a, b) => a.answeredShare - b.answeredShare);
 }

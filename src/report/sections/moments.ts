@@ -1,6 +1,6 @@
 import { timelineOf } from "../../findings/form/timeline.ts";
 import { brokeFirst } from "../../findings/moments/broke-first.ts";
-import { momentsOf } from "../../findings/run/findings.ts";
+import { momentsOf } from "../../findings/moments/moments.ts";
 import { lostAtWorst, worstMinute } from "../../findings/worst-minute.ts";
 import { msg, type Sentence, withTimeText } from "../../result/text/message.ts";
 import { html, type Markup } from "../markup.ts";

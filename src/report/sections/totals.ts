@@ -8,7 +8,7 @@ import { msg, sumAt, withText } from "../../result/text/message.ts";
 import { firstRows, type ReportTable } from "../../result/text/report-table.ts";
 import { html, type Markup } from "../markup.ts";
 import { rightAgain } from "../right-again.ts";
-import { resultFigure, sentence, warmUp } from "../sentence.ts";
+import { sentence, warmUp } from "../sentence.ts";
 import { tableMarkup } from "../table-markup.ts";
 import type { View } from "../view.ts";
 import { countLabel } from "../words.ts";
@@ -70,8 +70,8 @@ export const items = ({ result }: View): Markup | null =>
 export function costs({ result }: View): Markup | null {
   const { costs: bill } = result;
   if (bill === undefined) return null;
-  const total = (value: number | null) => (value === null ? "no data" : costText(value, bill.unit));
-  return html`<p>The system costs ${hasScaling(result) ? "at most " : null}<bdi>${resultFigure(result, "costs.total", total)}</bdi>.</p>
+  const total = withText(sumAt(result, "costs", "total"), (value) => costText(value, bill.unit));
+  return html`<p>The system costs ${hasScaling(result) ? "at most " : null}<bdi>${sentence([total])}</bdi>.</p>
 ${tableMarkup({
   caption: `Costs in ${bill.unit}`,
   columns: ["component", "number", "cost of each", "total"],

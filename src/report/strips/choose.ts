@@ -1,10 +1,9 @@
 import { max, sort, sum } from "d3-array";
 import { budgetOf, figureOfGoal } from "../../findings/first-screen/budget-words.ts";
-import { type FaultGroup, faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
+import { type FaultGroup, faultGroupsOf, incidentsOf } from "../../findings/first-screen/fault-groups.ts";
 import { faultId } from "../../findings/first-screen/fault-words.ts";
 import { countIn } from "../../findings/form/cells.ts";
 import { beforeText, duringText, observedLabel } from "../../findings/form/fault-impacts.ts";
-import { incidentsOf } from "../../findings/form/reactions.ts";
 import { estimatedImpact, mainObservationsOf, OBSERVED_KINDS } from "../../findings/run/impact-at-time.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import type { Result } from "../../result/result.ts";

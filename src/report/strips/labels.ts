@@ -15,7 +15,7 @@ export const WIDTHS = { large: 720, medium: 560, small: 320 } as const;
 /** Font size of a label [px]. */
 export const TEXT_PX = 13;
 /** Height of a label [px]. */
-export const LINE_PX = 16;
+const LINE_PX = 16;
 /** Space at each side of a label [px]. */
 export const SPACE_PX = 4;
 /** Diameter of a fault's number [px]. */

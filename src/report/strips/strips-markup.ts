@@ -38,7 +38,7 @@ export function stripsMarkup(run: RunStrips, clock: Clock, player?: Player): Mar
 ${strips.map((strip) => stripMarkup(run, strip))}${unmarkedFaults(run)}${player?.map}</div>`;
 }
 
-const forAllWidths = (draw: (widthPx: number) => Markup): Markup[] =>
+export const forAllWidths = (draw: (widthPx: number) => Markup): Markup[] =>
   Object.entries(WIDTHS).map(([name, px]) => html`<div class="strip-${name}">${draw(px)}</div>`);
 
 function stripMarkup(run: RunStrips, strip: Strip): Markup {

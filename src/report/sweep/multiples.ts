@@ -1,3 +1,4 @@
+import { groups } from "d3-array";
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import { inPlainWords } from "../../result/lab/lab-figures.ts";
 import type { SweepFigure, SweepLimit, SweepResult } from "../../result/sweep/sweep-result.ts";
@@ -38,7 +39,7 @@ export function multiples(
   if (placed.length === 0) return [{ title, drawing: "No run has data for this metric." }];
   const counts = plan.axes.map((_, axis) => new Set(plan.points.map(({ values }) => values[axis])).size);
   const main = counts.indexOf(Math.max(...counts));
-  const lines = groups(placed, main, plan.axes);
+  const lines = linesOf(placed, main, plan.axes);
   const joined = lines.length <= SERIES.length && (lines.length < placed.length || placed.length === 1);
   const axes = joined ? [main] : plan.axes.map((_, axis) => axis);
   const limits = limitsOf(
@@ -70,21 +71,18 @@ export function multiples(
 }
 
 /** Groups of points that differ on the main axis only. Their names have the other values: "servers 12". */
-function groups(
+function linesOf(
   placed: readonly PointEstimate[],
   main: number,
   axes: readonly string[],
 ): { name: string; placed: PointEstimate[] }[] {
-  const byOthers = new Map<string, PointEstimate[]>();
-  for (const point of placed) {
-    const named = point.values.map((value, axis) => `${axes[axis]?.split(".").at(-1)} ${value}`);
-    const name = named
+  const nameOf = ({ values }: PointEstimate) =>
+    values
+      .map((value, axis) => `${axes[axis]?.split(".").at(-1)} ${value}`)
       .filter((_, axis) => axis !== main)
       .map((other) => shorten(escapeControls(other), 40))
       .join(", ");
-    byOthers.set(name, [...(byOthers.get(name) ?? []), point]);
-  }
-  return [...byOthers].map(([name, own]) => ({ name, placed: own }));
+  return groups(placed, nameOf).map(([name, own]) => ({ name, placed: own }));
 }
 
 function pointAt({ values, estimate, low, high }: PointEstimate, axis: number, place: PlaceAxis): Point {

@@ -2,7 +2,7 @@ import { titleOf } from "../../findings/form/title.ts";
 import { judgementOf } from "../../findings/judgement.ts";
 import { percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
-import { stepsOf } from "../../result/steps.ts";
+import { usedSteps } from "../../result/steps.ts";
 import { figureText, limitText } from "../../result/text/figure-text.ts";
 import { plainText } from "../../result/text/message.ts";
 
@@ -41,10 +41,9 @@ function goalCells({ goals = [] }: Result): Cell[] {
 }
 
 function answeredCells(result: Result): Cell[] {
-  return stepsOf(result).flatMap((step): Cell[] => {
+  return usedSteps(result).map((step): Cell => {
     const { offered, answered } = result.totals[step];
-    if (offered === 0) return [];
     const text = percentText((answered.full + answered.degraded) / offered);
-    return [{ id: `answered ${step}`, name: `availability of ${step}`, limit: "", text, tone: "" }];
+    return { id: `answered ${step}`, name: `availability of ${step}`, limit: "", text, tone: "" };
   });
 }

@@ -1,10 +1,10 @@
 import { groups } from "d3-array";
-import { type FaultGroup, faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
+import { type FaultGroup, faultGroupsOf, incidentsOf } from "../../findings/first-screen/fault-groups.ts";
 import { faultWordsIn } from "../../findings/first-screen/fault-words.ts";
-import { incidentsOf } from "../../findings/form/reactions.ts";
 import { faultIndexOf } from "../../result/json/older-incidents.ts";
 import { hasNoHeadroom } from "../../result/parts/headroom.ts";
 import { withName } from "../../result/parts/kinds.ts";
+import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { writtenKey } from "../../result/service-key.ts";
 import { capitalised } from "../../result/text/message.ts";
@@ -132,8 +132,7 @@ function sizeOf(result: Result, path: string, name: string): Knob | undefined {
 function sizeIn(result: Result, path: string, name: string): Knob | undefined {
   const listed = parameter(result, path, name);
   if (listed !== undefined) return listed;
-  let at: unknown = result.scenario.resolved;
-  for (const key of path.split(".")) at = typeof at === "object" && at !== null ? Reflect.get(at, key) : at;
+  const at = scenarioValue(result, ...path.split("."));
   if (typeof at !== "number") return undefined;
   return path.endsWith(".limit")
     ? { path, name, value: at, unit: "/s", ...sliderRange(at) }

@@ -3,7 +3,7 @@ import { causesOfRun } from "../../../src/analysis/ask/causes/causes-of-run.ts";
 import { why } from "../../../src/analysis/ask/causes/find-causes.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import { withGoals } from "../../../src/analysis/experiment/budgets.ts";
-import { momentsOf } from "../../../src/findings/run/findings.ts";
+import { momentsOf } from "../../../src/findings/moments/moments.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 import { asked, columnsOf } from "./asked.ts";

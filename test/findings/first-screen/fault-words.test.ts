@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { culprit, faultClause, faultSentence } from "../../../src/findings/first-screen/fault-words.ts";
-import { momentsOf } from "../../../src/findings/run/findings.ts";
+import { momentsOf } from "../../../src/findings/moments/moments.ts";
 import { plainText } from "../../../src/result/text/message.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";

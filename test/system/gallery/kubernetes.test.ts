@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { momentsOf } from "../../../src/findings/run/findings.ts";
+import { momentsOf } from "../../../src/findings/moments/moments.ts";
 import { documentText } from "../../../src/result/json/canonical-json.ts";
 import type { Result, Step } from "../../../src/result/result.ts";
 import { plainText } from "../../../src/result/text/message.ts";

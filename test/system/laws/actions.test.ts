@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { momentsOf } from "../../../src/findings/run/findings.ts";
+import { momentsOf } from "../../../src/findings/moments/moments.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { plainText } from "../../../src/result/text/message.ts";
 import { expectLawful } from "./expect-lawful.ts";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { systemHeadroom } from "../../../src/findings/headroom-left.ts";
 import { headroomText } from "../../../src/findings/headroom-text.ts";
 import { brokeFirst } from "../../../src/findings/moments/broke-first.ts";
-import { momentsOf } from "../../../src/findings/run/findings.ts";
+import { momentsOf } from "../../../src/findings/moments/moments.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { plainText } from "../../../src/result/text/message.ts";
 import { run } from "../../../src/run/run.ts";

@@ -1,6 +1,6 @@
 import { sum as sumOf } from "d3-array";
 import { expect } from "vitest";
-import { momentsOf } from "../../../src/findings/run/findings.ts";
+import { momentsOf } from "../../../src/findings/moments/moments.ts";
 import { summary } from "../../../src/findings/summary.ts";
 import type { World } from "../../../src/model/world.ts";
 import { idcSnapshot } from "../../../src/model/world-snapshot.ts";

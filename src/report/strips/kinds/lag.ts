@@ -7,6 +7,7 @@ import { harmsOf } from "../../../findings/form/impact.ts";
 import { hasReplicaFault, hits, queueLagMetric, queueLagOf } from "../../../findings/form/reactions.ts";
 import { count } from "../../../findings/run/count-text.ts";
 import { observedDuring } from "../../../findings/run/impact-at-time.ts";
+import { userFacingQueues } from "../../../findings/undelivered.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
 import { budgetFigure } from "../../../result/figures/budget-figures.ts";
@@ -123,10 +124,9 @@ function replicaLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
   });
 }
 
-/** Of the gala's queues, only that of payments affects users. */
 function queueLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
   const harms = harmsOf(result).filter(({ kind }) => kind === "late" || kind === "missing");
-  return (hasPackets(result) ? ["wallet"] : Object.keys(result.books ?? {})).map((queue) => {
+  return userFacingQueues(result).map((queue) => {
     const name = { name: partLabel(result, queue) };
     const isDelayedBy = (fault: FaultGroup) =>
       observedDuring(result, fault).some(({ kind, of }) => kind === "late" && of === queue);

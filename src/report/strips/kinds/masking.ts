@@ -1,7 +1,8 @@
 import { greatest, groups, sum } from "d3-array";
 import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
+import { incidentsOf } from "../../../findings/first-screen/fault-groups.ts";
 import { regionName } from "../../../findings/first-screen/words.ts";
-import { hits, incidentsOf, maskingOf } from "../../../findings/form/reactions.ts";
+import { hits, maskingOf } from "../../../findings/form/reactions.ts";
 import { count } from "../../../findings/run/count-text.ts";
 import { actsOn, hasTrait, takesCampuses } from "../../../result/fault-traits.ts";
 import { hitOf } from "../../../result/json/older-incidents.ts";
@@ -10,6 +11,7 @@ import type { Incident, Result } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";
 import { hasPackets } from "../../../result/steps.ts";
 import { constant, msg, type Sentence } from "../../../result/text/message.ts";
+import { regionOfSet } from "../../map/faults.ts";
 import { type Interval, intervals } from "../../spans.ts";
 import {
   clippedRates,
@@ -162,11 +164,6 @@ function failedLane(
   };
 }
 
-const placeOf = ({ topology }: Result, part: string): string =>
-  topology.nodes.find(({ id }) => id === part)?.in ?? "";
-
-const regionOf = (result: Result, set: string): string => placeOf(result, placeOf(result, set));
-
 /** The sets that masking should avoid. It cannot help if a service fails in all sets. */
 function brokenSets(result: Result, all: readonly string[], incident: Incident): string[] {
   const { sets, shards } = hitOf(result, incident);
@@ -191,8 +188,8 @@ function errorRatesOf(result: Result, sets: readonly string[]): number[] {
 
 /** New work goes only to the other sets of the region. */
 function peersOf(result: Result, sets: readonly string[], failed: readonly string[]): string[] {
-  const regions = new Set(failed.map((set) => regionOf(result, set)));
-  return sets.filter((set) => !failed.includes(set) && regions.has(regionOf(result, set)));
+  const regions = new Set(failed.map((set) => regionOfSet(result, set)));
+  return sets.filter((set) => !failed.includes(set) && regions.has(regionOfSet(result, set)));
 }
 
 const setsText = (sets: readonly string[], noun: string): Sentence =>
@@ -201,7 +198,7 @@ const setsText = (sets: readonly string[], noun: string): Sentence =>
 /** "5 other sets in Shenzhen". The region explains why they are fewer than all other sets. */
 function peersText(result: Result, peers: readonly string[]): Sentence {
   const text = setsText(peers, "other sets");
-  const regions = new Set(peers.map((set) => regionOf(result, set)));
+  const regions = new Set(peers.map((set) => regionOfSet(result, set)));
   const [region] = regions;
   return region && regions.size === 1 && scenarioList(result, "regions").length > 1
     ? msg`${text} in ${{ name: regionName(result, region) }}`

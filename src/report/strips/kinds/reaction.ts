@@ -1,6 +1,7 @@
 import { greatest } from "d3-array";
 import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
-import { incidentsOf, isDuring } from "../../../findings/form/reactions.ts";
+import { incidentsOf } from "../../../findings/first-screen/fault-groups.ts";
+import { isDuring } from "../../../findings/form/reactions.ts";
 import { count } from "../../../findings/run/count-text.ts";
 import { estimatedImpact } from "../../../findings/run/impact-at-time.ts";
 import type { Incident, Result } from "../../../result/result.ts";

@@ -11,8 +11,8 @@ import { countIn, lasting, percent, present } from "../../../findings/form/cells
 import { harmCount, isFew } from "../../../findings/form/impact.ts";
 import { judgementOf } from "../../../findings/judgement.ts";
 import { rungOffText } from "../../../findings/moments/events.ts";
+import { momentsOf } from "../../../findings/moments/moments.ts";
 import { kinds } from "../../../findings/run/count-text.ts";
-import { momentsOf } from "../../../findings/run/findings.ts";
 import { REPORTED_SHARE_MIN, windowsWithLosses } from "../../../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../../../result/derived/losses.ts";
 import { unansweredForChart, unansweredRequests } from "../../../result/derived/unanswered.ts";

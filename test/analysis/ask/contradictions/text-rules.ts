@@ -1,7 +1,7 @@
 import { formOf } from "../../../../src/findings/form/form.ts";
 import { titleOf } from "../../../../src/findings/form/title.ts";
 import { judgementOf } from "../../../../src/findings/judgement.ts";
-import { momentsOf } from "../../../../src/findings/run/findings.ts";
+import { momentsOf } from "../../../../src/findings/moments/moments.ts";
 import { REPORTED_MIN } from "../../../../src/result/derived/loss-windows.ts";
 import { unansweredRequests } from "../../../../src/result/derived/unanswered.ts";
 import type { Result } from "../../../../src/result/result.ts";
