@@ -43,6 +43,9 @@ export interface Measured {
 /** An error that nobody minds, as a share of the figure. */
 const MINDED = 0.03;
 
+/** The largest relative error that is small, or that chance explains, given half of its interval. */
+export const toleranceOf = (half: number): number => Math.max(MINDED, half);
+
 const execute = promisify(execFile);
 
 /** Runs the stretch at a scale, each seed in a process of its own, one after the other: what they take is theirs. */
@@ -95,7 +98,7 @@ export function scaleErrors(coarse: Measured, finest: Measured): ScaleError[] {
       finest: at1.value,
       relative,
       half: halfShare,
-      holds: Math.abs(relative) <= Math.max(MINDED, halfShare),
+      holds: Math.abs(relative) <= toleranceOf(halfShare),
     };
   });
 }
