@@ -1,5 +1,4 @@
 import { sort, sum } from "d3-array";
-import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import type { Curve } from "../../result/capacity/curve.ts";
 import { theLimit } from "../../result/capacity/the-limit.ts";
@@ -9,13 +8,12 @@ import { roundFigure } from "../../result/text/round-figure.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { coarsestScale } from "../../scenario/scale/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { plainDecimal } from "../../scenario/units/decimal.ts";
 import { windowOf } from "../ask/trials/base-run.ts";
 import { requiredIn, screen } from "../experiment/judge.ts";
 import { budgetValues } from "../sweep/tabulate.ts";
 import { hasHiddenOverload } from "./order/hidden-overload.ts";
 import { busyParts } from "./parts-full.ts";
-import { faultlessOverrides, type SearchContext } from "./trying.ts";
+import { atLoad, faultlessOverrides, type SearchContext } from "./trying.ts";
 
 const RUNS = 3;
 /** The load grows by this factor until a budget is missed. The remaining runs bisect the last step. */
@@ -47,8 +45,6 @@ function purchaseOf(found: CapacityResult): { sets: Overrides; load: number } | 
   const isNeeded = system !== undefined && system.own.load > (theLimit(found)?.number ?? 0);
   return isNeeded && !tooCoarse && system.larger?.holds ? system.larger : undefined;
 }
-
-const atLoad = (load: number): Overrides => [`${LOAD}=${plainDecimal(load)}`];
 
 interface Run {
   readonly point: Curve["points"][number];

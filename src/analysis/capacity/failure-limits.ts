@@ -1,28 +1,23 @@
 import { greatest, max } from "d3-array";
-import { LOAD } from "../../result/capacity/axis.ts";
 import type { FailureLimit } from "../../result/capacity/failure-limit.ts";
 import type { System } from "../../result/capacity/system.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
 import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
 import { shardLoads } from "../../scenario/flow/shard-loads.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { plainDecimal } from "../../scenario/units/decimal.ts";
 import { findBoundary } from "../ask/limit/boundary.ts";
-import { overridesOf } from "../ask/trials/overrides.ts";
 import { RunLimitError, Trials, unlessRunLimit } from "../ask/trials/trials.ts";
 import type { Window } from "../execute/task.ts";
 import { lostServers } from "../experiment/lost-servers.ts";
 import { overloadIn } from "../experiment/survival.ts";
 import { type AfterFailure, FailureJudge, isPromising } from "./after-failure.ts";
 import { campusCase, type FailureCase, failureCases } from "./failure-cases.ts";
-import { faultlessOverrides, type SearchContext } from "./trying.ts";
+import { atLoad, faultlessOverrides, type SearchContext } from "./trying.ts";
 
 /** The most runs for the limit after a failure, for each of its rows of the gate. */
 const RUNS_EACH = 80;
 /** The limit is known to this factor. Closer to it, chance decides. */
 const BRACKET_RATIO_MAX = 1.12;
-
-const atLoad = (load: number): string[] => overridesOf([LOAD], [plainDecimal(load)]);
 
 /**
  * The limit after each failure that must be survived. If the scenario names none, the limit after the usual failure that takes most.

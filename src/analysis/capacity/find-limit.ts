@@ -52,8 +52,8 @@ export async function findLimit(
 ): Promise<CapacityResult> {
   const { limits, runsMax, trials } = searching;
   const isArchitecture = architectureOf(trials.scenarioAt([])) !== undefined;
-  const scenarioAt = (x: number) =>
-    architectureOf(trials.scenarioAt(overridesOf([axis], [range.text(x)]))) as Scenario;
+  const overridesAt = (x: number) => overridesOf([axis], [range.text(x)]);
+  const scenarioAt = (x: number) => architectureOf(trials.scenarioAt(overridesAt(x))) as Scenario;
   const { range: fitting, bound } =
     isArchitecture && axis !== LOAD ? fittingRange(range, scenarioAt) : { range };
   const span = new SearchAxis(fitting);
@@ -67,7 +67,7 @@ export async function findLimit(
     most,
     (wanted) => {
       tellKnown(searching, axis, tested);
-      return measure(searching, [axis], wanted, isArchitecture);
+      return measure(searching, [axis], wanted);
     },
     known?.tested,
     hasSpareRuns ? searching.spareRuns : 0,
@@ -77,11 +77,10 @@ export async function findLimit(
   const inside = searched.status === "none holds" && axis !== LOAD ? await searchInside(tested) : undefined;
   const least =
     searched.status === "all hold" && isArchitecture && nounAt(axis) !== undefined
-      ? await provenLeast(tested, (x) => trials.isValid(overridesOf([axis], [range.text(x)])))
+      ? await provenLeast(tested, (x) => trials.isValid(overridesAt(x)))
       : undefined;
   if (isArchitecture && nounAt(axis) !== undefined) await runEachSize(tested);
-  const isOverloaded = (x: number) =>
-    overloadsOf(trials.scenarioAt(overridesOf([axis], span.texts(x)))).length > 0;
+  const isOverloaded = (x: number) => overloadsOf(trials.scenarioAt(overridesAt(x))).length > 0;
   const found =
     searched.bracket === undefined
       ? searched

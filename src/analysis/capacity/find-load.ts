@@ -23,11 +23,7 @@ import { faultlessOverrides, type SearchContext } from "./trying.ts";
 
 /** Maximum number of runs of a search for a load, besides those for the limit. */
 export function runsBeside(scenario: AnyScenario, window: Window): number {
-  const architecture = architectureOf(scenario);
-  return (
-    RUNS_BESIDE +
-    (architecture !== undefined && faultlessOverrides(architecture, window).length > 0 ? 2 * SEEDS : 0)
-  );
+  return RUNS_BESIDE + (faultlessOverrides(scenario, window).length > 0 ? 2 * SEEDS : 0);
 }
 
 /**
@@ -38,7 +34,7 @@ export function runsBeside(scenario: AnyScenario, window: Window): number {
 export async function findLoad(range: Range | undefined, searching: SearchContext): Promise<CapacityResult> {
   const { trials, flags, command, runsMax } = searching;
   const architecture = architectureOf(trials.scenarioAt([]));
-  const overrides = architecture === undefined ? [] : faultlessOverrides(architecture, trials.setup.window);
+  const overrides = faultlessOverrides(trials.scenarioAt([]), trials.setup.window);
   const isFaulty = overrides.length > 0;
   const whole = await searchLoads(
     range,

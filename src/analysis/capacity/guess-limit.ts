@@ -46,7 +46,7 @@ export async function loadWhenFull(
 }
 
 /** Factor on the saturating load at which a check is soon decided. */
-export const BELOW_FULL = 0.92;
+const BELOW_FULL = 0.92;
 /** Factor on the saturating load at which a budget is clearly missed. */
 export const ABOVE_FULL = 1.06;
 /** Below this multiple of the first load, each per cent of the limit matters. */

@@ -11,7 +11,7 @@ import { SearchRuns } from "../ask/limit/tested.ts";
 import { overridesOf } from "../ask/trials/overrides.ts";
 import { EVENTS_MAX, type Guess, guessLimit, loadWhenFull } from "./guess-limit.ts";
 import { labTraffic } from "./lab-findings.ts";
-import { measure, type SearchContext, tellKnown } from "./trying.ts";
+import { atLoad, measure, type SearchContext, tellKnown } from "./trying.ts";
 
 /** Largest load that is tried, and the smallest, as factors on today's. */
 export const TIMES_MAX = 100;
@@ -46,7 +46,7 @@ export function usualRange(read: (overrides: Overrides) => AnyScenario, plan: Se
   const { own, planned, high } = usualLoads(read([]), plan);
   const problemAt = (load: number) => {
     try {
-      read(overridesOf([LOAD], [plainDecimal(rounded(load))]));
+      read(atLoad(rounded(load)));
       return undefined;
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
@@ -64,7 +64,7 @@ export function usualRange(read: (overrides: Overrides) => AnyScenario, plan: Se
 /** The override that sets the planned load, for a search that varies something else. */
 export function overridesForPlan(scenario: AnyScenario, plan: SearchContext["plan"]): string[] {
   const { planned } = usualLoads(scenario, plan);
-  return planned > 0 ? overridesOf([LOAD], [plainDecimal(rounded(planned))]) : [];
+  return planned > 0 ? atLoad(rounded(planned)) : [];
 }
 
 export const loadsBetween = (low: number, high: number): Range => ({
@@ -82,14 +82,13 @@ export interface LoadRange {
 }
 
 export function runsIn(range: Range, searching: SearchContext): SearchRuns {
-  const isArchitecture = architectureOf(searching.trials.scenarioAt([])) !== undefined;
   const tested: SearchRuns = new SearchRuns(
     new SearchAxis(range),
     searching.limits,
     searching.runsMax,
     (wanted) => {
       tellKnown(searching, LOAD, tested);
-      return measure(searching, [LOAD], wanted, isArchitecture);
+      return measure(searching, [LOAD], wanted);
     },
   );
   return tested;

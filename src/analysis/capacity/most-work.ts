@@ -7,8 +7,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { workRangeOf } from "../../scenario/services/work-range.ts";
 import { Trials } from "../ask/trials/trials.ts";
 import { caseJudgement } from "./order/verdict.ts";
-import type { SearchContext } from "./trying.ts";
-import { faultlessOverrides } from "./trying.ts";
+import { faultlessOverrides, type SearchContext } from "./trying.ts";
 
 /** The search at the end of `workRange` that needs the most CPU time, because a check passes only if that end does. */
 export function atMostWork(searching: SearchContext): SearchContext {
@@ -44,9 +43,8 @@ export async function inWholeWorkRange<Found extends CapacityResult | MixResult>
     return (await caseJudgement(trials, task, overloadsOf(scenario).length > 0, "check")).state;
   };
   const misses = async (scenario: Scenario) => ["missed", "overloaded"].includes(await stateOf(scenario));
-  const own = architectureOf(trials.scenarioAt([]));
   const faultless =
-    own && "system" in found && found.system?.withoutFaults ? faultlessOverrides(own, window) : [];
+    "system" in found && found.system?.withoutFaults ? faultlessOverrides(trials.scenarioAt([]), window) : [];
   let { notes } = found;
   for (const overrides of values) {
     const scenario = architectureOf(trials.scenarioAt([...faultless, ...overrides]));

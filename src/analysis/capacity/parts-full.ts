@@ -1,4 +1,4 @@
-import { max, mean, rollup } from "d3-array";
+import { max, mean, rollup, sum } from "d3-array";
 import { familyWord, partLabel } from "../../findings/first-screen/words.ts";
 import type { SystemPart } from "../../result/capacity/system.ts";
 import { lastPartWindow } from "../../result/derived/last-window.ts";
@@ -62,10 +62,10 @@ export const utilisationsByName = (result: Result): Map<string, number> =>
  */
 export function busyParts(result: Result, isSeen = wholeIn(result)): Map<string, Fullest> {
   const isBusy = (room: Headroom) => hasNoHeadroom(room) || room.full.value >= NEARLY;
-  const own = new Set(saturatedBottlenecks(result, isBusy).map(({ load }) => idOf(load)));
+  const own = new Set(saturatedBottlenecks(result, isBusy).map(({ load }) => resourceId(load)));
   const parts = new Map<string, Fullest>();
   for (const room of headroomByPart(result, isSeen)) {
-    if (hasNoHeadroom(room) && !own.has(idOf(room.load))) continue;
+    if (hasNoHeadroom(room) && !own.has(resourceId(room.load))) continue;
     const name = partName(result, room);
     const busy = hasNoHeadroom(room) ? 1 : Math.max(room.full.value, steadyUse(result, room.load));
     if (busy > (parts.get(name)?.busy ?? 0))
@@ -129,7 +129,7 @@ const withPeriod = (
     ? new Map([...parts].map(([name, part]) => [name, { ...part, when }]))
     : parts;
 
-const idOf = ({ kind, part, metric }: PartLoad): string => `${kind.family} ${part} ${metric}`;
+export const resourceId = ({ kind, part, metric }: PartLoad): string => `${kind.family} ${part} ${metric}`;
 
 export function partName(result: Result, { load }: Pick<Headroom, "load">): string {
   const { kind } = load;
@@ -169,9 +169,7 @@ export function fullAt(name: string, tried: readonly TestedLoad[], limit: number
   );
   const undisturbed = good.filter(({ parts }) => [...parts.values()].every(({ busy }) => busy < NEARLY));
   const seen = undisturbed.length > 0 ? undisturbed : good;
-  const sum = (figureOf: (figureOf: TestedLoad) => number) =>
-    seen.reduce((all, other) => all + figureOf(other), 0);
-  const fitted = sum(({ load }) => load ** 2) / sum((testedLoad) => testedLoad.load * busyAt(testedLoad));
+  const fitted = sum(seen, ({ load }) => load ** 2) / sum(seen, (one) => one.load * busyAt(one));
   // Degradation and scaling relieve a part as the load grows, so the highest load may refute the line through the lower loads.
   const last = good.at(-1);
   const fromLast = last === undefined ? 0 : last.load / busyAt(last);

@@ -47,12 +47,11 @@ export async function steadyLimit(searching: SearchContext): Promise<CapacityRes
   if (!whole.holds(today)) return undefined;
   const full = await loadWhenFull(searching, whole, today);
   const events = ((whole.replications(today)[0]?.events ?? 0) * full) / today;
-  const atFull = overridesOf([LOAD], whole.span.texts(whole.span.snap(FURTHER * ABOVE_FULL * full)));
-  if (full > whole.span.last || events > EVENTS_MAX || !trials.isValid(atFull)) return undefined;
-  const window = peakWindow(
-    trials.scenarioAt(overridesOf([LOAD], whole.span.texts(whole.span.snap(full)))) as Scenario,
-    trials.setup.window,
-  );
+  const highest = FURTHER * ABOVE_FULL * full;
+  const overridesAt = (load: number) => overridesOf([LOAD], whole.span.texts(whole.span.snap(load)));
+  if (full > whole.span.last || events > EVENTS_MAX || !trials.isValid(overridesAt(highest)))
+    return undefined;
+  const window = peakWindow(trials.scenarioAt(overridesAt(full)) as Scenario, trials.setup.window);
   if (window === trials.setup.window) return undefined;
 
   const { fromMs = 0, toMs = 0 } = window;
@@ -62,7 +61,7 @@ export async function steadyLimit(searching: SearchContext): Promise<CapacityRes
     trials: trialsIn(trials, window),
     flags: [...others, "--to", secondsText(toMs)],
   };
-  const range = loadsBetween(own / 2, FURTHER * ABOVE_FULL * full);
+  const range = loadsBetween(own / 2, highest);
   const tested = runsIn(range, short);
   await tested.test([today], 1);
   const guess = await aroundFull(short, tested, today, full);
@@ -77,7 +76,6 @@ export async function steadyLimit(searching: SearchContext): Promise<CapacityRes
   return {
     ...found,
     proven: { ...proven, firstMs: toMs - fromMs },
-    runs: found.runs + whole.runs,
     ...(system && { system: { ...system, needs, demand: demandOf(scenario, trials.setup.window) } }),
   };
 }

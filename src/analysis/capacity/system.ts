@@ -84,7 +84,7 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
     night && limit.answer !== undefined
       ? caveatAt(night, results[values.indexOf(limit.answer)], tested.replications(limit.answer))
       : undefined;
-  const faultless = night === undefined ? [] : faultlessOverrides(night, trials.setup.window);
+  const faultless = faultlessOverrides(scenario, trials.setup.window);
   const hasFaults = faultless.length > 0;
   const isHopeless = !isOfLoad && values.every((x) => tested.breaks(x));
   // The order for a plan has its own sizes and failures.

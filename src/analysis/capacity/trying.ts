@@ -1,3 +1,4 @@
+import { LOAD } from "../../result/capacity/axis.ts";
 import type { BudgetValues } from "../../result/capacity/curve.ts";
 import type { System } from "../../result/capacity/system.ts";
 import type { Replication } from "../../result/figures/figure.ts";
@@ -5,7 +6,8 @@ import { unsettledIn } from "../../result/figures/unsettled.ts";
 import type { Overrides } from "../../result/override-path.ts";
 import type { SweepResult } from "../../result/sweep/sweep-result.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
+import type { AnyScenario } from "../../scenario/scenario.ts";
+import { plainDecimal } from "../../scenario/units/decimal.ts";
 import { faultsUnderSuspicion } from "../ask/causes/suspects.ts";
 import type { SearchPoint, SearchRuns, SearchSpace } from "../ask/limit/tested.ts";
 import { windowOf } from "../ask/trials/base-run.ts";
@@ -38,6 +40,8 @@ export interface SearchContext {
 export const trialsIn = ({ setup, options }: Trials<Window>, window: Window): Trials<Window> =>
   new Trials({ ...setup, window }, options);
 
+export const atLoad = (load: number): string[] => [`${LOAD}=${plainDecimal(load)}`];
+
 /** Tells which tested values are closest to the limit, on both sides of it. */
 export function tellKnown({ trials }: SearchContext, axis: string, tested: SearchRuns): void {
   const { values, span } = tested;
@@ -56,11 +60,12 @@ export function tellKnown({ trials }: SearchContext, axis: string, tested: Searc
   if (texts.length > 0) trials.options.onFinding?.(texts.join(", "));
 }
 
+/** @param withResult whether to keep whole results, from which the components of an architecture are read */
 export function measure(
   { trials }: SearchContext,
   axes: readonly string[],
   wanted: readonly SearchPoint[],
-  withResult = false,
+  withResult = architectureOf(trials.scenarioAt([])) !== undefined,
 ): Promise<Replication[][]> {
   return trials.replications(
     wanted.map(({ values, seeds }) => ({ overrides: overridesOf(axes, values), seeds, withResult })),
@@ -125,8 +130,10 @@ export async function tryOnce(
   };
 }
 
-/** The overrides that leave out the faults of a run. */
-export function faultlessOverrides(scenario: Scenario, window: Window): string[] {
+/** The overrides that leave out the faults of a run; none for a lab. */
+export function faultlessOverrides(input: AnyScenario, window: Window): string[] {
+  const scenario = architectureOf(input);
+  if (scenario === undefined) return [];
   const { fromMs, toMs } = windowOf(scenario, window);
   return faultsUnderSuspicion(scenario, fromMs, toMs).flatMap(({ overrides }) => overrides);
 }

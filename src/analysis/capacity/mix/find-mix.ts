@@ -34,9 +34,7 @@ export async function findMix(
   const axes = grid.axes.map(({ path }) => path);
   const { limits, runsMax, trials } = searching;
   const isArchitecture = architectureOf(trials.scenarioAt([])) !== undefined;
-  const tested = new SearchRuns(grid, limits, runsMax, (wanted) =>
-    measure(searching, axes, wanted, isArchitecture),
-  );
+  const tested = new SearchRuns(grid, limits, runsMax, (wanted) => measure(searching, axes, wanted));
   const found = await searchMix(tested, costs, (x) => {
     const scenario = architectureOf(trials.scenarioAt(overridesOf(axes, grid.texts(x))));
     const demand = scenario && excessDemand(scenario);

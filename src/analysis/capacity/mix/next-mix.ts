@@ -1,20 +1,12 @@
+import { least } from "d3-array";
 import type { Grid } from "./grid.ts";
-
-/** Tested mixes that meet all budgets, and mixes that do not. A larger value never makes a mix worse. */
-export interface TestedMixes {
-  good: readonly number[];
-  bad: readonly number[];
-}
 
 /** Mixes whose costs differ by less than this share count as equal. */
 export const TOLERANCE = 0.01;
 
 /** The cheapest mix that meets all budgets. */
 export function cheapestOf(costs: Float64Array, good: readonly number[]): number | undefined {
-  return good.reduce<number | undefined>(
-    (best, x) => (best === undefined || costAt(costs, x) < costAt(costs, best) ? x : best),
-    undefined,
-  );
+  return least(good, (x) => costAt(costs, x));
 }
 
 export function costAt(costs: Float64Array, x: number): number {
@@ -53,16 +45,16 @@ export function nextMix(grid: Grid, costs: Float64Array, open: readonly number[]
     "up",
   );
   const byCost = [...open].sort((a, b) => costAt(costs, a) - costAt(costs, b) || a - b);
-  let best: { x: number; least: number; most: number } | undefined;
+  let best: { x: number; worse: number; better: number } | undefined;
   let cheaper = 0;
   for (const [i, x] of byCost.entries()) {
     if (costAt(costs, x) > costAt(costs, byCost[cheaper] ?? x)) cheaper = i;
     const ifGood = byCost.length - cheaper;
     const ifBad = within[x] ?? 0;
-    const least = Math.min(ifGood, ifBad);
-    const most = Math.max(ifGood, ifBad);
-    if (best === undefined || least > best.least || (least === best.least && most > best.most))
-      best = { x, least, most };
+    const worse = Math.min(ifGood, ifBad);
+    const better = Math.max(ifGood, ifBad);
+    if (best === undefined || worse > best.worse || (worse === best.worse && better > best.better))
+      best = { x, worse, better };
   }
   return best?.x;
 }

@@ -3,7 +3,7 @@ import type { SearchRuns } from "../../ask/limit/tested.ts";
 import { hasFigure, type Judged } from "../../experiment/excess.ts";
 import { checkAt, LONGER, TRIES } from "../proof.ts";
 import type { Grid } from "./grid.ts";
-import { cheapestOf, costAt, nextMix, openMixes, type TestedMixes, TOLERANCE } from "./next-mix.ts";
+import { cheapestOf, costAt, nextMix, openMixes, TOLERANCE } from "./next-mix.ts";
 
 export interface FoundMix {
   /** found: cheaper mixes break a budget; all hold: even the smallest mix passes; none holds: even the largest mix fails. */
@@ -136,7 +136,7 @@ async function findFloors(tested: SearchRuns<Grid>): Promise<void> {
 }
 
 /** The failure of a mix that is out of the search says nothing about smaller mixes. */
-function knownOf(tested: SearchRuns<Grid>, costs: Float64Array): TestedMixes {
+function knownOf(tested: SearchRuns<Grid>, costs: Float64Array): { good: number[]; bad: number[] } {
   const good = tested.values.filter((x) => holdsAt(tested, x));
   return { good, bad: tested.values.filter((x) => !good.includes(x) && Number.isFinite(costAt(costs, x))) };
 }

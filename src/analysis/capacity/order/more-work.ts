@@ -1,5 +1,4 @@
 import { greatest } from "d3-array";
-import { LOAD } from "../../../result/capacity/axis.ts";
 import type { Order } from "../../../result/capacity/order.ts";
 import { memberName } from "../../../result/component-id.ts";
 import type { Overrides } from "../../../result/override-path.ts";
@@ -11,8 +10,8 @@ import { meanMs } from "../../../scenario/flow/times.ts";
 import { assumptionsOf, eachValue } from "../../../scenario/parameters/assumptions.ts";
 import { type NumberParameter, numberParametersOf } from "../../../scenario/parameters/dials.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { plainDecimal } from "../../../scenario/units/decimal.ts";
 import { partName } from "../parts-full.ts";
+import { atLoad } from "../trying.ts";
 import type { Case, CaseSimulator, Outcome } from "./cases.ts";
 
 /** The times in `does`. */
@@ -100,7 +99,7 @@ export function marginsOf(
   const overridesAt = (factor: number) =>
     time
       ? workOverrides(work, factor)
-      : [`${LOAD}=${plainDecimal(Number((factor * (scenario.traffic.load ?? 1)).toPrecision(DIGITS)))}`];
+      : atLoad(Number((factor * (scenario.traffic.load ?? 1)).toPrecision(DIGITS)));
   return {
     more: { kind: "moreWork", overrides: overridesAt(1 + reserve) },
     less: reserve < 1 ? { kind: "lessWork", overrides: overridesAt(1 - reserve) } : undefined,

@@ -1,3 +1,4 @@
+import { isPartlyPriced } from "../../../findings/capacity/order-table.ts";
 import { costOf } from "../../../result/capacity/order.ts";
 import { costText } from "../../../result/schema/bill.ts";
 import { billOf } from "../../../scenario/parameters/bill.ts";
@@ -28,7 +29,7 @@ export function tellRecommendation(
   const { layouts, simulator } = purchases;
   const items = layouts.itemsOf(chosen.layout);
   const [cost, bill] = [costOf({ items }), billOf(simulator.read([]))];
-  const atLeast = items.some((item) => item.cost === null) ? "at least " : "";
+  const atLeast = isPartlyPriced({ items }) ? "at least " : "";
   // Whether more capacity is only an offer depends on today's limit, which is not known yet.
   const mayBeOffer = items.length > 0 && areEqual(minimum.layout, TODAY);
   const purpose =

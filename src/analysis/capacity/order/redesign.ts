@@ -48,7 +48,7 @@ async function survivingChange(
     failure = await cellIn(FAILURE);
   }
   // A change may move the times that the case with more work names.
-  if (made.length === 0 || !simulator.isValid(mergeOverrides(sets, more.overrides))) return undefined;
+  if (made.length === 0 || !simulator.trials.isValid(mergeOverrides(sets, more.overrides))) return undefined;
   const planned = await simulator.outcome(sets, PLANNED, "clear");
   if (!planned.isEnough) return undefined;
   const { changes, conditions = [] } = changeRecord(stacked(made));

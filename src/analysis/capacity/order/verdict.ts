@@ -26,7 +26,7 @@ import { searchLimitsOf } from "../../experiment/left-to-gate.ts";
 export const PROOFS = ["guess", "clear", "look", "check"] as const;
 export type Proof = (typeof PROOFS)[number];
 
-export interface CaseJudgement extends Judgement {
+interface CaseJudgement extends Judgement {
   /** Whether larger sizes are of no use: the goals are met, or runs have too few requests to prove it. */
   readonly isEnough: boolean;
 }
