@@ -7,8 +7,8 @@ import { listText } from "../../result/text/listed.ts";
 import { capitalised } from "../../result/text/message.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import { type Cell, cellOf, type Option, type Options } from "./options.ts";
-import { planCaseText, visibleShareText } from "./order-table.ts";
-import { type Fact, ifText, type SearchAnswer } from "./search-words.ts";
+import { planCaseText, quotedText, visibleShareText } from "./order-table.ts";
+import { type Fact, type SearchAnswer, uncapitalised } from "./search-words.ts";
 
 /** Adds the purchase with its price, and the risks that remain. */
 export function withAdvice(result: CapacityResult, options: Options, answer: SearchAnswer): SearchAnswer {
@@ -58,10 +58,8 @@ function purchaseText(
   return `${opening} ${listText(additions.length > 0 ? additions : changes, ADDITIONS_MAX)}${price} (option ${letter}).`;
 }
 
-const quoted = (names: readonly string[]): string => listText(names.map((name) => `“${name}”`));
-
 const whenText = (order: Order | undefined, { case: kind, failure }: Cell): string =>
-  failure ? ifText(failure.label) : order ? planCaseText(order, kind) : "at the peak";
+  failure ? `if ${uncapitalised(failure.label)}` : order ? planCaseText(order, kind) : "at the peak";
 
 /** "with 20 % more traffic, it misses budget “fast” (14 % of all requests fail)" */
 export function missText(order: Order | undefined, cell: Cell, system: string): string {
@@ -99,7 +97,8 @@ function risksOf(
 function degradationRisk(order: Order, option: Option): string[] {
   const cell = CASES.map((kind) => cellOf(option, kind)).find(isDegraded);
   if (cell === undefined) return [];
-  const features = cell.case === "planned" && option.rungs ? `, with ${quoted(option.rungs)} turned off` : "";
+  const features =
+    cell.case === "planned" && option.rungs ? `, with ${quotedText(option.rungs)} turned off` : "";
   return [
     `${whenText(order, cell)}, ${visibleShareText(cell.degraded ?? 0)} of responses are degraded${features}`,
   ];
@@ -133,7 +132,7 @@ function untestedTexts({ withoutFaults, demand, failures }: Order): string[] {
       ? [`the simulated period reaches only ${percentText(covered, 2)} of the peak traffic`]
       : []),
     ...(failures.untested.length > 0
-      ? [`these failures could not be simulated: ${quoted(failures.untested)}`]
+      ? [`these failures could not be simulated: ${quotedText(failures.untested)}`]
       : []),
   ];
 }

@@ -14,8 +14,8 @@ import { goalsText } from "../run/verdict-text.ts";
 import { missText } from "./advice.ts";
 import { isWithheld, loadText, shownLimit } from "./loads.ts";
 import { cellFrom, optionsOf } from "./options.ts";
-import { letterAt, visibleShareText } from "./order-table.ts";
-import { busyText, type Fact, numbersOf, sureText } from "./search-words.ts";
+import { letterAt, quotedText, visibleShareText } from "./order-table.ts";
+import { type Fact, numbersOf, sureText, useText } from "./search-words.ts";
 
 /** A fact with those of its clauses that apply, each as a sentence. */
 function fact(label: string, ...clauses: readonly (string | false | null | undefined)[]): Fact[] {
@@ -75,8 +75,6 @@ function limitFacts(result: CapacityResult): Fact[] {
 
 /** Consumers that work off a backlog are always busy, so the utilisation of a queue says little. */
 const isQueue = ({ size }: SystemPart): boolean => size?.key.startsWith("queues.") === true;
-
-const useText = (busy: number): string => (busy >= 1 ? "saturated" : `${busyText(busy)} busy`);
 
 function bottleneckFacts(result: CapacityResult): Fact[] {
   const { parts = [], loads = [], clusterShortage, demand, larger } = result.system ?? {};
@@ -159,13 +157,13 @@ function failureFacts(result: CapacityResult): Fact[] {
   ];
   const grace = [...new Set(extent(graces).map((ms = 0) => durationText(ms)))].join(" to ");
   const unjudged = order?.failures.unjudged ?? [...new Set(afterFailures.flatMap((after) => after.unjudged))];
-  const tested = order?.failures.tested?.map((label) => `“${label}”`) ?? [];
+  const tested = order?.failures.tested ?? [];
   const others = order?.gate?.others ?? [];
   return fact(
     "Failures",
     ...afterFailures.map((after) => failureLimitText(result, after)),
     order?.failures.count === 0 && "the options were not tested with failures",
-    tested.length > 0 && `tested only with ${listText(tested, tested.length)}`,
+    tested.length > 0 && `tested only with ${quotedText(tested, tested.length)}`,
     others.length > 0 &&
       `for the failure gate, option ${letterAt(order?.recommended ?? 0)} was also tested with ${listText(others, others.length)}`,
     graces.length > 0 && `budgets apply from ${grace} after a failure, which strikes at the peak`,

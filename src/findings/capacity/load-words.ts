@@ -29,7 +29,6 @@ export function loadAnswer(
     figure,
     headline: `${withoutFaults ? `Without the faults, ${uncapitalised(finding)}` : finding}; ${need}`,
     details: [...details, ...(status === "found" || withoutFaults ? faultsText(result) : [])],
-    more: [],
     hints:
       status === "all hold" && unlimited.length === 0
         ? [`To test higher loads: --vary traffic.load=${to.text}..HIGHEST`]
@@ -48,7 +47,7 @@ export function loadAnswer(
   if (isRefuted(result, most)) {
     const isOpen = today.cells[0]?.verdict === "undecided";
     const headline = `Today’s system ${isOpen ? "may not be" : "is not"} enough for the planned ${loadText(result, wanted)}`;
-    return { tone: isOpen ? "warn" : "bad", figure: "not enough", headline, details: [], more: [] };
+    return { tone: isOpen ? "warn" : "bad", figure: "not enough", headline, details: [] };
   }
   if (status === "all hold" && unlimited.length > 0)
     return answer(

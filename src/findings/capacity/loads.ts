@@ -7,7 +7,7 @@ import { valueTexts } from "./search-words.ts";
 /** Tested loads have four digits, so a plan may differ from its own run by this factor. */
 const ROUNDED = 1.0005;
 
-export const isAtMost = (load: number, other: number): boolean => load <= ROUNDED * other;
+const isAtMost = (load: number, other: number): boolean => load <= ROUNDED * other;
 export const isSameLoad = (load: number, other: number): boolean =>
   load === other || (isAtMost(load, other) && isAtMost(other, load));
 

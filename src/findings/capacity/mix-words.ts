@@ -1,5 +1,6 @@
 import type { MixResult, TriedMix } from "../../result/capacity/mix-result.ts";
 import { amountText, costText } from "../../result/schema/bill.ts";
+import { listText } from "../../result/text/listed.ts";
 import { capitalised } from "../../result/text/message.ts";
 import type { ReportTable } from "../../result/text/report-table.ts";
 import { terminalTable } from "../../result/text/terminal-table.ts";
@@ -7,9 +8,9 @@ import { clip, wrapped } from "../../result/text/terminal-text.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import {
   coarseAnswer,
-  fullestText,
   missAt,
   type SearchAnswer,
+  useText,
   withSearchDoubts,
   withUntestedSurvival,
 } from "./search-words.ts";
@@ -18,14 +19,15 @@ import { nounAt, partText } from "./size-words.ts";
 /** "40 access servers and 12 sets" */
 export function mixText({ axes }: MixResult, { values }: TriedMix): string {
   const parts = axes.map(({ path }, axis) => partText(path, values[axis] ?? ""));
-  return [parts.slice(0, -1).join(", "), ...parts.slice(-1)].filter((text) => text !== "").join(" and ");
+  return listText(parts, parts.length);
 }
 
 /** The result of a mix: "meets all budgets, but costs more; sets 80 % busy", or its missed budgets. */
 export function fateText(result: MixResult, mix: TriedMix): string {
   const { verdict, fullest } = mix;
+  const busiest = fullest?.busy ? `; ${fullest.name} ${useText(fullest.busy)}` : "";
   if (verdict === "holds")
-    return `${mix === cheapestOf(result) ? "the cheapest that meets all budgets" : "meets all budgets, but costs more"}${fullestText(fullest === undefined ? [] : [fullest])}`;
+    return `${mix === cheapestOf(result) ? "the cheapest that meets all budgets" : "meets all budgets, but costs more"}${busiest}`;
   if (verdict === "no data") return "too few requests to evaluate a budget";
   const [first, ...others] = errorsOf(result, mix);
   if (first === undefined) return "misses a budget";
@@ -50,7 +52,7 @@ export function mixAnswer(result: MixResult): SearchAnswer {
 }
 
 function cheapestAnswer(result: MixResult): SearchAnswer {
-  const { status, mixes, unit, proven, runs } = result;
+  const { status, mixes, unit, proven } = result;
   const cheapest = cheapestOf(result);
   const dearest = mixes.at(-1);
   if (cheapest === undefined || status === "none holds" || status === "no data") {
@@ -66,7 +68,7 @@ function cheapestAnswer(result: MixResult): SearchAnswer {
       status === "no data"
         ? `Undecided: ${reason}`
         : "No mix in these ranges meets all budgets, not even the largest";
-    return { tone: status === "no data" ? "warn" : "bad", headline, figure: "", details: why, more: [] };
+    return { tone: status === "no data" ? "warn" : "bad", headline, figure: "", details: why };
   }
   const figure = costText(cheapest.cost, unit);
   const headline = `${figure} is enough: ${mixText(result, cheapest)}`;
@@ -75,7 +77,6 @@ function cheapestAnswer(result: MixResult): SearchAnswer {
       tone: "warn",
       headline,
       figure,
-      more: [],
       details: ["Every mix in these ranges meets all budgets, so a smaller mix may, too."],
     };
   const sure = proven === null ? undefined : mixes[proven.mix];
@@ -91,7 +92,7 @@ function cheapestAnswer(result: MixResult): SearchAnswer {
         : sure === cheapest
           ? `This mix met all budgets in ${seeds} runs with different seeds.`
           : `This result is only an estimate. A larger mix was confirmed in ${seeds} runs with different seeds: ${mixText(result, sure)}, for ${costText(sure.cost, unit)}.`,
-      boundSentence(result, cheapest, runs),
+      boundSentence(result, cheapest),
       ...((result.atLeast ?? 0) < NEARLY * cheapest.cost ? ["A cheaper mix than this one may exist."] : []),
     ],
   };
@@ -112,11 +113,12 @@ function fewerSentences(result: MixResult, cheapest: TriedMix): string[] {
   });
 }
 
-function boundSentence({ atLeast, unit, mixes }: MixResult, { cost }: TriedMix, runs: number): string {
-  const tried = `${runs} runs of ${mixes.length} mixes`;
-  return atLeast === null || atLeast >= cost
-    ? `No cheaper mix in these ranges meets all budgets, assuming that more capacity never makes results worse (${tried}).`
-    : `No mix below ${costText(atLeast, unit)} meets all budgets, assuming that more capacity never makes results worse (${tried}).`;
+function boundSentence({ atLeast, unit, mixes, runs }: MixResult, { cost }: TriedMix): string {
+  const cheaper =
+    atLeast === null || atLeast >= cost
+      ? "cheaper mix in these ranges"
+      : `mix below ${costText(atLeast, unit)}`;
+  return `No ${cheaper} meets all budgets, assuming that more capacity never makes results worse (${runs} runs of ${mixes.length} mixes).`;
 }
 
 /** Maximum number of mixes in the terminal. The CSV tables have all. */
@@ -124,7 +126,7 @@ const SHOWN_MAX = 16;
 
 /** The result of a search for the cheapest mix for a terminal, with the answer first. */
 export function mixLines(result: MixResult): string[] {
-  const { headline, details, more, but, hints = [] } = mixAnswer(result);
+  const { headline, details, more = [], but, hints = [] } = mixAnswer(result);
   if (result.tooCoarse !== undefined) return [`${headline}.`, ...details, ...hints];
   const { notes, tested } = result;
   const flags = tested.plan.flags.length === 0 ? "" : `, ${tested.plan.flags.join(" ")}`;

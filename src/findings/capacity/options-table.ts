@@ -2,11 +2,10 @@ import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { CASES } from "../../result/capacity/order.ts";
 import { percentText } from "../../result/number-text.ts";
 import { amountText } from "../../result/schema/bill.ts";
-import { listText } from "../../result/text/listed.ts";
 import type { Tone } from "../../result/text/report-table.ts";
 import { loadsOf, placeOf } from "./loads.ts";
 import { type Cell, cellOf, type Option, type Options } from "./options.ts";
-import { NO_PRICE, signedText, VISIBLE_SHARE_MIN, visibleShareText } from "./order-table.ts";
+import { NO_PRICE, quotedText, signedText, VISIBLE_SHARE_MIN, visibleShareText } from "./order-table.ts";
 import { valueTexts } from "./search-words.ts";
 
 export interface TableCell {
@@ -83,14 +82,7 @@ function verdictCell(cell: Cell | undefined): TableCell {
   const { verdict, seeds, goals = [], failure, errorRate = 0 } = cell;
   if (verdict === "met") return { text: verdict, tone: TONES.met, seeds };
   const remarks = [
-    ...(goals.length > 0
-      ? [
-          listText(
-            goals.map((id) => `“${id}”`),
-            2,
-          ),
-        ]
-      : []),
+    ...(goals.length > 0 ? [quotedText(goals, 2)] : []),
     ...(failure && errorRate > 0 ? [`${visibleShareText(errorRate)} errors`] : []),
   ];
   return { text: verdict, tone: TONES[verdict], remarks };

@@ -9,6 +9,7 @@ import {
 } from "../../result/capacity/order.ts";
 import { percentText } from "../../result/number-text.ts";
 import { amountText } from "../../result/schema/bill.ts";
+import { listText } from "../../result/text/listed.ts";
 import { capitalised } from "../../result/text/message.ts";
 import type { ReportTable } from "../../result/text/report-table.ts";
 
@@ -37,15 +38,17 @@ export function planCaseText({ reserve, assumption }: Order, kind: CaseResult["c
   }[kind];
 }
 
+export function quotedText(names: readonly string[], most?: number): string {
+  const quoted = names.map((name) => `“${name}”`);
+  return listText(quoted, most);
+}
+
 export const signedText = (amount: number): string =>
   `${amount < 0 ? "−" : "+"}${amountText(Math.abs(amount))}`;
 
 export const NO_PRICE = "no price";
 
-function extraCostText(choice: Pick<Choice, "items">): string {
-  const cost = costOf(choice);
-  return cost === null ? NO_PRICE : signedText(cost);
-}
+const extraCostText = (cost: number | null): string => (cost === null ? NO_PRICE : signedText(cost));
 
 /** Whether the cost of a choice leaves out a part that it enlarges. */
 export const isPartlyPriced = ({ items }: Pick<Choice, "items">): boolean =>
@@ -95,7 +98,7 @@ function itemRows(item: OrderItem, hasPrices: boolean): string[][] {
     texts ? `+${growthText([item])}` : signedText(to - from),
   ];
   const each = cost === null || texts ? "" : amountText(cost / added);
-  const prices = hasPrices ? [each, cost === null ? NO_PRICE : signedText(cost)] : [];
+  const prices = hasPrices ? [each, extraCostText(cost)] : [];
   if (copies === undefined) return [[...row, ...prices]];
   return [
     [...row, ...prices.map(() => "")],
@@ -111,21 +114,12 @@ function itemRows(item: OrderItem, hasPrices: boolean): string[][] {
 /** Each value that an option changes, by component and place. */
 export function itemsTable({ bill }: Order, choice: Pick<Choice, "items">): ReportTable {
   const rows = choice.items.flatMap((item) => itemRows(item, bill !== null));
+  const cost = costOf(choice);
+  const total = isPartlyPriced(choice) && cost ? "Total of the known prices" : "Total";
+  if (bill !== null && choice.items.length > 1) rows.push([total, "", "", "", extraCostText(cost)]);
   return {
     caption: "",
     columns: ["Resource", "Today → new", "Added", ...(bill ? [`${bill.unit} each`, bill.unit] : [])],
-    rows:
-      bill !== null && choice.items.length > 1
-        ? [
-            ...rows,
-            [
-              isPartlyPriced(choice) && costOf(choice) ? "Total of the known prices" : "Total",
-              "",
-              "",
-              "",
-              extraCostText(choice),
-            ],
-          ]
-        : rows,
+    rows,
   };
 }

@@ -23,8 +23,8 @@ export interface Fact {
 export interface SearchAnswer extends Answer {
   /** The figure that the headline is about. */
   readonly figure: string;
-  /** Further sentences for the terminal. The page shows them in its picture and below it. */
-  readonly more: readonly string[];
+  /** For a mix: how certain the answer is. */
+  readonly more?: readonly string[];
   /** Sentences with options or commands. The page folds them away. */
   readonly hints?: readonly string[];
   /** What to buy, and its price. */
@@ -46,7 +46,6 @@ export const coarseAnswer = (
     `At scale 1/${k}, too few requests are simulated to tell which component saturates.`,
     `Scale 1/${decidingK} is fine enough, and takes ${countText(k / decidingK, 2)} times as long.`,
   ],
-  more: [],
   hints: [`Repeat the command with --scale 1/${decidingK}`],
 });
 
@@ -56,11 +55,10 @@ export function withUntestedSurvival(
   answer: SearchAnswer,
 ): SearchAnswer {
   if (!isSurvivalUntested) return answer;
-  const warning = "The failures that must be survived (failures.survive) were not tested.";
   return {
     ...answer,
     tone: answer.tone === "good" ? "warn" : answer.tone,
-    but: [answer.but ?? [], warning].flat().join(" "),
+    but: "The failures that must be survived (failures.survive) were not tested.",
     hints: [...(answer.hints ?? []), "To find sizes that survive them, use --plan instead of --vary."],
   };
 }
@@ -73,13 +71,7 @@ const rateText = (perSecond: number): string =>
 export const perSecondText = ({ own }: Pick<System, "own">, load: number): string =>
   rateText((own.perSecond * load) / own.load);
 
-/** "160,000 requests/s" */
-export const requestsText = (figure: string): string => `${figure} requests/s`;
-
 export const uncapitalised = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
-
-/** The label of a failure as a condition: "if one server of shop is down". */
-export const ifText = (label: string): string => `if ${uncapitalised(label)}`;
 
 /** A tested value without and with its unit: "38" and "38 access servers", "160,000" and "160,000 requests/s". */
 export function valueTexts(
@@ -92,7 +84,7 @@ export function valueTexts(
       : [groupedText(text), partText(axis, text, system?.hasOneSet)];
   if (system === undefined) return [factorText(number), `${factorText(number)} times the scenario’s traffic`];
   const figure = perSecondText(system, number);
-  return [figure, requestsText(figure)];
+  return [figure, `${figure} requests/s`];
 }
 
 /** "at 140 requests/s", "with 3 servers of web", "with client.retries=2" */
@@ -137,15 +129,6 @@ export function missAt(
   return estimate === undefined
     ? `${name} is missed: ${text} is too large to measure`
     : `${name} is missed: ${budgetText(budget, estimate)}`;
-}
-
-/** The part with the highest utilisation, for the end of a sentence: "; web servers 97 % busy". */
-export function fullestText(
-  parts: readonly { readonly name: string; readonly busy: number | null }[],
-): string {
-  const [most] = [...parts].sort((a, b) => (b.busy ?? 0) - (a.busy ?? 0));
-  if (most === undefined || most.busy === null || most.busy === 0) return "";
-  return `; ${most.name} ${most.busy >= 1 ? "saturated" : `${busyText(most.busy)} busy`}`;
 }
 
 /** How well the limit is known, in sentences without their full stops. */
@@ -198,6 +181,9 @@ const APART = 0.02;
 export const busyText = (busy: number | null): string =>
   busy === null ? "-" : busy >= 1 ? "saturated" : percentText(busy, 2);
 
+/** "97 % busy", "saturated" */
+export const useText = (busy: number): string => (busy >= 1 ? "saturated" : `${busyText(busy)} busy`);
+
 /** Withholds the answer for ambiguous input. If the verdict differs within `workRange`, limits the answer to the end that was searched. */
 export function withSearchDoubts(found: CapacityResult | MixResult, answer: SearchAnswer): SearchAnswer {
   const { workRangeDoubt } = found;
@@ -208,7 +194,6 @@ export function withSearchDoubts(found: CapacityResult | MixResult, answer: Sear
       figure: "",
       headline: "The limit is not known, because the input is ambiguous",
       details: [`${ambiguity}.`],
-      more: [],
     };
   if (workRangeDoubt === undefined) return answer;
   return {
@@ -216,6 +201,5 @@ export function withSearchDoubts(found: CapacityResult | MixResult, answer: Sear
     figure: "",
     headline: "It is undecided whether the budgets are met",
     details: [`${capitalised(workRangeDoubt)}.`, `With the most CPU time: ${answer.headline}.`],
-    more: [],
   };
 }

@@ -26,16 +26,13 @@ export function partText(path: string, value: string, isUndivided = false): stri
   return `${groupedText(value)} ${value === "1" ? thing.one : thing.what}`;
 }
 
-type StoredSize = NonNullable<SystemPart["size"]>;
-type StoredWords = Pick<StoredSize, "what" | "one">;
+type StoredSize = Pick<NonNullable<SystemPart["size"]>, "what" | "one" | "count" | "isCounted">;
 
 /** "2 more access servers", "1 more set", "20 % more bandwidth of atlantic" */
-export function moreText(size: StoredWords & Pick<StoredSize, "count" | "isCounted">, to: number): string {
+export function moreText(size: StoredSize, to: number): string {
   const { what, isCounted, count } = size;
-  if (isCounted) return `${amountText(to - count)} more ${nounFor(size, to - count)}`;
+  if (isCounted) return `${amountText(to - count)} more ${to - count === 1 ? singularOf(size) : what}`;
   return to < 2 * count
     ? `${percentText(to / count - 1, 2)} more ${what}`
     : `${countText(to / count, 2)} times the ${what}`;
 }
-
-const nounFor = (size: StoredWords, count: number): string => (count === 1 ? singularOf(size) : size.what);

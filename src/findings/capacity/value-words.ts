@@ -6,14 +6,7 @@ import type { Answer } from "../../result/schema/answer.ts";
 import { amountText, costText } from "../../result/schema/bill.ts";
 import { listText } from "../../result/text/listed.ts";
 import { brokenThroughout, sharesOfLimit } from "./budget-used.ts";
-import {
-  atText,
-  missedText,
-  perSecondText,
-  requestsText,
-  type SearchAnswer,
-  valueTexts,
-} from "./search-words.ts";
+import { atText, missedText, perSecondText, type SearchAnswer, valueTexts } from "./search-words.ts";
 import { nounAt } from "./size-words.ts";
 
 /** The values that meet all goals, if the search varied another key than the load, such as servers or a partner's latency. */
@@ -35,7 +28,6 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
     tone,
     headline,
     figure: valueTexts(result, place)[0],
-    more: [],
     hints: hintsOf(result),
     details: [
       ...details,
@@ -44,8 +36,8 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
     ],
   });
   const isCounted = nounAt(axis) !== undefined;
-  const forLoad =
-    system === undefined || !isCounted ? "" : ` for ${requestsText(perSecondText(system, system.own.load))}`;
+  const peak = system && `${perSecondText(system, system.own.load)} requests/s`;
+  const forLoad = system === undefined || !isCounted ? "" : ` for ${peak}`;
   const enough = (place: Place) =>
     system?.caveat === undefined
       ? `${enoughText(valueWords(place), place)}${forLoad}`
@@ -110,9 +102,7 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
       tone,
       sure,
       `${met} if ${axis} is at ${find === "largest" ? "most" : "least"} ${sure.text}`,
-      ...(system && !/^(traffic|sources)\./.test(axis)
-        ? [`This applies to a peak of ${requestsText(perSecondText(system, system.own.load))}.`]
-        : []),
+      ...(system && !/^(traffic|sources)\./.test(axis) ? [`This applies to a peak of ${peak}.`] : []),
     );
   if (find === "largest") return answer(tone, sure, `${met} up to ${valueWords(sure)}`);
   if (!isCounted) return answer(tone, sure, `${met} at or above ${valueWords(sure)}`);

@@ -41,11 +41,9 @@ export function renderCapacity(result: CapacityResult, run?: LimitRun): string {
     about: counted(runs + (order?.runs ?? 0), "run"),
     picture: html`${isShown && [axis === LOAD ? null : valueRungs(result), budgetCurves(result), optionsSection(result)]}
 ${facts.length > 0 && html`<section><h2>What this rests on</h2>${factsMarkup(facts, nextCommands(result))}</section>`}`,
-    below: [],
     all: `${order ? "itemised costs, " : ""}commands, and all tested values`,
     table: html`${isShown && html`${demandChart(result)}${run && mapOf(result, run)}`}${order && optionDetails(order)}
 ${afterFailures.map(({ label, command }) => commandBlock(label, command))}${valueTable(result)}`,
-    notes: [],
   });
 }
 

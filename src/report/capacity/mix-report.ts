@@ -13,18 +13,17 @@ import { searchPage } from "./search-page.ts";
 export function renderMix(result: MixResult): string {
   const { tested, notes, runs, mixes } = result;
   const answer = mixAnswer(result);
+  const certainty =
+    answer.more &&
+    html`<section><h2>How certain this is</h2><p>${escapeControls(answer.more.join(" "))}</p></section>`;
   return searchPage(tested, answer, {
     about: `${counted(runs, "run")} of ${mixes.length} mixes`,
-    picture: result.tooCoarse ? null : bars(result),
-    below: [
-      result.tooCoarse ? null : money(result),
-      answer.more.length === 0
-        ? null
-        : html`<section><h2>How certain this is</h2><p>${escapeControls(answer.more.join(" "))}</p></section>`,
-    ],
+    picture: result.tooCoarse
+      ? null
+      : html`${bars(result)}
+<div class="below">${money(result)}${certainty}</div>`,
     all: "all tested mixes",
-    table: tableMarkup(mixTable(result)),
-    notes,
+    table: html`${tableMarkup(mixTable(result))}${notes.map((note) => html`<p class="note">Note: ${escapeControls(note)}.</p>`)}`,
   });
 }
 

@@ -17,14 +17,12 @@ export function searchPage(
     /** The number of runs: "35 runs at 9 loads". */
     readonly about: string;
     readonly picture: Markup | null;
-    readonly below: readonly (Markup | null)[];
     /** The title of the folded table. */
     readonly all: string;
     readonly table: Markup;
-    readonly notes: readonly string[];
   },
 ): string {
-  const { about, picture, below, all, table, notes } = shown;
+  const { about, picture, all, table } = shown;
   return staticPage({
     kind: "capacity",
     name: scenario.name,
@@ -33,8 +31,7 @@ export function searchPage(
     top: top(scenario.name, answer),
     sections: [],
     body: html`${picture}
-${below.length === 0 ? null : html`<div class="below">${below}</div>`}
-<details id="engineers"><summary>Details <span>${all}</span></summary>${answer.hints?.map((hint) => html`<p>${withKeys(hint)}</p>`)}${table}${notes.map((note) => html`<p class="note">Note: ${escapeControls(note)}.</p>`)}</details>`,
+<details id="engineers"><summary>Details <span>${all}</span></summary>${answer.hints?.map((hint) => html`<p>${withKeys(hint)}</p>`)}${table}</details>`,
   });
 }
 

@@ -1,5 +1,6 @@
-import { sharesOfLimit } from "../../findings/capacity/budget-used.ts";
-import { busyText, missAt, numbersOf, valueTexts } from "../../findings/capacity/search-words.ts";
+import { greatest, sort } from "d3-array";
+import { isBeyond, type Point, testedPoints } from "../../findings/capacity/curves.ts";
+import { busyText, missAt, valueTexts } from "../../findings/capacity/search-words.ts";
 import { goalsText } from "../../findings/run/verdict-text.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { costText } from "../../result/schema/bill.ts";
@@ -15,35 +16,31 @@ const ALL_MAX = 6;
 
 /** A bar for each value around the limit, with its result, its full parts and its cost. */
 export function valueRungs(result: CapacityResult): Markup {
-  const numbers = numbersOf(result);
-  const all = numbers.map((number, place) => ({ number, place, missed: missedAt(result, place) }));
-  const { parts = [], loads = [] } = result.system ?? {};
-  const busyAt = (place: number) =>
-    parts.map(({ name }, part) => ({ name, busy: loads[place]?.busy[part] ?? null }));
-  const limit =
-    (result.proven?.at ?? result.limit?.at ?? result.inside)?.number ??
-    numbers.at(result.status === "none holds" ? -1 : 0) ??
-    0;
-  const near = [...all].sort((a, b) => Math.abs(a.number - limit) - Math.abs(b.number - limit));
+  const { proven, limit, inside, status, system } = result;
+  const all = testedPoints(result).map((point, place) => ({
+    ...point,
+    place,
+    missed: missedAt(result, point),
+    most: busiestAt(result, place),
+  }));
+  const centre = (proven?.at ?? limit?.at ?? inside ?? all.at(status === "none holds" ? -1 : 0))?.number ?? 0;
+  const near = sort(all, ({ number }) => Math.abs(number - centre));
   const good = near.filter(({ missed }) => missed.length === 0);
   const bad = near.filter(({ missed }) => missed.length > 0);
   const few = all.length <= ALL_MAX ? all : [...good.slice(0, EACH_SIDE), ...bad.slice(0, EACH_SIDE)];
-  const shown = [...few].sort((a, b) => a.number - b.number);
-  const isMeasured = shown.every(({ place }) => fullest(busyAt(place)) !== undefined);
+  const shown = sort(few, ({ number }) => number);
+  const isMeasured = shown.every(({ most }) => most !== undefined);
   return rungs(
     "Which values meet all budgets",
     shown.map((value): Rung => {
-      const [first, ...others] = value.missed;
+      const { place, missed, most } = value;
+      const [first, ...others] = missed;
       const more = others.length === 0 ? "" : `. Also missed: ${goalsText(others)}`;
-      const text = result.tested.plan.points[value.place]?.values[0] ?? "";
-      const most = fullest(busyAt(value.place));
       const fate =
-        first === undefined
-          ? "All budgets are met"
-          : `${capitalised(missAt(result, value.place, first))}${more}`;
-      const answered = loads[value.place]?.answered;
+        first === undefined ? "All budgets are met" : `${capitalised(missAt(result, place, first))}${more}`;
+      const answered = system?.loads[place]?.answered;
       return {
-        strong: valueTexts(result, { number: value.number, text })[1],
+        strong: valueTexts(result, value)[1],
         text: costAt(result, value.number),
         size: isMeasured ? Math.min(1, most?.busy ?? 0) : Math.abs(value.number),
         style: first !== undefined ? "short" : value === good[0] ? "first" : "seen",
@@ -59,29 +56,17 @@ export function valueRungs(result: CapacityResult): Markup {
 }
 
 /** The part with the highest utilisation, if any has one. */
-function fullest(
-  parts: readonly { name: string; busy: number | null }[],
-): { name: string; busy: number } | undefined {
-  return parts
-    .flatMap(({ name, busy }) => (busy === null || busy === 0 ? [] : [{ name, busy }]))
-    .sort((a, b) => b.busy - a.busy)[0];
+function busiestAt({ system }: CapacityResult, place: number): { name: string; busy: number } | undefined {
+  const parts = system?.parts.map(({ name }, i) => ({ name, busy: system.loads[place]?.busy[i] ?? 0 }));
+  const most = greatest(parts ?? [], ({ busy }) => busy);
+  return most?.busy ? most : undefined;
 }
 
 /** The required goals that are missed at a value. Beyond the limit at least the first goal counts as missed. */
-function missedAt(result: CapacityResult, place: number): string[] {
-  const { limit, find, first } = result;
-  const beyond = (numbersOf(result)[place] ?? 0) - (limit?.at.number ?? 0);
-  const isBeyond = limit !== null && (find === "largest" ? beyond > 0 : beyond < 0);
-  const seen = measuredMisses(result, place);
-  return seen.length === 0 && isBeyond && first !== null ? [first] : seen;
-}
-
-function measuredMisses(result: CapacityResult, place: number): string[] {
-  const text = result.tested.plan.points[place]?.values[0];
-  return result.budgets.flatMap((budget) => {
-    const at = sharesOfLimit(result.tested, budget).find((usedShare) => usedShare.text === text);
-    return budget.severity === "error" && at !== undefined && at.value > 1 ? [budget.id] : [];
-  });
+function missedAt({ limit, find, first, budgets }: CapacityResult, { number, values }: Point): string[] {
+  const seen = budgets.filter((budget) => budget.severity === "error" && isBeyond(budget, values[budget.id]));
+  const isPastLimit = limit && (find === "largest" ? number > limit.at.number : number < limit.at.number);
+  return seen.length === 0 && isPastLimit && first !== null ? [first] : seen.map(({ id }) => id);
 }
 
 /** The cost of the whole layout with a number of the varied parts. */
