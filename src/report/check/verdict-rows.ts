@@ -11,6 +11,7 @@ import {
   budgetWords,
   ONLY_WARNS,
   VERDICT_STYLES,
+  type VerdictContext,
   verdictDetails,
   worstFirst,
 } from "../../result/text/verdict-table.ts";
@@ -51,11 +52,7 @@ const HEADINGS = {
 } as const;
 
 /** The budgets that need words, and have no chart, by verdict. */
-export function budgetRows(
-  verdicts: readonly PageVerdict[],
-  start: string | null,
-  seeds?: readonly string[],
-): Markup[] {
+export function budgetRows(verdicts: readonly PageVerdict[], context: VerdictContext): Markup[] {
   const rowOf = (judged: PageVerdict) =>
     verdictRow(
       { word: budgetWords(judged).state, ...VERDICT_STYLES[judged.verdict] },
@@ -63,7 +60,7 @@ export function budgetRows(
       [
         verdictSentence(judged),
         ...assumptionLines(judged),
-        ...verdictDetails(start, seeds)(judged),
+        ...verdictDetails(context)(judged),
         ...(judged.seen?.rows ?? []).map((row) => `${MISS_LABELS[row.kind]}: ${rowText(row)}`),
         ...defaultLines(judged),
         ...(judged.severity === "warn" ? [ONLY_WARNS] : []),

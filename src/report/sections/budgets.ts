@@ -94,7 +94,9 @@ export function budgets(view: View): Markup {
   const caption = `Result of the check${gate ? ", without failures" : ""}`;
   const verdicts =
     view.budgets.length > 0
-      ? tableMarkup(verdictTable(caption, view.budgets, verdictDetails(clock.start)))
+      ? tableMarkup(
+          verdictTable(caption, view.budgets, verdictDetails({ start: clock.start, verdicts: view.budgets })),
+        )
       : html`<p>${basis} <code>${commandOn(view.result, "check")}</code> runs as many seeds as a verdict needs.</p>`;
   return html`${failures}${verdicts}${folded(all.length === 1 ? "The budget in this run" : `All ${all.length} budgets in this run`, goals(view))}`;
 }

@@ -187,14 +187,30 @@ function figureCells(judged: BudgetVerdict): string[] {
   return [figure, intervalText(low, high, unit, digits), limit, margin];
 }
 
-/** The sentence on the worst run of a budget. @param start of the scenario's clock; null to leave out the period */
+type Period = Pick<BudgetVerdict, "fromMs" | "toMs">;
+
+/** The time for late answers belongs to the run. In a text, readers would take its end for the end of the traffic. */
+export const isWholeRun = ({ fromMs, toMs }: Period, verdicts: readonly Period[]): boolean =>
+  verdicts.every((other) => other.fromMs >= fromMs && other.toMs <= toMs);
+
+/** The check of one scenario. */
+export interface VerdictContext {
+  /** The start of the scenario's clock; null to leave out periods. */
+  readonly start: string | null;
+  readonly verdicts: readonly Period[];
+  readonly seeds?: readonly string[] | undefined;
+}
+
+/** The sentence on the worst run of a budget. */
 export function worstRunText(
   { seed, part, fromMs, toMs }: NonNullable<BudgetVerdict["worst"]>,
   value: string,
-  start: string | null,
-  seeds?: readonly string[],
+  { start, verdicts, seeds }: VerdictContext,
 ): string {
-  const when = start === null ? "" : `, ${clockPeriodText(start, fromMs, toMs)}`;
+  const when =
+    start === null || isWholeRun({ fromMs, toMs }, verdicts)
+      ? ""
+      : `, ${clockPeriodText(start, fromMs, toMs)}`;
   return `Worst run: ${value}${part === "" ? "" : ` at ${part}`}${when} (${runAmongText(seed, seeds)}).`;
 }
 
@@ -205,10 +221,10 @@ export const clockPeriodText = (start: string, fromMs: number, toMs: number): st
 
 /** The reason of a verdict, and its worst run. */
 export const verdictDetails =
-  (start: string | null, seeds?: readonly string[]) =>
+  (context: VerdictContext) =>
   (judged: BudgetVerdict): string[] => {
     const { worst, unit, max, min } = judged;
     const worstRun =
-      worst === null ? [] : [worstRunText(worst, figureText(worst.value, unit, max, min), start, seeds)];
+      worst === null ? [] : [worstRunText(worst, figureText(worst.value, unit, max, min), context)];
     return [...reasonTexts(judged), ...worstRun];
   };

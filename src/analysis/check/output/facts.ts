@@ -5,6 +5,7 @@ import { withoutRepeatedRows } from "../../../result/text/repeated-rows.ts";
 import { runAmongText } from "../../../result/text/seed-text.ts";
 import {
   clockPeriodText,
+  isWholeRun,
   ONLY_WARNS,
   passDetails,
   reasonTexts,
@@ -78,18 +79,12 @@ export function scopeTexts(judged: Judged, scenario: CheckedScenario): string[] 
   const samples = sampled < all ? ` Only ${sampled} had enough samples.` : "";
   const windows = `${bad} of ${all} time windows ${bad === 1 ? "misses" : "miss"} the limit${tolerance}.${samples}`;
   return [
-    ...(isWholeRun(judged, scenario)
+    ...(isWholeRun(judged, scenario.verdicts)
       ? []
       : [`Measured ${clockPeriodText(scenario.start, judged.fromMs, judged.toMs)}.`]),
     ...(all <= 1 ? [] : [windows]),
   ];
 }
-
-type Looked = Pick<Judged, "fromMs" | "toMs">;
-
-/** The time for late answers belongs to the run. In a text, readers would take its end for the end of the traffic. */
-const isWholeRun = ({ fromMs, toMs }: Looked, { verdicts }: CheckedScenario): boolean =>
-  verdicts.every((other) => other.fromMs >= fromMs && other.toMs <= toMs);
 
 /** The sentence on the worst run, if there is one. */
 export function worstTexts(
@@ -99,8 +94,7 @@ export function worstTexts(
 ): string[] {
   const { worst, unit, max, min } = judged;
   if (worst === null) return [];
-  const start = isWholeRun(worst, scenario) ? null : scenario.start;
-  return [worstRunText(worst, text(worst.value, unit, max, min), start, scenario.seeds)];
+  return [worstRunText(worst, text(worst.value, unit, max, min), scenario)];
 }
 
 /** The sentences below a budget, apart from its rows. */
