@@ -217,7 +217,7 @@ class WeakPointSearch {
     const changed = this.trials.scenarioAt(change.overrides) as Scenario;
     const unit = billOf(changed)?.unit;
     const unpriced = sizesOf(change).flatMap(({ key, size }) =>
-      sizeParametersOf(changed).some((one) => one.key === key && extraCost(changed, one, 2 * size.to))
+      sizeParametersOf(changed).some((one) => one.key === key && extraCost(changed, one, 2 * one.count))
         ? []
         : size.what,
     );
