@@ -67,7 +67,7 @@ export function withFaultImpacts(
     const afterMs = Math.max(0, recoveredMs - Math.max(fault.atMs, world.params.startMs));
     return {
       ...fault,
-      ...(fault.blast === null &&
+      ...(!fault.blast?.inside.requests &&
         outage.count > 0 && { recoveredAfterMs: recoveredMs >= clock.toMs ? null : afterMs }),
       ...(fault.part === "wallet" && {
         touched: { ...fault.touched, creditsLate: excess("late", "wallet").count },

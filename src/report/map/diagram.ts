@@ -145,7 +145,10 @@ function regionOf(system: SystemParts, parts: readonly MapPart[], frame: MapPart
 function callerOf({ parts }: SystemParts, part: MapPart, region: string | undefined): MapNode {
   if (part.campus !== undefined) return nodeOf(part, "stub", region);
   if (region === undefined || part.regions?.includes(region) !== false) return nodeOf(part, "box", region);
-  const hosts = part.regions.flatMap((host) => parts.get(mapId("regions", host)) ?? []).map(titleOf);
+  const setsIn = isInCells(part) && parts.get(mapId("regions", region))?.setsIn;
+  const hosts = (setsIn ? [setsIn] : part.regions)
+    .flatMap((host) => parts.get(mapId("regions", host)) ?? [])
+    .map(titleOf);
   return { ...nodeOf(part, "stub", region), detail: `in ${hosts.join(", ")}` };
 }
 

@@ -28,6 +28,8 @@ export interface MapPart {
   /** The sets of a campus, the access clusters of a region, or the two regions of a line. */
   readonly members?: readonly string[];
   readonly region?: string;
+  /** For a region without sets: the region whose sets serve its users. */
+  readonly setsIn?: string | undefined;
   /** The set whose replicas are marked on this part. */
   readonly replicasOf?: string;
   /** The campus of a set, a replica, or a database's first primary. */

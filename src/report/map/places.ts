@@ -90,17 +90,16 @@ const hasDefaultRegion = (result: SimulatedPlaces): boolean =>
   );
 
 function regionAndCampuses(result: SimulatedPlaces, region: string, sets: readonly MapPart[]): MapPart[] {
-  const label = textMember(scenarioList(result, "regions").find(({ id }) => id === region) ?? {}, "name");
+  const written = scenarioList(result, "regions").find(({ id }) => id === region) ?? {};
+  const label = textMember(written, "name") || region;
+  const setsIn = textMember(written, "orders") || undefined;
   const campuses = nodesOf(result, "idc")
     .filter((node) => node.in === region)
     .map(({ id: name }): MapPart => {
       const members = sets.filter(({ campus }) => campus === name).map((set) => set.name);
       return { id: mapId("campuses", name), kind: "campus", name, region, members };
     });
-  return [
-    { id: mapId("regions", region), kind: "region", name: region, label: label || region },
-    ...campuses,
-  ];
+  return [{ id: mapId("regions", region), kind: "region", name: region, label, setsIn }, ...campuses];
 }
 
 const setsOf = (result: SimulatedPlaces): MapPart[] =>

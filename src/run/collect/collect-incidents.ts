@@ -34,7 +34,7 @@ const CALM_WINDOWS = 10;
 
 /**
  * The effect of each fault: when it was detected and avoided, when users had recovered, the affected requests, and which parts took over.
- * `withFaultImpacts` adds its impact, and the recovery of a fault without a blast radius.
+ * `withFaultImpacts` adds its impact, and the recovery of a fault without requests inside a blast radius.
  */
 export function collectIncidents(world: WorldSnapshot, result: Result): Incidents {
   const { scenario, startMs, fromMs, k } = world.params;

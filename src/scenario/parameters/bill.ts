@@ -78,9 +78,8 @@ function carrierLinksIn(scenario: Scenario): Part[] {
     carriers.entries,
     ({ uplink = carriers.uplink, downlink = carriers.downlink }) => uplink.bandwidth + downlink.bandwidth,
   );
-  return [
-    { of: "Gbps of carriers", count: (regions.length * inRegion) / 1e9, price: costs?.carrierBandwidth },
-  ];
+  const count = sum(regions, ({ capacity = 1 }) => capacity * inRegion) / 1e9;
+  return [{ of: "Gbps of carriers", count, price: costs?.carrierBandwidth }];
 }
 
 /** Consumers that stand by for lack of partitions cost money, too. */
