@@ -36,7 +36,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     off || i === place ? [] : [`${keyOf(i)}.off=true`],
   );
   const run = async (overrides: readonly string[], seeds = SEEDS) =>
-    (await trials.run([{ overrides, k: window.k, seeds }]))[0] as TrialOutcome;
+    trials.runOne({ overrides, k: window.k, seeds });
   const off = `${keyOf(place)}.off=true`;
   const without = await run([off]);
   const anyway = without.goalsThatAre("missed");

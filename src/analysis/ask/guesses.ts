@@ -173,9 +173,7 @@ function keyText(scenario: Scenario, path: string): string {
 
 /** Finds which assumed values could decide a goal, each alone, and the smallest change that does. Searches with one seed and confirms with several. */
 async function guesses(trials: Trials, scenario: Scenario): Promise<Guesses> {
-  const [own] = (await trials.run([{ overrides: [], k: trials.setup.window.k, seeds: SEEDS }])) as [
-    TrialOutcome,
-  ];
+  const own = await trials.runOne({ overrides: [], k: trials.setup.window.k, seeds: SEEDS });
   const screen = await screenOf(trials, own);
   const until = lossesOf(scenario, own).filter(({ goal }) => own.stateOf(goal) === "kept");
   const coarse = (all: readonly Candidate[], seeds: number) =>
@@ -267,9 +265,7 @@ async function guesses(trials: Trials, scenario: Scenario): Promise<Guesses> {
 
   /** Confirms a change at the scenario's own scale with several seeds, if necessary a larger one. */
   async function confirmed(candidate: Candidate): Promise<DecisiveGuess | undefined> {
-    const [first] = (await trials.run([
-      { overrides: overridesOf(candidate), k: own.trial.k, seeds: SEEDS },
-    ])) as [TrialOutcome];
+    const first = await trials.runOne({ overrides: overridesOf(candidate), k: own.trial.k, seeds: SEEDS });
     const meetsGoal = changedGoals(first, own, screen.goals).some((goal) => first.stateOf(goal) === "kept");
     const outcome = meetsGoal ? await withManySeeds(trials, own, first) : first;
     const goals = changedGoals(outcome, own, screen.goals);

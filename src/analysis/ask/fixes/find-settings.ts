@@ -8,7 +8,7 @@ import { workRangeOf } from "../../../scenario/services/work-range.ts";
 import { type Change, combined, isUnconditional } from "../change.ts";
 import { SEEDS } from "../trials/base-run.ts";
 import { finestFor } from "../trials/coarse-scale.ts";
-import { brokenGoals, reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
+import { brokenGoals, reducedHarms } from "../trials/outcome.ts";
 import type { Trials } from "../trials/trials.ts";
 import { missingTimeouts } from "./changes/blocking-calls.ts";
 import type { SettingChange } from "./changes/change.ts";
@@ -64,7 +64,7 @@ export async function tuneSettings(search: CureSearch, all: readonly SettingChan
   const k = Math.min(coarse, Math.max(list.own.trial.k, coarsestScale(scenario)));
   const smallestFirst: Fit = (way) =>
     leastFirst(way, async (overrides) => {
-      const [outcome] = (await trials.run([{ overrides, k, seeds: 1 }])) as [TrialOutcome];
+      const outcome = await trials.runOne({ overrides, k, seeds: 1 });
       return way.goals.every((goal) => list.isKept(outcome, goal));
     });
   for (const way of await settingFixes(trials, all, list.open, await unchangedAt(search, k), list))
@@ -96,9 +96,7 @@ async function confirm(
   ];
   for (const variant of variants) {
     const { changes, overrides } = variant;
-    const [outcome] = (await trials.run([{ overrides, k: list.own.trial.k, seeds: SEEDS }])) as [
-      TrialOutcome,
-    ];
+    const outcome = await trials.runOne({ overrides, k: list.own.trial.k, seeds: SEEDS });
     const kept = way.goals.filter((goal) => list.isKept(outcome, goal));
     // The last variant may leave a goal undecided, as long as it meets another goal.
     const isLast = variant === variants.at(-1) && kept.some((goal) => wanted.includes(goal));

@@ -277,7 +277,7 @@ export function cureRecord(
 
 /** Runs the scenario without changes at scale 1/k, so that changes can be judged at that scale. */
 export async function unchangedAt({ trials, list }: CureSearch, k: number): Promise<TrialOutcome> {
-  const [unchanged] = (await trials.run([{ overrides: [], k, seeds: 1 }])) as [TrialOutcome];
+  const unchanged = await trials.runOne({ overrides: [], k, seeds: 1 });
   list.compareWith(unchanged);
   return unchanged;
 }

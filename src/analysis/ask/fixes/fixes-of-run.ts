@@ -9,7 +9,6 @@ import { limitForFixes, seedsForChance } from "../after-run/event-budget.ts";
 import { wentWrong } from "../after-run/went-wrong.ts";
 import { missedIn } from "../trials/budgets.ts";
 import { memoryStore } from "../trials/memory-store.ts";
-import type { TrialOutcome } from "../trials/outcome.ts";
 import { type SearchSetup, seedsFrom, trialsOf } from "../trials/search-setup.ts";
 import { Trials } from "../trials/trials.ts";
 import { onsetOfLosses } from "./changes/trouble.ts";
@@ -107,9 +106,9 @@ async function confirmedSizes(
   if (seeds.length === 1) return { cures, tried, untried };
   const others = trialsOf(own, asked, {}, seeds.slice(1));
   const isEnough = async (set: Overrides, goals: readonly string[], isLast = false) => {
-    const [outcome] = await others.run([{ overrides: set, k, seeds: seeds.length - 1 }]);
+    const outcome = await others.runOne({ overrides: set, k, seeds: seeds.length - 1 });
     return goals.every(
-      (goal) => outcome?.stateOf(goal) !== "missed" && (isLast || outcome?.stateOf(goal) !== "borderline"),
+      (goal) => outcome.stateOf(goal) !== "missed" && (isLast || outcome.stateOf(goal) !== "borderline"),
     );
   };
   const trials = trialsOf(own, asked, {});
@@ -122,7 +121,7 @@ async function confirmedSizes(
     const way = { ...fitted, levers, factor: HEADROOM * fitted.factor };
     const change = sizeChange(scenario, way, fitted.factor);
     if (!(await isEnough(change.overrides, found.cure.goals, true))) return undefined;
-    const [outcome] = (await trials.run([{ overrides: change.overrides, k, seeds: 1 }])) as [TrialOutcome];
+    const outcome = await trials.runOne({ overrides: change.overrides, k, seeds: 1 });
     list.addAgain(outcome, { ...found, change }, { ...found, way });
     return list.found[0];
   };
@@ -166,13 +165,13 @@ async function curesOfLongRun(own: Result, asked: SearchSetup, scenario: Scenari
   const standbys = cures.filter(({ cure }) => cure.standby !== undefined);
   if (standbys.length > 0) return { cures: standbys, tried, untried };
   const trials = trialsOf(own, asked, {});
-  const [unchanged] = (await trials.run([{ overrides: [], k, seeds: 1 }])) as [TrialOutcome];
+  const unchanged = await trials.runOne({ overrides: [], k, seeds: 1 });
   const list = new CureList(unchanged, own);
   list.aimAtLosses();
   for (const found of cures.slice(0, LONG.confirmed)) {
     if (list.open.length === 0) break;
     const { change, place } = found;
-    const [outcome] = (await trials.run([{ overrides: change.overrides, k, seeds: 1 }])) as [TrialOutcome];
+    const outcome = await trials.runOne({ overrides: change.overrides, k, seeds: 1 });
     if (list.open.some((goal) => list.isKept(outcome, goal)) && list.addAgain(outcome, found, { place }))
       continue;
     const effect = effectOf(unchanged, outcome, drawbackOf(unchanged, outcome, change.refuses));

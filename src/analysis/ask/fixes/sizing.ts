@@ -251,10 +251,7 @@ export class Sizing {
   /** Runs the scenario with enlarged sizes, as far as its goals need. */
   async with({ levers, goals }: ResizeFix, factor: number, { k, seeds }: Pick<Trial, "k" | "seeds">) {
     const until = lossesOf(this.scenario, this.own).filter(({ goal }) => goals.includes(goal));
-    const [outcome] = await this.trials.run([
-      { overrides: sizeOverrides(this.scenario, levers, factor), k, seeds, until },
-    ]);
-    return outcome as TrialOutcome;
+    return this.trials.runOne({ overrides: sizeOverrides(this.scenario, levers, factor), k, seeds, until });
   }
 
   /** Estimates the smallest sufficient factor at a coarse scale, as precisely as the remaining runs allow. */

@@ -97,12 +97,10 @@ export async function roomOf(
     const overrides = x === 1 ? also : [...also, `traffic.load=${textOf(x * ownLoad)}`];
     return { overrides, k, seeds };
   };
-  const first = (await trials.run([trialAt(1, asked, 1)])) as [TrialOutcome];
-  const isGood = first[0].goalsThatAre("missed").length === 0;
-  const until = lossesOfOne(first[0].goalsThatAre("missed"), scenario, first[0]);
-  const [own] = isGood
-    ? first
-    : ((await trials.run([{ ...trialAt(1, asked, SEEDS), until }])) as [TrialOutcome]);
+  const first = await trials.runOne(trialAt(1, asked, 1));
+  const isGood = first.goalsThatAre("missed").length === 0;
+  const until = lossesOfOne(first.goalsThatAre("missed"), scenario, first);
+  const own = isGood ? first : await trials.runOne({ ...trialAt(1, asked, SEEDS), until });
   const missed = own.goalsThatAre("missed");
   const [least] = missed.length === 0 ? [] : await trials.run([trialAt(1 / MOST, asked, SEEDS)]);
   const never = missed.filter((goal) => least?.stateOf(goal) === "missed");
@@ -142,13 +140,12 @@ export async function roomOf(
       return outcomes.map(({ replications }) => [...replications]);
     });
   const k = own.isQuick ? asked : COARSER * asked;
-  const [coarse] = (await trials.run([trialAt(1, k, 1)])) as [TrialOutcome];
+  const coarse = await trials.runOne(trialAt(1, k, 1));
   const seenAlike = limits.filter(({ id }) => coarse.stateOf(id) === own.stateOf(id));
   const guess = await guessed(runsAt(k, seenAlike));
   const tested = runsAt(asked, limits);
   const found = await searchNear(tested, guess, { seeds: SEEDS, close: BRACKET_SHARE_MAX });
-  const outcomeAt = async (x: number, seeds: number) =>
-    (await trials.run([trialAt(x, asked, seeds)]))[0] as TrialOutcome;
+  const outcomeAt = async (x: number, seeds: number) => trials.runOne(trialAt(x, asked, seeds));
   const uncoveredBelow = async (load: number): Promise<NonNullable<Room["uncovered"]>> => {
     const harms = uncoveredHarm(scenario, await outcomeAt(load, 1)).filter(
       (harm) => !uncoveredNow.some((now) => now.kind === harm.kind && now.of.join() === harm.of.join()),

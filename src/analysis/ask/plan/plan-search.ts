@@ -52,7 +52,7 @@ export async function startSearch(asWritten: Trials, scenario: Scenario): Promis
       allOff,
       switches.length === 0 ? [] : switchOverrides(scenario, ...switches),
     );
-    return (await trials.run([{ overrides, k, seeds }]))[0] as TrialOutcome;
+    return trials.runOne({ overrides, k, seeds });
   };
   const fineBaseline = await ownOutcome(trials, scenario, allOff);
   const coarseK = await coarseScale(trials, fineBaseline, fineBaseline.goalsThatAre("missed"));

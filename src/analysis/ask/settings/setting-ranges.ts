@@ -107,7 +107,7 @@ export async function settings(
   { isSetting = () => true, saving }: Wanted = {},
 ): Promise<Settings> {
   const { k: asked } = trials.setup.window;
-  const [unchanged] = (await trials.run([{ overrides: [], k: asked, seeds: SEEDS }])) as [TrialOutcome];
+  const unchanged = await trials.runOne({ overrides: [], k: asked, seeds: SEEDS });
   const own = withMissesOfRun(unchanged, scenario);
   const screen = await screenOf(trials, own);
   const until = lossesOf(scenario, own).filter(({ goal }) => own.stateOf(goal) === "kept");
@@ -267,7 +267,7 @@ export async function settings(
       return otherRange();
     const isHeld = async (factor: number) => {
       const overrides = overridesAt(dial, factor) ?? [];
-      const [outcome] = (await trials.run([{ overrides, k: screen.k, seeds: 1, until }])) as [TrialOutcome];
+      const outcome = await trials.runOne({ overrides, k: screen.k, seeds: 1, until });
       return isGood(outcome);
     };
     /** An end of the range, confirmed with other seeds at the scenario's own scale. */
@@ -338,7 +338,7 @@ export async function settings(
 
   async function valueAt(dial: NumberParameter, factor: number): Promise<Value> {
     const overrides = overridesAt(dial, factor) ?? [];
-    const [outcome] = (await trials.run([{ overrides, k: asked, seeds: SEEDS }])) as [TrialOutcome];
+    const outcome = await trials.runOne({ overrides, k: asked, seeds: SEEDS });
     return { factor, text: dial.times(factor)?.text ?? dial.text, overrides, outcome };
   }
 }

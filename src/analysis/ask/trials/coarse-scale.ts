@@ -26,7 +26,7 @@ export async function coarseScale(
   if (missed.length === 0) return asked;
   for (let coarser = COARSER; coarser > 1; coarser /= 2) {
     if (coarser > factorMax) continue;
-    const [outcome] = (await trials.run([{ overrides: [], k: asked * coarser, seeds: 1 }])) as [TrialOutcome];
+    const outcome = await trials.runOne({ overrides: [], k: asked * coarser, seeds: 1 });
     if (missed.every((goal) => outcome.stateOf(goal) === "missed")) return asked * coarser;
   }
   return asked;
@@ -55,7 +55,7 @@ export async function provingScale(trials: Trials, own: TrialOutcome, scenario: 
   const { k: asked } = own.trial;
   const k = Math.min(coarsestScale(scenario), COARSER * asked);
   if (own.isQuick || k < 2 * asked) return asked;
-  const [as] = (await trials.run([{ overrides: [], k, seeds: 1 }])) as [TrialOutcome];
+  const as = await trials.runOne({ overrides: [], k, seeds: 1 });
   const isMissed = own.goalsThatAre("missed").some((goal) => as.stateOf(goal) === "missed");
   return isMissed || 2 * as.people("unanswered") >= own.people("unanswered") ? k : asked;
 }
@@ -84,9 +84,7 @@ export async function screenOf(trials: Trials, own: TrialOutcome): Promise<Scree
   const clear = [...own.goalsThatAre("missed"), ...own.goalsThatAre("kept")];
   for (let coarser = own.isQuick ? 1 : COARSER; ; coarser /= 2) {
     const k = coarser * own.trial.k;
-    const [as] = (coarser === 1 ? [own] : await trials.run([{ overrides: [], k, seeds: SEEDS }])) as [
-      TrialOutcome,
-    ];
+    const as = coarser === 1 ? own : await trials.runOne({ overrides: [], k, seeds: SEEDS });
     const goals = clear.filter((goal) => as.stateOf(goal) === own.stateOf(goal));
     const unjudged = clear.filter((goal) => !goals.includes(goal));
     const isMissedUnseen = unjudged.some((goal) => own.stateOf(goal) === "missed");

@@ -54,9 +54,9 @@ export async function ownOutcome(
   overrides: Overrides = [],
 ): Promise<TrialOutcome> {
   const { k } = trials.setup.window;
-  const [first] = (await trials.run([{ overrides, k, seeds: 1 }])) as [TrialOutcome];
+  const first = await trials.runOne({ overrides, k, seeds: 1 });
   const until = first.isShort ? [] : lossesOfOne(first.goalsThatAre("missed"), scenario, first);
-  const [own] = (await trials.run([{ overrides, k, seeds: SEEDS, until }])) as [TrialOutcome];
+  const own = await trials.runOne({ overrides, k, seeds: SEEDS, until });
   return withMissesOfRun(own, scenario, trials.setup.oftenMissed);
 }
 

@@ -233,11 +233,16 @@ export class Trials<Of extends Window = Required<Window>> {
     });
   }
 
+  /** @throws as `run` does */
+  async runOne(trial: Trial): Promise<TrialOutcome> {
+    return (await this.run([trial]))[0] as TrialOutcome;
+  }
+
   /** The outcome of a trial; undefined if it was not run, because it is invalid or no more runs are allowed. */
   async runIfAffordable(trial: Trial): Promise<TrialOutcome | undefined> {
     if (!this.isValid(trial.overrides)) return undefined;
     try {
-      return (await this.run([trial]))[0];
+      return await this.runOne(trial);
     } catch (error) {
       if (error instanceof RunLimitError || error instanceof Stopped) return undefined;
       throw error;

@@ -53,9 +53,7 @@ export async function settingFixes(
     )
       continue;
     if (!trials.isValid(change.overrides)) continue;
-    const [outcome] = (await trials.run([{ overrides: change.overrides, k: as.trial.k, seeds: 1 }])) as [
-      TrialOutcome,
-    ];
+    const outcome = await trials.runOne({ overrides: change.overrides, k: as.trial.k, seeds: 1 });
     const kept = keptIn(outcome, change.refuses);
     const isOnlyMoved = kept.length > 0 && (await failsAlone(trials, change, as));
     // No count in the answer shows lower sales, so a reader would not know why such a change is in no fix.

@@ -96,7 +96,7 @@ class Loop {
 
   private async addSituation(trials: Trials): Promise<void> {
     const trial = { overrides: [], k: trials.setup.window.k, seeds: 1 };
-    const [unchanged] = (await trials.run([trial])) as [TrialOutcome];
+    const unchanged = await trials.runOne(trial);
     this.situations.push({ trials, unchanged });
   }
 
@@ -106,7 +106,7 @@ class Loop {
     if (!this.situations.every(({ trials }) => trials.isValid(overrides))) return undefined;
     const runs = [];
     for (const { trials, unchanged } of this.situations) {
-      const [outcome] = (await trials.run([{ ...unchanged.trial, overrides }])) as [TrialOutcome];
+      const outcome = await trials.runOne({ ...unchanged.trial, overrides });
       runs.push({ outcome, ...shortfallOf(unchanged, outcome) });
     }
     return {
