@@ -31,7 +31,7 @@ const SEARCHES = [
   "analysis/ask/contradictions/*",
   "analysis/ask/fixes/fixes-of-run",
   "analysis/ask/after-run/fixes-with-other-seeds",
-  "analysis/ask/fixes/loop/shared-fix",
+  "analysis/ask/fixes/loop/system-fix",
   "analysis/ask/fixes/margin-near-collapse",
   "analysis/ask/plan-sheet",
   "analysis/ask/rules",

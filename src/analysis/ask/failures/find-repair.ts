@@ -17,11 +17,11 @@ import { protectionChanges } from "../fixes/changes/protections/table.ts";
 import { withPrice } from "../fixes/find-settings.ts";
 import { candidatesFor } from "../fixes/loop/candidates.ts";
 import type { LoopTerms } from "../fixes/loop/loop.ts";
-import { sharedFix, trialsIn } from "../fixes/loop/shared-fix.ts";
+import { systemFix } from "../fixes/loop/system-fix.ts";
 import { SEEDS } from "../trials/base-run.ts";
 import { keyOf, shareKey } from "../trials/overrides.ts";
 import { Stopped, type Trials, unlessRunLimit } from "../trials/trials.ts";
-import { situationOf } from "./situation.ts";
+import { situationOf, trialsIn } from "./situation.ts";
 import { type SurveyOptions, surveyFailures } from "./survey.ts";
 import { ranked } from "./verdict.ts";
 
@@ -147,7 +147,7 @@ export class RepairSearch {
       const changed = trials.on(now.change.overrides);
       const failure = catalogueOf(changed).get(now.open.id) as Failure;
       const situation = await situationOf(changed, failure, now.open, survey, options.shiftMs);
-      const fix = await sharedFix(changed, [situation], {
+      const added = await systemFix(trialsIn(changed, situation), {
         ...options,
         runsMax: lastRun - trials.runs,
         known: await failoversIn(trialsIn(changed, situation)),
@@ -155,9 +155,9 @@ export class RepairSearch {
         isWanted: ({ distance }) => distance === 0 || trials.runs < lastRun,
       });
       if (trials.end === "interrupted") throw new Stopped();
-      if (fix === undefined) break;
+      if (added === undefined) break;
       if (now.changes.length === 0) ofFile = await candidatesFor(trialsIn(trials, situation), []);
-      const next = await this.test(ids, withAdded(now, fix.changes, ofFile));
+      const next = await this.test(ids, withAdded(now, added, ofFile));
       if (next.repaired.length > best.repaired.length && repairsAllOf(next, best)) {
         best = next;
         earlier = now.changes.slice(changes.length);

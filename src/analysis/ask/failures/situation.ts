@@ -1,6 +1,7 @@
 /** The search for fixes knows only budgets. So a failure becomes a run whose budgets state what its row lacks. */
 import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
 import { type FailureRow, type FailureSurvey, NOTABLE_LOSS } from "../../../result/ask/failures.ts";
+import type { Overrides } from "../../../result/override-path.ts";
 import type { Span } from "../../../result/span.ts";
 import { isOnLostWrites } from "../../../scenario/budgets/lost-writes.ts";
 import type { Failure } from "../../../scenario/failures/catalogue.ts";
@@ -9,13 +10,22 @@ import { budgetsSchema } from "../../../scenario/parts/budgets.ts";
 import { isBuiltIn, queuesByName } from "../../../scenario/parts/queues.ts";
 import type { Budget, Scenario } from "../../../scenario/scenario.ts";
 import { partsInUse } from "../../../scenario/tested/parts-in-use.ts";
+import type { Window } from "../../execute/task.ts";
 import { type FailureExperiment, repairedExperiment, setWithGoals } from "../../experiment/failure.ts";
 import { LastingPlanner } from "../../experiment/lasting.ts";
 import { survival } from "../../experiment/survival.ts";
 import { windowsOf } from "../../experiment/timing.ts";
-import type { Situation } from "../fixes/loop/shared-fix.ts";
 import type { Trials } from "../trials/trials.ts";
 import { EXCESS_MAX } from "./verdict.ts";
+
+/** A failure with its budgets, and the scale and period of its run. */
+interface Situation {
+  readonly overrides: Overrides;
+  readonly window: Required<Window>;
+}
+
+export const trialsIn = (trials: Trials, { overrides, window }: Situation): Trials =>
+  trials.on(overrides).in({ ...trials.setup.window, ...window });
 
 /** The run that has decided a row. */
 export async function situationOf(

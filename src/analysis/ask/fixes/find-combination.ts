@@ -93,7 +93,7 @@ async function addDesign(
         openIn(outcome) < openIn(rival) ||
         (openIn(outcome) === openIn(rival) && openIn(rival) >= 1 && halvesHarm(rival, outcome)),
     );
-  const design = await findDesign([trials.on([], seeds)], {
+  const design = await findDesign(trials.on([], seeds), {
     ...terms,
     k: coarse,
     known: found.map((one) => candidateOf(scenario, one)),

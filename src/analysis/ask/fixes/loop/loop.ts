@@ -33,23 +33,19 @@ export interface LoopTerms {
   readonly k?: number;
 }
 
-/** A single run in which a design has to meet the budgets. */
+/** A single run in which a design has to meet the budgets: that of the first seed, or of a seed that has refuted an earlier design. */
 interface Situation {
   readonly trials: Trials;
   readonly unchanged: TrialOutcome;
 }
 
 /**
- * Searches for changes that together meet the budgets of all these trials, or come closest. It takes the best harmless change, reads the symptoms
+ * Searches for changes that together meet the budgets of these trials, or come closest. It takes the best harmless change, reads the symptoms
  * of the changed runs, and so on. Undefined if nothing helps.
- *
- * @param all trials that share their runs
  */
-export async function findDesign(all: readonly Trials[], terms: LoopTerms): Promise<Design | undefined> {
-  const [first] = all;
-  if (first === undefined) return undefined;
-  const loop = new Loop(first, terms);
-  await loop.search(all).catch(unlessRunLimit);
+export async function findDesign(trials: Trials, terms: LoopTerms): Promise<Design | undefined> {
+  const loop = new Loop(trials, terms);
+  await loop.search().catch(unlessRunLimit);
   return loop.best && loop.isWanted(loop.best) ? loop.best : undefined;
 }
 
@@ -72,19 +68,16 @@ class Loop {
     this.lastRun = trials.runs + terms.runsMax;
   }
 
-  async search(all: readonly Trials[]): Promise<void> {
-    for (const trials of all)
-      await this.addSituation(
-        trials.in({ ...trials.setup.window, k: this.terms.k ?? trials.setup.window.k }),
-      );
+  async search(): Promise<void> {
+    const { window } = this.trials.setup;
+    await this.addSituation(this.trials.in({ ...window, k: this.terms.k ?? window.k }));
     let changes: readonly Candidate[] = [];
     for (let refuted = 0; ; refuted++) {
       const grown = await this.grown((await this.run(changes)) as Design);
       changes = grown.changes;
       if (!this.isWanted(grown)) return;
       const reduced = await this.reduced(grown);
-      const refuting =
-        refuted < REFUTATIONS && this.isWanted(reduced) && (await this.refutingSeed(all, reduced));
+      const refuting = refuted < REFUTATIONS && this.isWanted(reduced) && (await this.refutingSeed(reduced));
       if (!refuting) return;
       await this.addSituation(refuting);
     }
@@ -95,8 +88,7 @@ class Loop {
   }
 
   private async addSituation(trials: Trials): Promise<void> {
-    const trial = { overrides: [], k: trials.setup.window.k, seeds: 1 };
-    const unchanged = await trials.runOne(trial);
+    const unchanged = await trials.runOne({ overrides: [], k: trials.setup.window.k, seeds: 1 });
     this.situations.push({ trials, unchanged });
   }
 
@@ -229,21 +221,17 @@ class Loop {
   }
 
   /** The trials of a seed that does not clearly meet a budget which the design has met so far, at the scale that was asked for. */
-  private async refutingSeed(
-    all: readonly Trials[],
-    { changes, outcomes }: Design,
-  ): Promise<Trials | undefined> {
+  private async refutingSeed({ changes, outcomes }: Design): Promise<Trials | undefined> {
     const { overrides } = combined(changes);
-    for (const [i, trials] of all.entries()) {
-      const wanted = this.situations[i]?.unchanged.goalsThatAre("missed") ?? [];
-      const met = wanted.filter((goal) => isClearlyMet(outcomes[i], goal));
-      for (const seed of met.length === 0 ? [] : trials.setup.seeds.slice(0, this.terms.seeds)) {
-        const ofSeed = trials.on([], [seed]);
-        const [outcome] = await ofSeed.run([{ overrides, k: trials.setup.window.k, seeds: 1 }]);
-        if (met.every((goal) => isClearlyMet(outcome, goal))) continue;
-        // The loop has failed to satisfy this seed already.
-        return outcomes.some((known) => outcome?.isSameAs(known)) ? undefined : ofSeed;
-      }
+    const { trials } = this;
+    const wanted = this.situations[0]?.unchanged.goalsThatAre("missed") ?? [];
+    const met = wanted.filter((goal) => isClearlyMet(outcomes[0], goal));
+    for (const seed of met.length === 0 ? [] : trials.setup.seeds.slice(0, this.terms.seeds)) {
+      const ofSeed = trials.on([], [seed]);
+      const outcome = await ofSeed.runOne({ overrides, k: trials.setup.window.k, seeds: 1 });
+      if (met.every((goal) => isClearlyMet(outcome, goal))) continue;
+      // The loop has failed to satisfy this seed already.
+      return outcomes.some((known) => outcome.isSameAs(known)) ? undefined : ofSeed;
     }
     return undefined;
   }
