@@ -107,7 +107,7 @@ async function addDesign(
   const details = {
     place: -1,
     isFeltByUsers: design.changes.some(({ isFeltByUsers }) => isFeltByUsers),
-    overridesIfLonger: overridesIfLonger(design),
+    overridesIfLonger: overridesIfLonger(design.changes),
   };
   if (!list.add(outcome, change, details)) list.reject(outcome, change);
 }

@@ -16,10 +16,10 @@ import { settingChanges } from "./changes/changes.ts";
 import {
   leastFirst,
   overridesIfLonger,
+  overridesOf,
   SAME_EFFECT_RATIO_MAX,
   type SettingFix,
   settingFixes,
-  wayOf,
 } from "./changes/fixes.ts";
 import { withGenerousTimeouts } from "./changes/generous-timeouts.ts";
 import { type CureSearch, unchangedAt } from "./fix-list.ts";
@@ -36,7 +36,7 @@ export const safeSettings = (scenario: Scenario, result: Result): SettingChange[
   settingChanges(workRangeOf(scenario)?.ends[1] ?? scenario, result);
 
 /** Returns the values of a fix that are worth confirming, the smallest first. */
-type Fit = (way: SettingFix) => Promise<SettingFix[]>;
+type Fit = (way: SettingFix) => Promise<SettingChange[]>;
 
 /** Adds changes without a price as they are, as many as the remaining events allow. */
 export async function trySettings(search: CureSearch, all: readonly SettingChange[]): Promise<void> {
@@ -52,7 +52,7 @@ export async function trySettings(search: CureSearch, all: readonly SettingChang
   const some =
     affordable >= all.length ? untuned : worstFaultFirst(untuned, list.result).slice(0, affordable);
   for (const way of await settingFixes(trials, some, list.open, as, list))
-    await confirm(search, way, untuned, k, async () => [way]);
+    await confirm(search, way, untuned, k, async () => [way.change]);
   if (list.open.length > 0) list.skipped += all.length - some.length;
 }
 
@@ -63,7 +63,7 @@ export async function tuneSettings(search: CureSearch, all: readonly SettingChan
   // These searches take few runs, so a finer scale is affordable. A scale too coarse for a verdict would change queues and pools.
   const k = Math.min(coarse, Math.max(list.own.trial.k, coarsestScale(scenario)));
   const smallestFirst: Fit = (way) =>
-    leastFirst(way, async (overrides) => {
+    leastFirst(way.change, async (overrides) => {
       const outcome = await trials.runOne({ overrides, k, seeds: 1 });
       return way.goals.every((goal) => list.isKept(outcome, goal));
     });
@@ -83,7 +83,7 @@ async function confirm(
   valuesOf: Fit,
 ): Promise<void> {
   const { trials, list } = search;
-  const isPlain = way.changes.every(isUnconditional);
+  const isPlain = isUnconditional(way.change);
   // A change that halves the losses with one seed may not quite do so with the others.
   if (isPlain && way.goals.every((goal) => goal === MOST_ANSWERED_GOAL)) list.sparing.push(way);
   const wanted = isPlain ? list.open : list.unmet;
@@ -95,7 +95,7 @@ async function confirm(
     ...fitted,
   ];
   for (const variant of variants) {
-    const { changes, overrides } = variant;
+    const overrides = overridesOf(variant);
     const outcome = await trials.runOne({ overrides, k: list.own.trial.k, seeds: SEEDS });
     const kept = way.goals.filter((goal) => list.isKept(outcome, goal));
     // The last variant may leave a goal undecided, as long as it meets another goal.
@@ -103,23 +103,23 @@ async function confirm(
     if (kept.length < way.goals.length && !isLast) continue;
     const change = pricedChange(search, variant);
     if (degradesForGood(outcome, list.result) || (await harmsQuietDay(search, overrides, k))) {
-      list.reject(outcome, change, way.changes, { kind: "harmsQuietDay" });
+      list.reject(outcome, change, [way.change], { kind: "harmsQuietDay" });
       continue;
     }
     const larger = fitted.includes(variant) ? fitted.slice(fitted.indexOf(variant) + 1) : [];
     const details = {
-      place: way.changes[0] === undefined ? 0 : all.indexOf(way.changes[0]),
-      isFeltByUsers: changes.some((one) => one.isFeltByUsers === true),
+      place: all.indexOf(way.change),
+      isFeltByUsers: variant.isFeltByUsers === true,
       larger: larger.map((one) => pricedChange(search, one)),
-      overridesIfLonger: overridesIfLonger(variant),
+      overridesIfLonger: overridesIfLonger([variant]),
     };
     if (list.add(outcome, change, details)) return;
-    list.reject(outcome, change, way.changes);
+    list.reject(outcome, change, [way.change]);
   }
 }
 
-const pricedChange = ({ trials }: CureSearch, { changes }: SettingFix): Change =>
-  withPrice(trials, { ...combined(changes), refuses: changes[0]?.refuses });
+const pricedChange = ({ trials }: CureSearch, change: SettingChange): Change =>
+  withPrice(trials, { ...combined([change]), refuses: change.refuses });
 
 /** A change with the amount that it adds to the scenario's bill. */
 export function withPrice<One extends Change>(trials: Trials, change: One): One {
@@ -132,47 +132,53 @@ export function withPrice<One extends Change>(trials: Trials, change: One): One 
 export async function addUnconditional(search: CureSearch): Promise<void> {
   const { trials, list } = search;
   const { found, sparing, own } = list;
-  for (const { changes, overrides } of list.isAboutLosses ? sparing : []) {
+  for (const { change } of list.isAboutLosses ? sparing : []) {
     if (found.some(({ cure }) => cure.condition === undefined)) return;
-    const outcome = await trials.runIfAffordable({ overrides, k: own.trial.k, seeds: SEEDS });
+    const outcome = await trials.runIfAffordable({
+      overrides: overridesOf(change),
+      k: own.trial.k,
+      seeds: SEEDS,
+    });
     if (outcome === undefined || degradesForGood(outcome, list.result)) continue;
-    await addIfHarmless(search, outcome, combined(changes), { place: 0 });
+    await addIfHarmless(search, outcome, combined([change]), { place: 0 });
   }
 }
 
 /** Fixes that leave threads blocked for good, with the timeouts that they lack. */
 async function withTimeouts(
   { trials }: CureSearch,
-  fixes: readonly SettingFix[],
+  fixes: readonly SettingChange[],
   k: number,
-): Promise<SettingFix[]> {
-  const { overrides = [] } = fixes.at(-1) ?? {};
+): Promise<SettingChange[]> {
+  const { overrides } = combined(fixes.slice(-1));
   const timeouts = missingTimeouts(trials.scenarioAt(overrides) as Scenario);
   const outcome =
     timeouts.length === 0 ? undefined : await trials.runIfAffordable({ overrides, k, seeds: 1 });
-  return !outcome?.hasCaveat ? [] : fixes.map((fix) => ({ ...fix, ...wayOf([...fix.changes, ...timeouts]) }));
+  if (!outcome?.hasCaveat) return [];
+  return fixes.map((fix) => {
+    const changes = [fix, ...timeouts];
+    return { ...fix, ...combined(changes), overridesIfLonger: overridesIfLonger(changes) };
+  });
 }
 
 /** The variant of a fix with the longest timeout that meets its goals, and loses hardly more requests; none if only the tight one does. */
 async function generousFirst(
   { trials, scenario, list }: CureSearch,
-  fix: SettingFix,
+  { change, goals }: SettingFix,
   k: number,
-): Promise<SettingFix[]> {
-  const run = (overrides: Overrides) => trials.runIfAffordable({ overrides, k, seeds: 1 });
-  for (const [place, change] of fix.changes.entries())
-    for (const generous of withGenerousTimeouts(scenario, change, trials.scenarioAt(change.overrides))) {
-      const variant = { ...fix, ...wayOf(fix.changes.with(place, generous)) };
-      const tight = await run(fix.overrides);
-      const outcome = await run(variant.overrides);
-      if (tight === undefined || outcome === undefined) return [];
-      const isAsGood =
-        fix.goals.every((goal) => list.isKept(outcome, goal)) &&
-        outcome.marginalGoals.every((goal) => tight.marginalGoals.includes(goal)) &&
-        brokenGoals(tight, outcome).length === 0 &&
-        reducedHarms(outcome, tight, SAME_EFFECT_RATIO_MAX - 1).length === 0;
-      if (isAsGood) return [variant];
-    }
+): Promise<SettingChange[]> {
+  const run = (one: SettingChange) => trials.runIfAffordable({ overrides: overridesOf(one), k, seeds: 1 });
+  for (const generous of withGenerousTimeouts(scenario, change, trials.scenarioAt(change.overrides))) {
+    const tight = await run(change);
+    const outcome = await run(generous);
+    if (tight === undefined || outcome === undefined) return [];
+    const isAsGood =
+      goals.every((goal) => list.isKept(outcome, goal)) &&
+      outcome.marginalGoals.every((goal) => tight.marginalGoals.includes(goal)) &&
+      brokenGoals(tight, outcome).length === 0 &&
+      reducedHarms(outcome, tight, SAME_EFFECT_RATIO_MAX - 1).length === 0;
+    if (isAsGood) return [generous];
+  }
   return [];
 }
 

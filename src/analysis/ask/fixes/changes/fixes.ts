@@ -1,24 +1,24 @@
 import { sum } from "d3-array";
-import { type Overrides, pathOf } from "../../../../result/override-path.ts";
+import { mergeOverrides, type Overrides } from "../../../../result/override-path.ts";
 import type { Drawback } from "../../../../result/schema/trials.ts";
 import { combined, isUnconditional } from "../../change.ts";
 import type { TrialOutcome } from "../../trials/outcome.ts";
+import { shareKey } from "../../trials/overrides.ts";
 import type { Trials } from "../../trials/trials.ts";
 import { drawbackOf, effectOf, isRegression, sellsLess } from "../drawbacks.ts";
 import { type IsKept, MOST_ANSWERED_GOAL } from "../halved-impact.ts";
 import type { TriedChanges } from "../tried-changes.ts";
 import type { SettingChange } from "./change.ts";
 
-/** A free change that meets goals, with the timeouts that it needs. */
+/** A free change that meets goals. */
 export interface SettingFix {
-  readonly changes: readonly SettingChange[];
-  readonly overrides: Overrides;
+  readonly change: SettingChange;
   readonly goals: readonly string[];
   /** Number of requests that remain unanswered, and of core requests among them. */
-  readonly lost?: number;
-  readonly lostCore?: number;
+  readonly lost: number;
+  readonly lostCore: number;
   /** Whether the fix meets a goal so narrowly that other seeds may miss the goal. */
-  readonly isNarrow?: boolean;
+  readonly isNarrow: boolean;
 }
 
 /** How a search judges changes, and where it records them. */
@@ -48,8 +48,7 @@ export async function settingFixes(
   for (const change of all) {
     if (
       isCured() &&
-      (!isUnconditional(change) ||
-        ways.some((way) => way.goals.length > 0 && way.changes.every(isUnconditional)))
+      (!isUnconditional(change) || ways.some((way) => way.goals.length > 0 && isUnconditional(way.change)))
     )
       continue;
     if (!trials.isValid(change.overrides)) continue;
@@ -67,7 +66,7 @@ export async function settingFixes(
     tried.add({ change, k: as.trial.k, effect: effectOf(as, outcome, drawback) });
     if (isOnlyMoved) continue;
     const way = {
-      ...wayOf([change]),
+      change,
       goals: kept,
       lost: outcome.people("unanswered"),
       lostCore: outcome.lostCore,
@@ -81,7 +80,7 @@ export async function settingFixes(
     else if ((kept.length > 0 || isSparing) && milder === undefined) ways.push(way);
   }
   // Changes that only reduce losses are sorted by these.
-  const lostBy = ({ goals: kept, lost = 0 }: SettingFix) =>
+  const lostBy = ({ goals: kept, lost }: SettingFix) =>
     kept.some((goal) => goal !== MOST_ANSWERED_GOAL) ? 0 : lost;
   const keptBy = ({ goals: kept }: SettingFix) => kept.filter((goal) => goal !== MOST_ANSWERED_GOAL).length;
   return ways.sort((a, b) => keptBy(b) - keptBy(a) || lostBy(a) - lostBy(b));
@@ -106,44 +105,39 @@ function costsMore(before: TrialOutcome, after: TrialOutcome): boolean {
 
 /** Whether another value of the same settings changes less and has the same effect. */
 const isMilder = (one: SettingFix, other: SettingFix): boolean =>
-  one.overrides.every((set) => other.overrides.map(pathOf).includes(pathOf(set))) &&
+  overridesOf(one.change).every((set) => shareKey([set], overridesOf(other.change))) &&
   other.goals.every((goal) => one.goals.includes(goal)) &&
-  (one.lostCore ?? 0) <= SAME_EFFECT_RATIO_MAX * (other.lostCore ?? 0);
+  one.lostCore <= SAME_EFFECT_RATIO_MAX * other.lostCore;
 
 /** Two changes have the same effect if their numbers of unanswered requests differ by at most this factor. */
 export const SAME_EFFECT_RATIO_MAX = 1.25;
 
-const overridesOf = (changes: readonly SettingChange[]): Overrides => combined(changes).overrides;
+/** The overrides of a change, without those that a later override replaces. */
+export const overridesOf = (change: SettingChange): Overrides => combined([change]).overrides;
 
-/** The overrides of a fix in a trouble that lasts longer. */
-export const overridesIfLonger = ({ changes }: Pick<SettingFix, "changes">): Overrides =>
-  overridesOf(
-    changes.map((change) => ({ ...change, overrides: change.overridesIfLonger ?? change.overrides })),
-  );
-
-export const wayOf = (changes: readonly SettingChange[]) => ({ changes, overrides: overridesOf(changes) });
+/** The overrides of changes in a trouble that lasts longer. */
+export const overridesIfLonger = (changes: readonly SettingChange[]): Overrides =>
+  changes.map((change) => change.overridesIfLonger ?? change.overrides).reduce(mergeOverrides, []);
 
 /** Precision of the smallest sufficient number, as a share of the range. */
 const BRACKET_SHARE_MAX = 1 / 16;
 /** If the smallest number is not confirmed, one larger by this factor is tried. */
 const MORE = 1.2;
 
-/** Variants of a fix to confirm, in this order: with the smallest number that is enough at this scale, with a slightly larger one, and as it was found. */
+/** Variants of a change to confirm, in this order: with the smallest number that is enough at this scale, with a slightly larger one, and as it was found. */
 export async function leastFirst(
-  way: SettingFix,
+  change: SettingChange,
   isEnough: (overrides: Overrides) => Promise<boolean>,
-): Promise<SettingFix[]> {
-  const place = way.changes.findIndex(({ less }) => less !== undefined);
-  const less = way.changes[place]?.less;
-  if (less === undefined) return [way];
-  const at = (count: number): SettingFix => ({ ...way, ...wayOf(way.changes.with(place, less.at(count))) });
+): Promise<SettingChange[]> {
+  const { less } = change;
+  if (less === undefined) return [change];
   let tooFew = less.from;
   let enough = less.to;
   while (enough - tooFew > Math.max(1, BRACKET_SHARE_MAX * (less.to - less.from))) {
     const between = Math.floor((tooFew + enough) / 2);
-    if (await isEnough(at(between).overrides)) enough = between;
+    if (await isEnough(overridesOf(less.at(between)))) enough = between;
     else tooFew = between;
   }
   const more = Math.ceil(MORE * enough);
-  return [...(enough < less.to ? [at(enough)] : []), ...(more < less.to ? [at(more)] : []), way];
+  return [...(enough < less.to ? [less.at(enough)] : []), ...(more < less.to ? [less.at(more)] : []), change];
 }
