@@ -18,7 +18,7 @@ export function outcomesIn({ replication }: FinishedRun, counter: string, span: 
   return { all: sum(seconds, ({ whole }) => whole), lost: sum(seconds, ({ whole, part }) => whole - part) };
 }
 
-export const lostShare = ({ all, lost }: Outcomes): number => (all === 0 ? 0 : lost / all);
+const lostShare = ({ all, lost }: Outcomes): number => (all === 0 ? 0 : lost / all);
 
 export const lostShareOfAll = (steps: readonly Outcomes[]): number =>
   lostShare({ all: sum(steps, ({ all }) => all), lost: sum(steps, ({ lost }) => lost) });

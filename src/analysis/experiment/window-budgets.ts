@@ -39,6 +39,16 @@ const hasPeriod = (budget: Budget): boolean => "when" in budget && budget.when !
 
 export const fitsWindows = (budget: Budget): boolean => isTimed(budget) && !hasPeriod(budget);
 
+/** An experiment names its budgets "window:id". Returns those of these windows, with their own ids. */
+export const ofWindows = <Of extends { readonly id: string }>(
+  budgets: readonly Of[],
+  ...windows: string[]
+): Of[] =>
+  budgets.flatMap((budget) => {
+    const window = windows.find((name) => budget.id.startsWith(`${name}:`));
+    return window === undefined ? [] : { ...budget, id: budget.id.slice(window.length + 1) };
+  });
+
 export const provokedId = (id: string): string => `provoked:${id}`;
 
 /** The goals that an experiment judges. A goodput allows many errors, so it does not replace the default goal. */
@@ -110,9 +120,8 @@ export function goalsThat(
   baseline: readonly Goal[] = [],
 ): GoalsByWindow {
   const anyway = new Set(baseline.filter(test).map(({ id }) => id));
-  const ids = goals.filter((goal) => test(goal) && !anyway.has(goal.id)).map(({ id }) => id);
-  const inWindow = (name: string) =>
-    ids.flatMap((id) => (id.startsWith(`${name}:`) ? id.slice(name.length + 1) : []));
+  const found = goals.filter((goal) => test(goal) && !anyway.has(goal.id));
+  const inWindow = (name: string) => ofWindows(found, name).map(({ id }) => id);
   return {
     during: inWindow("during"),
     settled: inWindow("settled"),

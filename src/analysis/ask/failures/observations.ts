@@ -7,8 +7,7 @@ import { type PartLoad, partLoads, wasSaturated } from "../../../result/parts/pa
 import { utilisationRows, type Values } from "../../../result/parts/utilisation.ts";
 import type { Result } from "../../../result/result.ts";
 import type { Span } from "../../../result/span.ts";
-
-const SETTLED = "settled:";
+import { ofWindows } from "../../experiment/window-budgets.ts";
 
 /** What a failure's run shows once failovers have had time to act. No outcome depends on it. */
 export function observationsOf(
@@ -25,11 +24,10 @@ export function observationsOf(
     ...silentServices(result, baseline, windows).map((name) => ({ state: "down" as const, name })),
     ...newBottlenecks(result, baseline, windows).map((name) => ({ state: "saturated" as const, name })),
   ];
+  const goals = ofWindows(result.goals ?? [], "settled");
   return {
     ...(observed.length > 0 && { observed }),
-    budgets: (result.goals ?? []).flatMap(({ id, text, unit, value, min, max }) =>
-      id.startsWith(SETTLED) ? { id: id.slice(SETTLED.length), text, unit, value, min, max } : [],
-    ),
+    budgets: goals.map(({ id, text, unit, value, min, max }) => ({ id, text, unit, value, min, max })),
   };
 }
 

@@ -15,6 +15,7 @@ import { type FailureExperiment, repairedExperiment, setWithGoals } from "../../
 import { LastingPlanner } from "../../experiment/lasting.ts";
 import { survival } from "../../experiment/survival.ts";
 import { windowsOf } from "../../experiment/timing.ts";
+import { ofWindows } from "../../experiment/window-budgets.ts";
 import type { Trials } from "../trials/trials.ts";
 import { EXCESS_MAX } from "./verdict.ts";
 
@@ -37,6 +38,8 @@ export async function situationOf(
 ): Promise<Situation> {
   const { lasting, data, lostWrites } = row;
   const scenario = trials.scenarioAt([]) as Scenario;
+  const budgetsIn = ({ broken }: FailureExperiment, windows: readonly string[]) =>
+    ofWindows(broken.scenario.budgets, ...windows).filter((budget) => !isAmong(budget, missedAnyway));
   if (lasting !== undefined && lasting.state !== "met") {
     const plan = new LastingPlanner(trials).plan(failure, seed, shiftMs, !isRequiredIn(scenario)(failure));
     const { experiment } = await survival(trials, plan, "survey");
@@ -44,13 +47,13 @@ export async function situationOf(
     const isDecidable = (budget: Budget) =>
       !isOnLostWrites(budget) || (lasting.state === "missed" && isAmong(budget, lasting.goals));
     return withBudgets(trials, experiment, [
-      ...budgetsIn(experiment, ["lasting", "peak"], missedAnyway).filter(isDecidable),
+      ...budgetsIn(experiment, ["lasting", "peak"]).filter(isDecidable),
       ...(lasting.lostRecords > 0 ? noLostMessages(scenario) : []),
     ]);
   }
   const experiment = repairedExperiment(trials, failure, row, seed);
   return withBudgets(trials, experiment, [
-    ...budgetsIn(experiment, [...(mustGoOn(row) ? ["settled"] : []), "after", "data"], missedAnyway),
+    ...budgetsIn(experiment, [...(mustGoOn(row) ? ["settled"] : []), "after", "data"]),
     ...errorBudgets(row),
     ...(lostWrites > 0 ? NO_LOST_WRITES : []),
     ...(data.lost + data.missing > lostWrites ? noLostMessages(scenario) : []),
@@ -66,18 +69,8 @@ function withBudgets(trials: Trials, experiment: FailureExperiment, budgets: rea
   return { overrides: setWithGoals(trials, experiment, numbered), window: { k, fromMs, toMs } };
 }
 
-/** An experiment names its budgets "window:id". */
 const isAmong = (budget: Budget, ids: readonly string[]): boolean =>
-  ids.some((id) => budget.id.endsWith(`:${budgetIdOf({ id })}`));
-
-const budgetsIn = (
-  { broken }: FailureExperiment,
-  windows: readonly string[],
-  except: readonly string[],
-): Budget[] =>
-  broken.scenario.budgets.filter(
-    (budget) => windows.some((window) => budget.id.startsWith(`${window}:`)) && !isAmong(budget, except),
-  );
+  ids.some((id) => budget.id === budgetIdOf({ id }));
 
 /** A budget for each request type and window with more errors than a verdict allows, because the file's budgets may all be met. */
 function errorBudgets(row: FailureRow): Budget[] {

@@ -100,12 +100,12 @@ export const stillUnjudged = (ids: readonly string[], judged: readonly (readonly
  */
 export async function repairedSurvey(
   trials: Trials,
-  options: SurveyOptions,
+  options: SurveyOptions & { readonly failures: readonly Failure[] },
   isBrief = (_: Failure) => false,
 ): Promise<{ survey: FailureSurvey; starts: Map<string, RowsByStart> }> {
   const scenario = trials.scenarioAt([]) as Scenario;
   const all = allFailures(scenario);
-  const { failures = surveyedFailures(all), seed = trials.setup.seeds[0] ?? "", shiftMs = 0 } = options;
+  const { failures, seed = trials.setup.seeds[0] ?? "", shiftMs = 0 } = options;
   const withinMs = scenario.failures?.within;
   const peaks = new Peaks(scenario, trials.setup.window);
   const wanted = new Set(failures.map(({ id }) => id));

@@ -17,6 +17,7 @@ import { sizeCandidates } from "./size-candidates.ts";
 import {
   advisedAmount,
   type Closeness,
+  isUnpaid,
   type Least,
   type Lever,
   MORE,
@@ -105,8 +106,6 @@ const notYetAdvised = ({ found }: CureList, levers: readonly Lever[]): Lever[] =
   levers.filter(
     ({ key }) => !found.some(({ change }) => change.overrides.every((set) => pathOf(set) === key)),
   );
-
-const isUnpaid = ({ levers }: ResizeFix): boolean => levers.every(({ size }) => size.price === undefined);
 
 /** In a longer queue, messages only wait longer. */
 export const isWaiting = ({ levers }: Pick<ResizeFix, "levers">): boolean =>

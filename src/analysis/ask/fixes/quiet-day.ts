@@ -86,14 +86,13 @@ function isWorse(after: TrialOutcome, before?: TrialOutcome): boolean {
   );
 }
 
-/** Adds a change to the cures, or else to the rejected changes. Returns whether it is a cure. */
+/** Adds a change to the cures, or else to the rejected changes. */
 export async function addIfHarmless(
   search: CureSearch,
   ...[outcome, change, details]: Parameters<CureList["add"]>
-): Promise<boolean> {
+): Promise<void> {
   const { list, coarse } = search;
   const isHarmful = await harmsQuietDay(search, outcome.trial.overrides, coarse);
-  if (!isHarmful && list.add(outcome, change, details)) return true;
+  if (!isHarmful && list.add(outcome, change, details)) return;
   list.reject(outcome, change, [], isHarmful ? { kind: "harmsQuietDay" } : undefined);
-  return false;
 }

@@ -11,7 +11,7 @@ import { reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
 import { haveSameKeys, keyOf } from "../trials/overrides.ts";
 import { partsHit } from "./changes/trouble.ts";
 import type { CureList, CureSearch, Found } from "./fix-list.ts";
-import type { ResizeFix } from "./sizing.ts";
+import { isUnpaid, type ResizeFix } from "./sizing.ts";
 
 /** Share of the unanswered requests that a setting may leave to be as good as one that meets the goals. */
 const NEARLY = 0.2;
@@ -49,9 +49,7 @@ function nearlyEnough(search: Ranked): (found: Found) => boolean {
   const lost = avoidableLosses(search);
   const complete = completeCures(search.list);
   // Nothing beats larger pools or limits that meet all goals.
-  const hasFreeSizes =
-    missed.length > 0 &&
-    complete.some(({ way }) => way?.levers.every(({ size }) => size.price === undefined));
+  const hasFreeSizes = missed.length > 0 && complete.some(({ way }) => way && isUnpaid(way));
   if (hasFreeSizes || !isAboutLosses || lost(own) === 0) return () => false;
   return ({ cure, outcome }) =>
     cure.condition === undefined &&
@@ -109,8 +107,7 @@ const isVariantOf = (cure: Found["cure"], other: Found["cure"]): boolean =>
 /** Whether a cure only gives the sizes of an earlier cure other values, and gains nothing. Fewer servers would save money. */
 const repeatsSize = ({ cure, outcome, way }: Found, earlier: Found): boolean =>
   cure.more.length > 0 &&
-  (way?.levers.every(({ size }) => size.price === undefined) ??
-    cure.more.every(({ to }, i) => to >= Number(earlier.cure.more[i]?.to))) &&
+  (way ? isUnpaid(way) : cure.more.every(({ to }, i) => to >= Number(earlier.cure.more[i]?.to))) &&
   isVariantOf(cure, earlier.cure) &&
   reducedHarms(earlier.outcome, outcome).length === 0;
 
@@ -126,7 +123,8 @@ const isBetterValue = (better: Found, { change, cure, way }: Found): boolean =>
 
 /** Whether a setting without a condition, or a smaller number of the same servers, does all that more servers do. */
 const replacesServers = (setting: Found, { change, cure, outcome, way }: Found): boolean =>
-  way?.levers.some(({ size }) => size.price !== undefined) === true &&
+  way !== undefined &&
+  !isUnpaid(way) &&
   sizesOf(setting.change).every((less) =>
     sizesOf(change).some(({ key, size }) => key === less.key && less.size.to < size.to),
   ) &&
@@ -176,8 +174,7 @@ function placesOf(found: readonly Found[]): (cure: Found) => number {
         isWithin(cure, whole.cure) && isClearlyMore(whole.cure.unanswered, cure.unanswered, outcome.trial.k),
     );
     if (worse !== undefined) return Math.min(place, worse.place - 0.5);
-    const isFreeSize =
-      way?.levers.every(({ size }) => size.price === undefined) === true && cure.condition === undefined;
+    const isFreeSize = way !== undefined && isUnpaid(way) && cure.condition === undefined;
     return isFreeSize ? Math.min(place, ...felt.map((other) => other - 0.5)) : place;
   };
 }

@@ -99,6 +99,9 @@ export interface ResizeFix {
   readonly condition?: Condition | undefined;
 }
 
+export const isUnpaid = ({ levers }: Pick<ResizeFix, "levers">): boolean =>
+  levers.every(({ size }) => size.price === undefined);
+
 /** Precision of the search for the smallest sufficient size at the scenario's own scale. */
 export interface Closeness {
   /** Factors to try, relative to the estimate from a coarse scale. */
@@ -297,8 +300,7 @@ export class Sizing {
         next = Math.sqrt(enough * tooFew);
       }
     });
-    const isFree = way.levers.every(({ size }) => size.price === undefined);
-    const spare = isFree ? SPARE : 1;
+    const spare = isUnpaid(way) ? SPARE : 1;
     const safe = Math.min(MOST, safeFactor(this.scenario, way.levers, spare * enough));
     await untilTooMany(async () => {
       if (safe > enough && (await isEnough(safe))) enough = safe;

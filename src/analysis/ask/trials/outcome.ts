@@ -13,6 +13,7 @@ import { limitsOf } from "../../../scenario/budgets/limits-of.ts";
 import { allowLostWrites } from "../../../scenario/budgets/lost-writes.ts";
 import type { AnyScenario, Budget, Scenario } from "../../../scenario/scenario.ts";
 import { type Excess, hasFigure } from "../../experiment/excess.ts";
+import { hasRetries } from "../../experiment/judge.ts";
 import { SEEDS, SEEDS_AT_LIMIT, SEEDS_MAX, type Trial } from "./base-run.ts";
 import { type GoalState, missedIn, readingsOf, stateOf } from "./budgets.ts";
 
@@ -277,9 +278,7 @@ export class TrialOutcome {
 
 /** Number of seeds that confirm a limit, given outcomes near it. Retries may bring down a few runs, of which the other runs show nothing. */
 export function seedsToConfirm(own: TrialOutcome, near: readonly TrialOutcome[]): number {
-  const mayTip = near.some(
-    (one) => one.isTipping || one.replications.some(({ isRetrying, mayRetry }) => isRetrying || mayRetry),
-  );
+  const mayTip = near.some((one) => one.isTipping || one.replications.some(hasRetries));
   return mayTip && own.isShort ? SEEDS_MAX : own.seedsAtLimit;
 }
 

@@ -15,7 +15,7 @@ import { safeSettings, withPrice } from "../find-settings.ts";
 import { isWaiting } from "../find-sizes.ts";
 import { safeFactor } from "../safe-size.ts";
 import { sizeCandidates } from "../size-candidates.ts";
-import { type Lever, MORE, sizeChange } from "../sizing.ts";
+import { isUnpaid, type Lever, MORE, sizeChange } from "../sizing.ts";
 
 /** A change with the value that is most likely to help. */
 export interface Candidate extends SettingChange {
@@ -94,10 +94,9 @@ export function enlarged(scenario: Scenario, levers: readonly Lever[], factor: n
     const factors = new Set(FACTORS.map((one) => Math.max(one, least)).filter((one) => one < factor));
     return [...factors].map((less) => enlarged(scenario, levers, less));
   };
-  const isPurchase = levers.some(({ size }) => size.price !== undefined);
   return {
     ...sizeChange(scenario, { levers, factor }),
-    isPurchase,
+    isPurchase: !isUnpaid({ levers }),
     isFeltByUsers: isWaiting({ levers }),
     milder,
   };
