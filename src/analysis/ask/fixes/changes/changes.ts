@@ -69,7 +69,7 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
   ];
 }
 
-/** A surge has a condition, so the search would not combine it. But its new servers are still slow while they warm up. */
+/** The new servers of a surge are still slow while they warm up. */
 const surgesWithWarmUp = (
   operators: readonly SettingChange[],
   warmUp: readonly SettingChange[],
