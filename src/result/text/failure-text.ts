@@ -26,7 +26,7 @@ type Reaction = FailureRow["reactions"][number];
 const REACTION_CLAUSES: Readonly<Record<Reaction["kind"], string>> = {
   masked: "health checks removed a server or set",
   rerouted: "traffic moved to another route",
-  failover: "a failover was complete",
+  failover: "a database elected its primary",
   degraded: "a degradation rule turned a feature off",
   breaker: "a circuit breaker opened",
   scaled: "autoscaling began",
