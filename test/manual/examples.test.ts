@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs";
+import { copyFileSync, writeFileSync } from "node:fs";
 import { groups } from "d3-array";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
@@ -15,6 +15,8 @@ function problemsOf(page: string, { mark, name, text, index }: Block): string[] 
   if (mark === undefined) return [`this block has no mark: ${text}`];
   const isOtherFile = mark === "file" && !/^version: /m.test(text);
   if (mark === "not a scenario" || isOtherFile) return [];
+  // A reader gets this file from `init --festival`.
+  copyFileSync("scenarios/start/festival.yaml", "festival.yaml");
   saveFiles(page, index);
   if (mark === "extends") writeFileSync("snippet.yaml", `version: 1\nextends: ${name}\n${text}`);
   const loaded = loadAny({ file: mark === "extends" ? "snippet.yaml" : name });
