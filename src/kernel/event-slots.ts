@@ -135,7 +135,10 @@ export class EventSlots {
   private takeNew(): number {
     if (this.used === this.capacity) {
       const capacity = Math.min(this.capacity * 2, 0x4000000);
-      if (capacity === this.capacity) throw new RangeError(`more than ${capacity} pending events`);
+      if (capacity === this.capacity)
+        throw Object.assign(new RangeError(`more than ${capacity} pending events`), {
+          name: "TableFullError",
+        });
       this.floats = enlarge(this.floats, capacity << 2);
       this.ints = new Int32Array(this.floats.buffer);
     }

@@ -35,7 +35,7 @@ export function inWordsOf(scenario: Scenario, error: unknown): unknown {
 }
 
 /** V8 has no class or code for a failed allocation. */
-const isOutOfMemory = (error: unknown): boolean =>
+export const isOutOfMemory = (error: unknown): boolean =>
   error instanceof Error &&
   (error.name === "TableFullError" || error.message === "Array buffer allocation failed");
 

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { EventSlots } from "../../src/kernel/event-slots.ts";
 import { run } from "../../src/run/run.ts";
 import { inWordsOf, ScenarioFault } from "../../src/run/scenario-fault.ts";
 import { scenarioOf } from "../system/laws/small-night.ts";
@@ -26,4 +27,12 @@ test("The same scenario runs at a coarser scale, and in a period without the rus
 
 test("Memory that runs out during a run is no bug of hongbao", () => {
   expect(inWordsOf(scenario, new RangeError("Array buffer allocation failed"))).toBeInstanceOf(ScenarioFault);
+});
+
+test("A full event list, as with too many closed clients, is an error of the scenario", async () => {
+  // A real list of this size takes 2 GB.
+  const size = { value: 2 ** 26 };
+  const slots = Object.defineProperties(new EventSlots(1), { used: size, capacity: size });
+  const schedule = async () => slots.take(0, 0, 0, 0);
+  expect(await schedule().catch((error) => inWordsOf(scenario, error))).toBeInstanceOf(ScenarioFault);
 });

@@ -16,7 +16,13 @@ import {
 } from "../../result/lab/lab-result.ts";
 import { durationText } from "../../result/number-text.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
-import { isStandstill, type NoDelay, standstillFault } from "../../run/scenario-fault.ts";
+import {
+  isOutOfMemory,
+  isStandstill,
+  type NoDelay,
+  ScenarioFault,
+  standstillFault,
+} from "../../run/scenario-fault.ts";
 import { LabSettling } from "../../run/settling/settling.ts";
 import type { LabScenario } from "../../scenario/lab/lab-scenario.ts";
 import { recordOf } from "../../scenario/write/canonical.ts";
@@ -54,7 +60,16 @@ export async function runLabObserved(
   const incomplete: string[] = [];
   const pace = new Pace(scenario, options);
   for (let replication = 0; replication < scenario.run.replications; replication++) {
-    const { world, ended } = await replicate(scenario, seed, replication, series.windowMs, options, pace);
+    const { world, ended } = await replicate(
+      scenario,
+      seed,
+      replication,
+      series.windowMs,
+      options,
+      pace,
+    ).catch((error: unknown) => {
+      throw asScenarioFault(scenario, error);
+    });
     const why = whyIncomplete(ended, world, scenario, replication + 1);
     if (why !== undefined) incomplete.push(why);
     if (ended === "interrupted") break;
@@ -104,6 +119,13 @@ export async function runLabObserved(
   };
 }
 
+/** Turns an error that the lab caused into a `ScenarioFault`. Returns any other error unchanged. */
+function asScenarioFault(scenario: LabScenario, error: unknown): unknown {
+  if (isOutOfMemory(error))
+    return new ScenarioFault("the run does not fit into memory; use fewer clients, or less traffic", []);
+  return isStandstill(error) ? standstillFault(error, durationText(error.timeMs), noDelays(scenario)) : error;
+}
+
 /** Runs one replication, counted from 0. */
 async function replicate(
   scenario: LabScenario,
@@ -120,11 +142,7 @@ async function replicate(
     onEnding: requests && ((...args) => requests.end(...args)),
   });
   const sliceEvents = Math.min(SLICE_EVENTS, scenario.run.requests);
-  const ended = await advance(world, sliceEvents, replication, pace).catch((error: unknown) => {
-    throw isStandstill(error)
-      ? standstillFault(error, durationText(error.timeMs), noDelays(scenario))
-      : error;
-  });
+  const ended = await advance(world, sliceEvents, replication, pace);
   pace.eventsBefore += world.eventsFired;
   requests?.close();
   return { world, ended };
