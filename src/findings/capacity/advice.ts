@@ -13,12 +13,10 @@ import { type Fact, type SearchAnswer, uncapitalised } from "./search-words.ts";
 /** Adds the purchase with its price, and the risks that remain. */
 export function withAdvice(result: CapacityResult, options: Options, answer: SearchAnswer): SearchAnswer {
   const { order } = result;
-  const { advised, isGateOpen } = options;
+  const { advised, isGateOpen, notPassed } = options;
   const isUnsure = isGateOpen || advised?.caveat || (order && untestedTexts(order).length > 0);
-  const open = order?.gate?.open ?? [];
-  const gate = order
-    ? `does not pass${open.length > 0 ? ` for ${listText(open, 3)}` : ""}`
-    : "is not known to pass";
+  const which = notPassed.length > 0 ? ` for ${listText(notPassed, 3)}` : "";
+  const gate = order || notPassed.length > 0 ? `does not pass${which}` : "is not known to pass";
   return {
     ...answer,
     tone:

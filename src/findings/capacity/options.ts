@@ -61,6 +61,8 @@ export interface Options {
   readonly purchase: Option | undefined;
   /** Whether a failure that must be survived is not known to be survived with the advised option. */
   readonly isGateOpen: boolean;
+  /** The ids of the failures for which the gate is known not to pass. */
+  readonly notPassed: readonly string[];
 }
 
 export const cellOf = (option: Option | undefined, kind: Cell["case"]): Cell | undefined =>
@@ -88,6 +90,7 @@ function optionsOfPlan(result: CapacityResult, order: Order): Options {
         : recommended,
     purchase: recommended === today ? undefined : recommended,
     isGateOpen: missesGate(order),
+    notPassed: gate?.open ?? [],
   };
 }
 
@@ -165,6 +168,9 @@ function optionsOfLimit(result: CapacityResult, wanted: number): Options {
     advised: verdict === "met" ? today : isEnough ? larger : undefined,
     purchase: larger?.cells[0]?.verdict === "met" ? larger : undefined,
     isGateOpen: failures.some(({ verdict }, i) => result.afterFailures?.[i]?.isRequired && verdict !== "met"),
+    notPassed: (result.afterFailures ?? []).flatMap(({ id, isRequired }, i) =>
+      isRequired && failures[i]?.verdict === "missed" ? id : [],
+    ),
   };
 }
 

@@ -126,3 +126,17 @@ test("An option names the region of its servers, and a scaling minimum that cost
   const { options } = shownPlan(planWith("missed", { choices: [today, { ...larger, items }] }));
   expect(options?.purchase?.changes).toEqual(["web: 8 → 10 (+2 in east)", "minimum: 1 → 3"]);
 });
+
+test.each([
+  [0.8, true],
+  [1.2, false],
+])(
+  "Without a plan, the answer names a required failure if today's load misses it: missed at %d",
+  (load, isNamed) => {
+    const id = "service/web/down";
+    const afterFailures = [
+      { id, label: "", isRequired: true, today: 1, met: { load: 0.6 }, missed: { load }, unjudged: [] },
+    ];
+    expect(capacityAnswer(searchWithLimit(2, { afterFailures })).but?.includes(id)).toBe(isNamed);
+  },
+);
