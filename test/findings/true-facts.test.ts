@@ -3,12 +3,14 @@ import { expect, test } from "vitest";
 import { faultGroupsOf } from "../../src/findings/first-screen/fault-groups.ts";
 import { reroutingOf } from "../../src/findings/form/reactions.ts";
 import { timelineOf } from "../../src/findings/form/timeline.ts";
+import { errorStarts } from "../../src/findings/moments/losses.ts";
 import { momentsOf } from "../../src/findings/moments/moments.ts";
 import { observationsOf } from "../../src/findings/run/impact-at-time.ts";
 import { captionsOf } from "../../src/report/map/captions.ts";
+import { type ErrorPeriod, errorPeriodsOf } from "../../src/result/derived/outages.ts";
 import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
 import type { Result } from "../../src/result/result.ts";
-import { plainText } from "../../src/result/text/message.ts";
+import { constant, plainText } from "../../src/result/text/message.ts";
 import { steady } from "../analysis/ask/small-system.ts";
 import { resultOf } from "../system/cases/small-result.ts";
 import { stored } from "./stored.ts";
@@ -99,4 +101,34 @@ test("the failover of a set that is never served elsewhere names no time beyond 
   );
   expect(timesMs).toEqual([result.failovers?.[0]?.servesAfterMs]);
   expect(plainText(ofSet?.text ?? [])).toContain("no requests");
+});
+
+const crashed = (replica: number, write: number) =>
+  resultOf(`sets: {count: 1, storage: {replicas: 3, write: ${write}}}
+traffic: {buy: ${steady(5, 1)}}
+requests: {buy: {does: [write: 1]}}
+faults: [{kind: crashReplica, set: set-00, replica: ${replica}, at: 30s, for: 15s}]`);
+
+test.each([
+  [0, "primary"],
+  [1, "replica"],
+])("the crash of replica %i is named after its role: %s", async (replica, role) => {
+  expect(faultGroupsOf(await crashed(replica, 2))[0]?.called).toContain(role);
+});
+
+test.each([
+  [2, 1000],
+  [3, null],
+])("a failover mitigates a crash only if a write quorum is left: W = %i", async (write, avoidedAfterMs) => {
+  expect((await crashed(0, write)).incidents).toMatchObject([{ foundAfterMs: 700, avoidedAfterMs }]);
+});
+
+test.each([
+  [5, 0],
+  [50, 1],
+])("a period with a low error rate is an event only with enough errors: %i", (errors, events) => {
+  const [outage] = errorPeriodsOf(night) as [ErrorPeriod];
+  const period = { ...outage, errors: errors * night.scale.k, share: constant(0.005) };
+  const earlier = momentsOf(night).map((one) => ({ ...one, atMs: period.fromMs - 60_000 }));
+  expect(errorStarts(night, [period], earlier)).toHaveLength(events);
 });

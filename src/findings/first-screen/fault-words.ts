@@ -102,7 +102,11 @@ const portionOf = (result: Result, incident: Incident): Portion | undefined =>
 
 /** The words for a fault's kind, which tell a slow server from a slow service. */
 export function faultWordsIn(result: Result, incident: Incident): FaultWords {
-  return faultWords(incident, faultKeysOf(result, incident), portionOf(result, incident)?.unit);
+  const words = faultWords(incident, faultKeysOf(result, incident), portionOf(result, incident)?.unit);
+  // The plural stays, because a group of faults may hit other replicas, too.
+  return hasTrait(incident, "stops replica") && isOfPrimary(result, incident)
+    ? { ...words, one: "crashed primary" }
+    : words;
 }
 
 /** A fault as a noun: the fault “failover” by its own name, "the cut line", "the slow service data", "the slow server of data". */

@@ -13,7 +13,7 @@ import { LEAD_MS } from "../run/outage.ts";
 import { failingCall, mostLostAt } from "./lost-at.ts";
 import { type Moment, moment, timesOf } from "./moment.ts";
 
-/** The start of each period with errors, unless another moment marks that time. A change of the error rate is always a moment. */
+/** The start of each period with errors, unless another moment marks that time. A change of the error rate is a moment even then. */
 export function errorStarts(
   result: Result,
   periods: readonly ErrorPeriod[],
@@ -33,10 +33,10 @@ export function errorStarts(
     const reason = periods.length === 1 ? mostLostAt(result)?.text : undefined;
     const isFirstEvent = others.every(({ atMs }) => atMs > fromMs) && period === periods[0];
     const where = isFirstEvent ? (failingCall(result, { atMs: fromMs, toMs }) ?? reason) : [];
-    return {
-      ...moment(result, at, "losses", text, where),
-      isDetail: !isFirstEvent && share.value < LOSS_SHARES.some,
-    };
+    const isDetail = !isFirstEvent && share.value < LOSS_SHARES.some;
+    // A few errors at a low rate may have unrelated causes.
+    if (isDetail && period.errors < REPORTED_MIN * result.scale.k) return [];
+    return { ...moment(result, at, "losses", text, where), isDetail };
   });
 }
 

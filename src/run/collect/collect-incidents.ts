@@ -13,6 +13,7 @@ import {
 } from "../../model/measure/blast-counts.ts";
 import type { TimelineEntry, TimelineKind } from "../../model/measure/timeline.ts";
 import type { IncidentSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
+import { ownerOf } from "../../result/component-id.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import type { Result } from "../../result/result.ts";
 import type { FaultHit, Removal } from "../../result/schema/fault-hit.ts";
@@ -74,7 +75,7 @@ export function collectIncidents(world: WorldSnapshot, result: Result): Incident
         untilMs: untilMs ?? null,
         ...update,
         ...moments,
-        ...failoverMoments(result, incident, moments),
+        ...failoverMoments(world, result, incident, moments),
         removals,
         recoveredAfterMs: recovery(windows, own, Math.max(0, startMs - atMs)),
         touched: {
@@ -272,6 +273,7 @@ function momentsOf(
 
 /** The failover of a named database or a set whose primary failed, unless masking avoided that set first. */
 function failoverMoments(
+  world: WorldSnapshot,
   { failovers = [], timeline }: Result,
   { part, service, atMs }: IncidentSnapshot,
   { avoidedAfterMs }: Moments,
@@ -282,7 +284,20 @@ function failoverMoments(
   if (ofDatabase !== undefined) return { avoidedAfterMs: timeSince(atMs, ofDatabase.untilMs ?? null) };
   const failover = failovers.find((one) => one.from === part && one.atMs === atMs);
   if (failover === undefined || (avoidedAfterMs ?? Infinity) < failover.servesAfterMs) return {};
-  return { foundAfterMs: failover.detectedAfterMs, avoidedAfterMs: failover.servesAfterMs };
+  const { set, detectedAfterMs, servesAfterMs } = failover;
+  return {
+    foundAfterMs: detectedAfterMs,
+    avoidedAfterMs: lacksWriteQuorum(world, set, atMs + servesAfterMs) ? avoidedAfterMs : servesAfterMs,
+  };
+}
+
+/** Whether crashes leave a set fewer replicas than a write needs. They may still be enough to elect a primary. */
+function lacksWriteQuorum({ params, incidents }: WorldSnapshot, set: string, nowMs: number): boolean {
+  const { replicas, write, ackTimeout } = params.scenario.sets.storage;
+  const crashed = incidents
+    .filter((one) => hasTrait(one, "stops replica") && ownerOf(one.part) === set)
+    .filter(({ atMs, untilMs }) => atMs <= nowMs && nowMs < (untilMs ?? Infinity));
+  return ackTimeout === undefined && replicas - new Set(crashed.map(({ part }) => part)).size < write;
 }
 
 /** When and where a route went that left a faulty line. Each end of a route switches by itself, so the last end counts. */
