@@ -122,7 +122,7 @@ function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>):
       ? ""
       : `If ${back + down === "" ? lasts : "that lasts"} ${unsure}, the system may or may not recover, depending on the seed.`,
     finding.isWide
-      ? "The recovery limit lies in between, and varies with the seed. A rare run may not recover even from the shorter duration."
+      ? "The recovery limit lies in between, and varies with the seed. A rare run may not recover even from the shorter duration, and some runs may recover from the longer one."
       : "",
     // A queue that throws its backlog away recovers soon.
     afterMs === undefined || (lostMessages && afterMs <= SOON_MS)

@@ -1,8 +1,7 @@
-import { range } from "d3-array";
 import { mayRetryUnderStress } from "../../../findings/run/caveat.ts";
 import type { Recovery } from "../../../result/figures/figure.ts";
 import { type Boundary, halve, twoDigits } from "../limit/boundary.ts";
-import { SEEDS_MAX } from "../trials/base-run.ts";
+import { SEEDS_AT_LIMIT, SEEDS_MAX } from "../trials/base-run.ts";
 import type { TroubleRuns } from "./trouble-runs.ts";
 
 const SECOND_MS = 1000;
@@ -12,11 +11,9 @@ const LONGEST_MS = 300 * SECOND_MS;
 /** The search ends when two durations differ by at most this factor. */
 const BRACKET_RATIO_MAX = 1.12;
 /** Factors between the limit that was found and the durations that are checked on both sides, because chance moves the limit. */
-const BESIDE = [1.1, 2.2];
+const BESIDE = [1.1, 2.2] as const;
 /** Indexes of the seeds of the checks. The search uses the first seed. */
 const CHECK_SEEDS = [1, 2];
-/** Further seeds for a duration just below the limit. Two seeds often miss that a third of the runs stay down there. */
-const MORE_SEEDS = range(1 + CHECK_SEEDS.length, SEEDS_MAX);
 
 /** The shortest and the longest duration to try [ms]. */
 export function lengthsOf({ kind, lastsMs }: TroubleRuns["disturbance"]) {
@@ -56,12 +53,14 @@ export interface CheckedLimit {
   readonly backAfterMs: number | null;
 }
 
-/** Checks a limit with two seeds on each side. */
+/** Checks a limit with two seeds on each side, and the safe side with further seeds. */
 export async function checkLimit(runs: TroubleRuns, { holds, fails }: Boundary): Promise<CheckedLimit> {
   const below = await checkedSide(runs, holds, fails === null ? [1] : BESIDE.map((by) => 1 / by), "back");
-  const above = await checkedSide(runs, fails, holds === null ? [1] : BESIDE, "down");
-  // A shorter rush is steeper, and may leave more to recover from.
   const ownMs = ownLengthOf(runs.disturbance);
+  // Even the shortest duration may be right at the limit. Its margin ends at the scenario's own duration, which needs a verdict.
+  const margins = holds === null ? [Math.min(BESIDE[0], ownMs / (fails ?? ownMs))] : BESIDE;
+  const above = await checkedSide(runs, fails, margins, "down");
+  // A shorter rush is steeper, and may leave more to recover from.
   const own = below.isSure && ownMs < (below.lastsMs ?? 0) ? [await runs.recovery(1, ownMs)] : [];
   return {
     below: below.lastsMs,
@@ -97,13 +96,16 @@ async function checkedSide(
 
 /** With retries, a system that has recovered from the longest trouble in some runs may stay down in others. */
 export const mayStayDown = async (runs: TroubleRuns, lastsMs: number): Promise<boolean> =>
-  mayRetryUnderStress(await runs.trials.result()) && !(await alwaysRecovers(runs, lastsMs));
+  mayRetryUnderStress(await runs.trials.result()) &&
+  (await runs.isSmall()) &&
+  !(await alwaysRecovers(runs, lastsMs));
 
-/** Tries further seeds with the short runs of the search, if the system is small. */
+/** Tries further seeds with the short runs of the search. Two seeds often miss that a third of the runs stay down. */
 async function alwaysRecovers(runs: TroubleRuns, lastsMs: number): Promise<boolean> {
   const { trials } = runs;
-  if (!(await runs.isSmall())) return true;
-  for (const seed of MORE_SEEDS.filter((one) => one < trials.setup.seeds.length))
+  if (!trials.hasRunsToSpare) return true;
+  const seeds = (await runs.ownRun(0, 1)).isShort ? SEEDS_MAX : SEEDS_AT_LIMIT;
+  for (let seed = 1 + CHECK_SEEDS.length; seed < Math.min(seeds, trials.setup.seeds.length); seed++)
     if ((await runs.recovery(1, lastsMs, { seed })).how !== "back") return false;
   return true;
 }

@@ -5,10 +5,11 @@ import {
 } from "../../../../src/analysis/ask/recovery-limit/recovery-limit.ts";
 import { disturbancesOf } from "../../../../src/analysis/ask/recovery-limit/trouble.ts";
 import { TroubleRuns } from "../../../../src/analysis/ask/recovery-limit/trouble-runs.ts";
-import { windowOf } from "../../../../src/analysis/ask/trials/base-run.ts";
+import { SEEDS_MAX, windowOf } from "../../../../src/analysis/ask/trials/base-run.ts";
 import { memoryStore } from "../../../../src/analysis/ask/trials/memory-store.ts";
 import { Trials } from "../../../../src/analysis/ask/trials/trials.ts";
 import { inProcess } from "../../../../src/analysis/execute/in-process.ts";
+import { seedsOf } from "../../../../src/result/seeds.ts";
 import type { Scenario } from "../../../../src/scenario/scenario.ts";
 import { recoversDirectly } from "./direct-run.ts";
 
@@ -25,7 +26,7 @@ export async function comparedWithDirectRuns(
 ): Promise<Compared | undefined> {
   const scenario = read([]);
   const window = windowOf(scenario);
-  const setup = { overrides: [], read, window, seeds: ["0", "1", "2"] };
+  const setup = { overrides: [], read, window, seeds: seedsOf(scenario.run.seed, SEEDS_MAX) };
   const trials = new Trials(setup, { version: "test", store: memoryStore(), executor: inProcess() });
   const [disturbance] = disturbancesOf(scenario, window.fromMs, window.toMs);
   if (disturbance === undefined) throw new Error("the scenario has no trouble");

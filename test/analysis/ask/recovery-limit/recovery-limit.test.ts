@@ -1,5 +1,6 @@
+import { range } from "d3-array";
 import { expect, test } from "vitest";
-import { windowOf } from "../../../../src/analysis/ask/trials/base-run.ts";
+import { SEEDS, SEEDS_MAX, windowOf } from "../../../../src/analysis/ask/trials/base-run.ts";
 import { memoryStore } from "../../../../src/analysis/ask/trials/memory-store.ts";
 import { Trials } from "../../../../src/analysis/ask/trials/trials.ts";
 import type { Executor } from "../../../../src/analysis/execute/executor.ts";
@@ -23,16 +24,22 @@ partners: {bank: {serviceTime: 100ms}}
 const SLOW = "faults: [{kind: grayPartner, partner: bank, delay: 5s, at: 2min, for: 10s}]";
 
 interface MadeUp {
-  /** The longest trouble from which the system recovers, under a seed from 0 to 2 [ms]. */
+  /** The longest trouble from which the system recovers, by the index of the seed [ms]. */
   readonly recoversMs: (seed: number, night: Scenario) => number;
   /** A trouble from which it recovers nevertheless [ms]. */
   readonly luckyMs?: number;
   /** The longest trouble with which the run meets its goal [ms]. */
   readonly keptMs?: number;
+  readonly seeds?: number;
+  /** Number of events of each run. */
+  readonly events?: number;
 }
 
 /** The answer for a made-up system, and its number of runs. */
-async function answer(text: string, { recoversMs, luckyMs = 0, keptMs = Number.POSITIVE_INFINITY }: MadeUp) {
+async function answer(
+  text: string,
+  { recoversMs, luckyMs = 0, keptMs = Number.POSITIVE_INFINITY, seeds = SEEDS, events }: MadeUp,
+) {
   let runs = 0;
   const executor: Executor = {
     execute: async (tasks, options = {}) => {
@@ -47,7 +54,12 @@ async function answer(text: string, { recoversMs, luckyMs = 0, keptMs = Number.P
           ? { how: "back" as const, afterMs: 60_000 }
           : { how: "down" as const, afterMs: null };
         const answered = ratio(fault?.off || (fault?.for ?? 0) <= keptMs ? 1000 : 500, 1000);
-        const replication = { ...runOf({ answered }), seed, ...(trouble && { recovery }) };
+        const replication = {
+          ...runOf({ answered }),
+          seed,
+          ...(events && { events }),
+          ...(trouble && { recovery }),
+        };
         const result = withResult === true ? { result: encodeResult(sampleResult()) } : {};
         await options.onOutcome?.({ kind: "done", replication, ...result }, i);
       }
@@ -57,7 +69,7 @@ async function answer(text: string, { recoversMs, luckyMs = 0, keptMs = Number.P
   };
   const read = (overrides: readonly string[]) => withGoals(scenarioOf(text, overrides));
   const scenario = read([]);
-  const setup = { overrides: [], read, window: windowOf(scenario), seeds: ["0", "1", "2"] };
+  const setup = { overrides: [], read, window: windowOf(scenario), seeds: range(seeds).map(String) };
   let soFar = "";
   const onFinding = (finding: string): void => {
     soFar = finding;
@@ -115,6 +127,26 @@ test("If other seeds disagree with the search, the answer has durations on which
   expect(told[1]).toMatch(
     /^Within the run of 10 min, all budgets are met if bank stays slow for up to 8 min/,
   );
+});
+
+test.each([
+  [1e6, 19],
+  [1e7, 7],
+])("With runs of %d events, a duration is not safe if seed %d stays down.", async (events, unlucky) => {
+  const safeMs = async (unluckyMs: number) => {
+    const recoversMs = (seed: number) => (seed === unlucky ? unluckyMs : 20_000);
+    return (await answer(SHOP + SLOW, { recoversMs, seeds: SEEDS_MAX, events })).edge?.points[0]?.always;
+  };
+  expect(await safeMs(12_000)).toBeLessThanOrEqual(12_000);
+  expect(await safeMs(20_000)).toBeGreaterThan(15_000);
+});
+
+test.each([
+  ["10s", 1100],
+  ["1s", 1000],
+])("The shortest duration gets a margin, too, up to the scenario's own %s.", async (own, never) => {
+  const { edge } = await answer(SHOP + SLOW.replace("10s", own), { recoversMs: () => 0 });
+  expect(edge).toMatchObject({ trouble: { isBack: false }, points: [{ fails: 1000, never }] });
 });
 
 test("Without a fault or rush in the scenario, each part is silent in a run of its own, and the weakest is named.", async () => {
