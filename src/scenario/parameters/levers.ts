@@ -201,6 +201,13 @@ export function resized(
   return withDatabaseMachines(changed);
 }
 
+/** The number that `resized` sets. For servers it may differ from `to`, because each place gets whole ones. */
+export function resizedCount(scenario: Scenario, lever: SizeParameter, to: number): number {
+  if (!lever.key.endsWith(".servers")) return to;
+  const places = placesAt(resized(scenario, lever, to), lever.size.keys[0], lever.name);
+  return sum(places, ({ member, value }) => (lever.except?.includes(member) ? 0 : value));
+}
+
 /** The additional cost of another number, by the scenario's own prices; undefined if it has none. */
 export function extraCost(scenario: Scenario, lever: SizeParameter, to: number): number | undefined {
   const now = billOf(scenario);

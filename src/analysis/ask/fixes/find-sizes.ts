@@ -180,12 +180,13 @@ async function addRounds(
 /** Sizes as the list of tried changes has them. A connection limit may be why more servers did not help. */
 function triedSizes({ scenario, size }: SizeSearch, levers: readonly Lever[], factor: number): Change {
   const edits = levers.map((lever): SizeEdit => {
-    const edit = sizeEdit(scenario, lever, sizeOf(lever, factor));
-    const exceeded = limitsExceededBy(scenario, lever, edit.size.to);
+    const wanted = sizeOf(lever, factor);
+    const edit = sizeEdit(scenario, lever, wanted);
+    const exceeded = limitsExceededBy(scenario, lever, wanted.to);
     if (exceeded.length === 0) return edit;
     return {
       ...edit,
-      pools: poolsToMatch(scenario, lever, edit.size.to).length > 0 ? "smaller" : { exceeded },
+      pools: poolsToMatch(scenario, lever, wanted.to).length > 0 ? "smaller" : { exceeded },
     };
   });
   return { ...sizeChange(scenario, { levers, factor }), what: [...size.timeouts.flatMap(editsOf), ...edits] };

@@ -2,7 +2,12 @@ import { isClearlyMore } from "../../../result/derived/significance.ts";
 import { mergeOverrides, type Overrides } from "../../../result/override-path.ts";
 import type { Result } from "../../../result/result.ts";
 import type { Cure } from "../../../result/schema/fixes.ts";
-import { extraCost, type SizeParameter, sizeParametersOf } from "../../../scenario/parameters/levers.ts";
+import {
+  extraCost,
+  resizedCount,
+  type SizeParameter,
+  sizeParametersOf,
+} from "../../../scenario/parameters/levers.ts";
 import { totalOf } from "../../../scenario/parts/access.ts";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
@@ -438,13 +443,13 @@ export const sizeOf = (lever: Lever, factor: number, tooFew = 1): Cure["more"][n
   tooFew: tooFew === 1 || tooFew >= (lever.factorMax ?? MOST) ? lever.count : advisedAmount(lever, tooFew),
 });
 
-export const sizeEdit = (
-  { services }: Scenario,
-  { key, name = "" }: SizeParameter,
-  size: SizeEdit["size"],
-): SizeEdit => ({
-  kind: "size",
-  key,
-  size,
-  isMinimum: key === `services.${name}.servers` && totalOf(services?.[name]?.scaling?.min ?? 0) === size.from,
-});
+export function sizeEdit(scenario: Scenario, lever: SizeParameter, size: SizeEdit["size"]): SizeEdit {
+  const { key, name = "" } = lever;
+  const minimum = totalOf(scenario.services?.[name]?.scaling?.min ?? 0);
+  return {
+    kind: "size",
+    key,
+    size: { ...size, to: resizedCount(scenario, lever, size.to) },
+    isMinimum: key === `services.${name}.servers` && minimum === size.from,
+  };
+}

@@ -60,6 +60,27 @@ test("the failures that one change repairs are one weak point, and the survey wi
   expect((await surveyed(["consumer"], changed)).rows.filter(isWeakPoint)).toEqual([]);
 });
 
+test("servers that are bought for one place have their price", async () => {
+  const { fixes } = await searched(
+    ["campus/a"],
+    [
+      ...SMALL,
+      budgets("figure: availability, min: 95%"),
+      "regions=[{id: eu, users: 100%, campuses: [a, b]}]",
+      "access.failover=1s",
+      "requests={browse: {does: [call: stock]}, buy: {does: [call: stock]}}",
+      "services={stock: {servers: {a: 2, b: 1}, cores: 1, threads: 1, does: [logic: 120ms]}}",
+      "costs={serviceServer: 100 EUR/month}",
+    ],
+  );
+  const { change } = fixes?.weakPoints[0] ?? {};
+  expect(change).toMatchObject({
+    set: expect.arrayContaining(["services.stock.servers={a: 2, b: 2}"]),
+    cost: { amount: 100 },
+  });
+  expect(change).not.toHaveProperty("unpriced");
+});
+
 test("a change names the purchases that have no price", async () => {
   const { fixes } = await searched(["consumer/mails/down"], QUEUE.slice(0, -1));
   expect(fixes?.together?.unpriced).toEqual([expect.stringContaining("consumers")]);

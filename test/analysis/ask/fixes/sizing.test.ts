@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
-import { advisedAmount } from "../../../../src/analysis/ask/fixes/sizing.ts";
+import { sizesOf } from "../../../../src/analysis/ask/change.ts";
+import { advisedAmount, sizeChange } from "../../../../src/analysis/ask/fixes/sizing.ts";
 import {
   inRegion,
+  outside,
   type SizeParameter,
   sizeParametersOf,
 } from "../../../../src/scenario/parameters/levers.ts";
@@ -31,4 +33,15 @@ test.each([
   const scenario = scenarioOf(system(servers));
   const all = sizeParametersOf(scenario).find(({ key }) => key === "services.gift.servers") as SizeParameter;
   expect(advisedAmount(region === undefined ? all : inRegion(scenario, all, region), 1.7)).toBe(advised);
+});
+
+test.each([
+  ["servers: {north: 6, south: 2}", [], 11, 3],
+  ["servers: {north: 4, south: 4}", [], 10, 2],
+  ["servers: {n1: 6, n2: 2, s1: 4}", ["s1"], 11, 3],
+])("advice states the servers that it sets and bills: %s", (servers, lost, to, cost) => {
+  const scenario = scenarioOf(system(servers), ["costs={serviceServer: 1 EUR/month}"]);
+  const all = sizeParametersOf(scenario).find(({ key }) => key === "services.gift.servers") as SizeParameter;
+  const change = sizeChange(scenario, { levers: [outside(scenario, all, lost)], factor: 1.25 });
+  expect([sizesOf(change), change.cost]).toMatchObject([[{ size: { from: 8, to } }], cost]);
 });
