@@ -44,6 +44,44 @@ test("the sample of a capacity report is that of the README's command", async ()
   expect(wrongs).toEqual([]);
 });
 
+/** Runs a command on a new festival starter, and saves one element of its page as a picture. */
+async function renewFromFestival(
+  command: readonly string[],
+  {
+    report,
+    selector,
+    picture,
+    sample,
+  }: { report: string; selector: string; picture: string; sample?: string },
+): Promise<void> {
+  const folder = mkdtempSync(join(tmpdir(), "hongbao-sample-"));
+  for (const words of [["init", "festival.yaml", "--festival"], command])
+    execFileSync(process.execPath, [join(ROOT, "bin/hongbao.js"), ...words], { cwd: folder });
+  const file = join(folder, "reports", report);
+  if (sample !== undefined) copyFileSync(file, join(SAMPLE, sample));
+  const browser = await launch();
+  const { page, wrongs } = await openPage(browser, file, { viewport: { width: 1280, height: 900 } });
+  await page.locator(selector).screenshot({ path: join(ROOT, picture) });
+  await browser.close();
+  rmSync(folder, { recursive: true });
+  expect(wrongs).toEqual([]);
+}
+
+test("the sample of a survey and the picture of its matrix are those of the festival starter", () =>
+  renewFromFestival(["ask", "festival.yaml", "failures"], {
+    report: "festival-ask/failures.html",
+    selector: "table.matrix",
+    picture: "docs/tutorials/matrix.png",
+    sample: "failures.html",
+  }));
+
+test("the picture of a capacity curve shows the first budget that the festival starter misses", () =>
+  renewFromFestival(["capacity", "festival.yaml"], {
+    report: "festival-capacity/report.html",
+    selector: ".curves figure.large",
+    picture: "reports/sample/curve.png",
+  }));
+
 test("the sample of a failed check is that of the README's sale", async () => {
   const folder = mkdtempSync(join(tmpdir(), "hongbao-sample-"));
   const file = join(SAMPLE, "check.html");
