@@ -136,7 +136,7 @@ export class Services {
     this.frozen = new FrozenServers({
       tasks,
       cores: this.cores,
-      admit: (task) => this.work.admit(task),
+      admit: (task) => this.work.admitKept(task),
       goOn: (task) => this.work.step(task),
     });
     servers.freezes = (server, isFrozen) => {

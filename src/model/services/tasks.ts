@@ -201,7 +201,11 @@ export class Tasks extends Table {
 
   /** Whether a task must stop because its caller has given up. */
   isCancelled(task: TaskSlot, nowMs: number): boolean {
-    if ((this.flags[task] & TASK_CANCELS) === 0) return false;
+    return (this.flags[task] & TASK_CANCELS) !== 0 && this.isAbandoned(task, nowMs);
+  }
+
+  /** Whether a task's caller has given up. */
+  isAbandoned(task: TaskSlot, nowMs: number): boolean {
     return this.caller[task] === CALLER_GONE || this.dueMs[task] <= nowMs;
   }
 

@@ -133,11 +133,19 @@ export class Work {
       return;
     }
     tasks.arrivedMs[task] = nowMs;
-    if (!this.worksBadly(task, server, this.streams[service])) this.admit(task);
+    if (!this.worksBadly(task, server, this.streams[service])) this.admit(task, 1);
   }
 
-  /** Starts a task on its server, queues it, or rejects it. */
-  admit(task: TaskSlot): void {
+  /**
+   * Admits a task that a frozen server has kept. If its caller has given up, a rejection affects nobody and says nothing about the load,
+   * so it is not counted.
+   */
+  admitKept(task: TaskSlot): void {
+    this.admit(task, this.tasks.isAbandoned(task, this.sim.now) ? 0 : 1);
+  }
+
+  /** Starts a task on its server, queues it, or rejects it. @param count what a rejection adds to the server's counts */
+  private admit(task: TaskSlot, count: number): void {
     const { tasks, servers, graph } = this;
     const nowMs = this.sim.now;
     const server = tasks.server[task];
@@ -148,14 +156,14 @@ export class Work {
       control !== undefined &&
       !control.admit(nowMs, this.options.balancing, this.priorityOf(task, service))
     ) {
-      servers.turnedAway[group] = servers.turnedAway[group] + 1;
-      this.refuse(task, group);
+      servers.turnedAway[group] = servers.turnedAway[group] + count;
+      this.refuse(task, group, count);
     } else if (servers.busy[server] < servers.threads[server]) this.start(task, server);
     else if (servers.queue.length(server) < servers.queueMax[server]) servers.join(server, task, nowMs);
     else {
       this.release(task, server);
-      if (graph.services[service].drops) this.drop(task, group);
-      else this.refuse(task, group);
+      if (graph.services[service].drops) this.drop(task, group, count);
+      else this.refuse(task, group, count);
     }
   }
 
@@ -167,14 +175,14 @@ export class Work {
     return priorities.of(tasks.step[task], ABOUT_NO_ORDER, tasks.user[task], this.sim.now);
   }
 
-  private refuse(task: TaskSlot, group: number): void {
-    this.servers.refused[group] = this.servers.refused[group] + 1;
+  private refuse(task: TaskSlot, group: number, count: number): void {
+    this.servers.refused[group] = this.servers.refused[group] + count;
     this.calls.reply(task, ENDING_REFUSED);
   }
 
   /** Discards a task without an answer, because the queue is full. */
-  private drop(task: TaskSlot, group: number): void {
-    this.servers.refused[group] = this.servers.refused[group] + 1;
+  private drop(task: TaskSlot, group: number, count: number): void {
+    this.servers.refused[group] = this.servers.refused[group] + count;
     this.tasks.rest(task);
   }
 
@@ -200,7 +208,7 @@ export class Work {
       const waitMs = nowMs - tasks.arrivedMs[task];
       if (control.drops(waitMs, nowMs)) {
         this.release(task, server);
-        this.refuse(task, tasks.group[task]);
+        this.refuse(task, tasks.group[task], 1);
         return;
       }
       control.observe(waitMs, nowMs);

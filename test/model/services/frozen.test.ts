@@ -66,6 +66,19 @@ b: {threads: 1, does: [wait: 10ms]}`);
 });
 
 test.each([
+  ["50ms", 0],
+  ["5s", 17],
+])("After a freeze, a refusal counts only if its caller still waits: timeout %s.", (timeout, refused) => {
+  const system = served(`
+a: {threads: 99, does: [call: b], calls: {b: {timeout: ${timeout}}}}
+b: {threads: 1, queue: 2, does: [wait: 10ms]}`);
+  freeze(system, 0, 1000);
+  for (let user = 0; user < 20; user++) system.sim.callAt(100 + user, () => system.call("a", user));
+  system.sim.runIdle();
+  expect(system.services.servers.refused[1]).toBe(refused);
+});
+
+test.each([
   ["cancel: true", 100],
   ["cancel: false", 10_000],
 ])(
