@@ -258,13 +258,13 @@ export class Health {
   }
 
   /**
-   * Records that the set stays in use because too many others are masked. The entry is repeated after `open` at the
+   * Records that the set stays in use because no further set may be masked. The entry is repeated after `open` at the
    * earliest.
    */
   private holdBack(nowMs: number, why: string): void {
     if (nowMs - this.heldBackMs < this.params.open) return;
     this.heldBackMs = nowMs;
-    this.record(nowMs, "detect", "not masked, because too many other sets are masked", why);
+    this.record(nowMs, "detect", "not masked, because too few sets would be left", why);
   }
 
   private unmask(nowMs: number, why: string): void {
