@@ -1,6 +1,12 @@
 /** What the runs of single failures measured, as labelled values. */
 import { greatest, max } from "d3-array";
-import { type FailureRow, judgedGoals, NOTABLE_LOSS } from "../../result/ask/failures.ts";
+import {
+  type FailureRow,
+  judgedGoals,
+  missedBudgets,
+  missedRun,
+  NOTABLE_LOSS,
+} from "../../result/ask/failures.ts";
 import { OUTAGE_MIN_MS } from "../../result/derived/loss-windows.ts";
 import { countText, durationText, percentText, wholeText } from "../../result/number-text.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
@@ -8,19 +14,12 @@ import { FAILURE_OUTCOMES } from "../../result/text/failure-outcomes.ts";
 import { reactionsText, roundedSecondsText } from "../../result/text/failure-text.ts";
 import { listText } from "../../result/text/listed.ts";
 
-/** The run without a repair, if it has decided the outcome. */
-const missedRun = ({ lasting }: FailureRow) => (lasting?.state === "missed" ? lasting : undefined);
-
 /** The error rate of the worst request type, once health checks and failovers have had time to act. */
 export const lastingRate = (row: FailureRow): number =>
   Math.max(missedRun(row)?.loss ?? 0, ...row.steps.map(({ settled }) => settled));
 
 export const lostRecordsOf = (row: FailureRow): number =>
   Math.max(row.data.lost, missedRun(row)?.lostRecords ?? 0);
-
-export const missedBudgets = (row: FailureRow): string[] => [
-  ...new Set([...judgedGoals(row.missed), ...(missedRun(row)?.goals ?? [])]),
-];
 
 export const degradedShare = ({ steps }: FailureRow): number =>
   max(steps, ({ degraded }) => (degraded < NOTABLE_LOSS ? 0 : degraded)) ?? 0;

@@ -1,6 +1,12 @@
 /** The failures of a survey, with a row for each kind of component and a column for each mode. */
 import { groups, max, sort } from "d3-array";
-import { type FailureRow, type FailureSurvey, isWeakPoint, judgedGoals } from "../../result/ask/failures.ts";
+import {
+  type FailureRow,
+  type FailureSurvey,
+  isWeakPoint,
+  judgedGoals,
+  missedBudgets,
+} from "../../result/ask/failures.ts";
 import { segmentsOf } from "../../result/component-id.ts";
 import { durationText } from "../../result/number-text.ts";
 import {
@@ -9,7 +15,6 @@ import {
   failureCountText,
   lastingRate,
   lostRecordsOf,
-  missedBudgets,
 } from "./failure-facts.ts";
 
 /** The names of rows by the groups of failures: places, services, data, queues and external services. `$` is the component's owner. */
@@ -151,7 +156,9 @@ export function failureMatrix(survey: FailureSurvey): FailureMatrix {
     const marks = `${some.some(isOpen) ? " ?" : ""}${failures.some(({ assumes }) => assumes) ? " *" : ""}`;
     return { failures, text: failures[0] === undefined ? "not run" : metricText(failures[0]) + marks };
   };
-  const rows = groups(all, ({ name }) => name).map(([name, some]) => {
+  // A row is left out if other rows have all of its failures.
+  const shown = groups(all, ({ name }) => name).filter(([, some]) => some.some(({ row }) => !row?.sameAs));
+  const rows = shown.map(([name, some]) => {
     // "one server ×6" would read as the number of servers, but counts their sets or regions.
     const { size } = new Set(
       some.flatMap(({ group, row }) =>

@@ -56,7 +56,7 @@ export function surveySummary(all: FailureSurvey): SurveySummary {
   const survey = { ...all, rows: all.rows.filter(({ sameAs }) => sameAs === undefined) };
   const { rows, notRun, missedAnyway, notJudged } = survey;
   const weakPoints = weakPointViews(survey);
-  const matrix = failureMatrix(survey);
+  const matrix = failureMatrix(all);
   const doubts = [
     ...reasonTexts(rows, doubtOf).map((text) => `? ${text}`),
     ...reasonTexts(notRun, ({ why }) => `Not run (${why})`),
@@ -85,7 +85,9 @@ export function surveySummary(all: FailureSurvey): SurveySummary {
 
 /** The letters of the weak points that have a failure in a cell. */
 export const tagsIn = ({ failures }: MatrixCell, { weakPoints }: SurveySummary): string[] =>
-  weakPoints.flatMap((point) => (failures.some(({ id }) => point.failures.includes(id)) ? point.tag : []));
+  weakPoints.flatMap((point) =>
+    failures.some(({ id, sameAs = id }) => point.failures.includes(sameAs)) ? point.tag : [],
+  );
 
 function termsOf({ seed, rows }: FailureSurvey): string {
   if (rows.length === 0) return "No failure was simulated.";
@@ -95,7 +97,7 @@ function termsOf({ seed, rows }: FailureSurvey): string {
   const isSafe =
     rows.some(({ rtoMs }) => rtoMs !== null) && !rows.some((row) => row.exposed ?? row.exposedWithinLimits);
   return paragraph(
-    `Each component failed alone for ${secondsRangeText(rows.map(({ forMs }) => forMs))} at a peak (seed ${seed}).`,
+    `Each component failed alone for ${secondsRangeText(rows.map(({ forMs }) => forMs))} around a peak (seed ${seed}).`,
     lost > 0 ? `Lost writes: up to ${failureCountText(lost)}.` : isSafe && "Lost writes: 0.",
     k > 1 && `Counts are estimates: at least 1 in ${wholeText(k)} requests was simulated.`,
   );

@@ -1,4 +1,4 @@
-import { type FailureRow, type FailureSurvey, judgedGoals } from "../ask/failures.ts";
+import { type FailureRow, type FailureSurvey, missedBudgets } from "../ask/failures.ts";
 import { roundFigure } from "../text/round-figure.ts";
 import type { Cell, Table } from "./table.ts";
 
@@ -20,7 +20,7 @@ const COLUMNS: readonly Column[] = [
   ["stale [reads]", ({ data }) => data.stale],
   ["rto [ms]", ({ rtoMs }) => rtoMs],
   ["lost [writes]", ({ lostWrites }) => lostWrites],
-  ["goals missed", ({ missed }) => judgedGoals(missed).join(" ")],
+  ["goals missed", (row) => missedBudgets(row).join(" ")],
   ["keys not set", ({ omitted }) => omitted.join(" ")],
   ["command", ({ command }) => command],
 ];

@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
 import { surveyLines } from "../../../../src/findings/ask/survey-lines.ts";
-import { surveySummary } from "../../../../src/findings/ask/survey-summary.ts";
+import { surveySummary, tagsIn } from "../../../../src/findings/ask/survey-summary.ts";
 import { surveyMarkup } from "../../../../src/report/ask/survey-markup.ts";
 import type { FailureRow, FailureSurvey, TestedChange } from "../../../../src/result/ask/failures.ts";
+import { failuresTable } from "../../../../src/result/csv/failures.ts";
 import { shopTrials, surveyed, TWO_REGIONS } from "./surveyed.ts";
 
 const healthy = await surveyed(["server/web/slow"]);
@@ -54,7 +55,29 @@ test("the matrix merges components of one kind into their worst, and keeps regio
   ]);
 });
 
+test("a row of the matrix shows its worst failure, even if another row has that failure, too", () => {
+  const rows = [
+    weak("shard/api/down", 0.2),
+    { ...weak("cell/set-00/down", 0.2), sameAs: "shard/api/down" },
+    row("cell/set-01/down"),
+  ];
+  const summary = surveySummary({ ...healthy, rows });
+  const ofSets = summary.matrix.rows.find(({ count }) => count === 2)?.cells[0] ?? expect.fail("no row");
+  expect(ofSets.failures.map(({ id }) => id)).toEqual(["cell/set-00/down", "cell/set-01/down"]);
+  expect(tagsIn(ofSets, summary)).toEqual(["A"]);
+  expect(summary.counts.map(({ count }) => count)).toEqual([1, 1]);
+});
+
 const lasting = base.lasting ?? expect.fail("no run without a repair");
+
+test.each([
+  ["missed", "up"],
+  ["undecided", ""],
+] as const)("the CSV lists a budget that only the run without a repair misses: %s", (state, missed) => {
+  const rows = [row("server/web/down", { lasting: { ...lasting, state, goals: ["up"] } })];
+  const table = failuresTable({ ...healthy, rows });
+  expect([...table.rows][0]?.[table.columns.indexOf("goals missed")]).toBe(missed);
+});
 
 test.each<[string, Partial<FailureRow>]>([
   ["stays down", { verdict: "stays down", data: { ...base.data, lost: 3 } }],
