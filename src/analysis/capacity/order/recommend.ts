@@ -8,7 +8,7 @@ import { type Case, CaseSimulator, FAILURE, PLANNED } from "./cases.ts";
 import { calmParts } from "./choices.ts";
 import { countIn, type Layout, Layouts, TODAY } from "./layout.ts";
 import { type Margins, marginsOf } from "./more-work.ts";
-import { type FinalProof, type Purchase, Purchases } from "./purchases.ts";
+import { type Purchase, Purchases } from "./purchases.ts";
 import { type Size, sizesOf } from "./sizes.ts";
 
 /** The purchases that a file requires, from which the rest of a capacity plan goes on. */
@@ -24,18 +24,13 @@ export interface Recommendation extends Margins, Pick<Order, "reserve" | "withou
   readonly chosen: Purchase | undefined;
 }
 
-/**
- * Finds and checks the recommended option.
- *
- * @param proof of the minimum, which is usually only a step on the way
- */
+/** Finds and checks the recommended option. It includes each purchase on the way, so all of them get whole checks. */
 export async function recommend(
   trials: Trials<Window>,
   growth: number,
   command: string,
-  proof: FinalProof = "look",
 ): Promise<Recommendation> {
-  const first = await findMinimum(trials, growth, command, proof);
+  const first = await findMinimum(trials, growth, command);
   const { purchases, minimum } = first;
   const { simulator, layouts } = purchases;
   const { reserve = DEFAULT_RESERVE } = simulator.read([]);
@@ -50,9 +45,6 @@ export async function recommend(
     if (last) tried.push(await purchases.find(purpose, column, last.layout, ceiling, "check"));
   }
   const chosen = await largestChecked(purchases, tried.filter(isFound));
-  // The whole check has refuted the first seeds of the minimum.
-  if (chosen === undefined && isFound(minimum) && proof === "look")
-    return recommend(trials, growth, command, "check");
   const gate = chosen && (await simulator.gate(layouts.overridesOf(chosen.layout)));
   return { ...first, ...margins, reserve, required, tried, ceiling, chosen, gate };
 }
@@ -72,7 +64,7 @@ async function largestChecked(
 }
 
 /** The minimum with the file's own faults; if no purchase helps against them, without. */
-async function findMinimum(trials: Trials<Window>, growth: number, command: string, proof: FinalProof) {
+async function findMinimum(trials: Trials<Window>, growth: number, command: string) {
   const search = async (simulator: CaseSimulator) => {
     const { result } = await simulator.outcome([], PLANNED, "guess");
     const purchases = new Purchases(
@@ -83,7 +75,7 @@ async function findMinimum(trials: Trials<Window>, growth: number, command: stri
     const ceiling = purchases.times(TODAY, PURCHASE_FACTOR_MAX * Math.ceil(growth));
     return {
       purchases,
-      minimum: await purchases.find("minimum", PLANNED, TODAY, ceiling, proof),
+      minimum: await purchases.find("minimum", PLANNED, TODAY, ceiling, "check"),
       withoutFaults: undefined,
     };
   };

@@ -19,6 +19,13 @@ const withWrites = (logic: string) => [
   "budgets=[{id: up, figure: availability, min: 80%}, {id: safe, figure: lostWrites, of: sets, max: 0}]",
 ];
 
+const TWO_SERVICES = [
+  ...SHORT,
+  "requests.page.does=[call: web, call: search]",
+  "services.search={servers: 2, threads: 20, cores: 1, does: [logic: 50ms]}",
+  "budgets=[{id: up, figure: availability, min: 80%}]",
+];
+
 /** Trials of the shop as written, which pass each run through `replace`. */
 function watchedTrials(overrides: readonly string[], replace: (task: Task) => Task) {
   const { setup, options } = shopTrials(overrides);
@@ -32,14 +39,14 @@ function watchedTrials(overrides: readonly string[], replace: (task: Task) => Ta
 const sizesOf = ({ purchases, chosen }: Recommendation) =>
   chosen && purchases.layouts.overridesOf(chosen.layout);
 
-test("The recommended option gets whole checks, and other options record their fewer seeds.", async () => {
+test("The purchases that lead to the recommended option get whole checks, and other cells record their fewer seeds.", async () => {
   const { choices, recommended } = await findOrder(shopTrials(withWrites("220ms")), 1, COMMAND);
   const seeds = choices.map(({ cells }) =>
     Object.fromEntries(cells.flatMap((cell) => (cell.verdict === "met" ? [[cell.case, cell.seeds]] : []))),
   );
   expect(recommended).toBe(2);
   expect(seeds.slice(1, 3)).toMatchObject([
-    { planned: 5, lessWork: 1 },
+    { planned: 20, lessWork: 1 },
     { planned: 20, moreWork: 20 },
   ]);
 });
@@ -61,6 +68,19 @@ test("If a late seed refutes the smallest purchase, a larger purchase is recomme
       : task,
   );
   expect(sizesOf(await recommend(trials, 1, COMMAND))).toEqual(["services.web.servers=4"]);
+});
+
+test("A purchase that only brought luck to the first seed is given back if a later seed needs another purchase.", async () => {
+  const healthy = shopTrials(TWO_SERVICES);
+  const slow = (name: string) => healthy.scenarioAt([`services.${name}.does.0.logic=2s`]);
+  const trials = watchedTrials(TWO_SERVICES, (task) => {
+    const { web, search } = (task.scenario as Scenario).services ?? {};
+    const seed = healthy.setup.seeds.indexOf(task.seed);
+    if (web?.servers !== 2) return task;
+    if (seed === 0 && search?.servers === 2) return { ...task, scenario: slow("search") };
+    return seed === 1 ? { ...task, scenario: slow("web") } : task;
+  });
+  expect(sizesOf(await recommend(trials, 1, COMMAND))).toEqual(["services.web.servers=3"]);
 });
 
 test("If only a queue misses its budget, the search starts with more consumers, although a service is busier.", async () => {
