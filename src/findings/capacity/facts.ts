@@ -166,7 +166,7 @@ function failureFacts(result: CapacityResult): Fact[] {
     tested.length > 0 && `tested only with ${quotedText(tested, tested.length)}`,
     others.length > 0 &&
       `for the failure gate, option ${letterAt(order?.recommended ?? 0)} was also tested with ${listText(others, others.length)}`,
-    graces.length > 0 && `budgets apply from ${grace} after a failure, which strikes at the peak`,
+    graces.length > 0 && `budgets apply from ${grace} after a failure, which lasts through the peak`,
     unjudged.length > 0 && `not evaluated after a failure: ${goalsText(unjudged)}`,
   );
 }
