@@ -6,6 +6,7 @@ import { scenarioValue } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
 import type { Search } from "../../../result/schema/trials.ts";
 import { plainText } from "../../../result/text/message.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
 import { wentWrong } from "../after-run/went-wrong.ts";
 import type { AnswerDetails, Experiment } from "../answer-details.ts";
 import { changeText } from "../change.ts";
@@ -18,7 +19,7 @@ import { unlessRunLimit } from "../trials/trials.ts";
 import { cure, quickCures } from "./find-fixes.ts";
 import type { Found } from "./fix-list.ts";
 import { hasSmallerSize, isRepeatOf } from "./rank.ts";
-import { advisedAmount, type ResizeFix, sizeOf } from "./sizing.ts";
+import { advisedAmount, type ResizeFix, sizeEdits } from "./sizing.ts";
 import { isProven, refutedCures } from "./tried-changes.ts";
 
 /** Changes that meet missed goals, cheapest first, in the words of the run's report. */
@@ -54,9 +55,11 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   ];
   const untried = done.untried.map((kind) => UNTRIED[kind]);
   const findings: AnswerFinding[] = [
-    ...shown.map((found) => alikeOf(result, { ...found, others: (found.others ?? []).filter(isUntold) })),
+    ...shown.map((found) =>
+      alikeOf(scenario, result, { ...found, others: (found.others ?? []).filter(isUntold) }),
+    ),
     ...maybe.map(({ goals, ...way }) => {
-      const at = `in a single run with ${moreText(way)}`;
+      const at = `in a single run with ${moreText(scenario, way)}`;
       return {
         kind: "limit",
         fails: { at, missed: [], met: missed.filter((goal) => goals.includes(goal)) },
@@ -92,21 +95,29 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       search,
       ...(untried.length === 0 ? {} : { untried: [...untried] }),
       ...(tuned.length === 0 ? {} : { settings: rangesData(tuned) }),
-      cures: cures.filter(({ cure: { goals } }) => goals.length > 0).map(dataOf),
+      cures: cures.filter(({ cure: { goals } }) => goals.length > 0).map((found) => dataOf(scenario, found)),
     },
   };
 }
 
 /** What a change would do, and other sizes that do as much. */
-export function remedyOf(result: Result, found: Pick<Found, "cure" | "others">): AnswerFinding[] {
+export function remedyOf(
+  scenario: Scenario,
+  result: Result,
+  found: Pick<Found, "cure" | "others">,
+): AnswerFinding[] {
   const own = remedyFindings(result, found.cure);
-  return own.length === 0 ? [] : [...own, alikeOf(result, found)];
+  return own.length === 0 ? [] : [...own, alikeOf(scenario, result, found)];
 }
 
-function alikeOf(result: Result, { cure, others = [] }: Pick<Found, "cure" | "others">): AnswerFinding {
+function alikeOf(
+  scenario: Scenario,
+  result: Result,
+  { cure, others = [] }: Pick<Found, "cure" | "others">,
+): AnswerFinding {
   const all = (cure.goals.length === 0 ? [] : others).map(
     (way) =>
-      `about ${moreText(way)}${minimumText(result, way)}${way.condition === undefined ? "" : ` (if ${conditionText(way.condition)})`}`,
+      `about ${moreText(scenario, way)}${minimumText(result, way)}${way.condition === undefined ? "" : ` (if ${conditionText(way.condition)})`}`,
   );
   return { kind: "alike", all, tried: goalsText(cure.goals) };
 }
@@ -124,14 +135,14 @@ export const tryOf = ({ change, outcome }: Found): AnswerDetails["tries"][number
   outcome,
 });
 
-function dataOf({ cure: { goals, set, cost }, way }: Found) {
-  const more = (way?.levers ?? []).map((lever) => ({
-    key: lever.key,
-    from: lever.count,
-    to: advisedAmount(lever, way?.factor ?? 1),
+function dataOf(scenario: Scenario, { cure: { goals, set, cost }, way }: Found) {
+  const more = (way ? sizeEdits(scenario, way) : []).map(({ key, size: { from, to } }) => ({
+    key,
+    from,
+    to,
   }));
   return { goals, set, more, cost: cost ?? null };
 }
 
-const moreText = ({ levers, factor }: Pick<ResizeFix, "levers" | "factor">): string =>
-  plainText(sizesText(levers.map((lever) => sizeOf(lever, factor))));
+const moreText = (scenario: Scenario, way: Pick<ResizeFix, "levers" | "factor">): string =>
+  plainText(sizesText(sizeEdits(scenario, way).map(({ size }) => size)));

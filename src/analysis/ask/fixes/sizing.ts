@@ -142,7 +142,7 @@ export function sizeChange(
   { levers, factor }: Pick<ResizeFix, "levers" | "factor">,
   tooFew?: number,
 ): Change {
-  const sizes = levers.map((lever) => sizeEdit(scenario, lever, sizeOf(lever, factor, tooFew)));
+  const sizes = sizeEdits(scenario, { levers, factor }, tooFew);
   return {
     what: [...missingTimeouts(scenario).flatMap(editsOf), ...sizes],
     overrides: sizeOverrides(scenario, levers, factor),
@@ -442,6 +442,12 @@ export const sizeOf = (lever: Lever, factor: number, tooFew = 1): Cure["more"][n
   to: advisedAmount(lever, factor),
   tooFew: tooFew === 1 || tooFew >= (lever.factorMax ?? MOST) ? lever.count : advisedAmount(lever, tooFew),
 });
+
+export const sizeEdits = (
+  scenario: Scenario,
+  { levers, factor }: Pick<ResizeFix, "levers" | "factor">,
+  tooFew?: number,
+): SizeEdit[] => levers.map((lever) => sizeEdit(scenario, lever, sizeOf(lever, factor, tooFew)));
 
 export function sizeEdit(scenario: Scenario, lever: SizeParameter, size: SizeEdit["size"]): SizeEdit {
   const { key, name = "" } = lever;

@@ -48,7 +48,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const advised = cures.flatMap(({ cure }) => cure.set.map(pathOf));
   const good = ranges.filter(({ isGood, dial }) => isGood && !advised.includes(dial.path));
   const findings: AnswerFinding[] = [
-    ...cures.flatMap((found) => remedyOf(result, found)),
+    ...cures.flatMap((found) => remedyOf(scenario, result, found)),
     {
       kind: "unmet",
       all: left.filter((goal) => !isMetByLuck(goal)),

@@ -46,6 +46,17 @@ test("The cure is the smallest sufficient number of a saturated part, and its co
   expect(columnsOf(text, "remedy")).toEqual([[`access.servers=${servers}`]]);
 });
 
+test("The data of a cure has the number of servers that it sets, although each place is rounded.", async () => {
+  const { trials, scenario } = madeUpTrials({
+    text: NIGHT.replace("servers: 600", "servers: {sz: 9, sh: 9}"),
+    result: fullOf(["clusters", "utilisation"]),
+    answered: (one) => ({ core: answeredBy(serversIn(one) >= 19), packets: 1 }),
+  });
+  const [first] = (await asked("cure", { trials, scenario })).cures ?? [];
+  const to = serversIn(trials.scenarioAt(first?.set ?? []) as Scenario);
+  expect(first?.more).toEqual([{ key: "access.servers", from: 18, to }]);
+});
+
 test("If only two changes together meet a goal, the cure has both.", async () => {
   const { found } = await cured({
     result: fullOf(["clusters", "utilisation"], ["carriers", "upUtilisation"]),
