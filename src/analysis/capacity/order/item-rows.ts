@@ -1,3 +1,4 @@
+import { mean } from "d3-array";
 import type { OrderItem } from "../../../result/capacity/order.ts";
 import { timeOfDay } from "../../../result/text/clock-text.ts";
 import { setCount } from "../../../scenario/names.ts";
@@ -47,7 +48,9 @@ export function rowsAt(key: string, size: Size, today: Scenario, bought: Scenari
   const { copies, label } = scopeOf(key, size, bought);
   if (copies === 0) return [];
   const print = (amount: number) => after.unit?.print(amount) ?? String(amount);
-  const added = Number((copies * (to - from)).toPrecision(DIGITS));
+  const factors = key.startsWith("carriers.") ? bought.regions.map(({ capacity = 1 }) => capacity) : [1];
+  const added = Number((copies * (mean(factors) ?? 1) * (to - from)).toPrecision(DIGITS));
+  const scaled = factors.some((factor) => factor !== 1) ? ", times its capacity factor" : "";
   return [
     {
       key,
@@ -55,7 +58,7 @@ export function rowsAt(key: string, size: Size, today: Scenario, bought: Scenari
       one: size.one,
       from,
       to,
-      ...(label !== undefined && { label }),
+      ...(label !== undefined && { label: label + scaled }),
       ...(copies !== 1 && { copies }),
       ...(size.unit === 0 && { texts: [print(from), print(to)], addedText: print(added) }),
     },

@@ -123,6 +123,14 @@ test.each([
   },
 );
 
+test("The added bandwidth of carriers includes the capacity factor of each region.", () => {
+  const layouts = layoutsOf(`${GALA}regions: [{id: sz, capacity: 4}]\n`);
+  const sizes = layouts.sizes.filter(({ key }) => key === "carriers.downlink.bandwidth");
+  const items = layouts.itemsOf(withCounts(TODAY, sizes, () => 18e9));
+  // (4 + 1) × 3 carriers × 1.2 Gbps
+  expect(items).toMatchObject([{ copies: 6, addedText: "18Gbps" }]);
+});
+
 test("Carrier bandwidth is bought for each entry, and the purchase has the number of the tables.", () => {
   const layouts = layoutsOf(GALA);
   const sizes = layouts.sizes.filter(({ key }) => key === "carriers.downlink.bandwidth");
