@@ -65,9 +65,11 @@ export function withFaultImpacts(
     const outage = excess("unanswered", undefined, true);
     const recoveredMs = outage.fromMs + outage.counts.length * outage.windowMs;
     const afterMs = Math.max(0, recoveredMs - Math.max(fault.atMs, world.params.startMs));
+    // A line that only services use has no requests inside. Neither has an idle line, but no errors begin with its fault.
+    const isAtOnce = outage.fromMs < fault.atMs + PAUSE_WINDOWS * outage.windowMs;
     return {
       ...fault,
-      ...(!fault.blast?.inside.requests &&
+      ...((fault.blast === null || (!fault.blast?.inside.requests && isAtOnce)) &&
         outage.count > 0 && { recoveredAfterMs: recoveredMs >= clock.toMs ? null : afterMs }),
       ...(fault.part === "wallet" && {
         touched: { ...fault.touched, creditsLate: excess("late", "wallet").count },

@@ -24,8 +24,8 @@ services:
   ledger: {servers: {coast: 1}, threads: 100, does: [logic: 1ms]}
 costs: {carrierBandwidth: 100 EUR/Gbps/month}
 `;
-const runWithCut = (line: string) =>
-  run(scenarioOf(SYSTEM, [`faults=[{kind: cutLine, line: ${line}, at: 5s, for: 10s}]`]));
+const runWithCut = (line: string, otherFault = "") =>
+  run(scenarioOf(SYSTEM, [`faults=[{kind: cutLine, line: ${line}, at: 5s, for: 10s}, ${otherFault}]`]));
 const result = await runWithCut("hill-coast-main");
 
 test("carrier bandwidth is billed with the capacity factor of each region", () => {
@@ -37,6 +37,12 @@ test("the cut of a line that only services use is over when its errors end", asy
   expect(cut?.recoveredAfterMs).toBeGreaterThanOrEqual(4000);
   expect(cut?.recoveredAfterMs).toBeLessThanOrEqual(5000);
   const [idle] = (await runWithCut("hill-coast-backup")).incidents ?? [];
+  expect(idle?.recoveredAfterMs).toBe(0);
+});
+
+test("the cut of an idle line does not take the recovery time of a later fault", async () => {
+  const later = "{kind: grayService, service: ledger, failures: 50%, at: 10s, for: 10s}";
+  const [idle] = (await runWithCut("hill-coast-backup", later)).incidents ?? [];
   expect(idle?.recoveredAfterMs).toBe(0);
 });
 
