@@ -147,7 +147,7 @@ export function sureText(result: CapacityResult): string[] {
     return [
       `${axis === LOAD ? "The limit" : `The ${what} ${where}. That`} is only an estimate: the runs could not confirm any value near it. Longer runs may do so`,
     ];
-  const passed = `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the budget was" : count === 2 ? "both budgets were" : `all ${count} budgets were`} met in ${simulationsText(proven)}${isGateOpen(result, proven.at.number) ? ", but the failure gate is not known to pass" : ""}`;
+  const passed = `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the budget was" : count === 2 ? "both budgets were" : `all ${count} budgets were`} met in ${simulationsText(proven)}${isGateOpen(result, proven.at.number) ? ", but that does not include the failure gate" : ""}`;
   if (result.missed && isClusterFull(result))
     return [
       passed,
