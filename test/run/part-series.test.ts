@@ -25,7 +25,7 @@ test("No share of a window exceeds 1, although calls that waited are rejected in
     `traffic: {home: ${steady(70, 1)}}
 requests: {home: {does: [call: front]}}
 services:
-  front: {servers: 3, threads: 25, does: [logic: 6ms, call: recs], calls: {recs: {timeout: 3s, whenFailed: goOn}}}
+  front: {servers: 3, threads: 1000, does: [logic: 6ms, call: recs], calls: {recs: {timeout: 60s, whenFailed: goOn}}}
   recs: {servers: 2, threads: 20, cores: 2, does: [logic: 20ms]}
 faults: [{kind: grayService, service: recs, frozen: true, at: 10s, for: 39.9s}]`,
   );
