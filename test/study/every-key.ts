@@ -44,14 +44,22 @@ const NOT_OF_THE_NIGHT = new Set([
   "requests",
   "items",
   "partners",
+  "services",
+  "published",
+  "reserve",
+  "switches",
+  "words",
+  "metrics",
+  "doubts",
 ]);
 
 /**
  * Keys that cannot be varied here: how a file of traffic is read is an error without one, and gone once it is read; two regions
- * have one line between them; waiting requests have one order; and there is one bank.
+ * have one line between them; waiting requests have one order; there is one bank; and the gala has no services to call, and no
+ * users who move to another region.
  */
 const FIXED =
-  /^(traffic\.\w+\.(file|column|rows|time|unit|times|at)|\w+\.0\.between\.\d|[\w.]+\.overload\.order|[\w.]+\.partner)$/;
+  /^(traffic\.\w+\.(file|column|rows|time|unit|times|at|covers)|chain\.calls|access\.elsewhere|\w+\.0\.between\.\d|[\w.]+\.overload\.order|[\w.]+\.partner)$/;
 
 const before = new Map<string, string>();
 

@@ -101,6 +101,9 @@ export const MATTERS_WHEN: readonly (readonly [path: string, ...set: string[]])[
   ["population.users", "population.shakeGap=1s", "population.users=25k", "population.winsPerUser=1"],
   ["packets.release.pace", "packets.release.rate=20k/s"],
   ["client.retryBudget.share", "client.retryBudget.burst=1"],
+  ["client.backOff", "client.retries=3", "client.timeout={wifi: 300ms, cellular: 300ms}"],
+  ["access.cores", "access.workers=4", "access.cores=2", flood],
+  ["sets.storage.failover.decidedBy", "sets.storage.replicas=2", "sets.storage.write=1"],
   ["client.again.pause", "client.again.afterFailure=50%"],
   ["carriers.entries.0.uplink.buffer", "carriers.entries.0.uplink.bandwidth=2Mbps"],
   ["carriers.entries.0.downlink.buffer", "carriers.entries.0.downlink.bandwidth=4Mbps"],
@@ -156,6 +159,7 @@ export const MATTERS_WHEN: readonly (readonly [path: string, ...set: string[]])[
   ...["wallet", "lists", "orders", "avatars"].flatMap((queue): (readonly [string, ...string[]])[] => [
     [`queues.${queue}.unrecognised`, `queues.${queue}.ackLoss=20%`],
     [`queues.${queue}.replayAfter`, `queues.${queue}.failure=40%`, `queues.${queue}.retries=0`],
+    [`queues.${queue}.retryPauseMax`, `queues.${queue}.failure=40%`, `queues.${queue}.backOff=100`],
     [`queues.${queue}.whenFull`, `queues.${queue}.depthMax=20`],
     [
       `queues.${queue}.brokers`,
@@ -179,6 +183,7 @@ export const OTHER_NAMES: Readonly<Partial<Record<Target, string>>> = {
 
 /** Values that need others beside them, or are of a kind of their own. */
 export const OTHERS: Readonly<Record<string, readonly string[]>> = {
+  "access.servers": ["access.servers=36"],
   "regions.0.users": ["regions.0.users=30%", "regions.1.users=70%"],
   "regions.0.mix": ["regions.0.mix={wifi: 10%, 4g: 30%, 3g: 30%, 2g: 30%}"],
   "regions.0.orders": ["regions.0.orders=sh"],
