@@ -6,9 +6,9 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
 import { systemHeadroom } from "../../src/findings/headroom-left.ts";
-import { headroomText } from "../../src/findings/headroom-text.ts";
 import { brokeFirst } from "../../src/findings/moments/broke-first.ts";
 import { momentsOf } from "../../src/findings/moments/moments.ts";
+import { headroomFactor } from "../../src/result/parts/headroom.ts";
 import { plainText } from "../../src/result/text/message.ts";
 import { run } from "../../src/run/run.ts";
 import { BOTTLENECKS } from "../system/laws/bottlenecks.ts";
@@ -38,17 +38,15 @@ test("the headroom on a page is within a tenth of the limit that a search finds"
   const off: number[] = [];
   for (const [part, text, set = []] of BOTTLENECKS) {
     const at = (load: number) => run(scenarioOf(text, [...set, `traffic.load=${load}`]));
-    const today = await at(1);
-    const more = Number(
-      /^At most (\d+)/.exec(plainText(headroomText(today, systemHeadroom(today)).short))?.[1],
-    );
+    const headroom = systemHeadroom(await at(1));
+    const factor = headroom.state === "estimated" ? headroomFactor(headroom.limit) : Number.NaN;
     const limit = await capacityOf(text, set);
     const broken = await at(1.5 * limit);
     const first = brokeFirst(broken, momentsOf(broken));
-    const page = (1 + more / 100).toFixed(2);
+    const page = factor.toFixed(2);
     const found = limit.toFixed(2);
     process.stdout.write(`| ${part} | ${page} | ${found} | ${plainText(first?.text ?? [])} |\n`);
-    off.push((1 + more / 100) / limit - 1);
+    off.push(factor / limit - 1);
   }
   expect(Math.max(...off.map(Math.abs))).toBeLessThan(0.1);
 });
