@@ -9,7 +9,7 @@ import {
   verdictOn,
   withoutFaults,
 } from "./answer-runs.ts";
-import { answeredOf, COUNT, checked, type Form, numberIn, offeredOf, type Verdict } from "./figures.ts";
+import { between, COUNT, checked, type Form, numberIn, type Verdict } from "./figures.ts";
 
 /** The members of `capacity.json` that are read. */
 export interface Search {
@@ -90,14 +90,17 @@ async function breakFirst(searched: Searched, named: string): Promise<Verdict> {
   return !areMet || isCarried(searched, set);
 }
 
+/** The errors that remain once health checks have acted. That takes longer than the file's own run. */
 async function losesCampus(searched: Searched, campus: string, percent: string): Promise<Verdict> {
-  const faults = (searched.own.scenario.resolved.faults ?? []).length;
-  const set = [...withoutFaults(searched), `faults.${faults}={kind: loseIdc, idc: ${campus}, at: 0s}`];
-  const run = await searched.simulate(
-    searched.isValid(set) ? set : [`faults=[{kind: loseIdc, idc: ${campus}, at: 0s}]`],
-  );
-  const answered = answeredOf(run) / offeredOf(run);
-  return Math.abs(1 - answered - Number(percent) / 100) < 0.07 || `${answered} are answered`;
+  const run = await searched.simulate([
+    "run.to=70s",
+    ...Object.keys(searched.own.scenario.resolved.requests).map(
+      (step) => `traffic.${step}.background.0.to=70s`,
+    ),
+    `faults=[{kind: loseIdc, idc: ${campus}, at: 0s}]`,
+  ]);
+  const { share } = between(run, 40_000, 70_000);
+  return Math.abs(share - Number(percent) / 100) < 0.07 || `${share} are errors`;
 }
 
 /** The rate that the system handles, and today's traffic, which is too much if it lies clearly beyond the limit. */
@@ -159,7 +162,7 @@ const FORMS: readonly Form<Searched>[] = [
     (searched, rate) => isTooMuch(searched, atRate(searched, rate)),
   ],
   [
-    `At ${RATE}, .+ met in (?:\\d+ runs(?:, but the failure gate .+)?|one whole run, .+)`,
+    `At ${RATE}, .+ met in (?:\\d+ runs(?:, but that does not include the failure gate)?|one whole run, .+)`,
     (searched, rate) => isCarried(searched, atRate(searched, rate)),
   ],
   ["If data centre (\\S+) is down, .+ \\(<?([\\d.]+) % of all requests keep failing\\)", losesCampus],
