@@ -69,6 +69,7 @@ export interface Json {
       readonly traffic: Readonly<Record<string, Curve>>;
       readonly actions?: readonly { readonly at: number }[];
       readonly switches?: readonly Entry[];
+      readonly requests?: Entry;
       readonly services?: Entry;
       readonly partners?: Entry;
       readonly words?: Entry;

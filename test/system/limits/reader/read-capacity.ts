@@ -94,7 +94,7 @@ async function breakFirst(searched: Searched, named: string): Promise<Verdict> {
 async function losesCampus(searched: Searched, campus: string, percent: string): Promise<Verdict> {
   const run = await searched.simulate([
     "run.to=70s",
-    ...Object.keys(searched.own.scenario.resolved.requests).map(
+    ...Object.keys(searched.own.scenario.resolved.requests ?? {}).map(
       (step) => `traffic.${step}.background.0.to=70s`,
     ),
     `faults=[{kind: loseIdc, idc: ${campus}, at: 0s}]`,
