@@ -28,7 +28,8 @@ export interface Variation {
 
 /**
  * Parts that say nothing of the night: what it is called, how it is run, what is asked of it, what it costs, what omitted keys
- * mean, and what a system of one's own does in place of the gala.
+ * mean, what a system of one's own does in place of the gala, and what only reports and questions read. Switches act like the
+ * actions, which are varied.
  */
 const NOT_OF_THE_NIGHT = new Set([
   "version",
@@ -55,11 +56,11 @@ const NOT_OF_THE_NIGHT = new Set([
 
 /**
  * Keys that cannot be varied here: how a file of traffic is read is an error without one, and gone once it is read; two regions
- * have one line between them; waiting requests have one order; there is one bank; and the gala has no services to call, and no
- * users who move to another region.
+ * have one line between them; waiting requests have one order; there is one bank; and the gala's users do not move to another
+ * region.
  */
 const FIXED =
-  /^(traffic\.\w+\.(file|column|rows|time|unit|times|at|covers)|chain\.calls|access\.elsewhere|\w+\.0\.between\.\d|[\w.]+\.overload\.order|[\w.]+\.partner)$/;
+  /^(traffic\.\w+\.(file|column|rows|time|unit|times|at|covers)|access\.elsewhere|\w+\.0\.between\.\d|[\w.]+\.overload\.order|[\w.]+\.partner)$/;
 
 const before = new Map<string, string>();
 

@@ -102,6 +102,7 @@ export const MATTERS_WHEN: readonly (readonly [path: string, ...set: string[]])[
   ["packets.release.pace", "packets.release.rate=20k/s"],
   ["client.retryBudget.share", "client.retryBudget.burst=1"],
   ["client.backOff", "client.retries=3", "client.timeout={wifi: 300ms, cellular: 300ms}"],
+  ["chain.calls", "services={names: {threads: none, does: [wait: 20ms]}}"],
   ["access.cores", "access.workers=4", "access.cores=2", flood],
   ["sets.storage.failover.decidedBy", "sets.storage.replicas=2", "sets.storage.write=1"],
   ["client.again.pause", "client.again.afterFailure=50%"],
@@ -179,11 +180,13 @@ export const OTHER_NAMES: Readonly<Partial<Record<Target, string>>> = {
   carrier: "telecom",
   set: "set-05",
   rung: "lists",
+  service: "names",
 };
 
 /** Values that need others beside them, or are of a kind of their own. */
 export const OTHERS: Readonly<Record<string, readonly string[]>> = {
   "access.servers": ["access.servers=36"],
+  "chain.calls": ["chain.calls={shake: names}"],
   "regions.0.users": ["regions.0.users=30%", "regions.1.users=70%"],
   "regions.0.mix": ["regions.0.mix={wifi: 10%, 4g: 30%, 3g: 30%, 2g: 30%}"],
   "regions.0.orders": ["regions.0.orders=sh"],
