@@ -185,7 +185,7 @@ const sumOver = (
 
 export const offeredOf = (run: Json, kinds?: readonly string[]): number =>
   sumOver(run, kinds, ({ offered }) => offered);
-export const answeredOf = (run: Json, kinds?: readonly string[]): number =>
+const answeredOf = (run: Json, kinds?: readonly string[]): number =>
   sumOver(run, kinds, ({ answered }) => answered.full + answered.degraded);
 /** Requests that were sent and not answered: the balance, not the counters of failures. */
 export const lostOf = (run: Json, kinds?: readonly string[]): number =>
