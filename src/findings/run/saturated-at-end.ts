@@ -1,5 +1,6 @@
 import { mean, sum } from "d3-array";
 import { lastPartWindow } from "../../result/derived/last-window.ts";
+import { isOnlyCatchingUp } from "../../result/parts/draining.ts";
 import { CROWDED } from "../../result/parts/headroom.ts";
 import { FULL, partLoads } from "../../result/parts/part-loads.ts";
 import { consumerSkew } from "../../result/parts/queue-utilisation.ts";
@@ -20,7 +21,7 @@ function saturatedPartsText(result: Result): Sentence | undefined {
   // Blocked threads have a sentence of their own.
   if (blockedThreadsText(result)) return undefined;
   const last = lastPartWindow(result);
-  const loads = partLoads(result);
+  const loads = partLoads(result).filter((load) => !isOnlyCatchingUp(result, load));
   const recentOf = (load?: (typeof loads)[number]) => lastWindowsOf(load?.full, last);
   const saturated = loads.filter(({ full }) => (full[last] ?? 0) > FULL);
   const busy =

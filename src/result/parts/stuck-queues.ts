@@ -3,6 +3,7 @@ import { lastPartWindow } from "../derived/last-window.ts";
 import { isUnsettledAbout } from "../json/older-members.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
+import { isDraining } from "./draining.ts";
 import { FULL, type PartLoad } from "./part-loads.ts";
 import { consumerRows, metricsOfRow, type UtilisationRow } from "./utilisation.ts";
 
@@ -14,7 +15,7 @@ export const isGrowing = (result: Result, { load }: { readonly load: Pick<PartLo
   stuckQueues(result).includes(load.name) ||
   (result.goals ?? []).some((goal) => isUnsettledAbout(goal, load.name));
 
-/** Queues whose consumers in some set were busy all the time at the end, and whose backlogs did not become both younger and shorter. */
+/** Queues whose consumers in some set were busy all the time at the end, and whose backlogs neither drain nor became both younger and shorter. */
 export function stuckQueues(result: Result): string[] {
   const last = lastPartWindow(result);
   if (hasPackets(result) || last < LAST_WINDOWS) return [];
@@ -30,9 +31,5 @@ function isStuck(result: Result, row: UtilisationRow, lastWindow: number): boole
   // A backlog that grows slowly may shrink for a minute by chance, so its depth is compared over half of the saturated time.
   const halfway = Math.ceil((lastIdleWindow + lastWindow) / 2);
   const isNoShorter = Number(depth[lastWindow]) >= Number(depth[halfway]);
-  // After a spike, the age peaks much later than the depth, so a nearly drained backlog may be older than it was a minute ago.
-  const isDraining =
-    Number(depth[lastWindow]) < Number(depth[halfway]) / 2 &&
-    [depth, oldestAgeMs].every((values) => Number(values[lastWindow]) < Number(values[lastWindow - 1]));
-  return endsSaturated && !isDraining && (isNoYounger || isNoShorter);
+  return endsSaturated && !isDraining(result, row) && (isNoYounger || isNoShorter);
 }

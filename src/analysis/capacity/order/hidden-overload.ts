@@ -1,6 +1,7 @@
 import { mean, median, pairs } from "d3-array";
 import { hasClosedClients } from "../../../findings/run/closed-clients.ts";
 import { lastPartWindow } from "../../../result/derived/last-window.ts";
+import { isOnlyCatchingUp } from "../../../result/parts/draining.ts";
 import { FULL, partLoads } from "../../../result/parts/part-loads.ts";
 import { stuckQueues } from "../../../result/parts/stuck-queues.ts";
 import type { Result } from "../../../result/result.ts";
@@ -30,9 +31,9 @@ export function hasHiddenOverload(scenario: Scenario, result: Result, sinceMs = 
   const { fromMs, partWindowMs } = result.series;
   const first = Math.max(0, Math.floor((sinceMs - fromMs) / partWindowMs));
   const judged = (values: readonly (number | null)[]) => values.slice(first, lastPartWindow(result) + 1);
-  return partLoads(result).some(
-    ({ kind, full, lost }) => !kind.mayLag && atEnd(judged(full)) >= FULL && !shedsSteadily(judged(lost)),
-  );
+  return partLoads(result)
+    .filter(({ kind, full }) => !kind.mayLag && atEnd(judged(full)) >= FULL)
+    .some((load) => !shedsSteadily(judged(load.lost)) && !isOnlyCatchingUp(result, load));
 }
 
 const atEnd = (values: readonly (number | null)[]): number => mean(values.slice(-LAST_WINDOWS)) ?? 0;
