@@ -71,6 +71,7 @@ const SLOW = [
   "system/brokers/*",
   "analysis/capacity/failure-limits",
   "analysis/capacity/order/cluster",
+  "analysis/capacity/order/hidden-overload",
   "analysis/capacity/order/order",
   "analysis/capacity/order/printed-rows",
   "analysis/capacity/order/recommend",

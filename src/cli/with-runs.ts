@@ -1,10 +1,11 @@
-import type { Executor, ListProgress } from "../analysis/execute/executor.ts";
+import type { Executor } from "../analysis/execute/executor.ts";
 import { type Arguments, type Context, flag } from "./command.ts";
 import { EXIT, type ExitCode } from "./exit-code.ts";
 import { FoundSoFar } from "./found-so-far.ts";
 import { runFailure } from "./input-error.ts";
 import { type ExecutionPlace, openExecutor } from "./options/open-executor.ts";
-import { type ProgressLine, withProgress } from "./terminal/progress-line.ts";
+import { withProgress } from "./terminal/progress-line.ts";
+import { RunsProgress } from "./terminal/runs-progress.ts";
 
 /** Executor, interruption and progress for a command with many runs. */
 export interface RunsContext {
@@ -14,7 +15,7 @@ export interface RunsContext {
   signal: AbortSignal;
   /** Removes the progress from the terminal, before anything else is written. */
   endProgress: () => void;
-  /** Takes a search's count of its runs and its estimate of their total, which progress shows until it is reached. */
+  /** Takes a search's count of its runs and its estimate of their total. Progress shows the time for the difference. */
   onProgress: (done: number, total: number) => void;
   /** Names the stage that the progress belongs to. */
   onStage: (stage: string) => void;
@@ -33,20 +34,17 @@ export async function withRuns<Found>(
   isSearch = false,
 ): Promise<Found> {
   const executor = await openExecutor(where, context);
-  const planned = { done: 0, total: 0 };
   try {
-    return await withProgress(args, context.terminal, ({ progress, signal }) =>
-      work({
-        executor:
-          progress === undefined
-            ? executor
-            : withProgressLine(progress, executor, isSearch ? planned : undefined),
+    return await withProgress(args, context.terminal, ({ progress, signal }) => {
+      const runs = progress && new RunsProgress(progress, isSearch);
+      return work({
+        executor: runs?.watching(executor) ?? executor,
         signal,
         endProgress: () => progress?.end(),
-        onProgress: (done, total) => Object.assign(planned, { done, total }),
+        onProgress: (done, total) => runs?.expect(total - done),
         onStage: (stage) => progress?.beginStage(stage),
-      }),
-    );
+      });
+    });
   } finally {
     await executor.close();
   }
@@ -82,37 +80,3 @@ export async function withSearch(
   };
   return withRuns(args, context, where, searchWithMessages, true);
 }
-
-/** An executor that shows the total progress of all lists of runs that it executes in parallel. */
-function withProgressLine(
-  line: ProgressLine,
-  executor: Executor,
-  search?: { done: number; total: number },
-): Executor {
-  const lists: ListProgress[] = [];
-  const sum = (amountOf: (list: ListProgress) => number) =>
-    lists.reduce((total, list) => total + amountOf(list), 0);
-  return {
-    execute: (runs, options) => {
-      const index = lists.push({ done: 0, tasks: runs.length, share: 0, events: 0 }) - 1;
-      const onProgress = (progress: ListProgress) => {
-        lists[index] = progress;
-        const done = sum((list) => list.done);
-        const tasks = sum((list) => list.tasks);
-        const worked = sum((list) => list.share * list.tasks);
-        const events = sum((list) => list.events);
-        if (search === undefined)
-          line.update({ clock: `${done} of ${tasks} runs`, share: worked / tasks, events });
-        else if (search.done < search.total)
-          line.update({ clock: `${search.done} of about ${search.total} runs`, events });
-        else line.update({ clock: `${done} runs done${runningText(tasks - done, worked - done)}`, events });
-      };
-      return executor.execute(runs, { ...options, onProgress });
-    },
-    close: () => executor.close(),
-  };
-}
-
-/** ", 3 running (40 %)" */
-const runningText = (runs: number, worked: number): string =>
-  runs === 0 ? "" : `, ${runs} running (${Math.max(0, Math.floor((100 * worked) / runs))} %)`;

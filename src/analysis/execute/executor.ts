@@ -3,6 +3,8 @@ import type { Task, TaskOutcome, TaskProgress } from "./task.ts";
 /** Progress of a list of tasks. */
 export interface ListProgress {
   done: number;
+  /** Number of tasks that have a worker. */
+  running: number;
   tasks: number;
   /** Completed share of all tasks, 0 to 1. */
   share: number;
@@ -35,6 +37,7 @@ export interface Executor {
 /** Adds up the progress of a list's tasks. */
 export class Tally {
   private readonly progress: TaskProgress[];
+  private readonly running = new Set<number>();
   private done = 0;
   private readonly onProgress: ((progress: ListProgress) => void) | undefined;
 
@@ -44,11 +47,13 @@ export class Tally {
   }
 
   moved(task: number, progress: TaskProgress): void {
+    this.running.add(task);
     this.progress[task] = progress;
     this.report();
   }
 
   ended(task: number): void {
+    this.running.delete(task);
     this.done++;
     this.progress[task] = { share: 1, events: this.progress[task]?.events ?? 0 };
     this.report();
@@ -59,6 +64,6 @@ export class Tally {
     const tasks = this.progress.length;
     const share = this.progress.reduce((sum, task) => sum + task.share, 0) / tasks;
     const events = this.progress.reduce((sum, task) => sum + task.events, 0);
-    this.onProgress({ done: this.done, tasks, share, events });
+    this.onProgress({ done: this.done, running: this.running.size, tasks, share, events });
   }
 }

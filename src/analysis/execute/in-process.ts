@@ -31,6 +31,7 @@ async function executeInSequence(
       keep({ kind: "skipped" });
       continue;
     }
+    tally.moved(i, { share: 0, events: 0 });
     const outcome = await perform(task, {
       onProgress: (progress) => tally.moved(i, progress),
       shouldStop: () => signal?.aborted === true,

@@ -1,4 +1,3 @@
-import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { ExperimentSetup } from "../../analysis/ask/trials/base-run.ts";
 import { overridesOf } from "../../analysis/ask/trials/overrides.ts";
@@ -54,6 +53,7 @@ import { withSearch } from "../with-runs.ts";
 const RUNS = 39;
 /** Maximum number of runs to search a mix of several ranges. */
 const MIX_RUNS = 100;
+const USUAL_MIX_RUNS = 50;
 /** Number of further runs for a small system, unless the command limits them. */
 const SPARE_RUNS = 120;
 
@@ -167,7 +167,6 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     },
   });
   await store.prepare();
-  const isBegun = (await readdir(join(folder, "runs"))).length > 0;
   await printFinerScales([judged], terminal);
   await printCost({ file, scenario, window }, args, terminal, ends);
   await noteUnjudgedGoals(scenario, terminal);
@@ -185,19 +184,8 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     );
 
   return withSearch(file, args, context, where, async (runs) => {
-    const { signal, endProgress, onFinding, onStage } = runs;
-    const { withEstimate } = await import("../sweep/with-estimate.ts");
-    const workedMs = () => {
-      const { user, system } = process.cpuUsage();
-      return (user + system) / 1000;
-    };
-    const search = mixes === undefined ? "limit" : "mix";
-    // No estimate for a queue, whose workers' processor time is not measured, for a search that continues an earlier one, or for a
-    // capacity plan, whose number of runs varies too much.
-    const executor =
-      flag(args, "quiet") || isBegun || hasPlan || typeof where !== "number"
-        ? runs.executor
-        : withEstimate(runs, { search, atATime: where, workedMs }, terminal);
+    const { executor, signal, endProgress, onFinding, onProgress, onStage } = runs;
+    if (!hasPlan) onProgress(0, Math.min(runsMax, mixes === undefined ? RUNS : USUAL_MIX_RUNS));
     const { Trials } = await import("../../analysis/ask/trials/trials.ts");
     const { searchLimitsOf } = await import("../../analysis/experiment/left-to-gate.ts");
     const found = await find(ranges, isOpen, mixes, {

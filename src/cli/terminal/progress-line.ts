@@ -9,6 +9,8 @@ interface Step {
   clock: string;
   /** The completed share, 0 to 1; undefined if the total is unknown. */
   share?: number;
+  /** Whether the total behind `share` is only an estimate. */
+  isGuess?: boolean;
   events: number;
 }
 
@@ -17,6 +19,12 @@ const TERMINAL_EVERY_MS = 100;
 const LOG_EVERY_MS = 10_000;
 /** The speed is the average over this recent time [ms]. */
 const SPEED_OVER_MS = 5000;
+
+/** Whole minutes, or steps of five seconds. */
+function roughText(ms: number): string {
+  const stepMs = ms > 55_000 ? 60_000 : 5000;
+  return durationText(stepMs * Math.max(1, Math.round(ms / stepMs)));
+}
 
 /**
  * Shows progress on standard error: on a terminal a line that is rewritten, elsewhere a new line every 10 s.
@@ -60,19 +68,18 @@ export class ProgressLine {
     this.#open = false;
   }
 
-  #text({ clock, share, events }: Step, nowMs: number): string {
+  #text({ clock, share, isGuess, events }: Step, nowMs: number): string {
     const recent = this.#recent.filter(({ atMs }) => nowMs - atMs <= SPEED_OVER_MS);
     const since = recent[0] ?? this.#recent.at(-1) ?? { atMs: this.#startedMs, events: 0 };
     this.#recent = [...recent, { atMs: nowMs, events }];
     const seconds = (nowMs - since.atMs) / 1000;
     const speed = seconds > 0 ? `  ${countText((events - since.events) / seconds)} events/s` : "";
-    const percent = share === undefined ? "" : `  ${Math.floor(share * 100)} %`;
-    const elapsedMs = nowMs - this.#startedMs;
-    const left =
-      share !== undefined && share > 0 && share < 1
-        ? `  ETA ${durationText((elapsedMs * (1 - share)) / share)}`
-        : "";
-    return `${this.#stage}${clock}${percent}${speed}${left}`;
+    const start = `${this.#stage}${clock}`;
+    if (share === undefined) return `${start}${speed}`;
+    const leftMs = ((nowMs - this.#startedMs) * (1 - share)) / share;
+    const hasTimeLeft = share > 0 && share < 1;
+    if (isGuess) return `${start}${hasTimeLeft ? `  about ${roughText(leftMs)} left` : ""}${speed}`;
+    return `${start}  ${Math.floor(share * 100)} %${speed}${hasTimeLeft ? `  ETA ${durationText(leftMs)}` : ""}`;
   }
 
   #show(text: string): void {

@@ -58,6 +58,6 @@ test("without a known total, progress shows no remaining time", () => {
   const terminal = fakeTerminal();
   const progress = new ProgressLine(terminal);
   terminal.nowMs = 10_000;
-  progress.update({ clock: "3 runs done, 1 running (40 %)", events: 1e7 });
-  expect(terminal.printed.stderr).toBe("3 runs done, 1 running (40 %)  1 M events/s\n");
+  progress.update({ clock: "3 runs done, 1 running", events: 1e7 });
+  expect(terminal.printed.stderr).toBe("3 runs done, 1 running  1 M events/s\n");
 });
