@@ -126,6 +126,18 @@ describe("bounds of a quantile", () => {
     const reach = { t: tQuantile(0.999, 19), z: tQuantile(0.999, 1e9) };
     expect(cellOf(timesOf(runs), { take: 0.99 }).bounds(reach).high).toBeLessThan(3000);
   });
+
+  test("end at the upper side of a step after five runs, if a higher quantile is there in each run", () => {
+    const runs = [95, 105, 90, 110, 104].map((slow) => {
+      const histogram = new Histogram();
+      for (let i = 0; i < 10_000; i++) histogram.add(i < slow ? 2600 : 1300);
+      return histogram;
+    });
+    const reach = { t: tQuantile(0.999, 4), z: tQuantile(0.999, 1e9) };
+    const { high } = cellOf(timesOf(runs), { take: 0.99 }).bounds(reach);
+    expect(high).toBeGreaterThan(2500);
+    expect(high).toBeLessThan(3000);
+  });
 });
 
 describe("Bounds of rare events", () => {
