@@ -96,6 +96,7 @@ const SLOW = [
   "cli/capacity-load",
   "cli/capacity-own",
   "cli/capacity-plan",
+  "cli/capacity-so-far",
   "cli/check/after-check",
   "cli/check/check-defaults",
   "cli/check/check-gate",

@@ -79,10 +79,12 @@ test("If the system cannot handle the planned load, the answer names a size that
   expect(cells.map(({ verdict }) => verdict)).toEqual(["met", "met", "missed"]);
   for (const { command, verdict } of cells) expect(await passes(command), command).toBe(verdict === "met");
   expect(page).not.toMatch(/<script/);
-  const stages = stderr
-    .split(String(sizes[0]))
-    .map((text) => [...new Set(text.match(/^\d(?= of \d:)/gm))].join());
-  expect(stages, "the stages before and after the recommendation").toEqual(["1", "2,3,4,5"]);
+  const [before = "", after = ""] = stderr.split(String(sizes[0]));
+  const stagesIn = (text: string) => new Set(text.match(/^.+?(?= {2}\d+ of about)/gm));
+  expect(
+    [stagesIn(before).size, stagesIn(after).size > 1],
+    "the stages before and after the recommendation",
+  ).toEqual([1, true]);
 
   const overrides = [...sizes, "traffic.load=2"].flatMap((set) => ["--set", set]);
   const out = join(folder, "larger");

@@ -12,7 +12,7 @@ import { isJudged } from "../check/limit.ts";
 import type { Window } from "../execute/task.ts";
 import type { GoalsState } from "../experiment/judge.ts";
 import { type LastingExperiment, type LastingPlan, LastingPlanner } from "../experiment/lasting.ts";
-import { plannedFlags, type Survival, survival } from "../experiment/survival.ts";
+import { plannedFlags, prepare, type Survival, survival } from "../experiment/survival.ts";
 import { SHIFTS_MS } from "../experiment/timing.ts";
 import type { FailureCase } from "./failure-cases.ts";
 
@@ -66,6 +66,23 @@ export class FailureJudge {
     const found = await survival(this.trials, this.plan(one), "screen");
     this.stopIfAborted();
     return this.resultOf(found);
+  }
+
+  /**
+   * Screens several failures. Their first runs are made side by side.
+   *
+   * @param shouldPass whether all experiments are likely to be needed. Otherwise the first miss of a failure may decide it.
+   * @throws Stopped
+   */
+  async screenAll(cases: readonly FailureCase[], shouldPass: boolean): Promise<AfterFailure[]> {
+    const plans = cases.map((one) => this.plan(one));
+    await prepare(
+      this.trials,
+      shouldPass ? plans : plans.map((plan) => ({ ...plan, experiments: plan.experiments.slice(0, 1) })),
+    );
+    const found: AfterFailure[] = [];
+    for (const one of cases) found.push(await this.screen(one));
+    return found;
   }
 
   /**

@@ -11,6 +11,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { windowOf } from "../ask/trials/base-run.ts";
 import { requiredIn, screen } from "../experiment/judge.ts";
 import { budgetValues } from "../sweep/tabulate.ts";
+import { bottlenecksOfMiss } from "./bottleneck.ts";
 import { hasHiddenOverload } from "./order/hidden-overload.ts";
 import { busyParts } from "./parts-full.ts";
 import { atLoad, faultlessOverrides, type SearchContext } from "./trying.ts";
@@ -19,31 +20,21 @@ const RUNS = 3;
 /** The load grows by this factor until a budget is missed. The remaining runs bisect the last step. */
 const STEP = 1.3;
 
-/** Adds the curve of the recommended purchase. Without a plan, its runs count towards `--runs`. */
-export async function withCurve(found: CapacityResult, searching: SearchContext): Promise<CapacityResult> {
-  const { trials, runsMax, spareRuns } = searching;
-  const scenario = architectureOf(trials.scenarioAt([]));
-  const purchase = purchaseOf(found);
-  if (scenario === undefined || purchase === undefined) return found;
-  if (!found.order && !spareRuns && trials.runs + RUNS >= runsMax) return found;
-  const isFaultless = (found.order ?? found.system)?.withoutFaults !== undefined;
-  const sizes = mergeOverrides(
-    isFaultless ? faultlessOverrides(scenario, trials.setup.window) : [],
-    purchase.sets,
-  );
-  const curve = await curveOf({ ...searching, trials: trials.on(sizes) }, purchase.load);
-  return curve ? { ...found, curve } : found;
+/** Sizes, and the load that they are for. */
+interface Purchase {
+  readonly sets: Overrides;
+  readonly load: number;
 }
 
-/** The recommended sizes, and the load that they are for; undefined if nothing has to be bought. */
-function purchaseOf(found: CapacityResult): { sets: Overrides; load: number } | undefined {
-  const { order, system, tooCoarse } = found;
-  if (order) {
-    const sets = order.choices[order.recommended ?? 0]?.sets ?? [];
-    return sets.length > 0 ? { sets, load: order.load } : undefined;
-  }
+/** Adds the curve of the purchase that a search without a plan recommends. Its runs count towards `--runs`. */
+export async function withCurve(found: CapacityResult, searching: SearchContext): Promise<CapacityResult> {
+  const { trials, runsMax, spareRuns } = searching;
+  const { system, tooCoarse } = found;
   const isNeeded = system !== undefined && system.own.load > (theLimit(found)?.number ?? 0);
-  return isNeeded && !tooCoarse && system.larger?.holds ? system.larger : undefined;
+  if (!isNeeded || tooCoarse || !system.larger?.holds) return found;
+  if (!spareRuns && trials.runs + RUNS >= runsMax) return found;
+  const curve = await curveOf(searching, system.larger, system.withoutFaults !== undefined);
+  return curve ? { ...found, curve } : found;
 }
 
 interface Run {
@@ -51,7 +42,17 @@ interface Run {
   readonly result: Result;
 }
 
-async function curveOf(searching: SearchContext, start: number): Promise<Curve | undefined> {
+/** Runs a purchase at higher loads; undefined for a lab, and if the scenario accepts no higher load. */
+export async function curveOf(
+  today: SearchContext,
+  { sets, load: start }: Purchase,
+  isFaultless: boolean,
+): Promise<Curve | undefined> {
+  const { trials } = today;
+  const scenario = architectureOf(trials.scenarioAt([]));
+  if (scenario === undefined) return undefined;
+  const faultless = isFaultless ? faultlessOverrides(scenario, trials.setup.window) : [];
+  const searching = { ...today, trials: trials.on(mergeOverrides(faultless, sets)) };
   const points: Curve["points"] = [];
   const first = await runAt(searching, start);
   let met = first;
@@ -89,13 +90,19 @@ async function runAt({ trials, limits }: SearchContext, load: number): Promise<R
   return { point: { load, verdict, goals: [], values }, result };
 }
 
-/** The busiest component over these runs. A fault may saturate a component at any load, so those that only more load saturates come first. */
+/**
+ * The component behind the first run's missed budget, or else the busiest over these runs. A fault may saturate a component at any load, so those
+ * that only more load saturates come first.
+ */
 function busiestIn(runs: readonly Run[], start: Run): Curve["busiest"] {
   const [before, ...all] = [start, ...runs].map(({ result }) => busyParts(result, () => true));
   const isNewlySaturated = (part: string) =>
     before?.get(part)?.busy !== 1 && all.some((parts) => parts.get(part)?.busy === 1);
+  const [{ point, result }] = runs as [Run];
+  const ofMiss = point.goals.flatMap((goal) => bottlenecksOfMiss(result, goal)).map(({ part }) => part);
   const [busiest] = sort(
     all[0] ?? [],
+    ([part]) => (ofMiss.includes(part) ? 0 : 1),
     ([part]) => (isNewlySaturated(part) ? 0 : 1),
     ([part]) => -sum(all, (parts) => parts.get(part)?.busy),
   );

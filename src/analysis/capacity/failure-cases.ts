@@ -1,6 +1,5 @@
-import { greatest, groups, sum } from "d3-array";
+import { groups, sort, sum } from "d3-array";
 import { allFailures, type Failure, failuresNamed } from "../../scenario/failures/catalogue.ts";
-import { likenessOfRegion } from "../../scenario/failures/place-parts.ts";
 import { type RequiredFailure, requiredFailures } from "../../scenario/failures/required.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { lostServers } from "../experiment/lost-servers.ts";
@@ -19,7 +18,7 @@ export interface FailureCase {
   readonly rows: readonly RequiredFailure[];
 }
 
-/** The failures that must be survived; without any, the loss of each region's largest campus, or else of one server of each service. */
+/** The failures that must be survived; without any, the loss of each campus, or else of one server of each service. */
 export function failureCases(scenario: Scenario): FailureCase[] {
   const required = requiredFailures(scenario).filter(({ rule, accepted }) => rule === "survive" && !accepted);
   if (required.length > 0)
@@ -27,7 +26,7 @@ export function failureCases(scenario: Scenario): FailureCase[] {
       ([, rows]) => caseOf((rows[0] as RequiredFailure).failure, rows),
     );
   const all = allFailures(scenario);
-  const campuses = largestCampuses(scenario, all);
+  const campuses = campusLosses(scenario, all);
   return (campuses.length > 0 ? campuses : failuresNamed(all, "server/*/down")).map((failure) =>
     caseOf(failure),
   );
@@ -35,27 +34,24 @@ export function failureCases(scenario: Scenario): FailureCase[] {
 
 /** The loss of the largest campus; undefined unless the file describes several. */
 export function campusCase(scenario: Scenario): FailureCase | undefined {
-  const [largest] = largestCampuses(scenario, allFailures(scenario));
+  const [largest] = campusLosses(scenario, allFailures(scenario));
   return largest && caseOf(largest);
 }
 
-/** The campus with most servers in each region, and of like regions only in the first. The campus with most users comes first. */
-function largestCampuses(scenario: Scenario, all: readonly Failure[]): Failure[] {
+/** The loss of each campus, if the file describes several. Those with most users come first, and then those with most servers. */
+function campusLosses(scenario: Scenario, all: readonly Failure[]): Failure[] {
   const losses = all.filter(
     ({ group, mode, isAssumed }) => group === "campus" && mode === "down" && !isAssumed,
   );
   if (losses.length < 2) return [];
   const serversOf = (loss: Failure) => sum(lostServers(scenario, loss), ({ lost }) => lost);
-  return groups(scenario.regions, (_, region) => likenessOfRegion(scenario, region))
-    .flatMap(([, alike]) => alike.slice(0, 1))
-    .sort((a, b) => b.users / b.campuses.length - a.users / a.campuses.length)
-    .flatMap(
-      ({ campuses }) =>
-        greatest(
-          losses.filter(({ part }) => campuses.includes(part)),
-          serversOf,
-        ) ?? [],
-    );
+  const usersOf = ({ part }: Failure) =>
+    sum(scenario.regions, ({ users, campuses }) => (campuses.includes(part) ? users / campuses.length : 0));
+  return sort(
+    losses,
+    (loss) => -usersOf(loss),
+    (loss) => -serversOf(loss),
+  );
 }
 
 const caseOf = (failure: Failure, required?: readonly RequiredFailure[]): FailureCase => ({

@@ -35,11 +35,37 @@ export async function failureLimits(
   const found: FailureLimit[] = [];
   let left = runsLeft;
   for (const one of failureCases(scenario).filter(({ isRequired, id }) => isRequired || id === hardest?.id)) {
-    const after = await limitAfter(searching, one, limit, Math.min(RUNS_EACH * one.rows.length, left));
+    const after = await (one.isRequired || one.campus === undefined
+      ? limitAfter(searching, one, limit, Math.min(RUNS_EACH * one.rows.length, left))
+      : limitAfterAnyCampus(searching, one, limit, left));
     left -= after.runs;
     found.push(after);
   }
   return found;
+}
+
+/** The lowest limit after the loss of a campus. The other campuses are screened at the limit of the first, and one that misses takes its place. */
+async function limitAfterAnyCampus(
+  searching: SearchContext,
+  first: FailureCase,
+  limit: number,
+  runsMax: number,
+  others = failureCases(searching.trials.scenarioAt([]) as Scenario).filter(({ id }) => id !== first.id),
+): Promise<FailureLimit> {
+  const found = await limitAfter(searching, first, limit, Math.min(RUNS_EACH, runsMax));
+  if (found.met === null || runsMax - found.runs < others.length) return found;
+  const { setup, options } = searching.trials;
+  const trials = new Trials(setup, options).on(atLoad(found.met.load));
+  const screened = await new FailureJudge(trials, searching.command).screenAll(others, true);
+  const runs = found.runs + trials.runs;
+  const worst = greatest(
+    others.filter((_, i) => !isPromising(screened[i] as AfterFailure)),
+    (one) => screened[others.indexOf(one)]?.survival.loss,
+  );
+  if (worst === undefined) return { ...found, runs };
+  const rest = others.filter((one) => one !== worst);
+  const lower = await limitAfterAnyCampus(searching, worst, found.met.load, runsMax - runs, rest);
+  return { ...lower, runs: runs + lower.runs };
 }
 
 /** The failure that leaves the least headroom, among those that the system may survive. */

@@ -94,6 +94,7 @@ export async function findLimit(
     proven?.x ??
     found.bracket?.good ??
     (status !== "all hold" ? undefined : axis === LOAD ? span.last : span.low);
+  const first = found.bracket && firstSeen(tested, table, found.bracket);
   const system = await systemOf(searching, {
     axis,
     tested,
@@ -103,9 +104,9 @@ export async function findLimit(
     isFound: found.bracket !== undefined && found.bracket.high <= VAGUE * found.bracket.low,
     isProven: proven !== undefined,
     answer,
+    first,
   });
   const broken = found.bracket === undefined ? [] : brokenBefore(tested, found.bracket);
-  const first = found.bracket && firstSeen(tested, table, found.bracket);
   const isGrowing = found.bracket !== undefined && isMissedOnlyLater(tested, table, found.bracket);
   // No budget is missed then, and the answer already says what the cluster lacks.
   const isOfCluster = isGrowing && system?.clusterShortage !== undefined;

@@ -1,6 +1,7 @@
+import { greatest, range } from "d3-array";
 import { nounAt } from "../../findings/capacity/size-words.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
-import type { System, SystemPart } from "../../result/capacity/system.ts";
+import type { Bottleneck, System, SystemPart } from "../../result/capacity/system.ts";
 import type { Result } from "../../result/result.ts";
 import type { SweepResult } from "../../result/sweep/sweep-result.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
@@ -15,6 +16,7 @@ import { overridesOf } from "../ask/trials/overrides.ts";
 import { answeredIn } from "../check/figures-of-runs.ts";
 import type { Window } from "../execute/task.ts";
 import { clusterShortageIn } from "../experiment/cluster-shortage.ts";
+import { bottlenecksOfMiss } from "./bottleneck.ts";
 import { demandOf } from "./demand.ts";
 import { lostCampus } from "./failure-limits.ts";
 import { caveatAt, findingsOf } from "./findings.ts";
@@ -39,6 +41,8 @@ interface Limit {
   readonly isProven: boolean;
   /** The tested value that the answer calls safe. */
   readonly answer: number | undefined;
+  /** The budget that is missed first beyond the limit. */
+  readonly first: string | undefined;
 }
 
 /** Maximum number of runs, besides those for the limit. */
@@ -74,8 +78,12 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
   const firstMissed = isOfLoad ? values.find((x) => tested.breaks(x)) : undefined;
   const shortage = clusterShortageIn(firstMissed === undefined ? [] : tested.replications(firstMissed));
   const hasBottleneck = limit.isFound && shortage.clusterShortage === undefined;
+  const missing = isOfLoad && hasBottleneck && results.length > 0 && (await runThatMissed(searching, limit));
+  const bottlenecks = missing ? bottlenecksOfMiss(missing, limit.first ?? "") : [];
   const parts = isOfLoad
-    ? partsByLoad(seen, { ...limit, isFound: hasBottleneck }).map((part) => withMost(searching, seen, part))
+    ? partsByLoad(seen, { ...limit, isFound: hasBottleneck }, bottlenecks).map((part) =>
+        withMost(searching, seen, part),
+      )
     : namesIn(tried).map((name) => ({ name, full: null, size: null }));
   const wanted = (planned ?? own).load;
   const night = architectureOf(scenario);
@@ -98,6 +106,7 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
     goals,
     needs,
     parts,
+    ...(bottlenecks.length > 0 && { bottlenecks }),
     command,
     bill: billOf(scenario) ?? null,
     ...(night && isOfLoad && { demand: demandOf(night, trials.setup.window) }),
@@ -122,6 +131,23 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
         : null,
     lost: night && isOfLoad && !isOrdered && runsLeft > 0 ? await lostCampus(searching, night) : null,
   };
+}
+
+/** The first run beyond the limit in which the first budget is missed. With another seed, another component may be the busiest. */
+async function runThatMissed(
+  { trials }: SearchContext,
+  { axis, tested, at, first }: Limit,
+): Promise<Result | undefined> {
+  const judged = tested.binding.find(({ id }) => id === first);
+  if (judged === undefined) return undefined;
+  for (const x of tested.values.filter((value) => value > at)) {
+    const excessOf = (seed: number) => tested.ofSeed(judged, x, seed).plain;
+    const worst = greatest(range(tested.replications(x).length), excessOf) ?? 0;
+    const seed = tested.replications(x)[excessOf(0) > 0 ? 0 : worst]?.seed;
+    if (seed !== undefined && excessOf(worst) > 0)
+      return trials.on([], [seed]).result(overridesOf([axis], tested.span.texts(x)));
+  }
+  return undefined;
 }
 
 /** A part whose size is limited by the connections that its servers open. */
@@ -169,8 +195,13 @@ const namesIn = (tried: readonly TestedLoad[]): string[] => [
   ...new Set(tried.flatMap(({ parts, utilisations }) => [...parts.keys(), ...(utilisations?.keys() ?? [])])),
 ];
 
-/** The parts with the loads at which they are full, in ascending order. The first part determines the limit, unless it was full before. */
-function partsByLoad({ tried, sizeOf }: SystemFindings, { at, isFound, isProven }: Limit): SystemPart[] {
+/** The parts with the loads at which they are full, in ascending order after the bottlenecks. The first determines the limit, unless it was full before. */
+function partsByLoad(
+  { tried, sizeOf }: SystemFindings,
+  { at, isFound, isProven }: Limit,
+  bottlenecks: readonly Bottleneck[],
+): SystemPart[] {
+  const rankOf = ({ name }: SystemPart) => (bottlenecks.some(({ part }) => part === name) ? 0 : 1);
   const atLimit = tried.findLast(({ load }) => load <= at)?.parts;
   const busyOf = (name = "") => atLimit?.get(name)?.busy;
   const parts = namesIn(tried)
@@ -180,6 +211,7 @@ function partsByLoad({ tried, sizeOf }: SystemFindings, { at, isFound, isProven 
     })
     .sort(
       (a, b) =>
+        rankOf(a) - rankOf(b) ||
         (a.full?.load ?? Number.POSITIVE_INFINITY) - (b.full?.load ?? Number.POSITIVE_INFINITY) ||
         (busyOf(b.name) ?? 0) - (busyOf(a.name) ?? 0) ||
         (a.name < b.name ? -1 : 1),

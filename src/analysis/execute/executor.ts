@@ -20,6 +20,8 @@ export interface ExecuteOptions {
   onOutcome?: (outcome: TaskOutcome, task: number) => void | Promise<void>;
   /** Whether `execute` returns no outcomes, only passes them to `onOutcome`, so that thousands of them do not fill the memory. */
   forget?: boolean;
+  /** Work that has priority. Until it ends, these tasks leave one worker free, and begin only while no other task waits. */
+  yieldsTo?: Promise<unknown>;
   /** When aborted, all tasks that are not done are skipped. */
   signal?: AbortSignal;
 }

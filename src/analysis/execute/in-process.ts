@@ -8,7 +8,8 @@ import type { Task, TaskOutcome } from "./task.ts";
 export function inProcess(): Executor {
   let before: Promise<unknown> = Promise.resolve();
   return {
-    execute: (tasks, options = {}) => {
+    execute: async (tasks, options = {}) => {
+      if (options.yieldsTo) await Promise.allSettled([options.yieldsTo]);
       const outcomes = before.then(() => executeInSequence(tasks, options));
       before = outcomes.catch(() => undefined);
       return outcomes;

@@ -26,19 +26,23 @@ export function warmFirst(
   { count, open, afterEvents = OPTIMIZING_EVENTS }: OtherThreads,
 ): Executor {
   const waiting: WaitingTask[] = [];
+  /** The tasks of each list that yields to other work. Only the other threads take them. */
+  const yielding = new Set<WaitingTask[]>();
   let pool: Promise<Executor> | undefined;
   let isBusy = false;
   let running = 0;
   let events = 0;
 
   const begin = (): void => {
-    if (!isBusy) {
+    if (!isBusy && waiting.length > 0) {
       isBusy = true;
       void workHere();
     }
-    while (events >= afterEvents && running < count && waiting.length > 0) {
+    while (events >= afterEvents && running < count) {
+      const task = [waiting, ...yielding].find(({ length }) => length > 0)?.shift();
+      if (task === undefined) break;
       running++;
-      void workElsewhere(waiting.shift() as WaitingTask);
+      void workElsewhere(task);
     }
   };
   const workHere = async (): Promise<void> => {
@@ -46,7 +50,7 @@ export function warmFirst(
       const before = events;
       await task.perform(here, (progress) => {
         events = before + progress.events;
-        if (waiting.length > 0) begin();
+        begin();
       });
     }
     isBusy = false;
@@ -55,13 +59,22 @@ export function warmFirst(
     pool ??= open();
     await task.perform(await pool, () => {});
     running--;
-    if (waiting.length > 0) begin();
+    begin();
   };
 
   return {
     execute: async (tasks, options = {}) => {
       const list = new TaskList(tasks, options);
-      const done = list.begin(waiting);
+      const queue = options.yieldsTo ? [] : waiting;
+      const done = list.begin(queue);
+      if (options.yieldsTo) {
+        yielding.add(queue);
+        void Promise.allSettled([options.yieldsTo]).then(() => {
+          yielding.delete(queue);
+          waiting.push(...queue);
+          begin();
+        });
+      }
       begin();
       return done;
     },

@@ -285,7 +285,7 @@ function readingOf(lasting: LastingGoal, figure: Figure, endMs: number) {
       isMissed(figure, goal) &&
       (!isByTrend(goal) || unsettled !== undefined || figure.hasStoppedQueue === true),
     doubt: isOfPeak ? undefined : doubt,
-    isUnsettled: unsettled !== undefined,
+    isUnsettled: unsettled !== undefined && !figure.unsettled?.isOfNeed,
     /** Whether a longer run can change it. Writes are lost at the start of a failure. */
     goesOn: reachesEnd && !isOnLostWrites(goal),
     isGrowing: reachesEnd && (figure.waits ?? []).some(({ grownMs, apartMs }) => grownMs > GROWING * apartMs),

@@ -45,6 +45,7 @@ import {
   WINDOW_OPTIONS,
 } from "../options/window-options.ts";
 import { fileWord } from "../repeat-command.ts";
+import { SO_FAR_FILE, SoFarFile } from "../sweep/so-far-file.ts";
 import type { VariedKey } from "../sweep/vary-option.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { withSearch } from "../with-runs.ts";
@@ -162,7 +163,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   await context.files.prepare({
     folder: {
       path: folder,
-      names: [mixes === undefined ? "capacity.json" : "mix.json", "report.html"],
+      names: [mixes === undefined ? "capacity.json" : "mix.json", "report.html", SO_FAR_FILE],
       hasTables: true,
     },
   });
@@ -185,11 +186,21 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
 
   return withSearch(file, args, context, where, async (runs) => {
     const { executor, signal, endProgress, onFinding, onProgress, onStage } = runs;
+    const soFar = new SoFarFile(folder, terminal, flag(args, "quiet") ? undefined : endProgress);
+    const listeners = {
+      onFinding,
+      onStage,
+      onSoFar: soFar.update,
+      onProgress: (done: number, total: number) => {
+        onProgress(done, total);
+        soFar.update();
+      },
+    };
     if (!hasPlan) onProgress(0, Math.min(runsMax, mixes === undefined ? RUNS : USUAL_MIX_RUNS));
     const { Trials } = await import("../../analysis/ask/trials/trials.ts");
     const { searchLimitsOf } = await import("../../analysis/experiment/left-to-gate.ts");
     const found = await find(ranges, isOpen, mixes, {
-      trials: new Trials(setup, { version: buildVersion(), store, executor, signal, onFinding, onStage }),
+      trials: new Trials(setup, { version: buildVersion(), store, executor, signal, ...listeners }),
       limits: searchLimitsOf(withRequired(first, added)),
       runsMax,
       spareRuns: hasSpareRuns ? SPARE_RUNS : 0,
@@ -197,9 +208,14 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
       command:
         `${hongbao("capacity")} ${fileWord(file)} ${commandText([...flags, ...(planned === undefined || isForPlan ? [] : ["--plan", planned])])}`.trimEnd(),
       plan,
+    }).catch(async (error) => {
+      endProgress();
+      await soFar.interrupted();
+      throw error;
     });
     endProgress();
     await found.deliver(folder, flag(args, "json"), terminal);
+    await soFar.remove();
     return found.exitCode;
   });
 }
@@ -268,7 +284,11 @@ async function find(
     );
   };
   const found = await withOrder(searchLimit, searching);
-  const notes = [...found.notes, ...notesOnScale(scenarioAt([found.limit?.at.text ?? ends[0]]), k)];
+  const onScale = notesOnScale(scenarioAt([found.limit?.at.text ?? ends[0]]), k);
+  const notes = [
+    ...found.notes,
+    ...onScale.map((note) => (found.order ? `at today's limit, ${note}` : note)),
+  ];
   const { runAtLimit } = await import("../../analysis/capacity/run-at-limit.ts");
   const run = await runAtLimit(found, hardest);
   return {

@@ -31,6 +31,16 @@ export function withAdvice(result: CapacityResult, options: Options, answer: Sea
 
 const ADDITIONS_MAX = 4;
 
+/** "2 more servers of web, for 240 EUR/month" */
+export function additionsText(
+  { additions, cost, isPartlyPriced }: Pick<Option, "additions" | "cost" | "isPartlyPriced">,
+  unit: string | undefined,
+): string {
+  const price =
+    unit && cost !== null ? `, for ${isPartlyPriced ? "at least " : ""}${costText(cost, unit)}` : "";
+  return `${listText(additions, ADDITIONS_MAX)}${price}`;
+}
+
 function purchaseText(
   { order, system }: CapacityResult,
   { all: [today], advised, purchase, isGateOpen }: Options,
@@ -41,10 +51,11 @@ function purchaseText(
     return order && !isGateOpen && cellOf(today, "planned")?.verdict === "met"
       ? `${order.withoutFaults ? "Without the faults, nothing" : "Nothing"} has to be bought.`
       : undefined;
-  const { additions, changes, cost, isPartlyPriced, letter } = purchase;
-  const bill = (order ?? system)?.bill;
-  const price =
-    bill && cost !== null ? `, for ${isPartlyPriced ? "at least " : ""}${costText(cost, bill.unit)}` : "";
+  const { additions, changes, letter } = purchase;
+  const added = additionsText(
+    { ...purchase, additions: additions.length > 0 ? additions : changes },
+    (order ?? system)?.bill?.unit,
+  );
   const isForSurvival =
     order?.failures.isRequired && !isGateOpen && cellOf(today, "failure")?.verdict !== "met";
   const opening =
@@ -53,7 +64,7 @@ function purchaseText(
       : isForSurvival
         ? "To survive a failure as well, add"
         : "Add";
-  return `${opening} ${listText(additions.length > 0 ? additions : changes, ADDITIONS_MAX)}${price} (option ${letter}).`;
+  return `${opening} ${added} (option ${letter}).`;
 }
 
 const whenText = (order: Order | undefined, { case: kind, failure }: Cell): string =>
@@ -118,13 +129,16 @@ function caseRisk(order: Order | undefined, cell: Cell | undefined, name: string
 const PEAK_MIN = 0.99;
 
 /** What a plan leaves out, for all options. */
-function untestedTexts({ withoutFaults, demand, failures }: Order): string[] {
+function untestedTexts({ withoutFaults, demand, failures, undecidable }: Order): string[] {
   const covered = demand ? demand.simulated.peakPerSecond / peakOf(demand) : 1;
   return [
     ...(withoutFaults
       ? [
           "the options leave out the scenario’s faults: with them, a budget is missed with every capacity that was tested",
         ]
+      : []),
+    ...(undecidable
+      ? [`nothing is bought for ${goalsText(undecidable)}: far more capacity gave no verdict either`]
       : []),
     ...(covered < PEAK_MIN
       ? [`the simulated period reaches only ${percentText(covered, 2)} of the peak traffic`]

@@ -49,6 +49,7 @@ function curveLines(result: CapacityResult): string[] {
       if (value === undefined) return "no data";
       return `${isBeyond(budget, value) ? "× " : ""}${figureText(value, budget.unit, budget.max, budget.min)}`;
     }),
+    String(point.seeds),
   ];
   const rows = [
     ...marks.flatMap(({ name, number }) => {
@@ -63,13 +64,17 @@ function curveLines(result: CapacityResult): string[] {
     "",
     result.axis === LOAD && result.system ? "requests/s" : "value",
     ...budgets.map(({ id }) => id),
+    "seeds",
   ];
   const others = all.slice(BUDGETS_MAX).map(({ id }) => id);
   const notes = [
     ...(others.length > 0 ? [`The report also has ${goalsText(others)}.`] : []),
     ...(alwaysZero.length > 0 ? [`Always 0: ${goalsText(alwaysZero)}.`] : []),
   ];
-  return fittedTable({ caption: "Budgets", columns, rows: [["", "", ...limits], ...rows], notes }, "figures");
+  return fittedTable(
+    { caption: "Budgets", columns, rows: [["", "", ...limits, ""], ...rows], notes },
+    "figures",
+  );
 }
 
 const cellText = ({ text, tone, seeds }: TableCell): string =>

@@ -1,4 +1,4 @@
-import { extent, sort } from "d3-array";
+import { extent, max, sort } from "d3-array";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { endsDuringPeak } from "../../result/capacity/demand.ts";
 import type { FailureLimit } from "../../result/capacity/failure-limit.ts";
@@ -77,7 +77,7 @@ function limitFacts(result: CapacityResult): Fact[] {
 const isQueue = ({ size }: SystemPart): boolean => size?.key.startsWith("queues.") === true;
 
 function bottleneckFacts(result: CapacityResult): Fact[] {
-  const { parts = [], loads = [], clusterShortage, demand, larger } = result.system ?? {};
+  const { parts = [], bottlenecks, loads = [], clusterShortage, demand, larger } = result.system ?? {};
   const limit = shownLimit(result)?.number;
   const [first] = parts;
   if (limit === undefined) return [];
@@ -85,14 +85,22 @@ function bottleneckFacts(result: CapacityResult): Fact[] {
   if (!first?.full) return [];
   const { busy = [] } = loads[numbersOf(result).findLastIndex((load) => load <= limit)] ?? {};
   const measured = parts.map((part, i) => ({ ...part, busy: busy[i] ?? 0 }));
-  const isKnown = first.full.busy >= BUSY_MIN;
-  // A component that is saturated long before the limit need not be its cause, so all that are saturated by then are named.
-  const named = isKnown
-    ? measured.filter(({ full }, i) => i === 0 || (full && full.load <= (result.limit?.high.number ?? limit)))
-    : sort(measured, (part) => -part.busy).slice(0, 2);
-  const texts = named.map(
-    (part) => `${part.name}${part.busy && !isQueue(part) ? ` (${useText(part.busy)} at the limit)` : ""}`,
-  );
+  const isKnown = (max(bottlenecks ?? [], (one) => one.busy) ?? first.full.busy) >= BUSY_MIN;
+  // A component that is saturated long before the limit need not be its cause, so without a missed run, all that are saturated by then are named.
+  const isNamed = ({ name, full }: SystemPart, i: number) =>
+    bottlenecks
+      ? bottlenecks.some(({ part }) => part === name)
+      : i === 0 || (full && full.load <= (result.limit?.high.number ?? limit));
+  const named =
+    isKnown || bottlenecks ? measured.filter(isNamed) : sort(measured, (part) => -part.busy).slice(0, 2);
+  const texts = named.map((part) => {
+    const inMiss = bottlenecks?.find((one) => one.part === part.name);
+    const use =
+      inMiss && part.busy < BUSY_MIN
+        ? `${useText(inMiss.busy)} in a run that missed the budget`
+        : `${useText(part.busy)} at the limit`;
+    return `${part.name}${inMiss?.region ? ` in ${inMiss.region}` : ""}${part.busy && !isQueue(part) ? ` (${use})` : ""}`;
+  });
   const { most, count = 0, what } = first.size ?? {};
   return fact(
     isKnown ? "Bottleneck" : "Busiest",
@@ -163,7 +171,8 @@ function failureFacts(result: CapacityResult): Fact[] {
     "Failures",
     ...afterFailures.map((after) => failureLimitText(result, after)),
     order?.failures.count === 0 && "the options were not tested with failures",
-    tested.length > 0 && `tested only with ${quotedText(tested, tested.length)}`,
+    tested.length > 0 &&
+      `tested only with ${order?.failures.isEachCampus ? "the loss of one data centre at a time" : quotedText(tested, tested.length)}`,
     others.length > 0 &&
       `for the failure gate, option ${letterAt(order?.recommended ?? 0)} was also tested with ${listText(others, others.length)}`,
     graces.length > 0 && `budgets apply from ${grace} after a failure, which lasts through the peak`,

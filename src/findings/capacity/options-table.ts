@@ -64,7 +64,7 @@ function headOf(result: CapacityResult, kind: (typeof CASES)[number]): Column["h
   const rate = (load = 0) => `${valueTexts(result, placeOf(load))[0]}${system ? "/s" : " times"}`;
   const failures = order?.failures.count ?? afterFailures?.length ?? 1;
   if (kind === "planned") return [plan === undefined ? "Today" : "Plan", rate(wanted)];
-  if (kind === "failure") return ["Failure", failures > 1 ? `worst of ${failures}` : "at peak"];
+  if (kind === "failure") return ["Failure", failures > 1 ? `any of ${failures}` : "at peak"];
   const reserve = percentText(order?.reserve ?? 0);
   return order?.assumption ? ["Processing", `${reserve} slower`] : ["Traffic", `${reserve} higher`];
 }

@@ -55,7 +55,7 @@ export const isPartlyPriced = ({ items }: Pick<Choice, "items">): boolean =>
   items.some(({ from, to, cost }) => to > from && cost === null);
 
 /** The rows by which an option is larger than today's system. */
-export const grownItems = ({ items }: Choice): OrderItem[] =>
+export const grownItems = ({ items }: Pick<Choice, "items">): OrderItem[] =>
   items.filter(({ from, to, isImplied }) => to > from && !isImplied);
 
 export const addedBy = (items: readonly OrderItem[]): number => sum(items, ({ from, to }) => to - from);
@@ -112,7 +112,7 @@ function itemRows(item: OrderItem, hasPrices: boolean): string[][] {
 }
 
 /** Each value that an option changes, by component and place. */
-export function itemsTable({ bill }: Order, choice: Pick<Choice, "items">): ReportTable {
+export function itemsTable({ bill }: Pick<Order, "bill">, choice: Pick<Choice, "items">): ReportTable {
   const rows = choice.items.flatMap((item) => itemRows(item, bill !== null));
   const cost = costOf(choice);
   const total = isPartlyPriced(choice) && cost ? "Total of the known prices" : "Total";

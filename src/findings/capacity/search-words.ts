@@ -64,7 +64,7 @@ export function withUntestedSurvival(
 }
 
 /** "163,000", "8.4". With two digits, the rates on both sides of a limit would look alike. */
-const rateText = (perSecond: number): string =>
+export const rateText = (perSecond: number): string =>
   perSecond < 100 ? countText(perSecond) : countWithDigits(perSecond, 3);
 
 /** The requests in the busiest second at a load. */

@@ -13,7 +13,13 @@ const SEEDS =
   "“Met” means that all budgets are met. Each seed is a run with other random numbers, so fewer seeds are less certain.";
 const SETS = "A set (or cell) is a slice of the system with its own servers and data.";
 
-const small = (line: string): Markup => html` <small>${withKeys(withNbsp(line))}</small>`;
+export const small = (line: string): Markup => html` <small>${withKeys(withNbsp(line))}</small>`;
+
+/** The heads of a table whose columns each have a name and a remark. */
+export const columnHeads = (first: string, columns: readonly { head: readonly [string, string] }[]) => ({
+  columns: [first, ...columns.map(({ head }) => head[0])],
+  heads: [html`${first}`, ...columns.map(({ head: [name, remark] }) => html`${name}${small(remark)}`)],
+});
 
 /** The options as rows, and the cases in which they were tested as columns. */
 export function optionsSection(result: CapacityResult): Markup | null {
@@ -26,8 +32,7 @@ export function optionsSection(result: CapacityResult): Markup | null {
   return html`<section><h2>Options</h2>${tableMarkup({
     caption: "",
     style: "choices",
-    columns: ["Option", ...columns.map(({ head }) => head[0])],
-    heads: [html`Option`, ...columns.map(({ head: [name, remark] }) => html`${name}${small(remark)}`)],
+    ...columnHeads("Option", columns),
     rows: options.all.map((option) => [
       nameMarkup(options, option),
       ...columns.map(({ cell }) => cellMarkup(cell(option))),

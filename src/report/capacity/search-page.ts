@@ -28,7 +28,7 @@ export function searchPage(
     name: scenario.name,
     description: scenario.description,
     about: `${about}${flags.length === 0 ? "" : `, ${flags.join(" ")}`}; hongbao ${engine.version}`,
-    top: top(scenario.name, answer),
+    top: searchTop("Simulated capacity", scenario.name, answer),
     sections: [],
     body: html`${picture}
 <details id="engineers"><summary>Details <span>${all}</span></summary>${answer.hints?.map((hint) => html`<p>${withKeys(hint)}</p>`)}${table}</details>`,
@@ -41,13 +41,13 @@ export const factsMarkup = (
 ): Markup =>
   html`<dl class="capacity-facts">${facts.map(({ label, texts }) => html`<dt>${label}</dt>${texts.map((text) => html`<dd>${withKeys(withNbsp(text))}</dd>`)}`)}${commands.map(([label, command]) => html`<dt>${label}</dt><dd><code>${escapeControls(command)}</code></dd>`)}</dl>`;
 
-function top(name: string, answer: SearchAnswer): Markup {
+export function searchTop(kind: string, name: string, answer: SearchAnswer): Markup {
   const { tone, headline, purchase, details, but, risks } = answer;
   const figure = headline.includes(answer.figure) ? answer.figure : "";
   const at = headline.indexOf(figure);
   const before = headline.slice(0, at);
   const after = withNbsp(headline.slice(at + figure.length));
-  return html`<header class="top of-search"><p class="kicker"><b>Simulated capacity:</b> <bdi>${shorten(escapeControls(name), NAME_MAX)}</bdi></p>
+  return html`<header class="top of-search"><p class="kicker"><b>${kind}:</b> <bdi>${shorten(escapeControls(name), NAME_MAX)}</bdi></p>
 <h1 class="headline ${tone}${headline.length > LONG ? " long" : ""}"><bdi>${escapeControls(before)}<em>${withNbsp(escapeControls(figure))}</em>${escapeControls(after)}</bdi></h1>
 <p class="stand">${purchase && html`<b><bdi>${withKeys(withNbsp(purchase))}</bdi></b> `}<bdi>${withKeys(withNbsp(details.join(" ")))}</bdi>${but === undefined ? null : html` <b class="red">${escapeControls(but)}</b>`}</p>${risks && factsMarkup([risks])}</header>`;
 }

@@ -25,7 +25,7 @@ const caseResult = z.strictObject({
   verdict: verdictSchema,
   /** Ids of the goals that are missed or undecided. */
   goals: z.array(z.string()),
-  /** Why a failure is not survived, if no goal says so. */
+  /** Why it is not met, if no goal says so. */
   why: z.string().optional(),
   seeds: amount,
   /** Absent after a failure, and in older plans. */
@@ -112,6 +112,8 @@ const redesign = z.strictObject({
   sets: z.array(z.string()),
   /** Each single change in words. */
   changes: z.array(z.string()),
+  /** The capacity that the changed system needs on top, to survive the other failures. */
+  items: z.array(item).optional(),
   /** What must be true for the change, and the scenario does not say. The text fits after "if". */
   conditions: z.array(z.strictObject({ kind: z.string(), text: z.string() })),
   cells: z.array(caseResult),
@@ -141,6 +143,8 @@ export const orderSchema = z.strictObject({
     isRequired: z.boolean(),
     /** Their labels. */
     tested: z.array(z.string()).optional(),
+    /** Set if they are the loss of each data centre. */
+    isEachCampus: z.literal(true).optional(),
     /** Ids of the goals that do not apply to them. */
     unjudged: z.array(z.string()),
     /** Labels of further failures, which do not fit into the run, or need a far finer scale. */
@@ -176,6 +180,8 @@ export const orderSchema = z.strictObject({
   next: busyPart.nullable(),
   /** The goals that the file's own faults break with any purchase. All cases then leave out these faults. */
   withoutFaults: z.array(z.string()).optional(),
+  /** Ids of the budgets that stay undecided even with ample capacity, so that nothing is bought for them. */
+  undecidable: z.array(z.string()).optional(),
   runs: amount,
 });
 

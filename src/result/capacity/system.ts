@@ -48,6 +48,9 @@ const part = z.strictObject({
     .nullable(),
 });
 
+/** A component behind a missed budget, by its name in `parts`, and its utilisation during the miss. */
+const bottleneck = z.strictObject({ part: z.string(), region: z.string().optional(), busy: share });
+
 /** The system that a search examined: its load, parts and prices. */
 export const systemSchema = z.strictObject({
   /** The scenario's own traffic. */
@@ -74,6 +77,8 @@ export const systemSchema = z.strictObject({
   clusterShortage: z.string().optional(),
   /** The kinds of parts, in the order in which they are full. */
   parts: z.array(part),
+  /** The components behind the first budget, in a run beyond the limit that missed it. Older results lack them. */
+  bottlenecks: z.array(bottleneck).optional(),
   /** For each tested value, in the order of `tested.points`: the answered share of requests, and the peak utilisation of each part, faults included. */
   loads: z.array(z.strictObject({ answered: share, busy: z.array(share.nullable()) })),
   /**
@@ -114,6 +119,7 @@ export const systemSchema = z.strictObject({
 
 export type System = z.infer<typeof systemSchema>;
 export type SystemPart = System["parts"][number];
+export type Bottleneck = z.infer<typeof bottleneck>;
 export type Larger = NonNullable<System["larger"]>;
 
 /** Loads that differ by less than this factor count as equal. */

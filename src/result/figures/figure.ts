@@ -73,6 +73,8 @@ const unsettled = z.strictObject({
   isForGood: z.literal(true).optional(),
   /** Set if the run needs more than `cluster` has. */
   isOfCluster: z.literal(true).optional(),
+  /** Set if the run needs what hardly any machine has, of a component without a limit. */
+  isOfNeed: z.literal(true).optional(),
 });
 
 export const figureSchema = z.strictObject({

@@ -16,6 +16,8 @@ export interface Doubt {
   readonly isForGood?: true;
   /** Set if the run needs more than `cluster` has. */
   readonly isOfCluster?: true;
+  /** Set if the run needs what hardly any machine has, of a component without a limit. No component is overloaded then. */
+  readonly isOfNeed?: true;
 }
 
 export type BudgetOn<Name extends Budget["figure"]> = Extract<Budget, { figure: Name }>;

@@ -24,9 +24,12 @@ const casesOf = (more = "", ...overrides: string[]) =>
     ...FailureCase[],
   ];
 
-test("The cases are the failures to survive, or else the largest campus, or else a server.", () => {
+test("The cases are the failures to survive, or else each campus, the largest first, or else a server.", () => {
   expect(casesOf()).toMatchObject([{ id: "server/web/down", isRequired: false }]);
-  expect(casesOf(CAMPUSES, "services.web.servers={a: 1, b: 3}")).toMatchObject([{ campus: "b" }]);
+  expect(casesOf(CAMPUSES, "services.web.servers={a: 1, b: 3}")).toMatchObject([
+    { campus: "b" },
+    { campus: "a" },
+  ]);
   expect(casesOf(`${CAMPUSES}\nfailures: {survive: [server], contain: [campus]}`)).toMatchObject([
     { id: "server/web/down", isRequired: true },
     { id: "server/web/hangs", isRequired: true },

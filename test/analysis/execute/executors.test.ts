@@ -65,6 +65,33 @@ beforeAll(async () => {
   };
 });
 
+test("With one worker, a task that yields begins only after the other work.", async () => {
+  const executor = inProcess();
+  const ended: string[] = [];
+  const execute = (seed: string, options = {}) =>
+    executor.execute([{ scenario: desk, seed }], options).then(() => ended.push(seed));
+  await execute("later", { yieldsTo: execute("first").then(() => execute("second")) });
+  expect(ended).toEqual(["first", "second", "later"]);
+});
+
+test("With two workers, tasks that yield use only the second, and wait for other tasks.", async () => {
+  const begun: string[] = [];
+  const named = (name: string): Executor => ({
+    execute: async (tasks) => {
+      begun.push(`${tasks[0]?.seed} ${name}`);
+      return [{ kind: "skipped" }];
+    },
+    close: async () => {},
+  });
+  const executor = warmFirst(named("here"), { count: 1, open: async () => named("there"), afterEvents: 0 });
+  const never = new Promise(() => {});
+  await Promise.all([
+    executor.execute([task("a"), task("b")]),
+    executor.execute([task("x"), task("y")], { yieldsTo: never }),
+  ]);
+  expect(begun).toEqual(["a here", "b there", "x there", "y there"]);
+});
+
 describe.each(executors)("%s", (_, make) => {
   const executor = make();
   afterAll(() => executor.close());

@@ -1,6 +1,6 @@
 import { mean } from "d3-array";
 import type { MixResult } from "../../../result/capacity/mix-result.ts";
-import type { Replication } from "../../../result/figures/figure.ts";
+import type { Figure, Replication } from "../../../result/figures/figure.ts";
 import { metricText } from "../../../result/figures/metric-text.ts";
 import type { Limit } from "../../check/limit.ts";
 import {
@@ -106,17 +106,7 @@ export class SearchRuns<Searched extends SearchSpace = SearchAxis> {
   /** The budgets as the document of a search lists them. */
   get budgets(): MixResult["budgets"] {
     const figures = this.values.flatMap((x) => this.replications(x)[0]?.budgets ?? []);
-    return this.judged.map(({ id, limit }) => {
-      const figure = figures.find((figure) => figure.id === id);
-      return {
-        id,
-        text: figure === undefined ? "" : metricText(figure),
-        unit: figure?.unit ?? "factor",
-        severity: limit.severity === "warn" ? "warn" : "error",
-        max: limit.max ?? null,
-        min: limit.min ?? null,
-      };
-    });
+    return budgetsIn(this.judged, figures);
   }
 
   /** Budgets that must hold. */
@@ -159,3 +149,17 @@ export class SearchRuns<Searched extends SearchSpace = SearchAxis> {
     return seeds.length > 1 && (states.includes("missed") || states.every((state) => state === "kept"));
   }
 }
+
+/** Budgets as the document of a search lists them, with the words and units of their figures. */
+export const budgetsIn = (judged: readonly Judged[], figures: readonly Figure[]): MixResult["budgets"] =>
+  judged.map(({ id, limit }) => {
+    const figure = figures.find((figure) => figure.id === id);
+    return {
+      id,
+      text: figure === undefined ? "" : metricText(figure),
+      unit: figure?.unit ?? "factor",
+      severity: limit.severity === "warn" ? "warn" : "error",
+      max: limit.max ?? null,
+      min: limit.min ?? null,
+    };
+  });

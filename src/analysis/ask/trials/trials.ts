@@ -1,4 +1,5 @@
 import { caveatsOf } from "../../../findings/run/caveat.ts";
+import type { PlanSoFar } from "../../../result/capacity/so-far.ts";
 import { decodeResult } from "../../../result/decode.ts";
 import { judgedRun } from "../../../result/derived/evidence.ts";
 import type { Replication } from "../../../result/figures/figure.ts";
@@ -38,6 +39,10 @@ interface TrialsOptions {
   readonly onFinding?: (finding: string, isFinal?: boolean) => void;
   /** Takes the name of the stage that a search begins. */
   readonly onStage?: (stage: string) => void;
+  /** Takes a search's count of its runs, and its estimate of their total. */
+  readonly onProgress?: (done: number, total: number) => void;
+  /** Takes what a capacity plan knows so far. */
+  readonly onSoFar?: (plan: PlanSoFar) => void;
   /** Maximum number of runs; default unlimited. Beyond it, only stored runs are used. */
   readonly runsMax?: number;
   /** Maximum number of events of all runs. After it, questions with partial answers try nothing new. */
@@ -110,6 +115,11 @@ export class Trials<Of extends Window = Required<Window>> {
   /** These trials without their limit on events, for runs that no advice may go without. */
   get withoutEventLimit(): Trials<Of> {
     return this.sharingRuns(this.setup, { ...this.options, eventsMax: Number.POSITIVE_INFINITY });
+  }
+
+  /** These trials with another executor, store or listeners. Their runs count with these. */
+  withOptions(options: TrialsOptions): Trials<Of> {
+    return this.sharingRuns(this.setup, options);
   }
 
   /** These trials with another scale or period. Their runs count with these. */

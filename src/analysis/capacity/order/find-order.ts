@@ -1,38 +1,32 @@
-import { isDegraded, NEXT_COMMANDS, type Order } from "../../../result/capacity/order.ts";
+import { isDegraded, NEXT_COMMANDS, type Order, type Redesign } from "../../../result/capacity/order.ts";
 import { hasNoHeadroom } from "../../../result/parts/headroom.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
-import { begunTogether } from "../../../scenario/flow/rates.ts";
 import { billOf } from "../../../scenario/parameters/bill.ts";
-import { curvesOf } from "../../../scenario/parts/traffic.ts";
-import type { Scenario } from "../../../scenario/scenario.ts";
-import type { Trials } from "../../ask/trials/trials.ts";
-import type { Window } from "../../execute/task.ts";
 import { clusterShortageIn } from "../../experiment/cluster-shortage.ts";
-import { demandOf } from "../demand.ts";
 import { goalsOf } from "../findings.ts";
 import { partName } from "../parts-full.ts";
-import { type Case, FAILURE, labelOf, type Outcome, PLANNED } from "./cases.ts";
-import { addLessWork, choiceOf, rowsOf } from "./choices.ts";
+import { sideBySide } from "../side-by-side.ts";
+import { type Case, FAILURE, labelOf, PLANNED } from "./cases.ts";
+import { choiceOf, rowsOf } from "./choices.ts";
 import { areEqual, type Layout, TODAY } from "./layout.ts";
-import { tellRecommendation, tellStage } from "./progress.ts";
+import type { Outcome } from "./outcome.ts";
+import { plannedDemand } from "./planned-demand.ts";
+import { PlanProgress } from "./progress.ts";
 import { lacksOnlyCluster, type Purchase, type Purchases } from "./purchases.ts";
-import { grownIn, isFound, type Recommendation, recommend } from "./recommend.ts";
-import { redesignOf } from "./redesign.ts";
+import { isFound, type Recommendation } from "./recommend.ts";
+import { needsRedesign, redesignOf } from "./redesign.ts";
 import { nextBottleneck } from "./utilisations.ts";
 
 /**
- * The purchases for a plan, each judged in all cases.
+ * The purchases for a plan, each judged in all cases. `runs` is left to the caller.
  *
- * @param trials of an architecture at the planned load
- * @param growth that load as a factor on today's
- * @param command the command of the search
- * @throws TooCoarse
+ * @param growth the planned load as a factor on today's
  */
-export async function findOrder(trials: Trials<Window>, growth: number, command: string): Promise<Order> {
-  const runsBefore = trials.runs;
-  tellStage(trials, "the recommendation");
-  const recommendation = await recommend(trials, growth, command);
-  tellRecommendation(trials, recommendation);
+export async function findOrder(
+  recommendation: Recommendation,
+  growth: number,
+  progress = new PlanProgress(recommendation.purchases.simulator.trials.options),
+): Promise<Order> {
   const { purchases, minimum, chosen, gate, reserve, more, less, assumption, withoutFaults } = recommendation;
   const { simulator, layouts } = purchases;
   const scenario = simulator.read([]);
@@ -40,31 +34,34 @@ export async function findOrder(trials: Trials<Window>, growth: number, command:
   const failures = simulator.failuresWith([]);
   const isRequired = recommendation.required.includes(FAILURE);
 
-  tellStage(trials, "other options");
-  const tried = [...recommendation.tried];
-  const last = tried.findLast(isFound);
-  if (last && failures.length > 0 && !isRequired)
-    tried.push(await purchases.find("survives", FAILURE, last.layout, recommendation.ceiling, "check"));
-  if (chosen && isDegraded(chosen.outcome.caseResult))
-    tried.push(await withoutDegradation(recommendation, chosen.layout));
-  const redesign = await redesignOf(recommendation, tried);
+  const [surviving, full] = await sideBySide([
+    survivingOptions(recommendation, progress),
+    fullAnswersOption(recommendation, progress),
+  ]);
+  const { redesign } = surviving;
+  const tried = [...recommendation.tried, ...surviving.tried, ...full.tried];
 
-  tellStage(trials, "comparing the options");
   const columns = failures.length > 0 ? [PLANNED, more, FAILURE] : [PLANNED, more];
-  const rows = await rowsOf(purchases, tried.filter(isFound), columns, chosen?.layout);
+  // Less work cannot make the minimum smaller than no purchase.
+  const hasLess = minimum.outcome.isEnough && !areEqual(minimum.layout, TODAY);
+  const rows = await progress.stage("comparison", (options) =>
+    rowsOf(
+      purchases.after(options, [surviving.purchases, full.purchases]),
+      tried.filter(isFound),
+      columns,
+      chosen?.layout,
+      hasLess ? less : undefined,
+    ),
+  );
   const recommended = chosen && rows.find(({ layout }) => areEqual(layout, chosen.layout));
   const asPlanned = chosen?.outcome;
-  // Less work cannot make the minimum smaller than no purchase.
-  if (less && minimum.outcome.isEnough && !areEqual(minimum.layout, TODAY))
-    await addLessWork(purchases, rows, less);
   const bought =
     [recommended, rows.at(-1)]
-      .map((row) => grownIn(layouts, row?.layout ?? TODAY))
+      .map((row) => layouts.grownIn(row?.layout ?? TODAY))
       .find((sizes) => sizes.length > 0) ?? [];
-  const isClosed = curvesOf(traffic).some(([, { closed }]) => closed !== undefined);
-  // Like all rates of a search, the peak is a multiple of today's.
-  const today = { ...scenario, traffic: { ...traffic, load: (traffic.load ?? 1) / growth } } as Scenario;
-  const demand = isClosed ? null : demandOf(scenario, trials.setup.window, growth * begunTogether(today));
+  const demand = plannedDemand(simulator, growth);
+  const { undecidable } = simulator.lessons;
+  const isEachCampus = !isRequired && failures[0]?.campus !== undefined && simulator.untested.length === 0;
   const bill = billOf(scenario);
   return {
     load: traffic.load ?? 1,
@@ -79,6 +76,7 @@ export async function findOrder(trials: Trials<Window>, growth: number, command:
       count: failures.length,
       isRequired,
       tested: failures.map(labelOf),
+      ...(isEachCampus && { isEachCampus }),
       untested: simulator.untested.map(({ label }) => label),
       unjudged: [...new Set((rows.at(-1)?.outcomes ?? []).flatMap(({ unjudged }) => unjudged))],
     },
@@ -89,21 +87,66 @@ export async function findOrder(trials: Trials<Window>, growth: number, command:
       .filter(({ outcome }) => !outcome.isEnough)
       .map((purchase) => unmetOf(purchases, purchase, recommended?.layout ?? TODAY)),
     ...(redesign && { redesign }),
-    next: recommended && asPlanned ? nextBottleneck(asPlanned, grownIn(layouts, recommended.layout)) : null,
+    next: recommended && asPlanned ? nextBottleneck(asPlanned, layouts.grownIn(recommended.layout)) : null,
     ...(withoutFaults && { withoutFaults }),
-    runs: trials.runs - runsBefore,
+    ...(undecidable.length > 0 && { undecidable: [...undecidable] }),
+    runs: 0,
   };
 }
 
+/** What a stage has found, and the purchases that know its outcomes. */
+interface SideOptions {
+  readonly purchases: Purchases;
+  readonly tried: readonly Purchase[];
+  readonly redesign?: Redesign | undefined;
+}
+
+/** The purchase that survives a failure which the file does not require; if no purchase survives a failure, a change of design. */
+async function survivingOptions(
+  recommendation: Recommendation,
+  progress: PlanProgress,
+): Promise<SideOptions> {
+  const { required, ceiling } = recommendation;
+  const last = recommendation.tried.findLast(isFound);
+  const found = await progress.stage("survives", async (options) => {
+    const purchases = recommendation.purchases.after(options);
+    if (!last || purchases.simulator.failuresWith([]).length === 0 || required.includes(FAILURE))
+      return { purchases, tried: [] };
+    const purchase = await purchases.find("survives", FAILURE, last.layout, ceiling, "check");
+    tellOption(progress, purchases, purchase);
+    return { purchases, tried: [purchase] };
+  });
+  if (!needsRedesign(recommendation, [...recommendation.tried, ...found.tried])) return found;
+  const redesign = await progress.stage("redesign", (options) =>
+    redesignOf({ ...recommendation, purchases: found.purchases.after(options) }),
+  );
+  return { ...found, redesign };
+}
+
 /** The purchase that ends degradation, and still meets the required cases that the recommended layout meets. */
-async function withoutDegradation(
-  { purchases, required, ceiling }: Recommendation,
-  recommended: Layout,
-): Promise<Purchase> {
-  const kept: Case[] = [];
-  for (const column of required)
-    if ((await purchases.outcome(recommended, column, "check")).isEnough) kept.push(column);
-  return purchases.findFullAnswers(recommended, ceiling, kept);
+function fullAnswersOption(recommendation: Recommendation, progress: PlanProgress): Promise<SideOptions> {
+  const { chosen, required, ceiling } = recommendation;
+  return progress.stage("fullAnswers", async (options) => {
+    const purchases = recommendation.purchases.after(options);
+    if (!chosen || !isDegraded(chosen.outcome.caseResult)) return { purchases, tried: [] };
+    const kept: Case[] = [];
+    for (const column of required)
+      if ((await purchases.outcome(chosen.layout, column, "check")).isEnough) kept.push(column);
+    const purchase = await purchases.findFullAnswers(chosen.layout, ceiling, kept);
+    tellOption(progress, purchases, purchase);
+    return { purchases, tried: [purchase] };
+  });
+}
+
+function tellOption(
+  progress: PlanProgress,
+  { layouts }: Purchases,
+  { purpose, layout, outcome }: Purchase,
+): void {
+  if (outcome.caseResult.verdict === "met" && outcome.isEnough)
+    progress.tell(({ others = [] }) => ({
+      others: [...others, { purpose, items: layouts.itemsOf(layout) }],
+    }));
 }
 
 function requiredGoals({ result }: Outcome): Order["goals"] {

@@ -14,6 +14,15 @@ const TARGET = 0.9;
 /** More sets would be another design, and larger pools may overload the service that they protect. */
 const canBeAmple = ({ key }: Size): boolean => key !== "sets.count" && !key.endsWith(".pool");
 
+/** A system in which no component that can be bought is short of capacity. */
+export const ampleLayout = (search: Pick<SizeSearch, "sizes" | "floor" | "ceiling" | "isValid">): Layout =>
+  multiplied(
+    search,
+    search.floor,
+    search.sizes.filter(canBeAmple),
+    (size) => countIn(search.ceiling, size) / countIn(search.floor, size),
+  );
+
 /**
  * The sizes for the demand in one run of an ample system, in which no bottleneck hides another. If that run misses a budget, it may not
  * show the demand, and the result is the floor.
@@ -25,9 +34,9 @@ export async function firstSizes(
   measure: (ample: Layout) => Promise<Reading>,
   avoided: readonly TakenRung[],
 ): Promise<Layout> {
-  const { floor, ceiling } = search;
+  const { floor } = search;
   const sizes = search.sizes.filter(canBeAmple);
-  const ample = multiplied(search, floor, sizes, (size) => countIn(ceiling, size) / countIn(floor, size));
+  const ample = ampleLayout(search);
   const { isEnough, rooms } = await measure(ample);
   if (!isEnough) return floor;
   const factorOf = (size: Size) =>

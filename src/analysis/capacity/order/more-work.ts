@@ -12,7 +12,8 @@ import { type NumberParameter, numberParametersOf } from "../../../scenario/para
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { partName } from "../parts-full.ts";
 import { atLoad } from "../trying.ts";
-import type { Case, CaseSimulator, Outcome } from "./cases.ts";
+import type { Case, CaseSimulator } from "./cases.ts";
+import type { Outcome } from "./outcome.ts";
 
 /** The times in `does`. */
 const OWN_WORK = /^(?:requests|services|databases)\..+\.\d+\.(?:logic|wait)$/;

@@ -1,44 +1,117 @@
-import { isPartlyPriced } from "../../../findings/capacity/order-table.ts";
-import { costOf } from "../../../result/capacity/order.ts";
-import { costText } from "../../../result/schema/bill.ts";
-import { billOf } from "../../../scenario/parameters/bill.ts";
-import type { Trials } from "../../ask/trials/trials.ts";
-import type { Window } from "../../execute/task.ts";
-import { areEqual, TODAY } from "./layout.ts";
-import type { Recommendation } from "./recommend.ts";
+import { sum } from "d3-array";
+import type { PlanSoFar, Stage } from "../../../result/capacity/so-far.ts";
+import { Stopped, type Store, type Trials } from "../../ask/trials/trials.ts";
+import { SHORT_EVENTS } from "../../check/decide.ts";
+import type { Executor } from "../../execute/executor.ts";
 
-const STAGES = [
-  "the recommendation",
-  "other options",
-  "comparing the options",
-  "today's limit",
-  "the next bottleneck",
-] as const;
+export type RunOptions = Trials["options"];
 
-/** Names a stage of a search with a plan: "4 of 5: today's limit". */
-export function tellStage({ options }: Trials<Window>, stage: (typeof STAGES)[number]): void {
-  options.onStage?.(`${STAGES.indexOf(stage) + 1} of ${STAGES.length}: ${stage}`);
-}
+/** The name of each stage in the progress, and its usual number of runs. Most plans need no change of design. */
+const STAGES: Readonly<Record<Stage, { name: string; runs: number }>> = {
+  recommendation: { name: "the recommendation", runs: 50 },
+  survives: { name: "other options", runs: 25 },
+  redesign: { name: "other options", runs: 50 },
+  fullAnswers: { name: "other options", runs: 20 },
+  limit: { name: "today's limit", runs: 25 },
+  curve: { name: "the next bottleneck", runs: 3 },
+  comparison: { name: "comparing the options", runs: 12 },
+};
+/** Checks of short runs take more seeds. */
+const SHORT_FACTOR = 1.5;
+/** A stage that has used up its usual runs is expected to need this share of its runs so far again. */
+const OVERRUN = 0.25;
 
-/** Shows the recommendation before the rest of the plan, which may take minutes. */
-export function tellRecommendation(
-  { options }: Trials<Window>,
-  { purchases, minimum, chosen, gate, withoutFaults }: Recommendation,
-): void {
-  if (chosen === undefined) return;
-  const { layouts, simulator } = purchases;
-  const items = layouts.itemsOf(chosen.layout);
-  const [cost, bill] = [costOf({ items }), billOf(simulator.read([]))];
-  const atLeast = isPartlyPriced({ items }) ? "at least " : "";
-  // Whether more capacity is only an offer depends on today's limit, which is not known yet.
-  const mayBeOffer = items.length > 0 && areEqual(minimum.layout, TODAY);
-  const purpose =
-    chosen.purpose === "survives" ? "that has headroom and survives a failure" : "with headroom";
-  const clauses = [
-    `the ${mayBeOffer ? `option ${purpose}` : "recommended option"} needs ${layouts.overridesOf(chosen.layout).join(", ") || "no added capacity"}`,
-    cost && bill && `it adds ${atLeast}${costText(cost, bill.unit)}`,
-    `its budgets are ${chosen.outcome.caseResult.verdict} at the planned traffic${withoutFaults ? ", but only without the file's faults" : ""}`,
-    gate?.open.length && "it does not pass the failure gate",
-  ];
-  options.onFinding?.(clauses.filter(Boolean).join("; "), true);
+/** Runs the stages of a plan, and tells how many runs are left and what is known so far. */
+export class PlanProgress {
+  private readonly options: RunOptions;
+  /** Aborted when a stage fails, so that the others do not go on. */
+  private readonly failed = new AbortController();
+  /** The stages that have not ended, each with its runs so far. */
+  private readonly open = new Map<Stage, number>();
+  private areRunsShort = false;
+  private known: Partial<PlanSoFar> = {};
+
+  constructor(options: RunOptions) {
+    this.options = options;
+    for (const stage of Object.keys(STAGES) as Stage[]) if (stage !== "redesign") this.open.set(stage, 0);
+    this.tellStages();
+  }
+
+  /**
+   * @param work makes its runs with the options that it gets
+   * @param yieldsTo work that has priority. Until it has ended, this stage uses only spare workers.
+   */
+  async stage<Found>(
+    stage: Stage,
+    work: (options: RunOptions) => Promise<Found>,
+    yieldsTo?: Promise<unknown>,
+  ): Promise<Found> {
+    const { store, executor, signal } = this.options;
+    this.open.set(stage, 0);
+    this.tellStages();
+    const counting: Store = {
+      has: (job) => store.has(job),
+      read: (key) => store.read(key),
+      result: (key) => store.result(key),
+      keep: (key, outcome) => {
+        this.open.set(stage, (this.open.get(stage) ?? 0) + 1);
+        if (stage === "recommendation" && outcome.kind === "done")
+          this.areRunsShort = outcome.replication.events < SHORT_EVENTS;
+        this.tellRuns();
+        return store.keep(key, outcome);
+      },
+    };
+    const yielding: Executor = {
+      execute: (tasks, options) => executor.execute(tasks, { ...options, ...(yieldsTo && { yieldsTo }) }),
+      close: () => executor.close(),
+    };
+    try {
+      const found = await work({
+        ...this.options,
+        store: counting,
+        executor: yielding,
+        signal: AbortSignal.any([this.failed.signal, ...(signal ? [signal] : [])]),
+      });
+      this.end(stage);
+      return found;
+    } catch (error) {
+      if (!(error instanceof Stopped)) this.failed.abort();
+      throw error;
+    }
+  }
+
+  /** Records that stages are done, or are not needed. */
+  end(...stages: readonly Stage[]): void {
+    for (const stage of stages) this.open.delete(stage);
+    this.tellStages();
+    this.tell(() => ({}));
+  }
+
+  /** Adds to what is known. Nothing is told before the first run at the planned traffic, or after the last stage. */
+  tell(more: (known: Partial<PlanSoFar>) => Partial<PlanSoFar>): void {
+    const { onSoFar } = this.options;
+    if (onSoFar === undefined) return;
+    this.known = { ...this.known, ...more(this.known), stagesLeft: this.stagesLeft };
+    if (this.known.today !== undefined && this.open.size > 0) onSoFar(this.known as PlanSoFar);
+  }
+
+  private get stagesLeft(): Stage[] {
+    return (Object.keys(STAGES) as Stage[]).filter((stage) => this.open.has(stage));
+  }
+
+  private tellStages(): void {
+    const { options } = this;
+    const [stage] = this.stagesLeft;
+    if (stage === undefined) return;
+    options.onStage?.(STAGES[stage].name);
+    this.tellRuns();
+  }
+
+  private tellRuns(): void {
+    const factor = this.areRunsShort ? SHORT_FACTOR : 1;
+    const left = sum(this.open, ([stage, runs]) =>
+      Math.max(factor * STAGES[stage].runs - runs, OVERRUN * runs),
+    );
+    this.options.onProgress?.(0, Math.ceil(left));
+  }
 }

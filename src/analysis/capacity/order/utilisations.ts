@@ -11,8 +11,8 @@ import type { Result } from "../../../result/result.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { partName, peakOf } from "../parts-full.ts";
-import type { Outcome } from "./cases.ts";
 import { takenRungs } from "./full-answers.ts";
+import type { Outcome } from "./outcome.ts";
 import type { Size } from "./sizes.ts";
 
 type PlannedRun = Pick<Outcome, "result" | "rooms" | "isEnough">;

@@ -1,6 +1,7 @@
 import { memoryStore } from "../../../../src/analysis/ask/trials/memory-store.ts";
 import { Trials } from "../../../../src/analysis/ask/trials/trials.ts";
 import { findOrder } from "../../../../src/analysis/capacity/order/find-order.ts";
+import { recommend } from "../../../../src/analysis/capacity/order/recommend.ts";
 import { inProcess } from "../../../../src/analysis/execute/in-process.ts";
 import type { Window } from "../../../../src/analysis/execute/task.ts";
 import { withRequired } from "../../../../src/analysis/experiment/budgets.ts";
@@ -36,7 +37,7 @@ export const shopTrials = (overrides: readonly string[], flags: readonly string[
 /** The order for three times the traffic of the shop with these overrides. */
 export async function orderOf(...overrides: string[]): Promise<Order> {
   const trials = shopTrials(overrides, ["traffic.load=3"]);
-  return orderSchema.parse(await findOrder(trials, 3, "hongbao capacity shop.yaml"));
+  return orderSchema.parse(await findOrder(await recommend(trials, 3, "hongbao capacity shop.yaml"), 3));
 }
 
 export const choiceFor = ({ choices }: Order, purpose: Purpose) =>

@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
 import { assumesRemoteData } from "../../../../src/analysis/ask/condition.ts";
-import { TooCoarse } from "../../../../src/analysis/capacity/order/cases.ts";
+import { CaseSimulator, PLANNED, TooCoarse } from "../../../../src/analysis/capacity/order/cases.ts";
+import { withOrder } from "../../../../src/analysis/capacity/order/with-order.ts";
 import { visibleShareText } from "../../../../src/findings/capacity/order-table.ts";
 import { CASES, caseResultOf, costOf, missesGate } from "../../../../src/result/capacity/order.ts";
 import { pathOf } from "../../../../src/result/override-path.ts";
-import { shownPlan } from "../../../findings/capacity/shown-plan.ts";
-import { choiceFor, orderOf } from "./order-of.ts";
+import { searchWithLimit, shownPlan } from "../../../findings/capacity/shown-plan.ts";
+import { choiceFor, orderOf, shopTrials } from "./order-of.ts";
 
 const TWO_REGIONS = "regions=[{id: east, campuses: [e], users: 50%}, {id: west, campuses: [w], users: 50%}]";
 
@@ -114,6 +115,41 @@ test("If no purchase survives a lost data centre, a change of design does, but i
 test("A change of design that needs the data in another region says so.", async () => {
   const { redesign } = await orderOf(TWO_REGIONS, ...IN_SETS);
   expect(assumesRemoteData(redesign?.conditions)).toBe(true);
+});
+
+const THREE_CAMPUSES = [
+  "regions=[{id: eu, campuses: [a, b, c], users: 100%}]",
+  "traffic.page.background.0.rate=4/s",
+];
+const withLedger = (servers: string) => [
+  ...THREE_CAMPUSES,
+  "services.web={servers: {a: 3, b: 2, c: 1}, cores: 1, threads: 20, health: {every: 1s}, does: [logic: 40ms, call: ledger]}",
+  `services.ledger={servers: ${servers}, cores: 1, threads: 10, health: {every: 1s}, does: [logic: 10ms]}`,
+];
+
+test("A failure is met only if the loss of each data centre is, also that of the smallest.", async () => {
+  const [single, spread] = [
+    await orderOf(...withLedger("{c: 1}")),
+    await orderOf(...withLedger("{b: 1, c: 1}")),
+  ];
+  expect(caseResultOf(single.choices[0], "failure")).toMatchObject({
+    verdict: "missed",
+    failure: { id: "campus/c/down" },
+  });
+  expect(spread.failures).toMatchObject({ count: 3, isEachCampus: true });
+  expect(spread.choices.map((choice) => caseResultOf(choice, "failure")?.verdict)).toEqual(["met"]);
+});
+
+test("The purchase that survives the worst data centre grows until it survives the others, too.", async () => {
+  const order = await orderOf(
+    ...THREE_CAMPUSES,
+    "services.web={servers: {a: 2, b: 1}, cores: 1, threads: 20, health: {every: 1s}, does: [logic: 150ms, call: search]}",
+    "services.search={servers: {b: 1, c: 2}, cores: 1, threads: 20, health: {every: 1s}, does: [logic: 110ms]}",
+  );
+  const survives = choiceFor(order, "survives");
+  expect(survives?.sets.map(pathOf).sort()).toEqual(["services.search.servers", "services.web.servers"]);
+  const { verdict, command = "" } = caseResultOf(survives, "failure") ?? {};
+  expect([verdict, command]).toEqual(["met", expect.stringContaining("campus/*/down")]);
 });
 
 test("Access servers that a file gives as one number go to the region with most users.", async () => {
@@ -298,4 +334,34 @@ test("A scale that is far too coarse gives no order.", async () => {
   await expect(orderOf("traffic.page.background.0.rate=100k/s", "run.scale=1/1000")).rejects.toThrow(
     TooCoarse,
   );
+});
+
+test("Sizes that need a far finer scale cannot be recommended, but as another option they are only undecided.", async () => {
+  // The load is just below the threshold of the rule.
+  const trials = shopTrials([
+    "run={to: 20s, drain: 5s, scale: 1/2000}",
+    "traffic.page.background=[{rate: 100k/s}]",
+    "access.servers=5000",
+    "services.web={servers: 1730, cores: 16, threads: 1000, does: [logic: 20ms, {part: extras, does: [logic: 200ms]}]}",
+    'ladder={window: 1s, rungs: [{name: extras, gives: web/extras, "on": 80%, "off": 1%}]}',
+  ]);
+  const first = new CaseSimulator(trials, "hongbao capacity shop.yaml");
+  await expect(first.outcome([], PLANNED, "check")).rejects.toThrow(TooCoarse);
+  const { caseResult } = await first.after(trials.options).outcome([], PLANNED, "check");
+  expect(caseResult).toMatchObject({ verdict: "undecided", seeds: 1 });
+});
+
+test("A limit that needs a finer scale stays unproven, and the plan is kept.", async () => {
+  const trials = shopTrials(["run.to=10s", "services.web.servers=8"]);
+  const limit = searchWithLimit(2, { proven: null, tooCoarse: { k: 6, decidingK: 1 } });
+  const searching = {
+    trials,
+    limits: [],
+    runsMax: 10,
+    flags: [],
+    command: "hongbao capacity shop.yaml",
+    plan: () => 1.1,
+  };
+  const { order, proven, tooCoarse } = await withOrder(async () => limit, searching);
+  expect([order?.recommended, proven, tooCoarse]).toEqual([0, null, undefined]);
 });

@@ -40,7 +40,10 @@ const sizesOf = ({ purchases, chosen }: Recommendation) =>
   chosen && purchases.layouts.overridesOf(chosen.layout);
 
 test("The purchases that lead to the recommended option get whole checks, and other cells record their fewer seeds.", async () => {
-  const { choices, recommended } = await findOrder(shopTrials(withWrites("220ms")), 1, COMMAND);
+  const { choices, recommended } = await findOrder(
+    await recommend(shopTrials(withWrites("220ms")), 1, COMMAND),
+    1,
+  );
   const seeds = choices.map(({ cells }) =>
     Object.fromEntries(cells.flatMap((cell) => (cell.verdict === "met" ? [[cell.case, cell.seeds]] : []))),
   );
@@ -113,4 +116,57 @@ test("A plan that buys sets buys no more servers than these sets need.", async (
   const [servers, sets] = sizes.map((size) => size.split("="));
   expect(sets?.[0]).toBe("sets.count");
   expect(servers).toEqual(["services.web.servers", sets?.[1]]);
+});
+
+test("The search steers by the seed that missed, and tries it before it checks a purchase again.", async () => {
+  const healthy = shopTrials(TWO_SERVICES);
+  const [, second, hard] = healthy.setup.seeds;
+  const slow = healthy.scenarioAt(["services.search.does.0.logic=2s"]);
+  const checked: unknown[] = [];
+  const trials = watchedTrials(TWO_SERVICES, (task) => {
+    const { web, search } = (task.scenario as Scenario).services ?? {};
+    if (task.seed === second) checked.push([web?.servers, search?.servers]);
+    return task.seed === hard && Number(search?.servers) < 5 ? { ...task, scenario: slow } : task;
+  });
+  // With all other seeds, web is the busiest.
+  expect(sizesOf(await recommend(trials, 1, COMMAND))).toEqual(["services.search.servers=5"]);
+  expect(checked).toEqual([
+    [2, 2],
+    [2, 5],
+    [2, 5],
+  ]);
+});
+
+/** The provider fails 5 % of its calls, whatever is bought. */
+const withProvider = (min: string) => [
+  ...SHORT,
+  "services.web={servers: 1, threads: 20, cores: 1, does: [logic: 110ms, call: provider]}",
+  "partners={provider: {serviceTime: 1ms, made: 95%}}",
+  `budgets=[{id: up, figure: availability, min: ${min}}, {id: fast, figure: latency, step: page, quantile: 50%, max: 1s}]`,
+];
+
+test.each([
+  [
+    "A budget that no purchase decides is set aside, and the others are bought for.",
+    "95%",
+    "undecided",
+    ["up"],
+  ],
+  ["The same budget with room to spare is met.", "85%", "met", undefined],
+])("%s", async (_, min, verdict, undecidable) => {
+  const found = await recommend(shopTrials(withProvider(min)), 1, COMMAND);
+  expect(sizesOf(found)).toEqual(["services.web.servers=2"]);
+  const order = await findOrder(found, 1);
+  expect([order.undecidable, found.chosen?.outcome.caseResult.verdict]).toEqual([undecidable, verdict]);
+});
+
+test("A doubt about a limit that the file lacks is no overload, and nothing is bought against it.", async () => {
+  const shop = [
+    ...SHORT,
+    "client.timeout={wifi: 20s, cellular: 20s}",
+    "services.web={servers: 1, threads: 100, does: [logic: 5500ms]}",
+  ];
+  const found = await recommend(shopTrials([...shop, "reserve=5%"]), 1, COMMAND);
+  expect(sizesOf(found)).toEqual([]);
+  expect(found.chosen?.outcome.caseResult).toMatchObject({ verdict: "undecided", goals: ["up"] });
 });

@@ -1,0 +1,83 @@
+import { greatest, groups, max } from "d3-array";
+import { regionName } from "../../findings/first-screen/words.ts";
+import type { Bottleneck } from "../../result/capacity/system.ts";
+import { nameAndQualifiers, withoutOwner } from "../../result/component-id.ts";
+import { type PartLoad, partLoads } from "../../result/parts/part-loads.ts";
+import { scenarioList } from "../../result/resolved.ts";
+import type { Result } from "../../result/result.ts";
+import type { MissPeriod } from "../../result/schema/miss.ts";
+import { roundFigure } from "../../result/text/round-figure.ts";
+import { busyParts, NEARLY, partName } from "./parts-full.ts";
+
+interface Suspect {
+  readonly load: PartLoad;
+  readonly busy: number;
+}
+
+/** The components behind a budget that a run missed; none if the run has no rows for that miss. */
+export function bottlenecksOfMiss(result: Result, goal: string): Bottleneck[] {
+  const { periods = [] } = result.goals?.find(({ id }) => id === goal)?.miss ?? {};
+  const suspects = periods.flatMap((period) => suspectsIn(result, period));
+  return groups(suspects, (suspect) => partName(result, suspect)).map(([part, same]) => {
+    const [region, ...others] = new Set(same.map(({ load }) => regionOf(result, load)));
+    return {
+      part,
+      ...(region !== undefined && others.length === 0 && { region }),
+      busy: roundFigure(max(same, ({ busy }) => busy) ?? 0, "share"),
+    };
+  });
+}
+
+/**
+ * The lagging queue, or the components that were saturated through the period and did not only wait for another. A brief saturation can cause
+ * a long miss, so without any, it is the component with the busiest window, of those that requests wait for.
+ */
+function suspectsIn(result: Result, { when, full = [], behind }: MissPeriod): Suspect[] {
+  const loads = partLoads(result);
+  if (behind !== undefined)
+    return loads
+      .filter(
+        ({ kind, name }) =>
+          kind.mayLag && kind.family === behind.family && name === withoutOwner(behind.part),
+      )
+      .map((load) => ({ load, busy: 1 }));
+  if (when === undefined) return [];
+  const { fromMs, partWindowMs } = result.series;
+  const isInPeriod = (window: number) =>
+    fromMs + window * partWindowMs < when.toMs && fromMs + (window + 1) * partWindowMs > when.fromMs;
+  const own = busyParts(result, isInPeriod);
+  const isOfRequests = when.requests !== undefined;
+  const named = full
+    .filter(({ busy, refused }) => !isOfRequests || busy >= NEARLY || refused > 0)
+    .flatMap(({ family, metric, parts, busy, refused }) =>
+      loads
+        .filter((load) => load.kind.family === family && load.metric === metric && parts.includes(load.part))
+        .map((load) => ({ load, busy: refused > 0 ? 1 : Math.min(1, busy) })),
+    )
+    .filter((suspect) => own.has(partName(result, suspect)));
+  if (named.length > 0 || !isOfRequests) return named;
+  const busiest = greatest(
+    loads
+      .filter((load) => load.kind.mayLag === undefined && own.has(partName(result, { load })))
+      .map((load) => ({
+        load,
+        busy: Math.min(
+          1,
+          max(
+            load.full.filter((_, i) => isInPeriod(i)),
+            Number,
+          ) ?? 0,
+        ),
+      })),
+    ({ busy }) => busy,
+  );
+  return busiest ? [busiest] : [];
+}
+
+/** The region of a service's servers, if the scenario has several. */
+function regionOf(result: Result, { kind, part }: PartLoad): string | undefined {
+  const regions = scenarioList(result, "regions");
+  const [, place] = nameAndQualifiers(part);
+  const isRegion = kind.family === "services" && regions.length > 1 && regions.some(({ id }) => id === place);
+  return isRegion ? regionName(result, place ?? "") : undefined;
+}

@@ -1,0 +1,80 @@
+import { existsSync } from "node:fs";
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import type { PlanSoFar } from "../../result/capacity/so-far.ts";
+import { writeFiles } from "../files/output-folder.ts";
+import { InputError } from "../input-error.ts";
+import { type Terminal, visible } from "../terminal/terminal.ts";
+
+export const SO_FAR_FILE = "so-far.html";
+
+/** A search that ends sooner needs no early page [ms]. */
+const AFTER_MS = 5000;
+
+/** Keeps the early page of a capacity plan up to date. It has a name of its own, so that nobody takes it for the result. */
+export class SoFarFile {
+  readonly #folder: string;
+  readonly #terminal: Terminal;
+  readonly #clear: (() => void) | undefined;
+  readonly #startedMs: number;
+  #unwritten: PlanSoFar | undefined;
+  #writing: Promise<void> = Promise.resolve();
+  #exists = false;
+
+  /** @param clear removes the progress from the terminal; undefined with `--quiet` */
+  constructor(folder: string, terminal: Terminal, clear: (() => void) | undefined) {
+    this.#folder = folder;
+    this.#terminal = terminal;
+    this.#clear = clear;
+    this.#startedMs = terminal.now();
+  }
+
+  /** Takes what the plan knows. Without news, it writes what it has held back in the first seconds. */
+  readonly update = (plan = this.#unwritten): void => {
+    this.#unwritten = plan;
+    if (plan === undefined || this.#terminal.now() - this.#startedMs < AFTER_MS) return;
+    this.#writing = this.#writing.then(async () => {
+      const isFirst = !this.#exists;
+      await this.#write();
+      if (!isFirst || !this.#exists || this.#clear === undefined) return;
+      this.#clear();
+      await this.#name();
+    });
+    // `interrupted` and `remove` get the error of a bug.
+    this.#writing.catch(() => {});
+  };
+
+  /** Writes the latest state of a search that has ended early, and says where it is. */
+  async interrupted(): Promise<void> {
+    await this.#writing;
+    await this.#write();
+    if (!this.#exists) return;
+    await this.#name();
+    if (existsSync(join(this.#folder, "report.html")))
+      await this.#terminal.stderr.write("report.html in that folder is from an earlier search\n");
+  }
+
+  /** Deletes the page, also that of an earlier search which was interrupted. */
+  async remove(): Promise<void> {
+    await this.#writing;
+    await rm(join(this.#folder, SO_FAR_FILE), { force: true }).catch(() => {});
+  }
+
+  async #write(): Promise<void> {
+    const plan = this.#unwritten;
+    this.#unwritten = undefined;
+    if (plan === undefined) return;
+    const { renderSoFar } = await import("../../report/capacity/so-far-page.ts");
+    try {
+      await writeFiles(this.#folder, [{ name: SO_FAR_FILE, text: () => renderSoFar(plan) }]);
+      this.#exists = true;
+    } catch (error) {
+      // The plan is worth more than its early page. If the folder is broken, storing the next run reports that.
+      if (!(error instanceof InputError)) throw error;
+    }
+  }
+
+  #name(): Promise<void> {
+    return this.#terminal.stderr.write(`What is known so far: ${visible(join(this.#folder, SO_FAR_FILE))}\n`);
+  }
+}

@@ -1,0 +1,69 @@
+import { shareUsed } from "../../findings/capacity/budget-used.ts";
+import { componentRows, type LoadColumn } from "../../findings/capacity/component-rows.ts";
+import { itemsTable } from "../../findings/capacity/order-table.ts";
+import { purchaseHead, soFarAnswer, soFarFacts } from "../../findings/capacity/so-far-words.ts";
+import type { OptionSoFar, PlanSoFar } from "../../result/capacity/so-far.ts";
+import { figureText, limitText } from "../../result/text/figure-text.ts";
+import { gauge } from "../first-screen/bars.ts";
+import { html, type Markup } from "../markup.ts";
+import { escapeControls } from "../safe-text.ts";
+import { staticPage } from "../static-page.ts";
+import { tableMarkup } from "../table-markup.ts";
+import { counted, withNbsp } from "../words.ts";
+import { componentsSection } from "./components-section.ts";
+import { columnHeads, small } from "./options-section.ts";
+import { factsMarkup, searchTop } from "./search-page.ts";
+
+type Column = OptionSoFar & LoadColumn;
+
+/** The early page of a capacity plan. */
+export function renderSoFar(plan: PlanSoFar): string {
+  const { name, description, today } = plan;
+  const purchase = plan.purchase?.items.length ? plan.purchase : undefined;
+  const first = columnOf("Today’s system", today);
+  const columns = purchase ? [first, columnOf(purchaseHead(purchase), purchase)] : [first];
+  const items = purchase && itemsTable({ bill: purchase.isChecked ? plan.bill : null }, purchase);
+  return staticPage({
+    kind: "capacity, not finished",
+    name,
+    description,
+    about: "Reload this page to see more. When the plan is finished, report.html replaces it.",
+    top: searchTop("Capacity plan, not finished", name, soFarAnswer(plan)),
+    sections: [],
+    body: html`${budgetsSection(plan, columns)}${componentsSection(columns, componentRows(columns, first))}
+${items && html`<section><h2>The purchase so far</h2>${tableMarkup({ ...items, caption: columns[1]?.head[0] ?? "", style: "numbers" })}</section>`}
+<section><h2>The rest of the plan</h2>${factsMarkup(soFarFacts(plan))}</section>`,
+  });
+}
+
+function columnOf(name: string, option: OptionSoFar): Column {
+  const { cell, isChecked } = option;
+  const isGuess = !isChecked && cell.verdict === "met";
+  return {
+    ...option,
+    head: [name, `at the plan; ${counted(cell.seeds, "seed")}${isGuess ? ", not checked" : ""}`],
+  };
+}
+
+function budgetsSection({ budgets }: PlanSoFar, columns: readonly Column[]): Markup {
+  const rows = budgets.map((budget) => {
+    const { id, text, max, min, unit } = budget;
+    return [
+      html`<b><bdi>${escapeControls(id)}</bdi></b> ${limitText(max, min, unit, ["≥", "≤"])}${small(text)}`,
+      ...columns.map(({ cell }) => {
+        const value = cell.values?.[id];
+        if (value === undefined) return "no data";
+        const used = shareUsed(budget)(value);
+        const figure = withNbsp(figureText(value, unit, max, min));
+        return html`${gauge(used, "cost")}${used > 1 ? html`<b class="tone bad">✕ ${figure}</b>` : figure}`;
+      }),
+    ];
+  });
+  return html`<section><h2>Budgets at the planned traffic</h2>${tableMarkup({
+    caption: "",
+    style: "choices loads",
+    ...columnHeads("Budget", columns),
+    rows,
+    notes: ["A budget (SLO) is a limit on a metric. A bar shows how much of it was used."],
+  })}</section>`;
+}

@@ -1,0 +1,126 @@
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import type { Executor } from "../../src/analysis/execute/executor.ts";
+import { inProcess } from "../../src/analysis/execute/in-process.ts";
+import { lazyEngine } from "../../src/cli/lazy-engine.ts";
+import { main } from "../../src/cli/main.ts";
+import { capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
+import { fakeTerminal } from "./fake-terminal.ts";
+
+const SHOP = `version: 1
+name: shop
+defaults: neutral
+run: {to: 20s, drain: 5s}
+client: {retries: 0}
+traffic: {page: {background: [{rate: 10/s}]}}
+requests: {page: {does: [call: web]}}
+services:
+  web: {servers: 2, threads: 20, cores: 1, health: {every: 1s}, does: [logic: 100ms, {part: extras, does: [logic: 40ms]}]}
+ladder: {window: 2s, rungs: [{name: extras, gives: web/extras, "on": 70%, "off": 10%}]}
+budgets: [{id: fast, figure: latency, step: page, quantile: 50%, max: 500ms}]
+costs: {serviceServer: 77 EUR/month}
+plan: 3
+`;
+
+const folder = mkdtempSync(join(tmpdir(), "hongbao-so-far-"));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+function plan(
+  name: string,
+  executorOf: (terminal: ReturnType<typeof fakeTerminal>) => Executor,
+  yaml = SHOP,
+) {
+  const [file, out] = [join(folder, "shop.yaml"), join(folder, name)];
+  writeFileSync(file, yaml);
+  const terminal = fakeTerminal();
+  const engine = { ...lazyEngine, executor: async () => executorOf(terminal) };
+  const ended = main(["capacity", file, "--runs", "20", "--out", out], terminal, engine);
+  const path = (name: string) => join(out, name);
+  return { ended, terminal, path, text: (name: string) => readFileSync(path(name), "utf8") };
+}
+
+/** Runs that take 10 s each on the terminal's clock. Ctrl-C is pressed as the run with this number begins. */
+const slowRuns =
+  (interruptAt = Number.POSITIVE_INFINITY) =>
+  (terminal: ReturnType<typeof fakeTerminal>): Executor => {
+    const executor = inProcess();
+    let runs = 0;
+    return {
+      close: executor.close,
+      execute: (tasks, options) => {
+        if (!options?.yieldsTo) runs += tasks.length;
+        terminal.nowMs = 10_000 * runs;
+        if (runs >= interruptAt) terminal.interrupt();
+        return executor.execute(tasks, options);
+      },
+    };
+  };
+
+test("After three runs, the early page has a guess without a price. The finished plan replaces it.", async () => {
+  const stopped = plan("stopped", slowRuns(4));
+  expect(await stopped.ended).toBe(130);
+  expect(stopped.terminal.printed.stderr.split(stopped.path("so-far.html"))).toHaveLength(3);
+  expect(["report.html", "capacity.json"].filter((name) => existsSync(stopped.path(name)))).toEqual([]);
+  const body = stopped.text("so-far.html").split("<body>")[1] ?? "";
+  expect(body).toContain("not checked");
+  expect(body).toMatch(/Servers of web<td>2\s→\s\d/);
+  expect(body).not.toContain("EUR");
+
+  const later = plan("stopped", slowRuns(30));
+  expect(await later.ended).toBe(130);
+  expect(later.text("so-far.html")).toContain("EUR/month");
+
+  const finished = plan("stopped", slowRuns());
+  await finished.ended;
+  expect(["so-far.html", "report.html"].map((name) => existsSync(finished.path(name)))).toEqual([
+    false,
+    true,
+  ]);
+});
+
+test("A quick plan has no early page, and its result does not depend on the order in which its stages get workers.", async () => {
+  const inTurn = plan("in-turn", inProcess);
+  await inTurn.ended;
+  expect(inTurn.terminal.printed.stderr).not.toContain("so-far.html");
+  // Each list has a worker of its own at once, so today's limit ends before the recommendation.
+  const atOnce = plan("at-once", () => ({
+    execute: (tasks, { yieldsTo: _, ...options } = {}) => inProcess().execute(tasks, options),
+    close: async () => {},
+  }));
+  await atOnce.ended;
+  const { order } = capacityResultSchema.parse(JSON.parse(inTurn.text("capacity.json")));
+  expect(order?.choices.flatMap(({ purposes }) => purposes)).toEqual(
+    expect.arrayContaining(["survives", "fullAnswers"]),
+  );
+  expect(atOnce.text("capacity.json")).toBe(inTurn.text("capacity.json"));
+});
+
+/** The consumer is saturated through the spike, but has five minutes for its backlog. */
+const WITH_QUEUE = `version: 1
+name: shop
+defaults: neutral
+run: {to: 50s}
+client: {retries: 0}
+traffic: {page: {background: [{from: 0s, to: 20s, rate: 12/s}]}}
+requests: {page: {does: [call: web]}}
+services: {web: {servers: 2, threads: 20, cores: 1, does: [logic: 100ms, publish: mails]}}
+queues: {mails: {consumers: 1, serviceTime: 100ms, allowedLag: 5s}}
+budgets:
+  - {id: fast, figure: latency, step: page, quantile: 50%, max: FAST}
+  - {id: mailed, figure: queueAge, queue: mails, max: MAILED}
+`;
+
+test.each([
+  ["fast", "500ms", "5min", "service web"],
+  ["mailed", "10s", "8s", "queue mails"],
+])(
+  "The bottleneck at the limit belongs to the budget that is missed first: %s.",
+  async (first, fast, mailed, part) => {
+    const search = plan(first, inProcess, WITH_QUEUE.replace("FAST", fast).replace("MAILED", mailed));
+    await search.ended;
+    const { system, ...found } = capacityResultSchema.parse(JSON.parse(search.text("capacity.json")));
+    expect([found.first, system?.bottlenecks, system?.parts[0]?.name]).toMatchObject([first, [{ part }], part]);
+  },
+);
