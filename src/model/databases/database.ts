@@ -55,11 +55,22 @@ export class NamedDatabase {
 
   /** Chooses the instance for a try of a caller in this region. A hedge avoids the instance of the first try. */
   route(task: TaskSlot): void {
-    const { sim, tasks, firstGroup } = this.options;
+    const { tasks, firstGroup } = this.options;
     const twin = tasks.twinOf(task);
     const busy = twin === NOBODY ? NOBODY : tasks.group[twin] - firstGroup;
     tasks.group[task] = firstGroup + this.endpoints.choose(tasks.source[task], tasks.origin[task], busy);
-    if (this.writes(task)) this.journal.triedMs.push(sim.now);
+  }
+
+  /** A caller in this region begins a try. */
+  tried(task: TaskSlot): void {
+    if (this.writes(task)) this.journal.triedMs.push(this.options.sim.now);
+  }
+
+  /** Whether the instance that was chosen for a try no longer gets such queries. */
+  isMisrouted(task: TaskSlot): boolean {
+    const { tasks, firstGroup } = this.options;
+    const instances = this.endpoints.instancesFor(tasks.source[task], tasks.origin[task]);
+    return !instances.includes(tasks.group[task] - firstGroup);
   }
 
   /** A caller in this region has a good answer in time. */

@@ -1,3 +1,4 @@
+import { range, sort } from "d3-array";
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY } from "../../kernel/waiting-lines.ts";
@@ -146,6 +147,12 @@ export class Calls {
         sink,
       });
     });
+    for (const [service, database] of options.databases.entries())
+      if (database !== undefined)
+        database.endpoints.changed = () => {
+          this.followEndpoints(service, database);
+          limits[service]?.scheduleDeal();
+        };
     this.tryHandler = sim.register((task) => this.tryAgain(task), "service calls again");
     this.arriveHandler = sim.register((task) => this.arrive(task), "call arrives at a service");
     this.answerHandler = sim.register((task) => this.over(task, tasks.status[task]), "service answers");
@@ -189,7 +196,6 @@ export class Calls {
         graph.services[from].isInCells && graph.services[service].isInCells
           ? group - firstGroup[from]
           : undefined,
-      dismiss: (task) => this.over(task, ENDING_LOST),
       groups: shards.map((_, shard) => firstGroup[service] + shard),
       each: maxConnections * size,
       serve: (pool, server, shard) => {
@@ -303,7 +309,10 @@ export class Calls {
     tasks.server[task] = NOBODY;
     const caller = tasks.caller[task];
     const database = this.options.databases[link.plan.to];
-    if (database !== undefined && !link.plan.isFromAfar) database.route(task);
+    if (database !== undefined && !link.plan.isFromAfar) {
+      database.route(task);
+      database.tried(task);
+    }
     const first = tasks.twinOf(task);
     if (first === NOBODY) {
       this.setDeadline(task, link, caller, nowMs);
@@ -345,8 +354,42 @@ export class Calls {
   }
 
   private leavePoolQueue(task: TaskSlot, pool: ConnectionPool): void {
-    this.tasks.flags[task] &= ~TASK_AWAITS_POOL;
-    pool.leave(this.callerIndex(this.tasks.caller[task]), this.shard(task), task, this.sim.now);
+    const { tasks, sim } = this;
+    const shard = this.shard(task);
+    tasks.flags[task] &= ~TASK_AWAITS_POOL;
+    pool.leave(this.callerIndex(tasks.caller[task]), shard, task, sim.now);
+    if (pool.wasDownSince(shard, tasks.calledMs[task])) pool.addOutageWait(tasks.calledMs[task], sim.now);
+  }
+
+  /** After a failover or a health check, calls that wait for a connection go on waiting, for the instance that now gets their queries. */
+  private followEndpoints(service: number, database: NamedDatabase): void {
+    const { tasks, sim } = this;
+    for (const link of this.links) {
+      const { plan, pool } = link;
+      if (plan.to !== service || plan.isFromAfar || pool === undefined || pool.waiting.value[0] === 0)
+        continue;
+      const stranded = range(tasks.used).filter(
+        (task) =>
+          (tasks.flags[task] & TASK_AWAITS_POOL) !== 0 &&
+          this.links[tasks.link[task]] === link &&
+          database.isMisrouted(task),
+      );
+      for (const task of sort(stranded, (task) => tasks.calledMs[task])) this.reroute(task, link, database);
+      if (stranded.length > 0) sim.callAt(sim.now, () => this.serveAllWaiting(link, pool));
+    }
+  }
+
+  /** Moves a waiting try to the queue for another instance. It keeps its deadlines. */
+  private reroute(task: TaskSlot, link: ServiceLink, database: NamedDatabase): void {
+    const { tasks, sim } = this;
+    const pool = link.pool as ConnectionPool;
+    const from = this.callerIndex(tasks.caller[task]);
+    // The outcome will say nothing about the instance whose breaker has admitted the try.
+    if ((tasks.flags[task] & TASK_ADMITTED) !== 0) this.leaveBreaker(task, link, ENDING_STOPPED);
+    pool.leave(from, this.shard(task), task, sim.now);
+    database.route(task);
+    pool.join(from, this.shard(task), task, sim.now);
+    pool.addOutageWait(tasks.calledMs[task], sim.now);
   }
 
   /** Makes a try that has no answer yet on another server, too. Both end when the caller would have given up the first. */
@@ -593,7 +636,9 @@ export class Calls {
     }
     if ((tasks.flags[task] & TASK_ADMITTED) !== 0) this.leaveBreaker(task, link, ending);
     if ((tasks.flags[task] & TASK_AWAITS_POOL) !== 0) {
-      this.leavePoolQueue(task, link.pool as ConnectionPool);
+      const pool = link.pool as ConnectionPool;
+      if (ending === ENDING_TIMED_OUT) pool.timedOut++;
+      this.leavePoolQueue(task, pool);
       tasks.rest(task);
     }
     if ((tasks.flags[task] & TASK_CONNECTED) !== 0) this.disconnect(task, link, caller);

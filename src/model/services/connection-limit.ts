@@ -29,8 +29,6 @@ interface ConnectionLimitOptions {
   database: NamedDatabase | undefined;
   /** The only shard that a group of a calling service uses, if both services are in cells. */
   cellOf: (from: number, group: number) => number | undefined;
-  /** Fails a call that waits for a connection to an instance which its caller no longer uses. */
-  dismiss: (task: TaskSlot) => void;
   /** Connections that each simulated server takes. */
   each: number;
   /** Gives free connections of a calling server to its waiting calls. */
@@ -62,6 +60,8 @@ export class ConnectionLimit {
   private readonly open: Float64Array;
   /** By shard in another region: the connections that this region may have. */
   private readonly allowed: Float64Array;
+  /** By shard: when its last outage ended; Infinity while it is down [ms]. */
+  readonly downUntilMs: Float64Array;
   /** Whether a caller lacks connections, and whether `deal` is scheduled. */
   private isShort = false;
   private isDealing = false;
@@ -75,10 +75,10 @@ export class ConnectionLimit {
 
   constructor(options: ConnectionLimitOptions) {
     this.options = options;
-    const { sim, groups, database } = options;
+    const { sim, groups } = options;
     this.service = options.service;
     this.allowed = new Float64Array(groups.length).fill(Number.POSITIVE_INFINITY);
-    if (database !== undefined) database.endpoints.changed = () => this.scheduleDeal();
+    this.downUntilMs = new Float64Array(groups.length).fill(Number.NEGATIVE_INFINITY);
     this.open = new Float64Array(groups.length);
     this.attempts = new Float64Array(groups.length);
     this.refusals = new Float64Array(groups.length);
@@ -205,7 +205,9 @@ export class ConnectionLimit {
     this.hasClosed = false;
     this.isShort = false;
     for (let shard = 0; shard < this.open.length; shard++) {
-      this.dismissStranded(shard);
+      this.downUntilMs[shard] = this.isGone(shard)
+        ? Number.POSITIVE_INFINITY
+        : Math.min(this.downUntilMs[shard], this.options.sim.now);
       this.closeExcess(shard);
       let isShort = false;
       for (const { pool, server } of this.callers) if (!pool.fill(server, shard)) isShort = true;
@@ -215,12 +217,6 @@ export class ConnectionLimit {
     this.isDealing = false;
     if (this.hasClosed && this.isShort) this.scheduleDeal();
     this.report();
-  }
-
-  private dismissStranded(shard: number): void {
-    for (const { pool, server } of this.callers)
-      while (pool.first(server, shard) >= 0 && !this.isCalled(pool, server, shard))
-        this.options.dismiss(pool.first(server, shard));
   }
 
   /** If the service has lost servers, the callers that started last lose their idle connections. */
@@ -335,7 +331,9 @@ export class LimitedPool extends ConnectionPool {
     super.giveBack(server, shard, called, nowMs);
     this.inUseTo.change(shard, -1, nowMs);
     const at = server * this.shards + shard;
-    if (!this.staysOpen || this.hasEnded[server])
+    // A crash also ends the connections of calls that were on the network.
+    if (this.limit.isGone(shard)) this.resize(server, shard, this.used[at]);
+    else if (!this.staysOpen || this.hasEnded[server])
       this.resize(server, shard, Math.max(this.reserved[shard], this.used[at]));
     // A pool that has become smaller closes its surplus connections as their calls end.
     else if (this.open[at] > this.largest(shard)) this.close(server, shard, 1);
@@ -464,6 +462,10 @@ export class LimitedPool extends ConnectionPool {
     return (
       this.limit.isGone(shard) || (this.used[at] >= this.open[at] && this.used[at] < this.largest(shard))
     );
+  }
+
+  override wasDownSince(shard: number, atMs: number): boolean {
+    return this.limit.downUntilMs[shard] > atMs;
   }
 
   /** Whether a calling server has no connection to a shard, because the called service refused it. */

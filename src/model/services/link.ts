@@ -1,6 +1,7 @@
 import { enlarge } from "../../kernel/enlarge.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { WaitingLines } from "../../kernel/waiting-lines.ts";
+import type { Span } from "../../result/span.ts";
 import { CallDeadlines } from "../base/call-deadlines.ts";
 import type { CallEnding, ServerIndex, TaskSlot } from "../base/numbers.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
@@ -224,6 +225,10 @@ export class ConnectionPool {
   /** Calls that found no free connection, and calls that failed because they could wait no longer for one. */
   crowded = 0;
   turnedAway = 0;
+  /** Calls whose `timeout` ended while they waited for a connection. */
+  timedOut = 0;
+  /** The periods in which calls waited for a shard that was down, or for its successor. They may overlap. */
+  readonly outageWaits: Span[] = [];
   /** By calling server and shard: connections in use, tasks that wait for a connection, and `isWaking`. */
   protected used = new Int32Array(64);
   private readonly queue = new WaitingLines();
@@ -282,6 +287,17 @@ export class ConnectionPool {
   /** Whether a call that got no connection was refused by the called service. Otherwise its own pool is full. */
   isLimitedByService(_server: number, _shard: number): boolean {
     return false;
+  }
+
+  /** Whether a shard has refused connections since a time [ms], because it was down. Only a service with a limit does. */
+  wasDownSince(_shard: number, _atMs: number): boolean {
+    return false;
+  }
+
+  addOutageWait(fromMs: number, toMs: number): void {
+    const last = this.outageWaits.at(-1);
+    if (last === undefined || last.toMs < fromMs) this.outageWaits.push({ fromMs, toMs });
+    else this.outageWaits[this.outageWaits.length - 1] = { fromMs: Math.min(last.fromMs, fromMs), toMs };
   }
 
   giveBack(server: ServerIndex, shard: number, called: number, nowMs: number): void {

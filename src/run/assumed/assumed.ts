@@ -6,7 +6,9 @@ import type { ObservedRun } from "../observe/observed.ts";
 import { ignoredSize } from "./carriers.ts";
 import { severalCores } from "./cores.ts";
 import { waitingPrimary, waitingSetPrimary } from "./lost-writes.ts";
+import { spreadUsers } from "./moved-users.ts";
 import { furtherPods } from "./pods.ts";
+import { shortenedPoolWait, waitingPool } from "./pools.ts";
 import { fewCopies, longHold, sharedBacklog, unawaitedFollower } from "./queues.ts";
 import { instantReplay, instantSetReplay } from "./replay.ts";
 import type { AssumptionSource } from "./source.ts";
@@ -23,6 +25,9 @@ const SOURCES: readonly AssumptionSource[] = [
   ignoredSize,
   severalCores,
   furtherPods,
+  waitingPool,
+  shortenedPoolWait,
+  spreadUsers,
 ];
 
 /**

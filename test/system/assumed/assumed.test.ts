@@ -29,6 +29,7 @@ const formatsWithout = (key: string, report: CheckReport): string[] =>
 const IN_SYNC = "queues.orders.brokers.minInsyncReplicas";
 const APPLY_RATE = "databases.db.replicas.0.applyRate";
 const DECIDED_BY = "sets.storage.failover.decidedBy";
+const POOL = "services.web.calls.db";
 const SHORT_CUT = ["faults.0.at=10s", "faults.0.for=6s"];
 
 /** A file, the budgets with an assumption, its key, the overrides that state the real system, and those of healthy twins. */
@@ -78,6 +79,27 @@ const CASES: [file: string, budgets: string[], key: string, real: string[] | und
     ],
     ["lost-named", ["kept"], "databases.db.ackTimeout", ["databases.db.ackTimeout=10s"], [SHORT_CUT]],
     ["lost-sets", ["kept"], DECIDED_BY, [`${DECIDED_BY}=outside`], [SHORT_CUT, [`${DECIDED_BY}=copies`]]],
+    [
+      "pool-outage",
+      ["up"],
+      `${POOL}.whenFull`,
+      [`${POOL}.whenFull=fail`],
+      [["faults=[]"], ["budgets.up.min=40%"], ["budgets.up.when={from: 14s}"], ["budgets.up.steps=[page]"]],
+    ],
+    [
+      "pool-timeouts",
+      ["pages"],
+      `${POOL}.timeout`,
+      [`${POOL}.timeout=31s`],
+      [["faults=[]"], [`${POOL}.poolTimeout=500ms`], [`${POOL}.poolTimeout=null`]],
+    ],
+    [
+      "nearest-region",
+      ["after"],
+      "access.elsewhere",
+      ["regions.west.users=45%", "regions.asia.users=0%"],
+      [["faults=[]"], ["budgets.after.when={from: 0s, to: 10s}"], ["faults.0.for=3s"]],
+    ],
     ["large-responses", ["smooth"], "network.resend", ["network.resend=tcp"], [["bytes.prepush=true"]]],
   ];
 

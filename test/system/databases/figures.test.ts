@@ -17,7 +17,7 @@ test.each([
   ["writers-read-the-primary", 0, 0.001],
   ["read-copy-lost", 0.78, 0.82],
   ["a-database-for-each-service", 1, 1],
-  ["postgres-as-the-guide-says", 0.65, 0.68],
+  ["postgres-as-the-guide-says", 0.67, 0.7],
   ["rpo-after-a-cut-line", 930, 1080],
   ["shop", 45_000, 48_000],
   ["standby", 30_000, 31_000],

@@ -1,4 +1,4 @@
-# Right: 66.7 %
+# Right: 68.3 %. The calls of the last 2 s of the outage wait for the new primary.
 version: 1
 name: postgres as the guide says
 defaults: neutral
