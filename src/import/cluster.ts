@@ -1,26 +1,29 @@
 import { group, min } from "d3-array";
 import type { Cluster, Quota } from "../scenario/parts/cluster.ts";
 import { demandOn } from "../scenario/services/cluster-limits.ts";
-import { coresIn, numberIn } from "./kubernetes-units.ts";
+import { Fields } from "./fields.ts";
+import { coresIn, podsIn } from "./kubernetes-units.ts";
 import { type Manifest, partAt } from "./manifests.ts";
 import { coresOfNodes, nodesFor, tolerates } from "./nodes.ts";
 import type { Version, Workload } from "./workloads.ts";
 
 /** The names in `spec.hard` of a ResourceQuota. */
-export const QUOTA_NAMES = {
+const QUOTA_NAMES = {
   limits: ["limits.cpu"],
   requests: ["requests.cpu", "cpu"],
   pods: ["pods", "count/pods"],
 } satisfies Record<keyof Quota, string[]>;
 
-const QUOTA_KINDS = Object.keys(QUOTA_NAMES) as (keyof Quota)[];
+export const QUOTA_KINDS = Object.keys(QUOTA_NAMES) as (keyof Quota)[];
 
 const namespaceOf = ({ namespace, space }: Manifest): string => namespace ?? space ?? "default";
 
-function limitIn({ spec }: Manifest, kind: keyof Quota): number | undefined {
-  const read = kind === "pods" ? numberIn : coresIn;
-  return min(QUOTA_NAMES[kind], (name) => read(partAt(spec, "hard")[name]));
-}
+const limitIn = ({ spec }: Manifest, kind: keyof Quota): number | undefined =>
+  readLimit(new Fields(partAt(spec, "hard")), kind);
+
+/** @param hard `spec.hard` of a ResourceQuota */
+export const readLimit = (hard: Fields, kind: keyof Quota): number | undefined =>
+  min(QUOTA_NAMES[kind], (name) => hard.read(name, kind === "pods" ? podsIn : coresIn));
 
 /** Whether a manifest is a quota that limits some of these workloads. A quota with scopes covers only certain pods, and is not read. */
 export function isQuotaOf(manifest: Manifest, workloads: readonly Workload[]): boolean {

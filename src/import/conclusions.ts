@@ -4,6 +4,7 @@ import type { Traffic } from "./calls.ts";
 import { listed } from "./listed.ts";
 import type { ModelService } from "./model.ts";
 import { withoutSuffix } from "./processors.ts";
+import { STATEFUL_UPDATE } from "./scenario-text.ts";
 import type { System } from "./system.ts";
 
 /** Share of a latency above which an unexplained wait is worth a note, and its least length [ms]. */
@@ -110,7 +111,18 @@ export function openQuestions(
 const settingsLeftOut = (services: System["services"]): string[] => [
   ...services.flatMap(({ workload }) => workload?.unused ?? []),
   ...withoutLimits(services),
+  ...statefulUpdates(services),
 ];
+
+/** A user's `faults` replace those that import writes. */
+function statefulUpdates(services: System["services"]): string[] {
+  const names = services.flatMap(({ name, workload }) => (workload?.isStatefulSet ? name : []));
+  return names.length === 0
+    ? []
+    : [
+        `a StatefulSet stops each pod before it starts the new one, so a fault restartServers of ${listed(names)} needs ${STATEFUL_UPDATE}`,
+      ];
+}
 
 /** Names each service whose CPU limit is unknown, and why. */
 function withoutLimits(services: System["services"]): string[] {

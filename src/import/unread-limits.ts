@@ -1,4 +1,4 @@
-import { isQuotaOf, nodesOfServices, QUOTA_NAMES, versionsInUse } from "./cluster.ts";
+import { isQuotaOf, nodesOfServices, QUOTA_KINDS, readLimit, versionsInUse } from "./cluster.ts";
 import { Fields, fieldsNamed, type LeftOut, leftOutTexts } from "./fields.ts";
 import { listed } from "./listed.ts";
 import { type Manifest, partAt, partsIn, wordsIn } from "./manifests.ts";
@@ -10,8 +10,9 @@ import type { Workload } from "./workloads.ts";
 export function unreadLimits(manifests: readonly Manifest[], modelled: readonly Workload[]): string[] {
   const { open, tainted } = nodesOfServices(manifests, modelled);
   const quotas = manifests.filter((manifest) => isQuotaOf(manifest, modelled));
-  if (open.length + quotas.length === 0) return [];
   const versions = versionsInUse(modelled);
+  const placement = versions.flatMap(({ group }) => fieldsNamed(group.pod, PLACEMENT).leftOut(group.name));
+  if (open.length + quotas.length === 0) return leftOutTexts(placement);
   const restricted = open.filter((node) => versions.some(({ tolerations }) => !tolerates(tolerations, node)));
   return [
     ...(tainted.length === 0
@@ -19,6 +20,7 @@ export function unreadLimits(manifests: readonly Manifest[], modelled: readonly 
       : [`nodes whose taints no service tolerates: ${listed(tainted.map(({ name }) => name))}`]),
     ...leftOutTexts([
       ...versions.flatMap(({ group }) => unreadOfPod(group)),
+      ...placement,
       ...open.flatMap(({ status }) =>
         fieldsNamed(partAt(status, "allocatable"), /^(?:memory|pods)$/).leftOut("the nodes"),
       ),
@@ -30,10 +32,11 @@ export function unreadLimits(manifests: readonly Manifest[], modelled: readonly 
 
 function unreadOfQuota({ name, spec, status }: Manifest): LeftOut[] {
   const fields = new Fields({ ...partAt(spec, "hard"), "status.used": status.used });
-  return fields.skip(...Object.values(QUOTA_NAMES).flat()).leftOut(`the quota ${name}`);
+  for (const kind of QUOTA_KINDS) readLimit(fields, kind);
+  return fields.leftOut(`the quota ${name}`);
 }
 
-const PLACEMENT = /^(?:nodeSelector|affinity|topologySpreadConstraints|overhead|runtimeClassName)$/;
+const PLACEMENT = /^(?:nodeSelector|affinity|overhead|runtimeClassName)$/;
 
 function unreadOfPod({ name, pod, labels, spec = {} }: PodGroup): LeftOut[] {
   const resources = [pod, ...partsIn(pod.containers), ...partsIn(pod.initContainers)].flatMap((part) =>
@@ -44,7 +47,7 @@ function unreadOfPod({ name, pod, labels, spec = {} }: PodGroup): LeftOut[] {
     ([key, value]) => key.endsWith("inject") && /^(?:true|enabled)$/.test(value),
   );
   return [
-    ...[...resources, fieldsNamed(pod, PLACEMENT)].flatMap((fields) => fields.leftOut(name)),
+    ...resources.flatMap((fields) => fields.leftOut(name)),
     ...(isInjected ? [{ path: "injected sidecars", owner: name }] : []),
   ];
 }

@@ -12,7 +12,8 @@ import { coresOfNode } from "./nodes.ts";
 import { type PodGroup, podGroupsIn } from "./pod-groups.ts";
 import { type Probe, probesOf } from "./probes.ts";
 import { type PodUse, workloadOfPod } from "./processors.ts";
-import { rolloutLeftOut } from "./rollouts.ts";
+import { rolloutOf, withOrderedStarts } from "./rollouts.ts";
+import { zoneSpreadOf } from "./zone-spread.ts";
 
 /** The pods of one Deployment. */
 export interface Version extends RunningPods {
@@ -58,6 +59,7 @@ export interface Workload {
   readonly probe: Probe | undefined;
   /** The shortest time from the start of a pod until it is ready [s]. */
   readonly startS: number;
+  readonly isStatefulSet: boolean;
   readonly leftOut: readonly LeftOut[];
   /** Whether a Service leads to these servers, so that other services can call them. */
   readonly isCalled: boolean;
@@ -150,6 +152,8 @@ function workloadOf(
   const cores = limit ?? coresOfNode(manifests, tolerations);
   const { scaling, isTarget, heldAt, unused, leftOut } = autoscalingOf(name, near, containers, limit);
   const probes = probesOf(pod, main, name);
+  const rollout = rolloutOf(own);
+  const spread = zoneSpreadOf(own);
   // A Service that also leads to other applications, as for scraping metrics, would join them.
   const isOfApp = ({ spec }: Manifest) =>
     groups.every((other) => !selects(spec, other.labels) || isDeepStrictEqual(appsOf(other), appsOf(own)));
@@ -169,7 +173,7 @@ function workloadOf(
     namespace,
     space,
     cores,
-    pod: reserved,
+    pod: { ...reserved, maxSkew: spread.maxSkew } as Pod,
     versions: [
       {
         ...reserved,
@@ -182,7 +186,7 @@ function workloadOf(
         isIdle,
       },
     ],
-    scaling,
+    scaling: scaling && rollout.isOrdered ? withOrderedStarts(scaling, probes.startS) : scaling,
     file,
     aliases,
     deployments: [name],
@@ -206,7 +210,8 @@ function workloadOf(
         : []),
     ],
     ...probes,
-    leftOut: [...leftOut, ...probes.leftOut, ...rolloutLeftOut(own.spec ?? {}, name)],
+    isStatefulSet: rollout.isStatefulSet,
+    leftOut: [...leftOut, ...probes.leftOut, ...rollout.leftOut, ...spread.leftOut],
     isCalled: leading.length > 0,
   };
 }
@@ -248,12 +253,13 @@ function joinVersions(a: Workload, b: Workload): Workload {
   };
 }
 
-/** A service has the probe and the autoscaler of its first version. */
+/** A service has the probe, the autoscaler and the zone spread of its first version. */
 function differences(first: Workload, other: Workload): LeftOut[] {
   const rulesOf = ({ scaling }: Workload) => scaling && { ...scaling, min: 0, max: 0 };
   const pairs = {
     readinessProbe: [first.probe ?? {}, other.probe ?? {}],
     "autoscaling target and behavior": [rulesOf(first), rulesOf(other)],
+    topologySpreadConstraints: [first.pod.maxSkew ?? "none", other.pod.maxSkew],
   };
   return Object.entries(pairs).flatMap(([path, [a, b]]) =>
     a && b && !isDeepStrictEqual(a, b) ? [{ path, owner: other.deployments.join() }] : [],

@@ -3,11 +3,13 @@ import { withDefaults } from "./defaults/defaults.ts";
 import { withHints } from "./hints/with-hints.ts";
 import { firstOfEach, type Problem, sortProblems } from "./problem.ts";
 import { withDataFiles } from "./read/data-files.ts";
+import { withDoubts } from "./read/doubts.ts";
 import { readExtended } from "./read/extend.ts";
 import { FilesRead } from "./read/files-read.ts";
 import type { SourceNode } from "./read/located.ts";
 import { withOverrides } from "./read/overrides.ts";
 import { withReplaceHints } from "./read/replace.ts";
+import { doubtsOnUpdates } from "./read/replaced-updates.ts";
 import type { FileUse } from "./read/traffic-file.ts";
 import type { AnyScenario, Scenario } from "./scenario.ts";
 import { checkTree, clockOf, findingProblem, schemaOf } from "./schema/check-tree.ts";
@@ -60,13 +62,19 @@ export function loadScenario(input: ScenarioInput, options: LoadOptions = {}): L
  */
 export function loadAny(input: ScenarioInput, options: LoadOptions = {}): Loaded<AnyScenario> {
   const { filesRead = new FilesRead() } = input;
-  const { node, problems, files, galleryFiles = [] } = readExtended(input, schemaOf, filesRead);
+  const {
+    node,
+    problems,
+    files,
+    galleryFiles = [],
+    withoutSurge = [],
+  } = readExtended(input, schemaOf, filesRead);
   const fail = (all: Problem[]): Loaded<AnyScenario> => ({
     ok: false,
     problems: firstOfEach(sortProblems(all, files)),
   });
   if (node === undefined) return fail(problems);
-  const check = (file: SourceNode) => checkFile(file, options.set ?? [], filesRead);
+  const check = (file: SourceNode) => checkFile(file, options.set ?? [], filesRead, withoutSurge);
   const checked = check(node);
   const { scenario, tree, data } = checked;
   if (scenario === undefined || problems.length + checked.problems.length > 0)
@@ -86,14 +94,20 @@ export function loadAny(input: ScenarioInput, options: LoadOptions = {}): Loaded
 }
 
 /** Applies overrides and defaults to a file's tree, reads its measured values, and checks it. */
-function checkFile(node: SourceNode, overrides: readonly string[], filesRead: FilesRead) {
+function checkFile(
+  node: SourceNode,
+  overrides: readonly string[],
+  filesRead: FilesRead,
+  withoutSurge: readonly unknown[],
+) {
   // `--set` may choose the defaults, and may change values that come from them.
   const chosen = overrides.filter((override) => override.startsWith("defaults="));
   const selected = withOverrides(node, chosen, schemaOf(node)).node;
   const based = withDefaults(selected, schemaOf(selected));
   const { node: overridden, problems: overrideProblems } = withOverrides(based, overrides, schemaOf(based));
   // `--set` may have added regions, which need defaults, too.
-  const written = withDefaults(overridden, schemaOf(overridden));
+  const doubted = withDoubts(overridden, doubtsOnUpdates(overridden, withoutSurge));
+  const written = withDefaults(doubted, schemaOf(doubted));
   const { node: tree, ...data } = withDataFiles(written, schemaOf(written), clockOf(written), filesRead);
   const checked = checkTree(tree, data.unread);
   const problems = [

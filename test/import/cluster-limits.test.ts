@@ -58,6 +58,12 @@ test("other workloads keep what they reserve, and sidecars count", async () => {
   expect(await budgetAt(text, 1, "services.web.pod.namespace=other")).toMatchObject({ isKept: true });
 });
 
+test("a quota's pods may be a quantity, and an unreadable limit is named", async () => {
+  const { text, stdout } = await importedShop({ resources: ONE_CORE, rest: quota("pods: 1k, cpu: many") });
+  expect(scenarioOf(text, []).cluster).toEqual({ quotas: { default: { pods: 1000 } } });
+  expect(stdout).toContain("cpu of the quota team");
+});
+
 test("a quota that import cannot apply is named", async () => {
   const scoped = quota("limits.cpu: 1").replace("hard:", "scopes: [Terminating], hard:");
   const { text, stdout } = await importedShop({ pods: 2, resources: ONE_CORE, rest: scoped });

@@ -20,18 +20,22 @@ spec: {scaleTargetRef: {kind: Deployment, name: web}, minReplicas: 2, maxReplica
 
 /** Imports one service with 20 requests a second. @param used cores that all its pods use together */
 export function importedShop({
+  kind = "Deployment",
   pods = 2,
+  fields = "",
   resources = "",
   sidecar = "",
+  readyAfterS = 0,
   hasAutoscaler = false,
   podFields = "",
   rest = "",
   used = 0.8,
 }) {
   const proxy = sidecar === "" ? "" : `, {name: istio-proxy, resources: {${sidecar}}}`;
-  const manifests = `kind: Deployment
+  const probe = readyAfterS === 0 ? "" : `, readinessProbe: {initialDelaySeconds: ${readyAfterS}}`;
+  const manifests = `kind: ${kind}
 metadata: {name: web, namespace: default}
-spec: {replicas: ${pods}, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, resources: {${resources}}}${proxy}], ${podFields}}}}
+spec: {replicas: ${pods}, ${fields === "" ? "" : `${fields}, `}template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, resources: {${resources}}${probe}}${proxy}], ${podFields}}}}
 ---
 {kind: Service, metadata: {name: web}, spec: {selector: {app: web}}}
 ---

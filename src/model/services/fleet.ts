@@ -39,6 +39,8 @@ interface FleetOptions {
   isOut: (server: ServerIndex) => boolean;
   /** Tells the balancer that the group's servers have changed. */
   deal: () => void;
+  /** Called after servers were added, once those that they replace at once are gone. */
+  grown: () => void;
 }
 
 /**
@@ -60,6 +62,8 @@ export class Fleet {
   private readonly freeList: ServerIndex[] = [];
   /** By starting or recovering server: when it will be ready [ms]. */
   private readonly readyMs = new Map<ServerIndex, number>();
+  /** By server that was started during the run: when it became ready [ms]. */
+  private readonly startedMs = new Map<ServerIndex, number>();
   /** By stopped server: the number of restarts that keep it stopped. */
   private readonly stops = new Map<ServerIndex, number>();
   /** The campus of each lost or outdated server whose replacement has not been added yet. */
@@ -67,6 +71,8 @@ export class Fleet {
   /** The rolling update in progress, and the servers that it still has to replace. */
   private rollout: UpdateTerms | undefined;
   private readonly outdated = new Set<ServerIndex>();
+  /** Number of servers that were added during the run. */
+  private added = 0;
   private isReconciling = false;
 
   constructor(options: FleetOptions) {
@@ -82,6 +88,12 @@ export class Fleet {
 
   get all(): ServerIndex[] {
     return [...this.present];
+  }
+
+  /** Number of servers that get requests, and have been ready since a time [ms]. */
+  readySince(atMs: number): number {
+    const isOld = (server: ServerIndex) => (this.startedMs.get(server) ?? atMs) <= atMs + SAME_INSTANT_MS;
+    return this.all.filter((one) => this.is(one, "running") && !this.options.isOut(one) && isOld(one)).length;
   }
 
   /** Sets the wanted number of servers, at least 1. */
@@ -172,8 +184,10 @@ export class Fleet {
     // A server that needs no time to start calls this from within `adjust`.
     if (this.isReconciling) return;
     this.isReconciling = true;
+    const { added } = this;
     while (this.adjust());
     this.isReconciling = false;
+    if (this.added > added) this.options.grown();
     if (this.outdated.size > 0) return;
     this.vacancies = [];
     if (this.rollout === undefined) return;
@@ -187,8 +201,10 @@ export class Fleet {
     const { size, present, outdated, rollout } = this;
     const sizeMax = size + (rollout?.surge(size) ?? 0);
     const upToDate = present.size - outdated.size;
-    if (present.size < sizeMax && upToDate < size) this.launch(this.nextToAdd());
-    else if (rollout !== undefined && this.canSpareOutdated(rollout))
+    if (present.size < sizeMax && upToDate < size) {
+      this.added++;
+      this.launch(this.nextToAdd());
+    } else if (rollout !== undefined && this.canSpareOutdated(rollout))
       this.remove(this.inUpdateOrder(outdated)[0], rollout.drainMs);
     else if (present.size > sizeMax || upToDate > size) {
       const server = this.nextToRemove();
@@ -266,6 +282,7 @@ export class Fleet {
   private completeStart(server: ServerIndex): void {
     if (this.is(server, "starting")) this.markYoungest(server);
     this.setState(server, "running");
+    this.startedMs.set(server, this.options.sim.now);
     this.options.processes.warmUp(server);
     this.reconcile();
   }

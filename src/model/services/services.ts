@@ -28,6 +28,7 @@ import { type ServerFault, ServerFaults } from "./server-faults.ts";
 import { Servers } from "./servers.ts";
 import { ABOUT_NO_ORDER, CALLER_CHECK, CALLER_OUTSIDE, TASK_CANCELS, Tasks } from "./tasks.ts";
 import { Work } from "./work.ts";
+import { EVICTION_MS, excessOver, type SpreadExcess } from "./zone-spread.ts";
 
 export interface ServicesOptions {
   sim: Simulation;
@@ -97,6 +98,7 @@ export class Services {
   /** By group: adds and removes servers. */
   readonly fleets: readonly Fleet[];
   readonly lateRestarts: LateRestart[] = [];
+  readonly spreadExcesses: (SpreadExcess & { readonly service: string })[] = [];
   /** First group of each service. A group is the servers of one shard. */
   readonly firstGroup: readonly number[];
   /** By service: number of servers ever built. */
@@ -113,7 +115,8 @@ export class Services {
     const { placement } = options;
     this.placement = placement;
     this.campuses =
-      placement && new CampusChoice(placement, graph, (service) => this.campusesOfFleet(service));
+      placement &&
+      new CampusChoice(placement, graph, (service) => this.campusesOfFleet(this.firstGroup[service]));
     const crosses = placement !== undefined && callsCrossPaths(placement, graph);
     const { services } = graph;
     let groups = 0;
@@ -227,7 +230,7 @@ export class Services {
       isNodeLost: (server) => this.isNodeLost(server),
     });
     this.fleets = services.flatMap((plan, service) =>
-      plan.servers.map((_, shard) => this.fleet(service, shard)),
+      plan.servers.map((_, shard) => this.fleet(service, shard, k)),
     );
     for (const [service, plan] of services.entries()) this.scale(service, plan, options);
   }
@@ -287,7 +290,7 @@ export class Services {
     return server;
   }
 
-  private fleet(service: number, shard: number): Fleet {
+  private fleet(service: number, shard: number, k: number): Fleet {
     const { sim, servers, campuses, faults } = this;
     const plan = this.graph.services[service];
     const group = this.firstGroup[service] + shard;
@@ -317,12 +320,24 @@ export class Services {
         if (plan.threadsPerPeer > 0)
           for (const server of servers.members[group]) this.work.serveWaiting(server);
       },
+      grown: () => this.checkSpread(service, group, k),
     });
   }
 
-  /** The campus of each server of a service without shards. */
-  private campusesOfFleet(service: number): number[] {
-    return this.fleets[this.firstGroup[service]].all.map((server) => this.servers.location[server]);
+  /** Records it if a shard has just got servers that a hard zone spread would not allow. */
+  private checkSpread(service: number, group: number, k: number): void {
+    const { name, maxSkew, scaling, size } = this.graph.services[service];
+    if (maxSkew === undefined || this.placement === undefined) return;
+    const { paths, services } = this.placement;
+    const evictionMs = Number.isFinite(scaling?.replaceMs) ? Number(scaling?.replaceMs) : EVICTION_MS;
+    const spread = { maxSkew, evictionMs, zones: services[service].campuses, size: size * k };
+    const excess = excessOver(spread, this.campusesOfFleet(group), paths, this.sim.now);
+    if (excess !== undefined) this.spreadExcesses.push({ ...excess, service: name });
+  }
+
+  /** The campus of each server of a shard. */
+  private campusesOfFleet(group: number): number[] {
+    return this.fleets[group].all.map((server) => this.servers.location[server]);
   }
 
   /** Whether a server's machine is without power, or cannot be reached. */

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { mapOf } from "../schema/custom-names.ts";
-import { quantity, text } from "../schema/leaf.ts";
+import { positive, quantity, text } from "../schema/leaf.ts";
 import { cores, count } from "../units/unit.ts";
 
 const quota = z.strictObject({
@@ -26,7 +26,7 @@ export const clusterSchema = z
   })
   .optional();
 
-/** What each server of a service takes from the cluster, even while it is idle. */
+/** What each server of a service takes from the cluster, even while it is idle, and where it may run. */
 export const podSchema = z
   .strictObject({
     namespace: text(
@@ -39,6 +39,10 @@ export const podSchema = z
     otherLimits: quantity(
       cores,
       "CPU limits of the pod's other containers, which count against a quota in addition to `cores`; [[none]] by default",
+    ).optional(),
+    maxSkew: positive(
+      count,
+      "`maxSkew` of a spread over zones with `whenUnsatisfiable: DoNotSchedule`. While a data centre is lost, each other one may get only this many more pods than the lost one has. A run that starts more gets no pass; [[no limit]] by default",
     ).optional(),
   })
   .optional();

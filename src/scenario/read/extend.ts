@@ -9,6 +9,7 @@ import { isWrittenNull, mergeNodes, withoutNulls } from "./merge.ts";
 import { parseYaml } from "./parse-yaml.ts";
 import { checkSize, readSource } from "./read-source.ts";
 import { replaceProblem, withoutReplaced } from "./replace.ts";
+import { servicesWithoutSurge } from "./replaced-updates.ts";
 
 /** A scenario file, merged with all files that it extends. */
 interface ExtendedScenario {
@@ -18,6 +19,8 @@ interface ExtendedScenario {
   files: string[];
   /** The files that were found in the gallery. */
   galleryFiles?: string[] | undefined;
+  /** `servicesWithoutSurge` of the files that it extends. */
+  withoutSurge?: unknown[];
 }
 
 /** Returns the schema of one or more trees, with the names that they define. */
@@ -77,7 +80,8 @@ function readExtendedFile(text: string, name: string, chain: string[], reading: 
   const inherited = node.members.has("name") ? withoutKey(base.node, "description") : base.node;
   const merged = extendedBy(inherited, node, schemaOf);
   if (merged.problems.length > 0) return { ...all, problems: [...all.problems, ...merged.problems] };
-  return { ...all, galleryFiles: base.galleryFiles, node: merged.node };
+  const withoutSurge = [...(base.withoutSurge ?? []), ...servicesWithoutSurge(base.node)];
+  return { ...all, galleryFiles: base.galleryFiles, withoutSurge, node: merged.node };
 }
 
 /** Merges a file into the tree that it extends. `kept` is the part of that tree that the file inherits. */

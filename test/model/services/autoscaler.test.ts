@@ -48,3 +48,33 @@ test("A policy needs either servers or a share", () => {
     /servers or share/,
   );
 });
+
+/** The evaluations at which servers are added, if 8 cores are needed from 60 s on, and a server starts in 20 s [s]. */
+function growthTimes(scaling: string): number[] {
+  const { sim, services, flow } = served(
+    `a: {servers: 4, threads: 100, cores: 1, start: {takes: 20s}, scaling: {${scaling}, target: 70%, min: 4, max: 20}, does: [logic: 100ms]}`,
+  );
+  flow("a", 24, 0, 60_000);
+  flow("a", 80, 60_000, 170_000);
+  return [75, 90, 105, 120, 135, 150, 165].filter((second) => {
+    const before = services.fleets[0]?.size;
+    sim.runUntil(1000 * second + 1);
+    return services.fleets[0]?.size !== before;
+  });
+}
+
+test("An HPA ignores a pod until it has been ready for a whole evaluation, as Kubernetes 1.34 did", () => {
+  expect(growthTimes("request: 1")).toEqual([75, 120, 165]);
+  expect(growthTimes("by: cores").slice(0, 2)).toEqual([75, 105]);
+});
+
+test("An HPA does not shrink because an update has replaced all its busy pods", () => {
+  const { sim, services, flow } = served(
+    "a: {servers: 4, threads: 100, cores: 1, scaling: {request: 1, target: 50%, min: 1, max: 4, calm: 0s}, does: [logic: 50ms]}",
+  );
+  flow("a", 50, 0, 60_000);
+  sim.runUntil(20_000);
+  services.fleets[0]?.update({ surge: () => 4, unavailable: () => 0, drainMs: 0 });
+  sim.runUntil(30_001);
+  expect(services.fleets[0]?.size).toBe(4);
+});

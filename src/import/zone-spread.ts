@@ -1,0 +1,37 @@
+import { min } from "d3-array";
+import { type Fields, fieldsNamed, type LeftOut } from "./fields.ts";
+import { isPart, partAt, wordsIn } from "./manifests.ts";
+import type { PodGroup } from "./pod-groups.ts";
+
+const ZONE_KEYS = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
+
+/** Reads `topologySpreadConstraints`. `maxSkew` is that of a spread which keeps pods pending while a zone is lost. */
+export function zoneSpreadOf({ name, pod, labels }: PodGroup): {
+  maxSkew: number | undefined;
+  leftOut: LeftOut[];
+} {
+  const fields = fieldsNamed(pod, /^topologySpreadConstraints$/);
+  const skews = fields.parts("topologySpreadConstraints").map((constraint) => skewOf(constraint, labels));
+  return { maxSkew: min(skews, (skew) => skew), leftOut: fields.leftOut(name) };
+}
+
+function skewOf(constraint: Fields, labels: PodGroup["labels"]): number | undefined {
+  constraint.skip("nodeAffinityPolicy");
+  const isSoft =
+    constraint.oneOf("whenUnsatisfiable", "DoNotSchedule", "ScheduleAnyway") === "ScheduleAnyway";
+  // With `Honor`, the tainted nodes of a lost zone no longer count.
+  const ignoresLostZones = constraint.oneOf("nodeTaintsPolicy", "Honor", "Ignore") === "Honor";
+  const maxSkew = constraint.number("maxSkew");
+  if (isSoft) {
+    constraint.skip("labelSelector", "topologyKey", "matchLabelKeys");
+    return undefined;
+  }
+  const isOwn = constraint.read("labelSelector", (selector) => selects(selector, labels) || undefined);
+  if (constraint.oneOf("topologyKey", ...ZONE_KEYS) === undefined || !isOwn) return undefined;
+  return ignoresLostZones && !constraint.has("minDomains") ? undefined : maxSkew || undefined;
+}
+
+/** Any `matchExpressions` are taken to match. */
+const selects = (selector: unknown, labels: PodGroup["labels"]): boolean =>
+  isPart(selector) &&
+  Object.entries(wordsIn(partAt(selector, "matchLabels"))).every(([label, word]) => labels[label] === word);
