@@ -1,4 +1,7 @@
-/** A data centre also holds access servers, replicas and shared servers. The errors from their loss have not spread from its sets. */
+/**
+ * Whether a failure has overloaded other components. A data centre also holds access servers, replicas and shared servers, and the errors from
+ * their loss have not spread from its sets.
+ */
 import { range, rollup, sum } from "d3-array";
 import { callEnds } from "../../../result/component-id.ts";
 import { blockingCallees, callerOf } from "../../../result/parts/bottlenecks.ts";
@@ -12,16 +15,38 @@ import type { FailureExperiment } from "../../experiment/failure.ts";
 import { lostServers } from "../../experiment/lost-servers.ts";
 import { windowsOf } from "../../experiment/timing.ts";
 
+/** The windows of the series in which failovers have had time to act, as a range. */
+function settledWindows({ timing }: FailureExperiment, { series }: Result): [first: number, end: number] {
+  const { fromMs, toMs } = windowsOf(timing).settled;
+  return [
+    Math.floor((fromMs - series.fromMs) / series.partWindowMs),
+    Math.ceil((toMs - series.fromMs) / series.partWindowMs),
+  ];
+}
+
+/** The shared services and databases whose remaining servers are saturated by their own work. A service without any server left is idle. */
+export function overloadedServices(experiment: FailureExperiment, result: Result): string[] {
+  const { failure, broken } = experiment;
+  // A server that hangs or is slow looks saturated itself. The servers of an isolated data centre get no calls.
+  if (failure.mode !== "down" && failure.mode !== "isolated") return [];
+  const windows = settledWindows(experiment, result);
+  const overloaded = partLoads(result).filter(
+    (load) =>
+      load.kind.family === "services" &&
+      !isInCells(broken.scenario.services?.[load.name]) &&
+      range(...windows).some((window) => wasSaturated(load, window)) &&
+      blockingCallees(result, callerOf(load.kind, load.name), windows).length === 0,
+  );
+  return [...new Set(overloaded.map(({ name }) => name))];
+}
+
 /** Whether the loss of a data centre saturated a component or opened a breaker, and lost shared servers do not explain that. */
-export function hasCascade(
-  { failure, timing, broken: { scenario } }: FailureExperiment,
-  result: Result,
-): boolean {
+export function hasCascade(experiment: FailureExperiment, result: Result): boolean {
+  const { failure, timing } = experiment;
+  const { scenario } = experiment.broken;
   const { services = {} } = scenario;
-  const { during, settled } = windowsOf(timing);
-  const { fromMs, partWindowMs } = result.series;
-  const first = Math.floor((settled.fromMs - fromMs) / partWindowMs);
-  const end = Math.ceil((settled.toMs - fromMs) / partWindowMs);
+  const { during } = windowsOf(timing);
+  const [first, end] = settledWindows(experiment, result);
   const lostSets = result.incidents?.[0]?.hit?.sets ?? [];
   const serversThere = rollup(
     lostServers({ ...scenario, faults: [] }, { ...failure, mode: "down" }),

@@ -40,6 +40,7 @@ export type Effects = Pick<
   | "hasSpare"
   | "lostRequests"
   | "lostOutside"
+  | "overloaded"
   | "strip"
   | "lossesEndMs"
   | "reactions"

@@ -18,7 +18,15 @@ import type { Trials } from "../trials/trials.ts";
 import { type GateRow, labelled } from "./gate-row.ts";
 import type { ProvokingRow } from "./provoked.ts";
 import { repairedSurvey } from "./survey.ts";
-import { excessOf, isContained, isSurvived, withoutLimitedLoss, withSurvival, worstLoss } from "./verdict.ts";
+import {
+  excessOf,
+  isContained,
+  isSurvived,
+  overloadsOthers,
+  withoutLimitedLoss,
+  withSurvival,
+  worstLoss,
+} from "./verdict.ts";
 import { mergedStarts } from "./worst-start.ts";
 
 type CommandOf = (flags: readonly string[]) => string;
@@ -189,7 +197,10 @@ function gateRunOf(
       (unrepaired &&
         `${unrepaired.why}${row.hasSpare ? "" : ". If only a short outage has to be tolerated, list the failure under failures.contain instead"}`) ??
       (missed.length > 0 ? `${budgetsAreText(missed)} missed${when}` : undefined) ??
-      missedAnyway,
+      missedAnyway ??
+      (overloadsOthers(row)
+        ? `the remaining servers of ${listText(row.overloaded ?? [])} are overloaded`
+        : undefined),
     doubt:
       row.untested ??
       (isMet && exposed.length > 0 ? luckText(exposed) : undefined) ??

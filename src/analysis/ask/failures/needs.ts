@@ -1,6 +1,6 @@
 /** Which requests needed a failed component, and which errors that leaves unexplained. */
 import { max, sum } from "d3-array";
-import type { FailureRow } from "../../../result/ask/failures.ts";
+import { type FailureRow, NOTABLE_LOSS } from "../../../result/ask/failures.ts";
 import type { RequestsBySet } from "../../../result/schema/fault-hit.ts";
 import type { Span } from "../../../result/span.ts";
 import { isAmong, type Reach } from "../../../scenario/failures/reach.ts";
@@ -10,7 +10,7 @@ import { moreLost, outcomesIn } from "../../experiment/losses.ts";
 import type { FinishedRun } from "../../experiment/runs.ts";
 import { windowsOf } from "../../experiment/timing.ts";
 import { counterId } from "../../experiment/window-budgets.ts";
-import { hasCascade } from "./cascade.ts";
+import { hasCascade, overloadedServices } from "./cascade.ts";
 
 type StepRow = FailureRow["steps"][number];
 
@@ -21,7 +21,7 @@ export function withNeeds(
   run: FinishedRun,
   baseline: FinishedRun,
   reach: ReadonlyMap<string, Reach>,
-): Pick<FailureRow, "steps" | "hasSpare" | "lostOutside"> {
+): Pick<FailureRow, "steps" | "hasSpare" | "lostOutside" | "overloaded"> {
   const { failure, timing } = experiment;
   const { result } = run;
   const { during, settled } = windowsOf(timing);
@@ -61,6 +61,8 @@ export function withNeeds(
     ) ?? 0;
   const hasSpread = lostOutside > 0 && (!isDataCentre || hasCascade(experiment, result));
   const canMove = isDataCentre || counted.some(({ movable }) => movable > 0);
+  const hasLastingErrors = steps.some((step) => step.settled >= NOTABLE_LOSS);
+  const overloaded = hasLastingErrors ? overloadedServices(experiment, result) : [];
   return {
     steps: steps.map((row) => ({
       ...row,
@@ -69,6 +71,7 @@ export function withNeeds(
     })),
     hasSpare: failure.hasSpare || (canMove && counted.every(({ bound }) => bound === 0)),
     lostOutside: hasSpread ? Math.min(1, lostOutside) : 0,
+    ...(overloaded.length > 0 && { overloaded }),
   };
 }
 

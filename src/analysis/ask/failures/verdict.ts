@@ -64,9 +64,15 @@ const RULES: Readonly<Record<FailureVerdict, (row: Judged) => boolean>> = {
 export const verdictOf = (row: Judged): FailureVerdict =>
   FAILURE_VERDICTS.find((verdict) => RULES[verdict](row)) ?? "not in use";
 
+/** Whether requests that did not need the part fail, because its load has overloaded the servers that they use. */
+export const overloadsOthers = ({ verdict, overloaded }: FailureRow): boolean =>
+  verdict === "spare fails" && overloaded !== undefined;
+
 /** Whether only requests that need the part suffer, and only until it is repaired. */
-export const isContained = ({ verdict, missed }: FailureRow): boolean =>
-  FAILURE_VERDICTS.indexOf(verdict) > FAILURE_VERDICTS.indexOf("spreads") && missed.after.length === 0;
+export const isContained = (row: FailureRow): boolean =>
+  FAILURE_VERDICTS.indexOf(row.verdict) > FAILURE_VERDICTS.indexOf("spreads") &&
+  row.missed.after.length === 0 &&
+  !overloadsOthers(row);
 
 /** Whether the failure is contained, and all goals are met again while the part is still broken. */
 export const isSurvived = (row: FailureRow): boolean =>

@@ -77,6 +77,26 @@ test.each([
   expect((await rowOf(DATA_CENTRE, ...overrides)).verdict).toBe(verdict);
 });
 
+const shared = (servers: string, logic: string, calls = "call: account, call: gift") => [
+  `services.account={servers: ${servers}, cores: 1, threads: 10, queue: 10, does: [logic: ${logic}]}`,
+  ...["give", "claim"].map((step) => `requests.${step}.does=[${calls}]`),
+];
+
+test.each([
+  ["are overloaded", DATA_CENTRE, false, shared("{a: 3, b: 1}", "150ms")],
+  ["have headroom", DATA_CENTRE, true, shared("{a: 3, b: 1}", "10ms")],
+  ["do not exist", DATA_CENTRE, true, shared("{a: 3}", "150ms")],
+  ["do not exist, and it is isolated", "campus/a/isolated", true, shared("{a: 3}", "150ms")],
+  ["are overloaded without sets", DATA_CENTRE, false, shared("{a: 3, b: 1}", "150ms", "call: account")],
+  ["are overloaded by one lost server", "server/account/down", false, shared("2", "100ms")],
+])(
+  "if the remaining servers of a shared service %s, %s is contained: %s",
+  async (_, id, contained, overrides) => {
+    const row = await rowOf(id, ...overrides);
+    expect([isContained(row), row.overloaded]).toEqual([contained, contained ? undefined : ["account"]]);
+  },
+);
+
 const breakerPer = (per: string) =>
   `{servers: 2, threads: 200, does: [call: gift], calls: {gift: {timeout: 1s, breaker: {per: ${per}, minCalls: 5, failures: 10%, open: 30s}}}}`;
 
