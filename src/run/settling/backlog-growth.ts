@@ -6,7 +6,7 @@ import type { Figure } from "../../result/figures/figure.ts";
 import type { Result } from "../../result/result.ts";
 import { inPartWindows } from "../../scenario/budgets/budget-span.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
-import { steadySpan } from "./steady-span.ts";
+import { trendPeriod } from "./around-faults.ts";
 
 /**
  * How the backlogs of services grew while traffic was steady. Latencies may not show it yet: callers may have given up on calls that still take
@@ -20,8 +20,8 @@ export function backlogGrowth(
   met: ReadonlySet<string>,
 ): NonNullable<Figure["backlogs"]> {
   const { fromMs: startMs, k } = world.params;
-  const steady = steadySpan(world, result, met);
-  const { fromMs, toMs } = inPartWindows(steady, startMs);
+  const steady = trendPeriod({ world, result }, met);
+  const { fromMs, toMs } = inPartWindows(steady.tail ?? steady, startMs);
   /** Number of windows of a step, after which traffic is the same again. */
   const every = Math.max(1, Math.round((steady.repeatsMs ?? 0) / PART_WINDOW_MS));
   const [first, end] = [fromMs, toMs].map((ms) => (ms - startMs) / PART_WINDOW_MS) as [number, number];

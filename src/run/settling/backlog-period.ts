@@ -1,9 +1,6 @@
 /** Chooses the period in which the trend of a backlog is measured: under the final traffic, and outside the backlog's own temporary faults. */
 import { max } from "d3-array";
-import { endMsOf } from "../../result/derived/end-of-fault.ts";
 import { actsOn } from "../../result/fault-traits.ts";
-import type { Result } from "../../result/result.ts";
-import type { Span } from "../../result/span.ts";
 import { canReach } from "../../scenario/failures/fault-reach.ts";
 import { reachOfSteps, SETS } from "../../scenario/failures/reach.ts";
 import { activeFaults } from "../../scenario/names.ts";
@@ -11,6 +8,14 @@ import { faultTarget } from "../../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { requestsPiledUp } from "../fault-reach.ts";
 import type { ObservedRun } from "../observe/observed.ts";
+import {
+  acrossEvents,
+  inWholeCycles,
+  type OwnEvent,
+  ownEventOf,
+  type TimelineEvent,
+  type TrendPeriod,
+} from "./around-faults.ts";
 import type { Backlog } from "./budget-backlogs.ts";
 import { mayLoad } from "./helped.ts";
 import {
@@ -19,35 +24,16 @@ import {
   lastLongGap,
   STEADY_MIN,
   type SteadySpan,
-  settledAtMs,
   steadySpan,
   steadyTrafficSpan,
 } from "./steady-span.ts";
 
-type TimelineEvent = Result["timeline"][number];
-
-export interface BacklogPeriod extends SteadySpan {
+export interface BacklogPeriod extends TrendPeriod {
   /** The backlog's own events that end after the start of the period. */
   readonly laterEvents: readonly OwnEvent[];
 }
 
-/** An event that is not undone within the run has no duration. */
-interface OwnEvent extends Span {
-  /** Whether it may have ended an overload for the rest of the run, as added consumers do. */
-  readonly mayRelieve: boolean;
-}
-
-/** Kinds of events that can add capacity or shed load. */
-const RELIEVING: readonly TimelineEvent["kind"][] = [
-  "action",
-  "scale",
-  "rung",
-  "join",
-  "switch",
-  "switchBack",
-];
-
-/** Undefined if traffic or the backlog's own temporary events leave no period that is long enough. */
+/** If the backlog's own temporary events leave no period that is long enough, it contains them. Undefined if the traffic leaves none. */
 export function backlogPeriod(backlog: Backlog, run: ObservedRun): BacklogPeriod | undefined {
   const { world, result } = run;
   const { scenario } = world.params;
@@ -65,8 +51,13 @@ export function backlogPeriod(backlog: Backlog, run: ObservedRun): BacklogPeriod
   );
   const latest =
     outside(own) ?? outside(own.filter((event) => !changesOnlyArrivals(event, backlog, scenario)));
+  if (latest === undefined) {
+    const laterEvents = own.map((event) => ownEventOf(event, run));
+    const across = acrossEvents(laterEvents, traffic, world.params);
+    return across && { ...across, laterEvents };
+  }
   const calm = outside([...own, ...bursts]);
-  if (calm === undefined || latest === undefined) return latest;
+  if (calm === undefined) return latest;
   // A period before the backlog's own fault or action would not show the overload that it causes.
   const isOutdated = own.some(
     ({ kind, atMs }) => (kind === "fault" || kind === "action") && calm.fromMs < atMs && atMs < latest.toMs,
@@ -99,16 +90,8 @@ function lastPeriodOutside(
   const halfMs = (world.params.fromMs + gap.toMs) / 2;
   const changedMs = max(events, ({ toMs }) => (toMs <= latestStartMs ? toMs : undefined)) ?? 0;
   const startMs = Math.max(gap.fromMs, Math.min(halfMs, latestStartMs), changedMs);
-  const fromMs = startMs + (traffic.repeatsMs === undefined ? 0 : (gap.toMs - startMs) % traffic.repeatsMs);
-  return { ...traffic, fromMs, toMs: gap.toMs, laterEvents: events.filter(({ toMs }) => toMs > fromMs) };
-}
-
-function ownEventOf(event: TimelineEvent, { world, result }: ObservedRun): OwnEvent {
-  const fromMs = event.atMs;
-  const settledMs = settledAtMs({ ...event, untilMs: endMsOf(result, event) }, world.params.toMs);
-  const toMs = settledMs > world.nowMs ? fromMs : settledMs;
-  const isUndone = fromMs < toMs && toMs < world.params.toMs;
-  return { fromMs, toMs, mayRelieve: RELIEVING.includes(event.kind) && !isUndone };
+  const period = inWholeCycles({ ...traffic, fromMs: startMs, toMs: gap.toMs });
+  return { ...period, laterEvents: events.filter(({ toMs }) => toMs > period.fromMs) };
 }
 
 /** If the scenario leaves a doubt, the event can. */

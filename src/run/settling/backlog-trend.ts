@@ -4,14 +4,13 @@ import type { Span } from "../../result/span.ts";
 import { inPartWindows } from "../../scenario/budgets/budget-span.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import type { ObservedRun } from "../observe/observed.ts";
+import { TAIL_SHARE } from "./around-faults.ts";
 import { type BacklogPeriod, backlogPeriod } from "./backlog-period.ts";
 import type { Backlog } from "./budget-backlogs.ts";
-import type { WaitGrowth } from "./latency-growth.ts";
+import { limitedToTail, type WaitGrowth } from "./latency-growth.ts";
 
 /** Growth continues if it keeps at least this share of its speed. A backlog remains if it keeps this share of its age. */
 const CONTINUED_SHARE = 0.25;
-/** The last share of a period, which shows whether an age has levelled off. */
-const TAIL_SHARE = 1 / 3;
 
 /**
  * Undefined if the growth is harmless, has ended, or cannot be measured.
@@ -31,13 +30,19 @@ export function backlogTrend(backlog: Backlog, judged: Span, run: ObservedRun): 
   const grownMs = peakBefore(to) - peakBefore(from);
   const apartMs = (to - from) * PART_WINDOW_MS;
   const continuedMs = (CONTINUED_SHARE * Math.abs(grownMs)) / (to - from);
+  const arrivals = (sum(backlog.arrivalsRps.slice(from, to)) * PART_WINDOW_MS) / 1000;
+  const growth = { grownMs, apartMs, samples: arrivals / params.k };
 
+  if (period.tail !== undefined) {
+    const first = Math.min(to - 1, Math.ceil((period.tail.fromMs - params.fromMs) / PART_WINDOW_MS));
+    const age = (window: number) => ageBefore(backlog.agesMs, window, period);
+    const speed = (age(to) - age(first)) / ((to - first) * PART_WINDOW_MS);
+    return backlog.isUnderControl?.(first, to, speed) ? undefined : limitedToTail(growth, speed);
+  }
   const tail = Math.ceil(TAIL_SHARE * (to - from));
   const hasLevelledOff = peakBefore(to) - peakBefore(to - tail) <= tail * continuedMs;
   const isHarmless = backlog.isUnderControl?.(from, to, grownMs / apartMs) ?? hasLevelledOff;
-  if (isHarmless || !outlastsEvents(backlog, period, continuedMs, params)) return undefined;
-  const arrivals = (sum(backlog.arrivalsRps.slice(from, to)) * PART_WINDOW_MS) / 1000;
-  return { grownMs, apartMs, samples: arrivals / params.k };
+  return isHarmless || !outlastsEvents(backlog, period, continuedMs, params) ? undefined : growth;
 }
 
 /** Growth may have begun only with the last permanent fault or change within the period. */

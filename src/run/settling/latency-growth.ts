@@ -1,6 +1,6 @@
 /**
  * Measures the trend of a request type's latency, by batch means. The *steady period* is the end of the run, in which neither the traffic nor
- * the components change. It is divided into batches, and the mean latency of the last batch is compared with that of the first.
+ * the components change; `trendPeriod` finds another if faults leave none. It is divided into batches, and the mean latency of the last batch is compared with that of the first.
  */
 import type { LatencyWindows } from "../../model/measure/latencies.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
@@ -10,7 +10,7 @@ import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import { LogBinSum } from "../../stats/log-bins.ts";
 import { outcomesIn } from "../observe/request-outcomes.ts";
 import { partsCalledBy } from "../parts-behind.ts";
-import { steadySpan } from "./steady-span.ts";
+import { trendPeriod } from "./around-faults.ts";
 
 /** A wait grew by `grownMs` between two measurements that are `apartMs` apart. `samples` requests or messages were simulated in between. */
 export type WaitGrowth = Omit<NonNullable<Figure["waits"]>[number], "of">;
@@ -25,7 +25,7 @@ export function latencyGrowth(
 ): WaitGrowth | undefined {
   const { edges: regions, params } = world;
   const typeIndex = params.steps.lastIndexOf(requestType as (typeof params.steps)[number]);
-  const steady = steadySpan(world, result, partsCalledBy([requestType], params.scenario), typeIndex);
+  const steady = trendPeriod({ world, result }, partsCalledBy([requestType], params.scenario), typeIndex);
   const histograms = regions.flatMap(({ latencies }) =>
     latencies.map(({ clientWindows }) => clientWindows[typeIndex] as LatencyWindows),
   );
@@ -43,8 +43,21 @@ export function latencyGrowth(
   if (Number.isNaN(grownMs)) return undefined;
   const counts = regions.flatMap((region) => region.counts);
   const { offered } = outcomesIn(counts, [typeIndex], { fromMs, toMs });
-  return { grownMs, apartMs, samples: (offered * apartMs) / (toMs - fromMs) };
+  const growth = { grownMs, apartMs, samples: (offered * apartMs) / (toMs - fromMs) };
+  if (steady.tail === undefined) return growth;
+
+  const halfMs = Math.max(1, Math.floor((toMs - steady.tail.fromMs) / 2 / windowMs)) * windowMs;
+  const meanOf = (startMs: number) => meanLatencyMs(histograms, startMs, halfMs);
+  return limitedToTail(growth, (meanOf(toMs - halfMs) - meanOf(toMs - 2 * halfMs)) / halfMs);
 }
+
+/**
+ * The growth across a fault, as far as it goes on afterwards. Undefined if the wait falls again.
+ *
+ * @param tailSpeed the growth in the tail of the period, as a share of the time
+ */
+export const limitedToTail = (growth: WaitGrowth, tailSpeed: number): WaitGrowth | undefined =>
+  tailSpeed > 0 ? { ...growth, grownMs: Math.min(growth.grownMs, tailSpeed * growth.apartMs) } : undefined;
 
 /** A batch consists of whole windows. With periodic traffic it consists of whole cycles, so that all batches have the same load. */
 function batchLengthMs(steadyMs: number, windowMs: number, cycleMs = 0): number {

@@ -95,7 +95,8 @@ requests: {order: {timeout: 60s, does: [write: 1]}}
 budgets: [{id: up, figure: availability, min: 99%}]`,
       followerCrash("at: 90s, for: 10s"),
     );
-  expect([await limitedTo(30), await limitedTo(40)]).toEqual([["set-00"], undefined]);
+  // As without the fault, the latency of the requests shows the growth first.
+  expect([await limitedTo(30), await limitedTo(40)]).toEqual([["order"], undefined]);
 });
 
 describe("a queue with two overloaded consumers among four", () => {
