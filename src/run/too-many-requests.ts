@@ -1,7 +1,7 @@
 import { greatest } from "d3-array";
 import { SLOTS_MAX } from "../model/base/request-table.ts";
 import type { WorldOptions } from "../model/world.ts";
-import { rateText } from "../result/number-text.ts";
+import { countText, rateText } from "../result/number-text.ts";
 import { peakRps } from "../scenario/checks/traffic.ts";
 import { curvesOf } from "../scenario/parts/traffic.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -11,7 +11,8 @@ import { ScenarioFault } from "./scenario-fault.ts";
 const ADVISED_RPS = 100_000;
 
 /**
- * A run checks once a simulated second whether too many requests are in flight, so those of one second must fit into memory.
+ * A run checks once a simulated second whether too many requests are in flight, so those of one second must fit into memory. So must all
+ * closed-loop clients, which it builds before that.
  *
  * @throws ScenarioFault if they may not
  */
@@ -21,16 +22,24 @@ export function refuseAbsurdRates({ traffic, regions }: Scenario, { k, fromMs, t
     const lengthMs = Math.min(1000, Math.min(piece.to, toMs) - Math.max(piece.from, fromMs));
     return { ...piece, rate: (piece.rate * Math.max(0, lengthMs)) / 1000 };
   };
-  const peaks = curvesOf(traffic).map(([name, { background, rounds, measured = [] }]) => {
+  const { load = 1 } = traffic;
+  const demands = curvesOf(traffic).flatMap(([name, { background, rounds, measured = [], closed }]) => {
     const during = rounds.filter(({ at, frames }) => at < toMs && at + (frames.at(-1)?.after ?? 0) > fromMs);
     const curve = { background: background.map(inRun), measured: measured.map(inRun), rounds: during };
-    return { name, rps: (traffic.load ?? 1) * peakRps(curve) };
+    return [
+      { name, isClosed: false, count: load * peakRps(curve) },
+      { name, isClosed: true, count: load * (closed?.clients ?? 0) },
+    ];
   });
-  const peak = greatest(peaks, ({ rps }) => rps);
-  if (peak === undefined || peak.rps / k <= SLOTS_MAX * regions.length) return;
-  const coarser = Number((peak.rps / ADVISED_RPS).toPrecision(1));
+  const largest = greatest(demands, ({ count }) => count);
+  if (largest === undefined || largest.count / k <= SLOTS_MAX * regions.length) return;
+  const { name, isClosed, count } = largest;
+  const [size, fewer] = isClosed
+    ? [`has ${countText(count)} closed-loop clients`, "fewer clients"]
+    : [`reaches ${rateText(count)}`, "a lower rate"];
+  const coarser = Number((count / ADVISED_RPS).toPrecision(1));
   throw new ScenarioFault(
-    `${peak.name} reaches ${rateText(peak.rps)}, and at scale 1/${k} its requests do not fit into memory; use a lower rate, or a coarser scale such as --scale 1/${coarser}`,
-    ["traffic", peak.name],
+    `${name} ${size}, and at scale 1/${k} its requests do not fit into memory; use ${fewer}, or a coarser scale such as --scale 1/${coarser}`,
+    ["traffic", name],
   );
 }

@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
 import { EventSlots } from "../../src/kernel/event-slots.ts";
 import { run } from "../../src/run/run.ts";
+import { worldOptionsOf } from "../../src/run/run-options.ts";
 import { inWordsOf, ScenarioFault } from "../../src/run/scenario-fault.ts";
+import { refuseAbsurdRates } from "../../src/run/too-many-requests.ts";
 import { scenarioOf } from "../system/laws/small-night.ts";
 
 const scenario = scenarioOf(`
@@ -18,6 +20,21 @@ test("A rate whose requests do not fit into memory is refused before the run", a
     name: "ScenarioFault",
     path: ["traffic", "buy"],
   });
+});
+
+test("Closed clients that do not fit into memory are refused before they are built", () => {
+  const closed = scenarioOf(`
+version: 1
+name: too many clients
+defaults: neutral
+run: {to: 10s}
+traffic: {load: 1000000, buy: {closed: {clients: 5000, think: 1s}}}
+requests: {buy: {does: [logic: 1ms]}}
+`);
+  // No run is started, because it would take all memory if the refusal failed.
+  const refusalAt = (k: number) => () => refuseAbsurdRates(closed, worldOptionsOf(closed, { k }));
+  expect(refusalAt(1)).toThrow(ScenarioFault);
+  expect(refusalAt(50_000)).not.toThrow();
 });
 
 test("The same scenario runs at a coarser scale, and in a period without the rush", async () => {
