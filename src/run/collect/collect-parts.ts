@@ -10,8 +10,11 @@ import { isMemberNamed, memberId } from "../../result/component-id.ts";
 import { OTHER_LEADER, SAME_LEADER, withEnds } from "../../result/derived/event-facts.ts";
 import type { Result, TimelineEvent } from "../../result/result.ts";
 import { isSameWindows, type OwnWindows } from "../../scenario/budgets/own-windows.ts";
+import { activeFaults, setNames } from "../../scenario/names.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
-import { locationOfCampus } from "../../scenario/places/locations.ts";
+import { campusesOfSets, campusesTakenBy, locationOfCampus } from "../../scenario/places/locations.ts";
+import { movesWithoutQuorum } from "../../scenario/places/write-quorum.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import { PART_WINDOW_MS, STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import { type CollectedDatabase, replicaLagsIn, seriesOfDatabases } from "../databases/collect-databases.ts";
 import { eventWithPostponedEnd } from "./postponed-ends.ts";
@@ -348,10 +351,20 @@ export function collectFailovers(world: WorldSnapshot): Failovers {
           atMs: goneMs,
           detectedAfterMs: detectedMs - goneMs,
           servesAfterMs: servesMs - goneMs,
+          ...(awaitsRecovery(world.params.scenario, name, goneMs) && { awaitsRecovery: true as const }),
         })),
       ),
     )
     .sort((a, b) => a.atMs - b.atMs);
+}
+
+/** Whether a temporary fault that begins at a time moves a set to where it cannot write. */
+function awaitsRecovery(scenario: Scenario, set: string, atMs: number): boolean {
+  const home = campusesOfSets(scenario)[setNames(scenario).indexOf(set)] ?? "";
+  const lost = activeFaults(scenario)
+    .filter((fault) => fault.at === atMs && (fault.for ?? 0) > scenario.sets.elsewhere)
+    .flatMap((fault) => campusesTakenBy(fault, scenario));
+  return movesWithoutQuorum(scenario, home, lost);
 }
 
 /** Failovers after which another copy led. */

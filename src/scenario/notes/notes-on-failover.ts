@@ -1,5 +1,9 @@
 import { sum } from "d3-array";
+import { durationText } from "../../result/number-text.ts";
 import type { LoadEstimate } from "../flow/flow.ts";
+import { activeFaults } from "../names.ts";
+import { campusesOfSets, campusesTakenBy } from "../places/locations.ts";
+import { movesWithoutQuorum } from "../places/write-quorum.ts";
 import type { Scenario } from "../scenario.ts";
 
 /** A note on a primary with one standby that never takes over, because one copy of two is no majority. */
@@ -16,5 +20,18 @@ export function notesOnFailover({ sets }: Scenario, { storage: { loads } }: Load
   return [
     "sets.storage.replicas: if the primary of two replicas goes down, the other never takes over, because one of two is not a majority. " +
       "If a separate system promotes the standby, as with managed databases, set sets.storage.failover.decidedBy=outside",
+  ];
+}
+
+/** A note on sets that can move to a data centre in which they cannot write. */
+export function notesOnMovedSets(scenario: Scenario, { storage: { loads } }: LoadEstimate): string[] {
+  if (sum(loads, ({ rateRps }) => rateRps) === 0) return [];
+  const losses = activeFaults(scenario).map((fault) => campusesTakenBy(fault, scenario));
+  const home = campusesOfSets(scenario).find((campus) =>
+    [[campus], ...losses].some((lost) => movesWithoutQuorum(scenario, campus, lost)),
+  );
+  if (home === undefined) return [];
+  return [
+    `sets.storage.recovery: a set that moves from data centre ${home} has too few replicas left for a write. Its writes wait until ${home} is back, and then up to ${durationText(scenario.sets.storage.recovery)} more for its replicas to catch up. Set the time that yours need, or spread them over more data centres`,
   ];
 }

@@ -24,7 +24,7 @@ import {
 } from "./notes-on-connections.ts";
 import { notesOnData } from "./notes-on-data.ts";
 import { notesOnDatabases } from "./notes-on-databases.ts";
-import { notesOnFailover } from "./notes-on-failover.ts";
+import { notesOnFailover, notesOnMovedSets } from "./notes-on-failover.ts";
 import { notesOnMasking } from "./notes-on-masking.ts";
 import { notesOnNetworks } from "./notes-on-networks.ts";
 import { notesOnQuotas } from "./notes-on-partners.ts";
@@ -102,6 +102,7 @@ const RULES: readonly Rule[] = [
   { notes: oneKind(notesOnBlockedConsumers) },
   { notes: oneKind(notesOnDatabases), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnFailover), alsoIn: ["summary", "check"] },
+  { notes: oneKind(notesOnMovedSets), alsoIn: ["summary", "check"] },
   {
     notes: oneKind((scenario, _flow, source) => notesOnQuotas(scenario, source)),
     alsoIn: ["summary", "check"],

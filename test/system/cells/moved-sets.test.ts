@@ -1,5 +1,8 @@
 import { expect, test } from "vitest";
+import { failoverText } from "../../../src/findings/first-screen/failover-text.ts";
+import { plainText } from "../../../src/result/text/message.ts";
 import { runObserved } from "../../../src/run/run.ts";
+import { notesOn } from "../../../src/scenario/notes/notes.ts";
 import { notesOnPlaces } from "../../../src/scenario/notes/notes-on-places.ts";
 import { load } from "../../scenario/small.ts";
 
@@ -46,4 +49,29 @@ test("the note on servers that cannot follow their set gives a line with which t
   expect((await rtoOf(line))?.isKept).toBe(true);
   expect(notesOf(line)).toEqual([]);
   expect(notesOf("sets.elsewhere=none")).toEqual([]);
+});
+
+test.each([
+  ["s1", [], true],
+  ["n2", [], false],
+  ["s1", ["sets.storage.recovery=0s"], false],
+])(
+  "a set that moves from %s with %j says whether its writes wait for the recovery",
+  async (idc, set, waits) => {
+    const scenario = load(FILE, [`faults.0.idc=${idc}`, "faults.0.for=20s", "run.to=40s", ...set]);
+    const { result } = await runObserved(scenario);
+    expect(result.failovers?.[0]?.awaitsRecovery === true).toBe(waits);
+    expect(plainText(failoverText(result, 0)).includes("sets.storage.recovery")).toBe(waits);
+  },
+);
+
+test.each([
+  [[], true],
+  [["regions.south.campuses=[s1, s2, s3]"], false],
+  [["sets.elsewhere=none"], false],
+  [["sets.storage.ackTimeout=1s"], false],
+  [["services.gift.does=[read: 1]"], false],
+])("with %j, a check warns of a move without a write quorum: %s", (set, warns) => {
+  const notes = notesOn(load(FILE, set), undefined, "check");
+  expect(notes.some((note) => note.startsWith("sets.storage.recovery"))).toBe(warns);
 });
