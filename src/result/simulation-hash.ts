@@ -46,7 +46,7 @@ const RUNG_NAMES = ["ladder.rungs.*.name", "ladder.access.rungs.*.name"];
 
 /**
  * SHA-256, in hex, of everything that is simulated. Scenarios with equal hashes have equal outcomes with the same seed, scale and period, even if
- * names, texts and budgets differ.
+ * names, texts and budgets differ, unless a budget lengthens the drain or the warm-up.
  *
  * @param resolved a scenario with all defaults, as in a result
  */

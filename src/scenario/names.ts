@@ -5,7 +5,6 @@ import { changesNothing, faultText } from "./parts/faults.ts";
 import { queuesByName } from "./parts/queues.ts";
 import { clustersOfCampus } from "./places/campus-weights.ts";
 import type { Action, Fault, Scenario } from "./scenario.ts";
-import { hasOnlyCustomRequests } from "./steps.ts";
 
 /** Number of sets in all regions, including sets that join later. */
 export function setCount({ sets }: Pick<Scenario, "sets">): number {
@@ -74,13 +73,6 @@ export const isActiveFault = (fault: Fault): boolean => fault.off !== true && !c
 /** Whether an event overlaps a period. @param untilMs undefined if the event does not end */
 export const isWithin = (atMs: number, untilMs: number | undefined, { fromMs, toMs }: Span): boolean =>
   atMs < toMs && (untilMs ?? Number.POSITIVE_INFINITY) > fromMs;
-
-/** A partial run includes faults up to this time before its start, because their effects may last [ms]. */
-const AFTERMATH_MS = 15 * 60_000;
-
-/** Whether a partial run from `fromMs` on also simulates an earlier fault at `atMs`, so that it includes the fault's effects. */
-export const isRemembered = (scenario: Scenario, atMs: number, fromMs: number): boolean =>
-  hasOnlyCustomRequests(scenario) && atMs < fromMs && atMs >= fromMs - AFTERMATH_MS;
 
 export const activeFaults = ({ faults }: Pick<Scenario, "faults">): Fault[] => faults.filter(isActiveFault);
 

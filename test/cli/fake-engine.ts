@@ -42,7 +42,7 @@ export function fakeEngine(changes: Partial<LoadedScenario> = {}, result: Result
       seed: "own",
       k: 106,
       overloads: [],
-      forgotten: () => [],
+      earlierFaults: () => [],
       notes: () => [],
       run: async ({ seed }) => ({ ...result, seed: seed ?? "own" }),
       checkProbe: async () => {},

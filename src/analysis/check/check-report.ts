@@ -112,6 +112,8 @@ const scenario = z.strictObject({
   /** "2015-02-18T20:00:00", the scenario's own clock, and its scale 1/k; a lab has neither. */
   start: z.string().nullable(),
   k: z.number().nullable(),
+  /** Set if --from or --to left out a part of the run: the time that was judged [ms since `start`]. */
+  period: z.strictObject({ fromMs: z.number(), toMs: z.number() }).optional(),
   seeds: z.array(z.string()),
   events: z.number(),
   /** The peak of the traffic [1/s], its closed-loop clients, and warnings on its files. Absent for labs, and in older checks. */

@@ -29,7 +29,7 @@ import { offeredLoad } from "../../scenario/checks/traffic.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import { workRangeOf } from "../../scenario/services/work-range.ts";
 import type { Checkable, Runnable } from "../engine.ts";
-import { scaleOf } from "../options/window-options.ts";
+import { partialPeriod, scaleOf } from "../options/window-options.ts";
 import { replayCommand } from "../repeat-command.ts";
 import type { GateOptions } from "./check-gate.ts";
 import { keepingMisses, type SeenRuns, withRows } from "./seen-misses.ts";
@@ -182,6 +182,7 @@ export function checkedScenario(
   const load =
     architecture &&
     offeredLoad(architecture, window.fromMs ?? architecture.run.begin, window.toMs ?? architecture.run.to);
+  const period = partialPeriod(scenario, window);
   return {
     file,
     name: scenario.name,
@@ -190,6 +191,7 @@ export function checkedScenario(
     simulation,
     start: architecture?.run.from ?? null,
     k: scaleOf(scenario, window),
+    ...(period && { period }),
     seeds: replications.map(({ seed }) => seed),
     events: replications.reduce((sum, { events }) => sum + events, 0),
     ...(load && { load: { ...load, warnings: [...dataWarnings] } }),

@@ -25,6 +25,7 @@ import {
   loadRunnable,
   printFinerScales,
   printOverloads,
+  printPeriod,
   WINDOW_NAMES,
   WINDOW_OPTIONS,
 } from "../options/window-options.ts";
@@ -186,6 +187,7 @@ async function runSeeds(
 ): Promise<ReplicationOutcome> {
   await noteUnjudgedGate(runnable, context.terminal);
   await printFinerScales([runnable], context.terminal);
+  await printPeriod(runnable, args, context.terminal);
   const { scenario, window } = runnable;
   let seen = false;
   const once = {

@@ -41,6 +41,7 @@ import {
   printCost,
   printDoubts,
   printFinerScales,
+  printPeriod,
   refuseSetByOption,
   WINDOW_OPTIONS,
 } from "../options/window-options.ts";
@@ -169,6 +170,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   });
   await store.prepare();
   await printFinerScales([judged], terminal);
+  await printPeriod({ file, scenario, window }, args, terminal);
   await printCost({ file, scenario, window }, args, terminal, ends);
   await noteUnjudgedGoals(scenario, terminal);
   if (!flag(args, "quiet"))

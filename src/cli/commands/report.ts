@@ -117,7 +117,7 @@ async function render(
       throw new InputError("--scale-error: not available for labs, which have no scale");
     return engine.renderLab(result);
   }
-  const judged = check === undefined ? undefined : await readChecked(check, result.scenario);
+  const judged = check === undefined ? undefined : await readChecked(check, result);
   return engine.renderReport(result, {
     ...extras,
     ...(measured === undefined ? {} : { measured }),

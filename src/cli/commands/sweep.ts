@@ -20,13 +20,14 @@ import {
   setOption,
   textOption,
 } from "../command.ts";
+import type { Runnable } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { writeFiles } from "../files/output-folder.ts";
 import { FolderStore } from "../files/run-store.ts";
 import { nameOf } from "../files/standard-input.ts";
 import { InputError } from "../input-error.ts";
 import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
-import { refuseSetByOption, WINDOW_OPTIONS } from "../options/window-options.ts";
+import { printPeriod, refuseSetByOption, WINDOW_OPTIONS } from "../options/window-options.ts";
 import { type RunsContext, withRuns } from "../with-runs.ts";
 
 const SEEDS = "5";
@@ -85,7 +86,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const folder = textOption(args, "out") ?? join("reports", `${nameOf(file)}-sweep`);
   const shard = shardOption(textOption(args, "shard"));
   const where = whereOption(args, terminal.env);
-  const { coarse, ...planned } = await plan(inputOf(file), args);
+  const { coarse, first, ...planned } = await plan(inputOf(file), args);
   const store = new FolderStore(join(folder, "runs"));
   await context.files.prepare({
     folder: { path: folder, names: ["plan.json", "sweep.json", "report.html"], hasTables: true },
@@ -94,6 +95,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   await writeFiles(folder, [{ name: "plan.json", text: () => documentText(planned.plan) }]);
 
   if (coarse !== undefined) await terminal.stderr.write(`${file}: ${coarse}\n`);
+  await printPeriod({ file, ...first }, args, terminal);
   const jobs = shardOf(planned.jobs, shard);
   const stopped = await withRuns(args, context, where, (runs) => perform(jobs, store, runs, terminal));
   if (stopped) return EXIT.interrupted;
@@ -119,11 +121,11 @@ async function endPart(
   return runs.every(({ status }) => status === "done") ? EXIT.ok : EXIT.undecided;
 }
 
-/** All runs, and a note if the scale is too coarse for one of them. */
+/** All runs, the first point, and a note if the scale is too coarse for one of them. */
 async function plan(
   input: ScenarioInput,
   args: Arguments,
-): Promise<PlannedSweep & { coarse: string | undefined }> {
+): Promise<PlannedSweep & { coarse: string | undefined; first: Pick<Runnable, "scenario" | "window"> }> {
   const { makePlan } = await import("../../analysis/sweep/make-plan.ts");
   const { designPoints, varyOptions } = await import("../sweep/vary-option.ts");
   const { loadPoints } = await import("../sweep/load-points.ts");
@@ -155,7 +157,7 @@ async function plan(
     window,
     withResult: flag(args, "results"),
   });
-  return { ...planned, coarse };
+  return { ...planned, coarse, first: { scenario: first.scenario, window } };
 }
 
 function refuseFixed(axes: readonly { path: string }[], args: Arguments): void {

@@ -14,16 +14,16 @@ import { readJson } from "./read-text.ts";
  *
  * @throws InputError naming the file and what is wrong with it
  */
-export async function readChecked(source: string, scenario: Result["scenario"]): Promise<CheckedScenario> {
+export async function readChecked(source: string, { scenario, clock }: Result): Promise<CheckedScenario> {
   const { checkReportSchema } = await import("../../analysis/check/check-report.ts");
   const { scenarios } = await readOutput(source, checkReportSchema, "check --json");
   const found =
     scenarios.find(({ sha256 }) => sha256 === scenario.sha256) ??
     scenarios.find((checked) => isOfScenario(checked, scenario));
   if (found !== undefined) {
-    const verdicts = found.verdicts.map(upgradedVerdict);
+    const { unlessOfOtherPeriod, unlessOutdated } = await import("../check/outdated-verdict.ts");
+    const verdicts = unlessOfOtherPeriod(found, clock).map(upgradedVerdict);
     if (found.sha256 === scenario.sha256) return { ...found, verdicts };
-    const { unlessOutdated } = await import("../check/outdated-verdict.ts");
     return { ...found, verdicts: verdicts.map((verdict) => unlessOutdated(verdict, scenario)) };
   }
   const judged = scenarios.map(({ name }) => `"${name}"`).join(", ");

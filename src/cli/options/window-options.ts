@@ -1,5 +1,7 @@
 import type { Window } from "../../analysis/execute/task.ts";
+import type { Span } from "../../result/span.ts";
 import { clockText } from "../../result/text/clock-text.ts";
+import { clockPeriodText } from "../../result/text/verdict-table.ts";
 import type { RunOptions } from "../../run/run-options.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
@@ -98,6 +100,33 @@ export async function printCost(
   const others = variants.flatMap((variant) => architectureOf(variant) ?? []);
   for (const note of costNotes(runCost(architecture, window, "many runs", others)))
     await stderr.write(`${file}: ${note}\n`);
+}
+
+/** The period that --from and --to leave of a scenario's run; undefined for the whole run. */
+export function partialPeriod(scenario: AnyScenario, window: Window): Span | undefined {
+  const run = architectureOf(scenario)?.run;
+  if (run === undefined) return undefined;
+  const { fromMs = run.begin, toMs = run.to } = window;
+  return fromMs > run.begin || toMs < run.to ? { fromMs, toMs } : undefined;
+}
+
+/** Prints before the runs that they cover only a part of the scenario, and that an earlier fault makes them longer. */
+export async function printPeriod(
+  { file, scenario, window }: Pick<Runnable, "file" | "scenario" | "window">,
+  args: Arguments,
+  { stderr }: Terminal,
+): Promise<void> {
+  const architecture = architectureOf(scenario);
+  if (architecture === undefined || flag(args, "quiet")) return;
+  const { longWarmUpNotes } = await import("../../run/settling/earlier-faults.ts");
+  const period = partialPeriod(scenario, window);
+  const notes = [
+    ...(period === undefined
+      ? []
+      : [`only the time ${clockPeriodText(architecture.run.from, period.fromMs, period.toMs)} is judged`]),
+    ...longWarmUpNotes(architecture, window.fromMs ?? architecture.run.begin),
+  ];
+  for (const note of notes) await stderr.write(`${file}: ${note}\n`);
 }
 
 /** Prints what a verdict does not cover. */

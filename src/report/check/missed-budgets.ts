@@ -2,7 +2,7 @@ import type { Result } from "../../result/result.ts";
 import { DEFAULT_LABEL, defaultTexts } from "../../result/schema/deciding-defaults.ts";
 import { NO_PROOF, type Seen } from "../../result/schema/miss.ts";
 import { runAmongText, seedOptionText } from "../../result/text/seed-text.ts";
-import { type BudgetVerdict, budgetWords } from "../../result/text/verdict-table.ts";
+import { type BudgetVerdict, budgetWords, onlyWarns } from "../../result/text/verdict-table.ts";
 import { confidenceIntervalText } from "../../result/text/verdict-text.ts";
 import { html, type Markup } from "../markup.ts";
 import { goalStrip } from "../missed/budget-strip.ts";
@@ -38,7 +38,7 @@ export function drawnRun(
     const about = judged.why === null ? judged.text : `${judged.text}; ${judged.why}`;
     const remark = [
       ...(interval === undefined ? [] : [interval]),
-      ...(judged.severity === "warn" ? ["only a warning"] : []),
+      ...(onlyWarns(judged) ? ["only a warning"] : []),
     ].join("; ");
     return goal === undefined ? [] : goalStrip(recorded, goal, run, { estimate, about, remark });
   });

@@ -10,6 +10,7 @@ import {
   type BudgetVerdict,
   budgetWords,
   ONLY_WARNS,
+  onlyWarns,
   VERDICT_STYLES,
   type VerdictContext,
   verdictDetails,
@@ -63,7 +64,7 @@ export function budgetRows(verdicts: readonly PageVerdict[], context: VerdictCon
         ...verdictDetails(context)(judged),
         ...(judged.seen?.rows ?? []).map((row) => `${MISS_LABELS[row.kind]}: ${rowText(row)}`),
         ...defaultLines(judged),
-        ...(judged.severity === "warn" ? [ONLY_WARNS] : []),
+        ...(onlyWarns(judged) ? [ONLY_WARNS] : []),
       ],
       judged.verdict === "pass" ? null : judged.replay,
     );

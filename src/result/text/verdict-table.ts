@@ -33,6 +33,8 @@ export interface BudgetVerdict extends WithAssumptions, Readonly<MetricNotes> {
   readonly unit: FigureUnit;
   readonly severity: "error" | "warn";
   readonly verdict: (typeof VERDICTS)[number];
+  /** The verdict's effect on the build. */
+  readonly level?: "none" | "warning" | "error";
   /** Why there is neither pass nor fail, or what a pass does not cover. */
   readonly why: string | null;
   /** The command that runs the worst seed again. */
@@ -96,6 +98,20 @@ export function budgetWords(judged: BudgetVerdict) {
 
 const nameOf = ({ id, change }: BudgetVerdict): string => (change === undefined ? id : `${id}: ${change}`);
 
+/** Whether a budget cannot fail the build. With `--fail-on warn`, one with `severity: warn` does. */
+export const onlyWarns = ({ severity, level }: Pick<BudgetVerdict, "severity" | "level">): boolean =>
+  severity === "warn" && level !== "error";
+
+/** What a headline calls its verdicts. `baseline check` and `compare` judge no budget's own limit. */
+export const judgedNoun = (verdicts: readonly BudgetVerdict[], count = 1): string =>
+  verdicts.length > 0 && verdicts.every(({ change }) => change !== undefined)
+    ? `limit${count === 1 ? "" : "s"} on a change`
+    : `budget${count === 1 ? "" : "s"}`;
+
+/** "1 of 3 budgets" */
+export const someJudgedText = (count: number, all: readonly BudgetVerdict[]): string =>
+  `${count} of ${all.length} ${judgedNoun(all, all.length)}`;
+
 export const ONLY_WARNS = "This budget is only a warning (severity: warn).";
 
 /** The reason for a verdict that the budget's numbers do not explain, or a note on what the verdict leaves out. */
@@ -150,7 +166,7 @@ export function verdictTable<Of extends BudgetVerdict>(
         const more = passDetails(judged);
         return more.length === 0 ? { tone } : { tone, more };
       }
-      const warning = judged.severity === "warn" ? [ONLY_WARNS] : [];
+      const warning = onlyWarns(judged) ? [ONLY_WARNS] : [];
       return {
         tone,
         more: [...detailsOf(judged), ...warning, ...(judged.replay === null ? [] : [judged.replay])],
@@ -218,6 +234,16 @@ export const clockPeriodText = (start: string, fromMs: number, toMs: number): st
   toMs > fromMs
     ? `from ${timeOfDay(start, fromMs)} to ${timeOfDay(start, toMs)}`
     : `at ${timeOfDay(start, fromMs)}`;
+
+/** A check that may have covered only a part of its scenario's run. */
+export interface WithPeriod {
+  readonly start?: string | null;
+  readonly period?: Period | undefined;
+}
+
+/** " from 12:00:00 to 12:00:30", to follow a verdict on a part of a run; empty for a whole run. */
+export const partialPeriodText = ({ start, period }: WithPeriod): string =>
+  start == null || period === undefined ? "" : ` ${clockPeriodText(start, period.fromMs, period.toMs)}`;
 
 /** The reason of a verdict, and its worst run. */
 export const verdictDetails =

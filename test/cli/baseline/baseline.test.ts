@@ -123,7 +123,7 @@ test("A baseline stays valid if the scenario's name, description, seed, budgets 
   for (const other of others) {
     const { code, stdout, stderr } = await baseline(["check", other, "--baseline", kept]);
     expect({ other, code, stderr }).toMatchObject({ code: 0, stderr: expect.stringMatching(/^All \d+ /) });
-    expect(stdout).toContain("Every budget is met.");
+    expect(stdout).toContain("Every limit on a change is met.");
   }
 });
 
@@ -198,7 +198,10 @@ test("an older baseline, which has only a hash of the whole scenario, is accepte
   const { simulation, ...older } = scenario;
   const plain = figures.map(({ measures, ...figure }) => figure);
   writeFileSync(kept, encodeBaseline({ ...rest, scenario: older, figures: plain }));
-  expect(await check()).toMatchObject({ code: 0, stdout: expect.stringContaining("Every budget is met.") });
+  expect(await check()).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining("Every limit on a change is met."),
+  });
   const other = await check("--set", "budgets.fast.maxIncrease=10%");
   expect(other.code).toBe(2);
   expect(other.stderr).toContain(`hongbao ${engineVersion()}, an earlier build wrote it`);

@@ -181,7 +181,7 @@ test("a report shows no verdict on a budget that has been edited since the check
     check,
     JSON.stringify(await printed("check", budgets("1s", MEAN), "--seeds", "5", ...QUIETLY)),
   );
-  const { verdicts } = await readChecked(check, (await resultOf(budgets("1ms", P95))).scenario);
+  const { verdicts } = await readChecked(check, await resultOf(budgets("1ms", P95)));
   expect(verdicts.map(({ verdict }) => verdict)).toEqual(["undecided", "undecided", "pass"]);
 });
 

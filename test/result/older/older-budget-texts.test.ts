@@ -85,8 +85,8 @@ test.each([
 });
 
 test("The verdicts of an older check get their members, and are worded by them.", async () => {
-  const { scenario } = decodeResult(stored("result-0.54"));
-  const { verdicts } = await readChecked(asFile("check.json", stored("check-0.54")), scenario);
+  const result = decodeResult(stored("result-0.54"));
+  const { verdicts } = await readChecked(asFile("check.json", stored("check-0.54")), result);
   const byId = Object.fromEntries(verdicts.map((verdict) => [verdict.id, verdict]));
   expect(byId).toMatchObject({
     fast: { errorsCountAsMs: 15_000 },

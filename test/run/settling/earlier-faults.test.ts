@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
 import { faultGroupsOf } from "../../../src/findings/first-screen/fault-groups.ts";
 import { run } from "../../../src/run/run.ts";
+import { worldOptionsOf } from "../../../src/run/run-options.ts";
+import { longWarmUpNotes } from "../../../src/run/settling/earlier-faults.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 
 /** Two threads that can do 100/s, and stand still for 5 s; callers who wait over a second ask three times more. */
@@ -36,4 +38,44 @@ test("A run of a short period has a note on a fault that was too long before it 
     "the fault “frozen” (db) began 29 min before the simulated period, so the backlog that it left is missing",
   ]);
   expect((await run(shop(3, "20min"), late)).scale.notes).toEqual([]);
+});
+
+/** 450 messages pile up, and drain at 0.125 a second. */
+const mailer = (...set: string[]) =>
+  scenarioOf(
+    `version: 1
+name: an old backlog
+defaults: neutral
+run: {to: 40min}
+traffic: {order: {background: [{rate: 0.5/s}]}, help: {background: [{rate: 0.1/s}]}}
+requests: {order: {does: [publish: mails]}, help: {does: [call: docs]}}
+services: {docs: {servers: 2, threads: 5, does: [logic: 1ms]}}
+queues: {mails: {consumers: 1, serviceTime: 1600ms}}
+faults: [{kind: stopConsumers, queue: mails, at: 2min, for: 15min}]
+budgets: [{id: mailed, figure: queueAge, queue: mails, max: 1min}]
+`,
+    set,
+  );
+const lastMinutes = { fromMs: 35 * 60_000 };
+
+test("A budget on a queue's age sees the backlog of a fault, however long before the period it began.", async () => {
+  const { goals, scale } = await run(mailer(), lastMinutes);
+  expect([goals?.[0]?.isKept, scale.notes]).toEqual([false, []]);
+  expect(goals?.[0]?.value).toBeGreaterThan(5 * 60_000);
+  expect((await run(mailer("queues.mails.consumers=3"), lastMinutes)).goals?.[0]?.isKept).toBe(true);
+});
+
+test.each([
+  ["its queue's consumers stop", [], 34],
+  [
+    "the fault cannot reach the queue",
+    ["faults=[{kind: loseServers, service: docs, at: 2min, for: 1min}]"],
+    1,
+  ],
+  ["no budget limits the queue", ["budgets=[{id: up, figure: availability, min: 99%}]"], 1],
+  ["the budget is off", ["budgets.mailed.severity=off"], 1],
+])("If %s, the warm-up is announced only if it is longer than usual.", (_, set, minutes) => {
+  const scenario = mailer(...set);
+  expect(worldOptionsOf(scenario, lastMinutes).warmUpMs).toBe(minutes * 60_000);
+  expect(longWarmUpNotes(scenario, lastMinutes.fromMs)).toHaveLength(minutes > 1 ? 1 : 0);
 });

@@ -6,7 +6,15 @@ import { assumptionLines } from "../../../result/schema/verdict-assumption.ts";
 import { acceptLines } from "../../../result/text/accept-entry.ts";
 import { failuresByRule, gateDetails, gateState } from "../../../result/text/gate-text.ts";
 import { plainLine } from "../../../result/text/terminal-text.ts";
-import { budgetWords, VERDICT_STYLES, worstFirst } from "../../../result/text/verdict-table.ts";
+import {
+  budgetWords,
+  judgedNoun,
+  onlyWarns,
+  partialPeriodText,
+  someJudgedText,
+  VERDICT_STYLES,
+  worstFirst,
+} from "../../../result/text/verdict-table.ts";
 import { verdictSentence } from "../../../result/text/verdict-text.ts";
 import { allVerdicts, type CheckedScenario, type CheckReport, type Judged } from "../check-report.ts";
 import { commandsAfterCheck } from "./commands.ts";
@@ -35,8 +43,6 @@ export function checkMarkdown(report: CheckReport, bytesMax = BYTES_MAX, title?:
   const all = linesOf(true).join("\n");
   return bytes(all) <= bytesMax ? all : withinBytes(linesOf(false), bytesMax);
 }
-
-const budgets = (count: number): string => `${count} budget${count === 1 ? "" : "s"}`;
 
 function scenarioLines(scenario: CheckedScenario, hasGood: boolean): string[] {
   const { file, name, failures } = scenario;
@@ -73,15 +79,19 @@ function headingOf(scenario: CheckedScenario): string {
   const count = (...words: string[]) => verdicts.filter(({ verdict }) => words.includes(verdict)).length;
   const missed = count("fail");
   const open = count("undecided", "no data");
-  if (missed > 0) return `${VERDICT_STYLES.fail.sign} ${missed} of ${budgets(verdicts.length)} missed`;
-  if (all.some(({ verdict }) => verdict === "fail"))
+  const missedText = `${someJudgedText(missed, verdicts)} missed`;
+  if (verdicts.some((judged) => judged.verdict === "fail" && !onlyWarns(judged)))
+    return `${VERDICT_STYLES.fail.sign} ${missedText}`;
+  if (failures?.verdicts.some(({ verdict }) => verdict === "fail"))
     return `${VERDICT_STYLES.fail.sign} The failure gate fails`;
-  if (open > 0) return `${VERDICT_STYLES.undecided.sign} ${open} of ${budgets(verdicts.length)} undecided`;
-  if (error !== null || interrupted || all.length === 0 || all.some(({ verdict }) => verdict !== "pass"))
+  if (open > 0) return `${VERDICT_STYLES.undecided.sign} ${someJudgedText(open, verdicts)} undecided`;
+  const isOpen = all.some(({ verdict }) => verdict !== "pass" && verdict !== "fail");
+  if (error !== null || interrupted || all.length === 0 || isOpen)
     return `${VERDICT_STYLES.undecided.sign} No verdict`;
+  if (missed > 0) return `! ${missedText} (only a warning)`;
   const gate = `The failure gate passes${notJudgedText(failures ? [failures] : [])}`;
   if (verdicts.length === 0) return `${VERDICT_STYLES.pass.sign} ${gate}`;
-  return `${VERDICT_STYLES.pass.sign} Every budget is met${failures?.notJudged ? `. ${gate}` : ""}`;
+  return `${VERDICT_STYLES.pass.sign} Every ${judgedNoun(verdicts)} is met${partialPeriodText(scenario)}${failures?.notJudged ? `. ${gate}` : ""}`;
 }
 
 const STATE_PREDICATES = {
@@ -139,7 +149,7 @@ function rowItem({ kind, what, detail }: MissRow): string {
 /** The budgets that are met, folded. What a pass does not cover stays in sight. */
 function metLines(met: readonly Judged[], hasGood: boolean): string[] {
   if (met.length === 0) return [];
-  const summary = `${VERDICT_STYLES.pass.sign} ${budgets(met.length)} met`;
+  const summary = `${VERDICT_STYLES.pass.sign} ${met.length} ${judgedNoun(met, met.length)} met`;
   if (!hasGood) return paragraphs([`${summary}. Their table is too long for this page.`]);
   const rows = met.map((judged) => {
     const { name, estimate, needs } = budgetWords(judged);

@@ -7,6 +7,8 @@ import {
   clockPeriodText,
   isWholeRun,
   ONLY_WARNS,
+  onlyWarns,
+  partialPeriodText,
   passDetails,
   reasonTexts,
   worstFirst,
@@ -48,8 +50,9 @@ export function runText(scenario: CheckedScenario): string {
   return `${runs}${scale}${ended}`;
 }
 
-/** "Load: requests peak at 230/s.", and the warnings on files of traffic. */
-export function loadTexts({ load }: CheckedScenario): string[] {
+/** "Load: requests peak at 230/s.", the period if it is not the whole run, and the warnings on files of traffic. */
+export function loadTexts(scenario: CheckedScenario): string[] {
+  const { load, period } = scenario;
   if (load === undefined) return [];
   const { peakRps, clients, hasFollowing, warnings } = load;
   const parts = [
@@ -57,7 +60,11 @@ export function loadTexts({ load }: CheckedScenario): string[] {
     ...(clients > 0 ? [countWithNoun(clients, "closed-loop client")] : []),
     ...(hasFollowing ? ["the requests that follow them"] : []),
   ];
-  return [`Load: ${parts.join(", plus ")}.`, ...warnings.map((warning) => `Warning: ${warning}.`)];
+  return [
+    `Load: ${parts.join(", plus ")}.`,
+    ...(period === undefined ? [] : [`Period: only the time${partialPeriodText(scenario)} was checked.`]),
+    ...warnings.map((warning) => `Warning: ${warning}.`),
+  ];
 }
 
 /** How sure the verdicts on budgets are. Undefined if no budget is met: the others show their confidence intervals. */
@@ -99,7 +106,7 @@ export function worstTexts(
 
 /** The sentences below a budget, apart from its rows. */
 export function detailsOf(judged: Judged, scenario: CheckedScenario): string[] {
-  const { verdict, samples, samplesMin, replications, severity, seen } = judged;
+  const { verdict, samples, samplesMin, replications, seen } = judged;
   if (verdict === "pass") return passDetails(judged);
   const lacksSamples = verdict === "no data" && samples < samplesMin;
   return [
@@ -107,7 +114,7 @@ export function detailsOf(judged: Judged, scenario: CheckedScenario): string[] {
     ...reasonTexts(judged),
     ...(lacksSamples ? [`Samples: ${wholeText(samples)} in ${countWithNoun(replications, "run")}.`] : []),
     ...(seen === undefined ? worstTexts(judged, scenario) : []),
-    ...(severity === "warn" ? [ONLY_WARNS] : []),
+    ...(onlyWarns(judged) ? [ONLY_WARNS] : []),
   ];
 }
 
