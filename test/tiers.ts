@@ -91,6 +91,7 @@ const SLOW = [
   "cli/ask-failures",
   "cli/baseline/baseline",
   "cli/capacity",
+  "cli/capacity-bars",
   "cli/capacity-failures",
   "cli/capacity-least",
   "cli/capacity-load",

@@ -111,7 +111,6 @@ export async function findLimit(
   // No budget is missed then, and the answer already says what the cluster lacks.
   const isOfCluster = isGrowing && system?.clusterShortage !== undefined;
   const budgets = budgetsOf(tested, found, broken, first);
-  const isDownwards = found.bracket !== undefined && found.bracket.bad < found.bracket.good;
   const next = budgets.find(({ id, breaks }) => breaks !== null && id !== first && !broken.includes(id));
   const limit = limitOf(span, found.bracket);
   const recommended = isArchitecture
@@ -144,10 +143,9 @@ export async function findLimit(
     budgets,
     runs: tested.runs,
     notes: [
-      ...[
-        ...notes,
-        ...(isOfCluster ? [] : overloads(tested, isDownwards ? tested.values.reverse() : tested.values)),
-      ].map((note) => withUnit(note, axis, system)),
+      ...[...notes, ...(isOfCluster ? [] : overloads(tested, upToFirstMiss(tested, found.bracket)))].map(
+        (note) => withUnit(note, axis, system),
+      ),
       ...(broken.length > 0
         ? [`the search ignores budgets that only warn. Missed before the limit: ${goalsText(broken)}`]
         : []),
@@ -159,6 +157,13 @@ export async function findLimit(
   const { text } =
     theLimit(result) ?? ((status === "all hold") === (axis === LOAD) ? result.to : result.from);
   return unlessTooCoarse(result, trials.scenarioAt(overridesOf([axis], [text])), trials.setup.window.k);
+}
+
+/** The tested values from the passing end to the first miss. What happens beyond it changes no answer. */
+function upToFirstMiss({ values }: SearchRuns, bracket: Bracket | undefined): number[] {
+  if (bracket === undefined) return values;
+  const { good, bad } = bracket;
+  return bad < good ? values.filter((x) => x >= bad).reverse() : values.filter((x) => x <= bad);
 }
 
 /** The search knows its values only as numbers: "at 140 requests a second," for "at 2". */

@@ -15,8 +15,10 @@ import { InputError } from "../../scenario/input-error.ts";
 import { sizeParametersOf } from "../../scenario/parameters/levers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { amountOf } from "../ask/fixes/sizing.ts";
+import { componentLoads } from "./component-loads.ts";
 import { Layouts, TODAY, withCounts } from "./order/layout.ts";
 import { busyOf, sizeOfLever, sizesOf } from "./order/sizes.ts";
+import { partName } from "./parts-full.ts";
 import type { SystemFindings } from "./seen.ts";
 import { type SearchContext, tryOnce } from "./trying.ts";
 
@@ -42,18 +44,33 @@ export async function largerFor(
     if (layout === undefined || runsMax < 1 || !searching.trials.isValid(layout.sets)) return layout ?? null;
     // The next part is full at `next`, so goals are missed before that load.
     const load = roundFigure(Math.max(Math.sqrt(limit * next), next / NEXT_MARGIN), "figure");
-    const { holds, values } = await tryOnce(searching, [...layout.sets, `${LOAD}=${load}`]);
-    return { ...layout, load, holds, values };
+    return { ...(await tried(searching, layout, parts, load)), load };
   }
   let found: Larger | undefined;
   for (const margin of MARGINS.slice(0, runsMax)) {
     const layout = layoutFor(searching, findings, parts, wanted, margin);
     if (layout === undefined || !searching.trials.isValid(layout.sets)) break;
-    const { holds, values } = await tryOnce(searching, [...layout.sets, `${LOAD}=${wanted}`]);
-    found = { ...layout, holds, values };
-    if (holds) break;
+    found = await tried(searching, layout, parts, wanted);
+    if (found.holds) break;
   }
   return found ?? null;
+}
+
+/** A layout with what one run at a load shows. */
+async function tried(
+  searching: SearchContext,
+  layout: Larger,
+  parts: readonly SystemPart[],
+  load: number,
+): Promise<Larger> {
+  const overrides = [...layout.sets, `${LOAD}=${load}`];
+  const { holds, values, result } = await tryOnce(searching, overrides);
+  if (result === undefined) return { ...layout, holds, values };
+  const bought = layout.to.map(({ part }) => parts[part]?.name);
+  const components = componentLoads(searching.trials.scenarioAt(overrides) as Scenario, result, (one) =>
+    bought.includes(partName(result, { load: one })),
+  );
+  return { ...layout, holds, values, components };
 }
 
 /** Enlarges each part that is full below a load, in proportion to the missing capacity. */

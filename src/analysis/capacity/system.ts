@@ -1,4 +1,5 @@
 import { greatest, range } from "d3-array";
+import { isSameLoad } from "../../findings/capacity/loads.ts";
 import { nounAt } from "../../findings/capacity/size-words.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { Bottleneck, System, SystemPart } from "../../result/capacity/system.ts";
@@ -9,7 +10,7 @@ import { architectureOf, byKind } from "../../scenario/by-kind.ts";
 import { billOf } from "../../scenario/parameters/bill.ts";
 import { placesAt } from "../../scenario/parameters/places-at.ts";
 import { curvesOf } from "../../scenario/parts/traffic.ts";
-import type { AnyScenario } from "../../scenario/scenario.ts";
+import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import type { SearchAxis } from "../ask/limit/span.ts";
 import type { SearchRuns } from "../ask/limit/tested.ts";
 import { overridesOf } from "../ask/trials/overrides.ts";
@@ -17,6 +18,7 @@ import { answeredIn } from "../check/figures-of-runs.ts";
 import type { Window } from "../execute/task.ts";
 import { clusterShortageIn } from "../experiment/cluster-shortage.ts";
 import { bottlenecksOfMiss } from "./bottleneck.ts";
+import { componentLoads } from "./component-loads.ts";
 import { demandOf } from "./demand.ts";
 import { lostCampus } from "./failure-limits.ts";
 import { caveatAt, findingsOf } from "./findings.ts";
@@ -125,11 +127,29 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
         figureOr(testedLoad.utilisations?.get(name) ?? testedLoad.parts.get(name)?.busy),
       ),
     })),
+    ...(night && isOfLoad && { components: componentsAt(night, values, results, own.load, limit.answer) }),
     larger:
       isOfLoad && hasBottleneck && !(isOrdered && wanted > at)
         ? await largerFor(atPeak, seen, parts, at, wanted, runsLeft - 1)
         : null,
     lost: night && isOfLoad && !isOrdered && runsLeft > 0 ? await lostCampus(searching, night) : null,
+  };
+}
+
+/** @param results a result for each tested load */
+function componentsAt(
+  scenario: Scenario,
+  loads: readonly number[],
+  results: readonly Result[],
+  today: number,
+  answer = Number.NaN,
+): System["components"] {
+  const [atToday, atLimit] = [today, answer].map(
+    (load) => results[loads.findIndex((x) => isSameLoad(x, load))],
+  );
+  return {
+    ...(atToday && { today: componentLoads(scenario, atToday) }),
+    ...(atLimit && { limit: { load: answer, components: componentLoads(scenario, atLimit) } }),
   };
 }
 

@@ -4,6 +4,7 @@ import type { System } from "../../result/capacity/system.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
 import type { Overrides } from "../../result/override-path.ts";
+import type { Result } from "../../result/result.ts";
 import type { SweepResult } from "../../result/sweep/sweep-result.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
@@ -113,13 +114,14 @@ export function overloads<Searched extends SearchSpace>(
   return all.slice(0, 1);
 }
 
-/** Simulates the scenario once with overrides. Returns whether all required goals are met, and their metrics. */
+/** Simulates the scenario once with overrides. Returns whether all required goals are met, their metrics, and the result of an architecture. */
 export async function tryOnce(
   { trials, limits }: SearchContext,
   overrides: Overrides,
-): Promise<{ holds: boolean; values: BudgetValues }> {
+): Promise<{ holds: boolean; values: BudgetValues; result: Result | undefined }> {
   const architecture = architectureOf(trials.scenarioAt([]));
   const { k } = architecture === undefined ? { k: 1 } : windowOf(architecture, trials.setup.window);
+  const result = architecture && (await trialsIn(trials, { ...trials.setup.window, k }).result(overrides));
   const [outcome] = await trials.run([{ overrides, k, seeds: 1 }]);
   const runs = outcome?.replications ?? [];
   const { state } = screen(requiredIn(limits, runs), runs);
@@ -127,6 +129,7 @@ export async function tryOnce(
   return {
     holds: state === "met" || state === "untested",
     values: budgetValues(runs),
+    result,
   };
 }
 

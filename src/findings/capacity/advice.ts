@@ -17,16 +17,29 @@ export function withAdvice(result: CapacityResult, options: Options, answer: Sea
   const isUnsure = isGateOpen || advised?.caveat || (order && untestedTexts(order).length > 0);
   const which = notPassed.length > 0 ? ` for ${listText(notPassed, 3)}` : "";
   const gate = order || notPassed.length > 0 ? `does not pass${which}` : "is not known to pass";
+  const degraded = order ? mostDegradedText(options) : undefined;
   return {
     ...answer,
+    ...(degraded && { headline: `${answer.headline}. ${degraded}` }),
     tone:
-      order && (isGateOpen || !advised) ? "bad" : isUnsure && answer.tone === "good" ? "warn" : answer.tone,
+      order && (isGateOpen || !advised)
+        ? "bad"
+        : (isUnsure || degraded) && answer.tone === "good"
+          ? "warn"
+          : answer.tone,
     purchase: purchaseText(result, options),
     but: isGateOpen
       ? `${order && advised ? `With option ${advised.letter}, the` : "The"} failure gate ${gate}.`
       : undefined,
     risks: risksOf(order, options),
   };
+}
+
+/** "With option B, 52 % of responses are degraded"; undefined unless most are, at the planned traffic. */
+function mostDegradedText({ all: [today], advised = today }: Options): string | undefined {
+  const { degraded = 0 } = cellOf(advised, "planned") ?? {};
+  if (degraded <= 0.5) return undefined;
+  return `${advised === today ? "At that traffic" : `With option ${advised.letter}`}, ${visibleShareText(degraded)} of responses are degraded`;
 }
 
 const ADDITIONS_MAX = 4;

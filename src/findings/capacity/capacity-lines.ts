@@ -18,10 +18,10 @@ const BUDGETS_MAX = 4;
 
 /** The result of a search for a terminal, in the order of its page. @param footer lines above the commands */
 export function capacityLines(result: CapacityResult, footer: readonly string[] = []): string[] {
-  const { runs, order, axis, tested } = result;
+  const { runs, order, tested } = result;
   const { headline, purchase, details, but, risks, hints = [] } = capacityAnswer(result);
-  const { flags, points } = tested.plan;
-  const about = `Tested in ${runs + (order?.runs ?? 0)} runs: ${axis} from ${points[0]?.values[0]} to ${points.at(-1)?.values[0]}${flags.length === 0 ? "" : `, with ${flags.join(" ")}`}`;
+  const { flags } = tested.plan;
+  const about = `Tested in ${runs + (order?.runs ?? 0)} runs${flags.length === 0 ? "" : `, with ${flags.join(" ")}`}`;
   const blocks = [
     [`${headline}.`, purchase, ...details, but, ...hints].flatMap((text) => (text ? wrapped(text) : [])),
     factLines(risks ? [risks] : []),

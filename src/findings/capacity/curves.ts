@@ -1,8 +1,10 @@
 import { max, sort } from "d3-array";
+import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityBudget, CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
 import type { BudgetValues } from "../../result/capacity/curve.ts";
 import { shareUsed } from "./budget-used.ts";
 import { isSameLoad, loadsOf, placeOf, shownLimit } from "./loads.ts";
+import { noiseOf, trendsIn } from "./noise.ts";
 import { type Option, optionsOf } from "./options.ts";
 import { isClusterFull, numbersOf } from "./search-words.ts";
 
@@ -61,6 +63,23 @@ export function curvesOf(result: CapacityResult): Curves {
     ),
     alwaysZero: measured.filter(isZero).map(({ id }) => id),
   };
+}
+
+/** Returns which values of a budget's curve to join. More traffic is not expected to improve a metric. */
+export function trendsOf(
+  { axis, tested }: CapacityResult,
+  { today, bought }: Curves,
+  budget: CapacityBudget,
+): (values: readonly number[]) => [from: number, to: number][] {
+  const { id, max, min } = budget;
+  const at = tested.figures.findIndex((figure) => figure.budgeted && figure.id === id);
+  const noise = noiseOf(
+    budget,
+    tested.points.map(({ runs }) => runs.flatMap(({ figures }) => figures[at] ?? [])),
+    axis === LOAD ? [today, bought].map((points) => points.flatMap(({ values }) => values[id] ?? [])) : [],
+  );
+  const way = axis !== LOAD ? undefined : min === null ? 1 : max === null ? -1 : undefined;
+  return (values) => trendsIn(values, noise, way);
 }
 
 export const pointAt = (points: readonly Point[], at: number): Point | undefined =>

@@ -1,4 +1,4 @@
-import { extent, max, sort } from "d3-array";
+import { extent } from "d3-array";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { endsDuringPeak } from "../../result/capacity/demand.ts";
 import type { FailureLimit } from "../../result/capacity/failure-limit.ts";
@@ -12,10 +12,11 @@ import { listText } from "../../result/text/listed.ts";
 import { capitalised, plainText } from "../../result/text/message.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import { missText } from "./advice.ts";
+import { bottlenecksOf } from "./bottlenecks.ts";
 import { isWithheld, loadText, shownLimit } from "./loads.ts";
 import { cellFrom, optionsOf } from "./options.ts";
 import { letterAt, quotedText, visibleShareText } from "./order-table.ts";
-import { type Fact, numbersOf, sureText, useText } from "./search-words.ts";
+import { type Fact, sureText, useText } from "./search-words.ts";
 
 /** A fact with those of its clauses that apply, each as a sentence. */
 function fact(label: string, ...clauses: readonly (string | false | null | undefined)[]): Fact[] {
@@ -77,22 +78,13 @@ function limitFacts(result: CapacityResult): Fact[] {
 const isQueue = ({ size }: SystemPart): boolean => size?.key.startsWith("queues.") === true;
 
 function bottleneckFacts(result: CapacityResult): Fact[] {
-  const { parts = [], bottlenecks, loads = [], clusterShortage, demand, larger } = result.system ?? {};
-  const limit = shownLimit(result)?.number;
+  const { parts = [], bottlenecks, clusterShortage, demand, larger } = result.system ?? {};
   const [first] = parts;
-  if (limit === undefined) return [];
-  if (clusterShortage !== undefined) return fact("Bottleneck", `beyond the limit, ${clusterShortage}`);
-  if (!first?.full) return [];
-  const { busy = [] } = loads[numbersOf(result).findLastIndex((load) => load <= limit)] ?? {};
-  const measured = parts.map((part, i) => ({ ...part, busy: busy[i] ?? 0 }));
-  const isKnown = (max(bottlenecks ?? [], (one) => one.busy) ?? first.full.busy) >= BUSY_MIN;
-  // A component that is saturated long before the limit need not be its cause, so without a missed run, all that are saturated by then are named.
-  const isNamed = ({ name, full }: SystemPart, i: number) =>
-    bottlenecks
-      ? bottlenecks.some(({ part }) => part === name)
-      : i === 0 || (full && full.load <= (result.limit?.high.number ?? limit));
-  const named =
-    isKnown || bottlenecks ? measured.filter(isNamed) : sort(measured, (part) => -part.busy).slice(0, 2);
+  if (shownLimit(result) && clusterShortage !== undefined)
+    return fact("Bottleneck", `beyond the limit, ${clusterShortage}`);
+  const found = bottlenecksOf(result);
+  if (found === undefined || first === undefined) return [];
+  const { named, isKnown } = found;
   const texts = named.map((part) => {
     const inMiss = bottlenecks?.find((one) => one.part === part.name);
     const use =

@@ -1,5 +1,12 @@
 import { extent, ticks } from "d3-array";
-import { type Curves, curvesOf, isBeyond, type Point, pointAt } from "../../findings/capacity/curves.ts";
+import {
+  type Curves,
+  curvesOf,
+  isBeyond,
+  type Point,
+  pointAt,
+  trendsOf,
+} from "../../findings/capacity/curves.ts";
 import { atText, valueTexts } from "../../findings/capacity/search-words.ts";
 import { goalsText } from "../../findings/run/verdict-text.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
@@ -20,8 +27,6 @@ import { counted, withNbsp } from "../words.ts";
 const [SHOWN, DRAWN] = [3, 18];
 /** Runs beyond this multiple of the highest marked load would squeeze the others. */
 const LOAD_FACTOR_MAX = 2;
-/** The line skips a single run within this share of a value with several runs. */
-const NEAR = 0.03;
 const TEXT_PX = 13;
 
 const SMALL: Frame = { name: "wide", width: 296, height: 104, left: 58, right: 10, top: 8, bottom: 22 };
@@ -46,7 +51,7 @@ export function budgetCurves(result: CapacityResult): Markup | null {
   const missed = marks.find(({ name }) => name === "Missed");
   const more = charts.slice(SHOWN);
   return html`<section><h2>Budgets ${isOfLoad ? "as the traffic grows" : "at each tested value"}</h2><div class="curves">${charts.slice(0, SHOWN)}</div>
-<p class="note">${isOfLoad && `Today’s system${result.system?.withoutFaults ? " without its faults" : ""}: `}● several runs, ○ one run, △ off the scale. ${bought.length > 0 && html`<b class="tone good">◆ Option ${letter}.</b> `}Red: beyond the budget. ${missed && escapeControls(`Grey: between the limit and the first miss, ${atText(result, missed)}. `)}${alwaysZero.length > 0 && escapeControls(`Always 0: ${goalsText(alwaysZero)}.`)}</p>
+<p class="note">${isOfLoad && `Today’s system${result.system?.withoutFaults ? " without its faults" : ""}: `}● several runs, ○ one run, △ off the scale. A line joins only values that differ by more than chance. ${bought.length > 0 && html`<b class="tone good">◆ Option ${letter}.</b> `}Red: beyond the budget. ${missed && escapeControls(`Grey: between the limit and the first miss, ${atText(result, missed)}. `)}${alwaysZero.length > 0 && escapeControls(`Always 0: ${goalsText(alwaysZero)}.`)}</p>
 ${more.length > 0 && folded(counted(more.length, "more budget"), html`<div class="curves">${more}</div>`)}</section>`;
 }
 
@@ -75,6 +80,7 @@ function chart(result: CapacityResult, curves: Curves, budget: CapacityBudget, i
     { y: max, y2: range[1] },
   ].flatMap(({ y, y2 }) => (y === null ? [] : { y, y2 }));
   const levels = [...new Set([...range, ...bounds.map(({ y }) => y)])];
+  const trends = trendsOf(result, curves, budget);
   const across = valueAxis(result, curves);
   const [limit, missed] = ["Limit", "Missed"].map((name) => marks.find((mark) => mark.name === name)?.number);
   const lines = marks.filter(({ name }) => name !== "Missed");
@@ -124,8 +130,16 @@ function chart(result: CapacityResult, curves: Curves, budget: CapacityBudget, i
       { x: X },
     ),
     ...(isLarge ? markLabels(result, lines, across.domain, phone) : []),
-    ...curve(today, budget, range, { colour: "var(--accent)", shape: "circle", size: isLarge ? 64 : 36 }),
-    ...curve(bought, budget, range, { colour: "var(--good)", shape: "diamond", size: isLarge ? 110 : 60 }),
+    ...curve(today, budget, range, trends, {
+      colour: "var(--accent)",
+      shape: "circle",
+      size: isLarge ? 64 : 36,
+    }),
+    ...curve(bought, budget, range, trends, {
+      colour: "var(--good)",
+      shape: "diamond",
+      size: isLarge ? 110 : 60,
+    }),
     ...pointLabel("A", compared && pointAt(today, compared.number), budget, range, across.domain),
     ...pointLabel(letter, compared, budget, range, across.domain),
   ];
@@ -169,13 +183,14 @@ function curve(
   points: readonly Point[],
   budget: CapacityBudget,
   range: Range,
+  trends: ReturnType<typeof trendsOf>,
   { colour, shape, size }: { colour: string; shape: string; size: number },
 ): Spec[] {
   const all = points.flatMap(({ number: x, seeds, values: { [budget.id]: y } }) =>
     y === undefined ? [] : { x, y, seeds },
   );
-  const joined = all.filter(
-    ({ x, seeds }) => seeds > 1 || !all.some((other) => other.seeds > 1 && Math.abs(x / other.x - 1) < NEAR),
+  const joined = trends(all.map(({ y }) => y)).flatMap((ends, line) =>
+    ends.map((i) => ({ ...all[i], line })),
   );
   const dots = all.map(({ x, y, seeds }) => ({
     x,
@@ -184,7 +199,11 @@ function curve(
     shape: y > range[1] ? "triangle-up" : y < range[0] ? "triangle-down" : shape,
   }));
   return [
-    ...layer({ type: "line", color: colour, strokeWidth: 2, clip: true }, joined, { x: X, y: Y }),
+    ...layer({ type: "line", color: colour, strokeWidth: 2, clip: true }, joined, {
+      x: X,
+      y: Y,
+      detail: { field: "line", type: "nominal" },
+    }),
     ...layer(
       {
         type: "point",

@@ -1,6 +1,7 @@
 import { capacityAnswer } from "../../findings/capacity/capacity-answer.ts";
 import { testedPoints } from "../../findings/capacity/curves.ts";
 import { factsOf, nextCommands } from "../../findings/capacity/facts.ts";
+import { utilisationsOf } from "../../findings/capacity/load-columns.ts";
 import { isWithheld } from "../../findings/capacity/loads.ts";
 import { itemsTable, letterAt, planCaseText } from "../../findings/capacity/order-table.ts";
 import { atText, busyText, perSecondText } from "../../findings/capacity/search-words.ts";
@@ -16,6 +17,7 @@ import { escapeControls } from "../safe-text.ts";
 import { tableMarkup } from "../table-markup.ts";
 import { counted, figureWords, share } from "../words.ts";
 import { budgetCurves } from "./budget-curves.ts";
+import { componentsSection } from "./components-section.ts";
 import { demandChart } from "./demand-chart.ts";
 import { optionsSection } from "./options-section.ts";
 import { factsMarkup, searchPage } from "./search-page.ts";
@@ -37,9 +39,10 @@ export function renderCapacity(result: CapacityResult, run?: LimitRun): string {
   startDrawing();
   const isShown = !isWithheld(result);
   const facts = factsOf(result);
+  const utilisations = isShown ? utilisationsOf(result) : undefined;
   return searchPage(tested, capacityAnswer(result), {
     about: counted(runs + (order?.runs ?? 0), "run"),
-    picture: html`${isShown && [axis === LOAD ? null : valueRungs(result), budgetCurves(result), optionsSection(result)]}
+    picture: html`${isShown && [axis === LOAD ? null : valueRungs(result), budgetCurves(result), utilisations && componentsSection(utilisations.columns, utilisations.rows), optionsSection(result)]}
 ${facts.length > 0 && html`<section><h2>What this rests on</h2>${factsMarkup(facts, nextCommands(result))}</section>`}`,
     all: `${order ? "itemised costs, " : ""}commands, and all tested values`,
     table: html`${isShown && html`${demandChart(result)}${run && mapOf(result, run)}`}${order && optionDetails(order)}

@@ -1,10 +1,11 @@
 import type { ComponentRow, LoadColumn } from "../../findings/capacity/component-rows.ts";
 import { quotedText } from "../../findings/capacity/order-table.ts";
 import type { ComponentLoad } from "../../result/capacity/component-load.ts";
-import { durationText, percentText } from "../../result/number-text.ts";
+import { percentText } from "../../result/number-text.ts";
 import { FULL } from "../../result/parts/utilisation.ts";
+import { figureText } from "../../result/text/figure-text.ts";
 import { capitalised } from "../../result/text/message.ts";
-import { barOf } from "../first-screen/bars.ts";
+import { barOf, gauge } from "../first-screen/bars.ts";
 import { html, type Markup } from "../markup.ts";
 import { escapeControls } from "../safe-text.ts";
 import { tableMarkup } from "../table-markup.ts";
@@ -13,7 +14,7 @@ import { columnHeads, small } from "./options-section.ts";
 
 const PEAKS =
   "Peak utilisation in one run, in the busiest set, region or direction. Periods with faults count.";
-const QUEUES = "The consumers of a queue may be saturated while its lag is within its budget.";
+const QUEUES = "A queue is at its limit only when its lag is, however busy its consumers are.";
 
 /** A row of bars for each kind of component. */
 export function componentsSection(
@@ -21,7 +22,7 @@ export function componentsSection(
   rows: readonly ComponentRow[],
 ): Markup | null {
   if (rows.length === 0) return null;
-  const hasQueue = rows.some(({ loads }) => loads.some((load) => load?.lagMs !== undefined));
+  const hasQueue = rows.some(({ loads }) => loads.some((load) => load?.lag !== undefined));
   return html`<section id="components"><h2>What fills up</h2>${tableMarkup({
     caption: "",
     style: "choices loads",
@@ -34,12 +35,21 @@ export function componentsSection(
 const nameMarkup = ({ name, isBottleneck, isBought }: ComponentRow): Markup =>
   html`<bdi>${escapeControls(capitalised(name))}</bdi>${isBottleneck && html` <b class="mark bottleneck">bottleneck</b>`}${isBought && html` <b class="mark bought">more is bought</b>`}`;
 
+/** A queue's bar is red only for its lag, because its consumers may be saturated for a while. */
 function loadMarkup(load: ComponentLoad | undefined): Markup {
-  const { busy = 0, lagMs, turnedOff } = load ?? {};
+  const { busy = 0, lag, isWaiting } = load ?? {};
   const isFull = busy >= FULL;
-  const remarks = [
-    ...(lagMs === undefined ? [] : [`lag ${durationText(lagMs, 2)}`]),
-    ...(turnedOff ? [`${isFull ? "even" : "only"} with ${quotedText(turnedOff, 2)} off`] : []),
-  ];
-  return html`${barOf(busy, isFull ? "cost" : "did")}${withNbsp(percentText(isFull ? 1 : busy, 2))}${remarks.map(small)}`;
+  const remark = load && remarkOn(load);
+  return html`${barOf(busy, isFull && !lag && !isWaiting ? "cost" : "did")}${withNbsp(percentText(isFull ? 1 : busy, 2))}${lag && " busy"}${remark && small(remark)}${lag && lagMarkup(lag)}`;
+}
+
+function remarkOn({ busy, calmBusy, isWaiting, turnedOff }: ComponentLoad): string | undefined {
+  if (isWaiting) return "waits for another component";
+  if (calmBusy !== undefined) return `during a fault, otherwise ${percentText(calmBusy, 2)}`;
+  return turnedOff && `${busy >= FULL ? "even" : "only"} with ${quotedText(turnedOff, 2)} off`;
+}
+
+function lagMarkup({ ms, allowedMs }: NonNullable<ComponentLoad["lag"]>): Markup {
+  const text = withNbsp(`lag ${figureText(ms, "ms", allowedMs)}`);
+  return html`${gauge(ms === 0 ? 0 : ms / allowedMs, "cost")}${ms > allowedMs ? html`<b class="tone bad">${text}</b>` : text}${small(`${figureText(allowedMs, "ms")} allowed`)}`;
 }

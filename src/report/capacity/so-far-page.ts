@@ -30,7 +30,7 @@ export function renderSoFar(plan: PlanSoFar): string {
     about: "Reload this page to see more. When the plan is finished, report.html replaces it.",
     top: searchTop("Capacity plan, not finished", name, soFarAnswer(plan)),
     sections: [],
-    body: html`${budgetsSection(plan, columns)}${componentsSection(columns, componentRows(columns, first))}
+    body: html`${budgetsSection(plan, columns)}${componentsSection(columns, componentRows(columns, first, plan.bottlenecks))}
 ${items && html`<section><h2>The purchase so far</h2>${tableMarkup({ ...items, caption: columns[1]?.head[0] ?? "", style: "numbers" })}</section>`}
 <section><h2>The rest of the plan</h2>${factsMarkup(soFarFacts(plan))}</section>`,
   });
@@ -55,7 +55,10 @@ function budgetsSection({ budgets }: PlanSoFar, columns: readonly Column[]): Mar
         if (value === undefined) return "no data";
         const used = shareUsed(budget)(value);
         const figure = withNbsp(figureText(value, unit, max, min));
-        return html`${gauge(used, "cost")}${used > 1 ? html`<b class="tone bad">✕ ${figure}</b>` : figure}`;
+        // One run may be beyond the limit by chance.
+        const [tone, sign] =
+          cell.verdict === "missed" && cell.goals.includes(id) ? ["bad", "✕"] : ["warn", "?"];
+        return html`${gauge(used, "cost")}${used > 1 ? html`<b class="tone ${tone}">${sign} ${figure}</b>` : figure}`;
       }),
     ];
   });
@@ -64,6 +67,8 @@ function budgetsSection({ budgets }: PlanSoFar, columns: readonly Column[]): Mar
     style: "choices loads",
     ...columnHeads("Budget", columns),
     rows,
-    notes: ["A budget (SLO) is a limit on a metric. A bar shows how much of it was used."],
+    notes: [
+      "A budget (SLO) is a limit on a metric. A bar shows how much of it was used. “?” marks a metric that may be beyond its limit by chance.",
+    ],
   })}</section>`;
 }

@@ -6,8 +6,12 @@ export const componentLoadSchema = z.strictObject({
   name: z.string(),
   /** Its peak utilisation. For a queue, that of its consumers. */
   busy: z.number().nonnegative(),
-  /** For a queue: the age of its oldest message [ms]. */
-  lagMs: z.number().nonnegative().optional(),
+  /** If it was saturated only during faults: its peak utilisation at other times. */
+  calmBusy: z.number().nonnegative().optional(),
+  /** For a queue: the age of its oldest message, and the limit of its budget, or else its `allowedLag` [ms]. */
+  lag: z.strictObject({ ms: z.number().nonnegative(), allowedMs: z.number().nonnegative() }).optional(),
+  /** Set if it was saturated only because it waited for another component. */
+  isWaiting: z.literal(true).optional(),
   /** The features that were turned off to relieve it. */
   turnedOff: z.array(z.string()).optional(),
   /** Whether the run has more of it than today's system. */

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { needSchema } from "../parts/need.ts";
+import { componentLoadSchema } from "./component-load.ts";
 import { budgetValuesSchema, verdictSchema } from "./curve.ts";
 import { demandSchema } from "./demand.ts";
 
@@ -98,6 +99,8 @@ const choice = z.strictObject({
   next: busyPart.nullable().optional(),
   /** The rungs that are taken as planned, if any. */
   rungs: z.array(z.string()).optional(),
+  /** The utilisations in a run as planned. Older plans lack them. */
+  components: z.array(componentLoadSchema).optional(),
   cells: z.array(caseResult),
   /** Loads of parts without a limit in the file, and connections that it does not promise. */
   needs: z.array(needSchema),

@@ -31,6 +31,8 @@ export interface PlanSoFar {
   readonly budgets: readonly Omit<CapacityBudget, "breaks" | "between">[];
   readonly bill: Order["bill"];
   readonly today: OptionSoFar;
+  /** The components behind the budgets that today's system misses in its first run. */
+  readonly bottlenecks: readonly string[];
   /** The latest purchase on the way to the recommendation. */
   readonly purchase?:
     | (OptionSoFar & { readonly purpose: Purpose; readonly isRecommended: boolean })

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { needSchema } from "../parts/need.ts";
 import { billSchema } from "../schema/bill.ts";
+import { componentLoadSchema } from "./component-load.ts";
 import { budgetValuesSchema } from "./curve.ts";
 import { demandSchema } from "./demand.ts";
 
@@ -81,6 +82,13 @@ export const systemSchema = z.strictObject({
   bottlenecks: z.array(bottleneck).optional(),
   /** For each tested value, in the order of `tested.points`: the answered share of requests, and the peak utilisation of each part, faults included. */
   loads: z.array(z.strictObject({ answered: share, busy: z.array(share.nullable()) })),
+  /** The utilisations in a run at today's load, and at the proven load or else the highest that met all goals. Labs and older results lack them. */
+  components: z
+    .strictObject({
+      today: z.array(componentLoadSchema).optional(),
+      limit: z.strictObject({ load: positive, components: z.array(componentLoadSchema) }).optional(),
+    })
+    .optional(),
   /**
    * A larger layout. It carries the planned or current traffic, if today's layout does not. Otherwise it carries the load at which the
    * next part is full.
@@ -98,6 +106,7 @@ export const systemSchema = z.strictObject({
       holds: z.boolean().nullable(),
       /** Absent without a run, and in older results. */
       values: budgetValuesSchema.optional(),
+      components: z.array(componentLoadSchema).optional(),
     })
     .nullable(),
   /** The planned or current traffic in a run after the loss of the largest data centre; null if there is only one. */

@@ -1,0 +1,89 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { max } from "d3-array";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { main } from "../../src/cli/main.ts";
+import { capacityAnswer } from "../../src/findings/capacity/capacity-answer.ts";
+import { renderCapacity } from "../../src/report/capacity/capacity-report.ts";
+import { type CapacityResult, capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
+import { headroomByPart } from "../../src/result/parts/headroom.ts";
+import { run } from "../../src/run/run.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
+import { fakeTerminal } from "./fake-terminal.ts";
+
+/** The east has four fifths of the users, but only half of the servers. Both regions turn the extras off. */
+const SHOP = `version: 1
+name: shop
+defaults: neutral
+run: {to: 20s, drain: 5s}
+client: {retries: 0}
+regions: [{id: east, campuses: [e], users: 80%}, {id: west, campuses: [w], users: 20%}]
+traffic: {page: {background: [{rate: 15/s}]}}
+requests: {page: {does: [call: web]}}
+services:
+  web: {servers: {east: 2, west: 2}, threads: 50, cores: 1, does: [logic: 100ms, publish: mails, {part: extras, does: [logic: 20ms]}]}
+ladder: {window: 2s, rungs: [{name: extras, gives: web/extras, "on": 1%, "off": 0%}]}
+queues: {mails: {consumers: 4, serviceTime: 50ms}}
+budgets:
+  - {id: fast, figure: latency, step: page, quantile: 50%, max: 500ms}
+  - {id: mailed, figure: queueAge, queue: mails, max: 20s}
+failures: {survive: [consumer/mails/down]}
+plan: 2
+`;
+
+const folder = mkdtempSync(join(tmpdir(), "hongbao-bars-"));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+let found: CapacityResult;
+beforeAll(async () => {
+  const file = join(folder, "shop.yaml");
+  writeFileSync(file, SHOP);
+  await main(
+    ["capacity", file, "--quiet", "--runs", "16", "--workers", "1", "--out", folder],
+    fakeTerminal(),
+  );
+  found = capacityResultSchema.parse(JSON.parse(readFileSync(join(folder, "capacity.json"), "utf8")));
+});
+
+const rowsIn = (page: string): string[] =>
+  (page.split('<section id="components">')[1]?.split("</section>")[0] ?? "").split("<tr>").slice(2);
+
+test("The bars of a service are its utilisation in the busiest region: today, at the plan, and after the purchase.", async () => {
+  const { sets = [] } = found.order?.choices[found.order.recommended ?? 0] ?? {};
+  const inEast: number[] = [];
+  for (const overrides of [[], ["traffic.load=2"], ["traffic.load=2", ...sets]]) {
+    const rooms = headroomByPart(await run(scenarioOf(SHOP, overrides)));
+    inEast.push(max(rooms, ({ load, full }) => (load.part === "web:east" ? full.value : 0)) ?? 0);
+  }
+  const [web = "", mails = ""] = rowsIn(renderCapacity(found));
+  // A red bar has the class of a cost.
+  const widths = [...web.matchAll(/class="bar (?:did|cost)" x="[^"]+" y="2" width="([\d.]+)%"/g)];
+  expect(widths.map(([, width]) => Number(width) / 100)).toEqual(
+    inEast.map((share) => expect.closeTo(share, 2)),
+  );
+  // 12 requests a second of 100 ms on two cores.
+  expect(inEast[0]).toBeCloseTo(0.6, 1);
+  expect(inEast[1]).toBeGreaterThan(0.98);
+  expect([web, mails].map((row) => [...row.matchAll(/class="mark (\w+)"/g)].map(([, mark]) => mark))).toEqual(
+    [["bottleneck", "bought"], []],
+  );
+  expect(found.order?.choices[0]?.components?.slice(0, 2)).toMatchObject([
+    { name: "service web", turnedOff: ["extras"] },
+    { name: "queue mails", lag: { allowedMs: 20_000 } },
+  ]);
+});
+
+test("The headline says so if most responses are degraded at the planned traffic.", () => {
+  const withShare = (degraded: number) => {
+    const copy = structuredClone(found);
+    for (const { cells } of copy.order?.choices ?? []) for (const cell of cells) cell.degraded = degraded;
+    return capacityAnswer(copy).headline;
+  };
+  expect([0.91, 0.39].map((share) => /degraded/.test(withShare(share)))).toEqual([true, false]);
+});
+
+test("An older result is drawn without the bars.", () => {
+  const older = JSON.parse(JSON.stringify(found, (key, value) => (key === "components" ? undefined : value)));
+  expect(rowsIn(renderCapacity(capacityResultSchema.parse(older)))).toEqual([]);
+});
