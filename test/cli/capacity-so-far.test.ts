@@ -121,6 +121,10 @@ test.each([
     const search = plan(first, inProcess, WITH_QUEUE.replace("FAST", fast).replace("MAILED", mailed));
     await search.ended;
     const { system, ...found } = capacityResultSchema.parse(JSON.parse(search.text("capacity.json")));
-    expect([found.first, system?.bottlenecks, system?.parts[0]?.name]).toMatchObject([first, [{ part }], part]);
+    expect([found.first, system?.bottlenecks, system?.parts[0]?.name]).toMatchObject([
+      first,
+      [{ part }],
+      part,
+    ]);
   },
 );

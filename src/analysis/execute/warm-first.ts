@@ -20,6 +20,9 @@ interface OtherThreads {
 /**
  * Executes tasks in this thread, whose code is already optimized. Other threads help only after this one has simulated so many events that
  * the help pays for optimizing the same code again.
+ *
+ * While this thread simulates, each step of storing or reading a run has to wait for a pause, which adds up to a second between two runs of a
+ * search. So once work runs side by side, one more thread simulates in its place.
  */
 export function warmFirst(
   here: Executor,
@@ -29,6 +32,8 @@ export function warmFirst(
   /** The tasks of each list that yields to other work. Only the other threads take them. */
   const yielding = new Set<WaitingTask[]>();
   let pool: Promise<Executor> | undefined;
+  let substitute: Promise<Executor> | undefined;
+  let isSideBySide = false;
   let isBusy = false;
   let running = 0;
   let events = 0;
@@ -48,7 +53,8 @@ export function warmFirst(
   const workHere = async (): Promise<void> => {
     for (let task = waiting.shift(); task !== undefined; task = waiting.shift()) {
       const before = events;
-      await task.perform(here, (progress) => {
+      if (isSideBySide && events >= afterEvents) substitute ??= open();
+      await task.perform(substitute ? await substitute : here, (progress) => {
         events = before + progress.events;
         begin();
       });
@@ -68,6 +74,7 @@ export function warmFirst(
       const queue = options.yieldsTo ? [] : waiting;
       const done = list.begin(queue);
       if (options.yieldsTo) {
+        isSideBySide = true;
         yielding.add(queue);
         void Promise.allSettled([options.yieldsTo]).then(() => {
           yielding.delete(queue);
@@ -81,6 +88,7 @@ export function warmFirst(
     close: async () => {
       await here.close();
       await (await pool)?.close();
+      await (await substitute)?.close();
     },
   };
 }
