@@ -58,7 +58,7 @@ export const MODES = {
   },
   leader: { down: down("crashReplica", { replica: 0, disk: "lost" }) },
   lostReplica: { down: down("crashReplica") },
-  laggingReplica: { slow: mode("lags", "replicates 1,000 times slower", "slowReplicas", { factor: 1000 }) },
+  laggingReplica: { slow: mode("lags", "lags 10 s behind", "slowReplicas", { lag: "10s" }) },
   setCache: { down: down("loseCache") },
   queue: {
     down: mode("consumers stop", "has no working consumer", "stopConsumers"),

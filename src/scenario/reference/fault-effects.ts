@@ -37,7 +37,7 @@ export const FAULT_EFFECTS: Readonly<Record<Fault["kind"], string>> = {
   loseCallCache:
     "Takes down the caches that a service uses for its calls, so that these calls reach the services behind the caches. The caches come back empty",
   slowReplicas:
-    "Slows replication in the databases of sets, by a factor or by a lag. More reads are stale, and writes that wait for a slow replica take longer. After the fault the replica applies its backlog",
+    "Slows replication in the databases of sets, by a factor or by a lag. More reads are stale, and writes that wait for a slow replica take longer. A factor also slows the reads that the replica serves. After the fault the replica applies its backlog",
   partitionReplicas:
     "Splits the replicas of a set's database into two sides. The majority continues. Callers on the other side cannot write, and may read stale data",
   loseCache:
