@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
@@ -27,6 +27,13 @@ test("a report that cannot be drawn is a bug in hongbao, and the result is kept"
   expect(code).toBe(4);
   expect(stderr).toContain("no such chart");
   expect(files).toEqual(["result.json"]);
+});
+
+test("if a table cannot be replaced, the error names it, and the result is kept", async () => {
+  mkdirSync(join(out, "latency.csv"));
+  const { code, stderr, files } = await drawn(() => "<!doctype html>");
+  expect([code, files.sort()]).toEqual([2, ["latency.csv", "result.json"]]);
+  expect(stderr).toContain(join(out, "latency.csv"));
 });
 
 test("Ctrl-C is ignored once the simulation has ended and its files are being written", async () => {

@@ -100,7 +100,9 @@ export async function writeFiles(
 }
 
 /**
- * Writes the files of a run, of which the first is the result. If a bug prevents the creation of another file, it writes only the result.
+ * Writes the files of a run, of which the first is the result. If another file cannot be created or replaced, it writes only the result.
+ *
+ * @throws the error of that file
  */
 export async function writeRun(
   folder: string,
@@ -110,8 +112,11 @@ export async function writeRun(
   try {
     await writeFiles(folder, files, { complete });
   } catch (error) {
-    if (!(error instanceof InputError)) await writeFiles(folder, files.slice(0, 1));
-    throw error;
+    await writeFiles(folder, files.slice(0, 1));
+    if (!(error instanceof InputError)) throw error;
+    throw new InputError(
+      `${error.message}. Only ${files[0]?.name} was written; any other files in ${folder} are from an earlier run`,
+    );
   }
 }
 

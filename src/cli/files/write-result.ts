@@ -19,7 +19,7 @@ export interface WrittenResult {
   text: string;
   /** Names of the written files; empty after a failure. */
   files: string[];
-  /** The error if the folder could not be written. The result is complete and can still be printed. */
+  /** The error if a file could not be written. The result is complete and can still be printed. */
   failure: InputError | undefined;
 }
 

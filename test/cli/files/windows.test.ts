@@ -50,7 +50,7 @@ test.each([
   ["measured.json", "run shop.yaml --no-why --measured m.csv"],
   ["requests.csv", "run lab.yaml --requests out/requests.csv"],
   ["result.json", "run lab.yaml --requests out/requests.csv"],
-])("if %s is locked, no file is new: %s", async (name, line) => {
+])("if %s is locked, no file is new but the result: %s", async (name, line) => {
   save("m.csv", MEASURED);
   save("lab.yaml", LAB);
   save(`out/${name}`, "old");
@@ -59,7 +59,8 @@ test.each([
     code: 2,
     stderr: expect.stringContaining(name),
   });
-  expect(await fs.readdir("out")).toEqual([name]);
+  expect(await fs.readdir("out")).toEqual([...new Set([name, "result.json"])]);
+  expect(textOf(`out/${name}`)).toBe("old");
 });
 
 test("a file that is locked for a moment is replaced", async () => {
