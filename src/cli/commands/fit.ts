@@ -135,6 +135,10 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
       }
       return isGood ? EXIT.ok : EXIT.undecided;
     } catch (error) {
+      const { Interrupted, isInterrupted } = await import("../../run/interrupted.ts");
+      // A fit stores no runs, so it cannot continue as other searches do.
+      if (isInterrupted(error))
+        throw new Interrupted("Interrupted before the fit ended. No file was changed.");
       if (error instanceof MissingColumnsError) throw new InputError(`${files.join(", ")}: ${error.message}`);
       if (!(error instanceof MissingMeasurementError)) throw error;
       endProgress();

@@ -150,3 +150,15 @@ test.each(refusals)("fit refuses %s, and says what to export.", async (_, truth,
   expect(stdout + stderr).toMatch(says);
   expect([code, written]).toEqual([exitCode, shop()]);
 });
+
+test("an interrupted fit changes no file, and does not claim that its runs are stored.", async () => {
+  writeFileSync(file, shop());
+  writeFileSync(csv, await dashboardOf(shop({ does: TRUE })));
+  const onInterrupt = (stop: () => void) => {
+    stop();
+    return () => {};
+  };
+  const { code, stderr, written } = await fitOn({ ...fakeTerminal(), onInterrupt });
+  expect([code, written]).toEqual([130, shop()]);
+  expect(stderr).toMatch(/^Interrupted before the fit/);
+});
