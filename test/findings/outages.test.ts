@@ -42,12 +42,64 @@ test("Each of three outages has the same times in the opening lines, the timelin
 });
 
 test.each([20, 115])(
-  "A hang at %i s ends when new requests succeed, not when old requests time out.",
+  "A hang at %i s ends when new requests succeed, and its recovery follows the timeouts of the old ones.",
   async (at) => {
     const result = await withFaults(`silent: 100%, at: ${at}s, for: 15s`);
-    expect(secondsOf(result, "recovery")).toEqual([at + 15]);
+    expect(outagesOf(result)).toMatchObject([{ toMs: 1000 * (at + 15) }]);
+    expect(secondsOf(result, "recovery")).toEqual([at + 15 + 30]);
   },
 );
+
+const small = (keys: string, ...overrides: string[]) =>
+  run(scenarioOf(`version: 1\nname: small\ndefaults: neutral\nclient: {retries: 0}\n${keys}`, overrides));
+
+test("A congested carrier does not recover before its errors, although only its first requests fail.", async () => {
+  const result = await small(`run: {to: 90s}
+bytes: {other: {up: 1kB, down: 10kB}}
+carriers: {downlink: {bandwidth: 8Mbps}}
+traffic: {page: {background: [{rate: 60/s}]}}
+requests: {page: {does: [call: web]}}
+services: {web: {servers: 2, threads: 100, does: [logic: 5ms]}}
+faults: [{kind: congestCarrier, region: main, carrier: fixed, capacity: 12%, at: 40s, for: 12s}]`);
+  expect(outagesOf(result)[0]?.toMs).toBeLessThan(52_000);
+  expect(secondsOf(result, "recovery")).toEqual([
+    1 + (result.series.steps.page?.failed.findLastIndex(Boolean) ?? 0),
+  ]);
+});
+
+const IMPATIENT = `run: {to: 20min}
+traffic: {visit: {background: [{rate: 10/s}]}}
+requests: {visit: {does: [call: door]}}
+services:
+  door: {servers: 1, threads: none, does: [call: desk], calls: {desk: {pool: 1, whenFull: wait, poolTimeout: 300ms}}}
+  desk: {servers: 1, threads: none, does: [wait: {exponential: 100ms}]}`;
+
+test.each([1, 2, 3])(
+  "Steady errors that come in bursts are one outage without a recovery (seed %i).",
+  async (seed) => {
+    const result = await small(IMPATIENT, `run.seed=${seed}`);
+    expect([outagesOf(result).length, secondsOf(result, "recovery")]).toEqual([1, []]);
+  },
+);
+
+test("Errors that come in bursts recover while their traffic is low.", async () => {
+  const traffic = "[{rate: 1/s}, {to: 2min, rate: 9/s}, {from: 3min, rate: 9/s}]";
+  const result = await small(IMPATIENT, "run.to=5min", `traffic.visit.background=${traffic}`);
+  expect(secondsOf(result, "recovery")).toHaveLength(1);
+});
+
+test("A burst of one second has its own time and rate, not those of its ten seconds.", async () => {
+  const result = await small(
+    IMPATIENT,
+    "run.to=1min",
+    "traffic.visit.background=[{rate: 2/s}, {from: 34s, to: 35s, rate: 800/s}]",
+  );
+  const spike = timelineOf(result).find(({ event }) => event === "rush");
+  const rates = spike?.text.flatMap((part) =>
+    typeof part === "object" && "value" in part ? part.value : [],
+  );
+  expect([spike?.atMs, rates?.at(-1)]).toEqual([34_000, result.series.steps.visit?.offered[34]]);
+});
 
 test("Each of two spikes has its overload and its recovery.", async () => {
   const spikes = [20, 90].map((at) => `{from: ${at}s, to: ${at + 20}s, rate: 80/s}`);

@@ -1,16 +1,16 @@
 import { sort, sum } from "d3-array";
 import { hasLateCredits, type LateQueue, lateQueues } from "../../result/derived/late-messages.ts";
 import { offeredUntil, REPORTED_MIN } from "../../result/derived/loss-windows.ts";
-import { continues, type ErrorPeriod } from "../../result/derived/outages.ts";
+import { continues, type ErrorPeriod, errorsEndOf } from "../../result/derived/outages.ts";
 import { repeatedMessages } from "../../result/derived/people-of.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
-import { minus, msg, sumAt, withText } from "../../result/text/message.ts";
+import { minus, msg, sumAt, withText, withTimeText } from "../../result/text/message.ts";
 import { roundedCountText } from "../../result/text/people-text.ts";
 import { countIn } from "../form/cells.ts";
 import { kinds } from "../run/count-text.ts";
 import { lossWords, unprocessedMessages } from "../undelivered.ts";
-import { type Moment, moment, timesOf } from "./moment.ts";
+import { type Moment, moment, startOf, timesOf } from "./moment.ts";
 
 /** The end of each outage, and of the lag of payments and of each of the scenario's own queues. */
 export const ends = (result: Result, outages: readonly ErrorPeriod[]): Moment[] => [
@@ -23,7 +23,10 @@ export const ends = (result: Result, outages: readonly ErrorPeriod[]): Moment[] 
 /** Outages that end within this time share a recovery [ms]. */
 const TOGETHER_MS = 5000;
 
-function recoveries(result: Result, outages: readonly ErrorPeriod[]): Moment[] {
+/** An outage is dated by when its requests began, but its recovery follows their errors. */
+function recoveries(result: Result, begun: readonly ErrorPeriod[]): Moment[] {
+  const endOf = (outage: ErrorPeriod) => startOf(result, "stepWindowMs", errorsEndOf(result, outage));
+  const outages = begun.map((outage) => ({ ...outage, toMs: endOf(outage).value }));
   const ended = outages.filter((one) => !one.isOpenEnded && !outages.some((later) => continues(later, one)));
   const groups: [last: ErrorPeriod, ...others: ErrorPeriod[]][] = [];
   for (const outage of sort(ended, ({ toMs }) => -toMs)) {
@@ -32,15 +35,18 @@ function recoveries(result: Result, outages: readonly ErrorPeriod[]): Moment[] {
     else group.push(outage);
   }
   return groups.map((group) => {
-    const [{ toMs, spell }] = group;
+    const [last] = group;
+    const { toMs, spell } = last;
     const steps = stepsIn(group);
     const remaining = outages.filter((other) => other.fromMs <= toMs && toMs < other.toMs);
     const which = remaining.length > 0 ? kinds(result, steps) : ["requests"];
     const text = steps.some((step) => offeredUntil(result, step) > spell[1])
       ? msg`nearly all ${which} succeed again`
       : msg`errors end with the last ${kinds(result, steps)}`;
+    const until = withTimeText(result, timesOf(result, spell).until);
+    const late = toMs - until.value > TOGETHER_MS ? msg`requests from before ${until} failed until now` : [];
     const isDetail = remaining.some(({ isOpenEnded }) => !isOpenEnded);
-    return { ...moment(result, timesOf(result, spell).until, "recovery", text), isDetail };
+    return { ...moment(result, endOf(last), "recovery", text, late), isDetail };
   });
 }
 

@@ -1,4 +1,4 @@
-import { greatest, groups, range } from "d3-array";
+import { greatest, groups } from "d3-array";
 import { callEnds } from "../../result/component-id.ts";
 import {
   busyWindows,
@@ -8,6 +8,7 @@ import {
   windowsOf,
 } from "../../result/derived/loss-windows.ts";
 import { isSignificant } from "../../result/derived/significance.ts";
+import { burstIn, type Spell } from "../../result/derived/spells.ts";
 import { factorText } from "../../result/number-text.ts";
 import { scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
 import type { Result, Step } from "../../result/result.ts";
@@ -79,12 +80,11 @@ function surgesBefore(result: Result, lostMs: number): Moment[] {
     );
     const name = textMember(rush ?? {}, "name");
     const { offered } = result.series.steps[step];
-    const first = range(...now.span).find((second) => (offered[second] ?? 0) > 0);
-    const start =
-      name === "" ? startOf(result, "stepWindowMs", first ?? now.span[0]) : constant(Number(rush?.at));
+    const burst = burstIn(offered, now.span, result.scale.k);
+    const start = name === "" ? startOf(result, "stepWindowMs", burst[0]) : constant(Number(rush?.at));
     const unnamed = isNew
       ? msg`${many} ${hasBegun ? "begin to arrive again" : "begin to arrive"}`
-      : msg`${many} rise from ${rateIn(result, step, before)} to ${rateIn(result, step, now)} a second`;
+      : msg`${many} rise from ${rateIn(result, step, before.span)} to ${rateIn(result, step, burst)} a second`;
     const text =
       name === "" ? unnamed : msg`the spike ${name === "rush" ? [] : msg`“${{ name }}” `}of ${many} begins`;
     const until = endOfSurge(result, step, [before.atMs, now.toMs]);
@@ -95,7 +95,7 @@ function surgesBefore(result: Result, lostMs: number): Moment[] {
   return (own.length > 0 ? own : all).map(({ surge }) => surge);
 }
 
-function rateIn(result: Result, step: Step, { span }: Window): FormattedNumber {
+function rateIn(result: Result, step: Step, span: Spell): FormattedNumber {
   const seconds = ((span[1] - span[0]) * result.series.stepWindowMs) / 1000;
   return perSecond(dividedBy(sumAt(result, "series", "steps", step, "offered", span), constant(seconds)));
 }

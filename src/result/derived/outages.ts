@@ -1,5 +1,5 @@
 /** The one list of a run's periods with errors. Requests count by when they began; older results know only when they ended. */
-import { max, pairs, range, sort, sum } from "d3-array";
+import { cumsum, max, pairs, range, sort, sum } from "d3-array";
 import type { Result, Step } from "../result.ts";
 import type { Span } from "../span.ts";
 import { stepsOf } from "../steps.ts";
@@ -59,6 +59,24 @@ export const continues = (later: ErrorPeriod, earlier: ErrorPeriod): boolean =>
   later.toMs > earlier.toMs &&
   later.fromMs < earlier.toMs + WINDOW_MS &&
   later.steps.some((step) => earlier.steps.includes(step));
+
+/** A window has notable errors if it has this share of those in an average window of their period. */
+const NOTABLE_ERRORS = 1 / 4;
+
+/** The window after a period's last notable errors. Its requests may wait for a timeout, and so fail long after new requests succeed. */
+export function errorsEndOf(result: Result, { steps, spell }: ErrorPeriod): number {
+  const ends = steps.map((step) => {
+    const { refused, failed } = result.series.steps[step];
+    const ended = refused.map((count, w) => count + (failed[w] ?? 0));
+    const begun = errorCountsOf(result, step).errors;
+    // Requests fail in about the order in which they began. Those that still wait at the end never do.
+    const due = sumIn(begun, [0, spell[1]]) - result.totals[step].inFlight;
+    const last = cumsum(ended).findIndex((count) => count >= due);
+    const countMin = (NOTABLE_ERRORS * sumIn(begun, spell)) / (spell[1] - spell[0]);
+    return 1 + ended.findLastIndex((count, w) => w <= last && count > countMin);
+  });
+  return Math.max(spell[1], ...ends);
+}
 
 function countsOf(result: Result, step: Step): Counts {
   const { errors, requests } = errorCountsOf(result, step);

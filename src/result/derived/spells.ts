@@ -10,6 +10,7 @@
 import { sum } from "d3-array";
 import { REPORTED_MIN, WINDOW_MS } from "./loss-windows.ts";
 import { LOSS_SHARES } from "./losses.ts";
+import { isSignificant } from "./significance.ts";
 
 /** A range of time windows; `to` is excluded. */
 export type Spell = readonly [from: number, to: number];
@@ -20,6 +21,16 @@ export const sumIn = (counts: readonly number[], spell: Spell): number => sum(co
 export function trimmed(counts: readonly number[], [from, to]: Spell): Spell {
   const own = counts.slice(from, to);
   return [from + own.findIndex(Boolean), from + own.findLastIndex(Boolean) + 1];
+}
+
+/** A range without the windows at its ends that have clearly less than half of its highest count, or none. @param k the scale, 1/k */
+export function burstIn(counts: readonly number[], spell: Spell, k: number): Spell {
+  const highest = Math.max(...counts.slice(...spell));
+  const isQuiet = (count: number) => 2 * count < highest && isSignificant(count, highest, k);
+  return trimmed(
+    counts.map((count) => (isQuiet(count) ? 0 : count)),
+    spell,
+  );
 }
 
 /** The ranges of consecutive windows that meet a condition. */
@@ -72,11 +83,34 @@ export function spellsOf(errors: readonly number[], requests: readonly number[],
   const windows = requests.flatMap((count, w) =>
     count > 0 ? { from: w, to: w + 1, errors: errors[w] ?? 0, requests: count } : [],
   );
-  return mergeNeighbours(windows, mergeCost)
+  const spells = mergeNeighbours(windows, mergeCost)
     .filter(
       (one) => one.errors >= errorsMin || (one.errors >= FREQUENT_MIN && rateOf(one) >= LOSS_SHARES.some),
     )
-    .map(({ from, to }) => trimmed(errors, [from, to]));
+    .map((one) => {
+      const [from, to] = trimmed(errors, [one.from, one.to]);
+      return { ...one, from, to };
+    });
+  const isFlawless = requests.map((count, w) => count > 0 && !errors[w]);
+  const pauseCost = (a: Segment, b: Segment) =>
+    isUsualPause(isFlawless, a, b) ? 0 : Number.POSITIVE_INFINITY;
+  return mergeNeighbours(spells, pauseCost).map(({ from, to }) => [from, to]);
+}
+
+/** A pause ends a spell only if it is this many times as long as the pauses among its errors. */
+const PAUSE_RATIO_MIN = 6;
+
+/**
+ * Whether two spells are the same steady errors. Errors come in bursts, so they have longer pauses than their rate explains.
+ *
+ * @param isFlawless whether each window has requests, and no errors
+ */
+function isUsualPause(isFlawless: readonly boolean[], a: Segment, b: Segment): boolean {
+  const pauses = [a, b].flatMap(({ from, to }) => spellsWhere(isFlawless.slice(from, to)));
+  // A stray error may have caused the longest pause of each spell.
+  const [, , usual = 0] = pauses.map(([from, to]) => to - from).sort((x, y) => y - x);
+  const ratio = rateOf(a) / rateOf(b);
+  return Math.max(ratio, 1 / ratio) < RATE_RATIO_MIN && b.from - a.to < PAUSE_RATIO_MIN * usual;
 }
 
 /** Merges two segments if each is the other's cheaper neighbour, until all costs are infinite. This nearest-neighbour chain takes linear time. */

@@ -4,7 +4,7 @@ x-expect:
     search: none
     verdict: noGoals
     outages: {from: 9..11, to: 34..36}
-    timeline: {has: {event: recovery, at: 34..36}, none: {event: over}}
+    timeline: {has: {event: recovery, at: 49..51}, none: {event: over}}
 
 version: 1
 name: small
