@@ -99,7 +99,7 @@ function whatIfLines(form: Explanation): string[] {
 
 function furtherChanges({ lines }: Form): string[] {
   const left = lines.filter(
-    (line) => line.isDetail && !isFact(line) && line.kind !== "miss" && line.kind !== "notFound",
+    (line) => line.isDetail && !isFact(line) && line.question !== "what" && line.kind !== "notFound",
   );
   const causes = left.filter(({ kind }) => kind === "cause" || kind === "tooSmall").length;
   const changes = left.length - causes;

@@ -56,23 +56,37 @@ test("A search without a find differs from no search.", () => {
 });
 
 test.each<[Partial<GoalEvidence>, string, string[], string[]]>([
-  [{ met: 20 }, "met in 20 of 20 runs", [], []],
-  [{ met: 19, missed: 1, missedWith: "1/7" }, "MISSED in 1 of 20 runs", ["undecided"], ["chance"]],
-  [{ met: 1, undecided: 2, narrowlyMissed: 2 }, "undecided in 2 of 3 runs", ["undecided"], ["close"]],
-  [{ state: "missed", missed: 3 }, "MISSED in 3 of 3 runs", ["misses"], []],
-  [{ state: "missed", missed: 1, undecided: 2, narrowlyMissed: 2 }, "MISSED in 3 of 3 runs", ["misses"], []],
-])("A goal's cell has the worst verdict of any seed: %j", (seeds, text, facts, codes) => {
-  const browsing: GoalEvidence = { value: 1, state: "met", met: 0, missed: 0, undecided: 0, ...seeds };
-  const result = withFix({ evidence: { k: 1, seeds: 1, caveats: [], goals: { browsing } } });
-  const { rows, lines, notes } = formOf(result);
-  const [verdict, runs] = rows.map(({ cells }) => cellText(cells.at(-1)?.text ?? ""));
-  expect(`${verdict} in ${runs} runs`).toBe(text);
-  const withoutGains = lines.filter(({ kind }) => kind !== "meets" && kind !== "reduces");
-  expect(withoutGains.flatMap(({ column, kind }) => (column === "fix 1" ? kind : []))).toEqual([
-    "remedy",
-    ...facts,
-  ]);
-  expect(notes.flatMap(({ columns, code }) => (columns.includes("fix 1") ? code : []))).toEqual(codes);
+  [{ met: 20 }, "met, 20 of 20", [], []],
+  [{ met: 19, missed: 1, missedWith: "1/7" }, "undecided, 1 of 20 miss", ["undecided"], ["chance"]],
+  [{ met: 1, undecided: 2, narrowlyMissed: 2 }, "undecided, 2 of 3", ["undecided"], ["close"]],
+  [{ state: "missed", missed: 1, met: 2 }, "MISSED, 1 of 3", ["undecided"], []],
+  [{ state: "missed", missed: 3 }, "MISSED, 3 of 3", ["misses"], []],
+  [{ state: "missed", missed: 1, undecided: 2, narrowlyMissed: 2 }, "MISSED, 3 of 3", ["misses"], []],
+])(
+  "A goal's cell is met only with every seed, and missed only if its first seed misses: %j",
+  (seeds, text, facts, codes) => {
+    const browsing: GoalEvidence = { value: 1, state: "met", met: 0, missed: 0, undecided: 0, ...seeds };
+    const result = withFix({ evidence: { k: 1, seeds: 1, caveats: [], goals: { browsing } } });
+    const { rows, lines, notes } = formOf(result);
+    const [verdict, runs] = rows.map(({ cells }) => cellText(cells.at(-1)?.text ?? ""));
+    expect(`${verdict}, ${runs}`).toBe(text);
+    const withoutGains = lines.filter(({ kind }) => kind !== "meets" && kind !== "reduces");
+    expect(withoutGains.flatMap(({ column, kind }) => (column === "fix 1" ? kind : []))).toEqual([
+      "remedy",
+      ...facts,
+    ]);
+    expect(notes.flatMap(({ columns, code }) => (columns.includes("fix 1") ? code : []))).toEqual(codes);
+  },
+);
+
+test("The run's own cell is not MISSED above a metric that is within its limit.", () => {
+  const browsing: GoalEvidence = { value: 1, state: "met", met: 11, missed: 6, undecided: 0 };
+  const goals = shop.goals?.map((goal) => ({ ...goal, value: 1, isKept: true }));
+  const unchanged = { k: 1, seeds: 17, caveats: [], goals: { browsing } };
+  expect(formOf({ ...shop, goals, search: { unchanged } }).rows[0]?.cells[0]).toMatchObject({
+    state: "undecided",
+    seeds: { missed: 6 },
+  });
 });
 
 test.each<[string, Partial<Cure>]>([

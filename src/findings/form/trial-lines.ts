@@ -6,7 +6,6 @@ import type { ReportCell } from "../../result/text/report-table.ts";
 import { stillMissed } from "../causes/tried.ts";
 import type { Comparison, Measure } from "../run/comparison.ts";
 import { kinds } from "../run/count-text.ts";
-import { isMinorCause } from "../run/finding.ts";
 import { drawbackText } from "../trial-text.ts";
 import { budgetsText, present } from "./cells.ts";
 import type { Trial, TrialOf } from "./trials.ts";
@@ -105,7 +104,6 @@ function causeFacts(result: Result, { finding, record }: TrialOf<"rerun">): Fact
   return present<Fact>([
     explained(result, finding.goals, finding.without),
     shortage && ["change", shortage.more],
-    isMinorCause(finding) && ["role", "causes only a small share of the impact"],
     finding.isAmbiguous && ["role", "these were only removed together, so the cause may be any of them"],
     finding.isEachEnough && ["role", "each of these is enough to cause the impact"],
     recoveredMs && ["role", msg`prevents the recovery: without it, the outage ends by ${time(recoveredMs)}`],

@@ -44,16 +44,20 @@ export function rowsOf(result: Result, trials: readonly Trial[]): Row[] {
 /** Whether a row says how many runs gave the verdicts of a budget. */
 export const isRunsRow = ({ kind, about }: Row): boolean => kind === "seeds" && about !== undefined;
 
-/** "7 of 20": the runs that gave a cell's verdict, of all its runs. */
-function runsText({ state, seeds }: Cell): string | undefined {
+/** Whether the first run of a cell meets its budget, and other seeds miss it. */
+const isMixed = ({ state, seeds }: Cell): boolean => state === "undecided" && Boolean(seeds?.missed);
+
+/** "7 of 20": the runs that gave a cell's verdict, or else those that missed, of all its runs. */
+function runsText(cell: Cell): string | undefined {
+  const { state, seeds } = cell;
   if (seeds === undefined || state === undefined || state === "unknown") return undefined;
-  return `${seeds[state]} of ${seeds.met + seeds.missed + seeds.undecided}`;
+  return `${seeds[isMixed(cell) ? "missed" : state]} of ${seeds.met + seeds.missed + seeds.undecided}`;
 }
 
 /** "MISSED in 7 of 20 runs" */
 export function verdictInRuns(cell: Cell): string {
   const runs = runsText(cell);
-  const verdict = STATE_WORDS[cell.state ?? "unknown"];
+  const verdict = isMixed(cell) ? "undecided: missed" : STATE_WORDS[cell.state ?? "unknown"];
   return runs === undefined ? verdict : `${verdict} in ${runs} runs`;
 }
 
@@ -81,7 +85,7 @@ const goalRows = (result: Result, trials: readonly Trial[]): Row[] =>
         kind: "seeds",
         about,
         label: "runs with this verdict",
-        cells: cells.map((cell) => ({ text: runsText(cell) ?? "-" })),
+        cells: cells.map((cell) => ({ text: `${runsText(cell) ?? "-"}${isMixed(cell) ? " miss" : ""}` })),
       },
       values.some((value) => value !== null) && {
         kind: "figure",
@@ -117,12 +121,16 @@ const stateCell = (state: GoalState): Cell => ({ state, text: STATE_WORDS[state]
 const isMetDespiteDoubts = (result: Result, goal: Goal): boolean =>
   stateOf(result, goal) === "met" && (result.search?.unchanged?.goals[goal.id]?.undecided ?? 0) > 0;
 
-/** The worst verdict of any seed, and how many seeds gave each verdict. Once a goal is missed, its narrow misses count, too. */
+/**
+ * The worst verdict of any seed, and how many seeds gave each verdict. Once a goal is missed, its narrow misses count, too. The metric below the
+ * cell is that of the first seed, so a goal that only other seeds miss is undecided.
+ */
 function seedsCell(result: Result, goal: Goal, found: GoalEvidence, isMissed: boolean): Cell {
   const narrow = isMissed ? (found.narrowlyMissed ?? 0) : 0;
   const seeds = { met: found.met, missed: found.missed + narrow, undecided: found.undecided - narrow };
   const isOpen = isMetDespiteDoubts(result, goal) ? found.state !== "met" : seeds.undecided > 0;
-  const state = seeds.missed > 0 ? "missed" : isOpen ? "undecided" : "met";
+  const ifMissed = found.state === "met" ? "undecided" : "missed";
+  const state = seeds.missed > 0 ? ifMissed : isOpen ? "undecided" : "met";
   return { ...stateCell(state), seeds };
 }
 

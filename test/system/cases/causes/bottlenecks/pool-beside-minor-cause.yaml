@@ -1,11 +1,11 @@
-# A cause of few losses is called minor, and does not hide the pool that is too small.
+# A cause of few losses does not hide the pool that is too small.
 x-expect:
   - ask: run
     search: causes
     verdict: missed
     causes:
       first: {keys: services.api.calls.ups.pool}
-      has: {keys: services.api.calls.fedex.timeout, facts: {kind: role, text: "*small share*"}}
+      has: {keys: services.api.calls.fedex.timeout}
 
 version: 1
 name: small
