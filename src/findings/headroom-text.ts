@@ -14,7 +14,7 @@ import {
   sumAt,
   withText,
 } from "../result/text/message.ts";
-import { rowLabel } from "./first-screen/words.ts";
+import { loadLabel } from "./first-screen/words.ts";
 import type { SystemHeadroom } from "./headroom-left.ts";
 
 const FAILURES = {
@@ -26,7 +26,7 @@ const FAILURES = {
 export function headroomText(result: Result, headroom: SystemHeadroom): { short: Sentence; why: Sentence } {
   if (headroom.state === "no load") return { short: ["No data"], why: ["no component had any load"] };
   const { load } = headroom.limit;
-  const limit = msg`${{ name: rowLabel(result, load) }} (${kindText(load.kind)}), ${busyText(result, headroom.limit)}`;
+  const limit = msg`${{ name: loadLabel(result, load) }} (${kindText(load.kind)}), ${busyText(result, headroom.limit)}`;
   switch (headroom.state) {
     case "backlog grows":
       return { short: ["None"], why: msg`the backlog of ${{ name: load.name }} still grows at the end` };

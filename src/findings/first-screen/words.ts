@@ -8,6 +8,7 @@ import {
   withoutOwner,
   withoutPlace,
 } from "../../result/component-id.ts";
+import type { PartLoad } from "../../result/parts/part-loads.ts";
 import { setOfRow, type UtilisationRow } from "../../result/parts/utilisation.ts";
 import { isJsonRecord, scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
 import type { Result, Step } from "../../result/result.ts";
@@ -103,6 +104,12 @@ export function rowLabel(result: Result, row: UtilisationRow): string {
   const set = setOfRow(result, row);
   return set === undefined ? partLabel(result, row.part) : `${partLabel(result, row.name)} in ${set}`;
 }
+
+/** The resource that a load describes, which may be that of one data centre: "api in data centre c". */
+export const loadLabel = (result: Result, load: PartLoad): string =>
+  load.busiest
+    ? `${partLabel(result, load.name)} in data centre ${load.busiest.dataCentre}`
+    : rowLabel(result, load);
 
 /** A part's own word or its name: "Mobile in Shanghai" for a part of a region, "web to store" for calls. */
 export function partLabel(result: Result, part: string): string {

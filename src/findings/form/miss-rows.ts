@@ -3,8 +3,8 @@ import { hasOwner, segmentsOf, withoutPlace } from "../../result/component-id.ts
 import { countsUnanswered } from "../../result/figures/metric-notes.ts";
 import { countText, durationText, percentText, wholeText } from "../../result/number-text.ts";
 import { PART_KINDS } from "../../result/parts/kinds.ts";
-import { FULL } from "../../result/parts/part-loads.ts";
-import { componentOf, utilisationRows } from "../../result/parts/utilisation.ts";
+import { FULL, partLoads } from "../../result/parts/part-loads.ts";
+import { componentOf } from "../../result/parts/utilisation.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import type { Line } from "../../result/schema/form.ts";
@@ -32,11 +32,11 @@ import {
 import {
   databaseWords,
   familyWord,
+  loadLabel,
   partLabel,
   placeName,
   regionName,
   requestNoun,
-  rowLabel,
   shardWord,
 } from "../first-screen/words.ts";
 import { LOST_AT } from "../moments/lost-at.ts";
@@ -209,8 +209,8 @@ function fullName(result: Result, { family, parts: [part = "", ...others], of, r
   if (family === "clusters" && region !== undefined && isAll) return `${familyWord(result, family)}${place}`;
   if (family === "clusters") return `access servers of ${part}`;
   if (family === "calls") return `connection pool from ${partLabel(result, part)}`;
-  const row = utilisationRows(result, family).find((one) => one.part === part);
-  if (others.length === 0) return row ? rowLabel(result, row) : partLabel(result, part);
+  const load = partLoads(result).find((one) => one.kind.family === family && one.part === part);
+  if (others.length === 0) return load ? loadLabel(result, load) : partLabel(result, part);
   return `${familyWord(result, family) ?? partLabel(result, componentOf(family, part))}${place}`;
 }
 

@@ -17,7 +17,7 @@ import type { Result } from "../../result/result.ts";
 import { mergedSpans, overlapShare, type Span } from "../../result/span.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { msg, type Sentence, type SourcedNumber } from "../../result/text/message.ts";
-import { databaseWords, partLabel, shardWord } from "../first-screen/words.ts";
+import { databaseWords, loadLabel, shardWord } from "../first-screen/words.ts";
 import { usageText } from "../form/miss-rows.ts";
 import { type Moment, moment, requests, sinceFault, startOf } from "./moment.ts";
 
@@ -174,7 +174,7 @@ function beginOf(result: Result, { load, spell: [first] }: Overload, isRefusing:
 
 /** "shop", "the queue mails", "1 of 8 shards of rows", "all access servers" */
 function subjectOf(result: Result, { load, parts, of }: Overload): { name: string; isPlural: boolean } {
-  const { kind, part, name } = load;
+  const { kind, name } = load;
   if (POOLED.includes(kind.family) && parts > 1) {
     // Only the gala's readers know of clusters and sets.
     if (!hasPackets(result) && kind.family === "clusters" && parts === of)
@@ -185,7 +185,10 @@ function subjectOf(result: Result, { load, parts, of }: Overload): { name: strin
   if (kind.family === "services" || kind.family === "partners") {
     if (parts < of && shardsIn(result, name) === of)
       return { name: `${parts} of ${of} ${shardWord(result, name)}s of ${name}`, isPlural: parts > 1 };
-    return { name: parts === 1 && of > 1 ? partLabel(result, part) : name, isPlural: false };
+    return {
+      name: parts === 1 && (of > 1 || load.busiest) ? loadLabel(result, load) : name,
+      isPlural: false,
+    };
   }
   if (kind.family === "sets")
     return { name: databaseWords(result, name).replace(/^database$/, "the database"), isPlural: false };

@@ -6,7 +6,7 @@ import { UTILISATION_BUSY } from "../../result/parts/part-loads.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
-import { partLabel, shardWord } from "../first-screen/words.ts";
+import { loadLabel, partLabel, shardWord } from "../first-screen/words.ts";
 
 /** Whether a queue has more consumers than partitions, so that further consumers would have nothing to read. */
 function hasIdleConsumers(result: Result, queue: string): boolean {
@@ -44,7 +44,6 @@ export function shortageText(result: Result, override: string): string | undefin
   const more = sizeAt(path);
   if (more === undefined) return undefined;
   const { size, name } = more;
-  const withPart = (words: string) => withName(words, name, (part) => partLabel(result, part));
   if (/\.(consumers|partitions)$/.test(path) && hasIdleConsumers(result, name))
     return `too few partitions of ${partLabel(result, name)}`;
   const { what } = wordsOfSize(size, !hasPackets(result) && scenarioValue(result, "sets", "count") === 1);
@@ -52,6 +51,10 @@ export function shortageText(result: Result, override: string): string | undefin
   const bottleneck = bottlenecks(result).find(
     ({ load }) => load.kind.larger.includes(size) && (name === "" || load.name === name),
   );
+  const withPart = (words: string) =>
+    withName(words, name, (part) =>
+      bottleneck?.load.busiest ? loadLabel(result, bottleneck.load) : partLabel(result, part),
+    );
   const shards = bottleneck && fullShards(result, bottleneck.load);
   if (shards !== undefined) {
     const unit = shardWord(result, name);

@@ -159,7 +159,8 @@ function resourceText(result: Result, room: Headroom): string {
 const isDatabase = (result: Result, name: string): boolean => result.databases?.[name] !== undefined;
 
 /** "busiest shard"; undefined if the figures are those of a whole part. */
-function sectionOf(result: Result, { load: { kind, part, name } }: Headroom): string | undefined {
+function sectionOf(result: Result, { load: { kind, part, name, busiest } }: Headroom): string | undefined {
+  if (busiest !== undefined) return `busiest data centre, ${busiest.dataCentre}`;
   if (kind.family !== "services" || part === name) return undefined;
   const place = placeIn(part) ?? "";
   if (isDatabase(result, name)) return `busiest instance, ${place}`;

@@ -1,3 +1,4 @@
+import { mean } from "d3-array";
 import type { Result, Step } from "../result.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
 import { type Headroom, hasNoHeadroom } from "./headroom.ts";
@@ -35,10 +36,13 @@ export function fullAt(result: Result, room: Headroom): { driver: Driver; rps: n
   const lost = load.lost.slice(...span).reduce<number>((most, share) => Math.max(most, share ?? 0), 0);
   // A part with headroom has lost its requests for lack of another resource.
   const takenRps = offeredThen(result, driver, span) * (hasNoHeadroom(room) ? 1 - lost : 1);
+  // The other data centres of a service take more requests after the busiest one is full.
+  const share = load.busiest
+    ? load.busiest.factor * (mean(load.busy.slice(...span)) ?? 0)
+    : Math.min(1, full.value);
   return {
     driver,
-    rps:
-      Math.max(hasNoHeadroom(room) ? filledAt(result, room) : 0, takenRps / Math.min(1, full.value)) || null,
+    rps: Math.max(hasNoHeadroom(room) ? filledAt(result, room) : 0, takenRps / share) || null,
   };
 }
 

@@ -1,6 +1,6 @@
 /** Reads a component's load over ranges of time windows. Sums are `SourcedNumber`s, which record where in the result they come from. */
 import type { Result } from "../result.ts";
-import { constant, dividedBy, type SourcedNumber, sumAt } from "../text/message.ts";
+import { constant, dividedBy, type SourcedNumber, sumAt, times } from "../text/message.ts";
 import { FULL, type PartLoad } from "./part-loads.ts";
 
 /** A range of time windows; `to` is excluded. */
@@ -26,12 +26,18 @@ export const metricSum = (
 ): SourcedNumber => sumAt(result, "series", "parts", load.kind.family, load.part, metric, windows);
 
 export const meanUtilisation = (result: Result, load: PartLoad, span: Span): SourcedNumber =>
-  dividedBy(metricSum(result, load, load.metric, span), constant(span[1] - span[0]));
+  whereBusiest(load, dividedBy(metricSum(result, load, load.metric, span), constant(span[1] - span[0])));
+
+/** The utilisation of a component's busiest data centre, from the mean of all. */
+function whereBusiest({ busiest }: PartLoad, mean: SourcedNumber): SourcedNumber {
+  if (busiest === undefined) return mean;
+  return mean.value * busiest.factor < 1 ? times(mean, constant(busiest.factor)) : constant(1);
+}
 
 /** A peak that consists of a single window. */
 export const peakIn = (result: Result, load: PartLoad, window: number): Peak => ({
   span: [window, window + 1],
-  utilisation: metricSum(result, load, load.metric, window),
+  utilisation: whereBusiest(load, metricSum(result, load, load.metric, window)),
 });
 
 /** Ranges of neighbouring windows that are included and have a value. */

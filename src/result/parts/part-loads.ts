@@ -19,6 +19,8 @@ export interface PartLoad extends UtilisationRow {
   readonly isPartial: boolean;
   /** For background work: the age of the oldest message, as a share of the allowed lag. */
   readonly late?: Values;
+  /** For a service whose data centres do not help each other out: the busiest. `full` is its utilisation, `busy` the mean of all. */
+  readonly busiest?: { readonly dataCentre: string; readonly factor: number };
 }
 
 /** From this utilisation on, requests often wait for a part, and how long differs much from run to run. */
@@ -49,10 +51,13 @@ function loadOfRow(result: Result, row: UtilisationRow): PartLoad {
     : (metrics[lost?.metric ?? ""] ?? []).map((share, window) =>
         share === null ? null : share - (excluded[window] ?? 0),
       );
+  const busiest = row.kind.family === "services" ? result.topology.busiest?.[row.part] : undefined;
+  const busy = busiest ? row.busy.map((share) => share && Math.min(1, share * busiest.factor)) : row.busy;
   return {
     ...row,
+    ...(busiest && { busiest }),
     isPartial,
-    full: ownLoad(row.busy),
+    full: ownLoad(busy),
     lost: ownLoad(rejected),
     overflows: metrics.lostFullCount ?? [],
     ...(mayLag && { late: lateness(result, row.name, metrics) }),

@@ -32,6 +32,7 @@ import { collectSetDatabases } from "../databases/collect-set-databases.ts";
 import { withFaultImpacts } from "../fault-impact.ts";
 import { forgottenFaults } from "../settling/earlier-faults.ts";
 import { withoutPackets } from "../without-packets.ts";
+import { busiestDataCentres } from "./busiest-data-centres.ts";
 import { collectIncidents } from "./collect-incidents.ts";
 import { collectBank, collectBooks, collectMoney, collectStaleness } from "./collect-money.ts";
 import { collectNeeds } from "./collect-needs.ts";
@@ -131,7 +132,7 @@ export function collect(
     network: collectNetwork(world, parts),
     ...collectNeeds(world, { ...ownParts, ...ofDatabases, parts }),
     ...(costs === undefined ? {} : { costs }),
-    topology: collectTopology(world),
+    topology: { ...collectTopology(world), ...busiestDataCentres(world, parts) },
   };
   const incidents = collectIncidents(world, result);
   return withoutPackets(withFaultImpacts(world, { ...result, incidents }, counts, latencies));

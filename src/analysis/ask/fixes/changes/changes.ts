@@ -19,6 +19,7 @@ import { badServerChanges, failedCallChanges, lostCallChanges, warmUpChanges } f
 import { callsOfSpares, partnerTimeouts, standbyLimits } from "./partners.ts";
 import { protectionChanges } from "./protections/table.ts";
 import { queueAndRetryChanges, userRetryChanges } from "./queues-and-retries.ts";
+import { routingToAnyZone } from "./routing.ts";
 import { scalingAndHealthChanges } from "./scaling-and-health.ts";
 import { longerQueues } from "./short-queues.ts";
 import { shorterStops } from "./shorter-stops.ts";
@@ -37,6 +38,7 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
     ...protectionChanges(scenario, result, "line", "primary", "database", "replica", "set"),
     ...databaseChanges(scenario, result),
     ...badServerChanges(scenario, result),
+    ...routingToAnyZone(scenario, result),
     ...operators,
     // A higher minimum of servers comes with smaller pools, which may be enough alone.
     ...connectionChanges(scenario, result),

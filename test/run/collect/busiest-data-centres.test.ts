@@ -1,0 +1,45 @@
+import { expect, test } from "vitest";
+import { fullAt } from "../../../src/result/parts/full-at.ts";
+import { type Headroom, headroomByPart } from "../../../src/result/parts/headroom.ts";
+import { run } from "../../../src/run/run.ts";
+import { scenarioOf } from "../../system/laws/small-night.ts";
+
+/** A third of the calls begin in c, whose two servers can take 67 a second. */
+const ZONES = `version: 1
+name: zones
+defaults: neutral
+run: {to: 30s}
+client: {retries: 0}
+regions: [{id: eu, users: 100%, campuses: [a, b, c]}]
+traffic: {get: {background: [{rate: 240/s}]}}
+requests: {get: {does: [call: ingress]}}
+services:
+  ingress: {servers: 3, threads: none, does: [call: api]}
+  api: {servers: {a: 4, b: 4, c: 2}, routing: sameZone, threads: 10, queue: 10, cores: 1, does: [logic: 30ms]}`;
+
+const runWith = (...overrides: string[]) => run(scenarioOf(ZONES, overrides));
+
+test.each([
+  ["overloaded", [], "c", 200],
+  ["at half its load", ["traffic.load=0.5"], "c", 200],
+  ["called by the access servers", ["requests.get.does=[call: api]"], "c", 200],
+  ["called from one data centre", ["traffic.load=0.4", "services.ingress.servers={a: 1}"], "a", 133],
+  [
+    "called from one without its servers",
+    ["services.api.servers={a: 8, b: 2}", "traffic.load=0.5"],
+    "b",
+    167,
+  ],
+  ["spread like its callers", ["services.api.servers=9"], undefined, 300],
+  ["called in any data centre", ["services.api.routing=anyZone"], undefined, 333],
+])("A service that is %s is full when its busiest data centre is.", async (_, overrides, dataCentre, rps) => {
+  const result = await runWith(...overrides);
+  const room = headroomByPart(result).find(({ load }) => load.metric === "coresUtilisation") as Headroom;
+  expect(room.load.busiest?.dataCentre).toBe(dataCentre);
+  expect((fullAt(result, room).rps ?? 0) / rps).toBeCloseTo(1, 1);
+});
+
+test("No data centre is the busiest if a fault moves the calls.", async () => {
+  const { topology } = await runWith("faults=[{kind: loseIdc, idc: c, at: 5s}]");
+  expect(topology.busiest).toBeUndefined();
+});
