@@ -110,9 +110,10 @@ function whereNeeded(scenario: Scenario, lever: SizeParameter, rooms: readonly H
   const lacking = rooms.filter((room) => room.load.name === lever.name && hasLittleHeadroom(room));
   const [region, ...others] = new Set(lacking.map(({ load }) => placeIn(load.part)));
   const lost = lostPlaces(scenario);
-  const narrowed =
-    region === undefined || others.length > 0 || lost.includes(region)
-      ? lever
-      : inRegion(scenario, lever, region);
-  return narrowed === lever ? outside(scenario, lever, lost) : narrowed;
+  const isOfOneRegion = others.length === 0 && scenario.regions.some(({ id }) => id === region);
+  if (region === undefined || !isOfOneRegion || lost.includes(region)) return outside(scenario, lever, lost);
+  const narrowed = inRegion(scenario, lever, region);
+  if (narrowed !== lever) return narrowed;
+  const elsewhere = scenario.regions.flatMap(({ id, campuses }) => (id === region ? [] : [id, ...campuses]));
+  return outside(scenario, lever, [...lost, ...elsewhere]);
 }

@@ -8,8 +8,10 @@ import { customNamesIn } from "../../../../scenario/schema/custom-names.ts";
 import {
   asksSet,
   callsOfKinds,
+  callsOfService,
   kindsOfWork,
   listsOf,
+  type ServiceSpec,
   serviceOf,
 } from "../../../../scenario/services/work.ts";
 
@@ -49,6 +51,10 @@ export const isDatabase = (name: string, { services = {}, faults }: Scenario): b
   (services[name]?.is ?? (isDatabaseName(name) && "database")) === "database" ||
   services[name]?.maxConnections !== undefined ||
   faults.some((fault) => hasTrait(fault, "stops table") && fault.service === name);
+
+/** A service that calls nothing may keep its data on its own server. */
+export const mayHoldData = (service: ServiceSpec | undefined): boolean =>
+  callsOfService(service).length === 0;
 
 /** Usual names of services and work that decide who may do what, or find addresses. */
 const GUARDS =

@@ -2,13 +2,13 @@ import type { Overrides } from "../../../../result/override-path.ts";
 import type { Result } from "../../../../result/result.ts";
 import { sizeParametersOf } from "../../../../scenario/parameters/levers.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
-import { callsOfService } from "../../../../scenario/services/work.ts";
 import { combined, sizesOf } from "../../change.ts";
 import { onlyIf } from "../../condition.ts";
 import { switchesThrown } from "../../switches.ts";
 import { haveSameKeys, keyOf, shareKey } from "../../trials/overrides.ts";
 import type { Trials } from "../../trials/trials.ts";
 import type { SettingChange } from "../changes/change.ts";
+import { mayHoldData } from "../changes/essential-work.ts";
 import { withGenerousTimeouts } from "../changes/generous-timeouts.ts";
 import { whollyHit } from "../changes/trouble.ts";
 import { safeSettings, withPrice } from "../find-settings.ts";
@@ -108,8 +108,9 @@ export function secondServers(scenario: Scenario, result: Result): Candidate[] {
     const lever = sizeParametersOf(scenario).find(({ key }) => key === `services.${name}.servers`);
     if (lever?.count !== 1 || !faults.every((fault) => "servers" in fault && fault.servers === 1)) return [];
     const second = { ...sizeChange(scenario, { levers: [lever], factor: 2 }), isPurchase: true };
-    const mayHoldData = callsOfService(scenario.services?.[name]).length === 0;
-    return mayHoldData ? { ...second, condition: onlyIf("isStateless", name) } : second;
+    return mayHoldData(scenario.services?.[name])
+      ? { ...second, condition: onlyIf("isStateless", name) }
+      : second;
   });
 }
 

@@ -5,6 +5,7 @@ import { listText } from "../../../../../result/text/listed.ts";
 import { serversOverride } from "../../../../../scenario/parts/access.ts";
 import { confinedServices } from "../../../../../scenario/places/confined-services.ts";
 import { hasReplicasAbroad, regionOfCampus } from "../../../../../scenario/places/locations.ts";
+import { namedCampuses, serversIn } from "../../../../../scenario/places/service-places.ts";
 import { byPlace, lostPlaces } from "../../../../../scenario/places/surviving.ts";
 import type { Scenario } from "../../../../../scenario/scenario.ts";
 import { isInCells } from "../../../../../scenario/services/shards.ts";
@@ -15,6 +16,7 @@ import { duration, NO_LIMIT } from "../../../../../scenario/units/unit.ts";
 import { combined } from "../../../change.ts";
 import { allOf, type Condition, onlyIf } from "../../../condition.ts";
 import type { SettingChange } from "../change.ts";
+import { mayHoldData } from "../essential-work.ts";
 import {
   afterText,
   FAILOVER_MS,
@@ -115,6 +117,43 @@ function serversInOtherRegion(scenario: Scenario, called: ReadonlySet<string>): 
       overrides: [`services.${name}.servers=${serversOverride({ ...places, [id]: count })}`],
     };
   });
+}
+
+/** For each shared service that loses all its servers in a region: as many again in a data centre of that region that is left. */
+export function serversInOtherDataCentre({ scenario, result }: Symptoms): Protection[] {
+  const lost = lostPlaces(scenario);
+  const { called } = partsInUse(scenario);
+  return Object.entries(withWrittenServices(scenario).services ?? {}).flatMap(([name, service]) =>
+    scenario.regions.flatMap(({ id, campuses }, region) => {
+      const homes = campuses.filter((campus) => result?.topology.servers?.[name]?.includes(campus));
+      const spare = campuses.find((campus) => !lost.includes(campus));
+      const isLost = homes.length > 0 && homes.every((home) => lost.includes(home));
+      if (!isLost || spare === undefined || !called.has(name) || isInCells(service) || service.scaling)
+        return [];
+      const count = sum(serversIn(scenario, region, service));
+      const total = serverCount(service, scenario);
+      // A region's servers go to its data centres in turn, unless the file names these.
+      const more =
+        namedCampuses(scenario, region, service).length > 0 ? { [spare]: count } : { [id]: 2 * count };
+      const places = serversOverride({
+        ...byPlace(scenario, service, firstServers(service) ?? total),
+        ...more,
+      });
+      const key = `services.${name}.servers`;
+      const size = {
+        what: `servers of ${name}`,
+        isCounted: true,
+        from: total,
+        to: total + count,
+        tooFew: total,
+      };
+      return {
+        what: { kind: "size", key, size, isMinimum: false },
+        overrides: [`${key}=${places}`],
+        condition: total === 1 && mayHoldData(service) ? onlyIf("isStateless", name) : undefined,
+      } as const;
+    }),
+  );
 }
 
 /** Clients that reconnect within the usual time of a failover, and within the time that the file allows, need no change. */

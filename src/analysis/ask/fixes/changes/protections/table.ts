@@ -13,6 +13,7 @@ import {
   movedSets,
   movedUsers,
   replacedServers,
+  serversInOtherDataCentre,
 } from "./places.ts";
 import type { Protection, Symptoms } from "./protection.ts";
 import { failedConsumers, oneMoreConsumer, reconciliation, sessionTimeout } from "./queues.ts";
@@ -58,7 +59,12 @@ const PROTECTIONS = {
   set: forAll(hasSetFailed, [masking, secondSet]),
   primary: forAll(hasPrimaryFailed, [workingStandby, largerQuorum, fasterFailover]),
   region: forAll(isRegionLost, [movedUsers]),
-  dataCentre: forAll(isDataCentreLost, [movedSets, replacedServers, fasterReconnects]),
+  dataCentre: forAll(isDataCentreLost, [
+    movedSets,
+    serversInOtherDataCentre,
+    replacedServers,
+    fasterReconnects,
+  ]),
   database: forEach(failedDatabases, [ackTimeout, promotion]),
   replica: forEach(laggingReplicas, [higherApplyRate]),
   consumer: forEach(failedConsumers, [sessionTimeout, oneMoreConsumer]),
