@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import type { Engine } from "../../src/cli/engine.ts";
+import type { Engine, LoadedScenario } from "../../src/cli/engine.ts";
 import { lazyEngine } from "../../src/cli/lazy-engine.ts";
 import { main } from "../../src/cli/main.ts";
 import { formOf } from "../../src/findings/form/form.ts";
@@ -29,11 +29,23 @@ budgets: [{id: up, figure: availability, min: 90%}]
 );
 
 /** Runs the shop, and returns the results for which it drew a report. Each report holds its own number. */
-async function run(isTerminal: boolean, words: string[] = [], interruptsSearch = false) {
+async function run(
+  isTerminal: boolean,
+  words: string[] = [],
+  { interruptsSearch = false, isLong = false } = {},
+) {
   const terminal = fakeTerminal({ isTerminal });
   const drawn: Result[] = [];
   const engine: Engine = {
     ...lazyEngine,
+    load: async (...given) => {
+      const scenario = (await lazyEngine.load(...given)) as LoadedScenario;
+      const runLong: typeof scenario.run = async (options) => ({
+        ...(await scenario.run(options)),
+        events: 3e6,
+      });
+      return isLong ? { ...scenario, run: runLong } : scenario;
+    },
     renderReport: async (result) => {
       if (interruptsSearch) terminal.interrupt();
       return String(drawn.push(result));
@@ -67,8 +79,29 @@ test.each([
 });
 
 test("After Ctrl-C, no report says that the search is still running.", async () => {
-  const { code, drawn, report } = await run(true, [], true);
+  const { code, drawn, report } = await run(true, [], { interruptsSearch: true });
   expect([code, report]).toEqual([130, "2"]);
   expect(drawn[1]?.search).toMatchObject({ isInterrupted: true });
   expect(drawn[1]?.search?.isRunning).toBeUndefined();
+});
+
+test("Without a terminal, run writes a first report only before a long search.", async () => {
+  const { drawn } = await run(false, [], { isLong: true });
+  expect(drawn.map(({ search }) => search?.isRunning)).toEqual([true, undefined]);
+});
+
+const MET = ["--set", "budgets.up.min=10%"];
+
+test("A long run that meets all budgets gets no search, but the command for one.", async () => {
+  const { code, drawn } = await run(false, MET, { isLong: true });
+  expect([code, drawn.length, drawn[0]?.reruns]).toEqual([0, 1, undefined]);
+  expect(formOf(drawn[0] as Result).commands[0]?.command).toMatch(/ ask .* why/);
+});
+
+test.each([
+  ["is short", MET, false],
+  ["has --advise", [...MET, "--advise"], true],
+  ["has no budgets", ["--set", "budgets=[]"], true],
+])("A run that misses no budget gets a search if it %s.", async (_, words, isLong) => {
+  expect((await run(false, words, { isLong })).drawn.at(-1)?.reruns?.length).toBeGreaterThan(0);
 });

@@ -31,8 +31,9 @@ export function commandsOf(result: Result, { columns, lines }: Explanation): Nex
   const isEnough = ({ id, kind }: Column) =>
     kind === "remedy" && !lines.some((line) => line.column === id && line.goals !== undefined);
   const next = nextQuestion(result);
+  const lacksCause = next === "cure" || result.search?.causes === "tooLong";
   const questions = present<keyof typeof LABELS>([
-    next === "cure" && !columns.some(({ kind }) => kind === "cause" || kind === "tooSmall") && "why",
+    lacksCause && !columns.some(({ kind }) => kind === "cause" || kind === "tooSmall") && "why",
     !changes.some(isEnough) && next,
   ]);
   return [

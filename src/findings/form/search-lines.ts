@@ -46,8 +46,9 @@ export function incompleteLines({ search }: Result): Line[] {
 function withoutFind(result: Result, question: "why" | "help", end: SearchEnd | undefined): Line[] {
   if (result.search?.isRunning || (end === undefined && verdictOf(result) !== "missed")) return [];
   const [kind, text] = ENDS[end ?? "none"];
-  const subject = kind === "notFound" ? searchSubject(result) : "";
-  return [{ question, kind, label: question === "why" ? "Cause" : "Fix", text: `${subject}${text}` }];
+  return [
+    { question, kind, label: question === "why" ? "Cause" : "Fix", text: `${searchSubject(result)}${text}` },
+  ];
 }
 
 /** Without a missed budget, nothing else says what a search was about. */

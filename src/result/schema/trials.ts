@@ -91,7 +91,7 @@ export const searchSchema = z.strictObject({
   fixes: endSchema.optional(),
   /** Whether any step was interrupted, including the runs with other seeds. */
   isInterrupted: z.literal(true).optional(),
-  /** Set in the first result that `run` writes at a terminal. The command replaces that result when the search ends. */
+  /** Set in a result that is written before its search. The command replaces that result when the search ends. */
   isRunning: z.literal(true).optional(),
   /** The scenario without a change. */
   unchanged: evidenceSchema.optional(),

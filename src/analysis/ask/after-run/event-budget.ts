@@ -11,6 +11,11 @@ const FIXES = { runs: 7, eventsMin: 6e6, eventsMax: 8e6 };
 /** Events for the other seeds of one change: if chance may decide its verdict, and if nothing suggests that. */
 const SEED_EVENTS = { inDoubt: 3e6, usual: 6e5 };
 
+/** With more events in a run, its searches keep a user waiting for half a minute or more. */
+const LONG_EVENTS = 2e6;
+
+export const isLongRun = ({ events }: Run): boolean => events > LONG_EVENTS;
+
 /** Runs without a fault may have more events, so half a run is added. */
 export const eventsForCauses = ({ events }: Run, faults = CAUSES.runsMax): number =>
   Math.max(CAUSES.eventsMin, (Math.min(faults + 1, CAUSES.runsMax) + 0.5) * events);

@@ -1,3 +1,4 @@
+import { verdictOf } from "../../../findings/form/verdict.ts";
 import { isTooCoarse } from "../../../findings/judgement.ts";
 import type { Result } from "../../../result/result.ts";
 import type { Search } from "../../../result/schema/trials.ts";
@@ -9,6 +10,7 @@ import { RunLog } from "../trials/run-log.ts";
 import { type SearchSetup, trialsOf } from "../trials/search-setup.ts";
 import { Stopped } from "../trials/trials.ts";
 import { withDecidingDefaults } from "./deciding-defaults.ts";
+import { isLongRun } from "./event-budget.ts";
 import { withOtherSeeds } from "./other-seeds.ts";
 import { withVerdictOfSeeds } from "./verdict-of-seeds.ts";
 import { wentWrong } from "./went-wrong.ts";
@@ -22,6 +24,8 @@ export interface Wanted {
   readonly hasCauses: boolean;
   /** The search for some fixes gives up after a number of simulated events. The search for all fixes has no limit. */
   readonly fixes: "none" | "some" | "all";
+  /** Whether to leave out the searches if the run is long, and meets all its budgets. */
+  readonly skipsIfMet?: boolean;
   /** Called before each step, with all that is known by then. */
   readonly onStep?: (next: Step, known: Result) => void | Promise<void>;
 }
@@ -38,6 +42,8 @@ export async function explain(simulated: Result, setup: SearchSetup, wanted: Wan
   let known = simulated;
   await step("verdict", hasCauses, () => withVerdictOfSeeds(simulated, shared));
   const judged = known;
+  if (wanted.skipsIfMet && isLongRun(judged) && verdictOf(judged) === "met")
+    return wentWrong(judged) ? withSearch(judged, { causes: "tooLong" }) : judged;
   await step("causes", hasCauses, async () => {
     known = await withDecidingDefaults(known, setup);
     const { reruns, end } = await causesOfRun(judged, shared);
