@@ -1,15 +1,16 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { sum } from "d3-array";
 import { afterAll, expect, test } from "vitest";
 import { main } from "../../src/cli/main.ts";
 import { renderAskResult } from "../../src/report/ask/asked-report.ts";
-import { askedSchema } from "../../src/result/ask/asked.ts";
+import { type AskResult, askedSchema } from "../../src/result/ask/asked.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
 import type { Step } from "../../src/result/result.ts";
 import { SHOP, TWO_REGIONS } from "../analysis/ask/failures/surveyed.ts";
+import { system } from "../analysis/ask/small-system.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "hongbao-failures-"));
@@ -77,6 +78,46 @@ test("with too few runs the answer is undecided; resumed, it has the same bytes 
   for (const name of ["failures.json", "failures.csv", "failures.html"])
     expect(resumed.text(name)).toBe(parallel.text(name));
   expect(renderAskResult(resumed.answer())).toBe(resumed.text("failures.html"));
+});
+
+test("a survey is undecided if a row lacks its run without a repair", async () => {
+  const { code, answer } = await ask("short", "--only=server/web/down", "--workers=1", "--runs=2");
+  expect([code, answer().failures]).toMatchObject([3, { notRun: [], rows: [{ lacksRun: true }] }]);
+});
+
+test("the matrix is written before the search for changes, and again with them", async () => {
+  const terminal = fakeTerminal();
+  const stored = () =>
+    askedSchema.parse(JSON.parse(readFileSync(join(folder, "early", "failures.json"), "utf8")));
+  const announced: AskResult[] = [];
+  terminal.stderr.write = async (text) => void (text.includes("failures.html") && announced.push(stored()));
+  const words = ["--only=partner/mailer/down", "--workers=1", "--quiet", "--out", join(folder, "early")];
+  await main(["ask", file, "failures", ...words], terminal);
+  const [first, last] = [announced[0] as AskResult, stored()];
+  expect([first.search?.isRunning, first.failures?.fixes, last.search]).toEqual([true, undefined, undefined]);
+  expect(last.failures).toEqual({ ...first.failures, fixes: expect.anything() });
+});
+
+test("--only keeps a whole survey of the same scenario in the default folder, and replaces any other", async () => {
+  const before = process.cwd();
+  const requests = "traffic: {page: {background: [{rate: 2/s}]}}\nrequests: {page: {does: [call: pay]}}";
+  writeFileSync(join(folder, "one.yaml"), system(`${requests}\npartners: {pay: {serviceTime: 10ms}}`));
+  const rowsAfter = async (...words: string[]) => {
+    await main(["ask", "one.yaml", "failures", "--no-why", "--workers=1", ...words], fakeTerminal());
+    const text = readFileSync("reports/one-ask/failures.json", "utf8");
+    return askedSchema.parse(JSON.parse(text)).failures?.rows.length;
+  };
+  process.chdir(folder);
+  try {
+    const [down, slow] = ["--only=partner/pay/down", "--only=partner/pay/slow"];
+    expect([await rowsAfter(down), await rowsAfter(down, slow)]).toEqual([1, 2]);
+    expect([await rowsAfter(), await rowsAfter(down)]).toEqual([3, 3]);
+    expect(existsSync("reports/one-ask/only/failures.html")).toBe(true);
+    expect(await rowsAfter(down, "--out=reports/one-ask")).toBe(1);
+    expect([await rowsAfter(), await rowsAfter(down, "--set=traffic.load=2")]).toEqual([3, 1]);
+  } finally {
+    process.chdir(before);
+  }
 });
 
 test("the command of all changes has the question's seed and overrides, and --no-why skips the search", async () => {

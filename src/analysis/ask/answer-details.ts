@@ -25,6 +25,8 @@ export interface Experiment {
   readonly survey?: SurveyOptions;
   /** Without these options, the question on failures searches for no changes. */
   readonly fixes?: FixOptions | undefined;
+  /** Takes the first part of an answer, before a search completes it. */
+  readonly onPreliminary?: (found: AskResult) => Promise<void>;
 }
 
 interface Try extends Pick<Tried, "leftOut" | "enlarged" | "isIntermediate"> {

@@ -7,7 +7,7 @@ import { seedsOf } from "../../result/seeds.ts";
 import { scenarioHash } from "../../scenario/write/canonical.ts";
 import { addedGoals } from "../experiment/budgets.ts";
 import { closeGoalsOf } from "./after-run/close-budgets.ts";
-import { type Experiment, trialRecord } from "./answer-details.ts";
+import { type AnswerDetails, type Experiment, trialRecord } from "./answer-details.ts";
 import { doubtsAboutOwnRun, unluckyRuns } from "./doubts.ts";
 import { QUESTIONS } from "./questions.ts";
 
@@ -19,7 +19,6 @@ export async function answer(question: keyof typeof QUESTIONS, asked: Experiment
   const experiment = unlucky === undefined ? asked : withSeed(asked, unlucky);
   const { trials, scenario, commandOf } = experiment;
   const { answer } = await QUESTIONS[question].load();
-  const { tone, findings, heading, explained, tries, more } = await answer(experiment);
   const about = {
     format: ASKED_FORMAT,
     version: ASKED_VERSION,
@@ -27,8 +26,20 @@ export async function answer(question: keyof typeof QUESTIONS, asked: Experiment
     scenario: { name: scenario.name, description: scenario.description, sha256: scenarioHash(scenario) },
     question,
   } as const;
-  if (heading !== undefined)
-    return { ...about, tone, ...heading, ...more, tries: [], runs: trials.runs, events: trials.events };
+  const tableOf = ({ tone, heading = { headline: "", told: [] }, more }: AnswerDetails): AskResult => ({
+    ...about,
+    tone,
+    ...heading,
+    ...more,
+    tries: [],
+    runs: trials.runs,
+    events: trials.events,
+  });
+  const details = await answer(experiment, async (first) =>
+    asked.onPreliminary?.({ ...tableOf(first), search: { isRunning: true } }),
+  );
+  const { tone, findings, heading, explained, tries, more } = details;
+  if (heading !== undefined) return tableOf(details);
   const isOfCore = Object.values(scenario.requests ?? {}).some(({ core }) => !core);
   const assumed = (question === "alerts" ? [] : addedGoals(scenario)).map(
     ({ id, min = 0 }): AnswerFinding => ({ kind: "assumedGoal", goal: id, min, isOfCore }),

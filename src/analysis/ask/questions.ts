@@ -6,8 +6,14 @@ interface Question {
   /** Whether it is about the harm of a single run, whose report then contains the answer. */
   readonly isAboutRun?: boolean;
   /** Loads its search, so that the command line starts without it. */
-  readonly load: () => Promise<{ readonly answer: (experiment: Experiment) => Promise<AnswerDetails> }>;
+  readonly load: () => Promise<{ readonly answer: Answer }>;
 }
+
+/** @param onPreliminary takes a first answer, if a long search follows it */
+type Answer = (
+  experiment: Experiment,
+  onPreliminary: (details: AnswerDetails) => Promise<void>,
+) => Promise<AnswerDetails>;
 
 /** The questions of `hongbao ask`. A new question needs a row here, and a module with its search, findings and table. */
 export const QUESTIONS = {

@@ -126,6 +126,25 @@ function peakOfWrites(curves: readonly TrafficCurve[], { fromMs, toMs }: Span) {
   };
 }
 
+/** A failure's brief errors are those of the peak if it begins with this share of the highest rate. */
+const ERRORS_COVERED = 0.5;
+/** The usual length of brief errors [ms]. */
+const BRIEF_MS = 10_000;
+
+/** The start at which a failure causes most brief errors, and whether another start comes near it. */
+function peakOfErrors(curves: readonly TrafficCurve[], { fromMs, toMs }: Span) {
+  const { corners, rateAt, peakIn } = outlineOf(...curves);
+  const rateFrom = (ms: number, forMs: number) => mean(range(ms + 500, ms + forMs, 1000), rateAt) ?? 0;
+  const moments = [fromMs, ...corners]
+    .flatMap((ms) => [ms - BRIEF_MS, ms])
+    .map((ms) => 1000 * Math.round(Math.max(fromMs, Math.min(ms, toMs - 1000)) / 1000));
+  const atMs =
+    greatest(sort(new Set(moments)), (ms: number) => rateFrom(ms, BRIEF_MS) + rateFrom(ms, 1000) / 1000) ??
+    fromMs;
+  const rateMin = ERRORS_COVERED * peakIn(fromMs, toMs);
+  return { atMs, isCoveredAt: (ms: number) => peakIn(ms, ms + 999) >= rateMin };
+}
+
 /** The moments at which a failure has to begin, and the traffic whose peak comes too early for any of them. */
 export interface Starts {
   readonly starts: number[];
@@ -208,6 +227,15 @@ export class Peaks {
       if (![...starts, ...further].some(peak.isCoveredAt)) further.push(peak.atMs);
     }
     return further;
+  }
+
+  /** The start that counts a failure's brief errors: the first of these with half the peak rate of the component's requests, or else the peak. */
+  ofErrors(failure: Failure, starts: readonly number[]): number {
+    const curves = curvesOf(this.scenario.traffic).flatMap(([name, curve]) =>
+      !this.reach.has(name) || isAmong(failure, this.reach.get(name)?.loads) ? curve : [],
+    );
+    const { atMs, isCoveredAt } = peakOfErrors(curves, this.span);
+    return starts.find(isCoveredAt) ?? atMs;
   }
 
   /** Whether a failure that begins then reaches into the busiest minute. */

@@ -1,8 +1,8 @@
 /** Whether a system goes on while a part stays broken. The gate, the survey, limits and orders all ask here. */
 
-import { greatest, max, mean } from "d3-array";
+import { greatest, groups, max, mean } from "d3-array";
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
-import { GOAL_STATES, NOTABLE_LOSS } from "../../result/ask/failures.ts";
+import { type BudgetValue, GOAL_STATES, NOTABLE_LOSS } from "../../result/ask/failures.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import { durationText, wholeText } from "../../result/number-text.ts";
 import { stuckQueues } from "../../result/parts/stuck-queues.ts";
@@ -40,6 +40,8 @@ export interface Survival {
   readonly isMissing: boolean;
   /** The budgets that had enough samples in any experiment. */
   readonly judged: readonly string[];
+  /** Each budget's metric in the window that decides it. */
+  readonly budgets: readonly BudgetValue[];
   /** The lost share of the worst kind of request and the answered share of all, from `within` on, and the messages that are lost for good. */
   readonly loss: number;
   readonly answered: number;
@@ -153,6 +155,7 @@ const notRun = (runs: Runs, experiment: LastingExperiment, why: string): Surviva
   isMissing: true,
   goals: [],
   judged: [],
+  budgets: [],
   lagging: [],
   loss: 0,
   answered: 0,
@@ -219,6 +222,7 @@ function survivalOf(
     isMissing: false,
     lostRecords: lost,
     judged: readings.flatMap(({ goal, value }) => (value === null ? [] : goal.id)),
+    budgets: budgetValues(readings),
     loss: max(counts, ({ now, before }) => moreLost(now, before)) ?? 0,
     answered: 1 - lostShareOfAll(counts.map(({ now }) => now)),
     lostAtFirst: lostShareOfAll(atFirst),
@@ -240,6 +244,15 @@ function decidingGoals(readings: readonly Reading[]): Reading[] {
     return deciding === undefined || (isByTrend(deciding.goal) && !isBad(deciding)) ? [] : deciding;
   });
 }
+
+/** Each metric once, in a window that misses it, or else from `within` on. */
+const budgetValues = (readings: readonly Reading[]): BudgetValue[] =>
+  groups(readings, ({ id }) => id).flatMap(([id, own]) => {
+    const deciding = own.find((one) => one.isMissed) ?? own.find(({ isOfPeak }) => !isOfPeak);
+    if (deciding === undefined) return [];
+    const { goal, figure, value } = deciding;
+    return { id, unit: figure.unit, value, min: goal.min ?? null, max: goal.max ?? null };
+  });
 
 /** A wait that grows by this share of the time earns a longer run, even if that may be chance. */
 const GROWING = 0.01;

@@ -58,7 +58,7 @@ const RECOVERIES = { back: "complete", down: "none", unknown: "undecided" };
 
 /** The details of a failure, without those that have nothing to report. @param start the start of the scenario's clock */
 export function failureFacts(row: FailureRow, start: string): [label: string, value: string][] {
-  const { steps, data, recovery, lasting } = row;
+  const { steps, data, recovery, lasting, peakRun } = row;
   const { heading, meaning } = FAILURE_OUTCOMES[row.verdict];
   const count = (value: number) => value > 0 && failureCountText(value);
   const rate = (share: number) => share > 0 && errorRateText(share);
@@ -71,6 +71,8 @@ export function failureFacts(row: FailureRow, start: string): [label: string, va
     Period: `${roundedSecondsText(row.forMs)} from ${timeOfDay(start, row.atMs)}; budgets apply after ${roundedSecondsText(row.withinMs)}`,
     "Missed budgets": missedBudgets(row).join(", "),
     "Undecided budgets": judgedGoals(row.undecided).join(", "),
+    "Errors counted":
+      peakRun && peakRun.atMs !== row.atMs && `for a start at ${timeOfDay(start, peakRun.atMs)}, the peak`,
     "All errors": row.lostRequests > 0 && errorsText(row),
     "Error rate": rates.join(", "),
     "Lasting errors": rate(lastingRate(row)),

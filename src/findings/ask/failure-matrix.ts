@@ -47,7 +47,8 @@ export const namesSet = (part: string): boolean => part.split(".").some((name) =
 export function positionOf(id: string, { rows }: FailureSurvey) {
   const [group = "", part = "", written = ""] = segmentsOf(id);
   const [first = ""] = part.split(".");
-  const owner = namesSet(first) ? "Set" : first;
+  const isAllRegions = group === "region" && rows.some((row) => row.id === id && row.like.length > 1);
+  const owner = namesSet(first) ? "Set" : isAllRegions ? "" : first;
   const mode = written === "lossy" ? "slow" : written;
   const isInSets =
     group === "shard" &&
@@ -56,7 +57,7 @@ export function positionOf(id: string, { rows }: FailureSurvey) {
   const isWhole = ["database", "queue"].includes(group) && !USUAL_MODES.includes(mode);
   const pattern = isWhole ? "$" : isInSets ? "$: one set" : (NAMES.get(group) ?? "$");
   const section = SECTIONS.findIndex((names) => group in names);
-  return { id, group, owner, mode, section, name: pattern.replace("$", () => owner) };
+  return { id, group, owner, mode, section, name: pattern.replace("$", () => owner).trim() };
 }
 
 /** How much attention a failure deserves, the most first. */

@@ -1,4 +1,4 @@
-import { type FailureRow, type FailureSurvey, verdictCommand } from "../../result/ask/failures.ts";
+import { type FailureRow, type FailureSurvey, rowCommands } from "../../result/ask/failures.ts";
 import { commandText } from "../../result/text/command-text.ts";
 import { failureLine } from "../../result/text/failure-line.ts";
 import { indentedLines } from "../../result/text/indented-lines.ts";
@@ -102,5 +102,5 @@ const detailLines = (row: FailureRow, { start }: FailureSurvey): string[] => [
     columns: [],
     rows: failureFacts(row, start).map(([label, value]) => [`  ${label}`, value]),
   }),
-  `  ${verdictCommand(row)}`,
+  ...rowCommands(row).map((command) => `  ${command}`),
 ];

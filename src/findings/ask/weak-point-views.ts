@@ -1,11 +1,12 @@
 /** The weak points of a survey and their tested changes, in words. */
 import { greatest, groups, rollups, sort } from "d3-array";
 import {
+  type BudgetValue,
+  budgetValuesOf,
   type FailureRow,
   type FailureSurvey,
   isWeakPoint,
   missedBudgets,
-  NOTABLE_LOSS,
   type TestedChange,
   type WeakPoint,
 } from "../../result/ask/failures.ts";
@@ -14,7 +15,7 @@ import type { SearchEnd } from "../../result/schema/trials.ts";
 import { mergedAssumptions } from "../../result/schema/verdict-assumption.ts";
 import { FAILURE_OUTCOMES } from "../../result/text/failure-outcomes.ts";
 import { budgetsAreText } from "../../result/text/failure-text.ts";
-import { roughFigureText } from "../../result/text/figure-text.ts";
+import { limitText, roughFigureText } from "../../result/text/figure-text.ts";
 import { listText } from "../../result/text/listed.ts";
 import { usedOf } from "../first-screen/budget-words.ts";
 import { goalsText } from "../run/verdict-text.ts";
@@ -33,7 +34,7 @@ import { doubtOf, positionOf, worstFirst } from "./failure-matrix.ts";
 export interface WeakPointView {
   readonly tag: string;
   readonly failures: readonly string[];
-  /** "db: primary down/hangs; Data centre down (5 failures)" */
+  /** "db: primary down/hangs; Data centre down (a and b)" */
   readonly title: string;
   /** The missed budgets, and the components that a run saw down or saturated. */
   readonly finding: string;
@@ -69,23 +70,28 @@ export const weakPointViews = (survey: FailureSurvey): WeakPointView[] =>
   weakPointsOf(survey).map((point, i) => {
     const { failures, change } = point;
     const rows = worstFirst(survey.rows.filter(({ id }) => failures.includes(id)));
-    const modesByName = rollups(
-      failures.map((id) => positionOf(id, survey)),
-      (some) => sort(new Set(some.map(({ mode }) => mode))),
-      ({ name }) => name,
-    );
-    const title = modesByName.map(([name, modes]) => `${name} ${modes.join("/")}`).join("; ");
-    const namesEach = rows.length === modesByName.flatMap(([, modes]) => modes).length;
     return {
       tag: tagAt(i),
       failures,
-      title: namesEach ? title : `${title} (${rows.length} failures)`,
+      title: titleOf(failures, survey),
       finding: findingOf(rows),
       metrics: metricsOf(rows, change?.rows ?? []),
       change: change && { set: change.set, changes: change.changes, price: priceText(change) },
       warnings: warningsOf(point),
     };
   });
+
+/** Failures by their rows of the matrix, with their components unless these are all of the row. */
+function titleOf(failures: readonly string[], survey: FailureSurvey): string {
+  const all = survey.rows.map(({ id, like }) => ({ ...positionOf(id, survey), like }));
+  const partsOf = (some: typeof all) => sort(new Set(some.flatMap(({ like }) => like)));
+  const titles = groups(all, ({ name }) => name).flatMap(([name, inRow]) => {
+    const own = inRow.filter(({ id }) => failures.includes(id));
+    const parts = partsOf(own).length < partsOf(inRow).length ? ` (${listText(partsOf(own))})` : "";
+    return own.length === 0 ? [] : `${name} ${sort(new Set(own.map(({ mode }) => mode))).join("/")}${parts}`;
+  });
+  return titles.join("; ");
+}
 
 function findingOf(rows: readonly FailureRow[]): string {
   const [worst] = rows;
@@ -96,32 +102,36 @@ function findingOf(rows: readonly FailureRow[]): string {
   return [outcome, rows.map(observedText).find(Boolean)].filter(Boolean).join("; ");
 }
 
+/** Beside a change, a metric is shown only if its values differ by more than this share. */
+const CHANGE_MIN = 0.1;
+
+/** The missed budgets, and the other metrics that the change affects. */
 function metricsOf(before: readonly FailureRow[], after: readonly FailureRow[]): WeakPointView["metrics"] {
+  const ofBudget = (id: string) => {
+    const [now, then] = [before, after].map((rows) =>
+      greatest(budgetValuesOf(rows, id), (value: BudgetValue) => usedOf(value) ?? -1),
+    );
+    if (now === undefined || (usedOf(now) ?? 0) <= 1) return [];
+    const { min, max, unit } = now;
+    const text = (value: number | null) =>
+      value === null ? "no data" : roughFigureText(value, unit, max, min);
+    const label = `budget “${id}” (${limitText(max, min, unit, ["≥", "≤"])})`;
+    return { label, before: text(now.value), after: after[0] && text(then?.value ?? null) };
+  };
   const metric = (label: string, size: (row: FailureRow) => number, text: (row: FailureRow) => string) => {
     const [now, then] = [before, after].map((rows) => greatest(rows, size));
-    const isShown = now !== undefined && size(now) + size(then ?? now) > 0;
+    const isShown =
+      now !== undefined && Math.abs(size(now) - (then ? size(then) : 0)) > CHANGE_MIN * size(now);
     return isShown ? [{ label, before: text(now), after: then && text(then) }] : [];
   };
-  const ofBudget = (id: string) => {
-    const goalOf = (row?: FailureRow) => row?.budgets?.find((goal) => goal.id === id) ?? NO_VALUE;
-    const used = (row: FailureRow) => usedOf(goalOf(row)) ?? 0;
-    return metric(goalOf(greatest(before, used)).text ?? `“${id}”`, used, (row) => {
-      const { value, unit, max, min } = goalOf(row);
-      return value === null ? "no data" : roughFigureText(value, unit, max, min);
-    });
-  };
-  const lasting = metric("lasting errors", lastingRate, (row) => errorRateText(lastingRate(row)));
   return [
+    ...[...new Set(before.flatMap(missedBudgets))].flatMap(ofBudget),
     ...metric("lost writes or messages", lostRecordsOf, (row) => failureCountText(lostRecordsOf(row))),
-    ...(before.some((row) => lastingRate(row) >= NOTABLE_LOSS)
-      ? lasting
-      : [...new Set(before.flatMap(({ missed }) => missed.settled))].flatMap(ofBudget)),
+    ...metric("lasting errors", lastingRate, (row) => errorRateText(lastingRate(row))),
     ...metric("all errors", ({ lostRequests }) => lostRequests, errorsText),
-    ...metric("RTO", writeOutageMs, rtoText).filter((rto) => rto.before !== rto.after),
+    ...metric("RTO", writeOutageMs, rtoText),
   ];
 }
-
-const NO_VALUE = { text: undefined, value: null, max: null, min: null, unit: "ms" } as const;
 
 function priceText({ cost, unpriced = [], changesDesign }: TestedChange): string {
   const rest = listText([...unpriced, ...(changesDesign ? ["design work"] : [])]);

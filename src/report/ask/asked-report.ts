@@ -51,7 +51,7 @@ export function renderAskResult(answer: AskResult): string {
           ? { tone, headline: first, details: [...(rest.length > 0 ? [rest.join(" ")] : []), ...details] }
           : { tone, headline: planTitle(plan, tone), details: warnings },
     ...(form && { body: explanationMarkup(form) }),
-    ...(escaped.failures && surveyPage(escaped.failures)),
+    ...(escaped.failures && surveyPage(escaped.failures, escaped.search?.isRunning)),
     sections: [
       ...(plan === undefined
         ? []
@@ -87,12 +87,15 @@ export function renderAskResult(answer: AskResult): string {
   });
 }
 
+const PRELIMINARY =
+  "This page was written before the search for changes. If the command is still running, reload the page when it has ended.";
+
 /** The stored headline of an older survey counts failures, so it would not match the matrix. */
-function surveyPage(survey: FailureSurvey) {
+function surveyPage(survey: FailureSurvey, isPreliminary = false) {
   const { tone, headline, terms } = surveySummary(survey);
   return {
     kind: "simulated failures",
-    answer: { tone, headline, details: [terms] },
+    answer: { tone, headline, details: isPreliminary ? [terms, PRELIMINARY] : [terms] },
     body: surveyMarkup(survey),
   };
 }

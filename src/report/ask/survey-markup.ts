@@ -2,12 +2,7 @@ import { failureFacts } from "../../findings/ask/failure-facts.ts";
 import { type Impact, impactOf, type MatrixCell } from "../../findings/ask/failure-matrix.ts";
 import { type SurveySummary, surveySummary, tagsIn } from "../../findings/ask/survey-summary.ts";
 import type { TogetherView, WeakPointView } from "../../findings/ask/weak-point-views.ts";
-import {
-  type FailureRow,
-  type FailureSurvey,
-  NOTABLE_LOSS,
-  verdictCommand,
-} from "../../result/ask/failures.ts";
+import { type FailureRow, type FailureSurvey, NOTABLE_LOSS, rowCommands } from "../../result/ask/failures.ts";
 import { capitalised } from "../../result/text/message.ts";
 import { html, type Markup, withCode } from "../markup.ts";
 import { escapeControlsIn } from "../safe-text.ts";
@@ -89,7 +84,7 @@ const detailsMarkup = ({ rows, notRun, start }: FailureSurvey, control: Control)
     rows: [
       ...rows.map((row) => [
         html`<p id="${row.id}">${control(row, textMarkup(row.label))}</p><code>${row.id}</code>`,
-        html`<dl>${failureFacts(row, start).map(([label, value]) => html`<dt>${label}<dd>${textMarkup(value)}`)}</dl><pre>${verdictCommand(row)}</pre>`,
+        html`<dl>${failureFacts(row, start).map(([label, value]) => html`<dt>${label}<dd>${textMarkup(value)}`)}</dl><pre>${rowCommands(row).join("\n")}</pre>`,
       ]),
       ...notRun.map(({ label, why }) => [label, `Not run: ${why}`]),
     ],

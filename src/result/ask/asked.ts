@@ -257,7 +257,7 @@ export const askedSchema = z.strictObject({
   alerts: alertsSchema.optional(),
   /** For `failures`: what happens if a single part fails. */
   failures: failureSurveySchema.optional(),
-  /** For `why` and `cure`: how the search ended, and what it tried; absent in older answers. */
+  /** For `why` and `cure`: how the search ended, and what it tried; absent in older answers. For `failures`: whether the search for changes still runs. */
   search: searchSchema.optional(),
   /** The runs that the answer is based on. */
   tries: z.array(tried),

@@ -17,7 +17,7 @@ export const FAILURE_OUTCOMES: Readonly<Record<FailureVerdict, OutcomeWords>> = 
   },
   "short gap": {
     heading: "Brief errors",
-    meaning: "errors occur at first, but stop before the component is back",
+    meaning: "errors occur at first, but stop once the system has reacted",
   },
   "no spare": { heading: "No fallback", meaning: "requests that need the component fail until it is back" },
   degrades: { heading: "Degraded", meaning: "responses are slow or incomplete, or messages are late" },

@@ -105,11 +105,14 @@ export function effectsOf(
     degraded: Math.max(0, lostIn(during, step, "full") - lostIn(during, step)),
     slowP99Ms: slowP99Ms(result, usual, step, during),
   }));
+  // With little traffic, chance may explain each bar of errors that last until the repair.
+  const lastingMs = losses.some((loss) => loss.settled > 0) ? timing.forMs : 0;
+  const endMs = lossesEndMs(lost);
   return {
     ...withNeeds(losses, experiment, run, baseline, reach),
     lostRequests: more((of) => unansweredRequests(of).value),
     strip: { lost, overdue: bars.map((bar) => more((of) => overdueAt(of, bar.fromMs))) },
-    lossesEndMs: lossesEndMs(lost),
+    lossesEndMs: endMs === null ? null : Math.max(endMs, lastingMs),
     reactions: reactionsOf(result, usual, during),
     data: {
       lost: more((of) => lostWritesOf(of) + inBooks(of, lostRecords)),

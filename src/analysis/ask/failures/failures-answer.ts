@@ -1,12 +1,25 @@
 import { surveySummary } from "../../../findings/ask/survey-summary.ts";
+import { type FailureSurvey, isWeakPoint } from "../../../result/ask/failures.ts";
 import type { AnswerDetails, Experiment } from "../answer-details.ts";
 import { surveyFailures } from "./survey.ts";
 import { withFixes } from "./weak-points.ts";
 
-/** What happens if any one part fails? */
-export async function answer({ trials, survey, fixes }: Experiment): Promise<AnswerDetails> {
+/**
+ * What happens if any one part fails?
+ *
+ * @param onMatrix takes the answer without changes, before the search for them
+ */
+export async function answer(
+  { trials, survey, fixes }: Experiment,
+  onMatrix: (details: AnswerDetails) => Promise<void>,
+): Promise<AnswerDetails> {
   const surveyed = await surveyFailures(trials, survey);
-  const failures = fixes ? await withFixes(trials, surveyed, fixes) : surveyed;
+  if (fixes === undefined) return detailsOf(surveyed);
+  if (surveyed.rows.some(isWeakPoint) && trials.end === "complete") await onMatrix(detailsOf(surveyed));
+  return detailsOf(await withFixes(trials, surveyed, fixes));
+}
+
+function detailsOf(failures: FailureSurvey): AnswerDetails {
   const { tone, headline, terms, warnings } = surveySummary(failures);
   return {
     tone,

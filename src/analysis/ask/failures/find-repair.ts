@@ -57,7 +57,7 @@ export async function findRepair(
   failures: readonly Failure[],
   options: RepairOptions & Pick<SurveyOptions, "seed"> & { readonly runsMax?: number } = {},
 ): Promise<Repair | undefined> {
-  const survey = await surveyFailures(trials, { ...options, failures });
+  const survey = await surveyFailures(trials, { ...options, failures, isCountedAtPeak: () => false });
   const ids = survey.rows.map(({ id }) => id);
   const repair = await new RepairSearch(trials, survey, options).complete(
     ids,
@@ -212,10 +212,13 @@ export class RepairSearch {
     const all = allFailures(scenario);
     const successors = new Map(ids.map((id) => [id, this.successorsOf(id, all)]));
     const failures = [...new Set([...successors.values()].flat())];
+    // The errors before and after a change are comparable only with the same start.
+    const atPeak = survey.rows.flatMap(({ id, peakRun }) => (peakRun && successors.get(id)) ?? []);
+    const isCountedAtPeak = (failure: Failure) => atPeak.includes(failure);
     const after =
       overrides.length === 0
         ? survey
-        : await surveyFailures(changed, { ...options, seed: survey.seed, failures });
+        : await surveyFailures(changed, { ...options, seed: survey.seed, failures, isCountedAtPeak });
     if (changed.end === "interrupted") throw new Stopped();
     // No row shows a budget that the change misses even without a failure.
     const isHarmless = after.missedAnyway.every((id) => survey.missedAnyway.includes(id));
@@ -230,13 +233,18 @@ export class RepairSearch {
     });
   }
 
-  /** A failure in a changed system, and the same failure of the servers or replicas that the change has added or renamed. */
+  /**
+   * A failure in a changed system, and the same failure of other components: those that it stood for, if the change has made them differ, and
+   * the servers or replicas that the change has added or renamed.
+   */
   private successorsOf(id: string, all: readonly Failure[]): Failure[] {
-    const { group, owner, mode } = this.catalogue.get(id) as Failure;
-    const same = all.filter((one) => one.group === group && one.owner === owner && one.mode === mode);
+    const { group, owner, mode, like } = this.catalogue.get(id) as Failure;
+    const same = all.filter((one) => one.group === group && one.mode === mode);
     return firstOfLike([
       ...all.filter((one) => one.id === id),
-      ...same.filter((one) => !this.catalogue.has(one.id)),
+      ...same.filter(
+        (one) => like.includes(one.part) || (one.owner === owner && !this.catalogue.has(one.id)),
+      ),
     ]);
   }
 }

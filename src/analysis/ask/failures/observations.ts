@@ -1,9 +1,9 @@
 import { range, sum } from "d3-array";
-import { rowLabel } from "../../../findings/first-screen/words.ts";
+import { loadLabel, rowLabel } from "../../../findings/first-screen/words.ts";
 import type { FailureRow } from "../../../result/ask/failures.ts";
 import { calleeOf } from "../../../result/component-id.ts";
 import { saturatedBottlenecks } from "../../../result/parts/bottlenecks.ts";
-import { type PartLoad, partLoads, wasSaturated } from "../../../result/parts/part-loads.ts";
+import { FULL, type PartLoad, partLoads, wasOverflowing } from "../../../result/parts/part-loads.ts";
 import { utilisationRows, type Values } from "../../../result/parts/utilisation.ts";
 import type { Result } from "../../../result/result.ts";
 import type { Span } from "../../../result/span.ts";
@@ -31,9 +31,12 @@ export function observationsOf(
   };
 }
 
+/** A utilisation is a difference of sums, so that of an idle service may be slightly above 0. */
+const ROUNDING_ERROR = 1e-9;
+
 /** The services, or their shards, that are called but do no work. */
 function silentServices(result: Result, baseline: Result, windows: readonly number[]): string[] {
-  const isPositive = (values: Values = []) => sum(windows, (window) => values[window]) > 0;
+  const isPositive = (values: Values = []) => sum(windows, (window) => values[window]) > ROUNDING_ERROR;
   const works = ({ series }: Result, part: string) =>
     isPositive(series.parts.services?.[part]?.threadsUtilisation);
   const { services = {}, calls = {} } = result.series.parts;
@@ -52,7 +55,9 @@ function silentServices(result: Result, baseline: Result, windows: readonly numb
 }
 
 function newBottlenecks(result: Result, baseline: Result, windows: readonly number[]): string[] {
-  const isSaturated = (load: PartLoad) => windows.some((window) => wasSaturated(load, window));
+  // Refusals and drops prove nothing: they belong to the component, not to one of its resources.
+  const isSaturated = (load: PartLoad) =>
+    windows.some((window) => (load.full[window] ?? 0) > FULL || wasOverflowing(load, window));
   const usual = partLoads(baseline).filter(isSaturated);
   const names = saturatedBottlenecks(result)
     .map(({ load }) => load)
@@ -60,6 +65,6 @@ function newBottlenecks(result: Result, baseline: Result, windows: readonly numb
       (load) =>
         isSaturated(load) && !usual.some(({ kind, part }) => kind === load.kind && part === load.part),
     )
-    .map((load) => `${rowLabel(result, load)} (${load.kind.what ?? load.kind.one})`);
+    .map((load) => `${loadLabel(result, load)} (${load.kind.what ?? load.kind.one})`);
   return [...new Set(names)];
 }

@@ -19,7 +19,7 @@ import { type Effects, effectsOf, hasRequests, stepsWithTraffic } from "./effect
 import { recoveryOf, recoveryTask } from "./recovery.ts";
 import { rowOverrides } from "./row-overrides.ts";
 import { isSurvived, outlastsRun, ranked, verdictOf, withSurvival, worstLoss } from "./verdict.ts";
-import { type RowsByStart, worstStart } from "./worst-start.ts";
+import { type RowsByStart, withErrorsOf, worstStart } from "./worst-start.ts";
 
 export interface SurveyOptions {
   /** By default, the usual failures of all parts that the file describes. */
@@ -30,6 +30,8 @@ export interface SurveyOptions {
   readonly shiftMs?: number;
   /** Returns `hongbao run` for the file with these flags, which include the overrides of the trials. */
   readonly commandOf?: (flags: readonly string[]) => string;
+  /** Whether a failure's brief errors are counted at the peak, which may take a further run. By default, they are for all. */
+  readonly isCountedAtPeak?: (failure: Failure) => boolean;
   /** The total is an estimate, because outcomes decide which further runs are needed. */
   readonly onProgress?: (done: number, total: number) => void;
 }
@@ -48,17 +50,21 @@ export async function surveyFailures(trials: Trials, options: SurveyOptions = {}
   const { failures = surveyedFailures(allFailures(scenario)) } = options;
   const isRequired = isRequiredIn(scenario);
   const isBrief = (failure: Failure) => !isRequired(failure);
-  // Each failure may need a run without a repair.
-  const onProgress = (done: number, total: number) => options.onProgress?.(done, total + failures.length);
-  const { survey } = await repairedSurvey(trials, { ...options, failures, onProgress }, isBrief);
+  const expecting = (laterRuns: number) => ({
+    ...options,
+    failures,
+    onProgress: (done: number, total: number) => options.onProgress?.(done, total + laterRuns),
+  });
+  // On average, a failure needs one further run: at the peak, or without a repair.
+  const repaired = await repairedSurvey(trials, expecting(failures.length), isBrief);
+  const lastingRuns = repaired.survey.rows.filter(needsLastingRun).length;
+  const survey = await withErrorsAtPeaks(trials, repaired, expecting(lastingRuns));
   const planner = new LastingPlanner(trials);
   const plans = new Map(
-    survey.rows
-      .filter((row) => isSurvived(row) && row.verdict !== "no spare" && row.unused === undefined)
-      .map(({ id }) => {
-        const failure = failures.find((one) => one.id === id) as Failure;
-        return [id, planner.plan(failure, survey.seed, options.shiftMs, isBrief(failure))];
-      }),
+    survey.rows.filter(needsLastingRun).map(({ id }) => {
+      const failure = failures.find((one) => one.id === id) as Failure;
+      return [id, planner.plan(failure, survey.seed, options.shiftMs, isBrief(failure))];
+    }),
   );
   const before = trials.runs;
   await prepare(trials, [...plans.values()], (done, total) =>
@@ -79,6 +85,42 @@ export async function surveyFailures(trials: Trials, options: SurveyOptions = {}
   };
 }
 
+const needsLastingRun = (row: FailureRow): boolean =>
+  isSurvived(row) && row.verdict !== "no spare" && row.unused === undefined;
+
+/** A failure begins early enough for its spare to meet the peak. Its brief errors are then those at the foot of a spike, so they are counted again. */
+async function withErrorsAtPeaks(
+  trials: Trials,
+  { survey, starts }: RepairedSurvey,
+  options: SurveyOptions & { readonly failures: readonly Failure[] },
+): Promise<FailureSurvey> {
+  const { failures, isCountedAtPeak = () => true } = options;
+  const peaks = new Peaks(trials.scenarioAt([]) as Scenario, trials.setup.window);
+  const experiments = survey.rows.flatMap((row) => {
+    const failure = failures.find(({ id }) => id === row.id) as Failure;
+    if (row.unused !== undefined || worstLoss(row, "settled") > 0 || !isCountedAtPeak(failure)) return [];
+    const { atPeaks = [], atWrites = [] } = starts.get(row.id) ?? {};
+    const tried = [row, ...atPeaks, ...atWrites].map(({ atMs }) => atMs);
+    const atMs = peaks.of(failure).ofErrors(failure, tried);
+    const timing = { atMs, forMs: row.forMs, withinMs: row.withinMs };
+    return atMs === row.atMs ? [] : repairedExperiment(trials, failure, timing, survey.seed);
+  });
+  const before = trials.runs;
+  const onProgress = (done: number, total: number) => options.onProgress?.(before + done, before + total);
+  const { findings, shortages } = await perform(trials, experiments, { onProgress });
+  await testRecoveries(trials, experiments, findings, options);
+  const rows = survey.rows.map((row): FailureRow => {
+    const experiment = experiments.find(({ failure }) => failure.id === row.id);
+    if (experiment === undefined) return row;
+    const atPeak = rowOf(trials, experiment, findings, options);
+    const untested = row.untested ?? shortages.get(row.id);
+    return "verdict" in atPeak
+      ? { ...withErrorsOf(atPeak, row), ...(untested !== undefined && { untested }) }
+      : { ...row, untested: untested ?? `the run at the peak has no result: ${atPeak.why}`, lacksRun: true };
+  });
+  return { ...survey, rows };
+}
+
 /** If only one service runs in the sets, the loss of a cell is the loss of its shard. */
 const withDuplicatesMarked = (rows: readonly FailureRow[]): FailureRow[] =>
   rows.map((row) => {
@@ -93,6 +135,11 @@ const usualCommand = (flags: readonly string[]): string => hongbao("run", "FILE"
 export const stillUnjudged = (ids: readonly string[], judged: readonly (readonly string[])[]): string[] =>
   ids.filter((id) => judged.length === 0 || judged.some((some) => !some.includes(id)));
 
+interface RepairedSurvey {
+  readonly survey: FailureSurvey;
+  readonly starts: ReadonlyMap<string, RowsByStart>;
+}
+
 /**
  * The first half of a survey, in which each failure is repaired.
  *
@@ -102,7 +149,7 @@ export async function repairedSurvey(
   trials: Trials,
   options: SurveyOptions & { readonly failures: readonly Failure[] },
   isBrief = (_: Failure) => false,
-): Promise<{ survey: FailureSurvey; starts: Map<string, RowsByStart> }> {
+): Promise<RepairedSurvey> {
   const scenario = trials.scenarioAt([]) as Scenario;
   const all = allFailures(scenario);
   const { failures, seed = trials.setup.seeds[0] ?? "", shiftMs = 0 } = options;
@@ -248,7 +295,8 @@ function rowOf(
 ): FailureRow | FailureSurvey["notRun"][number] {
   const { failure, timing, unused, broken } = experiment;
   const { id, group, part, mode, label, like } = failure;
-  const [effects = "", plain = ""] = [id, plainLossOf(failure)].map((of) =>
+  // A run at the peak has no run of the plain loss beside it.
+  const [effects = "", plain = effects] = [id, plainLossOf(failure)].map((of) =>
     findings.get(keyOf(experiment, of)),
   );
   if (typeof effects === "string") return { id, label, why: effects };

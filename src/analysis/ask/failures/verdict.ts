@@ -84,17 +84,18 @@ export const isSurvived = (row: FailureRow): boolean =>
 /** A row with the run in which its part stays broken. A miss there decides the verdict, unless the repaired run was worse. */
 export function withSurvival(
   row: FailureRow,
-  { state, isMissing, goals, why, loss, lostRecords, experiment, flags }: Survival,
+  { state, isMissing, goals, why, loss, lostRecords, budgets, experiment, flags }: Survival,
   commandOf: (flags: readonly string[]) => string,
 ): FailureRow {
   const { atMs, forMs } = experiment.timing;
-  const command = commandOf(flags());
-  const lasting = { state, goals: [...goals], ...(why && { why }), atMs, forMs, loss, lostRecords, command };
+  const run = { atMs, forMs, loss, lostRecords, budgets: [...budgets], command: commandOf(flags()) };
+  const lasting = { state, goals: [...goals], ...(why && { why }), ...run };
   if (state === "untested")
     return {
       ...row,
       lasting,
       untested: row.untested ?? (isMissing ? `the longer run without a repair has no result: ${why}` : why),
+      ...(isMissing && { lacksRun: true }),
     };
   if (state !== "missed" || needsAttention(row.verdict)) return { ...row, lasting };
   return { ...row, lasting, verdict: row.hasSpare ? "spare fails" : "no spare" };

@@ -1,7 +1,7 @@
 import { groups, sort } from "d3-array";
 import { FAILURE_VERDICTS } from "../../../result/ask/failure-verdicts.ts";
 import type { FailureRow } from "../../../result/ask/failures.ts";
-import { isContained, isSurvived, worstRow } from "./verdict.ts";
+import { isContained, isSurvived, verdictOf, worstRow } from "./verdict.ts";
 
 /** The rows of one failure: those whose spare is judged at a peak, and those that begin at the highest rate of writes. */
 export interface RowsByStart {
@@ -18,6 +18,23 @@ export const worstStart = ({ atPeaks, atWrites }: RowsByStart): FailureRow =>
     ({ missed }) => -missed.data.length,
     ({ data }) => -data.lost,
   )[0] as FailureRow;
+
+/**
+ * A row with the errors of its failure at the peak, if these are more. That run is judged after the spike, so it decides the row only if its
+ * outcome is worse.
+ */
+export function withErrorsOf(atPeak: FailureRow, row: FailureRow): FailureRow {
+  const { atMs, command, lostRequests, lossesEndMs, strip } = atPeak;
+  const peakRun = { atMs, command };
+  if (worstStart({ atPeaks: [row], atWrites: [atPeak] }) === atPeak) return { ...atPeak, peakRun };
+  if (lostRequests <= row.lostRequests) return row;
+  const steps = row.steps.map((step) => ({
+    ...step,
+    during: atPeak.steps.find((other) => other.step === step.step)?.during ?? 0,
+  }));
+  const merged = { ...row, peakRun, lostRequests, lossesEndMs, strip, steps };
+  return isSurvived(row) ? { ...merged, verdict: verdictOf(merged) } : merged;
+}
 
 /** The worst row, with the risks to data and the worst value of each provoked budget from all starts. */
 export function mergedStarts(starts: RowsByStart): FailureRow {

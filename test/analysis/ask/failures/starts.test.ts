@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { Gate } from "../../../../src/analysis/ask/failures/gate.ts";
+import { withErrorsOf } from "../../../../src/analysis/ask/failures/worst-start.ts";
 import { leftToGate } from "../../../../src/analysis/experiment/left-to-gate.ts";
 import { Peaks } from "../../../../src/analysis/experiment/peaks.ts";
 import type { FailureRow } from "../../../../src/result/ask/failures.ts";
@@ -41,10 +42,65 @@ function peaksOf(id: string, ...overrides: string[]) {
 test("a survey tries a spike with one start, unless the file requires the failure", async () => {
   const runsWith = async (...more: string[]) => {
     const trials = shopTrials([...SETS, `traffic.buy.rounds=${spike("40s", 10, "80s")}`, ...more]);
-    await surveyed(["replica/set-00/down"], trials);
+    await surveyed(["replica/set-00/down"], trials, { isCountedAtPeak: () => false });
     return trials.runs;
   };
   expect([await runsWith(), await runsWith("failures.survive=[replica/set-01]")]).toEqual([3, 6]);
+});
+
+/** The busiest minute begins at the foot of this spike, whose peak is at 55 s. */
+const FOOT = [
+  "run.to=130s",
+  `budgets=[${UP}]`,
+  "sets={count: 2, storage: {replicas: 3, write: 2}}",
+  "services.stock.health.every=2s",
+  "requests={browse: {does: [read: 1]}, buy: {does: [call: stock, write: 1]}}",
+  "traffic={buy: {background: [{rate: 2/s}], rounds: [{name: sale, at: 40s, frames: [{after: 0s, rate: 0/s}, {after: 15s, rate: 30/s}, {after: 60s, rate: 10/s}]}]}}",
+];
+
+async function surveyedRow(id: string, overrides: string[], isCountedAtPeak: boolean) {
+  const trials = shopTrials(overrides);
+  const { rows } = await surveyed([id], trials, { isCountedAtPeak: () => isCountedAtPeak });
+  return { ...(rows[0] as FailureRow), runs: trials.runs };
+}
+
+test.each([
+  ["a run with its baseline", "server/stock/down", 2, 55_000],
+  ["the run at the peak of writes", LEADER, 0, 56_000],
+])("brief errors at the foot of a spike are counted again by %s", async (_, id, furtherRuns, atMs) => {
+  const [atFoot, row] = [await surveyedRow(id, FOOT, false), await surveyedRow(id, FOOT, true)];
+  const { budgets, lasting, runs } = atFoot;
+  expect(row).toMatchObject({ verdict: "short gap", peakRun: { atMs }, runs: runs + furtherRuns });
+  expect(row).toMatchObject({ atMs: 40_000, budgets, lasting });
+  expect(row.lostRequests).toBeGreaterThan(atFoot.lostRequests);
+});
+
+test("a failure that begins with half of the peak rate gets no further run", async () => {
+  const high = [...FOOT, "traffic.buy.background=[{rate: 30/s}]"];
+  expect(await surveyedRow("server/stock/down", high, true)).toEqual(
+    await surveyedRow("server/stock/down", high, false),
+  );
+});
+
+test("a failure with lasting errors gets no run at the peak", async () => {
+  const trials = shopTrials(FOOT);
+  await surveyed(["set/set-00/down"], trials);
+  expect(trials.runs).toBe(2);
+});
+
+test("the run at the peak decides a row only if its outcome is worse", async () => {
+  const [row] = (await surveyed(["server/web/slow"])).rows as [FailureRow];
+  const atPeak = { ...row, atMs: 45_000, lostRequests: 50 };
+  const weak = { ...row, verdict: "spare fails" } as const;
+  expect(withErrorsOf({ ...atPeak, verdict: "spreads" }, weak)).toMatchObject({
+    verdict: "spreads",
+    atMs: 45_000,
+  });
+  expect(withErrorsOf(atPeak, weak)).toMatchObject({
+    verdict: "spare fails",
+    atMs: row.atMs,
+    lostRequests: 50,
+  });
 });
 
 test("a survey shows the writes that a primary loses at their peak", async () => {

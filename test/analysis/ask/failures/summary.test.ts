@@ -125,12 +125,35 @@ test("without a search, each row is one weak point, and none claims that no chan
   ]);
 });
 
-test("the value of a missed budget is labelled with its metric", () => {
-  const budgets = base.budgets?.map((budget) => ({ ...budget, value: 0.5 }));
-  const missed = { ...base.missed, settled: ["browsing"] };
-  const rows = [row("server/web/down", { verdict: "spare fails", budgets, missed })];
-  expect(surveySummary({ ...healthy, rows }).weakPoints[0]?.metrics[0]?.label).toContain("availability");
+test("a weak point names its components, unless it has all of its row", () => {
+  const titlesOf = (...rows: FailureRow[]) =>
+    surveySummary({ ...healthy, rows }).weakPoints.map(({ title }) => title);
+  expect(titlesOf(weak("campus/a/down"), row("campus/b/down"))).toEqual(["Data centre down (a)"]);
+  expect(titlesOf(weak("campus/a/down"), weak("campus/b/down"))).toEqual(["Data centre down"]);
 });
+
+test("a row for two equal regions has the name of neither", () => {
+  expect(cellsOf({ rows: [row("region/eu/down", { like: ["eu", "us"] })] })).toEqual([["Region ×2", "ok"]]);
+});
+
+const browsingAt = (value: number) => base.budgets?.map((budget) => ({ ...budget, value }));
+
+test.each<[string, Partial<FailureRow>]>([
+  ["with", { budgets: browsingAt(0.5), missed: { ...base.missed, settled: ["browsing"] } }],
+  ["without", { lasting: { ...lasting, state: "missed", goals: ["browsing"], budgets: browsingAt(0.5) } }],
+])(
+  "the evidence for a change is the budget that the run %s a repair misses, not errors that remain",
+  (_, miss) => {
+    const errors = { lostRequests: 225, steps: stepsWith({ settled: 1 }) };
+    const before = row("server/web/down", { verdict: "spare fails", ...errors, ...miss });
+    const rows = [row(before.id, errors)];
+    const change = { set: [], changes: [], conditions: [], changesDesign: true, rows };
+    const fixes = { weakPoints: [{ failures: [before.id], change }], end: "complete" as const };
+    expect(surveySummary({ ...healthy, rows: [before], fixes }).weakPoints[0]?.metrics).toEqual([
+      { label: expect.stringContaining("browsing"), before: "50 %", after: "100 %" },
+    ]);
+  },
+);
 
 test("a terminal folds only the healthy rows of a long matrix", () => {
   const rows = [...WEAK, ...Array.from({ length: 50 }, (_, i) => row(`server/s${i}/down`))];
@@ -198,4 +221,13 @@ test("a row names the service that its run saw down or saturated", async () => {
     { state: "saturated", name: expect.stringContaining("stock") },
   ]);
   expect(base.observed).toBeUndefined();
+});
+
+test("a service that hangs with idle cores is not saturated, although it refuses calls", async () => {
+  const trials = shopTrials([
+    "requests.browse.does=[call: stock]",
+    "services.stock={servers: 1, cores: 1, threads: 10, queue: 5, does: [logic: 2ms]}",
+  ]);
+  const { observed = [] } = (await surveyed(["service/stock/hangs"], trials)).rows[0] ?? {};
+  expect(observed.filter(({ name }) => name.includes("stock"))).toEqual([{ state: "down", name: "stock" }]);
 });

@@ -124,3 +124,24 @@ test("names stay text on the page", async () => {
   expect(surveyMarkup(odd).text).toContain("&lt;i&gt;");
   expect(surveyMarkup(odd).text).not.toContain("<i>");
 });
+
+test("a slow replica of a set only lags, so its reads do not fail", async () => {
+  const trials = shopTrials([
+    "sets={count: 1, storage: {replicas: 3, write: 2}}",
+    "requests={browse: {does: [read: 1]}, buy: {does: [write: 1]}}",
+  ]);
+  const [row] = (await surveyed(["replica/set-00/slow"], trials)).rows;
+  expect(row).toMatchObject({ verdict: "no harm", lostRequests: 0 });
+});
+
+test("errors that last end no earlier than the repair, however few they are", async () => {
+  const trials = shopTrials([
+    "traffic={buy: {background: [{rate: 1/s}]}}",
+    "sets.count=4",
+    "requests={browse: {does: [read: 1]}, buy: {does: [read: 1]}}",
+    "budgets=[]",
+  ]);
+  const [row] = (await surveyed(["set/set-00/down"], trials)).rows;
+  expect(row?.steps[0]?.settled).toBeGreaterThan(0);
+  expect(row?.lossesEndMs).toBe(row?.forMs);
+});

@@ -2,7 +2,12 @@ import { expect, test } from "vitest";
 import { findRepair, RepairSearch } from "../../../../src/analysis/ask/failures/find-repair.ts";
 import { withFixes } from "../../../../src/analysis/ask/failures/weak-points.ts";
 import { memoryStore } from "../../../../src/analysis/ask/trials/memory-store.ts";
-import { failureSurveySchema, isWeakPoint, judgedGoals } from "../../../../src/result/ask/failures.ts";
+import {
+  budgetValuesOf,
+  failureSurveySchema,
+  isWeakPoint,
+  judgedGoals,
+} from "../../../../src/result/ask/failures.ts";
 import { pathOf } from "../../../../src/result/override-path.ts";
 import { allFailures, failuresNamed } from "../../../../src/scenario/failures/catalogue.ts";
 import { steady } from "../small-system.ts";
@@ -55,6 +60,9 @@ test("the failures that one change repairs are one weak point, and the survey wi
     unrepaired: [],
     budgets: { missed: [] },
   });
+  const ages = budgetValuesOf(fixes?.together?.rows ?? [], "own").map(({ value }) => value ?? Number.NaN);
+  // Each failure has a value with a repair, and one without.
+  expect(ages.map((ageMs) => ageMs < 15_000)).toEqual(Array(6).fill(true));
   expect(fixes?.together).not.toHaveProperty("unpriced");
   const changed = shopTrials(QUEUE, { store }).on(fixes?.together?.set ?? []);
   expect((await surveyed(["consumer"], changed)).rows.filter(isWeakPoint)).toEqual([]);
@@ -79,6 +87,50 @@ test("servers that are bought for one place have their price", async () => {
     cost: { amount: 100 },
   });
   expect(change).not.toHaveProperty("unpriced");
+});
+
+const TWO_AND_ONE = [
+  ...SMALL,
+  budgets("figure: availability, min: 97%"),
+  "regions=[{id: big, users: 80%, campuses: [b1, b2]}, {id: small, users: 20%, campuses: [s1]}]",
+  "lines=[{id: link, between: [big, small], bandwidth: 100Mbps, delay: 20ms}]",
+  "access.failover=1s",
+  "requests={browse: {does: [call: stock]}, buy: {does: [call: stock]}}",
+  "costs={serviceServer: 100 EUR/month}",
+];
+
+test.each([
+  [
+    "are bought only in the region that lacks them",
+    "{b1: 3, b2: 1, s1: 2}",
+    "150ms",
+    "{b1: 3, b2: 2, s1: 2}",
+  ],
+  ["in a single data centre get a spare in another", "{b1: 1}", "2ms", "{b1: 1, b2: 1}"],
+  ["of a region get a spare if there is only one", "{big: 1, small: 1}", "2ms", "{big: 2, small: 1}"],
+])("against a lost data centre, servers %s", async (_, servers, time, advised) => {
+  const stock = `services={stock: {servers: ${servers}, cores: 1, threads: 1, does: [logic: ${time}]}}`;
+  const { fixes } = await searched(["campus/b1"], [...TWO_AND_ONE, stock]);
+  expect(fixes?.weakPoints[0]?.change).toMatchObject({
+    set: expect.arrayContaining([`services.stock.servers=${advised}`]),
+    cost: { amount: 100 },
+  });
+});
+
+test("a failure that stands for equal components is not repaired by a change for one of them", async () => {
+  const trials = shopTrials([
+    "faults=[]",
+    LENIENT,
+    "regions=[{id: eu, users: 50%, campuses: [a]}, {id: us, users: 50%, campuses: [b]}]",
+    "requests={browse: {does: [call: stock]}, buy: {does: [call: stock]}}",
+    "services={stock: {servers: {eu: 2, us: 2}, cores: 1, threads: 1, does: [logic: 400ms]}}",
+    "traffic={browse: {background: [{rate: 7/s}]}}",
+  ]);
+  const ids = ["server/stock.eu/down"];
+  const search = new RepairSearch(trials, await surveyed(ids, trials), {});
+  const repairedBy = async (servers: string) =>
+    (await search.test(ids, [{ what: "", overrides: [`services.stock.servers=${servers}`] }])).repaired;
+  expect([await repairedBy("{eu: 4, us: 2}"), await repairedBy("{eu: 4, us: 4}")]).toEqual([[], ids]);
 });
 
 test("a change names the purchases that have no price", async () => {
