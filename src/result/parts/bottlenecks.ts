@@ -8,7 +8,7 @@ import type { PartKind } from "./kinds.ts";
 import { FULL, type PartLoad } from "./part-loads.ts";
 
 /** A part is saturated because of its callee if at least this share of its threads wait for it. */
-const BLOCKED_MIN = 0.5;
+export const BLOCKED_MIN = 0.5;
 
 /** A callee that blocks a caller, and the largest share of the caller's threads that waited for it. */
 interface BlockingCallee {

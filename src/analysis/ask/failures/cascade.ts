@@ -3,10 +3,11 @@
  * their loss have not spread from its sets.
  */
 import { range, rollup, sum } from "d3-array";
-import { callEnds } from "../../../result/component-id.ts";
-import { blockingCallees, callerOf } from "../../../result/parts/bottlenecks.ts";
-import { type PartLoad, partLoads, wasSaturated } from "../../../result/parts/part-loads.ts";
-import { setOfRow } from "../../../result/parts/utilisation.ts";
+import { NOTABLE_LOSS } from "../../../result/ask/failures.ts";
+import { callEnds, calleeOf, isCallFrom, unqualified } from "../../../result/component-id.ts";
+import { BLOCKED_MIN, blockingCallees, callerOf } from "../../../result/parts/bottlenecks.ts";
+import { FULL, type PartLoad, partLoads, wasSaturated } from "../../../result/parts/part-loads.ts";
+import { setOfRow, type Values } from "../../../result/parts/utilisation.ts";
 import type { Result } from "../../../result/result.ts";
 import { dependenciesOf, SETS } from "../../../scenario/failures/reach.ts";
 import { isInCells } from "../../../scenario/services/shards.ts";
@@ -15,8 +16,10 @@ import type { FailureExperiment } from "../../experiment/failure.ts";
 import { lostServers } from "../../experiment/lost-servers.ts";
 import { windowsOf } from "../../experiment/timing.ts";
 
-/** The windows of the series in which failovers have had time to act, as a range. */
-function settledWindows({ timing }: FailureExperiment, { series }: Result): [first: number, end: number] {
+type Windows = [first: number, end: number];
+
+/** The windows of the series in which failovers have had time to act. */
+function settledWindows({ timing }: FailureExperiment, { series }: Result): Windows {
   const { fromMs, toMs } = windowsOf(timing).settled;
   return [
     Math.floor((fromMs - series.fromMs) / series.partWindowMs),
@@ -24,20 +27,77 @@ function settledWindows({ timing }: FailureExperiment, { series }: Result): [fir
   ];
 }
 
-/** The shared services and databases whose remaining servers are saturated by their own work. A service without any server left is idle. */
-export function overloadedServices(experiment: FailureExperiment, result: Result): string[] {
+/**
+ * The access servers, shared services and databases whose remaining servers are saturated. A service without any server left is idle, and its
+ * callers are not overloaded by waiting for it.
+ *
+ * @param isUsed whether requests with lasting errors use a service
+ */
+export function overloadedServices(
+  experiment: FailureExperiment,
+  result: Result,
+  isUsed: (service: string) => boolean,
+): string[] {
   const { failure, broken } = experiment;
-  // A server that hangs or is slow looks saturated itself. The servers of an isolated data centre get no calls.
-  if (failure.mode !== "down" && failure.mode !== "isolated") return [];
+  // The servers of an isolated data centre get no calls. A slow server looks saturated itself, and so does a service that hangs.
+  const isOneFrozen = failure.mode === "hangs" && failure.group === "server" && failure.hasSpare;
+  if (failure.mode !== "down" && failure.mode !== "isolated" && !isOneFrozen) return [];
   const windows = settledWindows(experiment, result);
-  const overloaded = partLoads(result).filter(
-    (load) =>
-      load.kind.family === "services" &&
-      !isInCells(broken.scenario.services?.[load.name]) &&
-      range(...windows).some((window) => wasSaturated(load, window)) &&
-      blockingCallees(result, callerOf(load.kind, load.name), windows).length === 0,
+  const isSaturated = (load: PartLoad) =>
+    range(...windows).some((window) =>
+      // The refusals may be those of the frozen server.
+      isOneFrozen ? (load.full[window] ?? 0) > FULL : wasSaturated(load, window),
+    );
+  const overloaded = partLoads(result).flatMap((load) => {
+    const { kind, name, part } = load;
+    const owner = kind.family === "calls" ? callEnds(part)[0] : callerOf(kind, name);
+    if (owner === undefined || isInCells(broken.scenario.services?.[owner])) return [];
+    if ((kind.family !== "clusters" && !isUsed(owner)) || !isSaturated(load)) return [];
+    const calls = withLaterCalls(result, awaitedCalls(result, load, owner, windows));
+    return calls.some((call) => isToDeadServers(result, call, windows)) ? [] : owner;
+  });
+  return [...new Set(overloaded)];
+}
+
+/** The calls that hold the connections of a saturated pool, or most threads of saturated servers. */
+function awaitedCalls(result: Result, { kind, part }: PartLoad, owner: string, windows: Windows): string[] {
+  if (kind.family === "calls") return [part];
+  if (kind.family !== "clusters") return blockingCallees(result, owner, windows).map(({ call }) => call);
+  // These shares count the workers of all clusters, also of a lost one.
+  const { calls = {}, clusters = {} } = result.series.parts;
+  const least = BLOCKED_MIN / Object.keys(clusters).length;
+  return Object.keys(calls).filter(
+    (call) => isCallFrom(call, owner) && reaches(least, calls[call]?.threadsShare, windows),
   );
-  return [...new Set(overloaded.map(({ name }) => name))];
+}
+
+const reaches = (least: number, values: Values | undefined, windows: Windows): boolean =>
+  values?.slice(...windows).some((value) => (value ?? 0) >= least) ?? false;
+
+/** Some calls, the calls of their callees, and so on. */
+function withLaterCalls({ series }: Result, first: readonly string[]): string[] {
+  const all = Object.keys(series.parts.calls ?? {});
+  const found = new Set(first);
+  for (const call of found) for (const next of all) if (isCallFrom(next, calleeOf(call))) found.add(next);
+  return [...found];
+}
+
+/** Below this utilisation or rate, servers do no work. */
+const IDLE = 1e-6;
+
+/** Whether a call fails in some windows, and its callee has a shard, region or instance that does no work then. */
+function isToDeadServers(result: Result, call: string, windows: Windows): boolean {
+  const { calls, services } = result.series.parts;
+  // The errors of the access servers' calls are not recorded.
+  const failShare = calls?.[call]?.failShare;
+  return (
+    (failShare === undefined || reaches(NOTABLE_LOSS, failShare, windows)) &&
+    Object.entries(services ?? {}).some(
+      // Without a limit on threads, only the calls that arrive are recorded.
+      ([part, { threadsUtilisation, callsRps }]) =>
+        unqualified(part) === calleeOf(call) && !reaches(IDLE, threadsUtilisation ?? callsRps, windows),
+    )
+  );
 }
 
 /** Whether the loss of a data centre saturated a component or opened a breaker, and lost shared servers do not explain that. */

@@ -61,8 +61,9 @@ export function withNeeds(
     ) ?? 0;
   const hasSpread = lostOutside > 0 && (!isDataCentre || hasCascade(experiment, result));
   const canMove = isDataCentre || counted.some(({ movable }) => movable > 0);
-  const hasLastingErrors = steps.some((step) => step.settled >= NOTABLE_LOSS);
-  const overloaded = hasLastingErrors ? overloadedServices(experiment, result) : [];
+  const failing = steps.filter((step) => step.settled >= NOTABLE_LOSS);
+  const isUsed = (service: string) => failing.some(({ step }) => reach.get(step)?.uses.has(service));
+  const overloaded = failing.length > 0 ? overloadedServices(experiment, result, isUsed) : [];
   return {
     steps: steps.map((row) => ({
       ...row,

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Gate } from "../../../../src/analysis/ask/failures/gate.ts";
 import { repairedSurvey } from "../../../../src/analysis/ask/failures/survey.ts";
-import { isContained, isSurvived } from "../../../../src/analysis/ask/failures/verdict.ts";
+import { isContained, isSurvived, worstLoss } from "../../../../src/analysis/ask/failures/verdict.ts";
 import type { FailureRow } from "../../../../src/result/ask/failures.ts";
 import { allFailures, failuresNamed } from "../../../../src/scenario/failures/catalogue.ts";
 import { requiredFailures } from "../../../../src/scenario/failures/required.ts";
@@ -96,6 +96,65 @@ test.each([
     expect([isContained(row), row.overloaded]).toEqual([contained, contained ? undefined : ["account"]]);
   },
 );
+
+const waiting = (keys: string, callee = "idp") => [
+  ...shared("{a: 3, b: 1}", "1ms").filter((set) => !set.startsWith("services.account=")),
+  `services.account={servers: {a: 3, b: 1}, queue: 5, health: {every: 2s}, ${keys}, does: [call: ${callee}]}`,
+  "partners.idp={serviceTime: 200ms}",
+];
+const LOST_DATABASE = "databases.db={primary: a, writes: {save: [wait: 5ms]}}";
+const WAITING_POOL = "calls: {db: {pool: 5, whenFull: wait, timeout: 2s}}";
+const withAccess = (keys: string) => `access={servers: 2, balancing: region, queueMax: 5, ${keys}}`;
+
+test.each([
+  ["too few threads are left", DATA_CENTRE, ["account"], waiting("threads: 2")],
+  [
+    "too few connections are left",
+    DATA_CENTRE,
+    ["account"],
+    waiting("threads: 50, calls: {idp: {pool: 2, whenFull: wait}}"),
+  ],
+  [
+    "too few access servers are left",
+    DATA_CENTRE,
+    ["access"],
+    [...shared("4", "1ms", "call: account"), withAccess("workers: 1, serviceTime: 110ms")],
+  ],
+  ["a frozen server leaves too few", "server/account/hangs", ["account"], shared("2", "100ms")],
+  [
+    "a frozen server stays in rotation",
+    "server/account/hangs",
+    undefined,
+    [...shared("2", "1ms"), "services.account.health.answeredBy=nobody"],
+  ],
+  [
+    "threads wait for a lost database",
+    DATA_CENTRE,
+    undefined,
+    [...waiting(`threads: 2, ${WAITING_POOL}`, "db/save"), LOST_DATABASE],
+  ],
+  [
+    "access servers wait for the callers of a lost database",
+    DATA_CENTRE,
+    undefined,
+    [...waiting(`threads: 200, ${WAITING_POOL}`, "db/save"), LOST_DATABASE, withAccess("workers: 5")],
+  ],
+  [
+    "only a service that the failing requests do not use is saturated",
+    DATA_CENTRE,
+    undefined,
+    [
+      ...shared("{a: 3}", "1ms"),
+      "services.mailer={servers: {a: 3, b: 1}, threads: 1, queue: 100, does: [logic: 300ms]}",
+      "queues.mails={consumers: 4, calls: mailer, in: [b]}",
+      "requests.mail={does: [publish: mails]}",
+      "traffic.mail={background: [{rate: 5/s}]}",
+    ],
+  ],
+])("if %s after %s, the overloaded components are %j", async (_, id, overloaded, overrides) => {
+  const row = await rowOf(id, ...overrides);
+  expect([worstLoss(row, "settled") > 0.1, row.overloaded]).toEqual([true, overloaded]);
+});
 
 const breakerPer = (per: string) =>
   `{servers: 2, threads: 200, does: [call: gift], calls: {gift: {timeout: 1s, breaker: {per: ${per}, minCalls: 5, failures: 10%, open: 30s}}}}`;
