@@ -38,6 +38,20 @@ test.each([
   expect([await isLatencyOpen(125, faults), await isLatencyOpen(60, faults)]).toEqual([true, false]);
 });
 
+test.each(["at: 100s, for: 5s", "at: 25s, for: 70s"])(
+  "a growing latency withholds the pass although a line is cut {%s}, and its route changes",
+  async (period) => {
+    const cut = [
+      "regions=[{id: eu, users: 100%, campuses: [a]}, {id: us, users: 0%, campuses: [b]}]",
+      "lines=[{id: main, between: [eu, us], bandwidth: 1Gbps, delay: 1ms}, {id: spare, between: [eu, us], bandwidth: 1Gbps, delay: 2ms}]",
+      "services.web.servers={eu: 1}",
+      "services.api.servers={us: 3}",
+      `faults=[{kind: cutLine, line: main, ${period}}]`,
+    ];
+    expect([await isLatencyOpen(125, ...cut), await isLatencyOpen(60, ...cut)]).toEqual([true, false]);
+  },
+);
+
 test("a latency that a long fault has raised, and that falls again, passes", async () => {
   const slow = "faults=[{kind: grayService, service: api, slower: 2, at: 25s, for: 70s}]";
   expect(await isLatencyOpen(80, slow)).toBe(false);
