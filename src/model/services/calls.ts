@@ -641,7 +641,10 @@ export class Calls {
       this.leavePoolQueue(task, pool);
       tasks.rest(task);
     }
-    if ((tasks.flags[task] & TASK_CONNECTED) !== 0) this.disconnect(task, link, caller);
+    if ((tasks.flags[task] & TASK_CONNECTED) === 0) return;
+    if (ending === ENDING_LOST || ending === ENDING_NO_CONNECTION)
+      link.pool?.countRefusal(this.shard(task), this.sim.now);
+    this.disconnect(task, link, caller);
   }
 
   private leaveBreaker(task: TaskSlot, { breakers, pool }: ServiceLink, ending: CallEnding): void {

@@ -1,6 +1,7 @@
 import { sum } from "d3-array";
 import { enlarge } from "../../kernel/enlarge.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { Span } from "../../result/span.ts";
 import type { ServerIndex, TaskSlot } from "../base/numbers.ts";
 import type { NamedDatabase } from "../databases/database.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
@@ -11,6 +12,9 @@ import type { Servers } from "./servers.ts";
 
 /** Time without use after which a pool closes a connection that it need not keep [ms]. */
 const IDLE_MS = 10_000;
+
+/** Refusals that are less than this time apart belong to one outage [ms]. */
+const REFUSALS_APART_MS = 5000;
 
 /** Absorbs rounding errors in the sum of connections. */
 const ROUNDING = 1e-6;
@@ -100,6 +104,11 @@ export class ConnectionLimit {
   serversOf(shard: number): number {
     const { servers, groups } = this.options;
     return servers.serving.value[groups[shard]];
+  }
+
+  /** Whether the servers of a shard are in another region. */
+  isAfar(shard: number): boolean {
+    return this.options.isAfar[shard];
   }
 
   /** Whether a shard refuses connections because it is gone. That is told as the loss of the shard, not as a lack of connections. */
@@ -462,6 +471,14 @@ export class LimitedPool extends ConnectionPool {
     return (
       this.limit.isGone(shard) || (this.used[at] >= this.open[at] && this.used[at] < this.largest(shard))
     );
+  }
+
+  override countRefusal(shard: number, nowMs: number): void {
+    if (!this.waits || !this.limit.isAfar(shard)) return;
+    const { remoteRefusals: periods } = this;
+    const isContinued = (periods.at(-1)?.toMs ?? -REFUSALS_APART_MS) + REFUSALS_APART_MS > nowMs;
+    const fromMs = isContinued ? (periods.pop() as Span).fromMs : nowMs;
+    periods.push({ fromMs, toMs: nowMs });
   }
 
   override wasDownSince(shard: number, atMs: number): boolean {

@@ -229,6 +229,8 @@ export class ConnectionPool {
   timedOut = 0;
   /** The periods in which calls waited for a shard that was down, or for its successor. They may overlap. */
   readonly outageWaits: Span[] = [];
+  /** The periods in which another region failed calls that would have waited for a connection in their own. */
+  readonly remoteRefusals: Span[] = [];
   /** By calling server and shard: connections in use, tasks that wait for a connection, and `isWaking`. */
   protected used = new Int32Array(64);
   private readonly queue = new WaitingLines();
@@ -293,6 +295,9 @@ export class ConnectionPool {
   wasDownSince(_shard: number, _atMs: number): boolean {
     return false;
   }
+
+  /** Counts a call that had a connection of the pool, but found no server, or was refused a connection there. */
+  countRefusal(_shard: number, _nowMs: number): void {}
 
   addOutageWait(fromMs: number, toMs: number): void {
     const last = this.outageWaits.at(-1);

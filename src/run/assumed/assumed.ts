@@ -8,7 +8,7 @@ import { severalCores } from "./cores.ts";
 import { waitingPrimary, waitingSetPrimary } from "./lost-writes.ts";
 import { spreadUsers } from "./moved-users.ts";
 import { furtherPods } from "./pods.ts";
-import { shortenedPoolWait, waitingPool } from "./pools.ts";
+import { failingRemotePool, shortenedPoolWait, waitingPool } from "./pools.ts";
 import { fewCopies, longHold, sharedBacklog, unawaitedFollower } from "./queues.ts";
 import { instantReplay, instantSetReplay } from "./replay.ts";
 import type { AssumptionSource } from "./source.ts";
@@ -26,6 +26,7 @@ const SOURCES: readonly AssumptionSource[] = [
   severalCores,
   furtherPods,
   waitingPool,
+  failingRemotePool,
   shortenedPoolWait,
   spreadUsers,
 ];

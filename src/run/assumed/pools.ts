@@ -16,11 +16,7 @@ import type { AssumptionSource } from "./source.ts";
 export const waitingPool: AssumptionSource = (budget, figure, run) =>
   poolsOf(budget, run).flatMap(({ from, to, key, outages }) => {
     if (outages.length === 0) return [];
-    const answeredIn = answeredRequests([from, to], budget, figure, run);
-    const errorsIn = (slice: Span) =>
-      sum(outages, ({ fromMs, toMs }) =>
-        answeredIn({ fromMs: Math.max(fromMs, slice.fromMs), toMs: Math.min(toMs, slice.toMs) }),
-      );
+    const errorsIn = during(outages, answeredRequests([from, to], budget, figure, run));
     return {
       key: `${key}.whenFull`,
       text: `the pool of ${from} lets calls wait while ${to} is down or being promoted, as HikariCP does`,
@@ -28,6 +24,27 @@ export const waitingPool: AssumptionSource = (budget, figure, run) =>
       worst: withErrors(budget, figure, errorsIn),
     };
   });
+
+/** A pool does not know that a database in another region is down, so its calls fail instead of waiting, and leave their threads free. */
+export const failingRemotePool: AssumptionSource = (budget, figure, run) =>
+  poolsOf(budget, run).flatMap(({ from, to, key, refusals }) => {
+    if (refusals.length === 0) return [];
+    const errorsIn = during(refusals, answeredRequests([from], budget, figure, run));
+    return {
+      key: `${key}.whenFull`,
+      text: `calls of ${from} fail at once while ${to} refuses connections in another region`,
+      advice: `${key}.whenFull has no effect on these calls. HikariCP lets them wait, which can occupy all threads of ${from}. To test that, run the same fault with ${to} in the region of ${from}.`,
+      worst: withErrors(budget, figure, errorsIn),
+    };
+  });
+
+/** Limits a count of requests to some periods. */
+const during =
+  (periods: readonly Span[], countIn: (period: Span) => number) =>
+  (slice: Span): number =>
+    sum(periods, ({ fromMs, toMs }) =>
+      countIn({ fromMs: Math.max(fromMs, slice.fromMs), toMs: Math.min(toMs, slice.toMs) }),
+    );
 
 /** A file with a `poolTimeout` that can never expire probably describes two separate limits. */
 export const shortenedPoolWait: AssumptionSource = (budget, figure, run) =>
@@ -55,6 +72,7 @@ function poolsOf(budget: Budget, { world }: ObservedRun) {
     key,
     timedOut: sum(pools, ({ timedOut }) => timedOut),
     outages: mergedSpans(pools.flatMap(({ outageWaits }) => outageWaits.map(inStepWindows))),
+    refusals: mergedSpans(pools.flatMap(({ remoteRefusals }) => remoteRefusals.map(inStepWindows))),
   }));
 }
 

@@ -94,6 +94,13 @@ const CASES: [file: string, budgets: string[], key: string, real: string[] | und
       [["faults=[]"], [`${POOL}.poolTimeout=500ms`], [`${POOL}.poolTimeout=null`]],
     ],
     [
+      "pool-afar",
+      ["pages"],
+      `${POOL}.whenFull`,
+      ["regions.us.users=100%", "regions.eu.users=0%"],
+      [["faults=[]"], [`${POOL}.whenFull=fail`], ["budgets.pages.when={from: 15s}"]],
+    ],
+    [
       "nearest-region",
       ["after"],
       "access.elsewhere",
