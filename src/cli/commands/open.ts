@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import type { ScenarioFile } from "../../web/editor/server/scenario-file.ts";
 import {
@@ -73,7 +74,7 @@ async function execute(args: Arguments, { terminal }: Context): Promise<ExitCode
     opens && "If no page opens, copy this address into your browser.",
     server.port !== (port ?? USUAL_PORT) &&
       `Port ${USUAL_PORT} is in use. The browser stores your work by port: to find it next time, add --port ${server.port}.`,
-    `The page ${name === undefined ? "stores your work in the browser" : `edits ${name}`}. Press Ctrl-C to stop.`,
+    `${whereWorkGoes(name)}. Press Ctrl-C to stop.`,
   ];
   try {
     await terminal.stdout.write(`${lines.filter(Boolean).join("\n")}\n`);
@@ -84,6 +85,11 @@ async function execute(args: Arguments, { terminal }: Context): Promise<ExitCode
     await server.close();
   }
   return EXIT.interrupted;
+}
+
+function whereWorkGoes(name: string | undefined): string {
+  if (name === undefined) return "The page stores your work in the browser";
+  return existsSync(name) ? `The page edits ${name}` : `${name} does not exist. Your first edit creates it`;
 }
 
 /** @throws InputError if the file cannot be a scenario */

@@ -41,6 +41,8 @@ export interface PartsInUse {
   readonly writes: boolean;
   /** Whether requests work in sets. Otherwise the sets at most hold queues, and the file may never mention them. */
   readonly worksInSets: boolean;
+  /** Whether requests work on the logic servers of sets. Services that run in sets have their own servers. */
+  readonly usesLogicServers: boolean;
   /** The numbers of the regions in which users enter, or to which they can move. */
   readonly entered: readonly number[];
 }
@@ -89,10 +91,10 @@ export function partsInUse(
   const reads = hasPackets || operations.some(({ read }) => read !== undefined);
   const writes =
     hasPackets || operations.some(({ write, take, keep }) => (write ?? take ?? keep) !== undefined);
-  const worksInSets =
-    reads ||
-    writes ||
+  const usesLogicServers =
+    hasPackets ||
     operationsOf(ofRequests).some(({ operation: { call, publish } }) => (call ?? publish) === undefined);
+  const worksInSets = reads || writes || usesLogicServers;
   const published = operations.flatMap(({ publish }) => publish ?? []);
   const builtIn = [...specs].flatMap(([name, spec]) => (hasPackets && isBuiltIn(name, spec) ? name : []));
   return {
@@ -104,6 +106,7 @@ export function partsInUse(
     queues: new Set([...builtIn, ...published]),
     operations,
     worksInSets,
+    usesLogicServers,
     visitsSets: worksInSets || published.some((queue) => specs.get(queue)?.in === undefined),
     reads,
     writes,

@@ -81,7 +81,7 @@ test("a wrong rate is the only error, and is reported at its place", () => {
 test.each<[string, Edit, string, RegExp]>([
   [
     "a fix",
-    (file) => applyOverrides(file, ["traffic.buy.background.0.to=1min"]),
+    (file) => applyOverrides(file, new Draft(file.text), ["traffic.buy.background.0.to=1min"]),
     "buy",
     /^0-60 5, 240-300 2$/,
   ],

@@ -14,6 +14,7 @@ import {
 } from "../../../src/web/editor/page/changes/calls.ts";
 import { applyOverrides, collectLater } from "../../../src/web/editor/page/changes/fixes.ts";
 import { renamePart } from "../../../src/web/editor/page/changes/rename-part.ts";
+import { Draft } from "../../../src/web/editor/page/draft.ts";
 import { ROOT } from "../../house/sources.ts";
 import { SHOP } from "./drafts.ts";
 
@@ -91,12 +92,25 @@ describe("what a click on the map writes into the file", () => {
     const file = changed(
       SHOP,
       (file) => addPart(file, "partner", "payments", "shop"),
-      (file) => applyOverrides(file, ["services.shop.calls.payments.whenFailed=goOn", "budgets.all.min=95%"]),
+      (file) =>
+        applyOverrides(file, new Draft(file.text), [
+          "services.shop.calls.payments.whenFailed=goOn",
+          "budgets.all.min=95%",
+        ]),
       (file) => collectLater(file, "shop", "payments"),
     );
     expect(file.value(["budgets", 0, "min"])).toBe("95%");
     expect(file.value(["services", "shop", "calls", "payments"])).toEqual({
       whenFailed: { call: "payments-later" },
     });
+  });
+
+  test("a fix changes a route that the file has by default", () => {
+    const line = (id: string) => `{id: ${id}, between: [n, s], bandwidth: 100Mbps, delay: 15ms}`;
+    const text = `${SHOP}regions: [{id: n, users: 50%, campuses: [n1]}, {id: s, users: 50%, campuses: [s1]}]\nlines: [${line("main")}]\n`;
+    const set = [`lines=[${line("main")}, ${line("spare")}]`, "routes.n-s.lines=[main, spare]"];
+    const file = changed(text, (file) => applyOverrides(file, new Draft(text), set));
+    const overridden = loadAny({ text, name: "shop.yaml" }, { set });
+    expect(new Draft(file.text).scenario).toEqual(overridden.ok && overridden.scenario);
   });
 });

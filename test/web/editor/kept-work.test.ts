@@ -181,6 +181,7 @@ describe("with a served file", () => {
     const edited = await fileIn(page);
     expect(edited).toContain("queues");
     await page.locator("#trouble").getByText("Not saved").waitFor();
+    expect(await page.isVisible("#saved")).toBe(false);
     const stored = await page.evaluate("JSON.stringify([localStorage, sessionStorage])");
     expect(stored).not.toContain(new URL(server.address).pathname);
     expect(await asksBeforeClosing(page)).toBe(true);
@@ -203,6 +204,20 @@ describe("with a served file", () => {
     expect(onDisk()).toBe(system("Theirs"));
     await pressButton(page, "Keep mine");
     await eventually(onDisk).toBe(`${TEXT}# mine`);
+  });
+
+  test("the page names its file, and Undo never removes the edit of another program", async () => {
+    const page = await openWithoutEngine(server.address);
+    expect(await page.textContent("#saved")).toContain("shop.yaml");
+    await pressButton(page, "Queue");
+    await eventually(onDisk).toContain("queues");
+    const theirs = onDisk().replace("threads: 10", "threads: 12");
+    writeFileSync(path, theirs);
+    await eventually(() => fileIn(page)).toBe(theirs);
+    expect(await page.isEnabled("#undo")).toBe(false);
+    await pressButton(page, "Database");
+    await pressButton(page, "Undo");
+    expect(await fileIn(page)).toBe(theirs);
   });
 
   test("with six tabs an edit is saved, and the other tabs follow", async () => {

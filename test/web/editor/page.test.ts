@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { deflateRawSync } from "node:zlib";
-import type { BrowserContextOptions, Page } from "playwright-core";
+import type { BrowserContextOptions, Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { ROOT } from "../../house/sources.ts";
@@ -75,6 +75,69 @@ test("removing a fault of the night removes its budget, and no other fault, even
     budgets: budgets.filter(({ id }: { id: string }) => id !== "set-masked"),
   });
   expect(await page.textContent("#note")).toContain("set-masked");
+});
+
+test("on the festival starter, each button of the bar and of each kind of panel works", async () => {
+  const text = readFileSync(join(ROOT, "scenarios/start/festival.yaml"), "utf8");
+  const page = await open();
+  await openText(page, text);
+  await simulated(page);
+  /** Presses a button, and takes its edit back. It must change the file or the panel. */
+  const tryOut = async (button: Locator): Promise<void> => {
+    const [label, effect] = await button.evaluate((element) => {
+      const { ownerDocument } = element;
+      const editor = ownerDocument.querySelector("#editor");
+      const state = () => [
+        editor.value,
+        ownerDocument.querySelector("#panel").innerHTML,
+        ...[...ownerDocument.querySelectorAll("#panel input")].map(({ value }) => value),
+      ];
+      const before = state();
+      const name = element.ariaLabel ?? element.textContent;
+      element.click();
+      const refusal = ownerDocument
+        .querySelector("#note")
+        .textContent.match(/^(?:Not changed|First add).*/)?.[0];
+      const outcome = refusal ?? (String(state()) === String(before) ? "nothing" : "a change");
+      if (editor.value !== before[0]) ownerDocument.querySelector("#undo").click();
+      return [name, outcome];
+    });
+    expect(effect, label).toBe("a change");
+  };
+  const onMap = (id: string) => () =>
+    page.locator(`#map :is([data-part="${id}"], [data-link="${id}"])`).first().press("Enter");
+  const inBar = (name: string) => () =>
+    page.locator("#add").getByRole("button", { name }).dispatchEvent("click");
+  const bar = page.locator("#faults .bar").nth(1);
+  const openers = [
+    ...["requests/give", "services/gift", "services/gift > services/account", "queues/credits"].map(onMap),
+    ...["sets/set-01", "regions/south", "campuses/n1", "lines/main", "carriers/north/red"].map(onMap),
+    ...["System", "Budgets"].map(inBar),
+    () => bar.press("Enter"),
+  ];
+  for (const openPanel of openers) {
+    await openPanel();
+    const title = page.locator("#panel h2");
+    const name = await title.getAttribute("aria-label");
+    // Each panel ends with the same list of faults.
+    const buttons = page.locator(`#panel .group:not([aria-label="Faults in this run"]) button:enabled`);
+    const count = await buttons.count();
+    expect(count).toBeGreaterThan(1);
+    for (let i = 0; i < count; i++) {
+      await tryOut(buttons.nth(i));
+      if ((await title.count()) === 0 || (await title.getAttribute("aria-label")) !== name) await openPanel();
+    }
+  }
+  for (const button of await page.locator("#add button").all()) await tryOut(button);
+  expect(await fileIn(page)).toBe(text);
+
+  await bar.press("ArrowRight");
+  const moved = await fileIn(page);
+  expect(parse(moved).faults[1]).toMatchObject({ at: "00:00:38", for: "15s" });
+  await page.keyboard.press("Control+z");
+  expect(await fileIn(page)).toBe(text);
+  await page.keyboard.press("Control+Shift+Z");
+  expect(await fileIn(page)).toBe(moved);
 });
 
 test("a click after typing counts, also if the text renames the part or is refused", async () => {

@@ -5,11 +5,15 @@ import { trace } from "../../../src/run/trace/trace.ts";
 import { tracedSteps } from "../../../src/run/trace/wanted.ts";
 import { idcIds } from "../../../src/scenario/names.ts";
 import { count, duration, rate, share } from "../../../src/scenario/units/unit.ts";
+import { moveBar, stretchBar } from "../../../src/web/editor/page/changes/bars.ts";
+import { peakOfRequest } from "../../../src/web/editor/page/changes/bursts.ts";
 import { serversByPlace } from "../../../src/web/editor/page/changes/servers.ts";
 import { Draft, type ValidDraft } from "../../../src/web/editor/page/draft.ts";
 import type { Action } from "../../../src/web/editor/page/fields/controls.ts";
 import { typedValue } from "../../../src/web/editor/page/fields/typed-values.ts";
 import { additionsTo } from "../../../src/web/editor/page/panel/additions.ts";
+import { clockOf } from "../../../src/web/editor/page/run-clock.ts";
+import { timelineBars } from "../../../src/web/editor/timeline.ts";
 import { fromGallery, GALLERY, panelIn, SHOP, valid } from "./drafts.ts";
 
 type Step = (draft: ValidDraft) => Action | undefined;
@@ -240,10 +244,139 @@ describe("the night, which extends another file", () => {
   });
 });
 
+describe("the festival starter", () => {
+  const festival = valid(fromGallery("start/festival.yaml"));
+  const peakOf = ({ scenario }: ValidDraft, request: string) =>
+    peakOfRequest(scenario, request, clockOf(scenario));
+  const labelsIn = (draft: ValidDraft, id: string) =>
+    panelIn(draft, id).sections.flatMap(({ style, fields = [], buttons = [] }) =>
+      style === "folded" ? [] : [...fields, ...buttons].map(({ label }) => label),
+    );
+  const shifted = (draft: ValidDraft, place: number, byMs: number, shift = moveBar) =>
+    changed(draft, ({ scenario }) => ({
+      edit: shift(scenario, timelineBars(scenario)[place] ?? expect.fail(), byMs),
+    }));
+
+  test("five times as many requests have five times the peak, also without a steady rate", () => {
+    const withoutSteady = valid(new Draft(festival.text.replace("background: [{rate: 5/s}]", "")));
+    const peaks = [festival, withoutSteady].map((draft) => {
+      const more = changed(draft, click("requests/give", "5 × as many"));
+      expect(timelineBars(more.scenario)).toHaveLength(4);
+      return [peakOf(draft, "give"), peakOf(more, "give"), peakOf(more, "claim")];
+    });
+    expect(peaks).toEqual([
+      [75, 375, 75],
+      [70, 350, 70],
+    ]);
+  });
+
+  test("a request type shows its peak rate, unless that depends on responses", () => {
+    const noteIn = (draft: ValidDraft) =>
+      panelIn(draft, "requests/claim").sections.find(({ note }) => note)?.note;
+    expect(noteIn(changed(festival, enter("system", "Traffic multiplier", "2")))).toMatch(/\b150\b/);
+    const following = valid(
+      new Draft(festival.text.replace("home: new,", "home: new, then: [{request: claim}],")),
+    );
+    expect(noteIn(following)).toBeUndefined();
+    expect(labelsIn(following, "requests/claim")).not.toContain("5 × as many");
+  });
+
+  test("a new set has as many servers as the others, however the file counts them", () => {
+    const byRegion = changed(festival, enter("services/gift", "Servers in south", "9"));
+    expect([festival, byRegion].map((draft) => changed(draft, add("Set")).scenario)).toMatchObject([
+      { sets: { count: 7 }, services: { gift: { servers: 14 } } },
+      { sets: { count: 7 }, services: { gift: { servers: { north: 8, south: 9 } } } },
+    ]);
+  });
+
+  test("the replicas are those of the sets, whose logic servers have a field only if requests use them", () => {
+    expect(add("Replica")(festival)?.opens).toBe("sets");
+    expect(add("Replica")(valid(shop))?.opens).toBeUndefined();
+    const withLogic = valid(
+      new Draft(festival.text.replace("[call: gift/give]", "[logic: 1ms, call: gift/give]")),
+    );
+    expect(
+      [festival, withLogic].map((draft) => labelsIn(draft, "sets").includes("Logic servers per set")),
+    ).toEqual([false, true]);
+  });
+
+  test("new lines, users and queues are no larger than those of the file", () => {
+    const { scenario } = changed(
+      festival,
+      click("lines/backup", "Add a backup line"),
+      add("Region"),
+      add("Users"),
+      add("Queue"),
+    );
+    expect(scenario.lines.map(({ bandwidth }) => bandwidth / 1e6)).toEqual([100, 10, 10, 100, 100]);
+    expect(scenario).toMatchObject({
+      traffic: { visit: { background: [{ rate: 5 }] } },
+      queues: { queue: { consumers: 2 } },
+    });
+  });
+
+  test("a degradation rule follows the new name of its service, and a feature keeps its name", () => {
+    const watching = new Draft(
+      festival.text.replace("gives: gift/history", "gives: gift/history, watches: account"),
+    );
+    const { scenario } = changed(
+      watching,
+      rename("services/gift", "present"),
+      rename("services/account", "bank"),
+      rename("requests/claim", "history"),
+      rename("requests/history", "take"),
+    );
+    expect(scenario.ladder.rungs).toMatchObject([{ gives: "present/history", watches: "bank" }]);
+  });
+
+  test("a degradation rule's thresholds are in the panel of its service", () => {
+    const { scenario } = changed(
+      festival,
+      enter("services/gift", "Turn off at utilisation", "70"),
+      enter("services/gift", "Turn on below utilisation", "20"),
+    );
+    expect(scenario.ladder.rungs).toMatchObject([{ on: 0.7, off: 0.2 }]);
+    expect(labelsIn(festival, "services/account")).not.toContain("Turn off at utilisation");
+    const byWait = new Draft(
+      festival.text.replace('"on": 80%, "off": 15%', 'also: [{trigger: queueWait, "on": 1s, "off": 100ms}]'),
+    );
+    expect(
+      changed(byWait, enter("services/gift", "Turn off at waiting time", "2")).scenario.ladder.rungs,
+    ).toMatchObject([{ also: [{ on: 2000 }] }]);
+  });
+
+  test("the limit of a new recovery budget ends within the run", () => {
+    const limitIn = (draft: Draft) =>
+      changed(draft, click("budgets", "Recovery")).scenario.budgets.at(-1)?.max;
+    expect([festival, new Draft(festival.text.replace("to: 130s", "to: 5min"))].map(limitIn)).toEqual([
+      19_000, 120_000,
+    ]);
+  });
+
+  test.each([
+    ["130s", 2000, 78_000],
+    ["1h", 60_000, 120_000],
+  ])("in a run of %s, a moved fault keeps its length, and a stretched fault its start", (to, byMs, at) => {
+    const draft = valid(new Draft(festival.text.replace("to: 130s", `to: ${to}`)));
+    expect(shifted(draft, 1, byMs).scenario.faults[1]).toMatchObject({ at, for: 15_000 });
+    const [longer, shorter] = [byMs, -byMs].map((ms) => shifted(draft, 1, ms, stretchBar).scenario.faults[1]);
+    expect([longer?.at, shorter?.at]).toEqual([75_000, 75_000]);
+    expect(longer?.for).toBeGreaterThan(15_000);
+    expect(shorter?.for).toBeLessThanOrEqual(15_000);
+  });
+
+  test("a spike that is moved to the end of the run keeps its length", () => {
+    const moved = shifted(changed(festival, click("requests/give", "2 × as many")), 3, 200_000);
+    expect(timelineBars(moved.scenario)[3]).toMatchObject({ fromMs: 104_000, toMs: 130_000 });
+  });
+});
+
 test.each([
   ["1,000", count, "2", 1000],
   ["1,5", count, "2", "1,5"],
   ["300", rate, "2k/s", "300/s"],
+  ["60", rate, "30/min", "60/min"],
+  ["60", rate, "none", "60/s"],
   ["300 per minute", rate, "", "300/min"],
   ["20", duration, "10ms", "20ms"],
   ["2seconds", duration, "10ms", "2s"],

@@ -77,6 +77,13 @@ export class FileEditor {
     this.tellChange(this.text);
   }
 
+  /** Shows a new version of the text, at its first difference, with a new history. */
+  restart(text: string): void {
+    const { from } = replacement(this.text, text).changes;
+    this.open(text);
+    this.reveal(from);
+  }
+
   saved(): SavedText {
     return this.view.state.toJSON({ history: historyField });
   }

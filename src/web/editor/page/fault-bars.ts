@@ -1,13 +1,14 @@
 import { greatest, max } from "d3-array";
 import { textWidth } from "../../../report/first-screen/text-width.ts";
 import type { TimelineBar } from "../messages.ts";
+import { isSpike, stepMs } from "./changes/bars.ts";
 import { html, render, styled } from "./dom.ts";
-import { lengthText, type RunClock } from "./run-clock.ts";
+import type { RunClock } from "./run-clock.ts";
 
 /** What people do with a bar. `place` is its index. */
 export interface BarActs {
   chooseBar(place: number): void;
-  moveBar(place: number, at: string, length: string, to: string): void;
+  shiftBar(place: number, byMs: number, isOnlyEnd: boolean): void;
   removeBar(place: number): void;
 }
 
@@ -18,10 +19,6 @@ export interface Timeline {
   readonly isFixed?: boolean;
 }
 
-const isSpike = ({ path }: TimelineBar): boolean => path[0] === "traffic";
-
-/** Faults move in whole steps, so that the file has round numbers. */
-const STEPS = 60;
 /** Font size of the text of a bar, and the space around it [px]. */
 const BAR_TEXT = { size: 12, space: 14 };
 /** Places for the text of a bar, the best one first. */
@@ -58,30 +55,22 @@ export class FaultBars {
     return html`<button type="button" class="bar ${side} ${isSpike(bar) ? "spike" : ""}" data-bar=${place} ?disabled=${isFixed} aria-label=${says}
       title=${isFixed ? says : `${says}. Click to change it, drag to move it.`} ${styled({ ...box, "--text-width": `${textPx}px` })}
       @pointerdown=${(event: PointerEvent) => !isFixed && this.drag(event, clock, bar, place)}
-      @keydown=${(event: KeyboardEvent) => this.key(event, clock, bar, place)}><span>${text}</span><i></i></button>`;
-  }
-
-  private move(clock: RunClock, { fromMs, toMs }: TimelineBar, place: number): void {
-    const step = stepMs(clock);
-    const snap = (ms: number) => Math.round(ms / step) * step;
-    const from = clock.within(snap(fromMs), step);
-    const length = Math.max(step, snap(toMs) - snap(fromMs));
-    this.acts.moveBar(place, clock.text(from), lengthText(length), clock.text(clock.within(from + length)));
+      @keydown=${(event: KeyboardEvent) => this.key(event, clock, place)}><span>${text}</span><i></i></button>`;
   }
 
   private drag(down: PointerEvent, clock: RunClock, bar: TimelineBar, place: number): void {
     const button = down.currentTarget as HTMLElement;
     const isEnd = (down.target as Element).tagName === "I";
-    const barAt = ({ clientX }: PointerEvent) =>
-      shifted(bar, ((clientX - down.clientX) * clock.lengthMs) / this.element.clientWidth, isEnd);
+    const shiftMs = ({ clientX }: PointerEvent) =>
+      ((clientX - down.clientX) * clock.lengthMs) / this.element.clientWidth;
     button.setPointerCapture(down.pointerId);
     button.onpointermove = (event) => {
-      this.dragged = { place, bar: barAt(event) };
+      this.dragged = { place, bar: shifted(bar, shiftMs(event), isEnd) };
       this.draw(this.timeline);
     };
     button.onpointerup = (event) => {
       if (Math.abs(event.clientX - down.clientX) <= CLICK_PX) this.acts.chooseBar(place);
-      else this.move(clock, barAt(event), place);
+      else this.acts.shiftBar(place, shiftMs(event), isEnd);
     };
     button.onlostpointercapture = () => {
       button.onpointermove = null;
@@ -91,18 +80,15 @@ export class FaultBars {
     };
   }
 
-  private key(event: KeyboardEvent, clock: RunClock, bar: TimelineBar, place: number): void {
+  private key(event: KeyboardEvent, clock: RunClock, place: number): void {
     const steps = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
     if (event.key === "Delete" || event.key === "Backspace") this.acts.removeBar(place);
     else if (event.key === "Enter" || event.key === " ") this.acts.chooseBar(place);
-    else if (steps !== undefined)
-      this.move(clock, shifted(bar, steps * stepMs(clock), event.shiftKey), place);
+    else if (steps !== undefined) this.acts.shiftBar(place, steps * stepMs(clock), event.shiftKey);
     else return;
     event.preventDefault();
   }
 }
-
-const stepMs = ({ lengthMs }: RunClock): number => Math.max(1000, Math.round(lengthMs / STEPS / 1000) * 1000);
 
 const percentOf = (clock: RunClock, ms: number): number =>
   (100 * (clock.within(ms) - clock.fromMs)) / clock.lengthMs;

@@ -73,7 +73,7 @@ addEventListener("keydown", (event) => {
   const { target } = event;
   if (target instanceof Element && target.closest("input, select, #editor, dialog") !== null) return;
   const isCommand = event.ctrlKey || event.metaKey;
-  if (isCommand && event.key === "z") event.shiftKey ? page.editor.redo() : page.editor.undo();
+  if (isCommand && event.key.toLowerCase() === "z") event.shiftKey ? page.editor.redo() : page.editor.undo();
   else if (event.key === " " && target === document.body) page.play();
   else return;
   event.preventDefault();

@@ -9,8 +9,8 @@ const TIMEOUT_MS = 15_000;
 
 /** What the served file tells the page. */
 interface FileListener {
-  /** Another program has changed the text. */
-  readonly textChanged: () => void;
+  /** Another program has changed the text. @param isChosen whether the user has preferred that text to their own edits */
+  readonly textChanged: (isChosen: boolean) => void;
   /** Files that the system extends or measures have changed. */
   readonly filesChanged: () => void;
   /** Called without a notice when the file and the page agree again. */
@@ -138,15 +138,15 @@ export class ServedFile {
     else if (tag === this.tag) await this.save();
     else
       this.tell("Another program changed the file.", {
-        "Load its version": () => this.take(text, tag),
+        "Load its version": () => this.take(text, tag, true),
         "Keep mine": overwrite,
       });
   }
 
-  private take(text: string, tag: string): void {
+  private take(text: string, tag: string, isChosen = false): void {
     this.base = { text, tag };
     this.text = text;
-    this.listener.textChanged();
+    this.listener.textChanged(isChosen);
     this.listener.tell();
   }
 

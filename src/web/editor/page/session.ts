@@ -1,6 +1,7 @@
 import { sha256Hex } from "../../../result/json/sha-256.ts";
 import { writtenLike } from "../file-text.ts";
 import type { GivenFiles } from "../messages.ts";
+import { byId } from "./dom.ts";
 import { saveFiles } from "./downloads.ts";
 import { allKeptWork, keepInTab, keepWork, keptWork, newId, type Work, workOfTab } from "./kept-work.ts";
 import { Notices } from "./notices.ts";
@@ -194,7 +195,14 @@ export class Session {
       actions: { [`Back to ${served.name}`]: () => this.openServed(served) },
     };
     this.notices.show("system", this.shownFile === undefined ? notice : undefined);
+    this.showFileName();
     return true;
+  }
+
+  private showFileName(): void {
+    const file = this.shownFile;
+    const isSaving = file !== undefined && !file.isReadOnly && !this.notices.has("file");
+    byId("saved").textContent = isSaving ? `Edits are saved to ${file.name}` : "";
   }
 
   /** The history of edits comes back with its text. */
@@ -207,15 +215,21 @@ export class Session {
   private serve(meta: HTMLMetaElement): ServedFile {
     const { page } = this;
     const file: ServedFile = new ServedFile(meta, {
-      textChanged: () => {
+      textChanged: (isChosen) => {
         if (this.shownFile === undefined) return;
         if (this.safe?.isUnsaved === false) this.safe = { text: file.text, isUnsaved: false };
         if (file.isReadOnly || page.editor.isReadOnly) this.openServed(file);
-        else page.editor.change(file.text);
+        else if (isChosen) page.editor.change(file.text);
+        else if (file.text !== page.editor.text) {
+          // An undo would delete the other program's edit from the disk.
+          page.editor.restart(file.text);
+          page.say(`Another program changed ${file.name}. Undo does not go back past that change.`);
+        }
       },
       filesChanged: () => this.shownFile && page.useFiles(file.files),
       tell: (trouble) => {
         this.notices.show("file", trouble);
+        this.showFileName();
         this.keep();
       },
     });

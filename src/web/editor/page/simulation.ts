@@ -39,7 +39,7 @@ export interface EditingPage {
   goWithout(part: string): void;
   /** `place` is an index of `timelineBars(draft.scenario)`. */
   chooseBar(place: number): void;
-  moveBar(place: number, at: string, length: string, to: string): void;
+  shiftBar(place: number, byMs: number, isOnlyEnd: boolean): void;
   removeBar(place: number): void;
   showProblems(problems: readonly TextProblem[]): void;
   /** Draws the map and the panel again, because there is a new run, or people have moved to another moment. */
@@ -221,7 +221,7 @@ export class Simulation {
     drawAnswer(
       { answer: run, paragraphs, notes },
       {
-        tryFix: (set) => page.change((file) => applyOverrides(file, set)),
+        tryFix: (set) => page.change((file) => applyOverrides(file, page.draft, set)),
         doLater: (service, partner) => page.change((file) => collectLater(file, service, partner)),
         goWithout: (part) => page.goWithout(part),
         chooseGoal: (id) => page.chooseGoal(id),

@@ -4,6 +4,7 @@ import type { Path } from "../../../scenario/edit/edited-text.ts";
 import type { GivenFiles, TextProblem } from "../messages.ts";
 import { timelineBars } from "../timeline.ts";
 import { drawAddBar } from "./add-bar.ts";
+import { moveBar, stretchBar } from "./changes/bars.ts";
 import { partPath } from "./changes/calls.ts";
 import { goWithout } from "./changes/fixes.ts";
 import { byId, isPhone } from "./dom.ts";
@@ -142,13 +143,10 @@ export class SystemPage implements EditingPage {
     this.choose(this.pathOfBar(place)?.join("/"));
   }
 
-  moveBar(place: number, at: string, length: string, to: string): void {
-    const path = this.pathOfBar(place);
-    if (path === undefined) return;
-    const keys = path[0] === "faults" ? { at, for: length } : { from: at, to };
-    this.change((file) => {
-      for (const [key, value] of Object.entries(keys)) file.set([...path, key], value);
-    });
+  shiftBar(place: number, byMs: number, isOnlyEnd: boolean): void {
+    const scenario = this.valid?.scenario;
+    const bar = scenario && timelineBars(scenario)[place];
+    if (scenario && bar) this.change((isOnlyEnd ? stretchBar : moveBar)(scenario, bar, byMs));
   }
 
   removeBar(place: number): void {

@@ -1,8 +1,18 @@
+import { greatest, least, max } from "d3-array";
 import type { SystemParts } from "../../../../report/map/parts.ts";
 import { isMemberOf, mapId, memberId } from "../../../../result/component-id.ts";
 import { isJsonRecord } from "../../../../result/resolved.ts";
 import type { EditedText } from "../../../../scenario/edit/edited-text.ts";
-import { BLUEPRINTS, NEW_CACHE, NEW_NAMES, NEW_RATE, type NewPart, SECTION_OF } from "./blueprints.ts";
+import { perSecond } from "../fields/typed-values.ts";
+import {
+  BLUEPRINTS,
+  NEW_CACHE,
+  NEW_CONSUMERS,
+  NEW_NAMES,
+  NEW_RATE,
+  type NewPart,
+  SECTION_OF,
+} from "./blueprints.ts";
 import { connect, type PartPath, partPath, rarestFirst, setNeed } from "./calls.ts";
 import { addFirstWrite } from "./databases.ts";
 import { freeName } from "./names.ts";
@@ -26,7 +36,15 @@ function addUsedPart(
   const part: PartPath = [SECTION_OF[kind], name];
   const regions = file.value(["regions"]);
   const servers = Math.max(2, Array.isArray(regions) ? regions.length : 0);
-  file.set(part, kind === "service" ? { ...BLUEPRINTS[kind], servers } : BLUEPRINTS[kind]);
+  const consumers = Math.min(
+    NEW_CONSUMERS,
+    max(file.keys("queues"), (queue) => consumersOf(file, queue)) ?? NEW_CONSUMERS,
+  );
+  file.set(part, {
+    ...BLUEPRINTS[kind],
+    ...(kind === "service" && { servers }),
+    ...(kind === "queue" && { consumers }),
+  });
   if (home !== undefined) connect(file, ["services", home], part);
   else if (kind === "service") connectFirst(file, name);
   if (home !== undefined && kind === "database") addFirstWrite(file, home, name);
@@ -36,8 +54,20 @@ function addUsedPart(
   for (const request of others) setNeed(file, home, part, request, false);
 }
 
+const consumersOf = (file: EditedText, queue: string): number =>
+  Number(file.value(["queues", queue, "consumers"]));
+
+/** New users send no more requests than the busiest type of the file does steadily. */
+function newRate(file: EditedText): unknown {
+  const rates = file
+    .keys("traffic")
+    .map((request) => file.value(["traffic", request, "background", 0, "rate"]))
+    .filter((rate) => rate !== undefined && perSecond(rate) > 0);
+  return least([NEW_RATE, greatest(rates, perSecond)], perSecond);
+}
+
 function addUsers(file: EditedText, name: string, home: string | undefined): void {
-  file.set(["traffic", name], { background: [{ rate: NEW_RATE }] });
+  file.set(["traffic", name], { background: [{ rate: newRate(file) }] });
   const step = home === undefined ? { logic: "1ms" } : { call: ownWork(file, home, name) };
   file.set(["requests", name], { does: [step] });
 }

@@ -13,11 +13,14 @@ export const SECTION_OF = {
   partner: "partners",
 } as const satisfies Partial<Record<MapPartKind, string>>;
 
+/** A new queue has fewer consumers if all queues of the file have fewer. */
+export const NEW_CONSUMERS = 16;
+
 /** A part before anybody has changed it. Its numbers are guesses, and the panel says so. */
 export const BLUEPRINTS: Readonly<Record<Exclude<NewPart, "users">, JsonRecord>> = {
   service: { servers: 2, cores: 2, threads: 100, does: [{ logic: "10ms" }] },
   database: { cores: 8, reads: { read: [{ logic: "5ms" }] }, writes: { write: [{ logic: "5ms" }] } },
-  queue: { consumers: 16, serviceTime: "20ms" },
+  queue: { consumers: NEW_CONSUMERS, serviceTime: "20ms" },
   partner: { serviceTime: "300ms" },
 };
 

@@ -1,5 +1,5 @@
-import { sum } from "d3-array";
 import type { Span } from "../../../../result/span.ts";
+import { followingRequests, peakRpsIn } from "../../../../scenario/checks/traffic.ts";
 import { curvesOf } from "../../../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
 import { rate } from "../../../../scenario/units/unit.ts";
@@ -8,24 +8,29 @@ import { clockOf } from "../run-clock.ts";
 
 export const BURST_FACTORS = [2, 3, 5];
 
-/** Adds requests to the background traffic, so that there are `times` as many; undefined if it has none at that time. */
-export function burst(
+/** The highest rate of a request type in a period, before `traffic.load` [1/s]. Undefined if the rate depends on responses. */
+export function peakOfRequest(
   scenario: Scenario,
   request: string,
-  times: number,
   { fromMs, toMs }: Span,
-): Edit | undefined {
-  const periods = curvesOf(scenario.traffic).flatMap(([name, { background }]) =>
-    name === request ? background : [],
-  );
-  const usual = sum(periods, (period) => (period.from <= fromMs && fromMs < period.to ? period.rate : 0));
-  if (usual === 0) return undefined;
+): number | undefined {
+  const curves = curvesOf(scenario.traffic).flatMap(([name, curve]) => (name === request ? [curve] : []));
+  if (curves.some(({ closed }) => closed !== undefined) || followingRequests(scenario).includes(request))
+    return undefined;
+  return peakRpsIn(curves, fromMs, toMs);
+}
+
+/** Adds a steady rate, so that the peak of a period is `times` as high. Undefined if the period has no known peak. */
+export function burst(scenario: Scenario, request: string, times: number, span: Span): Edit | undefined {
   const clock = clockOf(scenario);
-  const more = rate.print(Number((usual * (times - 1)).toPrecision(6)));
-  return (file) =>
-    file.add(["traffic", request, "background"], {
-      from: clock.text(fromMs),
-      to: clock.text(clock.within(toMs)),
-      rate: more,
-    });
+  const toMs = clock.within(span.toMs);
+  const peakRps = peakOfRequest(scenario, request, { fromMs: span.fromMs, toMs });
+  if (!peakRps) return undefined;
+  const more = rate.print(Number((peakRps * (times - 1)).toPrecision(6)));
+  const path = ["traffic", request, "background"];
+  return (file) => {
+    // The first rate is the usual traffic, which has no bar on the timeline.
+    if (file.items(...path).length === 0) file.add(path, { rate: "0/s" });
+    file.add(path, { from: clock.text(span.fromMs), to: clock.text(toMs), rate: more });
+  };
 }

@@ -1,6 +1,6 @@
 import type { EditedText, Path } from "../../../../scenario/edit/edited-text.ts";
 import type { Problem } from "../../../../scenario/problem.ts";
-import { pathOf } from "./fixes.ts";
+import { pathOf } from "./named-paths.ts";
 
 /** Lists and maps whose elements are about other parts, and make no sense without them. People are told of those that have a word. */
 const DEPENDENTS: readonly [keys: string, word?: string][] = [

@@ -1,10 +1,9 @@
 import { parse } from "yaml";
-import { isJsonRecord } from "../../../../result/resolved.ts";
-import type { EditedText, Path } from "../../../../scenario/edit/edited-text.ts";
+import type { EditedText } from "../../../../scenario/edit/edited-text.ts";
+import type { Draft } from "../draft.ts";
+import { pathOf } from "./named-paths.ts";
 import { freeName } from "./names.ts";
-
-/** Keys that name an element of a list, as in `--set budgets.browsing.min=99%`. */
-const NAMES = ["id", "name", "part", "kind"];
+import { writeList } from "./places.ts";
 
 /** What a changed setting does, for people who do not know its term. */
 const MEANINGS: readonly [setting: RegExp, meaning: string][] = [
@@ -19,26 +18,16 @@ export const meaningOf = (overrides: readonly string[]): string =>
   MEANINGS.find(([setting]) => overrides.some((text) => setting.test(text)))?.[1] ?? "";
 
 /** Writes changes into the file that have the form of `--set`: `services.shop.calls.provider.pool=12`. */
-export function applyOverrides(file: EditedText, overrides: readonly string[]): void {
+export function applyOverrides(file: EditedText, draft: Draft, overrides: readonly string[]): void {
   for (const text of overrides) {
     const equals = text.indexOf("=");
-    const path = pathOf(file, text.slice(0, equals).split("."));
+    const segments = text.slice(0, equals).split(".");
+    for (const length of segments.keys()) writeList(file, draft, pathOf(file, segments.slice(0, length)));
+    const path = pathOf(file, segments);
     const value: unknown = parse(text.slice(equals + 1));
     if (value === null) file.remove(path);
     else file.set(path, value);
   }
-}
-
-/** The path of a key as `--set` and messages write it, which name the elements of lists. */
-export function pathOf(file: EditedText, segments: readonly string[]): Path {
-  const path: (string | number)[] = [];
-  for (const segment of segments) {
-    const list = file.value(path);
-    const isNamed = (item: unknown) => isJsonRecord(item) && NAMES.some((name) => item[name] === segment);
-    const place = Array.isArray(list) ? list.findIndex(isNamed) : undefined;
-    path.push(place === undefined ? segment : place < 0 ? Number(segment) : place);
-  }
-  return path;
 }
 
 /** Lets services answer without a part if it fails or is slow. */

@@ -5,14 +5,14 @@ import { InputError } from "../../../../scenario/input-error.ts";
 import { idcIds } from "../../../../scenario/names.ts";
 import type { ServerCounts } from "../../../../scenario/parts/access.ts";
 import { campusesOfCache } from "../../../../scenario/places/locations.ts";
-import type { ValidDraft } from "../draft.ts";
+import type { Draft, ValidDraft } from "../draft.ts";
 import { NEW_FAILOVER, NEW_LINE } from "./blueprints.ts";
 import { removeReplica } from "./databases.ts";
 import { freeName } from "./names.ts";
 import { serversByPlace, setServers } from "./servers.ts";
 
 /** Writes out a list that the file has by default, so that one of its elements can change. */
-export function writeList(file: EditedText, draft: ValidDraft, path: Path): void {
+export function writeList(file: EditedText, draft: Draft, path: Path): void {
   const list = draft.presetAt(path);
   if (file.value(path) === undefined && Array.isArray(list) && list.length > 0) file.set(path, list);
 }
@@ -53,7 +53,9 @@ export function addRegion(file: EditedText, draft: ValidDraft, id: string): void
   writePlaces(file, draft);
   file.add(["regions"], { id, users: "0%", campuses: [freeName(file, `${id}-1`)] });
   divideUsers(file, [...regions.map(({ users }) => users), 1 / regions.length]);
-  for (const other of regions) addLine(file, freeName(file, `${other.id}-${id}`), [other.id, id]);
+  const bandwidth = file.value(["lines", 0, "bandwidth"]) ?? NEW_LINE.bandwidth;
+  for (const other of regions)
+    addLine(file, freeName(file, `${other.id}-${id}`), [other.id, id], { ...NEW_LINE, bandwidth });
   if (regions.length === 1 && file.value(["access", "elsewhere"]) === undefined)
     file.set(["access", "elsewhere"], NEW_FAILOVER.users);
   if (typeof access.servers === "object")
@@ -74,8 +76,13 @@ export function addRegion(file: EditedText, draft: ValidDraft, id: string): void
 }
 
 /** Adds a line. If the two regions have a line already, the new one is its backup. */
-export function addLine(file: EditedText, id: string, between: readonly string[]): void {
-  file.add(["lines"], { id, between, ...NEW_LINE });
+export function addLine(
+  file: EditedText,
+  id: string,
+  between: readonly string[],
+  size: Record<keyof typeof NEW_LINE, unknown>,
+): void {
+  file.add(["lines"], { id, between, ...size });
   if (file.value(["routes"]) === undefined) return;
   const route = file
     .items("routes")

@@ -18,6 +18,7 @@ export const NAMING = [
   "of",
   "needs",
   "parts",
+  "watches",
 ];
 
 /** Gives a part another name, everywhere in the file. */
@@ -40,6 +41,8 @@ export function renamePart(file: EditedText, [section, name]: PartPath, next: st
     if (isCompound(path)) return withSegment(word, name, next, path);
     // The `from` of a query names a role, even if a part has the same name.
     if (key === "from" && path[0] === "services") return word;
+    // A feature's own name stays, even if a part has the same name.
+    if (key === "gives") return section === "services" && word !== name ? renamed(word) : word;
     return NAMING.includes(key) || path[0] === "chain" ? renamed(word) : word;
   });
 }

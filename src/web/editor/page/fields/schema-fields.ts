@@ -1,4 +1,4 @@
-import type { z } from "zod";
+import { z } from "zod";
 import { isJsonRecord } from "../../../../result/resolved.ts";
 import { targetNames } from "../../../../scenario/checks/references.ts";
 import { type EditedText, memberOf, type Path } from "../../../../scenario/edit/edited-text.ts";
@@ -91,7 +91,15 @@ export function fieldAt(draft: ValidDraft, path: Path, label: string, options: F
       more: clock.text(atMs + MOMENT_STEP_MS),
     };
   if (unit === undefined || isJsonRecord(present)) return typedField;
-  return { ...typedField, ...stepsFrom(like, unit, textOf(guess ?? unit.example)) };
+  const { less, more } = stepsFrom(like, unit, textOf(guess ?? unit.example));
+  // A field with its own `write` may take values that its key does not, such as no servers in one region.
+  const isAllowed = (step: string | undefined) =>
+    step !== undefined && (options.write !== undefined || z.safeParse(schema, step).success);
+  return {
+    ...typedField,
+    less: isAllowed(less) ? less : undefined,
+    more: isAllowed(more) ? more : undefined,
+  };
 }
 
 /** The words among which a schema chooses. */

@@ -19,8 +19,8 @@ export function typedValue(text: string, unit: Unit<number> | undefined, like: s
     .replace(/ (?:per|an?) /, "/")
     .replace(/(?<=s)ec(?:ond)?s?$|(?<=min)(?:ute)?s?$|(?<=h)ours?$/, "");
   const joined = plain.replaceAll(/(?<=\d) +(?!\d)/g, "");
-  // "300" in place of "2k/s" is 300/s.
-  const suffixes = ["/s", ...[like, String(unit.example)].map((value) => value.replace(/^[\d.]+/, ""))];
+  // "300" in place of "2k/s" is 300/s, and in place of "30/min" it is 300/min.
+  const suffixes = [like, String(unit.example)].map((value) => value.replace(/^[\d.]+(?:\w(?=\/))?/, ""));
   const readings = [plain, joined, ...suffixes.map((suffix) => joined + suffix)];
   const [reading = typed] = readings.filter((one) => isQuantity(unit.parse(one)));
   return /^\d+(?:\.\d+)?$/.test(reading) ? Number(reading) : reading;

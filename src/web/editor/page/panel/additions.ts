@@ -1,11 +1,11 @@
 import { callId, isMemberOf, isSelfOrMemberOf, mapId } from "../../../../result/component-id.ts";
 import { idcIds } from "../../../../scenario/names.ts";
-import { hasOnlyCustomRequests } from "../../../../scenario/steps.ts";
 import { addCache, addPart, callToCache, homeOf } from "../changes/add-part.ts";
 import { NEW_NAMES, type NewPart, SECTION_OF } from "../changes/blueprints.ts";
 import { addReplica } from "../changes/databases.ts";
 import { freeName, unusedName } from "../changes/names.ts";
 import { addRegion, writePlaces } from "../changes/places.ts";
+import { addSet, hasSets } from "../changes/sets.ts";
 import type { ValidDraft } from "../draft.ts";
 import type { Action } from "../fields/controls.ts";
 
@@ -57,6 +57,8 @@ function replicaOfChosen(draft: ValidDraft, chosen = ""): Action {
     ({ id, kind }) => kind === "database" && (isMemberOf(id, "services") || isMemberOf(id, "databases")),
   );
   const database = databases.find(({ id }) => isSelfOrMemberOf(chosen, id)) ?? databases[0];
+  if (hasSets(draft) && (database === undefined || isSelfOrMemberOf(chosen, "sets")))
+    return { opens: "sets", note: "Each set has its own database. Change “Replicas” for all of them." };
   return database === undefined ? { note: "First add a database." } : newReplica(draft, database.name);
 }
 
@@ -120,10 +122,10 @@ const PARTS: readonly Addition[] = [
 const SET: Addition = {
   kind: "set",
   label: "Set",
-  hint: "Logic servers with their own cache and database",
+  hint: "A cell with its own servers, cache and database",
   action: ({ scenario }) => ({
     opens: "sets",
-    edit: (file) => file.set(["sets", "count"], scenario.sets.count + 1),
+    edit: (file) => addSet(file, scenario),
   }),
 };
 
@@ -143,8 +145,8 @@ const PLACES: readonly Addition[] = [
 ];
 
 /** What people can add to a system. */
-export const additionsTo = ({ scenario }: ValidDraft): Addition[] => [
-  ...(scenario.defaults === "neutral" || scenario.requests !== undefined ? PARTS : []),
-  ...(hasOnlyCustomRequests(scenario) ? [] : [SET]),
+export const additionsTo = (draft: ValidDraft): Addition[] => [
+  ...(draft.scenario.defaults === "neutral" || draft.scenario.requests !== undefined ? PARTS : []),
+  ...(hasSets(draft) ? [SET] : []),
   ...PLACES,
 ];

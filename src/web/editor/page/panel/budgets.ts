@@ -1,5 +1,6 @@
 import { BUDGET_FIGURES, type BudgetFigureName } from "../../../../result/figures/budget-figures.ts";
 import type { JsonRecord } from "../../../../result/resolved.ts";
+import { recoveryStart } from "../../../../scenario/budgets/budget-span.ts";
 import { faultNames, isLeftOut } from "../../../../scenario/names.ts";
 import { reportedSteps } from "../../../../scenario/steps.ts";
 import { partsInUse } from "../../../../scenario/tested/parts-in-use.ts";
@@ -8,6 +9,7 @@ import { renameId } from "../changes/rename-part.ts";
 import type { ValidDraft } from "../draft.ts";
 import { type Button, checkbox, type Field, removal } from "../fields/controls.ts";
 import { fieldAt, writeKey } from "../fields/schema-fields.ts";
+import { lengthText } from "../run-clock.ts";
 import { allKeys, type Panel } from "./panel.ts";
 
 /** The keys of a goal that are in sight, if its figure has them. */
@@ -46,17 +48,31 @@ export const databaseGoals = (draft: ValidDraft, of: string): Button[] => [
   newGoal(draft, "Replication lag", "lag", { of, max: "5s" }),
 ];
 
+const RECOVERY_MS = 120_000;
+
+/** The recovery from the last fault that leaves time for it. Its limit must end before the run ends. */
+function recoveryGoals(draft: ValidDraft): Button[] {
+  const { scenario } = draft;
+  return faultNames(scenario)
+    .flatMap((fault) => {
+      const startMs = isLeftOut(scenario, fault) ? undefined : recoveryStart({ fault }, scenario);
+      if (typeof startMs !== "number") return [];
+      const maxMs = Math.min(RECOVERY_MS, 1000 * Math.ceil((scenario.run.to - startMs) / 1000) - 1000);
+      return maxMs > 0
+        ? newGoal(draft, "Recovery", "recovery", { fault, good: "95%", max: lengthText(maxMs) })
+        : [];
+    })
+    .slice(-1);
+}
+
 export function goalsPanel(draft: ValidDraft): Panel {
   const { scenario, file } = draft;
   const [database] = file.keys("databases");
   const [queue] = partsInUse(scenario).queues;
-  const fault = faultNames(scenario).findLast((name) => !isLeftOut(scenario, name));
   const offered = [
     newGoal(draft, "Availability", "availability", { min: "99.9%" }),
     newGoal(draft, "Latency", "latency", { step: reportedSteps(scenario)[0]?.name, max: "1s" }),
-    ...(fault === undefined
-      ? []
-      : [newGoal(draft, "Recovery", "recovery", { fault, good: "95%", max: "2min" })]),
+    ...recoveryGoals(draft),
     ...(queue === undefined ? [] : [newGoal(draft, "Age of messages", "queueAge", { queue, max: "1min" })]),
     ...(database === undefined ? [] : databaseGoals(draft, database)),
   ];

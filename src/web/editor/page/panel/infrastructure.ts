@@ -1,6 +1,7 @@
 import { mapId } from "../../../../result/component-id.ts";
 import { setNames } from "../../../../scenario/names.ts";
 import { partsInUse } from "../../../../scenario/tested/parts-in-use.ts";
+import { hasSets } from "../changes/sets.ts";
 import type { ValidDraft } from "../draft.ts";
 import type { Field } from "../fields/controls.ts";
 import { fieldAt, fieldsAt } from "../fields/schema-fields.ts";
@@ -13,12 +14,11 @@ const BANDWIDTH = { "uplink.bandwidth": "Bandwidth from users", "downlink.bandwi
 export function systemPanel(draft: ValidDraft): Panel {
   const { scenario } = draft;
   const { hasPackets, worksInSets, queues } = partsInUse(scenario);
-  const showsSets = worksInSets || draft.file.value(["sets"]) !== undefined;
   const sizes = [...fieldsAt(draft, ["sets"], SIZE_OF_SETS), ...accessServers(draft)];
   const parts = [
     ...scenario.regions.map(({ id, name }) => ({ label: `Region ${name}`, opens: mapId("regions", id) })),
     { label: "Access servers", opens: "access" },
-    ...(showsSets ? [{ label: "All sets", opens: "sets" }] : []),
+    ...(worksInSets || hasSets(draft) ? [{ label: "All sets", opens: "sets" }] : []),
     ...[...queues].map((name) => ({ label: `Queue ${name}`, opens: mapId("queues", name) })),
   ];
   return {
@@ -49,7 +49,7 @@ export function setPanel(draft: ValidDraft, name?: string): Panel | undefined {
   if (name !== undefined && !setNames(draft.scenario).includes(name)) return undefined;
   const path = ["sets"];
   const labels = {
-    ...SIZE_OF_SETS,
+    ...(partsInUse(draft.scenario).usesLogicServers ? SIZE_OF_SETS : { count: SIZE_OF_SETS.count }),
     "storage.commits": "Commit rate per database",
     "storage.replicas": "Replicas",
     "storage.asyncLag": "Lag of replicas",

@@ -121,7 +121,7 @@ export class PanelView {
   }
 
   private sectionMarkup(section: Section, place: number) {
-    const { title, style, fields = [], buttons = [] } = section;
+    const { title, style, note, fields = [], buttons = [] } = section;
     const newest = () => this.newest(section, place);
     const content = () =>
       html`${repeat(
@@ -132,6 +132,7 @@ export class PanelView {
             newest()?.fields?.find(({ label }) => label === field.label),
           ),
       )}
+      ${note === undefined ? nothing : html`<p class="note">${note}</p>`}
       ${buttons.length > 0 ? html`<p class="row">${buttons.map((button, i) => this.buttonMarkup(section, button, () => sameButton(newest(), button, i)))}</p>` : nothing}`;
     if (style !== "folded")
       return html`<div class="group ${style ?? ""}" role="group" aria-label=${title}><h3>${title}</h3>${content()}</div>`;

@@ -19,6 +19,8 @@ export interface Section {
   readonly title: string;
   /** "break": buttons that add faults, beside their title. "folded": closed at first. "time": all fields in a line. */
   readonly style?: "break" | "folded" | "time";
+  /** A fact that follows from the file, below the fields. */
+  readonly note?: string | undefined;
   readonly fields?: readonly Field[];
   readonly buttons?: readonly Button[];
 }

@@ -1,10 +1,12 @@
 import { mapId } from "../../../../result/component-id.ts";
+import { rateText } from "../../../../result/number-text.ts";
 import { isJsonRecord } from "../../../../result/resolved.ts";
 import type { Path } from "../../../../scenario/edit/edited-text.ts";
 import { InputError } from "../../../../scenario/input-error.ts";
 import { idcIds } from "../../../../scenario/names.ts";
 import { queuesByName } from "../../../../scenario/parts/queues.ts";
 import { BLUEPRINTS, NEW_RATE } from "../changes/blueprints.ts";
+import { peakOfRequest } from "../changes/bursts.ts";
 import type { PartPath } from "../changes/calls.ts";
 import { freeName, identifierOf } from "../changes/names.ts";
 import { removeItems } from "../changes/places.ts";
@@ -14,8 +16,10 @@ import { serversByPlace, setServers } from "../changes/servers.ts";
 import type { ValidDraft } from "../draft.ts";
 import { checkbox, type Field, removal } from "../fields/controls.ts";
 import { fieldAt, fieldsAt, writeKey } from "../fields/schema-fields.ts";
+import { clockOf } from "../run-clock.ts";
 import { newReplica } from "./additions.ts";
 import { callsSection, needsSections } from "./calls.ts";
+import { degradationSections } from "./degradation.ts";
 import { allKeys, type Panel } from "./panel.ts";
 
 /** The head of a part that the file names. A name that is no identifier is kept in `words`, for the map and for reports. */
@@ -66,8 +70,17 @@ export function usersPanel(draft: ValidDraft, name: string): Panel | undefined {
   ];
   return {
     ...namedPart(draft, path, "Users"),
-    sections: [{ title: "Settings", fields }, callsSection(draft, path), allKeys(draft, path)],
+    sections: [
+      { title: "Settings", fields, note: peakText(draft, name) },
+      callsSection(draft, path),
+      allKeys(draft, path),
+    ],
   };
+}
+
+function peakText({ scenario }: ValidDraft, request: string): string | undefined {
+  const peakRps = peakOfRequest(scenario, request, clockOf(scenario));
+  return peakRps === undefined ? undefined : `Peak rate: ${rateText((scenario.traffic.load ?? 1) * peakRps)}`;
 }
 
 /** The number of a service's servers in a region or a zone. */
@@ -107,6 +120,7 @@ export function servicePanel(draft: ValidDraft, name: string): Panel | undefined
         buttons: isDatabase ? [{ label: "Add a replica", ...newReplica(draft, name) }] : [],
       },
       { title: "Settings", fields },
+      ...degradationSections(draft, name),
       callsSection(draft, path),
       ...needsSections(draft, path),
       {

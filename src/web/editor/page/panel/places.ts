@@ -128,10 +128,12 @@ export function linePanel(draft: ValidDraft, id: string): Panel | undefined {
   const backupId = freeName(draft.file, `${line.between.join("-")}-backup${count > 1 ? count : ""}`);
   const backup: Button = {
     label: "Add a backup line",
+    hint: "With the bandwidth and delay of this line",
     opens: mapId("lines", backupId),
     edit(file) {
       writePlaces(file, draft);
-      addLine(file, backupId, line.between);
+      const [bandwidth, delay] = ["bandwidth", "delay"].map((key) => draft.presetAt([...path, key]));
+      addLine(file, backupId, line.between, { bandwidth, delay });
     },
   };
   return {
