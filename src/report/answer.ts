@@ -1,5 +1,5 @@
 import type { Answer } from "../result/schema/answer.ts";
-import { html, type Markup } from "./markup.ts";
+import { html, type Markup, withCode } from "./markup.ts";
 import { withNbsp } from "./words.ts";
 
 const SIGNS = { good: "✓", warn: "!", bad: "✗" } as const;
@@ -12,5 +12,5 @@ const signOf = (tone: Answer["tone"]): Markup | null =>
 export function answerHeader({ tone, headline, details }: Answer, kicker: Markup): Markup {
   return html`<header class="top verdict ${tone}"><p class="kicker">${kicker}</p>
 <h1 class="headline said">${signOf(tone)}<bdi>${withNbsp(headline)}</bdi></h1>
-${details.map((line) => html`<p class="stand"><bdi>${withNbsp(line)}</bdi></p>`)}</header>`;
+${details.map((line) => html`<p class="stand"><bdi>${withCode(withNbsp(line))}</bdi></p>`)}</header>`;
 }

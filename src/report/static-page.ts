@@ -19,6 +19,8 @@ export interface StaticPage {
   /** The content before the sections. */
   body?: Markup;
   sections: readonly { id: string; title: string; body: Markup }[];
+  /** Notes at the top of the footer. */
+  smallPrint?: readonly string[];
 }
 
 const NAME_MAX = 120;
@@ -34,6 +36,7 @@ export function staticPage({
   top,
   body,
   sections,
+  smallPrint = [],
 }: StaticPage): string {
   const { style } = readAssets();
   const called = shorten(escapeControls(name), NAME_MAX);
@@ -45,7 +48,7 @@ ${top ?? (answer && answerHeader(answer, html`${kind.charAt(0).toUpperCase()}${k
 <main>
 ${body}${sections.map(({ id, title, body }) => html`<section id="${id}" aria-labelledby="${id}-title"><h2 id="${id}-title">${title}</h2>\n${body}</section>\n`)}
 </main>
-<footer><p><bdi>${shorten(escapeControls(description), DESCRIPTION_MAX)}</bdi></p>
+<footer>${smallPrint.map((note) => html`<p><bdi>${note}</bdi></p>`)}<p><bdi>${shorten(escapeControls(description), DESCRIPTION_MAX)}</bdi></p>
 <p>${escapeControls(about)}</p>
 <p>Made by hongbao. This file works offline, and loads or sends nothing.</p></footer>
 </body>

@@ -161,6 +161,25 @@ test("a lost server is in use until health checks take it out", async () => {
   expect([11_000, 40_000].map(inUseAt)).toEqual([4, 3]);
 });
 
+test.each([
+  ["kind: loseServers, service: web, servers: 1", [5, 6]],
+  ["kind: loseIdc, idc: c", [4, 6]],
+])("only the failed servers are red until they are removed: %s", async (fault, between) => {
+  const result = await resultOf(`regions: [{id: eu, users: 100%, campuses: [a, b, c]}]
+traffic: {buy: ${steady(10)}}
+requests: {buy: {does: [call: web]}}
+services: {web: {servers: 6, threads: 50, does: [logic: 5ms], health: {every: 2s}}}
+faults: [{${fault}, at: 12s}]`);
+  const { axis, strips } = stripsOf(result);
+  const lanes = strips.find(({ title }) => title === "Health checks")?.lanes ?? [];
+  expect(lanes[0]?.gaps).toMatchObject([{ fromMs: 12_000, between }]);
+  const [shape] = shapesOf(lanes, axis);
+  const serversAt = (px = 0) => (6 * ((shape?.bottom ?? 0) - px)) / (shape?.lane.heightPx ?? 1);
+  expect([shape?.gaps[0]?.bottom, shape?.gaps[0]?.top].map((px) => Math.round(serversAt(px)))).toEqual(
+    between,
+  );
+});
+
 test("new servers serve after their start", async () => {
   const result = await shop("start: {takes: 15s}", "actions: [{at: 10s, set: services.web.servers, to: 6}]");
   expect(stripOf(result, "scaling")).toMatchObject({

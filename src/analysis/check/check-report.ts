@@ -35,6 +35,8 @@ const verdictSchema = z.strictObject({
   why: z.string().nullable(),
   /** Set if the budget is undecided, because some runs meet it by far and others miss it by far. */
   isDecidedByChance: z.literal(true).optional(),
+  /** If the quantile of a missed latency falls on errors: their share of the requests, and whether it is that of the worst slice. */
+  decidingErrors: z.strictObject({ share: z.number(), isSliced: z.boolean() }).optional(),
   estimate: figure,
   /** Bounds of the figure, with the confidence of one look; null if they are infinite or unknown. */
   low: figure,

@@ -53,6 +53,7 @@ export function judge(
   const runsWithOutage = verdict === "pass" ? outageCount(figures, budget) : 0;
   const outages: Remark[] = runsWithOutage > 0 ? [{ kind: "outages", runs: runsWithOutage }] : [];
   const facts = [...outages, ...side.reasons, ...side.remarks, ...remarksOnErrors(side, budget, figures)];
+  const errors = side.remarks.find((remark) => remark.kind === "errorsAsSlow");
   return {
     id,
     budget: index,
@@ -65,6 +66,7 @@ export function judge(
     why: whyText(facts, figures, look.alpha),
     ...(runsWithOutage > 0 && { runsWithOutage }),
     ...(hasReason(side, "chance") && { isDecidedByChance: true as const }),
+    ...(errors?.isDeciding && { decidingErrors: { share: errors.share, isSliced: errors.isSliced } }),
     estimate: estimate?.value ?? null,
     low: finite(estimate?.low),
     high: finite(estimate?.high),

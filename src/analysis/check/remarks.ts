@@ -9,7 +9,12 @@ import { mergedSlicesOf } from "./merged-slice.ts";
 export type Remark =
   | { readonly kind: "outages"; readonly runs: number }
   | { readonly kind: "missedAlone"; readonly step: string; readonly runs: number; readonly worst: number }
-  | { readonly kind: "errorsAsSlow"; readonly share: number; readonly isSliced: boolean }
+  | {
+      readonly kind: "errorsAsSlow";
+      readonly share: number;
+      readonly isSliced: boolean;
+      readonly isDeciding: boolean;
+    }
   | { readonly kind: "noResponse"; readonly requestShare: number; readonly memberShare: number }
   | { readonly kind: "default"; readonly text: string }
   | { readonly kind: "missedByErrors" | "ignoredErrors" };
@@ -62,10 +67,12 @@ function missedAlone(figures: readonly Figure[]): Remark[] {
 /** The error rate, if the quantile of a latency falls on errors, which count as slower than any response. */
 function errorsAsSlow(figures: readonly Figure[]): Remark | undefined {
   const slices = mergedSlicesOf(figures);
-  const share = largest(slices, ({ samples, unanswered = 0 }) => unanswered / samples) ?? 0;
-  const take = figures[0]?.take ?? "mean";
+  const shares = slices.map(({ samples, unanswered = 0 }) => unanswered / samples);
+  const share = largest(shares) ?? 0;
+  const { take = "mean", badSlices = 0 } = figures[0] ?? {};
   if (share === 0 || (take !== "mean" && share <= 1 - take)) return undefined;
-  return { kind: "errorsAsSlow", share, isSliced: slices.length > 1 };
+  const isDeciding = take !== "mean" && shares.filter((one) => one > 1 - take).length > badSlices;
+  return { kind: "errorsAsSlow", share, isSliced: slices.length > 1, isDeciding };
 }
 
 /** The errors that no server would log, because nothing responded in time, if the limit is missed only because of these errors. */

@@ -49,9 +49,12 @@ export const figureOfGoal = (result: Result, goal: Goal): string =>
   goal.figure ?? textMember(budgetOf(result, goal) ?? {}, "figure");
 
 /** Whether the goal is the wrong way round, as in a file that demonstrates a failure: at most 50 % answered, or at least 1 s latency. */
-export function isClaim(result: Result, goal: Goal): boolean {
-  const figure = budgetFigure(figureOfGoal(result, goal));
-  return figure !== undefined && (figure.better === "more" ? goal.max : goal.min) !== null;
+export const isClaim = (result: Result, goal: Goal): boolean => isReversed(figureOfGoal(result, goal), goal);
+
+/** Whether limits keep a metric from being good. @param name the budget's `figure` */
+export function isReversed(name: string, { max, min }: Pick<Goal, "max" | "min">): boolean {
+  const figure = budgetFigure(name);
+  return figure !== undefined && (figure.better === "more" ? max : min) !== null;
 }
 
 /** The id of a goal's budget. A goal's id may end with its part: "core[sz]". */

@@ -1,9 +1,10 @@
+import { percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { DEFAULT_LABEL, defaultTexts } from "../../result/schema/deciding-defaults.ts";
 import { NO_PROOF, type Seen } from "../../result/schema/miss.ts";
 import { runAmongText, seedOptionText } from "../../result/text/seed-text.ts";
 import { type BudgetVerdict, budgetWords, onlyWarns } from "../../result/text/verdict-table.ts";
-import { confidenceIntervalText } from "../../result/text/verdict-text.ts";
+import { confidenceIntervalText, errorsScopeText } from "../../result/text/verdict-text.ts";
 import { html, type Markup } from "../markup.ts";
 import { goalStrip } from "../missed/budget-strip.ts";
 import { shorten } from "../safe-text.ts";
@@ -23,6 +24,18 @@ export interface DrawnBudget {
 export const namedRow = (name: string, content: Markup): Markup =>
   html`<div class="check-row"><b>${name}</b><div>${content}</div></div>\n`;
 
+/** A budget's large number. A latency that errors decide is only the time with which they count, so their share replaces it. */
+function leadOf(judged: BudgetVerdict): { estimate: string; follows?: string } {
+  const { estimate, needs } = budgetWords(judged);
+  const { decidingErrors: errors } = judged;
+  return errors === undefined
+    ? { estimate }
+    : {
+        estimate: percentText(errors.share),
+        follows: `${errorsScopeText(errors)} were errors, but the latency must be ${needs}`,
+      };
+}
+
 /** The budgets that one run shows, each with its curve and its rows; then the run itself, and its commands. */
 export function drawnRun(
   budgets: readonly [DrawnBudget, ...DrawnBudget[]],
@@ -33,14 +46,14 @@ export function drawnRun(
   const run = stripsOf(recorded);
   const strips = budgets.flatMap(({ judged }) => {
     const goal = recorded.goals?.find(({ id }) => id === judged.id);
-    const { estimate } = budgetWords(judged);
-    const interval = confidenceIntervalText(judged);
+    const { decidingErrors: errors } = judged;
+    const interval = errors ? undefined : confidenceIntervalText(judged);
     const about = judged.why === null ? judged.text : `${judged.text}; ${judged.why}`;
     const remark = [
       ...(interval === undefined ? [] : [interval]),
       ...(onlyWarns(judged) ? ["only a warning"] : []),
     ].join("; ");
-    return goal === undefined ? [] : goalStrip(recorded, goal, run, { estimate, about, remark });
+    return goal === undefined ? [] : goalStrip(recorded, goal, run, { ...leadOf(judged), about, remark });
   });
   const defaults = budgets
     .flatMap(({ judged }) => defaultTexts(judged))

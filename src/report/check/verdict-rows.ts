@@ -1,10 +1,11 @@
 import { groups } from "d3-array";
+import type { Measures } from "../../result/figures/measures.ts";
 import { defaultLines } from "../../result/schema/deciding-defaults.ts";
 import type { JudgedGate } from "../../result/schema/gate-verdict.ts";
 import { MISS_LABELS, rowText, type Seen } from "../../result/schema/miss.ts";
-import { assumptionLines } from "../../result/schema/verdict-assumption.ts";
 import { acceptLines } from "../../result/text/accept-entry.ts";
 import { failuresByRule, gateDetails, gateState } from "../../result/text/gate-text.ts";
+import { capitalised } from "../../result/text/message.ts";
 import type { Tone } from "../../result/text/report-table.ts";
 import {
   type BudgetVerdict,
@@ -16,16 +17,23 @@ import {
   verdictDetails,
   worstFirst,
 } from "../../result/text/verdict-table.ts";
-import { verdictSentence } from "../../result/text/verdict-text.ts";
-import { html, type Markup } from "../markup.ts";
+import { decidingErrorsClause, verdictSentence } from "../../result/text/verdict-text.ts";
+import { html, type Markup, withCode } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
 import { withNbsp } from "../words.ts";
 
-export type PageVerdict = BudgetVerdict & { readonly seen?: Seen | undefined };
+export type PageVerdict = BudgetVerdict & {
+  readonly seen?: Seen | undefined;
+  readonly measures?: Measures | undefined;
+};
 
 const SENTENCE_MAX = 600;
 
-const sentenceMarkup = (text: string): Markup => html`<bdi>${withNbsp(shorten(text, SENTENCE_MAX))}</bdi>`;
+export const sentenceMarkup = (text: string): Markup =>
+  html`<bdi>${withCode(withNbsp(shorten(text, SENTENCE_MAX)))}</bdi>`;
+
+export const noteMarkup = (text: string): Markup =>
+  html`<p class="note"><bdi>${withCode(withNbsp(text))}</bdi></p>`;
 
 /** A command on one line, which scrolls if the page is too narrow. */
 export const commandMarkup = (command: string): Markup =>
@@ -49,24 +57,28 @@ const HEADINGS = {
   fail: "Missed budgets",
   "no data": "Budgets without data",
   undecided: "Undecided budgets",
-  pass: "Budgets that are met with a caveat",
+  pass: "Met budgets",
 } as const;
 
-/** The budgets that need words, and have no chart, by verdict. */
+function leadOf(judged: PageVerdict): string {
+  const errors = decidingErrorsClause(judged);
+  return errors === undefined ? verdictSentence(judged) : `${capitalised(errors)}.`;
+}
+
+/** The budgets that are not met, and have no chart, by verdict. */
 export function budgetRows(verdicts: readonly PageVerdict[], context: VerdictContext): Markup[] {
   const rowOf = (judged: PageVerdict) =>
     verdictRow(
       { word: budgetWords(judged).state, ...VERDICT_STYLES[judged.verdict] },
       html`<b>Budget “<bdi>${shorten(judged.id, 80)}</bdi>”</b>`,
       [
-        verdictSentence(judged),
-        ...assumptionLines(judged),
+        leadOf(judged),
         ...verdictDetails(context)(judged),
         ...(judged.seen?.rows ?? []).map((row) => `${MISS_LABELS[row.kind]}: ${rowText(row)}`),
         ...defaultLines(judged),
         ...(onlyWarns(judged) ? [ONLY_WARNS] : []),
       ],
-      judged.verdict === "pass" ? null : judged.replay,
+      judged.replay,
     );
   return groups(worstFirst(verdicts), ({ verdict }) => verdict).map(
     ([verdict, some]) => html`<h3 class="check-heading">${HEADINGS[verdict]}</h3>${some.map(rowOf)}`,
@@ -87,5 +99,5 @@ export function gateRows({ verdicts, notes }: JudgedGate): Markup {
     );
     return html`<h3 class="check-heading">${withNbsp(rule.title)}</h3>${rows}`;
   });
-  return html`${rules}${notes.map((note) => html`<p class="note">${sentenceMarkup(note)}</p>`)}`;
+  return html`${rules}${notes.map(noteMarkup)}`;
 }

@@ -29,6 +29,8 @@ const words = (text: string): Sentence => [{ name: withNbsp(text) }];
 interface Shown {
   /** The figure beside the curve, and what follows its limit. Default: the run's own. */
   readonly estimate?: string;
+  /** Replaces the limit after the figure. */
+  readonly follows?: string;
   readonly about?: string;
   readonly remark?: string | undefined;
   readonly hasRows?: boolean;
@@ -48,7 +50,7 @@ export function goalStrip(result: Result, goal: Goal, run: RunStrips, shown: Sho
       faults: numbered(fault),
     }),
   );
-  const needs = words(`but it must be ${limitText(max, min, unit)}`);
+  const needs = words(shown.follows ?? `but it must be ${limitText(max, min, unit)}`);
   return {
     kind: "goal",
     title: `Budget “${id}”`,

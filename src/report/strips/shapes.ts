@@ -1,7 +1,7 @@
 import { greatest, groups, sum } from "d3-array";
 import type { Span } from "../../result/span.ts";
 import { highestOf, lengthMs, overlaps, totalOf } from "./columns.ts";
-import { type Column, type Lane, TONES, type Tone } from "./strip.ts";
+import { type Column, type Gap, type Lane, TONES, type Tone } from "./strip.ts";
 
 /** A rectangle. Its sides are shares of the time axis, because strips have any width. Top and bottom are pixels from the strip's top. */
 export interface Box {
@@ -31,6 +31,8 @@ const HEAD_PX = 21;
 const BAR_GAP_PX = 3;
 /** A gap of a second is visible in a run of hours. */
 const SHARE_MIN = 0.003;
+/** One failed server of a hundred is visible [px]. */
+const GAP_MIN_PX = 2;
 const COLUMNS_MAX = 400;
 
 export const shareOf = (axis: Span, ms: number): number =>
@@ -49,16 +51,19 @@ export function shapesOf(lanes: readonly Lane[], axis: Span): LaneShape[] {
       axis,
     );
     const scale = lane.heightPx / ((lane.max ?? highestOf(columns)) || 1);
-    const boxes = (spans: readonly Span[] = []) =>
+    const boxes = (spans: readonly Gap[] = []) =>
       spans
         .filter((span) => overlaps(span, axis))
-        .map(sides)
-        .map(({ left, right }) => ({
-          left,
-          right: Math.max(right, left + SHARE_MIN),
-          top: bottom - lane.heightPx,
-          bottom,
-        }));
+        .map(({ between, ...span }) => {
+          const { left, right } = sides(span);
+          const [lowPx = 0, highPx = lane.heightPx] = between?.map((value) => scale * value) ?? [];
+          return {
+            left,
+            right: Math.max(right, left + SHARE_MIN),
+            top: bottom - highPx,
+            bottom: bottom - Math.min(lowPx, Math.max(0, highPx - GAP_MIN_PX)),
+          };
+        });
     const areas = columns.flatMap((column) => {
       const edge = (tones: number) =>
         Math.round(2 * (bottom - scale * sum(TONES.slice(0, tones), (tone) => column[tone]))) / 2;

@@ -10,6 +10,11 @@ export type Tone = (typeof TONES)[number];
 /** The stacked values of a period. */
 export type Column = Span & { readonly [tone in Tone]?: number };
 
+export interface Gap extends Span {
+  /** The values between which the failed parts are drawn. Default: the whole height of the lane. */
+  readonly between?: readonly [low: number, high: number];
+}
+
 /** Words about a period of a lane. */
 export interface Label extends Span {
   /** The first text that has room is shown. */
@@ -30,7 +35,7 @@ export interface Lane {
   /** Bars have no space for labels above them, and no base line. */
   readonly isBar?: boolean;
   /** Periods in which the part had failed, and the system had not yet reacted. */
-  readonly gaps?: readonly Span[];
+  readonly gaps?: readonly Gap[];
   /** Periods in which the part was out of use. */
   readonly outages?: readonly Span[];
   /** Dashed lines at values, which give the lane its scale. */

@@ -19,6 +19,14 @@ import { runAmongText } from "./seed-text.ts";
 
 export const VERDICTS = ["pass", "fail", "undecided", "no data"] as const;
 
+/** The errors on which the quantile of a missed latency falls. */
+export interface DecidingErrors {
+  /** Their share of the requests. */
+  readonly share: number;
+  /** Whether that share is of the worst of several time windows. */
+  readonly isSliced: boolean;
+}
+
 /** The verdict of a check on one budget. */
 export interface BudgetVerdict extends WithAssumptions, Readonly<MetricNotes> {
   readonly id: string;
@@ -30,6 +38,7 @@ export interface BudgetVerdict extends WithAssumptions, Readonly<MetricNotes> {
   readonly isFromZero?: true | undefined;
   /** Set if some runs meet the budget by far, and others miss it by far. */
   readonly isDecidedByChance?: true | undefined;
+  readonly decidingErrors?: DecidingErrors | undefined;
   readonly unit: FigureUnit;
   readonly severity: "error" | "warn";
   readonly verdict: (typeof VERDICTS)[number];

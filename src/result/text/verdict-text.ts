@@ -6,6 +6,7 @@ import { capitalised } from "./message.ts";
 import {
   type BudgetVerdict,
   budgetWords,
+  type DecidingErrors,
   estimateDigits,
   isOfLostMessages,
   isOfStoppedQueue,
@@ -28,6 +29,19 @@ export function metricClause(judged: BudgetVerdict): string {
     return `${metric} must be ${needs}, but is ${estimate}`;
   return budgetText({ ...judged, text: metric }, judged.estimate, estimateDigits(judged));
 }
+
+/** Replaces `metricClause` if errors decide a latency, whose value is then only the time with which they count. */
+export function decidingErrorsClause(judged: BudgetVerdict): string | undefined {
+  const { decidingErrors: errors, text } = judged;
+  return (
+    errors &&
+    `${percentText(errors.share)} ${errorsScopeText(errors)} were errors, but the ${inPlainWords(text)} must be ${budgetWords(judged).needs}`
+  );
+}
+
+/** Follows the share of the errors that decide a latency. */
+export const errorsScopeText = ({ isSliced }: DecidingErrors): string =>
+  `of the requests${isSliced ? " in the worst time window" : ""}`;
 
 /** `metricClause` with the confidence interval. */
 export function verdictClause(judged: BudgetVerdict): string {

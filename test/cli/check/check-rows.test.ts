@@ -53,3 +53,23 @@ test("Every output of a check names the full part of a missed budget, as text, a
     2,
   );
 });
+
+test("A latency whose quantile falls on errors has their share as its large number, and one that is only slow has its value.", async () => {
+  const folder = mkdtempSync(join(tmpdir(), "hongbao-rows-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const [file, page] = [join(folder, "shop.yaml"), join(folder, "check.html")];
+  const latencies = [90, 20].map(
+    (p) => `  - {id: p${p}, figure: latency, step: page, quantile: ${p}%, max: 10ms}`,
+  );
+  writeFileSync(file, `${SHOP.split("budgets:")[0]}budgets:\n${latencies.join("\n")}\n`);
+  const terminal = fakeTerminal();
+  const options = ["--seeds", "5", "--workers", "1", "--quiet", "--json", "--no-why"];
+  await main(["check", file, ...options, "--html", page], terminal);
+  const [high, low] =
+    checkReportSchema.parse(JSON.parse(terminal.printed.stdout)).scenarios[0]?.verdicts ?? [];
+  // The server can take 20 of the 40 requests a second.
+  expect(high?.decidingErrors?.share).toBeCloseTo(0.5, 1);
+  expect([low?.verdict, low?.decidingErrors]).toEqual(["fail", undefined]);
+  const numbers = readFileSync(page, "utf8").matchAll(/class="strip-figure"><b[^>]*><bdi>[\d.]+\s(%|ms)</g);
+  expect([...numbers].map(([, unit]) => unit)).toEqual(["%", "ms"]);
+});

@@ -158,7 +158,7 @@ function countWithNoun(count: number, what: string): string {
 }
 
 export const planText = ({ hasPlan }: CheckedScenario): string | undefined =>
-  hasPlan && "A check ignores the key plan of this file. To test that plan, use hongbao capacity.";
+  hasPlan && "The planned traffic (the key plan) is not checked. To test it, use hongbao capacity.";
 
 /** A budget's rows, without those that a budget above it has shown for the same run. */
 export function shownRows(judged: Judged, { verdicts }: CheckedScenario): readonly MissRow[] {

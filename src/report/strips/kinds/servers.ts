@@ -1,3 +1,5 @@
+import { max, sum } from "d3-array";
+import { type FaultGroup, incidentsOf } from "../../../findings/first-screen/fault-groups.ts";
 import { partLabel } from "../../../findings/first-screen/words.ts";
 import { present } from "../../../findings/form/cells.ts";
 import { isDuring, removalOf } from "../../../findings/form/reactions.ts";
@@ -5,19 +7,21 @@ import { count, inNumber } from "../../../findings/run/count-text.ts";
 import { calleeOf } from "../../../result/component-id.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
 import type { Incident, Result } from "../../../result/result.ts";
+import type { Span } from "../../../result/span.ts";
 import { constant, msg, type SourcedNumber } from "../../../result/text/message.ts";
 import { serverPeriods } from "../../server-counts.ts";
 import {
   barLanes,
   clippedRates,
   extentOf,
+  overlaps,
   spanOf,
   splitAt,
   summed,
   wholeRun,
   withScale,
 } from "../columns.ts";
-import type { Label, Lane, StripSource } from "../strip.ts";
+import type { Column, Gap, Label, Lane, StripSource } from "../strip.ts";
 import { eventsByCallee } from "./callees.ts";
 import { faultsWith, gapsOf, isNotable, type Reaction, slowestOf, startsOf, timesFact } from "./reaction.ts";
 
@@ -77,6 +81,27 @@ function hitsServersOf(name: string, { kind, part, hit, removals = [], maskedSet
   return part === name && (hasTrait({ kind }, "stops servers") || hit.portion?.unit === "server");
 }
 
+/** The number of servers that a fault of the service hit. Undefined for the fault of a place, whose servers a result does not count. */
+function failedServers(result: Result, name: string, fault: FaultGroup): number | undefined {
+  const own = incidentsOf(result, fault).filter(({ part }) => part === name);
+  if (own.length === 0) return undefined;
+  const periods = serverPeriods(result, name);
+  const { serving = 0, failed = 0 } = periods.findLast(({ fromMs }) => fromMs <= fault.atMs) ?? {};
+  return sum(own, ({ hit }) => {
+    const { unit, count = 1, of = 1 } = hit?.portion ?? {};
+    return unit === "server" ? count : ((serving + failed) * count) / of;
+  });
+}
+
+/** The number of servers that left the rotation in a gap. A window has their mean, so only the window after the gap's last has them all. */
+function removedAfter({ series }: Result, columns: readonly Column[], { fromMs, toMs }: Span): number {
+  const before = columns.findLast((column) => column.toMs <= fromMs)?.degraded ?? 0;
+  const next = columns.filter((column) =>
+    overlaps(column, { fromMs: toMs, toMs: toMs + series.partWindowMs }),
+  );
+  return Math.round((max(next, ({ degraded }) => degraded) ?? 0) - before);
+}
+
 /** A failed server is in use until health checks take it out. */
 function serversLane(result: Result, name: string, reactions: readonly Reaction[], firstMaskMs = 0): Lane {
   const parts = partsOf(result, name);
@@ -92,7 +117,13 @@ function serversLane(result: Result, name: string, reactions: readonly Reaction[
       return { ...span, served: Math.max(0, serving + failed - value), degraded: value };
     });
   const unused = columns.filter(({ degraded }) => degraded > 0);
-  const gaps = gapsOf(reactions);
+  const gaps = reactions.flatMap((reaction) =>
+    gapsOf([reaction]).map((gap): Gap => {
+      const { served = 0 } = columns.find(({ toMs }) => toMs > gap.fromMs) ?? {};
+      const failed = failedServers(result, name, reaction.fault) ?? removedAfter(result, columns, gap);
+      return failed > 0 ? { ...gap, between: [Math.max(0, served - failed), served] } : gap;
+    }),
+  );
   return {
     heightPx: LANE_PX,
     columns,

@@ -265,6 +265,44 @@ describe("the page", () => {
     expect(page).toContain("hongbao run scenarios/night.yaml --seed=gala/3");
   });
 
+  test("has a bar of the used allowance for each met budget, the fullest first", () => {
+    const verdicts = [
+      sampleJudged({ estimate: 600, why: "errors are left out" }),
+      sampleJudged({ unit: "share", estimate: 0.9925, max: null, min: 0.99 }),
+      sampleJudged({ change: "increase", unit: "share", estimate: -0.05, max: 0.1 }),
+      sampleJudged({ measures: { figure: "latency" }, max: null, min: 1000 }),
+      failing(),
+    ];
+    const page = checkHtml(sampleReport([sampleScenario({ verdicts })]));
+    expect(page.match(/(?<=class="bar did" x="0%" y="2" width=")[^"]+/g)).toEqual(["75%", "20%", "0%"]);
+    expect(page).toContain("errors are left out");
+  });
+
+  test("shows keys as code, and what was not checked in its footer", () => {
+    const { place } = sampleJudged();
+    const scenario = sampleScenario({
+      hasPlan: true,
+      caveat: "See `caveat`.",
+      onlyIf: { text: "See `onlyIf`.", place },
+      verdicts: [sampleJudged({ why: "see `met`" }), undecided({ why: "see `open`" })],
+    });
+    const [main, footer] = checkHtml(sampleReport([scenario])).split("<footer>");
+    for (const key of ["caveat", "onlyIf", "met", "open"]) expect(main).toContain(`<code>${key}</code>`);
+    expect(main).not.toContain("`");
+    expect([main, footer].map((part) => part?.includes("hongbao capacity"))).toEqual([false, true]);
+  });
+
+  test("leads a latency that errors decide with their share, also without a chart", () => {
+    const slow = sampleJudged({ verdict: "fail", estimate: 15_020, low: 15_020, high: 15_030 });
+    const pages = [slow, { ...slow, decidingErrors: { share: 0.186, isSliced: false } }].map((judged) =>
+      checkHtml(sampleReport([sampleScenario({ verdicts: [judged] })])),
+    );
+    expect(pages.map((page) => [/15\.03\ss/.test(page), /18\.6\s%/.test(page)])).toEqual([
+      [true, false],
+      [false, true],
+    ]);
+  });
+
   test("lists the budgets that do not pass and have no chart, by verdict", () => {
     const page = checkHtml(sampleReport());
     expect(page.match(/(?<=<h3 class="check-heading">)[^<]+/g)).toEqual([
@@ -276,7 +314,8 @@ describe("the page", () => {
   });
 
   test.each(HOSTILE)("a name such as %j is shown, not read", (name) => {
-    const tags = (page: string) => [...page.matchAll(/<\/?([a-z0-9]+)/g)].map(([, tag]) => tag);
+    // Sentences have keys between backticks, which become code.
+    const tags = (page: string) => [...page.matchAll(/<\/?(?!code>)([a-z0-9]+)/g)].map(([, tag]) => tag);
     expect(tags(checkHtml(hostile(name)))).toEqual(tags(checkHtml(hostile("plain"))));
   });
 });

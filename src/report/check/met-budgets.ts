@@ -1,0 +1,41 @@
+import { sort } from "d3-array";
+import { isReversed, usedOf } from "../../findings/first-screen/budget-words.ts";
+import { inPlainWords } from "../../result/lab/lab-figures.ts";
+import { budgetWords, passDetails } from "../../result/text/verdict-table.ts";
+import { gauge } from "../first-screen/bars.ts";
+import { wholePercentText } from "../map/figures.ts";
+import { html, type Markup } from "../markup.ts";
+import { shorten } from "../safe-text.ts";
+import { counted, withNbsp } from "../words.ts";
+import { namedRow } from "./missed-budgets.ts";
+import { noteMarkup, type PageVerdict, sentenceMarkup } from "./verdict-rows.ts";
+
+/** The share of its allowance that a budget has used. Undefined if its limit is no allowance, as that of a minimum latency. */
+function allowanceUsed(judged: PageVerdict): number | undefined {
+  const { estimate: value, measures, change } = judged;
+  if (change === undefined && isReversed(String(measures?.figure), judged)) return undefined;
+  const used = usedOf({ ...judged, value });
+  // A metric that has improved uses none of its allowed change.
+  return used === undefined ? undefined : Math.max(0, used);
+}
+
+/** The met budgets with their bars, the closest to its limit first. */
+export function metBudgets(verdicts: readonly PageVerdict[]): Markup | null {
+  if (verdicts.length === 0) return null;
+  const items = sort(verdicts, (judged) => -(allowanceUsed(judged) ?? 0)).map(itemMarkup);
+  const hasErrorBudget = verdicts.some(({ unit, min }) => unit === "share" && min !== null);
+  return namedRow(
+    `${counted(verdicts.length, "budget")} met`,
+    html`<ul class="goals">${items}</ul>${hasErrorBudget && noteMarkup("The allowance of a minimum percentage is its gap to 100 %.")}`,
+  );
+}
+
+function itemMarkup(judged: PageVerdict): Markup {
+  const { name, estimate, needs } = budgetWords(judged);
+  const used = allowanceUsed(judged);
+  const details = passDetails(judged).map((text) => html`<small>${sentenceMarkup(text)}</small>`);
+  const bar =
+    used !== undefined &&
+    html`${gauge(used, "cost")}<div class="used">${withNbsp(wholePercentText(used))} of the allowance used</div>`;
+  return html`<li><strong><bdi>${shorten(name, 60)}</bdi></strong><b>${withNbsp(estimate)}</b><span><bdi>${shorten(inPlainWords(judged.text), 200)}</bdi> must be ${withNbsp(needs)}${details}</span>${bar}</li>\n`;
+}
