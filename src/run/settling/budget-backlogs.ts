@@ -14,7 +14,7 @@ import { askedParts } from "../observe/observe.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { partsBehind, SETS } from "../parts-behind.ts";
 import { limitedQueue } from "../queues-behind.ts";
-import { isDraining } from "./draining.ts";
+import { emptiesInTime, isDraining } from "./draining.ts";
 
 /** One value for each time window of the run. */
 type Series = readonly (number | null)[];
@@ -40,13 +40,14 @@ const UTILISATION_BUSY = 0.8;
 const BLOCKED = { growth: 0.5, processed: 0.8 };
 
 export const backlogsBehind = (budget: Budget, figure: Figure, run: ObservedRun): Backlog[] => [
-  ...queueBacklogs(limitedQueue(budget), run),
+  ...queueBacklogs(budget, run),
   ...replicaBacklogs(budget, figure, run),
   ...commitBacklogs(budget, run),
 ];
 
 /** The instances of a queue in all sets are one backlog, whose age is that of the oldest message. */
-function queueBacklogs(queue: string, { world, result }: ObservedRun): Backlog[] {
+function queueBacklogs(budget: Budget, { world, result }: ObservedRun): Backlog[] {
+  const queue = limitedQueue(budget);
   const instances = Object.entries(result.series.parts.queues ?? {}).flatMap(([id, metrics]) =>
     isMemberNamed(id, queue) ? [metrics] : [],
   );
@@ -69,12 +70,13 @@ function queueBacklogs(queue: string, { world, result }: ObservedRun): Backlog[]
     // An idle consumer cannot help if messages wait for each other, or for the owner of their partition.
     const canAnyConsumerHelp = !blocksOthers && readBy !== "owner";
     const hasIdleConsumers = inRange(utilisation).every((share) => share < UTILISATION_BUSY);
+    const ageMaxMs = canAnyConsumerHelp && budget.figure === "queueAge" ? (budget.max ?? 0) : 0;
     // If consumers keep up, the age varies only because the oldest message may be waiting for a retry.
     return (
       (canAnyConsumerHelp && hasIdleConsumers && !isBlocked) ||
-      instances.every(({ depth, oldestAgeMs }) =>
-        isDraining({ depths: inRange(depth), ages: inRange(oldestAgeMs) }),
-      )
+      instances
+        .map(({ depth, oldestAgeMs }) => ({ depths: inRange(depth), ages: inRange(oldestAgeMs) }))
+        .every((backlog) => isDraining(backlog) || emptiesInTime(backlog, ageMaxMs))
     );
   };
   return [

@@ -178,3 +178,19 @@ budgets: [{id: lag, figure: lag, max: 60s}]`;
     expect([await slowedBy(2.2), await slowedBy(1.2)]).toEqual([["events"], undefined]);
   });
 });
+
+describe("a queue whose oldest message still gets older while the backlog of a spike shrinks", () => {
+  // At the end, the age is about 75 s. It will peak at 90 s, and the queue will be empty after another two minutes.
+  const QUEUE = `requests: {order: {does: [publish: mails]}}
+queues: {mails: {consumers: 1, serviceTime: 50ms}}
+budgets: [{id: soon, figure: queueAge, queue: mails, max: 5min}]`;
+  const SPIKE = "traffic.order.background=[{rate: 10/s}, {from: 20s, to: 50s, rate: 70/s}]";
+
+  test("passes if it will be empty before a message reaches the limit", async () => {
+    expect(await growing(QUEUE, SPIKE)).toBeUndefined();
+  });
+
+  test("withholds the pass if a message may still reach the limit", async () => {
+    expect(await growing(QUEUE, SPIKE, "budgets.soon.max=85s")).toEqual(["mails"]);
+  });
+});
