@@ -8,11 +8,12 @@ import { ROOT, sources } from "./sources.ts";
 
 const readme = readFileSync(join(ROOT, "README.md"), "utf8");
 
-test("the README begins with the two commands a newcomer needs", () => {
-  const commands = readme.split("\n").slice(0, 12).join("\n");
-  expect(commands).toContain("npm ci && npm start");
-  expect(commands).toContain("npm cit");
-});
+test.each(["hongbao run", "hongbao check", "hongbao capacity", "npm ci && npm start", "npm cit"])(
+  "the README names `%s` before its first picture",
+  (command) => {
+    expect(readme.slice(0, readme.indexOf("!["))).toContain(command);
+  },
+);
 
 test("the README's scenario is valid as it stands", () => {
   const [, text = ""] = /```yaml\n([\s\S]*?)```/.exec(readme) ?? [];
