@@ -1,4 +1,4 @@
-/** What a program can use: read a scenario, run it, write, read and draw its result. The command line uses no more. */
+/** What a program can use: read a scenario, run it, write, read and draw its result. */
 
 // Present a result as text or as an HTML report.
 export { type SummaryOptions, summary } from "./findings/summary.ts";
