@@ -81,7 +81,7 @@ const installedFiles = (): string[] =>
 test("the tarball is small enough to commit: it has no source maps, no caches of V8, and few sources", () => {
   expect(installedFiles().filter((file) => /\.map$|\.cjs\./.test(file))).toEqual([]);
   expect(installedFiles().filter((file) => /^src.*\.ts$/.test(file)).length).toBeLessThan(10);
-  expect(statSync(join(folder, tarball)).size).toBeLessThan(8e6);
+  expect(statSync(join(folder, tarball)).size).toBeLessThan(7e6);
 });
 
 test("the package has each source that its manual links to; `files` in package.json lists them", () => {
