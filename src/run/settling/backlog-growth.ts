@@ -12,15 +12,15 @@ import { trendPeriod } from "./around-faults.ts";
  * How the backlogs of services grew while traffic was steady. Latencies may not show it yet: callers may have given up on calls that still take
  * a service's cores from others.
  *
- * @param met the services and partners that a budget's requests need
+ * @param onPath the services and partners that a budget's requests need
  */
 export function backlogGrowth(
   world: WorldSnapshot,
   result: Result,
-  met: ReadonlySet<string>,
+  onPath: ReadonlySet<string>,
 ): NonNullable<Figure["backlogs"]> {
   const { fromMs: startMs, k } = world.params;
-  const steady = trendPeriod({ world, result }, met);
+  const steady = trendPeriod({ world, result }, onPath);
   const { fromMs, toMs } = inPartWindows(steady.tail ?? steady, startMs);
   /** Number of windows of a step, after which traffic is the same again. */
   const every = Math.max(1, Math.round((steady.repeatsMs ?? 0) / PART_WINDOW_MS));
@@ -28,7 +28,7 @@ export function backlogGrowth(
   return world.series.flatMap(({ values }) =>
     Array.from(values.get(BACKLOGS) ?? []).flatMap(([part, metrics]) => {
       const of = withoutPlace(part);
-      if (!met.has(of)) return [];
+      if (!onPath.has(of)) return [];
       // Each value is that of the end of its window.
       const waiting = (metrics.get("calls") ?? [])
         .slice(Math.max(0, first - 1), end)

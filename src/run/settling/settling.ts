@@ -74,11 +74,11 @@ export class LabSettling {
   of(judged: JudgedFigure): Figure["unsettled"] {
     if (judged.at !== undefined) return undefined;
     for (const overload of this.overloads) {
-      const met = this.lab.sources.filter(
+      const delayed = this.lab.sources.filter(
         (source) => stopsOf(source.path).includes(overload.id) && !this.isServedFirst(source, overload.id),
       );
       const concerns = ({ id, path }: LabSourcePlan) => id === judged.of || stopsOf(path).includes(judged.of);
-      if (judged.of === overload.id || met.some(concerns))
+      if (judged.of === overload.id || delayed.some(concerns))
         return { why: overload.why, endless: this.growsWith(judged, overload) };
     }
     return undefined;
@@ -109,9 +109,9 @@ export class LabSettling {
     const isEven = ["fifo", "ps", undefined].includes(station?.discipline) && station?.choose !== "ring";
     const source = this.lab.sources.find((candidate) => candidate.id === of);
     // Clients with a deadline do not wait beyond it.
-    const meetsAll =
+    const affectsAll =
       of === id || (source?.client === undefined && source?.path.some(({ call }) => call === id) === true);
-    return certain && isEven && meetsAll && OF_A_QUEUE.test(figure);
+    return certain && isEven && affectsAll && OF_A_QUEUE.test(figure);
   }
 }
 

@@ -21,18 +21,19 @@ export interface SteadySpan extends Span {
 }
 
 /**
- * The second half of the run, or the part of it after the last change of traffic or of a part in `met`.
+ * The second half of the run, or the part of it after the last change of traffic or of a part in `onPath`.
  *
+ * @param onPath the services and partners that the requests need
  * @param step a request: any change of its own traffic counts, but a change of other traffic only in proportion to the total
  */
 export function steadySpan(
   { params }: WorldSnapshot,
   { timeline }: Pick<Result, "timeline">,
-  met: ReadonlySet<string>,
+  onPath: ReadonlySet<string>,
   step = -1,
 ): SteadySpan {
   const { fromMs, toMs } = params;
-  const happened = changesOf({ params }, { timeline }, met).map((event) => settledAtMs(event, toMs));
+  const happened = changesOf({ params }, { timeline }, onPath).map((event) => settledAtMs(event, toMs));
   const curves = curvesOf(params);
   const allRps = sum(curves, (curve) => curve.rateRps(toMs - 1));
   const changed = trafficSteadySince({ params }, step);
@@ -47,18 +48,18 @@ export function steadySpan(
     : { fromMs: toMs - whole * repeatsMs, toMs, repeatsMs };
 }
 
-/** The events under traffic that may change a capacity or a load, without those of named components that are not in `met`. */
+/** The events under traffic that may change a capacity or a load, without those of named components that are not in `onPath`. */
 export function changesOf(
   { params: { scenario, toMs } }: Pick<WorldSnapshot, "params">,
   { timeline }: Pick<Result, "timeline">,
-  met: ReadonlySet<string>,
+  onPath: ReadonlySet<string>,
 ): Result["timeline"] {
-  const isMet = (part: string) => {
+  const isOnPath = (part: string) => {
     const names = splitCall(part).flatMap(nameAndQualifiers);
     const ownNames = names.filter((name) => isOwnPart(scenario, name));
-    return ownNames.length === 0 || ownNames.some((name) => met.has(name));
+    return ownNames.length === 0 || ownNames.some((name) => onPath.has(name));
   };
-  return timeline.filter(({ kind, part, atMs }) => atMs < toMs && !HARMLESS.includes(kind) && isMet(part));
+  return timeline.filter(({ kind, part, atMs }) => atMs < toMs && !HARMLESS.includes(kind) && isOnPath(part));
 }
 
 /** When an event last changes something. A reaction that ends during the drain would have lasted under traffic, unlike a fault or an action. */
