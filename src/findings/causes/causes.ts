@@ -5,7 +5,8 @@ import { listText } from "../../result/text/listed.ts";
 import { faultGroupsOf } from "../first-screen/fault-groups.ts";
 import { compareRerun, savedBy, savedLike } from "../run/comparison.ts";
 import { comparisonOf, type Finding } from "../run/finding.ts";
-import { areOverlappingLists, causesOf, withAllGoals } from "./changes.ts";
+import { areOverlappingLists, causesOf } from "./change-causes.ts";
+import { explainingChanges } from "./changes.ts";
 import { explainsAll, withContext } from "./context.ts";
 import { harmless } from "./other-faults.ts";
 import { besideSizes, isOtherSizeEnough, onlyReveals, plainSpikes, tooSmall } from "./too-small.ts";
@@ -47,7 +48,7 @@ export function causes(result: Result): Finding[] {
       !onlySendsFewer(result, one) &&
       !losesMessages(peopleOf(result), one.rerun, one.rerun.k),
   );
-  const changes = withAllGoals(helping.filter(({ isSize }) => !isSize));
+  const changes = explainingChanges(helping.filter(({ isSize }) => !isSize));
   const blamed = changes.flatMap((change) => change.groups);
   const mainSizeOf = ({ rerun, comparison }: Tried) =>
     helping.find(

@@ -1,6 +1,7 @@
 import { group as groupBy } from "d3-array";
 import type { Result } from "../../result/result.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
+import { listText } from "../../result/text/listed.ts";
 import { plainText, type Sentence } from "../../result/text/message.ts";
 import type { FaultGroup } from "../first-screen/fault-groups.ts";
 import { culprit, faultClause, faultWordsIn } from "../first-screen/fault-words.ts";
@@ -10,8 +11,16 @@ import { mentions } from "../run/mentions.ts";
 /** Faults of one kind on one part are counted if there are more than this. */
 const REPEATS_NAMED = 2;
 
+/** Maximum number of faults that a cause names. */
+const NAMED_MAX = 5;
+
+/** Several faults as one list in a cause. */
+export const faultList = (result: Result, faults: readonly FaultGroup[]): Sentence => [
+  { name: listText(faultNames(result, faults), NAMED_MAX) },
+];
+
 /** Several faults as nouns. Repeats of a fault have one: "22 faults of pg (locked table)". */
-export function faultNames(result: Result, all: readonly FaultGroup[]): string[] {
+function faultNames(result: Result, all: readonly FaultGroup[]): string[] {
   const incidentOf = ({ places }: FaultGroup) =>
     places.length === 1 ? result.incidents?.[places[0] ?? 0] : undefined;
   const sorts = groupBy(all, (fault) => {
