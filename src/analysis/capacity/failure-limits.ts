@@ -44,7 +44,7 @@ export async function failureLimits(
   return found;
 }
 
-/** The lowest limit after the loss of a campus. The other campuses are screened at the limit of the first, and one that misses takes its place. */
+/** The lowest limit after the loss of a campus. The other campuses are tried at the limit of the first, and one that does not pass takes its place. */
 async function limitAfterAnyCampus(
   searching: SearchContext,
   first: FailureCase,
@@ -53,19 +53,33 @@ async function limitAfterAnyCampus(
   others = failureCases(searching.trials.scenarioAt([]) as Scenario).filter(({ id }) => id !== first.id),
 ): Promise<FailureLimit> {
   const found = await limitAfter(searching, first, limit, Math.min(RUNS_EACH, runsMax));
-  if (found.met === null || runsMax - found.runs < others.length) return found;
+  if (found.met === null) return found;
   const { setup, options } = searching.trials;
-  const trials = new Trials(setup, options).on(atLoad(found.met.load));
-  const screened = await new FailureJudge(trials, searching.command).screenAll(others, true);
+  const trials = new Trials(setup, { ...options, runsMax: runsMax - found.runs }).on(atLoad(found.met.load));
+  const worst = await worstNotPassed(new FailureJudge(trials, searching.command), others);
   const runs = found.runs + trials.runs;
-  const worst = greatest(
-    others.filter((_, i) => !isPromising(screened[i] as AfterFailure)),
-    (one) => screened[others.indexOf(one)]?.survival.loss,
-  );
+  // Stored runs are free, but must not let a search that is continued go further.
+  if (trials.end === "limited" || runs > runsMax)
+    return { ...found, met: null, unknown: "too few runs", runs };
   if (worst === undefined) return { ...found, runs };
   const rest = others.filter((one) => one !== worst);
   const lower = await limitAfterAnyCampus(searching, worst, found.met.load, runsMax - runs, rest);
   return { ...lower, runs: runs + lower.runs };
+}
+
+/** The failure whose short run misses by most, or else the first that does not pass the gate with one seed. Only the gate judges lost writes. */
+async function worstNotPassed(
+  judge: FailureJudge,
+  cases: readonly FailureCase[],
+): Promise<FailureCase | undefined> {
+  const screened = await judge.screenAll(cases, true);
+  const worst = greatest(
+    screened.filter((one) => !isPromising(one)),
+    ({ survival }) => survival.loss,
+  );
+  if (worst !== undefined) return cases[screened.indexOf(worst)];
+  for (const one of cases) if ((await judge.confirm(one, true)).state !== "met") return one;
+  return undefined;
 }
 
 /** The failure that leaves the least headroom, among those that the system may survive. */
