@@ -36,13 +36,19 @@ const hasFixedServers = (scenario: Scenario): boolean =>
   Object.values(scenario.services ?? {}).every(({ scaling }) => scaling === undefined) &&
   !activeFaults(scenario).some((fault) => actsOn(fault, "servers", "access", "dataCentre", "region"));
 
-function busiestIn({ params: { scenario }, edges }: WorldSnapshot, parts: Parts, region: number) {
+function busiestIn({ params: { scenario, plan }, edges }: WorldSnapshot, parts: Parts, region: number) {
   const { services = {}, regions } = scenario;
   const { id = "", campuses = [] } = regions[region] ?? {};
   const names = Object.keys(services);
   const partOf = (name: string) => placedId(name, ...(regions.length > 1 ? [id] : []));
   const callsOf = (family: string, name: string) => sum(parts[family]?.[partOf(name)]?.callsRps ?? []);
   const ofConsumers = [...queuesByName(scenario.queues).values()].map(({ calls = "" }) => serviceOf(calls));
+  const clusters = plan.clusters.filter((cluster) => cluster.region === region);
+  const accessShares: Shares = campuses.map(
+    (campus) =>
+      sum(clusters, ({ idc, servers }) => (idc === campus ? servers : 0)) /
+      sum(clusters, ({ servers }) => servers),
+  );
 
   function serverShares(name: string): Shares {
     const locations = edges[region]?.services?.locations[names.indexOf(name)] ?? [];
@@ -65,11 +71,12 @@ function busiestIn({ params: { scenario }, edges }: WorldSnapshot, parts: Parts,
     });
     if (callers.some(({ shares }) => shares === undefined)) return undefined;
     const ofServices = sum(callers, ({ calls }) => calls);
-    // The other calls come from the access servers, which are spread evenly.
+    // The other calls come from the access servers.
     const ofAccess = Math.max(0, all - ofServices);
     const begun = campuses.map(
       (_, i) =>
-        (ofAccess / campuses.length + sum(callers, ({ calls, shares }) => calls * (shares?.[i] ?? 0))) /
+        (ofAccess * (accessShares[i] ?? 0) +
+          sum(callers, ({ calls, shares }) => calls * (shares?.[i] ?? 0))) /
         (ofAccess + ofServices),
     );
     // Calls from a data centre without a server go to all servers.

@@ -23,6 +23,12 @@ test.each([
   ["overloaded", [], "c", 200],
   ["at half its load", ["traffic.load=0.5"], "c", 200],
   ["called by the access servers", ["requests.get.does=[call: api]"], "c", 200],
+  [
+    "spread like the access servers that call it",
+    ["requests.get.does=[call: api]", "access.servers=4", "services.api.servers={a: 2, b: 2, c: 4}"],
+    undefined,
+    267,
+  ],
   ["called from one data centre", ["traffic.load=0.4", "services.ingress.servers={a: 1}"], "a", 133],
   [
     "called from one without its servers",
