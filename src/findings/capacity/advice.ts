@@ -151,7 +151,7 @@ function untestedTexts({ withoutFaults, demand, failures, undecidable }: Order):
         ]
       : []),
     ...(undecidable
-      ? [`nothing is bought for ${goalsText(undecidable)}: far more capacity gave no verdict either`]
+      ? [`nothing more is bought for ${goalsText(undecidable)}: far more capacity gave no verdict either`]
       : []),
     ...(covered < PEAK_MIN
       ? [`the simulated period reaches only ${percentText(covered, 2)} of the peak traffic`]

@@ -183,7 +183,7 @@ export const orderSchema = z.strictObject({
   next: busyPart.nullable(),
   /** The goals that the file's own faults break with any purchase. All cases then leave out these faults. */
   withoutFaults: z.array(z.string()).optional(),
-  /** Ids of the budgets that stay undecided even with ample capacity, so that nothing is bought for them. */
+  /** Ids of the budgets that stay undecided in some case even with ample capacity, so that nothing more is bought for them. */
   undecidable: z.array(z.string()).optional(),
   runs: amount,
 });

@@ -60,7 +60,7 @@ export async function findOrder(
       .map((row) => layouts.grownIn(row?.layout ?? TODAY))
       .find((sizes) => sizes.length > 0) ?? [];
   const demand = plannedDemand(simulator, growth);
-  const { undecidable } = simulator.lessons;
+  const undecidable = [...new Set(simulator.lessons.undecidable.map(({ id }) => id))];
   const isEachCampus = !isRequired && failures[0]?.campus !== undefined && simulator.untested.length === 0;
   const bill = billOf(scenario);
   return {
@@ -89,7 +89,7 @@ export async function findOrder(
     ...(redesign && { redesign }),
     next: recommended && asPlanned ? nextBottleneck(asPlanned, layouts.grownIn(recommended.layout)) : null,
     ...(withoutFaults && { withoutFaults }),
-    ...(undecidable.length > 0 && { undecidable: [...undecidable] }),
+    ...(undecidable.length > 0 && { undecidable }),
     runs: 0,
   };
 }

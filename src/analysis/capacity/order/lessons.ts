@@ -1,3 +1,5 @@
+import type { CaseResult } from "../../../result/capacity/order.ts";
+
 /** A seed with which some sizes missed budgets that larger sizes meet. */
 export interface HardSeed {
   readonly seed: string;
@@ -10,8 +12,8 @@ export interface Lessons {
   readonly hardSeeds: readonly HardSeed[];
   /** Ids of the failures that guesses try. Without any, they try all. */
   readonly hardFailures: readonly string[];
-  /** Ids of the budgets that stay undecided even in an ample system. Nothing is bought for them. */
-  readonly undecidable: readonly string[];
+  /** The budgets that stay undecided in a case, even in an ample system. Nothing more is bought for them. */
+  readonly undecidable: readonly { readonly id: string; readonly kind: CaseResult["case"] }[];
 }
 
 export const NO_LESSONS: Lessons = { hardSeeds: [], hardFailures: [], undecidable: [] };
@@ -21,3 +23,7 @@ export const joined = (earlier: Lessons, later: Lessons): Lessons => ({
   hardFailures: [...new Set([...later.hardFailures, ...earlier.hardFailures])],
   undecidable: [...new Set([...earlier.undecidable, ...later.undecidable])],
 });
+
+/** Ids of the budgets that are set aside in a case. One that only more work leaves undecided still counts as planned. */
+export const undecidableIn = ({ undecidable }: Lessons, kind: CaseResult["case"]): string[] =>
+  undecidable.flatMap((one) => (one.kind === kind || one.kind === "planned" ? one.id : []));

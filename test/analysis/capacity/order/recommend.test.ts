@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { Trials } from "../../../../src/analysis/ask/trials/trials.ts";
+import { PLANNED } from "../../../../src/analysis/capacity/order/cases.ts";
 import { findOrder } from "../../../../src/analysis/capacity/order/find-order.ts";
 import { type Recommendation, recommend } from "../../../../src/analysis/capacity/order/recommend.ts";
 import type { Executor } from "../../../../src/analysis/execute/executor.ts";
@@ -158,6 +159,18 @@ test.each([
   expect(sizesOf(found)).toEqual(["services.web.servers=2"]);
   const order = await findOrder(found, 1);
   expect([order.undecidable, found.chosen?.outcome.caseResult.verdict]).toEqual([undecidable, verdict]);
+});
+
+test("A budget that only longer processing leaves undecided still counts as planned.", async () => {
+  const trials = shopTrials([
+    "traffic.page.background.0.rate=20/s",
+    "services.web={servers: 1, threads: 40, cores: 1, calls: {slow: {timeout: 900ms}}, does: [logic: 60ms, call: slow]}",
+    "services.slow={servers: 1, threads: none, does: [wait: {exponential: 250ms}]}",
+  ]);
+  const { purchases, ceiling, minimum, more } = await recommend(trials, 1, COMMAND);
+  expect(purchases.simulator.lessons.undecidable).toEqual([{ id: "up", kind: more.kind }]);
+  const { caseResult } = await purchases.outcome(purchases.ample(minimum.layout, ceiling), PLANNED, "look");
+  expect(caseResult.verdict).toBe("met");
 });
 
 test("A doubt about a limit that the file lacks is no overload, and nothing is bought against it.", async () => {
