@@ -5,7 +5,7 @@ import * as faults from "./faults.ts";
 import * as places from "./places.ts";
 import * as services from "./services.ts";
 import * as traffic from "./traffic.ts";
-import { removed, renamed, type Translate } from "./written.ts";
+import { plainWord, removed, renamed, type Translate } from "./written.ts";
 
 /** A word of other tools or of the field, and what hongbao has for it. */
 export interface OtherWord {
@@ -23,8 +23,7 @@ export interface OtherWord {
 }
 
 /** Whether a row is about a word, however its case and separators are written. */
-export const hasWord = ({ words }: OtherWord, word: string): boolean =>
-  words?.test(word.toLowerCase().replace(/[\s_-]/g, "")) ?? false;
+export const hasWord = ({ words }: OtherWord, word: string): boolean => words?.test(plainWord(word)) ?? false;
 
 const whole = (words: string): RegExp => new RegExp(`^(?:${words.toLowerCase()})$`);
 
@@ -77,7 +76,7 @@ const term = (words: RegExp, note: string, place?: string): OtherWord => ({
   ...(place === undefined ? {} : { place }),
 });
 
-const ZONES = "(?:availability)?zones?|az|datacent(?:re|er)s?";
+const { ZONES } = places;
 const ZONE = "data centres (availability zones) are listed in a region's `campuses`";
 const STEP = "services.*.does.**";
 const CALL = "services.*.calls.*";
@@ -91,10 +90,12 @@ const CACHE =
 export const OTHER_WORDS: readonly OtherWord[] = [
   key("run", "for", "run.to", renamed("to")),
   key("", ZONES, "regions.campuses", places.zonesAsRegion, ZONE),
-  key("regions.*", ZONES, "regions.campuses", renamed("campuses"), ZONE),
+  key("regions.*", ZONES, "regions.campuses", places.zonesAsCampuses, ZONE),
+  value("regions.*.campuses.*", places.campusesAsNames),
   missing("regions.*", "campuses", places.firstCampus),
   missing("regions.*", "users", places.allUsers),
   key("lines.*", "latency", "lines.delay", renamed("delay", "`delay` is the one-way delay")),
+  key("lines.*", "backup", "lines", places.backupAsLine),
   key(
     "lines.*",
     "backup|failover",

@@ -1,18 +1,47 @@
-import type { JsonRecord } from "../../result/resolved.ts";
+import { isJsonRecord, type JsonRecord } from "../../result/resolved.ts";
 import { distributeByShares } from "../places/distribute.ts";
 import { count, duration } from "../units/unit.ts";
-import { remove, set } from "./edit.ts";
-import { amountOf, defined, listOf, moved, recordOf, type Translate, valueAt, wordOf } from "./written.ts";
+import { add, remove, set } from "./edit.ts";
+import {
+  amountOf,
+  defined,
+  listOf,
+  moved,
+  plainWord,
+  recordOf,
+  type Translate,
+  valueAt,
+  withNames,
+  wordOf,
+} from "./written.ts";
 
-/** The campuses of a region, or the one that a hint gives it. */
+/** Other words for `campuses`, as a pattern. */
+export const ZONES = "(?:availability)?zones?|az|datacent(?:re|er)s?";
+const ZONES_KEY = new RegExp(`^(?:${ZONES})$`);
+
+const zonesOf = (map: JsonRecord): unknown =>
+  Object.entries(map).find(([key]) => ZONES_KEY.test(plainWord(key)))?.[1];
+
+/** The names in a list such as `[a, b]` or `[{name: a}, {name: b}]`; undefined if it says more than names, or less. */
+function namesIn(campuses: unknown): string[] | undefined {
+  const names = listOf(campuses).map((campus) => {
+    const { name, id = name } = recordOf(campus);
+    return Object.keys(recordOf(campus)).length === 1 ? id : campus;
+  });
+  return names.length > 0 && names.every((name): name is string => typeof name === "string" && name !== "")
+    ? names
+    : undefined;
+}
+
+/** The campuses of a region, or the one that a hint gives it. None if they cannot be read. */
 function campusesOf(region: unknown): string[] {
-  const { id, campuses = `${wordOf(id)}-1` } = recordOf(region);
-  return listOf(campuses).map(wordOf);
+  const { id, campuses = zonesOf(recordOf(region)) } = recordOf(region);
+  return namesIn(campuses ?? (typeof id === "string" ? `${id}-1` : undefined)) ?? [];
 }
 
 /** All campuses of a file, also if it calls them `zones`. */
-export const allCampuses = ({ zones, regions }: JsonRecord): string[] =>
-  zones === undefined ? listOf(regions).flatMap(campusesOf) : listOf(zones).map(wordOf);
+export const allCampuses = (file: JsonRecord): string[] =>
+  zonesOf(file) === undefined ? listOf(file.regions).flatMap(campusesOf) : (namesIn(zonesOf(file)) ?? []);
 
 /** The campus that a name means: the first campus if it is the name of a region. */
 export function campusFor(name: string, file: JsonRecord): string {
@@ -20,13 +49,25 @@ export function campusFor(name: string, file: JsonRecord): string {
   return region === undefined || allCampuses(file).includes(name) ? name : (campusesOf(region)[0] ?? name);
 }
 
-export const zonesAsRegion: Translate = (written) =>
-  Array.isArray(written.value)
-    ? moved(written, "regions", [{ id: "main", users: "100%", campuses: written.value }])
-    : undefined;
+export const zonesAsRegion: Translate = (written) => {
+  const campuses = namesIn(written.value);
+  return campuses && moved(written, "regions", [{ id: "main", users: "100%", campuses }]);
+};
+
+export const zonesAsCampuses: Translate = (written) => {
+  const campuses = namesIn(written.value);
+  return campuses && moved(written, "campuses", campuses);
+};
+
+/** `campuses: [{name: a}]` */
+export const campusesAsNames: Translate = ({ here, file }) => {
+  const written = valueAt(file, ...here);
+  const campuses = listOf(written).some(isJsonRecord) ? namesIn(written) : undefined;
+  return campuses && { edits: [set(here, campuses)], note: "a data centre has only a name" };
+};
 
 export const firstCampus: Translate = ({ path, beside }) =>
-  typeof beside.id === "string"
+  typeof beside.id === "string" && zonesOf(beside) === undefined
     ? {
         edits: [set(path, campusesOf(beside))],
         note: "a region lists its data centres (availability zones) in `campuses`",
@@ -60,6 +101,19 @@ export const serversByPlace: Translate = ({ path, here, value, beside }) => {
   };
 };
 
+/** `backup: {bandwidth: 100Mbps}` of a line is a second line, which has the first one's values where it names none. */
+export const backupAsLine: Translate = ({ path, value, beside, file, has }) => {
+  const { id, between, bandwidth, delay } = withNames(beside, { latency: "delay" });
+  if (!isJsonRecord(value) || typeof id !== "string" || between === undefined) return undefined;
+  const own = withNames(value, { name: "id", latency: "delay" });
+  const line = defined({ id: `${id}-backup`, between, bandwidth, delay, ...own });
+  if (listOf(file.lines).some((other) => valueAt(other, "id") === line.id)) return undefined;
+  const routes = listOf(has(["routes"]) ? file.routes : []).flatMap((route, i) =>
+    listOf(valueAt(route, "lines")).includes(id) ? add(["routes", i, "lines"], line.id) : [],
+  );
+  return { edits: [remove(path), add(["lines"], line), ...routes], note: "a backup is a line of its own" };
+};
+
 /** A route detects a cut after this number of hellos, which are at most this far apart by default. */
 const HELLOS = 4;
 const HELLO_MS = 1000;
@@ -67,6 +121,10 @@ const HELLO_MS = 1000;
 /** `backup` and `failover` of all lines. These belong to routes, which a file writes all or none. */
 export const linesAsRoutes: Translate = ({ file, has }) => {
   const lines = listOf(file.lines).map(recordOf);
+  // Removing `backup` loses nothing if it is a flag, or names a line that comes later anyway.
+  const saysMore = ({ backup = false }: JsonRecord, i: number) =>
+    typeof backup !== "boolean" && !lines.slice(i + 1).some(({ id }) => id === backup);
+  if (lines.some(saysMore)) return undefined;
   const ofId = new Map(lines.map((line) => [line.id, line]));
   const used = lines.map((line, i) =>
     ["backup", "failover"].flatMap((key) => (key in line ? remove(["lines", i, key]) : [])),

@@ -38,6 +38,9 @@ export const listOf = (value: unknown): unknown[] =>
 export const wordOf = (value: unknown): string =>
   typeof value === "string" || typeof value === "number" ? String(value) : "";
 
+/** A word in lower case and without separators. */
+export const plainWord = (word: string): string => word.toLowerCase().replace(/[\s_-]/g, "");
+
 export const valueAt = (value: unknown, ...path: Path): unknown =>
   path.reduce<unknown>(
     (above, key) =>

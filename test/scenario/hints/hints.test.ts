@@ -47,6 +47,16 @@ function systemWith(changes: string): string {
 /** What somebody wrote, and what it meant in hongbao's words. */
 const MEANINGS: readonly (readonly [string, string])[] = [
   ["regions: [{id: eu, zones: [a, b]}]", ""],
+  ["regions: [{id: eu, users: 100%, dataCenters: [{name: a}, {name: b}]}]", ""],
+  ["regions: [{id: eu, users: 100%, campuses: [{name: a}, {id: b}]}]; databases.db.replicas: 1", ""],
+  [
+    lines(line("main", "backup: {bandwidth: 100Mbps, latency: 60ms}")),
+    lines(line("main"), "{id: main-backup, between: [eu, us], bandwidth: 100Mbps, delay: 60ms}"),
+  ],
+  [
+    `${lines(line("main", "backup: {name: vpn}"))}; ${route("").replace(", vpn", "")}`,
+    `${lines(line("main"), line("vpn"))}; ${route("")}`,
+  ],
   [lines(line("vpn", "backup: true"), line("main")), `${lines(line("vpn"), line("main"))}; ${route("")}`],
   [lines(line("main"), line("vpn", "backup: true")), lines(line("main"), line("vpn"))],
   [
@@ -220,10 +230,27 @@ test.each([
   ["too many replicas", `databases.db.replicas: [${Array(16).fill("{in: b}")}]`],
   ["a deploy without an effect", fault("kind: badDeploy, service: web")],
   ["a cache that no service has", fault("kind: flushCache")],
+  ["a backup that is no line", lines(line("main", "backup: 100Mbps"))],
   ["an unknown kind of replication", "databases.db.replication: semi"],
 ])("There is no edit for %s.", (_, changes) => {
   expect(problems(systemWith(changes)).map(({ edits }) => edits)).toEqual([undefined]);
 });
+
+test("A region's zones get one hint, which invents no data centre.", () => {
+  const found = problems(systemWith("regions: [{id: eu, users: 100%, zones: [a, b]}]"));
+  expect(found.map(({ edits }) => edits)).toMatchObject([[{ value: ["a", "b"] }, { kind: "remove" }]]);
+});
+
+test.each(["zones: 3", "zones: [{name: a, servers: 3}]", "campuses: [{}, {}]"])(
+  "Data centres that are no plain names get no line to paste, nor do replicas in them: %s",
+  (campuses) => {
+    const found = problems(
+      systemWith(`regions: [{id: eu, users: 100%, ${campuses}}]; databases.db.replicas: 2`),
+    );
+    expect(found.length).toBeGreaterThan(1);
+    expect(found.flatMap(({ edits = [] }) => edits)).toEqual([]);
+  },
+);
 
 test.each([
   [fault("kind: loseServer, service: web"), "loseServers"],
