@@ -5,7 +5,7 @@ import * as faults from "./faults.ts";
 import * as places from "./places.ts";
 import * as services from "./services.ts";
 import * as traffic from "./traffic.ts";
-import { plainWord, removed, renamed, type Translate } from "./written.ts";
+import { lengthAs, plainWord, removed, renamed, type Translate } from "./written.ts";
 
 /** A word of other tools or of the field, and what hongbao has for it. */
 export interface OtherWord {
@@ -78,6 +78,7 @@ const term = (words: RegExp, note: string, place?: string): OtherWord => ({
 
 const { ZONES } = places;
 const ZONE = "data centres (availability zones) are listed in a region's `campuses`";
+const RUN_LENGTH = "a run ends at `run.to`, which is a time of day or a length";
 const STEP = "services.*.does.**";
 const CALL = "services.*.calls.*";
 const CACHE =
@@ -88,7 +89,8 @@ const CACHE =
  * row that fits gives the hint. Add a row only for a word that somebody wrote.
  */
 export const OTHER_WORDS: readonly OtherWord[] = [
-  key("run", "for", "run.to", renamed("to")),
+  key("run", "for|duration", "run.to", lengthAs(["to"]), RUN_LENGTH),
+  key("", "duration", "run.to", lengthAs(["run", "to"]), RUN_LENGTH),
   key("", ZONES, "regions.campuses", places.zonesAsRegion, ZONE),
   key("regions.*", ZONES, "regions.campuses", places.zonesAsCampuses, ZONE),
   value("regions.*.campuses.*", places.campusesAsNames),
@@ -112,6 +114,13 @@ export const OTHER_WORDS: readonly OtherWord[] = [
   ),
 
   key("traffic.*", "rate", "traffic.background", traffic.rateAsBackground),
+  {
+    as: "key",
+    at: paths("traffic|traffic.*"),
+    words: whole("stages"),
+    place: "traffic.rounds",
+    note: "a changing rate is a spike of one request type, as in `traffic: {buy: {rounds: [{name: ramp, at: 0s, frames: [{after: 0s, rate: 0/s}, {after: 2min, rate: 100/s}]}]}}`. Each `after` counts from the start of the spike",
+  },
   value("traffic.*.background", traffic.backgroundAsList),
   key(
     "traffic.*",
@@ -129,6 +138,20 @@ export const OTHER_WORDS: readonly OtherWord[] = [
   { as: "key", at: paths("**.lognormal"), words: whole("p50"), translate: renamed("median") },
 
   key("services.*", `${ZONES}|regions`, "services.servers", places.serversByPlace),
+  key(
+    "services.*",
+    "replicas",
+    "services.servers",
+    services.replicasAsServers,
+    "`servers` is the number of a service's instances",
+  ),
+  key(
+    "services.*",
+    "dependsOn",
+    "services.does",
+    services.dependenciesAsSteps,
+    "a service calls others in its `does`, one after another, as in `does: [logic: 5ms, call: db/order]`",
+  ),
   key("services.*", "autoscale", "services.scaling", services.autoscaleAsScaling),
   ...renamedKeys("services.*.scaling", "services.scaling", services.SCALING_NAMES),
   key("services.*.scaling", "metric", "services.scaling.by", services.metricOfScaling),
@@ -195,6 +218,7 @@ export const OTHER_WORDS: readonly OtherWord[] = [
     services.consumerOfQueue,
     "a queue has its own `consumers`, and `calls` names the service that works for them",
   ),
+  { as: "key", at: paths("queues"), note: "a file can name its own queues only if it has `requests`" },
   key("queues.*", "consumer", "queues.calls", services.serviceAsConsumer),
   value("queues.*.consumers", services.serviceAsConsumer),
   key("queues.*", "does", "queues.calls", services.workOfQueue),
@@ -223,6 +247,7 @@ export const OTHER_WORDS: readonly OtherWord[] = [
   key("faults.*", "zone", "faults.loseIdc", faults.renamedKey),
   key("faults.*", "errorRate|latency|rate", "faults.grayPartner", faults.renamedKey),
   key("faults.*", "rollbackAfter", "faults.grayService.for", renamed("for")),
+  key("faults.*", "duration", "faults.grayService.for", lengthAs(["for"]), "the length of a fault is `for`"),
   key("faults.*", "set", "faults.loseServers.cell", faults.setAsCell),
   { ...value("faults.*.set|faults.*.cell", faults.numberAsSet), words: /^\d+$/ },
   value("faults.*.shards", faults.listedShard),

@@ -199,3 +199,36 @@ function cacheBefore(step: JsonRecord, service: string, hit: unknown, campuses: 
         defined({ hit, entries: EXAMPLE_ENTRIES, in: campuses }),
       );
 }
+
+export const replicasAsServers: Translate = (written) =>
+  amountOf(count, written.value) === undefined ? undefined : moved(written, "servers", written.value);
+
+/** `dependsOn: [db, mails]` of a service with one kind of work. Those that it uses already need no further step. */
+export const dependenciesAsSteps: Translate = ({ path, here, name, value, beside, file }) => {
+  const used = stepsOf(file).flatMap(({ service, step }) =>
+    service === name ? calleeOf(step.call ?? step.publish) : [],
+  );
+  const steps = listOf(value)
+    .map(wordOf)
+    .filter((other) => !used.includes(other))
+    .map((other) => stepTo(other, file));
+  const { does = [] } = beside;
+  if (!Array.isArray(does) || steps.includes(undefined)) return undefined;
+  return {
+    edits: [remove(path), ...(steps.length === 0 ? [] : [set([...here, "does"], [...does, ...steps])])],
+    note: "a service calls others in its `does`, one after another",
+  };
+};
+
+/** The step that uses a component; undefined if there is no such component, or several kinds of work to choose from. */
+function stepTo(name: string, file: JsonRecord): JsonRecord | undefined {
+  const isIn = (section: string) => namesAt(file, section).includes(name);
+  if (isIn("queues")) return { publish: name };
+  const kinds = [
+    ...namesAt(file, "services", name, "does"),
+    ...["reads", "writes"].flatMap((kind) => namesAt(file, "databases", name, kind)),
+  ];
+  if (kinds.length === 0) return isIn("services") || isIn("partners") ? { call: name } : undefined;
+  const kind = onlyOf(kinds);
+  return kind === undefined ? undefined : { call: memberId(name, kind) };
+}

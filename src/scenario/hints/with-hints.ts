@@ -1,18 +1,10 @@
 import { isLabTree } from "../by-kind.ts";
 import type { Problem } from "../problem.ts";
-import {
-  childOf,
-  foundText,
-  keysOf,
-  locatedAt,
-  nodeAt,
-  plainValue,
-  type SourceNode,
-  withValue,
-} from "../read/located.ts";
+import { childOf, nodeAt, plainValue, type SourceNode } from "../read/located.ts";
 import { wordAt } from "../read/merge.ts";
-import { editsText, type Path, set, withEdit } from "./edit.ts";
+import { editsText, type Path, withEdit } from "./edit.ts";
 import { hasWord, OTHER_WORDS, type OtherWord } from "./other-words.ts";
+import { reshapedFile } from "./shapes.ts";
 import { type Hint, recordOf, valueAt, type Written, wordOf } from "./written.ts";
 
 /** The problems of a file, and its tree with overrides and defaults. */
@@ -38,10 +30,14 @@ export function withHints(
   check: (file: SourceNode) => CheckedFile,
 ): readonly Problem[] {
   if (isLabTree(file) || checked.problems.length > HINTED_MAX) return checked.problems;
-  const [map] = checked.problems.flatMap(({ path }) =>
-    LISTS.includes(path) ? (mapAsList(file, path) ?? []) : [],
-  );
-  if (map !== undefined) return [map.problem, ...withHints(map.file, check(map.file), check)];
+  const reshaped = reshapedFile(file, checked.tree, checked.problems);
+  if (reshaped !== undefined) {
+    const { problem, hint } = reshaped;
+    return [
+      explained(problem, hint, file, []) ?? { ...problem, why: hint.note },
+      ...withHints(reshaped.file, check(reshaped.file), check),
+    ];
+  }
   const values = recordOf(plainValue(checked.tree));
   const said = new Set<string>();
   const problems = checked.problems.flatMap((problem) => {
@@ -59,33 +55,6 @@ export function withHints(
 
 const identityOf = ({ file, line, column, path, kind, found }: Problem): string =>
   JSON.stringify([file, line, column, path, kind === "missing-key" ? found : ""]);
-
-/** Lists with ids that people write as maps, like `services`. */
-const LISTS = ["regions", "lines"];
-
-/** A file with a list in place of a map of names. Its entries keep their positions, so that their errors are reported at once. */
-function mapAsList(file: SourceNode, key: string): { file: SourceNode; problem: Problem } | undefined {
-  const map = childOf(file, key);
-  if (map?.kind !== "map" || map.members.size === 0 || map.members.size > HINTED_MAX) return undefined;
-  const items: SourceNode[] = [];
-  for (const [id, { keyAt, value }] of map.members) {
-    if (value.kind !== "map" || keysOf(value).includes("id")) return undefined;
-    items.push({
-      ...value,
-      members: new Map([["id", { keyAt, value: locatedAt(id, keyAt) }], ...value.members]),
-    });
-  }
-  const list: SourceNode = { kind: "list", items, at: map.at };
-  const problem: Problem = {
-    kind: "bad-value",
-    ...map.at,
-    path: key,
-    found: foundText(map),
-    expected: "a list",
-  };
-  const hint = { edits: [set([key], plainValue(list))], note: "this is a list, whose entries have an `id`" };
-  return { file: withValue(file, [key], list), problem: explained(problem, hint, file, []) ?? problem };
-}
 
 function withHint(problem: Problem, file: SourceNode, tree: SourceNode, values: Written["file"]): Problem {
   const { kind, suggestion, found } = problem;

@@ -1,6 +1,6 @@
 import { ownerOf } from "../../result/component-id.ts";
 import { isJsonRecord, type JsonRecord } from "../../result/resolved.ts";
-import { isQuantity, type Unit } from "../units/unit.ts";
+import { duration, isQuantity, type Unit } from "../units/unit.ts";
 import { type Edit, type Path, remove, set } from "./edit.ts";
 
 /** What a file has at a wrong place. Any of its values may be of any type. */
@@ -84,6 +84,17 @@ export const renamed =
   (key: string, note?: string): Translate =>
   (written) =>
     moved(written, key, written.value, note);
+
+/** For a length of time that belongs to another key. It also reads "10m", as other tools write minutes. */
+export const lengthAs =
+  (keys: Path): Translate =>
+  ({ path, here, value, has }) => {
+    const length = wordOf(value).replace(/(?<=\d)m$/, "min");
+    const to = [...here, ...keys];
+    return amountOf(duration, length) === undefined || has(to)
+      ? undefined
+      : { edits: [set(to, length), remove(path)] };
+  };
 
 /** For a key without a counterpart. */
 export const removed: Translate = ({ path }) => ({ edits: [remove(path)] });

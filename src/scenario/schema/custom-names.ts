@@ -94,7 +94,10 @@ const partsOf = (does: unknown): string[] =>
 function kindsIn(...files: readonly unknown[]): Record<string, string[]> {
   const kinds = new Map<string, Set<string>>();
   for (const services of files)
-    for (const [name, service] of Object.entries(services ?? {}) as [string, { does?: unknown } | null][]) {
+    for (const [name, service] of Object.entries(isJsonRecord(services) ? services : {}) as [
+      string,
+      { does?: unknown } | null,
+    ][]) {
       const does = service?.does;
       const names =
         typeof does === "object" && does !== null && !Array.isArray(does) ? Object.keys(does) : [];

@@ -72,6 +72,16 @@ const MEANINGS: readonly (readonly [string, string])[] = [
     "services.web.calls.db: {pool: 5, whenFull: wait, poolTimeout: 2s}",
   ],
   ["traffic.buy.background: 5/s", ""],
+  ["run: {from: 2026-06-01 10:00, duration: 3m}", ""],
+  ["run: {from: 2026-06-01 10:00}; duration: 3min", ""],
+  [fault("kind: loseIdc, idc: b, duration: 1m"), fault("kind: loseIdc, idc: b, for: 1min")],
+  ["services.app: {replicas: 3, shards: sets, threads: 9, does: [logic: 1ms]}", ""],
+  ["services.web.does: [call: app]; services.web.dependsOn: [app, db, bank, mails]", ""],
+  [
+    "services: [{name: web, threads: 9, does: [call: app]}, {id: app, threads: 9, does: [call: bank]}]",
+    "services: {web: {threads: 9, does: [call: app]}, app: {threads: 9, does: [call: bank]}}",
+  ],
+  ["queues: [{name: mails, consumers: 2}]", ""],
   ["partners.bank: {latency: 9ms}", ""],
   [
     "partners.bank.serviceTime: {lognormal: {p50: 2ms, p99: 9ms}}",
@@ -230,6 +240,9 @@ test.each([
   ["too many replicas", `databases.db.replicas: [${Array(16).fill("{in: b}")}]`],
   ["a deploy without an effect", fault("kind: badDeploy, service: web")],
   ["a cache that no service has", fault("kind: flushCache")],
+  ["a length without a unit", fault("kind: loseIdc, idc: b, duration: 5")],
+  ["an unknown dependency", "services.web.dependsOn: [cards]"],
+  ["stages, which may count users or requests", "traffic.buy.stages: [{duration: 2m, target: 100}]"],
   ["a backup that is no line", lines(line("main", "backup: 100Mbps"))],
   ["an unknown kind of replication", "databases.db.replication: semi"],
 ])("There is no edit for %s.", (_, changes) => {
@@ -297,6 +310,29 @@ test("Regions that are written as a map hide no error inside.", () => {
   expect(found.map(({ path }) => path)).toEqual(["regions", "regions.eu.users"]);
 });
 
+test("Services that are written as a list hide no error inside, and their positions are no names.", () => {
+  const found = problems(systemWith("services: [{name: web, threads: all, does: [logic: 1ms]}]"));
+  expect(found.map(({ path }) => path)).toEqual(["services", "services.web.threads"]);
+  const unnamed = problems(systemWith("services: [{threads: 9, does: [logic: 1ms]}]"));
+  expect(unnamed.map(({ expected }) => expected).join()).not.toMatch(/\b0\b/);
+});
+
+test.each([
+  ["queues: {credit: {consumers: 2}}", true],
+  ["databases: {db: {reads: {get: [wait: 1ms]}}}\ntraffic: {buy: {}}", true],
+  ["queues: {walet: {consumers: 2}}", false],
+  ["traffic: {buy: {}}", false],
+])(
+  "A wrong file without requests is first asked for its defaults if it has its own components: %s",
+  (text, isAsked) => {
+    const found = problems(`version: 1\nname: a draft\n${text}\n`);
+    expect(found[0]?.edits).toEqual(
+      isAsked ? [{ kind: "set", path: ["defaults"], value: "neutral" }] : undefined,
+    );
+    expect(/shake|wallet/.test(found.map(formatProblem).join())).toBe(!isAsked);
+  },
+);
+
 test("No value beside a wrong word makes its hint throw, or its message long.", () => {
   const at = { file: "f.yaml", line: 1, column: 1 };
   const odd = [
@@ -339,6 +375,7 @@ test.each([
   ["autoscale", "services.NAME.scaling"],
   ["cells", "shards: sets"],
   ["zoneDown", "loseIdc"],
+  ["stages", "rounds"],
   ["connectionTimeoutMillis", "poolTimeout"],
 ])("The search for keys knows the word %s.", (word, found) => {
   expect(keysText(word).lines.join(" ")).toContain(found);
