@@ -3,7 +3,7 @@ import { isWritten, nodeAt, type SourceNode } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
 
-/** Adds defaults that depend on other keys of the same part: the batches of queues, what autoscalers measure, where their servers begin, and the queues of services. */
+/** Adds defaults that depend on other keys of the same part: the batches of queues, what autoscalers measure, where their servers begin, the queues of services, and whether their pools wait. */
 export function withDependentDefaults(scenario: Scenario, tree: SourceNode): Scenario {
   const { queues, services } = scenario;
   const all = { ...scenario, queues: withBatches(queues) };
@@ -11,7 +11,7 @@ export function withDependentDefaults(scenario: Scenario, tree: SourceNode): Sce
   const completed = Object.entries(services).map(([name, service]) => {
     const isChosen = isWritten(nodeAt(tree, ["services", name, "scaling", "by"]));
     const hasQueue = isWritten(nodeAt(tree, ["services", name, "queue"]));
-    const placed = withFirstPlaces(isChosen ? service : withMeasure(service));
+    const placed = withWaitingPools(withFirstPlaces(isChosen ? service : withMeasure(service)));
     return [name, hasQueue ? placed : withBoundedQueue(placed)];
   });
   return { ...all, services: Object.fromEntries(completed) };
@@ -35,3 +35,13 @@ const withFirstPlaces = (service: ServiceSpec): ServiceSpec =>
   service.servers === undefined && typeof service.scaling?.min === "object"
     ? { ...service, servers: { ...service.scaling.min } }
     : service;
+
+/** Only a pool in which calls wait can have a `poolTimeout`. */
+function withWaitingPools(service: ServiceSpec): ServiceSpec {
+  const calls = Object.entries(service.calls).map(([to, terms]) =>
+    terms?.pool === undefined || terms.poolTimeout === undefined
+      ? [to, terms]
+      : [to, { ...terms, whenFull: terms.whenFull ?? "wait" }],
+  );
+  return { ...service, calls: Object.fromEntries(calls) };
+}

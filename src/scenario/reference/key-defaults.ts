@@ -84,7 +84,9 @@ const COMPUTED: Readonly<Record<string, { gala?: string; neutral?: string }>> = 
   "services.NAME.queue": { gala: "`100`, or the larger `length` of a `boundedQueue`" },
   "services.NAME.scaling.by": { gala: "`cores`; threads if the service has no `cores`" },
   "services.NAME.calls.NAME.poolTo": { gala: "`shard`" },
-  "services.NAME.calls.NAME.whenFull": { gala: "none: required with `pool`" },
+  "services.NAME.calls.NAME.whenFull": {
+    gala: "`wait` with a `poolTimeout`; otherwise required with `pool`",
+  },
   "services.NAME.calls.NAME.cache.location": { gala: "`apart`" },
   "queues.NAME.batch.size": { gala: "1; 16 if the queue has `batch` or `fetch`" },
   "queues.NAME.allowedLag": { neutral: "`5s`, or the larger `max` of the queue's `queueAge` budget" },
