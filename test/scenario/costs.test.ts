@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
 import { billLines } from "../../src/result/schema/bill.ts";
+import { loadAny } from "../../src/scenario/load.ts";
+import { notesOn } from "../../src/scenario/notes/notes.ts";
 import { billOf } from "../../src/scenario/parameters/bill.ts";
 import { load, messages, small } from "./small.ts";
 
@@ -99,3 +101,28 @@ queues: {jobs: {${queue}}}
 costs: {consumer: 10 €/month}`);
   expect(billOf(scenario)?.total ?? 0).toBe(10 * count);
 });
+
+test.each([
+  ["defaults: neutral", 200, true],
+  ["defaults: neutral\naccess: {servers: 4}", 400, false],
+  ["defaults: neutral\naccess: {servers: 638}", 32_100, false],
+  ["defaults: gala", 32_100, false],
+])(
+  "A neutral file pays only for access servers that it counts, and is warned otherwise: %j",
+  (keys, total, isWarned) => {
+    const text = `version: 1
+name: gateway
+${keys}
+traffic: {page: {background: [{rate: 10/s}]}}
+requests: {page: {does: [call: web]}}
+services: {web: {servers: 2, threads: 20, does: [logic: 5ms]}}
+costs: {serviceServer: 100 EUR/month, accessServer: 50 EUR/month}`;
+    const loaded = loadAny({ text, name: "gateway.yaml" });
+    if (!loaded.ok) expect.fail(messages(text).join());
+    expect(billOf(loaded.scenario)?.total).toBe(total);
+    const notes = notesOn(loaded.scenario, loaded.source, "summary");
+    expect(
+      notes.some((note) => note.startsWith("costs.accessServer") && note.includes("access.servers")),
+    ).toBe(isWarned);
+  },
+);

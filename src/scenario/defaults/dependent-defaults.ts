@@ -2,11 +2,12 @@ import { withBatches } from "../parts/queues.ts";
 import { isWritten, nodeAt, type SourceNode } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
+import { withoutIdlePrice } from "./idle-price.ts";
 
 /** Adds defaults that depend on other keys of the same part: the batches of queues, what autoscalers measure, where their servers begin, the queues of services, and whether their pools wait. */
 export function withDependentDefaults(scenario: Scenario, tree: SourceNode): Scenario {
   const { queues, services } = scenario;
-  const all = { ...scenario, queues: withBatches(queues) };
+  const all = { ...withoutIdlePrice(scenario, tree), queues: withBatches(queues) };
   if (services === undefined) return all;
   const completed = Object.entries(services).map(([name, service]) => {
     const isChosen = isWritten(nodeAt(tree, ["services", name, "scaling", "by"]));

@@ -3,6 +3,7 @@ import { doubtsOnBudgets } from "../budgets/doubts-on-budgets.ts";
 import { notesOnUncoveredRequests } from "../budgets/uncovered-requests.ts";
 import { architectureOf } from "../by-kind.ts";
 import { notesOnTraffic } from "../checks/traffic.ts";
+import { notesOnIdlePrice } from "../defaults/idle-price.ts";
 import { notesOnAssumedCache } from "../defaults/omitted-keys.ts";
 import { admittedLoad } from "../flow/admitted-load.ts";
 import type { LoadEstimate } from "../flow/flow.ts";
@@ -133,6 +134,10 @@ const RULES: readonly Rule[] = [
     alsoIn: ["summary", "check"],
   },
   { notes: oneKind(notesOnAssumedCache), alsoIn: ["summary", "check"] },
+  {
+    notes: oneKind((scenario, _flow, source) => notesOnIdlePrice(scenario, source?.tree)),
+    alsoIn: ["summary", "check"],
+  },
   { notes: oneKind(notesOnOpenLimits) },
   { notes: oneKind(notesOnNetworks), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnWalletBudgets), alsoIn: ["summary", "check"] },
