@@ -17,6 +17,7 @@ import {
 } from "../command.ts";
 import type { Runnable } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
+import { outputFile } from "../files/paths.ts";
 import { writeUserFiles } from "../files/user-files.ts";
 import { InputError, runFailure } from "../input-error.ts";
 import { targetsOf } from "../options/target-options.ts";
@@ -79,7 +80,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
 async function write(args: Arguments, context: Context): Promise<ExitCode> {
   const { terminal } = context;
   const file = positional(args, "file");
-  const target = textOption(args, "out") ?? "baseline.json";
+  const target = outputFile(textOption(args, "out") ?? "./", "baseline.json");
   const seeds = countOption("seeds", textOption(args, "seeds") ?? SEEDS, SEEDS_MAX, SEEDS_MIN);
   const scenario = await loadRunnable(file, args, context, true);
   await context.files.prepare({ files: [target] });
@@ -139,7 +140,7 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
   const source = textOption(args, "baseline") ?? "baseline.json";
   context.files.addInputs([source]);
   const policy = policyOf(args);
-  const targets = targetsOf(args, CHECK_FORMATS);
+  const targets = targetsOf("baseline", args, CHECK_FORMATS);
   const { readBaseline, refuseIncomparable, refuseOtherDrain, withWindow } = await import(
     "../baseline/read-baseline.ts"
   );

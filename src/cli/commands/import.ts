@@ -4,6 +4,7 @@ import { commandText, hongbao } from "../../result/text/command-text.ts";
 import { portablePath } from "../../scenario/read/portable-path.ts";
 import { type Arguments, type Command, type Context, flag, listOption, positional } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
+import { outputFile } from "../files/paths.ts";
 import { readText } from "../files/read-text.ts";
 import { readsScenario, writeUserFiles } from "../files/user-files.ts";
 import { InputError } from "../input-error.ts";
@@ -50,7 +51,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const { terminal, inputOf } = context;
   const given = positional(args, "name");
   const files = listOption(args, "files");
-  const path = given.replace(/(?:\.measured)?\.ya?ml$/i, "");
+  const path = outputFile(given, "scenario").replace(/(?:\.measured)?\.ya?ml$/i, "");
   const name = basename(path);
   const measured = `${path}.measured.yaml`;
   const own = `${path}.yaml`;

@@ -14,6 +14,7 @@ import {
 } from "../command.ts";
 import type { Template } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
+import { outputFile } from "../files/paths.ts";
 import { readText } from "../files/read-text.ts";
 import { readsScenario, readsYaml, writeUserFiles } from "../files/user-files.ts";
 import { InputError } from "../input-error.ts";
@@ -21,12 +22,14 @@ import { fileWord } from "../repeat-command.ts";
 
 const CI_SERVERS = ["github"] as const;
 
+const USUAL_FILE = "scenario.yaml";
+
 export const initCommand: Command = {
   usage: "init [file]",
   describe: "Write a scenario file to start from, or a CI workflow that checks it",
   declare: (parser) =>
     parser
-      .positional("file", { type: "string", default: "scenario.yaml", describe: "File to write" })
+      .positional("file", { type: "string", default: USUAL_FILE, describe: "File to write" })
       .option("own", {
         type: "boolean",
         describe: "Write a scenario of a small system to adapt, instead of the gala",
@@ -60,7 +63,7 @@ export const initCommand: Command = {
 };
 
 async function execute(args: Arguments, context: Context): Promise<ExitCode> {
-  const file = portablePath(positional(args, "file"));
+  const file = portablePath(outputFile(positional(args, "file"), USUAL_FILE));
   const force = flag(args, "force");
   const template = templateOption(args);
   const source = textOption(args, "package");

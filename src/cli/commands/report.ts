@@ -15,6 +15,7 @@ import {
 import type { Engine, ReportExtras } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { writeFiles } from "../files/output-folder.ts";
+import { outputFile } from "../files/paths.ts";
 import { readChecked, readScaleError } from "../files/read-printed.ts";
 import { readResult, readResultFile, resultAt } from "../files/read-result.ts";
 import { InputError } from "../input-error.ts";
@@ -70,7 +71,7 @@ async function execute(args: Arguments, { terminal, engine, files }: Context): P
   const sources = await Promise.all(listOption(args, "result").map(resultAt));
   const pair = await Promise.all(listOption(args, "compare").map(resultAt));
   const report = pair.length > 0 ? await compared(pair, sources) : await drawFiles(sources);
-  const target = textOption(args, "out") ?? report.target;
+  const target = outputFile(textOption(args, "out") ?? report.target, basename(report.target));
   files.addInputs([...sources, ...pair]);
   const beside = args.measured === undefined ? [] : [join(dirname(target), "measured.json")];
   await files.prepare({ files: [target, ...beside] });

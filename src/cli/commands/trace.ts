@@ -19,6 +19,7 @@ import {
 import type { Loaded, LoadedScenario } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { writeFiles } from "../files/output-folder.ts";
+import { outputFile } from "../files/paths.ts";
 import { InputError } from "../input-error.ts";
 import { runOptions, singleRunOptions, timeOption, WINDOW_OPTIONS } from "../options/window-options.ts";
 import { withProgress } from "../terminal/progress-line.ts";
@@ -102,7 +103,7 @@ async function execute(args: Arguments, { terminal, engine, files, inputOf }: Co
   const atMs = at === undefined ? fromMs : timeOption("at", at, scenario);
   if (atMs < fromMs) throw new InputError(`--at ${at} is before the start of the run`);
   const where = await placesOf(listOption(args, "where"), scenario);
-  const out = textOption(args, "perfetto");
+  const [out] = listOption(args, "perfetto").map((path) => outputFile(path, "trace.json"));
   if (out !== undefined) await files.prepare({ files: [out] });
 
   const wanted = { step: stepNumber, fromMs: atMs, count, accepts: accepts(where, ended) };

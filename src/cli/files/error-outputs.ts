@@ -4,6 +4,7 @@ import { paragraphs, withinBytes } from "../../analysis/check/output/markdown-do
 import { BYTES_MAX } from "../../analysis/check/output/safe-text.ts";
 import { CHECK_FORMATS, type CheckFormat } from "../check/deliver-check.ts";
 import { isStepSummary } from "../check/github-step.ts";
+import { targetFile } from "../options/target-options.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import type { CommandFiles } from "./command-files.ts";
 import { isSameFile, isStream } from "./paths.ts";
@@ -54,7 +55,9 @@ function verdictTargetsIn(words: readonly string[]): [string, CheckFormat][] {
     .flatMap((word) => /^(--\w+)=(.*)$/.exec(word)?.slice(1) ?? word);
   return options.flatMap((file, i): [string, CheckFormat][] => {
     const format = CHECK_FORMATS.find((name) => options[i - 1] === `--${name}`);
-    return format === undefined || file === "" || file.startsWith("-") ? [] : [[file, format]];
+    return format === undefined || file === "" || file.startsWith("-")
+      ? []
+      : [[targetFile(command, format, file), format]];
   });
 }
 

@@ -1,5 +1,5 @@
 import { realpathSync, statSync } from "node:fs";
-import { basename, dirname, resolve } from "node:path";
+import { basename, dirname, join, resolve, sep } from "node:path";
 
 /** The file to which a path leads through symbolic links; the path itself if there is no file yet. */
 export function realPath(path: string): string {
@@ -11,6 +11,10 @@ export function realPath(path: string): string {
 }
 
 export const isFolder = (path: string): boolean => statusOf(path)?.isDirectory() === true;
+
+/** The file that an output path means. A path that ends in a slash is a folder, which gets the file `name`. */
+export const outputFile = (path: string, name: string): string =>
+  path.endsWith("/") || path.endsWith(sep) ? join(path, name) : path;
 
 /** Paths of this process's open files. Even if they lead to a regular file, text must be written through the open descriptor. */
 const OPEN_ALREADY = /^\/(?:dev|proc\/[^/]+)\/fd\/|^\/dev\/std(?:in|out|err)$/;

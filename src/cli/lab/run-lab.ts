@@ -7,7 +7,7 @@ import { repeatCommand } from "../../cli/repeat-command.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
 import type { LabResult } from "../../result/lab/lab-result.ts";
 import { type OutputFile, staleFiles, staleFilesText, writeRun } from "../files/output-folder.ts";
-import { isSameFile } from "../files/paths.ts";
+import { isSameFile, outputFile } from "../files/paths.ts";
 import { runFolder } from "../files/run-folder.ts";
 import { withProgress } from "../terminal/progress-line.ts";
 import { RequestsFile } from "./requests-file.ts";
@@ -36,10 +36,11 @@ export async function runLabCommand(
   const folder = await runFolder(file, args, terminal);
   const seed = textOption(args, "seed") ?? lab.seed;
   const { LAB_TABLE_FILES } = await import("../../result/lab/lab-tables.ts");
-  const requestsPath = textOption(args, "requests");
+  const requestsPaths = listOption(args, "requests").map((path) => outputFile(path, "requests.csv"));
+  const [requestsPath] = requestsPaths;
   await context.files.prepare({
     folder: { path: folder, names: ["result.json", "report.html", ...LAB_TABLE_FILES], hasTables: true },
-    files: listOption(args, "requests"),
+    files: requestsPaths,
   });
   const requests = requestsPath === undefined ? undefined : await RequestsFile.open(requestsPath);
   return withProgress(args, terminal, async ({ progress, shouldStop }) => {

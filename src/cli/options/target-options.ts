@@ -1,17 +1,25 @@
 import { type Arguments, textOption } from "../command.ts";
-import { isSameFile } from "../files/paths.ts";
+import { isSameFile, outputFile } from "../files/paths.ts";
 import type { Targets } from "../files/written-outputs.ts";
 import { InputError } from "../input-error.ts";
 
+const EXTENSIONS = { junit: "xml", markdown: "md", html: "html" };
+
+/** The file of the option `--FORMAT PATH`. In a folder, it is named after its command. */
+export const targetFile = (command: string, format: keyof typeof EXTENSIONS, path: string): string =>
+  outputFile(path, `${command}.${EXTENSIONS[format]}`);
+
 /** The output files of the options `--FORMAT FILE`. */
-export function targetsOf<Format extends string>(
+export function targetsOf<Format extends keyof typeof EXTENSIONS>(
+  command: string,
   args: Arguments,
   formats: readonly Format[],
 ): Targets<Format> {
   const targets = new Map<string, Format>();
   for (const format of formats) {
-    const file = textOption(args, format);
-    if (file === undefined) continue;
+    const path = textOption(args, format);
+    if (path === undefined) continue;
+    const file = targetFile(command, format, path);
     const other = [...targets].find(([target]) => isSameFile(target, file))?.[1];
     if (other !== undefined) throw new InputError(`--${format}: --${other} already writes ${file}`);
     targets.set(file, format);

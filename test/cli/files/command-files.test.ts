@@ -87,6 +87,24 @@ test.each([
   expect([(await hongbao(line)).code, readdirSync(".")]).toEqual([2, ["shop.yaml"]]);
 });
 
+test.each([
+  [
+    "check shop.yaml --workers 1 --html out/ --junit out/ --markdown out/",
+    ["check.html", "check.md", "check.xml"],
+  ],
+  ["check absent.yaml --junit out/", ["check.xml"]],
+  ["baseline write shop.yaml --workers 1 --out out/", ["baseline.json"]],
+  ["report r --no-what-if --out out/", ["report.html"]],
+  ["trace shop.yaml --perfetto out/", ["trace.json"]],
+  ["run lab.yaml --no-report --requests out/", ["requests.csv"]],
+  ["init out/", ["scenario.yaml"]],
+])("an output path that ends in a slash is a folder: %s", async (line, names) => {
+  save("lab.yaml", LAB);
+  if (line.startsWith("report")) await hongbao("run shop.yaml --no-why --no-report --out r");
+  await hongbao(line);
+  expect(readdirSync("out").sort()).toEqual(names);
+});
+
 test("a run says when it replaces the result of another file with the same name", async () => {
   save("stage/shop.yaml", SHOP);
   const run = async (file: string) => (await hongbao(`run ${file} --no-why --no-report --quiet`)).stderr;
