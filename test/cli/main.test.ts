@@ -60,8 +60,9 @@ test("--no-report leaves the report out", async () => {
   expect(existsSync(join(out, "result.json"))).toBe(true);
 });
 
-test("Files left by an earlier run are reported.", async () => {
+test("Files left by an earlier run are reported, but not the user's tables.", async () => {
   await hongbao(["run", "a.yaml", "--out", out]);
+  writeFileSync(join(out, "prices.csv"), "server,100\n");
   const { stderr } = await hongbao(["run", "a.yaml", "--out", out, "--no-report"]);
   expect(stderr).toBe("These files are left over from an earlier run: report.html\n");
 });

@@ -20,8 +20,8 @@ export interface OutputFile {
 const HERE = `${hostname()}${processSpace()}`.replace(/\W/g, "_");
 const TEMPORARY = new RegExp(`^\\.hongbao-${HERE}-(\\d+)-.*\\.tmp$`);
 
-/** Names of the files that only some runs write. Which tables a run writes is known only at its end. */
-const OPTIONAL_FILE = /^(?:report\.html|(?:measured|recovery)\.json|.*\.csv)$/;
+/** Names of the files that only some runs write. A table that a run did not write may be the user's own. */
+const OPTIONAL_FILE = /^(?:report\.html|(?:measured|recovery)\.json)$/;
 
 /**
  * Prepares the folder before a long run. It creates the folder, and removes temporary files of killed runs. It also writes and deletes a
@@ -122,7 +122,7 @@ export async function writeRun(
 
 /** Files of an earlier run that this run did not replace. They are reported, never deleted. */
 export async function staleFiles(folder: string, written: readonly string[]): Promise<string[]> {
-  // The working folder may contain tables that hongbao did not write.
+  // The working folder may contain files of these names that hongbao did not write.
   if (resolve(folder) === process.cwd()) return [];
   const names = await readdir(folder);
   return names.filter((name) => OPTIONAL_FILE.test(name) && !written.includes(name)).sort();
