@@ -66,6 +66,13 @@ test("--beside also simulates another scenario, and stores how its requests ende
   expect(command).toContain(`--beside ${down}`);
 });
 
+test("a run says that --set does not reach the scenario of --beside", async () => {
+  const isTold = async (...words: string[]) =>
+    (await runs("--no-why", ...words)).stderr.includes("--set changes only");
+  const set = ["--set", "traffic.load=0.5"];
+  expect([await isTold(...set, "--beside", down ?? ""), await isTold(...set)]).toEqual([true, false]);
+});
+
 test("--beside refuses a lab, other hours, and a missing file", async () => {
   expect(await runs("--beside", lab ?? "")).toMatchObject({
     code: 2,

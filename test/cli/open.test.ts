@@ -55,6 +55,16 @@ test.each([
   expect(terminal.opened).toEqual([]);
 });
 
+test("open says whether its file exists", async () => {
+  const isNew = async (path: string) => {
+    const { terminal, exit } = await opened([path], {});
+    terminal.interrupt();
+    await exit;
+    return terminal.printed.stdout.includes("does not exist");
+  };
+  expect([await isNew(file), await isNew(join(folder, "shpo.yaml"))]).toEqual([false, true]);
+});
+
 test("without a file, open shows the package's own offline page", async () => {
   const terminal = fakeTerminal({ isTerminal: true, env: DESKTOP });
   expect(await main(["open"], terminal)).toBe(0);
