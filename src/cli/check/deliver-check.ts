@@ -23,7 +23,7 @@ export async function deliverCheck(
   const { stdout, env } = terminal;
   // If a file cannot be written, the verdicts are still printed.
   const { failure } = await files.writeTargets(targets, (format, bytesMax) =>
-    textOf(format, report, bytesMax, seenRuns),
+    format === "junit" ? junitText(report, args, env) : textOf(format, report, bytesMax, seenRuns),
   );
   if (flag(args, "json")) await stdout.write(documentText(report), "data");
   else {
@@ -39,7 +39,7 @@ export async function deliverCheck(
     // The text on several scenarios is long, so their answer comes last, where the log of a build ends.
     await stdout.write(isOne ? `${answer}\n${verdicts}` : `${verdicts}\n${answer}`, "painted");
   }
-  if (args.github ?? env.GITHUB_ACTIONS === "true") await annotate(report, targets, terminal);
+  if (isForGithub(args, env)) await annotate(report, targets, terminal);
   if (failure !== undefined) throw failure;
 }
 
@@ -58,15 +58,21 @@ export async function annotate(
   await stderr.write(annotations, "commands");
 }
 
+const isForGithub = (args: Arguments, env: Terminal["env"]): boolean =>
+  Boolean(args.github ?? env.GITHUB_ACTIONS === "true");
+
+export async function junitText(report: CheckReport, args: Arguments, env: Terminal["env"]): Promise<string> {
+  const { checkJunit } = await import("../../analysis/check/output/junit.ts");
+  return checkJunit(report, isForGithub(args, env) ? (file) => repositoryPath(file, env) : undefined);
+}
+
 async function textOf(
-  format: CheckFormat,
+  format: Exclude<CheckFormat, "junit">,
   report: CheckReport,
   bytesMax?: number,
   seenRuns?: SeenRuns,
 ): Promise<string> {
   switch (format) {
-    case "junit":
-      return (await import("../../analysis/check/output/junit.ts")).checkJunit(report);
     case "markdown":
       return (await import("../../analysis/check/output/check-markdown.ts")).checkMarkdown(report, bytesMax);
     case "html":

@@ -105,6 +105,17 @@ test.each([
   expect(readdirSync("out").sort()).toEqual(names);
 });
 
+test("a JUnit case has the line of its budget only on GitHub, because strict readers refuse it", async () => {
+  const placeWith = async (env: Record<string, string>) => {
+    await hongbao("check shop.yaml --workers 1 --junit check.xml", env);
+    return / file="(.*?)" line="(\d+)"/.exec(textOf("check.xml"))?.slice(1);
+  };
+  expect([await placeWith({ GITHUB_ACTIONS: "true" }), await placeWith({})]).toEqual([
+    ["shop.yaml", "8"],
+    undefined,
+  ]);
+});
+
 test("a run says when it replaces the result of another file with the same name", async () => {
   save("stage/shop.yaml", SHOP);
   const run = async (file: string) => (await hongbao(`run ${file} --no-why --no-report --quiet`)).stderr;

@@ -19,11 +19,18 @@ import { loadTexts, scopeTexts, seenLines, worstTexts } from "./facts.ts";
 /** The time is left out: readers show NaN for a missing one, but a real one would give the same check other bytes. */
 const TIME = 'time="0"';
 
-/** JUnit XML: a suite for each scenario, a case for each budget and each row of the gate, and at most one failure for each case. */
-export function checkJunit({ scenarios }: CheckReport): string {
+/** A file's path from the top of the repository; undefined if cases should not name the file. */
+type RepositoryPath = (file: string) => string | undefined;
+
+/**
+ * JUnit XML: a suite for each scenario, a case for each budget and each row of the gate, and at most one failure for each case.
+ *
+ * @param repositoryPath gives cases their `file` and `line`. GitHub's actions read these attributes, but strict schemas refuse them
+ */
+export function checkJunit({ scenarios }: CheckReport, repositoryPath?: RepositoryPath): string {
   const tests = sum(scenarios, casesOf);
   const counts = `tests="${tests}" failures="${sum(scenarios, failures)}" errors="${sum(scenarios, errors)}" ${TIME}`;
-  return documentOf(counts, scenarios.map(suite).join(""));
+  return documentOf(counts, scenarios.map((scenario) => suite(scenario, repositoryPath)).join(""));
 }
 
 /** JUnit XML for a check that wrong input has ended before any verdict: one case with the error. */
@@ -38,13 +45,13 @@ export function errorJunit(message: string): string {
 const documentOf = (counts: string, suites: string): string =>
   `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites name="hongbao check" ${counts}>\n${suites}</testsuites>\n`;
 
-function suite(scenario: CheckedScenario): string {
+function suite(scenario: CheckedScenario, repositoryPath?: RepositoryPath): string {
   const { file, name } = scenario;
   const verdicts = allVerdicts(scenario);
   const error = errorOf(scenario);
   const skipped = verdicts.filter(isSkipped).length;
   const counts = `tests="${casesOf(scenario)}" failures="${failures(scenario)}" errors="${errors(scenario)}" skipped="${skipped}" ${TIME}`;
-  const cases = verdicts.map((judged) => testcase(judged, scenario)).join("");
+  const cases = verdicts.map((judged) => testcase(judged, scenario, repositoryPath)).join("");
   // Some readers only count cases.
   const broken =
     error === null
@@ -53,10 +60,17 @@ function suite(scenario: CheckedScenario): string {
   return `  <testsuite name="${attribute(name)}" package="${attribute(file)}" ${counts}>\n${cases}${broken}  </testsuite>\n`;
 }
 
-function testcase(judged: Judged | JudgedFailure, scenario: CheckedScenario): string {
+function testcase(
+  judged: Judged | JudgedFailure,
+  scenario: CheckedScenario,
+  repositoryPath?: RepositoryPath,
+): string {
+  const { file, line } = judged.place;
+  const path = line === null ? undefined : repositoryPath?.(file);
+  const place = path === undefined ? "" : ` file="${attribute(path)}" line="${line}"`;
   // The text of a failure counts servers, so it would rename the case with each change of size.
   const name = `${judged.id}: ${"rule" in judged ? judged.rule : (judged.caseName ?? judged.text)}`;
-  const head = `    <testcase classname="${attribute(scenario.file)}" name="${attribute(`${name}${overridesText(scenario)}`)}" ${TIME}`;
+  const head = `    <testcase classname="${attribute(scenario.file)}" name="${attribute(`${name}${overridesText(scenario)}`)}"${place} ${TIME}`;
   const body = bodyOf(judged, scenario);
   return body === "" ? `${head}/>\n` : `${head}>\n      ${body}\n    </testcase>\n`;
 }

@@ -1,6 +1,6 @@
 import { isCommand } from "../../../result/text/command-text.ts";
 import { cellText, type ReportDocument, type ReportTable } from "../../../result/text/report-table.ts";
-import { BYTES_MAX, bytes, markdownCode, markdownSafe } from "./safe-text.ts";
+import { BYTES_MAX, bytes, markdownCode, markdownSafe, markdownSentence } from "./safe-text.ts";
 
 /** A document as GitHub's Markdown. If it is longer than `bytesMax`, it loses its good rows, then its last lines. */
 export function markdownDocument({ title, sentences, tables }: ReportDocument, bytesMax = BYTES_MAX): string {
@@ -34,7 +34,7 @@ function withoutGoodRows({ rows, marks = [], notes = [], ...table }: ReportTable
 }
 
 /** A command is code, so that it can be copied as it is. */
-const inline = (text: string): string => (isCommand(text) ? markdownCode(text) : markdownSafe(text));
+const inline = (text: string): string => (isCommand(text) ? markdownCode(text) : markdownSentence(text));
 
 export const paragraphs = (texts: readonly string[]): string[] => texts.flatMap((text) => [inline(text), ""]);
 

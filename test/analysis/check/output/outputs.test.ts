@@ -3,6 +3,7 @@ import { checkReportSchema, levelOf } from "../../../../src/analysis/check/check
 import { checkMarkdown } from "../../../../src/analysis/check/output/check-markdown.ts";
 import { checkText } from "../../../../src/analysis/check/output/check-text.ts";
 import { checkAnnotations } from "../../../../src/analysis/check/output/github.ts";
+import { paragraphs } from "../../../../src/analysis/check/output/markdown-document.ts";
 import { checkHtml } from "../../../../src/cli/check/check-html.ts";
 import { intervalText, limitText, marginText } from "../../../../src/result/text/figure-text.ts";
 import { plainLine } from "../../../../src/result/text/terminal-text.ts";
@@ -229,6 +230,11 @@ describe("Markdown", () => {
     expect(text.split("\n").filter((line) => line.startsWith("### "))).toHaveLength(3);
     expect(text).toMatch(/^\| grab\\-fast \|/m);
     expect(text).toContain("```sh\nhongbao run scenarios/night.yaml --seed=gala/3\n```");
+  });
+
+  test("shows a key between backticks as code, and escapes all other backticks", () => {
+    const [sentence] = paragraphs(["Set `whenFull: fail` (or `pool`), not a`b`c or `<b>`"]);
+    expect(sentence).toBe("Set `whenFull: fail` \\(or `pool`\\), not a\\`b\\`c or \\`&lt;b&gt;\\`");
   });
 
   test.each(HOSTILE)("a name such as %j is shown, not read", (name) => {
