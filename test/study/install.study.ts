@@ -1,5 +1,15 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { once } from "node:events";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -19,14 +29,18 @@ const ways: Record<string, () => string> = {
     command(folder, "git", "clone", "--quiet", ROOT, clone);
     return `git+file://${clone}`;
   },
-  "its tarball": () => {
-    const clone = join(folder, "packed");
+  "its tarball": tarball,
+};
+
+function tarball(): string {
+  const clone = join(folder, "packed");
+  if (!existsSync(clone)) {
     command(folder, "git", "clone", "--quiet", ROOT, clone);
     command(clone, "npm", "ci", "--no-audit", "--no-fund");
     command(clone, "npm", "pack");
-    return join(clone, readdirSync(clone).find((name) => name.endsWith(".tgz")) ?? "");
-  },
-};
+  }
+  return join(clone, readdirSync(clone).find((name) => name.endsWith(".tgz")) ?? "");
+}
 
 const results = new Map<string, string>();
 
@@ -47,6 +61,31 @@ for (const [way, make] of Object.entries(ways))
 test("hongbao installed from a tarball and from a git address has the same types, and writes the same bytes.", () => {
   expect(new Set(results.values()).size).toBe(1);
   expect(results.size).toBe(2);
+});
+
+test("hongbao installs into a project with other major versions of BullMQ and ioredis, and only --queue asks for its own.", async () => {
+  const project = join(folder, "project");
+  mkdirSync(project);
+  writeFileSync(join(project, "package.json"), "{}");
+  command(project, "npm", "install", "--no-audit", "--no-fund", "bullmq@5", "ioredis@6");
+  command(project, "npm", "install", "--no-audit", "--no-fund", "--save-dev", tarball());
+  const hongbao = (...words: string[]) =>
+    spawnSync("npx", ["--no-install", "hongbao", ...words], {
+      cwd: project,
+      encoding: "utf8",
+      env: ENVIRONMENT,
+      timeout: 60_000,
+    });
+  expect(hongbao("validate", "node_modules/hongbao/scenarios/line-cut.yaml").status).toBe(0);
+  // The versions are refused before any connection, so the server need not be a Redis.
+  const server = createServer().listen(0, "127.0.0.1").unref();
+  await once(server, "listening");
+  const worker = hongbao("worker", "--queue", `redis://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  server.close();
+  expect(worker).toMatchObject({
+    status: 2,
+    stderr: expect.stringMatching(/bullmq 5\..*ioredis 6\..*npm install bullmq@6 ioredis@5/s),
+  });
 });
 
 function command(cwd: string, name: string, ...words: string[]): void {

@@ -5,6 +5,7 @@ import { refusalOf } from "../../analysis/execute/queue/refusal.ts";
 import { type Arguments, type Context, oneValue, textOption } from "../command.ts";
 import { InputError } from "../input-error.ts";
 import type { Terminal } from "../terminal/terminal.ts";
+import { checkQueuePackages, INSTALL_QUEUE_PACKAGES } from "./queue-packages.ts";
 import { runsAtATime, WORKERS } from "./workers-option.ts";
 
 /** Where runs are executed: a number of workers on this machine, or the address of a queue. */
@@ -86,13 +87,14 @@ export function awayText({ shown }: QueueAddress): string {
   return `${shown} does not respond: the runs continue when it does`;
 }
 
-/** Turns errors of the queue into input errors: missing packages, a refusal, a server that cannot be reached. */
+/** Turns errors of the queue into input errors: missing packages or other versions of them, a refusal, a server that cannot be reached. */
 export async function withQueue<T>(address: QueueAddress, work: () => Promise<T>): Promise<T> {
+  checkQueuePackages();
   try {
     return await work();
   } catch (error) {
     if (error instanceof Error && "code" in error && /MODULE_NOT_FOUND$/.test(`${error.code}`))
-      throw new InputError("--queue: it needs two more packages: npm install bullmq@6 ioredis@5");
+      throw new InputError(`--queue: it needs two more packages: ${INSTALL_QUEUE_PACKAGES}`);
     throw (
       refusedBy(address, error) ??
       new InputError(`--queue: ${error instanceof Error ? error.message : String(error)}`)
