@@ -64,7 +64,8 @@ function mapped(value: { readonly [key: string]: unknown }, schema: Schema, root
     const own = Object.hasOwn(properties, key) ? properties[key] : undefined;
     if (own !== undefined) return obeys(member, own, root);
     const pattern = patterns.find(([text]) => new RegExp(text, "u").test(key));
-    return pattern !== undefined ? obeys(member, pattern[1], root) : schema.additionalProperties !== false;
+    const other = pattern?.[1] ?? schema.additionalProperties;
+    return isMap(other) ? obeys(member, other, root) : other !== false;
   });
 }
 

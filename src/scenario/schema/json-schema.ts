@@ -86,31 +86,36 @@ function describeLeaf(zodSchema: z.core.$ZodType, jsonSchema: Schema): void {
   jsonSchema.description = leaf.source === NAME ? leaf.description : `${leaf.description} [${mark}]`;
 }
 
-/** Lets a file that extends another omit any key, give only the id of a list's element, and remove keys with null. */
-function extensible(generated: Schema): Schema {
+/**
+ * Lets a file that extends another omit any key, give only the id of a list's element, and remove keys with null.
+ *
+ * @param isMerged false within a list that replaces the extended file's list, and for a choice of shapes, which its keys decide
+ */
+function extensible(generated: Schema, isMerged = true): Schema {
   const { shorthand, ...schema } = withFallback(withoutFilled(generated));
   if (typeof shorthand === "string") {
     const { description, ...member } = (schema.properties as Schema)[shorthand] as Schema;
-    return { description, anyOf: [member, extensible(schema)] };
+    return { description, anyOf: [member, extensible(schema, isMerged)] };
   }
   const result: Schema = { ...schema };
-  for (const key of ["items", "additionalProperties"]) {
-    if (isJsonRecord(schema[key])) result[key] = extensible(schema[key]);
-  }
+  const { items, additionalProperties: named } = schema;
+  if (isJsonRecord(items)) result.items = extensible(items, isMerged && hasId(items.properties));
+  if (isJsonRecord(named)) result.additionalProperties = removable(extensible(named, isMerged));
   for (const key of ["anyOf", "oneOf", "allOf"]) {
     const options = schema[key];
     if (Array.isArray(options))
-      result[key] = options.map((option) => (isJsonRecord(option) ? extensible(option) : option));
+      result[key] = options.map((option) => (isJsonRecord(option) ? extensible(option, false) : option));
   }
   const { properties } = schema;
   if (!isJsonRecord(properties)) return result;
   const members = Object.entries(properties).map(([key, member]) => [
     key,
-    removable(extensible(member as Schema)),
+    removable(extensible(member as Schema, isMerged)),
   ]);
   result.properties = Object.fromEntries(members);
   result.patternProperties = OWN_MEMBERS;
-  if (Array.isArray(schema.required)) result.required = identifying(schema.required, properties);
+  if (Array.isArray(schema.required))
+    result.required = identifying(schema.required, isMerged || hasId(properties));
   return result;
 }
 
@@ -133,9 +138,11 @@ function withFallback({ choice, fallback, ...schema }: Schema): Schema {
 }
 
 /** The required keys that every file needs: an element of a list needs its id. */
-function identifying(required: readonly string[], properties: Schema): readonly string[] {
-  return "id" in properties ? required.filter((key) => key === "id") : required;
+function identifying(required: readonly string[], isMerged: boolean): readonly string[] {
+  return isMerged ? required.filter((key) => key === "id") : required;
 }
+
+const hasId = (properties: unknown): boolean => isJsonRecord(properties) && "id" in properties;
 
 function removable(schema: Schema): Schema {
   const { type, anyOf, enum: words } = schema;

@@ -12,11 +12,9 @@ test("the published JSON Schema is up to date", async () => {
 });
 
 const SCHEMA = scenarioJsonSchema() as { [key: string]: unknown };
-const GALLERY = ["scenarios", "scenarios/lab"].flatMap((folder) =>
-  readdirSync(folder)
-    .filter((name) => name.endsWith(".yaml"))
-    .map((name) => `${folder}/${name}`),
-);
+const GALLERY = readdirSync("scenarios", { recursive: true, encoding: "utf8" })
+  .filter((name) => name.endsWith(".yaml"))
+  .map((name) => `scenarios/${name}`);
 
 test.each(GALLERY)("an editor finds no fault with %s", (name) => {
   expect(obeys(parse(readFileSync(name, "utf8")), SCHEMA)).toBe(true);
@@ -34,6 +32,7 @@ test.each([
   "access: {overload: {kind: none}, servers: 1k}",
   "faults: [{kind: slowReplicas, sets: [set-00], factor: 1.5, at: 20:01}]",
   "faults: [{kind: partitionReplicas, sets: all, replicas: [2], callers: 10%, at: 20:01}]",
+  "extends: x.yaml\nservices: {web: {servers: 3}, old: null}",
   "packets: {won: {shares: {1: 50%, 2: 50%}}}",
   "x-few: {servers: 5}\naccess: {x-note: few, <<: {servers: 5}}",
   "access: {serviceTime: {file: results.jtl, column: elapsed}}",
@@ -55,6 +54,8 @@ test.each([
   "faults: [{kind: cutLin, line: a, at: 20:01}]",
   "lines: [{bandwidth: 1Gbps}]",
   "run: {to: 22}",
+  "services: {web: {thraeds: 3}}",
+  "ladder: {rungs: [{name: tips}]}",
 ])("the JSON Schema refuses %j", (text) => {
   expect(obeys(parse(`version: 1\n${text}`), SCHEMA)).toBe(false);
 });
