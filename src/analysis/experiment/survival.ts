@@ -251,7 +251,9 @@ const budgetValues = (readings: readonly Reading[]): BudgetValue[] =>
     const deciding = own.find((one) => one.isMissed) ?? own.find(({ isOfPeak }) => !isOfPeak);
     if (deciding === undefined) return [];
     const { goal, figure, value } = deciding;
-    return { id, unit: figure.unit, value, min: goal.min ?? null, max: goal.max ?? null };
+    const { unit, errorsCountAsMs } = figure;
+    const limits = { min: goal.min ?? null, max: goal.max ?? null };
+    return { id, unit, value, ...limits, ...(errorsCountAsMs !== undefined && { errorsCountAsMs }) };
   });
 
 /** A wait that grows by this share of the time earns a longer run, even if that may be chance. */

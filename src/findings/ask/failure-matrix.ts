@@ -1,5 +1,5 @@
 /** The failures of a survey, with a row for each kind of component and a column for each mode. */
-import { groups, max, sort } from "d3-array";
+import { groups, sort } from "d3-array";
 import {
   type FailureRow,
   type FailureSurvey,
@@ -8,14 +8,7 @@ import {
   missedBudgets,
 } from "../../result/ask/failures.ts";
 import { segmentsOf } from "../../result/component-id.ts";
-import { durationText } from "../../result/number-text.ts";
-import {
-  degradedShare,
-  errorRateText,
-  failureCountText,
-  lastingRate,
-  lostRecordsOf,
-} from "./failure-facts.ts";
+import { type CellMetric, cellMetric, LARGEST_FIRST } from "./cell-metric.ts";
 
 /** The names of rows by the groups of failures: places, services, data, queues and external services. `$` is the component's owner. */
 const SECTIONS: readonly Readonly<Record<string, string>>[] = [
@@ -85,35 +78,13 @@ export function doubtOf(row: FailureRow): string | undefined {
   return judgedGoals(undecided).length > 0 || tooQuiet?.settled.length ? "A budget is undecided" : undefined;
 }
 
-/** With fewer errors, slow responses say more about a failure. */
-const ERRORS_MIN = 20;
-
-const raisedP99Ms = ({ steps }: FailureRow): number => max(steps, ({ slowP99Ms }) => slowP99Ms) ?? 0;
-const counted = (noun: string) => (count: number) => `${failureCountText(count)} ${noun}`;
-const errorCountText = (count: number) => counted(count === 1 ? "error" : "errors")(count);
-
-/** The metrics that a cell can show, the most serious first. */
-const METRICS: readonly (readonly [value: (row: FailureRow) => number, text: (value: number) => string])[] = [
-  [({ verdict }) => Number(verdict === "stays down"), () => "stays down"],
-  [lostRecordsOf, counted("lost")],
-  [lastingRate, errorRateText],
-  [({ lostRequests }) => (lostRequests < ERRORS_MIN ? 0 : lostRequests), errorCountText],
-  [raisedP99Ms, (ms) => `p99 ${durationText(ms, 2)}`],
-  [({ lostRequests }) => lostRequests, errorCountText],
-  [({ data }) => Math.max(data.late, data.missing), counted("late")],
-  [degradedShare, () => "degraded"],
-  [({ data }) => data.stale, counted("stale")],
-  [(row) => missedBudgets(row).length, () => "missed"],
-];
-
-function metricText(row: FailureRow): string {
+/** A failure's metric, and its text in a cell. */
+function shownOf(row: FailureRow): Pick<MatrixCell, "metric" | "text"> {
   const impact = impactOf(row);
-  if (impact === "ok" || impact === "unused") return impact;
-  const [text = "brief"] = METRICS.flatMap(([value, textOf]) => (value(row) > 0 ? textOf(value(row)) : []));
-  return impact === "expected" ? `(${text})` : text;
+  if (impact === "ok" || impact === "unused") return { text: impact };
+  const metric = cellMetric(row);
+  return { metric, text: impact === "expected" ? `(${metric.text})` : metric.text };
 }
-
-const LARGEST_FIRST = METRICS.map((metric) => (row: FailureRow) => -metric[0](row));
 
 export const worstFirst = (rows: readonly FailureRow[]): FailureRow[] =>
   sort(rows, (row) => IMPACTS.indexOf(impactOf(row)), ...LARGEST_FIRST);
@@ -123,6 +94,8 @@ export interface MatrixCell {
   readonly failures: readonly FailureRow[];
   /** The metric of the worst failure, then "?" if any failure is in doubt, and "*" if any depends on an assumption. */
   readonly text: string;
+  /** Absent if the worst failure has no impact. */
+  readonly metric?: CellMetric;
 }
 
 export interface FailureMatrix {
@@ -155,7 +128,9 @@ export function failureMatrix(survey: FailureSurvey): FailureMatrix {
     if (some.length === 0) return undefined;
     const failures = worstFirst(some.flatMap(({ row }) => row ?? []));
     const marks = `${some.some(isOpen) ? " ?" : ""}${failures.some(({ assumes }) => assumes) ? " *" : ""}`;
-    return { failures, text: failures[0] === undefined ? "not run" : metricText(failures[0]) + marks };
+    if (failures[0] === undefined) return { failures, text: "not run" };
+    const worst = shownOf(failures[0]);
+    return { ...worst, failures, text: worst.text + marks };
   };
   // A row is left out if other rows have all of its failures.
   const shown = groups(all, ({ name }) => name).filter(([, some]) => some.some(({ row }) => !row?.sameAs));

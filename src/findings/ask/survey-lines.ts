@@ -24,11 +24,12 @@ export function surveyLines(
   const { headline, terms, counts, legend, warnings, weakPoints, together } = summary;
   const [worst] = survey.rows;
   const counted = counts.map(({ impact, count, text }) => `${count} ${text}${SIGNS[impact] ?? ""}`);
+  const meanings = legend.map(({ term, meaning }) => `${term} = ${meaning}.`);
   const blocks = [
     [headline, ...indentedLines(terms, 0)],
     [
       ...matrixLines(summary),
-      ...(worst ? indentedLines(`Failures: ${counted.join("; ")}. ${legend.brief}`.trim(), 0) : []),
+      ...(worst ? indentedLines(`Failures: ${counted.join("; ")}. ${meanings.join(" ")}`.trim(), 0) : []),
       ...warnings.flatMap((text) => wrapped(text)),
     ],
     [...weakPoints.flatMap(weakPointLines), ...(together ? togetherLines(together) : [])],

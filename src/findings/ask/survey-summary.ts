@@ -1,10 +1,10 @@
 import { max } from "d3-array";
-import type { FailureRow, FailureSurvey } from "../../result/ask/failures.ts";
+import type { FailureSurvey } from "../../result/ask/failures.ts";
 import { wholeText } from "../../result/number-text.ts";
 import { mergedAssumptions, passAssumptionText } from "../../result/schema/verdict-assumption.ts";
 import { MISSED_ANYWAY, secondsRangeText } from "../../result/text/failure-text.ts";
 import type { Tone } from "../../result/text/report-table.ts";
-import { failureCountText, lastingRate } from "./failure-facts.ts";
+import { failureCountText } from "./failure-facts.ts";
 import {
   doubtOf,
   type FailureMatrix,
@@ -13,8 +13,8 @@ import {
   type Impact,
   impactOf,
   type MatrixCell,
-  namesSet,
 } from "./failure-matrix.ts";
+import { type LegendTerm, matrixLegend } from "./matrix-legend.ts";
 import {
   reasonTexts,
   type TogetherView,
@@ -32,8 +32,7 @@ export interface SurveySummary {
   readonly matrix: FailureMatrix;
   /** The number of failures with each impact. */
   readonly counts: readonly { readonly impact: Impact; readonly count: number; readonly text: string }[];
-  /** How to read the matrix, and further details for which only a page has room. */
-  readonly legend: { readonly brief: string; readonly details: string };
+  readonly legend: readonly LegendTerm[];
   /** What the matrix leaves open or assumes. */
   readonly warnings: readonly string[];
   readonly weakPoints: readonly WeakPointView[];
@@ -72,7 +71,7 @@ export function surveySummary(all: FailureSurvey): SurveySummary {
       const count = rows.filter((row) => impactOf(row) === impact).length;
       return count === 0 ? [] : { impact, count, text: IMPACT_TEXTS[impact] };
     }),
-    legend: legendOf(rows, matrix),
+    legend: matrixLegend(rows, matrix),
     warnings: [
       ...doubts,
       ...(mergedAssumptions(rows).assumes ?? []).map((one) => `* ${passAssumptionText(one)}`),
@@ -102,20 +101,3 @@ function termsOf({ seed, rows }: FailureSurvey): string {
     k > 1 && `Counts are estimates: at least 1 in ${wholeText(k)} requests was simulated.`,
   );
 }
-
-const legendOf = (rows: readonly FailureRow[], matrix: FailureMatrix): SurveySummary["legend"] => ({
-  brief: paragraph(
-    rows.some(lastingRate) && "% = lasting errors of the worst request type.",
-    matrix.rows.some(({ count }) => count > 1) && "×N = worst of N.",
-    matrix.modes.includes("slow") && "Slow = usually 10× slower.",
-    rows.some(({ like }) => like.some(namesSet)) && "Set = servers with their own data.",
-  ),
-  details: paragraph(
-    rows.some(lastingRate) &&
-      `Lasting = after the first ${secondsRangeText(rows.map(({ withinMs }) => withinMs))}.`,
-    rows.some(({ data }) => data.late > 0) && "Late = overdue messages.",
-    rows.some(({ group }) => group === "line") && "A slow line loses 5 % of its packets.",
-    rows.some(({ group }) => group === "carrier") && "A slow carrier has half its bandwidth.",
-    rows.some(({ group, part }) => group === "replica" && namesSet(part)) && "A set's slow replica lags.",
-  ),
-});

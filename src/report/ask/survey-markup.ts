@@ -1,13 +1,15 @@
+import { gradeOf } from "../../findings/ask/cell-metric.ts";
 import { failureFacts } from "../../findings/ask/failure-facts.ts";
-import { type Impact, impactOf, type MatrixCell } from "../../findings/ask/failure-matrix.ts";
+import { impactOf, type MatrixCell } from "../../findings/ask/failure-matrix.ts";
 import { type SurveySummary, surveySummary, tagsIn } from "../../findings/ask/survey-summary.ts";
 import type { TogetherView, WeakPointView } from "../../findings/ask/weak-point-views.ts";
-import { type FailureRow, type FailureSurvey, NOTABLE_LOSS, rowCommands } from "../../result/ask/failures.ts";
+import { type FailureRow, type FailureSurvey, isWeakPoint, rowCommands } from "../../result/ask/failures.ts";
 import { capitalised } from "../../result/text/message.ts";
 import { html, type Markup, withCode } from "../markup.ts";
 import { escapeControlsIn } from "../safe-text.ts";
 import { folded, tableMarkup } from "../table-markup.ts";
 import { withNbsp } from "../words.ts";
+import { hasChart, legendMarkup } from "./survey-legend.ts";
 
 /** Makes the element that a user clicks to choose a failure. */
 type Control = (row: FailureRow, content: Markup) => Markup;
@@ -19,26 +21,13 @@ const tagMarkup = (tag: string): Markup => html`<b class="tag">${tag}</b>`;
 const textMarkup = (text: string): Markup => html`<bdi>${withCode(withNbsp(text))}</bdi>`;
 const warningMarkup = (text: string): Markup => html`<p class="note warn">${textMarkup(text)}</p>`;
 
-const SAMPLES: Readonly<Record<Impact, Markup | string>> = {
-  weak: tagMarkup("A"),
-  expected: "( )",
-  mild: "errors",
-  ok: "ok",
-  unused: "unused",
-};
-
 /** A survey below its headline, for the page and the editor. */
 export function surveyMarkup(given: FailureSurvey, control = linkToDetails): Markup {
   const survey = escapeControlsIn(given);
   const summary = surveySummary(survey);
-  const { counts, legend, warnings, weakPoints, together } = summary;
-  const key = counts.map(
-    ({ impact, count, text }) =>
-      html`<li><span class="impact-${impact}">${SAMPLES[impact]}</span> ${count} ${count === 1 ? "failure" : "failures"} ${text}`,
-  );
+  const { warnings, weakPoints, together } = summary;
   return html`<div class="failures"><div class="halves"><section><h2>What users see</h2>${matrixMarkup(summary, control)}
-<ul>${key}</ul>${warnings.map(warningMarkup)}
-<p class="note">${withNbsp(`${legend.brief} ${legend.details}`)} Blank = not tested. <span class="of-charts">Charts show the error rate over time, from 0 to 100&nbsp;%.</span></p></section>
+${legendMarkup(summary)}${warnings.map(warningMarkup)}</section>
 ${weakPoints.length > 0 && html`<section><h2>${survey.fixes ? "What to change" : "Weak points"}</h2>${weakPoints.map(weakPointMarkup)}${together && togetherMarkup(together)}</section>`}</div>
 ${folded("All failures, with recovery times and commands", detailsMarkup(survey, control))}</div>`;
 }
@@ -47,12 +36,13 @@ function matrixMarkup(summary: SurveySummary, control: Control): Markup {
   const { modes, rows } = summary.matrix;
   const cellMarkup = (cell: MatrixCell): Markup => {
     const [worst] = cell.failures;
-    return worst === undefined
-      ? html`<span class="impact-unused">${cell.text}</span>`
-      : control(
-          worst,
-          html`<span class="impact-${impactOf(worst)}">${tagsIn(cell, summary).map(tagMarkup)}${withNbsp(cell.text)}${chartMarkup(worst)}</span>`,
-        );
+    if (worst === undefined) return html`<span class="impact-unused">${cell.text}</span>`;
+    const reason = cell.metric?.reason;
+    const style = `impact-${impactOf(worst)}${isWeakPoint(worst) ? ` ${gradeOf(worst)}` : ""}`;
+    return control(
+      worst,
+      html`<span class="${style}">${tagsIn(cell, summary).map(tagMarkup)}${withNbsp(cell.text)}${chartMarkup(worst)}${reason && html` <small><bdi>${reason}</bdi></small>`}</span>`,
+    );
   };
   return tableMarkup({
     caption: "",
@@ -63,9 +53,9 @@ function matrixMarkup(summary: SurveySummary, control: Control): Markup {
   });
 }
 
-const chartMarkup = ({ strip: { lost } }: FailureRow): Markup | false =>
-  lost.some((share) => share >= NOTABLE_LOSS) &&
-  html`<svg viewBox="0 0 ${lost.length} 100" preserveAspectRatio="none" aria-hidden="true"><path d="M0 100${lost.map((share) => `V${Math.round(100 * (1 - share))}h1`)}V100"/></svg>`;
+const chartMarkup = (row: FailureRow): Markup | false =>
+  hasChart(row) &&
+  html`<svg viewBox="0 0 ${row.strip.lost.length} 100" preserveAspectRatio="none" aria-hidden="true"><path d="M0 100${row.strip.lost.map((share) => `V${Math.round(100 * (1 - share))}h1`)}V100"/></svg>`;
 
 const weakPointMarkup = ({ tag, title, finding, metrics, change, warnings }: WeakPointView): Markup =>
   html`<article><h3>${tagMarkup(tag)}${textMarkup(title)}</h3><p class="note">${textMarkup(finding)}.</p>

@@ -27,7 +27,15 @@ export function observationsOf(
   const goals = ofWindows(result.goals ?? [], "settled");
   return {
     ...(observed.length > 0 && { observed }),
-    budgets: goals.map(({ id, text, unit, value, min, max }) => ({ id, text, unit, value, min, max })),
+    budgets: goals.map(({ id, text, unit, value, min, max, errorsCountAsMs }) => ({
+      id,
+      text,
+      unit,
+      value,
+      min,
+      max,
+      ...(errorsCountAsMs !== undefined && { errorsCountAsMs }),
+    })),
   };
 }
 

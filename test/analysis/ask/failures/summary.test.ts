@@ -1,8 +1,14 @@
 import { expect, test } from "vitest";
+import { cellMetric } from "../../../../src/findings/ask/cell-metric.ts";
 import { surveyLines } from "../../../../src/findings/ask/survey-lines.ts";
 import { surveySummary, tagsIn } from "../../../../src/findings/ask/survey-summary.ts";
 import { surveyMarkup } from "../../../../src/report/ask/survey-markup.ts";
-import type { FailureRow, FailureSurvey, TestedChange } from "../../../../src/result/ask/failures.ts";
+import type {
+  BudgetValue,
+  FailureRow,
+  FailureSurvey,
+  TestedChange,
+} from "../../../../src/result/ask/failures.ts";
 import { failuresTable } from "../../../../src/result/csv/failures.ts";
 import { shopTrials, surveyed, TWO_REGIONS } from "./surveyed.ts";
 
@@ -89,6 +95,79 @@ test.each<[string, Partial<FailureRow>]>([
   ["7 late", { data: { ...base.data, late: 7 } }],
 ])("a cell shows the most serious metric: %s", (text, changes) => {
   expect(cellsOf({ rows: [row("server/web/down", { verdict: "degrades", ...changes })] })[0]?.[1]).toBe(text);
+});
+
+const budget = (id: string, values: Partial<BudgetValue>): BudgetValue => ({
+  id,
+  unit: "ms",
+  value: 0,
+  min: null,
+  max: 1000,
+  ...values,
+});
+const LAG = budget("lag", { value: 4000 });
+const SLOW = budget("fast", { value: 2000, errorsCountAsMs: 15_000 });
+const TIMEOUT = { ...SLOW, value: 15_020 };
+const UP = budget("up", { unit: "share", value: 0.8, min: 0.95, max: null });
+
+test.each<[string, string, BudgetValue[], number]>([
+  ["4 s > 1 s", "lag", [SLOW, LAG], 0],
+  ["4 s > 1 s", "lag", [LAG], 0.02],
+  ["2 s > 1 s", "fast", [SLOW], 0.02],
+  ["20 %", "fast", [LAG, TIMEOUT], 0.2],
+  ["20 %", "up", [LAG, UP], 0.2],
+  ["80 % < 95 %", "up", [UP], 0.02],
+])(
+  "a weak point shows its missed budget, or the errors that miss it: %s, %s",
+  (text, id, budgets, settled) => {
+    const missed = { ...base.missed, settled: budgets.map((one) => one.id) };
+    const failure = { ...weak("server/web/down", settled), lostRequests: 200, budgets, missed };
+    const survey = { ...healthy, rows: [failure] };
+    expect(surveySummary(survey).matrix.rows[0]?.cells[0]).toMatchObject({
+      text,
+      metric: { reason: expect.stringContaining(id) },
+    });
+    expect(
+      cellsOf({
+        rows: [{ ...failure, verdict: "short gap", steps: base.steps, missed: base.missed }],
+      })[0]?.[1],
+    ).toBe("200 errors");
+  },
+);
+
+test("a weak point of an older survey, which has no values of budgets, shows its errors and names the budget", () => {
+  const missed = { ...base.missed, settled: ["up"] };
+  const rows = [{ ...weak("server/web/down"), budgets: undefined, lasting: undefined, missed }];
+  expect(surveySummary({ ...healthy, rows }).matrix.rows[0]?.cells[0]).toMatchObject({
+    text: "20 %",
+    metric: { reason: expect.stringContaining("up") },
+  });
+});
+
+test.each<[string, FailureRow]>([
+  ["severe", weak("server/web/down", 1)],
+  ["severe", row("server/web/down", { verdict: "loses data", data: { ...base.data, lost: 3 } })],
+  ["serious", weak("server/web/down", 0.2)],
+  ["slight", weak("server/web/down", 0.005)],
+])("the page and its legend have only the grade of its weak point: %s", (grade, failure) => {
+  const page = surveyMarkup({ ...healthy, rows: [failure, row("server/api/down")] }).text;
+  expect(page.match(/(?<=class="impact-weak )\w+/g)).toEqual([grade, grade]);
+});
+
+test("the legend has only the terms that the cells show", () => {
+  const late = { verdict: "degrades" as const, data: { ...base.data, late: 7 } };
+  const termsOf = (failure: FailureRow) =>
+    surveySummary({ ...healthy, rows: [failure] }).legend.map(({ term }) => term);
+  expect(termsOf(row("server/web/down"))).toEqual([]);
+  expect(termsOf(row("server/web/down", late))).toEqual(["Late"]);
+  expect(termsOf(row("server/web/down", { ...late, steps: stepsWith({ settled: 0.2 }) }))).toEqual(["%"]);
+});
+
+test("a survey records the time with which errors count in a latency", async () => {
+  const trials = shopTrials(["budgets=[{id: fast, figure: latency, step: browse, quantile: 90%, max: 1s}]"]);
+  const [down] = (await surveyed(["service/web/down"], trials)).rows;
+  expect(down?.budgets).toMatchObject([{ id: "fast", errorsCountAsMs: 15_000 }]);
+  expect(down && cellMetric({ ...down, verdict: "spare fails" }).kind).toBe("rate");
 });
 
 test.each<Partial<FailureSurvey>>([
