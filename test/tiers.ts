@@ -80,6 +80,7 @@ const SLOW = [
   "system/cells/callers",
   "system/cells/cells",
   "system/cells/ladders",
+  "system/cells/placed-sets",
   "system/cells/sets-in-the-gate",
   "system/cells/scale",
   "system/cells/verdicts",

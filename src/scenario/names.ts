@@ -22,21 +22,32 @@ export function setNames(scenario: Pick<Scenario, "sets">): string[] {
 export const setName = (index: number, count: number): string =>
   `set-${String(index).padStart(Math.max(2, String(count - 1).length), "0")}`;
 
-/**
- * The campus of each set, as an index into all campuses. Sets are assigned to the campuses in turn. If the last region would get no
- * set, they are assigned to the regions in turn.
- */
-export function homesOfSets({ regions, sets }: Pick<Scenario, "regions" | "sets">): number[] {
+/** The campus of each set, as an index into all campuses. Sets are assigned in turn to the campuses of `sets.in`, or else to all. */
+export function homesOfSets(scenario: Pick<Scenario, "regions" | "sets">): number[] {
+  const campuses = idcIds(scenario);
+  const turns = scenario.sets.in?.map((campus) => campuses.indexOf(campus)) ?? defaultTurns(scenario);
+  return Array.from({ length: setCount(scenario) }, (_, i) => turns[i % turns.length] ?? 0);
+}
+
+/** Whether `sets.in` puts any set into another campus than it would have without the key. */
+export function hasPlacedSets(scenario: Pick<Scenario, "regions" | "sets">): boolean {
+  if (scenario.sets.in === undefined) return false;
+  const turns = defaultTurns(scenario);
+  return homesOfSets(scenario).some((home, i) => home !== turns[i % turns.length]);
+}
+
+/** The campuses that can have sets. If the last region would get no set, the regions take turns. */
+function defaultTurns({ regions, sets }: Pick<Scenario, "regions" | "sets">): number[] {
   const homes = regions
     .flatMap(({ campuses, orders }, region) => campuses.map((_, place) => ({ region, place, orders })))
     .flatMap(({ orders, ...home }, campus) => (orders === undefined ? [{ ...home, campus }] : []));
   if (sets.count <= homes.filter(({ region }) => region !== homes.at(-1)?.region).length)
     homes.sort((a, b) => a.place - b.place);
-  return Array.from({ length: setCount({ sets }) }, (_, i) => homes[i % homes.length]?.campus ?? 0);
+  return homes.map(({ campus }) => campus);
 }
 
 /** Identifiers of all IDCs, region by region. */
-export function idcIds(scenario: Scenario): string[] {
+export function idcIds(scenario: Pick<Scenario, "regions">): string[] {
   return scenario.regions.flatMap((region) => region.campuses);
 }
 

@@ -31,7 +31,7 @@ function placesOf(scenario: Scenario, failure: Failure) {
   const { run, regions, sets, services } = scenario;
   const faults = faultsSchema.parse(faultsAt(failure, "0s"));
   const k = Math.min(run.scale, coarsestScale({ ...scenario, faults }));
-  return known(JSON.stringify([k, regions, sets.count, services]), () => serverPlaces(scenario, k));
+  return known(JSON.stringify([k, regions, sets.count, sets.in, services]), () => serverPlaces(scenario, k));
 }
 
 /** What the loss of a server or a campus takes, for each service and region. Other failures take nothing. */

@@ -1,16 +1,16 @@
-import { max, sum } from "d3-array";
+import { sum } from "d3-array";
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { countText, durationText, rateText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { byKind } from "../../scenario/by-kind.ts";
-import { firstSets } from "../../scenario/failures/sets.ts";
 import { admittedLoad } from "../../scenario/flow/admitted-load.ts";
 import { traverseCalls } from "../../scenario/flow/call-graph.ts";
 import { busyCores, type LoadEstimate, utilisationOf } from "../../scenario/flow/flow.ts";
 import { messagesTo, operationsOf } from "../../scenario/flow/operations.ts";
 import { regionShares } from "../../scenario/flow/region-shares.ts";
+import { inBusiestSetRps } from "../../scenario/flow/set-loads.ts";
 import { loadsByShard } from "../../scenario/flow/shard-loads.ts";
 import { meanMs } from "../../scenario/flow/times.ts";
 import type { OfferedLoad } from "../../scenario/flow/work-loads.ts";
@@ -255,18 +255,10 @@ function consumersAsked(
     capacityRps: (1000 * sets * spec.consumers) / load.heldMs,
     room: sets * (spec.depthMax ?? Number.POSITIVE_INFINITY),
   });
-  // Work that names an item runs in the set of its row, wherever the user is.
-  const byRowsRps = sum(
-    [flow.access, ...flow.services.values()].flatMap(({ loads }) => loads),
-    ({ rateRps, work }) =>
-      operationsOf(work).some(
-        ({ operation: { read, write, take } }) => typeof (take ?? write ?? read) === "string",
-      )
-        ? rateRps * messagesTo(id, work)
-        : 0,
-  );
-  const usersShare = max(firstSets(scenario), ({ share }) => share) ?? 0;
-  const busiestRps = byRowsRps / count + (load.rateRps - byRowsRps) * usersShare;
+  const busiestRps =
+    count === 1
+      ? load.rateRps
+      : inBusiestSetRps(scenario, flow, load.rateRps, (work) => messagesTo(id, work));
   return count * busiestRps > CERTAINLY_MORE * load.rateRps
     ? { ...ofSets(1), leastRps: busiestRps, label: `${id} in its busiest set` }
     : { ...ofSets(count), leastRps: load.rateRps };

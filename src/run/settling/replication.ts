@@ -1,6 +1,8 @@
 import { sum } from "d3-array";
 import { instancesOf } from "../../scenario/databases/instances.ts";
 import type { LoadEstimate } from "../../scenario/flow/flow.ts";
+import { commitsOf } from "../../scenario/flow/operations.ts";
+import { perSetRps } from "../../scenario/flow/set-loads.ts";
 import { mainLine } from "../../scenario/places/locations.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 
@@ -10,10 +12,10 @@ export const replicasAsked = (scenario: Scenario, flow: LoadEstimate) => [
   ...ofDatabases(scenario, flow),
 ];
 
-function ofSets({ sets }: Scenario, { storage }: LoadEstimate) {
-  const { applyRate, commits } = sets.storage;
+function ofSets(scenario: Scenario, flow: LoadEstimate) {
+  const { applyRate, commits } = scenario.sets.storage;
   if (applyRate === undefined) return [];
-  const leastRps = Math.min(commits, sum(storage.loads, ({ rateRps }) => rateRps) / sets.count);
+  const leastRps = Math.min(commits, perSetRps(scenario, flow, flow.storage, commitsOf));
   const label = "a replica of a set's database";
   return [{ id: "sets", label, leastRps, capacityRps: applyRate, room: Number.POSITIVE_INFINITY }];
 }

@@ -6,7 +6,7 @@ import { orderOf, planOfRung } from "../rungs.ts";
 import type { Scenario } from "../scenario.ts";
 import type { Price } from "../units/price.ts";
 import { duration } from "../units/unit.ts";
-import { contradiction, type Finding, type KeyPath } from "./finding.ts";
+import { contradiction, type Finding, type KeyPath, listedNames } from "./finding.ts";
 
 const DAY_MS = 86_400_000;
 const RUN_MAX_MS = 7 * DAY_MS;
@@ -116,9 +116,29 @@ function checkPackets({ packets }: Scenario): Finding[] {
 
 /** Each region needs a set to create orders. */
 function checkSets({ sets, regions }: Scenario): Finding[] {
-  const homes = regions.filter(({ orders }) => orders === undefined).length;
-  if (sets.count >= homes) return [];
-  return [contradiction(["sets", "count"], `at least ${homes}: each region needs a set`, [["regions"]])];
+  const homes = regions.filter(({ orders }) => orders === undefined);
+  const { in: listed } = sets;
+  const misplaced = listed === undefined ? [] : checkPlacesOfSets(listed, regions);
+  if (misplaced.length > 0) return misplaced;
+  const firstTurns = homes.map(({ campuses }, i) => listed?.findIndex((one) => campuses.includes(one)) ?? i);
+  const least = Math.max(-1, ...firstTurns) + 1;
+  if (sets.count >= least) return [];
+  const expected = `at least ${least}: each region needs a set${listed === undefined ? "" : ", and sets follow the order of sets.in"}`;
+  return [contradiction(["sets", "count"], expected, [["regions"], ["sets", "in"]])];
+}
+
+/** `sets.in` must name each region that takes its own orders, and no other region. */
+function checkPlacesOfSets(listed: readonly string[], regions: Scenario["regions"]): Finding[] {
+  const path = ["sets", "in"];
+  return regions.flatMap(({ id, orders, campuses }) => {
+    const first = listed.findIndex((campus) => campuses.includes(campus));
+    if (orders === undefined) {
+      const expected = `a data centre of ${id}, too (${listedNames(campuses)}): each region needs a set`;
+      return first < 0 ? contradiction(path, expected, [["regions"]], `no set in ${id}`) : [];
+    }
+    const expected = `a data centre outside ${id}, which has no sets, because its \`orders\` go to ${orders}`;
+    return first < 0 ? [] : contradiction([...path, first], expected, [["regions"]]);
+  });
 }
 
 /** Sets must join within the run and in order, and an order's number only has space for `SETS_MAX` sets. */

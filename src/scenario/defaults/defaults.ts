@@ -121,7 +121,7 @@ function gateways(access: SourceNode | undefined): object {
 
 const SET_NAME = /^set-(\d+)$/;
 
-/** The number of databases: one for each region with orders of its own, and at least as many as faults, actions and budgets name. */
+/** The number of databases: one for each region with orders of its own, and at least as many as `sets.in` lists, or faults, actions and budgets name. */
 function databases(tree: SourceNode): number {
   const regions = childOf(tree, "regions");
   const homes =
@@ -132,8 +132,10 @@ function databases(tree: SourceNode): number {
     return parts.reduce((most, part) => Math.max(most, highestSet(part)), 0);
   };
   const naming = ["faults", "actions", "switches", "budgets"].flatMap((key) => childOf(tree, key) ?? []);
+  const places = childOf(childOf(tree, "sets"), "in");
+  const listed = places?.kind === "list" ? places.items.length : 0;
   // Too many regions are reported as such, and not as too many sets.
-  return Math.max(1, Math.min(homes.length, PLACES_MAX), ...naming.map(highestSet));
+  return Math.max(1, Math.min(homes.length, PLACES_MAX), listed, ...naming.map(highestSet));
 }
 
 /** If a campus has a single cluster, budgets may still name it as one of several carriers. */

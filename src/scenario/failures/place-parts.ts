@@ -2,6 +2,7 @@ import { mapId } from "../../result/component-id.ts";
 import { isOfDatabase } from "../../result/service-key.ts";
 import { DESCRIBED_BY, isImplied } from "../defaults/implied-components.ts";
 import { meanMs } from "../flow/times.ts";
+import { hasPlacedSets } from "../names.ts";
 import type { DatabaseSpec } from "../parts/databases.ts";
 import { queuesByName } from "../parts/queues.ts";
 import { usesCarriers } from "../parts/traffic.ts";
@@ -59,15 +60,15 @@ const sharedQueueCampuses = (scenario: Scenario): string[] =>
   );
 
 /**
- * Equal for a pair of regions with the same users and sizes. A database or a shared queue makes a region unique. So does a third region,
- * because routes and detours then differ.
+ * Equal for a pair of regions with the same users and sizes. A database or a shared queue makes a region unique. So do placed sets,
+ * and a third region, because routes and detours then differ.
  */
 export function likenessOfRegion(scenario: Scenario, region: number): string {
   const { regions, access, services = {}, databases } = scenario;
   const { id = "", name: _, campuses = [], ...settings } = regions[region] ?? {};
   const isHere = (campus: string) => regionOfCampus(scenario, campus) === region;
   const isUnique = sharedQueueCampuses(scenario).some(isHere) || regions.some(({ orders }) => orders === id);
-  if (regions.length > 2 || databases !== undefined || isUnique) return id;
+  if (regions.length > 2 || databases !== undefined || isUnique || hasPlacedSets(scenario)) return id;
   return JSON.stringify([
     settings,
     campuses.length,
@@ -114,9 +115,11 @@ function campusParts(scenario: Scenario): Part[] {
   const isAssumed = !describesCampuses(scenario);
   const homes = campusesOfSets(scenario);
   const ofQueues = sharedQueueCampuses(scenario);
-  // Campuses hold different servers of each service, and different replicas if the file places them.
+  // Campuses hold different servers of each service, and different replicas if the file places them or their sets.
   const areUnlike =
-    Object.keys(scenario.services ?? {}).length > 0 || scenario.sets.storage.placement !== undefined;
+    Object.keys(scenario.services ?? {}).length > 0 ||
+    scenario.sets.storage.placement !== undefined ||
+    hasPlacedSets(scenario);
   return scenario.regions.flatMap(({ id, campuses, users }, region) =>
     campuses.map((idc) => ({
       group: "campus",

@@ -16,6 +16,7 @@ import { notesOnFaults, notesOnFlushed } from "./fault-notes.ts";
 import { notesOnIdle } from "./idle-keys.ts";
 import { notesOnDefaults } from "./inherited.ts";
 import { type KindOfNote, lineFor } from "./kind-of-note.ts";
+import { notesOnBalance } from "./notes-on-balance.ts";
 import { notesOnClosedClients } from "./notes-on-clients.ts";
 import {
   notesOnConnections,
@@ -114,6 +115,7 @@ const RULES: readonly Rule[] = [
   },
   { notes: oneKind(notesOnSharedBreakers), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnRungs), alsoIn: ["summary", "check"] },
+  { notes: oneKind(notesOnBalance), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnMasking), alsoIn: ["check"] },
   { notes: oneKind(notesOnUploads), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnSecondConnections), alsoIn: ["summary", "check"] },

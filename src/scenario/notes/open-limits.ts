@@ -1,10 +1,11 @@
-import { sum } from "d3-array";
 import type { Need } from "../../result/parts/need.ts";
 import { conditionsOf, roundedUp } from "../../result/parts/needs.ts";
 import { keysSentence, needsSentence } from "../../result/parts/needs-text.ts";
 import { serviceKey } from "../../result/service-key.ts";
 import { msg, plainText } from "../../result/text/message.ts";
-import { busyCores, type LoadEstimate, type PartLoad } from "../flow/flow.ts";
+import { busyCores, type LoadEstimate } from "../flow/flow.ts";
+import { commitsOf, readsOf } from "../flow/operations.ts";
+import { asInBusiestSet, perSetRps } from "../flow/set-loads.ts";
 import type { Scenario } from "../scenario.ts";
 import { serverCount } from "../services/work.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
@@ -14,12 +15,18 @@ import { NO_LIMIT } from "../units/unit.ts";
 export function notesOnOpenLimits(scenario: Scenario, flow: LoadEstimate): string[] {
   if (!hasOnlyCustomRequests(scenario)) return [];
   const { services = {}, sets } = scenario;
-  const perSet = (part: PartLoad) => sum(part.loads, ({ rateRps }) => rateRps) / sets.count;
   const ofDatabase = [
     ...(sets.storage.commits === NO_LIMIT
-      ? [{ key: "sets.storage.commits", most: perSet(flow.storage) }]
+      ? [{ key: "sets.storage.commits", most: perSetRps(scenario, flow, flow.storage, commitsOf) }]
       : []),
-    ...(sets.storage.reads === undefined ? [{ key: "sets.storage.reads", most: perSet(flow.reads) }] : []),
+    ...(sets.storage.reads === undefined
+      ? [
+          {
+            key: "sets.storage.reads",
+            most: perSetRps(scenario, flow, flow.reads, (work) => readsOf(work, sets.cache.hit)),
+          },
+        ]
+      : []),
   ];
   const loads = [
     ...Object.entries(services).flatMap(([name, service]) => {
@@ -28,7 +35,7 @@ export function notesOnOpenLimits(scenario: Scenario, flow: LoadEstimate): strin
       return [
         {
           key: `${serviceKey(name, services[name])}.cores`,
-          most: busyCores(part) / serverCount(service, scenario),
+          most: busyCores(asInBusiestSet(scenario, flow, service, part)) / serverCount(service, scenario),
         },
       ];
     }),

@@ -1,6 +1,16 @@
 import { z } from "zod";
 import { distribution } from "../schema/distribution.ts";
-import { assumed, flag, type LeafMeta, lifted, positive, quantity, role } from "../schema/leaf.ts";
+import {
+  assumed,
+  flag,
+  type LeafMeta,
+  leaf,
+  lifted,
+  positive,
+  quantity,
+  reference,
+  role,
+} from "../schema/leaf.ts";
 import { count, countOrNone, duration, durationOrNone, factor, rate, share } from "../units/unit.ts";
 import { grabSchema } from "./grab.ts";
 import { momentLeaf } from "./moment.ts";
@@ -146,6 +156,11 @@ export const setsSchema = z
       ),
       { max: 1000 },
     ).prefault(48),
+    in: leaf(
+      z.array(reference("campus", "The data centre of a set")).min(1),
+      "Data centre of each set, in turn; a name may occur several times. If there are more sets than names, the list starts again. By default [[all data centres in turn]]",
+      { unit: "names", example: ["main-1", "main-2", "main-1"], expected: "a list of data centres" },
+    ).optional(),
     ring: z
       .strictObject({
         virtualNodes: positive(

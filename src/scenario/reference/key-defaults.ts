@@ -93,7 +93,7 @@ const COMPUTED: Readonly<Record<string, { gala?: string; neutral?: string }>> = 
   "access.cores": { neutral: "a core for each worker; 4 if the file sets `servers`, but not `workers`" },
   "access.blocking": { neutral: "`false`; true if the file sets `servers` or `workers`" },
   "network.callTimeout": { neutral: "`1s`, or twice the p99 of slower work" },
-  "sets.count": { neutral: "one for each region, or as many as the file names" },
+  "sets.count": { neutral: "one for each region, or as many as `sets.in` lists or the file names" },
   "sets.cache.hit": {
     neutral: "`0%`; as under gala if the file has `sets.cache` or a fault that takes a cache down",
   },

@@ -3,13 +3,13 @@
 import { sum } from "d3-array";
 import { hasTrait } from "../../result/fault-traits.ts";
 import type { Span } from "../../result/span.ts";
+import { quietestSetShare } from "../failures/sets.ts";
 import { traverseCalls } from "../flow/call-graph.ts";
 import { callsOf, operationsOf, type WorkStep } from "../flow/operations.ts";
 import { begunIn } from "../flow/rates.ts";
 import { withSteadyTraffic } from "../flow/steady.ts";
 import { activeFaults } from "../names.ts";
 import { faultTarget } from "../parts/faults.ts";
-import { campusesOfSets } from "../places/locations.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { hasNewOrders, reachOf, setsHitBy } from "../services/cells.ts";
 import { hasCells } from "../services/shards.ts";
@@ -33,7 +33,8 @@ export function ofMasks(scenario: Scenario): number[] {
   );
   if (!hasOnlyCustomRequests(scenario) || hasPartialProbes || faults.some((fault) => isGray(fault, scenario)))
     return [1];
-  const share = smallestShare(scenario);
+  // Each region judges a set by its own calls.
+  const share = quietestSetShare(scenario);
   const callsIn = (period: Span): number =>
     (share * newOrdersRps(withSteadyTraffic(scenario, period)) * (period.toMs - period.fromMs)) / 1000;
   const ofProbes = { window: 1000 / health.probes, minCalls: 1 };
@@ -95,15 +96,3 @@ const newOrdersRps = (scenario: Scenario): number =>
   sum(begunIn(scenario, undefined).requests, ([name, rps]) =>
     scenario.requests?.[name]?.home === "new" ? rps : 0,
   );
-
-/** The smallest share of all new orders that a region sends to one set. Each region judges by its own calls. */
-function smallestShare(scenario: Scenario): number {
-  const { regions } = scenario;
-  const homes = campusesOfSets(scenario);
-  return Math.min(
-    ...regions.flatMap(({ id, users, orders = id }) => {
-      const campuses = regions.find((region) => region.id === orders)?.campuses ?? [];
-      return users > 0 ? users / homes.filter((home) => campuses.includes(home)).length : [];
-    }),
-  );
-}

@@ -4,6 +4,7 @@ import { max } from "d3-array";
 import type { DistributionSpec } from "../../kernel/distribution.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { begunIn } from "../flow/rates.ts";
+import { skewOfSets } from "../flow/set-loads.ts";
 import { meanMs, quantileMs } from "../flow/times.ts";
 import { activeFaults } from "../names.ts";
 import type { Scenario } from "../scenario.ts";
@@ -21,7 +22,8 @@ export function ofTransactions(scenario: Scenario): number[] {
   const waiters = waitersOfHotRow(scenario, heldMs);
   const ofLocks = waiters > 0 ? [heldMs / (waiters * deadlockCheck)] : [];
   if (connections === undefined) return ofLocks;
-  const busy = (transactionsRps(scenario) / scenario.sets.count / 1000) * slowestMs(scenario, heldMs);
+  const inSetRps = (skewOfSets(scenario).busiest * transactionsRps(scenario)) / scenario.sets.count;
+  const busy = (inSetRps / 1000) * slowestMs(scenario, heldMs);
   const mayRunOut = busy >= BUSY_MIN * connections || waiters > 0 || regions !== undefined;
   return mayRunOut ? [...ofLocks, connections / CONNECTIONS_MIN] : ofLocks;
 }

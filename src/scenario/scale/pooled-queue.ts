@@ -4,9 +4,11 @@
  */
 import { sum } from "d3-array";
 import { hasTrait } from "../../result/fault-traits.ts";
+import { busiestSetShare } from "../failures/sets.ts";
 import { estimateLoad, type LoadEstimate } from "../flow/flow.ts";
 import { messagesTo } from "../flow/operations.ts";
 import { begunIn } from "../flow/rates.ts";
+import { skewOfSets } from "../flow/set-loads.ts";
 import { withSteadyTraffic } from "../flow/steady.ts";
 import { meanMs } from "../flow/times.ts";
 import { activeActions, activeFaults } from "../names.ts";
@@ -20,7 +22,6 @@ import { isBuiltInBank } from "../steps.ts";
 import { callMsDuring } from "./partners.ts";
 import { BUSY_MIN } from "./pools.ts";
 import { valuesByHand } from "./services.ts";
-import { busiestSetShare } from "./set-data.ts";
 
 /** One instance of a queue. Unless a queue is shared, each set (cell) has an instance. Rates and sizes are those of the real system. */
 export interface PooledQueue {
@@ -39,6 +40,10 @@ export interface PooledQueue {
   /** Rate of messages at the peak of all traffic, and its mean in a period. */
   readonly ratePerMs: number;
   rateDuring(atMs: number, forMs: number): number;
+  /** Mean rate from the start of a fault. A fault of some sets may hit the quietest instance. */
+  rateWhereHit(fault: Fault, forMs: number): number;
+  /** The rate in the busiest instance of placed sets, as a multiple of the mean. */
+  readonly skew: number;
   messagesInRun(): number;
   /** For each budget that counts messages, such as late or dead ones: how many it allows in all instances. */
   allowedMessages(): number[];
@@ -49,7 +54,7 @@ export interface PooledQueue {
   /** The faults that may leave a backlog. */
   readonly faults: readonly (Fault & { readonly forMs: number })[];
   /** The faults that slow the consumers, each with the time that a message then takes. */
-  readonly slowdowns: readonly { readonly messageMs: number; readonly at: number; readonly forMs: number }[];
+  readonly slowdowns: readonly (Fault & { readonly messageMs: number; readonly forMs: number })[];
   /** The numbers of consumers that actions set. */
   readonly consumersAfterActions: readonly number[];
   /** Whether the consumers are busy, or a fault or action affects the queue. */
@@ -74,6 +79,9 @@ export function pooledQueue(
     // A period without traffic can only have the messages that a busier one has left.
     return messagesRps(steady, estimateLoad(steady), name) / 1000 / count || ratePerMs;
   };
+  const { busiest, quietest } = count === 1 ? { busiest: 1, quietest: 1 } : skewOfSets(scenario);
+  const rateWhereHit = (fault: Fault, forMs: number): number =>
+    rateDuring(fault.at, forMs) * ("sets" in fault && fault.sets !== "all" ? quietest : 1);
   const usualMessageMs = load?.heldMs ?? meanMs(spec.serviceTime);
   const messageMsDuring = (fault: Fault): number => {
     if (hasTrait(fault, "degrades partner")) return callMsDuring(fault, usualMessageMs, timeout);
@@ -85,7 +93,7 @@ export function pooledQueue(
   const hasAction = activeActions(scenario).some(({ set }) =>
     [`queues.${name}.`, `partners.${calls}.`].some((key) => set.startsWith(key)),
   );
-  const isBusy = (ratePerMs * usualMessageMs) / spec.consumers >= BUSY_MIN;
+  const isBusy = (busiest * ratePerMs * usualMessageMs) / spec.consumers >= BUSY_MIN;
   const callsService = Object.hasOwn(scenario.services ?? {}, serviceOf(calls ?? ""));
   const messagesInRun = () => rateDuring(run.begin, run.to - run.begin) * (run.to - run.begin);
   return {
@@ -99,13 +107,15 @@ export function pooledQueue(
     allowedLagMs: spec.allowedLag ?? queues.allowedLag,
     ratePerMs,
     rateDuring,
+    rateWhereHit,
+    skew: busiest,
     messagesInRun,
     allowedMessages: () => allowedMessages(scenario, name, count * messagesInRun()),
     repairsDeadLetters: isBuiltIn(name, spec) && queues.reconciliation.enabled,
     usualMessageMs,
     faults,
     slowdowns: faults
-      .map((fault) => ({ messageMs: messageMsDuring(fault), at: fault.at, forMs: fault.forMs }))
+      .map((fault) => ({ ...fault, messageMs: messageMsDuring(fault) }))
       .filter(({ messageMs }) => messageMs > usualMessageMs),
     consumersAfterActions: valuesByHand(scenario, settingOfQueue(name)),
     mayHaveBacklog: isBusy || faults.length > 0 || hasAction,

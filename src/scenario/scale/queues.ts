@@ -66,12 +66,13 @@ const STOPPED_MESSAGES_MIN = 10;
  * The lag during a stop is the age of the first message to arrive, so its error is the gap between two simulated messages. That gap may be a
  * tenth of the fault, or of the allowed lag if that is longer. A later spike does not make up for a quiet beginning.
  */
-function stopLimits({ faults, rateDuring, allowedLagMs }: PooledQueue): Limits {
+function stopLimits({ faults, rateWhereHit, allowedLagMs }: PooledQueue): Limits {
   return faults
     .filter((fault) => hasTrait(fault, "stops consumers", "stops broker"))
-    .map(({ at, forMs }) => {
-      const initialRate = rateDuring(at, forMs / STOPPED_MESSAGES_MIN);
-      const messages = Math.min(rateDuring(at, forMs), initialRate) * Math.max(forMs, allowedLagMs);
+    .map((fault) => {
+      const { forMs } = fault;
+      const initialRate = rateWhereHit(fault, forMs / STOPPED_MESSAGES_MIN);
+      const messages = Math.min(rateWhereHit(fault, forMs), initialRate) * Math.max(forMs, allowedLagMs);
       return messages / STOPPED_MESSAGES_MIN;
     });
 }
@@ -127,10 +128,11 @@ function budgetLimits({ faults, mayCallFaultyService, allowedMessages }: PooledQ
 /** Simulated messages that a pool must get, or be able to process, during a slowdown. With fewer, chance decides its backlog. */
 const SLOWED_MESSAGES_MIN = 50;
 
-function slowdownLimits({ spec, rateDuring, slowdowns }: PooledQueue): Limits {
-  return slowdowns.map(({ messageMs, at, forMs }) => {
+function slowdownLimits({ spec, rateWhereHit, slowdowns }: PooledQueue): Limits {
+  return slowdowns.map((fault) => {
+    const { messageMs, forMs } = fault;
     const capacityPerMs = spec.consumers / messageMs;
-    const messages = forMs * Math.max(rateDuring(at, forMs), capacityPerMs);
+    const messages = forMs * Math.max(rateWhereHit(fault, forMs), capacityPerMs);
     return messages / SLOWED_MESSAGES_MIN;
   });
 }
@@ -214,12 +216,12 @@ function prefetchLimits({ spec, faults, slowdowns }: PooledQueue): Limits {
 }
 
 /** A simulated message blocks an ordered partition only as long as one real message does, not k. So a pool is right only if order delays nothing. */
-function orderLimits({ spec, ratePerMs, usualMessageMs, mayHaveBacklog }: PooledQueue): Limits {
+function orderLimits({ spec, ratePerMs, skew, usualMessageMs, mayHaveBacklog }: PooledQueue): Limits {
   const { order, failure, ackLoss, poison, retryPause } = spec;
   if (order !== "user") return ANY_SCALE;
   const retriedShare = failure + ackLoss;
   const blockedMs = usualMessageMs + retriedShare * retryPause;
-  const hasBusyPartition = (ratePerMs / spec.partitions) * blockedMs >= BUSY_MIN;
+  const hasBusyPartition = ((skew * ratePerMs) / spec.partitions) * blockedMs >= BUSY_MIN;
   return mayHaveBacklog || poison > 0 || hasBusyPartition ? FULL_SCALE : ANY_SCALE;
 }
 

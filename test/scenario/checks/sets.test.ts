@@ -11,6 +11,21 @@ test("each region needs a set", () => {
   ]);
 });
 
+test("a list of data centres must give each region a set, among the first sets", () => {
+  const refused = (sets: string, ...set: string[]) =>
+    messages(small(`${regions}\nsets: {${sets}}`), set).map(
+      (text) => /sets\.[\w.]+: found [^,]+/.exec(text)?.[0],
+    );
+  expect(refused("count: 3, in: [a, a, d]")).toEqual([]);
+  expect(refused("count: 3, in: [a, b]")).toEqual(["sets.in: found no set in sh"]);
+  expect(refused("count: 2, in: [a, a, d]")).toEqual(["sets.count: found 2"]);
+  expect(refused("count: 2, in: [a, a, d], joins: [{at: '20:20'}]")).toEqual(["sets.count: found 2"]);
+  expect(refused("count: 3, in: [a, e, d]")).toEqual(['sets.in.1: found "e"']);
+  expect(refused("count: 3, in: []")).toHaveLength(1);
+  expect(refused("count: 3, in: [a, b]", "regions.sh.orders=sz")).toEqual([]);
+  expect(refused("count: 3, in: [a, d]", "regions.sh.orders=sz")).toEqual(['sets.in.1: found "d"']);
+});
+
 test("sets join within the run, in order, up to 1,000 sets", () => {
   const joins = (text: string) => messages(small(`sets: {count: 48, joins: [${text}]}`));
   expect(joins('{at: "20:20"}, {at: "20:20", count: 3}, {at: "20:40"}')).toEqual([]);

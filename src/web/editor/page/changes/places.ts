@@ -4,7 +4,7 @@ import { type EditedText, memberOf, type Path } from "../../../../scenario/edit/
 import { InputError } from "../../../../scenario/input-error.ts";
 import { idcIds } from "../../../../scenario/names.ts";
 import type { ServerCounts } from "../../../../scenario/parts/access.ts";
-import { campusesOfCache } from "../../../../scenario/places/locations.ts";
+import { campusesOfCache, campusesOfSets } from "../../../../scenario/places/locations.ts";
 import type { Draft, ValidDraft } from "../draft.ts";
 import { NEW_FAILOVER, NEW_LINE } from "./blueprints.ts";
 import { removeReplica } from "./databases.ts";
@@ -51,7 +51,8 @@ export function addRegion(file: EditedText, draft: ValidDraft, id: string): void
   const { scenario, system } = draft;
   const { regions, access } = scenario;
   writePlaces(file, draft);
-  file.add(["regions"], { id, users: "0%", campuses: [freeName(file, `${id}-1`)] });
+  const zone = freeName(file, `${id}-1`);
+  file.add(["regions"], { id, users: "0%", campuses: [zone] });
   divideUsers(file, [...regions.map(({ users }) => users), 1 / regions.length]);
   const bandwidth = file.value(["lines", 0, "bandwidth"]) ?? NEW_LINE.bandwidth;
   for (const other of regions)
@@ -60,7 +61,10 @@ export function addRegion(file: EditedText, draft: ValidDraft, id: string): void
     file.set(["access", "elsewhere"], NEW_FAILOVER.users);
   if (typeof access.servers === "object")
     file.set(["access", "servers", id], Math.max(...Object.values(access.servers)));
-  if (scenario.sets.count <= regions.length && file.value(["sets", "count"]) !== undefined)
+  if (scenario.sets.in !== undefined) {
+    file.set(["sets", "in"], [...campusesOfSets(scenario).slice(0, scenario.sets.count), zone]);
+    file.set(["sets", "count"], scenario.sets.count + 1);
+  } else if (scenario.sets.count <= regions.length && file.value(["sets", "count"]) !== undefined)
     file.set(["sets", "count"], regions.length + 1);
   for (const name of file.keys("services")) {
     if (scenario.services?.[name]?.shards === "sets") continue;
@@ -125,7 +129,7 @@ export function removeZone(file: EditedText, draft: ValidDraft, region: number, 
   removeItems(file, ["regions", region, "campuses"], (id) => id === zone);
 }
 
-/** Removes the servers and replicas in some places, and the places of caches there. Primaries, and services that run nowhere else, move to the region `heir`. */
+/** Removes the servers and replicas in some places, and the places of caches there. Primaries, listed sets, and services that run nowhere else, move to the region `heir`. */
 function vacate(file: EditedText, { scenario }: ValidDraft, places: readonly unknown[], heir: string): void {
   const moveServers = (path: Path, servers: ServerCounts | undefined) => {
     if (typeof servers !== "object" || !Object.keys(servers).some((place) => places.includes(place))) return;
@@ -149,6 +153,11 @@ function vacate(file: EditedText, { scenario }: ValidDraft, places: readonly unk
     for (const [i, replica] of [...replicas.entries()].reverse())
       if (places.includes(replica.in)) removeReplica(file, name, i);
   }
+  if (scenario.sets.in?.some((home) => places.includes(home)))
+    file.set(
+      ["sets", "in"],
+      scenario.sets.in.map((home) => (places.includes(home) ? zone : home)),
+    );
   for (const name of file.keys("queues"))
     removeItems(file, ["queues", name, "in"], (id) => places.includes(id));
 }
