@@ -13,10 +13,11 @@ import {
   setNeed,
 } from "../../../src/web/editor/page/changes/calls.ts";
 import { applyOverrides, collectLater } from "../../../src/web/editor/page/changes/fixes.ts";
+import { addRegion, removeRegion, removeZone } from "../../../src/web/editor/page/changes/places.ts";
 import { renamePart } from "../../../src/web/editor/page/changes/rename-part.ts";
 import { Draft } from "../../../src/web/editor/page/draft.ts";
 import { ROOT } from "../../house/sources.ts";
-import { SHOP } from "./drafts.ts";
+import { fromGallery, SHOP, valid } from "./drafts.ts";
 
 const FOLDER = join(ROOT, "scenarios");
 
@@ -113,4 +114,21 @@ describe("what a click on the map writes into the file", () => {
     const overridden = loadAny({ text, name: "shop.yaml" }, { set });
     expect(new Draft(file.text).scenario).toEqual(overridden.ok && overridden.scenario);
   });
+});
+
+test("listed sets stay valid when a place is added or removed", () => {
+  const draft = valid(fromGallery("singles-day.yaml"));
+  const listAfter = (change: (file: EditedText) => void) =>
+    changed(draft.text, (file) => file.remove(["faults"]), change)
+      .items("sets", "in")
+      .join(" ");
+  expect(listAfter((file) => addRegion(file, draft, "north"))).toBe(
+    "east-1 east-2 east-3 west-1 east-1 east-2 east-3 west-2 north-1",
+  );
+  expect(listAfter((file) => removeZone(file, draft, 1, "west-1"))).toBe(
+    "east-1 east-2 east-3 west-2 east-1 east-2 east-3 west-2",
+  );
+  expect(listAfter((file) => removeRegion(file, draft, 1))).toBe(
+    "east-1 east-2 east-3 east-1 east-1 east-2 east-3 east-1",
+  );
 });
