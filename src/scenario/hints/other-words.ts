@@ -112,6 +112,13 @@ export const OTHER_WORDS: readonly OtherWord[] = [
     cellsAsSets,
     "a cell is called a set. `sets.count` is their number, and a service with `shards: sets` has servers in each. All sets share a named database",
   ),
+  {
+    as: "value",
+    at: paths("sets.count"),
+    // A map or a list has no word.
+    words: /^$/,
+    note: "`sets.count` is the number of all sets, and `sets.in` lists their data centres, as in `in: [a, b, a]`",
+  },
 
   key("traffic.*", "rate", "traffic.background", traffic.rateAsBackground),
   {

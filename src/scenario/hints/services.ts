@@ -208,12 +208,11 @@ export const dependenciesAsSteps: Translate = ({ path, here, name, value, beside
   const used = stepsOf(file).flatMap(({ service, step }) =>
     service === name ? calleeOf(step.call ?? step.publish) : [],
   );
-  const steps = listOf(value)
-    .map(wordOf)
-    .filter((other) => !used.includes(other))
-    .map((other) => stepTo(other, file));
+  const names = listOf(value).map(wordOf);
+  const steps = names.filter((other) => !used.includes(other)).map((other) => stepTo(other, file));
   const { does = [] } = beside;
-  if (!Array.isArray(does) || steps.includes(undefined)) return undefined;
+  // A dependency that is written as a map says more than a name.
+  if (!Array.isArray(does) || names.includes("") || steps.includes(undefined)) return undefined;
   return {
     edits: [remove(path), ...(steps.length === 0 ? [] : [set([...here, "does"], [...does, ...steps])])],
     note: "a service calls others in its `does`, one after another",

@@ -242,6 +242,11 @@ test.each([
   ["a cache that no service has", fault("kind: flushCache")],
   ["a length without a unit", fault("kind: loseIdc, idc: b, duration: 5")],
   ["an unknown dependency", "services.web.dependsOn: [cards]"],
+  [
+    "dependencies in a map, as in Docker Compose",
+    "services.app.depends_on: {db: {condition: service_healthy}}",
+  ],
+  ["dependencies with settings", "services.app.dependsOn: [{name: db, timeout: 1s}]"],
   ["stages, which may count users or requests", "traffic.buy.stages: [{duration: 2m, target: 100}]"],
   ["a backup that is no line", lines(line("main", "backup: 100Mbps"))],
   ["an unknown kind of replication", "databases.db.replication: semi"],
@@ -308,6 +313,12 @@ test("The hit rate of a lost cache counts as assumed only if something reads fro
 test("Regions that are written as a map hide no error inside.", () => {
   const found = problems(systemWith("regions: {eu: {users: all, campuses: [a, b]}}"));
   expect(found.map(({ path }) => path)).toEqual(["regions", "regions.eu.users"]);
+});
+
+test("A number of sets for each region leads to the list of their data centres.", () => {
+  const [problem] = problems(systemWith("sets.count: {eu: 3}"));
+  expect(problem?.why).toContain("sets.in");
+  expect(problems(systemWith("sets.count: many"))[0]?.why).not.toContain("sets.in");
 });
 
 test("Services that are written as a list hide no error inside, and their positions are no names.", () => {
