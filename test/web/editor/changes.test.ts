@@ -15,6 +15,7 @@ import {
 import { applyOverrides, collectLater } from "../../../src/web/editor/page/changes/fixes.ts";
 import { addRegion, removeRegion, removeZone } from "../../../src/web/editor/page/changes/places.ts";
 import { renamePart } from "../../../src/web/editor/page/changes/rename-part.ts";
+import { serversByPlace } from "../../../src/web/editor/page/changes/servers.ts";
 import { Draft } from "../../../src/web/editor/page/draft.ts";
 import { ROOT } from "../../house/sources.ts";
 import { fromGallery, SHOP, valid } from "./drafts.ts";
@@ -115,6 +116,20 @@ describe("what a click on the map writes into the file", () => {
     expect(new Draft(file.text).scenario).toEqual(overridden.ok && overridden.scenario);
   });
 });
+
+test.each([32, { east: 24, west: 8 }])(
+  "the listed set of a new region takes no servers from others: %j",
+  (servers) => {
+    const edited = (text: string, edit: (file: EditedText) => void) =>
+      valid(new Draft(changed(text, edit).text));
+    const draft = edited(fromGallery("singles-day.yaml").text, (file) =>
+      file.set(["services", "shop", "servers"], servers),
+    );
+    const { scenario } = edited(draft.text, (file) => addRegion(file, draft, "north"));
+    const inRegions = serversByPlace(scenario, "shop");
+    expect(["east", "west", "north"].map((id) => inRegions.get(id))).toEqual([24, 8, 4]);
+  },
+);
 
 test("listed sets stay valid when a place is added or removed", () => {
   const draft = valid(fromGallery("singles-day.yaml"));

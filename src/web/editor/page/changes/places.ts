@@ -4,12 +4,13 @@ import { type EditedText, memberOf, type Path } from "../../../../scenario/edit/
 import { InputError } from "../../../../scenario/input-error.ts";
 import { idcIds } from "../../../../scenario/names.ts";
 import type { ServerCounts } from "../../../../scenario/parts/access.ts";
-import { campusesOfCache, campusesOfSets } from "../../../../scenario/places/locations.ts";
+import { campusesOfCache } from "../../../../scenario/places/locations.ts";
 import type { Draft, ValidDraft } from "../draft.ts";
 import { NEW_FAILOVER, NEW_LINE } from "./blueprints.ts";
 import { removeReplica } from "./databases.ts";
 import { freeName } from "./names.ts";
 import { serversByPlace, setServers } from "./servers.ts";
+import { addListedSet } from "./sets.ts";
 
 /** Writes out a list that the file has by default, so that one of its elements can change. */
 export function writeList(file: EditedText, draft: Draft, path: Path): void {
@@ -61,10 +62,8 @@ export function addRegion(file: EditedText, draft: ValidDraft, id: string): void
     file.set(["access", "elsewhere"], NEW_FAILOVER.users);
   if (typeof access.servers === "object")
     file.set(["access", "servers", id], Math.max(...Object.values(access.servers)));
-  if (scenario.sets.in !== undefined) {
-    file.set(["sets", "in"], [...campusesOfSets(scenario).slice(0, scenario.sets.count), zone]);
-    file.set(["sets", "count"], scenario.sets.count + 1);
-  } else if (scenario.sets.count <= regions.length && file.value(["sets", "count"]) !== undefined)
+  if (scenario.sets.in !== undefined) addListedSet(file, scenario, id, zone);
+  else if (scenario.sets.count <= regions.length && file.value(["sets", "count"]) !== undefined)
     file.set(["sets", "count"], regions.length + 1);
   for (const name of file.keys("services")) {
     if (scenario.services?.[name]?.shards === "sets") continue;

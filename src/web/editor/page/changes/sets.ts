@@ -1,4 +1,5 @@
 import type { EditedText } from "../../../../scenario/edit/edited-text.ts";
+import { type ServerCounts, totalOf } from "../../../../scenario/parts/access.ts";
 import { campusesOfSets, regionOfCampus } from "../../../../scenario/places/locations.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
 import { partsInUse } from "../../../../scenario/tested/parts-in-use.ts";
@@ -20,11 +21,8 @@ export function addSet(file: EditedText, scenario: Scenario): void {
     .map((campus) => scenario.regions[regionOfCampus(scenario, campus)]?.id ?? "");
   const region = regionsOfSets.pop() ?? "";
   const setsThere = regionsOfSets.filter((id) => id === region).length;
-  const grown = (servers: number, sets: number) => servers + Math.ceil(servers / sets);
-  for (const [name, { shards, servers }] of Object.entries(scenario.services ?? {})) {
-    const path = ["services", name, "servers"];
-    if (shards !== "sets" || file.value(path) === undefined) continue;
-    if (typeof servers === "number") file.set(path, grown(servers, count));
+  for (const [name, servers] of serversInSets(file, scenario)) {
+    if (typeof servers === "number") file.set(["services", name, "servers"], grown(servers, count));
     else if (setsThere > 0)
       setServers(
         file,
@@ -35,3 +33,24 @@ export function addSet(file: EditedText, scenario: Scenario): void {
       );
   }
 }
+
+/** Lists a further set in the data centre of a new region. It gets the servers of an average set. */
+export function addListedSet(file: EditedText, scenario: Scenario, region: string, zone: string): void {
+  const { count } = scenario.sets;
+  file.set(["sets", "in"], [...campusesOfSets(scenario).slice(0, count), zone]);
+  file.set(["sets", "count"], count + 1);
+  for (const [name, servers] of serversInSets(file, scenario)) {
+    if (typeof servers === "number") file.set(["services", name, "servers"], grown(servers, count));
+    else setServers(file, scenario, name, region, Math.ceil(totalOf(servers) / count));
+  }
+}
+
+const grown = (servers: number, sets: number): number => servers + Math.ceil(servers / sets);
+
+/** The services that run in each set, with their servers, if the file counts these. */
+const serversInSets = (file: EditedText, { services = {} }: Scenario): [string, ServerCounts][] =>
+  Object.entries(services).flatMap(([name, { shards, servers }]): [string, ServerCounts][] =>
+    shards === "sets" && servers !== undefined && file.value(["services", name, "servers"]) !== undefined
+      ? [[name, servers]]
+      : [],
+  );
