@@ -178,7 +178,7 @@ export const setsSchema = z
             count,
             role("size", {
               description:
-                "Number of sets that join at this time. They continue the numbering, and are assigned to the data centres in turn",
+                "Number of sets that join at this time. They continue the numbering, and the order of data centres (`sets.in`)",
               assumed: JOINS,
             }),
             { max: 1000 },
