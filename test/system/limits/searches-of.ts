@@ -61,7 +61,7 @@ async function printed(text: string, command: string, words: readonly string[], 
     if (exitCode === 2) return undefined;
     const { stdout } = terminal.printed;
     const all = (command === "capacity" ? sentenceLines(stdout) : stdout).replace(/\n {2}/g, " ").split("\n");
-    const end = all.findIndex((line) => /^(A: |Tested in \d+ runs: )/.test(line));
+    const end = all.findIndex((line) => /^(A: |Tested in \d+ runs)/.test(line));
     return { lines: all.slice(0, end), json: written && readFileSync(join(folder, written), "utf8") };
   } finally {
     rmSync(folder, { recursive: true, force: true });
