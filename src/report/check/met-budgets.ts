@@ -37,5 +37,5 @@ function itemMarkup(judged: PageVerdict): Markup {
   const bar =
     used !== undefined &&
     html`${gauge(used, "cost")}<div class="used">${withNbsp(wholePercentText(used))} of the allowance used</div>`;
-  return html`<li><strong><bdi>${shorten(name, 60)}</bdi></strong><b>${withNbsp(estimate)}</b><span><bdi>${shorten(inPlainWords(judged.text), 200)}</bdi> must be ${withNbsp(needs)}${details}</span>${bar}</li>\n`;
+  return html`<li><strong><bdi>${shorten(name, 60)}</bdi></strong><b>${withNbsp(estimate)}</b><span><bdi>${withNbsp(shorten(inPlainWords(judged.text), 200))}</bdi> must be ${withNbsp(needs)}${details}</span>${bar}</li>\n`;
 }
