@@ -15,6 +15,7 @@ import {
   withText,
 } from "../result/text/message.ts";
 import { loadLabel } from "./first-screen/words.ts";
+import { utilisation } from "./form/cells.ts";
 import type { SystemHeadroom } from "./headroom-left.ts";
 
 const FAILURES = {
@@ -52,7 +53,7 @@ function estimateText(result: Result, limit: Headroom): Sentence {
 function busyText(result: Result, part: Headroom): Sentence {
   const { full, load, lost, lostIn } = part;
   const { family, lost: rejecting, mayLag } = load.kind;
-  const share = withText(full, (value) => percentText(mayLag === undefined ? Math.min(1, value) : value));
+  const share = mayLag === undefined ? utilisation(full, 3) : withText(full, percentText);
   const busy =
     mayLag === undefined
       ? msg`${share} busy`

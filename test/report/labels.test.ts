@@ -8,6 +8,7 @@ import { readAssets } from "../../src/report/assets.ts";
 import { first } from "../../src/report/first-screen/first.ts";
 import { page as pageOf } from "../../src/report/page.ts";
 import { viewOf } from "../../src/report/view.ts";
+import { latencyLimits } from "../../src/result/derived/people-of.ts";
 import type { Result } from "../../src/result/result.ts";
 import { anyNight } from "./any-night.ts";
 import { launch, openPage } from "./chromium.ts";
@@ -69,6 +70,11 @@ const lostIn = (all: readonly Result["totals"]["shake"][]) =>
 const allLost = ({ totals }: Result) => lostIn(Object.values(totals));
 const avoidedMs = ({ incidents }: Result, place: number) => incidents?.[place]?.avoidedAfterMs;
 const walletLagMs = ({ series }: Result) => highest([series.parts.queues?.wallet?.peakAgeMs]);
+const slowestP99Ms = ({ latencyMs }: Result) =>
+  highest([Object.values(latencyMs).map(({ client }) => client.p99)]);
+/** The highest p99 of the request types that have a latency budget. */
+const budgetedP99Ms = (result: Result) =>
+  Math.max(...latencyLimits(result).map(({ step }) => Number(result.latencyMs[step].client.p99)));
 
 /** The strips of each page in their order, and where `result.json` has their large figures. */
 const FIGURES: Record<keyof typeof PAGES, (result: Result) => Record<string, unknown>> = {
@@ -79,14 +85,20 @@ const FIGURES: Record<keyof typeof PAGES, (result: Result) => Record<string, unk
     "Backup routes": avoidedMs(result, 1),
     "Set masking": avoidedMs(result, 2),
     "Eventual-consistency lag": walletLagMs(result),
+    Latency: budgetedP99Ms(result),
   }),
   cities: (result) => ({
     Degradation: lostIn([result.totals.shake]),
     "Eventual-consistency lag": walletLagMs(result),
     "Backup routes": avoidedMs(result, 0),
     "Set masking": avoidedMs(result, 1),
+    Latency: budgetedP99Ms(result),
   }),
-  shop: (result) => ({ Requests: allLost(result), "Circuit breaker": "never" }),
+  shop: (result) => ({
+    Requests: allLost(result),
+    "Circuit breaker": "never",
+    Latency: slowestP99Ms(result),
+  }),
   regions: (result) => ({
     Requests: allLost(result),
     "Backup routes": "never",
@@ -96,6 +108,7 @@ const FIGURES: Record<keyof typeof PAGES, (result: Result) => Record<string, unk
   cells: (result) => ({
     Requests: allLost(result),
     "Set masking": result.goals?.find(({ figure }) => figure === "timeToMask")?.value,
+    Latency: slowestP99Ms(result),
   }),
   healthy: ({ totals }) => ({
     Requests: Object.values(totals).reduce((sum, { offered }) => sum + offered, 0),
@@ -127,9 +140,10 @@ describe.each(Object.keys(PAGES) as (keyof typeof PAGES)[])("the report of %s", 
     });
   });
 
-  test("has its causes and fixes on the first screen, or else the large figures of all strips", async () => {
+  test("has its causes and fixes on the first screen, or else the large figures of the traffic and all events", async () => {
     const lines = page.locator('.top [data-line="cause"], .top [data-line="remedy"]');
-    const last = (result.cures === undefined ? page.locator(".strip-figure > b:first-child") : lines).last();
+    const figures = page.locator('.strip:not([data-strip="latency"]) .strip-figure > b:first-child');
+    const last = (result.cures === undefined ? figures : lines).last();
     const { y = Number.NaN, height = 0 } = (await last.boundingBox()) ?? {};
     expect(y + height).toBeLessThan(900);
   });

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { utilisation } from "../../src/findings/form/cells.ts";
 import { timelineOf } from "../../src/findings/form/timeline.ts";
 import { titleOf } from "../../src/findings/form/title.ts";
 import { observationsOf } from "../../src/findings/run/impact-at-time.ts";
@@ -14,7 +15,7 @@ import { viewOf } from "../../src/report/view.ts";
 import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
 import type { Result, TimelineEvent } from "../../src/result/result.ts";
 import { CORE_STEPS } from "../../src/result/schema/step-names.ts";
-import { plainText } from "../../src/result/text/message.ts";
+import { constant, plainText } from "../../src/result/text/message.ts";
 import { steady } from "../analysis/ask/small-system.ts";
 import { STORED, stored } from "../findings/stored.ts";
 import { resultOf } from "../system/cases/small-result.ts";
@@ -62,7 +63,7 @@ test("a harm that begins with a later fault belongs to that fault", async () => 
   expect(strips.flatMap(({ facts }) => facts.flatMap((fact) => fact.faults ?? []))).toEqual([faults[1]]);
 });
 
-test("a missed goal gives its strip one of the five places, and the displaced fault annotates the traffic", () => {
+test("a missed goal gives its strip one of the four places, and the displaced fault annotates the traffic", () => {
   const failovers = [
     {
       set: "set-01",
@@ -74,12 +75,19 @@ test("a missed goal gives its strip one of the five places, and the displaced fa
     },
   ];
   const crowded = { ...night, reruns: [], failovers };
-  expect(kindsOf(crowded)).toEqual(["traffic", "carriers", "routes", "masking", "lag"]);
+  expect(kindsOf(crowded)).toEqual(["traffic", "carriers", "routes", "masking", "lag", "latency"]);
   const goals = (night.goals ?? [])
     .slice(0, 1)
     .map((goal) => ({ ...goal, id: "rto", figure: "rto", isKept: false }));
   const { strips, faults } = stripsOf({ ...crowded, goals });
-  expect(strips.map(({ kind }) => kind)).toEqual(["traffic", "failover", "carriers", "routes", "lag"]);
+  expect(strips.map(({ kind }) => kind)).toEqual([
+    "traffic",
+    "failover",
+    "carriers",
+    "routes",
+    "lag",
+    "latency",
+  ]);
   expect(strips.slice(0, 1).flatMap(faultsIn)).toContain(faults[2]);
 });
 
@@ -198,6 +206,32 @@ test("new servers serve after their start", async () => {
 
 test("a fault that only slows answers down brings the latency", async () => {
   const result = await shop("", "faults: [{kind: grayService, service: web, delay: 2s, at: 20s, for: 20s}]");
+  expect(kindsOf(result)).toEqual(["traffic", "latency"]);
+});
+
+test("a latency budget that is met brings the latency, with the budget's request type first", async () => {
+  const types = { quick: "10ms", a: "20ms", b: "400ms", c: "800ms" };
+  const forEach = (text: (wait: string) => string) =>
+    `{${Object.entries(types).map(([name, wait]) => `${name}: ${text(wait)}`)}}`;
+  const result = await resultOf(`traffic: ${forEach(() => steady(5))}
+requests: {${Object.keys(types).map((name) => `${name}: {does: [call: web/${name}]}`)}}
+services: {web: {servers: 1, threads: 50, does: ${forEach((wait) => `[wait: ${wait}]`)}}}
+budgets: [{id: fast, figure: latency, step: quick, quantile: 50%, max: 5s}]`);
+  const strip = stripOf(result, "latency");
+  expect(result.goals).toMatchObject([{ isKept: true }]);
+  expect([strip?.figure, ...(strip?.facts ?? [])].map((fact) => fact?.value)).toMatchObject(
+    ["quick", "c", "b"].map((step) => ({ from: `latencyMs.${step}.client.p99` })),
+  );
+  expect(kindsOf({ ...result, goals: [] })).toEqual(["traffic"]);
+});
+
+test("very slow responses bring the latency, without a budget or a fault", async () => {
+  const result = await resultOf(`client: {timeout: {wifi: 1min, cellular: 1min}, retries: 0}
+traffic: {buy: {background: [{rate: 2/s}, {from: 10s, to: 15s, rate: 40/s}]}}
+requests: {buy: {does: [call: web]}}
+network: {callTimeout: 1min}
+services: {web: {servers: 1, threads: 1, queue: 1000, does: [wait: 100ms]}}`);
+  expect(result.latencyMs.buy?.client.p99).toBeGreaterThan(10_000);
   expect(kindsOf(result)).toEqual(["traffic", "latency"]);
 });
 
@@ -369,7 +403,8 @@ test("the traffic shows the load at which it degrades, unless a fault may be the
 
 test.each(["night", "cities", "shop"] as const)("each strip of %s has a labelled value", async (name) => {
   const hasScale = ({ levels = [], labels }: Lane) =>
-    levels.length > 0 || labels.some(({ tone }) => tone === "late");
+    levels.length > 0 ||
+    labels.some(({ texts }) => texts.flat().some((piece) => typeof piece !== "string" && "value" in piece));
   const { strips } = stripsOf(await PAGES[name]());
   expect(strips.filter(({ lanes }) => !lanes.some(hasScale)).map(({ kind }) => kind)).toEqual([]);
 });
@@ -399,6 +434,25 @@ faults: [{kind: stopConsumers, queue: mails, at: 10s, for: 15s}]
 budgets: [{id: soon, figure: queueAge, queue: mails, max: 30s}]`);
   expect(stripOf(result, "lag")?.figure.value).toMatchObject({ value: result.goals?.[0]?.value });
   expect(kindsOf({ ...result, goals: [] })).not.toContain("lag");
+});
+
+test("a chart with only the lag of a queue names no quorums", async () => {
+  const result = await resultOf(`traffic: {buy: ${steady(5)}}
+requests: {buy: {does: [write: 1, publish: mails]}}
+sets: {count: 2, storage: {replicas: 3, write: 2}}
+queues: {mails: {consumers: 1, allowedLag: 5s}}
+faults: [{kind: stopConsumers, queue: mails, at: 10s, for: 15s}]`);
+  expect(stripOf(result, "lag")?.about.filter((piece) => typeof piece !== "string")).toEqual([]);
+});
+
+test.each([
+  [0.99997, "100"],
+  [0.94, "94"],
+])("a utilisation of %d is written as %s per cent", (share, digits) => {
+  expect(utilisation(constant(share))).toMatchObject({
+    value: share,
+    text: expect.stringMatching(`^${digits}\\s%$`),
+  });
 });
 
 const twoRegions = (fault: string) =>

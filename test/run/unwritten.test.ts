@@ -43,7 +43,7 @@ test("If the file sets no cores, the verdict names the number that each server u
   expect(need?.most).toBeGreaterThanOrEqual(5);
   expect(need?.most).toBeLessThanOrEqual(8);
   expect(open.says).toContain(
-    `note[assumed] each server of app has ${need?.most} cores. Not set in the file: \`services.app.cores\`.`,
+    `note[assumed] this assumes that each server of app has ${need?.most} cores. Not set in the file: \`services.app.cores\`.`,
   );
   const written = await judged(shop, `services.app.cores=${need?.most}`);
   expect([written.isKept, written.result.needs]).toEqual([true, undefined]);
@@ -178,7 +178,7 @@ test("A goal that is only met if users wait longer than usual says so.", async (
   const { isKept, says } = await judged(model);
   expect([isKept, says]).toEqual([
     true,
-    expect.stringMatching(/note\[assumed\] clients wait up to 56 s .*client\.timeout/),
+    expect.stringMatching(/note\[assumed\] this assumes that clients wait up to 56 s .*client\.timeout/),
   ]);
   expect((await judged(model, "client.timeout={wifi: 12s, cellular: 12s}", "client.retries=0")).isKept).toBe(
     false,

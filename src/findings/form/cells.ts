@@ -1,5 +1,6 @@
 import { isRoughCount, scaledCountText } from "../../result/derived/significance.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
+import { FULL } from "../../result/parts/utilisation.ts";
 import type { Result } from "../../result/result.ts";
 import {
   type FormattedNumber,
@@ -27,6 +28,10 @@ export const approximateCountIn = (result: Result, count: SourcedNumber): Format
 
 export const percent = (share: SourcedNumber): FormattedNumber =>
   withText(share, (value) => percentText(value, 2));
+
+/** A busy share. Unlike an availability, it has no use for the digits near 100 %. */
+export const utilisation = (share: SourcedNumber, digits = 2): FormattedNumber =>
+  withText(share, (value) => percentText(value >= FULL ? 1 : value, digits));
 
 export const lasting = (ms: SourcedNumber, digits?: number): FormattedNumber =>
   withText(ms, (value) => durationText(value, digits));

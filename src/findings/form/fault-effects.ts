@@ -72,7 +72,7 @@ function holdDownText(result: Result, { places: [place = 0], untilMs }: FaultGro
     returnedAfterMs === null
       ? []
       : msg`, and returns at ${withTimeText(result, plus(time("atMs"), time("returnedAfterMs")))}`;
-  return msg`${back}; a repaired line first waits for the route's ${{ name: "`holdDown`" }}`;
+  return msg`${back}; a repaired line must first stay up for a while (${{ name: "`holdDown`" }})`;
 }
 
 /** Whether masking can move the requests of some type. */

@@ -115,7 +115,7 @@ function assumptionNotes(result: Result): Note[] {
       needs.length > 0 &&
       note(
         "assumed",
-        msg`${needsTold(result, needs, "has")}${whenSlowedText(result, needs)}. ${keysSentence(needs)}`,
+        msg`this assumes that ${needsTold(result, needs, "has")}${whenSlowedText(result, needs)}. ${keysSentence(needs)}`,
       ),
     isBad && limits.length > 0 && note("default", limits),
     ...(result.notes ?? []).map(({ kind, text }) => ({

@@ -13,7 +13,7 @@ import { breakerStrips } from "./kinds/breakers.ts";
 import { carrierStrips } from "./kinds/carriers.ts";
 import { databaseStrips, leaderStrips } from "./kinds/failover.ts";
 import { lagStrips } from "./kinds/lag.ts";
-import { latencyStrips } from "./kinds/latency.ts";
+import { latencyStrips, needsLatency } from "./kinds/latency.ts";
 import { maskingStrips } from "./kinds/masking.ts";
 import { routeStrips } from "./kinds/routes.ts";
 import { scalingStrips } from "./kinds/scaling.ts";
@@ -33,7 +33,7 @@ const SOURCES: readonly StripSource[] = [
   scalingStrips,
 ];
 
-/** Maximum number of strips below that of the traffic. */
+/** Maximum number of strips between those of the traffic and the latency. */
 const STRIPS_MAX = 4;
 /** Maximum number of marked faults in a lane, and of harms beside a strip. */
 const FAULTS_MAX = 4;
@@ -47,8 +47,6 @@ const KIND_BY_FIGURE: Readonly<Record<string, Strip["kind"]>> = {
   lag: "lag",
   staleReads: "lag",
   staleAge: "lag",
-  latency: "latency",
-  meanLatency: "latency",
 };
 
 /** A run on one time axis. */
@@ -62,7 +60,7 @@ export interface RunStrips {
 interface Options {
   /** The run before a change. */
   readonly before?: Result | undefined;
-  /** Whether the latency is added in any case. Otherwise it needs slow answers, and more than one free place. */
+  /** Whether the latency is added in any case. Otherwise it needs a budget or slow responses. */
   readonly hasLatency?: boolean;
 }
 
@@ -83,12 +81,11 @@ export function stripsOf(result: Result, { before, hasLatency = false }: Options
   const chosen = sort(events, (strip) =>
     Number(events.find(({ kind }) => kind === strip.kind) !== strip),
   ).slice(0, STRIPS_MAX);
-  const latency = latencyStrips(result).filter(
-    (strip) =>
-      hasLatency ||
-      (chosen.length < STRIPS_MAX - 1 &&
-        (missedGoalsIn(result, strip) > 0 || harms.some(({ kind }) => kind === "slow"))),
-  );
+  const isSlowedByFault = harms.some(({ kind }) => kind === "slow");
+  const latency =
+    hasLatency || needsLatency(result) || (isSlowedByFault && chosen.length < STRIPS_MAX - 1)
+      ? latencyStrips(result)
+      : [];
   const untilMs =
     max([result.clock.toMs, ...chosen.map(({ toMs }) => toMs), ...faults.map(({ atMs }) => atMs + 1)]) ?? 0;
   const { axis, traffic, twins } = trafficStrips(result, untilMs, before);

@@ -1,6 +1,6 @@
 import { greatest, groups, sort, sum } from "d3-array";
 import { partLabel } from "../../../findings/first-screen/words.ts";
-import { lasting, percent, present } from "../../../findings/form/cells.ts";
+import { lasting, percent, present, utilisation } from "../../../findings/form/cells.ts";
 import { actsOn, hasTrait, type Trait } from "../../../result/fault-traits.ts";
 import { highestByWindow, utilisationRows } from "../../../result/parts/utilisation.ts";
 import type { Incident, Result } from "../../../result/result.ts";
@@ -90,6 +90,6 @@ function laneOf(result: Result, carrier: string, incidents: readonly Incident[],
     },
   ]);
   return withScale({ heightPx: LANE_PX, columns, outages, labels }, (peak) =>
-    peak.value < BUSY_MIN ? msg`under ${percent(constant(BUSY_MIN))} busy` : msg`${percent(peak)} busy`,
+    peak.value < BUSY_MIN ? msg`under ${percent(constant(BUSY_MIN))} busy` : msg`${utilisation(peak)} busy`,
   );
 }

@@ -46,6 +46,7 @@ const LANE_PX = 18;
 
 /** Replicas or a queue that fell behind. */
 interface Lag {
+  readonly of: "replicas of sets" | "replicas of a database" | "queue";
   readonly name: Sentence;
   readonly values: Values;
   /** Values up to this limit are usual. */
@@ -82,13 +83,19 @@ export const lagStrips: StripSource = (result, faults) => {
       ...extentOf(spans),
       kind: "lag",
       title: "Eventual-consistency lag",
-      about: quorumText(result) ?? ["How far replicas and queues lag behind the writes"],
+      about: aboutText(result, lags),
       lanes,
       figure: { value: worst.peak, tone: "late", what: worst.what },
       facts: lags.flatMap(({ facts }) => facts),
     },
   ];
 };
+
+function aboutText(result: Result, lags: readonly Lag[]): Sentence {
+  if (lags.every(({ of }) => of === "queue")) return ["How long messages wait for their consumers"];
+  const quorum = lags.some(({ of }) => of === "replicas of sets") ? quorumText(result) : undefined;
+  return quorum ?? ["How far replicas and queues lag behind the writes"];
+}
 
 /** N, W and R of the sets, if the system stores data in them. */
 function quorumText(result: Result): Sentence | undefined {
@@ -106,6 +113,7 @@ function replicaLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
     if (peak.value <= LAG_MIN_MS.replica) return [];
     const starts = result.timeline.filter(({ kind, part }) => kind === "lag" && part === database);
     return {
+      of: database === undefined ? "replicas of sets" : "replicas of a database",
       name: database === undefined ? ["replicas"] : msg`replicas of ${{ name: partLabel(result, database) }}`,
       values,
       limit: LAG_MIN_MS.replica,
@@ -132,6 +140,7 @@ function queueLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
       observedDuring(result, fault).some(({ kind, of }) => kind === "late" && of === queue);
     const caughtUp = sumAt(result, ...(hasPackets(result) ? ["money"] : ["books", queue]), "rightAgainAtMs");
     const common = {
+      of: "queue" as const,
       faults: faults.filter((fault) => hits(result, fault, queue) || isDelayedBy(fault)),
       ...(caughtUp.value > 0 && { lastLate: withTimeText(result, caughtUp) }),
       facts: harms

@@ -1,7 +1,9 @@
 import { greatest, quantile, sort } from "d3-array";
+import { figureOfGoal, stepsOfGoal } from "../../../findings/first-screen/budget-words.ts";
 import { requestNoun } from "../../../findings/first-screen/words.ts";
 import { lasting } from "../../../findings/form/cells.ts";
-import type { Result, Step } from "../../../result/result.ts";
+import { harmsOf } from "../../../findings/form/impact.ts";
+import type { Goal, Result, Step } from "../../../result/result.ts";
 import { usedSteps } from "../../../result/steps.ts";
 import { msg, sumAt } from "../../../result/text/message.ts";
 import { quantileOverTime, singleQuantile } from "../../latency-over-time.ts";
@@ -13,13 +15,25 @@ const LANE_PX = 30;
 /** A window is slow from this multiple of the fastest quarter of the windows on. */
 const SLOW = 3;
 
-const LOWER_QUANTILE_NOTE = msg`. A chart with too few requests for a ${{ name: "p99" }} shows ${{ name: "p90" }} or ${{ name: "p50" }}.`;
+const LOWER_QUANTILE_NOTE = msg`. With few responses, a chart shows ${{ name: "p90" }} or ${{ name: "p50" }}, or has gaps.`;
 
-/** The latency at the users, for the slowest kinds of requests. */
+const latencyGoals = (result: Result): Goal[] =>
+  (result.goals ?? []).filter((goal) => ["latency", "meanLatency"].includes(figureOfGoal(result, goal)));
+
+/** Whether the run has a latency budget, or very slow responses. */
+export const needsLatency = (result: Result): boolean =>
+  latencyGoals(result).length > 0 || harmsOf(result).some(({ kind }) => kind === "waited");
+
+/** The latency at the users: for the request types with a latency budget, then for the slowest. */
 export function latencyStrips(result: Result): EventStrip[] {
   const answered = usedSteps(result).filter((step) => result.latencyMs[step].client.count > 0);
   const p99Of = (step: Step) => sumAt(result, "latencyMs", step, "client", "p99");
-  const steps = sort(answered, (step) => -p99Of(step).value).slice(0, LANES_MAX);
+  const budgeted = latencyGoals(result).flatMap((goal) => stepsOfGoal(result, goal));
+  const steps = sort(
+    answered,
+    (step) => !budgeted.includes(step),
+    (step) => -p99Of(step).value,
+  ).slice(0, LANES_MAX);
   const [figure, ...facts] = steps.map(
     (step): Fact => ({
       value: lasting(p99Of(step)),

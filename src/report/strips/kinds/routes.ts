@@ -1,7 +1,7 @@
 import { greatest, groups, sort } from "d3-array";
 import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
 import { partLabel, regionName } from "../../../findings/first-screen/words.ts";
-import { percent } from "../../../findings/form/cells.ts";
+import { utilisation } from "../../../findings/form/cells.ts";
 import { reroutingOf } from "../../../findings/form/reactions.ts";
 import { directionId, hasDirection, parseDirection } from "../../../result/component-id.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
@@ -173,7 +173,7 @@ function pathLane(
         tone: "served",
         texts:
           isBackup && busy.value >= BUSY_MIN
-            ? [msg`${called}, up to ${percent(busy)} busy`, called]
+            ? [msg`${called}, up to ${utilisation(busy)} busy`, called]
             : [called],
       },
       ...cuts.slice(0, 1).map((cut) => ({ ...cut, tone: "lost" as const, texts: [["cut"]] })),
@@ -188,7 +188,11 @@ function holdDownLabels({ clock }: Result, used: readonly Span[], cuts: readonly
     .map(({ toMs: fromMs }): Label => {
       const next = [...used, ...cuts].filter(({ toMs }) => toMs > fromMs);
       const toMs = Math.min(clock.toMs, ...next.map((span) => span.fromMs));
-      return { fromMs, toMs, texts: [["waits for holdDown"]] };
+      return {
+        fromMs,
+        toMs,
+        texts: [["repaired, not yet in use"], ["repaired"]],
+      };
     })
     .filter((label) => lengthMs(label) >= HOLD_DOWN_MIN_MS)
     .slice(0, 1);
