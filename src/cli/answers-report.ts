@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { ExperimentSetup } from "../analysis/ask/trials/base-run.ts";
 import type { Executor } from "../analysis/execute/executor.ts";
+import type { ExperimentSetup } from "../analysis/search/base-run.ts";
 import type { AskResult } from "../result/ask/asked.ts";
 import type { Result } from "../result/result.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -60,7 +60,7 @@ async function withCauses(
   const why = answers.find(({ question }) => question === "why");
   if (why !== undefined)
     return { ...result, reruns: (await import("../result/ask/reruns-of.ts")).rerunsOf(why, result) };
-  const { explain } = await import("../analysis/ask/after-run/explain.ts");
+  const { explain } = await import("../analysis/after-run/explain.ts");
   const { mergeOverrides } = await import("../result/override-path.ts");
   const read = (overrides: readonly string[]) =>
     setup.read(mergeOverrides(setup.overrides, overrides)) as Scenario;

@@ -64,7 +64,7 @@ export async function withSearch(
   where: ExecutionPlace,
   search: (runs: SearchRunsContext) => Promise<ExitCode>,
 ): Promise<ExitCode> {
-  const { RunFailed, Stopped } = await import("../analysis/ask/trials/trials.ts");
+  const { RunFailed, Stopped } = await import("../analysis/search/trials.ts");
   const searchWithMessages = async (runs: RunsContext) => {
     const found = new FoundSoFar(context.terminal, flag(args, "quiet") ? undefined : runs.endProgress);
     try {

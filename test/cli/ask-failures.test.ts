@@ -9,8 +9,8 @@ import { type AskResult, askedSchema } from "../../src/result/ask/asked.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
 import type { Step } from "../../src/result/result.ts";
-import { SHOP, TWO_REGIONS } from "../analysis/ask/failures/surveyed.ts";
 import { system } from "../analysis/ask/small-system.ts";
+import { SHOP, TWO_REGIONS } from "../analysis/failures/surveyed.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "hongbao-failures-"));

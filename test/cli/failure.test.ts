@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Stopped } from "../../src/analysis/ask/trials/trials.ts";
+import { Stopped } from "../../src/analysis/search/trials.ts";
 import { failureOf } from "../../src/cli/failure.ts";
 import { InputError } from "../../src/scenario/input-error.ts";
 

@@ -3,8 +3,20 @@ import { ELEMENT, NAMED } from "../../src/scenario/reference/key-defaults.ts";
 import { allKeys, LAB } from "../../src/scenario/reference/key-list.ts";
 import { sources } from "./sources.ts";
 
+const SEARCHES = [
+  "ask",
+  "capacity",
+  "failures",
+  "after-run",
+  "fixes",
+  "causes",
+  "changes",
+  "search",
+  "experiment",
+];
+
 /** Code that recognises or writes overrides. A misspelt key compiles there, and switches its rule off in silence. */
-const FILES = ["analysis/ask", "findings", "analysis/capacity", "analysis/experiment", "result/parts"]
+const FILES = [...SEARCHES.map((folder) => `analysis/${folder}`), "findings", "result/parts"]
   .flatMap((folder) => sources(`src/${folder}`))
   // These have patterns for metrics and figures.
   .filter(({ path }) => !/ask\/alerts\/|compare\/noticed/.test(path));

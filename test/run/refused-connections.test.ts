@@ -1,7 +1,7 @@
 import { sum } from "d3-array";
 import { expect, test } from "vitest";
-import { connectionsUnderSuspicion } from "../../src/analysis/ask/causes/suspects.ts";
-import { connectionChanges } from "../../src/analysis/ask/fixes/changes/connections.ts";
+import { connectionChanges } from "../../src/analysis/changes/settings/connections.ts";
+import { connectionsUnderSuspicion } from "../../src/analysis/changes/suspects/suspects.ts";
 import { missRows } from "../../src/findings/form/miss-rows.ts";
 import { MapFigures } from "../../src/report/map/figures.ts";
 import { outOfConnections } from "../../src/result/parts/refused-connections.ts";

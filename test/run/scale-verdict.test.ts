@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { explain } from "../../src/analysis/ask/after-run/explain.ts";
+import { explain } from "../../src/analysis/after-run/explain.ts";
 import { inProcess } from "../../src/analysis/execute/in-process.ts";
 import { formOf } from "../../src/findings/form/form.ts";
 import { judgementOf } from "../../src/findings/judgement.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { why } from "../../src/analysis/ask/causes/find-causes.ts";
+import { why } from "../../src/analysis/causes/find-causes.ts";
 import { RandomStream } from "../../src/kernel/random.ts";
 import { type NumberParameter, numberParametersOf } from "../../src/scenario/parameters/dials.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";

@@ -6,9 +6,10 @@ import type { Result } from "../../result/result.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { scenarioHash } from "../../scenario/write/canonical.ts";
 import { addedGoals } from "../experiment/budgets.ts";
-import { closeGoalsOf } from "./after-run/close-budgets.ts";
-import { type AnswerDetails, type Experiment, trialRecord } from "./answer-details.ts";
-import { doubtsAboutOwnRun, unluckyRuns } from "./doubts.ts";
+import { doubtsAboutOwnRun, unluckyRuns } from "../search/doubts.ts";
+import { trialRecord } from "../search/trial-records.ts";
+import type { AnswerDetails, Experiment } from "./answer-details.ts";
+import { closeGoalsOf } from "./close-budgets.ts";
 import { QUESTIONS } from "./questions.ts";
 
 /** Answers a question about a scenario, as one document. */

@@ -5,12 +5,13 @@ import { durationText } from "../../result/number-text.ts";
 import { faultTarget, faultText } from "../../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { duration as durationUnit } from "../../scenario/units/unit.ts";
-import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.ts";
-import { segmentOf } from "./causes/suspects.ts";
-import { lastingFindings, lastingLimit, unmetIn } from "./limit/lasting.ts";
-import { slowdownText, troubleWords } from "./recovery-limit/words.ts";
-import { SEEDS } from "./trials/base-run.ts";
-import type { TrialOutcome } from "./trials/outcome.ts";
+import { segmentOf } from "../changes/suspects/suspects.ts";
+import { SEEDS } from "../search/base-run.ts";
+import { lastingFindings, lastingLimit, unmetIn } from "../search/limit/lasting.ts";
+import type { TrialOutcome } from "../search/outcome.ts";
+import { testedAt } from "../search/trial-records.ts";
+import { slowdownText, troubleWords } from "../search/trouble-words.ts";
+import type { AnswerDetails, Experiment } from "./answer-details.ts";
 
 /** The shortest duration that is tried [ms]. */
 const SHORTEST_MS = 10;

@@ -4,13 +4,14 @@ import { pathOf } from "../../result/override-path.ts";
 import { type NumberParameter, numberParametersOf } from "../../scenario/parameters/dials.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
-import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.ts";
-import { withManySeeds } from "./doubts.ts";
-import { SEEDS } from "./trials/base-run.ts";
-import { type Screen, screenOf } from "./trials/coarse-scale.ts";
-import { lossesOf } from "./trials/losses.ts";
-import { reducedHarms, type TrialOutcome } from "./trials/outcome.ts";
-import type { Trials } from "./trials/trials.ts";
+import { SEEDS } from "../search/base-run.ts";
+import { type Screen, screenOf } from "../search/coarse-scale.ts";
+import { withManySeeds } from "../search/doubts.ts";
+import { lossesOf } from "../search/losses.ts";
+import { reducedHarms, type TrialOutcome } from "../search/outcome.ts";
+import { testedAt } from "../search/trial-records.ts";
+import type { Trials } from "../search/trials.ts";
+import type { AnswerDetails, Experiment } from "./answer-details.ts";
 
 /** Each guess is multiplied and divided by this factor. */
 const WIDE = 2;

@@ -23,17 +23,17 @@ export const QUESTIONS = {
     asks: "which fault or bottleneck caused each missed budget?",
     isAboutRun: true,
     usualRuns: 10,
-    load: () => import("./causes/why.ts"),
+    load: () => import("./why.ts"),
   },
   cure: {
     asks: "which fixes would meet the missed budgets? Cheapest first",
     isAboutRun: true,
     usualRuns: 50,
-    load: () => import("./fixes/fix.ts"),
+    load: () => import("./cure.ts"),
   },
   failures: {
     asks: "what happens if any one component is down, hangs or is slow at the peak?",
-    load: () => import("./failures/failures-answer.ts"),
+    load: () => import("./failures.ts"),
   },
   room: {
     asks: "how much headroom is there for more load, with and without the scenario's faults?",
@@ -59,7 +59,7 @@ export const QUESTIONS = {
   settings: {
     asks: "which values of a timeout, retry, pool or circuit breaker meet all budgets?",
     usualRuns: 100,
-    load: () => import("./settings/settings.ts"),
+    load: () => import("./settings.ts"),
   },
   guesses: {
     asks: "which assumed values decide whether a budget is met? Measure those first",

@@ -5,15 +5,15 @@ import { FAILURE_OUTCOMES } from "../../result/text/failure-outcomes.ts";
 import { listText } from "../../result/text/listed.ts";
 import type { RequiredFailure } from "../../scenario/failures/required.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { Gate } from "../ask/failures/gate.ts";
-import { windowOf } from "../ask/trials/base-run.ts";
-import { Stopped, type Trials } from "../ask/trials/trials.ts";
 import { isJudged } from "../check/limit.ts";
 import type { Window } from "../execute/task.ts";
 import type { GoalsState } from "../experiment/judge.ts";
 import { type LastingExperiment, type LastingPlan, LastingPlanner } from "../experiment/lasting.ts";
 import { plannedFlags, prepare, type Survival, survival } from "../experiment/survival.ts";
 import { SHIFTS_MS } from "../experiment/timing.ts";
+import { Gate } from "../failures/gate.ts";
+import { windowOf } from "../search/base-run.ts";
+import { Stopped, type Trials } from "../search/trials.ts";
 import type { FailureCase } from "./failure-cases.ts";
 
 /** How a system fares after a failure. */

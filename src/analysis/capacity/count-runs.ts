@@ -1,4 +1,4 @@
-import { type Store, Trials } from "../ask/trials/trials.ts";
+import { type Store, Trials } from "../search/trials.ts";
 import type { SearchContext } from "./trying.ts";
 
 /** Counts the distinct runs that a search simulates or reuses. All its trials share the store, whatever their scale or period. */

@@ -5,8 +5,8 @@ import { outlineOf } from "../../scenario/checks/traffic.ts";
 import { begunTogether } from "../../scenario/flow/rates.ts";
 import { curvesOf } from "../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { windowOf } from "../ask/trials/base-run.ts";
 import type { Window } from "../execute/task.ts";
+import { windowOf } from "../search/base-run.ts";
 
 const POINTS = 180;
 /** A rush lasts while the rate is above this share of its peak. */

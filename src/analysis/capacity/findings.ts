@@ -15,7 +15,7 @@ import { extraCost, type SizeParameter, sizeParametersOf } from "../../scenario/
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
-import { resizeOverrides } from "../ask/fixes/lacking.ts";
+import { resizeOverrides } from "../changes/lacking.ts";
 import { busyByLoad, busyParts, utilisationsByName } from "./parts-full.ts";
 import type { SystemFindings } from "./seen.ts";
 import { unlimitedParts } from "./unlimited-parts.ts";

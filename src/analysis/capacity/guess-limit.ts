@@ -1,12 +1,12 @@
 import { LOAD } from "../../result/capacity/axis.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
-import { bracketOf } from "../ask/limit/bracket.ts";
-import { searchNear } from "../ask/limit/search.ts";
-import { SearchAxis } from "../ask/limit/span.ts";
-import { SearchRuns } from "../ask/limit/tested.ts";
-import { SEEDS } from "../ask/trials/base-run.ts";
-import { overridesOf } from "../ask/trials/overrides.ts";
 import type { Window } from "../execute/task.ts";
+import { SEEDS } from "../search/base-run.ts";
+import { bracketOf } from "../search/limit/bracket.ts";
+import { searchNear } from "../search/limit/search.ts";
+import { SearchAxis } from "../search/limit/span.ts";
+import { SearchRuns } from "../search/limit/tested.ts";
+import { overridesOf } from "../search/overrides.ts";
 import { busyByLoad } from "./parts-full.ts";
 import { peakWindow } from "./peak.ts";
 import { measure, type SearchContext, trialsIn } from "./trying.ts";

@@ -14,7 +14,7 @@ import { roundFigure } from "../../result/text/round-figure.ts";
 import { InputError } from "../../scenario/input-error.ts";
 import { sizeParametersOf } from "../../scenario/parameters/levers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { amountOf } from "../ask/fixes/sizing.ts";
+import { amountOf } from "../fixes/sizing.ts";
 import { componentLoads } from "./component-loads.ts";
 import { Layouts, TODAY, withCounts } from "./order/layout.ts";
 import { busyOf, sizeOfLever, sizesOf } from "./order/sizes.ts";

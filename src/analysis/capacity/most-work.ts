@@ -5,7 +5,7 @@ import { overloadsOf } from "../../run/settling/overload.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { workRangeOf } from "../../scenario/services/work-range.ts";
-import { Trials } from "../ask/trials/trials.ts";
+import { Trials } from "../search/trials.ts";
 import { caseJudgement } from "./order/verdict.ts";
 import { faultlessOverrides, type SearchContext } from "./trying.ts";
 

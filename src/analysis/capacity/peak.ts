@@ -2,10 +2,10 @@ import { worldOptionsOf } from "../../run/run-options.ts";
 import { activeActions, activeFaults } from "../../scenario/names.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
-import { windowOf } from "../ask/trials/base-run.ts";
 import type { Window } from "../execute/task.ts";
 import { type Peak, peakOf } from "../experiment/peaks.ts";
 import { JUDGED_MS } from "../experiment/timing.ts";
+import { windowOf } from "../search/base-run.ts";
 
 /** A part of a run is judged only if it lasts `JUDGED_MS`, and has this number of simulated requests. */
 const REQUESTS_MIN = 50_000;

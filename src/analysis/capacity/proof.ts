@@ -1,11 +1,11 @@
 import { tQuantile } from "../../stats/student.ts";
-import type { Bracket } from "../ask/limit/bracket.ts";
-import type { SearchRuns, SearchSpace } from "../ask/limit/tested.ts";
-import { SEEDS_MAX } from "../ask/trials/base-run.ts";
 import { mayHideCollapse } from "../check/decide.ts";
 import { alphaOf, LOOKS } from "../check/limit.ts";
 import { excessOfBounds } from "../experiment/excess.ts";
 import { check, forecast } from "../experiment/judge.ts";
+import { SEEDS_MAX } from "../search/base-run.ts";
+import type { Bracket } from "../search/limit/bracket.ts";
+import type { SearchRuns, SearchSpace } from "../search/limit/tested.ts";
 
 /** Usual number of seeds to prove a value. */
 export const PROOF_SEEDS = 10;

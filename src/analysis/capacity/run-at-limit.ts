@@ -2,7 +2,7 @@ import { numbersOf } from "../../findings/capacity/search-words.ts";
 import type { CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
 import type { Result } from "../../result/result.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
-import { overridesOf } from "../ask/trials/overrides.ts";
+import { overridesOf } from "../search/overrides.ts";
 import type { SearchContext } from "./trying.ts";
 
 /**

@@ -1,10 +1,10 @@
 import { pairs, sort } from "d3-array";
-import { type Bracket, bracketOf } from "../ask/limit/bracket.ts";
-import { LIMIT_SEEDS, type NoLimit, searchLimit } from "../ask/limit/search.ts";
-import type { SearchRuns } from "../ask/limit/tested.ts";
-import { SEEDS_MAX } from "../ask/trials/base-run.ts";
 import { clusterShortageIn } from "../experiment/cluster-shortage.ts";
 import { crossing, hasFigure } from "../experiment/excess.ts";
+import { SEEDS_MAX } from "../search/base-run.ts";
+import { type Bracket, bracketOf } from "../search/limit/bracket.ts";
+import { LIMIT_SEEDS, type NoLimit, searchLimit } from "../search/limit/search.ts";
+import type { SearchRuns } from "../search/limit/tested.ts";
 import type { Guess } from "./guess-limit.ts";
 import { checkAt, PROOF_SEEDS, prove, TRIES } from "./proof.ts";
 import type { Note } from "./trying.ts";

@@ -1,4 +1,4 @@
-import { Stopped } from "../ask/trials/trials.ts";
+import { Stopped } from "../search/trials.ts";
 
 /** Like `Promise.all`, but fails only when all work has ended, so that no run outlives its search. Any other error comes before an interruption. */
 export async function sideBySide<const Work extends readonly unknown[]>(

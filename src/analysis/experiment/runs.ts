@@ -11,7 +11,7 @@ export interface FinishedRun {
   readonly result: Result;
 }
 
-/** What experiments need of a scenario and its store of runs. `analysis/ask/trials/trials.ts` has the implementation. */
+/** What experiments need of a scenario and its store of runs. `analysis/search/trials.ts` has the implementation. */
 export interface Runs {
   readonly setup: { readonly overrides: Overrides; readonly window: Required<Window> };
   scenarioAt(overrides: Overrides): AnyScenario;

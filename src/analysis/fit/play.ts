@@ -2,9 +2,9 @@ import type { Result } from "../../result/result.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import type { Span } from "../../result/span.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { memoryStore } from "../ask/trials/memory-store.ts";
-import { Trials } from "../ask/trials/trials.ts";
 import type { Executor } from "../execute/executor.ts";
+import { memoryStore } from "../search/memory-store.ts";
+import { Trials } from "../search/trials.ts";
 
 /** Simulates a time span of a scenario with a number of seeds. The simulation begins at `beginMs` if that is earlier. */
 export type Play = (

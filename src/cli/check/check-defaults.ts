@@ -2,7 +2,7 @@ import {
   decidingDefaults,
   type MissedBudget,
   withDefaultsIn,
-} from "../../analysis/ask/after-run/deciding-defaults.ts";
+} from "../../analysis/after-run/deciding-defaults.ts";
 import type { CheckedScenario, Judged } from "../../analysis/check/check-report.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import type { Runnable } from "../engine.ts";

@@ -1,10 +1,10 @@
 import { join } from "node:path";
-import type { ExperimentSetup } from "../../analysis/ask/trials/base-run.ts";
-import { overridesOf } from "../../analysis/ask/trials/overrides.ts";
 import type { PricedMixes } from "../../analysis/capacity/mix/find-mix.ts";
 import type { SearchContext } from "../../analysis/capacity/trying.ts";
 import { buildVersion } from "../../analysis/execute/build-version.ts";
 import type { Window } from "../../analysis/execute/task.ts";
+import type { ExperimentSetup } from "../../analysis/search/base-run.ts";
+import { overridesOf } from "../../analysis/search/overrides.ts";
 import { ambiguityOf } from "../../result/capacity/ambiguity.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
@@ -199,7 +199,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
       },
     };
     if (!hasPlan) onProgress(0, Math.min(runsMax, mixes === undefined ? RUNS : USUAL_MIX_RUNS));
-    const { Trials } = await import("../../analysis/ask/trials/trials.ts");
+    const { Trials } = await import("../../analysis/search/trials.ts");
     const { searchLimitsOf } = await import("../../analysis/experiment/left-to-gate.ts");
     const found = await find(ranges, isOpen, mixes, {
       trials: new Trials(setup, { version: buildVersion(), store, executor, signal, ...listeners }),

@@ -1,4 +1,4 @@
-import { overridesOf } from "../../analysis/ask/trials/overrides.ts";
+import { overridesOf } from "../../analysis/search/overrides.ts";
 import type { Axis } from "../../analysis/sweep/axis.ts";
 import type { PointValues } from "../../analysis/sweep/design.ts";
 import type { ScenarioInput } from "../../scenario/load.ts";

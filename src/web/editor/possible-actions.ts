@@ -1,4 +1,4 @@
-import { switchesOf } from "../../analysis/ask/switches.ts";
+import { switchesOf } from "../../analysis/changes/switches.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
 import { setNames } from "../../scenario/names.ts";
 import { parametersOf } from "../../scenario/parameters/assumptions.ts";

@@ -1,8 +1,8 @@
-import { windowOf } from "../../../src/analysis/ask/trials/base-run.ts";
-import { memoryStore } from "../../../src/analysis/ask/trials/memory-store.ts";
-import { Trials } from "../../../src/analysis/ask/trials/trials.ts";
 import type { Executor } from "../../../src/analysis/execute/executor.ts";
 import { withGoals } from "../../../src/analysis/experiment/budgets.ts";
+import { windowOf } from "../../../src/analysis/search/base-run.ts";
+import { memoryStore } from "../../../src/analysis/search/memory-store.ts";
+import { Trials } from "../../../src/analysis/search/trials.ts";
 import { encodeResult } from "../../../src/result/encode.ts";
 import type { Goal, Result } from "../../../src/result/result.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";

@@ -1,8 +1,8 @@
-import { windowOf } from "../../../src/analysis/ask/trials/base-run.ts";
-import { memoryStore } from "../../../src/analysis/ask/trials/memory-store.ts";
-import { Trials } from "../../../src/analysis/ask/trials/trials.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import { withGoals } from "../../../src/analysis/experiment/budgets.ts";
+import { windowOf } from "../../../src/analysis/search/base-run.ts";
+import { memoryStore } from "../../../src/analysis/search/memory-store.ts";
+import { Trials } from "../../../src/analysis/search/trials.ts";
 import { seedsOf } from "../../../src/result/seeds.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { causesOfRun } from "../../../src/analysis/ask/causes/causes-of-run.ts";
-import { why } from "../../../src/analysis/ask/causes/find-causes.ts";
+import { causesOfRun } from "../../../src/analysis/causes/causes-of-run.ts";
+import { why } from "../../../src/analysis/causes/find-causes.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import { withGoals } from "../../../src/analysis/experiment/budgets.ts";
 import { momentsOf } from "../../../src/findings/moments/moments.ts";

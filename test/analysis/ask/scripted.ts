@@ -1,4 +1,4 @@
-import { TrialOutcome } from "../../../src/analysis/ask/trials/outcome.ts";
+import { TrialOutcome } from "../../../src/analysis/search/outcome.ts";
 import type { Replication } from "../../../src/result/figures/figure.ts";
 import type { People } from "../../../src/result/schema/people.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type Change, sizesOf, stacked } from "../../../src/analysis/ask/change.ts";
+import { type Change, sizesOf, stacked } from "../../../src/analysis/changes/change.ts";
 
 const cores = (from: number, to: number): Change => ({
   what: {

@@ -1,9 +1,9 @@
-import { Trials } from "../../../src/analysis/ask/trials/trials.ts";
 import { findLimit } from "../../../src/analysis/capacity/find-limit.ts";
 import type { SearchContext } from "../../../src/analysis/capacity/trying.ts";
 import type { Job } from "../../../src/analysis/execute/finish.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import type { TaskOutcome, Window } from "../../../src/analysis/execute/task.ts";
+import { Trials } from "../../../src/analysis/search/trials.ts";
 import type { CapacityResult } from "../../../src/result/capacity/capacity-result.ts";
 import { seedsOf } from "../../../src/result/seeds.ts";
 import type { FinishedOutcome } from "../../../src/result/sweep/finished-run.ts";

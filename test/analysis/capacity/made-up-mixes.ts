@@ -1,6 +1,6 @@
-import { SearchRuns } from "../../../src/analysis/ask/limit/tested.ts";
 import { costsOf, Grid } from "../../../src/analysis/capacity/mix/grid.ts";
 import { type FoundMix, searchMix } from "../../../src/analysis/capacity/mix/search-mix.ts";
+import { SearchRuns } from "../../../src/analysis/search/limit/tested.ts";
 import { parseRange } from "../../../src/scenario/units/range.ts";
 import { ratio, runOf } from "./made-up.ts";
 

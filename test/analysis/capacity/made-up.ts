@@ -1,6 +1,6 @@
-import { SearchAxis } from "../../../src/analysis/ask/limit/span.ts";
-import { SearchRuns } from "../../../src/analysis/ask/limit/tested.ts";
 import type { Limit } from "../../../src/analysis/check/limit.ts";
+import { SearchAxis } from "../../../src/analysis/search/limit/span.ts";
+import { SearchRuns } from "../../../src/analysis/search/limit/tested.ts";
 import type { Figure, Observation, Replication } from "../../../src/result/figures/figure.ts";
 import { parseRange } from "../../../src/scenario/units/range.ts";
 

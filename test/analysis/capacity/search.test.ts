@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { bracketOf } from "../../../src/analysis/ask/limit/bracket.ts";
 import { brokenBefore } from "../../../src/analysis/capacity/find-limit.ts";
 import { prove } from "../../../src/analysis/capacity/proof.ts";
 import { breaksBetween, furtherLimits, search } from "../../../src/analysis/capacity/search.ts";
+import { bracketOf } from "../../../src/analysis/search/limit/bracket.ts";
 import { capacityAnswer } from "../../../src/findings/capacity/capacity-answer.ts";
 import { openStream } from "../../../src/kernel/random.ts";
 import { documentText } from "../../../src/result/json/canonical-json.ts";

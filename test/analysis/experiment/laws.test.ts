@@ -1,12 +1,12 @@
 // Two laws of survival, on small systems with a queue and a replica whose sizes lie around what a failure needs.
 import { range } from "d3-array";
 import { expect, test } from "vitest";
-import { Gate } from "../../../src/analysis/ask/failures/gate.ts";
-import { windowOf } from "../../../src/analysis/ask/trials/base-run.ts";
-import { memoryStore } from "../../../src/analysis/ask/trials/memory-store.ts";
-import { Trials } from "../../../src/analysis/ask/trials/trials.ts";
 import { failureLimits } from "../../../src/analysis/capacity/failure-limits.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
+import { Gate } from "../../../src/analysis/failures/gate.ts";
+import { windowOf } from "../../../src/analysis/search/base-run.ts";
+import { memoryStore } from "../../../src/analysis/search/memory-store.ts";
+import { Trials } from "../../../src/analysis/search/trials.ts";
 import { openStream } from "../../../src/kernel/random.ts";
 import { seedsOf } from "../../../src/result/seeds.ts";
 import { limitsOf } from "../../../src/scenario/budgets/limits-of.ts";

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { windowOf } from "../../../src/analysis/ask/trials/base-run.ts";
-import { memoryStore } from "../../../src/analysis/ask/trials/memory-store.ts";
-import { Trials } from "../../../src/analysis/ask/trials/trials.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import { type LastingExperiment, LastingPlanner } from "../../../src/analysis/experiment/lasting.ts";
 import { lostServers } from "../../../src/analysis/experiment/lost-servers.ts";
 import { overloadIn } from "../../../src/analysis/experiment/survival.ts";
+import { windowOf } from "../../../src/analysis/search/base-run.ts";
+import { memoryStore } from "../../../src/analysis/search/memory-store.ts";
+import { Trials } from "../../../src/analysis/search/trials.ts";
 import { allFailures, type Failure } from "../../../src/scenario/failures/catalogue.ts";
 import { requiredFailures } from "../../../src/scenario/failures/required.ts";
 import { scenarioOf, smallNight } from "../../system/laws/small-night.ts";

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { runWithWorkRange } from "../../../src/analysis/ask/after-run/work-range.ts";
+import { runWithWorkRange } from "../../../src/analysis/after-run/work-range.ts";
 import { main } from "../../../src/cli/main.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
-import { runWithWorkRange } from "../../../src/analysis/ask/after-run/work-range.ts";
+import { runWithWorkRange } from "../../../src/analysis/after-run/work-range.ts";
 import { main } from "../../../src/cli/main.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { fakeTerminal } from "../../cli/fake-terminal.ts";

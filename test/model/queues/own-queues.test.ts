@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { resizeOverrides } from "../../../src/analysis/ask/fixes/lacking.ts";
+import { resizeOverrides } from "../../../src/analysis/changes/lacking.ts";
 import { run } from "../../../src/run/run.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { notesOnIdle } from "../../../src/scenario/notes/idle-keys.ts";

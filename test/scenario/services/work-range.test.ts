@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { runWithWorkRange } from "../../../src/analysis/ask/after-run/work-range.ts";
+import { runWithWorkRange } from "../../../src/analysis/after-run/work-range.ts";
 import { main } from "../../../src/cli/main.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { workRangeOf } from "../../../src/scenario/services/work-range.ts";

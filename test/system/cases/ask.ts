@@ -1,10 +1,10 @@
-import { explain } from "../../../src/analysis/ask/after-run/explain.ts";
+import { explain } from "../../../src/analysis/after-run/explain.ts";
 import type { QUESTIONS } from "../../../src/analysis/ask/questions.ts";
-import { SEEDS_MAX, windowOf } from "../../../src/analysis/ask/trials/base-run.ts";
-import { memoryStore } from "../../../src/analysis/ask/trials/memory-store.ts";
-import { Trials } from "../../../src/analysis/ask/trials/trials.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import { withGoals } from "../../../src/analysis/experiment/budgets.ts";
+import { SEEDS_MAX, windowOf } from "../../../src/analysis/search/base-run.ts";
+import { memoryStore } from "../../../src/analysis/search/memory-store.ts";
+import { Trials } from "../../../src/analysis/search/trials.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { seedsOf } from "../../../src/result/seeds.ts";
 import { run } from "../../../src/run/run.ts";

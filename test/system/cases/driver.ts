@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { z } from "zod";
 import { QUESTIONS } from "../../../src/analysis/ask/questions.ts";
-import { SEEDS, SEEDS_MAX } from "../../../src/analysis/ask/trials/base-run.ts";
+import { SEEDS, SEEDS_MAX } from "../../../src/analysis/search/base-run.ts";
 import { formOf } from "../../../src/findings/form/form.ts";
 import { explained, type Question, questioned, readerOf, SEARCHES } from "./ask.ts";
 import { factsOfAnswer, factsOfRun } from "./facts.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { settingChanges } from "../../../src/analysis/ask/fixes/changes/changes.ts";
-import { resizeOverrides } from "../../../src/analysis/ask/fixes/lacking.ts";
+import { resizeOverrides } from "../../../src/analysis/changes/lacking.ts";
+import { settingChanges } from "../../../src/analysis/changes/settings/changes.ts";
 import { systemOfScenario } from "../../../src/report/map/system.ts";
 import { oldData } from "../../../src/report/rows/old-data.ts";
 import { viewOf } from "../../../src/report/view.ts";

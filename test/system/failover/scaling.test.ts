@@ -1,10 +1,10 @@
 import { rollup } from "d3-array";
 import { expect, test } from "vitest";
-import { settingChanges } from "../../../src/analysis/ask/fixes/changes/changes.ts";
-import { resizeOverrides } from "../../../src/analysis/ask/fixes/lacking.ts";
-import { sizeCandidates } from "../../../src/analysis/ask/fixes/size-candidates.ts";
 import { Layouts, TODAY, withCounts } from "../../../src/analysis/capacity/order/layout.ts";
 import { sizesOf } from "../../../src/analysis/capacity/order/sizes.ts";
+import { resizeOverrides } from "../../../src/analysis/changes/lacking.ts";
+import { settingChanges } from "../../../src/analysis/changes/settings/changes.ts";
+import { sizeCandidates } from "../../../src/analysis/fixes/size-candidates.ts";
 import { caveatsOf } from "../../../src/findings/run/caveat.ts";
 import { run } from "../../../src/run/run.ts";
 import { idcIds } from "../../../src/scenario/names.ts";

@@ -1,8 +1,8 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { curesOfRun } from "../../../src/analysis/ask/fixes/fixes-of-run.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import { withGoals } from "../../../src/analysis/experiment/budgets.ts";
+import { curesOfRun } from "../../../src/analysis/fixes/fixes-of-run.ts";
 import { formOf } from "../../../src/findings/form/form.ts";
 import { unansweredRequests } from "../../../src/result/derived/unanswered.ts";
 import type { Result, Step } from "../../../src/result/result.ts";

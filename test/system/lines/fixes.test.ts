@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { protectionChanges } from "../../../src/analysis/ask/fixes/changes/protections/table.ts";
+import { protectionChanges } from "../../../src/analysis/changes/protections/table.ts";
 import { pathOf } from "../../../src/result/override-path.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";

@@ -1,7 +1,7 @@
 import type { AlertsFinding } from "../../../findings/run/alerts-text.ts";
 import { type AlertAnswer, type AlertsAnswer, dependsOnScrapes } from "../../../result/ask/alerts.ts";
+import { outcomeOfRun } from "../../search/outcome.ts";
 import type { AnswerDetails, Experiment } from "../answer-details.ts";
-import { outcomeOfRun } from "../trials/outcome.ts";
 import { periodsOf } from "./alert-states.ts";
 import { type AlertsFound, alerts, type JudgedAlert, type JudgedInterval } from "./alerts.ts";
 import { lostUntil } from "./lost-requests.ts";

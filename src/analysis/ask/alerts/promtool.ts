@@ -3,7 +3,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { InputError } from "../../../scenario/input-error.ts";
-import { Stopped } from "../trials/trials.ts";
+import { Stopped } from "../../search/trials.ts";
 import type { Labels } from "./labels.ts";
 import type { Rule } from "./rules.ts";
 import type { InputSeries } from "./simulated-series.ts";

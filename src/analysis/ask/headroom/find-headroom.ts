@@ -10,17 +10,17 @@ import { limitsOf } from "../../../scenario/budgets/limits-of.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { budgetFigures } from "../../check/figures-of-runs.ts";
 import type { Limit } from "../../check/limit.ts";
-import { findBoundary, twoDigits } from "../limit/boundary.ts";
-import { bracketOf } from "../limit/bracket.ts";
-import { type LoadLimit, testedLimit } from "../limit/load-limit.ts";
-import { searchNear } from "../limit/search.ts";
-import { SearchAxis } from "../limit/span.ts";
-import { SearchRuns } from "../limit/tested.ts";
-import { SEEDS } from "../trials/base-run.ts";
-import type { GoalState } from "../trials/budgets.ts";
-import { lossesOf, lossesOfOne } from "../trials/losses.ts";
-import { seedsToConfirm, type TrialOutcome } from "../trials/outcome.ts";
-import type { Trials } from "../trials/trials.ts";
+import { SEEDS } from "../../search/base-run.ts";
+import type { GoalState } from "../../search/budgets.ts";
+import { findBoundary, twoDigits } from "../../search/limit/boundary.ts";
+import { bracketOf } from "../../search/limit/bracket.ts";
+import { type LoadLimit, testedLimit } from "../../search/limit/load-limit.ts";
+import { searchNear } from "../../search/limit/search.ts";
+import { SearchAxis } from "../../search/limit/span.ts";
+import { SearchRuns } from "../../search/limit/tested.ts";
+import { lossesOf, lossesOfOne } from "../../search/losses.ts";
+import { seedsToConfirm, type TrialOutcome } from "../../search/outcome.ts";
+import type { Trials } from "../../search/trials.ts";
 
 /** The limit is first estimated at a scale this many times as coarse, to this precision. */
 const COARSER = 4;

@@ -4,11 +4,12 @@ import type { Tested } from "../../../findings/run/limit-text.ts";
 import { LOSS_SHARES } from "../../../result/derived/losses.ts";
 import { factorText, percentText } from "../../../result/number-text.ts";
 import { listText } from "../../../result/text/listed.ts";
-import { type AnswerDetails, type Experiment, testedAt } from "../answer-details.ts";
-import { faultsUnderSuspicion } from "../causes/suspects.ts";
-import { OWN_RUN } from "../doubts.ts";
-import type { Bracket } from "../limit/bracket.ts";
-import type { TrialOutcome } from "../trials/outcome.ts";
+import { faultsUnderSuspicion } from "../../changes/suspects/suspects.ts";
+import { OWN_RUN } from "../../search/doubts.ts";
+import type { Bracket } from "../../search/limit/bracket.ts";
+import type { TrialOutcome } from "../../search/outcome.ts";
+import { testedAt } from "../../search/trial-records.ts";
+import type { AnswerDetails, Experiment } from "../answer-details.ts";
 import { MOST, type Room, roomOf, type UncoveredHarm } from "./find-headroom.ts";
 
 /** A limit this close to the current load counts as equal. */

@@ -5,11 +5,11 @@
  * A budget is *saved* if only the baseline misses it, and *spoiled* if only the baseline meets it.
  */
 
-import type { Suspect } from "../causes/suspects.ts";
-import { withManySeeds } from "../doubts.ts";
-import { beginOfFault, switchOverrides } from "../switches.ts";
-import { SEEDS } from "../trials/base-run.ts";
-import type { TrialOutcome } from "../trials/outcome.ts";
+import type { Suspect } from "../../changes/suspects/suspects.ts";
+import { beginOfFault, switchOverrides } from "../../changes/switches.ts";
+import { SEEDS } from "../../search/base-run.ts";
+import { withManySeeds } from "../../search/doubts.ts";
+import type { TrialOutcome } from "../../search/outcome.ts";
 import { type Deadlines, deadlinesOf } from "./deadlines.ts";
 import { type Effect, effectOf, faresWorse, isHelp } from "./effect.ts";
 import type { PlanSearch } from "./plan-search.ts";

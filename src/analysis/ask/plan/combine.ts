@@ -1,5 +1,5 @@
-import type { Thrown } from "../switches.ts";
-import type { TrialOutcome } from "../trials/outcome.ts";
+import type { Thrown } from "../../changes/switches.ts";
+import type { TrialOutcome } from "../../search/outcome.ts";
 import { effectOf, isAsGood } from "./effect.ts";
 import type { Rehearsal } from "./timing.ts";
 

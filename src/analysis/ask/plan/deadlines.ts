@@ -3,8 +3,8 @@
  * outcome is compared with the `best` one, which the switch has at its best time. All runs use the search's coarse scale.
  */
 
-import { SEEDS, SEEDS_MAX } from "../trials/base-run.ts";
-import { reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
+import { SEEDS, SEEDS_MAX } from "../../search/base-run.ts";
+import { reducedHarms, type TrialOutcome } from "../../search/outcome.ts";
 import { WORTH } from "./effect.ts";
 import type { PlanSearch } from "./plan-search.ts";
 import type { TimedSwitch } from "./timing.ts";

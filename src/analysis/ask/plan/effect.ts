@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
-import { brokenGoals, reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
+import { brokenGoals, reducedHarms, type TrialOutcome } from "../../search/outcome.ts";
 
 /** A switch is worth using if it reduces a harm by at least this share. */
 export const WORTH = 0.2;

@@ -10,12 +10,12 @@
  */
 
 import type { Scenario } from "../../../scenario/scenario.ts";
-import type { Suspect } from "../causes/suspects.ts";
-import { withManySeeds } from "../doubts.ts";
-import { switchesOf, type Thrown } from "../switches.ts";
-import { SEEDS } from "../trials/base-run.ts";
-import type { TrialOutcome } from "../trials/outcome.ts";
-import type { Trials } from "../trials/trials.ts";
+import type { Suspect } from "../../changes/suspects/suspects.ts";
+import { switchesOf, type Thrown } from "../../changes/switches.ts";
+import { SEEDS } from "../../search/base-run.ts";
+import { withManySeeds } from "../../search/doubts.ts";
+import type { TrialOutcome } from "../../search/outcome.ts";
+import type { Trials } from "../../search/trials.ts";
 import { assessSwitch, type SwitchEffect } from "./assess-switch.ts";
 import { type Combination, combine } from "./combine.ts";
 import { type PlanSearch, startSearch } from "./plan-search.ts";

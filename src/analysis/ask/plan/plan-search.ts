@@ -7,14 +7,14 @@
  */
 import { mergeOverrides, type Overrides } from "../../../result/override-path.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { actionsUnderSuspicion } from "../causes/action-suspects.ts";
-import { faultsUnderSuspicion, type Suspect } from "../causes/suspects.ts";
-import { switchOverrides, type Thrown } from "../switches.ts";
-import { SEEDS } from "../trials/base-run.ts";
-import { coarseScale } from "../trials/coarse-scale.ts";
-import { ownOutcome } from "../trials/losses.ts";
-import type { TrialOutcome } from "../trials/outcome.ts";
-import type { Trials } from "../trials/trials.ts";
+import { actionsUnderSuspicion } from "../../changes/suspects/action-suspects.ts";
+import { faultsUnderSuspicion, type Suspect } from "../../changes/suspects/suspects.ts";
+import { switchOverrides, type Thrown } from "../../changes/switches.ts";
+import { SEEDS } from "../../search/base-run.ts";
+import { coarseScale } from "../../search/coarse-scale.ts";
+import { ownOutcome } from "../../search/losses.ts";
+import type { TrialOutcome } from "../../search/outcome.ts";
+import type { Trials } from "../../search/trials.ts";
 import { momentsOf, type Rehearsal } from "./timing.ts";
 
 /** The scenario with only one of its faults, and its outcome at the coarse scale. */

@@ -9,12 +9,12 @@ import { timeOfDay } from "../../../result/text/clock-text.ts";
 import { listText } from "../../../result/text/listed.ts";
 import type { Switch } from "../../../scenario/scenario.ts";
 import { notesOnGivenUp } from "../../../scenario/services/given-up.ts";
+import type { Description } from "../../changes/change.ts";
+import { combinedText, switchText, thrownText } from "../../changes/switches.ts";
+import { cureRecord } from "../../fixes/fix-list.ts";
+import { ownOutcome } from "../../search/losses.ts";
+import type { TrialOutcome } from "../../search/outcome.ts";
 import type { AnswerDetails, Experiment } from "../answer-details.ts";
-import type { Description } from "../change.ts";
-import { cureRecord } from "../fixes/fix-list.ts";
-import { combinedText, switchText, thrownText } from "../switches.ts";
-import { ownOutcome } from "../trials/losses.ts";
-import type { TrialOutcome } from "../trials/outcome.ts";
 import type { SwitchEffect } from "./assess-switch.ts";
 import { findPlan } from "./find-plan.ts";
 

@@ -6,11 +6,11 @@ import type { Span } from "../../../result/span.ts";
 import { activeActions } from "../../../scenario/names.ts";
 import { curvesOf } from "../../../scenario/parts/traffic.ts";
 import type { Scenario, Switch } from "../../../scenario/scenario.ts";
-import type { Suspect } from "../causes/suspects.ts";
-import { trafficPartsOf } from "../causes/traffic-suspects.ts";
-import { disturbancesOf } from "../recovery-limit/trouble.ts";
-import { beginOf, type Thrown, troubleOf } from "../switches.ts";
-import { reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
+import type { Suspect } from "../../changes/suspects/suspects.ts";
+import { trafficPartsOf } from "../../changes/suspects/traffic-suspects.ts";
+import { beginOf, type Thrown, troubleOf } from "../../changes/switches.ts";
+import { reducedHarms, type TrialOutcome } from "../../search/outcome.ts";
+import { disturbancesOf } from "../../search/trouble.ts";
 import { effectOf, isAsGood, isHelp, WORTH } from "./effect.ts";
 
 /** The times at which operators may act, in whole seconds [ms]. */

@@ -13,7 +13,7 @@ import { activeFaults } from "../../../scenario/names.ts";
 import { curvesOf, endOfRound } from "../../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../../scenario/steps.ts";
-import { findBoundary } from "../limit/boundary.ts";
+import { findBoundary } from "../../search/limit/boundary.ts";
 
 /** A window is good if at least this share of its core requests is answered. */
 const GOOD_SHARE = 0.99;

@@ -10,9 +10,9 @@ import { allFailures, type Failure, failuresNamed, faultsAt } from "../../../sce
 import { estimateLoad } from "../../../scenario/flow/flow.ts";
 import { curvesOf } from "../../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { withoutFaults } from "../causes/suspects.ts";
-import type { Trials } from "../trials/trials.ts";
-import { type Disturbance, disturbancesOf, ownRateOf } from "./trouble.ts";
+import { withoutFaults } from "../../changes/suspects/suspects.ts";
+import type { Trials } from "../../search/trials.ts";
+import { type Disturbance, disturbancesOf, ownRateOf } from "../../search/trouble.ts";
 import { TroubleRuns } from "./trouble-runs.ts";
 
 /** The number of runs left, which all candidates share. */

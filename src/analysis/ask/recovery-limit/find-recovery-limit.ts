@@ -14,14 +14,16 @@ import { plus, sumAt } from "../../../result/text/message.ts";
 import { estimateLoad, utilisationOf } from "../../../scenario/flow/flow.ts";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { missingTimeouts } from "../fixes/changes/blocking-calls.ts";
-import { losesWrites, regressedGoals } from "../fixes/drawbacks.ts";
-import { harmsQuietDay } from "../fixes/quiet-day.ts";
-import { type Boundary, findBoundary, twoDigits } from "../limit/boundary.ts";
-import { type LastingLimit, lastingLimit, unmetIn } from "../limit/lasting.ts";
-import { SEEDS } from "../trials/base-run.ts";
-import type { TrialOutcome } from "../trials/outcome.ts";
-import type { Trials } from "../trials/trials.ts";
+import { missingTimeouts } from "../../changes/settings/blocking-calls.ts";
+import { losesWrites, regressedGoals } from "../../fixes/drawbacks.ts";
+import { harmsQuietDay } from "../../fixes/quiet-day.ts";
+import { SEEDS } from "../../search/base-run.ts";
+import { type Boundary, findBoundary, twoDigits } from "../../search/limit/boundary.ts";
+import { type LastingLimit, lastingLimit, unmetIn } from "../../search/limit/lasting.ts";
+import type { TrialOutcome } from "../../search/outcome.ts";
+import type { Trials } from "../../search/trials.ts";
+import { type Disturbance, disturbancesOf, ownRateOf } from "../../search/trouble.ts";
+import type { TroubleWords } from "../../search/trouble-words.ts";
 import { assumedCandidates, scenarioCandidates } from "./candidates.ts";
 import {
   type CheckedLimit,
@@ -32,10 +34,8 @@ import {
   SHORTEST_MS,
 } from "./recovery-limit.ts";
 import { type Remedy, remediesFor } from "./remedies.ts";
-import { type Disturbance, disturbancesOf, ownRateOf } from "./trouble.ts";
 import type { TroubleRuns } from "./trouble-runs.ts";
 import { weakestOf } from "./weakest.ts";
-import type { TroubleWords } from "./words.ts";
 
 /** Maximum number of long runs of the search. Runs that check its results come on top. */
 const RUNS = 18;

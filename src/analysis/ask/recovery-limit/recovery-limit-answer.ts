@@ -8,19 +8,20 @@ import { activeFaults } from "../../../scenario/names.ts";
 import { billOf } from "../../../scenario/parameters/bill.ts";
 import { curvesOf } from "../../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import { conditionText } from "../../changes/condition.ts";
+import { missingTimeouts } from "../../changes/settings/blocking-calls.ts";
+import { segmentOf } from "../../changes/suspects/suspects.ts";
 import { peakRateOf } from "../../experiment/traffic.ts";
-import { type AnswerDetails, type Experiment, testedAt } from "../answer-details.ts";
-import { segmentOf } from "../causes/suspects.ts";
-import { conditionText } from "../condition.ts";
-import { missingTimeouts } from "../fixes/changes/blocking-calls.ts";
-import { lastingFindings } from "../limit/lasting.ts";
-import { SEEDS } from "../trials/base-run.ts";
+import { SEEDS } from "../../search/base-run.ts";
+import { lastingFindings } from "../../search/limit/lasting.ts";
+import { testedAt } from "../../search/trial-records.ts";
+import type { Disturbance } from "../../search/trouble.ts";
+import { slowdownText } from "../../search/trouble-words.ts";
+import type { AnswerDetails, Experiment } from "../answer-details.ts";
 import { findRecoveryLimit, goalLimit, type RecoveryFindings } from "./find-recovery-limit.ts";
 import { mayStayDown } from "./recovery-limit.ts";
 import { staysDownMs } from "./stays-down.ts";
-import type { Disturbance } from "./trouble.ts";
 import type { TroubleRuns } from "./trouble-runs.ts";
-import { slowdownText } from "./words.ts";
 
 /** Traffic counts as changing if it grows by this factor after the start of a fault. */
 const HIGHER = 1.1;

@@ -1,7 +1,7 @@
 import { mayRetryUnderStress } from "../../../findings/run/caveat.ts";
 import type { Recovery } from "../../../result/figures/figure.ts";
-import { type Boundary, halve, twoDigits } from "../limit/boundary.ts";
-import { SEEDS_AT_LIMIT, SEEDS_MAX } from "../trials/base-run.ts";
+import { SEEDS_AT_LIMIT, SEEDS_MAX } from "../../search/base-run.ts";
+import { type Boundary, halve, twoDigits } from "../../search/limit/boundary.ts";
 import type { TroubleRuns } from "./trouble-runs.ts";
 
 const SECOND_MS = 1000;

@@ -4,12 +4,12 @@ import type { Overrides } from "../../../result/override-path.ts";
 import type { Result } from "../../../result/result.ts";
 import { extraCost } from "../../../scenario/parameters/levers.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { changeText, sizesOf } from "../change.ts";
-import { type Condition, needsHardware } from "../condition.ts";
-import type { SettingChange } from "../fixes/changes/change.ts";
-import { settingChanges } from "../fixes/changes/changes.ts";
-import { resizeOverrides, undersizedParameters } from "../fixes/lacking.ts";
-import { conditionOf } from "../fixes/sizing.ts";
+import { changeText, sizesOf } from "../../changes/change.ts";
+import { type Condition, needsHardware } from "../../changes/condition.ts";
+import { resizeOverrides, undersizedParameters } from "../../changes/lacking.ts";
+import type { SettingChange } from "../../changes/settings/change.ts";
+import { settingChanges } from "../../changes/settings/changes.ts";
+import { conditionOf } from "../../fixes/sizing.ts";
 
 /** A change that may move the limit of recovery. */
 export interface Remedy {

@@ -5,7 +5,7 @@ import type { Result } from "../../../result/result.ts";
 import { steadyMs } from "../../../run/recovery/recovered.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { goingOn } from "../../experiment/traffic.ts";
-import type { Trials } from "../trials/trials.ts";
+import type { Trials } from "../../search/trials.ts";
 
 const failsAtEnd = (result: Result): boolean =>
   (lastingOutageOf(result)?.share.value ?? 0) > LOSS_SHARES.many;

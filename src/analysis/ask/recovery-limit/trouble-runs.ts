@@ -8,10 +8,10 @@ import { queuesByName } from "../../../scenario/parts/queues.ts";
 import { coarsestScale } from "../../../scenario/scale/scale-notes.ts";
 import type { Action, Scenario } from "../../../scenario/scenario.ts";
 import type { Task } from "../../execute/task.ts";
-import { TrialOutcome } from "../trials/outcome.ts";
-import type { Trials } from "../trials/trials.ts";
-import { type Disturbance, disturbancesOf, ownRunWith, runOf } from "./trouble.ts";
-import { type TroubleWords, troubleWords } from "./words.ts";
+import { TrialOutcome } from "../../search/outcome.ts";
+import type { Trials } from "../../search/trials.ts";
+import { type Disturbance, disturbancesOf, ownRunWith, runOf } from "../../search/trouble.ts";
+import { type TroubleWords, troubleWords } from "../../search/trouble-words.ts";
 
 /** Target number of events of a run. Larger runs use a coarser scale, if it still allows a verdict. */
 const EVENTS = 1e6;

@@ -7,7 +7,7 @@
  *     the system recovers from all candidates   try a longer duration
  *     otherwise                                 drop the candidates from which it recovers, and try a shorter duration
  */
-import { twoDigits } from "../limit/boundary.ts";
+import { twoDigits } from "../../search/limit/boundary.ts";
 import { lengthsOf } from "./recovery-limit.ts";
 import type { TroubleRuns } from "./trouble-runs.ts";
 

@@ -1,7 +1,7 @@
 import { tickStep } from "d3-array";
 import type { Range } from "../../../scenario/units/range.ts";
-import { SearchAxis } from "../../ask/limit/span.ts";
-import type { SearchSpace } from "../../ask/limit/tested.ts";
+import { SearchAxis } from "../../search/limit/span.ts";
+import type { SearchSpace } from "../../search/limit/tested.ts";
 
 /** Maximum number of mixes in a grid. Searching more takes longer than a run. */
 const SIZE_MAX = 100_000;

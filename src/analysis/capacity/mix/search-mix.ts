@@ -1,6 +1,6 @@
-import { LIMIT_SEEDS } from "../../ask/limit/search.ts";
-import type { SearchRuns } from "../../ask/limit/tested.ts";
 import { hasFigure, type Judged } from "../../experiment/excess.ts";
+import { LIMIT_SEEDS } from "../../search/limit/search.ts";
+import type { SearchRuns } from "../../search/limit/tested.ts";
 import { checkAt, LONGER, TRIES } from "../proof.ts";
 import type { Grid } from "./grid.ts";
 import { cheapestOf, costAt, nextMix, openMixes, TOLERANCE } from "./next-mix.ts";

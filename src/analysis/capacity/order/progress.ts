@@ -1,8 +1,8 @@
 import { sum } from "d3-array";
 import type { PlanSoFar, Stage } from "../../../result/capacity/so-far.ts";
-import { Stopped, type Store, type Trials } from "../../ask/trials/trials.ts";
 import { SHORT_EVENTS } from "../../check/decide.ts";
 import type { Executor } from "../../execute/executor.ts";
+import { Stopped, type Store, type Trials } from "../../search/trials.ts";
 
 export type RunOptions = Trials["options"];
 

@@ -12,7 +12,7 @@ import { byPlace } from "../../../scenario/places/surviving.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { isInCells } from "../../../scenario/services/shards.ts";
 import { type ServiceSpec, serverCount } from "../../../scenario/services/work.ts";
-import { isDatabase } from "../../ask/fixes/changes/essential-work.ts";
+import { isDatabase } from "../../changes/settings/essential-work.ts";
 import { serverWords } from "../findings.ts";
 
 /** Servers in a region, or in a campus that the file names. */

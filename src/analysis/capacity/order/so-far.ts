@@ -5,9 +5,9 @@ import type { OptionSoFar, PlanSoFar } from "../../../result/capacity/so-far.ts"
 import { BUSY_MIN } from "../../../result/capacity/system.ts";
 import { costText } from "../../../result/schema/bill.ts";
 import { billOf } from "../../../scenario/parameters/bill.ts";
-import { budgetsIn } from "../../ask/limit/tested.ts";
 import { requiredIn } from "../../experiment/judge.ts";
 import { searchLimitsOf } from "../../experiment/left-to-gate.ts";
+import { budgetsIn } from "../../search/limit/tested.ts";
 import { bottlenecksOfMiss } from "../bottleneck.ts";
 import { componentsOf } from "./choices.ts";
 import { areEqual, type Layout, TODAY } from "./layout.ts";

@@ -1,7 +1,7 @@
-import { causesOfRun } from "../../../../src/analysis/ask/causes/causes-of-run.ts";
-import { curesOfRun } from "../../../../src/analysis/ask/fixes/fixes-of-run.ts";
+import { causesOfRun } from "../../../../src/analysis/causes/causes-of-run.ts";
 import { inProcess } from "../../../../src/analysis/execute/in-process.ts";
 import { withGoals } from "../../../../src/analysis/experiment/budgets.ts";
+import { curesOfRun } from "../../../../src/analysis/fixes/fixes-of-run.ts";
 import type { Result } from "../../../../src/result/result.ts";
 import { run } from "../../../../src/run/run.ts";
 import { scenarioOf } from "../../../system/laws/small-night.ts";

@@ -3,12 +3,12 @@ import {
   checkLimit,
   recoveryLimit,
 } from "../../../../src/analysis/ask/recovery-limit/recovery-limit.ts";
-import { disturbancesOf } from "../../../../src/analysis/ask/recovery-limit/trouble.ts";
 import { TroubleRuns } from "../../../../src/analysis/ask/recovery-limit/trouble-runs.ts";
-import { SEEDS_MAX, windowOf } from "../../../../src/analysis/ask/trials/base-run.ts";
-import { memoryStore } from "../../../../src/analysis/ask/trials/memory-store.ts";
-import { Trials } from "../../../../src/analysis/ask/trials/trials.ts";
 import { inProcess } from "../../../../src/analysis/execute/in-process.ts";
+import { SEEDS_MAX, windowOf } from "../../../../src/analysis/search/base-run.ts";
+import { memoryStore } from "../../../../src/analysis/search/memory-store.ts";
+import { Trials } from "../../../../src/analysis/search/trials.ts";
+import { disturbancesOf } from "../../../../src/analysis/search/trouble.ts";
 import { seedsOf } from "../../../../src/result/seeds.ts";
 import type { Scenario } from "../../../../src/scenario/scenario.ts";
 import { recoversDirectly } from "./direct-run.ts";

@@ -1,5 +1,5 @@
-import type { Disturbance } from "../../../../src/analysis/ask/recovery-limit/trouble.ts";
-import { runOf } from "../../../../src/analysis/ask/recovery-limit/trouble.ts";
+import type { Disturbance } from "../../../../src/analysis/search/trouble.ts";
+import { runOf } from "../../../../src/analysis/search/trouble.ts";
 import type { Result } from "../../../../src/result/result.ts";
 import { coreStepsOf } from "../../../../src/result/steps.ts";
 import { run } from "../../../../src/run/run.ts";

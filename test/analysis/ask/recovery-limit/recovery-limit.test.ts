@@ -1,10 +1,10 @@
 import { range } from "d3-array";
 import { expect, test } from "vitest";
-import { SEEDS, SEEDS_MAX, windowOf } from "../../../../src/analysis/ask/trials/base-run.ts";
-import { memoryStore } from "../../../../src/analysis/ask/trials/memory-store.ts";
-import { Trials } from "../../../../src/analysis/ask/trials/trials.ts";
 import type { Executor } from "../../../../src/analysis/execute/executor.ts";
 import { withGoals } from "../../../../src/analysis/experiment/budgets.ts";
+import { SEEDS, SEEDS_MAX, windowOf } from "../../../../src/analysis/search/base-run.ts";
+import { memoryStore } from "../../../../src/analysis/search/memory-store.ts";
+import { Trials } from "../../../../src/analysis/search/trials.ts";
 import { encodeResult } from "../../../../src/result/encode.ts";
 import type { Scenario } from "../../../../src/scenario/scenario.ts";
 import { sampleResult } from "../../../result/sample-result.ts";

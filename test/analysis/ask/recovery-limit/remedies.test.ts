@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { remediesFor } from "../../../../src/analysis/ask/recovery-limit/remedies.ts";
-import { type Disturbance, disturbancesOf } from "../../../../src/analysis/ask/recovery-limit/trouble.ts";
 import { TroubleRuns } from "../../../../src/analysis/ask/recovery-limit/trouble-runs.ts";
-import { windowOf } from "../../../../src/analysis/ask/trials/base-run.ts";
-import { memoryStore } from "../../../../src/analysis/ask/trials/memory-store.ts";
-import { Trials } from "../../../../src/analysis/ask/trials/trials.ts";
 import { inProcess } from "../../../../src/analysis/execute/in-process.ts";
+import { windowOf } from "../../../../src/analysis/search/base-run.ts";
+import { memoryStore } from "../../../../src/analysis/search/memory-store.ts";
+import { Trials } from "../../../../src/analysis/search/trials.ts";
+import { type Disturbance, disturbancesOf } from "../../../../src/analysis/search/trouble.ts";
 import { scenarioOf } from "../../../system/laws/small-night.ts";
 
 const STORE = `version: 1

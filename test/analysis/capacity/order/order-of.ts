@@ -1,10 +1,10 @@
-import { memoryStore } from "../../../../src/analysis/ask/trials/memory-store.ts";
-import { Trials } from "../../../../src/analysis/ask/trials/trials.ts";
 import { findOrder } from "../../../../src/analysis/capacity/order/find-order.ts";
 import { recommend } from "../../../../src/analysis/capacity/order/recommend.ts";
 import { inProcess } from "../../../../src/analysis/execute/in-process.ts";
 import type { Window } from "../../../../src/analysis/execute/task.ts";
 import { withRequired } from "../../../../src/analysis/experiment/budgets.ts";
+import { memoryStore } from "../../../../src/analysis/search/memory-store.ts";
+import { Trials } from "../../../../src/analysis/search/trials.ts";
 import { type Order, orderSchema, type Purpose } from "../../../../src/result/capacity/order.ts";
 import { seedsOf } from "../../../../src/result/seeds.ts";
 import { scenarioOf } from "../../../system/laws/small-night.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { assumesRemoteData } from "../../../../src/analysis/ask/condition.ts";
 import { CaseSimulator, PLANNED, TooCoarse } from "../../../../src/analysis/capacity/order/cases.ts";
 import { withOrder } from "../../../../src/analysis/capacity/order/with-order.ts";
+import { assumesRemoteData } from "../../../../src/analysis/changes/condition.ts";
 import { visibleShareText } from "../../../../src/findings/capacity/order-table.ts";
 import { CASES, caseResultOf, costOf, missesGate } from "../../../../src/result/capacity/order.ts";
 import { pathOf } from "../../../../src/result/override-path.ts";

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { Trials } from "../../../../src/analysis/ask/trials/trials.ts";
 import { PLANNED } from "../../../../src/analysis/capacity/order/cases.ts";
 import { findOrder } from "../../../../src/analysis/capacity/order/find-order.ts";
 import { type Recommendation, recommend } from "../../../../src/analysis/capacity/order/recommend.ts";
 import type { Executor } from "../../../../src/analysis/execute/executor.ts";
 import type { Task } from "../../../../src/analysis/execute/task.ts";
+import { Trials } from "../../../../src/analysis/search/trials.ts";
 import type { Scenario } from "../../../../src/scenario/scenario.ts";
 import { shopTrials } from "./order-of.ts";
 

@@ -1,0 +1,31 @@
+import { surveySummary } from "../../findings/ask/survey-summary.ts";
+import { type FailureSurvey, isWeakPoint } from "../../result/ask/failures.ts";
+import { surveyFailures } from "../failures/survey.ts";
+import { withFixes } from "../failures/weak-points.ts";
+import type { AnswerDetails, Experiment } from "./answer-details.ts";
+
+/**
+ * What happens if any one part fails?
+ *
+ * @param onMatrix takes the answer without changes, before the search for them
+ */
+export async function answer(
+  { trials, survey, fixes }: Experiment,
+  onMatrix: (details: AnswerDetails) => Promise<void>,
+): Promise<AnswerDetails> {
+  const surveyed = await surveyFailures(trials, survey);
+  if (fixes === undefined) return detailsOf(surveyed);
+  if (surveyed.rows.some(isWeakPoint) && trials.end === "complete") await onMatrix(detailsOf(surveyed));
+  return detailsOf(await withFixes(trials, surveyed, fixes));
+}
+
+function detailsOf(failures: FailureSurvey): AnswerDetails {
+  const { tone, headline, terms, warnings } = surveySummary(failures);
+  return {
+    tone,
+    findings: [],
+    heading: { headline, told: [terms, ...warnings] },
+    tries: [],
+    more: { failures },
+  };
+}

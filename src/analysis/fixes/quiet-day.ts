@@ -1,0 +1,98 @@
+import { sum } from "d3-array";
+import { LOSS_SHARES } from "../../result/derived/losses.ts";
+import { isClearlyMore } from "../../result/derived/significance.ts";
+import { mergeOverrides, type Overrides, pathOf } from "../../result/override-path.ts";
+import type { Result } from "../../result/result.ts";
+import { withoutFaults } from "../changes/suspects/suspects.ts";
+import { trafficUnderSuspicion } from "../changes/suspects/traffic-suspects.ts";
+import type { TrialOutcome } from "../search/outcome.ts";
+import type { CureList, CureSearch } from "./fix-list.ts";
+
+/** Whether a change applies only while the trouble lasts, or to the fault itself. */
+export const changesTrouble = (change: Overrides): boolean =>
+  change.some((set) => /^(actions|switches|faults|traffic)\b/.test(pathOf(set)));
+
+/**
+ * Whether a lasting change does harm on a day without faults and bursts: it misses a goal, loses requests, makes users retry or degrades answers. A tight limit, or a short
+ * timeout with retries, may help in an outage, and fail all other days.
+ *
+ * @param k the scale, 1/k
+ */
+export async function harmsQuietDay(
+  { trials, scenario }: Pick<CureSearch, "trials" | "scenario">,
+  change: Overrides,
+  k: number,
+): Promise<boolean> {
+  const bursts = trafficUnderSuspicion(scenario, await trials.result()).filter(({ isBurst }) => isBurst);
+  const faultless = withoutFaults(scenario);
+  const off = mergeOverrides(
+    faultless,
+    bursts.flatMap(({ overrides }) => overrides),
+  );
+  if (off.length === 0 || changesTrouble(change)) return false;
+  const run = (overrides: Overrides) => trials.withoutEventLimit.runIfAffordable({ overrides, k, seeds: 1 });
+  /** The runs of a day with and without the change. Most changes do no harm at all, which needs no second run. */
+  const troubledDay = async (day: Overrides) => {
+    const after = await run(mergeOverrides(day, change));
+    return after === undefined || !isWorse(after) ? undefined : { after, before: await run(day) };
+  };
+  const quiet = await troubledDay(off);
+  if (quiet !== undefined && (quiet.before === undefined || isWorse(quiet.after, quiet.before))) return true;
+  if (faultless.length === 0 || bursts.length === 0) return false;
+  // A burst that the system takes without any harm is part of an ordinary day.
+  const busy = await troubledDay(faultless);
+  return busy?.before !== undefined && !isWorse(busy.before) && isWorse(busy.after, busy.before);
+}
+
+/** Share of the answers that a change may degrade beyond the share of the run that faults cover. */
+const DEGRADED_MAX = 0.4;
+
+/** Whether callers go on without an answer long after the faults. Then the change hides an overload that does not end. */
+export function degradesForGood(outcome: TrialOutcome, { incidents = [], clock }: Result): boolean {
+  if (incidents.length === 0 || !outcome.trial.overrides.some((set) => set.endsWith(".whenFailed=goOn")))
+    return false;
+  const faultyMs = sum(incidents, ({ atMs, untilMs }) => (untilMs ?? clock.toMs) - atMs);
+  return (
+    outcome.totalOf("degraded") / outcome.people("asked") >
+    DEGRADED_MAX + faultyMs / (clock.toMs - clock.fromMs)
+  );
+}
+
+/** Fewer unanswered requests may be chance. */
+const FEW_MIN = 5;
+
+/** @param before the run to compare with; default: a flawless one */
+function isWorse(after: TrialOutcome, before?: TrialOutcome): boolean {
+  const isMore = (count: (outcome: TrialOutcome) => number, share: number) => {
+    const was = before === undefined ? 0 : count(before);
+    return (
+      isClearlyMore(count(after), was, after.trial.k) && count(after) - was > share * after.people("asked")
+    );
+  };
+  // A short run has too few losses for a clear difference, even if they use up a goal.
+  const isEndangered = (goal: string) =>
+    after.isOf("availability", goal) &&
+    (before?.people("unanswered") ?? 0) === 0 &&
+    after.people("unanswered") >= FEW_MIN * after.trial.k;
+  return (
+    after.goalsThatAre("missed").some((goal) => before?.stateOf(goal) !== "missed") ||
+    after.closeGoals.some(isEndangered) ||
+    // Users of mobile networks retry on any day, which a long run cannot afford to find out.
+    (after.isQuick &&
+      after.replications[0]?.hasUserRetries === true &&
+      !before?.replications[0]?.hasUserRetries) ||
+    isMore((outcome) => outcome.people("unanswered"), LOSS_SHARES.few) ||
+    isMore((outcome) => outcome.totalOf("degraded"), LOSS_SHARES.some)
+  );
+}
+
+/** Adds a change to the cures, or else to the rejected changes. */
+export async function addIfHarmless(
+  search: CureSearch,
+  ...[outcome, change, details]: Parameters<CureList["add"]>
+): Promise<void> {
+  const { list, coarse } = search;
+  const isHarmful = await harmsQuietDay(search, outcome.trial.overrides, coarse);
+  if (!isHarmful && list.add(outcome, change, details)) return;
+  list.reject(outcome, change, [], isHarmful ? { kind: "harmsQuietDay" } : undefined);
+}

@@ -1,0 +1,58 @@
+import { SEEDS_MAX } from "../search/base-run.ts";
+import { isRegression } from "./drawbacks.ts";
+import { type CureSearch, cureRecord, type Found } from "./fix-list.ts";
+import { harmsQuietDay } from "./quiet-day.ts";
+import { advisedAmount, Sizing, sizeChange } from "./sizing.ts";
+
+/** Factors on a size that was too small for some seeds. */
+const MARGINS = [1.2, 1.5];
+
+/**
+ * A size is fitted with few seeds, so it may stand at the edge of a collapse. Returns a larger one with which all seeds meet its goals, or else
+ * the cure as it is.
+ */
+export async function withSafetyMargin(search: CureSearch, found: Found): Promise<Found> {
+  const { trials, list, coarse } = search;
+  const { own } = list;
+  const { cure } = found;
+  const { unconfirmedGoals = [] } = cure;
+  const isRefuted = cure.missedByChance !== undefined || cure.mostlyMissed !== undefined;
+  if (!isRefuted || unconfirmedGoals.length === 0) return found;
+  for (const { change, way, mayHarm } of largerThan(search, found)) {
+    const { overrides } = change;
+    const outcome = await trials.runIfAffordable({ overrides, k: own.trial.k, seeds: SEEDS_MAX });
+    const goals = list.missed.filter((goal) => outcome?.stateOf(goal) === "kept");
+    const isEnough = [...cure.goals, ...unconfirmedGoals].every((goal) => goals.includes(goal));
+    if (outcome === undefined || !isEnough || isRegression(own, outcome)) continue;
+    if (mayHarm && (await harmsQuietDay(search, overrides, coarse))) break;
+    const safer = cureRecord(await trials.result(), own, outcome, { ...change, goals });
+    return {
+      ...found,
+      change,
+      cure: safer,
+      outcome,
+      overridesIfLonger: overrides,
+      others: [],
+      ...(way && { way }),
+    };
+  }
+  return found;
+}
+
+type Larger = Pick<Found, "change" | "way"> & { readonly mayHarm: boolean };
+
+/** Larger values of the size or setting of a cure, the smallest first. */
+function largerThan({ trials, scenario, list }: CureSearch, { way, larger = [] }: Found): readonly Larger[] {
+  const [lever] = way?.levers ?? [];
+  if (way === undefined || lever === undefined) return larger.map((change) => ({ change, mayHarm: true }));
+  const size = new Sizing(trials, scenario, list.own, list.isKept);
+  const fitted = advisedAmount(lever, way.factor) / lever.count;
+  return MARGINS.map((margin) => {
+    const more = { ...way, factor: margin * fitted };
+    return {
+      change: sizeChange(scenario, more, way.factor),
+      way: more,
+      mayHarm: way.levers.some((one) => size.mayHarm(one)),
+    };
+  });
+}

@@ -1,0 +1,172 @@
+import { greatest, groups } from "d3-array";
+import { hasTrait } from "../../result/fault-traits.ts";
+import { mergedSpans } from "../../result/span.ts";
+import { searchSteadyMs } from "../../run/recovery/recovered.ts";
+import { activeFaults, isWithin } from "../../scenario/names.ts";
+import { curvesOf, endOfRound } from "../../scenario/parts/traffic.ts";
+import type { Fault, Scenario } from "../../scenario/scenario.ts";
+import { peakRateOf, type Round, rateAt, rateIn } from "../experiment/traffic.ts";
+
+const SECOND_MS = 1000;
+/** Time before the fault; longer for systems that must first scale up [ms]. */
+const QUIET_MS = 80 * SECOND_MS;
+const SCALING_MS = 300 * SECOND_MS;
+/** Runs begin at multiples of this, after a minute of warm-up. */
+const GRID_MS = 5 * SECOND_MS;
+const WARM_UP_MS = 60 * SECOND_MS;
+/** An action that outlasts the scenario's run by this time counts as permanent [ms]. */
+const LASTING_MS = 300 * SECOND_MS;
+/** A backlog is followed for this time at most [ms]. */
+const FOLLOWED_MS = 4 * 3600 * SECOND_MS;
+
+/** Faults that begin and end together, or a scenario's rush. */
+export interface Disturbance {
+  readonly kind: "faults" | "rush";
+  readonly faults: readonly Fault[];
+  readonly atMs: number;
+  readonly lastsMs: number;
+  /** Whether the period has another rush, at another time. */
+  readonly isOneOfSeveral?: boolean;
+  /** Whether the traffic of its start goes on, even if the end of the run is busier. */
+  readonly isHeldAtStart?: boolean;
+}
+
+/** The faults within a period, or else its highest rush. Rounds that overlap are one rush. */
+export function disturbancesOf(scenario: Scenario, fromMs: number, toMs: number): Disturbance[] {
+  const span = { fromMs, toMs };
+  // A rolling update has no duration of its own.
+  const lasting = activeFaults(scenario).filter(
+    (fault) => !hasTrait(fault, "restarts servers") || fault.batches !== undefined,
+  );
+  const faults = lasting.filter(({ at, for: lasts }) =>
+    isWithin(at, lasts === undefined ? undefined : at + lasts, span),
+  );
+  const lastsOf = (fault: Fault) => fault.for ?? toMs - fault.at;
+  if (faults.length > 0)
+    return groups(faults, ({ at }) => at, lastsOf).flatMap(([atMs, alike]) =>
+      alike.map(([lastsMs, faults]) => ({ kind: "faults", faults, atMs, lastsMs }) as const),
+    );
+  const rounds = curvesOf(scenario.traffic)
+    .flatMap(([, { rounds }]) => rounds)
+    .filter((round) => round.at >= fromMs && endOfRound(round) <= toMs);
+  const rushes = mergedSpans(rounds.map((round) => ({ fromMs: round.at, toMs: endOfRound(round) })));
+  const highest = greatest(rushes, (rush) => peakRateOf(scenario, rush.fromMs, rush.toMs));
+  if (highest === undefined) return [];
+  const atMs = highest.fromMs;
+  const lastsMs = highest.toMs - highest.fromMs;
+  return [{ kind: "rush", faults: [], atMs, lastsMs, isOneOfSeveral: rushes.length > 1 }];
+}
+
+/** The moment whose traffic goes on: the start of the disturbance, or the end of the run if that is busier after a fault. */
+function heldAtOf(scenario: Scenario, { kind, atMs, isHeldAtStart }: Disturbance): number {
+  const endMs = scenario.run.to - 1;
+  return kind === "faults" && !isHeldAtStart && rateAt(scenario, endMs) > rateAt(scenario, atMs)
+    ? endMs
+    : atMs;
+}
+
+/** First attempts a second at load 1: the steady traffic, or the peak of the rush. */
+export function ownRateOf(scenario: Scenario, disturbance: Disturbance): number {
+  const { kind, atMs, lastsMs } = disturbance;
+  return kind === "faults"
+    ? rateAt(scenario, heldAtOf(scenario, disturbance))
+    : peakRateOf(scenario, atMs, atMs + lastsMs);
+}
+
+/**
+ * A run with a disturbance of some duration. Traffic stays as it was at one moment.
+ *
+ * @param steadyMs how long the system must stay well afterwards
+ */
+export function runOf(
+  scenario: Scenario,
+  disturbance: Disturbance,
+  load: number,
+  lastsMs: number,
+  steadyMs = searchSteadyMs(scenario),
+) {
+  const { kind } = disturbance;
+  const scales = Object.values(scenario.services ?? {}).some(({ scaling }) => scaling !== undefined);
+  const quietMs = scales ? SCALING_MS : QUIET_MS;
+  // A run cannot begin before its scenario, so an early fault is moved.
+  const fromMs = Math.max(WARM_UP_MS, Math.floor((disturbance.atMs - quietMs) / GRID_MS) * GRID_MS);
+  const atMs = fromMs + quietMs;
+  const overMs = Math.ceil(atMs + lastsMs);
+  const toMs = overMs + steadyMs + FOLLOWED_MS;
+  const changed = structuredClone(scenario);
+  const { traffic } = changed;
+  const heldMs = heldAtOf(scenario, disturbance);
+  traffic.load = (traffic.load ?? 1) * (kind === "faults" ? load : 1);
+  for (const [, curve] of curvesOf(traffic)) {
+    const always = { from: 0, to: toMs };
+    const isNow = ({ from, to }: { from: number; to: number }) => from <= heldMs && heldMs < to;
+    const faultsInForce = <Of extends { from: number; to: number }>(all: readonly Of[]): Of[] =>
+      all.filter(isNow).map((fault) => ({ ...fault, ...always }));
+    curve.background = faultsInForce(curve.background);
+    if (curve.measured !== undefined) curve.measured = faultsInForce(curve.measured);
+    curve.rounds = curve.rounds.flatMap((round): Round[] => {
+      if (kind === "faults") {
+        const rate = rateIn(round, heldMs) as Round["frames"][number]["rate"];
+        const frames = [0, toMs].map((after) => ({ after, rate, approach: "linear" as const }));
+        return rate > 0 ? [{ ...round, at: 0, frames }] : [];
+      }
+      return lastsMs > 0 && isPartOf(disturbance, round)
+        ? [stretchedRound(round, disturbance, atMs, lastsMs, load)]
+        : [];
+    });
+  }
+  changed.faults = stretchedFaults(disturbance, atMs, lastsMs);
+  // Earlier actions of operators stay in force, unless they end soon.
+  changed.actions = changed.actions
+    .filter(
+      ({ at, for: lasts = Number.POSITIVE_INFINITY }) =>
+        at <= disturbance.atMs && at + lasts > scenario.run.to + LASTING_MS,
+    )
+    .map(({ for: _, ...action }) => ({ ...action, at: Math.min(action.at, fromMs) }));
+  changed.budgets = [];
+  return { scenario: changed, fromMs, toMs, trouble: { atMs, overMs, steadyMs } };
+}
+
+/** The scenario's own run, with a disturbance of another duration. */
+export function ownRunWith(scenario: Scenario, disturbance: Disturbance, lastsMs: number): Scenario {
+  const { kind, atMs, faults } = disturbance;
+  if (kind === "faults") {
+    const others = scenario.faults.filter((fault) => !faults.includes(fault));
+    // Budgets may refer to the faults.
+    const own =
+      lastsMs === 0
+        ? faults.map((fault) => ({ ...fault, off: true }))
+        : stretchedFaults(disturbance, atMs, lastsMs);
+    return { ...scenario, faults: [...others, ...own] };
+  }
+  const changed = structuredClone(scenario);
+  for (const [, curve] of curvesOf(changed.traffic))
+    curve.rounds = curve.rounds.map((round) =>
+      isPartOf(disturbance, round) ? stretchedRound(round, disturbance, atMs, lastsMs, 1) : round,
+    );
+  return changed;
+}
+
+/** The faults of a disturbance with another start and duration; none if it lasts for no time. */
+const stretchedFaults = ({ faults }: Disturbance, atMs: number, lastsMs: number): Fault[] =>
+  lastsMs === 0 ? [] : faults.map((fault) => ({ ...fault, at: atMs, for: Math.max(1, lastsMs) }));
+
+const isPartOf = ({ atMs, lastsMs }: Disturbance, { at }: Round): boolean =>
+  at >= atMs && at <= atMs + lastsMs;
+
+/** A round of a rush with another start, duration and height. */
+function stretchedRound(
+  round: Round,
+  disturbance: Disturbance,
+  atMs: number,
+  lastsMs: number,
+  load: number,
+): Round {
+  const stretchMs = (ms: number) => (ms * lastsMs) / disturbance.lastsMs;
+  const frames = round.frames.map((frame) => ({
+    ...frame,
+    after: stretchMs(frame.after),
+    rate: frame.rate * load,
+  }));
+  return { ...round, at: atMs + stretchMs(round.at - disturbance.atMs), frames };
+}

@@ -1,0 +1,312 @@
+import { expect, test } from "vitest";
+import { cellMetric } from "../../../src/findings/ask/cell-metric.ts";
+import { surveyLines } from "../../../src/findings/ask/survey-lines.ts";
+import { surveySummary, tagsIn } from "../../../src/findings/ask/survey-summary.ts";
+import { surveyMarkup } from "../../../src/report/ask/survey-markup.ts";
+import type {
+  BudgetValue,
+  FailureRow,
+  FailureSurvey,
+  TestedChange,
+} from "../../../src/result/ask/failures.ts";
+import { failuresTable } from "../../../src/result/csv/failures.ts";
+import { shopTrials, surveyed, TWO_REGIONS } from "./surveyed.ts";
+
+const healthy = await surveyed(["server/web/slow"]);
+const base = healthy.rows[0] as FailureRow;
+
+function row(id: string, changes: Partial<FailureRow> = {}): FailureRow {
+  const [group = "", part = "", mode = ""] = id.split("/");
+  return { ...base, id, group, part, mode, like: [part], ...changes };
+}
+
+const stepsWith = (changes: Partial<FailureRow["steps"][number]>) =>
+  base.steps.map((step) => ({ ...step, ...changes }));
+const weak = (id: string, settled = 0.2) =>
+  row(id, { verdict: "spare fails", steps: stepsWith({ settled }) });
+const cellsOf = (changes: Partial<FailureSurvey>) =>
+  surveySummary({ ...healthy, ...changes }).matrix.rows.map(({ name, cells }) => [
+    name,
+    ...cells.map((cell) => cell?.text),
+  ]);
+const outputsOf = (survey: FailureSurvey) =>
+  [surveyLines(survey, false).join(" "), surveyMarkup(survey).text.split("<details")[0] ?? ""].map((text) =>
+    text.replace(/\s+/g, " "),
+  );
+
+test("the matrix merges components of one kind into their worst, and keeps regions and services apart", () => {
+  const others = [
+    "partner/pay/down",
+    "server/web.eu/slow",
+    "server/api/down",
+    "line/main/lossy",
+    "region/us/down",
+    "region/eu/down",
+  ];
+  const rows = [
+    weak("campus/a/down"),
+    weak("campus/b/down", 0.4),
+    row("campus/c/down"),
+    row("cell/set-00/down", { sameAs: "server/api/down" }),
+    ...others.map((id) => row(id)),
+  ];
+  expect(cellsOf({ rows })).toEqual([
+    ["Region eu", "ok", undefined],
+    ["Region us", "ok", undefined],
+    ["Data centre ×3", "40 %", undefined],
+    ["Line", undefined, "ok"],
+    ["api: one server", "ok", undefined],
+    ["web: one server", undefined, "ok"],
+    ["pay (external)", "ok", undefined],
+  ]);
+});
+
+test("a row of the matrix shows its worst failure, even if another row has that failure, too", () => {
+  const rows = [
+    weak("shard/api/down", 0.2),
+    { ...weak("cell/set-00/down", 0.2), sameAs: "shard/api/down" },
+    row("cell/set-01/down"),
+  ];
+  const summary = surveySummary({ ...healthy, rows });
+  const ofSets = summary.matrix.rows.find(({ count }) => count === 2)?.cells[0] ?? expect.fail("no row");
+  expect(ofSets.failures.map(({ id }) => id)).toEqual(["cell/set-00/down", "cell/set-01/down"]);
+  expect(tagsIn(ofSets, summary)).toEqual(["A"]);
+  expect(summary.counts.map(({ count }) => count)).toEqual([1, 1]);
+});
+
+const lasting = base.lasting ?? expect.fail("no run without a repair");
+
+test.each([
+  ["missed", "up"],
+  ["undecided", ""],
+] as const)("the CSV lists a budget that only the run without a repair misses: %s", (state, missed) => {
+  const rows = [row("server/web/down", { lasting: { ...lasting, state, goals: ["up"] } })];
+  const table = failuresTable({ ...healthy, rows });
+  expect([...table.rows][0]?.[table.columns.indexOf("goals missed")]).toBe(missed);
+});
+
+test.each<[string, Partial<FailureRow>]>([
+  ["stays down", { verdict: "stays down", data: { ...base.data, lost: 3 } }],
+  ["3 lost", { data: { ...base.data, lost: 3 }, steps: stepsWith({ settled: 0.5 }) }],
+  ["(50 %)", { verdict: "no spare", steps: stepsWith({ settled: 0.5 }), lostRequests: 90 }],
+  ["30 %", { verdict: "spare fails", lasting: { ...lasting, state: "missed", loss: 0.3 } }],
+  ["90 errors", { steps: stepsWith({ slowP99Ms: 2000 }), lostRequests: 90 }],
+  ["p99 2 s", { steps: stepsWith({ slowP99Ms: 2000 }), lostRequests: 9 }],
+  ["7 late", { data: { ...base.data, late: 7 } }],
+])("a cell shows the most serious metric: %s", (text, changes) => {
+  expect(cellsOf({ rows: [row("server/web/down", { verdict: "degrades", ...changes })] })[0]?.[1]).toBe(text);
+});
+
+const budget = (id: string, values: Partial<BudgetValue>): BudgetValue => ({
+  id,
+  unit: "ms",
+  value: 0,
+  min: null,
+  max: 1000,
+  ...values,
+});
+const LAG = budget("lag", { value: 4000 });
+const SLOW = budget("fast", { value: 2000, errorsCountAsMs: 15_000 });
+const TIMEOUT = { ...SLOW, value: 15_020 };
+const UP = budget("up", { unit: "share", value: 0.8, min: 0.95, max: null });
+
+test.each<[string, string, BudgetValue[], number]>([
+  ["4 s > 1 s", "lag", [SLOW, LAG], 0],
+  ["4 s > 1 s", "lag", [LAG], 0.02],
+  ["2 s > 1 s", "fast", [SLOW], 0.02],
+  ["20 %", "fast", [LAG, TIMEOUT], 0.2],
+  ["20 %", "up", [LAG, UP], 0.2],
+  ["80 % < 95 %", "up", [UP], 0.02],
+])(
+  "a weak point shows its missed budget, or the errors that miss it: %s, %s",
+  (text, id, budgets, settled) => {
+    const missed = { ...base.missed, settled: budgets.map((one) => one.id) };
+    const failure = { ...weak("server/web/down", settled), lostRequests: 200, budgets, missed };
+    const survey = { ...healthy, rows: [failure] };
+    expect(surveySummary(survey).matrix.rows[0]?.cells[0]).toMatchObject({
+      text,
+      metric: { reason: expect.stringContaining(id) },
+    });
+    expect(
+      cellsOf({
+        rows: [{ ...failure, verdict: "short gap", steps: base.steps, missed: base.missed }],
+      })[0]?.[1],
+    ).toBe("200 errors");
+  },
+);
+
+test("a weak point of an older survey, which has no values of budgets, shows its errors and names the budget", () => {
+  const missed = { ...base.missed, settled: ["up"] };
+  const rows = [{ ...weak("server/web/down"), budgets: undefined, lasting: undefined, missed }];
+  expect(surveySummary({ ...healthy, rows }).matrix.rows[0]?.cells[0]).toMatchObject({
+    text: "20 %",
+    metric: { reason: expect.stringContaining("up") },
+  });
+});
+
+test.each<[string, FailureRow]>([
+  ["severe", weak("server/web/down", 1)],
+  ["severe", row("server/web/down", { verdict: "loses data", data: { ...base.data, lost: 3 } })],
+  ["serious", weak("server/web/down", 0.2)],
+  ["slight", weak("server/web/down", 0.005)],
+])("the page and its legend have only the grade of its weak point: %s", (grade, failure) => {
+  const page = surveyMarkup({ ...healthy, rows: [failure, row("server/api/down")] }).text;
+  expect(page.match(/(?<=class="impact-weak )\w+/g)).toEqual([grade, grade]);
+});
+
+test("the legend has only the terms that the cells show", () => {
+  const late = { verdict: "degrades" as const, data: { ...base.data, late: 7 } };
+  const termsOf = (failure: FailureRow) =>
+    surveySummary({ ...healthy, rows: [failure] }).legend.map(({ term }) => term);
+  expect(termsOf(row("server/web/down"))).toEqual([]);
+  expect(termsOf(row("server/web/down", late))).toEqual(["Late"]);
+  expect(termsOf(row("server/web/down", { ...late, steps: stepsWith({ settled: 0.2 }) }))).toEqual(["%"]);
+});
+
+test("a survey records the time with which errors count in a latency", async () => {
+  const trials = shopTrials(["budgets=[{id: fast, figure: latency, step: browse, quantile: 90%, max: 1s}]"]);
+  const [down] = (await surveyed(["service/web/down"], trials)).rows;
+  expect(down?.budgets).toMatchObject([{ id: "fast", errorsCountAsMs: 15_000 }]);
+  expect(down && cellMetric({ ...down, verdict: "spare fails" }).kind).toBe("rate");
+});
+
+test.each<Partial<FailureSurvey>>([
+  { rows: [base, row("server/web.eu/slow", { lasting: { ...lasting, state: "overloaded" } })] },
+  { rows: [base, row("server/web.eu/slow", { untested: "too few requests" })] },
+  { rows: [base, row("server/web.eu/slow", { exposed: ["db"] })] },
+  { rows: [base, row("server/web.eu/slow", { missed: { ...base.missed, after: ["up"] } })] },
+  { rows: [base, row("server/web.eu/slow", { tooQuiet: { ...base.missed, settled: ["sold"] } })] },
+  { notRun: [{ id: "server/web.eu/slow", label: "", why: "interrupted" }] },
+])("a healthy failure does not hide an open one in its cell (%#)", (changes) => {
+  expect(cellsOf(changes)[0]?.[1]).toBe("ok ?");
+  expect([healthy, { ...healthy, ...changes }].map((one) => surveySummary(one).tone)).toEqual([
+    "good",
+    "warn",
+  ]);
+});
+
+test.each([
+  ["campus/a/down", ["up"], "(50 %) ?"],
+  ["campus/a/down", [], "(50 %)"],
+  ["service/web/down", ["up"], "(50 %)"],
+])("an undecided budget leaves expected errors open only for a data centre: %s, %j", (id, settled, text) => {
+  const undecided = { ...base.undecided, settled };
+  const rows = [row(id, { verdict: "no spare", steps: stepsWith({ settled: 0.5 }), undecided })];
+  expect(cellsOf({ rows })[0]?.[1]).toBe(text);
+});
+
+const WEAK = [weak("server/web/down"), weak("campus/a/down"), weak("server/web/hangs")];
+
+test("without a search, each row is one weak point, and none claims that no change exists", () => {
+  expect(surveySummary({ ...healthy, rows: [...WEAK, base] }).weakPoints).toMatchObject([
+    { failures: ["server/web/down", "server/web/hangs"], warnings: [] },
+    { failures: ["campus/a/down"], warnings: [] },
+  ]);
+});
+
+test("a weak point names its components, unless it has all of its row", () => {
+  const titlesOf = (...rows: FailureRow[]) =>
+    surveySummary({ ...healthy, rows }).weakPoints.map(({ title }) => title);
+  expect(titlesOf(weak("campus/a/down"), row("campus/b/down"))).toEqual(["Data centre down (a)"]);
+  expect(titlesOf(weak("campus/a/down"), weak("campus/b/down"))).toEqual(["Data centre down"]);
+});
+
+test("a row for two equal regions has the name of neither", () => {
+  expect(cellsOf({ rows: [row("region/eu/down", { like: ["eu", "us"] })] })).toEqual([["Region ×2", "ok"]]);
+});
+
+const browsingAt = (value: number) => base.budgets?.map((budget) => ({ ...budget, value }));
+
+test.each<[string, Partial<FailureRow>]>([
+  ["with", { budgets: browsingAt(0.5), missed: { ...base.missed, settled: ["browsing"] } }],
+  ["without", { lasting: { ...lasting, state: "missed", goals: ["browsing"], budgets: browsingAt(0.5) } }],
+])(
+  "the evidence for a change is the budget that the run %s a repair misses, not errors that remain",
+  (_, miss) => {
+    const errors = { lostRequests: 225, steps: stepsWith({ settled: 1 }) };
+    const before = row("server/web/down", { verdict: "spare fails", ...errors, ...miss });
+    const rows = [row(before.id, errors)];
+    const change = { set: [], changes: [], conditions: [], changesDesign: true, rows };
+    const fixes = { weakPoints: [{ failures: [before.id], change }], end: "complete" as const };
+    expect(surveySummary({ ...healthy, rows: [before], fixes }).weakPoints[0]?.metrics).toEqual([
+      { label: expect.stringContaining("browsing"), before: "50 %", after: "100 %" },
+    ]);
+  },
+);
+
+test("a terminal folds only the healthy rows of a long matrix", () => {
+  const rows = [...WEAK, ...Array.from({ length: 50 }, (_, i) => row(`server/s${i}/down`))];
+  expect(outputsOf({ ...healthy, rows }).map((text) => text.includes("s49"))).toEqual([false, true]);
+});
+
+test("conditions, prices and what the combined changes leave open are never folded", () => {
+  const change: TestedChange = {
+    set: ["services.web.servers=4"],
+    changes: ["1 more server"],
+    conditions: [{ kind: "", text: "the racks have room" }],
+    cost: { amount: 120, unit: "EUR/month" },
+    unpriced: ["cores of db"],
+    changesDesign: true,
+    rows: [row("server/web/down")],
+  };
+  const budgets = { missed: ["broken"], undecided: ["close"], missedBefore: [] };
+  const fixes: FailureSurvey["fixes"] = {
+    weakPoints: [
+      { failures: ["server/web/down", "server/web/hangs"], change },
+      { failures: ["campus/a/down"], end: "limited" },
+    ],
+    together: { ...change, unrepaired: ["server/web/hangs"], budgets, command: "ask again" },
+    end: "limited",
+  };
+  const survey = { ...healthy, rows: WEAK, fixes };
+  expect(surveySummary(survey).weakPoints[0]?.metrics).toMatchObject([{ before: "20 %", after: "0 %" }]);
+  for (const text of outputsOf(survey))
+    for (const fact of [
+      "servers=4",
+      "racks",
+      "+120 EUR/month",
+      "cores of db",
+      "design work",
+      "limit",
+      "1 of 2",
+      "broken",
+      "close",
+      "ask again",
+    ])
+      expect(text).toContain(fact);
+});
+
+const lostRegion = (...set: string[]) =>
+  surveyed(["region/us"], shopTrials([...TWO_REGIONS.slice(0, 3), ...set]));
+
+test("a lost region shows the assumption that its data is in the other region, if it has data", async () => {
+  const sizes = ["web", "stock"].map((name) => `services.${name}.servers={us: 2, eu: 2}`);
+  const survey = await lostRegion(...sizes, "sets.count=2", "services.stock.does=[write: 1]");
+  const assumption = survey.rows[0]?.assumes?.find(({ key }) => key === "access.elsewhere");
+  for (const text of outputsOf(survey))
+    expect(text).toContain(assumption?.text ?? expect.fail("no assumption"));
+  expect((await lostRegion(...sizes)).rows[0]?.assumes).toBeUndefined();
+});
+
+test("a row names the service that its run saw down or saturated", async () => {
+  const down = await lostRegion(
+    "services.web.servers={us: 2, eu: 2}",
+    "services.web.calls={stock: {timeout: 100ms}}",
+    "services.stock.servers={us: 2}",
+  );
+  expect(down.rows[0]?.observed).toEqual([{ state: "down", name: expect.stringContaining("stock") }]);
+  const small = shopTrials(["services.stock={servers: 2, threads: 1, does: [logic: 130ms]}"]);
+  expect((await surveyed(["server/stock/down"], small)).rows[0]?.observed).toEqual([
+    { state: "saturated", name: expect.stringContaining("stock") },
+  ]);
+  expect(base.observed).toBeUndefined();
+});
+
+test("a service that hangs with idle cores is not saturated, although it refuses calls", async () => {
+  const trials = shopTrials([
+    "requests.browse.does=[call: stock]",
+    "services.stock={servers: 1, cores: 1, threads: 10, queue: 5, does: [logic: 2ms]}",
+  ]);
+  const { observed = [] } = (await surveyed(["service/stock/hangs"], trials)).rows[0] ?? {};
+  expect(observed.filter(({ name }) => name.includes("stock"))).toEqual([{ state: "down", name: "stock" }]);
+});
