@@ -128,3 +128,26 @@ test.each([
     ]);
   },
 );
+
+const WITH_OUTAGE = `version: 1
+name: shop
+defaults: neutral
+run: {to: 20s, drain: 5s}
+client: {retries: 0}
+traffic: {page: {background: [{rate: 100/s}]}}
+requests: {page: {does: [call: web]}}
+services: {web: {servers: 1, threads: 200, cores: CORES, does: [logic: 10ms, call: bank]}}
+partners: {bank: {serviceTime: 5ms}}
+faults: [{kind: grayPartner, partner: bank, failures: 50%, at: 5s, for: 5s}]
+budgets: [{id: up, figure: availability, min: 99%}]
+plan: 3
+`;
+
+test.each([
+  [4, false],
+  [2, true],
+])("The early page marks only a full component as the bottleneck: %i cores.", async (cores, isMarked) => {
+  const stopped = plan(`cores-${cores}`, slowRuns(3), WITH_OUTAGE.replace("CORES", `${cores}`));
+  await stopped.ended;
+  expect(stopped.text("so-far.html").includes(">bottleneck<")).toBe(isMarked);
+});

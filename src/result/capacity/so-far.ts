@@ -31,7 +31,7 @@ export interface PlanSoFar {
   readonly budgets: readonly Omit<CapacityBudget, "breaks" | "between">[];
   readonly bill: Order["bill"];
   readonly today: OptionSoFar;
-  /** The components behind the budgets that today's system misses in its first run. */
+  /** The full components behind the budgets that today's system misses in its first run. */
   readonly bottlenecks: readonly string[];
   /** The latest purchase on the way to the recommendation. */
   readonly purchase?:

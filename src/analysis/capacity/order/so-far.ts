@@ -2,13 +2,13 @@
 import { isPartlyPriced } from "../../../findings/capacity/order-table.ts";
 import { costOf, type Order } from "../../../result/capacity/order.ts";
 import type { OptionSoFar, PlanSoFar } from "../../../result/capacity/so-far.ts";
-import { BUSY_MIN } from "../../../result/capacity/system.ts";
 import { costText } from "../../../result/schema/bill.ts";
 import { billOf } from "../../../scenario/parameters/bill.ts";
 import { requiredIn } from "../../experiment/judge.ts";
 import { searchLimitsOf } from "../../experiment/left-to-gate.ts";
 import { budgetsIn } from "../../search/limit/tested.ts";
 import { bottlenecksOfMiss } from "../bottleneck.ts";
+import { NEARLY } from "../parts-full.ts";
 import { componentsOf } from "./choices.ts";
 import { areEqual, type Layout, TODAY } from "./layout.ts";
 import type { Outcome } from "./outcome.ts";
@@ -34,7 +34,7 @@ export function firstKnown(
     today: optionSoFar(purchases, TODAY, today, false),
     bottlenecks: today.caseResult.goals
       .flatMap((goal) => bottlenecksOfMiss(today.result, goal))
-      .flatMap(({ part, busy }) => (busy >= BUSY_MIN ? part : [])),
+      .flatMap(({ part, busy }) => (busy >= NEARLY ? part : [])),
   };
 }
 
