@@ -6,6 +6,7 @@ import { type PartLoad, partLoads } from "../../result/parts/part-loads.ts";
 import { scenarioList } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import type { MissPeriod } from "../../result/schema/miss.ts";
+import type { Span } from "../../result/span.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
 import { busyParts, NEARLY, partName } from "./parts-full.ts";
 
@@ -17,7 +18,8 @@ interface Suspect {
 /** The components behind a budget that a run missed; none if the run has no rows for that miss. */
 export function bottlenecksOfMiss(result: Result, goal: string): Bottleneck[] {
   const { periods = [] } = result.goals?.find(({ id }) => id === goal)?.miss ?? {};
-  const suspects = periods.flatMap((period) => suspectsIn(result, period));
+  const named = periods.flatMap((period) => namedIn(result, period));
+  const suspects = named.length > 0 ? named : periods.flatMap((period) => busiestIn(result, period));
   return groups(suspects, (suspect) => partName(result, suspect)).map(([part, same]) => {
     const [region, ...others] = new Set(same.map(({ load }) => regionOf(result, load)));
     return {
@@ -28,11 +30,14 @@ export function bottlenecksOfMiss(result: Result, goal: string): Bottleneck[] {
   });
 }
 
-/**
- * The lagging queue, or the components that were saturated through the period and did not only wait for another. A brief saturation can cause
- * a long miss, so without any, it is the component with the busiest window, of those that requests wait for.
- */
-function suspectsIn(result: Result, { when, full = [], behind }: MissPeriod): Suspect[] {
+/** Selects the windows of the series that overlap a period. */
+function windowsIn({ series: { fromMs, partWindowMs } }: Result, span: Span): (window: number) => boolean {
+  return (window) =>
+    fromMs + window * partWindowMs < span.toMs && fromMs + (window + 1) * partWindowMs > span.fromMs;
+}
+
+/** The lagging queue, or the components that were saturated through the period and did not only wait for another. */
+function namedIn(result: Result, { when, full = [], behind }: MissPeriod): Suspect[] {
   const loads = partLoads(result);
   if (behind !== undefined)
     return loads
@@ -42,12 +47,9 @@ function suspectsIn(result: Result, { when, full = [], behind }: MissPeriod): Su
       )
       .map((load) => ({ load, busy: 1 }));
   if (when === undefined) return [];
-  const { fromMs, partWindowMs } = result.series;
-  const isInPeriod = (window: number) =>
-    fromMs + window * partWindowMs < when.toMs && fromMs + (window + 1) * partWindowMs > when.fromMs;
-  const own = busyParts(result, isInPeriod);
+  const own = busyParts(result, windowsIn(result, when));
   const isOfRequests = when.requests !== undefined;
-  const named = full
+  return full
     .filter(({ busy, refused }) => !isOfRequests || busy >= NEARLY || refused > 0)
     .flatMap(({ family, metric, parts, busy, refused }) =>
       loads
@@ -55,9 +57,15 @@ function suspectsIn(result: Result, { when, full = [], behind }: MissPeriod): Su
         .map((load) => ({ load, busy: refused > 0 ? 1 : Math.min(1, busy) })),
     )
     .filter((suspect) => own.has(partName(result, suspect)));
-  if (named.length > 0 || !isOfRequests) return named;
+}
+
+/** The component with the busiest window, of those that requests wait for. A brief saturation can cause a long miss. */
+function busiestIn(result: Result, { when, behind }: MissPeriod): Suspect[] {
+  if (behind !== undefined || when?.requests === undefined) return [];
+  const isInPeriod = windowsIn(result, when);
+  const own = busyParts(result, isInPeriod);
   const busiest = greatest(
-    loads
+    partLoads(result)
       .filter((load) => load.kind.mayLag === undefined && own.has(partName(result, { load })))
       .map((load) => ({
         load,
