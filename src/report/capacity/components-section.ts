@@ -45,7 +45,7 @@ function loadMarkup(load: ComponentLoad | undefined): Markup {
 
 function remarkOn({ busy, calmBusy, isWaiting, turnedOff }: ComponentLoad): string | undefined {
   if (isWaiting) return "waits for another component";
-  if (calmBusy !== undefined) return `during a fault, otherwise ${percentText(calmBusy, 2)}`;
+  if (calmBusy !== undefined) return `during a fault; ${percentText(calmBusy, 2)} at other times`;
   return turnedOff && `${busy >= FULL ? "even" : "only"} with ${quotedText(turnedOff, 2)} off`;
 }
 

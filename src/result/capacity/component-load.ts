@@ -8,7 +8,7 @@ export const componentLoadSchema = z.strictObject({
   busy: z.number().nonnegative(),
   /** If it was saturated only during faults: its peak utilisation at other times. */
   calmBusy: z.number().nonnegative().optional(),
-  /** For a queue: the age of its oldest message, and the limit of its budget, or else its `allowedLag` [ms]. */
+  /** For a queue: the age of its oldest message as its budget measures it, and that budget's limit, or else its `allowedLag` [ms]. */
   lag: z.strictObject({ ms: z.number().nonnegative(), allowedMs: z.number().nonnegative() }).optional(),
   /** Set if it was saturated only because it waited for another component. */
   isWaiting: z.literal(true).optional(),

@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import { bottlenecksOfMiss } from "../../../src/analysis/capacity/bottleneck.ts";
+import { componentLoads } from "../../../src/analysis/capacity/component-loads.ts";
 import { demandOf } from "../../../src/analysis/capacity/demand.ts";
 import { loadWhenFull } from "../../../src/analysis/capacity/guess-limit.ts";
 import { loadsBetween, runsIn } from "../../../src/analysis/capacity/load-range.ts";
@@ -124,4 +126,38 @@ test("Traffic that the runs leave out is marked, and a peak that they cut short 
   const whole = demandOf(scenarioOf(SHOP), {});
   expect([cut, whole].map(unsimulatedSpans)).toEqual([[[0.25, 1]], []]);
   expect([cut, whole].map(endsDuringPeak)).toEqual([true, false]);
+});
+
+test("A queue's lag is compared with a budget only in that budget's period.", async () => {
+  const overrides = [
+    ...SPIKE,
+    "services.web.does=[logic: 1ms, publish: mails]",
+    "queues={mails: {consumers: 1, serviceTime: 100ms}}",
+    "budgets=[{id: caught-up, figure: queueAge, queue: mails, max: 3s, when: {from: 70s}}]",
+  ];
+  const lagWith = async (...more: string[]) => {
+    const all = [...overrides, ...more];
+    const loads = componentLoads(scenarioOf(SHOP, all), await shopTrials(all).result([]));
+    return loads.find(({ name }) => name === "queue mails")?.lag;
+  };
+  // The spike leaves a backlog of about 8 s, which is gone after 70 s.
+  const [late, during] = [await lagWith(), await lagWith("budgets.0.when={from: 20s}")];
+  expect([late?.allowedMs, during?.allowedMs]).toEqual([3000, 3000]);
+  expect(late?.ms).toBeLessThan(3000);
+  expect(during?.ms).toBeGreaterThan(3000);
+});
+
+test("The busiest component of one period is no bottleneck if another period of the miss has a saturated component.", async () => {
+  // The first period is an outage while web is 75 % busy. In the second, a spike saturates search.
+  const result = await shopTrials([
+    "run.to=120s",
+    "traffic={page: {background: [{rate: 15/s}]}, find: {background: [{from: 80s, to: 100s, rate: 20/s}]}}",
+    "requests={page: {does: [call: web, call: pay]}, find: {does: [call: search]}}",
+    "services.pay={servers: 1, threads: 5, does: [logic: 1ms]}",
+    "services.search={servers: 1, threads: 5, queue: 5, cores: 1, does: [logic: 100ms]}",
+    "faults=[{kind: loseServers, service: pay, at: 20s, for: 10s}]",
+    "budgets=[{id: up, figure: availability, min: 99%}]",
+  ]).result([]);
+  expect(result.goals?.[0]?.miss?.periods).toHaveLength(2);
+  expect(bottlenecksOfMiss(result, "up").map(({ part }) => part)).toEqual(["service search"]);
 });

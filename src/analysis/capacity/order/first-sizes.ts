@@ -1,9 +1,8 @@
 /** Estimates sizes by the utilisation law, so that a search starts near its result. */
-import { min } from "d3-array";
+import { min, rollups } from "d3-array";
 import type { Overrides } from "../../../result/override-path.ts";
 import type { Headroom } from "../../../result/parts/headroom.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { lagLimits } from "../component-loads.ts";
 import type { TakenRung } from "./full-answers.ts";
 import { countIn, type Layout } from "./layout.ts";
 import { busyOf, type Size } from "./sizes.ts";
@@ -57,5 +56,9 @@ export const forcedRungs = (rungs: readonly TakenRung[]): Overrides =>
   rungs.flatMap(({ key }) => [`${key}.on=0.01%`, `${key}.off=0%`]);
 
 /** The utilisation of a queue refers to its `allowedLag`, but a purchase has to meet its budgets. */
-export const budgetedLags = (scenario: Scenario): Overrides =>
-  [...lagLimits(scenario)].flatMap(([queue, ms]) => (ms ? `queues.${queue}.allowedLag=${ms}ms` : []));
+export const budgetedLags = ({ budgets }: Scenario): Overrides =>
+  rollups(
+    budgets.flatMap((budget) => (budget.figure === "queueAge" && budget.severity === "error" ? budget : [])),
+    (same) => min(same, ({ max }) => max),
+    ({ queue }) => queue,
+  ).flatMap(([queue, ms]) => (ms ? `queues.${queue}.allowedLag=${ms}ms` : []));
