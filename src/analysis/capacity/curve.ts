@@ -13,7 +13,7 @@ import { windowOf } from "../search/base-run.ts";
 import { budgetValues } from "../sweep/tabulate.ts";
 import { bottlenecksOfMiss } from "./bottleneck.ts";
 import { hasHiddenOverload } from "./order/hidden-overload.ts";
-import { busyParts } from "./parts-full.ts";
+import { busyParts, NEARLY } from "./parts-full.ts";
 import { atLoad, faultlessOverrides, type SearchContext } from "./trying.ts";
 
 const RUNS = 3;
@@ -67,10 +67,9 @@ export async function curveOf(
     else missed.unshift(run);
   }
   if (points.length === 0) return undefined;
-  return {
-    points: sort(points, ({ load }) => load),
-    busiest: busiestIn(missed.length > 0 ? missed : [met], first),
-  };
+  const busiest = busiestIn(missed.length > 0 ? missed : [met], first);
+  const alsoFull = missed[0] && busiest ? othersFull(missed[0], busiest.part) : [];
+  return { points: sort(points, ({ load }) => load), busiest, ...(alsoFull.length > 0 && { alsoFull }) };
 }
 
 async function runAt({ trials, limits }: SearchContext, load: number): Promise<Run> {
@@ -88,6 +87,15 @@ async function runAt({ trials, limits }: SearchContext, load: number): Promise<R
     return { point: { load, verdict: state, goals, values }, result };
   const verdict = hasHiddenOverload(scenario, result) ? "overloaded" : "met";
   return { point: { load, verdict, goals: [], values }, result };
+}
+
+/** The full components behind those missed budgets that `part` does not explain. */
+function othersFull({ point, result }: Run, part: string): string[] {
+  const others = point.goals
+    .map((goal) => bottlenecksOfMiss(result, goal))
+    .filter((ofGoal) => ofGoal.every((one) => one.part !== part))
+    .flat();
+  return [...new Set(others.flatMap((one) => (one.busy >= NEARLY ? one.part : [])))];
 }
 
 /**

@@ -109,7 +109,7 @@ function bottleneckFacts(result: CapacityResult): Fact[] {
 
 /** How far the purchase reaches, and its next bottleneck. */
 function curveFacts(result: CapacityResult): Fact[] {
-  const { points = [], busiest } = result.curve ?? {};
+  const { points = [], busiest, alsoFull = [] } = result.curve ?? {};
   const letter = optionsOf(result)?.purchase?.letter;
   if (letter === undefined) return [];
   const met = points.findLast(({ verdict }) => verdict === "met");
@@ -122,7 +122,9 @@ function curveFacts(result: CapacityResult): Fact[] {
     met && `one run met all budgets at ${loadText(result, met.load)}`,
     missed && `one run ${miss} at ${loadText(result, missed.load)}`,
     busiest &&
-      `${missed && busiest.busy >= BUSY_MIN ? "next bottleneck" : "busiest component"}: ${busiest.part} (${useText(busiest.busy)} in that run)`,
+      (alsoFull.length > 0
+        ? `next bottleneck: ${listText([busiest.part, ...alsoFull], 4, "or")}`
+        : `${missed && busiest.busy >= BUSY_MIN ? "next bottleneck" : "busiest component"}: ${busiest.part} (${useText(busiest.busy)} in that run)`),
   );
 }
 

@@ -20,6 +20,8 @@ export const curveSchema = z.strictObject({
   ),
   /** The busiest component at the loads that are not met, or else at the highest, with its utilisation at the first of them. Periods with faults count. */
   busiest: z.strictObject({ part: z.string(), busy: z.number() }).nullable(),
+  /** The components behind the other budgets that the same run missed. One run cannot say which of them is full first. */
+  alsoFull: z.array(z.string()).optional(),
 });
 
 export type BudgetValues = z.infer<typeof budgetValuesSchema>;
