@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { protectionChanges } from "../../../src/analysis/changes/protections/table.ts";
 import { failoverText } from "../../../src/findings/first-screen/failover-text.ts";
 import { plainText } from "../../../src/result/text/message.ts";
 import { runObserved } from "../../../src/run/run.ts";
@@ -74,4 +75,16 @@ test.each([
 ])("with %j, a check warns of a move without a write quorum: %s", (set, warns) => {
   const notes = notesOn(load(FILE, set), undefined, "check");
   expect(notes.some((note) => note.startsWith("sets.storage.recovery"))).toBe(warns);
+});
+
+test.each([
+  [[], [["s1", "s2"]]],
+  [["regions.south.campuses=[s1, s2, s3]"], undefined],
+])("with %j, advice to move sets names the data centres that it harms: %j", async (set, about) => {
+  const scenario = load(FILE, ["sets.elsewhere=none", "run.to=20s", ...set]);
+  const changes = protectionChanges(scenario, (await runObserved(scenario)).result, "dataCentre");
+  const moves = changes.filter(({ overrides }) => overrides.some((one) => one.startsWith("sets.elsewhere")));
+  expect(moves).not.toEqual([]);
+  for (const { condition } of moves)
+    expect(condition?.find(({ kind }) => kind === "writesMayWait")?.about).toEqual(about);
 });
