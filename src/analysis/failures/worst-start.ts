@@ -1,7 +1,7 @@
-import { groups, sort } from "d3-array";
+import { greatest, groups, sort } from "d3-array";
 import { FAILURE_VERDICTS } from "../../result/ask/failure-verdicts.ts";
-import type { FailureRow } from "../../result/ask/failures.ts";
-import { isContained, isSurvived, verdictOf, worstRow } from "./verdict.ts";
+import { type FailureRow, NOTABLE_LOSS } from "../../result/ask/failures.ts";
+import { isContained, isSurvived, verdictOf, worstLoss, worstRow } from "./verdict.ts";
 
 /** The rows of one failure: those whose spare is judged at a peak, and those that begin at the highest rate of writes. */
 export interface RowsByStart {
@@ -10,14 +10,30 @@ export interface RowsByStart {
 }
 
 /** A failure at the highest rate of writes may be judged after the spike is over, so it is shown only for a worse outcome or more lost data. */
-export const worstStart = ({ atPeaks, atWrites }: RowsByStart): FailureRow =>
+const worstStart = ({ atPeaks, atWrites }: RowsByStart, preferred = worstRow(atPeaks)): FailureRow =>
   sort(
-    [worstRow(atPeaks), ...atPeaks, ...atWrites],
+    [preferred, ...atPeaks, ...atWrites],
     (row) => Number(isContained(row)) + Number(isSurvived(row)),
     (row) => (isSurvived(row) ? 0 : FAILURE_VERDICTS.indexOf(row.verdict)),
     ({ missed }) => -missed.data.length,
     ({ data }) => -data.lost,
   )[0] as FailureRow;
+
+/** Lasting errors count as equal from this share of the higher rate on. */
+const SIMILAR = 0.8;
+
+/** The start with most errors may be judged after the spike. So a survey prefers one with the same outcome and a much higher rate of lasting errors. */
+export function shownStart(starts: RowsByStart): FailureRow {
+  const worst = worstRow(starts.atPeaks);
+  const lastingOf = (row: FailureRow) => worstLoss(row, "settled");
+  const higher = starts.atPeaks.filter(
+    (row) =>
+      row.verdict === worst.verdict &&
+      lastingOf(row) >= NOTABLE_LOSS &&
+      SIMILAR * lastingOf(row) > lastingOf(worst),
+  );
+  return worstStart(starts, greatest(higher, lastingOf));
+}
 
 /**
  * A row with the errors of its failure at the peak, if these are more. That run is judged after the spike, so it decides the row only if its

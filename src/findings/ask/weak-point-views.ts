@@ -118,17 +118,28 @@ function metricsOf(before: readonly FailureRow[], after: readonly FailureRow[]):
     const label = `budget “${id}” (${limitText(max, min, unit, ["≥", "≤"])})`;
     return { label, before: text(now.value), after: after[0] && text(then?.value ?? null) };
   };
-  const metric = (label: string, size: (row: FailureRow) => number, text: (row: FailureRow) => string) => {
+  const metric = (
+    label: string,
+    size: (row: FailureRow) => number,
+    text: (row: FailureRow) => string,
+    { evenIfEqual = false } = {},
+  ) => {
     const [now, then] = [before, after].map((rows) => greatest(rows, size));
     const isShown =
-      now !== undefined && Math.abs(size(now) - (then ? size(then) : 0)) > CHANGE_MIN * size(now);
+      now !== undefined &&
+      ((evenIfEqual && size(now) > 0) ||
+        Math.abs(size(now) - (then ? size(then) : 0)) > CHANGE_MIN * size(now));
     return isShown ? [{ label, before: text(now), after: then && text(then) }] : [];
   };
+  const lasting = metric("lasting errors", lastingRate, (row) => errorRateText(lastingRate(row)));
   return [
     ...[...new Set(before.flatMap(missedBudgets))].flatMap(ofBudget),
     ...metric("lost writes or messages", lostRecordsOf, (row) => failureCountText(lostRecordsOf(row))),
-    ...metric("lasting errors", lastingRate, (row) => errorRateText(lastingRate(row))),
-    ...metric("all errors", ({ lostRequests }) => lostRequests, errorsText),
+    ...lasting,
+    // A change may end the lasting errors, and leave nearly all the others.
+    ...metric("all errors", ({ lostRequests }) => lostRequests, errorsText, {
+      evenIfEqual: lasting.length > 0,
+    }),
     ...metric("RTO", writeOutageMs, rtoText),
   ];
 }

@@ -210,3 +210,19 @@ test("a cell with one service shares the runs of its shard", async () => {
   expect(await marks("stock")).toEqual([[undefined, "shard/stock/down"], 2]);
   expect(await marks("stock", "web")).toEqual([[undefined, undefined], 3]);
 });
+
+test("a survey shows the lasting errors of the start that is judged at the peak", async () => {
+  const frames =
+    "[{after: 0s, rate: 0/s}, {after: 10s, rate: 40/s}, {after: 30s, rate: 40/s}, {after: 50s, rate: 0/s}]";
+  const trials = shopTrials([
+    "run.to=130s",
+    `budgets=[${UP}]`,
+    "failures={contain: [service/web/slow], within: 40s}",
+    "requests={buy: {does: [call: web]}}",
+    "services={web: {servers: 1, cores: 1, threads: 5, queue: 0, does: [logic: 10ms]}}",
+    `traffic={buy: {background: [{rate: 6/s}], rounds: [{name: sale, at: 30s, frames: ${frames}}]}}`,
+  ]);
+  const [row] = (await surveyed(["service/web/slow"], trials)).rows;
+  // At the peak, 46 requests a second arrive, and the slow server handles 10.
+  expect(row?.steps[0]?.settled).toBeGreaterThan(0.65);
+});

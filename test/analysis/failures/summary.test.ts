@@ -234,6 +234,17 @@ test.each<[string, Partial<FailureRow>]>([
   },
 );
 
+test("lasting errors that a change ends stand beside all errors that remain", () => {
+  const before = { ...weak("server/web/down"), lostRequests: 170, steps: stepsWith({ settled: 0.3 }) };
+  const rows = [row(before.id, { lostRequests: 160 })];
+  const change = { set: [], changes: [], conditions: [], changesDesign: true, rows };
+  const fixes = { weakPoints: [{ failures: [before.id], change }], end: "complete" as const };
+  expect(surveySummary({ ...healthy, rows: [before], fixes }).weakPoints[0]?.metrics).toMatchObject([
+    { before: "30 %", after: "0 %" },
+    { before: expect.stringContaining("170"), after: expect.stringContaining("160") },
+  ]);
+});
+
 test("a terminal folds only the healthy rows of a long matrix", () => {
   const rows = [...WEAK, ...Array.from({ length: 50 }, (_, i) => row(`server/s${i}/down`))];
   expect(outputsOf({ ...healthy, rows }).map((text) => text.includes("s49"))).toEqual([false, true]);
