@@ -294,6 +294,7 @@ const OTHERWISE: Readonly<Record<string, { when: string; text?: string }>> = {
   "cluster.cores": { when: "a budget is met, but the cluster is too small" },
   "services.front.pod.request": { when: "a budget is met, but the cluster is too small" },
   "services.front.pod.otherLimits": { when: "a budget is met, but the cluster is too small" },
+  "services.front.pod.maxSkew": { when: "a budget is met with more servers than a lost data centre allows" },
   "services.store.pod.maxSkew": { when: "a budget is met with more servers than a lost data centre allows" },
   "services.store.pod.request": { when: "a budget is met, but the cluster is too small" },
   "services.store.pod.otherLimits": { when: "a budget is met, but the cluster is too small" },
