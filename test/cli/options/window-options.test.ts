@@ -79,7 +79,7 @@ test("capacity searches at the given --scale, --from and --to, and prints them w
   const out = ["--runs", "10", "--out", join(folder, "capacity")];
   const { stdout } = await hongbao("capacity", night, ...WINDOW, ...out, ...NO_LATENCY, ...QUIET);
   expect(stdout).toContain("--scale 1/2 --from 20:00:10 --to 20:00:20\n");
-  expect(stdout).toMatch(/traffic\.load from 0\.5 to \d+/);
+  expect(stdout).toContain("20:00:10 to 20:00:20");
 });
 
 describe("If a scale is too coarse for a verdict,", () => {
