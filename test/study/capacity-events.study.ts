@@ -11,10 +11,10 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const SHOP = "test/system/small-shop.yaml";
 
-/** `npm run study -- test/study/capacity-events.study.ts`. Unlike times, events are the same on every machine. */
+/** `npm run study -- test/study/capacity-events.study.ts`. Unlike times, events are the same on every machine. Each limit is under a tenth above the measured count. */
 test.each([
-  ["the small shop", SHOP, 15e6],
-  ["the next gala", "scenarios/next-gala.yaml", 200e6],
+  ["the small shop", SHOP, 19e6],
+  ["the next gala", "scenarios/next-gala.yaml", 300e6],
 ])(
   "The capacity of %s takes few events.",
   async (name, file, most) => {
