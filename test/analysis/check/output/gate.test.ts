@@ -100,7 +100,7 @@ test("a gate that fails precedes the budgets, unless one of them is missed", () 
     const both = sampleReport([
       sampleScenario({ verdicts: [budget], failures: { seeds: ["1"], verdicts, notes: [] } }),
     ]);
-    for (const text of [checkText(both, { colour: false }), checkHtml(both)])
+    for (const text of [checkText(both, { colour: false }), checkHtml(both).replaceAll("\u00a0", " ")])
       expect(text.indexOf("partner/bank/hangs") < text.lastIndexOf(budget.text)).toBe(isFirst);
   }
 });
