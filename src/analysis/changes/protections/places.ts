@@ -12,7 +12,7 @@ import type { Scenario } from "../../../scenario/scenario.ts";
 import { isInCells } from "../../../scenario/services/shards.ts";
 import { firstServers, serverCount } from "../../../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../../../scenario/steps.ts";
-import { homesInUse, partsInUse } from "../../../scenario/tested/parts-in-use.ts";
+import { homesInUse, type PartsInUse, partsInUse } from "../../../scenario/tested/parts-in-use.ts";
 import { duration, NO_LIMIT } from "../../../scenario/units/unit.ts";
 import { combined } from "../change.ts";
 import { allOf, type Condition, onlyIf } from "../condition.ts";
@@ -84,13 +84,13 @@ export function movedSets({ scenario }: Symptoms): Protection[] {
   const ofData = leavesRegion ? remoteData(scenario) : undefined;
   return [
     ...omittedIf(isOmitted && spread.length === 0, "sets.elsewhere"),
-    ...failovers(scenario, "sets", spread, allOf(ofData, isOmitted ? waitingWrites(scenario) : undefined)),
+    ...failovers(scenario, "sets", spread, allOf(ofData, isOmitted ? waitingWrites(use) : undefined)),
   ];
 }
 
 /** `sets.elsewhere` applies to all sets, also to those that have too few replicas left for a write after they move. */
-function waitingWrites(scenario: Scenario): Condition | undefined {
-  const use = partsInUse(scenario);
+function waitingWrites(use: PartsInUse): Condition | undefined {
+  const { scenario } = use;
   const moving = { ...scenario, sets: { ...scenario.sets, elsewhere: FAILOVER_MS } };
   const homes = [...new Set(homesInUse(use))].filter((home) => movesWithoutQuorum(moving, home, [home]));
   return use.writes && homes.length > 0 ? onlyIf("writesMayWait", homes) : undefined;
