@@ -1,5 +1,6 @@
 import { extent } from "d3-array";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
+import type { Curve } from "../../result/capacity/curve.ts";
 import { endsDuringPeak } from "../../result/capacity/demand.ts";
 import type { FailureLimit } from "../../result/capacity/failure-limit.ts";
 import { type CaseResult, caseResultOf, isDegraded, type Order } from "../../result/capacity/order.ts";
@@ -109,7 +110,8 @@ function bottleneckFacts(result: CapacityResult): Fact[] {
 
 /** How far the purchase reaches, and its next bottleneck. */
 function curveFacts(result: CapacityResult): Fact[] {
-  const { points = [], busiest, alsoFull = [] } = result.curve ?? {};
+  const { curve } = result;
+  const { points = [] } = curve ?? {};
   const letter = optionsOf(result)?.purchase?.letter;
   if (letter === undefined) return [];
   const met = points.findLast(({ verdict }) => verdict === "met");
@@ -121,11 +123,15 @@ function curveFacts(result: CapacityResult): Fact[] {
     `Option ${letter}`,
     met && `one run met all budgets at ${loadText(result, met.load)}`,
     missed && `one run ${miss} at ${loadText(result, missed.load)}`,
-    busiest &&
-      (alsoFull.length > 0
-        ? `next bottleneck: ${listText([busiest.part, ...alsoFull], 4, "or")}`
-        : `${missed && busiest.busy >= BUSY_MIN ? "next bottleneck" : "busiest component"}: ${busiest.part} (${useText(busiest.busy)} in that run)`),
+    curve && nextBottleneckText(curve, missed !== undefined),
   );
+}
+
+function nextBottleneckText({ busiest, alsoFull = [] }: Curve, hasMiss: boolean): string | undefined {
+  if (busiest === null) return undefined;
+  if (alsoFull.length > 0) return `next bottleneck: ${listText([busiest.part, ...alsoFull], 4, "or")}`;
+  const label = hasMiss && busiest.busy >= BUSY_MIN ? "next bottleneck" : "busiest component";
+  return `${label}: ${busiest.part} (${useText(busiest.busy)} in that run)`;
 }
 
 /** For a purpose that no purchase serves: what it lacks, and the label of the command that says more. */
