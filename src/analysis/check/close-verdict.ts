@@ -1,0 +1,56 @@
+/**
+ * A scale that hongbao chose does not decide a close case: the check is repeated once at a finer scale, and that verdict counts. A scale that
+ * the user stated is never repeated. docs/explanation/accuracy-scale.md has the study behind the factors.
+ */
+import type { AnyScenario } from "../../scenario/scenario.ts";
+import type { Verdict } from "./check-report.ts";
+import { REPLICATIONS_MIN } from "./limit.ts";
+
+/** A met budget is close if its metric is within this factor of the limit. */
+export const CLOSE_FACTOR = 1.5;
+
+/** A repeat is this many times as fine. */
+export const REPEAT_FACTOR = 10;
+
+/** Ages and lags are peaks, which few simulated messages show in some runs only. So their worst run counts. */
+const PEAK_METRICS: readonly string[] = ["queueAge", "lag"];
+
+type Budgets = Pick<AnyScenario, "budgets">;
+
+/** The scale 1/k at which a check at the chosen scale 1/k is repeated; undefined if its verdicts count as they are. */
+export function repeatScale(verdicts: readonly Verdict[], scenario: Budgets, k: number): number | undefined {
+  const closeVerdicts = verdicts.filter((verdict) => isClose(verdict, scenario));
+  if (k === 1 || closeVerdicts.length === 0) return undefined;
+  return Math.min(...closeVerdicts.map((verdict) => scaleToDecide(verdict, k)));
+}
+
+/** Whether a budget is not met, or met so narrowly that the error of a scale could decide it. */
+export function isClose(judged: Verdict, { budgets }: Budgets): boolean {
+  const { verdict, estimate, worst, budget } = judged;
+  if (verdict !== "pass" || estimate === null) return true;
+  if (isNearLimit(estimate, judged)) return true;
+  const isPeak = PEAK_METRICS.includes(budgets[budget]?.figure ?? "");
+  return isPeak && worst !== null && isNearLimit(worst.value, judged);
+}
+
+/** Whether a value is beyond a limit, or within `CLOSE_FACTOR` of it. */
+export function isNearLimit(
+  value: number,
+  { unit, max, min }: Pick<Verdict, "unit" | "max" | "min">,
+): boolean {
+  if (max !== null && CLOSE_FACTOR * value > max) return true;
+  if (min === null) return false;
+  // An availability is always near its minimum, so its share of errors is compared.
+  const isAvailability = unit === "share" && min >= 0.5;
+  return isAvailability ? CLOSE_FACTOR * (1 - value) > 1 - min : value < CLOSE_FACTOR * min;
+}
+
+/** The scale of a repeat of runs at 1/k. */
+export const repeatedAt = (k: number): number => Math.max(1, Math.floor(k / REPEAT_FACTOR));
+
+/** A budget without data fails every check, so its repeat must also be fine enough for the missing samples. */
+function scaleToDecide({ verdict, samples, samplesMin, replications }: Verdict, k: number): number {
+  if (verdict !== "no data" || samples >= samplesMin) return repeatedAt(k);
+  const realSamples = (k * Math.max(1, samples) * REPLICATIONS_MIN) / replications;
+  return Math.min(repeatedAt(k), Math.max(1, Math.floor(realSamples / samplesMin)));
+}

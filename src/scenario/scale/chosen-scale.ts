@@ -1,0 +1,47 @@
+/** The scale that hongbao chooses so that a large system gets its result quickly. It counts requests, never seconds, so every machine agrees. */
+import type { Span } from "../../result/span.ts";
+import { isWritten, nodeAt, type SourceNode } from "../read/located.ts";
+import type { Scenario } from "../scenario.ts";
+import { coarsestScale, requestsIn } from "./scale-notes.ts";
+
+/** Requests of a run: up to `unscaledMax` are all simulated, and a chosen scale keeps at least `kept`. */
+const REQUESTS = {
+  /** Also for `check`, and for the commands that compare runs. */
+  run: { unscaledMax: 5_000_000, kept: 100_000 },
+  ask: { unscaledMax: 1_000_000, kept: 100_000 },
+  capacity: { unscaledMax: 0, kept: 20_000 },
+  editor: { unscaledMax: 2_000_000, kept: 200_000 },
+};
+
+export type ScaleUse = keyof typeof REQUESTS;
+
+/**
+ * The coarsest scale 1/k that keeps enough of a run's real requests.
+ *
+ * @param acceptedK the coarsest scale that allows a verdict
+ */
+export function chooseScale(use: ScaleUse, requests: number, acceptedK: number): number {
+  const { unscaledMax, kept } = REQUESTS[use];
+  if (requests <= unscaledMax) return 1;
+  return Math.max(1, Math.min(acceptedK, Math.floor(requests / kept)));
+}
+
+/** Whether hongbao may choose the scale: the file does not state one, and would run at 1/1. */
+export const isScaleOpen = (scenario: Scenario, tree: SourceNode): boolean =>
+  scenario.run.scale === 1 && !isWritten(nodeAt(tree, ["run", "scale"]));
+
+/**
+ * The scale of a command for files whose scale is open; 1 if they are small. Runs that are compared share it, so the smallest of the
+ * scenarios must keep enough requests, and each must accept it.
+ */
+export function defaultScale(
+  use: ScaleUse,
+  scenarios: readonly Scenario[],
+  period: Partial<Span> = {},
+): number {
+  const requests = scenarios.map((scenario) => requestsIn(scenario, period));
+  const { unscaledMax, kept } = REQUESTS[use];
+  if (Math.max(...requests) <= unscaledMax) return 1;
+  const keepingK = Math.floor(Math.min(...requests) / kept);
+  return chooseScale(use, Math.max(...requests), Math.min(keepingK, ...scenarios.map(coarsestScale)));
+}

@@ -1,0 +1,56 @@
+import { expect, test } from "vitest";
+import type { Verdict } from "../../../src/analysis/check/check-report.ts";
+import { isClose, repeatScale } from "../../../src/analysis/check/close-verdict.ts";
+import type { Scenario } from "../../../src/scenario/scenario.ts";
+
+const withBudget = (figure: string) => ({ budgets: [{ figure }] }) as unknown as Scenario;
+const LATENCY = withBudget("latency");
+
+const met = (members: Partial<Verdict>) =>
+  ({
+    budget: 0,
+    verdict: "pass",
+    unit: "ms",
+    estimate: 100,
+    max: 300,
+    min: null,
+    worst: null,
+    samples: 5000,
+    samplesMin: 1000,
+    replications: 5,
+    ...members,
+  }) as Verdict;
+
+test("a met budget is close within a factor of 1.5 of its maximum or minimum", () => {
+  expect([199, 201].map((estimate) => isClose(met({ estimate }), LATENCY))).toEqual([false, true]);
+  const rate = (estimate: number) => met({ unit: "1/s", estimate, max: null, min: 100 });
+  expect([151, 149].map((estimate) => isClose(rate(estimate), LATENCY))).toEqual([false, true]);
+});
+
+test("an availability is close by its share of errors", () => {
+  const isCloseAt = (estimate: number, min: number) =>
+    isClose(met({ unit: "share", estimate, max: null, min }), withBudget("availability"));
+  expect([isCloseAt(0.994, 0.99), isCloseAt(0.993, 0.99), isCloseAt(1, 1)]).toEqual([false, true, false]);
+});
+
+test("the worst seed makes an age or a lag close, but not a latency", () => {
+  const verdict = met({ worst: { seed: "1", value: 250, fromMs: 0, toMs: 1, part: "" } });
+  const figures = ["queueAge", "lag", "latency"];
+  expect(figures.map((figure) => isClose(verdict, withBudget(figure)))).toEqual([true, true, false]);
+});
+
+test.for(["fail", "undecided", "no data"] as const)(
+  "the verdict %s is repeated ten times finer",
+  (verdict) => {
+    const scales = [800, 25, 9, 1].map((k) => repeatScale([met({}), met({ verdict })], LATENCY, k));
+    expect(scales).toEqual([80, 2, 1, undefined]);
+  },
+);
+
+test("a check whose budgets are met by far is not repeated", () => {
+  expect(repeatScale([met({})], LATENCY, 800)).toBeUndefined();
+});
+
+test("a budget with too few samples is repeated at a scale that supplies them", () => {
+  expect(repeatScale([met({ verdict: "no data", estimate: null, samples: 25 })], LATENCY, 800)).toBe(20);
+});
