@@ -3,6 +3,7 @@ import { openStream, type RandomStream } from "../../kernel/random.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import type { QueueSpec } from "../../scenario/parts/queues.ts";
+import { bucketSize } from "../../scenario/parts/requests.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { isBuiltInBank } from "../../scenario/steps.ts";
 import type { RegionIndex } from "../base/numbers.ts";
@@ -45,7 +46,7 @@ function makePartner(
     serviceMs: compileDistribution(serviceTime),
     connections: connections ?? UNLIMITED,
     ratePerS: limit ?? UNLIMITED,
-    burst: whenFull === "refuse" ? (burst ?? limit ?? 1) : burst,
+    burst: whenFull === "refuse" ? bucketSize({ burst, limit }) : burst,
     refuses: whenFull === "refuse",
     timeoutMs: timeout,
     k,

@@ -251,3 +251,7 @@ const partner = z.strictObject({
   ).prefault("5s"),
   made: madeOfAll("external service"),
 });
+
+/** The calls that an external service with `whenFull: refuse` accepts at once: by default, those of one second. */
+export const bucketSize = ({ burst, limit }: Pick<z.output<typeof partner>, "burst" | "limit">): number =>
+  burst ?? limit ?? 1;

@@ -21,6 +21,10 @@ const commits = (rate: number) => [
   `sets.storage.commits=${rate}/s`,
   "budgets=[{id: a, figure: latency, step: get, max: 250ms}]",
 ];
+const limited = (keys: string) => [
+  does("call: bank"),
+  `partners.bank={serviceTime: 10ms, limit: 1200/s, whenFull: refuse${keys}}`,
+];
 const replica = (keys: string) => [
   does("call: db/put"),
   `databases.db={maxConnections: 5000, replicas: [{in: main-2${keys}}], writes: {put: [wait: 1ms]}}`,
@@ -67,6 +71,9 @@ test.each<[string, number, string[]]>([
   ["a replica without an applyRate", 200, replica("")],
   ["a random balancer of busy servers", 5, [random(180)]],
   ["a random balancer of quiet servers", 20, [random(60)]],
+  ["a rate limit with room for a second's calls", 200, limited("")],
+  ["a rate limit with a small burst", 2, limited(", burst: 24")],
+  ["a small stock", 20, [does("take: row"), "items.row={stock: 100, turn: 0.01ms}"]],
   ["busy rows", 1, [does("write: row"), "items.row={count: 3, turn: 2.8ms}"]],
   ["quiet rows", 200, [does("write: row"), "items.row={count: 300, turn: 2.8ms}"]],
   [

@@ -1,5 +1,6 @@
 import { compileDistribution } from "../../../kernel/compile-distribution.ts";
 import type { Distribution } from "../../../kernel/distribution.ts";
+import { simulatedRows } from "../../../scenario/scale/item-rows.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { SetIndex } from "../../base/numbers.ts";
 import type { SitePlan } from "../../parameters/plan.ts";
@@ -25,13 +26,13 @@ export interface ItemPlan {
 }
 
 /**
- * Rows are distributed over the sets that exist at the start, and stay there. If there are at least k rows, every k-th is
- * simulated with all its requests. If there are fewer, one is simulated with every k-th request.
+ * Rows are distributed over the sets that exist at the start, and stay there. If each set has many rows, every k-th is
+ * simulated with all its requests. Otherwise more rows are kept, each with a part of its requests.
  */
 export function planItems(scenario: Scenario, plan: SitePlan, k: number): ItemPlan[] {
   const present = plan.sets.filter(({ joinsAtMs }) => joinsAtMs === 0).map(({ index }) => index);
   return Object.entries(scenario.items ?? {}).map(([name, item], number): ItemPlan => {
-    const rows = Math.max(1, Math.round(item.count / k));
+    const { all: rows, hot: hotRows } = simulatedRows(item, present.length, k);
     const grain = (k * rows) / item.count;
     // Each item starts at another set, so that two items with a single row do not share a set.
     const sets = present.map((_, i) => present[(i + number) % present.length]).slice(0, rows);
@@ -47,10 +48,7 @@ export function planItems(scenario: Scenario, plan: SitePlan, k: number): ItemPl
         item.stock === undefined ? Number.POSITIVE_INFINITY : Math.max(1, Math.round(item.stock / grain)),
       holdMs: item.hold ?? Number.POSITIVE_INFINITY,
       turnMs: item.turn === undefined ? undefined : compileDistribution(item.turn),
-      hot:
-        item.hot === undefined
-          ? undefined
-          : { rows: Math.min(rows, Math.max(1, Math.round(item.hot.count / k))), share: item.hot.share },
+      hot: item.hot === undefined ? undefined : { rows: hotRows, share: item.hot.share },
       placeOf,
       sets,
     };
