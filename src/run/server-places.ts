@@ -7,10 +7,7 @@ import { worldOptionsOf } from "./run-options.ts";
 
 /** By service: the number of simulated servers in each campus, as a run at scale 1/k places them. Nothing is simulated. */
 export function serverPlaces(scenario: Scenario, k: number): Map<string, Map<string | undefined, number>> {
-  const { edges } = new World(
-    { ...scenario, faults: [] },
-    worldOptionsOf(scenario, { k, fromMs: 0, toMs: 1000 }),
-  );
+  const { edges } = new World(scenario, worldOptionsOf(scenario, { k, fromMs: 0, toMs: 1000 }));
   const campuses = new Map(idcIds(scenario).map((campus) => [locationOfCampus(scenario, campus), campus]));
   return new Map(
     Object.keys(scenario.services ?? {}).map((name, service) => {

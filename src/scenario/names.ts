@@ -131,3 +131,7 @@ export const periodOfFault = ({
   fromMs: at,
   toMs: at + lasts,
 });
+
+/** The values to which actions change a setting. */
+export const valuesByHand = (scenario: Scenario, setting: string): number[] =>
+  activeActions(scenario).flatMap(({ set, to }) => (set === setting ? Number(to) : []));

@@ -29,9 +29,11 @@ const known = remember<ReturnType<typeof serverPlaces>>(16);
 /** The places of the servers in a run that loses a campus. */
 function placesOf(scenario: Scenario, failure: Failure) {
   const { run, regions, sets, services } = scenario;
-  const faults = faultsSchema.parse(faultsAt(failure, "0s"));
-  const k = Math.min(run.scale, coarsestScale({ ...scenario, faults }));
-  return known(JSON.stringify([k, regions, sets.count, sets.in, services]), () => serverPlaces(scenario, k));
+  const withFailure = { ...scenario, faults: faultsSchema.parse(faultsAt(failure, "0s")) };
+  const k = Math.min(run.scale, coarsestScale(withFailure));
+  return known(JSON.stringify([k, regions, sets.count, sets.in, services]), () =>
+    serverPlaces(withFailure, k),
+  );
 }
 
 /** What the loss of a server or a campus takes, for each service and region. Other failures take nothing. */

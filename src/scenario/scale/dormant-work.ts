@@ -1,7 +1,7 @@
 import { callsOf, type WorkStep } from "../flow/operations.ts";
+import { valuesByHand } from "../names.ts";
 import type { Scenario } from "../scenario.ts";
 import { fallbackOf, listsOf, serviceOf } from "../services/work.ts";
-import { valuesByHand } from "./services.ts";
 
 /** The scenario with the work that only a failure or an action starts: calls of fallbacks, and features that are turned on. */
 export function withDormantWork(scenario: Scenario): Scenario {

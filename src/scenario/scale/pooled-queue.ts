@@ -11,7 +11,7 @@ import { begunIn } from "../flow/rates.ts";
 import { skewOfSets } from "../flow/set-loads.ts";
 import { withSteadyTraffic } from "../flow/steady.ts";
 import { meanMs } from "../flow/times.ts";
-import { activeActions, activeFaults } from "../names.ts";
+import { activeActions, activeFaults, valuesByHand } from "../names.ts";
 import { settingOfQueue } from "../parts/actions.ts";
 import { BANK } from "../parts/bank.ts";
 import { faultTarget } from "../parts/faults.ts";
@@ -21,7 +21,6 @@ import { serviceOf } from "../services/work.ts";
 import { isBuiltInBank } from "../steps.ts";
 import { callMsDuring } from "./partners.ts";
 import { BUSY_MIN } from "./pools.ts";
-import { valuesByHand } from "./services.ts";
 
 /** One instance of a queue. Unless a queue is shared, each set (cell) has an instance. Rates and sizes are those of the real system. */
 export interface PooledQueue {
