@@ -106,9 +106,15 @@ export function commitsOf(work: readonly WorkStep[]): number {
 /** Mean number of reads of some work that its set's database has to answer. @param hit default of `hit` */
 export const readsOf = (work: readonly WorkStep[], hit: number): number =>
   operationsOf(work).reduce((sum, { share, operation: { read, hit: hitShare = hit } }) => {
-    const pages = typeof read === "number" ? read : read === undefined ? 0 : 1;
-    return sum + share * pages * (1 - hitShare);
+    return sum + share * pagesRead(read) * (1 - hitShare);
   }, 0);
+
+/** Mean number of pages and rows that some work reads, from caches or the database. */
+export const pagesOf = (work: readonly WorkStep[]): number =>
+  operationsOf(work).reduce((sum, { share, operation: { read } }) => sum + share * pagesRead(read), 0);
+
+/** `read` has a number of pages, or the name of an item. */
+const pagesRead = (read: Operation["read"] = 0): number => (typeof read === "number" ? read : 1);
 
 const timesOf = (times: Operation["times"] = 1): number =>
   typeof times === "number" ? times : compileDistribution(times).mean;

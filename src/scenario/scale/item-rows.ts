@@ -27,3 +27,11 @@ export function simulatedRows({ count, hot }: Item, sets: number, k: number): { 
 /** The largest factor by which any scale reduces an item's rows. At a coarser scale, each simulated row gets only a part of its requests. */
 export const thinningMax = (item: Item, sets: number): number =>
   item.count / simulatedRows(item, sets, Number.POSITIVE_INFINITY).all;
+
+/** The share of an item's requests that go to the first of its sets, which has the most rows. */
+export function busiestShareOfRows({ count, hot }: Item, sets: number): number {
+  const shareOf = (rows: number) => Math.ceil(rows / sets) / rows;
+  return hot === undefined
+    ? shareOf(count)
+    : hot.share * shareOf(hot.count) + (1 - hot.share) * shareOf(count);
+}

@@ -19,6 +19,7 @@ import { isBuiltIn, type QueueSpec, queueCount } from "../parts/queues.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { serviceOf } from "../services/work.ts";
 import { isBuiltInBank } from "../steps.ts";
+import { crowdingOfSets } from "./crowded-set.ts";
 import { callMsDuring } from "./partners.ts";
 import { BUSY_MIN } from "./pools.ts";
 
@@ -41,7 +42,7 @@ export interface PooledQueue {
   rateDuring(atMs: number, forMs: number): number;
   /** Mean rate from the start of a fault. A fault of some sets may hit the quietest instance. */
   rateWhereHit(fault: Fault, forMs: number): number;
-  /** The rate in the busiest instance of placed sets, as a multiple of the mean. */
+  /** The highest rate in an instance, as a multiple of the mean: see `crowdingOfSets`. */
   readonly skew: number;
   messagesInRun(): number;
   /** For each budget that counts messages, such as late or dead ones: how many it allows in all instances. */
@@ -78,7 +79,8 @@ export function pooledQueue(
     // A period without traffic can only have the messages that a busier one has left.
     return messagesRps(steady, estimateLoad(steady), name) / 1000 / count || ratePerMs;
   };
-  const { busiest, quietest } = count === 1 ? { busiest: 1, quietest: 1 } : skewOfSets(scenario);
+  const quietest = count === 1 ? 1 : skewOfSets(scenario).quietest;
+  const busiest = count === 1 ? 1 : crowdingOfSets(scenario);
   const rateWhereHit = (fault: Fault, forMs: number): number =>
     rateDuring(fault.at, forMs) * ("sets" in fault && fault.sets !== "all" ? quietest : 1);
   const usualMessageMs = load?.heldMs ?? meanMs(spec.serviceTime);

@@ -235,12 +235,12 @@ function freezeLimits({ spec, faults }: PooledQueue): Limits {
 
 /** Each instance is a pool of its own, with each size that actions give it. Consumers that call a service are left out whole, like servers. */
 function poolLimits(queue: PooledQueue): Limits {
-  const { spec, count, busiestShare, callsService, ratePerMs, usualMessageMs, allowedLagMs } = queue;
+  const { spec, count, busiestShare, skew, callsService, ratePerMs, usualMessageMs, allowedLagMs } = queue;
   const meanBusy = ratePerMs * usualMessageMs;
   return [spec.consumers, ...queue.consumersAfterActions]
     .filter((consumers) => consumers > 0)
     .flatMap((consumers) => [
-      ...[meanBusy, meanBusy * count * busiestShare].flatMap((busy) =>
+      ...[meanBusy, meanBusy * count * busiestShare, meanBusy * skew].flatMap((busy) =>
         ofPool(consumers, usualMessageMs, busy / consumers, allowedLagMs),
       ),
       ...(callsService ? [consumers / WHOLE_MIN] : ANY_SCALE),
