@@ -77,13 +77,19 @@ export class Fleet {
 
   constructor(options: FleetOptions) {
     this.options = options;
-    this.present = new Set(options.servers.members[options.group]);
+    this.present = new Set(this.members);
     this.size = this.present.size;
   }
 
   /** Number of servers that the balancer knows. */
   get serving(): number {
-    return this.options.servers.members[this.options.group].length;
+    return this.members.length;
+  }
+
+  /** Single servers only fail and recover, and do not count towards the size. */
+  private get members(): ServerIndex[] {
+    const { servers, group } = this.options;
+    return servers.members[group].filter((server) => !servers.isSingle(server));
   }
 
   get all(): ServerIndex[] {

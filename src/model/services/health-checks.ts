@@ -90,8 +90,11 @@ export class HealthChecks {
       });
     const all = groups.flatMap((group) => servers.members[group]);
     // Evenly spread over the interval, so that servers are not checked simultaneously.
-    for (const [i, server] of all.entries()) {
-      const share = (i + 1) / all.length - phase;
+    const total = servers.weightOf(all);
+    let place = 0;
+    for (const server of all) {
+      place += servers.weight[server];
+      const share = place / total - phase;
       this.begin(server, terms.everyMs * (share > 0 ? share : share + 1));
     }
   }
@@ -215,7 +218,8 @@ export class HealthChecks {
     const members = servers.members[group];
     for (const server of members) if (!this.checked.has(server)) this.begin(server, terms.everyMs);
     const open = members.filter((server) => !this.isOut(server));
-    const isTooMany = open.length === 0 || members.length - open.length > terms.outMax * members.length;
+    const total = servers.weightOf(members);
+    const isTooMany = open.length === 0 || total - servers.weightOf(open) > terms.outMax * total;
     const fallback = terms.asksAll ? [...members] : [];
     servers.openTo(group, isTooMany ? fallback : open, sim.now);
     const isEmpty = open.length === 0;

@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import { UNLIMITED } from "./graph.ts";
 import { ENDING_TIMED_OUT } from "./link.ts";
 import type { Services } from "./services.ts";
@@ -45,7 +46,9 @@ export function lostThreads(services: Services, nowMs: number): LostThreads[] {
   const ofThreads = graph.services.flatMap(({ name, threads }, service) => {
     const found = [...blocked].filter(([task]) => graph.serviceOf[tasks.kind[task]] === service);
     if (found.length === 0 || threads === UNLIMITED) return [];
-    const all = serversOf(service).reduce((sum, server) => sum + servers.threads[server], 0);
+    const all = Math.round(
+      sum(serversOf(service), (server) => servers.threads[server] * servers.weight[server]),
+    );
     return [{ service: name, what: "threads", all, blocked: found.map(([, wait]) => wait) }];
   });
   const ofPools = links.flatMap(({ plan: { from, to, pool, poolToEachServer } }, link) => {
@@ -54,7 +57,7 @@ export function lostThreads(services: Services, nowMs: number): LostThreads[] {
     const { name, servers: shards } = graph.services[to];
     const each = pool * (poolToEachServer ? serversOf(to).length : shards.length);
     const what = `connections to ${name}`;
-    const all = each * serversOf(from).length;
+    const all = Math.round(each * servers.weightOf(serversOf(from)));
     return [{ service: graph.services[from].name, what, all, blocked: found.map(([, wait]) => wait) }];
   });
   return [...ofThreads, ...ofPools];

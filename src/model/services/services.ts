@@ -267,9 +267,13 @@ export class Services {
     const { servers, sim } = this;
     for (const [shard, count] of plan.servers.entries()) {
       const group = this.firstGroup[service] + shard;
-      for (let i = 0; i < count; i++) {
+      const singles = count > 0 ? (plan.singles?.count ?? 0) : 0;
+      // Single servers come first, where a fault finds its victims at full scale, too.
+      for (let i = 0; i < singles + count; i++) {
         const location = this.campuses?.next(service, shard, group, Number.NEGATIVE_INFINITY);
-        servers.setState(this.addServer(service, group, location), "running", sim.now);
+        const server = this.addServer(service, group, location);
+        if (i < singles) servers.weight[server] = plan.singles?.weight ?? 1;
+        servers.setState(server, "running", sim.now);
       }
       servers.openTo(group, [...servers.members[group]], sim.now);
     }

@@ -4,6 +4,7 @@
  */
 
 import { extent, min } from "d3-array";
+import { hasTrait } from "../../result/fault-traits.ts";
 import { activeFaults, valuesByHand } from "../names.ts";
 import { faultTarget } from "../parts/faults.ts";
 import { namedCampuses, serversIn } from "../places/service-places.ts";
@@ -54,9 +55,13 @@ const isDivisible = (scenario: Scenario, name: string, service: ServiceSpec): bo
   !hasStateInEachServer(service) &&
   !hasPoolsToEachServer(scenario, name) &&
   !failsChecksByChance(scenario, name, service) &&
-  // An action adds or removes whole simulated servers.
-  valuesByHand(scenario, `services.${name}.servers`).length === 0 &&
+  !changesServers(scenario, name) &&
   scenario.regions.every((_, region) => areAlike(shardsIn(scenario, region, service)));
+
+/** Whether an action or a restart adds and removes servers, which are whole simulated ones. */
+export const changesServers = (scenario: Scenario, name: string): boolean =>
+  valuesByHand(scenario, `services.${name}.servers`).length > 0 ||
+  activeFaults(scenario).some((fault) => hasTrait(fault, "restarts servers") && fault.service === name);
 
 /** Whether threads share whole cores: there is no CPU limit, event loop or crowding. */
 function hasPlainCores({ cores, threads, nodeCores, crowding = 0 }: ServiceSpec): boolean {
@@ -64,7 +69,13 @@ function hasPlainCores({ cores, threads, nodeCores, crowding = 0 }: ServiceSpec)
   return Number.isInteger(cores ?? 1) && nodeCores === undefined && crowding === 0 && !isEventLoop;
 }
 
-const hasStateInEachServer = ({ routing, maxConnections, threadsPerPeer, calls }: ServiceSpec): boolean =>
+/** Whether a server has a place, connections, peers, breakers or a cache of its own that calls depend on. */
+export const hasStateInEachServer = ({
+  routing,
+  maxConnections,
+  threadsPerPeer,
+  calls,
+}: ServiceSpec): boolean =>
   (routing ?? maxConnections ?? threadsPerPeer) !== undefined ||
   Object.values(calls).some(
     (terms) => terms?.breaker?.location === "server" || terms?.cache?.location === "server",
@@ -93,7 +104,7 @@ function areAlike(shards: readonly number[]): boolean {
 }
 
 /** Whether a fault takes a service's servers in one data centre. */
-export function hitsCampus(fault: Fault, name: string): boolean {
+function hitsCampus(fault: Fault, name: string): boolean {
   if (fault.kind === "loseServers" || fault.kind === "grayService")
     return fault.service === name && fault.in !== undefined;
   return faultTarget(fault).to === "campus";
