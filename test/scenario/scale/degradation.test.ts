@@ -75,7 +75,7 @@ test.each([
 ])("In %s, a rule acts at the same time as at 1/1.", async (_, spike) => {
   const scenario = withRule(
     "services.web.servers=40",
-    "services.web.does=[logic: 40ms, {part: extra, does: [logic: 60ms]}]",
+    "services.web.does=[logic: 1ms, {part: extra, does: [logic: 99ms]}]",
     "ladder.window=5s",
     traffic("rate: 160/s", spike),
   );
