@@ -170,6 +170,7 @@ const SLOW = [
   "system/laws/places",
   "system/laws/queue",
   "system/laws/random-queues",
+  "system/laws/random-scales",
   "system/laws/recovery-limit",
   "system/laws/release-paces",
   "system/laws/replica-group",

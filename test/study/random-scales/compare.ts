@@ -1,0 +1,52 @@
+/** Compares one system at 1/1 and at the coarsest scale that a build accepts. */
+import { type Difference, differenceOf, SEEDS_MIN } from "./difference.ts";
+import { type Build, Runner, type Values } from "./runs.ts";
+import type { System } from "./system.ts";
+
+export interface Comparison {
+  readonly system: System;
+  /** The scale that the build accepts before any run, and the cause that limits it. */
+  readonly acceptedK: number;
+  readonly cause: string;
+  /** The scale that was compared. It is finer than `acceptedK` if a run found a component busy. At 1, nothing was compared. */
+  readonly k: number;
+  readonly differences: readonly Difference[];
+}
+
+const SEEDS = 5;
+
+export async function compare(system: System, build: Build): Promise<Comparison> {
+  const runner = new Runner(build, system);
+  const acceptedK = runner.coarsestScale();
+  const { k, runs } = await validRuns(runner, acceptedK);
+  const differences = k === 1 ? [] : await differencesOf(system, runner, runs);
+  return { system, acceptedK, cause: runner.limitingCause(), k, differences };
+}
+
+/** If a run shows that its scale is too coarse, all seeds are repeated at the scale that it names. */
+async function validRuns(runner: Runner, k: number): Promise<{ k: number; runs: Values[] }> {
+  if (k === 1) return { k, runs: [] };
+  // Runs at a fine scale take long, and vary little.
+  const seeds = k < SEEDS ? SEEDS_MIN : SEEDS;
+  const runs: Values[] = [];
+  for (let seed = 1; seed <= seeds; seed++) {
+    const { values, validK } = await runner.run(k, seed);
+    if (validK < k) return validRuns(runner, validK);
+    runs.push(values);
+  }
+  return { k, runs };
+}
+
+/** One run at 1/1 is enough to show agreement. A difference gets a second run, because 1/1 varies, too. */
+async function differencesOf(
+  system: System,
+  runner: Runner,
+  scaled: readonly Values[],
+): Promise<Difference[]> {
+  const comparedWith = (...real: Values[]) =>
+    system.budgets.flatMap((budget) => differenceOf(budget, real, scaled) ?? []);
+  const first = await runner.realValues(1);
+  const differences = comparedWith(first);
+  if (differences.every(({ bias }) => bias === "none")) return differences;
+  return comparedWith(first, await runner.realValues(2));
+}

@@ -1,0 +1,85 @@
+/** The study's result as Markdown. */
+import { groupSort, median } from "d3-array";
+import type { Comparison } from "./compare.ts";
+import { type Bias, type Difference, METRICS } from "./difference.ts";
+import type { Fault } from "./faults.ts";
+
+export const hasBias = ({ differences }: Comparison, wanted: Bias): boolean =>
+  differences.some(({ bias }) => bias === wanted);
+
+export const isScaled = ({ k }: Comparison): boolean => k > 1;
+
+export const reportOf = (all: readonly Comparison[]): string =>
+  [scaleSummary(all), countTable(all), differenceTable(all), unscaledTable(all)].join("\n\n");
+
+function scaleSummary(all: readonly Comparison[]): string {
+  const scaled = all.filter(isScaled);
+  const repeated = all.filter(({ k, acceptedK }) => k < acceptedK);
+  const medianScale = (comparisons: readonly Comparison[]) => `1/${median(comparisons, ({ k }) => k) ?? 1}`;
+  return [
+    `Systems: ${all.length}, of which ${all.length - scaled.length} need 1/1 and were not compared.`,
+    `Median scale: ${medianScale(all)} of all systems, and ${medianScale(scaled)} of the compared systems.`,
+    `Repeated at a finer scale, because a run found a component busy: ${repeated.length}.`,
+  ].join("\n");
+}
+
+function countTable(all: readonly Comparison[]): string {
+  const differences = all.flatMap((comparison) => comparison.differences);
+  const rowOf = (name: string, compared: readonly Difference[]) => {
+    const count = (wanted: Bias) => compared.filter(({ bias }) => bias === wanted).length;
+    return [name, compared.length, count("optimistic"), count("pessimistic")];
+  };
+  const systemsWith = (bias: Bias) => all.filter((comparison) => hasBias(comparison, bias)).length;
+  return table(
+    ["metric", "compared", "clearly optimistic", "clearly pessimistic"],
+    [
+      ...METRICS.map((name) =>
+        rowOf(
+          name,
+          differences.filter(({ metric }) => metric === name),
+        ),
+      ),
+      rowOf("all budgets", differences),
+      ["systems", all.filter(isScaled).length, systemsWith("optimistic"), systemsWith("pessimistic")],
+    ],
+  );
+}
+
+function differenceTable(all: readonly Comparison[]): string {
+  const rows = all.flatMap(({ system, k, acceptedK, cause, differences }) => {
+    const limit = k < acceptedK ? `a component that was busy at 1/${acceptedK}` : cause;
+    const faults = system.faults.map(faultText).join("; ");
+    return differences
+      .filter(({ bias }) => bias !== "none")
+      .map(({ budget, bias, real, scaled }) => [
+        system.number,
+        budget,
+        bias,
+        rounded(real),
+        rounded(scaled),
+        `1/${k}`,
+        limit,
+        faults,
+      ]);
+  });
+  return table(["system", "budget", "bias", "at 1/1", "scaled", "scale", "limited by", "faults"], rows);
+}
+
+function unscaledTable(all: readonly Comparison[]): string {
+  const unscaled = all.filter((comparison) => !isScaled(comparison));
+  const causeOf = ({ acceptedK, cause }: Comparison) => (acceptedK > 1 ? "a busy component" : cause);
+  const rows = groupSort(unscaled, (group) => -group.length, causeOf).map((cause) => {
+    const numbers = unscaled.filter((other) => causeOf(other) === cause).map(({ system }) => system.number);
+    return [cause, numbers.join(", ")];
+  });
+  return table(["1/1 is needed for", "systems"], rows);
+}
+
+const rounded = (value: number): number => Number(value.toPrecision(3));
+
+const faultText = ({ kind, name: _, ...keys }: Fault): string =>
+  [kind, ...Object.entries(keys).map(([key, value]) => `${key}=${value}`)].join(" ");
+
+function table(head: readonly string[], rows: readonly (string | number)[][]): string {
+  return [head, head.map(() => "---"), ...rows].map((cells) => `| ${cells.join(" | ")} |`).join("\n");
+}

@@ -1,0 +1,78 @@
+/** Runs a system with this build of hongbao or with another. */
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import { least } from "d3-array";
+import { run } from "../../../src/run/run.ts";
+import type { ObserveOptions } from "../../../src/run/run-options.ts";
+import { loadScenario } from "../../../src/scenario/load.ts";
+import { formatProblem } from "../../../src/scenario/problem.ts";
+import { coarsestScale, scaleLimits } from "../../../src/scenario/scale/scale-notes.ts";
+import type { Scenario } from "../../../src/scenario/scenario.ts";
+import type { System } from "./system.ts";
+
+export const THIS_BUILD = { loadScenario, run, coarsestScale, scaleLimits };
+export type Build = typeof THIS_BUILD;
+
+/** @param folder the compiled modules of another clone */
+export async function buildIn(folder: string): Promise<Build> {
+  const load = (file: string) => import(pathToFileURL(resolve(folder, file)).href);
+  return { ...(await load("index.js")), ...(await load("scenario/scale/scale-notes.js")) };
+}
+
+/** The metrics of one run, by the id of their budget. */
+export type Values = Readonly<Record<string, number | null>>;
+
+export interface Run {
+  readonly values: Values;
+  /** The coarsest scale that is valid after what the run has shown. */
+  readonly validK: number;
+}
+
+/** Runs one system with one build. */
+export class Runner {
+  private readonly build: Build;
+  private readonly text: string;
+  private readonly scenario: Scenario;
+
+  constructor(build: Build, { number, text }: System) {
+    const loaded = build.loadScenario({ text, name: `system-${number}.yaml` });
+    if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));
+    this.build = build;
+    this.text = text;
+    this.scenario = loaded.scenario;
+  }
+
+  coarsestScale(): number {
+    return this.build.coarsestScale(this.scenario);
+  }
+
+  /** The cause of the tightest limit on the scale. */
+  limitingCause(): string {
+    const tightest = least(this.build.scaleLimits(this.scenario), ([, limits]) => Math.min(...limits));
+    return tightest?.[0] ?? "nothing";
+  }
+
+  async run(k: number, seed: number): Promise<Run> {
+    const options: ObserveOptions = { k, seed: String(seed), withAssumptions: false, withMisses: false };
+    const { goals = [], scale } = await this.build.run(this.scenario, options);
+    return {
+      values: Object.fromEntries(goals.map(({ id, value }) => [id, value])),
+      validK: scale.decisive ?? k,
+    };
+  }
+
+  /** The metrics at 1/1. They do not depend on the rules of scale, so `HONGBAO_RESULTS` keeps them for all builds. */
+  async realValues(seed: number): Promise<Values> {
+    const folder = process.env.HONGBAO_RESULTS;
+    if (folder === undefined) return (await this.run(1, seed)).values;
+    const hash = createHash("sha256").update(this.text).digest("hex").slice(0, 16);
+    const file = join(folder, `${hash}-${seed}.json`);
+    if (existsSync(file)) return JSON.parse(readFileSync(file, "utf8"));
+    const { values } = await this.run(1, seed);
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(file, JSON.stringify(values));
+    return values;
+  }
+}

@@ -1,0 +1,37 @@
+/** The first systems of `test/study/random-scales.study.ts`, and the way in which it compares them. */
+import { range } from "d3-array";
+import { expect, test } from "vitest";
+import type { Budget } from "../../study/random-scales/budgets.ts";
+import { compare } from "../../study/random-scales/compare.ts";
+import { differenceOf } from "../../study/random-scales/difference.ts";
+import { type Build, THIS_BUILD } from "../../study/random-scales/runs.ts";
+import { systemOf } from "../../study/random-scales/system.ts";
+
+test.each(range(10))("random system %i is not clearly optimistic at its coarsest scale", async (number) => {
+  const { differences } = await compare(systemOf(number), THIS_BUILD);
+  expect(differences.filter(({ bias }) => bias === "optimistic")).toEqual([]);
+});
+
+test.each<[string, Budget["figure"], number, number[], string | undefined]>([
+  ["fewer errors", "availability", 0.99, [0.999, 0.998, 0.999], "optimistic"],
+  ["a longer latency", "latency", 200, [300, 310, 305], "pessimistic"],
+  ["a small factor", "latency", 1000, [900, 900, 900], "none"],
+  ["a small amount", "latency", 40, [10, 10, 10], "none"],
+  ["a difference within chance", "latency", 1000, [100, 200, 1500], "none"],
+  ["two seeds", "latency", 1000, [100, 100], undefined],
+])("the study judges %s of the %s", (_, figure, real, scaled, bias) => {
+  const runs = scaled.map((value) => ({ it: value }));
+  expect(differenceOf({ id: "it", figure }, [{ it: real }], runs)?.bias).toBe(bias);
+});
+
+test("the study compares nothing if a run shows that only 1/1 is valid", async () => {
+  const build: Build = {
+    ...THIS_BUILD,
+    coarsestScale: () => 1000,
+    run: async (scenario, options) => {
+      const result = await THIS_BUILD.run(scenario, options);
+      return { ...result, scale: { ...result.scale, decisive: 1 } };
+    },
+  };
+  expect(await compare(systemOf(0), build)).toMatchObject({ acceptedK: 1000, k: 1, differences: [] });
+});
