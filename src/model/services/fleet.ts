@@ -58,6 +58,8 @@ export class Fleet {
   private readonly options: FleetOptions;
   /** The servers that are not absent. The server that has last begun or completed a planned start is at the end. */
   private readonly present: Set<ServerIndex>;
+  /** The single servers of a coarse scale. They only fail and recover, so they stay members, and do not count towards `size`. */
+  private readonly singles: readonly ServerIndex[];
   /** Absent servers whose machines may be used again. */
   private readonly freeList: ServerIndex[] = [];
   /** By starting or recovering server: when it will be ready [ms]. */
@@ -77,19 +79,15 @@ export class Fleet {
 
   constructor(options: FleetOptions) {
     this.options = options;
-    this.present = new Set(this.members);
+    const { servers, group } = options;
+    this.singles = servers.members[group].filter((server) => servers.isSingle(server));
+    this.present = new Set(servers.members[group].filter((server) => !servers.isSingle(server)));
     this.size = this.present.size;
   }
 
   /** Number of servers that the balancer knows. */
   get serving(): number {
-    return this.members.length;
-  }
-
-  /** Single servers only fail and recover, and do not count towards the size. */
-  private get members(): ServerIndex[] {
-    const { servers, group } = this.options;
-    return servers.members[group].filter((server) => !servers.isSingle(server));
+    return this.options.servers.members[this.options.group].length - this.singles.length;
   }
 
   get all(): ServerIndex[] {
@@ -99,7 +97,14 @@ export class Fleet {
   /** Number of servers that get requests, and have been ready since a time [ms]. */
   readySince(atMs: number): number {
     const isOld = (server: ServerIndex) => (this.startedMs.get(server) ?? atMs) <= atMs + SAME_INSTANT_MS;
-    return this.all.filter((one) => this.is(one, "running") && !this.options.isOut(one) && isOld(one)).length;
+    const isReady = (server: ServerIndex) =>
+      this.is(server, "running") && !this.options.isOut(server) && isOld(server);
+    return this.options.servers.weightOf([...this.singles, ...this.present].filter(isReady));
+  }
+
+  /** The capacity that the single servers add to `size`, in any state [servers]. */
+  get singlesWeight(): number {
+    return this.options.servers.weightOf(this.singles);
   }
 
   /** Sets the wanted number of servers, at least 1. */
