@@ -10,6 +10,7 @@ import { kindsOfWork } from "../services/work.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { share } from "../units/unit.ts";
 import { keysOfImplied } from "./implied-components.ts";
+import { undescribedSizes } from "./undescribed-sizes.ts";
 
 /** Keys whose defaults can decide a verdict, so that verdicts name them if the file omits them. */
 const OF_USERS = ["client.retries", "client.timeout", "run.drain"];
@@ -22,7 +23,11 @@ export function withOmittedKeys(scenario: Scenario, tree: SourceNode): Scenario 
   const isOmitted = (key: string) => !isWritten(nodeAt(tree, key.split(".")));
   const isParted = activeFaults(scenario).some((fault) => hasTrait(fault, "partitions replica"));
   const ofReplicas = isParted && isOmitted(DECIDED_BY) ? [DECIDED_BY] : [];
-  const ofComponents = [...ofReplicas, ...keysOfImplied(scenario, isOmitted)];
+  const ofComponents = [
+    ...ofReplicas,
+    ...keysOfImplied(scenario, isOmitted),
+    ...undescribedSizes(scenario, isOmitted),
+  ];
   if (requests === undefined)
     return ofComponents.length === 0 ? scenario : { ...scenario, silent: ofComponents };
   const ofServices = Object.keys(services).flatMap((name) =>

@@ -5,6 +5,7 @@ import type { Assumption, Result } from "../../result/result.ts";
 import type { KeyPath } from "../checks/finding.ts";
 import { type MeasuredTraffic, measuredSize } from "../checks/traffic.ts";
 import { NEUTRAL_PARTS, withDefaults } from "../defaults/defaults.ts";
+import { isUndescribed } from "../defaults/undescribed-sizes.ts";
 import { usesOf } from "../defaults/used-values.ts";
 import { effectsIn } from "../notes/idle-keys.ts";
 import { printServers, type ServerCounts } from "../parts/access.ts";
@@ -74,6 +75,7 @@ export function writtenPaths(scenario: Scenario, tree: SourceNode): ReadonlySet<
 function isUsual({ path, value }: Assumption, scenario: Scenario, presets: ReadonlySet<string>): boolean {
   const isPreset = presets.has(path) || scenario.silent?.includes(path) === true;
   if (scenario.defaults !== "neutral") return gala().has(path) ? value === gala().get(path) : isPreset;
+  if (isUndescribed(scenario, path)) return true;
   if (path === "sets.count")
     return scenario.sets.count === scenario.regions.filter(({ id, orders = id }) => orders === id).length;
   const usual = neutral().get(path) ?? ofNamedPart(path);

@@ -3,6 +3,7 @@ import { PART_KINDS } from "../../result/parts/kinds.ts";
 import type { Bill } from "../../result/schema/bill.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
 import { byKind } from "../by-kind.ts";
+import { carrierLinkKey, isUndescribed, lineKey, WAYS, type Way } from "../defaults/undescribed-sizes.ts";
 import { setCount } from "../names.ts";
 import { effectsIn } from "../notes/idle-keys.ts";
 import { queuesByName } from "../parts/queues.ts";
@@ -42,7 +43,7 @@ interface Part {
   price: Price | undefined;
 }
 
-/** Parts that no request uses are left out. Sets that join during the run cost money, too. */
+/** Parts that no request uses, and lines that the file does not describe, are left out. Sets that join during the run cost money, too. */
 function partsOf(scenario: Scenario): Part[] {
   const costs: Readonly<Record<string, Price | undefined>> = scenario.costs ?? {};
   const hasEffect = effectsIn(scenario);
@@ -51,7 +52,8 @@ function partsOf(scenario: Scenario): Part[] {
     name,
     { ...service, servers: serverCount(service, scenario) },
   ]);
-  const sized = { ...scenario, services: Object.fromEntries(services) };
+  const lines = scenario.lines.filter(({ id }) => !isUndescribed(scenario, lineKey(id)));
+  const sized = { ...scenario, lines, services: Object.fromEntries(services) };
   const sizes = new Set(PART_KINDS.flatMap(({ larger }) => larger));
   return [...sizes].flatMap(({ keys, price }): Part[] => {
     if (price === undefined || !keys.some((path) => hasEffect(path))) return [];
@@ -74,9 +76,10 @@ function instancesIn({ databases = {}, costs }: Scenario): Part[] {
 function carrierLinksIn(scenario: Scenario): Part[] {
   const { carriers, regions, costs } = scenario;
   if (!effectsIn(scenario)("carriers")) return [];
-  const inRegion = sum(
-    carriers.entries,
-    ({ uplink = carriers.uplink, downlink = carriers.downlink }) => uplink.bandwidth + downlink.bandwidth,
+  const common = (way: Way) =>
+    isUndescribed(scenario, carrierLinkKey(way)) ? 0 : carriers[`${way}link`].bandwidth;
+  const inRegion = sum(carriers.entries, (entry) =>
+    sum(WAYS, (way) => entry[`${way}link`]?.bandwidth ?? common(way)),
   );
   const count = sum(regions, ({ capacity = 1 }) => capacity * inRegion) / 1e9;
   return [{ of: "Gbps of carriers", count, price: costs?.carrierBandwidth }];

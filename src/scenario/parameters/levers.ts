@@ -12,6 +12,7 @@ import {
 import { withWrittenServices, writtenKey } from "../../result/service-key.ts";
 import { listText } from "../../result/text/listed.ts";
 import { withDatabaseMachines } from "../databases/machines.ts";
+import { isUndescribed } from "../defaults/undescribed-sizes.ts";
 import { setCount } from "../names.ts";
 import type { ServerCounts } from "../parts/access.ts";
 import { queuesByName } from "../parts/queues.ts";
@@ -45,7 +46,7 @@ export interface SizeParameter extends SizeWords {
   readonly except?: readonly string[];
 }
 
-/** All sizes of a scenario's parts, in the order in which a request meets them. Unlimited parts are left out. */
+/** All sizes of a scenario's parts, in the order in which a request meets them. Parts that are unlimited, or that the file does not describe, are left out. */
 export function sizeParametersOf(written: Scenario): SizeParameter[] {
   const scenario = withServers(written);
   // Sizes that grow together are a single parameter.
@@ -59,7 +60,9 @@ export function sizeParametersOf(written: Scenario): SizeParameter[] {
         value === NO_LIMIT || size.except?.includes(name ?? "") ? [] : [name],
       ),
     );
-    return [...names].map((name): SizeParameter => {
+    return [...names].flatMap((name): SizeParameter | [] => {
+      const described = describedSize(scenario, size, name);
+      if (described === undefined) return [];
       const places = placesAt(scenario, key, name);
       const hasStock = typeof scenario.items?.[name ?? ""]?.stock === "number";
       const isUndivided =
@@ -74,10 +77,18 @@ export function sizeParametersOf(written: Scenario): SizeParameter[] {
         ...(key === "services.*.servers" && { step: setsSharing(scenario, name) }),
         kinds: PART_KINDS.filter(({ larger }) => larger.some(({ what }) => what === size.what)),
         name,
-        size,
+        size: described,
       };
     });
   });
+}
+
+/** A size without the keys that the file leaves to the defaults; undefined if no other key has a value. */
+function describedSize(scenario: Scenario, size: Size, name: string | undefined): Size | undefined {
+  const described = size.keys.filter((key) => !isUndescribed(scenario, withName(key, name)));
+  if (described.length === size.keys.length) return size;
+  const [first, ...others] = described.filter((key) => placesAt(scenario, key, name).length > 0);
+  return first === undefined ? undefined : { ...size, keys: [first, ...others] };
 }
 
 /**

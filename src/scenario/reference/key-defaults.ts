@@ -55,6 +55,7 @@ const NEUTRAL = locatedAt(
   NOWHERE,
 );
 
+const AMPLE = "or more if the traffic needs it";
 const TIMEOUT = "or twice the p99 of the work if a request type is slower; no limit for closed clients";
 
 /** Defaults that depend on other keys, or that the model supplies. */
@@ -63,7 +64,10 @@ const COMPUTED: Readonly<Record<string, { gala?: string; neutral?: string }>> = 
   "traffic.load": { gala: "1" },
   "lab.traffic.load": { gala: "1" },
   "regions[].capacity": { gala: "1" },
-  lines: { gala: "between any two regions, A-B-main (100Gbps, 15ms) and A-B-backup (40Gbps, 19ms)" },
+  lines: {
+    gala: "between any two regions, A-B-main (100Gbps, 15ms) and A-B-backup (40Gbps, 19ms)",
+    neutral: "as under gala, with more bandwidth if the traffic needs it",
+  },
   routes: {
     gala: "between any two regions, their lines in the order written, then detours through third regions",
   },
@@ -90,6 +94,12 @@ const COMPUTED: Readonly<Record<string, { gala?: string; neutral?: string }>> = 
   "services.NAME.calls.NAME.cache.location": { gala: "`apart`" },
   "queues.NAME.batch.size": { gala: "1; 16 if the queue has `batch` or `fetch`" },
   "queues.NAME.allowedLag": { neutral: "`5s`, or the larger `max` of the queue's `queueAge` budget" },
+  "access.servers": { neutral: `\`638\`, ${AMPLE}` },
+  "carriers.uplink.bandwidth": { neutral: `\`100Gbps\`, ${AMPLE}` },
+  "carriers.downlink.bandwidth": { neutral: `\`100Gbps\`, ${AMPLE}` },
+  "carriers.interconnect.up": { neutral: `\`0.84Gbps\`, ${AMPLE}` },
+  "carriers.interconnect.down": { neutral: `\`1.68Gbps\`, ${AMPLE}` },
+  "bank.payments": { neutral: `\`20k/s\`, ${AMPLE}` },
   "access.cores": { neutral: "a core for each worker; 4 if the file sets `servers`, but not `workers`" },
   "access.blocking": { neutral: "`false`; true if the file sets `servers` or `workers`" },
   "network.callTimeout": { neutral: "`1s`, or twice the p99 of slower work" },

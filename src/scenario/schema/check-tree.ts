@@ -10,6 +10,7 @@ import type { Finding } from "../checks/finding.ts";
 import { checkReferences } from "../checks/references.ts";
 import { reservedNames } from "../checks/requests.ts";
 import { withDatabaseMachines } from "../databases/machines.ts";
+import { withAmpleDefaults } from "../defaults/ample-defaults.ts";
 import { withDependentDefaults } from "../defaults/dependent-defaults.ts";
 import { withOmittedKeys } from "../defaults/omitted-keys.ts";
 import { withWholeRun } from "../defaults/whole-run.ts";
@@ -73,7 +74,7 @@ export function checkTree(
       findings.push(
         ...byKind<AnyScenario, Finding[]>(scenario, { lab: () => [], architecture: checkFailures }),
       );
-    if (findings.length === 0) return { scenario: withSwitchActions(scenario) };
+    if (findings.length === 0) return { scenario: completed(scenario) };
     return { problems: findings.map((finding) => findingProblem(finding, tree)) };
   }
   const issues = parsed.error.issues.filter(
@@ -82,6 +83,13 @@ export function checkTree(
   const broken = problemsOf(issues, tree, schema);
   return { problems: [...broken, ...(broken.length > MENDED_MAX ? [] : checkMended(tree, schema, reading))] };
 }
+
+/** Adds what can be computed only for a valid scenario. */
+const completed = (scenario: AnyScenario): AnyScenario =>
+  byKind<AnyScenario, AnyScenario>(withSwitchActions(scenario), {
+    lab: (lab) => lab,
+    architecture: withAmpleDefaults,
+  });
 
 function withKeyOrder(scenario: Scenario): Scenario {
   // The schema has a fixed order for the built-in queues.

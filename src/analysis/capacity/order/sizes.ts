@@ -4,6 +4,7 @@ import { type Headroom, headroomByPart } from "../../../result/parts/headroom.ts
 import { mapWords, type SizeWords, units, withName } from "../../../result/parts/kinds.ts";
 import type { PartLoad } from "../../../result/parts/part-loads.ts";
 import type { Result } from "../../../result/result.ts";
+import { isUndescribed } from "../../../scenario/defaults/undescribed-sizes.ts";
 import { extraCost, type SizeParameter, sizeParametersOf } from "../../../scenario/parameters/levers.ts";
 import { totalOf } from "../../../scenario/parts/access.ts";
 import { clustersOfCampus, serversByCarrier } from "../../../scenario/places/campus-weights.ts";
@@ -46,7 +47,7 @@ export const busyOf = (size: Pick<Size, "relieves">, rooms: readonly Headroom[])
   max(rooms, ({ load, full }) => (size.relieves(load) ? full.value : 0)) ?? 0;
 
 /**
- * All that can be bought. The limits of partners and banks belong to others, and the rows of items to the design.
+ * All that can be bought, of the components that the file describes. The limits of partners and banks belong to others, and the rows of items to the design.
  *
  * @param result a run of today's system
  */
@@ -82,7 +83,7 @@ export function sizesOf(scenario: Scenario, result: Result): Size[] {
     ...of("lines").map(sizeOfLever),
     ...of("carriers").flatMap((lever) => carrierLinks(scenario, lever)),
     ...of("calls").map(sizeOfLever),
-  ].filter(({ today }) => today > 0);
+  ].filter(({ key, today }) => today > 0 && !isUndescribed(scenario, key));
 }
 
 export function sizeOfLever(lever: SizeParameter): Size {

@@ -1,0 +1,28 @@
+/** Under `defaults: neutral`, the size of a component that the file does not describe only means "enough". Nothing buys, bills or blames it. */
+import type { Scenario } from "../scenario.ts";
+
+export const ACCESS_SERVERS = "access.servers";
+export const BANK_PAYMENTS = "bank.payments";
+export const WAYS = ["up", "down"] as const;
+export type Way = (typeof WAYS)[number];
+
+export const carrierLinkKey = (way: Way): string => `carriers.${way}link.bandwidth`;
+export const interconnectKey = (way: Way): string => `carriers.interconnect.${way}`;
+export const lineKey = (id: string): string => `lines.${id}.bandwidth`;
+
+/** The keys of the sizes that a file leaves to the defaults. */
+export function undescribedSizes(
+  { defaults, lines }: Scenario,
+  isOmitted: (key: string) => boolean,
+): string[] {
+  if (defaults !== "neutral") return [];
+  const sizes = [...WAYS.map(carrierLinkKey), ...WAYS.map(interconnectKey), BANK_PAYMENTS].filter(isOmitted);
+  // Either key describes the access servers, and so changes the defaults of their cores and of `blocking`.
+  const accessKeys = [ACCESS_SERVERS, "access.workers"];
+  if (accessKeys.every(isOmitted)) sizes.push(...accessKeys);
+  const defaultLines = lines.filter((_, index) => isOmitted(`lines.${index}.bandwidth`));
+  return [...sizes, ...defaultLines.map(({ id }) => lineKey(id))];
+}
+
+/** Whether the file leaves the size with this key to the defaults. */
+export const isUndescribed = ({ silent = [] }: Scenario, key: string): boolean => silent.includes(key);
