@@ -31,7 +31,11 @@ export function ofMasks(scenario: Scenario): number[] {
   const hasPartialProbes = Object.values(requests).some(
     ({ home, does }) => home === "new" && hasSeveralSteps(does, scenario),
   );
-  if (!hasOnlyCustomRequests(scenario) || hasPartialProbes || faults.some((fault) => isGray(fault, scenario)))
+  if (
+    !hasOnlyCustomRequests(scenario) ||
+    hasPartialProbes ||
+    faults.some((fault) => failsSomeCalls(fault, scenario))
+  )
     return [1];
   // Each region judges a set by its own calls.
   const share = quietestSetShare(scenario);
@@ -70,15 +74,15 @@ function hasSeveralSteps(work: readonly WorkStep[], scenario: Scenario): boolean
 }
 
 /**
- * Whether a fault leaves some of a set's calls intact. The set then passes its probes, and relapses on its ramp, where it gets too few
- * simulated calls. If a shared component fails some calls, chance masks sets.
+ * Whether a fault fails only some of a set's calls. The set then passes its probes, and relapses at the start of its ramp, where it gets
+ * too few simulated calls. If a shared component fails some calls, chance masks sets. A slow set differs: it relapses only under load.
  */
-function isGray(fault: Fault, scenario: Scenario): boolean {
-  if (hasTrait(fault, "slows setDatabase")) return true;
-  if (hasTrait(fault, "degrades setDatabase")) return fault.failures !== 1;
+function failsSomeCalls(fault: Fault, scenario: Scenario): boolean {
+  if (hasTrait(fault, "degrades setDatabase")) return ![0, 1].includes(fault.failures ?? 0);
   if (!hasTrait(fault, "degrades servers", "degrades partner")) return false;
   const { failures = 0, silent = 0 } = fault;
   const failedShare = "frozen" in fault && fault.frozen ? 1 : Math.max(failures, silent);
+  if (failedShare === 0) return false;
   if (failedShare === 1 && !("servers" in fault && fault.servers !== undefined)) return false;
   if (setsHitBy(fault, scenario).length > 0) return true;
   const { requests = {}, services = {} } = scenario;
@@ -89,7 +93,7 @@ function isGray(fault: Fault, scenario: Scenario): boolean {
     calls.map(({ to }) => to),
     callsOfKinds(services),
   );
-  return failedShare > 0 && [...met].some((kind) => faultTarget(fault).names.includes(serviceOf(kind)));
+  return [...met].some((kind) => faultTarget(fault).names.includes(serviceOf(kind)));
 }
 
 const newOrdersRps = (scenario: Scenario): number =>

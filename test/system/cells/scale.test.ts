@@ -31,6 +31,7 @@ test.each([
   ["sets that shed load", ["sets.logic.overload={kind: tokenBucket, rate: 1150/s, burst: 625}"]],
   ["a queue with a backlog", QUEUE],
   ["two regions", TWO_REGIONS],
+  ["a set whose responses come too late", [fault("graySet, set: set-01, delay: 3s")]],
 ])("the coarsest valid scale agrees with 1/1 for %s", async (_, set) => {
   const k = scaleOf(...set);
   expect(k).toBeGreaterThanOrEqual(10);
@@ -47,11 +48,29 @@ test.each([
   expectWithin(timeMs / (fine.goals?.[1]?.value ?? 0), 0.75, 1.25);
 });
 
+test("a slow service that saturates its set again on the ramp is masked and delays requests as at 1/1", async () => {
+  const set = [
+    "services.gift.does=[logic: 60ms, write: 1]",
+    "run.to=30s",
+    "faults=[{name: it, at: 10s, kind: grayService, service: gift, cell: set-01, slower: 6}]",
+    "budgets.0={id: fast, figure: latency, step: give, clock: service, quantile: 99%, max: 2s}",
+  ];
+  const k = scaleOf(...set);
+  expect(k).toBeGreaterThanOrEqual(5);
+  const fine = await runOf("busy-sets", ...set);
+  const coarse = await runOf("busy-sets", ...set, `run.scale=1/${k}`);
+  expect(eventsOf(fine, "mask").length).toBeGreaterThan(1);
+  expect(eventsOf(coarse, "mask").length).toBeGreaterThan(1);
+  expectWithin((coarse.goals?.[0]?.value ?? 0) / (fine.goals?.[0]?.value ?? 0), 0.75, 1.25);
+});
+
 test.each([
   ["a service that fails some calls", [fault("grayService, service: gift, cell: set-01, failures: 20%")], 1],
   ["a service that fails all calls", [fault("grayService, service: gift, cell: set-01, failures: 100%")], 25],
-  ["a slow database", [fault("slowDatabase, set: set-01, factor: 5")], 1],
-  ["a slow set", [fault("graySet, set: set-01, delay: 1s")], 1],
+  ["a slow database", [fault("slowDatabase, set: set-01, factor: 5")], 10],
+  ["a slow set", [fault("graySet, set: set-01, delay: 1s")], 10],
+  ["a slow service of a set", [fault("grayService, service: gift, cell: set-01, slower: 10")], 10],
+  ["a set that fails some calls", [fault("graySet, set: set-01, failures: 20%, delay: 1s")], 1],
   [
     "a shared service that fails some calls",
     [...SHARED, fault("grayService, service: login, failures: 40%")],
