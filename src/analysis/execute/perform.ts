@@ -1,6 +1,7 @@
 import { caveatsOf, hasRetries, hasRetriesByUsers, mayRetryUnderStress } from "../../findings/run/caveat.ts";
 import { peopleOf } from "../../result/derived/people-of.ts";
 import { encodeResult } from "../../result/encode.ts";
+import { type BusyComponents, busyComponentsOf } from "../../result/figures/busy-components.ts";
 import type { Caveat, Figure } from "../../result/figures/figure.ts";
 import { standardFigures } from "../../result/figures/standard-figures.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
@@ -11,14 +12,14 @@ import { Interrupted, isInterrupted } from "../../run/interrupted.ts";
 import { runLabObserved } from "../../run/lab/lab-run.ts";
 import { RecoveryWatch } from "../../run/recovery/recovery-watch.ts";
 import { runObserved } from "../../run/run.ts";
-import type { ObserveOptions, RunOptions } from "../../run/run-options.ts";
+import type { ObserveOptions } from "../../run/run-options.ts";
 import { ScenarioFault } from "../../run/scenario-fault.ts";
 import { byKind } from "../../scenario/by-kind.ts";
 import type { LabScenario } from "../../scenario/lab/lab-scenario.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import type { Task, TaskOutcome, TaskProgress } from "./task.ts";
 
-interface Watch extends Pick<RunOptions, "look" | "onLossLimit"> {
+interface Watch extends Pick<ObserveOptions, "look" | "onLossLimit" | "onRepeat"> {
   onProgress?: (progress: TaskProgress) => void;
   /** Called a few times a second. If it returns true, the run ends and counts as skipped, because incomplete figures are of no use. */
   shouldStop?: () => boolean;
@@ -28,13 +29,17 @@ interface Watch extends Pick<RunOptions, "look" | "onLossLimit"> {
 export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}): Promise<TaskOutcome> {
   const { scenario, withResult, trouble, ...settings } = task;
   const isRead = Boolean(withResult);
-  const recovery = trouble && new RecoveryWatch(trouble);
+  let recovery = trouble && new RecoveryWatch(trouble);
   let lost: string | undefined;
   const watch: Watch = {
     onLossLimit: ({ goal }) => {
       lost = goal;
     },
-    ...(recovery === undefined ? {} : { look: (world) => recovery.look(world) }),
+    onRepeat: () => {
+      recovery = trouble && new RecoveryWatch(trouble);
+      lost = undefined;
+    },
+    ...(trouble === undefined ? {} : { look: (world) => recovery?.look(world) }),
     ...(onProgress === undefined ? {} : { onProgress }),
     shouldStop: () => {
       if (shouldStop?.() === true) throw new Interrupted();
@@ -48,6 +53,7 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
       figures,
       people,
       needs,
+      tooCoarse,
       isRetrying,
       mayRetry,
       isBusy,
@@ -74,6 +80,7 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
         : { recovery: recovery.found ?? { how: "neither" as const, afterMs: null } }),
       ...(people === undefined ? {} : { people }),
       ...(needs === undefined ? {} : { needs }),
+      ...(tooCoarse === undefined ? {} : { tooCoarse }),
       ...(isRetrying === true && { isRetrying }),
       ...(mayRetry === true && { mayRetry }),
       ...(isBusy === true && { isBusy }),
@@ -96,6 +103,7 @@ interface RunData {
   figures: Figure[];
   people?: People;
   needs?: Result["needs"];
+  tooCoarse?: BusyComponents | undefined;
   isRetrying?: boolean;
   mayRetry?: boolean;
   isBusy?: boolean;
@@ -118,6 +126,7 @@ async function runOf(scenario: Scenario, settings: ObserveOptions, watch: Watch)
     figures: standardFigures(result),
     people: peopleOf(result),
     needs: result.needs,
+    tooCoarse: busyComponentsOf(result),
     isRetrying: hasRetries(result),
     mayRetry: mayRetryUnderStress(result),
     isBusy: hasServiceAbove(result, UTILISATION_BUSY),

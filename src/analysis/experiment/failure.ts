@@ -1,3 +1,4 @@
+import { type BusyComponents, busyText } from "../../result/figures/busy-components.ts";
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import { replicasHitBy } from "../../scenario/databases/replica-names.ts";
 import { flowText } from "../../scenario/edit/flow-text.ts";
@@ -25,6 +26,8 @@ export interface FailureExperiment {
   readonly baseline: PlannedRun;
   /** Why the faults act on nothing. */
   readonly unused: string | undefined;
+  /** The finest scale 1/k that its runs can afford. */
+  readonly finestK: number;
   /** Why it is not simulated, although its faults act on a part. */
   readonly tooLarge: string | undefined;
 }
@@ -73,9 +76,9 @@ export function experimentOf(
   const k = Math.min(window.k, coarsestScale(scenario));
   const use = partsInUse(scenario);
   const gaps = scenario.faults.map((fault) => gapOfFault(fault, use));
-  const isTooLarge =
-    k * SLOWDOWN_MAX < Math.min(window.k, coarsestScale(runs.scenarioAt(calm) as Scenario)) &&
-    (begunTogether(scenario) * (toMs - fromMs)) / 1000 / k > REQUESTS_MAX;
+  const usualK = Math.min(window.k, coarsestScale(runs.scenarioAt(calm) as Scenario));
+  const requests = (begunTogether(scenario) * (toMs - fromMs)) / 1000;
+  const finestK = Math.min(usualK / SLOWDOWN_MAX, requests / REQUESTS_MAX);
   const run = { seed, k, fromMs, toMs, withResult: true };
   return {
     failure,
@@ -84,9 +87,26 @@ export function experimentOf(
     broken: { ...run, scenario: { ...scenario, budgets: withoutBrokenReplicas(budgets, scenario) } },
     baseline: { ...run, scenario: { ...scenario, budgets, faults: [] } },
     unused: gaps.includes(undefined) ? undefined : gaps[0]?.why,
-    tooLarge: isTooLarge
-      ? `it needs the finer scale ${scale.print(k)}, which takes long; to run it anyway, add --scale ${scale.print(k)}`
-      : undefined,
+    finestK,
+    tooLarge: k < finestK ? tooLargeText(`it needs the finer scale ${scale.print(k)}`, k) : undefined,
+  };
+}
+
+const tooLargeText = (need: string, k: number): string =>
+  `${need}, which takes long; to run it anyway, add --scale ${scale.print(k)}`;
+
+/** An experiment whose runs have found light components busy, at the scale that models these components. */
+export function atNeededScale<Experiment extends FailureExperiment>(
+  experiment: Experiment,
+  needed: BusyComponents,
+): Experiment {
+  const { broken, baseline, finestK } = experiment;
+  const { k } = needed;
+  return {
+    ...experiment,
+    broken: { ...broken, k },
+    baseline: { ...baseline, k },
+    tooLarge: k < finestK ? tooLargeText(busyText(needed), k) : undefined,
   };
 }
 

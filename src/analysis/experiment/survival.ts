@@ -15,7 +15,7 @@ import { limitedQueue } from "../../run/queues-behind.ts";
 import { isOnLostWrites } from "../../scenario/budgets/lost-writes.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { reportedSteps } from "../../scenario/steps.ts";
-import { setWithGoals } from "./failure.ts";
+import { atNeededScale, setWithGoals } from "./failure.ts";
 import type { GoalsState } from "./judge.ts";
 import { isByTrend, type LastingExperiment, type LastingGoal, type LastingPlan } from "./lasting.ts";
 import { beyondChance, inBooks, lostRecords, lostShareOfAll, moreLost, outcomesIn } from "./losses.ts";
@@ -100,6 +100,8 @@ async function finished(runs: Runs, task: PlannedRun): Promise<FinishedRun | str
 async function follow(runs: Runs, experiment: LastingExperiment, depth: Depth): Promise<Survival> {
   const run = experiment.tooLarge ?? (await finished(runs, experiment.broken));
   if (typeof run === "string") return notRun(runs, experiment, run);
+  if (run.replication.tooCoarse)
+    return follow(runs, atNeededScale(experiment, run.replication.tooCoarse), depth);
   const all = readingsOf(experiment, run);
   const isBeyondFile = experiment.judged.toMs > (runs.scenarioAt([]) as Scenario).run.to;
   const mayBeUsual = ({ goal, addedFor, isOfPeak }: Reading) =>
@@ -110,6 +112,8 @@ async function follow(runs: Runs, experiment: LastingExperiment, depth: Depth): 
     (bad.length > 0 || lostMessages(experiment, run.result) > 0) && !(depth === "screen" && isSure);
   const usual = needsUsual ? await finished(runs, experiment.baseline) : undefined;
   if (typeof usual === "string") return notRun(runs, experiment, usual);
+  if (usual?.replication.tooCoarse)
+    return follow(runs, atNeededScale(experiment, usual.replication.tooCoarse), depth);
   const usualReadings = usual ? readingsOf(experiment, usual) : [];
   const own = all.filter((reading) => {
     const before = usualReadings.find(({ figure }) => figure.id === reading.figure.id);

@@ -51,7 +51,9 @@ export async function situationOf(
       ...(lasting.lostRecords > 0 ? noLostMessages(scenario) : []),
     ]);
   }
-  const experiment = repairedExperiment(trials, failure, row, seed);
+  const planned = repairedExperiment(trials, failure, row, seed);
+  // A busy component may have made the row's scale finer.
+  const experiment = { ...planned, broken: { ...planned.broken, k: row.k } };
   return withBudgets(trials, experiment, [
     ...budgetsIn(experiment, [...(mustGoOn(row) ? ["settled"] : []), "after", "data"]),
     ...errorBudgets(row),

@@ -16,6 +16,8 @@ export interface ExperimentSetup<Of extends Window = Required<Window>> {
   /** Reads the scenario with these overrides only. @throws if they are invalid */
   read(overrides: Overrides): AnyScenario;
   readonly window: Of;
+  /** The finest scale 1/k at which a variant may run if it needs that; default: the window's scale. It is for scales that hongbao chose. */
+  readonly finestK?: number | undefined;
   /** The scenario's own seed, then more for questions that need several. */
   readonly seeds: readonly string[];
   /** Goals that many seeds miss. A question counts these goals as missed even if the first seed misses them only narrowly. */

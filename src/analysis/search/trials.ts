@@ -1,7 +1,9 @@
+import { groups } from "d3-array";
 import { caveatsOf } from "../../findings/run/caveat.ts";
 import type { PlanSoFar } from "../../result/capacity/so-far.ts";
 import { decodeResult } from "../../result/decode.ts";
 import { judgedRun } from "../../result/derived/evidence.ts";
+import { type BusyComponents, neededScale } from "../../result/figures/busy-components.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
@@ -9,7 +11,9 @@ import type { Rerun } from "../../result/schema/reruns.ts";
 import type { Search, SearchEnd } from "../../result/schema/trials.ts";
 import type { FinishedOutcome } from "../../result/sweep/finished-run.ts";
 import { Interrupted } from "../../run/interrupted.ts";
+import { architectureOf } from "../../scenario/by-kind.ts";
 import { InputError } from "../../scenario/input-error.ts";
+import { coarsestScale, lightComponents } from "../../scenario/scale/scale-notes.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import type { Executor } from "../execute/executor.ts";
 import { finish, type Job, type RunStore } from "../execute/finish.ts";
@@ -261,8 +265,7 @@ export class Trials<Of extends Window = Required<Window>> {
 
   /** Returns the runs of each variant. @throws Stopped, RunLimitError, or RunFailed with the message of the run */
   async replications(trials: readonly Changed[]): Promise<Replication[][]> {
-    const jobs = trials.map((trial) => this.jobsOf(trial));
-    await this.perform(jobs.flat());
+    const jobs = await this.performAtValidScales(trials.map((trial) => this.jobsOf(trial)));
     return Promise.all(
       trials.map(async ({ overrides }, i) => {
         const replications: Replication[] = [];
@@ -281,8 +284,8 @@ export class Trials<Of extends Window = Required<Window>> {
 
   /** The full result of one run. @throws as `replications` does */
   async resultOf(run: Task): Promise<Result> {
-    const { key, task } = jobOf(run, this.options.version);
-    await this.perform([{ key, task: { ...task, withResult: true } }]);
+    const job = jobOf({ ...run, withResult: true }, this.options.version);
+    const [{ key, task }] = (await this.performAtValidScales([[job]])).flat() as [Job];
     const text = await this.options.store.result(key);
     if (text === undefined) await this.replicationOf({ key, task }, []);
     return decodeResult(text ?? "");
@@ -291,8 +294,10 @@ export class Trials<Of extends Window = Required<Window>> {
   /** Runs scenarios that were derived from this one in code. @throws as `replications` does */
   async runAll(tasks: readonly Task[]): Promise<Replication[]> {
     const jobs = tasks.map((task) => jobOf(task, this.options.version));
-    await this.perform(jobs);
-    return Promise.all(jobs.map((job) => this.replicationOf(job, [])));
+    const variants = groups(jobs, ({ task }) => task.scenario).map(([, seeds]) => seeds);
+    const planned = variants.flat();
+    const performed = (await this.performAtValidScales(variants)).flat();
+    return Promise.all(jobs.map((job) => this.replicationOf(performed[planned.indexOf(job)] as Job, [])));
   }
 
   /** Runs the first tasks, as many as the limit on runs allows, until it is interrupted. Stored runs are free. See `storedRun`. */
@@ -314,6 +319,20 @@ export class Trials<Of extends Window = Required<Window>> {
     if (allowed.length > 0) await finish(allowed, { has: async () => false, keep }, executor, signal);
   }
 
+  /** The scale that these stored runs need, if they have found light components busy. */
+  async neededScaleOf(tasks: readonly Task[]): Promise<BusyComponents | undefined> {
+    const { store, version } = this.options;
+    const replications: Replication[] = [];
+    for (const { key } of tasks.filter(hasLightComponents).map((task) => jobOf(task, version))) {
+      const outcome = await store.read(key);
+      if (outcome?.kind !== "done") continue;
+      // A run that is discarded has taken its events, too.
+      this.eventsOf.set(key, outcome.replication.events);
+      replications.push(outcome.replication);
+    }
+    return neededScale(replications);
+  }
+
   /** The stored run of a task that asks for its result, or why there is none. */
   async storedRun(task: Task): Promise<{ replication: Replication; result: Result } | string> {
     const { version, store, signal } = this.options;
@@ -326,6 +345,38 @@ export class Trials<Of extends Window = Required<Window>> {
       return signal?.aborted ? "interrupted" : "it needs more --runs";
     this.eventsOf.set(job.key, outcome.replication.events);
     return { replication: outcome.replication, result: decodeResult(text) };
+  }
+
+  /**
+   * Performs the seeds of each variant. If one finds a light component busy, all are repeated at the scale that models it, unless that is
+   * finer than `setup.finestK`. Returns the jobs that count.
+   */
+  private async performAtValidScales(variants: readonly (readonly Job[])[]): Promise<(readonly Job[])[]> {
+    await this.perform(variants.flat());
+    const repeats: (readonly Job[])[] = [];
+    for (const jobs of variants) repeats.push(await this.repeatOf(jobs));
+    const isFinal = repeats.every((jobs, i) => jobs === variants[i]);
+    return isFinal ? repeats : this.performAtValidScales(repeats);
+  }
+
+  /** The finished jobs of a variant at the scale that its busy components need, or else the same jobs. */
+  private async repeatOf(jobs: readonly Job[]): Promise<readonly Job[]> {
+    const { finestK, window } = this.setup;
+    const needed = await this.neededScaleOf(jobs.map(({ task }) => task));
+    if (needed === undefined || needed.k < (finestK ?? window.k ?? Number.POSITIVE_INFINITY)) return jobs;
+    return jobs.map(({ task }) =>
+      jobOf({ ...task, k: Math.min(needed.k, task.k ?? needed.k) }, this.options.version),
+    );
+  }
+
+  /** The window of a variant. At a scale that hongbao chose, a variant that needs a finer one gets it. Coarser trials only screen. */
+  private windowOf(scenario: AnyScenario, k = this.setup.window.k): Window {
+    const { window, finestK } = this.setup;
+    if (k === undefined) return window;
+    const architecture = architectureOf(scenario);
+    if (finestK === undefined || architecture === undefined || k > (window.k ?? k)) return { ...window, k };
+    const validK = Math.min(k, coarsestScale(architecture));
+    return { ...window, k: validK >= finestK ? validK : k };
   }
 
   private async perform(jobs: readonly Job[]): Promise<void> {
@@ -359,7 +410,7 @@ export class Trials<Of extends Window = Required<Window>> {
   private jobsOf({ overrides, seeds, k, until = [], withResult = false }: Changed): Job[] {
     const { setup, options } = this;
     const scenario = this.scenarioAt(overrides);
-    const window: Window = { ...setup.window, ...(k === undefined ? {} : { k }) };
+    const window = this.windowOf(scenario, k);
     return setup.seeds.slice(0, seeds).map((seed, i) => {
       const isWanted = withResult && i === 0;
       const whole = jobOf({ scenario, seed, ...window, ...(isWanted && { withResult }) }, options.version);
@@ -392,4 +443,9 @@ export class Trials<Of extends Window = Required<Window>> {
 /** For `catch`: a search that runs out of runs has found nothing. */
 export function unlessRunLimit(error: unknown): undefined {
   if (!(error instanceof RunLimitError)) throw error;
+}
+
+function hasLightComponents({ scenario, k }: Task): boolean {
+  const architecture = architectureOf(scenario);
+  return architecture !== undefined && lightComponents(architecture, k ?? architecture.run.scale).length > 0;
 }

@@ -8,6 +8,7 @@ import type { Goal, Result } from "../../result/result.ts";
 import type { Note } from "../../result/schema/form.ts";
 import { passAssumptionText } from "../../result/schema/verdict-assumption.ts";
 import { hasPackets } from "../../result/steps.ts";
+import { listText } from "../../result/text/listed.ts";
 import { msg } from "../../result/text/message.ts";
 import { isNumberedSeed, seedName } from "../../result/text/seed-text.ts";
 import { aloneMetricText } from "../first-screen/alone-text.ts";
@@ -100,17 +101,18 @@ const mayDependOnDefaults = (result: Result): boolean =>
   hasPackets(result) ||
   (result.goals ?? []).some((goal) => ["latency", "meanLatency"].includes(figureOfGoal(result, goal)));
 
+const whyTooCoarse = ({ scale: { busy } }: Result): string =>
+  busy === undefined
+    ? "too few requests are simulated at this scale for reliable results"
+    : `${listText(busy)} became too busy for reliable results at this scale`;
+
 function assumptionNotes(result: Result): Note[] {
   const { k, decisive = k } = result.scale;
   const isBad = judgementOf(result).tone === "bad";
   const needs = conditionsOf(result.needs ?? []);
   const limits = defaultLimits(result);
   return present([
-    k > decisive &&
-      note(
-        "coarse",
-        `too few requests are simulated at this scale for reliable results; use --scale 1/${decisive}`,
-      ),
+    k > decisive && note("coarse", `${whyTooCoarse(result)}; use --scale 1/${decisive}`),
     !isBad &&
       needs.length > 0 &&
       note(

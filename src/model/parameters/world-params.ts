@@ -2,6 +2,7 @@ import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import type { Distribution, DistributionSpec } from "../../kernel/distribution.ts";
 import type { Overload } from "../../scenario/parts/overload.ts";
 import { remember } from "../../scenario/remember.ts";
+import type { ScaledComponent } from "../../scenario/scale/pools.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { priorityOf, stepNames } from "../../scenario/steps.ts";
 import { SEND, SHAKE } from "../base/step.ts";
@@ -38,6 +39,10 @@ export interface WorldParams {
   salt: number;
   /** Number of real shakes that a simulated shake stands for. */
   k: number;
+  /** The components that keep their real size at this scale. */
+  light: readonly ScaledComponent[];
+  /** See `WorldOptions`. */
+  busy: readonly string[];
   /** First and last time of arrivals that count, and start of the warm-up traffic [ms]. */
   fromMs: number;
   toMs: number;
@@ -50,6 +55,9 @@ export interface WorldParams {
   /** The scenario's own requests; absent without own requests. */
   own?: OwnParams;
 }
+
+export const isLight = ({ light }: WorldParams, kind: ScaledComponent["kind"], name: string): boolean =>
+  light.some((component) => component.kind === kind && component.name === name);
 
 /** Own requests: their programs, the items that they need, and their rates. */
 export interface OwnParams {

@@ -12,7 +12,7 @@ import type { CircuitBreaker } from "../overload/breaker.ts";
 import type { CallBreakers } from "./call-breakers.ts";
 import { type CallCache, NO_ENTRY } from "./call-cache.ts";
 import { ConnectionLimit, LimitedPool } from "./connection-limit.ts";
-import type { ServiceGraph } from "./graph.ts";
+import type { LinkPlan, ServiceGraph, ServicePlan } from "./graph.ts";
 import type { HealthChecks } from "./health-checks.ts";
 import {
   ConnectionPool,
@@ -129,11 +129,12 @@ export class Calls {
         name: from === undefined ? to.name : callId(from.name, to.name),
         shards,
         calledShare: plan.isFromAfar ? 1 : to.madeShare,
-        callers: from === undefined ? 1 : from.servers.reduce((sum, servers) => sum + servers, 0),
+        callers:
+          from === undefined ? 1 : from.servers.reduce((sum, servers) => sum + servers, 0) / from.gaugeFactor,
         callerSize: from?.size ?? 1,
         pool:
           limit !== undefined
-            ? new LimitedPool(shards, plan, limit, from?.size ?? 1)
+            ? new LimitedPool(shards, plan, limit, connectionSize(from, plan))
             : plan.pool < Number.POSITIVE_INFINITY
               ? new ConnectionPool(shards, plan)
               : undefined,
@@ -786,4 +787,10 @@ export class Calls {
       this.from(caller, fallback);
     else this.options.heard(caller, ending, isOptional, degraded, about);
   }
+}
+
+/** How much of the callee's limit a simulated connection takes. A pool's connections belong to a server, and all others to a call. */
+function connectionSize(caller: ServicePlan | undefined, { pool }: LinkPlan): number {
+  if (caller === undefined) return 1;
+  return caller.gaugeFactor > 1 && pool === Number.POSITIVE_INFINITY ? 1 : caller.size;
 }

@@ -3,9 +3,12 @@ export class Gauges {
   readonly value: Float64Array;
   /** `value` x now minus this is the integral, so a change costs one addition. */
   private readonly offset: Float64Array;
+  /** Factor on each integral. */
+  readonly factor: Float64Array;
 
   constructor(count: number) {
     this.value = new Float64Array(count);
+    this.factor = new Float64Array(count).fill(1);
     this.offset = new Float64Array(count);
   }
 
@@ -16,6 +19,6 @@ export class Gauges {
 
   /** The integral from the start until now [ms]. */
   sumMs(at: number, nowMs: number): number {
-    return this.value[at] * nowMs - this.offset[at];
+    return this.factor[at] * (this.value[at] * nowMs - this.offset[at]);
   }
 }

@@ -12,6 +12,7 @@ import { Autoscaler } from "./autoscaler.ts";
 import type { CallCache } from "./call-cache.ts";
 import type { CallContext } from "./call-context.ts";
 import { Calls } from "./calls.ts";
+import { LimitedPool } from "./connection-limit.ts";
 import { Cores } from "./cores.ts";
 import { LimitedCores } from "./cpu-limit.ts";
 import { Crossings, callsCrossPaths } from "./crossings.ts";
@@ -233,6 +234,23 @@ export class Services {
       plan.servers.map((_, shard) => this.fleet(service, shard, k)),
     );
     for (const [service, plan] of services.entries()) this.scale(service, plan, options);
+    this.weighGauges();
+  }
+
+  /** Lets the gauges of light services show their real load. */
+  private weighGauges(): void {
+    const { servers, graph } = this;
+    for (const [service, { gaugeFactor }] of graph.services.entries())
+      for (const group of this.groupsOf(service)) {
+        servers.held.factor[group] = gaugeFactor;
+        servers.working.factor[group] = gaugeFactor;
+      }
+    for (const { plan, waiting, pool } of this.links) {
+      const gaugeFactor = graph.services[plan.from]?.gaugeFactor ?? 1;
+      waiting.factor.fill(gaugeFactor);
+      pool?.inUse.factor.fill(gaugeFactor);
+      if (pool instanceof LimitedPool) pool.inUseTo.factor.fill(gaugeFactor);
+    }
   }
 
   private serviceOf(group: number): number {

@@ -3,6 +3,7 @@ import { needSchema } from "../parts/need.ts";
 import { peopleSchema } from "../schema/people.ts";
 import { assumesSchema } from "../schema/verdict-assumption.ts";
 import type { Span } from "../span.ts";
+import { busyComponentsSchema } from "./busy-components.ts";
 import { measuresSchema } from "./measures.ts";
 import { metricNotesShape } from "./metric-notes.ts";
 
@@ -75,6 +76,8 @@ const unsettled = z.strictObject({
   isOfCluster: z.literal(true).optional(),
   /** Set if the run needs what hardly any machine has, of a component without a limit. */
   isOfNeed: z.literal(true).optional(),
+  /** Set if the run's scale cannot model a component that became busy. */
+  isOfScale: z.literal(true).optional(),
 });
 
 export const figureSchema = z.strictObject({
@@ -214,6 +217,8 @@ export const replicationSchema = z.strictObject({
   caveats: z.array(caveatSchema).optional(),
   /** Loads of parts without a limit in the scenario. */
   needs: z.array(needSchema).optional(),
+  /** Set if light components became busy. The run then gives no verdict. */
+  tooCoarse: busyComponentsSchema.optional(),
 });
 
 export type Replication = z.infer<typeof replicationSchema>;

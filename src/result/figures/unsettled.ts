@@ -17,7 +17,9 @@ const STEPS_MIN = 8;
 export function unsettledIn(figures: readonly Figure[]): Figure["unsettled"] {
   const reasons = figures.flatMap(({ unsettled }) => unsettled ?? []);
   if (2 * reasons.length > figures.length) return reasons[0];
-  const decisive = reasons.find(({ isForGood, isOfCluster }) => isForGood || isOfCluster);
+  const decisive = reasons.find(
+    ({ isForGood, isOfCluster, isOfScale }) => isForGood || isOfCluster || isOfScale,
+  );
   if (decisive !== undefined) return decisive;
   const names = new Set(figures.flatMap(({ waits = [] }) => waits.map(({ of }) => of)));
   for (const name of names) {

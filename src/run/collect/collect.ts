@@ -22,7 +22,7 @@ import { assumptionsOf } from "../../scenario/parameters/assumptions.ts";
 import { billOf } from "../../scenario/parameters/bill.ts";
 import { ownTimeout } from "../../scenario/patience.ts";
 import { planOfRung } from "../../scenario/rungs.ts";
-import { coarsestScale, scaleNotes } from "../../scenario/scale/scale-notes.ts";
+import { coarsestScaleIfBusy, tooCoarseText } from "../../scenario/scale/scale-notes.ts";
 import { reportedSteps } from "../../scenario/steps.ts";
 import { PART_WINDOW_MS, STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import { recordOf } from "../../scenario/write/canonical.ts";
@@ -56,6 +56,13 @@ import {
   longWaits,
   membersUnseen,
 } from "./collect-steps.ts";
+
+function collectScale({ scenario, k, fromMs, busy }: WorldSnapshot["params"]): Result["scale"] {
+  const decisive = coarsestScaleIfBusy(scenario, busy);
+  const notes = k > decisive ? [tooCoarseText(k, decisive)] : [];
+  const scale = { k, notes: [...notes, ...forgottenFaults(scenario, fromMs)], decisive };
+  return busy.length === 0 ? scale : { ...scale, busy: [...busy] };
+}
 
 /** Creates the Result of a finished simulation. Districts are merged in a fixed order. */
 export function collect(
@@ -93,11 +100,7 @@ export function collect(
     kind: "architecture",
     scenario: { ...recordOf(scenario), assumptions: withAssumptions ? assumptionsOf(scenario) : [] },
     seed: params.seed,
-    scale: {
-      k: params.k,
-      notes: [...scaleNotes(scenario, params.k), ...forgottenFaults(scenario, params.fromMs)],
-      decisive: coarsestScale(scenario),
-    },
+    scale: collectScale(params),
     // The caller adds the command.
     command: "",
     clock: { start: scenario.run.from, fromMs: params.fromMs, toMs: params.toMs, endedMs: world.nowMs },

@@ -1,7 +1,8 @@
 import type { RequestTrace, TraceFilter } from "../../model/trace/story.ts";
 import { TraceRecorder } from "../../model/trace/story-book.ts";
 import { recordTraces } from "../../model/trace/witness.ts";
-import { World } from "../../model/world.ts";
+import { World, type WorldOptions } from "../../model/world.ts";
+import { lightComponents } from "../../scenario/scale/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasCells } from "../../scenario/services/shards.ts";
 import { partsInUse } from "../../scenario/tested/parts-in-use.ts";
@@ -31,7 +32,8 @@ export async function trace(
     throw inWordsOf(scenario, error);
   };
   const planned = worldOptionsOf(scenario, options);
-  const worldOptions = await withRehearsedPromotions(scenario, planned, options).catch(inWords);
+  const busy = await busyLightComponents(scenario, planned, options).catch(inWords);
+  const worldOptions = await withRehearsedPromotions(scenario, { ...planned, busy }, options).catch(inWords);
   const build = () => new World(scenario, worldOptions);
   const world = await interruptible(build, options.shouldStop);
   const recorder = new TraceRecorder(wanted);
@@ -42,4 +44,16 @@ export async function trace(
   const hasDataInSets = partsInUse(scenario).worksInSets || hasCells(scenario);
   const stories = recorder.stories.map((story) => (hasDataInSets ? story : { ...story, order: null }));
   return { stories, ended: recorder.ended, untilMs: world.nowMs };
+}
+
+/** `run` discards a run in which a light component becomes busy, however late. Only a whole run tells whether a trace must do so, too. */
+async function busyLightComponents(
+  scenario: Scenario,
+  planned: WorldOptions,
+  { shouldStop = () => false }: RunOptions,
+): Promise<readonly string[]> {
+  if (lightComponents(scenario, planned.k).length === 0) return [];
+  const world = new World(scenario, await withRehearsedPromotions(scenario, planned, { shouldStop }));
+  await advance(world, { shouldStop });
+  return world.snapshot.foundBusy;
 }

@@ -104,7 +104,7 @@ function areAlike(shards: readonly number[]): boolean {
 }
 
 /** Whether a fault takes a service's servers in one data centre. */
-function hitsCampus(fault: Fault, name: string): boolean {
+export function hitsCampus(fault: Fault, name: string): boolean {
   if (fault.kind === "loseServers" || fault.kind === "grayService")
     return fault.service === name && fault.in !== undefined;
   return faultTarget(fault).to === "campus";

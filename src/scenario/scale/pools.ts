@@ -1,8 +1,27 @@
 /** How small a simulated pool of threads, cores or connections may be. Each function named `of…` returns limits on the k of a scale 1/k. */
 import type { Scenario } from "../scenario.ts";
 
-/** Upper limits on the k of a scale 1/k, with their cause: a key of the scenario, if there is one. */
-export type NamedLimits = readonly [cause: string, limits: readonly number[]];
+/** A component that keeps its real size at a coarse scale if it is light: see `light.ts`. */
+export interface ScaledComponent {
+  readonly kind: "service" | "partitions" | "item";
+  readonly name: string;
+  /** Its key in the scenario: "services.vouchers". */
+  readonly key: string;
+}
+
+/**
+ * Upper limits on the k of a scale 1/k, with their cause: a key of the scenario, if there is one. Limits that name a component do not
+ * apply while it is light.
+ */
+export type NamedLimits = readonly [cause: string, limits: readonly number[], component?: ScaledComponent];
+
+export function serviceComponent({ databases = {} }: Scenario, name: string): ScaledComponent {
+  return {
+    kind: "service",
+    name,
+    key: `${Object.hasOwn(databases, name) ? "databases" : "services"}.${name}`,
+  };
+}
 
 export const freeShare = (load: number): number => 1 - Math.min(0.95, load);
 
@@ -53,11 +72,18 @@ const BACKLOG_MIN = 25;
 export const ofBacklog = (capacityRps: number, goalMs: number): number =>
   (capacityRps * Math.min(goalMs, USUAL_MS)) / 1000 / BACKLOG_MIN;
 
-/** The p99 of the waits for a pool below saturation (M/M/c, by Erlang's formulas B and C) [ms]. */
-function rareWaitMs(places: number, heldMs: number, load: number): number {
+/** The share of requests that a pool without a queue refuses (Erlang B). */
+export function refusedShare(places: number, load: number): number {
   const busy = places * load;
-  let rejected = 1;
-  for (let place = 1; place <= places; place++) rejected = (busy * rejected) / (place + busy * rejected);
+  let refused = 1;
+  for (let place = 1; place <= places; place++) refused = (busy * refused) / (place + busy * refused);
+  return refused;
+}
+
+/** The p99 of the waits for a pool below saturation (M/M/c, by Erlang C) [ms]. */
+export function rareWaitMs(places: number, heldMs: number, load: number): number {
+  const busy = places * load;
+  const rejected = refusedShare(places, load);
   const waiting = rejected / (1 - load * (1 - rejected));
   return (heldMs * Math.log(Math.max(1, 100 * waiting))) / (places - busy);
 }

@@ -41,8 +41,12 @@ export function ofQueues(scenario: Scenario, flow: LoadEstimate): NamedLimits[] 
     const queue = pooledQueue(scenario, flow, name, spec);
     if (queue.ratePerMs === 0) return [];
     const keys = queue.isBuiltIn ? [] : unscalableKeys(queue);
-    if (keys.length > 0) return keys.map((key) => [`queues.${name}.${key}`, FULL_SCALE]);
+    const partitions = { kind: "partitions", name, key: `queues.${name}` } as const;
     return [
+      ...keys.map((key): NamedLimits => {
+        const cause = `queues.${name}.${key}`;
+        return key === "readBy" ? [cause, FULL_SCALE, partitions] : [cause, FULL_SCALE];
+      }),
       [`queues.${name}`, (queue.isBuiltIn ? BUILT_IN_RULES : OWN_RULES).flatMap((rule) => rule(queue))],
     ];
   });

@@ -15,7 +15,7 @@ import type { Fault, Scenario } from "../scenario.ts";
 import { isInCells, namedShard } from "../services/shards.ts";
 import type { ServiceSpec } from "../services/work.ts";
 import { changesServers, divisionOf, hasPoolsToEachServer, hasStateInEachServer } from "./divided.ts";
-import { type NamedLimits, ROUNDED_MIN } from "./pools.ts";
+import { type NamedLimits, ROUNDED_MIN, serviceComponent } from "./pools.ts";
 
 /** A service in one region. */
 interface Target {
@@ -31,13 +31,18 @@ type ServerFault = Extract<Fault, { kind: "loseServers" | "grayService" }>;
 const SINGLE_SHARE_MAX = 0.05;
 
 export function ofServerFaults(scenario: Scenario): NamedLimits[] {
-  return Object.entries(scenario.services ?? {}).map(([name, service]) => [
-    `a fault of some servers of ${name}`,
-    scenario.regions.flatMap((_, region) => {
-      const target = { scenario, name, service, region };
-      return [...ofLostCampuses(target), ...ofCountedServers(target)];
-    }),
-  ]);
+  return Object.entries(scenario.services ?? {}).flatMap(([name, service]): NamedLimits[] => {
+    const cause = `a fault of some servers of ${name}`;
+    const targets = scenario.regions.map((_, region) => ({ scenario, name, service, region }));
+    const ofWhole = targets.flatMap((target) => [
+      ...ofLostCampuses(target),
+      ...(singleServersNeeded(target) === 0 ? [ofRounding(target)] : []),
+    ]);
+    return [
+      [cause, ofWhole, serviceComponent(scenario, name)],
+      [cause, targets.map(ofCallsToVictims)],
+    ];
+  });
 }
 
 /** The number of single servers that each shard of a service has in a region at scale 1/k; 0 if its faults take whole simulated servers. */
@@ -48,13 +53,11 @@ export function singleServersAt(scenario: Scenario, name: string, region: number
   return k > Math.max(1, ofRounding(target)) ? singleServersNeeded(target) : 0;
 }
 
-function ofCountedServers(target: Target): number[] {
+/** Single servers, and the servers of a light service, get only a k-th of their real calls. */
+function ofCallsToVictims(target: Target): number {
   const rounded = ofRounding(target);
-  if (rounded === Number.POSITIVE_INFINITY) return [];
-  if (singleServersNeeded(target) === 0) return [rounded];
-  return [
-    Math.max(rounded, Math.min(...countedFaults(target).map((fault) => ofShareOfCalls(fault, target)))),
-  ];
+  if (rounded === Number.POSITIVE_INFINITY) return rounded;
+  return Math.max(rounded, Math.min(...countedFaults(target).map((fault) => ofShareOfCalls(fault, target))));
 }
 
 /** The coarsest scale at which all faults that give a number of servers can take whole simulated servers. */

@@ -66,9 +66,10 @@ export class Rows extends UnitTable {
   private units = 0;
   private totalFree: number;
   private readonly stream: RandomStream;
-  /** Number of measured rows, which are the first, and the total time for which requests have locked them [ms]. */
+  /** Number of measured rows, which are the first, the number of their locks, and the total length of these locks [ms]. */
   readonly watched: number;
-  private watchedMs = 0;
+  watchedLocks = 0;
+  watchedMs = 0;
 
   /** @param hot number of rows that are more popular than the others; they come first */
   constructor(plan: ItemPlan, rows: number, stream: RandomStream, hot = rows, slowdowns?: Slowdowns) {
@@ -116,7 +117,9 @@ export class Rows extends UnitTable {
     const startMs = Math.max(arrivedMs, this.freeMs[row]);
     const busyMs = isFluid && slowdowns !== undefined ? slowdowns.durationMs(startMs, normalMs) : lockMs;
     this.freeMs[row] = startMs + busyMs;
-    if (row < this.watched) this.watchedMs += busyMs;
+    if (row >= this.watched) return;
+    this.watchedLocks++;
+    this.watchedMs += busyMs;
   }
 
   /** Total time for which the measured rows were locked up to `nowMs` [ms]. */
