@@ -11,5 +11,5 @@ requests: {get: {does: [call: web]}}
 services: {web: {servers: 200, threads: 10, does: [wait: 100ms]}}
 `;
 
-/** One request type and one service, with some overrides. Without any, it is valid up to the scale 1/20. */
+/** One request type and one service, with some overrides. Without any, it is valid up to the scale 1/100. */
 export const web = (...overrides: string[]) => load(WEB, overrides);

@@ -40,7 +40,7 @@ describe.each(["serviceTime: 5ms", "calls: web"])("A queue with %s", (work) => {
 });
 
 test("A queue without messages does not limit the scale.", () => {
-  expect(coarsestScale(web("queues.jobs={order: user}"))).toBe(20);
+  expect(coarsestScale(web("queues.jobs={order: user}"))).toBe(coarsestScale(web()));
 });
 
 test("The consumers of each set are a pool of their own.", () => {
@@ -90,8 +90,8 @@ test.each([
   const budget = `budgets=[{id: few, figure: ${keys}}]`;
   expect([scaleOf(queue, budget, faults), scaleOf(queue, budget), scaleOf(queue, faults)]).toEqual([
     k,
-    20,
-    20,
+    40,
+    faults === FAILING ? 20 : 40,
   ]);
 });
 

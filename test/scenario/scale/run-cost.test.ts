@@ -14,8 +14,8 @@ test("The cost of long runs has their requests, a faster scale, and the componen
   expect(costOf()).toEqual({
     requests: 3_600_000,
     k: 1,
-    fasterK: 20,
-    limits: [["services.web", 20]],
+    fasterK: 100,
+    limits: [["services.web", 100]],
     needsConfirmation: false,
   });
 });
@@ -35,7 +35,7 @@ test("A file whose scale is too coarse costs as much as the scale that a check u
 });
 
 test("A faster scale suits all variants of a search.", () => {
-  expect(runCost(hour(), {}, "many runs", [hour("services.web.servers=50")])?.fasterK).toBe(5);
+  expect(runCost(hour(), {}, "many runs", [hour("services.web.servers=50")])?.fasterK).toBe(25);
 });
 
 test("Degradation rules of services need a confirmation, unless only 1/1 is valid.", () => {

@@ -156,7 +156,7 @@ test("Workers and threads that are nearly all busy need full scale, because roun
 services: {front: {servers: 100, threads: ${threads}, does: [wait: 100ms]}}
 traffic: {a: {background: [{from: 0s, to: 1min, rate: ${100 * threads * 10 * load}/s}]}}`),
     );
-  expect([coarsest(0.4, 4), coarsest(0.8, 4), coarsest(0.8, 100)]).toEqual([10, 1, 10]);
+  expect([coarsest(0.4, 4), coarsest(0.8, 4), coarsest(0.8, 100)]).toEqual([20, 1, 170]);
   const workers = (rate: number) =>
     coarsestScale(
       withFront(`access: {servers: 100, workers: 4, serviceTime: 10ms}

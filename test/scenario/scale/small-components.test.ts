@@ -31,12 +31,12 @@ const replica = (keys: string) => [
 ];
 
 test.each<[string, number, string[]]>([
-  ["blocking servers without a limit", 20, [blocking("none")]],
+  ["blocking servers without a limit", 40, [blocking("none")]],
   ["blocking servers with an adaptive limit", 1, [blocking("adaptiveLimit")]],
   ["blocking servers with a gradient limit", 1, [blocking("gradient")]],
   ["blocking servers with a bounded queue", 1, [blocking("boundedQueue, length: 100")]],
   ["a token bucket that fills slowly", 1, [bucket("200/s")]],
-  ["a token bucket that fills quickly", 20, [bucket("20k/s")]],
+  ["a token bucket that fills quickly", 40, [bucket("20k/s")]],
   ["an action that removes servers", 3, ["actions=[{set: services.web.servers, to: 30, at: 1s}]"]],
   ["an autoscaler that removes servers", 2, ["services.web.scaling={min: 20, max: 200}"]],
   ["an autoscaler that adds single servers", 1, ["services.web.scaling={min: 200, max: 400, add: 1}"]],
@@ -49,7 +49,7 @@ test.each<[string, number, string[]]>([
     1,
     [...FALLBACK, "partners.b={serviceTime: 10ms, connections: 13, whenFull: refuse}"],
   ],
-  ["a feature that stays off", 20, FEATURE],
+  ["a feature that stays off", 100, FEATURE],
   [
     "a feature that is turned on",
     1,
@@ -70,7 +70,7 @@ test.each<[string, number, string[]]>([
   ["a replica with an applyRate", 5, replica(", applyRate: 1500/s")],
   ["a replica without an applyRate", 200, replica("")],
   ["a random balancer of busy servers", 5, [random(180)]],
-  ["a random balancer of quiet servers", 20, [random(60)]],
+  ["a random balancer of quiet servers", 33, [random(60)]],
   ["a rate limit with room for a second's calls", 200, limited("")],
   ["a rate limit with a small burst", 2, limited(", burst: 24")],
   ["a small stock", 20, [does("take: row"), "items.row={stock: 100, turn: 0.01ms}"]],

@@ -48,7 +48,7 @@ const SYSTEMS: Record<string, readonly [k: number, file: Keys]> = {
   "many token buckets": [4, service({ servers: 42, ...bucket("10/s") })],
   "concurrency limits": [4, service({ servers: 40, overload: { kind: "concurrencyLimit", limit: 1 } })],
   "event loops": [4, service({ servers: 40, cores: 1 })],
-  "small shards": [1, service({ servers: 4, shards: 4, threads: 200 })],
+  "small shards": [10, service({ servers: 4, shards: 4, threads: 200 })],
   "a database": [210, database({})],
   "cores of a database": [13, database({ cores: 64 })],
   "few cores of a database": [1, database({ cores: 24 })],

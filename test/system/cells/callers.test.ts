@@ -54,18 +54,18 @@ test("the timeline has the first of the servers' breakers that opens, and the la
   expect(others).toEqual([]);
 });
 
-test("a fault of one server has a verdict only at 1/1, where it costs a hundredth of the requests", async () => {
+test("a fault of one server costs a hundredth of the requests, also at a coarse scale", async () => {
   const scenario = system("one-server-at-scale", "faults.0.at=1s", "run.to=6s");
-  expect((await run(scenario)).scale.decisive).toBe(1);
-  expectWithin(lostIn(await run(scenario, { k: 1 })), 90, 110);
+  expect(coarsestScale(scenario)).toBe(20);
+  for (const k of [1, 20]) expectWithin(lostIn(await run(scenario, { k })), 90, 110);
 });
 
 test.each([
-  ["loseServers, service: shop", 10],
+  ["loseServers, service: shop", 120],
   ["loseServers, service: shop, servers: 20", 4],
   ["restartServers, service: shop, maxSurge: 1", 1],
   ["restartServers, service: shop, batches: 10", 2],
-  ["loseIdc, idc: main-1", 6],
+  ["loseIdc, idc: main-1", 41],
 ])("of 100 servers, %s allows a scale of 1/%i", (fault, k) => {
   expect(coarsestScale(system("one-server-at-scale", `faults=[{kind: ${fault}, at: 1s}]`))).toBe(k);
 });
