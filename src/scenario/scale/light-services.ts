@@ -83,10 +83,10 @@ function hasSensitiveCalls({ scenario, name, spec }: Service): boolean {
     (terms) => terms?.breaker?.location === "server" || terms?.cache?.location === "server",
   );
   // Such a pool keeps as many connections open as its server has used at once.
-  const hasGrowingPool = Object.entries(spec.calls).some(
-    ([callee, { pool = 0, poolMin = pool } = {}]) =>
-      poolMin < pool && scenario.services?.[callee]?.maxConnections !== undefined,
-  );
+  const hasGrowingPool = Object.entries(spec.calls).some(([callee, terms]) => {
+    const isLimited = scenario.services?.[callee]?.maxConnections !== undefined;
+    return isLimited && terms?.poolMin !== undefined && terms.poolMin < (terms.pool ?? 0);
+  });
   return changesPool || hasStateInServer || hasGrowingPool;
 }
 
