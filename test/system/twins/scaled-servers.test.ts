@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
 import { serverPlaces } from "../../../src/run/server-places.ts";
-import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScaleIfBusy } from "../../../src/scenario/scale/scale-notes.ts";
 import { load } from "../../scenario/small.ts";
 
 /** The cores of api are 60 % busy. */
@@ -23,7 +23,8 @@ const REGIONS =
 const faults = (...list: string[]) => `faults=[${list.map((keys) => `{service: api, ${keys}}`)}]`;
 const lose = (servers: number, when = "at: 2s, for: 8s") => `kind: loseServers, servers: ${servers}, ${when}`;
 const api = (keys: string) => `services.api={threads: 100, ${keys}}`;
-const scaleOf = (...overrides: string[]) => coarsestScale(load(SYSTEM, overrides));
+/** The coarsest scale at which api does not keep its real size as a light service. */
+const scaleOf = (...overrides: string[]) => coarsestScaleIfBusy(load(SYSTEM, overrides), ["services.api"]);
 
 async function metricsAt(k: number, overrides: readonly string[]) {
   const result = await run(load(SYSTEM, [...overrides, `run.scale=1/${k}`]));
