@@ -99,12 +99,19 @@ function isBalancedByLoadInFault({ scenario, name, spec }: Service): boolean {
 const hitsSomeServers = (fault: Fault, name: string): boolean =>
   hitsCampus(fault, name) || ("servers" in fault && fault.service === name && fault.servers !== undefined);
 
-/** A frozen server that keeps getting calls has a backlog afterwards, which the mean of all servers hides. */
-function thawsWithBacklog({ scenario, name, spec }: Service): boolean {
-  if (spec.health.answeredBy !== "nobody") return false;
-  return grayFaults(scenario, name).some(
+/** A frozen server fills its threads and its queue. The mean of all servers hides that backlog, so it must drain quickly. */
+function thawsWithBacklog(service: Service): boolean {
+  const { scenario, name, spec } = service;
+  const thaws = grayFaults(scenario, name).some(
     (fault) => fault.frozen === true && fault.for !== undefined && hitsSomeServers(fault, name),
   );
+  const load = estimateLoad(scenario).services.get(name);
+  if (!thaws || load === undefined) return false;
+  const { threads, queue = Number.POSITIVE_INFINITY, cores = Number.POSITIVE_INFINITY } = spec;
+  if (threads === "none") return true;
+  const busyServers = Math.max(busyCores(load) / cores, busyPlaces(load) / threads);
+  const drainMs = ((threads + queue) * 1000 * busyServers) / rateOf(load);
+  return drainMs > deadlineMs(service);
 }
 
 /** A degradation rule acts on single readings, which vary too much in a small sample. */
