@@ -56,9 +56,6 @@ export interface WorldParams {
   own?: OwnParams;
 }
 
-export const isLight = ({ light }: WorldParams, kind: ScaledComponent["kind"], name: string): boolean =>
-  light.some((component) => component.kind === kind && component.name === name);
-
 /** Own requests: their programs, the items that they need, and their rates. */
 export interface OwnParams {
   program: Program;

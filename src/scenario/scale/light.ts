@@ -23,10 +23,10 @@ export function lightScale(scenario: Scenario, { kind, name }: ScaledComponent):
   }
 }
 
-/** Metrics that depend on how fast a backlog drains. Owners drain only their own partitions, which takes longer. */
+/** Metrics that depend on how fast a backlog drains. An owner has so few simulated messages that its backlog drains too soon. */
 const OF_DRAINING = ["lateRecords", "bookLag", "allRight", "count"];
 
-/** Partitions with light owners work like a queue from which any free consumer reads. */
+/** A scaled run gives each owner its own capacity, but hides the short backlogs of a single one. */
 function lightScaleOfPartitions(scenario: Scenario, name: string): number {
   const queue = queueOf(scenario, name);
   const { spec, faults, consumersAfterActions } = queue;
