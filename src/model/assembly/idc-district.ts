@@ -203,7 +203,9 @@ export class IdcDistrict {
     return this.cells.every(
       ({ parts, degradation }) =>
         degradation.unshown.length === 0 &&
-        parts.office.books.every(({ centre }) => centre.isRightAt(this.sim.now)),
+        parts.office.books.every(
+          ({ centre, queue }) => centre.isRightAt(this.sim.now) && !queue.hasUnsampled,
+        ),
     );
   }
 }

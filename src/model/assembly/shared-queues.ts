@@ -183,6 +183,8 @@ export class SharedQueues {
       return;
     }
     book.receive(publisher, user, about, sentMs, dueMs, arrivalMs);
+    if (this.params.k > 1)
+      book.queue.noteSent((this.places[queue] as QueuePlaces).pathFrom(publisher), sentMs);
     if (what === MESSAGE_AGAIN) book.publishedTwice++;
     if (book.refusesWhenFull && this.listeners.length > 0 && this.toldFull[queue] !== true)
       this.announce(queue);

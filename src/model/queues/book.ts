@@ -177,7 +177,7 @@ export class Book {
 
   /** Stops the queue's consumers. Calls may overlap: each needs its own call of `resumeConsumers`. */
   stopConsumers(): void {
-    if (this.stops++ === 0) this.queue.stopConsumers();
+    if (this.stops++ === 0) this.queue.stopConsumers(this.isDeserted ? "lost" : "stopped");
   }
 
   /** Ends one of the stops. The consumers resume after the last. */

@@ -13,6 +13,9 @@ export class MessageAges {
   private readonly sendBuffers = new Map<number, Spill>();
   /** The highest age that a message has reached since the last `takePeakMs` [ms]. */
   private peakMs = -0;
+  /** When the oldest stranded message that is not simulated was published, and when it expires [ms]. */
+  private unsampledMs = NEVER;
+  private unsampledUntilMs = NEVER;
 
   constructor(ring: MessageRing) {
     this.ring = ring;
@@ -20,7 +23,19 @@ export class MessageAges {
 
   /** Age of the oldest message [ms]; 0 without messages. */
   oldestMs(nowMs: number): number {
-    return Math.max(0, nowMs - this.earliestMs(this.ring.oldestAgeing));
+    const unsampledMs = this.hasUnsampled(nowMs) ? this.unsampledMs : NEVER;
+    return Math.max(0, nowMs - Math.min(unsampledMs, this.earliestMs(this.ring.oldestAgeing)));
+  }
+
+  /** Replaces the oldest of the `UnsampledMessages`; `NEVER`: there is none. */
+  setUnsampled(nowMs: number, publishedMs: number, ttlMs = NEVER): void {
+    if (this.hasUnsampled(nowMs)) this.noteAge(nowMs - this.unsampledMs);
+    this.unsampledMs = publishedMs;
+    this.unsampledUntilMs = publishedMs + ttlMs;
+  }
+
+  hasUnsampled(nowMs: number): boolean {
+    return this.unsampledMs <= nowMs && nowMs < this.unsampledUntilMs;
   }
 
   recentPeakMs(nowMs: number): number {

@@ -72,6 +72,8 @@ export interface MessageQueueOptions {
   /** How brokers store messages; default: brokers never fail. */
   brokers?: BrokerOptions | undefined;
   stream: RandomStream;
+  /** Draws the real messages that an outage strands in a scaled run; default: only simulated messages count. */
+  unsampledStream?: RandomStream | undefined;
   /** External system that a consumer calls for each message, instead of working for `serviceMs`; default: none. */
   partner?: Partner | undefined;
   /**

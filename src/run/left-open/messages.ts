@@ -42,11 +42,12 @@ export const unwrittenRecords: Source = (budget, figure, run) => {
 
 /** How old the last waiting message will be when it is done, if consumers keep their speed. */
 export const waitingAge: Source = (budget, figure, run) => {
-  const { name, pending, overdue, depth, isAllInProgress } = queueAtEnd(budget, run);
+  const { name, pending, overdue, depth, isAllInProgress, hasUnsampled } = queueAtEnd(budget, run);
   const isToEnd = reachesEnd(budget, figure, run);
   // Overdue messages beyond the queue's depth are lost, and need no consumer.
-  const waiting = pending + (isToEnd ? Math.min(overdue, depth) : 0);
-  if (waiting <= 0 || isAllInProgress) return undefined;
+  const simulated = isAllInProgress ? 0 : pending + (isToEnd ? Math.min(overdue, depth) : 0);
+  const waiting = Math.max(simulated, hasUnsampled ? 1 : 0);
+  if (waiting <= 0) return undefined;
   const { ageMs, publishedAtMs, processedRps } = oldestMessage(name, run.result);
   // Messages that were published after a budget's period do not concern it.
   if (!isToEnd && ageMs > 0 && publishedAtMs >= figure.toMs) return undefined;

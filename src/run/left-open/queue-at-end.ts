@@ -33,6 +33,8 @@ export interface QueueAtEnd extends Unprocessed {
   /** Whether a set's newest messages were never processed, and some are overdue. */
   readonly hasOutage: boolean;
   readonly hasLostMessages: boolean;
+  /** Whether an outage holds real messages that a scaled run does not simulate. */
+  readonly hasUnsampled: boolean;
   /** Whether a partition waits for a frozen consumer. */
   readonly hasBlockedPartition: boolean;
   /** Whether no broker confirms messages when the traffic ends. */
@@ -69,6 +71,7 @@ export function queueAtEnd(budget: Budget, { world, result }: ObservedRun): Queu
     hasLostMessages: ledgers.some(({ lostFromMs }) => lostFromMs.length > 0),
     hasBlockedPartition: instances.some(({ queue }) => queue.blocksPartition),
     isPublishingBlocked: instances.some(({ blockedUntilMs }) => blockedUntilMs > result.clock.toMs),
+    hasUnsampled: instances.some(({ queue }) => queue.hasUnsampled),
     isAllInProgress: instances.every(({ centre, queue }) => unwrittenIn(centre) <= queue.atWork),
   };
 }

@@ -22,7 +22,8 @@ export function stoppedBooks(queue: string, world: WorldSnapshot) {
     .flatMap(({ cells }) => cells)
     .flatMap(({ parts: { name: set }, books }) =>
       books.flatMap((book) => {
-        const isHolding = book.name === queue && (book.queue.untaken > 0 || book.queue.stuckForMs === NEVER);
+        const { untaken, hasUnsampled, stuckForMs } = book.queue;
+        const isHolding = book.name === queue && (untaken > 0 || hasUnsampled || stuckForMs === NEVER);
         const isStopped =
           isHolding && (hasLostBrokersOrSites(queue, set, world) || hasLostConsumers(queue, set, world));
         return isStopped ? { ...book, set } : [];

@@ -47,6 +47,8 @@ export interface PooledQueue {
   messagesInRun(): number;
   /** For each budget that counts messages, such as late or dead ones: how many it allows in all instances. */
   allowedMessages(): number[];
+  /** Whether a single record that is late or missing can miss a budget. */
+  readonly hasBudgetOnAllRecords: boolean;
   /** Whether dead letters count only as late, because reconciliation repairs them. */
   readonly repairsDeadLetters: boolean;
   /** Mean time that a consumer takes for a message. */
@@ -112,6 +114,9 @@ export function pooledQueue(
     skew: busiest,
     messagesInRun,
     allowedMessages: () => allowedMessages(scenario, name, count * messagesInRun()),
+    hasBudgetOnAllRecords: scenario.budgets.some(
+      (budget) => (budget.figure === "allRight" || budget.figure === "wrongRecords") && budget.of === name,
+    ),
     repairsDeadLetters: isBuiltIn(name, spec) && queues.reconciliation.enabled,
     usualMessageMs,
     faults,

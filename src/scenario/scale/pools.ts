@@ -80,13 +80,16 @@ export function refusedShare(places: number, load: number): number {
   return refused;
 }
 
-/** The p99 of the waits for a pool below saturation (M/M/c, by Erlang C) [ms]. */
-export function rareWaitMs(places: number, heldMs: number, load: number): number {
-  const busy = places * load;
-  const rejected = refusedShare(places, load);
-  const waiting = rejected / (1 - load * (1 - rejected));
-  return (heldMs * Math.log(Math.max(1, 100 * waiting))) / (places - busy);
+/** The share of requests that wait for a pool below saturation (M/M/c, Erlang C). */
+export function waitingShare(places: number, load: number): number {
+  if (load === 0) return 0;
+  const refused = refusedShare(places, load);
+  return refused / (1 - load * (1 - refused));
 }
+
+/** The p99 of the waits for a pool below saturation [ms]. */
+export const rareWaitMs = (places: number, heldMs: number, load: number): number =>
+  (heldMs * Math.log(Math.max(1, 100 * waitingShare(places, load)))) / (places - places * load);
 
 /** Limit from a pool that a coarse scale simulates as a backlog of work. Below saturation, a small pool has waits that a backlog does not show. */
 export function ofPool(places: number, heldMs: number, load: number, goalMs: number): number[] {

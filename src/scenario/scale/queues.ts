@@ -15,16 +15,19 @@
  * Each rule below is independent of the others, and returns upper limits on k. The caller takes the smallest. The thresholds are empirical:
  * `test/system/twins/properties/pool.ts` compares pools (`model/queues/pooled-consumers.ts`) with single consumers.
  */
+import { sum } from "d3-array";
 import { power } from "../../kernel/power.ts";
-import { hasTrait } from "../../result/fault-traits.ts";
+import { actsOn, hasTrait, takesCampuses } from "../../result/fault-traits.ts";
 import type { LoadEstimate } from "../flow/flow.ts";
 import { activeFaults } from "../names.ts";
 import { queuesByName } from "../parts/queues.ts";
 import type { Fault, Scenario } from "../scenario.ts";
+import { NO_LIMIT } from "../units/unit.ts";
 import { COARSE_BURST, callMsDuring } from "./partners.ts";
 import { type PooledQueue, pooledQueue } from "./pooled-queue.ts";
 import { BUSY_MIN, type NamedLimits, NOTICED, ofPool, WHOLE_MIN } from "./pools.ts";
 import { unscalableKeys } from "./scalable-queue.ts";
+import { inOpenCalls, waitingForConsumers, waitingForRetries } from "./waiting-messages.ts";
 
 /** Upper limits on the k of a scale 1/k. */
 type Limits = readonly number[];
@@ -32,7 +35,7 @@ const ANY_SCALE: Limits = [];
 const FULL_SCALE: Limits = [1];
 
 const COMMON_RULES = [stopLimits, slowdownLimits, depthLimits, deadLetterLimits];
-const OWN_RULES = [...COMMON_RULES, rareLossLimits, budgetLimits, callLimits, poolLimits];
+const OWN_RULES = [...COMMON_RULES, rareLossLimits, budgetLimits, strandedLimits, callLimits, poolLimits];
 const BUILT_IN_RULES = [...COMMON_RULES, brokerDownLimits, prefetchLimits, orderLimits, freezeLimits];
 
 /** The limits of all queues that get messages. */
@@ -70,9 +73,10 @@ const STOPPED_MESSAGES_MIN = 10;
  * The lag during a stop is the age of the first message to arrive, so its error is the gap between two simulated messages. That gap may be a
  * tenth of the fault, or of the allowed lag if that is longer. A later spike does not make up for a quiet beginning.
  */
-function stopLimits({ faults, rateWhereHit, allowedLagMs }: PooledQueue): Limits {
+function stopLimits({ faults, isBuiltIn, rateWhereHit, allowedLagMs }: PooledQueue): Limits {
+  const mayStopOwnQueue = (fault: Fault) => !isBuiltIn && actsOn(fault, "dataCentre", "region", "line");
   return faults
-    .filter((fault) => hasTrait(fault, "stops consumers", "stops broker"))
+    .filter((fault) => hasTrait(fault, "stops consumers", "stops broker") || mayStopOwnQueue(fault))
     .map((fault) => {
       const { forMs } = fault;
       const initialRate = rateWhereHit(fault, forMs / STOPPED_MESSAGES_MIN);
@@ -127,6 +131,33 @@ function rareLossLimits(queue: PooledQueue): Limits {
 function budgetLimits({ faults, mayCallFaultyService, allowedMessages }: PooledQueue): Limits {
   if (faults.length === 0 && !mayCallFaultyService) return ANY_SCALE;
   return allowedMessages().map((messages) => messages / RARE_MESSAGES_MIN);
+}
+
+/**
+ * An outage strands the few messages that wait when it begins. The model counts the real ones only for the queue's age. So a scaled run needs
+ * some of its own if they expire, or if a budget asks whether all records are right.
+ */
+function strandedLimits(queue: PooledQueue): Limits {
+  const {
+    spec,
+    faults,
+    rateWhereHit,
+    usualMessageMs: messageMs,
+    allowedLagMs,
+    hasBudgetOnAllRecords,
+  } = queue;
+  const mattersAfterMs = Math.min(spec.ttl ?? NO_LIMIT, hasBudgetOnAllRecords ? allowedLagMs : NO_LIMIT);
+  if (mattersAfterMs === NO_LIMIT) return ANY_SCALE;
+  return faults.flatMap((fault) => {
+    const brokers = hasTrait(fault, "stops broker") ? spec.brokers.count : 1;
+    const strands = takesCampuses(fault.kind) || brokers > 1;
+    if (!strands || (fault.for ?? NO_LIMIT) + spec.retryPause <= mattersAfterMs) return ANY_SCALE;
+    const load = { ratePerMs: rateWhereHit(fault, spec.retryPause), consumers: spec.consumers, messageMs };
+    const inCalls = queue.callsService ? inOpenCalls(spec, load) : [];
+    const waiting = [...waitingForRetries(spec, load), waitingForConsumers(load), ...inCalls];
+    const stranded = sum(waiting, ({ count }) => count) / brokers;
+    return stranded > LOSSES_NEGLIGIBLE ? stranded / RARE_MESSAGES_MIN : ANY_SCALE;
+  });
 }
 
 /** Simulated messages that a pool must get, or be able to process, during a slowdown. With fewer, chance decides its backlog. */
