@@ -149,12 +149,12 @@ export class RegionMail {
     const to = directory.setRegion[set];
     const order = requests.order(slot);
     const member = requests.member(slot);
-    const isProbe = requests.isProbe(slot);
-    // A probe is a send without a packet: the set writes, but creates nothing.
-    const step = isProbe ? SEND : requests.step(slot);
+    // The gala's probe is a send without a packet: the set writes, but creates nothing. Other probes do the work of their request.
+    const isBareWrite = requests.isProbe(slot) && requests.step(slot) < FIRST_OWN;
+    const step = isBareWrite ? SEND : requests.step(slot);
     const isOwn = step >= FIRST_OWN;
-    const value = isProbe ? 0 : order >= 0 ? order : isOwn ? 0 : requests.amountFen(slot);
-    const shares = isProbe
+    const value = isBareWrite ? 0 : order >= 0 ? order : isOwn ? 0 : requests.amountFen(slot);
+    const shares = isBareWrite
       ? 0
       : isOwn
         ? mailedPlace(requests.place(slot), requests.call(slot))

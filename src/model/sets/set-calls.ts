@@ -222,7 +222,11 @@ export class SetCalls {
     const probe = requests.takeNext(requests.step(slot), slot);
     requests.setProbe(probe);
     if (requests.step(slot) < FIRST_OWN) requests.setNewPacket(probe, 0, 1);
-    else requests.setPlace(probe, (this.own as OwnVisits).placeOfProbe(requests.place(slot)));
+    else {
+      requests.setPlace(probe, (this.own as OwnVisits).placeOfProbe(requests.place(slot)));
+      requests.setCall(probe, requests.call(slot));
+      requests.attempt(probe, requests.attemptMs(slot));
+    }
     requests.setSet(probe, this.ownSets[index]);
     this.make(probe, nowMs);
   }
