@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { RegionEdge } from "../../../src/model/assembly/region-edge.ts";
 import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
 import { estimateLoad } from "../../../src/scenario/flow/flow.ts";
-import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScaleIfBusy } from "../../../src/scenario/scale/scale-notes.ts";
 import { runWorld, scenarioOf, smallNight } from "./small-night.ts";
 
 const sum = (values: readonly number[]) => values.reduce((total, count) => total + count, 0);
@@ -120,6 +120,6 @@ test("The rate at which steps call a service, and the coarsest scale for its ser
   const [predicted] = estimateLoad(night).services.get("friends")?.loads ?? [];
   expect((predicted?.rateRps ?? 0) / busiest).toBeGreaterThan(0.7);
   expect((predicted?.rateRps ?? 0) / busiest).toBeLessThan(1.5);
-  // Two regions have twenty servers each, and ten have to be left.
-  expect(coarsestScale(night)).toBe(2);
+  // Two regions have 1,000 threads each, and twenty have to be left.
+  expect(coarsestScaleIfBusy(night, ["services.friends"])).toBe(50);
 });
