@@ -3,6 +3,7 @@ import type { Span } from "../../result/span.ts";
 import {
   inOpenCalls,
   type QueueLoad,
+  retriesOf,
   type WaitingMessages,
   waitingForConsumers,
   waitingForRetries,
@@ -33,6 +34,7 @@ export class UnsampledMessages {
   private readonly stream: RandomStream;
   /** By broker: whether its messages stand still, and when the oldest was published [ms]. */
   private readonly outages: { isOn: boolean; publishedMs: number }[];
+  private readonly retries: ReturnType<typeof retriesOf>;
   /** A ring of the last arrivals [ms]. */
   private readonly arrivalsMs = new Float64Array(RATE_MESSAGES);
   private arrivals = 0;
@@ -44,6 +46,7 @@ export class UnsampledMessages {
     this.options = options;
     this.brokers = brokers;
     this.stream = stream;
+    this.retries = retriesOf(options);
     this.outages = Array.from({ length: brokers?.options.count ?? 1 }, () => ({
       isOn: false,
       publishedMs: NEVER,
@@ -53,6 +56,17 @@ export class UnsampledMessages {
   noteArrival(nowMs: number): void {
     if (this.arrivals === 0) this.firstArrivalMs = nowMs;
     this.arrivalsMs[this.arrivals++ % RATE_MESSAGES] = nowMs;
+  }
+
+  /** The highest age that retries give any of the k - 1 real messages beside a simulated one [ms]. A short run has too few to show it. */
+  drawRetriedAgeMs(): number {
+    const position = this.stream.exponential(1) / (this.options.k - 1);
+    let ageMs = 0;
+    for (const { share, pauseMs } of this.retries) {
+      if (position >= share) break;
+      ageMs += pauseMs;
+    }
+    return ageMs;
   }
 
   /** Strands or releases messages, after the consumers or a broker have stopped or resumed. */
@@ -97,7 +111,7 @@ export class UnsampledMessages {
     if (load.ratePerMs === 0) return NEVER;
     const inCalls = state === "lost" && options.begin !== undefined ? inOpenCalls(options, load) : [];
     const retriedMs = this.drawOldest([...waitingForRetries(options, load), ...inCalls]);
-    const untriedMs = this.drawOldest([waitingForConsumers(load)]);
+    const untriedMs = this.drawOldest([waitingForConsumers(options, load)]);
     // Publishers send the messages that a crashed broker had not flushed to another broker.
     const isSentAgain =
       state === "working" &&

@@ -20,7 +20,7 @@ import {
   NEVER_LIGHT,
   type ResourceLoad,
 } from "./light-load.ts";
-import { shortestGoalMs } from "./pools.ts";
+import { shortestPatienceMs } from "./services.ts";
 
 /** Simulated calls between two readings of an autoscaler. Its readings then vary by half of its tolerance. */
 const READING_MIN = 400;
@@ -142,11 +142,7 @@ export function resourcesOf(written: Scenario, name: string): ServiceResource[] 
   ];
 }
 
-/** The shortest time within which a call must end: a latency budget, or the timeout of a caller [ms]. */
-function deadlineMs({ scenario, name }: Service): number {
-  const timeouts = Object.values(scenario.services ?? {}).flatMap(({ calls }) => calls[name]?.timeout ?? []);
-  return Math.min(shortestGoalMs(scenario.budgets), ...timeouts);
-}
+const deadlineMs = ({ scenario, name }: Service): number => shortestPatienceMs(scenario, name);
 
 /** The factors by which faults lengthen a time: in all servers of a shard, and in only some. A run sees only the mean of a shard. */
 function slowdownsOf({ scenario, name, spec }: Service, factorOf: (fault: GrayFault) => number) {

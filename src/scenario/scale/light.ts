@@ -2,7 +2,9 @@
  * A *light* component has so little load that its requests hardly wait for each other. It then keeps its real size at a coarse scale, and
  * sets none of the limits that a k-th of it would. `model/measure/light-watch.ts` notices if it becomes busy after all.
  */
+
 import { estimateLoad } from "../flow/flow.ts";
+import { begunTogether } from "../flow/rates.ts";
 import { queuesByName } from "../parts/queues.ts";
 import type { Scenario } from "../scenario.ts";
 import { lightScaleOf, loadWithShortWaits, NEVER_LIGHT, type ResourceLoad } from "./light-load.ts";
@@ -11,8 +13,14 @@ import { type PooledQueue, pooledQueue } from "./pooled-queue.ts";
 import { type ScaledComponent, shortestGoalMs } from "./pools.ts";
 import { lockLoadOf } from "./set-data.ts";
 
+/** Simulated requests of the whole system at its peak [1/s]. Without the limits of light components, a run could have none. */
+const REQUESTS_MIN = 10;
+
 /** The coarsest scale at which a component may keep its real size. */
-export function lightScale(scenario: Scenario, { kind, name }: ScaledComponent): number {
+export const lightScale = (scenario: Scenario, component: ScaledComponent): number =>
+  Math.min(begunTogether(scenario) / REQUESTS_MIN, lightScaleByKind(scenario, component));
+
+function lightScaleByKind(scenario: Scenario, { kind, name }: ScaledComponent): number {
   switch (kind) {
     case "service":
       return lightScaleOfService(scenario, name);

@@ -154,7 +154,7 @@ function strandedLimits(queue: PooledQueue): Limits {
     if (!strands || (fault.for ?? NO_LIMIT) + spec.retryPause <= mattersAfterMs) return ANY_SCALE;
     const load = { ratePerMs: rateWhereHit(fault, spec.retryPause), consumers: spec.consumers, messageMs };
     const inCalls = queue.callsService ? inOpenCalls(spec, load) : [];
-    const waiting = [...waitingForRetries(spec, load), waitingForConsumers(load), ...inCalls];
+    const waiting = [...waitingForRetries(spec, load), waitingForConsumers(spec, load), ...inCalls];
     const stranded = sum(waiting, ({ count }) => count) / brokers;
     return stranded > LOSSES_NEGLIGIBLE ? stranded / RARE_MESSAGES_MIN : ANY_SCALE;
   });

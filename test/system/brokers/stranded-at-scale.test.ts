@@ -60,3 +60,18 @@ test.each([
   expect(coarsestScale(scenarioOf(SHOP))).toBeGreaterThanOrEqual(200);
   expect(coarsestScale(scenarioOf(SHOP, [set]))).toBeLessThan(5);
 });
+
+test("a scaled run has the age of a rare retry, unless no message fails", async () => {
+  const healthy = `version: 1
+name: A queue without any fault
+defaults: neutral
+run: {to: 30s, scale: 1/200}
+traffic: {buy: {background: [{rate: 2000/s}]}}
+requests: {buy: {does: [publish: mails]}}
+queues: {mails: {consumers: 400, serviceTime: 50ms}}
+budgets: [{id: soon, figure: queueAge, queue: mails, max: 800ms}]
+`;
+  const ageMs = async (...set: string[]) => (await run(scenarioOf(healthy, set))).goals?.[0]?.value;
+  expect(await ageMs()).toBeGreaterThanOrEqual(1000);
+  expect(await ageMs("queues.mails.failure=0%")).toBe(0);
+});
