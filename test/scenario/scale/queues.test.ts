@@ -1,9 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScale, coarsestScaleIfBusy } from "../../../src/scenario/scale/scale-notes.ts";
 import { web } from "../web.ts";
 
 const scaleOf = (keys: string, ...set: string[]) =>
-  coarsestScale(web("requests.get.does=[publish: jobs]", `queues.jobs={${keys}}`, ...set));
+  coarsestScaleIfBusy(web("requests.get.does=[publish: jobs]", `queues.jobs={${keys}}`, ...set), [
+    "queues.jobs",
+  ]);
 const fault = (keys: string) => `faults=[{${keys}, queue: jobs, at: 5s, for: 10s}]`;
 const CRASH = fault("kind: loseBroker, broker: 0");
 const FREEZE = fault("kind: stopConsumers, frozen: true");

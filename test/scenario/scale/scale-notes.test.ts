@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
 import {
   coarsestScale,
+  coarsestScaleIfBusy,
   fetchNotes,
   finerScale,
   maskNotes,
@@ -39,7 +40,7 @@ defaults: neutral
 run: {to: 2000s, scale: 1/1000}
 traffic: {buy: {background: [{rate: 1k/s}]}}
 requests: {buy: {does: [call: shop]}}
-services: {shop: {servers: 2, threads: 1, does: [logic: 1ms]}}
+services: {shop: {servers: 2, threads: 1, does: [logic: 1.5ms]}}
 `);
   const windows = [{}, { toMs: 1_001_000 }, { toMs: 999_000 }, { toMs: 999_000, k: 1000 }];
   expect(windows.map((window) => finerScale(shop, window))).toEqual([undefined, undefined, 1, undefined]);
@@ -96,7 +97,7 @@ test("the coarsest scale keeps enough places of busy pools, and enough hot rows"
     `items={row: {count: 2k, hot: {count: ${count}, share: 60%}}}`,
     "requests.a.does=[{write: row}]",
   ];
-  expect([5, 60].map((count) => coarsest(...rows(count)))).toEqual([1, 10]);
+  expect([5, 60].map((count) => coarsestScaleIfBusy(load(OWN, rows(count)), ["items.row"]))).toEqual([1, 10]);
 });
 
 test("the coarsest scale keeps sets that can handle the grabs of an average group", () => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScaleIfBusy } from "../../../src/scenario/scale/scale-notes.ts";
 import { web } from "../web.ts";
 
 const blocking = (kind: string) =>
@@ -93,5 +93,6 @@ test.each<[string, number, string[]]>([
   ],
   ["a limit of 0", 200, ["services.web.threads=none", "budgets=[{id: a, figure: p99, step: get, max: 0s}]"]],
 ])("the coarsest scale for %s is 1/%i", (_, k, overrides) => {
-  expect(coarsestScale(web(...overrides))).toBe(k);
+  // A light service would set none of these limits.
+  expect(coarsestScaleIfBusy(web(...overrides), ["services.web"])).toBe(k);
 });

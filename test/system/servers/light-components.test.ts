@@ -124,12 +124,13 @@ describe("a run that finds a light component busy", () => {
 
   test("leaves a survey's row out if that scale takes too long", async () => {
     const large = [
-      "run.scale=1/100",
-      "traffic.browse={background: [{rate: 200000/s}]}",
+      "run.scale=1/200",
+      "traffic.browse={background: [{rate: 30000/s}]}",
       "requests.browse={does: [logic: 0.1ms]}",
-      "services.checkout.servers=60",
-      "traffic.buy={background: [{rate: 6000/s}]}",
-      "partners.provider.serviceTime=100ms",
+      "services.checkout.cores=8",
+      "services.checkout.threads=100",
+      "services.checkout.calls.provider.pool=100",
+      "partners.provider.serviceTime=200ms",
     ];
     const { rows, notRun } = await surveyed(["partner/provider/slow"], trialsOf(undefined, ...large));
     expect(rows).toEqual([]);
