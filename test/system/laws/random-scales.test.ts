@@ -4,12 +4,17 @@ import { expect, test } from "vitest";
 import type { Budget } from "../../study/random-scales/budgets.ts";
 import { compare } from "../../study/random-scales/compare.ts";
 import { differenceOf } from "../../study/random-scales/difference.ts";
-import { type Build, THIS_BUILD } from "../../study/random-scales/runs.ts";
+import { type Build, Runner, THIS_BUILD } from "../../study/random-scales/runs.ts";
 import { systemOf } from "../../study/random-scales/system.ts";
 
 test.each(range(10))("random system %i is not clearly optimistic at its coarsest scale", async (number) => {
   const { differences } = await compare(systemOf(number), THIS_BUILD);
   expect(differences.filter(({ bias }) => bias === "optimistic")).toEqual([]);
+});
+
+test("most random systems can be scaled, so the study compares something", () => {
+  const scales = range(20).map((number) => new Runner(THIS_BUILD, systemOf(number)).coarsestScale());
+  expect(scales.filter((k) => k > 1).length).toBeGreaterThan(10);
 });
 
 test.each<[string, Budget["figure"], number, number[], string | undefined]>([
