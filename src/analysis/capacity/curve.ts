@@ -62,6 +62,8 @@ export async function curveOf(
     const load = Number(next.toPrecision(4));
     if (!searching.trials.isValid(atLoad(load))) break;
     const run = await runAt(searching, load);
+    // The metrics of a run are wrong if a light component was busy.
+    if (run.result.scale.busy !== undefined) break;
     points.push(run.point);
     if (run.point.verdict === "met") met = run;
     else missed.unshift(run);

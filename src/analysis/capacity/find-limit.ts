@@ -13,6 +13,7 @@ import {
 } from "../../result/capacity/capacity-result.ts";
 import type { System } from "../../result/capacity/system.ts";
 import { theLimit } from "../../result/capacity/the-limit.ts";
+import { busyText, neededScale } from "../../result/figures/busy-components.ts";
 import type { Overrides } from "../../result/override-path.ts";
 import type { SweepResult } from "../../result/sweep/sweep-result.ts";
 import { overloadsOf } from "../../run/settling/overload.ts";
@@ -73,7 +74,12 @@ export async function findLimit(
     hasSpareRuns ? searching.spareRuns : 0,
   );
   const usual = axis === LOAD ? usualLoads(trials.scenarioAt([]), searching.plan) : undefined;
-  const searched = await search(tested, endSeeds, known?.guess, usual && sort([usual.own, usual.planned]));
+  const bracketed = await search(tested, endSeeds, known?.guess, usual && sort([usual.own, usual.planned]));
+  // A run in which a light component was busy has wrong metrics, so it sets no limit.
+  const busy = neededScale(upToFirstMiss(tested, bracketed.bracket).flatMap((x) => tested.replications(x)));
+  const searched: Found = busy
+    ? { status: "no data", notes: [{ text: `today's limit is unknown, because ${busyText(busy)}` }] }
+    : bracketed;
   const inside = searched.status === "none holds" && axis !== LOAD ? await searchInside(tested) : undefined;
   const least =
     searched.status === "all hold" && isArchitecture && nounAt(axis) !== undefined
@@ -143,9 +149,10 @@ export async function findLimit(
     budgets,
     runs: tested.runs,
     notes: [
-      ...[...notes, ...(isOfCluster ? [] : overloads(tested, upToFirstMiss(tested, found.bracket)))].map(
-        (note) => withUnit(note, axis, system),
-      ),
+      ...[
+        ...notes,
+        ...(isOfCluster || busy ? [] : overloads(tested, upToFirstMiss(tested, found.bracket))),
+      ].map((note) => withUnit(note, axis, system)),
       ...(broken.length > 0
         ? [`the search ignores budgets that only warn. Missed before the limit: ${goalsText(broken)}`]
         : []),
@@ -156,7 +163,7 @@ export async function findLimit(
   };
   const { text } =
     theLimit(result) ?? ((status === "all hold") === (axis === LOAD) ? result.to : result.from);
-  return unlessTooCoarse(result, trials.scenarioAt(overridesOf([axis], [text])), trials.setup.window.k);
+  return unlessTooCoarse(result, trials.scenarioAt(overridesOf([axis], [text])), trials.setup, busy);
 }
 
 /** The tested values from the passing end to the first miss. What happens beyond it changes no answer. */

@@ -1,17 +1,36 @@
 import type { TooCoarse } from "../../result/capacity/too-coarse.ts";
+import type { BusyComponents } from "../../result/figures/busy-components.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { coarsestScale } from "../../scenario/scale/scale-notes.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
+import type { Window } from "../execute/task.ts";
+import type { ExperimentSetup } from "../search/base-run.ts";
 
-/** Takes back the proof of a search if its scale is too coarse for the scenario of its answer: a check would be undecided there. */
+type Scales = Pick<ExperimentSetup<Window>, "window" | "finestK">;
+
+/**
+ * Takes back the proof of a search if its scale is too coarse for the scenario of its answer: a check would be undecided there.
+ *
+ * @param busy the light components that were busy in runs on which the answer rests
+ */
 export function unlessTooCoarse<Found extends { proven: object | null; tooCoarse?: TooCoarse | undefined }>(
   found: Found,
   answer: AnyScenario,
-  givenK: number | undefined,
+  { window, finestK }: Scales,
+  busy: BusyComponents | undefined,
 ): Found {
   const scenario = architectureOf(answer);
   if (scenario === undefined) return found;
-  const k = givenK ?? scenario.run.scale;
+  const k = window.k ?? scenario.run.scale;
+  if (busy !== undefined) return { ...found, proven: null, tooCoarse: tooCoarseFor(k, busy) };
   const decidingK = coarsestScale(scenario);
-  return k <= decidingK ? found : { ...found, proven: null, tooCoarse: { k, decidingK } };
+  // The answer has run at its own scale if the search could afford that.
+  const isFineEnough = Math.min(k, finestK ?? k) <= decidingK;
+  return isFineEnough ? found : { ...found, proven: null, tooCoarse: { k, decidingK } };
 }
+
+export const tooCoarseFor = (k: number, { busy, k: decidingK }: BusyComponents): TooCoarse => ({
+  k,
+  decidingK,
+  busy,
+});

@@ -61,6 +61,8 @@ interface CheckTerms {
   readonly seedsMin?: number;
   /** Whether the first look that passes is enough. It never is with retries, which may bring a system down with a few seeds only. */
   readonly isProvisional?: boolean;
+  /** Runs with fewer events are short, and get more seeds. By default as in `hongbao check`. */
+  readonly shortEvents?: number;
 }
 
 /**
@@ -72,7 +74,7 @@ interface CheckTerms {
 export async function check(
   limits: readonly Limit[],
   runsOf: (seeds: number) => Promise<readonly Replication[] | undefined>,
-  { seedsMax, seedsMin = 0, isProvisional = false }: CheckTerms = {},
+  { seedsMax, seedsMin = 0, isProvisional = false, shortEvents = SHORT_EVENTS }: CheckTerms = {},
 ): Promise<Judgement | undefined> {
   const decision = new Decision(limits);
   for (const seeds of [...EARLY, ...LOOKS, FURTHER_LOOK]) {
@@ -86,15 +88,17 @@ export async function check(
     decision.see(runs.slice(0, seeds));
     const verdicts = seeds <= seedsMin ? forecast(limits, runs, seeds) : decision.all.filter(isRequired);
     const open = verdicts.filter(isOpen);
+    const isShort = runs.some(({ events }) => events < shortEvents);
     if (open.length === 0) {
       const isFinal =
         seeds >= USUAL_SEEDS ||
+        !isShort ||
         (isProvisional && !runs.some(hasRetries)) ||
         !verdicts.some(({ max }) => needsAllSeeds(runs, max));
       if (isFinal && seeds >= seedsMin) return { ...seen, state: required.length > 0 ? "met" : "untested" };
       continue;
     }
-    const most = seedsMax ?? ((runs[0]?.events ?? 0) < SHORT_EVENTS ? FURTHER_LOOK : USUAL_SEEDS);
+    const most = seedsMax ?? ((runs[0]?.events ?? 0) < shortEvents ? FURTHER_LOOK : USUAL_SEEDS);
     if (seeds >= most || decision.wanted === undefined || forecast(limits, runs, most).some(isOpen))
       return { state: stateOf(open, required, runs), goals: open.map(({ id }) => id), runs };
   }

@@ -22,6 +22,8 @@ export interface ExperimentSetup<Of extends Window = Required<Window>> {
   readonly seeds: readonly string[];
   /** Goals that many seeds miss. A question counts these goals as missed even if the first seed misses them only narrowly. */
   readonly oftenMissed?: readonly string[] | undefined;
+  /** Whether neither the file nor the command states a scale, so that a printed `check` chooses its own. */
+  readonly isScaleOpen?: boolean;
 }
 
 /** A variant of the scenario, run with the first `seeds` seeds. */

@@ -84,7 +84,7 @@ export const capacityCommand: Command = {
       .option(
         "runs",
         oneValue(
-          `Maximum number of runs, at least 10, not counting those for a capacity plan [default: ${RUNS}, more for a load or if runs are short; for a mix ${MIX_RUNS}]`,
+          `Maximum number of runs, at least 10, not counting those for a capacity plan. If the runs of a plan are long, its other options get at least this many [default: ${RUNS}, more for a load or if runs are short; for a mix ${MIX_RUNS}]`,
         ),
       )
       .option("seed", oneValue("First seed; the others derive from it"))
@@ -116,7 +116,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const input = inputOf(file);
   const read = await scenarioReader(input);
   const ownOverrides = listOption(args, "set");
-  const { scenario } = read(ownOverrides);
+  const { scenario, source } = read(ownOverrides);
   const planned = textOption(args, "plan");
   // A load on the command line replaces the file's plan, which would multiply it.
   const hasOwnLoad = planned === undefined && ownOverrides.some((set) => set.startsWith(`${LOAD}=`));
@@ -153,11 +153,19 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const flags = [...overrides.flatMap((set) => ["--set", set]), ...windowFlags];
   const hasSpareRuns =
     textOption(args, "runs") === undefined && architecture !== undefined && ranges.length === 1;
+  const { isScaleOpen } = await import("../../scenario/scale/chosen-scale.ts");
+  const { finestAffordableScale } = await import("../../scenario/scale/scale-notes.ts");
+  const isOpenScale =
+    architecture !== undefined &&
+    textOption(args, "scale") === undefined &&
+    isScaleOpen(architecture, source.tree);
   const setup: ExperimentSetup<Window> = {
     overrides,
     read: (all) => withRequired(read(all).scenario, added),
     window,
     seeds: seedsOf(textOption(args, "seed") ?? first.run.seed, runsMax),
+    isScaleOpen: isOpenScale,
+    finestK: isOpenScale ? finestAffordableScale(architecture, window) : undefined,
   };
   const mixes = ranges.length > 1 ? await pricedMixes(file, ranges, setup) : undefined;
   const store = new FolderStore(join(folder, "runs"));
@@ -176,7 +184,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   if (!flag(args, "quiet"))
     await terminal.stderr.write(
       hasPlan
-        ? `A capacity plan often takes 100 to 300 runs${hasSpareRuns ? "" : "; --runs applies only to the search for today's limit"}\n`
+        ? `A capacity plan often takes 100 to 300 runs${hasSpareRuns ? "" : "; --runs limits only the search for today's limit"}\n`
         : `Up to ${runsMax} runs${hasSpareRuns ? ", and more if they are short or test a failure" : ""}\n`,
     );
   const { notesOn } = await import("../../scenario/notes/notes.ts");
@@ -252,13 +260,10 @@ async function find(
     ranges[0].path !== LOAD && failures?.survive.length ? { isSurvivalUntested: true as const } : {};
   if (mixes !== undefined) {
     const { findMix } = await import("../../analysis/capacity/mix/find-mix.ts");
-    const { unlessTooCoarse } = await import("../../analysis/capacity/too-coarse.ts");
     const searched = { ...(await findMix(mixes, hardest)), ...doubt };
     const answer = searched.mixes.at(searched.proven?.mix ?? searched.cheapest ?? -1);
     const found = answer
-      ? await inWholeWorkRange(unlessTooCoarse(searched, scenarioAt(answer.values), k), searching, [
-          overridesAt(ranges, answer.values),
-        ])
+      ? await inWholeWorkRange(searched, searching, [overridesAt(ranges, answer.values)])
       : searched;
     const notes = [...found.notes, ...notesOnScale(scenarioAt(ranges.map(({ ends: [low] }) => low)), k)];
     return {

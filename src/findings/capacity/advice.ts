@@ -54,12 +54,17 @@ export function additionsText(
   return `${listText(additions, ADDITIONS_MAX)}${price}`;
 }
 
+function noPurchaseText({ unmet: [first] }: Order): string {
+  if (first?.clusterShortage) return "The cluster is too small";
+  // A confirmation tries only a few larger purchases.
+  return first?.cell.k === undefined ? "Adding capacity is not enough" : "No tested purchase was confirmed";
+}
+
 function purchaseText(
   { order, system }: CapacityResult,
   { all: [today], advised, purchase, isGateOpen }: Options,
 ): string | undefined {
-  if (order && !advised)
-    return `${order.unmet[0]?.clusterShortage ? "The cluster is too small" : "Adding capacity is not enough"} for the planned traffic.`;
+  if (order && !advised) return `${noPurchaseText(order)} for the planned traffic.`;
   if (purchase === undefined)
     return order && !isGateOpen && cellOf(today, "planned")?.verdict === "met"
       ? `${order.withoutFaults ? "Without the faults, nothing" : "Nothing"} has to be bought.`

@@ -3,7 +3,13 @@ import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import type { Curve } from "../../result/capacity/curve.ts";
 import { endsDuringPeak } from "../../result/capacity/demand.ts";
 import type { FailureLimit } from "../../result/capacity/failure-limit.ts";
-import { type CaseResult, caseResultOf, isDegraded, type Order } from "../../result/capacity/order.ts";
+import {
+  type CaseResult,
+  caseResultOf,
+  isDegraded,
+  type Order,
+  type OtherOption,
+} from "../../result/capacity/order.ts";
 import { BUSY_MIN, type SystemPart } from "../../result/capacity/system.ts";
 import { countText, durationText, percentText } from "../../result/number-text.ts";
 import { conditionsOf, rareNeeds } from "../../result/parts/needs.ts";
@@ -36,6 +42,7 @@ export function factsOf(result: CapacityResult): Fact[] {
     ...bottleneckFacts(result),
     ...curveFacts(result),
     ...fact("Not found", ...(order?.unmet.map((unmet) => unmetText(order, unmet)) ?? [])),
+    ...notSearchedFacts(order?.notSearched),
     ...failureFacts(result),
     ...assumptionFacts(result),
     ...(order ? sensitivityFacts(order) : []),
@@ -43,9 +50,16 @@ export function factsOf(result: CapacityResult): Fact[] {
       "Simulated",
       demand &&
         `from ${timeOfDay(demand.start, demand.simulated.fromMs)} to ${timeOfDay(demand.start, demand.simulated.toMs)}`,
+      order && confirmationText(order),
     ),
     ...remarks,
   ];
+}
+
+function confirmationText({ choices, recommended }: Order): string | undefined {
+  if (recommended === null) return undefined;
+  const k = caseResultOf(choices[recommended], "planned")?.k;
+  return k === undefined ? undefined : `the check of option ${letterAt(recommended)} ran at the scale 1/${k}`;
 }
 
 /** The commands to run next, each with its label. */
@@ -154,6 +168,21 @@ function unmetText(order: Order, { purpose, cell, full, clusterShortage }: Order
       : missOf(cell);
   const isKnown = known !== undefined && missOf(known) === reason;
   return `${opening}${isKnown ? "" : `: ${reason}`}${full === null ? "" : `. Still saturated: ${full}`}`;
+}
+
+const OTHER_OPTION_NAMES: Readonly<Record<OtherOption, string>> = {
+  survives: "a purchase that survives a failure",
+  redesign: "a change of design that survives the loss of a data centre",
+  fullAnswers: "a purchase without degradation",
+};
+
+function notSearchedFacts(notSearched: Order["notSearched"]): Fact[] {
+  if (notSearched === undefined) return [];
+  return fact(
+    "Not searched",
+    listText(notSearched.options.map((option) => OTHER_OPTION_NAMES[option])),
+    `the runs are long, so the search stopped early. To continue it, repeat the command with \`--runs ${notSearched.runs}\``,
+  );
 }
 
 function failureFacts(result: CapacityResult): Fact[] {

@@ -42,7 +42,9 @@ export function loadAnswer(
     return answer(
       "warn",
       "The limit is not known",
-      "At one end of the tested range, there are too few requests to evaluate a budget.",
+      hasIncompleteRun(result)
+        ? "Some runs gave no usable metrics."
+        : "At one end of the tested range, there are too few requests to evaluate a budget.",
     );
   if (isRefuted(result, most)) {
     const isOpen = today.cells[0]?.verdict === "undecided";
@@ -90,3 +92,6 @@ export function faultsText(result: CapacityResult): string[] {
     lowestWithFaults === undefined ? "at every tested load" : `even at ${loadText(result, lowestWithFaults)}`;
   return [`With the faults, ${subject} missed ${at}.`];
 }
+
+const hasIncompleteRun = ({ tested }: CapacityResult): boolean =>
+  tested.points.some(({ runs }) => runs.some(({ status }) => status === "incomplete"));

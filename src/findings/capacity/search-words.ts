@@ -7,6 +7,7 @@ import type { TooCoarse } from "../../result/capacity/too-coarse.ts";
 import { countText, durationText, factorText, percentText } from "../../result/number-text.ts";
 import type { Answer } from "../../result/schema/answer.ts";
 import { budgetText } from "../../result/text/figure-text.ts";
+import { listText } from "../../result/text/listed.ts";
 import { capitalised } from "../../result/text/message.ts";
 import { countWithDigits } from "../../result/text/people-text.ts";
 import { goalsText } from "../run/verdict-text.ts";
@@ -36,14 +37,16 @@ export interface SearchAnswer extends Answer {
 
 /** The answer of any search whose scale is too coarse. It names no figure that a reader could buy by. */
 export const coarseAnswer = (
-  { k, decidingK }: TooCoarse,
+  { k, decidingK, busy }: TooCoarse,
   wanted: "capacity plan" | "limit",
 ): SearchAnswer => ({
   tone: "warn",
   figure: "",
   headline: `No ${wanted}: the simulation was too coarse`,
   details: [
-    `At scale 1/${k}, too few requests are simulated to tell which component saturates.`,
+    busy
+      ? `Scale 1/${k} cannot model ${listText(busy)}, which became busy.`
+      : `At scale 1/${k}, too few requests are simulated to tell which component saturates.`,
     `Scale 1/${decidingK} is fine enough, and takes ${countText(k / decidingK, 2)} times as long.`,
   ],
   hints: [`Repeat the command with --scale 1/${decidingK}`],

@@ -50,12 +50,17 @@ export function soFarAnswer(plan: PlanSoFar): SearchAnswer {
 }
 
 function purchaseText(plan: PlanSoFar, purchase: Purchase): string {
-  const { isChecked, isRecommended, cell } = purchase;
+  const { isChecked, isRecommended } = purchase;
   const added = addedText(plan, purchase, isChecked);
   if (!isChecked) return `A first guess, which is not checked and has no headroom: add ${added}.`;
-  const doubt = cell.verdict === "met" ? "" : ` A verdict on ${goalsText(cell.goals)} is still missing.`;
+  const doubt = doubtText(purchase);
   if (!isRecommended) return `Just enough, without headroom: add ${added}.${doubt}`;
   return `${plan.today.cell.verdict === "met" ? `For the option “${PURPOSE_NAMES[purchase.purpose]}”` : "Recommended"}: add ${added}.${doubt}`;
+}
+
+function doubtText({ cell, isUnconfirmed }: Purchase): string {
+  if (cell.verdict !== "met") return ` A verdict on ${goalsText(cell.goals)} is still missing.`;
+  return isUnconfirmed ? " This is not confirmed yet." : "";
 }
 
 const addedText = ({ bill }: PlanSoFar, option: Pick<OptionSoFar, "items">, isPriced: boolean): string =>
@@ -70,6 +75,7 @@ export const purchaseHead = ({ isChecked, isRecommended, purpose }: Purchase): s
 
 const TO_COME: Readonly<Record<Stage, string>> = {
   recommendation: "the recommended purchase, with headroom",
+  confirmation: "the confirmation of this purchase, at a finer scale if a budget is close",
   survives: "a purchase that survives a failure",
   redesign: "a change of design that survives the loss of a data centre",
   fullAnswers: "a purchase without degradation, if responses are degraded",

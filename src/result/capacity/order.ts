@@ -8,6 +8,9 @@ const amount = z.number().nonnegative();
 
 /** What a choice is the smallest purchase for. Each also serves the purposes before it, but `fullAnswers` only those of the recommended choice. */
 const PURPOSES = ["nothing", "minimum", "reserve", "survives", "fullAnswers"] as const;
+/** The options that a plan can do without: two purposes, and a change of design. */
+export const OTHER_OPTIONS = ["survives", "redesign", "fullAnswers"] as const;
+export type OtherOption = (typeof OTHER_OPTIONS)[number];
 export const CASES = ["planned", "moreWork", "failure"] as const;
 /** No size of a purchase is more than this multiple of the minimum. */
 export const PURCHASE_FACTOR_MAX = 4;
@@ -29,6 +32,8 @@ const caseResult = z.strictObject({
   /** Why it is not met, if no goal says so. */
   why: z.string().optional(),
   seeds: amount,
+  /** The scale 1/k of the runs, if they confirm the verdict as the printed `check` would. Other cells have the scale of the search. */
+  k: amount.optional(),
   /** Absent after a failure, and in older plans. */
   values: budgetValuesSchema.optional(),
   /** Shares of the requests of these runs, from their start: without an answer, and with a degraded one, if there is a ladder or any such answer. */
@@ -179,6 +184,8 @@ export const orderSchema = z.strictObject({
   ),
   /** If no purchase survives the loss of a data centre: a change that does. `unmet` still lists that purpose. */
   redesign: redesign.optional(),
+  /** The options whose search was cut short, and a value of `--runs` that continues it. */
+  notSearched: z.strictObject({ options: z.array(z.enum(OTHER_OPTIONS)), runs: amount }).optional(),
   /** The busiest part that the recommended choice does not enlarge. */
   next: busyPart.nullable(),
   /** The goals that the file's own faults break with any purchase. All cases then leave out these faults. */

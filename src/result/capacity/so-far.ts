@@ -6,6 +6,7 @@ import type { CaseResult, Order, OrderItem, Purpose } from "./order.ts";
 /** The stages of a plan. All but the first may run side by side. */
 export type Stage =
   | "recommendation"
+  | "confirmation"
   | "limit"
   | "survives"
   | "redesign"
@@ -18,7 +19,7 @@ export interface OptionSoFar {
   readonly items: OrderItem[];
   readonly cell: CaseResult;
   readonly components: readonly ComponentLoad[];
-  /** Whether a whole check stands behind a verdict "met". */
+  /** Whether a check, and not only a guess, stands behind a verdict "met". */
   readonly isChecked: boolean;
 }
 
@@ -35,7 +36,11 @@ export interface PlanSoFar {
   readonly bottlenecks: readonly string[];
   /** The latest purchase on the way to the recommendation. */
   readonly purchase?:
-    | (OptionSoFar & { readonly purpose: Purpose; readonly isRecommended: boolean })
+    | (OptionSoFar & {
+        readonly purpose: Purpose;
+        readonly isRecommended: boolean;
+        readonly isUnconfirmed?: boolean;
+      })
     | undefined;
   /** Whether no purchase helps against the file's faults, so that the runs leave them out. */
   readonly isWithoutFaults: boolean;

@@ -1,6 +1,11 @@
 import { z } from "zod";
 
 /** The scale 1/k of a search, if its answer needs the finer scale 1/decidingK. Nothing is proven or ordered then. */
-export const tooCoarseSchema = z.strictObject({ k: z.number(), decidingK: z.number() });
+export const tooCoarseSchema = z.strictObject({
+  k: z.number(),
+  decidingK: z.number(),
+  /** The keys of light components that became busy, if these need the finer scale. */
+  busy: z.array(z.string()).optional(),
+});
 
 export type TooCoarse = z.infer<typeof tooCoarseSchema>;

@@ -4,6 +4,7 @@ import {
   type MixResult,
   type TriedMix,
 } from "../../../result/capacity/mix-result.ts";
+import { neededScale } from "../../../result/figures/busy-components.ts";
 import type { Result } from "../../../result/result.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import { architectureOf } from "../../../scenario/by-kind.ts";
@@ -14,6 +15,7 @@ import { overridesOf } from "../../search/overrides.ts";
 import { goalsOf } from "../findings.ts";
 import { excessDemand } from "../fitting-range.ts";
 import { busyParts } from "../parts-full.ts";
+import { unlessTooCoarse } from "../too-coarse.ts";
 import { measure, overloads, type SearchContext, tableOf } from "../trying.ts";
 import type { Grid } from "./grid.ts";
 import { costAt } from "./next-mix.ts";
@@ -48,7 +50,7 @@ export async function findMix(
   if (isArchitecture)
     for (const x of all) results.push(await trials.result(overridesOf(axes, grid.texts(x))));
   const [first] = results;
-  return {
+  const result: MixResult = {
     format: MIX_FORMAT,
     version: MIX_VERSION,
     unit,
@@ -83,6 +85,13 @@ export async function findMix(
     ],
     tested: await tableOf(searching, axes, tested, all),
   };
+  const answer = proven ?? cheapest;
+  // A cheaper mix in which a light component was busy might have been enough.
+  const deciding = answer === null ? all : all.slice(0, answer + 1);
+  const busy = neededScale(deciding.flatMap((x) => tested.replications(x)));
+  if (answer === null && busy === undefined) return result;
+  const scenario = trials.scenarioAt(overridesOf(axes, grid.texts(deciding.at(-1) ?? grid.top)));
+  return unlessTooCoarse(result, scenario, trials.setup, busy);
 }
 
 function fullestOf(result: Result | undefined): Pick<TriedMix, "fullest"> {

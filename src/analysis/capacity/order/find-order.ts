@@ -1,4 +1,10 @@
-import { isDegraded, NEXT_COMMANDS, type Order, type Redesign } from "../../../result/capacity/order.ts";
+import {
+  isDegraded,
+  NEXT_COMMANDS,
+  type Order,
+  type OtherOption,
+  type Redesign,
+} from "../../../result/capacity/order.ts";
 import { hasNoHeadroom } from "../../../result/parts/headroom.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import { billOf } from "../../../scenario/parameters/bill.ts";
@@ -6,12 +12,13 @@ import { clusterShortageIn } from "../../experiment/cluster-shortage.ts";
 import { goalsOf } from "../findings.ts";
 import { partName } from "../parts-full.ts";
 import { sideBySide } from "../side-by-side.ts";
+import type { Allowance } from "./allowance.ts";
 import { type Case, FAILURE, labelOf, PLANNED } from "./cases.ts";
 import { choiceOf, rowsOf } from "./choices.ts";
 import { areEqual, type Layout, TODAY } from "./layout.ts";
 import type { Outcome } from "./outcome.ts";
 import { plannedDemand } from "./planned-demand.ts";
-import { PlanProgress } from "./progress.ts";
+import { PlanProgress, type RunOptions } from "./progress.ts";
 import { lacksOnlyCluster, type Purchase, type Purchases } from "./purchases.ts";
 import { isFound, type Recommendation } from "./recommend.ts";
 import { needsRedesign, redesignOf } from "./redesign.ts";
@@ -21,11 +28,13 @@ import { nextBottleneck } from "./utilisations.ts";
  * The purchases for a plan, each judged in all cases. `runs` is left to the caller.
  *
  * @param growth the planned load as a factor on today's
+ * @param allowance the limit on the search for other options than the recommendation
  */
 export async function findOrder(
   recommendation: Recommendation,
   growth: number,
   progress = new PlanProgress(recommendation.purchases.simulator.trials.options),
+  allowance?: Allowance,
 ): Promise<Order> {
   const { purchases, minimum, chosen, gate, reserve, more, less, assumption, withoutFaults } = recommendation;
   const { simulator, layouts } = purchases;
@@ -34,10 +43,8 @@ export async function findOrder(
   const failures = simulator.failuresWith([]);
   const isRequired = recommendation.required.includes(FAILURE);
 
-  const [surviving, full] = await sideBySide([
-    survivingOptions(recommendation, progress),
-    fullAnswersOption(recommendation, progress),
-  ]);
+  const [surviving, full] = await otherOptions(recommendation, progress, allowance);
+  const notSearched = allowance?.notSearched;
   const { redesign } = surviving;
   const tried = [...recommendation.tried, ...surviving.tried, ...full.tried];
 
@@ -87,6 +94,7 @@ export async function findOrder(
       .filter(({ outcome }) => !outcome.isEnough)
       .map((purchase) => unmetOf(purchases, purchase, recommended?.layout ?? TODAY)),
     ...(redesign && { redesign }),
+    ...(notSearched && { notSearched }),
     next: recommended && asPlanned ? nextBottleneck(asPlanned, layouts.grownIn(recommended.layout)) : null,
     ...(withoutFaults && { withoutFaults }),
     ...(undecidable.length > 0 && { undecidable }),
@@ -101,14 +109,36 @@ interface SideOptions {
   readonly redesign?: Redesign | undefined;
 }
 
+/** Runs the search for another option as a stage; undefined if it was cut short. */
+type OptionSearch = <Found>(
+  option: OtherOption,
+  search: (options: RunOptions) => Promise<Found>,
+) => Promise<Found | undefined>;
+
+/** The option that survives a failure, and the option without degradation. */
+async function otherOptions(
+  recommendation: Recommendation,
+  progress: PlanProgress,
+  allowance: Allowance | undefined,
+): Promise<[surviving: SideOptions, full: SideOptions]> {
+  const inStage: OptionSearch = (option, search) =>
+    progress.stage(option, (options) =>
+      allowance ? allowance.spendOn(option, search, options) : search(options),
+    );
+  const surviving = survivingOptions(recommendation, progress, inStage);
+  if (allowance) await surviving;
+  return sideBySide([surviving, fullAnswersOption(recommendation, progress, inStage)]);
+}
+
 /** The purchase that survives a failure which the file does not require; if no purchase survives a failure, a change of design. */
 async function survivingOptions(
   recommendation: Recommendation,
   progress: PlanProgress,
+  inStage: OptionSearch,
 ): Promise<SideOptions> {
   const { required, ceiling } = recommendation;
   const last = recommendation.tried.findLast(isFound);
-  const found = await progress.stage("survives", async (options) => {
+  const searched = await inStage("survives", async (options) => {
     const purchases = recommendation.purchases.after(options);
     if (!last || purchases.simulator.failuresWith([]).length === 0 || required.includes(FAILURE))
       return { purchases, tried: [] };
@@ -116,17 +146,22 @@ async function survivingOptions(
     tellOption(progress, purchases, purchase);
     return { purchases, tried: [purchase] };
   });
+  const found = searched ?? nothingBeyond(recommendation);
   if (!needsRedesign(recommendation, [...recommendation.tried, ...found.tried])) return found;
-  const redesign = await progress.stage("redesign", (options) =>
+  const redesign = await inStage("redesign", (options) =>
     redesignOf({ ...recommendation, purchases: found.purchases.after(options) }),
   );
   return { ...found, redesign };
 }
 
 /** The purchase that ends degradation, and still meets the required cases that the recommended layout meets. */
-function fullAnswersOption(recommendation: Recommendation, progress: PlanProgress): Promise<SideOptions> {
+async function fullAnswersOption(
+  recommendation: Recommendation,
+  progress: PlanProgress,
+  inStage: OptionSearch,
+): Promise<SideOptions> {
   const { chosen, required, ceiling } = recommendation;
-  return progress.stage("fullAnswers", async (options) => {
+  const searched = await inStage("fullAnswers", async (options) => {
     const purchases = recommendation.purchases.after(options);
     if (!chosen || !isDegraded(chosen.outcome.caseResult)) return { purchases, tried: [] };
     const kept: Case[] = [];
@@ -136,7 +171,11 @@ function fullAnswersOption(recommendation: Recommendation, progress: PlanProgres
     tellOption(progress, purchases, purchase);
     return { purchases, tried: [purchase] };
   });
+  return searched ?? nothingBeyond(recommendation);
 }
+
+/** A search that was cut short leaves no outcomes, because the order of its last runs depends on the workers. */
+const nothingBeyond = ({ purchases }: Recommendation): SideOptions => ({ purchases, tried: [] });
 
 function tellOption(
   progress: PlanProgress,

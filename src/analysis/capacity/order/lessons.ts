@@ -14,14 +14,22 @@ export interface Lessons {
   readonly hardFailures: readonly string[];
   /** The budgets that stay undecided in a case, even in an ample system. Nothing more is bought for them. */
   readonly undecidable: readonly { readonly id: string; readonly kind: CaseResult["case"] }[];
+  /** Whether a confirmation has refuted a pass of the search. Every further pass then needs a confirmation, too. */
+  readonly isSearchTooOptimistic: boolean;
 }
 
-export const NO_LESSONS: Lessons = { hardSeeds: [], hardFailures: [], undecidable: [] };
+export const NO_LESSONS: Lessons = {
+  hardSeeds: [],
+  hardFailures: [],
+  undecidable: [],
+  isSearchTooOptimistic: false,
+};
 
 export const joined = (earlier: Lessons, later: Lessons): Lessons => ({
   hardSeeds: [...new Set([...later.hardSeeds, ...earlier.hardSeeds])],
   hardFailures: [...new Set([...later.hardFailures, ...earlier.hardFailures])],
   undecidable: [...new Set([...earlier.undecidable, ...later.undecidable])],
+  isSearchTooOptimistic: earlier.isSearchTooOptimistic || later.isSearchTooOptimistic,
 });
 
 /** Ids of the budgets that are set aside in a case. One that only more work leaves undecided still counts as planned. */

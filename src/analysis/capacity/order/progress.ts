@@ -1,14 +1,16 @@
-import { sum } from "d3-array";
+import { difference, sum } from "d3-array";
 import type { PlanSoFar, Stage } from "../../../result/capacity/so-far.ts";
 import { SHORT_EVENTS } from "../../check/decide.ts";
 import type { Executor } from "../../execute/executor.ts";
+import type { Task } from "../../execute/task.ts";
 import { Stopped, type Store, type Trials } from "../../search/trials.ts";
 
 export type RunOptions = Trials["options"];
 
-/** The name of each stage in the progress, and its usual number of runs. Most plans need no change of design. */
+/** The name of each stage in the progress, and its usual number of runs. */
 const STAGES: Readonly<Record<Stage, { name: string; runs: number }>> = {
   recommendation: { name: "the recommendation", runs: 50 },
+  confirmation: { name: "confirming the recommendation", runs: 25 },
   survives: { name: "other options", runs: 25 },
   redesign: { name: "other options", runs: 50 },
   fullAnswers: { name: "other options", runs: 20 },
@@ -16,6 +18,8 @@ const STAGES: Readonly<Record<Stage, { name: string; runs: number }>> = {
   curve: { name: "the next bottleneck", runs: 3 },
   comparison: { name: "comparing the options", runs: 12 },
 };
+/** Most plans need no confirmation, and no change of design. */
+const RARE_STAGES: readonly Stage[] = ["confirmation", "redesign"];
 /** Checks of short runs take more seeds. */
 const SHORT_FACTOR = 1.5;
 /** A stage that has used up its usual runs is expected to need this share of its runs so far again. */
@@ -28,13 +32,15 @@ export class PlanProgress {
   private readonly failed = new AbortController();
   /** The stages that have not ended, each with its runs so far. */
   private readonly open = new Map<Stage, number>();
+  /** The runs that each stage has made or reused, by their keys. */
+  private readonly runs = new Map<Stage, Map<string, Task>>();
   private areRunsShort = false;
   private known: Partial<PlanSoFar> = {};
 
   constructor(options: RunOptions) {
     this.options = options;
-    for (const stage of Object.keys(STAGES) as Stage[]) if (stage !== "redesign") this.open.set(stage, 0);
-    this.tellStages();
+    for (const stage of Object.keys(STAGES) as Stage[])
+      if (!RARE_STAGES.includes(stage)) this.open.set(stage, 0);
   }
 
   /**
@@ -49,11 +55,19 @@ export class PlanProgress {
     const { store, executor, signal } = this.options;
     this.open.set(stage, 0);
     this.tellStages();
+    const asked = new Map<string, Task>();
+    const finished = new Map<string, Task>();
+    this.runs.set(stage, finished);
     const counting: Store = {
-      has: (job) => store.has(job),
+      has: async (job) => {
+        const isStored = await store.has(job);
+        (isStored ? finished : asked).set(job.key, job.task);
+        return isStored;
+      },
       read: (key) => store.read(key),
       result: (key) => store.result(key),
       keep: (key, outcome) => {
+        finished.set(key, asked.get(key) as Task);
         this.open.set(stage, (this.open.get(stage) ?? 0) + 1);
         if (stage === "recommendation" && outcome.kind === "done")
           this.areRunsShort = outcome.replication.events < SHORT_EVENTS;
@@ -78,6 +92,17 @@ export class PlanProgress {
       if (!(error instanceof Stopped)) this.failed.abort();
       throw error;
     }
+  }
+
+  /** The runs that a stage has made or reused, by their keys. */
+  runsOf(stage: Stage): ReadonlyMap<string, Task> {
+    return this.runs.get(stage) ?? new Map();
+  }
+
+  /** Number of runs that no stage has used besides these stages. */
+  runsOnlyOf(stages: readonly Stage[]): number {
+    const keysOf = (some: Iterable<Stage>) => [...some].flatMap((stage) => [...this.runsOf(stage).keys()]);
+    return difference(keysOf(stages), keysOf(difference(this.runs.keys(), stages))).size;
   }
 
   /** Records that stages are done, or are not needed. */

@@ -56,6 +56,7 @@ export function recommendationText(
   minimum: Purchase,
   chosen: Purchase,
   { gate, withoutFaults }: Pick<Order, "gate" | "withoutFaults">,
+  isUnconfirmed: boolean,
 ): string {
   const { layouts, simulator } = purchases;
   const items = layouts.itemsOf(chosen.layout);
@@ -69,6 +70,7 @@ export function recommendationText(
     `the ${mayBeOffer ? `option ${purpose}` : "recommended option"} needs ${layouts.overridesOf(chosen.layout).join(", ") || "no added capacity"}`,
     cost && bill && `it adds ${atLeast}${costText(cost, bill.unit)}`,
     `its budgets are ${chosen.outcome.caseResult.verdict} at the planned traffic${withoutFaults ? ", but only without the file's faults" : ""}`,
+    isUnconfirmed && "that is not confirmed yet, which may need a finer scale",
     gate?.open.length && "it does not pass the failure gate",
   ];
   return clauses.filter(Boolean).join("; ");
