@@ -105,6 +105,7 @@ const SLOW = [
   "cli/check/after-check",
   "cli/check/check-defaults",
   "cli/check/check-gate",
+  "cli/chosen-scale",
   "cli/check/check-seeds",
   "cli/check/headlines",
   "cli/compare/*",

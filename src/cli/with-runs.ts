@@ -19,6 +19,10 @@ export interface RunsContext {
   onProgress: (done: number, total: number) => void;
   /** Names the stage that the progress belongs to. */
   onStage: (stage: string) => void;
+  /** Prints that runs are repeated at another scale. Progress then begins again. */
+  announce: (text: string) => Promise<void>;
+  /** The terminal's clock [ms]. */
+  now: () => number;
 }
 
 /**
@@ -43,6 +47,12 @@ export async function withRuns<Found>(
         endProgress: () => progress?.end(),
         onProgress: (done, total) => runs?.expect(total - done),
         onStage: (stage) => progress?.beginStage(stage),
+        announce: async (text) => {
+          progress?.end();
+          runs?.restart();
+          await context.terminal.stderr.write(`${text}\n`);
+        },
+        now: () => context.terminal.now(),
       });
     });
   } finally {

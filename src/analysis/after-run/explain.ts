@@ -24,7 +24,7 @@ export interface Wanted {
   readonly hasCauses: boolean;
   /** The search for some fixes gives up after a number of simulated events. The search for all fixes has no limit. */
   readonly fixes: "none" | "some" | "all";
-  /** Whether to leave out the searches if the run is long, and meets all its budgets. */
+  /** Whether to leave out the searches if the run is long or has a chosen scale, and meets all its budgets. */
   readonly skipsIfMet?: boolean;
   /** Called before each step, with all that is known by then. */
   readonly onStep?: (next: Step, known: Result) => void | Promise<void>;
@@ -42,7 +42,8 @@ export async function explain(simulated: Result, setup: SearchSetup, wanted: Wan
   let known = simulated;
   await step("verdict", hasCauses, () => withVerdictOfSeeds(simulated, shared));
   const judged = known;
-  if (wanted.skipsIfMet && isLongRun(judged) && verdictOf(judged) === "met")
+  const isLarge = isLongRun(judged) || judged.scale.origin === "chosen";
+  if (wanted.skipsIfMet && isLarge && verdictOf(judged) === "met")
     return wentWrong(judged) ? withSearch(judged, { causes: "tooLong" }) : judged;
   await step("causes", hasCauses, async () => {
     known = await withDecidingDefaults(known, setup);

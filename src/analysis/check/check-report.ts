@@ -103,6 +103,18 @@ export const judgedSchema = verdictSchema.extend({
 /** The place is that of the failure's entry in the key `failures`. */
 const judgedFailure = gateVerdictSchema.extend({ place, level: judgedSchema.shape.level });
 
+/** How a scale that hongbao chose led to the scale of the verdicts. */
+const scaleChoice = z.strictObject({
+  /** The first scale 1/k. */
+  k: z.number(),
+  /** Light components that became busy, so that runs were discarded. */
+  busy: z.array(z.string()),
+  /** Budgets whose verdict was close, so that the runs were repeated at a finer scale. */
+  close: z.array(z.string()),
+});
+
+export type ScaleChoice = z.infer<typeof scaleChoice>;
+
 const scenario = z.strictObject({
   file: z.string(),
   name: z.string(),
@@ -114,6 +126,8 @@ const scenario = z.strictObject({
   /** "2015-02-18T20:00:00", the scenario's own clock, and its scale 1/k; a lab has neither. */
   start: z.string().nullable(),
   k: z.number().nullable(),
+  /** Set if the file is large, and neither it nor `--scale` states a scale. */
+  chosenScale: scaleChoice.optional(),
   /** Set if --from or --to left out a part of the run: the time that was judged [ms since `start`]. */
   period: z.strictObject({ fromMs: z.number(), toMs: z.number() }).optional(),
   seeds: z.array(z.string()),

@@ -2,12 +2,12 @@
  * A scale that hongbao chose does not decide a close case: the check is repeated once at a finer scale, and that verdict counts. A scale that
  * the user stated is never repeated. docs/explanation/accuracy-scale.md has the study behind the factors.
  */
+import { isNearLimit } from "../../result/figures/near-limit.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import type { Verdict } from "./check-report.ts";
 import { REPLICATIONS_MIN } from "./limit.ts";
 
-/** A met budget is close if its metric is within this factor of the limit. */
-export const CLOSE_FACTOR = 1.5;
+export { isNearLimit };
 
 /** A repeat is this many times as fine. */
 export const REPEAT_FACTOR = 10;
@@ -33,17 +33,9 @@ export function isClose(judged: Verdict, { budgets }: Budgets): boolean {
   return isPeak && worst !== null && isNearLimit(worst.value, judged);
 }
 
-/** Whether a value is beyond a limit, or within `CLOSE_FACTOR` of it. */
-export function isNearLimit(
-  value: number,
-  { unit, max, min }: Pick<Verdict, "unit" | "max" | "min">,
-): boolean {
-  if (max !== null && CLOSE_FACTOR * value > max) return true;
-  if (min === null) return false;
-  // An availability is always near its minimum, so its share of errors is compared.
-  const isAvailability = unit === "share" && min >= 0.5;
-  return isAvailability ? CLOSE_FACTOR * (1 - value) > 1 - min : value < CLOSE_FACTOR * min;
-}
+/** Whether a verdict will stay close with more seeds. An undecided budget far from its limit may still be met. */
+export const isSurelyClose = (judged: Verdict): boolean =>
+  judged.verdict === "fail" || (judged.estimate !== null && isNearLimit(judged.estimate, judged));
 
 /** The scale of a repeat of runs at 1/k. */
 export const repeatedAt = (k: number): number => Math.max(1, Math.floor(k / REPEAT_FACTOR));

@@ -3,7 +3,7 @@ import type { ExecuteOptions, Executor } from "./executor.ts";
 import type { Task } from "./task.ts";
 
 /** Evaluates replications. `wanted` is their total number for the next evaluation; undefined when no more are needed. */
-interface Evaluator {
+export interface Evaluator {
   readonly wanted: number | undefined;
   see(replications: readonly Replication[]): void;
 }

@@ -28,6 +28,8 @@ export interface FailureExperiment {
   readonly unused: string | undefined;
   /** The finest scale 1/k that its runs can afford. */
   readonly finestK: number;
+  /** The light components whose load has made its scale finer. */
+  readonly busy?: readonly string[];
   /** Why it is not simulated, although its faults act on a part. */
   readonly tooLarge: string | undefined;
 }
@@ -78,7 +80,7 @@ export function experimentOf(
   const gaps = scenario.faults.map((fault) => gapOfFault(fault, use));
   const usualK = Math.min(window.k, coarsestScale(runs.scenarioAt(calm) as Scenario));
   const requests = (begunTogether(scenario) * (toMs - fromMs)) / 1000;
-  const finestK = Math.min(usualK / SLOWDOWN_MAX, requests / REQUESTS_MAX);
+  const finestK = Math.min(usualK / SLOWDOWN_MAX, requests / REQUESTS_MAX, runs.setup.finestK ?? usualK);
   const run = { seed, k, fromMs, toMs, withResult: true };
   return {
     failure,
@@ -106,6 +108,7 @@ export function atNeededScale<Experiment extends FailureExperiment>(
     ...experiment,
     broken: { ...broken, k },
     baseline: { ...baseline, k },
+    busy: needed.busy,
     tooLarge: k < finestK ? tooLargeText(busyText(needed), k) : undefined,
   };
 }

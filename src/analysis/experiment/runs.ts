@@ -2,6 +2,7 @@ import type { Replication } from "../../result/figures/figure.ts";
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
+import { isLarge } from "../../scenario/scale/chosen-scale.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import { scale } from "../../scenario/units/unit.ts";
 import type { Task, Window } from "../execute/task.ts";
@@ -13,7 +14,12 @@ export interface FinishedRun {
 
 /** What experiments need of a scenario and its store of runs. `analysis/search/trials.ts` has the implementation. */
 export interface Runs {
-  readonly setup: { readonly overrides: Overrides; readonly window: Required<Window> };
+  readonly setup: {
+    readonly overrides: Overrides;
+    readonly window: Required<Window>;
+    /** A scale 1/k that is affordable however long it takes. */
+    readonly finestK?: number | undefined;
+  };
   scenarioAt(overrides: Overrides): AnyScenario;
   isValid(overrides: Overrides): boolean;
   runAffordable(tasks: readonly Task[], onProgress?: (done: number, total: number) => void): Promise<void>;
@@ -33,6 +39,10 @@ export async function completeRun(runs: Runs, task: Task): Promise<FinishedRun |
 /** A moment or duration for a command. */
 export const secondsText = (ms: number): string => `${ms / 1000}s`;
 
+/** Whether a run is at 1/1, and `hongbao run` would use that scale without being told. */
+const isFullScale = (scenario: Scenario, window: Required<Window>): boolean =>
+  window.k === 1 && scenario.run.scale === 1 && !isLarge("run", [scenario], window);
+
 /** The options with which `hongbao run` repeats a run that these overrides describe. */
 export const flagsOf = (
   runs: Runs,
@@ -40,7 +50,7 @@ export const flagsOf = (
   overrides: Overrides,
 ): string[] => [
   `--seed=${seed}`,
-  ...(scenario.run.scale === 1 && k === 1 ? [] : ["--scale", scale.print(k)]),
+  ...(isFullScale(scenario, { k, fromMs, toMs }) ? [] : ["--scale", scale.print(k)]),
   "--from",
   secondsText(fromMs),
   "--to",

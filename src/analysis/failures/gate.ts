@@ -37,6 +37,8 @@ export class Gate {
   /** The repaired runs of each seed. */
   readonly surveys: FailureSurvey[] = [];
   private readonly commandOf: CommandOf;
+  /** Number of seeds since the open rows began. */
+  private seedsTaken = 0;
 
   /** @param commandOf returns `hongbao run` for the file with these flags */
   constructor(required: readonly RequiredFailure[], commandOf: CommandOf) {
@@ -70,7 +72,7 @@ export class Gate {
    */
   async addSeed(trials: Trials, seed: string, { isVerdictEnough = false } = {}): Promise<void> {
     const { open, commandOf } = this;
-    const shiftMs = SHIFTS_MS[this.surveys.length] ?? 0;
+    const shiftMs = SHIFTS_MS[this.seedsTaken++] ?? 0;
     const failures = open.map(({ entry }) => entry.failure);
     const { survey, starts } = await repairedSurvey(trials, { failures, seed, shiftMs, commandOf });
     const planner = new LastingPlanner(trials);
@@ -101,6 +103,14 @@ export class Gate {
       if (found) gateRow.survivals.push(found);
     }
     this.surveys.push(survey);
+  }
+
+  /** Forgets the runs of these rows, so that they can be repeated with the same seeds at a finer scale. */
+  reopen(rows: readonly GateRow[]): void {
+    for (const { runs, seen, survivals } of rows) for (const list of [runs, seen, survivals]) list.length = 0;
+    // The repeat shows which budgets are really missed without a failure.
+    for (const survey of this.surveys) survey.missedAnyway = [];
+    this.seedsTaken = 0;
   }
 
   /** The verdict on a row. @param whyMissing why the row lacks a seed that it needs; without it, the runs so far decide */

@@ -42,6 +42,7 @@ export function trialsOf(
     read,
     seeds,
     window: windowOf(read([]), { ...window, k: own.scale.k }),
+    finestK: own.scale.origin === "chosen" ? 1 : undefined,
   };
   return new Trials(setup, { version: "", store, executor, signal, log, own, ...limit });
 }

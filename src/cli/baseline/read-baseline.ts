@@ -9,6 +9,7 @@ import { type Arguments, textOption } from "../command.ts";
 import type { Runnable } from "../engine.ts";
 import { readText } from "../files/read-text.ts";
 import { InputError } from "../input-error.ts";
+import { statedFlags } from "../options/chosen-window.ts";
 import { WINDOW_NAMES } from "../options/window-options.ts";
 import { fileWord } from "../repeat-command.ts";
 
@@ -47,18 +48,15 @@ export function withWindow(file: string, { window = {} }: Baseline, args: Argume
  * @throws InputError if the baseline was written by another minor version of hongbao, or for another simulation: then its figures
  * cannot be compared. The message contains the command that writes the baseline again.
  */
-export function refuseIncomparable(
-  source: string,
-  { engine, scenario, seeds }: Baseline,
-  runnable: Runnable,
-): void {
+export function refuseIncomparable(source: string, baseline: Baseline, runnable: Runnable): void {
+  const { engine, scenario } = baseline;
   const { file, sha256, simulation } = runnable;
   const isSame =
     scenario.simulation === undefined ? scenario.sha256 === sha256 : scenario.simulation === simulation;
   const version = engineVersion();
   const isSameEngine = minorVersion(engine.version) === minorVersion(version);
   if (isSameEngine && isSame) return;
-  const renew = renewalOf(source, seeds, runnable);
+  const renew = renewalOf(source, baseline, runnable);
   // A baseline without a simulation hash comes from an earlier build, which may have had other defaults.
   const build = engine.version === version ? ", an earlier build" : "";
   if (!isSameEngine || scenario.simulation === undefined)
@@ -87,15 +85,18 @@ export function drainOf({ scenario }: Runnable): Pick<Baseline["scenario"], "dra
  *
  * @throws InputError if an edited budget has changed the drain
  */
-export function refuseOtherDrain(source: string, { scenario, seeds }: Baseline, runnable: Runnable): void {
+export function refuseOtherDrain(source: string, baseline: Baseline, runnable: Runnable): void {
+  const { scenario } = baseline;
   if (scenario.drainMs === undefined || scenario.drainMs === drainOf(runnable).drainMs) return;
   throw new InputError(
-    `${source} is not comparable: a limit on an age has changed the default of run.drain. To regenerate it:\n${renewalOf(source, seeds, runnable)}`,
+    `${source} is not comparable: a limit on an age has changed the default of run.drain. To regenerate it:\n${renewalOf(source, baseline, runnable)}`,
   );
 }
 
-/** The command that writes a baseline again. */
-function renewalOf(source: string, seeds: Baseline["seeds"], { file, flags }: Runnable): string {
+/** The command that writes a baseline again. It chooses the scale anew, if that was chosen. */
+function renewalOf(source: string, { seeds, isScaleChosen }: Baseline, runnable: Runnable): string {
+  const { file } = runnable;
+  const flags = statedFlags(isScaleChosen ? { ...runnable, isScaleChosen } : runnable);
   const where = ["--out", portablePath(source), "--seeds", String(seeds.length)];
   const command = `${hongbao("baseline", "write")} ${fileWord(file)} ${commandText([...where, ...flags])}`;
   // The command is split over two lines, because programs look for a line that begins with "hongbao".

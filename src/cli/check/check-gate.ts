@@ -1,21 +1,33 @@
-import { type CheckedScenario, levelOf, type Policy } from "../../analysis/check/check-report.ts";
+import { groups, min } from "d3-array";
+import {
+  type CheckedScenario,
+  levelOf,
+  type Policy,
+  type Verdict,
+} from "../../analysis/check/check-report.ts";
+import { repeatedAt } from "../../analysis/check/close-verdict.ts";
 import { buildVersion } from "../../analysis/execute/build-version.ts";
 import type { Executor } from "../../analysis/execute/executor.ts";
 import { SHIFTS_MS } from "../../analysis/experiment/timing.ts";
+import { closeRows } from "../../analysis/failures/close-rows.ts";
 import { Gate } from "../../analysis/failures/gate.ts";
-import { gateNotes, unjudgedIn } from "../../analysis/failures/gate-row.ts";
+import { type GateRow, gateNotes, unjudgedIn } from "../../analysis/failures/gate-row.ts";
 import { withProvoked } from "../../analysis/failures/provoked.ts";
-import { windowOf } from "../../analysis/search/base-run.ts";
+import { type FailureRuns, runsOfFailures } from "../../analysis/failures/survey-cost.ts";
+import { type ExperimentSetup, windowOf } from "../../analysis/search/base-run.ts";
 import { memoryStore } from "../../analysis/search/memory-store.ts";
 import { type Store, Trials } from "../../analysis/search/trials.ts";
 import { seedsOf } from "../../result/seeds.ts";
+import { listText } from "../../result/text/listed.ts";
 import { requiredFailures } from "../../scenario/failures/required.ts";
+import { defaultScale } from "../../scenario/scale/chosen-scale.ts";
 import { workRangeOf } from "../../scenario/services/work-range.ts";
 import type { GateSource, Runnable } from "../engine.ts";
 import { InputError } from "../input-error.ts";
 import { replayCommand } from "../repeat-command.ts";
+import type { Announcer } from "./chosen-scale-runs.ts";
 
-export interface GateOptions {
+export interface GateOptions extends Announcer {
   policy: Policy;
   executor: Executor;
   signal: AbortSignal;
@@ -33,7 +45,7 @@ export async function withGate(
   options: GateOptions,
 ): Promise<CheckedScenario> {
   const { scenario, placeAt } = source;
-  const { gate, events, broken } = await runGate(runnable, source, options);
+  const { gate, events, broken } = await runGate(runnable, source, checked.verdicts, options);
   const whyMissing = `not run: ${broken === undefined ? "interrupted" : "an error ended the check"}`;
   const verdicts = gate.rows.map((row) => {
     const judged = gate.verdictOf(row, whyMissing);
@@ -56,7 +68,7 @@ export async function withGate(
     events: checked.events + events,
     interrupted: options.signal.aborted,
     failures: {
-      seeds: gate.surveys.map(({ seed }) => seed),
+      seeds: [...new Set(gate.surveys.map(({ seed }) => seed))],
       verdicts,
       notes,
       ...(notJudged.length > 0 && { notJudged }),
@@ -64,32 +76,73 @@ export async function withGate(
   };
 }
 
-/** Runs the gate's seeds, until an interruption or an error. */
+/** The gate's runs without their seeds. They replace the file's faults, so these do not limit a chosen scale. No scale is then too fine for a row. */
+function setupOf({ window, isScaleChosen }: Runnable, { scenario, overrides, read }: GateSource): GateSetup {
+  const stated = windowOf(scenario, window);
+  if (!isScaleChosen) return { overrides, read, window: stated };
+  const k = defaultScale("run", [{ ...scenario, faults: [] }], window);
+  return { overrides, read, window: { ...stated, k }, finestK: 1 };
+}
+
+type GateSetup = Omit<ExperimentSetup, "seeds">;
+
+/** A failure has a run with each seed, and one without a repair. */
+const RUNS_OF_A_FAILURE = SHIFTS_MS.length + 1;
+
+/** The runs that the gate will roughly make. */
+export function runsOfGate(runnable: Runnable, source: GateSource): FailureRuns[] {
+  const failures = requiredFailures(source.scenario).map(({ failure }) => failure);
+  return runsOfFailures(setupOf(runnable, source), failures, RUNS_OF_A_FAILURE);
+}
+
+/** Runs the gate's seeds, until an interruption or an error. At a chosen scale, it repeats each close row once at a finer one. */
 async function runGate(
-  { file, window }: Runnable,
-  { scenario, overrides, read }: GateSource,
-  { executor, signal, store }: GateOptions,
+  runnable: Runnable,
+  source: GateSource,
+  budgets: readonly Verdict[],
+  { executor, signal, store, announce }: GateOptions,
 ) {
+  const { file, isScaleChosen } = runnable;
+  const { scenario } = source;
+  const setup = setupOf(runnable, source);
   const gate = new Gate(requiredFailures(scenario), (flags) => replayCommand(file, flags));
   const found: { events: number; broken?: Broken } = { events: 0 };
   const watched = reportingErrors(executor, (broken) => {
     found.broken ??= broken;
   });
-  for (const seed of seedsOf(scenario.run.seed, SHIFTS_MS.length)) {
-    if (signal.aborted || found.broken !== undefined) break;
-    const trials = new Trials(
-      { overrides, read, window: windowOf(scenario, window), seeds: [seed] },
-      { version: buildVersion(), store: store ?? memoryStore(), executor: watched, signal },
-    );
-    try {
-      await gate.addSeed(trials, seed);
-    } catch (error) {
-      if (!(error instanceof InputError)) throw error;
-      found.broken = { error: error.message, blame: "scenario" };
-    }
-    found.events += trials.events;
+  const isCutShort = () => signal.aborted || found.broken !== undefined;
+  await addSeeds(setup.window.k);
+  if (!isScaleChosen || isCutShort()) return { gate, ...found };
+  const scaleOf = ({ seen }: GateRow) => min(seen, ({ k }) => k) ?? setup.window.k;
+  const scaledRows = closeRows(gate, budgets).filter((row) => scaleOf(row) > 1);
+  for (const [k, rows] of groups(scaledRows, (row) => repeatedAt(scaleOf(row)))) {
+    if (!isCutShort()) await announce(`${file}: ${provisionalText(gate, rows, k)}`);
+    gate.reopen(rows);
+    await addSeeds(k);
   }
   return { gate, ...found };
+
+  async function addSeeds(k: number): Promise<void> {
+    for (const seed of seedsOf(scenario.run.seed, SHIFTS_MS.length)) {
+      if (isCutShort()) return;
+      const trials = new Trials(
+        { ...setup, window: { ...setup.window, k }, seeds: [seed] },
+        { version: buildVersion(), store: store ?? memoryStore(), executor: watched, signal },
+      );
+      try {
+        await gate.addSeed(trials, seed);
+      } catch (error) {
+        if (!(error instanceof InputError)) throw error;
+        found.broken = { error: error.message, blame: "scenario" };
+      }
+      found.events += trials.events;
+    }
+  }
+}
+
+function provisionalText(gate: Gate, rows: readonly GateRow[], k: number): string {
+  const verdicts = rows.map((row) => `${row.entry.failure.id} (provisional: ${gate.verdictOf(row).verdict})`);
+  return `a chosen scale does not decide a close case, so the gate repeats at 1/${k}: ${listText(verdicts)}`;
 }
 
 /** A survey only lists a run that threw as not run, but a check has exit codes for that. */

@@ -9,13 +9,15 @@ import {
   VERDICTS,
   type Verdict,
 } from "../../analysis/check/check-report.ts";
-import { coarseVerdict } from "../../analysis/check/coarse-verdict.ts";
+import { isSurelyClose } from "../../analysis/check/close-verdict.ts";
+import { type CoarseScale, coarseVerdict } from "../../analysis/check/coarse-verdict.ts";
 import { Decision } from "../../analysis/check/decide.ts";
 import { budgetFigures, describedIn } from "../../analysis/check/figures-of-runs.ts";
 import { LOOKS, looksFor } from "../../analysis/check/limit.ts";
-import { type ReplicationOutcome, replicate } from "../../analysis/execute/replicate.ts";
+import { type Evaluator, type ReplicationOutcome, replicate } from "../../analysis/execute/replicate.ts";
 import { warningText } from "../../findings/run/caveat.ts";
 import { engineVersion } from "../../result/engine-version.ts";
+import { busyText, neededScale } from "../../result/figures/busy-components.ts";
 import { asksForGood, type Replication } from "../../result/figures/figure.ts";
 import type { Need } from "../../result/parts/need.ts";
 import { conditionsOf } from "../../result/parts/needs.ts";
@@ -24,14 +26,17 @@ import { mergedAssumptions } from "../../result/schema/verdict-assumption.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { msg, plainText } from "../../result/text/message.ts";
 import { runAmongText } from "../../result/text/seed-text.ts";
+import { provokedBudgets } from "../../scenario/budgets/provoked.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { offeredLoad } from "../../scenario/checks/traffic.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import { workRangeOf } from "../../scenario/services/work-range.ts";
 import type { Checkable, Runnable } from "../engine.ts";
+import { atScale } from "../options/chosen-window.ts";
 import { partialPeriod, scaleOf } from "../options/window-options.ts";
 import { replayCommand } from "../repeat-command.ts";
 import type { GateOptions } from "./check-gate.ts";
+import { runsThatCount, type ScaledRuns } from "./chosen-scale-runs.ts";
 import { keepingMisses, type SeenRuns, withRows } from "./seen-misses.ts";
 
 interface CheckOptions extends GateOptions {
@@ -74,16 +79,60 @@ export function reportOf(
 }
 
 async function checkScenario(runnable: Runnable, options: CheckOptions): Promise<CheckedScenario> {
-  const judged = await checkBudgets(runnable, options);
+  const { checked: judged, ran } = runnable.isScaleChosen
+    ? await checkAtChosenScale(runnable, options)
+    : await checkBudgets(runnable, options, false);
   const checked =
     options.testsDefaults && judged.verdicts.some(({ verdict }) => verdict !== "pass")
-      ? await (await import("./check-defaults.ts")).withDefaultsOfCheck(judged, runnable, options)
+      ? await (await import("./check-defaults.ts")).withDefaultsOfCheck(judged, ran, options)
       : judged;
   if (runnable.gate === undefined) return checked;
   return (await import("./check-gate.ts")).withGate(checked, runnable, runnable.gate, options);
 }
 
-async function checkBudgets(runnable: Runnable, options: CheckOptions): Promise<CheckedScenario> {
+/** The verdicts on the budgets from runs at one scale. */
+interface CheckedBudgets extends ScaledRuns {
+  readonly checked: CheckedScenario;
+  /** The scenario at that scale. */
+  readonly ran: Runnable;
+}
+
+async function checkAtChosenScale(runnable: Runnable, options: CheckOptions): Promise<CheckedBudgets> {
+  const { found, choice } = await runsThatCount(
+    runnable,
+    (k, isProvisional) => checkBudgets(atScale(runnable, k), options, isProvisional),
+    options,
+  );
+  return { ...found, checked: { ...found.checked, chosenScale: choice } };
+}
+
+/** Ends the runs of a decision once more seeds are of no use at this scale. */
+function endingEarly(decision: Decision, { isScaleChosen }: Runnable, isProvisional: boolean): Evaluator {
+  let isOver = false;
+  return {
+    get wanted() {
+      return isOver ? undefined : decision.wanted;
+    },
+    see(replications) {
+      decision.see(replications);
+      const isDiscarded = isScaleChosen === true && neededScale(replications) !== undefined;
+      isOver = isDiscarded || (isProvisional && decision.all.some(isSurelyClose));
+    },
+  };
+}
+
+/** A budget that only a failure can test has no data at any scale, and gets its verdict from the gate. */
+function withoutProvoked(verdicts: readonly Verdict[], { gate }: Runnable): Verdict[] {
+  const provoked = gate === undefined ? [] : provokedBudgets(gate.scenario).map(({ id }) => id);
+  return verdicts.filter(({ id, verdict }) => verdict !== "no data" || !provoked.includes(id));
+}
+
+/** @param isProvisional whether a close verdict will be repeated at a finer scale */
+async function checkBudgets(
+  runnable: Runnable,
+  options: CheckOptions,
+  isProvisional: boolean,
+): Promise<CheckedBudgets> {
   const { policy, executor, signal } = options;
   const { scenario, window, limits, tooCoarse } = runnable;
   // No number of seeds passes a budget at a scale that is too coarse.
@@ -96,7 +145,8 @@ async function checkBudgets(runnable: Runnable, options: CheckOptions): Promise<
   const judge = async (anyScenario: AnyScenario, runner = executor) => {
     const decision = new Decision(limits, looks, failsCheck);
     const seeds = (wanted: number) => seedsOf(scenario.run.seed, wanted);
-    const replicated = await replicate({ scenario: anyScenario, ...window }, seeds, decision, runner, {
+    const evaluator = endingEarly(decision, runnable, isProvisional);
+    const replicated = await replicate({ scenario: anyScenario, ...window }, seeds, evaluator, runner, {
       signal,
     });
     return { replicated, verdicts: decision.all };
@@ -104,22 +154,33 @@ async function checkBudgets(runnable: Runnable, options: CheckOptions): Promise<
   const texts = new Map<string, string>();
   const { replicated, verdicts } = await judge(scenario, keepingMisses(executor, texts));
   const decisive = await atDecidingScale(runnable, replicated, verdicts, options);
-  const checked = (all: readonly Verdict[]) =>
-    withRows(
-      checkedScenario(runnable, replicated, all, policy, decisive),
-      texts,
-      runnable.flags,
-      options.seenRuns,
-    );
-  if (range === undefined) return checked(verdicts);
-  const ends = await Promise.all(range.ends.map((end) => judge(end)));
+  const ends = await Promise.all((range?.ends ?? []).map((end) => judge(end)));
   const isSure = ({ id, verdict }: Verdict) =>
     verdict === "no data" ||
     ends.every((end) => end.verdicts.some((other) => other.id === id && other.verdict === verdict));
   const sure = verdicts.map(
-    (verdict): Verdict => (isSure(verdict) ? verdict : { ...verdict, verdict: "undecided", why: range.why }),
+    (verdict): Verdict =>
+      range === undefined || isSure(verdict) ? verdict : { ...verdict, verdict: "undecided", why: range.why },
   );
-  return checked(sure);
+  const checked = checkedScenario(runnable, replicated, sure, policy, decisive);
+  return {
+    checked: withRows(checked, texts, runnable.flags, options.seenRuns),
+    ran: runnable,
+    replications: [replicated, ...ends.map((end) => end.replicated)].flatMap((runs) => runs.replications),
+    verdicts: withoutProvoked(sure, runnable),
+    isCutShort: signal.aborted || replicated.error !== null,
+  };
+}
+
+/** Why the scale of some runs allows no verdict: the scenario needs a finer one, or a light component has become busy. */
+function coarseScaleOf(
+  { tooCoarse }: Runnable,
+  replications: readonly Replication[],
+): CoarseScale | undefined {
+  const needed = neededScale(replications);
+  if (needed === undefined) return tooCoarse;
+  const decidingK = Math.min(needed.k, tooCoarse?.decidingK ?? needed.k);
+  return { decidingK, why: `${busyText({ ...needed, k: decidingK })}; use --scale 1/${decidingK}` };
 }
 
 /** A run at the deciding scale takes at most as long as this number of coarse runs: about as many as a check may take. */
@@ -127,19 +188,22 @@ const COARSE_RUNS_MAX = 20;
 
 /** If budgets fail at a scale that is too coarse, judges them by one run at the deciding scale, unless that takes too long. */
 async function atDecidingScale(
-  { scenario, window, limits, tooCoarse }: Runnable,
-  { interrupted, error }: ReplicationOutcome,
+  runnable: Runnable,
+  { replications: coarseRuns, interrupted, error }: ReplicationOutcome,
   judged: readonly Verdict[],
   { executor, signal }: CheckOptions,
 ): Promise<readonly Verdict[]> {
+  const { scenario, window, limits, isScaleChosen } = runnable;
   const k = scaleOf(scenario, window);
+  // At a chosen scale, all runs are repeated instead.
+  const tooCoarse = isScaleChosen ? undefined : coarseScaleOf(runnable, coarseRuns);
   if (tooCoarse === undefined || k === null || k > COARSE_RUNS_MAX * tooCoarse.decidingK) return [];
   if (interrupted || error !== null || !judged.some(({ verdict }) => verdict === "fail")) return [];
   const decision = new Decision(limits, [1]);
   const task = { scenario, ...window, k: tooCoarse.decidingK };
   const seeds = () => seedsOf(scenario.run.seed, 1);
   const { replications } = await replicate(task, seeds, decision, executor, { signal });
-  return replications.every(({ complete }) => complete) ? decision.all : [];
+  return replications.every((run) => run.complete && run.tooCoarse === undefined) ? decision.all : [];
 }
 
 /**
@@ -148,7 +212,13 @@ async function atDecidingScale(
  * @param decisive verdicts of a run at the deciding scale, if that of the others is too coarse
  */
 export function checkedScenario(
-  {
+  runnable: Runnable,
+  { replications, interrupted, error, blame }: ReplicationOutcome,
+  judged: readonly Verdict[],
+  policy: Policy,
+  decisive: readonly Verdict[] = [],
+): CheckedScenario {
+  const {
     file,
     scenario,
     sha256,
@@ -157,14 +227,9 @@ export function checkedScenario(
     defaultsAt,
     window,
     flags,
-    tooCoarse,
     dataWarnings = [],
-  }: Runnable,
-  { replications, interrupted, error, blame }: ReplicationOutcome,
-  judged: readonly Verdict[],
-  policy: Policy,
-  decisive: readonly Verdict[] = [],
-): CheckedScenario {
+  } = runnable;
+  const tooCoarse = coarseScaleOf(runnable, replications);
   const verdicts = judged.map((verdict) =>
     tooCoarse === undefined
       ? verdict

@@ -1,4 +1,4 @@
-import { type ReplicationOutcome, replicate } from "../../analysis/execute/replicate.ts";
+import { type Evaluator, type ReplicationOutcome, replicate } from "../../analysis/execute/replicate.ts";
 import type { Baseline } from "../../result/compare/baseline.ts";
 import { SEEDS_MAX, seedsOf } from "../../result/seeds.ts";
 import { CHECK_FORMATS, deliverCheck, exitOfCheck } from "../check/deliver-check.ts";
@@ -20,10 +20,12 @@ import { EXIT, type ExitCode } from "../exit-code.ts";
 import { outputFile } from "../files/paths.ts";
 import { writeUserFiles } from "../files/user-files.ts";
 import { InputError, runFailure } from "../input-error.ts";
+import { atScale } from "../options/chosen-window.ts";
+import { loadRunnable } from "../options/load-runnable.ts";
+import { plannedRuns, printCost } from "../options/print-cost.ts";
 import { targetsOf } from "../options/target-options.ts";
 import { declareVerdicts, policyOf, VERDICT_OPTIONS } from "../options/verdict-options.ts";
 import {
-  loadRunnable,
   printFinerScales,
   printOverloads,
   printPeriod,
@@ -82,10 +84,10 @@ async function write(args: Arguments, context: Context): Promise<ExitCode> {
   const file = positional(args, "file");
   const target = outputFile(textOption(args, "out") ?? "./", "baseline.json");
   const seeds = countOption("seeds", textOption(args, "seeds") ?? SEEDS, SEEDS_MAX, SEEDS_MIN);
-  const scenario = await loadRunnable(file, args, context, true);
+  const scenario = await loadRunnable(file, args, context, "chosenOrFineEnough");
   await context.files.prepare({ files: [target] });
   const names = seedsOf(scenario.scenario.run.seed, seeds);
-  const { replications, interrupted, error, blame } = await runSeeds(scenario, names, args, context);
+  const { replications, interrupted, error, blame, k } = await runSeeds(scenario, names, args, context);
   if (error !== null) throw runFailure(`${file}: ${error}`, blame);
   if (interrupted) {
     await terminal.stderr.write("Interrupted: no baseline was written, because not all seeds were run\n");
@@ -116,7 +118,9 @@ async function write(args: Arguments, context: Context): Promise<ExitCode> {
       simulation: scenario.simulation,
       ...drainOf(scenario),
     },
-    ...writtenWindow(args),
+    ...(scenario.isScaleChosen
+      ? { ...writtenWindow({ ...args, scale: `1/${k}` }), isScaleChosen: true }
+      : writtenWindow(args)),
     seeds: names,
     figures,
   });
@@ -145,7 +149,13 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
     "../baseline/read-baseline.ts"
   );
   const baseline = await readBaseline(source);
-  const scenario = await loadRunnable(file, withWindow(source, baseline, args), context, true);
+  const scenario = await loadRunnable(
+    file,
+    withWindow(source, baseline, args),
+    context,
+    // A stricter budget may need a finer scale, but a baseline keeps the scale that was chosen for it.
+    baseline.isScaleChosen ? "asGiven" : "fineEnough",
+  );
   refuseIncomparable(source, baseline, scenario);
   const { hasIncrease, judgeIncreases } = await import("../../analysis/check/baseline/judge-increases.ts");
   if (!scenario.limits.some(hasIncrease))
@@ -179,28 +189,40 @@ function identityText(differing: number, figures: number, source: string): strin
   return `${differing} of ${figures} metrics differ from ${source}, although scenario, seeds and minor version are the same: hongbao's code has changed`;
 }
 
-/** Runs a scenario once under each seed. */
+/** Runs a scenario once under each seed, and returns the runs with their scale. */
 async function runSeeds(
   runnable: Runnable,
   seeds: readonly string[],
   args: Arguments,
   context: Context,
-): Promise<ReplicationOutcome> {
+): Promise<ReplicationOutcome & { k: number | undefined }> {
   await noteUnjudgedGate(runnable, context.terminal);
   await printFinerScales([runnable], context.terminal);
   await printPeriod(runnable, args, context.terminal);
-  const { scenario, window } = runnable;
-  let seen = false;
-  const once = {
+  await printCost(runnable.file, plannedRuns(runnable, seeds.length), { args, terminal: context.terminal });
+  const workers = runsAtATime(textOption(args, "workers"));
+  return withRuns(args, context, workers, async (runs) => {
+    const { executor, signal } = runs;
+    const runOnce = async ({ scenario, window }: Runnable) => {
+      const ran = await replicate({ scenario, ...window }, () => seeds, oneLook(seeds.length), executor, {
+        signal,
+      });
+      return { ...ran, k: window.k, verdicts: [], isCutShort: ran.interrupted || ran.error !== null };
+    };
+    if (!runnable.isScaleChosen) return runOnce(runnable);
+    const { runsThatCount } = await import("../check/chosen-scale-runs.ts");
+    return (await runsThatCount(runnable, (k) => runOnce(atScale(runnable, k)), runs)).found;
+  });
+}
+
+function oneLook(seeds: number): Evaluator {
+  let isTaken = false;
+  return {
     get wanted() {
-      return seen ? undefined : seeds.length;
+      return isTaken ? undefined : seeds;
     },
     see: () => {
-      seen = true;
+      isTaken = true;
     },
   };
-  const workers = runsAtATime(textOption(args, "workers"));
-  return withRuns(args, context, workers, ({ executor, signal }) =>
-    replicate({ scenario, ...window }, () => seeds, once, executor, { signal }),
-  );
 }

@@ -38,7 +38,6 @@ import { nameOf } from "../files/standard-input.ts";
 import { InputError } from "../input-error.ts";
 import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
 import {
-  printCost,
   printDoubts,
   printFinerScales,
   printPeriod,
@@ -179,7 +178,8 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   await store.prepare();
   await printFinerScales([judged], terminal);
   await printPeriod({ file, scenario, window }, args, terminal);
-  await printCost({ file, scenario, window }, args, terminal, ends);
+  const { printSearchCost } = await import("../sweep/search-cost.ts");
+  await printSearchCost(file, setup, { runs: Math.min(runsMax, usualRuns), plan }, { args, terminal });
   await noteUnjudgedGoals(scenario, terminal);
   if (!flag(args, "quiet"))
     await terminal.stderr.write(

@@ -27,6 +27,7 @@ import { FolderStore } from "../files/run-store.ts";
 import { nameOf } from "../files/standard-input.ts";
 import { InputError } from "../input-error.ts";
 import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
+import { plannedRuns, printCost } from "../options/print-cost.ts";
 import { printPeriod, refuseSetByOption, WINDOW_OPTIONS } from "../options/window-options.ts";
 import { type RunsContext, withRuns } from "../with-runs.ts";
 
@@ -97,6 +98,10 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   if (coarse !== undefined) await terminal.stderr.write(`${file}: ${coarse}\n`);
   await printPeriod({ file, ...first }, args, terminal);
   const jobs = shardOf(planned.jobs, shard);
+  const ofJobs = jobs.flatMap(({ task }) =>
+    plannedRuns({ scenario: task.scenario, window: first.window }, 1),
+  );
+  await printCost(file, ofJobs, { args, terminal });
   const stopped = await withRuns(args, context, where, (runs) => perform(jobs, store, runs, terminal));
   if (stopped) return EXIT.interrupted;
   if (shard !== undefined) return endPart(jobs, shard, store, terminal);

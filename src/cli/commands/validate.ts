@@ -1,3 +1,4 @@
+import { REPLICATIONS_MIN } from "../../analysis/check/limit.ts";
 import { plainLine } from "../../result/text/terminal-text.ts";
 import { byKind } from "../../scenario/by-kind.ts";
 import { type Arguments, type Command, type Context, listOption, setOption } from "../command.ts";
@@ -26,7 +27,7 @@ async function execute(args: Arguments, { terminal, engine, inputOf }: Context):
       const loaded = await engine.load(inputOf(file), listOption(args, "set"));
       await terminal.stdout.write(`${file}: ok (${plainLine(loaded.name)})\n`);
       const scenarioNotes = byKind<Loaded, readonly string[]>(loaded, {
-        architecture: ({ notes, costNotes }) => [...notes(), ...(costNotes?.({}, "many runs") ?? [])],
+        architecture: ({ notes, costNotes }) => [...notes(), ...(costNotes?.({}, REPLICATIONS_MIN) ?? [])],
         lab: () => [],
       });
       const notes = [...loaded.overloads, ...scenarioNotes];

@@ -16,7 +16,7 @@ import { storedLimits } from "./figures-of-result.ts";
 import type { ScenarioSides } from "./scenario-sides.ts";
 
 /** The runs of both sides with the budgets of B, and the verdicts on the change; no report if no budget limits one, or nothing was run. */
-interface JudgedPairs {
+export interface JudgedPairs {
   pairs: PairedRuns & { paired: boolean };
   report: CheckReport | undefined;
 }

@@ -4,10 +4,10 @@ import { clockText } from "../../result/text/clock-text.ts";
 import { clockPeriodText } from "../../result/text/verdict-table.ts";
 import type { RunOptions } from "../../run/run-options.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
-import type { AnyScenario } from "../../scenario/scenario.ts";
+import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import { CLOCK_EXPECTED, parseMoment } from "../../scenario/units/clock.ts";
 import { isQuantity, scale } from "../../scenario/units/unit.ts";
-import { type Arguments, type Context, flag, listOption, oneValue, textOption } from "../command.ts";
+import { type Arguments, flag, oneValue, textOption } from "../command.ts";
 import type { Checkable, LoadedScenario, Runnable } from "../engine.ts";
 import { InputError } from "../input-error.ts";
 import type { Output, Terminal } from "../terminal/terminal.ts";
@@ -21,24 +21,8 @@ export const WINDOW_OPTIONS = {
   to: oneValue("Stop at this time of the scenario's clock"),
 } as const;
 
-/**
- * Reads a scenario with the overrides, scale and window of the command line. @throws InputError with all problems
- */
-export async function loadRunnable(
-  file: string,
-  args: Arguments,
-  { engine, inputOf }: Context,
-  isReplaced = false,
-): Promise<Runnable> {
-  const overrides = listOption(args, "set");
-  const checkable = await engine.checkable(inputOf(file), overrides);
-  const { scenario } = checkable;
-  const judged = await judgedWindow(file, args, scenario, [scenario], isReplaced);
-  return { ...checkable, ...judged, flags: [...overrides.flatMap((set) => ["--set", set]), ...judged.flags] };
-}
-
 /** Window and scale of runs for a verdict. */
-type JudgedWindow = Pick<Runnable, "window" | "flags" | "finer" | "tooCoarse">;
+export type JudgedWindow = Pick<Runnable, "window" | "flags" | "finer" | "tooCoarse" | "isScaleChosen">;
 
 /**
  * Like `windowOptions`, but with a finer scale if the file's is too coarse for a verdict: its figures must not depend on chance. A --scale
@@ -79,27 +63,12 @@ export function finerText(k: number, finest: number): string {
   return `${scale.print(k)} is too coarse for a verdict, so it runs at ${scale.print(finest)}`;
 }
 
-/** Prints which scenarios run at a finer scale than their files say. */
+/** Prints which scenarios run at another scale than their files say. */
 export async function printFinerScales(
   judged: readonly Pick<Runnable, "finer">[],
   { stderr }: Terminal,
 ): Promise<void> {
   for (const line of new Set(judged.flatMap(({ finer }) => finer ?? []))) await stderr.write(`${line}\n`);
-}
-
-/** Prints the size of long runs before they begin. @param variants further scenarios that run at the same scale */
-export async function printCost(
-  { file, scenario, window }: Pick<Runnable, "file" | "scenario" | "window">,
-  args: Arguments,
-  { stderr }: Terminal,
-  variants: readonly AnyScenario[] = [],
-): Promise<void> {
-  const architecture = architectureOf(scenario);
-  if (architecture === undefined || flag(args, "quiet")) return;
-  const { costNotes, runCost } = await import("../../scenario/scale/run-cost.ts");
-  const others = variants.flatMap((variant) => architectureOf(variant) ?? []);
-  for (const note of costNotes(runCost(architecture, window, "many runs", others)))
-    await stderr.write(`${file}: ${note}\n`);
 }
 
 /** The period that --from and --to leave of a scenario's run; undefined for the whole run. */
@@ -167,14 +136,17 @@ export function runOptions(args: Arguments): Pick<RunOptions, "seed" | "k"> {
 
 /**
  * All options of a single run of an architecture. `run` and `trace` both use them, so that a trace shows requests of the reported run.
+ *
+ * @param others scenarios that run at the same scale
  */
 export function singleRunOptions(
   givenOptions: RunOptions,
   args: Arguments,
   scenario: LoadedScenario,
+  others: readonly Scenario[] = [],
 ): RunOptions {
   const span = spanOptions(args, scenario);
-  const k = scenario.finerK?.(span);
+  const k = scenario.chosenK?.(span, others) ?? scenario.finerK?.(span);
   return { ...(k === undefined ? {} : { k }), ...givenOptions, ...span };
 }
 

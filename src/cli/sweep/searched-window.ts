@@ -1,5 +1,6 @@
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { begunTogether } from "../../scenario/flow/rates.ts";
+import { chooseScale } from "../../scenario/scale/chosen-scale.ts";
 import { coarsestScale, finerScale, SLOWDOWN_MAX } from "../../scenario/scale/scale-notes.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import { scale } from "../../scenario/units/unit.ts";
@@ -11,8 +12,6 @@ type SearchOptions = Pick<Runnable, "window" | "flags" | "finer">;
 
 /** A coarser scale than the file's is used only if it makes runs at least this many times as fast. */
 const FASTER = 1.5;
-/** Runs with fewer simulated requests are fast enough, so their scale is not made coarser. */
-const REQUESTS_MIN = 20_000;
 
 /**
  * The window and scale of a search. All values use the same scale, because its error must not differ between runs that are compared. It
@@ -33,10 +32,8 @@ export function searchedWindow(
   const requested = windowOptions(args, scenario);
   const { fromMs = architecture.run.begin, toMs = architecture.run.to } = requested.window;
   const requests = (begunTogether(architecture) * (toMs - fromMs)) / 1000;
-  const coarsest = Math.min(
-    coarsestScale(architecture),
-    Math.max(fileScale, Math.floor(requests / REQUESTS_MIN)),
-  );
+  const acceptedK = coarsestScale(architecture);
+  const coarsest = Math.max(Math.min(fileScale, acceptedK), chooseScale("capacity", requests, acceptedK));
   const finest = Math.min(coarsest, ...ends.flatMap((end) => architectureOf(end) ?? []).map(coarsestScale));
   const tooCoarseText = (k: number) =>
     `${file}: for some of the values, ${scale.print(k)} is too coarse for a verdict. --scale ${scale.print(finest)} is fine enough, but takes ${Math.round(k / finest)} times as long`;

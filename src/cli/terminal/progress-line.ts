@@ -21,7 +21,7 @@ const LOG_EVERY_MS = 10_000;
 const SPEED_OVER_MS = 5000;
 
 /** Whole minutes, or steps of five seconds. */
-function roughText(ms: number): string {
+export function roughText(ms: number): string {
   const stepMs = ms > 55_000 ? 60_000 : 5000;
   return durationText(stepMs * Math.max(1, Math.round(ms / stepMs)));
 }
@@ -31,7 +31,7 @@ function roughText(ms: number): string {
  */
 export class ProgressLine {
   readonly #terminal: Terminal;
-  readonly #startedMs: number;
+  #startedMs: number;
   #shownMs: number;
   #recent: { atMs: number; events: number }[];
   #open = false;
@@ -42,6 +42,12 @@ export class ProgressLine {
     this.#startedMs = terminal.now();
     this.#shownMs = this.#startedMs;
     this.#recent = [{ atMs: this.#startedMs, events: 0 }];
+  }
+
+  /** Measures speed and time left from now on. */
+  restart(): void {
+    this.#startedMs = this.#terminal.now();
+    this.#recent = [];
   }
 
   /** Names the stage of the work in all further updates. */

@@ -25,6 +25,13 @@ export class RunsProgress {
     this.#expected = this.#total(({ done }) => done) + runs;
   }
 
+  /** Forgets finished runs, because the next ones take much longer. */
+  restart(): void {
+    for (const [index, { done, tasks }] of this.#lists.entries())
+      if (done === tasks) this.#lists[index] = { done: 0, running: 0, tasks: 0, share: 0, events: 0 };
+    this.#line.restart();
+  }
+
   /** An executor whose runs count as progress. */
   watching(executor: Executor): Executor {
     return {

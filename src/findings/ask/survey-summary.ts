@@ -3,6 +3,7 @@ import type { FailureSurvey } from "../../result/ask/failures.ts";
 import { wholeText } from "../../result/number-text.ts";
 import { mergedAssumptions, passAssumptionText } from "../../result/schema/verdict-assumption.ts";
 import { MISSED_ANYWAY, secondsRangeText } from "../../result/text/failure-text.ts";
+import { listText } from "../../result/text/listed.ts";
 import type { Tone } from "../../result/text/report-table.ts";
 import { failureCountText } from "./failure-facts.ts";
 import {
@@ -58,7 +59,8 @@ export function surveySummary(all: FailureSurvey): SurveySummary {
   const matrix = failureMatrix(all);
   const doubts = [
     ...reasonTexts(rows, doubtOf).map((text) => `? ${text}`),
-    ...reasonTexts(notRun, ({ why }) => `Not run (${why})`),
+    ...unaffordableTexts(notRun),
+    ...reasonTexts(notRun, ({ why, needs }) => (needs === undefined ? `Not run (${why})` : undefined)),
     ...(missedAnyway.length === 0 ? [] : [`${MISSED_ANYWAY}: ${missedAnyway.join(", ")}.`]),
   ];
   const isTested = doubts.length === 0 && rows.some(({ unused }) => unused === undefined);
@@ -80,6 +82,19 @@ export function surveySummary(all: FailureSurvey): SurveySummary {
     weakPoints,
     together: togetherView(survey),
   };
+}
+
+/** One line that names all failures whose scale would take too long, each with that scale. */
+function unaffordableTexts(notRun: FailureSurvey["notRun"]): string[] {
+  const names = notRun.flatMap(({ id, needs }) => {
+    if (needs === undefined) return [];
+    const cause = needs.busy.length === 0 ? "" : `, because ${listText(needs.busy)} became busy`;
+    return `${id} (1/${needs.k}${cause})`;
+  });
+  if (names.length === 0) return [];
+  return [
+    `Not run, because the finer scale that they need takes long: ${names.join(", ")}. To run one, add its --scale, and --only with its id.`,
+  ];
 }
 
 /** The letters of the weak points that have a failure in a cell. */

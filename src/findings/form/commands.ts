@@ -1,7 +1,7 @@
 import type { Result } from "../../result/result.ts";
 import type { Column, Explanation } from "../../result/schema/form.ts";
 import { changedCommand, withScale } from "../../result/text/command-text.ts";
-import { commandOn, nextQuestion } from "../first-screen/next-question.ts";
+import { commandOn, nextQuestion, provisionalGoals } from "../first-screen/next-question.ts";
 import { judgementOf } from "../judgement.ts";
 import { present } from "./cells.ts";
 
@@ -36,7 +36,9 @@ export function commandsOf(result: Result, { columns, lines }: Explanation): Nex
     lacksCause && !columns.some(({ kind }) => kind === "cause" || kind === "tooSmall") && "why",
     !changes.some(isEnough) && next,
   ]);
+  const check = { label: "Confirm the verdict", command: commandOn(result, "check") };
   return [
+    ...present([provisionalGoals(result).length > 0 && check]),
     ...changes.map(({ id, set, isDetail }) => ({
       label: `Try ${id}`,
       column: id,

@@ -25,6 +25,7 @@ export const NOTE_LEVELS = {
   model: "warning",
   assumption: "warning",
   coarse: "warning",
+  provisional: "warning",
   "side-effect": "warning",
   backfires: "warning",
   why: "note",

@@ -13,6 +13,7 @@ import { msg } from "../../result/text/message.ts";
 import { isNumberedSeed, seedName } from "../../result/text/seed-text.ts";
 import { aloneMetricText } from "../first-screen/alone-text.ts";
 import { figureOfGoal, isClaim } from "../first-screen/budget-words.ts";
+import { provisionalGoals } from "../first-screen/next-question.ts";
 import { isTooCoarse, judgementOf } from "../judgement.ts";
 import { caveatsOf } from "../run/caveat.ts";
 import { growingQueueText } from "../run/saturated-at-end.ts";
@@ -29,6 +30,7 @@ export function runNotes(result: Result): Note[] {
     ...present([result.missedByChance && chanceNote(result.missedByChance)]),
     ...(result.goals ?? []).flatMap((goal) => [...goalNotes(result, goal), ...countingNotes(result, goal)]),
     ...(result.untested ?? []).map(({ text }) => note("untested", text)),
+    ...provisionalGoals(result).map(({ id }) => provisionalNote(result, id)),
     ...caveatNotes(result),
     ...assumptionNotes(result),
   ];
@@ -47,6 +49,13 @@ export function chanceNote({ goals, runs, of, seed, open }: NonNullable<Result["
     goals,
   );
 }
+
+const provisionalNote = ({ scale }: Result, budget: string): Note =>
+  note(
+    "provisional",
+    `not met by a wide margin, so the chosen scale 1/${scale.k} cannot decide; \`hongbao check\` repeats such a verdict at a finer scale`,
+    [budget],
+  );
 
 /** A seed such as "1/4" looks like a fraction. */
 function seedMeaning(seed: string): string {

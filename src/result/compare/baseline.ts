@@ -52,6 +52,8 @@ export const baselineSchema = z.strictObject({
   window: z
     .strictObject({ scale: z.string().optional(), from: z.string().optional(), to: z.string().optional() })
     .optional(),
+  /** Set if hongbao chose the scale in `window`. */
+  isScaleChosen: z.literal(true).optional(),
   seeds: z.array(z.string()).min(2),
   /** Figures with enough samples. */
   figures: z.array(figure),

@@ -5,7 +5,7 @@ import type { Scenario } from "../scenario.ts";
 import { coarsestScale, requestsIn } from "./scale-notes.ts";
 
 /** Requests of a run: up to `unscaledMax` are all simulated, and a chosen scale keeps at least `kept`. */
-const REQUESTS = {
+export const SCALED_REQUESTS = {
   /** Also for `check`, and for the commands that compare runs. */
   run: { unscaledMax: 5_000_000, kept: 100_000 },
   ask: { unscaledMax: 1_000_000, kept: 100_000 },
@@ -13,7 +13,7 @@ const REQUESTS = {
   editor: { unscaledMax: 2_000_000, kept: 200_000 },
 };
 
-export type ScaleUse = keyof typeof REQUESTS;
+export type ScaleUse = keyof typeof SCALED_REQUESTS;
 
 /**
  * The coarsest scale 1/k that keeps enough of a run's real requests.
@@ -21,7 +21,7 @@ export type ScaleUse = keyof typeof REQUESTS;
  * @param acceptedK the coarsest scale that allows a verdict
  */
 export function chooseScale(use: ScaleUse, requests: number, acceptedK: number): number {
-  const { unscaledMax, kept } = REQUESTS[use];
+  const { unscaledMax, kept } = SCALED_REQUESTS[use];
   if (requests <= unscaledMax) return 1;
   return Math.max(1, Math.min(acceptedK, Math.floor(requests / kept)));
 }
@@ -29,6 +29,10 @@ export function chooseScale(use: ScaleUse, requests: number, acceptedK: number):
 /** Whether hongbao may choose the scale: the file does not state one, and would run at 1/1. */
 export const isScaleOpen = (scenario: Scenario, tree: SourceNode): boolean =>
   scenario.run.scale === 1 && !isWritten(nodeAt(tree, ["run", "scale"]));
+
+/** Whether a command chooses a scale for these scenarios, if theirs is open. It may still have to choose 1/1. */
+export const isLarge = (use: ScaleUse, scenarios: readonly Scenario[], period: Partial<Span> = {}): boolean =>
+  scenarios.some((scenario) => requestsIn(scenario, period) > SCALED_REQUESTS[use].unscaledMax);
 
 /**
  * The scale of a command for files whose scale is open; 1 if they are small. Runs that are compared share it, so the smallest of the
@@ -39,9 +43,8 @@ export function defaultScale(
   scenarios: readonly Scenario[],
   period: Partial<Span> = {},
 ): number {
+  if (!isLarge(use, scenarios, period)) return 1;
   const requests = scenarios.map((scenario) => requestsIn(scenario, period));
-  const { unscaledMax, kept } = REQUESTS[use];
-  if (Math.max(...requests) <= unscaledMax) return 1;
-  const keepingK = Math.floor(Math.min(...requests) / kept);
+  const keepingK = Math.floor(Math.min(...requests) / SCALED_REQUESTS[use].kept);
   return chooseScale(use, Math.max(...requests), Math.min(keepingK, ...scenarios.map(coarsestScale)));
 }

@@ -1,79 +1,109 @@
-/** The size of a long run, and what would make it shorter. Commands print this before they begin. */
-import { rollups, sort } from "d3-array";
-import { countText } from "../../result/number-text.ts";
-import { planOfRung } from "../rungs.ts";
+/** The time of a slow command, and what would make it faster. Commands print this before they begin. */
+import { sum } from "d3-array";
+import { countText, durationText } from "../../result/number-text.ts";
+import type { Span } from "../../result/span.ts";
+import { listText } from "../../result/text/listed.ts";
 import type { Scenario } from "../scenario.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { scale } from "../units/unit.ts";
-import { coarsestWithin, type RunWindow, requestsIn, scaleLimits } from "./scale-notes.ts";
+import { chooseScale } from "./chosen-scale.ts";
+import { type LimitEdit, limitChain, type ScaleLimit } from "./limit-chain.ts";
+import { coarsestScale, requestsIn } from "./scale-notes.ts";
 
-interface RunCost {
-  /** Estimated number of simulated requests in one run at the scale 1/k. */
-  readonly requests: number;
+/** Runs of one scenario that a command expects to make. */
+export interface PlannedRuns extends Partial<Span> {
+  readonly scenario: Scenario;
   readonly k: number;
-  /** The coarsest scale that allows a verdict, if it is much faster. */
-  readonly fasterK: number | undefined;
-  /** The tightest limits on the scale, in ascending order. */
-  readonly limits: readonly (readonly [cause: string, k: number])[];
-  /** Whether degradation rules of services may act early at one of the two scales. */
-  readonly needsConfirmation: boolean;
+  readonly runs: number;
 }
 
-/** Number of simulated requests in a run from which a command takes minutes. */
-const LONG_REQUESTS = { "one run": 10_000_000, "many runs": 500_000 };
-export type Runs = keyof typeof LONG_REQUESTS;
+/** All runs of a command. The first entry is its main scenario, whose limits the user can remove. */
+export type Workload = readonly [PlannedRuns, ...PlannedRuns[]];
 
+interface RunCost {
+  /** Rough processor time of all runs [ms]. */
+  readonly durationMs: number;
+  readonly runs: number;
+  /** Estimated number of simulated requests in one run of the main scenario, at its scale 1/k. */
+  readonly requests: number;
+  readonly k: number;
+  /** A scale that allows a verdict, if it is much faster. */
+  readonly fasterK: number | undefined;
+  /** What keeps the command slow even at that scale, finest first. */
+  readonly limits: readonly ScaleLimit[];
+}
+
+/** Processor time for a simulated request [ms]. Large example systems took from half as long to half as long again. */
+const REQUEST_MS = 0.009;
+/** A command is slow from this processor time [ms]. */
+export const SLOW_MS = 180_000;
 /** A coarser scale is worth naming if it is this many times as fast. */
 const SPEED_UP_MIN = 2;
-const LIMITS_NAMED = 3;
 
-/**
- * Undefined if the command is quick. Unless the window gives a scale, a file's scale that is too coarse is replaced, as in a check.
- *
- * @param variants further scenarios that the command runs at the same scale
- */
-export function runCost(
-  scenario: Scenario,
-  window: RunWindow,
-  runs: Runs,
-  variants: readonly Scenario[] = [],
-): RunCost | undefined {
-  const realRequests = requestsIn(scenario, window);
-  if (realRequests < LONG_REQUESTS[runs]) return undefined;
-  const all = [scenario, ...variants].flatMap(scaleLimits);
-  const coarsest = coarsestWithin(all);
-  const { k = Math.min(scenario.run.scale, coarsest) } = window;
-  const requests = realRequests / k;
-  // One event simulates many of the gala's shakes, so their number says little about a scaled run.
-  if (requests < LONG_REQUESTS[runs] || (k > 1 && !hasOnlyCustomRequests(scenario))) return undefined;
-  const fasterK = coarsest >= SPEED_UP_MIN * k ? coarsest : undefined;
-  const limits = rollups(all, coarsestWithin, ([cause]) => cause).filter(
-    ([, most]) => most < SPEED_UP_MIN * coarsest,
-  );
+/** Rough processor time [ms]. One event simulates many of the gala's shakes, so their number says nothing about a scaled run. */
+export const durationOf = (workload: readonly PlannedRuns[]): number =>
+  sum(workload, (planned) => {
+    const { scenario, k, runs } = planned;
+    return k > 1 && !hasOnlyCustomRequests(scenario)
+      ? 0
+      : (REQUEST_MS * runs * requestsIn(scenario, planned)) / k;
+  });
+
+/** Undefined if the command is quick. */
+export function runCost(workload: Workload): RunCost | undefined {
+  const durationMs = durationOf(workload);
+  if (durationMs < SLOW_MS) return undefined;
+  const [main] = workload;
+  const { scenario, k } = main;
+  const realRequests = requestsIn(scenario, main);
+  const wantedK = chooseScale("ask", realRequests, Number.POSITIVE_INFINITY);
+  const atMainScale = workload.filter((planned) => planned.k === k);
+  const scenarios = new Set(atMainScale.map((planned) => planned.scenario));
+  const validK = Math.min(wantedK, ...[...scenarios].map((each) => coarsestScale(each)));
+  const fasterK = validK >= SPEED_UP_MIN * k ? validK : undefined;
+  const staysSlow = (durationOf(atMainScale) * k) / (fasterK ?? k) >= SLOW_MS;
   return {
-    requests,
+    durationMs,
+    runs: sum(workload, ({ runs }) => runs),
+    requests: realRequests / k,
     k,
     fasterK,
-    limits: sort(limits, ([, most]) => most).slice(0, LIMITS_NAMED),
-    needsConfirmation: (fasterK ?? k) > 1 && hasRulesForServices(scenario),
+    limits: staysSlow ? limitChain(scenario, wantedK / SPEED_UP_MIN) : [],
   };
 }
 
-const hasRulesForServices = (scenario: Scenario): boolean =>
-  scenario.ladder.rungs
-    .map((rung) => planOfRung(rung, scenario))
-    .some(({ isAtEdge, watched }) => isAtEdge || watched?.kind === "service");
+/** "25 min", "3 h" */
+export function roughDurationText(durationMs: number): string {
+  const unitMs = durationMs < 5_400_000 ? 60_000 : 3_600_000;
+  const count = Math.max(1, Math.round(Number((durationMs / unitMs).toPrecision(2))));
+  return durationText(unitMs * count);
+}
 
+/** A note has several lines if it lists limits. */
 export function costNotes(cost: RunCost | undefined): string[] {
   if (cost === undefined) return [];
-  const { requests, k, fasterK, limits, needsConfirmation } = cost;
+  const { durationMs, runs, requests, k, fasterK, limits } = cost;
+  const size = `${countText(Number(requests.toPrecision(2)))} requests at ${scale.print(k)}`;
+  const work = runs === 1 ? `a run simulates ${size}` : `about ${runs} runs, each of about ${size}`;
   const faster =
     fasterK === undefined ? "" : `; --scale ${scale.print(fasterK)} is faster, and fine enough for a verdict`;
-  return [
-    `a run simulates about ${countText(Number(requests.toPrecision(2)))} requests at ${scale.print(k)}${faster}`,
-    `the scale is limited by ${limits.map(([cause, most]) => `${cause} (${scale.print(most)})`).join(", ")}`,
-    ...(needsConfirmation
-      ? ["degradation rules can act too early in a scaled run, so confirm its result with --scale 1/1"]
-      : []),
-  ];
+  const time = `expect roughly ${roughDurationText(durationMs)} on one core: ${work}${faster}`;
+  if (limits.length === 0) return [time];
+  const lines = limits.map(({ cause, k, edit }) => `  ${scale.print(k)} by ${cause}${editText(edit)}`);
+  return [time, ["the scale is limited, in this order, to", ...lines].join("\n")];
+}
+
+function editText(edit: LimitEdit): string {
+  switch (edit.kind) {
+    case "turnOffFaults":
+      return `: turn off the fault ${listText(edit.names)} (off: true)`;
+    case "moveRequests":
+      return `: move the ${listText(edit.names)} requests into a second file`;
+    case "removeKeys":
+      return `: remove its ${listText(edit.names)}`;
+    case "changeKey":
+      return ": change or remove this key";
+    case "none":
+      return ": simulate a shorter period (--from, --to)";
+  }
 }

@@ -31,7 +31,7 @@ export interface SystemTask {
 /** A message from the page to the worker. Each stops the work on the task before. Answers repeat the `id`. */
 export type EngineTask = "stop" | (SystemTask & { readonly id: number; readonly files?: GivenFiles });
 
-/** The page simulates at scale 1/k, and `hongbao run` at 1/ownK. */
+/** The page simulates at scale 1/k, and the file's own scale is 1/ownK. */
 export interface PageScale {
   readonly k: number;
   readonly ownK: number;

@@ -2,26 +2,26 @@ import { mean, range, sum } from "d3-array";
 import { peakLoadOf } from "../../scenario/checks/traffic.ts";
 import { begunIn } from "../../scenario/flow/rates.ts";
 import { curvesOf } from "../../scenario/parts/traffic.ts";
+import { chooseScale, SCALED_REQUESTS } from "../../scenario/scale/chosen-scale.ts";
 import { coarsestScale, finerScale } from "../../scenario/scale/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import type { PageScale } from "./messages.ts";
 
-/** The most requests that the page simulates unasked, and how many it aims at if there are more. */
-const REQUESTS = { max: 2_000_000, aim: 200_000 };
 /** What a request of the gala costs beside another request: most are shakes, and one event simulates many shakes. */
 const GALA_WEIGHT = 0.1;
 const SAMPLES = 300;
 
-/** The scale of `hongbao run`, or a coarser one if people would wait too long after each click. */
+/** The file's scale, or a coarser one if people would wait too long after each click. */
 export function pageScale(scenario: Scenario): PageScale {
   const ownK = finerScale(scenario) ?? scenario.run.scale;
   const requests = requestsOf(scenario) * (hasOnlyCustomRequests(scenario) ? 1 : GALA_WEIGHT);
-  if (requests / ownK <= REQUESTS.max) return { k: ownK, ownK };
-  const quickK = roundedUp(requests / REQUESTS.aim);
+  const isQuickAt = (k: number) => requests / k <= SCALED_REQUESTS.editor.unscaledMax;
+  if (isQuickAt(ownK)) return { k: ownK, ownK };
+  const quickK = roundedUp(chooseScale("editor", requests, Number.POSITIVE_INFINITY));
   // A verdict is worth a longer wait.
   const decidingK = coarsestScale(scenario);
-  return { k: requests / decidingK <= REQUESTS.max ? Math.min(quickK, decidingK) : quickK, ownK };
+  return { k: isQuickAt(decidingK) ? Math.min(quickK, decidingK) : quickK, ownK };
 }
 
 /** Estimated number of requests that users begin in the run. */

@@ -1,44 +1,70 @@
 import { expect, test } from "vitest";
+import { limitChain } from "../../../src/scenario/scale/limit-chain.ts";
 import { runCost } from "../../../src/scenario/scale/run-cost.ts";
+import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
 import { web } from "../web.ts";
 
 const hour = (...set: string[]) => web("run.to=1h", ...set);
-const costOf = (...set: string[]) => runCost(hour(...set), {}, "many runs");
-const ORDERED = ["requests.get.does=[call: web, publish: jobs]", "queues.jobs={order: user}"];
-const RULE = [
-  "services.web.does=[wait: 50ms, {part: tips, does: [wait: 50ms]}]",
-  'ladder.rungs=[{name: tips, gives: web/tips, "on": 80%, "off": 15%}]',
-];
+const UNSCALABLE = ["requests.get.does=[call: web, publish: jobs]", "queues.jobs={visibilityTimeout: 30s}"];
+const editsOf = (...set: string[]) => limitChain(hour(...set), 15).map(({ cause, edit }) => [cause, edit]);
 
-test("The cost of long runs has their requests, a faster scale, and the component that limits it.", () => {
-  expect(costOf()).toEqual({
-    requests: 3_600_000,
-    k: 1,
-    fasterK: 100,
-    limits: [["services.web", 100]],
-    needsConfirmation: false,
-  });
+test("A slow command has its time, and a faster scale that keeps enough requests.", () => {
+  const cost = runCost([{ scenario: hour(), k: 1, runs: 10 }]);
+  expect(cost).toMatchObject({ requests: 3_600_000, runs: 10, k: 1, limits: [] });
+  expect(cost?.fasterK).toBe(Math.min(36, coarsestScale(hour())));
+  expect(cost?.durationMs).toBeCloseTo(324_000);
 });
 
 test("A short period, a coarse scale and a single run have no cost worth naming.", () => {
-  expect(runCost(hour(), { toMs: 60_000 }, "many runs")).toBeUndefined();
-  expect(runCost(hour(), { k: 20 }, "many runs")).toBeUndefined();
-  expect(runCost(hour(), {}, "one run")).toBeUndefined();
+  expect(runCost([{ scenario: hour(), k: 1, runs: 10, toMs: 60_000 }])).toBeUndefined();
+  expect(runCost([{ scenario: hour(), k: 20, runs: 10 }])).toBeUndefined();
+  expect(runCost([{ scenario: hour(), k: 1, runs: 1 }])).toBeUndefined();
 });
 
-test("A file whose scale is too coarse costs as much as the scale that a check uses.", () => {
-  expect(costOf(...ORDERED, "run.scale=1/100")).toMatchObject({
-    k: 1,
+test("Runs at a finer scale add to the time of a command.", () => {
+  const scenario = hour();
+  const cost = runCost([
+    { scenario, k: 20, runs: 20 },
+    { scenario, k: 1, runs: 9 },
+  ]);
+  expect(cost?.durationMs).toBeCloseTo(324_000);
+});
+
+test("A faster scale suits all scenarios that share it, and a command that stays slow has its limits.", () => {
+  const cost = runCost(
+    [hour(...UNSCALABLE), hour()].map((scenario) => ({ scenario, k: 1, runs: 10 })) as never,
+  );
+  expect(cost).toMatchObject({
     fasterK: undefined,
-    limits: [["queues.jobs.order", 1]],
+    limits: [{ cause: "queues.jobs.visibilityTimeout", k: 1 }],
   });
 });
 
-test("A faster scale suits all variants of a search.", () => {
-  expect(runCost(hour(), {}, "many runs", [hour("services.web.servers=50")])?.fasterK).toBe(25);
+test("The chain has every limit below the wanted scale, finest first.", () => {
+  const closed = "traffic.get.closed={clients: 80, think: 1s}";
+  expect(limitChain(hour(...UNSCALABLE, closed), 15).map(({ k }) => k)).toEqual([1, 8]);
 });
 
-test("Degradation rules of services need a confirmation, unless only 1/1 is valid.", () => {
-  expect(costOf(...RULE)?.needsConfirmation).toBe(true);
-  expect(costOf(...RULE, ...ORDERED)?.needsConfirmation).toBe(false);
+test("A limit that one fault causes is removed by turning off that fault only.", () => {
+  const edits = editsOf(
+    "requests.get.does=[call: web, publish: jobs]",
+    "queues.jobs={consumers: 4000}",
+    "faults=[{kind: stopConsumers, name: two, queue: jobs, consumers: 2, at: 10s, for: 10min}, {kind: stopConsumers, queue: jobs, at: 20min, for: 10min}]",
+  );
+  expect(edits).toContainEqual([expect.any(String), { kind: "turnOffFaults", names: ["two"] }]);
+});
+
+test("A limit of a rare request type is removed by moving that type, and one of a frequent type by its key.", () => {
+  const cause = "queues.jobs.visibilityTimeout";
+  const rare = ["requests.mail={does: [publish: jobs]}", "traffic.mail={background: [{rate: 10/s}]}"];
+  expect(editsOf(...rare, "queues.jobs={visibilityTimeout: 30s}")).toEqual([
+    [cause, { kind: "moveRequests", names: ["mail"] }],
+  ]);
+  expect(editsOf(...UNSCALABLE)).toEqual([[cause, { kind: "changeKey" }]]);
+});
+
+test("A limit of a busy service with an autoscaler is removed with the autoscaler.", () => {
+  const scaled =
+    "services.web={cores: 16, threads: 200, does: [logic: 250ms], scaling: {min: 20, max: 40}, servers: 20}";
+  expect(editsOf(scaled)).toEqual([["services.web", { kind: "removeKeys", names: ["scaling"] }]]);
 });

@@ -1,6 +1,7 @@
 import { percentText, rateText, wholeText } from "../../../result/number-text.ts";
 import { MISS_LABELS, type MissRow, rowsKey, rowText } from "../../../result/schema/miss.ts";
 import { figureText } from "../../../result/text/figure-text.ts";
+import { listText } from "../../../result/text/listed.ts";
 import { withoutRepeatedRows } from "../../../result/text/repeated-rows.ts";
 import { runAmongText } from "../../../result/text/seed-text.ts";
 import {
@@ -121,9 +122,27 @@ export function detailsOf(judged: Judged, scenario: CheckedScenario): string[] {
 /** What holds for all budgets of a scenario. */
 export function notesOf(scenario: CheckedScenario): string[] {
   const { caveat, onlyIf } = scenario;
-  return [caveat, onlyIf?.text, planText(scenario), confidenceText(scenario)].filter(
-    (note) => note !== undefined,
-  );
+  return [
+    caveat,
+    onlyIf?.text,
+    chosenScaleText(scenario),
+    planText(scenario),
+    confidenceText(scenario),
+  ].filter((note) => note !== undefined);
+}
+
+function chosenScaleText({ k, chosenScale, verdicts }: CheckedScenario): string | undefined {
+  if (chosenScale === undefined || chosenScale.k === 1) return undefined;
+  const { busy, close } = chosenScale;
+  const reasons = [
+    ...(busy.length > 0 ? [`${listText(busy)} became busy`] : []),
+    ...(close.length > 0 ? [`the verdict on ${listText(close.map((id) => `“${id}”`))} was close`] : []),
+  ];
+  const repeat =
+    reasons.length === 0 ? "" : ` The runs were repeated at 1/${k}, because ${reasons.join(", and ")}.`;
+  const hasAveragedSlices = k !== 1 && verdicts.some(({ slices }) => slices.all > 1);
+  const stalls = hasAveragedSlices ? " Slices show stalls at random times only with --scale 1/1." : "";
+  return `The file states no scale, so hongbao chose 1/${chosenScale.k}.${repeat}${stalls}`;
 }
 
 /** Introduces the rows of a missed budget, which prove no cause; undefined without rows. */

@@ -1,0 +1,70 @@
+/** Runs at a scale that hongbao chose. They are repeated at a finer scale if a light component becomes busy, and once more for a close verdict. */
+import type { ScaleChoice, Verdict } from "../../analysis/check/check-report.ts";
+import { isClose, repeatScale } from "../../analysis/check/close-verdict.ts";
+import { REPLICATIONS_MIN } from "../../analysis/check/limit.ts";
+import { neededScale } from "../../result/figures/busy-components.ts";
+import type { Replication } from "../../result/figures/figure.ts";
+import { budgetWords } from "../../result/text/verdict-table.ts";
+import type { Runnable } from "../engine.ts";
+import { discardedText } from "../options/chosen-window.ts";
+import { roughText } from "../terminal/progress-line.ts";
+import type { RunsContext } from "../with-runs.ts";
+
+/** What the runs at one scale have shown. */
+export interface ScaledRuns {
+  readonly replications: readonly Replication[];
+  /** The verdicts that a finer scale may change. */
+  readonly verdicts: readonly Verdict[];
+  /** Whether an interruption or an error has ended the runs. */
+  readonly isCutShort: boolean;
+}
+
+/** @param isProvisional whether a close verdict will be repeated, so that it needs no further seeds */
+type RunAtScale<Found> = (k: number, isProvisional: boolean) => Promise<Found>;
+
+export type Announcer = Pick<RunsContext, "announce" | "now">;
+
+/** The runs whose verdicts count, and how their scale came about. */
+export async function runsThatCount<Found extends ScaledRuns>(
+  { file, scenario, window: { k: chosenK = 1 } }: Runnable,
+  runAt: RunAtScale<Found>,
+  { announce, now }: Announcer,
+): Promise<{ found: Found; choice: ScaleChoice }> {
+  const choice: ScaleChoice = { k: chosenK, busy: [], close: [] };
+  const first = await runWithoutBusy(chosenK, true);
+  const { verdicts, isCutShort } = first.found;
+  const finerK = isCutShort ? undefined : repeatScale(verdicts, scenario, first.k);
+  if (finerK === undefined) return { found: first.found, choice };
+  choice.close = [...new Set(verdicts.filter((verdict) => isClose(verdict, scenario)).map(({ id }) => id))];
+  const seedsShare =
+    REPLICATIONS_MIN / Math.max(REPLICATIONS_MIN, ...verdicts.map((one) => one.replications));
+  const leftMs = first.tookMs * seedsShare * (first.k / finerK);
+  await announce(`${file}: ${provisionalText(verdicts, first.k, finerK, leftMs)}`);
+  return { found: (await runWithoutBusy(finerK, false)).found, choice };
+
+  async function runWithoutBusy(
+    k: number,
+    mayRepeat: boolean,
+  ): Promise<{ found: Found; k: number; tookMs: number }> {
+    const startMs = now();
+    const found = await runAt(k, mayRepeat && k > 1);
+    const needed = neededScale(found.replications);
+    if (found.isCutShort || needed === undefined || needed.k >= k)
+      return { found, k, tookMs: now() - startMs };
+    choice.busy = [...new Set([...choice.busy, ...needed.busy])];
+    await announce(`${file}: ${discardedText(needed, k)}`);
+    return runWithoutBusy(needed.k, mayRepeat);
+  }
+}
+
+function provisionalText(verdicts: readonly Verdict[], k: number, finerK: number, leftMs: number): string {
+  const lines = verdicts.map((verdict) => {
+    const { state, name, estimate, needs } = budgetWords({ ...verdict, replay: null });
+    return `  ${state}  ${name}: ${estimate} (limit: ${needs})`;
+  });
+  return [
+    `provisional verdicts at 1/${k}:`,
+    ...lines,
+    `A chosen scale does not decide a close case, so the runs are repeated at 1/${finerK}: about ${roughText(leftMs)} left`,
+  ].join("\n");
+}

@@ -1,0 +1,44 @@
+import type { Policy } from "../../analysis/check/check-report.ts";
+import { runsThatCount } from "../check/chosen-scale-runs.ts";
+import type { RunsContext } from "../with-runs.ts";
+import { judgeScenarios } from "./judge-changed.ts";
+import { runPairs } from "./run-pairs.ts";
+import { type ScenarioSides, sidesAtScale } from "./scenario-sides.ts";
+
+interface ComparisonOptions {
+  readonly seeds: readonly string[];
+  /** Whether both sides simulate the same. */
+  readonly isSame: boolean;
+  /** Whether the first result of each side is wanted, for charts. */
+  readonly withResult: boolean;
+  readonly policy: Policy;
+}
+
+/** Runs both sides and judges the change. A chosen scale is made finer for both sides, as in a check. `judged` is undefined after an interruption. */
+export async function runComparison(scenarios: ScenarioSides, options: ComparisonOptions, work: RunsContext) {
+  const [, changed] = scenarios.sides;
+  if (!changed.isScaleChosen) return runOnce(scenarios, options, work);
+  const { found } = await runsThatCount(
+    changed,
+    (k) => runOnce(sidesAtScale(scenarios, k), options, work),
+    work,
+  );
+  return found;
+}
+
+async function runOnce(
+  scenarios: ScenarioSides,
+  { seeds, isSame, withResult, policy }: ComparisonOptions,
+  work: RunsContext,
+) {
+  const judged = await judgeScenarios(scenarios, isSame, policy, (runs) =>
+    runPairs(scenarios.sides, { seeds, withResult, runs, ...work }),
+  );
+  return {
+    judged,
+    flags: scenarios.flags,
+    replications: judged?.sides.flatMap(({ replications }) => replications) ?? [],
+    verdicts: judged?.report?.scenarios.flatMap(({ verdicts }) => verdicts) ?? [],
+    isCutShort: judged === undefined,
+  };
+}

@@ -1,0 +1,39 @@
+import { overridesForPlan } from "../../analysis/capacity/load-range.ts";
+import type { SearchContext } from "../../analysis/capacity/trying.ts";
+import type { Window } from "../../analysis/execute/task.ts";
+import type { ExperimentSetup } from "../../analysis/search/base-run.ts";
+import { mergeOverrides } from "../../result/override-path.ts";
+import { architectureOf } from "../../scenario/by-kind.ts";
+import { affordsScale, coarsestScale } from "../../scenario/scale/scale-notes.ts";
+import { scale } from "../../scenario/units/unit.ts";
+import { flag } from "../command.ts";
+import { type CostOutput, plannedRuns, printCost } from "../options/print-cost.ts";
+
+/** The usual number of runs of a capacity plan. */
+const PLAN_RUNS = 200;
+
+/**
+ * Prints the time of a slow search before it begins. A plan's runs have the planned load, which may need a finer scale than today's.
+ *
+ * @param runs the number of runs to find the limit
+ */
+export async function printSearchCost(
+  file: string,
+  { overrides, read, window }: ExperimentSetup<Window>,
+  { runs, plan }: { runs: number; plan: SearchContext["plan"] },
+  output: CostOutput,
+): Promise<void> {
+  const scenario = read(overrides);
+  const ofLimit = plannedRuns({ scenario, window }, runs);
+  const planned = plan && architectureOf(read(mergeOverrides(overrides, overridesForPlan(scenario, plan))));
+  if (!planned || flag(output.args, "quiet")) return printCost(file, ofLimit, output);
+  const k = Math.min(window.k ?? planned.run.scale, coarsestScale(planned));
+  const ofPlan = plannedRuns({ scenario: planned, window: { ...window, k } }, PLAN_RUNS);
+  if (affordsScale(planned, k, window)) return printCost(file, [...ofPlan, ...ofLimit], output);
+  await printCost(file, ofLimit, output);
+  const option = `--scale ${scale.print(k)}`;
+  await output.terminal.stderr.write(
+    `${file}: the planned load needs a finer scale, so a plan may need ${option}\n`,
+  );
+  await printCost(`${file} with ${option}`, ofPlan, output);
+}
