@@ -198,6 +198,7 @@ const SLOW = [
   "system/servers/calls",
   "system/servers/combinations",
   "system/servers/haproxy",
+  "system/servers/light-components",
   "system/servers/processes",
   "model/replicas/workers",
   "web/editor/changes",
