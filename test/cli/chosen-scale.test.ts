@@ -8,6 +8,7 @@ import { main } from "../../src/cli/main.ts";
 import { scaleOf } from "../../src/cli/options/window-options.ts";
 import { commandOn, provisionalGoals } from "../../src/findings/first-screen/next-question.ts";
 import { decodeResult } from "../../src/result/decode.ts";
+import type { RunOptions } from "../../src/run/run-options.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 import { inSmallProject, save, textOf } from "./small-project.ts";
 
@@ -150,7 +151,7 @@ async function run(options: string, busyAt?: number) {
     if (loaded.kind === "lab") return loaded;
     return {
       ...loaded,
-      run: async (asked) => {
+      run: async (asked: RunOptions) => {
         const { k = 1 } = asked;
         scales.push(k);
         const result = await loaded.run({ ...asked, k: TEST_K });

@@ -1,10 +1,10 @@
-import { REPLICATIONS_MIN } from "../../analysis/check/limit.ts";
 import { plainLine } from "../../result/text/terminal-text.ts";
 import { byKind } from "../../scenario/by-kind.ts";
 import { type Arguments, type Command, type Context, listOption, setOption } from "../command.ts";
-import type { Loaded } from "../engine.ts";
+import type { Loaded, LoadedScenario } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
+import { chosenText } from "../options/chosen-window.ts";
 
 export const validateCommand: Command = {
   usage: "validate <files..>",
@@ -20,6 +20,17 @@ export const validateCommand: Command = {
   execute,
 };
 
+/** The usual number of runs of a short search. */
+const SEARCH_RUNS = 40;
+
+/** The scale that a run will get, and the time of a search if that is long. */
+function notesOnSize({ chosenK, costNotes }: LoadedScenario): string[] {
+  const k = chosenK?.({}, []) ?? 1;
+  const [time, ...limits] = costNotes?.({}, SEARCH_RUNS) ?? [];
+  const ofScale = k > 1 ? [chosenText(k)] : [];
+  return time === undefined ? ofScale : [...ofScale, `for a search, ${time}`, ...limits];
+}
+
 async function execute(args: Arguments, { terminal, engine, inputOf }: Context): Promise<ExitCode> {
   const problems: string[] = [];
   for (const file of listOption(args, "files")) {
@@ -27,7 +38,7 @@ async function execute(args: Arguments, { terminal, engine, inputOf }: Context):
       const loaded = await engine.load(inputOf(file), listOption(args, "set"));
       await terminal.stdout.write(`${file}: ok (${plainLine(loaded.name)})\n`);
       const scenarioNotes = byKind<Loaded, readonly string[]>(loaded, {
-        architecture: ({ notes, costNotes }) => [...notes(), ...(costNotes?.({}, REPLICATIONS_MIN) ?? [])],
+        architecture: (architecture) => [...architecture.notes(), ...notesOnSize(architecture)],
         lab: () => [],
       });
       const notes = [...loaded.overloads, ...scenarioNotes];

@@ -31,9 +31,10 @@ test("Runs at a finer scale add to the time of a command.", () => {
 });
 
 test("A faster scale suits all scenarios that share it, and a command that stays slow has its limits.", () => {
-  const cost = runCost(
-    [hour(...UNSCALABLE), hour()].map((scenario) => ({ scenario, k: 1, runs: 10 })) as never,
-  );
+  const cost = runCost([
+    { scenario: hour(...UNSCALABLE), k: 1, runs: 10 },
+    { scenario: hour(), k: 1, runs: 10 },
+  ]);
   expect(cost).toMatchObject({
     fasterK: undefined,
     limits: [{ cause: "queues.jobs.visibilityTimeout", k: 1 }],
