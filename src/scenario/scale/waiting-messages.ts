@@ -2,6 +2,7 @@
 import { range } from "d3-array";
 import { power } from "../../kernel/power.ts";
 import type { QueueSpec } from "../parts/queues.ts";
+import { NO_LIMIT } from "../units/unit.ts";
 import { waitingShare } from "./pools.ts";
 
 type QueueKeys = Pick<QueueSpec, "failure" | "retries" | "retryPause"> &
@@ -55,7 +56,7 @@ export function waitingForConsumers(
   { ratePerMs, consumers, messageMs }: QueueLoad,
 ): WaitingMessages {
   const lines = readBy === "owner" ? consumers : 1;
-  const utilisation = (ratePerMs * messageMs) / consumers;
+  const utilisation = consumers === NO_LIMIT ? 0 : (ratePerMs * messageMs) / consumers;
   const backlogShare = utilisation < 1 ? utilisation * waitingShare(consumers / lines, utilisation) : 1;
   // A Poisson number with this mean is above 0 as often as some line has a backlog.
   return { count: lines * Math.log(1 / (1 - backlogShare)), fromAgeMs: 0, toAgeMs: 0 };

@@ -27,6 +27,7 @@ const agesOf = (set: string[]) =>
 test.each([
   ["a lost region", []],
   ["a lost data centre", [fault("loseIdc, idc: w1")]],
+  ["a lost region with unlimited consumers", ["queues.mails.consumers=none"]],
   ["a lost publisher", ["queues.mails.in=[e1]"]],
   ["a lost broker", [...BROKERS, fault("loseBroker, queue: mails, broker: 0")]],
 ])("at a coarse scale, the real messages in %s age until it returns", async (_, set) => {
