@@ -23,6 +23,7 @@ requests: {get: {does: [call: web]}}
 services: {web: {servers: 100000, threads: 50, does: [wait: 100ms]}}
 budgets: [{id: fast, figure: meanLatency, step: get, max: 1s, maxIncrease: 50%}]
 `;
+const WITH_QUEUE = `${LARGE.replace("[call: web]", "[call: web, publish: jobs]")}queues: {jobs: {consumers: 10000, serviceTime: 1ms}}\n`;
 const CLOSE = "--set budgets.fast.max=190ms";
 const BUSY = { busy: ["services.web"], k: 20 };
 
@@ -113,6 +114,14 @@ test("The gate repeats only its close failures.", async () => {
   expect([faultsAt(60).size, faultsAt(6).size]).toEqual([2, 1]);
 });
 
+test("A failure that needs 1/1 is named by a survey, but run by the gate.", async () => {
+  save("large.yaml", `${WITH_QUEUE}failures: {contain: [consumer/jobs/down]}`);
+  const survey = await hongbao("ask large.yaml failures --only consumer/jobs/down --json");
+  const { rows, notRun } = JSON.parse(survey.stdout).failures;
+  expect([survey.code, rows, notRun]).toMatchObject([3, [], [{ needs: { k: 1 } }]]);
+  expect((await check()).scenario?.failures?.verdicts[0]?.runs).toBe(3);
+});
+
 test("Both sides of a comparison share the scale that the smaller side allows, or that one side states.", async () => {
   const scalesWith = async (change: string) => (await hongbao(`compare large.yaml --b ${change}`)).scales;
   expect(await scalesWith("traffic.load=0.5")).toEqual([30]);
@@ -134,10 +143,9 @@ test("A baseline keeps the scale with which it was written.", async () => {
 });
 
 test("A survey's scale ignores the faults of the file, which it replaces.", async () => {
-  const withQueue = `${LARGE.replace("[call: web]", "[call: web, publish: jobs]")}queues: {jobs: {consumers: 10000, serviceTime: 1ms}}\n`;
   save(
     "large.yaml",
-    `${withQueue}faults: [{kind: stopConsumers, queue: jobs, consumers: 1, at: 10s, for: 10s}]`,
+    `${WITH_QUEUE}faults: [{kind: stopConsumers, queue: jobs, consumers: 1, at: 10s, for: 10s}]`,
   );
   expect((await check("--seeds 5")).scales).toEqual([1]);
   expect((await hongbao("ask large.yaml failures --only service/web/down --no-why")).scales).toEqual([60]);
