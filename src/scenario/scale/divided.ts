@@ -5,12 +5,13 @@
 
 import { extent, min } from "d3-array";
 import { hasTrait } from "../../result/fault-traits.ts";
+import { callsOf } from "../flow/operations.ts";
 import { activeFaults, valuesByHand } from "../names.ts";
 import { faultTarget } from "../parts/faults.ts";
 import { namedCampuses, serversIn } from "../places/service-places.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { isInCells } from "../services/shards.ts";
-import type { ServiceSpec } from "../services/work.ts";
+import { listsOf, type ServiceSpec, serviceOf } from "../services/work.ts";
 import { WHOLE_MIN } from "./pools.ts";
 
 /** How a service's servers are divided. */
@@ -54,9 +55,16 @@ const isDivisible = (scenario: Scenario, name: string, service: ServiceSpec): bo
   !hasLimitsOfEachServer(service) &&
   !hasStateInEachServer(service) &&
   !hasPoolsToEachServer(scenario, name) &&
+  !callsOwnZone(scenario, service) &&
   !failsChecksByChance(scenario, name, service) &&
   !changesServers(scenario, name) &&
   scenario.regions.every((_, region) => areAlike(shardsIn(scenario, region, service)));
+
+/** Whether calls stay in the caller's data centre. A single simulated server would send them all to one. */
+const callsOwnZone = ({ services = {} }: Scenario, service: ServiceSpec): boolean =>
+  listsOf(service)
+    .flatMap((work) => callsOf(work))
+    .some(({ to, from }) => from === "nearest" || services[serviceOf(to)]?.routing === "sameZone");
 
 /** Whether an action or a restart adds and removes servers, which are whole simulated ones. */
 export const changesServers = (scenario: Scenario, name: string): boolean =>

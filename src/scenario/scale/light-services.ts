@@ -5,12 +5,14 @@
 import { min, sum } from "d3-array";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { busyCores, busyPlaces, estimateLoad, type PartLoad } from "../flow/flow.ts";
+import { growthWithoutCaches } from "../flow/moved-load.ts";
 import { shardLoads } from "../flow/shard-loads.ts";
 import { activeActions, activeFaults } from "../names.ts";
 import { planOfRung } from "../rungs.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { shardCount } from "../services/shards.ts";
 import { type ServiceSpec, serverCount } from "../services/work.ts";
+import { NO_LIMIT } from "../units/unit.ts";
 import { hitsCampus } from "./divided.ts";
 import { withDormantWork } from "./dormant-work.ts";
 import {
@@ -43,13 +45,55 @@ interface Service {
 export function lightScaleOfService(scenario: Scenario, name: string): number {
   const spec = scenario.services?.[name];
   if (spec === undefined || dependsOnCallsOfEachServer({ scenario, name, spec })) return NEVER_LIGHT;
-  const scales = resourcesOf(scenario, name).map(lightScaleOf);
+  const resources = resourcesOf(scenario, name);
+  if (overflowsInPause({ scenario, name, spec }) || isBusyWithoutCaches(scenario, name, resources))
+    return NEVER_LIGHT;
+  const scales = resources.map(lightScaleOf);
   if (spec.overload?.kind === "tokenBucket") scales.push(spec.overload.burst / TOKENS_MIN);
   if (spec.scaling !== undefined) {
     const rateRps = min(shardLoads(scenario, estimateLoad(scenario), name), rateOf) ?? 0;
     scales.push((rateRps * spec.scaling.every) / 1000 / READING_MIN);
   }
   return Math.min(...scales);
+}
+
+/** A run may overlook the backlog of a fault that is shorter than this [ms]. */
+const BRIEF_MS = 3000;
+/** A frozen server shows no load. After this time, most callers have given up, whether it refuses them or not [ms]. */
+const LONG_FREEZE_MS = 30_000;
+
+/** Whether a real server would refuse some of the calls that pile up in a pause. A light server has room for its k-th of them. */
+function overflowsInPause({ scenario, name, spec }: Service): boolean {
+  const freezes = grayFaults(scenario, name).filter(({ frozen }) => frozen === true);
+  const pausesMs = [
+    ...activeFaults(scenario).flatMap(({ for: forMs = NO_LIMIT }) => (forMs < BRIEF_MS ? forMs : [])),
+    ...freezes.flatMap(({ for: forMs = NO_LIMIT }) => (forMs < LONG_FREEZE_MS ? forMs : [])),
+  ];
+  const load = estimateLoad(scenario).services.get(name);
+  if (load === undefined) return false;
+  // The load of a database is that of its busiest instance.
+  const servers = Object.hasOwn(scenario.databases ?? {}, name) ? 1 : serverCount(spec, scenario);
+  return pausesMs.some((pauseMs) => {
+    const held = busyPlaces(load) + (rateOf(load) * pauseMs) / 1000;
+    return held / servers > roomInServer(spec, pauseMs);
+  });
+}
+
+/** The number of calls that a server can hold during a pause without refusing one. */
+function roomInServer({ threads, queue = NO_LIMIT, overload, calls }: ServiceSpec, pauseMs: number): number {
+  const working = threads === "none" ? NO_LIMIT : threads;
+  const mayShed = !["none", "tokenBucket"].includes(overload?.kind ?? "none");
+  const limit = overload?.kind === "concurrencyLimit" ? overload.limit : NO_LIMIT;
+  const pools = Object.values(calls).map(({ pool = NO_LIMIT, whenFull, poolTimeout = NO_LIMIT } = {}) =>
+    whenFull === "wait" && poolTimeout > pauseMs ? NO_LIMIT : pool,
+  );
+  return Math.min(mayShed ? working : working + queue, limit, ...pools);
+}
+
+/** A small cache fills again before a run notices the overload that its misses cause. */
+function isBusyWithoutCaches(scenario: Scenario, name: string, resources: readonly ResourceLoad[]): boolean {
+  const growth = growthWithoutCaches(scenario, (flow) => flow.services.get(name));
+  return resources.some(({ load, loadMax }) => growth * load > loadMax);
 }
 
 /** Whether something reacts to the number or the overlap of a single server's calls, of which a light server sees only a k-th. */

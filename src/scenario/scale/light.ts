@@ -6,6 +6,7 @@
 import { estimateLoad } from "../flow/flow.ts";
 import { begunTogether } from "../flow/rates.ts";
 import { queuesByName } from "../parts/queues.ts";
+import { curvesOf } from "../parts/traffic.ts";
 import type { Scenario } from "../scenario.ts";
 import { lightScaleOf, loadWithShortWaits, NEVER_LIGHT, type ResourceLoad } from "./light-load.ts";
 import { lightScaleOfService } from "./light-services.ts";
@@ -17,8 +18,14 @@ import { lockLoadOf } from "./set-data.ts";
 const REQUESTS_MIN = 10;
 
 /** The coarsest scale at which a component may keep its real size. */
-export const lightScale = (scenario: Scenario, component: ScaledComponent): number =>
-  Math.min(begunTogether(scenario) / REQUESTS_MIN, lightScaleByKind(scenario, component));
+export function lightScale(scenario: Scenario, component: ScaledComponent): number {
+  if (hasBatches(scenario)) return NEVER_LIGHT;
+  return Math.min(begunTogether(scenario) / REQUESTS_MIN, lightScaleByKind(scenario, component));
+}
+
+/** The requests of a batch wait for each other at any load, and a scaled run has only a k-th of each batch. */
+const hasBatches = ({ traffic }: Scenario): boolean =>
+  curvesOf(traffic).some(([, { batch = 1 }]) => batch > 1);
 
 function lightScaleByKind(scenario: Scenario, { kind, name }: ScaledComponent): number {
   switch (kind) {

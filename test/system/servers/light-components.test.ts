@@ -37,6 +37,7 @@ const secondWindow = ({ series }: Result, metric: string) => series.parts.servic
 const slowProvider = (delay: string) =>
   `faults=[{kind: grayPartner, partner: provider, delay: ${delay}, at: 10s, for: 10s}]`;
 const ONE_SERVER_DOWN = "faults=[{kind: loseServers, service: checkout, servers: 1, at: 10s, for: 10s}]";
+const BRIEF_FAULT = "faults=[{kind: grayPartner, partner: provider, delay: 1s, at: 10s, for: 700ms}]";
 
 describe("a light service", () => {
   test("sets no limit on the scale, but a busy one does", () => {
@@ -58,8 +59,39 @@ describe("a light service", () => {
     ],
     ["each server has a breaker", "services.checkout.calls.provider.breaker={location: server}"],
     ["a small pool refuses calls by chance", "services.checkout.calls.provider={pool: 12, whenFull: fail}"],
+    ["requests arrive in batches", "traffic.buy.batch=150"],
+    ["clients wait only briefly", "client.timeout={wifi: 10ms, cellular: 10ms}"],
+    [
+      "its queue overflows while it is frozen",
+      "faults=[{kind: grayService, service: checkout, frozen: true, at: 10s, for: 5s}]",
+      "services.checkout.queue=40",
+    ],
+    ["its queue overflows in a brief fault", BRIEF_FAULT, "services.checkout.queue=0"],
+    ["its pool overflows in a brief fault", BRIEF_FAULT, "services.checkout.calls.provider.whenFull=fail"],
   ])("is not light if %s", (_, ...set) => {
     expect(lightIn(...set)).toEqual([]);
+  });
+
+  test("stays light in a brief fault if its queue has room", () => {
+    expect(lightIn(BRIEF_FAULT)).toEqual(["services.checkout"]);
+  });
+
+  const FRONT = [
+    "requests.buy={does: [call: front]}",
+    "services.front={servers: 400, threads: none, does: [call: checkout], calls: {checkout: {timeout: 1s}}}",
+  ];
+
+  test("is not light if an action shortens its caller's timeout", () => {
+    const action = "actions=[{set: services.front.calls.checkout.timeout, to: 10ms, at: 5s}]";
+    expect(lightIn(...FRONT)).toEqual(["services.checkout"]);
+    expect(lightIn(...FRONT, action)).toEqual([]);
+  });
+
+  test("is not light if the misses of a lost cache overload it", () => {
+    const cached = [...FRONT, "services.front.calls.checkout.cache={hit: 90%, entries: 300}"];
+    const loss = "faults=[{kind: loseCallCache, service: front, at: 5s, for: 5s}]";
+    expect(lightIn(...cached, loss)).toEqual(["services.checkout"]);
+    expect(lightIn(...cached, loss, "traffic.load=5")).toEqual([]);
   });
 
   test("shows its real utilisation", async () => {

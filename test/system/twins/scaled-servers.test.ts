@@ -88,6 +88,16 @@ test("A fault of all servers takes each simulated server of each divided shard."
   expect(relativeError(scaled.errorRate, real.errorRate)).toBeLessThan(0.05);
 });
 
+const ZONES = "regions=[{id: eu, users: 100%, campuses: [a, b, c]}]";
+const readsOfDatabase = (keys: string) => [
+  "databases.store={primary: a, maxConnections: 100000, reads: {get: [wait: 0.1ms]}}",
+  `services.api.does=[logic: {exponential: 30ms}, {call: store/get, ${keys}}]`,
+];
+const CALLS_IN_ZONE = [
+  "services.store={servers: 3000, threads: none, routing: sameZone, does: [wait: 1ms]}",
+  "services.api.does=[logic: {exponential: 30ms}, call: store]",
+];
+
 test.each<[string, number, string[]]>([
   ["nothing that depends on single servers", 66, []],
   ["a hedged call", 10, ["services.web.calls.api.hedge=50ms"]],
@@ -102,6 +112,10 @@ test.each<[string, number, string[]]>([
   ["an action that adds servers", 10, ["actions=[{set: services.api.servers, to: 140, at: 1s}]"]],
   ["pools to each server", 10, ["services.web.calls.api={pool: 100, whenFull: wait, poolTo: server}"]],
   ["health checks that fail by chance", 10, [faults("kind: grayService, failures: 30%, at: 2s")]],
+  ["calls that stay in their zone", 10, [ZONES, ...CALLS_IN_ZONE]],
+  ["reads from the nearest instance", 10, [ZONES, ...readsOfDatabase("from: nearest")]],
+  ["a few round trips between zones", 66, [ZONES, ...readsOfDatabase("times: 2")]],
+  ["many round trips between zones", 10, [ZONES, ...readsOfDatabase("times: 80")]],
   ["unequal shards", 1, [api("servers: 7, shards: 2, cores: 32, does: [logic: 30ms]")]],
 ])("A service with %s allows the scale 1/%i.", (_, k, overrides) => {
   expect(scaleOf(...overrides)).toBe(k);
