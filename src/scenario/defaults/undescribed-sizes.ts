@@ -20,8 +20,9 @@ export function undescribedSizes(
   // Either key describes the access servers, and so changes the defaults of their cores and of `blocking`.
   const accessKeys = [ACCESS_SERVERS, "access.workers"];
   if (accessKeys.every(isOmitted)) sizes.push(...accessKeys);
-  const defaultLines = lines.filter((_, index) => isOmitted(`lines.${index}.bandwidth`));
-  return [...sizes, ...defaultLines.map(({ id }) => lineKey(id))];
+  // A written line needs a bandwidth, so a stored scenario can only omit all lines together.
+  if (lines.length > 0 && isOmitted("lines")) sizes.push("lines", ...lines.map(({ id }) => lineKey(id)));
+  return sizes;
 }
 
 /** Whether the file leaves the size with this key to the defaults. */

@@ -71,8 +71,8 @@ test("A run is lengthened twice at most, and only up to 300,000 requests.", () =
   ]);
 });
 
-test("A single server is simulated at scale 1/1.", () => {
-  expect(planOf(SERVER, "run.scale=1/10", "services.web.servers=400").first.broken.k).toBe(1);
+test("A single server gets the finer scale at which it still has some calls.", () => {
+  expect(planOf(SERVER, "run.scale=1/10", "services.web.servers=400").first.broken.k).toBe(2);
 });
 
 test.each([
