@@ -42,6 +42,7 @@ export function factsOf(result: CapacityResult): Fact[] {
     ...bottleneckFacts(result),
     ...curveFacts(result),
     ...fact("Not found", ...(order?.unmet.map((unmet) => unmetText(order, unmet)) ?? [])),
+    ...(order ? confirmationFacts(order) : []),
     ...notSearchedFacts(order?.notSearched),
     ...failureFacts(result),
     ...assumptionFacts(result),
@@ -50,16 +51,25 @@ export function factsOf(result: CapacityResult): Fact[] {
       "Simulated",
       demand &&
         `from ${timeOfDay(demand.start, demand.simulated.fromMs)} to ${timeOfDay(demand.start, demand.simulated.toMs)}`,
-      order && confirmationText(order),
     ),
     ...remarks,
   ];
 }
 
-function confirmationText({ choices, recommended }: Order): string | undefined {
-  if (recommended === null) return undefined;
-  const k = caseResultOf(choices[recommended], "planned")?.k;
-  return k === undefined ? undefined : `the check of option ${letterAt(recommended)} ran at the scale 1/${k}`;
+/** The scale that confirmed the recommendation, and the purchases that have only passed at the coarse scale of the search. */
+function confirmationFacts({ choices, recommended }: Order): Fact[] {
+  const planned = choices.map((choice) => caseResultOf(choice, "planned"));
+  const k = planned[recommended ?? -1]?.k;
+  if (recommended === null || k === undefined) return [];
+  const unconfirmed = planned.flatMap((cell, i) =>
+    cell?.verdict === "met" && cell.k === undefined ? letterAt(i) : [],
+  );
+  return fact(
+    "Checked",
+    `option ${letterAt(recommended)} was checked at the scale 1/${k}`,
+    unconfirmed.length > 0 &&
+      `not confirmed: ${listText(unconfirmed)}. A budget that is close to its limit may still be missed there, so run the option's check before you buy it`,
+  );
 }
 
 /** The commands to run next, each with its label. */

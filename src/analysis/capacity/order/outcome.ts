@@ -8,7 +8,8 @@ import { roundFigure } from "../../../result/text/round-figure.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { answeredIn } from "../../check/figures-of-runs.ts";
 import type { Judgement } from "../../experiment/judge.ts";
-import { resourceId } from "../parts-full.ts";
+import { bottlenecksOfMiss } from "../bottleneck.ts";
+import { NEARLY, partName, resourceId } from "../parts-full.ts";
 import type { HardSeed } from "./lessons.ts";
 import type { Reading } from "./smallest.ts";
 
@@ -57,6 +58,13 @@ export function sharesOf(
     lost: roundFigure(1 - answeredIn(runs), "share"),
     ...((hasLadder || degraded > 0) && { degraded: roundFigure(degraded, "share") }),
   };
+}
+
+/** The parts behind the budgets that an outcome does not meet, or else its busy parts. A fault may saturate others, which no budget needs. */
+export function partsBehind({ caseResult, result, rooms, bottlenecks }: Outcome): readonly Headroom[] {
+  const names = caseResult.goals.flatMap((goal) => bottlenecksOfMiss(result, goal)).map(({ part }) => part);
+  const named = rooms.filter((room) => names.includes(partName(result, room)));
+  return named.length > 0 ? named : bottlenecks(NEARLY);
 }
 
 /** The parts of a run, from a time on. */

@@ -20,6 +20,8 @@ defaults: neutral
 run: {to: 40s}
 regions: [{id: eu, users: 100%, campuses: [a, b]}]
 costs: {serviceServer: 50 EUR/month}
+access: {servers: 8}
+carriers: {uplink: {bandwidth: 100Gbps}, downlink: {bandwidth: 100Gbps}}
 traffic: {page: {background: [{rate: 12/s}]}}
 requests: {page: {does: [call: web, call: api, call: search, call: mysql, publish: mails]}}
 services:
@@ -173,7 +175,8 @@ test("A plan of an older version, whose rows have no counts, still has its table
 });
 
 test("A carrier's own link is bought, too, and a link that no carrier uses has no row.", () => {
-  const text = `${SHOP}carriers: {entries: [{id: tele, wifi: 100%, cellular: 100%, downlink: {bandwidth: 2Mbps}}]}`;
+  const entries = "entries: [{id: tele, wifi: 100%, cellular: 100%, downlink: {bandwidth: 2Mbps}}]";
+  const text = SHOP.replace("carriers: {", `carriers: {${entries}, `);
   const layouts = layoutsOf(text);
   const sizes = layouts.sizes.filter(({ key }) => key.startsWith("carriers."));
   const [order, option] = planOf(layouts, withCounts(TODAY, sizes, larger));

@@ -75,3 +75,26 @@ test("Long runs find a count to 6 % instead of 2 %, in fewer steps.", async () =
   expect(long.count).toBeLessThanOrEqual(1060);
   expect(long.steps).toBeLessThan(short.steps);
 });
+
+test("If a seed that is found while trimming refutes the sizes so far, the search enlarges them again.", async () => {
+  const servers = sizeOf("servers", 1);
+  const rooms = [
+    { load: { kind: {} }, span: [0, 1], full: { value: 0.97 }, lost: 0 },
+  ] as unknown as Headroom[];
+  let needed = 10;
+  const read = async (layout: Layout) => {
+    if (countIn(layout, servers) < 10) needed = 13;
+    return { isEnough: countIn(layout, servers) >= needed, rooms, bottlenecks: () => rooms };
+  };
+  const ceiling: Layout = new Map([[servers, 40]]);
+  const search = {
+    sizes: [servers],
+    floor: TODAY,
+    ceiling,
+    step: 0.1,
+    precision: 0.02,
+    isValid: () => true,
+    read,
+  };
+  expect(countIn(await smallest(search, new Map([[servers, 11]])), servers)).toBe(13);
+});
