@@ -84,9 +84,10 @@ function roomInServer({ threads, queue = NO_LIMIT, overload, calls }: ServiceSpe
   const working = threads === "none" ? NO_LIMIT : threads;
   const mayShed = !["none", "tokenBucket"].includes(overload?.kind ?? "none");
   const limit = overload?.kind === "concurrencyLimit" ? overload.limit : NO_LIMIT;
-  const pools = Object.values(calls).map(({ pool = NO_LIMIT, whenFull, poolTimeout = NO_LIMIT } = {}) =>
-    whenFull === "wait" && poolTimeout > pauseMs ? NO_LIMIT : pool,
-  );
+  const pools = Object.values(calls).flatMap((terms) => {
+    const outlastsPause = terms?.whenFull === "wait" && (terms.poolTimeout ?? NO_LIMIT) > pauseMs;
+    return outlastsPause ? [] : (terms?.pool ?? []);
+  });
   return Math.min(mayShed ? working : working + queue, limit, ...pools);
 }
 
