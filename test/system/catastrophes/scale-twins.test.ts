@@ -43,7 +43,7 @@ const REFUSES = { whenFull: "refuse" };
 const SYSTEMS: Record<string, readonly [k: number, file: Keys]> = {
   "one pool": [1, merged(partner({}), viaLoops(1, { pool: 24, ...FAILS }))],
   "many pools": [4, merged(partner({}), viaLoops(40, { pool: 1, ...FAILS }))],
-  "waiting pools": [4, merged(database({}), viaLoops(40, { pool: 2, whenFull: "wait" }, "x/r"))],
+  "waiting pools": [100, merged(database({}), viaLoops(40, { pool: 2, whenFull: "wait" }, "x/r"))],
   "two token buckets": [1, service({ servers: 2, ...bucket("200/s") })],
   "many token buckets": [4, service({ servers: 42, ...bucket("10/s") })],
   "concurrency limits": [4, service({ servers: 40, overload: { kind: "concurrencyLimit", limit: 1 } })],
@@ -58,7 +58,7 @@ const SYSTEMS: Record<string, readonly [k: number, file: Keys]> = {
   "a partner's connections": [1, partner({ connections: 100 })],
   "many connections of a partner": [4, partner({ connections: 480 })],
   "a partner that refuses": [4, partner({ connections: 480, ...REFUSES })],
-  "a partner's rate limit": [1, partner({ limit: "1500/s", ...REFUSES })],
+  "a partner's rate limit": [1200, partner({ limit: "1500/s", ...REFUSES })],
   "a partner's large bucket": [10, partner({ limit: "600/s", burst: 120, ...REFUSES })],
   "few consumers": [1, consuming({ consumers: 16 })],
   "many consumers": [4, consuming({ consumers: 40 })],
