@@ -13,7 +13,7 @@ export { isNearLimit };
 export const REPEAT_FACTOR = 10;
 
 /** Ages and lags are peaks, which few simulated messages show in some runs only. So their worst run counts. */
-const PEAK_METRICS: readonly string[] = ["queueAge", "lag"];
+export const PEAK_METRICS: readonly string[] = ["queueAge", "lag"];
 
 type Budgets = Pick<AnyScenario, "budgets">;
 

@@ -1,7 +1,9 @@
 /** Compares one system at 1/1 and at the coarsest scale that a build accepts. */
+import { repeatedAt } from "../../../src/analysis/check/close-verdict.ts";
 import { type Difference, differenceOf, SEEDS_MIN } from "./difference.ts";
 import { type Build, Runner, type Values } from "./runs.ts";
 import type { System } from "./system.ts";
+import { isClose, type RunsByScale, type Verdict, verdictsOf } from "./verdicts.ts";
 
 export interface Comparison {
   readonly system: System;
@@ -11,6 +13,16 @@ export interface Comparison {
   /** The scale that was compared. It is finer than `acceptedK` if a run found a component busy. At 1, nothing was compared. */
   readonly k: number;
   readonly differences: readonly Difference[];
+  readonly runs: readonly Values[];
+}
+
+/** A system's verdicts at its coarsest scale. */
+export interface Check {
+  readonly system: System;
+  readonly k: number;
+  readonly verdicts: readonly Verdict[];
+  /** Whether a check with the file's own limits is repeated. */
+  readonly isRepeated: boolean;
 }
 
 const SEEDS = 5;
@@ -20,7 +32,33 @@ export async function compare(system: System, build: Build): Promise<Comparison>
   const acceptedK = runner.coarsestScale();
   const { k, runs } = await validRuns(runner, acceptedK);
   const differences = k === 1 ? [] : await differencesOf(system, runner, runs);
-  return { system, acceptedK, cause: runner.limitingCause(), k, differences };
+  return { system, acceptedK, cause: runner.limitingCause(), k, differences, runs };
+}
+
+/** Judges a compared system as a check would, if it had chosen that scale. */
+export async function check({ system, k, runs: scaled }: Comparison, build: Build): Promise<Check> {
+  const runner = new Runner(build, system);
+  const first = await runner.realValues(1);
+  let second: Values | undefined;
+  let repeat: Values[] | undefined;
+  const runs: RunsByScale = {
+    k,
+    scaled,
+    real: async () => [first],
+    confirmed: async () => {
+      second ??= await runner.realValues(2);
+      return [first, second];
+    },
+    repeated: async () => {
+      repeat ??= (await validRuns(runner, repeatedAt(k))).runs;
+      // A component that is busy at the finer scale may need 1/1.
+      return repeat.length > 0 ? repeat : [first];
+    },
+  };
+  const verdicts: Verdict[] = [];
+  for (const budget of system.budgets) verdicts.push(...(await verdictsOf(budget, runs)));
+  const isRepeated = system.budgets.some((budget) => isClose(budget, runner.writtenLimit(budget.id), scaled));
+  return { system, k, verdicts, isRepeated };
 }
 
 /** If a run shows that its scale is too coarse, all seeds are repeated at the scale that it names. */

@@ -16,7 +16,7 @@ export interface Difference {
 }
 
 /** A difference matters if it reaches both the factor and the amount. Times are in ms. */
-const MATTERS: Record<Metric, { factor: number; amount: number }> = {
+export const MATTERS: Record<Metric, { factor: number; amount: number }> = {
   availability: { factor: 1.5, amount: 0.002 },
   "full responses": { factor: 1.5, amount: 0.02 },
   latency: { factor: 1.25, amount: 50 },
@@ -45,12 +45,15 @@ export function differenceOf(
   const real = mean(realValues);
   const scaled = mean(scaledValues);
   if (real === undefined || scaled === undefined || scaledValues.length < SEEDS_MIN) return undefined;
-  const metric = budget.answers === "full" ? "full responses" : budget.figure;
+  const metric = metricOf(budget);
   const { factor, amount } = MATTERS[metric];
   const standardError = Math.sqrt(varianceOfMean(realValues) + varianceOfMean(scaledValues));
   const margin = Math.max(amount, (factor - 1) * Math.min(real, scaled), STANDARD_ERRORS * standardError);
   return { budget: budget.id, metric, bias: biasOf(scaled - real, margin), real, scaled };
 }
+
+export const metricOf = ({ answers, figure }: Budget): Metric =>
+  answers === "full" ? "full responses" : figure;
 
 function biasOf(excess: number, margin: number): Bias {
   if (Math.abs(excess) < margin) return "none";
@@ -59,7 +62,7 @@ function biasOf(excess: number, margin: number): Bias {
 
 const varianceOfMean = (values: readonly number[]): number => (variance(values) ?? 0) / values.length;
 
-function impactsOf({ id, figure }: Budget, runs: readonly Values[]): number[] {
+export function impactsOf({ id, figure }: Budget, runs: readonly Values[]): number[] {
   const values = runs.flatMap((values) => values[id] ?? []);
   return figure === "availability" ? values.map((share) => 1 - share) : values;
 }

@@ -1,6 +1,8 @@
 /** The study's result as Markdown. */
+
 import { groupSort, median } from "d3-array";
-import type { Comparison } from "./compare.ts";
+import { repeatedAt } from "../../../src/analysis/check/close-verdict.ts";
+import type { Check, Comparison } from "./compare.ts";
 import { type Bias, type Difference, METRICS } from "./difference.ts";
 import type { Fault } from "./faults.ts";
 
@@ -73,6 +75,30 @@ function unscaledTable(all: readonly Comparison[]): string {
     return [cause, numbers.join(", ")];
   });
   return table(["1/1 is needed for", "systems"], rows);
+}
+
+export function verdictReportOf(checks: readonly Check[]): string {
+  const verdicts = checks.flatMap((check) => check.verdicts);
+  const stillScaled = checks.filter(({ k }) => repeatedAt(k) > 1).flatMap((check) => check.verdicts);
+  const repeatsIn = (some: readonly { isRepeated: boolean }[]) =>
+    some.filter(({ isRepeated }) => isRepeated).length;
+  const wrong = checks.flatMap(({ system, k, verdicts }) =>
+    verdicts
+      .filter(({ outcome }) => outcome !== "right")
+      .map(({ budget, outcome, limit, real, scaled, isRepeated }) => [
+        system.number,
+        budget,
+        outcome,
+        ...[limit, real, scaled].map(rounded),
+        `1/${isRepeated ? repeatedAt(k) : k}`,
+      ]),
+  );
+  return [
+    `Verdicts: ${verdicts.length}, of which ${wrong.length} are wrong.`,
+    `Repeated: ${repeatsIn(verdicts)}, of which ${repeatsIn(stillScaled)} at a scale coarser than 1/1.`,
+    `With their own limits, ${repeatsIn(checks)} of ${checks.length} systems are repeated.\n`,
+    table(["system", "budget", "outcome", "limit", "at 1/1", "scaled", "scale"], wrong),
+  ].join("\n");
 }
 
 const rounded = (value: number): number => Number(value.toPrecision(3));

@@ -48,6 +48,12 @@ export class Runner {
     return this.build.coarsestScale(this.scenario);
   }
 
+  /** The limit that the file gives a budget, as an impact: for an availability, the share of errors. */
+  writtenLimit(id: string): number {
+    const { min, max = 0 } = this.scenario.budgets.find((budget) => budget.id === id) ?? {};
+    return min === undefined ? max : 1 - min;
+  }
+
   /** The cause of the tightest limit on the scale. */
   limitingCause(): string {
     const tightest = least(this.build.scaleLimits(this.scenario), ([, limits]) => Math.min(...limits));
