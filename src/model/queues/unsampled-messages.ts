@@ -64,7 +64,7 @@ export class UnsampledMessages {
     let ageMs = 0;
     for (const { share, pauseMs } of this.retries) {
       if (position >= share) break;
-      ageMs += pauseMs;
+      ageMs += this.options.serviceMs.sample(this.stream) + pauseMs;
     }
     return ageMs;
   }
