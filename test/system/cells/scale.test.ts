@@ -86,12 +86,12 @@ test.each([
   expect(scaleOf(...set)).toBe(k);
 });
 
-test("a million requests a second get a verdict at 1/120, which a note names", async () => {
+test("a million requests a second get a verdict at a coarse scale, which a note names", async () => {
   const fasterUntil = (toMs: number) =>
-    runCost(system("busy-sets", ...MILLION), { fromMs: 0, toMs }, "one run")?.fasterK;
-  const k = scaleOf(...MILLION);
-  expect(k).toBeGreaterThanOrEqual(120);
-  expect(fasterUntil(60_000)).toBe(k);
+    runCost([{ scenario: system("busy-sets", ...MILLION), k: 1, runs: 1, fromMs: 0, toMs }])?.fasterK;
+  expect(scaleOf(...MILLION)).toBeGreaterThanOrEqual(600);
+  // The named scale keeps 100,000 of the 60 million requests.
+  expect(fasterUntil(60_000)).toBe(600);
   expect(fasterUntil(1000)).toBeUndefined();
   const result = await runOf("busy-sets", ...MILLION, "run={to: 26s, scale: 1/120}", "faults.0.for=12s");
   // 50,000 requests a second fail for half a second.
