@@ -337,13 +337,14 @@ test("A scale that is far too coarse gives no order.", async () => {
 });
 
 test("Sizes that need a far finer scale cannot be recommended, but as another option they are only undecided.", async () => {
-  // The load is just below the threshold of the rule.
+  // The load is just below the threshold of the rule, and chance decides how many requests its short window has.
   const trials = shopTrials([
     "run={to: 20s, drain: 5s, scale: 1/2000}",
     "traffic.page.background=[{rate: 100k/s}]",
     "access.servers=5000",
     "services.web={servers: 1730, cores: 16, threads: 1000, does: [logic: 20ms, {part: extras, does: [logic: 200ms]}]}",
-    'ladder={window: 1s, rungs: [{name: extras, gives: web/extras, "on": 80%, "off": 1%}]}',
+    "requests.page.admit=99.9%",
+    'ladder={window: 100ms, every: 100ms, rungs: [{name: extras, gives: web/extras, "on": 80%, "off": 1%}]}',
   ]);
   const first = new CaseSimulator(trials, "hongbao capacity shop.yaml");
   await expect(first.outcome([], PLANNED, "check")).rejects.toThrow(TooCoarse);

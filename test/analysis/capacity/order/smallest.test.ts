@@ -78,9 +78,7 @@ test("Long runs find a count to 6 % instead of 2 %, in fewer steps.", async () =
 
 test("If a seed that is found while trimming refutes the sizes so far, the search enlarges them again.", async () => {
   const servers = sizeOf("servers", 1);
-  const rooms = [
-    { load: { kind: {} }, span: [0, 1], full: { value: 0.97 }, lost: 0 },
-  ] as unknown as Headroom[];
+  const rooms = [{ full: { value: 1 }, lost: 0 }] as Headroom[];
   let needed = 10;
   const read = async (layout: Layout) => {
     if (countIn(layout, servers) < 10) needed = 13;
