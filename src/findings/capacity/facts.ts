@@ -62,13 +62,13 @@ function confirmationFacts({ choices, recommended }: Order): Fact[] {
   const k = planned[recommended ?? -1]?.k;
   if (recommended === null || k === undefined) return [];
   const unconfirmed = planned.flatMap((cell, i) =>
-    cell?.verdict === "met" && cell.k === undefined ? letterAt(i) : [],
+    cell?.verdict === "met" && cell.k === undefined ? `option ${letterAt(i)}` : [],
   );
   return fact(
     "Checked",
     `option ${letterAt(recommended)} was checked at the scale 1/${k}`,
     unconfirmed.length > 0 &&
-      `not confirmed: ${listText(unconfirmed)}. A budget that is close to its limit may still be missed there, so run the option's check before you buy it`,
+      `not confirmed: ${listText(unconfirmed)}. A budget that is close to its limit may still be missed, so run an option’s check before you buy it`,
   );
 }
 
@@ -190,7 +190,7 @@ function notSearchedFacts(notSearched: Order["notSearched"]): Fact[] {
   if (notSearched === undefined) return [];
   return fact(
     "Not searched",
-    listText(notSearched.options.map((option) => OTHER_OPTION_NAMES[option])),
+    ...notSearched.options.map((option) => OTHER_OPTION_NAMES[option]),
     `the runs are long, so the search stopped early. To continue it, repeat the command with \`--runs ${notSearched.runs}\``,
   );
 }
