@@ -1,6 +1,11 @@
 /** A search at a scale that hongbao chose only proposes a purchase. Its printed `check` chooses scales of its own, and those decide. */
+import { isNearLimit } from "../../check/close-verdict.ts";
+import { REPLICATIONS_MIN } from "../../check/limit.ts";
+import { forecast } from "../../experiment/judge.ts";
+import { searchLimitsOf } from "../../experiment/left-to-gate.ts";
 import { PLANNED } from "./cases.ts";
-import { areEqual, countIn, type Layout, TODAY, withCounts } from "./layout.ts";
+import type { Row } from "./choices.ts";
+import { areEqual, countIn, covers, type Layout, TODAY, withCounts } from "./layout.ts";
 import type { PlanProgress } from "./progress.ts";
 import type { Purchase, Purchases } from "./purchases.ts";
 import {
@@ -11,6 +16,7 @@ import {
   tellRecommendation,
   withGate,
 } from "./recommend.ts";
+import { isScaleChosen } from "./verdict.ts";
 
 /** The recommendation after its confirmation. If that refutes it, the purchases are enlarged, or else nothing is recommended. */
 export async function confirm(proposal: Recommendation, progress: PlanProgress): Promise<Recommendation> {
@@ -48,6 +54,23 @@ async function enlargeAll(purchases: Purchases, { tried, ceiling }: Recommendati
     all.push(isFound(purchase) ? await purchases.enlarge({ ...purchase, layout }, ceiling) : purchase);
   }
   return all;
+}
+
+/** A purchase that is smaller than the confirmed one is undecided as planned, if only the chosen scale has decided a close budget. */
+export function unlessCloseCase(row: Row, { purchases, chosen }: Recommendation): Row {
+  const { simulator, layouts } = purchases;
+  const [planned, ...others] = row.outcomes;
+  if (!isScaleChosen(simulator.trials) || chosen === undefined || covers(row.layout, chosen.layout))
+    return row;
+  if (planned?.caseResult.verdict !== "met" || planned.caseResult.k !== undefined) return row;
+  const limits = searchLimitsOf(simulator.read(layouts.overridesOf(row.layout)));
+  const goals = forecast(limits, planned.runs, REPLICATIONS_MIN)
+    .filter((verdict) => verdict.estimate !== null && isNearLimit(verdict.estimate, verdict))
+    .map(({ id }) => id);
+  if (goals.length === 0) return row;
+  const why = "a budget is met too narrowly for the scale of the search, so only its check can decide";
+  const caseResult = { ...planned.caseResult, verdict: "undecided" as const, goals, why };
+  return { ...row, outcomes: [{ ...planned, caseResult }, ...others] };
 }
 
 const including = (layout: Layout, other: Layout): Layout =>

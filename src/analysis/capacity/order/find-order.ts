@@ -15,6 +15,7 @@ import { sideBySide } from "../side-by-side.ts";
 import type { Allowance } from "./allowance.ts";
 import { type Case, FAILURE, labelOf, PLANNED } from "./cases.ts";
 import { choiceOf, rowsOf } from "./choices.ts";
+import { unlessCloseCase } from "./confirm.ts";
 import { areEqual, type Layout, TODAY } from "./layout.ts";
 import type { Outcome } from "./outcome.ts";
 import { plannedDemand } from "./planned-demand.ts";
@@ -51,7 +52,7 @@ export async function findOrder(
   const columns = failures.length > 0 ? [PLANNED, more, FAILURE] : [PLANNED, more];
   // Less work cannot make the minimum smaller than no purchase.
   const hasLess = minimum.outcome.isEnough && !areEqual(minimum.layout, TODAY);
-  const rows = await progress.stage("comparison", (options) =>
+  const searchedRows = await progress.stage("comparison", (options) =>
     rowsOf(
       purchases.after(options, [surviving.purchases, full.purchases]),
       tried.filter(isFound),
@@ -60,6 +61,7 @@ export async function findOrder(
       hasLess ? less : undefined,
     ),
   );
+  const rows = searchedRows.map((row) => unlessCloseCase(row, recommendation));
   const recommended = chosen && rows.find(({ layout }) => areEqual(layout, chosen.layout));
   const asPlanned = chosen?.outcome;
   const bought =

@@ -80,6 +80,18 @@ test("A recommendation is shown first, and then confirmed at the scale of its pr
   });
 });
 
+test("A smaller purchase that meets a budget narrowly is undecided at a chosen scale, and met at a stated one.", async () => {
+  const narrow = [...SMALL, "budgets=[{id: fast, figure: latency, step: page, quantile: 50%, max: 750ms}]"];
+  const verdictWith = async (isScaleOpen: boolean) => {
+    const order = await (await planOf(narrow, { k: 2, isScaleOpen })).order();
+    return [choiceFor(order, "minimum"), recommendedIn(order)].map((choice) => choice?.cells[0]?.verdict);
+  };
+  expect([await verdictWith(true), await verdictWith(false)]).toEqual([
+    ["undecided", "met"],
+    ["met", "met"],
+  ]);
+});
+
 test("A stated scale is neither replaced nor left out of the printed check.", async () => {
   const { runs, order } = await planOf(SMALL, { k: 2, isScaleOpen: false });
   expect(new Set(runs.map(({ k }) => k))).toEqual(new Set([2]));
