@@ -153,7 +153,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const hasSpareRuns =
     textOption(args, "runs") === undefined && architecture !== undefined && ranges.length === 1;
   const { isScaleOpen } = await import("../../scenario/scale/chosen-scale.ts");
-  const { finestAffordableScale } = await import("../../scenario/scale/scale-notes.ts");
+  const { finestScaleOfSearch } = await import("../../scenario/scale/scale-notes.ts");
   const isOpenScale =
     architecture !== undefined &&
     textOption(args, "scale") === undefined &&
@@ -164,7 +164,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     window,
     seeds: seedsOf(textOption(args, "seed") ?? first.run.seed, runsMax),
     isScaleOpen: isOpenScale,
-    finestK: isOpenScale ? finestAffordableScale(architecture, window) : undefined,
+    finestK: isOpenScale ? finestScaleOfSearch(architecture, window) : undefined,
   };
   const mixes = ranges.length > 1 ? await pricedMixes(file, ranges, setup) : undefined;
   const store = new FolderStore(join(folder, "runs"));

@@ -19,7 +19,7 @@ const PLAN_RUNS = 200;
  */
 export async function printSearchCost(
   file: string,
-  { overrides, read, window }: ExperimentSetup<Window>,
+  { overrides, read, window, finestK = Number.POSITIVE_INFINITY }: ExperimentSetup<Window>,
   { runs, plan }: { runs: number; plan: SearchContext["plan"] },
   output: CostOutput,
 ): Promise<void> {
@@ -29,7 +29,8 @@ export async function printSearchCost(
   if (!planned || flag(output.args, "quiet")) return printCost(file, ofLimit, output);
   const k = Math.min(window.k ?? planned.run.scale, coarsestScale(planned));
   const ofPlan = plannedRuns({ scenario: planned, window: { ...window, k } }, PLAN_RUNS);
-  if (affordsScale(planned, k, window)) return printCost(file, [...ofPlan, ...ofLimit], output);
+  if (k >= finestK || affordsScale(planned, k, window))
+    return printCost(file, [...ofPlan, ...ofLimit], output);
   await printCost(file, ofLimit, output);
   const option = `--scale ${scale.print(k)}`;
   await output.terminal.stderr.write(

@@ -75,6 +75,8 @@ export class ProgressLine {
   }
 
   #text({ clock, share, isGuess, events }: Step, nowMs: number): string {
+    // A run that is discarded and repeated counts its events from 0 again.
+    if (events < (this.#recent.at(-1)?.events ?? 0)) this.#recent = [{ atMs: nowMs, events }];
     const recent = this.#recent.filter(({ atMs }) => nowMs - atMs <= SPEED_OVER_MS);
     const since = recent[0] ?? this.#recent.at(-1) ?? { atMs: this.#startedMs, events: 0 };
     this.#recent = [...recent, { atMs: nowMs, events }];

@@ -5,7 +5,12 @@ import { memoryStore } from "../../../src/analysis/search/memory-store.ts";
 import { Trials } from "../../../src/analysis/search/trials.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";
-import { coarsestScale, lightComponents } from "../../../src/scenario/scale/scale-notes.ts";
+import {
+  affordsScale,
+  coarsestScale,
+  finestScaleOfSearch,
+  lightComponents,
+} from "../../../src/scenario/scale/scale-notes.ts";
 import { surveyed } from "../../analysis/failures/surveyed.ts";
 import { expectWithin } from "../cells/systems.ts";
 import { scenarioOf } from "../laws/small-night.ts";
@@ -92,6 +97,12 @@ describe("a light service", () => {
     const loss = "faults=[{kind: loseCallCache, service: front, at: 5s, for: 5s}]";
     expect(lightIn(...cached, loss)).toEqual(["services.checkout"]);
     expect(lightIn(...cached, loss, "traffic.load=5")).toEqual([]);
+  });
+
+  test("does not keep a capacity search from the scale that it needs when it is busy", () => {
+    const hours = shop("run={to: 10h, scale: 1/1}");
+    expect(affordsScale(hours, 1, { k: 20 })).toBe(false);
+    expect(finestScaleOfSearch(hours, { k: 20 })).toBe(1);
   });
 
   test("shows its real utilisation", async () => {
