@@ -151,6 +151,17 @@ test("A survey's scale ignores the faults of the file, which it replaces.", asyn
   expect((await hongbao("ask large.yaml failures --only service/web/down --no-why")).scales).toEqual([60]);
 });
 
+test("The runs of a survey and of the gate keep enough requests, however long the file's run is.", async () => {
+  const hour = LARGE.replace("{to: 60s}", "{to: 1h}").replace("rate: 100000/s", "rate: 2000/s");
+  save("large.yaml", `${hour}failures: {contain: [service/web/down]}`);
+  expect((await check()).scales.slice(0, 2)).toEqual([72, 3]);
+  expect((await hongbao("ask large.yaml failures --only service/web/down --no-why")).scales).toEqual([3]);
+});
+
+test("A trace names its chosen scale.", async () => {
+  expect((await hongbao("trace large.yaml")).stderr).toContain("1/60");
+});
+
 /** Runs the file, and returns the scales that it asked for. */
 async function run(options: string, busyAt?: number) {
   const scales: (number | undefined)[] = [];

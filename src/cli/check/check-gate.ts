@@ -14,13 +14,13 @@ import { Gate } from "../../analysis/failures/gate.ts";
 import { type GateRow, gateNotes, unjudgedIn } from "../../analysis/failures/gate-row.ts";
 import { withProvoked } from "../../analysis/failures/provoked.ts";
 import { type FailureRuns, runsOfFailures } from "../../analysis/failures/survey-cost.ts";
+import { surveyScale } from "../../analysis/failures/survey-scale.ts";
 import { type ExperimentSetup, windowOf } from "../../analysis/search/base-run.ts";
 import { memoryStore } from "../../analysis/search/memory-store.ts";
 import { type Store, Trials } from "../../analysis/search/trials.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { listText } from "../../result/text/listed.ts";
 import { requiredFailures } from "../../scenario/failures/required.ts";
-import { defaultScale } from "../../scenario/scale/chosen-scale.ts";
 import { workRangeOf } from "../../scenario/services/work-range.ts";
 import type { GateSource, Runnable } from "../engine.ts";
 import { InputError } from "../input-error.ts";
@@ -76,11 +76,11 @@ export async function withGate(
   };
 }
 
-/** The gate's runs without their seeds. They replace the file's faults, so these do not limit a chosen scale. No scale is then too fine for a row. */
+/** The gate's runs without their seeds. If hongbao chooses their scale, none is too fine for a row. */
 function setupOf({ window, isScaleChosen }: Runnable, { scenario, overrides, read }: GateSource): GateSetup {
   const stated = windowOf(scenario, window);
   if (!isScaleChosen) return { overrides, read, window: stated };
-  const k = defaultScale("run", [{ ...scenario, faults: [] }], window);
+  const k = surveyScale("run", scenario, window);
   return { overrides, read, window: { ...stated, k }, finestK: 1 };
 }
 

@@ -21,6 +21,7 @@ import { EXIT, type ExitCode } from "../exit-code.ts";
 import { writeFiles } from "../files/output-folder.ts";
 import { outputFile } from "../files/paths.ts";
 import { InputError } from "../input-error.ts";
+import { chosenText } from "../options/chosen-window.ts";
 import { runOptions, singleRunOptions, timeOption, WINDOW_OPTIONS } from "../options/window-options.ts";
 import { withProgress } from "../terminal/progress-line.ts";
 
@@ -105,6 +106,8 @@ async function execute(args: Arguments, { terminal, engine, files, inputOf }: Co
   const where = await placesOf(listOption(args, "where"), scenario);
   const [out] = listOption(args, "perfetto").map((path) => outputFile(path, "trace.json"));
   if (out !== undefined) await files.prepare({ files: [out] });
+  const chosenK = givenOptions.k === undefined ? scenario.chosenK?.(options, []) : undefined;
+  if (chosenK !== undefined && chosenK > 1) await terminal.stderr.write(`${file}: ${chosenText(chosenK)}\n`);
 
   const wanted = { step: stepNumber, fromMs: atMs, count, accepts: accepts(where, ended) };
   const { timeOfDay } = await import("../../result/text/clock-text.ts");

@@ -25,7 +25,11 @@ export async function chosenWindow(
   const { window } = windowOptions(args, own.scenario);
   const scenarios = all.flatMap(({ scenario }) => architectureOf(scenario) ?? []);
   if (!isLarge(use, scenarios, window)) return undefined;
-  const k = defaultScale(use, scenarios, window);
+  return windowAtChosenScale(args, own, defaultScale(use, scenarios, window));
+}
+
+/** The window of a file for which hongbao has chosen the scale 1/k. */
+export function windowAtChosenScale(args: Arguments, own: Candidate, k: number): JudgedWindow {
   const chosen: JudgedWindow = {
     ...windowOptions({ ...args, scale: scale.print(k) }, own.scenario),
     isScaleChosen: true,

@@ -53,7 +53,7 @@ export function chanceNote({ goals, runs, of, seed, open }: NonNullable<Result["
 const provisionalNote = ({ scale }: Result, budget: string): Note =>
   note(
     "provisional",
-    `not met by a wide margin, so the chosen scale 1/${scale.k} cannot decide; \`hongbao check\` repeats such a verdict at a finer scale`,
+    `the chosen scale 1/${scale.k} decides only budgets that are met by a wide margin; \`hongbao check\` repeats other verdicts at a finer scale`,
     [budget],
   );
 
