@@ -388,12 +388,15 @@ export class Trials<Of extends Window = Required<Window>> {
     if (signal?.aborted) throw new Stopped();
   }
 
-  /** Reserves events for jobs of one scale. @throws RunLimitError if too few are left */
+  /** Reserves events for jobs, which mostly have one scale. @throws RunLimitError if too few are left */
   private async take(jobs: readonly Job[]): Promise<void> {
-    const missing = new Set<string>();
-    for (const job of jobs) if (!(await this.areStored([job]))) missing.add(job.key);
+    const missing = new Map<string, number>();
+    for (const job of jobs) if (!(await this.areStored([job]))) missing.set(job.key, job.task.k ?? 1);
     const k = jobs[0]?.task.k ?? 1;
     if (missing.size > this.runsLeftAt(k)) this.refuse();
+    // A variant may need a finer scale than the run, and then takes far more events than the others.
+    const finerScales = [...missing.values()].filter((each) => each < (this.options.own?.scale.k ?? 1));
+    if (finerScales.some((each) => finerScales.length > this.runsLeftAt(each))) this.refuse();
     this.isOwnScale ||= missing.size > 0 && k === this.options.own?.scale.k;
   }
 

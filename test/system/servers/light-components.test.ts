@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import { windowOf } from "../../../src/analysis/search/base-run.ts";
 import { memoryStore } from "../../../src/analysis/search/memory-store.ts";
-import { Trials } from "../../../src/analysis/search/trials.ts";
+import { RunLimitError, Trials } from "../../../src/analysis/search/trials.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";
 import {
@@ -155,6 +155,18 @@ describe("a run that finds a light component busy", () => {
     expect((await trialsOf(1).result([slowProvider("1s")])).scale.k).toBe(1);
     expect((await trialsOf(1).result([slowProvider("100ms")])).scale.k).toBe(20);
     expect((await trialsOf(5).result([slowProvider("1s")])).scale.busy).toEqual(["services.checkout"]);
+  });
+
+  test("leaves a search its limit on events, if one variant of several needs a finer scale", async () => {
+    const { setup, options } = trialsOf(1);
+    const own = await run(shop());
+    const trials = new Trials(setup, { ...options, own: { ...own, events: 1e6 }, eventsMax: 5e6 });
+    const variants = [
+      [],
+      ["faults=[{kind: grayService, service: checkout, servers: 1, slower: 4, at: 10s}]"],
+    ];
+    const search = trials.replications(variants.map((overrides) => ({ overrides, seeds: 1 })));
+    await expect(search).rejects.toBeInstanceOf(RunLimitError);
   });
 
   test("gives a survey's row at the finer scale", async () => {
