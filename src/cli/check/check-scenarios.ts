@@ -9,7 +9,7 @@ import {
   VERDICTS,
   type Verdict,
 } from "../../analysis/check/check-report.ts";
-import { isSurelyClose } from "../../analysis/check/close-verdict.ts";
+import { isSurelyClose, withoutProvoked } from "../../analysis/check/close-verdict.ts";
 import { type CoarseScale, coarseVerdict } from "../../analysis/check/coarse-verdict.ts";
 import { Decision } from "../../analysis/check/decide.ts";
 import { budgetFigures, describedIn } from "../../analysis/check/figures-of-runs.ts";
@@ -26,7 +26,6 @@ import { mergedAssumptions } from "../../result/schema/verdict-assumption.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { msg, plainText } from "../../result/text/message.ts";
 import { runAmongText } from "../../result/text/seed-text.ts";
-import { provokedBudgets } from "../../scenario/budgets/provoked.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { offeredLoad } from "../../scenario/checks/traffic.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
@@ -121,12 +120,6 @@ function endingEarly(decision: Decision, { isScaleChosen }: Runnable, isProvisio
   };
 }
 
-/** A budget that only a failure can test has no data at any scale, and gets its verdict from the gate. */
-function withoutProvoked(verdicts: readonly Verdict[], { gate }: Runnable): Verdict[] {
-  const provoked = gate === undefined ? [] : provokedBudgets(gate.scenario).map(({ id }) => id);
-  return verdicts.filter(({ id, verdict }) => verdict !== "no data" || !provoked.includes(id));
-}
-
 /** @param isProvisional whether a close verdict will be repeated at a finer scale */
 async function checkBudgets(
   runnable: Runnable,
@@ -167,7 +160,7 @@ async function checkBudgets(
     checked: withRows(checked, texts, runnable.flags, options.seenRuns),
     ran: runnable,
     replications: [replicated, ...ends.map((end) => end.replicated)].flatMap((runs) => runs.replications),
-    verdicts: withoutProvoked(sure, runnable),
+    verdicts: withoutProvoked(sure, runnable.gate?.scenario),
     isCutShort: signal.aborted || replicated.error !== null,
   };
 }

@@ -134,6 +134,30 @@ test.each([
   expect([...new Set(runs.map(({ k }) => k))]).toEqual(scales);
 });
 
+test("The gate of a recommendation repeats a close row, but a budget that it has to test causes no finer check.", async () => {
+  const large = [
+    "run.to=10s",
+    "regions=[{id: us, users: 100%, campuses: [us-a, us-b]}]",
+    "traffic.page.background=[{rate: 1M/s}]",
+    "services.web={servers: 10000, threads: 1000, cores: 40, does: [wait: 100ms, call: db/order]}",
+    // A failover to an asynchronous replica may lose writes, so its row does not pass.
+    "databases.db={primary: us-a, replicas: [{in: us-b}], failover: 10s, cores: 10000, maxConnections: 10M, writes: {order: [wait: 1ms]}}",
+    "failures={contain: [database/db/down]}",
+    "budgets=[{id: up, figure: availability, min: 80%}, {id: rto, figure: rto, of: db, max: 1min, severity: warn}]",
+  ];
+  const scales = { check: new Set<number | undefined>(), gate: new Set<number | undefined>() };
+  const replace = (task: Task): Task => {
+    const isOfGate = task.scenario.budgets.some(({ id }) => id.startsWith("settled:"));
+    scales[isOfGate ? "gate" : "check"].add(task.k);
+    return { ...task, k: 50_000 };
+  };
+  await planOf(large, { k: 5000, replace });
+  expect([[...scales.check], [...scales.gate]]).toEqual([
+    [5000, 100],
+    [100, 10],
+  ]);
+});
+
 test("Other options get only their allowance, whatever is stored, and more runs continue them.", async () => {
   const trials = shopTrials(["run.to=20s", "traffic.page.background=[{rate: 24/s}]"]);
   const progress = new PlanProgress(trials.options);
