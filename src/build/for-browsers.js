@@ -21,7 +21,7 @@ export default {
 };`;
 
 /** Vega registers all its transforms, also those for kinds of charts that no report has. */
-const UNUSED_TRANSFORMS = /^vega-(?:geo|force|hierarchy|voronoi|wordcloud|crossfilter)$/;
+const UNUSED_TRANSFORMS = /^vega-(?:geo|force|hierarchy|voronoi|wordcloud|crossfilter|label|regression)$/;
 const NOTHING = "\0nothing";
 
 const forBrowsers = {
