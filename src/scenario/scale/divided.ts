@@ -16,8 +16,9 @@ import { WHOLE_MIN } from "./pools.ts";
 
 /** How a service's servers are divided. */
 export interface Division {
-  /** The service is divided at any scale 1/k with a larger k. */
+  /** The service is divided at the scales 1/k with a k above the first, and up to the second. Beyond it, no whole core is left to divide. */
   readonly wholeUpTo: number;
+  readonly dividedUpTo: number;
   /** By region: the number of equal pieces of each shard, which a fault can take one by one. Each has at least one simulated server. */
   readonly pieces: readonly number[];
   /** Real servers of the smallest piece. */
@@ -36,7 +37,9 @@ export function divisionOf(scenario: Scenario, name: string): Division | undefin
       : [];
   });
   const smallestPiece = min(sizes) ?? 1;
-  return { wholeUpTo: Math.max(1, smallestPiece / WHOLE_MIN), pieces, smallestPiece };
+  const wholeUpTo = Math.max(1, smallestPiece / WHOLE_MIN);
+  const dividedUpTo = smallestPiece * (service.cores ?? Number.POSITIVE_INFINITY);
+  return { wholeUpTo, dividedUpTo, pieces, smallestPiece };
 }
 
 export const hasLimitsOfEachServer = ({ overload, scaling, calls }: ServiceSpec): boolean =>
