@@ -45,10 +45,15 @@ const keysByBudget = ({ goals = [] }: Result) =>
 
 test.each([
   ["saas", { up: ["databases.db.maxConnections"] }],
-  ["wallet", { fast: ["carriers.access.wifi.loss", "carriers.access.4g.loss"] }],
   ["festival", { answered: ["access.blocking"] }],
 ])("the defaults that decide a budget of %s are named, and no others", async (name, expected) => {
   expect(keysByBudget((await searched(firstFile(name))).result)).toEqual(expected);
+});
+
+test("two defaults are named if each alone misses the budget", async () => {
+  // Each of the two networks loses a message of over 0.5 % of all requests.
+  const { result } = await searched(firstFile("wallet").replace("quantile: 99%", "quantile: 99.7%"));
+  expect(keysByBudget(result)).toEqual({ fast: ["carriers.access.wifi.loss", "carriers.access.4g.loss"] });
 });
 
 test("a deciding queue has the metric of a run without it, replaces its note, and changes no verdict", async () => {
