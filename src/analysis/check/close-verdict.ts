@@ -3,8 +3,7 @@
  * the user stated is never repeated. docs/explanation/accuracy-scale.md has the study behind the factors.
  */
 import { isNearLimit } from "../../result/figures/near-limit.ts";
-import { provokedBudgets } from "../../scenario/budgets/provoked.ts";
-import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
+import type { AnyScenario } from "../../scenario/scenario.ts";
 import type { Verdict } from "./check-report.ts";
 import { REPLICATIONS_MIN } from "./limit.ts";
 
@@ -23,12 +22,6 @@ export function repeatScale(verdicts: readonly Verdict[], scenario: Budgets, k: 
   const closeVerdicts = verdicts.filter((verdict) => isClose(verdict, scenario));
   if (k === 1 || closeVerdicts.length === 0) return undefined;
   return Math.min(...closeVerdicts.map((verdict) => scaleToDecide(verdict, k)));
-}
-
-/** A budget that only a failure can test has no data at any scale, and gets its verdict from the scenario's gate. */
-export function withoutProvoked(verdicts: readonly Verdict[], scenario: Scenario | undefined): Verdict[] {
-  const provoked = scenario?.failures === undefined ? [] : provokedBudgets(scenario).map(({ id }) => id);
-  return verdicts.filter(({ id, verdict }) => verdict !== "no data" || !provoked.includes(id));
 }
 
 /** Whether a budget is not met, or met so narrowly that the error of a scale could decide it. */

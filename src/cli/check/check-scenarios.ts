@@ -9,7 +9,7 @@ import {
   VERDICTS,
   type Verdict,
 } from "../../analysis/check/check-report.ts";
-import { isSurelyClose, withoutProvoked } from "../../analysis/check/close-verdict.ts";
+import { isSurelyClose } from "../../analysis/check/close-verdict.ts";
 import { type CoarseScale, coarseVerdict } from "../../analysis/check/coarse-verdict.ts";
 import { Decision } from "../../analysis/check/decide.ts";
 import { budgetFigures, describedIn } from "../../analysis/check/figures-of-runs.ts";
@@ -26,6 +26,7 @@ import { mergedAssumptions } from "../../result/schema/verdict-assumption.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { msg, plainText } from "../../result/text/message.ts";
 import { runAmongText } from "../../result/text/seed-text.ts";
+import { withoutProvoked } from "../../scenario/budgets/provoked.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { offeredLoad } from "../../scenario/checks/traffic.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";

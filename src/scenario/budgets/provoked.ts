@@ -9,3 +9,12 @@ export const provokedBudgets = ({ budgets }: Scenario): Budget[] =>
     (budget) =>
       PROVOKED.includes(budget.figure) && budget.severity !== "off" && !("when" in budget && budget.when),
   );
+
+/** A budget that only a failure can test has no data at any scale, and gets its verdict from the scenario's gate. */
+export function withoutProvoked<Judged extends { readonly id: string; readonly verdict: string }>(
+  verdicts: readonly Judged[],
+  scenario: Scenario | undefined,
+): Judged[] {
+  const provoked = scenario?.failures === undefined ? [] : provokedBudgets(scenario).map(({ id }) => id);
+  return verdicts.filter(({ id, verdict }) => verdict !== "no data" || !provoked.includes(id));
+}
