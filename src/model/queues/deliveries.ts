@@ -2,6 +2,7 @@ import { sort } from "d3-array";
 import { NEVER } from "../base/never.ts";
 import type { DeliveryId, MessageId } from "../base/numbers.ts";
 import type { QueueParts } from "./consumers.ts";
+import { acceptsLateAcknowledgements } from "./queue-options.ts";
 
 /** A message that was given to a consumer. Its record is reused when neither the broker nor the consumer needs it any more. */
 export class Delivery {
@@ -73,7 +74,7 @@ export class Deliveries {
     return deliveryId;
   }
 
-  /** The consumer has done its work. Returns false if the message will be tried again. */
+  /** The consumer has done its work. Returns false if it knows that the message will be tried again. */
   complete(deliveryId: DeliveryId): boolean {
     const { options, ring, attempts, ages, counts } = this.parts;
     const delivery = this.all[deliveryId];
@@ -87,8 +88,10 @@ export class Deliveries {
         ring.markHandled(messageId);
       }
       isFinished = isAcknowledged;
-    } else if (isAcknowledged) attempts.acknowledgeNow(messageId);
-    else if (this.isOpen(delivery)) {
+    } else if (isAcknowledged) {
+      // A consumer whose acknowledgement is refused has done its work, and goes on with its batch.
+      if (delivery.isAwaited || acceptsLateAcknowledgements(options)) attempts.acknowledgeNow(messageId);
+    } else if (this.isOpen(delivery)) {
       ages.note(messageId, options.simulation.now);
       this.fail(delivery, +attempts.pauseMs(messageId));
       isFinished = ring.isFinished(messageId);

@@ -112,6 +112,10 @@ export const noticesKilledConsumers = ({
 }: MessageQueueOptions): boolean =>
   visibilityTimeout === undefined || sessionTimeout !== undefined || readBy === "owner";
 
+/** Whether an acknowledgement after `visibilityTimeout` still counts, as in standard SQS and NATS. SQS FIFO, RabbitMQ and Kafka refuse it. */
+export const acceptsLateAcknowledgements = (options: MessageQueueOptions): boolean =>
+  options.ordered !== true && !noticesKilledConsumers(options);
+
 /** Whether consumers are simulated one by one, which is slower than simulating them as a pool. */
 export function hasSingleConsumers(options: MessageQueueOptions): boolean {
   // The end of a call to a service is not known in advance, so a pool cannot compute it.

@@ -179,6 +179,33 @@ describe.each([
   test("leaves no dead letter", () => {
     expect(jobs([...LATE, "retries=0"], [], ...way).dead).toBe(0);
   });
+
+  test.each([[["order=user"]], [["sessionTimeout=2min"]], [["partitions=4", "readBy=owner"]]])(
+    "is refused with %s",
+    (broker) => {
+      const rare = "traffic.order.background.0.rate=0.5/s";
+      const late = jobs([...LATE, ...broker, "retries=2"], [], ...way, rare);
+      expect(late.owed).toBeGreaterThan(0);
+      expect([late.dead, late.duplicatesStopped]).toEqual([late.owed, 2 * late.owed]);
+      const inTime = jobs([...LATE, ...broker, "visibilityTimeout=20s"], [], ...way, rare);
+      expect([inTime.written, inTime.dead, inTime.duplicatesStopped]).toEqual([inTime.owed, 0, 0]);
+    },
+  );
+});
+
+test.each([
+  ["a FIFO queue", ["order=user", "largest=50%"], 4],
+  ["a standard queue", [], 0],
+])("If a batch outlasts the visibility timeout of %s, its late messages come again.", (_, broker, again) => {
+  const queue = ["consumers=1", "batch={size: 10, wait: 1s}", "serviceTime={constant: 150ms}"];
+  const { owed, duplicatesStopped } = jobs(
+    [...queue, "visibilityTimeout=1s", ...broker],
+    [],
+    "traffic.order={batch: 10, background: [{rate: 0.5/s}]}",
+  );
+  expect(owed).toBeGreaterThan(0);
+  expect(duplicatesStopped).toBeGreaterThanOrEqual((again * owed) / 10);
+  expect(duplicatesStopped > 0).toBe(again > 0);
 });
 
 test("Messages that outlive the `ttl` are lost work, and others are not.", async () => {
