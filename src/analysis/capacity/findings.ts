@@ -5,13 +5,19 @@ import { warningText } from "../../findings/run/caveat.ts";
 import type { SystemPart } from "../../result/capacity/system.ts";
 import type { Caveat, Replication } from "../../result/figures/figure.ts";
 import { countText } from "../../result/number-text.ts";
+import { headroomByPart } from "../../result/parts/headroom.ts";
 import { mapWords, type SizeWords, units, withName, wordsOfSize } from "../../result/parts/kinds.ts";
 import type { PartLoad } from "../../result/parts/part-loads.ts";
 import type { Result } from "../../result/result.ts";
 import { plainText } from "../../result/text/message.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
 import { begunTogether } from "../../scenario/flow/rates.ts";
-import { extraCost, type SizeParameter, sizeParametersOf } from "../../scenario/parameters/levers.ts";
+import {
+  enlarges,
+  extraCost,
+  type SizeParameter,
+  sizeParametersOf,
+} from "../../scenario/parameters/levers.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
@@ -37,8 +43,8 @@ export function findingsOf(
   const [first] = results;
   // If a size was varied, windows with faults count, too, because the size must suffice during faults.
   const parts = isOfLoad ? busyByLoad(results, last) : results.map((result) => busyParts(result, () => true));
-  const levers = sizeParametersOf(scenario);
   const atLimit = results[last] ?? first;
+  const levers = sizeParametersOf(scenario, headroomByPart(atLimit));
   return {
     own: {
       load: scenario.traffic.load ?? 1,
@@ -94,12 +100,12 @@ function sizeOf(
   load: PartLoad,
 ): SystemPart["size"] {
   // A queue that fills up under more load needs more consumers: more places would only fill up later.
-  const isEnlarged = (kind: PartLoad["kind"]) =>
+  const isEnlarged = (lever: SizeParameter) =>
     load.kind.family === "queues"
-      ? kind.family === "queues" && kind.mayLag !== undefined
-      : kind === load.kind;
+      ? lever.name === load.name && lever.kinds.some(({ mayLag }) => mayLag !== undefined)
+      : enlarges(lever, load);
   const all = levers
-    .filter(({ kinds, name }) => kinds.some(isEnlarged) && (name === undefined || name === load.name))
+    .filter(isEnlarged)
     .map((lever) => ({ lever, cost: extraCost(scenario, lever, 2 * lever.count) ?? 0 }));
   // If several sizes enlarge the part, the cheapest priced one is named, otherwise the first.
   const [cheapest = all[0]] = all.filter(({ cost }) => cost > 0).sort((a, b) => a.cost - b.cost);

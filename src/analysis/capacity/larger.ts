@@ -134,14 +134,14 @@ function inArchitecture(
 ): Enlargement | undefined {
   const read = (overrides: Overrides) => trials.scenarioAt(overrides) as Scenario;
   const scenario = read([]);
+  const rooms = headroomByPart(result);
   const factors = new Map(lacking.map(({ size, factor }) => [size.key, factor]));
   const servers = sizesOf(scenario, result).filter(({ places, scales }) => places && scales === undefined);
   // Unlike a plan, this advice also raises limits that cannot be bought, such as those of a partner.
-  const others = sizeParametersOf(scenario)
+  const others = sizeParametersOf(scenario, rooms)
     .filter(({ key }) => factors.has(key) && servers.every((size) => size.key !== key))
     .map(sizeOfLever);
   const layouts = new Layouts([...servers, ...others], read);
-  const rooms = headroomByPart(result);
   const layout = withCounts(TODAY, layouts.sizes, (size) => {
     const { key, today, unit } = size;
     const busiest = max(servers, (one) => (one.key === key ? busyOf(one, rooms) : 0));

@@ -20,7 +20,8 @@ import {
 } from "../../scenario/flow/flow.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import { parametersOf } from "../../scenario/parameters/assumptions.ts";
-import { resized, type SizeParameter, sizeParametersOf } from "../../scenario/parameters/levers.ts";
+import { enlarges, resized, type SizeParameter, sizeParametersOf } from "../../scenario/parameters/levers.ts";
+import { LINK_BUFFER } from "../../scenario/parts/carriers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import {
   type ConnectionDemand,
@@ -39,13 +40,13 @@ export function undersizedParameters(
   result: Result,
   saturated: readonly Headroom[] = partsWithLittleHeadroom(result),
 ): SizeParameter[][] {
-  const levers = sizeParametersOf(scenario).filter((lever) => !onlyBuffers(scenario, lever));
+  const levers = sizeParametersOf(scenario, headroomByPart(result)).filter(
+    (lever) => !onlyBuffers(scenario, lever),
+  );
   const { access, services } = estimateLoad(scenario);
   const ways = new Map<string, SizeParameter[]>();
   for (const { load } of saturated) {
-    const all = levers.filter(
-      ({ kinds, name }) => kinds.includes(load.kind) && (name === undefined || name === load.name),
-    );
+    const all = levers.filter((lever) => enlarges(lever, load));
     ways.set(all.map(({ key }) => key).join(), all);
   }
   const found = levers.flatMap((lever) => [...ways.values()].filter(([usual]) => usual === lever));
@@ -104,8 +105,10 @@ const CPU_SHARE_MIN = 0.5;
 /** Overrides that give a setting this size; empty if the scenario does not use it. */
 export function resizeOverrides(scenario: Scenario, lever: SizeParameter, to: number): Overrides {
   const before = new Map(parametersOf(scenario).map(({ path, value }) => [path, value]));
+  // A carrier that gets a link of its own needs no override for the default buffer.
+  const omitted = lever.links === undefined ? undefined : LINK_BUFFER;
   return parametersOf(resized(scenario, lever, to))
-    .filter(({ path, value }) => before.get(path) !== value)
+    .filter(({ path, value }) => (before.get(path) ?? omitted) !== value)
     .map(({ path, value }) => `${path}=${value.includes(": ") ? `{${value}}` : value}`);
 }
 

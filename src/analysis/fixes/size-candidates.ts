@@ -1,10 +1,16 @@
-import { placeIn } from "../../result/component-id.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { type Headroom, hasLittleHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import type { Result } from "../../result/result.ts";
 import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
 import { activeFaults } from "../../scenario/names.ts";
-import { inRegion, outside, type SizeParameter, sizeParametersOf } from "../../scenario/parameters/levers.ts";
+import {
+  enlarges,
+  isServers,
+  outside,
+  type SizeParameter,
+  sizeParametersOf,
+} from "../../scenario/parameters/levers.ts";
+import { regionOfServers } from "../../scenario/places/new-servers.ts";
 import { lostPlaces, survivingServers } from "../../scenario/places/surviving.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { serverCount } from "../../scenario/services/work.ts";
@@ -50,9 +56,9 @@ export function sizeCandidates(scenario: Scenario, result: Result) {
     )
     .map((lever) => ({ ...lever, isCounted: Number.isInteger(lever.count) }));
   // More databases also mean more queues, and would seem to help for that reason.
-  const isUsed = ({ key, name, kinds }: SizeParameter) =>
-    (name !== undefined && !key.startsWith("lines.")) ||
-    rooms.some(({ load, full }) => kinds.includes(load.kind) && full.value >= USED);
+  const isUsed = (lever: SizeParameter) =>
+    (lever.name !== undefined && !lever.key.startsWith("lines.")) ||
+    rooms.some(({ load, full }) => enlarges({ ...lever, name: undefined }, load) && full.value >= USED);
   // More servers may help only because each of them brings a pool, which costs nothing.
   const pools = crowded.filter(
     ({ key }) => key.endsWith(".pool") && lacked.some(({ name }) => key.startsWith(`services.${name}.`)),
@@ -66,7 +72,7 @@ export function sizeCandidates(scenario: Scenario, result: Result) {
     lacked: fitted(lacked),
     pools: fitted(pools),
     crowded: fitted(crowded),
-    used: fitted(sizeParametersOf(scenario).filter(isWorthTrying)),
+    used: fitted(sizeParametersOf(scenario, rooms).filter(isWorthTrying)),
     lastResorts: fitted(lastResortsIn(near)),
     ofBadServers: fitted(lastResortsIn(sizeParametersOf(scenario).filter(isOfBadServer))),
     cores: fitted(cores),
@@ -100,15 +106,14 @@ function withMaxKept(scenario: Scenario, lever: SizeParameter): SizeParameter {
   };
 }
 
-/** Servers are added only in the region that lacks them, if that is a single one, and in no place that a fault takes. */
+/** Servers are added only in the regions that lack them, or else in all, and in no place that a fault takes. */
 function whereNeeded(scenario: Scenario, lever: SizeParameter, rooms: readonly Headroom[]): SizeParameter {
-  const lacking = rooms.filter((room) => room.load.name === lever.name && hasLittleHeadroom(room));
-  const [region, ...others] = new Set(lacking.map(({ load }) => placeIn(load.part)));
+  if (!isServers(lever)) return lever;
   const lost = lostPlaces(scenario);
-  const isOfOneRegion = others.length === 0 && scenario.regions.some(({ id }) => id === region);
-  if (region === undefined || !isOfOneRegion || lost.includes(region)) return outside(scenario, lever, lost);
-  const narrowed = inRegion(scenario, lever, region);
-  if (narrowed !== lever) return narrowed;
-  const elsewhere = scenario.regions.flatMap(({ id, campuses }) => (id === region ? [] : [id, ...campuses]));
-  return outside(scenario, lever, [...lost, ...elsewhere]);
+  const lacking = rooms
+    .filter((room) => enlarges(lever, room.load) && hasLittleHeadroom(room))
+    .map(({ load }) => regionOfServers(scenario, load));
+  const needy = scenario.regions.filter(({ id }) => lacking.includes(id) && !lost.includes(id));
+  const others = needy.length === 0 ? [] : scenario.regions.filter((region) => !needy.includes(region));
+  return outside(scenario, lever, [...lost, ...others.flatMap(({ id, campuses }) => [id, ...campuses])]);
 }

@@ -2,12 +2,7 @@ import { isClearlyMore } from "../../result/derived/significance.ts";
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import type { Cure } from "../../result/schema/fixes.ts";
-import {
-  extraCost,
-  resizedCount,
-  type SizeParameter,
-  sizeParametersOf,
-} from "../../scenario/parameters/levers.ts";
+import { extraCost, type SizeParameter, sizeParametersOf } from "../../scenario/parameters/levers.ts";
 import { totalOf } from "../../scenario/parts/access.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -455,7 +450,7 @@ export function sizeEdit(scenario: Scenario, lever: SizeParameter, size: SizeEdi
   return {
     kind: "size",
     key,
-    size: { ...size, to: resizedCount(scenario, lever, size.to) },
+    size,
     isMinimum: key === `services.${name}.servers` && minimum === size.from,
   };
 }

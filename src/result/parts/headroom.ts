@@ -45,6 +45,12 @@ export const hasNoHeadroom = ({ full, lost, load, span }: Headroom): boolean =>
 export const hasLittleHeadroom = (part: Headroom): boolean =>
   hasNoHeadroom(part) || part.full.value >= CROWDED;
 
+/** Utilisations that differ by less than this share may do so by chance. */
+const UTILISATION_TOLERANCE = 0.2;
+
+export const areEquallyBusy = (utilisation: number, other: number): boolean =>
+  Math.abs(utilisation - other) <= UTILISATION_TOLERANCE * utilisation;
+
 /** Factor by which a component's load could grow. */
 export const headroomFactor = (part: Headroom): number => (hasNoHeadroom(part) ? 1 : 1 / part.full.value);
 
@@ -86,10 +92,10 @@ function worstRefusals(
   return worst;
 }
 
-/** Several resources of a service report the same refusals. Only the busiest of these resources has caused them. */
+/** Several resources of a service or a carrier report the same refusals. Only the busiest of these resources has caused them. */
 function withOwnRefusalsOnly(resource: Headroom, all: readonly Headroom[]): Headroom {
   const { kind, part } = resource.load;
-  if (kind.family !== "services" || resource.lost === 0) return resource;
+  if (!["services", "carriers"].includes(kind.family) || resource.lost === 0) return resource;
   const reportsSameRefusals = ({ load }: Headroom) => load.part === part && load.kind.lost === kind.lost;
   const isAnotherBusier = all.some(
     (other) => reportsSameRefusals(other) && other.full.value > resource.full.value,

@@ -25,7 +25,7 @@ export interface Size extends SizeWords {
   readonly keys: readonly [string, ...string[]];
   /** Its words in a system that is not divided into sets, if they differ. */
   readonly undivided?: SizeWords;
-  /** Words for the first key alone, if others grow with it. */
+  /** Its words on a slider, if they differ. */
   readonly alone?: string;
   /** The cause in words if there is too little of it, instead of "too few ...": "the rate limit of *". */
   readonly blamed?: string;
@@ -110,11 +110,12 @@ const SETS = counted(["sets.count", "sets.joins.*.count"], units("set"), {
   price: { key: "set", of: "sets" },
 });
 
-const [UP, DOWN] = ["carriers.uplink.bandwidth", "carriers.downlink.bandwidth"] as const;
-/** A carrier may have links of its own, which replace those above. */
-const OWN_LINKS = ["carriers.entries.*.uplink.bandwidth", "carriers.entries.*.downlink.bandwidth"] as const;
-const UPLINKS = amount([UP, DOWN, ...OWN_LINKS], "carrier bandwidth", { alone: "carriers' uplinks" });
-const DOWNLINKS = amount([DOWN, UP, ...OWN_LINKS], "carrier bandwidth", { alone: "carriers' downlinks" });
+const linkSizes = (link: string) => ({
+  common: amount(`carriers.${link}.bandwidth`, `carrier ${link} bandwidth`, { alone: `carriers' ${link}s` }),
+  single: amount(`carriers.entries.*.${link}.bandwidth`, `${link} bandwidth of carrier *`),
+});
+/** By direction: the bandwidth of all carriers, and that of a carrier with a link of its own. */
+export const CARRIER_LINKS = { up: linkSizes("uplink"), down: linkSizes("downlink") };
 
 const ACCESS_SERVERS = counted("access.servers", units("access server"), {
   price: { key: "accessServer", of: "access servers" },
@@ -160,8 +161,8 @@ const SERVICE = {
  * "What if", budgets and the bill follow from this list.
  */
 export const PART_KINDS: readonly PartKind[] = [
-  { ...CARRIER, metric: "upUtilisation", what: "uplink", larger: [UPLINKS] },
-  { ...CARRIER, metric: "downUtilisation", what: "downlink", larger: [DOWNLINKS] },
+  { ...CARRIER, metric: "upUtilisation", what: "uplink", larger: Object.values(CARRIER_LINKS.up) },
+  { ...CARRIER, metric: "downUtilisation", what: "downlink", larger: Object.values(CARRIER_LINKS.down) },
   { ...CLUSTER, metric: "utilisation", what: "servers", larger: [ACCESS_SERVERS] },
   {
     ...CLUSTER,

@@ -1,4 +1,6 @@
 import { groups, sum } from "d3-array";
+import { isMemberNamed } from "../../result/component-id.ts";
+import type { Headroom } from "../../result/parts/headroom.ts";
 import {
   mapWords,
   PART_KINDS,
@@ -9,14 +11,17 @@ import {
   withName,
   wordsOfSize,
 } from "../../result/parts/kinds.ts";
+import type { UtilisationRow } from "../../result/parts/utilisation.ts";
 import { withWrittenServices, writtenKey } from "../../result/service-key.ts";
 import { listText } from "../../result/text/listed.ts";
 import { withDatabaseMachines } from "../databases/machines.ts";
-import { isUndescribed } from "../defaults/undescribed-sizes.ts";
+import { ACCESS_SERVERS, isUndescribed, WAYS } from "../defaults/undescribed-sizes.ts";
 import { setCount } from "../names.ts";
 import type { ServerCounts } from "../parts/access.ts";
 import { queuesByName } from "../parts/queues.ts";
+import { accessServersByRegion } from "../places/campus-weights.ts";
 import { hostsOfCells } from "../places/cell-places.ts";
+import { withNewServers } from "../places/new-servers.ts";
 import { namedServers } from "../places/service-places.ts";
 import { byPlace } from "../places/surviving.ts";
 import type { Scenario } from "../scenario.ts";
@@ -25,7 +30,8 @@ import { firstServers, serverCount } from "../services/work.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { NO_LIMIT } from "../units/unit.ts";
 import { billOf } from "./bill.ts";
-import { placesAt } from "./places-at.ts";
+import { type CarrierLinks, carrierLinkSizes, withBandwidth } from "./carrier-links.ts";
+import { type NumberPlace, placesAt } from "./places-at.ts";
 
 /** A number or a size of a part in a scenario, which can be changed. */
 export interface SizeParameter extends SizeWords {
@@ -42,16 +48,35 @@ export interface SizeParameter extends SizeWords {
   readonly size: Size;
   /** Whether the maximum of a scaling rule grows only as far as the new number needs. Otherwise it grows in proportion. */
   readonly keepsMax?: boolean;
-  /** For the servers of a service: the regions and campuses whose numbers stay as they are. */
+  /** For servers: the regions and campuses whose numbers stay as they are. */
   readonly except?: readonly string[];
+  /** For the bandwidth of carriers: the links that get it. */
+  readonly links?: CarrierLinks;
 }
 
-/** All sizes of a scenario's parts, in the order in which a request meets them. Parts that are unlimited, or that the file does not describe, are left out. */
-export function sizeParametersOf(written: Scenario): SizeParameter[] {
+/** Whether more of a size adds capacity to a resource. */
+export const enlarges = ({ kinds, name, links }: SizeParameter, load: UtilisationRow): boolean =>
+  kinds.includes(load.kind) &&
+  (links?.carriers.some((id) => isMemberNamed(load.part, id)) ?? (name ?? load.name) === load.name);
+
+/** Whether a size counts access servers or the servers of a service, which run in regions and data centres. */
+export const isServers = ({ key, name }: Pick<SizeParameter, "key" | "name">): boolean =>
+  key === ACCESS_SERVERS || key === `services.${name}.servers`;
+
+/**
+ * All sizes of a scenario's parts, in the order in which a request meets them. Parts that are unlimited, or that the file does not describe, are
+ * left out.
+ *
+ * @param rooms the components of a run, which show whether carriers need different bandwidths
+ */
+export function sizeParametersOf(scenario: Scenario, rooms: readonly Headroom[] = []): SizeParameter[] {
+  return [...WAYS.flatMap((way) => carrierLinkSizes(scenario, way, rooms)), ...sizesBehindCarriers(scenario)];
+}
+
+function sizesBehindCarriers(written: Scenario): SizeParameter[] {
   const scenario = withServers(written);
-  // Sizes that grow together are a single parameter.
-  const sizes = new Map(PART_KINDS.flatMap(({ larger }) => larger.map((size) => [size.what, size] as const)));
-  return [...sizes.values()].flatMap((size) => {
+  const sizes = new Set(PART_KINDS.flatMap(({ family, larger }) => (family === "carriers" ? [] : larger)));
+  return [...sizes].flatMap((size) => {
     const [key] = size.keys;
     // A database grows by the size of its machine, because only one instance takes writes.
     const sized = key === "services.*.servers" ? withWrittenServices(scenario) : scenario;
@@ -75,7 +100,7 @@ export function sizeParametersOf(written: Scenario): SizeParameter[] {
         isCounted: size.isCounted,
         count: places.reduce((sum, { value }) => sum + value, 0),
         ...(key === "services.*.servers" && { step: setsSharing(scenario, name) }),
-        kinds: PART_KINDS.filter(({ larger }) => larger.some(({ what }) => what === size.what)),
+        kinds: PART_KINDS.filter(({ larger }) => larger.includes(size)),
         name,
         size: described,
       };
@@ -92,15 +117,15 @@ function describedSize(scenario: Scenario, size: Size, name: string | undefined)
 }
 
 /**
- * Number of sets that share the servers of a service equally, in one region or in all. Undefined for a service outside sets, and if the
+ * Number of sets that share the servers of a service equally, in the regions that grow. Undefined for a service outside sets, and if the
  * file gives the sets of some regions more servers than others.
  */
-function setsSharing(scenario: Scenario, name = "", region?: string): number | undefined {
+function setsSharing(scenario: Scenario, name = "", except: readonly string[] = []): number | undefined {
   const service = scenario.services?.[name];
   if (service === undefined || !isInCells(service)) return undefined;
   const named = namedServers(scenario, service);
   const hosts = hostsOfCells(scenario, named).filter(
-    (host) => region === undefined || scenario.regions[host]?.id === region,
+    (host) => !except.includes(scenario.regions[host]?.id ?? ""),
   );
   const each = groups(hosts, (host) => host).map(([host, sets]) => (named?.[host] ?? 0) / sets.length);
   return new Set(each).size === 1 ? hosts.length : undefined;
@@ -127,27 +152,14 @@ function withServers(scenario: Scenario, only?: string): Scenario {
     : { ...scenario, services: { ...scenario.services, ...Object.fromEntries(some) } };
 }
 
-/** The servers of a service in one region, if the scenario has a number for each region; otherwise the size as it is. */
-export function inRegion(scenario: Scenario, lever: SizeParameter, region: string): SizeParameter {
-  const key = `services.*.servers.${region}`;
-  const [place] = lever.key.endsWith(".servers") ? placesAt(scenario, key, lever.name) : [];
-  if (place === undefined || scenario.services?.[lever.name ?? ""]?.scaling !== undefined) return lever;
-  return {
-    ...lever,
-    ...mapWords(lever, (text) => `${text} in ${region}`),
-    count: place.value,
-    step: setsSharing(scenario, lever.name, region),
-    size: { ...lever.size, keys: [key] },
-  };
-}
-
-/** The servers of a service outside some places; the size as it is if it has servers in none of them, or only there. */
+/** Servers outside some places; the size as it is if it has servers in none of them, or only there. */
 export function outside(scenario: Scenario, lever: SizeParameter, places: readonly string[]): SizeParameter {
+  if (!isServers(lever)) return lever;
   const service = scenario.services?.[lever.name ?? ""];
-  if (service === undefined || lever.key !== `services.${lever.name}.servers` || isInCells(service))
-    return lever;
   const all = Object.entries(
-    byPlace(scenario, service, firstServers(service) ?? serverCount(service, scenario)),
+    service === undefined
+      ? accessServersByRegion(scenario)
+      : byPlace(scenario, service, firstServers(service) ?? serverCount(service, scenario)),
   );
   const left = all.filter(([place, count]) => count > 0 && !places.includes(place));
   const count = sum(left, ([, servers]) => servers);
@@ -156,14 +168,16 @@ export function outside(scenario: Scenario, lever: SizeParameter, places: readon
     ...lever,
     ...mapWords(lever, (text) => `${text} in ${listText(left.map(([place]) => place))}`),
     count,
+    step: setsSharing(scenario, lever.name, places),
     except: places,
   };
 }
 
-/** The scenario with the numbers of a service's servers written by place. */
-function withPlaces(scenario: Scenario, name: string): Scenario {
+/** The scenario with the numbers of a service's servers written by place; without a service, those of the access servers. */
+function withPlaces(scenario: Scenario, name = ""): Scenario {
   const service = scenario.services?.[name];
-  if (service === undefined) return scenario;
+  if (service === undefined)
+    return { ...scenario, access: { ...scenario.access, servers: accessServersByRegion(scenario) } };
   const { servers, scaling } = service;
   const placed = (counts: ServerCounts) => byPlace(scenario, service, counts);
   const written = {
@@ -180,14 +194,12 @@ const isOfAllSets = (name: string | undefined, { queues }: Scenario): boolean =>
 /** Further digits of a new amount are errors of rounding, which a printed command would show. */
 const DIGITS = 12;
 
-/** The scenario with another number. If each region has its own number, they keep their proportions. */
-export function resized(
-  scenario: Scenario,
-  { key: path, size, name, count, isCounted, keepsMax = false, except }: SizeParameter,
-  to: number,
-): Scenario {
+/** The scenario with a larger number. */
+export function resized(scenario: Scenario, lever: SizeParameter, to: number): Scenario {
+  const { key: path, size, name, count, keepsMax = false, except, links } = lever;
+  if (links !== undefined) return withBandwidth(scenario, links, Number(to.toPrecision(DIGITS)));
   const sized = path === `services.${name}.servers` ? withServers(scenario, name) : scenario;
-  const changed = structuredClone(except === undefined ? sized : withPlaces(sized, name ?? ""));
+  const changed = structuredClone(except === undefined ? sized : withPlaces(sized, name));
   for (const key of size.keys) {
     const all = path.startsWith("databases.") ? placesAt(changed, path) : placesAt(changed, key, name);
     const places = all.filter(({ member }) => !except?.includes(member));
@@ -198,10 +210,8 @@ export function resized(
           sum(places, ({ value }) => value),
         )
       : count;
-    for (const { value, put } of places) {
-      const more = (value * to) / from;
-      put(isCounted ? Math.max(Math.min(1, value), Math.round(more)) : Number(more.toPrecision(DIGITS)));
-    }
+    const values = multipliedValues(scenario, lever, places, to / from);
+    for (const [i, { value, put }] of places.entries()) put(values[i] ?? value);
   }
   for (const { value, put } of size.shared === undefined ? [] : placesAt(changed, size.shared, name)) {
     const each = Math.floor((value * count) / to);
@@ -212,11 +222,17 @@ export function resized(
   return withDatabaseMachines(changed);
 }
 
-/** The number that `resized` sets. For servers it may differ from `to`, because each place gets whole ones. */
-export function resizedCount(scenario: Scenario, lever: SizeParameter, to: number): number {
-  if (!lever.key.endsWith(".servers")) return to;
-  const places = placesAt(resized(scenario, lever, to), lever.size.keys[0], lever.name);
-  return sum(places, ({ member, value }) => (lever.except?.includes(member) ? 0 : value));
+function multipliedValues(
+  scenario: Scenario,
+  lever: SizeParameter,
+  places: readonly NumberPlace[],
+  factor: number,
+): number[] {
+  const times = (value: number) => Number((value * factor).toPrecision(DIGITS));
+  if (!lever.isCounted) return places.map(({ value }) => times(value));
+  if (!isServers(lever)) return places.map(({ value }) => Math.round(times(value)));
+  const today = places.map(({ member, value }) => [member, value] as const);
+  return withNewServers(scenario, today, Math.round(times(sum(places, ({ value }) => value))));
 }
 
 /** The additional cost of another number, by the scenario's own prices; undefined if it has none. */

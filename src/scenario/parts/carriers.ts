@@ -35,6 +35,9 @@ export const burstsSchema = z.strictObject({
   ).prefault("100%"),
 });
 
+/** The default buffer of a carrier's link. */
+export const LINK_BUFFER = "200ms";
+
 const DIRECTIONS = { up: "from the clients", down: "to the clients" };
 
 const WHY = "congestion of that evening is published, its size is not";
@@ -289,7 +292,7 @@ function buffer(way: "up" | "down") {
         "a router's buffer of 200 ms",
       ),
     ),
-  ).prefault("200ms");
+  ).prefault(LINK_BUFFER);
 }
 
 function link(way: "up" | "down", bandwidthText: string, why: string) {

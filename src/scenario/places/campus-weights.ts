@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import type { Scenario } from "../scenario.ts";
+import type { Count } from "../units/unit.ts";
 
 /**
  * How the access servers are spread over the campuses, in the order of the regions: evenly over regions with sets of their own. A region
@@ -71,6 +72,14 @@ export function serversByCarrier(scenario: Scenario): number[][] {
       sum(regionClusters.filter((_, cluster) => cluster % carriers === carrier)),
     );
   });
+}
+
+/** Real access servers, by the id of their region. */
+export function accessServersByRegion(scenario: Scenario): Record<string, Count> {
+  const servers = serversByCarrier(scenario);
+  return Object.fromEntries(
+    scenario.regions.map(({ id }, region) => [id, sum(servers[region] ?? []) as Count]),
+  );
 }
 
 /** Real access servers of all regions together. */

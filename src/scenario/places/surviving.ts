@@ -3,8 +3,8 @@ import { activeFaults } from "../names.ts";
 import { type ServerCounts, totalOf } from "../parts/access.ts";
 import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
-import { distributeByShares } from "./distribute.ts";
 import { campusesTakenBy } from "./locations.ts";
+import { withNewServers } from "./new-servers.ts";
 import { campusesIn, hostOf, serversIn } from "./service-places.ts";
 
 /** The campuses that the faults of a scenario take, and the regions that lose all of theirs. */
@@ -75,12 +75,8 @@ export function raisedTo(
     if (wanted <= now) return [];
     const campuses = campusesIn(scenario, region, places);
     if (campuses.length === 0) return [[id, wanted] as const];
-    const added = distributeByShares(
-      wanted - now,
-      campuses.map(([, count]) => count / now),
-      0,
-    );
-    return campuses.map(([campus, count], i) => [campus, count + (added[i] ?? 0)] as const);
+    const counts = withNewServers(scenario, campuses, wanted);
+    return campuses.map(([campus, count], i) => [campus, counts[i] ?? count] as const);
   });
   return raised.length === 0 ? servers : { ...places, ...Object.fromEntries(raised) };
 }

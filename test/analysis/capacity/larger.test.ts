@@ -39,7 +39,7 @@ test.each([
       "regions=[{id: eu, campuses: [a, b, c, d, e], users: 100%}]",
       `${SERVERS}={a: 2, b: 2, c: 2}`,
     ],
-    "{a: 3, b: 2, c: 3}",
+    "{a: 3, b: 3, c: 2}",
   ],
 ])("Each set gets whole servers, %s.", async (_, overrides, servers) => {
   expect(await adviceFor(SERVERS, 4, "sets.count=4", `${SERVERS}=4`, ...overrides)).toEqual([

@@ -1,12 +1,7 @@
 import { expect, test } from "vitest";
 import { sizesOf } from "../../../src/analysis/changes/change.ts";
 import { advisedAmount, sizeChange } from "../../../src/analysis/fixes/sizing.ts";
-import {
-  inRegion,
-  outside,
-  type SizeParameter,
-  sizeParametersOf,
-} from "../../../src/scenario/parameters/levers.ts";
+import { outside, type SizeParameter, sizeParametersOf } from "../../../src/scenario/parameters/levers.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 
 /** Four sets are in the north, and two in the south. */
@@ -24,21 +19,22 @@ services: {gift: {${servers}, threads: 10, does: [logic: 5ms]}}
 `;
 
 test.each([
-  ["shards: sets, servers: 12", undefined, 24],
-  ["shards: sets, servers: {north: 8, south: 4}", undefined, 24],
-  ["shards: sets, servers: {north: 8, south: 6}", "north", 16],
-  ["shards: sets, servers: {north: 8, south: 6}", "south", 12],
-  ["servers: 12", undefined, 21],
-])("advice gives each set whole servers: %s, region %s", (servers, region, advised) => {
+  ["shards: sets, servers: 12", [], 24],
+  ["shards: sets, servers: {north: 8, south: 4}", [], 24],
+  ["shards: sets, servers: {north: 8, south: 6}", ["south"], 16],
+  ["shards: sets, servers: {north: 8, south: 6}", ["north"], 12],
+  ["shards: sets, servers: 12", ["north"], 8],
+  ["servers: 12", [], 21],
+])("advice gives each set whole servers: %s, outside %j", (servers, others, advised) => {
   const scenario = scenarioOf(system(servers));
   const all = sizeParametersOf(scenario).find(({ key }) => key === "services.gift.servers") as SizeParameter;
-  expect(advisedAmount(region === undefined ? all : inRegion(scenario, all, region), 1.7)).toBe(advised);
+  expect(advisedAmount(outside(scenario, all, others), 1.7)).toBe(advised);
 });
 
 test.each([
-  ["servers: {north: 6, south: 2}", [], 11, 3],
+  ["servers: {north: 6, south: 2}", [], 10, 2],
   ["servers: {north: 4, south: 4}", [], 10, 2],
-  ["servers: {n1: 6, n2: 2, s1: 4}", ["s1"], 11, 3],
+  ["servers: {n1: 6, n2: 2, s1: 4}", ["s1"], 10, 2],
 ])("advice states the servers that it sets and bills: %s", (servers, lost, to, cost) => {
   const scenario = scenarioOf(system(servers), ["costs={serviceServer: 1 EUR/month}"]);
   const all = sizeParametersOf(scenario).find(({ key }) => key === "services.gift.servers") as SizeParameter;

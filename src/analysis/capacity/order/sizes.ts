@@ -1,15 +1,21 @@
 import { groups, least, max, sum } from "d3-array";
-import { isMemberNamed, memberName, nameAndQualifiers, ownerOf } from "../../../result/component-id.ts";
-import { type Headroom, headroomByPart } from "../../../result/parts/headroom.ts";
-import { mapWords, type SizeWords, units, withName } from "../../../result/parts/kinds.ts";
+import { memberName } from "../../../result/component-id.ts";
+import { areEquallyBusy, type Headroom, headroomByPart } from "../../../result/parts/headroom.ts";
+import { mapWords, type SizeWords, units } from "../../../result/parts/kinds.ts";
 import type { PartLoad } from "../../../result/parts/part-loads.ts";
 import type { Result } from "../../../result/result.ts";
 import { isUndescribed } from "../../../scenario/defaults/undescribed-sizes.ts";
-import { extraCost, type SizeParameter, sizeParametersOf } from "../../../scenario/parameters/levers.ts";
+import {
+  enlarges,
+  extraCost,
+  type SizeParameter,
+  sizeParametersOf,
+} from "../../../scenario/parameters/levers.ts";
 import { totalOf } from "../../../scenario/parts/access.ts";
-import { clustersOfCampus, serversByCarrier } from "../../../scenario/places/campus-weights.ts";
+import { accessServersByRegion, clustersOfCampus } from "../../../scenario/places/campus-weights.ts";
+import { regionOfServers } from "../../../scenario/places/new-servers.ts";
 import { namedCampuses, serversIn } from "../../../scenario/places/service-places.ts";
-import { byPlace } from "../../../scenario/places/surviving.ts";
+import { byPlace, lostPlaces } from "../../../scenario/places/surviving.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { isInCells } from "../../../scenario/services/shards.ts";
 import { type ServiceSpec, serverCount } from "../../../scenario/services/work.ts";
@@ -53,7 +59,7 @@ export const busyOf = (size: Pick<Size, "relieves">, rooms: readonly Headroom[])
  */
 export function sizesOf(scenario: Scenario, result: Result): Size[] {
   const rooms = headroomByPart(result);
-  const levers = sizeParametersOf(scenario);
+  const levers = sizeParametersOf(scenario, rooms);
   const of = (family: string) => levers.filter(({ kinds }) => kinds.some((kind) => kind.family === family));
   const services = Object.entries(scenario.services ?? {}).flatMap(([name, service]) => {
     // A second server would not share the writes of a database.
@@ -64,7 +70,9 @@ export function sizesOf(scenario: Scenario, result: Result): Size[] {
     const words = serverWords(result, name);
     return service.scaling
       ? scalingLimits(scenario, name, words, service)
-      : byRegions(scenario, serviceServers(scenario, name, words, service), rooms);
+      : byRegions(scenario, serviceServers(scenario, name, words, service), rooms).flatMap((size) =>
+          service.shards === 1 ? withLostApart(scenario, size) : size,
+        );
   });
   // More slots in a queue would only fill up later.
   const consumers = of("queues")
@@ -81,13 +89,13 @@ export function sizesOf(scenario: Scenario, result: Result): Size[] {
     ...sizesOfSets(scenario, of("sets")),
     ...consumers,
     ...of("lines").map(sizeOfLever),
-    ...of("carriers").flatMap((lever) => carrierLinks(scenario, lever)),
+    ...of("carriers").map(sizeOfLever),
     ...of("calls").map(sizeOfLever),
   ].filter(({ key, today }) => today > 0 && !isUndescribed(scenario, key));
 }
 
 export function sizeOfLever(lever: SizeParameter): Size {
-  const { key, what, one = what, count, isCounted, kinds, name } = lever;
+  const { key, what, one = what, count, isCounted } = lever;
   // A fraction of a core would be a CPU limit, which makes servers stand still.
   const isWhole = isCounted || (key.endsWith(".cores") && Number.isInteger(count));
   return {
@@ -97,32 +105,8 @@ export function sizeOfLever(lever: SizeParameter): Size {
     lever,
     today: count,
     unit: Number(isWhole),
-    relieves: (load) => kinds.includes(load.kind) && (name ?? load.name) === load.name,
+    relieves: (load) => enlarges(lever, load),
   };
-}
-
-/** A size for each direction: of each carrier with a link of its own, and of all other carriers together. */
-function carrierLinks({ carriers }: Scenario, lever: SizeParameter): Size[] {
-  return (["down", "up"] as const).flatMap((way) => {
-    const link = `${way}link` as const;
-    const kinds = lever.kinds.filter(({ metric }) => metric === `${way}Utilisation`);
-    return groups(carriers.entries, (entry) => entry[link] && entry.id).map(([name, entries]): Size => {
-      const key = `carriers.${name === undefined ? "" : "entries.*."}${link}.bandwidth`;
-      return {
-        ...sizeOfLever({
-          ...lever,
-          key: withName(key, name),
-          ...mapWords(lever, () => `${name ?? "carrier"} ${link} bandwidth`),
-          count: (entries[0]?.[link] ?? carriers[link]).bandwidth,
-          kinds,
-          name,
-          size: { ...lever.size, keys: [key] },
-        }),
-        relieves: ({ kind, part }) =>
-          kinds.includes(kind) && entries.some(({ id }) => isMemberNamed(part, id)),
-      };
-    });
-  });
 }
 
 /** More sets or larger ones: for each resource the cheaper way, and without prices the larger set. */
@@ -168,9 +152,9 @@ type RegionalSize = Size & { readonly places: readonly Place[] };
 const ROUNDING_MAX = 0.04;
 
 function accessServers(scenario: Scenario): RegionalSize[] {
-  const servers = serversByCarrier(scenario);
-  return scenario.regions.map(({ id, campuses }, region) => {
-    const today = sum(servers[region] ?? []);
+  const servers = accessServersByRegion(scenario);
+  return scenario.regions.map(({ id, campuses }) => {
+    const today = servers[id] ?? 0;
     const clusters = campuses.length * clustersOfCampus(scenario).length;
     return {
       key: "access.servers",
@@ -178,7 +162,7 @@ function accessServers(scenario: Scenario): RegionalSize[] {
       today,
       unit: clusters <= ROUNDING_MAX * today ? clusters : 1,
       places: [{ id, region: id, today }],
-      relieves: ({ kind, part }) => kind.family === "clusters" && campuses.includes(ownerOf(part)),
+      relieves: (load) => load.kind.family === "clusters" && regionOfServers(scenario, load) === id,
     };
   });
 }
@@ -202,32 +186,39 @@ function serviceServers(
       ...words,
       today,
       // A shard without a new server would be saturated as early as before.
-      unit: campuses.length > 0 && campuses.length % shards.length === 0 ? campuses.length : shards.length,
+      unit: shards.length,
       ...(isInCells(service) && { inSets: service }),
       places: campuses.length > 0 ? campuses : [{ id, region: id, today }],
-      relieves: (load) =>
-        isOfService(name, load) && (scenario.regions.length === 1 || nameAndQualifiers(load.part)[1] === id),
+      relieves: (load) => isOfService(name, load) && regionOfServers(scenario, load) === id,
     };
   });
 }
 
-/** Utilisations that differ by less than this share may do so by chance. */
-const UTILISATION_TOLERANCE = 0.2;
+/** Servers in data centres that the file's faults take are a size of their own. Only other cases may need them, however few they are. */
+function withLostApart(scenario: Scenario, size: RegionalSize): RegionalSize[] {
+  const lost = lostPlaces(scenario);
+  const parts = groups(size.places, ({ id }) => lost.includes(id));
+  if (parts.length === 1) return [size];
+  return parts.map(([, places]) => ({
+    ...size,
+    places,
+    today: sum(places, ({ today }) => today),
+    unit: new Set(places.map(({ region }) => region)).size,
+  }));
+}
 
 /** Joins the sizes of equal regions, so that chance does not give one of them more servers. */
 function byRegions(
   { regions }: Scenario,
   sizes: readonly RegionalSize[],
   rooms: readonly Headroom[],
-): Size[] {
+): RegionalSize[] {
   const shapes = regions.map(({ users, campuses }, i) =>
     [users, campuses.length, sizes[i]?.today, sizes[i]?.unit].join(),
   );
   const firstTwins = sizes.map((size, i) =>
     sizes.find(
-      (other, j) =>
-        shapes[i] === shapes[j] &&
-        Math.abs(busyOf(size, rooms) - busyOf(other, rooms)) <= UTILISATION_TOLERANCE * busyOf(size, rooms),
+      (other, j) => shapes[i] === shapes[j] && areEquallyBusy(busyOf(size, rooms), busyOf(other, rooms)),
     ),
   );
   return sizes.map((size) => {

@@ -93,8 +93,9 @@ function planOf(layouts: Layouts, layout: Layout): [Order, Choice] {
 
 function layoutsOf(text: string): Layouts {
   const read = (overrides: readonly string[]) => scenarioOf(text, overrides);
-  // The run only decides whether equal regions grow together.
-  return new Layouts(sizesOf(read([]), stored("shop")), read);
+  // The run only decides whether equal regions and carriers grow together. In an idle one they do.
+  const run = stored("shop");
+  return new Layouts(sizesOf(read([]), { ...run, series: { ...run.series, parts: {} } }), read);
 }
 
 /** The overrides that the terminal's rows spell out. */

@@ -1,0 +1,99 @@
+import { expect, test } from "vitest";
+import { sizesOf } from "../../../src/analysis/capacity/order/sizes.ts";
+import { sizeCandidates } from "../../../src/analysis/fixes/size-candidates.ts";
+import { sizeChange } from "../../../src/analysis/fixes/sizing.ts";
+import { headroomByPart } from "../../../src/result/parts/headroom.ts";
+import type { Scenario } from "../../../src/scenario/scenario.ts";
+import { shopTrials } from "../capacity/order/order-of.ts";
+
+async function runOf(overrides: readonly string[]) {
+  const trials = shopTrials(["run.to=10s", "run.drain=2s", ...overrides]);
+  return { trials, scenario: trials.scenarioAt([]) as Scenario, result: await trials.result([]) };
+}
+
+/** The change that doubles the saturated sizes of the shop whose keys begin like this. */
+async function doubled(prefix: string, overrides: readonly string[]) {
+  const { scenario, result } = await runOf(overrides);
+  const levers = sizeCandidates(scenario, result).lacked.filter(({ key }) => key.startsWith(prefix));
+  return sizeChange(scenario, { levers, factor: 2 });
+}
+
+const SERVERS = "services.web.servers";
+/** East and west each need 4.5 servers, and south one. */
+const REGIONS = [
+  "traffic.load=8",
+  "regions=[{id: east, users: 46%, campuses: [e1, e2]}, {id: west, users: 46%, campuses: [w]}, {id: south, users: 8%, campuses: [s]}]",
+];
+
+test.each([
+  ["{e1: 3, e2: 1, w: 12, s: 3}", "{e1: 4, e2: 4, w: 12, s: 3}", []],
+  ["{e1: 2, e2: 1, w: 2, s: 3}", "{e1: 3, e2: 3, w: 4, s: 3}", []],
+  ["{east: 2, west: 16, south: 6}", "{east: 4, west: 16, south: 6}", ["services.web.shards=2"]],
+  ["9", "{east: 6, west: 6, south: 3}", ["services.web.shards=sets"]],
+  [
+    "{e1: 2, e2: 1, w: 12, s: 3}",
+    "{e1: 4, e2: 1, w: 12, s: 3}",
+    ["faults=[{kind: loseIdc, idc: e2, at: 1s}]"],
+  ],
+])(
+  "A fix adds servers in the regions that lack them, where the fewest are: %s",
+  async (today, fixed, more) => {
+    const { overrides } = await doubled(SERVERS, [...REGIONS, `${SERVERS}=${today}`, ...more]);
+    expect(overrides).toEqual([`${SERVERS}=${fixed}`]);
+  },
+);
+
+test("A fix adds access servers only in the region that lacks them.", async () => {
+  const access =
+    "access={servers: {east: 2, west: 20, south: 4}, workers: 1, balancing: region, serviceTime: 50ms}";
+  const { overrides } = await doubled("access.servers", [...REGIONS, `${SERVERS}=30`, access]);
+  expect(overrides).toEqual(["access.servers={east: 4, west: 20, south: 4}"]);
+});
+
+/** The downlinks of both carriers together get 5 Mbps. */
+const carriers = (downlink: string, thin: string, wide: string) => [
+  "bytes={other: {up: 1kB, down: 50kB}}",
+  "costs={carrierBandwidth: 1k EUR/Gbps/month}",
+  `carriers={uplink: {bandwidth: 1Gbps}, downlink: {${downlink}}, entries: [{id: thin, ${thin}}, {id: wide, ${wide}}]}`,
+];
+const share = (percent: number) => `wifi: ${percent}%, cellular: ${percent}%`;
+const THIN = "carriers.entries.thin.downlink";
+const OWN_LINK = carriers("bandwidth: 1Gbps", `${share(50)}, downlink: {bandwidth: 1Mbps}`, share(50));
+
+test.each([
+  ["has a link of its own", OWN_LINK, [`${THIN}.bandwidth=2Mbps`], 1],
+  ["shares a key", carriers("bandwidth: 3Mbps", share(95), share(5)), [`${THIN}.bandwidth=6Mbps`], 3],
+  [
+    "shares a buffer",
+    carriers("bandwidth: 3Mbps, buffer: 1s", share(95), share(5)),
+    [`${THIN}.bandwidth=6Mbps`, `${THIN}.buffer=1s`],
+    3,
+  ],
+  [
+    "is like the others",
+    carriers("bandwidth: 1Mbps", share(50), share(50)),
+    ["carriers.downlink.bandwidth=2Mbps"],
+    2,
+  ],
+])(
+  "Fixes and plans enlarge only the congested link of a carrier that %s.",
+  async (_, system, overrides, cost) => {
+    expect(await doubled("carriers", system)).toMatchObject({ overrides, cost: expect.closeTo(cost) });
+    const { scenario, result } = await runOf(system);
+    const busiest = headroomByPart(result).find(({ load }) => load.kind.family === "carriers");
+    const bought = sizesOf(scenario, result).filter((size) => busiest && size.relieves(busiest.load));
+    expect(bought.map(({ key }) => key)).toEqual([overrides[0]?.split("=")[0]]);
+  },
+);
+
+test("A default carrier that gets a link of its own leaves the other carriers as they are.", async () => {
+  const { trials, scenario } = await runOf([]);
+  const changed = trials.scenarioAt(["carriers.entries.mobile.downlink.bandwidth=2Mbps"]) as Scenario;
+  expect(changed.carriers.entries.map(({ downlink, ...entry }) => entry)).toEqual(scenario.carriers.entries);
+});
+
+test("The losses of a congested downlink do not count against the uplink.", async () => {
+  const { result } = await runOf(OWN_LINK);
+  const losing = headroomByPart(result).filter(({ lost }) => lost > 0);
+  expect(losing.map(({ load }) => [load.part, load.metric])).toEqual([["main/thin", "downUtilisation"]]);
+});
