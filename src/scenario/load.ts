@@ -93,6 +93,19 @@ export function loadAny(input: ScenarioInput, options: LoadOptions = {}): Loaded
   };
 }
 
+/** A file's tree with its defaults, before and after its overrides. */
+export function overriddenTree(
+  node: SourceNode,
+  overrides: readonly string[],
+): { before: SourceNode; after: SourceNode; problems: Problem[] } {
+  // `--set` may choose the defaults, and may change values that come from them.
+  const chosen = overrides.filter((override) => override.startsWith("defaults="));
+  const selected = withOverrides(node, chosen, schemaOf(node)).node;
+  const before = withDefaults(selected, schemaOf(selected));
+  const { node: after, problems } = withOverrides(before, overrides, schemaOf(before));
+  return { before, after, problems };
+}
+
 /** Applies overrides and defaults to a file's tree, reads its measured values, and checks it. */
 function checkFile(
   node: SourceNode,
@@ -100,11 +113,7 @@ function checkFile(
   filesRead: FilesRead,
   withoutSurge: readonly unknown[],
 ) {
-  // `--set` may choose the defaults, and may change values that come from them.
-  const chosen = overrides.filter((override) => override.startsWith("defaults="));
-  const selected = withOverrides(node, chosen, schemaOf(node)).node;
-  const based = withDefaults(selected, schemaOf(selected));
-  const { node: overridden, problems: overrideProblems } = withOverrides(based, overrides, schemaOf(based));
+  const { after: overridden, problems: overrideProblems } = overriddenTree(node, overrides);
   // `--set` may have added regions, which need defaults, too.
   const doubted = withDoubts(overridden, doubtsOnUpdates(overridden, withoutSurge));
   const written = withDefaults(doubted, schemaOf(doubted));

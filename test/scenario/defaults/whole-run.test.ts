@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { parse } from "yaml";
 import type { Runs } from "../../../src/analysis/experiment/runs.ts";
 import { lastingUntil, rateAt } from "../../../src/analysis/experiment/traffic.ts";
+import { applyOverrides } from "../../../src/scenario/edit/apply-overrides.ts";
 import { customTraffic } from "../../../src/scenario/parts/traffic.ts";
 import { keyName } from "../../../src/scenario/reference/key-defaults.ts";
 import { allKeys } from "../../../src/scenario/reference/key-list.ts";
@@ -10,7 +11,6 @@ import { scenarioJsonSchema } from "../../../src/scenario/schema/json-schema.ts"
 import { writtenScenario } from "../../../src/scenario/write/written.ts";
 import { addPart } from "../../../src/web/editor/page/changes/add-part.ts";
 import { burst } from "../../../src/web/editor/page/changes/bursts.ts";
-import { applyOverrides } from "../../../src/web/editor/page/changes/fixes.ts";
 import { renamePart } from "../../../src/web/editor/page/changes/rename-part.ts";
 import { Draft, type Edit } from "../../../src/web/editor/page/draft.ts";
 import { obeys } from "../draft-7.ts";
@@ -81,7 +81,7 @@ test("a wrong rate is the only error, and is reported at its place", () => {
 test.each<[string, Edit, string, RegExp]>([
   [
     "a fix",
-    (file) => applyOverrides(file, new Draft(file.text), ["traffic.buy.background.0.to=1min"]),
+    (file) => applyOverrides(file, ["traffic.buy.background.0.to=1min"]),
     "buy",
     /^0-60 5, 240-300 2$/,
   ],

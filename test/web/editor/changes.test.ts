@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { applyOverrides } from "../../../src/scenario/edit/apply-overrides.ts";
 import { EditedText } from "../../../src/scenario/edit/edited-text.ts";
 import { loadAny } from "../../../src/scenario/load.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
@@ -12,7 +13,7 @@ import {
   setCached,
   setNeed,
 } from "../../../src/web/editor/page/changes/calls.ts";
-import { applyOverrides, collectLater } from "../../../src/web/editor/page/changes/fixes.ts";
+import { collectLater } from "../../../src/web/editor/page/changes/fixes.ts";
 import { addRegion, removeRegion, removeZone } from "../../../src/web/editor/page/changes/places.ts";
 import { renamePart } from "../../../src/web/editor/page/changes/rename-part.ts";
 import { serversByPlace } from "../../../src/web/editor/page/changes/servers.ts";
@@ -94,11 +95,7 @@ describe("what a click on the map writes into the file", () => {
     const file = changed(
       SHOP,
       (file) => addPart(file, "partner", "payments", "shop"),
-      (file) =>
-        applyOverrides(file, new Draft(file.text), [
-          "services.shop.calls.payments.whenFailed=goOn",
-          "budgets.all.min=95%",
-        ]),
+      (file) => applyOverrides(file, ["services.shop.calls.payments.whenFailed=goOn", "budgets.all.min=95%"]),
       (file) => collectLater(file, "shop", "payments"),
     );
     expect(file.value(["budgets", 0, "min"])).toBe("95%");
@@ -111,7 +108,7 @@ describe("what a click on the map writes into the file", () => {
     const line = (id: string) => `{id: ${id}, between: [n, s], bandwidth: 100Mbps, delay: 15ms}`;
     const text = `${SHOP}regions: [{id: n, users: 50%, campuses: [n1]}, {id: s, users: 50%, campuses: [s1]}]\nlines: [${line("main")}]\n`;
     const set = [`lines=[${line("main")}, ${line("spare")}]`, "routes.n-s.lines=[main, spare]"];
-    const file = changed(text, (file) => applyOverrides(file, new Draft(text), set));
+    const file = changed(text, (file) => applyOverrides(file, set));
     const overridden = loadAny({ text, name: "shop.yaml" }, { set });
     expect(new Draft(file.text).scenario).toEqual(overridden.ok && overridden.scenario);
   });

@@ -1,12 +1,12 @@
 import { group } from "d3-array";
 import { basename } from "pathe";
+import { measuredFilesIn, pathFrom } from "../../../scenario/edit/inherited.ts";
 import { childOf } from "../../../scenario/read/located.ts";
 import { wordAt } from "../../../scenario/read/merge.ts";
 import { parseYaml } from "../../../scenario/read/parse-yaml.ts";
 import { contentOf, type FileContent } from "../file-content.ts";
 import { fileText } from "../file-text.ts";
 import { GIVEN_GALLERY, type GivenFiles } from "../messages.ts";
-import { measuredFilesIn, pathFrom } from "./changes/inherited.ts";
 import type { NewSystem } from "./session.ts";
 
 const SCENARIO = /\.(?:ya?ml|json)$/i;

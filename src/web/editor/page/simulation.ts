@@ -3,12 +3,13 @@ import { MapFigures } from "../../../report/map/figures.ts";
 import type { FailureRow } from "../../../result/ask/failures.ts";
 import { wholeText } from "../../../result/number-text.ts";
 import type { Result } from "../../../result/result.ts";
+import { applyOverrides } from "../../../scenario/edit/apply-overrides.ts";
 import type { EditedText } from "../../../scenario/edit/edited-text.ts";
 import { allFailures, faultsAt } from "../../../scenario/failures/catalogue.ts";
 import type { AnswerPart, PageScale, TextProblem, TimelineBar } from "../messages.ts";
 import { timelineBars } from "../timeline.ts";
 import { type Answer, drawAnswer } from "./answer-view.ts";
-import { applyOverrides, collectLater } from "./changes/fixes.ts";
+import { collectLater } from "./changes/fixes.ts";
 import { byId } from "./dom.ts";
 import type { Draft } from "./draft.ts";
 import type { Engine } from "./engine.ts";
@@ -221,7 +222,7 @@ export class Simulation {
     drawAnswer(
       { answer: run, paragraphs, notes },
       {
-        tryFix: (set) => page.change((file) => applyOverrides(file, page.draft, set)),
+        tryFix: (set) => page.change((file) => applyOverrides(file, set)),
         doLater: (service, partner) => page.change((file) => collectLater(file, service, partner)),
         goWithout: (part) => page.goWithout(part),
         chooseGoal: (id) => page.chooseGoal(id),

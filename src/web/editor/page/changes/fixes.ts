@@ -1,9 +1,5 @@
-import { parse } from "yaml";
 import type { EditedText } from "../../../../scenario/edit/edited-text.ts";
-import type { Draft } from "../draft.ts";
-import { pathOf } from "./named-paths.ts";
 import { freeName } from "./names.ts";
-import { writeList } from "./places.ts";
 
 /** What a changed setting does, for people who do not know its term. */
 const MEANINGS: readonly [setting: RegExp, meaning: string][] = [
@@ -16,19 +12,6 @@ const MEANINGS: readonly [setting: RegExp, meaning: string][] = [
 
 export const meaningOf = (overrides: readonly string[]): string =>
   MEANINGS.find(([setting]) => overrides.some((text) => setting.test(text)))?.[1] ?? "";
-
-/** Writes changes into the file that have the form of `--set`: `services.shop.calls.provider.pool=12`. */
-export function applyOverrides(file: EditedText, draft: Draft, overrides: readonly string[]): void {
-  for (const text of overrides) {
-    const equals = text.indexOf("=");
-    const segments = text.slice(0, equals).split(".");
-    for (const length of segments.keys()) writeList(file, draft, pathOf(file, segments.slice(0, length)));
-    const path = pathOf(file, segments);
-    const value: unknown = parse(text.slice(equals + 1));
-    if (value === null) file.remove(path);
-    else file.set(path, value);
-  }
-}
 
 /** Lets services answer without a part if it fails or is slow. */
 export function goWithout(file: EditedText, callers: readonly string[], part: string): void {
