@@ -45,9 +45,9 @@ import {
   WINDOW_OPTIONS,
 } from "../options/window-options.ts";
 import { fileWord } from "../repeat-command.ts";
+import type { Delivery } from "../sweep/deliver-search.ts";
 import { SO_FAR_FILE, SoFarFile } from "../sweep/so-far-file.ts";
 import type { VariedKey } from "../sweep/vary-option.ts";
-import type { Terminal } from "../terminal/terminal.ts";
 import { withSearch } from "../with-runs.ts";
 
 /** Maximum number of runs to search one range. */
@@ -224,7 +224,9 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
       throw error;
     });
     endProgress();
-    await found.deliver(folder, flag(args, "json"), terminal);
+    const { ScenarioWriter } = await import("../files/scenario-writer.ts");
+    const scenarios = new ScenarioWriter({ kind: "capacity", file, overrides, folder }, context);
+    await found.deliver({ folder, asJson: flag(args, "json"), terminal, scenarios });
     await soFar.remove();
     return found.exitCode;
   });
@@ -232,7 +234,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
 
 interface SearchOutcome {
   readonly exitCode: ExitCode;
-  deliver(folder: string, asJson: boolean, terminal: Terminal): Promise<void>;
+  deliver(delivery: Delivery): Promise<void>;
 }
 
 /**
@@ -268,7 +270,7 @@ async function find(
     const notes = [...found.notes, ...notesOnScale(scenarioAt(ranges.map(({ ends: [low] }) => low)), k)];
     return {
       exitCode: exitOf(found),
-      deliver: (...where) => deliverMix({ ...found, ...untested, notes }, ...where),
+      deliver: (delivery) => deliverMix({ ...found, ...untested, notes }, delivery),
     };
   }
   const [{ path, range, ends }] = ranges;
@@ -300,7 +302,7 @@ async function find(
   const run = await runAtLimit(found, hardest);
   return {
     exitCode: exitOf(found),
-    deliver: (...where) => deliverCapacity({ ...found, ...untested, notes }, run, ...where),
+    deliver: (delivery) => deliverCapacity({ ...found, ...untested, notes }, run, delivery),
   };
 }
 

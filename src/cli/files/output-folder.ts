@@ -10,7 +10,7 @@ import { type Replacement, replaceFiles } from "./replace-files.ts";
 /** A file to be written. Its text is created just before it is written; if that is undefined, the file is skipped. */
 export interface OutputFile {
   name: string;
-  text(): string | Promise<string | undefined>;
+  text(): string | Buffer | Promise<string | undefined>;
 }
 
 /**
@@ -188,7 +188,7 @@ function isAlive(pid: number): boolean {
  */
 async function startWriting(
   path: string,
-  text: string,
+  text: string | Buffer,
   replaced?: string,
 ): Promise<{ readonly flushed: Promise<void> }> {
   const file = await open(path, "w");

@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { capacityLines } from "../../findings/capacity/capacity-lines.ts";
 import { mixLines } from "../../findings/capacity/mix-words.ts";
+import { optionsToWrite } from "../../findings/capacity/written-options.ts";
 import type { LimitRun } from "../../report/capacity/capacity-report.ts";
 import { type CapacityResult, capacityResultSchema } from "../../result/capacity/capacity-result.ts";
 import { type MixResult, mixResultSchema } from "../../result/capacity/mix-result.ts";
@@ -11,55 +12,64 @@ import { documentText } from "../../result/json/canonical-json.ts";
 import { parseJson } from "../../result/json/parse-json.ts";
 import type { SweepResult } from "../../result/sweep/sweep-result.ts";
 import { type OutputFile, writeFiles } from "../files/output-folder.ts";
+import type { ScenarioWriter } from "../files/scenario-writer.ts";
 import { reportLine } from "../report-line.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 
-/** The answer of a search as a document, a page and lines of text, with all tested points. */
-interface SearchDocuments {
-  readonly file: string;
-  /** Number of runs of the search. */
-  readonly runs: number;
-  /** The varied keys and their ranges. */
-  readonly ranges: unknown;
-  readonly document: string;
-  readonly page: string;
-  /** The text for a terminal, with a line that names the files. */
-  readonly linesWith: (footer: string) => readonly string[];
-  readonly tested: SweepResult;
+/** Where and how the answer of a search is delivered. */
+export interface Delivery {
+  readonly folder: string;
+  readonly asJson: boolean;
+  readonly terminal: Terminal;
+  readonly scenarios: ScenarioWriter;
 }
 
-/** Writes the limit that was found, its tables and its page, and prints it. */
+/** The answer of a search as a document, a page and lines of text. */
+interface SearchDocuments {
+  readonly result: CapacityResult | MixResult;
+  readonly page: string;
+  /** The text for a terminal, with the lines that name the files. */
+  readonly linesWith: (footer: readonly string[]) => readonly string[];
+  /** See `runsOfBetterAnswer`. */
+  readonly betterRuns: number | undefined;
+}
+
+/** Writes the limit that was found, its tables, its page and the scenarios of its plan, and prints it. */
 export async function deliverCapacity(
-  result: CapacityResult,
+  found: CapacityResult,
   run: LimitRun | undefined,
-  folder: string,
-  asJson: boolean,
-  terminal: Terminal,
+  delivery: Delivery,
 ): Promise<void> {
   const { renderCapacity } = await import("../../report/capacity/capacity-report.ts");
-  const document = documentText(result);
-  const page = renderCapacity(result, run);
-  const linesWith = (footer: string) => capacityLines(result, [footer]);
-  const { runs, tested } = result;
-  const found = { file: "capacity.json", runs, ranges: rangesOf(result), document, page, linesWith, tested };
-  await deliver(found, folder, asJson, terminal);
+  const { folder, scenarios } = delivery;
+  const betterRuns = await runsOfBetterAnswer(folder, found);
+  const result = betterRuns === undefined ? await withScenarios(found, scenarios) : found;
+  const linesWith = (footer: readonly string[]) => capacityLines(result, footer, scenarios.shortened);
+  await deliver({ result, page: renderCapacity(result, run), linesWith, betterRuns }, delivery);
+}
+
+/** Writes the scenarios of a plan's options, and returns the result that names them. */
+async function withScenarios(result: CapacityResult, scenarios: ScenarioWriter): Promise<CapacityResult> {
+  await scenarios.removeEarlier();
+  const written: CapacityResult["written"] = [];
+  for (const { purpose, letter, changes } of optionsToWrite(result)) {
+    const scenario = await scenarios.write(purpose, changes, `option ${letter}`);
+    if (scenario !== undefined) written.push(scenario);
+  }
+  return written.length === 0 ? result : { ...result, written };
 }
 
 /** Writes the cheapest mix that was found, its tables and its page, and prints it. */
-export async function deliverMix(
-  result: MixResult,
-  folder: string,
-  asJson: boolean,
-  terminal: Terminal,
-): Promise<void> {
+export async function deliverMix(result: MixResult, delivery: Delivery): Promise<void> {
   const { renderMix } = await import("../../report/capacity/mix-report.ts");
-  const document = documentText(result);
-  const page = renderMix(result);
-  const linesWith = (footer: string) => [...mixLines(result), "", footer];
-  const { runs, tested } = result;
-  const found = { file: "mix.json", runs, ranges: rangesOf(result), document, page, linesWith, tested };
-  await deliver(found, folder, asJson, terminal);
+  const betterRuns = await runsOfBetterAnswer(delivery.folder, result);
+  if (betterRuns === undefined) await delivery.scenarios.removeEarlier();
+  const linesWith = (footer: readonly string[]) => [...mixLines(result), "", ...footer];
+  await deliver({ result, page: renderMix(result), linesWith, betterRuns }, delivery);
 }
+
+const fileOf = (result: CapacityResult | MixResult): string =>
+  "axes" in result ? "mix.json" : "capacity.json";
 
 const rangesOf = (result: CapacityResult | MixResult) =>
   "axes" in result
@@ -69,10 +79,11 @@ const rangesOf = (result: CapacityResult | MixResult) =>
 /** The number of runs of the answer already in the folder, if it answers the same question with more runs; otherwise undefined. */
 async function runsOfBetterAnswer(
   folder: string,
-  { file, runs, ranges, tested }: SearchDocuments,
+  result: CapacityResult | MixResult,
 ): Promise<number | undefined> {
-  const read = parseJson(await readFile(join(folder, file), "utf8").catch(() => ""));
-  const schema = file === "mix.json" ? mixResultSchema : capacityResultSchema;
+  const { runs, tested } = result;
+  const read = parseJson(await readFile(join(folder, fileOf(result)), "utf8").catch(() => ""));
+  const schema = "axes" in result ? mixResultSchema : capacityResultSchema;
   const { success, data } = schema.safeParse("json" in read ? read.json : undefined);
   if (!success || data.runs <= runs) return undefined;
   const questionOf = (itsRanges: unknown, { plan }: SweepResult) =>
@@ -80,31 +91,30 @@ async function runsOfBetterAnswer(
   const isSameScenario = data.tested.plan.points.some(
     ({ scenario }) => scenario === tested.plan.points[0]?.scenario,
   );
-  return isSameScenario && questionOf(rangesOf(data), data.tested) === questionOf(ranges, tested)
+  return isSameScenario && questionOf(rangesOf(data), data.tested) === questionOf(rangesOf(result), tested)
     ? data.runs
     : undefined;
 }
 
 async function deliver(
-  found: SearchDocuments,
-  folder: string,
-  asJson: boolean,
-  { stdout, stderr }: Terminal,
+  { result, page, linesWith, betterRuns }: SearchDocuments,
+  { folder, asJson, terminal: { stdout, stderr }, scenarios }: Delivery,
 ): Promise<void> {
-  const { file, document, page, linesWith, tested } = found;
-  const betterRuns = await runsOfBetterAnswer(folder, found);
+  const file = fileOf(result);
+  const document = documentText(result);
   const files: OutputFile[] = [
     { name: file, text: () => document },
     { name: "report.html", text: () => page },
-    ...sweepTables(tested).map((table) => ({ name: table.file, text: () => csvText(table) })),
+    ...sweepTables(result.tested).map((table) => ({ name: table.file, text: () => csvText(table) })),
   ];
   if (betterRuns === undefined) await writeFiles(folder, files);
   const wrote =
     betterRuns === undefined
       ? reportLine(join(folder, "report.html"))
       : `Wrote nothing: ${join(folder, file)} already has a more precise result, from ${betterRuns} runs`;
+  const footer = [wrote, ...scenarios.lines];
   if (asJson) {
     await stdout.write(document, "data");
-    await stderr.write(`${wrote}\n`);
-  } else await stdout.write(`${linesWith(wrote).join("\n")}\n`);
+    await stderr.write(`${footer.join("\n")}\n`);
+  } else await stdout.write(`${linesWith(footer).join("\n")}\n`);
 }

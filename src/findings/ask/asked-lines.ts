@@ -10,14 +10,16 @@ import { surveyLines } from "./survey-lines.ts";
  *
  * @param hasDetails see `surveyLines`
  * @param footer lines above the commands
+ * @param shortened see `surveyLines`
  */
 export function askResultLines(
   asked: AskResult,
   hasDetails = false,
   footer: readonly string[] = [],
+  shortened?: (command: string) => string,
 ): string[] {
   const { headline, told: details, tries, edge, alerts, form } = asked;
-  if (asked.failures !== undefined) return surveyLines(asked.failures, hasDetails, footer);
+  if (asked.failures !== undefined) return surveyLines(asked.failures, hasDetails, footer, shortened);
   // A search for causes keeps runs that no sentence needs.
   const isTold = (set: readonly string[]) =>
     asked.question !== "why" ||

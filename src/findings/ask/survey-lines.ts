@@ -14,11 +14,17 @@ const ROWS_MAX = 45;
 const INDENT = "    ";
 const SIGNS: Readonly<Partial<Record<Impact, string>>> = { weak: " [ ]", expected: " ( )" };
 
-/** A survey for a terminal. @param hasDetails whether each failure is listed with its details and its command */
+/**
+ * A survey for a terminal.
+ *
+ * @param hasDetails whether each failure is listed with its details and its command
+ * @param shortened returns the command that retests the changes, as it is printed
+ */
 export function surveyLines(
   survey: FailureSurvey,
   hasDetails: boolean,
   footer: readonly string[] = [],
+  shortened = (command: string) => command,
 ): string[] {
   const summary = surveySummary(survey);
   const { headline, terms, counts, legend, warnings, weakPoints, together } = summary;
@@ -32,7 +38,7 @@ export function surveyLines(
       ...(worst ? indentedLines(`Failures: ${counted.join("; ")}. ${meanings.join(" ")}`.trim(), 0) : []),
       ...warnings.flatMap((text) => wrapped(text)),
     ],
-    [...weakPoints.flatMap(weakPointLines), ...(together ? togetherLines(together) : [])],
+    [...weakPoints.flatMap(weakPointLines), ...(together ? togetherLines(together, shortened) : [])],
     ...(hasDetails ? survey.rows.map((row) => detailLines(row, survey)) : []),
     [
       ...(worst && !hasDetails
@@ -81,9 +87,12 @@ function weakPointLines({ tag, title, finding, metrics, change, warnings }: Weak
   ];
 }
 
-const togetherLines = ({ title, text, command }: TogetherView): string[] => [
+const togetherLines = (
+  { title, text, command }: TogetherView,
+  shortened: (command: string) => string,
+): string[] => [
   ...indentedLines(`${title}: ${text}${command ? " To retest:" : ""}`, 0),
-  ...(command ? [`  ${command}`] : []),
+  ...(command ? [`  ${shortened(command)}`] : []),
 ];
 
 /** Fills indented lines with texts that must stay whole. */

@@ -16,8 +16,17 @@ const COLUMNS = 80;
 /** The page has the other budgets. */
 const BUDGETS_MAX = 4;
 
-/** The result of a search for a terminal, in the order of its page. @param footer lines above the commands */
-export function capacityLines(result: CapacityResult, footer: readonly string[] = []): string[] {
+/**
+ * The result of a search for a terminal, in the order of its page.
+ *
+ * @param footer lines above the commands
+ * @param shortened returns a command as it is printed
+ */
+export function capacityLines(
+  result: CapacityResult,
+  footer: readonly string[] = [],
+  shortened = (command: string) => command,
+): string[] {
   const { runs, order, tested } = result;
   const { headline, purchase, details, but, risks, hints = [] } = capacityAnswer(result);
   const { flags } = tested.plan;
@@ -31,7 +40,7 @@ export function capacityLines(result: CapacityResult, footer: readonly string[] 
     [
       clip(about, 300),
       ...footer,
-      ...nextCommands(result).map(([label, command]) => `${label}: ${plainLine(command)}`),
+      ...nextCommands(result).map(([label, command]) => `${label}: ${plainLine(shortened(command))}`),
     ],
   ];
   return blocks.filter((lines) => lines.length > 0).flatMap((lines, i) => (i === 0 ? lines : ["", ...lines]));

@@ -3,6 +3,7 @@ import type { AskResult } from "../../result/ask/asked.ts";
 import type { FailureSurvey } from "../../result/ask/failures.ts";
 import { commandText } from "../../result/text/command-text.ts";
 import { numberWord } from "../../result/text/people-text.ts";
+import { writtenLabel } from "../../result/written-scenario.ts";
 import { explanationMarkup } from "../form-markup.ts";
 import { html } from "../markup.ts";
 import { escapeControlsIn } from "../safe-text.ts";
@@ -51,7 +52,7 @@ export function renderAskResult(answer: AskResult): string {
           ? { tone, headline: first, details: [...(rest.length > 0 ? [rest.join(" ")] : []), ...details] }
           : { tone, headline: planTitle(plan, tone), details: warnings },
     ...(form && { body: explanationMarkup(form) }),
-    ...(escaped.failures && surveyPage(escaped.failures, escaped.search?.isRunning)),
+    ...(escaped.failures && surveyPage(escaped.failures, escaped.written, escaped.search?.isRunning)),
     sections: [
       ...(plan === undefined
         ? []
@@ -91,12 +92,12 @@ const PRELIMINARY =
   "This page was written before the search for changes. If the command is still running, reload the page when it has ended.";
 
 /** The stored headline of an older survey counts failures, so it would not match the matrix. */
-function surveyPage(survey: FailureSurvey, isPreliminary = false) {
+function surveyPage(survey: FailureSurvey, written: AskResult["written"], isPreliminary = false) {
   const { tone, headline, terms } = surveySummary(survey);
   return {
     kind: "simulated failures",
     answer: { tone, headline, details: isPreliminary ? [terms, PRELIMINARY] : [terms] },
-    body: surveyMarkup(survey),
+    body: html`${surveyMarkup(survey)}${written && html`<p class="note">${writtenLabel(written)}: <code>${written.file}</code></p>`}`,
   };
 }
 

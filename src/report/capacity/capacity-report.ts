@@ -10,6 +10,7 @@ import type { CapacityResult, Place } from "../../result/capacity/capacity-resul
 import type { CaseResult, Order } from "../../result/capacity/order.ts";
 import type { Result } from "../../result/result.ts";
 import { capitalised } from "../../result/text/message.ts";
+import { writtenLabel } from "../../result/written-scenario.ts";
 import { startDrawing } from "../drawing/draw.ts";
 import { busiestMap } from "../map/map-section.ts";
 import { html, type Markup } from "../markup.ts";
@@ -39,11 +40,12 @@ export function renderCapacity(result: CapacityResult, run?: LimitRun): string {
   startDrawing();
   const isShown = !isWithheld(result);
   const facts = factsOf(result);
+  const files = (result.written ?? []).map((scenario) => [writtenLabel(scenario), scenario.file] as const);
   const utilisations = isShown ? utilisationsOf(result) : undefined;
   return searchPage(tested, capacityAnswer(result), {
     about: counted(runs + (order?.runs ?? 0), "run"),
     picture: html`${isShown && [axis === LOAD ? null : valueRungs(result), budgetCurves(result), utilisations && componentsSection(utilisations.columns, utilisations.rows), optionsSection(result)]}
-${facts.length > 0 && html`<section><h2>What this rests on</h2>${factsMarkup(facts, nextCommands(result))}</section>`}`,
+${facts.length > 0 && html`<section><h2>What this rests on</h2>${factsMarkup(facts, [...files, ...nextCommands(result)])}</section>`}`,
     all: `${order ? "itemised costs, " : ""}commands, and all tested values`,
     table: html`${isShown && html`${demandChart(result)}${run && mapOf(result, run)}`}${order && optionDetails(order)}
 ${afterFailures.map(({ label, command }) => commandBlock(label, command))}${valueTable(result)}`,

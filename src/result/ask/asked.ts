@@ -2,6 +2,7 @@ import { z } from "zod";
 import { explanationSchema } from "../schema/form.ts";
 import { peopleSchema } from "../schema/people.ts";
 import { evidenceSchema, searchSchema, suspectNames } from "../schema/trials.ts";
+import { writtenScenarioSchema } from "../written-scenario.ts";
 import { alertsSchema } from "./alerts.ts";
 import { failureSurveySchema } from "./failures.ts";
 
@@ -257,6 +258,8 @@ export const askedSchema = z.strictObject({
   alerts: alertsSchema.optional(),
   /** For `failures`: what happens if a single part fails. */
   failures: failureSurveySchema.optional(),
+  /** For `failures`: the user's scenario with the combined changes, if it was written. */
+  written: writtenScenarioSchema.optional(),
   /** For `why` and `cure`: how the search ended, and what it tried; absent in older answers. For `failures`: whether the search for changes still runs. */
   search: searchSchema.optional(),
   /** The runs that the answer is based on. */

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { searchedBudgetSchema, sweepResultSchema } from "../sweep/sweep-result.ts";
+import { writtenScenarioSchema } from "../written-scenario.ts";
 import { curveSchema } from "./curve.ts";
 import { failureLimitSchema } from "./failure-limit.ts";
 import { orderSchema } from "./order.ts";
@@ -80,6 +81,8 @@ export const capacityResultSchema = z.strictObject({
   system: systemSchema.optional(),
   /** The purchases for a plan. Absent without a plan, for labs, at a scale that is too coarse, and in older results. */
   order: orderSchema.optional(),
+  /** The user's scenario with options of the plan. Absent if none was written. */
+  written: z.array(writtenScenarioSchema).optional(),
   /** Absent if nothing has to be bought, for labs, and in older results. */
   curve: curveSchema.optional(),
   /** The numbers of all tested values, in the order of `tested.points`; older results lack them. */

@@ -47,6 +47,15 @@ export function changedCommand(command: string, overrides: readonly string[]): s
   return `${others}${overrides.map((set) => ` ${commandText(["--set", set])}`).join("")}`;
 }
 
+/** The beginning of a command, up to its scenario. */
+const SCENARIO = new RegExp(`^(${hongbao()}\\S+) (?:${WORD})`);
+
+/** The same command about another file, which already contains some of its overrides. The file must already be quoted. */
+export const withOverridesInFile = (command: string, file: string, overrides: readonly string[]): string =>
+  command
+    .replace(SET, (words, word: string) => (overrides.includes(unquoted(word)) ? "" : words))
+    .replace(SCENARIO, (_, start: string) => `${start} ${file}`);
+
 const SCALE = / --scale 1\/[\d.]+|$/;
 
 /** A run's command at the scale 1/k. */

@@ -45,6 +45,18 @@ export function decodeText(bytes: Buffer): DecodedText {
   return unmarkedUtf16(bytes) ?? utf8(bytes);
 }
 
+/** The encodings of the texts that `decodeText` accepts. */
+const UNICODE = ["utf-8", "utf-16le", "utf-16be"].flatMap((name) =>
+  [true, false].map((addBOM) => (text: string) => iconv.encode(text, name, { addBOM })),
+);
+
+/** A text in the encoding of a file, and with its byte-order mark if it has one. */
+export function encodedLike(file: Buffer, text: string): Buffer {
+  const decoded = decodeText(file);
+  const encode = UNICODE.find((one) => "text" in decoded && file.equals(one(decoded.text)));
+  return encode?.(text) ?? Buffer.from(text);
+}
+
 /** The most common legacy code page. */
 const USUAL = "windows-1252";
 /** Other code pages in which spreadsheets still save tables. */

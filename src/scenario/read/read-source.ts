@@ -6,7 +6,7 @@ import { asLines, piecesOf, type TextPart, textParts } from "./read-parts.ts";
 import { tooLargeText, whyUnreadable } from "./unreadable.ts";
 
 /** Maximum size of a scenario file [bytes]; the whole gala takes 6 kB. */
-const SIZE_MAX = 1_000_000;
+export const SIZE_MAX = 1_000_000;
 
 /** Reads a file's text and converts its line ends to LF, or returns the problem. */
 export function readSource(file: string, filesRead: FilesRead): { text: string } | { problem: Problem } {
