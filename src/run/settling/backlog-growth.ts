@@ -7,6 +7,7 @@ import type { Result } from "../../result/result.ts";
 import { inPartWindows } from "../../scenario/budgets/budget-span.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { trendPeriod } from "./around-faults.ts";
+import { isRelieved } from "./relief.ts";
 
 /**
  * How the backlogs of services grew while traffic was steady. Latencies may not show it yet: callers may have given up on calls that still take
@@ -30,9 +31,10 @@ export function backlogGrowth(
       const of = withoutPlace(part);
       if (!onPath.has(of)) return [];
       // Each value is that of the end of its window.
-      const waiting = (metrics.get("calls") ?? [])
+      const byWindow = (metrics.get("calls") ?? []).map(Number);
+      if (isRelieved(steady, world.params, (window) => byWindow[window] ?? 0)) return [];
+      const waiting = byWindow
         .slice(Math.max(0, first - 1), end)
-        .map(Number)
         .filter((_, i, all) => (all.length - 1 - i) % every === 0);
       const steps = waiting.slice(1).map((calls, i) => k * (calls - (waiting[i] as number)));
       const scatter = variance(steps);

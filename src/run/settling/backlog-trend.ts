@@ -8,6 +8,7 @@ import { TAIL_SHARE } from "./around-faults.ts";
 import { type BacklogPeriod, backlogPeriod } from "./backlog-period.ts";
 import type { Backlog } from "./budget-backlogs.ts";
 import { limitedToTail, type WaitGrowth } from "./latency-growth.ts";
+import { isRelieved } from "./relief.ts";
 
 /** Growth continues if it keeps at least this share of its speed. A backlog remains if it keeps this share of its age. */
 const CONTINUED_SHARE = 0.25;
@@ -34,6 +35,7 @@ export function backlogTrend(backlog: Backlog, judged: Span, run: ObservedRun): 
   const growth = { grownMs, apartMs, samples: arrivals / params.k };
 
   if (period.tail !== undefined) {
+    if (isRelieved(period, params, (window) => backlog.agesMs[window] ?? 0)) return undefined;
     const first = Math.min(to - 1, Math.ceil((period.tail.fromMs - params.fromMs) / PART_WINDOW_MS));
     const age = (window: number) => ageBefore(backlog.agesMs, window, period);
     const speed = (age(to) - age(first)) / ((to - first) * PART_WINDOW_MS);
@@ -61,7 +63,7 @@ function outlastsEvents({ agesMs }: Backlog, period: BacklogPeriod, continuedMs:
   const hasGrownSince = (window: number, ageMs = age(window)) =>
     age(end) - ageMs > (end - window) * continuedMs;
 
-  const relievedMs = max(period.laterEvents, ({ mayRelieve, fromMs }) => (mayRelieve ? fromMs : undefined));
+  const relievedMs = max(period.laterEvents, ({ reliefMs }) => reliefMs);
   if (relievedMs !== undefined) {
     // An autoscaler or a degradation rule lets a backlog rise and fall, so only a new maximum counts.
     const window = windowAfter(relievedMs);

@@ -1,18 +1,37 @@
 import { queueName, reachOfSteps } from "../../scenario/failures/reach.ts";
 import { activeActions } from "../../scenario/names.ts";
 import { namedSetting } from "../../scenario/parts/actions.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
+import { queuesByName } from "../../scenario/parts/queues.ts";
+import type { Action, Scenario } from "../../scenario/scenario.ts";
+import { serverCount } from "../../scenario/services/work.ts";
 import { isOwnPart } from "./steady-span.ts";
 
-/** Whether an operator's action may relieve a part: by changing it, by admitting fewer of its requests, or by reducing their work. */
+/** Whether an operator's action may relieve a part permanently: by changing it, by admitting fewer of its requests, or by reducing their work. */
 export function isHelped(id: string, scenario: Scenario): boolean {
-  return activeActions(scenario).some(({ set }) => {
-    const setting = namedSetting(set);
-    if (setting === undefined || setting.pattern === "services.*.does.*.share") return true;
-    return setting.names.some((name) =>
-      setting.pattern === "requests.*.admit" ? mayLoad(name, id, scenario) : name === id,
-    );
+  return activeActions(scenario).some((action) => {
+    const isUndone = action.for !== undefined && action.at + action.for < scenario.run.to;
+    return !isUndone && mayHelp(action, id, scenario);
   });
+}
+
+function mayHelp({ set, to }: Action, id: string, scenario: Scenario): boolean {
+  const setting = namedSetting(set);
+  if (setting === undefined) return true;
+  const { pattern, names } = setting;
+  switch (pattern) {
+    case "services.*.does.*.share":
+      return true;
+    case "requests.*.admit":
+      return names.some((request) => mayLoad(request, id, scenario));
+    case "services.*.servers": {
+      const service = scenario.services?.[id];
+      return names.includes(id) && service !== undefined && Number(to) > serverCount(service, scenario);
+    }
+    case "queues.*.consumers":
+      return names.includes(id) && Number(to) > (queuesByName(scenario.queues).get(id)?.consumers ?? 0);
+    default:
+      return names.includes(id);
+  }
 }
 
 /** False if `source` is a request type that gives no work to the service, database, external service or queue `id`. */

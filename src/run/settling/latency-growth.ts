@@ -1,23 +1,24 @@
 /**
  * Measures the trend of a request type's latency, by batch means. The *steady period* is the end of the run, in which neither the traffic nor
- * the components change; `trendPeriod` finds another if faults leave none. It is divided into batches, and the mean latency of the last batch is compared with that of the first.
+ * the components change; `trendPeriod` finds another if events leave none. It is divided into batches, and the mean latency of the last batch is compared with that of the first.
  */
 import type { LatencyWindows } from "../../model/measure/latencies.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import type { Result } from "../../result/result.ts";
-import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
+import { PART_WINDOW_MS, STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import { LogBinSum } from "../../stats/log-bins.ts";
 import { outcomesIn } from "../observe/request-outcomes.ts";
 import { partsCalledBy } from "../parts-behind.ts";
 import { trendPeriod } from "./around-faults.ts";
+import { isRelieved } from "./relief.ts";
 
 /** A wait grew by `grownMs` between two measurements that are `apartMs` apart. `samples` requests or messages were simulated in between. */
 export type WaitGrowth = Omit<NonNullable<Figure["waits"]>[number], "of">;
 
 const BATCHES = 5;
 
-/** Undefined if the steady period is too short for two batches, or if one of the two has no response. */
+/** Undefined if the steady period is too short for two batches, if one of the two has no response, or if the growth has ended. */
 export function latencyGrowth(
   world: WorldSnapshot,
   result: Result,
@@ -40,7 +41,9 @@ export function latencyGrowth(
 
   const grownMs =
     meanLatencyMs(histograms, toMs - batchMs, batchMs) - meanLatencyMs(histograms, fromMs, batchMs);
-  if (Number.isNaN(grownMs)) return undefined;
+  const latencyIn = (window: number) =>
+    meanLatencyMs(histograms, params.fromMs + window * PART_WINDOW_MS, PART_WINDOW_MS);
+  if (Number.isNaN(grownMs) || isRelieved(steady, params, latencyIn)) return undefined;
   const counts = regions.flatMap((region) => region.counts);
   const { offered } = outcomesIn(counts, [typeIndex], { fromMs, toMs });
   const growth = { grownMs, apartMs, samples: (offered * apartMs) / (toMs - fromMs) };

@@ -71,3 +71,58 @@ test.each(["consumers: 1, at: 25s, for: 70s", "at: 25s, for: 70s", "consumers: 1
     expect([await isQueueOpen(125, fault), await isQueueOpen(80, fault)]).toEqual([true, false]);
   },
 );
+
+const SCALED = "services.api.cores=1";
+
+test.each([
+  [
+    "an autoscaler stops idle servers",
+    SCALED,
+    "services.api.scaling={min: 2, max: 6, target: 70%, calm: 100s}",
+  ],
+  [
+    "an autoscaler replaces a lost server",
+    SCALED,
+    "services.api.scaling={min: 3, max: 6, target: 70%, replaceAfter: 5s}",
+    "faults=[{kind: loseServers, service: api, servers: 1, at: 100s}]",
+  ],
+  ["an action adds servers behind the full pool", "actions=[{at: 100s, set: services.api.servers, to: 6}]"],
+  ["an action sets a long timeout", "actions=[{at: 118s, set: services.web.calls.api.timeout, to: 99s}]"],
+  [
+    "actions leave no long period between them",
+    `actions=[${[20, 45, 70, 95].map((s, i) => `{at: ${s}s, set: services.api.servers, to: ${4 + i}}`)}]`,
+  ],
+])("a growing latency withholds the pass although %s late in the run", async (_, ...set) => {
+  expect([await isLatencyOpen(125, ...set), await isLatencyOpen(60, ...set)]).toEqual([true, false]);
+});
+
+test("servers that an action adds late end the growth if they bring more connections", async () => {
+  expect(await isLatencyOpen(125, "actions=[{at: 100s, set: services.web.servers, to: 2}]")).toBe(false);
+});
+
+test.each([
+  ["a harmless fault", "", true],
+  ["the end of the loss", ", for: 100s", false],
+])("leaking threads withhold the pass after a late event only if the leak goes on: %s", async (_, lasts, isWithheld) => {
+  const faults = `faults=[{kind: degradeCalls, from: web, to: api, loss: 2%, at: 0s${lasts}}, {kind: grayService, service: api, servers: 1, slower: 2, at: 100s, for: 5s}]`;
+  const leaking = [
+    "services.web={servers: 2, threads: 50, does: [call: api]}",
+    "services.api={servers: 3, threads: 50, does: [wait: 5ms]}",
+    "budgets=[{id: up, figure: availability, min: 90%}]",
+  ];
+  expect(await isOpen(...leaking, faults)).toBe(isWithheld);
+});
+
+test.each([
+  ["fewer consumers", "to: 9", true],
+  ["more consumers for a while", "to: 12, for: 5s", true],
+  ["more consumers", "to: 12", false],
+])("a small overload counts unless a late action ends it: %s", async (_, change, isWithheld) => {
+  const overloaded = [
+    "services.web.does=[publish: q]",
+    "queues.q={consumers: 10, serviceTime: 510ms}",
+    "budgets=[{id: soon, figure: queueAge, queue: q, max: 1min}]",
+  ];
+  const action = `actions=[{at: 100s, set: queues.q.consumers, ${change}}]`;
+  expect(await isOpen(...overloaded, action)).toBe(isWithheld);
+});
