@@ -1,7 +1,6 @@
 import type { World, WorldOptions } from "../model/world.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import { warmUpFor } from "./settling/backlog.ts";
-import { warmUpForFaults } from "./settling/earlier-faults.ts";
+import { shortWarmUpMs, warmUpMsOf, wholeSecondMs } from "./settling/warm-up.ts";
 
 /** Options of a run. */
 export interface RunOptions {
@@ -11,11 +10,12 @@ export interface RunOptions {
   k?: number;
   /**
    * Start and end of the measured time [ms since the scenario's start]. The simulation starts empty, at least 60 s earlier, and early
-   * enough
-   * to include existing queues and recent faults.
+   * enough to include existing queues and recent faults. With a budget on an age or a lag, it starts when that of the whole run does.
    */
   fromMs?: number;
   toMs?: number;
+  /** Whether the warm-up stays short with any budgets, as if `run.begin` were `fromMs`. It is for the periods that a search chooses. */
+  hasShortWarmUp?: boolean;
   /** Called with the progress, every `progressEveryMs` of simulated time. */
   onProgress?: (progress: Progress) => void;
   progressEveryMs?: number;
@@ -76,24 +76,14 @@ export interface Progress {
   events: number;
 }
 
-/**
- * Warm-up before the measured time, for a run that starts in the middle of a scenario [ms]. Some group members react later: the first 10 s
- * have 12 % too few grabs, and 24 % with half the warm-up.
- */
-const WARM_UP_MS = 60_000;
-
 /** The options of the simulation, from those of the run. */
 export function worldOptionsOf(scenario: Scenario, options: RunOptions): WorldOptions {
-  // The shortest reported windows last a second, so a run begins on a whole second.
-  const fromMs = Math.floor((options.fromMs ?? scenario.run.begin) / 1000) * 1000;
+  const fromMs = wholeSecondMs(options.fromMs ?? scenario.run.begin);
   return {
     seed: options.seed ?? scenario.run.seed,
     k: options.k ?? scenario.run.scale,
     fromMs,
     toMs: options.toMs ?? scenario.run.to,
-    warmUpMs:
-      fromMs === 0
-        ? 0
-        : Math.max(warmUpFor(scenario, fromMs, WARM_UP_MS), warmUpForFaults(scenario, fromMs, WARM_UP_MS)),
+    warmUpMs: options.hasShortWarmUp ? shortWarmUpMs(scenario, fromMs) : warmUpMsOf(scenario, fromMs),
   };
 }

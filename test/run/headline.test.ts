@@ -42,7 +42,12 @@ describe("the gala's curve", () => {
 
 describe("the gala's peak minute, at a coarse scale", () => {
   test("has the published numbers of shakes, of packets won, and of shakes at each access server", async () => {
-    const { headline } = await run(gala, { k: 1000, fromMs: 9_015_000, toMs: 9_075_000 });
+    const { headline } = await run(gala, {
+      k: 1000,
+      fromMs: 9_015_000,
+      toMs: 9_075_000,
+      hasShortWarmUp: true,
+    });
     within(0.03, headline.shakes, 810e6);
     within(0.03, headline.peakSecondRps, 14e6);
     within(0.03, headline.packetsWon, 60 * 50_000);

@@ -31,6 +31,8 @@ export function peakWindow(scenario: Scenario, window: Window): Window {
   if (hasOtherTimes) return window;
   const whole = windowOf(scenario, window);
   const peak = peakOf(scenario, whole);
-  const alone = { ...window, fromMs: peak.rush.fromMs, toMs: endOfPeak(peak, peak.fromMs, whole) };
+  const { fromMs } = peak.rush;
+  const hasShortWarmUp = fromMs > whole.fromMs;
+  const alone = { ...window, fromMs, toMs: endOfPeak(peak, peak.fromMs, whole), hasShortWarmUp };
   return 2 * simulatedMs(scenario, alone) <= simulatedMs(scenario, window) ? alone : window;
 }

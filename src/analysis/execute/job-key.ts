@@ -21,7 +21,7 @@ export const jobOf = (task: Task, version: string): Job => ({ key: jobKey(task, 
  * @returns SHA-256 in hex
  */
 export function jobKey(
-  { scenario, seed, k, fromMs, toMs, until, trouble, attemptLimitsMs }: Task,
+  { scenario, seed, k, fromMs, toMs, hasShortWarmUp, until, trouble, attemptLimitsMs }: Task,
   version: string,
 ): string {
   const inputs = {
@@ -33,6 +33,7 @@ export function jobKey(
     k: k ?? null,
     fromMs: fromMs ?? null,
     toMs: toMs ?? null,
+    hasShortWarmUp: hasShortWarmUp ?? false,
     ...(until === undefined ? {} : { until: until.map((loss) => ({ ...loss, steps: [...loss.steps] })) }),
     ...(trouble === undefined ? {} : { trouble: { ...trouble } }),
     ...(attemptLimitsMs === undefined ? {} : { attemptLimitsMs: [...attemptLimitsMs] }),

@@ -13,6 +13,8 @@ export interface Task {
   /** Start and end of the measured time [ms since the scenario's start]; default the scenario's. */
   fromMs?: number;
   toMs?: number;
+  /** See `RunOptions`. Labs ignore it. */
+  hasShortWarmUp?: boolean;
   /** The run ends as soon as one of these limits is reached. Labs ignore them. */
   until?: readonly LossLimit[];
   /** The run ends as soon as it is known whether the system recovers from this disturbance. Labs ignore it. */

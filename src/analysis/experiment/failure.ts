@@ -12,7 +12,7 @@ import { scale } from "../../scenario/units/unit.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { writtenBudget } from "../../scenario/write/written.ts";
 import { keepingSystem, withoutWrittenFaults } from "./calm.ts";
-import { type PlannedRun, type Runs, secondsText } from "./runs.ts";
+import { type PlannedRun, type Runs, secondsText, withBegin } from "./runs.ts";
 import { type Timing, windowsOf } from "./timing.ts";
 import { lastingUntil } from "./traffic.ts";
 import { budgetsInWindows } from "./window-budgets.ts";
@@ -81,7 +81,7 @@ export function experimentOf(
   const usualK = Math.min(window.k, coarsestScale(runs.scenarioAt(calm) as Scenario));
   const requests = (begunTogether(scenario) * (toMs - fromMs)) / 1000;
   const finestK = Math.min(usualK / SLOWDOWN_MAX, requests / REQUESTS_MAX, runs.setup.finestK ?? usualK);
-  const run = { seed, k, fromMs, toMs, withResult: true };
+  const run = { seed, k, fromMs, toMs, hasShortWarmUp: true, withResult: true };
   return {
     failure,
     timing,
@@ -141,9 +141,8 @@ export function setWithGoals(
   });
   const overrides = mergeOverrides(set, [
     ...(broken.scenario.published ? ["published=null"] : []),
-    // A period has to lie within the file's run.
-    ...(broken.fromMs < broken.scenario.run.begin ? [`run.begin=${secondsText(broken.fromMs)}`] : []),
     `budgets=${flowText(budgets)}`,
   ]);
-  return runs.isValid(overrides) ? keepingSystem(runs, overrides) : set;
+  const complete = withBegin(runs, broken, overrides);
+  return runs.isValid(complete) ? keepingSystem(runs, complete) : set;
 }

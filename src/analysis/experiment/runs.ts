@@ -2,6 +2,7 @@ import type { Replication } from "../../result/figures/figure.ts";
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
+import { shortWarmUpMs, warmUpMsOf } from "../../run/settling/warm-up.ts";
 import { isLarge } from "../../scenario/scale/chosen-scale.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import { scale } from "../../scenario/units/unit.ts";
@@ -42,6 +43,15 @@ export const secondsText = (ms: number): string => `${ms / 1000}s`;
 /** Whether a run is at 1/1, and `hongbao run` would use that scale without being told. */
 const isFullScale = (scenario: Scenario, window: Required<Window>): boolean =>
   window.k === 1 && scenario.run.scale === 1 && !isLarge("run", [scenario], window);
+
+/** Adds an override that begins the file's run with a run's period, if that lies earlier, or if `--from` alone would warm up for longer. */
+export function withBegin(runs: Runs, run: PlannedRun, overrides: Overrides): Overrides {
+  const { scenario, fromMs, hasShortWarmUp } = run;
+  const isShorter = hasShortWarmUp && shortWarmUpMs(scenario, fromMs) !== warmUpMsOf(scenario, fromMs);
+  if (!isShorter && fromMs >= scenario.run.begin) return overrides;
+  const moved = mergeOverrides(overrides, [`run.begin=${secondsText(fromMs)}`]);
+  return runs.isValid(moved) ? moved : overrides;
+}
 
 /** The options with which `hongbao run` repeats a run that these overrides describe. */
 export const flagsOf = (

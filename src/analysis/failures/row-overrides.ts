@@ -5,7 +5,7 @@ import { flowText } from "../../scenario/edit/flow-text.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { keepingSystem } from "../experiment/calm.ts";
 import { type FailureExperiment, setWithGoals } from "../experiment/failure.ts";
-import { type Runs, secondsText } from "../experiment/runs.ts";
+import { type Runs, secondsText, withBegin } from "../experiment/runs.ts";
 import { goalsOf } from "../experiment/window-budgets.ts";
 import type { Effects } from "./effects.ts";
 
@@ -35,7 +35,7 @@ export function rowOverrides(runs: Runs, experiment: FailureExperiment, effects:
     ({ id }) => windowsWith(id, effects.missed).length > 0 && written.every((budget) => budget.id !== id),
   );
   return added.length === 0 && runs.isValid([...set, ...overrides])
-    ? keepingSystem(runs, [...set, ...overrides])
+    ? keepingSystem(runs, withBegin(runs, broken, [...set, ...overrides]))
     : setWithGoals(runs, experiment, [...written, ...added].flatMap(asJudged));
 }
 

@@ -79,7 +79,7 @@ export function partialPeriod(scenario: AnyScenario, window: Window): Span | und
   return fromMs > run.begin || toMs < run.to ? { fromMs, toMs } : undefined;
 }
 
-/** Prints before the runs that they cover only a part of the scenario, and that an earlier fault makes them longer. */
+/** Prints before the runs that they cover only a part of the scenario, and that a long warm-up makes them longer. */
 export async function printPeriod(
   { file, scenario, window }: Pick<Runnable, "file" | "scenario" | "window">,
   args: Arguments,
@@ -87,7 +87,7 @@ export async function printPeriod(
 ): Promise<void> {
   const architecture = architectureOf(scenario);
   if (architecture === undefined || flag(args, "quiet")) return;
-  const { longWarmUpNotes } = await import("../../run/settling/earlier-faults.ts");
+  const { longWarmUpNotes } = await import("../../run/settling/warm-up.ts");
   const period = partialPeriod(scenario, window);
   const notes = [
     ...(period === undefined

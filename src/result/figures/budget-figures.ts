@@ -9,6 +9,8 @@ interface BudgetFigure extends Pick<Figure, "better"> {
   readonly tells?: "whether" | "how fast";
   /** Whether the figure counts late work, which is less harmful than lost work. */
   readonly ofLateness?: true;
+  /** Whether the figure depends on the age of messages, or on the lag of replicas. */
+  readonly ofBacklog?: true;
   /** Whether every minute of a run has its own value. */
   readonly byMinute?: true;
 }
@@ -23,7 +25,8 @@ const figure = (
 const BY_MINUTE = { byMinute: true } as const;
 const FAST = { ...BY_MINUTE, tells: "how fast" } as const;
 const WHETHER = { ...BY_MINUTE, tells: "whether" } as const;
-const LATE = { ofLateness: true } as const;
+const BACKLOG = { ofBacklog: true } as const;
+const LATE = { ...BACKLOG, ofLateness: true } as const;
 
 /** All figures that budgets can limit. Their keys are in the schema, their measurement in `run/observe`. */
 export const BUDGET_FIGURES = {
@@ -68,16 +71,25 @@ export const BUDGET_FIGURES = {
     "ms",
     "less",
     "Recovery point (RPO): the longest period of acknowledged writes that a database lost when its primary failed",
+    BACKLOG,
   ),
-  lostWrites: figure("count", "less", "Number of acknowledged writes that a database lost"),
+  lostWrites: figure("count", "less", "Number of acknowledged writes that a database lost", BACKLOG),
   staleReads: figure(
     "share",
     "less",
     "Share of the reads that were stale: they missed an acknowledged write. In `databases`, only writes of the same user count",
-    BY_MINUTE,
+    { ...BACKLOG, ...BY_MINUTE },
   ),
-  staleAge: figure("ms", "less", "A quantile of the time from a write to a stale read that missed it"),
-  lag: figure("ms", "less", "Longest replication lag of any replica in any 10 s", BY_MINUTE),
+  staleAge: figure(
+    "ms",
+    "less",
+    "A quantile of the time from a write to a stale read that missed it",
+    BACKLOG,
+  ),
+  lag: figure("ms", "less", "Longest replication lag of any replica in any 10 s", {
+    ...BACKLOG,
+    ...BY_MINUTE,
+  }),
   queueAge: figure(
     "ms",
     "less",

@@ -30,7 +30,7 @@ import { WindowedCounts } from "../../stats/time-series.ts";
 import { collectDatabases } from "../databases/collect-databases.ts";
 import { collectSetDatabases } from "../databases/collect-set-databases.ts";
 import { withFaultImpacts } from "../fault-impact.ts";
-import { forgottenFaults } from "../settling/earlier-faults.ts";
+import { forgottenFaults } from "../settling/warm-up.ts";
 import { withoutPackets } from "../without-packets.ts";
 import { busiestDataCentres } from "./busiest-data-centres.ts";
 import { collectIncidents } from "./collect-incidents.ts";

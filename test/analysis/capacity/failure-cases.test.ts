@@ -46,7 +46,7 @@ test("Like parts are one case, which has the rows of them all.", () => {
 });
 
 test("Guesses use the peak alone, unless a fault at another time may decide.", () => {
-  expect(peakWindow(scenarioOf(SHOP, [rush("5min")]), {})).toEqual({ fromMs: 307_000, toMs: 340_000 });
+  expect(peakWindow(scenarioOf(SHOP, [rush("5min")]), {})).toMatchObject({ fromMs: 307_000, toMs: 340_000 });
   expect(peakWindow(scenarioOf(`${SHOP}faults: [{kind: loseServers, service: web, at: 9min}]`), {})).toEqual(
     {},
   );

@@ -103,15 +103,18 @@ test("servers that an action adds late end the growth if they bring more connect
 test.each([
   ["a harmless fault", "", true],
   ["the end of the loss", ", for: 100s", false],
-])("leaking threads withhold the pass after a late event only if the leak goes on: %s", async (_, lasts, isWithheld) => {
-  const faults = `faults=[{kind: degradeCalls, from: web, to: api, loss: 2%, at: 0s${lasts}}, {kind: grayService, service: api, servers: 1, slower: 2, at: 100s, for: 5s}]`;
-  const leaking = [
-    "services.web={servers: 2, threads: 50, does: [call: api]}",
-    "services.api={servers: 3, threads: 50, does: [wait: 5ms]}",
-    "budgets=[{id: up, figure: availability, min: 90%}]",
-  ];
-  expect(await isOpen(...leaking, faults)).toBe(isWithheld);
-});
+])(
+  "leaking threads withhold the pass after a late event only if the leak goes on: %s",
+  async (_, lasts, isWithheld) => {
+    const faults = `faults=[{kind: degradeCalls, from: web, to: api, loss: 2%, at: 0s${lasts}}, {kind: grayService, service: api, servers: 1, slower: 2, at: 100s, for: 5s}]`;
+    const leaking = [
+      "services.web={servers: 2, threads: 50, does: [call: api]}",
+      "services.api={servers: 3, threads: 50, does: [wait: 5ms]}",
+      "budgets=[{id: up, figure: availability, min: 90%}]",
+    ];
+    expect(await isOpen(...leaking, faults)).toBe(isWithheld);
+  },
+);
 
 test.each([
   ["fewer consumers", "to: 9", true],

@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
+import { type Runs, withBegin } from "../../../src/analysis/experiment/runs.ts";
 import { faultGroupsOf } from "../../../src/findings/first-screen/fault-groups.ts";
 import { run } from "../../../src/run/run.ts";
 import { worldOptionsOf } from "../../../src/run/run-options.ts";
-import { longWarmUpNotes } from "../../../src/run/settling/earlier-faults.ts";
+import { longWarmUpNotes } from "../../../src/run/settling/warm-up.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 
 /** Two threads that can do 100/s, and stand still for 5 s; callers who wait over a second ask three times more. */
@@ -65,17 +66,64 @@ test("A budget on a queue's age sees the backlog of a fault, however long before
   expect((await run(mailer("queues.mails.consumers=3"), lastMinutes)).goals?.[0]?.isKept).toBe(true);
 });
 
+const SLOW_MAILS = "queues.mails={consumers: 4, serviceTime: 7s}";
+
 test.each([
-  ["its queue's consumers stop", [], 34],
   [
-    "the fault cannot reach the queue",
-    ["faults=[{kind: loseServers, service: docs, at: 2min, for: 1min}]"],
-    1,
+    "an action",
+    [SLOW_MAILS, "actions=[{set: queues.mails.consumers, to: 1, at: 1min, for: 20min}]"],
+    "actions=[]",
   ],
-  ["no budget limits the queue", ["budgets=[{id: up, figure: availability, min: 99%}]"], 1],
+  [
+    "a spike behind a small pool",
+    [
+      "traffic.order.background=[{rate: 0.5/s}, {from: 1min, to: 2min, rate: 8/s}]",
+      "services.mailer={servers: 1, threads: 20, does: [call: smtp], calls: {smtp: {pool: 1, whenFull: wait}}}",
+      "partners.smtp={serviceTime: 1600ms}",
+      "queues.mails={consumers: 4, calls: mailer}",
+    ],
+    "services.mailer.calls.smtp.pool=4",
+  ],
+  [
+    "a replica's outage",
+    [
+      "requests.order.does=[call: docs/save]",
+      "requests.help.does=[call: docs/save]",
+      "services.docs.does={save: [call: db/save]}",
+      "databases.db={primary: main-1, replicas: [{in: main-2, applyRate: 0.7/s}], writes: {save: [wait: 5ms]}}",
+      "faults=[{kind: loseIdc, idc: main-2, at: 1min, for: 10min}]",
+      "budgets=[{id: fresh, figure: lag, of: db, max: 1min}]",
+    ],
+    "databases.db.replicas.0.applyRate=5/s",
+  ],
+])("With a budget on an age or a lag, a part of a run has the backlog of %s.", async (_, set, remedy) => {
+  const isMet = async (...more: string[]) =>
+    (await run(mailer("faults=[]", ...set, ...more), lastMinutes)).goals?.[0]?.isKept;
+  expect([await isMet(), await isMet(remedy)]).toEqual([false, true]);
+});
+
+const ACTION = "actions=[{set: queues.mails.consumers, to: 2, at: 10min}]";
+
+test.each([
+  ["a budget limits an age", [], 35],
+  ["there is no fault", ["faults=[]"], 35],
+  ["the run begins later", ["faults=[]", "run.begin=30min"], 6],
+  ["the run begins with the period, after a fault", ["run.begin=35min"], 34],
+  ["the run begins with the period, after an action", ["faults=[]", ACTION, "run.begin=35min"], 26],
+  ["the run begins with the period", ["faults=[]", "run.begin=35min"], 1],
+  ["no budget limits an age", ["budgets=[{id: up, figure: availability, min: 99%}]"], 1],
   ["the budget is off", ["budgets.mailed.severity=off"], 1],
 ])("If %s, the warm-up is announced only if it is longer than usual.", (_, set, minutes) => {
   const scenario = mailer(...set);
   expect(worldOptionsOf(scenario, lastMinutes).warmUpMs).toBe(minutes * 60_000);
   expect(longWarmUpNotes(scenario, lastMinutes.fromMs)).toHaveLength(minutes > 1 ? 1 : 0);
+});
+
+test("A search keeps a short warm-up, and the overrides of its command repeat it.", () => {
+  const scenario = mailer("faults=[]");
+  const planned = { ...lastMinutes, scenario, seed: "", k: 1, toMs: scenario.run.to, hasShortWarmUp: true };
+  const runs = { isValid: () => true } as unknown as Runs;
+  const repeated = mailer(...withBegin(runs, planned, ["faults=[]"]));
+  expect(worldOptionsOf(scenario, planned).warmUpMs).toBe(60_000);
+  expect(worldOptionsOf(repeated, lastMinutes).warmUpMs).toBe(60_000);
 });
