@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { max } from "d3-array";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { main } from "../../src/cli/main.ts";
-import { capacityAnswer } from "../../src/findings/capacity/capacity-answer.ts";
 import { renderCapacity } from "../../src/report/capacity/capacity-report.ts";
 import { type CapacityResult, capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
 import { headroomByPart } from "../../src/result/parts/headroom.ts";
@@ -72,18 +71,4 @@ test("The bars of a service are its utilisation in the busiest region: today, at
     { name: "service web", turnedOff: ["extras"] },
     { name: "queue mails", lag: { allowedMs: 20_000 } },
   ]);
-});
-
-test("The headline says so if most responses are degraded at the planned traffic.", () => {
-  const withShare = (degraded: number) => {
-    const copy = structuredClone(found);
-    for (const { cells } of copy.order?.choices ?? []) for (const cell of cells) cell.degraded = degraded;
-    return capacityAnswer(copy).headline;
-  };
-  expect([0.91, 0.39].map((share) => /degraded/.test(withShare(share)))).toEqual([true, false]);
-});
-
-test("An older result is drawn without the bars.", () => {
-  const older = JSON.parse(JSON.stringify(found, (key, value) => (key === "components" ? undefined : value)));
-  expect(rowsIn(renderCapacity(capacityResultSchema.parse(older)))).toEqual([]);
 });

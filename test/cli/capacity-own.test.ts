@@ -13,7 +13,7 @@ const SYSTEMS: readonly [first: string, perSecond: number, next: string, text: s
   [
     "external service cards",
     500,
-    "% more rate limit of cards",
+    "rate limit of cards",
     `
 traffic:
   browse: {background: [{from: 0s, to: 30s, rate: 200/s}]}
@@ -27,7 +27,7 @@ budgets: [{id: fast, figure: latency, step: buy, max: 1s}]`,
   [
     "pool from app to store",
     400,
-    "more connections from each server of app to store",
+    "connections from each server of app to store",
     `
 traffic: {page: {background: [{from: 0s, to: 30s, rate: 200/s}]}}
 requests: {page: {does: [call: app]}}
@@ -40,7 +40,7 @@ budgets: [{id: fast, figure: latency, step: page, max: 500ms}]`,
   [
     "service db",
     100,
-    "more servers? of db",
+    "servers of db",
     `
 traffic: {read: {background: [{from: 0s, to: 30s, rate: 50/s}]}}
 requests: {read: {does: [call: web]}}
@@ -54,7 +54,7 @@ budgets: [{id: fast, figure: latency, step: read, quantile: 90%, max: 700ms}]`,
   [
     "queue mails",
     100,
-    "more consumers of mails in each set",
+    "consumers of mails in each set",
     `
 sets: {count: 2}
 traffic: {order: {background: [{from: 0s, to: 30s, rate: 60/s}]}}
@@ -91,7 +91,7 @@ test.each(SYSTEMS)(
     expect(
       printedRate / (system?.own.perSecond ?? 0) / ((proven?.at ?? limit?.low)?.number ?? 0),
     ).toBeCloseTo(1, 2);
-    expect(said).toMatch(new RegExp(`you can add [^:]*${next}.* Bottleneck ${first}`, "i"));
+    expect(said).toMatch(new RegExp(`OPTION B [^:]*${next} [^:]*→.* Bottleneck ${first}`, "i"));
     const page = readFileSync(join(out, "report.html"), "utf8").replace(/<[^>]*>/g, " ");
     expect(page.replace(/\s+/g, " ")).toMatch(
       new RegExp(`handles? ${printedRate} requests.* Bottleneck ${first}`, "i"),

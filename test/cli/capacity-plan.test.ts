@@ -74,7 +74,7 @@ test("If the system cannot handle the planned load, the answer names a size that
   const { items: [item] = [], cells = [], sets: sizes = [] } = order?.choices[order.recommended ?? -1] ?? {};
   expect(item?.to).toBeGreaterThan(count);
   for (const text of [stdout, page])
-    expect(text.replace(/\s/g, " ")).toContain(`${Number(item?.to) - 10} more web servers`);
+    expect(text.replace(/\s/g, " ")).toMatch(new RegExp(`Web servers.{0,40}10 → ${item?.to}`));
   expect(page.match(/(?<=<tr class="good"><th scope="row"><b>)./g)).toEqual(["C"]);
   expect(cells.map(({ verdict }) => verdict)).toEqual(["met", "met", "missed"]);
   for (const { command, verdict } of cells) expect(await passes(command), command).toBe(verdict === "met");
@@ -96,7 +96,7 @@ test("If the system cannot handle the planned load, the answer names a size that
 test("Without a plan and prices, the answer names the maximum request rate and the first bottleneck.", async () => {
   const { stdout, system } = await search();
   expect(stdout).toMatch(/^Today’s system may handle \d+ requests\/s; today’s peak is 100\./);
-  expect(stdout).toMatch(/add \d more web servers/);
+  expect(stdout).toMatch(/Web servers +10 → 1\d/);
   expect(stdout).toMatch(/\nBottleneck +Web servers/);
   expect(system).toMatchObject({ plan: null, bill: null, larger: { holds: true } });
   // Half of the servers are in each data centre.

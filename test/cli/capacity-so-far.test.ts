@@ -65,7 +65,7 @@ test("After three runs, the early page has a guess without a price. The finished
   expect(["report.html", "capacity.json"].filter((name) => existsSync(stopped.path(name)))).toEqual([]);
   const body = stopped.text("so-far.html").split("<body>")[1] ?? "";
   expect(body).toContain("not checked");
-  expect(body).toMatch(/Servers of web<td>2\s→\s\d/);
+  expect(body).toMatch(/Servers of web<td[^>]*><b>2\s→\s\d/);
   expect(body).not.toContain("EUR");
 
   const later = plan("stopped", slowRuns(30));

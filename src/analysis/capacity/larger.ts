@@ -103,6 +103,7 @@ function layoutFor(
   return {
     load: roundFigure(load, "figure"),
     to: to.map(({ part, count }) => ({ part, count })),
+    items: bought.items,
     sets: [...bought.overrides],
     cost: Number.isNaN(cost) ? null : roundFigure(cost, "figure"),
     holds: null,
@@ -117,6 +118,7 @@ interface Shortage {
 
 interface Enlargement {
   readonly overrides: Overrides;
+  readonly items?: Larger["items"];
   addedTo(key: string): number;
 }
 
@@ -149,7 +151,11 @@ function inArchitecture(
     return factor > 1 ? amountOf({ count: today, isCounted: unit > 0, step: unit }, factor) : today;
   });
   try {
-    return { overrides: layouts.overridesOf(layout), addedTo: (key) => layouts.addedTo(key, layout) };
+    return {
+      overrides: layouts.overridesOf(layout),
+      items: layouts.itemsOf(layout),
+      addedTo: (key) => layouts.addedTo(key, layout),
+    };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     return undefined;

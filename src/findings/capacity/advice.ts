@@ -2,32 +2,26 @@ import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { peakOf } from "../../result/capacity/demand.ts";
 import { CASES, isDegraded, type Order } from "../../result/capacity/order.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
-import { costText } from "../../result/schema/bill.ts";
+import { amountText } from "../../result/schema/bill.ts";
 import { listText } from "../../result/text/listed.ts";
 import { capitalised } from "../../result/text/message.ts";
 import { goalsText } from "../run/verdict-text.ts";
+import { loadsOf, loadText } from "./loads.ts";
 import { type Cell, cellOf, type Option, type Options } from "./options.ts";
-import { planCaseText, quotedText, visibleShareText } from "./order-table.ts";
-import { type Fact, type SearchAnswer, uncapitalised } from "./search-words.ts";
+import { addText, priceText, quotedText, visibleShareText, whenText } from "./order-table.ts";
+import { purchaseTable } from "./purchase-table.ts";
+import type { Fact, SearchAnswer } from "./search-words.ts";
 
 /** Adds the purchase with its price, and the risks that remain. */
 export function withAdvice(result: CapacityResult, options: Options, answer: SearchAnswer): SearchAnswer {
   const { order } = result;
-  const { advised, isGateOpen, notPassed } = options;
-  const isUnsure = isGateOpen || advised?.caveat || (order && untestedTexts(order).length > 0);
+  const { advised, purchase, isGateOpen, notPassed } = options;
   const which = notPassed.length > 0 ? ` for ${listText(notPassed, 3)}` : "";
   const gate = order || notPassed.length > 0 ? `does not pass${which}` : "is not known to pass";
-  const degraded = order ? mostDegradedText(options) : undefined;
   return {
-    ...answer,
-    ...(degraded && { headline: `${answer.headline}. ${degraded}` }),
-    tone:
-      order && (isGateOpen || !advised)
-        ? "bad"
-        : (isUnsure || degraded) && answer.tone === "good"
-          ? "warn"
-          : answer.tone,
-    purchase: purchaseText(result, options),
+    ...withHeadline(result, options, answer),
+    tone: toneOf(order, options, answer.tone),
+    purchases: purchase && purchaseTable(`Option ${purchase.letter}`, purchase, unitOf(result), order),
     but: isGateOpen
       ? `${order && advised ? `With option ${advised.letter}, the` : "The"} failure gate ${gate}.`
       : undefined,
@@ -35,58 +29,87 @@ export function withAdvice(result: CapacityResult, options: Options, answer: Sea
   };
 }
 
-/** "With option B, 52 % of responses are degraded"; undefined unless most are, at the planned traffic. */
-function mostDegradedText({ all: [today], advised = today }: Options): string | undefined {
-  const { degraded = 0 } = cellOf(advised, "planned") ?? {};
-  if (degraded <= 0.5) return undefined;
-  return `${advised === today ? "At that traffic" : `With option ${advised.letter}`}, ${visibleShareText(degraded)} of responses are degraded`;
+const unitOf = ({ order, system }: CapacityResult): string | undefined => (order ?? system)?.bill?.unit;
+
+function toneOf(
+  order: Order | undefined,
+  options: Options,
+  ofLimit: SearchAnswer["tone"],
+): SearchAnswer["tone"] {
+  const { advised, isGateOpen } = options;
+  if (order && (isGateOpen || !advised)) return "bad";
+  const isUnsure =
+    isGateOpen || advised?.caveat || isMostlyDegraded(advised) || (order && untestedTexts(order).length > 0);
+  return isUnsure && ofLimit === "good" ? "warn" : ofLimit;
 }
 
-const ADDITIONS_MAX = 4;
+const degradedShareOf = (option: Option | undefined): number => cellOf(option, "planned")?.degraded ?? 0;
+const isMostlyDegraded = (option: Option | undefined): boolean => degradedShareOf(option) > 0.5;
 
-/** "2 more servers of web, for 240 EUR/month" */
-export function additionsText(
-  { additions, cost, isPartlyPriced }: Pick<Option, "additions" | "cost" | "isPartlyPriced">,
-  unit: string | undefined,
-): string {
-  const price =
-    unit && cost !== null ? `, for ${isPartlyPriced ? "at least " : ""}${costText(cost, unit)}` : "";
-  return `${listText(additions, ADDITIONS_MAX)}${price}`;
+type Headline = Pick<SearchAnswer, "headline" | "figure">;
+
+/** A purchase that is needed, or the lack of any that helps, comes before the limit of today's system. */
+function withHeadline(result: CapacityResult, options: Options, answer: SearchAnswer): SearchAnswer {
+  const { order } = result;
+  const { all, advised } = options;
+  const [today] = all;
+  const details = [`${answer.headline}.`, ...answer.details];
+  if (order && !advised) return { ...answer, ...noPurchaseHeadline(result, order), details };
+  if (advised && advised !== today)
+    return { ...answer, ...purchaseHeadline(result, options, advised), details };
+  const degraded = `At that traffic, ${visibleShareText(degradedShareOf(today))} of responses are degraded`;
+  return {
+    ...answer,
+    headline: isMostlyDegraded(today) ? `${answer.headline}. ${degraded}` : answer.headline,
+    purchase: offerText(result, options),
+  };
 }
 
-function noPurchaseText({ unmet: [first] }: Order): string {
-  if (first?.clusterShortage) return "The cluster is too small";
-  // A confirmation tries only a few larger purchases.
-  return first?.cell.k === undefined ? "Adding capacity is not enough" : "No tested purchase was confirmed";
+/** "the planned 60 requests/s" */
+function wantedText(result: CapacityResult): string {
+  const { plan, wanted = 1 } = loadsOf(result);
+  return `${plan === undefined ? "today’s peak of" : "the planned"} ${loadText(result, wanted)}`;
 }
 
-function purchaseText(
-  { order, system }: CapacityResult,
-  { all: [today], advised, purchase, isGateOpen }: Options,
-): string | undefined {
-  if (order && !advised) return `${noPurchaseText(order)} for the planned traffic.`;
-  if (purchase === undefined)
-    return order && !isGateOpen && cellOf(today, "planned")?.verdict === "met"
-      ? `${order.withoutFaults ? "Without the faults, nothing" : "Nothing"} has to be bought.`
-      : undefined;
-  const { additions, changes, letter } = purchase;
-  const added = additionsText(
-    { ...purchase, additions: additions.length > 0 ? additions : changes },
-    (order ?? system)?.bill?.unit,
-  );
+function purchaseHeadline(
+  result: CapacityResult,
+  { all: [today], isGateOpen }: Options,
+  advised: Option,
+): Headline {
+  const { order, system } = result;
+  const unit = unitOf(result);
   const isForSurvival =
     order?.failures.isRequired && !isGateOpen && cellOf(today, "failure")?.verdict !== "met";
-  const opening =
-    purchase !== advised
-      ? "For more headroom, you can add"
-      : isForSurvival
-        ? "To survive a failure as well, add"
-        : "Add";
-  return `${opening} ${added} (option ${letter}).`;
+  const aim = `${isForSurvival ? "survive a failure at" : "handle"} ${wantedText(result)}`;
+  const isMet = cellOf(advised, "planned")?.verdict === "met";
+  const advice = `${addText(advised, unit)}${isMet ? " to" : ", which may"} ${aim}`;
+  return {
+    figure: priceText(advised, unit) ?? "",
+    headline: (order ?? system)?.withoutFaults ? `Without the faults, ${advice}` : capitalised(advice),
+  };
 }
 
-const whenText = (order: Order | undefined, { case: kind, failure }: Cell): string =>
-  failure ? `if ${uncapitalised(failure.label)}` : order ? planCaseText(order, kind) : "at the peak";
+function noPurchaseHeadline(result: CapacityResult, { unmet: [first] }: Order): Headline {
+  const wanted = wantedText(result);
+  if (first?.clusterShortage) return { figure: "", headline: `The cluster is too small for ${wanted}` };
+  // A confirmation tries only a few larger purchases.
+  if (first?.cell.k !== undefined)
+    return { figure: "", headline: `No tested purchase was confirmed for ${wanted}` };
+  const headline = `Adding capacity is not enough for ${wanted}`;
+  if (!first?.full) return { figure: "", headline };
+  return { figure: first.full, headline: `${headline}: the bottleneck is ${first.full}` };
+}
+
+/** The sentence on buying, if no purchase is advised. */
+function offerText(
+  result: CapacityResult,
+  { all: [today], purchase, isGateOpen }: Options,
+): string | undefined {
+  const { order } = result;
+  if (purchase) return `For more headroom, you can ${addText(purchase, unitOf(result))}.`;
+  if (order === undefined || isGateOpen || cellOf(today, "planned")?.verdict !== "met") return undefined;
+  return `${order.withoutFaults ? "Without the faults, nothing" : "Nothing"} has to be bought.`;
+}
 
 /** "with 20 % more traffic, it misses budget “fast” (14 % of all requests fail)" */
 export function missText(order: Order | undefined, cell: Cell, system: string): string {
@@ -99,19 +122,13 @@ export function missText(order: Order | undefined, cell: Cell, system: string): 
   return `${whenText(order, cell)}, ${miss}${errorRate > 0 ? ` (${visibleShareText(errorRate)} of all requests ${cell.failure ? "keep failing" : "fail"})` : ""}`;
 }
 
-function risksOf(
-  order: Order | undefined,
-  { all: [today], advised = today, isGateOpen }: Options,
-): Fact | undefined {
+function risksOf(order: Order | undefined, options: Options): Fact | undefined {
+  const { all, advised = all[0], isGateOpen } = options;
+  const [today] = all;
   const name = advised === today ? "today’s system" : `option ${advised.letter}`;
   // Without a plan, only today's system is tested with failures, and the headline has its other verdict.
   const clauses = order
-    ? [
-        ...degradationRisk(order, advised),
-        ...(advised.caveat ? [advised.caveat] : []),
-        ...CASES.flatMap((kind) => caseRisk(order, cellOf(advised, kind), name)),
-        ...untestedTexts(order),
-      ]
+    ? planRisks(order, advised, name, all.slice(all.indexOf(advised) + 1))
     : [
         ...today.cells.flatMap((cell) => (cell.failure ? caseRisk(order, cell, "today’s system") : [])),
         ...(advised === today ? [] : [`${name} rests on one run, without an added failure`]),
@@ -120,15 +137,45 @@ function risksOf(
   return texts.length === 0 ? undefined : { label: isGateOpen ? "Open risks" : "Risks", texts };
 }
 
-/** The first case in which an option degrades responses. */
-function degradationRisk(order: Order, option: Option): string[] {
-  const cell = CASES.map((kind) => cellOf(option, kind)).find(isDegraded);
-  if (cell === undefined) return [];
+/** The risks of an option, each with the first of the larger options that avoids it. */
+function planRisks(order: Order, option: Option, name: string, larger: readonly Option[]): string[] {
+  const withRemedy = (risks: readonly string[], kind: Cell["case"], avoids: (cell: Cell) => boolean) => {
+    const remedy = larger.find((other) => {
+      const cell = cellOf(other, kind);
+      return cellOf(other, "planned")?.verdict === "met" && cell?.verdict === "met" && avoids(cell);
+    });
+    return risks.map((risk) => (remedy ? `${risk}. ${remedyText(order, option, remedy)}` : risk));
+  };
+  const degraded = CASES.map((kind) => cellOf(option, kind)).find(isDegraded);
+  return [
+    ...(degraded
+      ? withRemedy([degradationRisk(order, option, degraded)], degraded.case, (other) => !isDegraded(other))
+      : []),
+    ...(option.caveat ? [option.caveat] : []),
+    ...CASES.flatMap((kind) => {
+      const cell = cellOf(option, kind);
+      // The risk of a case that is met lies in its first errors.
+      const avoids = (other: Cell) => cell?.verdict !== "met" || other.failure?.lost?.atFirst === 0;
+      return withRemedy(caseRisk(order, cell, name), kind, avoids);
+    }),
+    ...untestedTexts(order),
+  ];
+}
+
+/** "Option D avoids this, for 700 EUR/month instead of 400" */
+function remedyText({ bill }: Order, advised: Option, remedy: Option): string {
+  const price = priceText(remedy, bill?.unit);
+  const clause = `Option ${remedy.letter} avoids this`;
+  if (price === undefined) return clause;
+  // An option that adds only components without a price has the same known cost.
+  const isDearer = advised.cost && advised.cost !== remedy.cost;
+  return `${clause}, for ${price}${isDearer ? ` instead of ${amountText(advised.cost)}` : ""}`;
+}
+
+function degradationRisk(order: Order, option: Option, cell: Cell): string {
   const features =
     cell.case === "planned" && option.rungs ? `, with ${quotedText(option.rungs)} turned off` : "";
-  return [
-    `${whenText(order, cell)}, ${visibleShareText(cell.degraded ?? 0)} of responses are degraded${features}`,
-  ];
+  return `${whenText(order, cell)}, ${visibleShareText(cell.degraded ?? 0)} of responses are degraded${features}`;
 }
 
 /** A case that is not met, or the errors after a failure that budgets do not count. */

@@ -6,10 +6,12 @@ import { clip, plainLine, wrapped } from "../../result/text/terminal-text.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import { capacityAnswer } from "./capacity-answer.ts";
 import { curvesOf, isBeyond, type Point, pointAt } from "./curves.ts";
-import { factsOf, nextCommands } from "./facts.ts";
+import { factsOf } from "./facts.ts";
 import { isWithheld } from "./loads.ts";
+import { nextCommands } from "./next-commands.ts";
 import { optionsOf } from "./options.ts";
 import { hasTable, markOf, optionColumns, type TableCell } from "./options-table.ts";
+import { purchaseLines } from "./purchase-lines.ts";
 import { type Fact, valueTexts } from "./search-words.ts";
 
 const COLUMNS = 80;
@@ -28,11 +30,12 @@ export function capacityLines(
   shortened = (command: string) => command,
 ): string[] {
   const { runs, order, tested } = result;
-  const { headline, purchase, details, but, risks, hints = [] } = capacityAnswer(result);
+  const { headline, purchase, purchases, details, but, risks, hints = [] } = capacityAnswer(result);
   const { flags } = tested.plan;
   const about = `Tested in ${runs + (order?.runs ?? 0)} runs${flags.length === 0 ? "" : `, with ${flags.join(" ")}`}`;
   const blocks = [
     [`${headline}.`, purchase, ...details, but, ...hints].flatMap((text) => (text ? wrapped(text) : [])),
+    purchases ? purchaseLines(purchases) : [],
     factLines(risks ? [risks] : []),
     isWithheld(result) ? [] : curveLines(result),
     optionLines(result),

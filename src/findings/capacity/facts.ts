@@ -21,6 +21,7 @@ import { goalsText } from "../run/verdict-text.ts";
 import { missText } from "./advice.ts";
 import { bottlenecksOf } from "./bottlenecks.ts";
 import { isWithheld, loadText, shownLimit } from "./loads.ts";
+import { giveBackCommand } from "./next-commands.ts";
 import { cellFrom, optionsOf } from "./options.ts";
 import { letterAt, quotedText, visibleShareText } from "./order-table.ts";
 import { type Fact, sureText, useText } from "./search-words.ts";
@@ -41,6 +42,11 @@ export function factsOf(result: CapacityResult): Fact[] {
     ...limitFacts(result),
     ...bottleneckFacts(result),
     ...curveFacts(result),
+    ...fact(
+      "Oversized",
+      giveBackCommand(result) &&
+        "today’s system handles at least twice the planned traffic. The command “Find spare servers” makes a plan from far fewer servers, and so finds those that you need",
+    ),
     ...fact("Not found", ...(order?.unmet.map((unmet) => unmetText(order, unmet)) ?? [])),
     ...(order ? confirmationFacts(order) : []),
     ...notSearchedFacts(order?.notSearched),
@@ -70,21 +76,6 @@ function confirmationFacts({ choices, recommended }: Order): Fact[] {
     unconfirmed.length > 0 &&
       `not confirmed: ${listText(unconfirmed)}. A budget that is close to its limit may still be missed, so run an option’s check before you buy it`,
   );
-}
-
-/** The commands to run next, each with its label. */
-export function nextCommands(result: CapacityResult): [label: string, command: string][] {
-  const { advised, purchase = advised } = optionsOf(result) ?? {};
-  const { unmet = [], choices = [], redesign } = result.order ?? {};
-  const commands: [string, string | undefined][] = [
-    [`Verify option ${purchase?.letter}`, purchase?.command],
-    [
-      `Verify option ${letterAt(choices.length)}`,
-      redesign?.cells.find((cell) => cell.case === "failure")?.command,
-    ],
-    ...unmet.map(({ purpose, command }): [string, string] => [UNMET[purpose][1], command]),
-  ];
-  return commands.flatMap(([label, command]) => (command ? [[label, command]] : []));
 }
 
 function limitFacts(result: CapacityResult): Fact[] {
@@ -158,16 +149,16 @@ function nextBottleneckText({ busiest, alsoFull = [] }: Curve, hasMiss: boolean)
   return `${label}: ${busiest.part} (${useText(busiest.busy)} in that run)`;
 }
 
-/** For a purpose that no purchase serves: what it lacks, and the label of the command that says more. */
+/** What is lacking if no purchase serves a purpose. */
 const UNMET = {
-  minimum: ["meets the budgets", "Look for other fixes"],
-  reserve: ["has the headroom", "Look for other fixes"],
-  survives: ["survives a failure", "See the failures"],
-  fullAnswers: ["avoids degradation", "See why responses are degraded"],
+  minimum: "meets the budgets",
+  reserve: "has the headroom",
+  survives: "survives a failure",
+  fullAnswers: "avoids degradation",
 } as const;
 
 function unmetText(order: Order, { purpose, cell, full, clusterShortage }: Order["unmet"][number]): string {
-  const opening = `no tested purchase ${UNMET[purpose][0]}`;
+  const opening = `no tested purchase ${UNMET[purpose]}`;
   if (clusterShortage !== undefined)
     return `${opening}, because ${clusterShortage}. Raise that key, and plan again`;
   const missOf = (one: CaseResult) => missText(order, cellFrom(one), "the largest");
@@ -252,15 +243,16 @@ function assumptionFacts({ order, system, assumes: ofLimit }: CapacityResult): F
 /** "170 µs", "50 ms" */
 const workText = (ms: number): string => (ms < 1 ? `${countText(1000 * ms)} µs` : durationText(ms));
 
-/** The time on which a plan depends most, and the smallest option if it is shorter. The table of options has the other cases. */
+/** The time on which a plan depends most, and an option that is enough only if that time is shorter. The table of options has the other cases. */
 function sensitivityFacts({ assumption, choices, reserve, recommended }: Order): Fact[] {
   if (recommended === null || assumption === null) return [];
   const { key, meanMs, mark, source } = assumption;
   const smallest = choices.findIndex((choice) => caseResultOf(choice, "lessWork")?.verdict === "met");
+  const needsSpeed = smallest >= 0 && caseResultOf(choices[smallest], "planned")?.verdict !== "met";
   return fact(
     "Key input",
     `measure \`${key}\` (${workText(meanMs)}, ${mark === "yours" ? "in your file" : `a default: ${source}`})`,
-    smallest >= 0 &&
+    needsSpeed &&
       `if processing is ${percentText(reserve)} faster, option ${letterAt(smallest)} handles the plan`,
   );
 }

@@ -21,13 +21,15 @@ export function loadAnswer(
   const rare = rareNeeds(needs);
   const most = (theLimit(result) ?? (status === "none holds" ? from : to)).number;
   const figure = loadText(result, most);
-  const need = `${plan === undefined ? "today’s peak is" : "the plan needs"} ${valueTexts(result, placeOf(wanted))[0]}`;
+  const need = `; ${plan === undefined ? "today’s peak is" : "the plan needs"} ${valueTexts(result, placeOf(wanted))[0]}`;
+  // Otherwise the advice becomes the headline, and names the wanted load.
+  const isHeadline = advised === today || (advised === undefined && result.order === undefined);
   const verdict = verdictAt(result, wanted);
   const isEnough = verdict === "met" && advised === today && !isGateOpen;
   const answer = (tone: SearchAnswer["tone"], finding: string, ...details: string[]): SearchAnswer => ({
     tone: withoutFaults && tone === "good" ? "warn" : tone,
     figure,
-    headline: `${withoutFaults ? `Without the faults, ${uncapitalised(finding)}` : finding}; ${need}`,
+    headline: `${withoutFaults ? `Without the faults, ${uncapitalised(finding)}` : finding}${isHeadline ? need : ""}`,
     details: [...details, ...(status === "found" || withoutFaults ? faultsText(result) : [])],
     hints:
       status === "all hold" && unlimited.length === 0

@@ -5,7 +5,7 @@ import { amountText } from "../../result/schema/bill.ts";
 import type { Tone } from "../../result/text/report-table.ts";
 import { loadsOf, placeOf } from "./loads.ts";
 import { type Cell, cellOf, type Option, type Options } from "./options.ts";
-import { NO_PRICE, quotedText, signedText, VISIBLE_SHARE_MIN, visibleShareText } from "./order-table.ts";
+import { addedCostText, quotedText, VISIBLE_SHARE_MIN, visibleShareText } from "./order-table.ts";
 import { valueTexts } from "./search-words.ts";
 
 export interface TableCell {
@@ -69,10 +69,10 @@ function headOf(result: CapacityResult, kind: (typeof CASES)[number]): Column["h
   return order?.assumption ? ["Processing", `${reserve} slower`] : ["Traffic", `${reserve} higher`];
 }
 
-function costCell({ cost, isPartlyPriced }: Option, today: number): TableCell {
-  if (cost === null) return { text: NO_PRICE };
-  const least = isPartlyPriced ? "≥ " : "";
-  return { text: `${least}${signedText(cost)}`, remarks: [`total ${least}${amountText(today + cost)}`] };
+function costCell(option: Option, today: number): TableCell {
+  const { cost, isPartlyPriced } = option;
+  const remarks = cost === null ? [] : [`total ${isPartlyPriced ? "≥ " : ""}${amountText(today + cost)}`];
+  return { text: addedCostText(option), remarks };
 }
 
 const TONES = { met: "good", undecided: "warn", overloaded: "bad", missed: "bad" } as const;

@@ -1,17 +1,14 @@
-import { sum } from "d3-array";
 import {
   type CaseResult,
   type Choice,
   costOf,
   type Order,
-  type OrderItem,
   type Purpose,
 } from "../../result/capacity/order.ts";
 import { percentText } from "../../result/number-text.ts";
-import { amountText } from "../../result/schema/bill.ts";
+import { amountText, costText } from "../../result/schema/bill.ts";
 import { listText } from "../../result/text/listed.ts";
-import { capitalised } from "../../result/text/message.ts";
-import type { ReportTable } from "../../result/text/report-table.ts";
+import { uncapitalised } from "./search-words.ts";
 
 export const PURPOSE_NAMES: Readonly<Record<Purpose, string>> = {
   nothing: "no change",
@@ -38,6 +35,15 @@ export function planCaseText({ reserve, assumption }: Order, kind: CaseResult["c
   }[kind];
 }
 
+/** "if data centre b is down", "at the planned traffic" */
+export function whenText(
+  order: Order | undefined,
+  { case: kind, failure }: Pick<CaseResult, "case"> & { readonly failure?: { label: string } | undefined },
+): string {
+  if (failure) return `if ${uncapitalised(failure.label)}`;
+  return order ? planCaseText(order, kind) : "at the peak";
+}
+
 export function quotedText(names: readonly string[], most?: number): string {
   const quoted = names.map((name) => `“${name}”`);
   return listText(quoted, most);
@@ -46,23 +52,36 @@ export function quotedText(names: readonly string[], most?: number): string {
 export const signedText = (amount: number): string =>
   `${amount < 0 ? "−" : "+"}${amountText(Math.abs(amount))}`;
 
-export const NO_PRICE = "no price";
+/** The added cost of an option or a purchase. */
+export interface Price {
+  /** Null without a price. */
+  readonly cost: number | null;
+  /** Whether the cost leaves out something that has no price. */
+  readonly isPartlyPriced?: boolean;
+}
 
-const extraCostText = (cost: number | null): string => (cost === null ? NO_PRICE : signedText(cost));
+export const priceOf = ({ items }: Pick<Choice, "items">): Price => ({
+  cost: costOf({ items }),
+  isPartlyPriced: items.some(({ from, to, cost }) => to > from && cost === null),
+});
 
-/** Whether the cost of a choice leaves out a part that it enlarges. */
-export const isPartlyPriced = ({ items }: Pick<Choice, "items">): boolean =>
-  items.some(({ from, to, cost }) => to > from && cost === null);
+/** For a table: "+400", "≥ +700" */
+export function addedCostText({ cost, isPartlyPriced }: Price): string {
+  if (cost === null) return "no price";
+  return `${isPartlyPriced ? "≥ " : ""}${signedText(cost)}`;
+}
 
-/** The rows by which an option is larger than today's system. */
-export const grownItems = ({ items }: Pick<Choice, "items">): OrderItem[] =>
-  items.filter(({ from, to, isImplied }) => to > from && !isImplied);
+/** For a sentence: "400 EUR/month", "at least 700 EUR/month"; undefined without a price. */
+export function priceText({ cost, isPartlyPriced }: Price, unit: string | undefined): string | undefined {
+  if (unit === undefined || cost === null) return undefined;
+  return `${isPartlyPriced ? "at least " : ""}${costText(cost, unit)}`;
+}
 
-export const addedBy = (items: readonly OrderItem[]): number => sum(items, ({ from, to }) => to - from);
-
-/** The growth of an amount: "7.1 %". */
-export const growthText = (items: readonly OrderItem[]): string =>
-  percentText(addedBy(items) / (sum(items, ({ from }) => from) || 1), 2);
+/** "add capacity for 400 EUR/month" */
+export function addText(price: Price, unit: string | undefined): string {
+  const amount = priceText(price, unit);
+  return amount === undefined ? "add capacity" : `add capacity for ${amount}`;
+}
 
 /** A smaller share is a handful of simulated requests. */
 export const VISIBLE_SHARE_MIN = 1e-4;
@@ -73,53 +92,3 @@ export const visibleShareText = (share: number): string =>
     : share < VISIBLE_SHARE_MIN
       ? `<${percentText(VISIBLE_SHARE_MIN)}`
       : percentText(share, 2);
-
-/** "Servers of shop in Europe" */
-function itemName({ what, label = what, region, campus }: OrderItem): string {
-  const place = campus === undefined ? region : `data centre ${campus}`;
-  return `${capitalised(label)}${place === undefined ? "" : ` in ${place}`}`;
-}
-
-/** The components that each get a value, by the section of its key. */
-const COPY_NOUNS: Readonly<Record<string, string>> = {
-  carriers: "links",
-  sets: "sets",
-  queues: "sets",
-  databases: "instances",
-};
-
-/** The row of a value. If several components get the value, a second row has their number, their total and the cost. */
-function itemRows(item: OrderItem, hasPrices: boolean): string[][] {
-  const { key, from, to, copies, texts, addedText, cost } = item;
-  const added = (copies ?? 1) * (to - from);
-  const row = [
-    itemName(item),
-    texts?.join("\u00a0→ ") ?? [from, to].map(amountText).join("\u00a0→\u00a0"),
-    texts ? `+${growthText([item])}` : signedText(to - from),
-  ];
-  const each = cost === null || texts ? "" : amountText(cost / added);
-  const prices = hasPrices ? [each, extraCostText(cost)] : [];
-  if (copies === undefined) return [[...row, ...prices]];
-  return [
-    [...row, ...prices.map(() => "")],
-    [
-      `\u00a0\u00a0for all ${amountText(copies)} ${COPY_NOUNS[key.split(".")[0] ?? ""] ?? "servers"}`,
-      "",
-      addedText ? `+${addedText}` : signedText(added),
-      ...prices,
-    ],
-  ];
-}
-
-/** Each value that an option changes, by component and place. */
-export function itemsTable({ bill }: Pick<Order, "bill">, choice: Pick<Choice, "items">): ReportTable {
-  const rows = choice.items.flatMap((item) => itemRows(item, bill !== null));
-  const cost = costOf(choice);
-  const total = isPartlyPriced(choice) && cost ? "Total of the known prices" : "Total";
-  if (bill !== null && choice.items.length > 1) rows.push([total, "", "", "", extraCostText(cost)]);
-  return {
-    caption: "",
-    columns: ["Resource", "Today → new", "Added", ...(bill ? [`${bill.unit} each`, bill.unit] : [])],
-    rows,
-  };
-}

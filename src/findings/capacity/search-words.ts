@@ -12,6 +12,7 @@ import { capitalised } from "../../result/text/message.ts";
 import { countWithDigits } from "../../result/text/people-text.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import { brokenThroughout } from "./budget-used.ts";
+import type { PurchaseTable } from "./purchase-table.ts";
 import { groupedText, nounAt, partText } from "./size-words.ts";
 
 /** Labelled sentences. Each text begins a line. */
@@ -28,8 +29,9 @@ export interface SearchAnswer extends Answer {
   readonly more?: readonly string[];
   /** Sentences with options or commands. The page folds them away. */
   readonly hints?: readonly string[];
-  /** What to buy, and its price. */
+  /** A sentence on the purchase, if the headline is not about it. */
   readonly purchase?: string | undefined;
+  readonly purchases?: PurchaseTable | undefined;
   readonly risks?: Fact | undefined;
   /** A warning in red, about failures that must be survived. */
   readonly but?: string | undefined;

@@ -1,8 +1,5 @@
-import type { SystemPart } from "../../result/capacity/system.ts";
-import { singularOf } from "../../result/json/older-members.ts";
-import { countText, percentText, wholeText } from "../../result/number-text.ts";
+import { wholeText } from "../../result/number-text.ts";
 import { mapWords, type SizeWords, sizeAt, units, withName, wordsOfSize } from "../../result/parts/kinds.ts";
-import { amountText } from "../../result/schema/bill.ts";
 
 /** The noun for the number at a key of the scenario: "access servers in fra"; undefined if the key is not a count. */
 export function nounAt(path: string, isUndivided = false): Required<SizeWords> | undefined {
@@ -24,15 +21,4 @@ export function partText(path: string, value: string, isUndivided = false): stri
   const thing = nounAt(path, isUndivided);
   if (thing === undefined) return `${path} ${value}`;
   return `${groupedText(value)} ${value === "1" ? thing.one : thing.what}`;
-}
-
-type StoredSize = Pick<NonNullable<SystemPart["size"]>, "what" | "one" | "count" | "isCounted">;
-
-/** "2 more access servers", "1 more set", "20 % more bandwidth of atlantic" */
-export function moreText(size: StoredSize, to: number): string {
-  const { what, isCounted, count } = size;
-  if (isCounted) return `${amountText(to - count)} more ${to - count === 1 ? singularOf(size) : what}`;
-  return to < 2 * count
-    ? `${percentText(to / count - 1, 2)} more ${what}`
-    : `${countText(to / count, 2)} times the ${what}`;
 }

@@ -1,11 +1,10 @@
-import { costOf, isDegraded } from "../../result/capacity/order.ts";
-import type { OptionSoFar, PlanSoFar, Stage } from "../../result/capacity/so-far.ts";
+import { isDegraded } from "../../result/capacity/order.ts";
+import type { PlanSoFar, Stage } from "../../result/capacity/so-far.ts";
 import { factorText } from "../../result/number-text.ts";
 import { capitalised } from "../../result/text/message.ts";
 import { goalsText } from "../run/verdict-text.ts";
-import { additionsText } from "./advice.ts";
-import { additionsOf } from "./options.ts";
-import { isPartlyPriced, PURPOSE_NAMES, visibleShareText } from "./order-table.ts";
+import { addText, PURPOSE_NAMES, priceOf, visibleShareText } from "./order-table.ts";
+import { changeTexts, purchaseTable } from "./purchase-table.ts";
 import { type Fact, rateText, type SearchAnswer } from "./search-words.ts";
 
 type Purchase = NonNullable<PlanSoFar["purchase"]>;
@@ -29,13 +28,15 @@ export function soFarAnswer(plan: PlanSoFar): SearchAnswer {
   }[verdict];
   const figure = planText(plan);
   const shown = purchase ?? today;
+  const bought = purchase?.items.length ? purchase : undefined;
   return {
     tone: verdict === "missed" || verdict === "overloaded" ? "bad" : "warn",
     figure,
     headline: capitalised(
       `${isWithoutFaults ? "without the faults, " : ""}${finding} at the planned ${figure}`,
     ),
-    purchase: purchase && purchase.items.length > 0 ? purchaseText(plan, purchase) : undefined,
+    purchase: bought && purchaseText(plan, bought),
+    purchases: bought && purchaseTable(purchaseHead(bought), bought, unitOf(plan, bought)),
     details: [
       ...(isDegraded(shown.cell)
         ? [
@@ -51,11 +52,11 @@ export function soFarAnswer(plan: PlanSoFar): SearchAnswer {
 
 function purchaseText(plan: PlanSoFar, purchase: Purchase): string {
   const { isChecked, isRecommended } = purchase;
-  const added = addedText(plan, purchase, isChecked);
-  if (!isChecked) return `A first guess, which is not checked and has no headroom: add ${added}.`;
+  const added = addText(priceOf(purchase), unitOf(plan, purchase));
+  if (!isChecked) return `A first guess, which is not checked and has no headroom: ${added}.`;
   const doubt = doubtText(purchase);
-  if (!isRecommended) return `Just enough, without headroom: add ${added}.${doubt}`;
-  return `${plan.today.cell.verdict === "met" ? `For the option “${PURPOSE_NAMES[purchase.purpose]}”` : "Recommended"}: add ${added}.${doubt}`;
+  if (!isRecommended) return `Just enough, without headroom: ${added}.${doubt}`;
+  return `${plan.today.cell.verdict === "met" ? `For the option “${PURPOSE_NAMES[purchase.purpose]}”` : "Recommended"}: ${added}.${doubt}`;
 }
 
 function doubtText({ cell, isUnconfirmed }: Purchase): string {
@@ -63,11 +64,8 @@ function doubtText({ cell, isUnconfirmed }: Purchase): string {
   return isUnconfirmed ? " This is not confirmed yet." : "";
 }
 
-const addedText = ({ bill }: PlanSoFar, option: Pick<OptionSoFar, "items">, isPriced: boolean): string =>
-  additionsText(
-    { additions: additionsOf(option), cost: costOf(option), isPartlyPriced: isPartlyPriced(option) },
-    isPriced ? bill?.unit : undefined,
-  );
+const unitOf = ({ bill }: PlanSoFar, { isChecked }: Purchase): string | undefined =>
+  isChecked ? bill?.unit : undefined;
 
 /** The head of a purchase's column. */
 export const purchaseHead = ({ isChecked, isRecommended, purpose }: Purchase): string =>
@@ -99,9 +97,10 @@ export function soFarFacts(plan: PlanSoFar): Fact[] {
     },
     ...others.map((option) => ({
       label: capitalised(PURPOSE_NAMES[option.purpose]),
-      texts: [
-        option.items.length > 0 ? `Add ${addedText(plan, option, true)}.` : "Nothing has to be bought.",
-      ],
+      texts:
+        option.items.length > 0
+          ? [`${capitalised(addText(priceOf(option), plan.bill?.unit))}:`, ...changeTexts(option.items)]
+          : ["Nothing has to be bought."],
     })),
     { label: "Still to come", texts: stagesLeft.map((stage) => `${capitalised(TO_COME[stage])}.`) },
   ];

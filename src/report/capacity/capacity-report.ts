@@ -1,9 +1,11 @@
 import { capacityAnswer } from "../../findings/capacity/capacity-answer.ts";
 import { testedPoints } from "../../findings/capacity/curves.ts";
-import { factsOf, nextCommands } from "../../findings/capacity/facts.ts";
+import { factsOf } from "../../findings/capacity/facts.ts";
 import { utilisationsOf } from "../../findings/capacity/load-columns.ts";
 import { isWithheld } from "../../findings/capacity/loads.ts";
-import { itemsTable, letterAt, planCaseText } from "../../findings/capacity/order-table.ts";
+import { nextCommands } from "../../findings/capacity/next-commands.ts";
+import { letterAt, planCaseText } from "../../findings/capacity/order-table.ts";
+import { purchaseTable } from "../../findings/capacity/purchase-table.ts";
 import { atText, busyText, perSecondText } from "../../findings/capacity/search-words.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
@@ -21,6 +23,7 @@ import { budgetCurves } from "./budget-curves.ts";
 import { componentsSection } from "./components-section.ts";
 import { demandChart } from "./demand-chart.ts";
 import { optionsSection } from "./options-section.ts";
+import { purchasesMarkup } from "./purchases-markup.ts";
 import { factsMarkup, searchPage } from "./search-page.ts";
 import { valueRungs } from "./value-rungs.ts";
 
@@ -59,9 +62,9 @@ const mapOf = (found: CapacityResult, { at, result }: LimitRun): Markup =>
 const commandBlock = (title: string, command: string): Markup =>
   html`<p>${escapeControls(title)}</p><pre><code>${escapeControls(command)}</code></pre>`;
 
-/** What each option adds, by component and place, and the check that repeats each of its results. */
+/** What each option other than the recommended one adds, by component and place, and the check that repeats each of its results. */
 function optionDetails(order: Order): Markup {
-  const { choices, redesign, unmet } = order;
+  const { choices, recommended, redesign, unmet, bill } = order;
   const command = (cell: CaseResult) =>
     commandBlock(
       `${capitalised(cell.failure?.label ?? planCaseText(order, cell.case))} (${cell.verdict}, ${counted(cell.seeds, "seed")})`,
@@ -69,7 +72,7 @@ function optionDetails(order: Order): Markup {
     );
   const options = [...choices, ...(redesign ? [{ ...redesign, items: [] }] : [])].map(
     (option, i) =>
-      html`<h3>Option ${letterAt(i)}</h3>${option.items.length > 0 && tableMarkup({ ...itemsTable(order, option), caption: "What it adds", style: "numbers" })}${option.cells.map(command)}`,
+      html`<h3>Option ${letterAt(i)}</h3>${i !== recommended && option.items.length > 0 && purchasesMarkup(purchaseTable("What it adds", option, bill?.unit))}${option.cells.map(command)}`,
   );
   return html`${options}${unmet.length > 0 && html`<h3>The largest purchases that were not enough</h3>${unmet.map(({ cell }) => command(cell))}`}`;
 }

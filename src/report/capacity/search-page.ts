@@ -4,6 +4,7 @@ import { html, type Markup } from "../markup.ts";
 import { escapeControls, shorten } from "../safe-text.ts";
 import { staticPage } from "../static-page.ts";
 import { withNbsp } from "../words.ts";
+import { purchasesMarkup } from "./purchases-markup.ts";
 
 const NAME_MAX = 120;
 /** A headline with more letters gets a smaller type. */
@@ -42,14 +43,14 @@ export const factsMarkup = (
   html`<dl class="capacity-facts">${facts.map(({ label, texts }) => html`<dt>${label}</dt>${texts.map((text) => html`<dd>${withKeys(withNbsp(text))}</dd>`)}`)}${commands.map(([label, command]) => html`<dt>${label}</dt><dd><code>${escapeControls(command)}</code></dd>`)}</dl>`;
 
 export function searchTop(kind: string, name: string, answer: SearchAnswer): Markup {
-  const { tone, headline, purchase, details, but, risks } = answer;
+  const { tone, headline, purchase, purchases, details, but, risks } = answer;
   const figure = headline.includes(answer.figure) ? answer.figure : "";
   const at = headline.indexOf(figure);
   const before = headline.slice(0, at);
   const after = withNbsp(headline.slice(at + figure.length));
   return html`<header class="top of-search"><p class="kicker"><b>${kind}:</b> <bdi>${shorten(escapeControls(name), NAME_MAX)}</bdi></p>
 <h1 class="headline ${tone}${headline.length > LONG ? " long" : ""}"><bdi>${escapeControls(before)}<em>${withNbsp(escapeControls(figure))}</em>${escapeControls(after)}</bdi></h1>
-<p class="stand">${purchase && html`<b><bdi>${withKeys(withNbsp(purchase))}</bdi></b> `}<bdi>${withKeys(withNbsp(details.join(" ")))}</bdi>${but === undefined ? null : html` <b class="red">${escapeControls(but)}</b>`}</p>${risks && factsMarkup([risks])}</header>`;
+<p class="stand">${purchase && html`<b><bdi>${withKeys(withNbsp(purchase))}</bdi></b> `}<bdi>${withKeys(withNbsp(details.join(" ")))}</bdi>${but === undefined ? null : html` <b class="red">${escapeControls(but)}</b>`}</p>${purchases && purchasesMarkup(purchases)}${risks && factsMarkup([risks])}</header>`;
 }
 
 /** Keys of the scenario stand between backticks. */

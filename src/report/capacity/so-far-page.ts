@@ -1,6 +1,5 @@
 import { shareUsed } from "../../findings/capacity/budget-used.ts";
 import { componentRows, type LoadColumn } from "../../findings/capacity/component-rows.ts";
-import { itemsTable } from "../../findings/capacity/order-table.ts";
 import { purchaseHead, soFarAnswer, soFarFacts } from "../../findings/capacity/so-far-words.ts";
 import type { OptionSoFar, PlanSoFar } from "../../result/capacity/so-far.ts";
 import { figureText, limitText } from "../../result/text/figure-text.ts";
@@ -22,7 +21,6 @@ export function renderSoFar(plan: PlanSoFar): string {
   const purchase = plan.purchase?.items.length ? plan.purchase : undefined;
   const first = columnOf("Today’s system", today);
   const columns = purchase ? [first, columnOf(purchaseHead(purchase), purchase)] : [first];
-  const items = purchase && itemsTable({ bill: purchase.isChecked ? plan.bill : null }, purchase);
   return staticPage({
     kind: "capacity, not finished",
     name,
@@ -31,7 +29,6 @@ export function renderSoFar(plan: PlanSoFar): string {
     top: searchTop("Capacity plan, not finished", name, soFarAnswer(plan)),
     sections: [],
     body: html`${budgetsSection(plan, columns)}${componentsSection(columns, componentRows(columns, first, plan.bottlenecks))}
-${items && html`<section><h2>The purchase so far</h2>${tableMarkup({ ...items, caption: columns[1]?.head[0] ?? "", style: "numbers" })}</section>`}
 <section><h2>The rest of the plan</h2>${factsMarkup(soFarFacts(plan))}</section>`,
   });
 }

@@ -54,7 +54,7 @@ const caseResult = z.strictObject({
 });
 
 /** A row of a capacity plan: a value that an option changes, in one place if the system has several. */
-const item = z.strictObject({
+export const orderItemSchema = z.strictObject({
   key: z.string(),
   /** The words of its size, which values that grow together share: "sets". */
   what: z.string(),
@@ -80,12 +80,25 @@ const item = z.strictObject({
   cost: z.number().nullable(),
 });
 
+/** The result of an option without one of its purchases, or with only a part of that purchase. */
+const shortfall = caseResult.pick({ case: true, verdict: true, goals: true, failure: true });
+
+/** The items of an option that are bought together, such as the servers of a service in one region. */
+const purchase = z.strictObject({
+  /** Indexes in the option's `items`. */
+  items: z.array(z.number().int().nonnegative()).min(1),
+  /** Absent if no run could tell. */
+  without: shortfall.optional(),
+});
+
 const busyPart = z.strictObject({ part: z.string(), busy: amount });
 
 const choice = z.strictObject({
   /** Several, if they need the same sizes. */
   purposes: z.array(z.enum(PURPOSES)).min(1),
-  items: z.array(item),
+  items: z.array(orderItemSchema),
+  /** Only the recommended choice has them, and older plans lack them. */
+  purchases: z.array(purchase).optional(),
   /** The sizes, in the form of `--set`. */
   sets: z.array(z.string()),
   /** Peak utilisation as planned, faults included, of the part with the least headroom that the order is about. For a queue, that of its consumers. */
@@ -112,19 +125,23 @@ const choice = z.strictObject({
   assumes: z.string().optional(),
   /** The warning of a check about the plan with these sizes, apart from degradation that `cells` show. */
   caveat: z.string().optional(),
+  /** If it survives a failure: the `ask failures` of a system with these sizes. Older plans lack it. */
+  survey: z.string().optional(),
 });
 
-/** A change of design on top of the recommended choice. Its cost is unknown, so it is never recommended. */
+/** A change of design on top of the recommended choice. Only its capacity has a price, so it is never recommended. */
 const redesign = z.strictObject({
   /** The sizes of the recommended choice and the change, in the form of `--set`. */
   sets: z.array(z.string()),
   /** Each single change in words. */
   changes: z.array(z.string()),
   /** The capacity that the changed system needs on top, to survive the other failures. */
-  items: z.array(item).optional(),
+  items: z.array(orderItemSchema).optional(),
   /** What must be true for the change, and the scenario does not say. The text fits after "if". */
   conditions: z.array(z.strictObject({ kind: z.string(), text: z.string() })),
   cells: z.array(caseResult),
+  /** The `ask failures` of the changed system. Older plans lack it. */
+  survey: z.string().optional(),
 });
 
 /** The purchases for a planned traffic. */
@@ -192,6 +209,8 @@ export const orderSchema = z.strictObject({
   withoutFaults: z.array(z.string()).optional(),
   /** Ids of the budgets that stay undecided in some case even with ample capacity, so that nothing more is bought for them. */
   undecidable: z.array(z.string()).optional(),
+  /** If today's system meets the plan: fewer servers, in the form of `--set`, from which another plan finds the servers that are needed. */
+  fewerServers: z.array(z.string()).optional(),
   runs: amount,
 });
 
@@ -199,7 +218,8 @@ export type Order = z.infer<typeof orderSchema>;
 export type Choice = z.infer<typeof choice>;
 export type Redesign = z.infer<typeof redesign>;
 export type CaseResult = z.infer<typeof caseResult>;
-export type OrderItem = z.infer<typeof item>;
+export type OrderItem = z.infer<typeof orderItemSchema>;
+export type Shortfall = z.infer<typeof shortfall>;
 export type Purpose = (typeof PURPOSES)[number];
 
 export const caseResultOf = (choice: Choice | undefined, kind: CaseResult["case"]): CaseResult | undefined =>

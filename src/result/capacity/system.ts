@@ -4,6 +4,7 @@ import { billSchema } from "../schema/bill.ts";
 import { componentLoadSchema } from "./component-load.ts";
 import { budgetValuesSchema } from "./curve.ts";
 import { demandSchema } from "./demand.ts";
+import { orderItemSchema } from "./order.ts";
 
 const positive = z.number().positive();
 const share = z.number().nonnegative();
@@ -98,6 +99,8 @@ export const systemSchema = z.strictObject({
       load: positive,
       /** The new size of each part that grows. */
       to: z.array(z.strictObject({ part: z.number().int().nonnegative(), count: positive })),
+      /** The changed values, by place. Labs, plans and older results lack them. */
+      items: z.array(orderItemSchema).optional(),
       /** The overrides, in the form of `--set`. */
       sets: z.array(z.string()),
       /** The additional cost; null if a part has no price. */

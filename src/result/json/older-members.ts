@@ -18,9 +18,3 @@ export function faultKindText(result: Result, incident: Incident): string {
 /** Whether the reason why a budget is unsettled is about this component. */
 export const isUnsettledAbout = ({ unsettled, unsettledAbout }: Goal, name: string): boolean =>
   (unsettledAbout ?? unsettled?.split(" ") ?? []).includes(name);
-
-const PLURAL_NOUN = /\b(gateway|server|set|thread|connection|worker|consumer|row|core)s\b/;
-
-/** The words for one unit of a stored size: "connection to provider". */
-export const singularOf = ({ what, one }: { what: string; one?: string | undefined }): string =>
-  one ?? what.replace(PLURAL_NOUN, "$1");

@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
 import { capacityAnswer } from "../../../src/findings/capacity/capacity-answer.ts";
 import { capacityLines } from "../../../src/findings/capacity/capacity-lines.ts";
+import { factsOf } from "../../../src/findings/capacity/facts.ts";
+import { nextCommands } from "../../../src/findings/capacity/next-commands.ts";
 import { cellOf, optionsOf } from "../../../src/findings/capacity/options.ts";
 import { renderCapacity } from "../../../src/report/capacity/capacity-report.ts";
 import { type Order, orderSchema } from "../../../src/result/capacity/order.ts";
@@ -52,6 +54,11 @@ const outputsOf = (order: Order): string[] => {
   return [capacityLines(result).join("\n"), renderCapacity(result).replace(/^.*<header/s, "")];
 };
 
+const commandsOf = (order: Order, limit = 1.2): string[] =>
+  nextCommands(searchWithLimit(limit, { order }, { command: "hongbao capacity a.yaml" })).map(
+    ([, command]) => command,
+  );
+
 test("Page and summary have the proven limit, and neither its interval nor an estimated capacity.", () => {
   for (const text of outputsOf(planWith("missed"))) {
     expect(text).toMatch(/120\srequests/);
@@ -75,13 +82,24 @@ test.each([
   },
 );
 
-test("A change of design is the last option, has no price, is not advised, and shows its condition and its command.", () => {
+test("A change of design is the last option, costs at least its capacity, is not advised, and shows its condition and its command.", () => {
   const conditions = [{ kind: "any", text: "the replicas exist" }];
+  const [today, larger] = planWith("missed").choices;
   const order = planWith("missed", {
-    redesign: { sets: [], changes: ["move"], conditions, cells: cells("met", "met", "met") },
+    choices: [today, { ...larger, cells: cells("met", "met", "missed") }],
+    unmet: [{ purpose: "survives", cell: cells("missed")[0], full: null, command: "survey of B" }],
+    redesign: {
+      sets: [],
+      changes: ["move"],
+      items: larger?.items,
+      conditions,
+      cells: cells("met", "met", "met"),
+      survey: "survey of C",
+    },
   });
+  expect(commandsOf(order).filter((command) => command.startsWith("survey"))).toEqual(["survey of C"]);
   expect(shownPlan(order).options).toMatchObject({
-    all: [{}, { cost: 80 }, { cost: null }],
+    all: [{}, { cost: 80 }, { cost: 160, isPartlyPriced: true }],
     advised: { letter: "B" },
   });
   for (const text of outputsOf(order))
@@ -124,7 +142,7 @@ test("An option names the region of its servers, and a scaling minimum that cost
     { key: "services.api.scaling.min", what: "minimum", from: 1, to: 3, total: 1, cost: 0 },
   ];
   const { options } = shownPlan(planWith("missed", { choices: [today, { ...larger, items }] }));
-  expect(options?.purchase?.changes).toEqual(["web: 8 → 10 (+2 in east)", "minimum: 1 → 3"]);
+  expect(options?.purchase?.changes).toEqual(["web: 4 → 6 in east", "minimum: 1 → 3"]);
 });
 
 test.each([
@@ -140,3 +158,123 @@ test.each([
     expect(capacityAnswer(searchWithLimit(2, { afterFailures })).but?.includes(id)).toBe(isNamed);
   },
 );
+
+test.each([
+  ["a purchase is needed", "missed", 1.2, "80 EUR"],
+  ["it is only an offer", "met", 1.6, "160 requests/s"],
+])("The headline is about the price if %s", (_, verdict, limit, figure) => {
+  const { headline, purchases, ...answer } = shownPlan(planWith(verdict), limit);
+  expect([answer.figure, headline.includes(figure), purchases?.lines.length]).toEqual([figure, true, 1]);
+});
+
+test("Page and summary name every place of a purchase, and the budget that is missed without it.", () => {
+  const [today, larger] = planWith("missed").choices;
+  const campuses = ["dc1", "dc2", "dc3", "dc4", "dc5", "dc6"];
+  const items = campuses.map((campus) => ({ ...larger?.items[0], campus }));
+  const without = { case: "planned", verdict: "missed", goals: ["swift"] };
+  const purchases = [{ items: [...items.keys()], without }];
+  const order = planWith("missed", { choices: [today, { ...larger, items, purchases }] });
+  expect(shownPlan(order).purchases?.lines).toMatchObject([{ price: "+480" }]);
+  for (const text of outputsOf(order))
+    for (const word of [...campuses, "swift"]) expect(text).toContain(word);
+  expect(shownPlan(order).options?.purchase?.changes.join()).toMatch(new RegExp(campuses.join(".*")));
+});
+
+test("Without a plan, the purchase of an older result has its table and its price.", () => {
+  const size = { key: "services.web.servers", what: "servers of web", count: 3, isCounted: true, each: 50 };
+  const larger = { load: 1, to: [{ part: 0, count: 5 }], sets: [], cost: 100, holds: true };
+  const system = { parts: [{ name: "web", full: null, size }], larger, bill: { unit: "EUR" }, command: "" };
+  expect(capacityAnswer(searchWithLimit(0.7, {}, system))).toMatchObject({
+    figure: "100 EUR",
+    purchases: { lines: [{ price: "+100", values: [{ change: "3 → 5" }] }] },
+  });
+});
+
+/** A plan whose recommended option B has these cells, and whose option C for 240 EUR has others. */
+function planWithLarger(ofRecommended: object[], ofLarger: object[]): Order {
+  const [today, recommended] = planWith("missed").choices;
+  const items = [{ ...recommended?.items[0], to: 8, cost: 240 }];
+  const larger = { ...recommended, purposes: ["survives"], items, cells: ofLarger, survey: "survey of C" };
+  return planWith("missed", { choices: [today, { ...recommended, cells: ofRecommended }, larger] });
+}
+
+const ALL_MET = cells("met", "met", "met");
+const DEGRADED = ALL_MET.map((cell) => ({ ...cell, degraded: 0.6 }));
+
+test.each([
+  ["survives the failure", cells("met", "met", "missed"), ALL_MET, true],
+  ["misses it, too", cells("met", "met", "missed"), cells("met", "met", "missed"), false],
+  ["misses the plan", cells("met", "met", "missed"), cells("missed", "met", "met"), false],
+  ["does not degrade", DEGRADED, ALL_MET, true],
+  ["degrades, too", DEGRADED, DEGRADED, false],
+])(
+  "A risk names a larger option with its price only if that avoids it: it %s",
+  (_, recommended, larger, isNamed) => {
+    const { risks } = shownPlan(planWithLarger(recommended, larger));
+    expect(risks?.texts.map((text) => /Option C.*240 EUR/.test(text))).toEqual([isNamed]);
+  },
+);
+
+test("Degraded responses are the first risk, and leave the headline to the purchase.", () => {
+  const { headline, risks } = shownPlan(
+    planWithLarger([...DEGRADED.slice(0, 2), ...cells("met", "met", "missed").slice(2)], ALL_MET),
+  );
+  expect(headline).not.toContain("60 %");
+  expect(risks?.texts.map((text) => text.includes("60 %"))).toEqual([true, false]);
+});
+
+test.each([
+  [0.91, true],
+  [0.39, false],
+])(
+  "If nothing has to be bought, the headline says that most responses are degraded: %d",
+  (degraded, isSaid) => {
+    const choices = [
+      { ...planWith("met").choices[0], cells: ALL_MET.map((cell) => ({ ...cell, degraded })) },
+    ];
+    expect(shownPlan(planWith("met", { choices, recommended: 0 }), 1.6).headline.includes("degraded")).toBe(
+      isSaid,
+    );
+  },
+);
+
+test("The way to the survey starts from the option that survives a failure.", () => {
+  expect(commandsOf(planWithLarger(cells("met", "met", "missed"), ALL_MET))).toContain("survey of C");
+});
+
+test.each([
+  [3.1, true],
+  [2.9, false],
+])(
+  "Only a system that handles twice the plan gets a command with fewer servers: limit %d",
+  (limit, isShown) => {
+    const commands = commandsOf(planWith("met", { fewerServers: ["services.web.servers=1"] }), limit);
+    expect(commands.includes("hongbao capacity a.yaml --set services.web.servers=1")).toBe(isShown);
+  },
+);
+
+test.each([
+  ["missed", true],
+  ["met", false],
+])(
+  "Faster processing is mentioned only for an option that needs it: as planned it is %s",
+  (verdict, isShown) => {
+    const [today, larger] = planWith(verdict).choices;
+    const lessWork = { ...ALL_MET[0], case: "lessWork" };
+    const order = planWith(verdict, {
+      choices: [{ ...today, cells: [...cells(verdict, "missed", "missed"), lessWork] }, larger],
+      assumption: { key: "logic", part: "web", meanMs: 5, mark: "yours", source: "" },
+    });
+    const { texts } =
+      factsOf(searchWithLimit(1.2, { order })).find(({ label }) => label === "Key input") ?? {};
+    expect(texts?.join().includes("option A")).toBe(isShown);
+  },
+);
+
+test("If no purchase is enough, the headline names the component that stays saturated.", () => {
+  const unmet = [{ purpose: "minimum", cell: cells("missed")[0], full: "provider", command: "" }];
+  expect(shownPlan(planWith("missed", { recommended: null, unmet }))).toMatchObject({
+    headline: expect.stringContaining("provider"),
+    purchases: undefined,
+  });
+});

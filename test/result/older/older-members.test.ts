@@ -1,10 +1,5 @@
 import { expect, test } from "vitest";
-import {
-  faultKindText,
-  isUnsettledAbout,
-  ownFaultName,
-  singularOf,
-} from "../../../src/result/json/older-members.ts";
+import { faultKindText, isUnsettledAbout, ownFaultName } from "../../../src/result/json/older-members.ts";
 import type { Goal, Incident, Result } from "../../../src/result/result.ts";
 
 test("A fault's name comes from its text only in an older result.", () => {
@@ -19,9 +14,4 @@ test("The subject of an unsettled budget comes from its text only in an older re
   const older = { unsettled: "the queue mails grows" } as Goal;
   expect(isUnsettledAbout(older, "mails")).toBe(true);
   expect(isUnsettledAbout({ ...older, unsettledAbout: ["mails"] }, "queue")).toBe(false);
-});
-
-test("The singular of a size comes from its plural only in an older result.", () => {
-  expect(singularOf({ what: "servers of workers" })).toBe("server of workers");
-  expect(singularOf({ what: "proxies", one: "proxy" })).toBe("proxy");
 });

@@ -115,7 +115,9 @@ test("A change that is better says which goals it still misses, and a harmful on
 
 test("If today's traffic does not fit, the limit is still a load that meets the goals.", async () => {
   const { lines, refuted } = await (await searched(SHOP.replace("50/s", "150/s"))).capacity();
-  expect(lines[0]).toMatch(/^Today’s system handles [\d.]+ requests\/s; today’s peak is 150/);
+  expect(lines.join(" ")).toMatch(
+    /^Add capacity .*peak of 150 requests\/s\. Today’s system handles [\d.]+ requests/,
+  );
   expect(await refuted()).toEqual([]);
 });
 
@@ -143,7 +145,7 @@ budgets: [{id: soon, figure: queueAge, queue: mails, max: 30s}]
 `);
   const text = (await capacity()).lines.join(" ");
   expect(text).toMatch(/with the faults, queues\.mails\.consumers=.* does not help \(loses/);
-  expect(text).not.toContain("more consumer");
+  expect(text).not.toMatch(/add capacity/i);
 });
 
 test("A number of servers is searched for the planned traffic.", async () => {

@@ -14,13 +14,15 @@ import { partName } from "../parts-full.ts";
 import { sideBySide } from "../side-by-side.ts";
 import type { Allowance } from "./allowance.ts";
 import { type Case, FAILURE, labelOf, PLANNED } from "./cases.ts";
-import { choiceOf, rowsOf } from "./choices.ts";
+import { choiceOf, rowsOf, surveyCommand } from "./choices.ts";
 import { unlessCloseCase } from "./confirm.ts";
+import { fewestServers } from "./give-back.ts";
 import { areEqual, type Layout, TODAY } from "./layout.ts";
 import type { Outcome } from "./outcome.ts";
 import { plannedDemand } from "./planned-demand.ts";
 import { PlanProgress, type RunOptions } from "./progress.ts";
 import { lacksOnlyCluster, type Purchase, type Purchases } from "./purchases.ts";
+import { purchasesIn } from "./reasons.ts";
 import { isFound, type Recommendation } from "./recommend.ts";
 import { needsRedesign, redesignOf } from "./redesign.ts";
 import { nextBottleneck } from "./utilisations.ts";
@@ -52,15 +54,13 @@ export async function findOrder(
   const columns = failures.length > 0 ? [PLANNED, more, FAILURE] : [PLANNED, more];
   // Less work cannot make the minimum smaller than no purchase.
   const hasLess = minimum.outcome.isEnough && !areEqual(minimum.layout, TODAY);
-  const searchedRows = await progress.stage("comparison", (options) =>
-    rowsOf(
-      purchases.after(options, [surviving.purchases, full.purchases]),
-      tried.filter(isFound),
-      columns,
-      chosen?.layout,
-      hasLess ? less : undefined,
-    ),
-  );
+  const [searchedRows, reasons] = await progress.stage("comparison", async (options) => {
+    const comparing = purchases.after(options, [surviving.purchases, full.purchases]);
+    const found = tried.filter(isFound);
+    const compared = await rowsOf(comparing, found, columns, chosen?.layout, hasLess ? less : undefined);
+    const steps = found.slice(0, 1 + found.findIndex(({ purpose }) => purpose === chosen?.purpose));
+    return [compared, chosen && (await purchasesIn(comparing, chosen.layout, steps))] as const;
+  });
   const rows = searchedRows.map((row) => unlessCloseCase(row, recommendation));
   const recommended = chosen && rows.find(({ layout }) => areEqual(layout, chosen.layout));
   const asPlanned = chosen?.outcome;
@@ -72,6 +72,7 @@ export async function findOrder(
   const undecidable = [...new Set(simulator.lessons.undecidable.map(({ id }) => id))];
   const isEachCampus = !isRequired && failures[0]?.campus !== undefined && simulator.untested.length === 0;
   const bill = billOf(scenario);
+  const today = rows[0]?.outcomes[0];
   return {
     load: traffic.load ?? 1,
     growth: roundFigure(growth, "factor"),
@@ -89,17 +90,21 @@ export async function findOrder(
       untested: simulator.untested.map(({ label }) => label),
       unjudged: [...new Set((rows.at(-1)?.outcomes ?? []).flatMap(({ unjudged }) => unjudged))],
     },
-    choices: rows.map((row) => choiceOf(purchases, row, bought, demand)),
+    choices: rows.map((row) => ({
+      ...choiceOf(purchases, row, bought, demand),
+      purchases: row === recommended ? reasons : undefined,
+    })),
     recommended: recommended ? rows.indexOf(recommended) : null,
     ...(gate && { gate }),
     unmet: tried
       .filter(({ outcome }) => !outcome.isEnough)
       .map((purchase) => unmetOf(purchases, purchase, recommended?.layout ?? TODAY)),
-    ...(redesign && { redesign }),
+    redesign: redesign && { ...redesign, survey: surveyCommand(purchases, redesign.sets) },
     ...(notSearched && { notSearched }),
     next: recommended && asPlanned ? nextBottleneck(asPlanned, layouts.grownIn(recommended.layout)) : null,
     ...(withoutFaults && { withoutFaults }),
     ...(undecidable.length > 0 && { undecidable }),
+    fewerServers: today?.isEnough ? [...fewestServers(purchases, today)] : undefined,
     runs: 0,
   };
 }

@@ -16,7 +16,7 @@ const STAGES: Readonly<Record<Stage, { name: string; runs: number }>> = {
   fullAnswers: { name: "other options", runs: 20 },
   limit: { name: "today's limit", runs: 25 },
   curve: { name: "the next bottleneck", runs: 3 },
-  comparison: { name: "comparing the options", runs: 12 },
+  comparison: { name: "comparing the options", runs: 14 },
 };
 /** Most plans need no confirmation, and no change of design. */
 const RARE_STAGES: readonly Stage[] = ["confirmation", "redesign"];

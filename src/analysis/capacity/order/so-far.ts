@@ -1,8 +1,7 @@
 /** What the search for a recommendation tells before the rest of the plan, which may take minutes. */
-import { isPartlyPriced } from "../../../findings/capacity/order-table.ts";
-import { costOf, type Order } from "../../../result/capacity/order.ts";
+import { priceOf, priceText } from "../../../findings/capacity/order-table.ts";
+import type { Order } from "../../../result/capacity/order.ts";
 import type { OptionSoFar, PlanSoFar } from "../../../result/capacity/so-far.ts";
-import { costText } from "../../../result/schema/bill.ts";
 import { billOf } from "../../../scenario/parameters/bill.ts";
 import { requiredIn } from "../../experiment/judge.ts";
 import { searchLimitsOf } from "../../experiment/left-to-gate.ts";
@@ -60,15 +59,14 @@ export function recommendationText(
 ): string {
   const { layouts, simulator } = purchases;
   const items = layouts.itemsOf(chosen.layout);
-  const [cost, bill] = [costOf({ items }), billOf(simulator.read([]))];
-  const atLeast = isPartlyPriced({ items }) ? "at least " : "";
+  const price = priceText(priceOf({ items }), billOf(simulator.read([]))?.unit);
   // Whether more capacity is only an offer depends on today's limit, which is not known yet.
   const mayBeOffer = items.length > 0 && areEqual(minimum.layout, TODAY);
   const purpose =
     chosen.purpose === "survives" ? "that has headroom and survives a failure" : "with headroom";
   const clauses = [
     `the ${mayBeOffer ? `option ${purpose}` : "recommended option"} needs ${layouts.overridesOf(chosen.layout).join(", ") || "no added capacity"}`,
-    cost && bill && `it adds ${atLeast}${costText(cost, bill.unit)}`,
+    items.length > 0 && price && `it adds ${price}`,
     `its budgets are ${chosen.outcome.caseResult.verdict} at the planned traffic${withoutFaults ? ", but only without the file's faults" : ""}`,
     isUnconfirmed && "that is not confirmed yet, which may need a finer scale",
     gate?.open.length && "it does not pass the failure gate",

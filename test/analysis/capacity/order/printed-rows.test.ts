@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { type Layout, Layouts, TODAY, withCounts } from "../../../../src/analysis/capacity/order/layout.ts";
 import { type Size, sizesOf } from "../../../../src/analysis/capacity/order/sizes.ts";
-import { itemsTable } from "../../../../src/findings/capacity/order-table.ts";
+import { purchaseLines } from "../../../../src/findings/capacity/purchase-lines.ts";
+import type { PurchaseTable } from "../../../../src/findings/capacity/purchase-table.ts";
 import { type Choice, type Order, orderSchema } from "../../../../src/result/capacity/order.ts";
-import { fittedTable } from "../../../../src/result/text/terminal-table.ts";
 import { shownPlan } from "../../../findings/capacity/shown-plan.ts";
 import { stored } from "../../../findings/stored.ts";
 import { scenarioOf } from "../../../system/laws/small-night.ts";
@@ -98,16 +98,19 @@ function layoutsOf(text: string): Layouts {
   return new Layouts(sizesOf(read([]), { ...run, series: { ...run.series, parts: {} } }), read);
 }
 
-/** The overrides that the terminal's rows spell out. */
-function overridesIn(lines: readonly string[]): string[] {
-  const rows = lines.flatMap((line) => {
-    const [, name = "", value = ""] = /^(.+?)\s{2,}\S+\s→\s(\S+)/.exec(line) ?? [];
+const tableOf = (order: Order) => shownPlan(order).purchases as PurchaseTable;
+
+/** The overrides that the words of the table spell out. */
+function overridesIn({ lines }: PurchaseTable): string[] {
+  const overrides: string[] = [];
+  let lastName = "";
+  for (const { what, where, change } of lines.flatMap(({ values }) => values)) {
+    lastName = what || lastName;
+    const name = where === "" || where.startsWith("each") ? lastName : `${lastName} in ${where}`;
     const [pattern, key = ""] = KEYS.find(([words]) => words.test(name)) ?? [];
-    return value === "" || value === "new"
-      ? []
-      : `${name.replace(pattern ?? "", key)}=${value.replaceAll(",", "")}`;
-  });
-  return [...new Set(rows)];
+    overrides.push(`${name.replace(pattern ?? "", key)}=${change.split(" → ")[1]?.replaceAll(",", "")}`);
+  }
+  return [...new Set(overrides)];
 }
 
 const larger = ({ today, unit }: Size): number => (unit === 0 ? 1.25 * today : 2 * today);
@@ -120,9 +123,12 @@ test.each([
   (_, text, sections) => {
     const layouts = layoutsOf(text);
     const [order, option] = planOf(layouts, withCounts(TODAY, layouts.sizes, larger));
-    const lines = fittedTable(itemsTable(order, option), "figures");
+    const lines = purchaseLines(tableOf(order));
     expect([...new Set(option.sets.map((set) => set.split(".")[0]))]).toEqual(sections);
-    expect(scenarioOf(text, overridesIn(lines)), lines.join("\n")).toEqual(scenarioOf(text, option.sets));
+    expect(scenarioOf(text, overridesIn(tableOf(order))), lines.join("\n")).toEqual(
+      scenarioOf(text, option.sets),
+    );
+    expect(lines.filter((line) => line.length > 80)).toEqual([]);
   },
 );
 
@@ -134,7 +140,7 @@ test("The added bandwidth of carriers includes the capacity factor of each regio
   expect(items).toMatchObject([{ copies: 6, addedText: "18Gbps" }]);
 });
 
-test("Carrier bandwidth is bought for each entry, and the purchase has the number of the tables.", () => {
+test("Carrier bandwidth is bought for each entry, and its line has both values and the total.", () => {
   const layouts = layoutsOf(GALA);
   const sizes = layouts.sizes.filter(({ key }) => key === "carriers.downlink.bandwidth");
   const [order, option] = planOf(
@@ -144,12 +150,10 @@ test("Carrier bandwidth is bought for each entry, and the purchase has the numbe
   expect(option.items).toMatchObject([
     { key: "carriers.downlink.bandwidth", to: 18e9, copies: 6, addedText: "7.2Gbps" },
   ]);
-  const { rows } = itemsTable(order, option);
-  expect(rows.join()).toMatch(/all 6.*7\.2Gbps/);
-  for (const text of [shownPlan(order).purchase, rows.join()]) expect(text).toContain("7.1 %");
+  expect(purchaseLines(tableOf(order)).join()).toMatch(/6 links.*16\.8Gbps → 18Gbps.*7\.2Gbps/);
 });
 
-test("The price of each logic server is that of one server, although every set gets it.", () => {
+test("The price of a logic server is that of all sets, because every set gets it.", () => {
   const layouts = layoutsOf(GALA);
   const sizes = layouts.sizes.filter(({ key }) => key === "sets.logic.servers");
   const [order, option] = planOf(
@@ -157,10 +161,10 @@ test("The price of each logic server is that of one server, although every set g
     withCounts(TODAY, sizes, ({ today }) => today + 1),
   );
   expect(option.items).toMatchObject([{ copies: 14, cost: 14 * 600 }]);
-  expect(itemsTable(order, option).rows[1]).toContain("600");
+  expect(tableOf(order).lines).toMatchObject([{ price: "+8,400", values: [{ total: "+14 in all" }] }]);
 });
 
-test("A plan of an older version, whose rows have no counts, still has its table and purchase.", () => {
+test("A plan of an older version, whose rows have no counts, still has its table.", () => {
   const [order, option] = planOf(layoutsOf(SHOP), new Map());
   const item = {
     key: "carriers.downlink.bandwidth",
@@ -171,8 +175,9 @@ test("A plan of an older version, whose rows have no counts, still has its table
   };
   const older = { ...option, items: [{ ...item, texts: ["8Gbps", "9Gbps"], cost: null }] };
   const opened = orderSchema.parse({ ...order, choices: [order.choices[0], older] });
-  expect(itemsTable(opened, opened.choices[1] ?? option).rows).toHaveLength(1);
-  expect(shownPlan(opened).purchase).toContain("13 %");
+  expect(tableOf(opened).lines).toMatchObject([
+    { values: [{ change: "8Gbps → 9Gbps" }], without: undefined },
+  ]);
 });
 
 test("A carrier's own link is bought, too, and a link that no carrier uses has no row.", () => {
@@ -181,7 +186,7 @@ test("A carrier's own link is bought, too, and a link that no carrier uses has n
   const layouts = layoutsOf(text);
   const sizes = layouts.sizes.filter(({ key }) => key.startsWith("carriers."));
   const [order, option] = planOf(layouts, withCounts(TODAY, sizes, larger));
-  const rows = overridesIn(fittedTable(itemsTable(order, option), "figures"));
+  const rows = overridesIn(tableOf(order));
   expect(rows.toSorted()).toEqual([
     "carriers.entries.tele.downlink.bandwidth=2.5Mbps",
     "carriers.uplink.bandwidth=125Gbps",

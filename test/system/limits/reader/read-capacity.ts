@@ -128,8 +128,14 @@ const FORMS: readonly Form<Searched>[] = [
       ),
   ],
   [`Today’s system (?:handles|(may) handle) ${RATE}${NEED}`, handles],
+  [`Today’s system (?:handles|(may) handle) ${RATE}`, isMetUpTo],
   [
-    "(?:Add|For more headroom, you can add) .+ \\(option B\\)",
+    `Add capacity(?: for .+)? to handle today’s peak of ${RATE}`,
+    (searched, rate) =>
+      isCarried(searched, [...atRate(searched, rate), ...(searched.search.system?.larger?.sets ?? [])]),
+  ],
+  [
+    "For more headroom, you can add capacity.*",
     (searched) => {
       const { load = 1, sets = [] } = searched.search.system?.larger ?? {};
       return isCarried(searched, [...atLoad(searched, load), ...sets]);

@@ -1,0 +1,118 @@
+/** What an option buys, with one line for each purchase. Page and terminal draw the same table. */
+import { groups } from "d3-array";
+import type { Choice, Order, OrderItem, Shortfall } from "../../result/capacity/order.ts";
+import { amountText } from "../../result/schema/bill.ts";
+import { capitalised } from "../../result/text/message.ts";
+import { goalsText } from "../run/verdict-text.ts";
+import { addedCostText, priceOf, signedText, whenText } from "./order-table.ts";
+
+/** A value that a purchase changes, in one place. */
+export interface ChangedValue {
+  /** Empty if it is that of the value before. */
+  readonly what: string;
+  /** Empty if the system has only one place. */
+  readonly where: string;
+  /** "3 → 5" */
+  readonly change: string;
+  /** If several components get the value: "+7.2Gbps in all". */
+  readonly total: string | undefined;
+}
+
+export interface PurchaseLine {
+  readonly values: readonly ChangedValue[];
+  readonly price: string;
+  /** A clause: "budget “fast” is missed at the planned traffic". */
+  readonly without: string | undefined;
+}
+
+export interface PurchaseTable {
+  /** The head of the first column: "Option B". */
+  readonly name: string;
+  /** The unit of the prices; undefined without prices. */
+  readonly unit: string | undefined;
+  readonly lines: readonly PurchaseLine[];
+}
+
+type Bought = Pick<Choice, "items" | "purchases">;
+
+/** @param order the plan, which has the words for the cases in which a purchase is needed */
+export function purchaseTable(
+  name: string,
+  bought: Bought,
+  unit: string | undefined,
+  order?: Order,
+): PurchaseTable {
+  const lines = purchasesOf(bought).map(({ items, without }) => ({
+    values: items.map((item, i) => changedValue(item, items[i - 1])),
+    price: addedCostText(priceOf({ items })),
+    without: without && shortfallText(order, without),
+  }));
+  return { name, unit, lines };
+}
+
+/** The items of each purchase. Items that the plan has assigned to no purchase are grouped by their size and region. */
+function purchasesOf({
+  items,
+  purchases = [],
+}: Bought): { items: OrderItem[]; without: Shortfall | undefined }[] {
+  const purchaseOf = (item: OrderItem) => purchases.find((one) => one.items.includes(items.indexOf(item)));
+  return groups(items, (item) => purchaseOf(item) ?? `${item.what} in ${item.region}`).map(
+    ([purchase, together]) => ({
+      items: together,
+      without: typeof purchase === "string" ? undefined : purchase.without,
+    }),
+  );
+}
+
+const nameOf = ({ what, label = what }: OrderItem): string => label;
+
+const changeText = ({ from, to, texts }: OrderItem): string =>
+  (texts ?? [from, to].map(amountText)).join(" → ");
+
+function changedValue(item: OrderItem, before: OrderItem | undefined): ChangedValue {
+  const { from, to, copies, addedText } = item;
+  const added = addedText ? `+${addedText}` : signedText((copies ?? 1) * (to - from));
+  return {
+    what: before && nameOf(before) === nameOf(item) ? "" : capitalised(nameOf(item)),
+    where: [placeText(item), copiesText(item)].filter(Boolean).join(", "),
+    change: changeText(item),
+    total: copies === undefined ? undefined : `${added} in all`,
+  };
+}
+
+const placeText = ({ region, campus }: OrderItem): string | undefined =>
+  campus === undefined ? region : `data centre ${campus}`;
+
+/** The components that each get a value, by the section of its key. */
+const COPY_NOUNS: Readonly<Record<string, string>> = {
+  carriers: "links",
+  sets: "sets",
+  queues: "sets",
+  databases: "instances",
+};
+
+function copiesText({ key, copies }: OrderItem): string | undefined {
+  if (copies === undefined) return undefined;
+  return `each of ${amountText(copies)} ${COPY_NOUNS[key.split(".")[0] ?? ""] ?? "servers"}`;
+}
+
+function shortfallText(order: Order | undefined, shortfall: Shortfall): string {
+  const { verdict, goals } = shortfall;
+  const when = whenText(order, shortfall);
+  if (verdict === "met") return `one run still met the budgets ${when}`;
+  if (verdict === "overloaded") return `the system is overloaded ${when}`;
+  if (goals.length === 0) return `a budget is ${verdict} ${when}`;
+  return `${goalsText(goals)} ${goals.length === 1 ? "is" : "are"} ${verdict} ${when}`;
+}
+
+/** A short line for each size, with all its places: "servers of web: 1 → 2 in a, 1 → 3 in b". */
+export function changeTexts(items: readonly OrderItem[]): string[] {
+  const bought = items.filter(({ isImplied }) => !isImplied);
+  return groups(bought, nameOf).map(([name, values]) => {
+    const changes = values.map((item) => {
+      const place = item.campus ?? item.region;
+      return place === undefined ? changeText(item) : `${changeText(item)} in ${place}`;
+    });
+    return `${name}: ${changes.join(", ")}`;
+  });
+}
