@@ -2,13 +2,14 @@ import { greatest, groups, max } from "d3-array";
 import { regionName } from "../../findings/first-screen/words.ts";
 import type { Bottleneck } from "../../result/capacity/system.ts";
 import { nameAndQualifiers, withoutOwner } from "../../result/component-id.ts";
+import { headroomByPart } from "../../result/parts/headroom.ts";
 import { type PartLoad, partLoads } from "../../result/parts/part-loads.ts";
 import { scenarioList } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import type { MissPeriod } from "../../result/schema/miss.ts";
 import type { Span } from "../../result/span.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
-import { busyParts, NEARLY, partName } from "./parts-full.ts";
+import { NEARLY, partName, resourceId, waitingResources } from "./parts-full.ts";
 
 interface Suspect {
   readonly load: PartLoad;
@@ -36,6 +37,14 @@ function windowsIn({ series: { fromMs, partWindowMs } }: Result, span: Span): (w
     fromMs + window * partWindowMs < span.toMs && fromMs + (window + 1) * partWindowMs > span.fromMs;
 }
 
+/** Selects the resources that have load in a period, and do not only wait for another. */
+function workingIn(result: Result, span: Span): (load: PartLoad) => boolean {
+  const rooms = headroomByPart(result, windowsIn(result, span));
+  const loaded = new Set(rooms.map(({ load }) => resourceId(load)));
+  const waiting = waitingResources(result, rooms);
+  return (load) => loaded.has(resourceId(load)) && !waiting.has(resourceId(load));
+}
+
 /** The lagging queue, or the components that were saturated through the period and did not only wait for another. */
 function namedIn(result: Result, { when, full = [], behind }: MissPeriod): Suspect[] {
   const loads = partLoads(result);
@@ -47,7 +56,7 @@ function namedIn(result: Result, { when, full = [], behind }: MissPeriod): Suspe
       )
       .map((load) => ({ load, busy: 1 }));
   if (when === undefined) return [];
-  const own = busyParts(result, windowsIn(result, when));
+  const isWorking = workingIn(result, when);
   const isOfRequests = when.requests !== undefined;
   return full
     .filter(({ busy, refused }) => !isOfRequests || busy >= NEARLY || refused > 0)
@@ -56,17 +65,17 @@ function namedIn(result: Result, { when, full = [], behind }: MissPeriod): Suspe
         .filter((load) => load.kind.family === family && load.metric === metric && parts.includes(load.part))
         .map((load) => ({ load, busy: refused > 0 ? 1 : Math.min(1, busy) })),
     )
-    .filter((suspect) => own.has(partName(result, suspect)));
+    .filter(({ load }) => isWorking(load));
 }
 
 /** The component with the busiest window, of those that requests wait for. A brief saturation can cause a long miss. */
 function busiestIn(result: Result, { when, behind }: MissPeriod): Suspect[] {
   if (behind !== undefined || when?.requests === undefined) return [];
   const isInPeriod = windowsIn(result, when);
-  const own = busyParts(result, isInPeriod);
+  const isWorking = workingIn(result, when);
   const busiest = greatest(
     partLoads(result)
-      .filter((load) => load.kind.mayLag === undefined && own.has(partName(result, { load })))
+      .filter((load) => load.kind.mayLag === undefined && isWorking(load))
       .map((load) => ({
         load,
         busy: Math.min(

@@ -30,3 +30,11 @@ export function bottlenecksOf(result: CapacityResult): Bottlenecks | undefined {
   const last = result.limit?.high.number ?? limit;
   return { named: measured.filter(({ full }, i) => i === 0 || (full && full.load <= last)), isKnown: true };
 }
+
+/** The names of the components that a page marks: the one that keeps every purchase from meeting the plan, or else those that set today's limit. */
+export function markedBottlenecks(result: CapacityResult): string[] {
+  const saturated = result.order?.unmet.find(({ purpose }) => purpose === "minimum")?.full;
+  if (saturated) return [saturated];
+  const found = bottlenecksOf(result);
+  return found?.isKnown ? found.named.map(({ name }) => name) : [];
+}

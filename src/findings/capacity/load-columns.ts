@@ -1,6 +1,6 @@
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import type { ComponentLoad } from "../../result/capacity/component-load.ts";
-import { bottlenecksOf } from "./bottlenecks.ts";
+import { markedBottlenecks } from "./bottlenecks.ts";
 import { type ComponentRow, componentRows, type LoadColumn } from "./component-rows.ts";
 import { isSameLoad, loadsOf, loadText, shownLimit } from "./loads.ts";
 import { optionsOf } from "./options.ts";
@@ -34,6 +34,5 @@ export function utilisationsOf(
   const deciding = own.at(-1);
   if (deciding === undefined) return undefined;
   const columns = [...own, ...bought];
-  const { named, isKnown } = bottlenecksOf(result) ?? {};
-  return { columns, rows: componentRows(columns, deciding, isKnown ? named?.map(({ name }) => name) : []) };
+  return { columns, rows: componentRows(columns, deciding, markedBottlenecks(result)) };
 }

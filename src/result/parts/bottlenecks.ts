@@ -99,13 +99,14 @@ export const isPoolFull = (
  *
  * @param isBlocking whether a callee is busy enough to explain its caller's load
  * @param isCandidate whether to consider a part
+ * @param headrooms the parts during the time that counts; by default the whole run
  */
 export function saturatedBottlenecks(
   result: Result,
   isBlocking: (room: Headroom) => boolean = hasNoHeadroom,
   isCandidate: (room: Headroom) => boolean = hasNoHeadroom,
+  headrooms: readonly Headroom[] = headroomByPart(result),
 ): Headroom[] {
-  const headrooms = headroomByPart(result);
   const full = headrooms.filter(isBlocking);
   return headrooms.filter(isCandidate).filter(({ load: { kind, name, part }, span }) => {
     // The places of a queue wait for its consumers.

@@ -161,3 +161,23 @@ test("The busiest component of one period is no bottleneck if another period of 
   expect(result.goals?.[0]?.miss?.periods).toHaveLength(2);
   expect(bottlenecksOfMiss(result, "up").map(({ part }) => part)).toEqual(["service search"]);
 });
+
+test.each([
+  ["its own cores", "[logic: 100ms]", "service web"],
+  ["the external service for which it waits", "[logic: 1ms, call: provider]", "external service provider"],
+])(
+  "If a service is saturated during a miss, the bottleneck is %s, whatever saturates it later.",
+  async (_, does, part) => {
+    // The budget covers only the spike. Later, web waits for a saturated search, and refuses more requests than before.
+    const result = await shopTrials([
+      "run.to=120s",
+      "traffic={page: {background: [{from: 10s, to: 40s, rate: 22/s}]}, find: {background: [{from: 80s, to: 110s, rate: 60/s}]}}",
+      "requests={page: {does: [call: web/page]}, find: {does: [call: web/find]}}",
+      `services.web.does={page: ${does}, find: [call: search]}`,
+      "services.search={servers: 1, threads: 1, cores: 1, does: [logic: 200ms]}",
+      "partners={provider: {serviceTime: 200ms, connections: 3}}",
+      "budgets=[{id: fast, figure: latency, step: page, quantile: 90%, max: 500ms}]",
+    ]).result([]);
+    expect(bottlenecksOfMiss(result, "fast").map(({ part }) => part)).toEqual([part]);
+  },
+);
