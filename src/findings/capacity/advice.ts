@@ -196,6 +196,7 @@ const PEAK_MIN = 0.99;
 /** What a plan leaves out, for all options. */
 function untestedTexts({ withoutFaults, demand, failures, undecidable }: Order): string[] {
   const covered = demand ? demand.simulated.peakPerSecond / peakOf(demand) : 1;
+  const reasons = failures.whyUntested?.join("; ") ?? "";
   return [
     ...(withoutFaults
       ? [
@@ -209,7 +210,9 @@ function untestedTexts({ withoutFaults, demand, failures, undecidable }: Order):
       ? [`the simulated period reaches only ${percentText(covered, 2)} of the peak traffic`]
       : []),
     ...(failures.untested.length > 0
-      ? [`these failures could not be simulated: ${quotedText(failures.untested)}`]
+      ? [
+          `these failures could not be simulated: ${quotedText(failures.untested)}${reasons && ` (${reasons})`}`,
+        ]
       : []),
   ];
 }

@@ -137,6 +137,8 @@ const redesign = z.strictObject({
   changes: z.array(z.string()),
   /** The capacity that the changed system needs on top, to survive the other failures. */
   items: z.array(orderItemSchema).optional(),
+  /** What `sets` adds to today's bill. The change costs at least this much. Absent without prices, and in older plans. */
+  cost: z.number().optional(),
   /** What must be true for the change, and the scenario does not say. The text fits after "if". */
   conditions: z.array(z.strictObject({ kind: z.string(), text: z.string() })),
   cells: z.array(caseResult),
@@ -174,6 +176,8 @@ export const orderSchema = z.strictObject({
     unjudged: z.array(z.string()),
     /** Labels of further failures, which do not fit into the run, or need a far finer scale. */
     untested: z.array(z.string()),
+    /** The reasons for that, each once. Older plans lack them. */
+    whyUntested: z.array(z.string()).optional(),
   }),
   /** From today's system to the largest purchase. */
   choices: z.array(choice).min(1),
@@ -188,7 +192,7 @@ export const orderSchema = z.strictObject({
       command: z.string(),
     })
     .optional(),
-  /** Purposes that no purchase serves, each with the largest one that was tried, and the part that was still full. */
+  /** Purposes that no purchase serves, each with the largest one that was tried, and the part that was saturated during its miss. */
   unmet: z.array(
     z.strictObject({
       purpose: z.enum(PURPOSES).exclude(["nothing"]),

@@ -5,7 +5,7 @@ import {
   type OtherOption,
   type Redesign,
 } from "../../../result/capacity/order.ts";
-import { hasNoHeadroom } from "../../../result/parts/headroom.ts";
+import { type Headroom, hasNoHeadroom } from "../../../result/parts/headroom.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import { billOf } from "../../../scenario/parameters/bill.ts";
 import { clusterShortageIn } from "../../experiment/cluster-shortage.ts";
@@ -18,7 +18,7 @@ import { choiceOf, rowsOf, surveyCommand } from "./choices.ts";
 import { unlessCloseCase } from "./confirm.ts";
 import { fewestServers } from "./give-back.ts";
 import { areEqual, type Layout, TODAY } from "./layout.ts";
-import type { Outcome } from "./outcome.ts";
+import { type Outcome, partsBehind } from "./outcome.ts";
 import { plannedDemand } from "./planned-demand.ts";
 import { PlanProgress, type RunOptions } from "./progress.ts";
 import { lacksOnlyCluster, type Purchase, type Purchases } from "./purchases.ts";
@@ -88,6 +88,7 @@ export async function findOrder(
       tested: failures.map(labelOf),
       ...(isEachCampus && { isEachCampus }),
       untested: simulator.untested.map(({ label }) => label),
+      whyUntested: [...new Set(simulator.untested.map(({ why }) => why))],
       unjudged: [...new Set((rows.at(-1)?.outcomes ?? []).flatMap(({ unjudged }) => unjudged))],
     },
     choices: rows.map((row) => ({
@@ -206,14 +207,16 @@ function unmetOf(
   { purpose, outcome, column }: Purchase,
   recommended: Layout,
 ): Order["unmet"][number] {
-  const [full] = outcome.bottlenecks(1);
+  const saturated = partsBehind(outcome).filter(hasNoHeadroom);
+  const isForSale = ({ load }: Headroom) => layouts.sizes.some((size) => size.relieves(load));
+  const full = saturated.find((room) => !isForSale(room)) ?? saturated[0];
   const [verb, ...words] = NEXT_COMMANDS[purpose];
   return {
     purpose,
     cell: outcome.caseResult,
     ...(lacksOnlyCluster(outcome) && clusterShortageIn(outcome.runs)),
     // After a failure, parts are also full because they wait for the failed one.
-    full: full && purpose !== "survives" && hasNoHeadroom(full) ? partName(outcome.result, full) : null,
+    full: full && purpose !== "survives" ? partName(outcome.result, full) : null,
     command: simulator.command(verb, words, [...layouts.overridesOf(recommended), ...column.overrides]),
   };
 }

@@ -127,6 +127,28 @@ const withLedger = (servers: string) => [
   `services.ledger={servers: ${servers}, cores: 1, threads: 10, health: {every: 1s}, does: [logic: 10ms]}`,
 ];
 
+test("A change of design gives an overloaded system a failover of its database, and has the price of its servers.", async () => {
+  const { redesign } = await orderOf(
+    "regions=[{id: eu, campuses: [a, b], users: 100%}]",
+    "traffic.page.background.0.rate=4/s",
+    // The server that a lost data centre leaves is overloaded.
+    "services.web.does=[logic: 110ms, call: db/put]",
+    "services.web.calls={db: {timeout: 1s}}",
+    "databases={db: {primary: a, replicas: [{in: b, sync: true}], ackTimeout: 1s, writes: {put: [wait: 2ms]}}}",
+  );
+  const { sets = [], cost, cells = [] } = redesign ?? {};
+  expect(sets.map(pathOf).sort()).toEqual(["databases.db.failover", "services.web.servers"]);
+  expect([cost, cells.map(({ verdict }) => verdict)]).toEqual([100, ["met", "met", "met"]]);
+});
+
+test("A plan says why a failure could not be simulated.", async () => {
+  const { failures } = await orderOf(
+    ...THREE_CAMPUSES,
+    "traffic.page.background=[{rate: 1/s}, {from: 0s, to: 10s, rate: 2/s}]",
+  );
+  expect([failures.untested.length, failures.whyUntested?.length]).toEqual([3, 1]);
+});
+
 test("A failure is met only if the loss of each data centre is, also that of the smallest.", async () => {
   const [single, spread] = [
     await orderOf(...withLedger("{c: 1}")),
