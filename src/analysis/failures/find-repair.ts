@@ -2,13 +2,15 @@
 
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import { type FailureRow, type FailureSurvey, isWeakPoint, judgedGoals } from "../../result/ask/failures.ts";
-import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
+import { mergeOverrides, type Overrides, pathOf } from "../../result/override-path.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { isOnLostWrites } from "../../scenario/budgets/lost-writes.ts";
 import { allFailures, type Failure, firstOfLike } from "../../scenario/failures/catalogue.ts";
+import type { FailureGroup } from "../../scenario/failures/modes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type Change, stacked } from "../changes/change.ts";
 import { protectionChanges } from "../changes/protections/table.ts";
+import { boundedBacklogs } from "../changes/settings/queue-sizes.ts";
 import { withPrice } from "../fixes/find-settings.ts";
 import { candidatesFor } from "../fixes/loop/candidates.ts";
 import type { LoopTerms } from "../fixes/loop/loop.ts";
@@ -25,7 +27,7 @@ export const REPAIR_RUNS = 60;
 /** Maximum number of times that the loop adds changes. */
 const ROUNDS = 4;
 
-type RepairOptions = Pick<SurveyOptions, "shiftMs" | "commandOf"> &
+type RepairOptions = Pick<SurveyOptions, "shiftMs" | "commandOf" | "isCountedAtPeak"> &
   Partial<Pick<LoopTerms, "allows" | "seeds">>;
 
 /** Failures with a change. */
@@ -38,6 +40,8 @@ export interface Repair {
   /** The ids that the failures have without the change. */
   readonly repaired: readonly string[];
   readonly unrepaired: readonly string[];
+  /** The unrepaired failures that have all their runs. A limit on runs may leave others without a result. */
+  readonly refuted: readonly string[];
   /** The worst row that still needs a change. */
   readonly open: FailureRow | undefined;
 }
@@ -52,9 +56,11 @@ export async function findRepair(
   failures: readonly Failure[],
   options: RepairOptions & Pick<SurveyOptions, "seed"> & { readonly runsMax?: number } = {},
 ): Promise<Repair | undefined> {
-  const survey = await surveyFailures(trials, { ...options, failures, isCountedAtPeak: () => false });
+  // No caller shows the errors of these rows.
+  const brief = { ...options, isCountedAtPeak: () => false };
+  const survey = await surveyFailures(trials, { ...brief, failures });
   const ids = survey.rows.map(({ id }) => id);
-  const repair = await new RepairSearch(trials, survey, options).complete(
+  const repair = await new RepairSearch(trials, survey, brief).complete(
     ids,
     [],
     options.runsMax ?? REPAIR_RUNS,
@@ -96,15 +102,31 @@ function withAdded(
   return [...changes, ...added.map((one) => (isAgain(one) ? reworded(one) : one))];
 }
 
-/** The protections against a lost data centre. The loop would reach them only after every kind of health check. */
-async function failoversIn(trials: Trials): Promise<Change[]> {
+/**
+ * The protections against a lost data centre, which the loop would reach only after every kind of health check. A system that stays down also gets
+ * smaller backlogs, before its clients are asked to retry less.
+ */
+async function firstCandidatesIn(trials: Trials, { verdict }: FailureRow): Promise<Change[]> {
   const result = trials.isValid([]) && (await trials.result().catch(unlessRunLimit));
-  return result ? protectionChanges(trials.scenarioAt([]) as Scenario, result, "dataCentre") : [];
+  if (!result) return [];
+  const scenario = trials.scenarioAt([]) as Scenario;
+  const backlogs = verdict === "stays down" ? boundedBacklogs(scenario, result) : [];
+  return [...protectionChanges(scenario, result, "dataCentre"), ...backlogs];
+}
+
+/** The groups whose failures take a whole service, unless it has a spare. */
+const WHOLE_SERVICES: readonly FailureGroup[] = ["service", "shard", "cell", "partner", "database"];
+const SERVER_KEYS = /\.(servers|cores|scaling\.(min|max))$/;
+
+/** More or larger servers cannot replace a service that fails as a whole. They would only work off its backlog sooner. */
+function isWorthTrying({ overrides }: Change, { group, hasSpare }: Failure): boolean {
+  if (hasSpare || !WHOLE_SERVICES.includes(group)) return true;
+  return !overrides.some((override) => SERVER_KEYS.test(pathOf(override)));
 }
 
 /** One failure with a change. */
 interface Retest extends Pick<Repair, "rows" | "open"> {
-  readonly isDone: boolean;
+  readonly state: "repaired" | "refuted" | "incomplete";
 }
 
 const repairsAllOf = (one: Repair, other: Repair): boolean =>
@@ -145,7 +167,8 @@ export class RepairSearch {
       const added = await systemFix(trialsIn(changed, situation), {
         ...options,
         runsMax: lastRun - trials.runs,
-        known: await failoversIn(trialsIn(changed, situation)),
+        known: await firstCandidatesIn(trialsIn(changed, situation), now.open),
+        allows: (change, made) => isWorthTrying(change, failure) && options.allows?.(change, made) !== false,
         // Only a further round could complete a design that still misses a budget.
         isWanted: ({ distance }) => distance === 0 || trials.runs < lastRun,
       });
@@ -182,7 +205,7 @@ export class RepairSearch {
   async test(ids: readonly string[], changes: readonly Change[]): Promise<Repair> {
     const change = stacked(changes);
     if (!this.trials.isValid(change.overrides))
-      return { change, changes, rows: [], repaired: [], unrepaired: ids, open: undefined };
+      return { change, changes, rows: [], repaired: [], unrepaired: ids, refuted: ids, open: undefined };
     const known = this.retests.get(keyOf(change.overrides)) ?? new Map<string, Retest>();
     this.retests.set(keyOf(change.overrides), known);
     const missing = ids.filter((id) => !known.has(id));
@@ -193,8 +216,9 @@ export class RepairSearch {
       change: withPrice(this.trials, change),
       changes,
       rows: ranked([...rows.values()]),
-      repaired: ids.filter((id) => known.get(id)?.isDone),
-      unrepaired: ids.filter((id) => !known.get(id)?.isDone),
+      repaired: ids.filter((id) => known.get(id)?.state === "repaired"),
+      unrepaired: ids.filter((id) => known.get(id)?.state !== "repaired"),
+      refuted: ids.filter((id) => known.get(id)?.state === "refuted"),
       open: retests.find(({ open }) => open)?.open,
     };
   }
@@ -207,13 +231,10 @@ export class RepairSearch {
     const all = allFailures(scenario);
     const successors = new Map(ids.map((id) => [id, this.successorsOf(id, all)]));
     const failures = [...new Set([...successors.values()].flat())];
-    // The errors before and after a change are comparable only with the same start.
-    const atPeak = survey.rows.flatMap(({ id, peakRun }) => (peakRun && successors.get(id)) ?? []);
-    const isCountedAtPeak = (failure: Failure) => atPeak.includes(failure);
     const after =
       overrides.length === 0
         ? survey
-        : await surveyFailures(changed, { ...options, seed: survey.seed, failures, isCountedAtPeak });
+        : await surveyFailures(changed, { ...options, seed: survey.seed, failures });
     if (changed.end === "interrupted") throw new Stopped();
     // No row shows a budget that the change misses even without a failure.
     const isHarmless = after.missedAnyway.every((id) => survey.missedAnyway.includes(id));
@@ -221,10 +242,10 @@ export class RepairSearch {
       const before = survey.rows.find((row) => row.id === id) as FailureRow;
       const rows = after.rows.filter((row) => own.some((failure) => failure.id === row.id));
       const open = rows.find((row) => !isRepaired(before, row, scenario));
-      return [
-        id,
-        { rows, open, isDone: isHarmless && own.length > 0 && rows.length === own.length && !open },
-      ];
+      const hasAllRows = own.length > 0 && rows.length === own.length;
+      if (hasAllRows && isHarmless && !open) return [id, { rows, open, state: "repaired" }];
+      const hasAllRuns = hasAllRows && !rows.some(({ lacksRun }) => lacksRun);
+      return [id, { rows, open, state: hasAllRuns ? "refuted" : "incomplete" }];
     });
   }
 

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { findRepair, RepairSearch } from "../../../src/analysis/failures/find-repair.ts";
 import { withFixes } from "../../../src/analysis/failures/weak-points.ts";
 import { memoryStore } from "../../../src/analysis/search/memory-store.ts";
@@ -127,6 +127,75 @@ test.each([
     set: expect.arrayContaining([`services.stock.servers=${advised}`]),
     cost: { amount: 100 },
   });
+});
+
+/** After a minute without responses, the retries of clients keep both servers busy with calls that nobody waits for. */
+const RETRY_STORM = [
+  "faults=[]",
+  budgets("figure: availability, min: 95%"),
+  "client={retries: 1, timeout: {wifi: 4s, cellular: 4s}}",
+  `traffic={browse: ${steady(7)}}`,
+  "requests={browse: {does: [call: stock]}}",
+  "costs={serviceServer: 100 EUR/month}",
+];
+
+test.each([
+  ["a shorter queue", 10, ["services.stock.queue"]],
+  ["fewer threads and a shorter queue", 50, ["services.stock.threads", "services.stock.queue"]],
+])("a service that stays down after it hangs gets %s, and no servers", async (_, threads, keys) => {
+  const stock = `services={stock: {servers: 2, cores: 1, threads: ${threads}, queue: 50, does: [logic: 180ms]}}`;
+  const { rows, fixes } = await searched(["service/stock/hangs"], [...RETRY_STORM, stock]);
+  expect(rows).toMatchObject([{ verdict: "stays down" }]);
+  expect(fixes?.together?.set.map(pathOf)).toEqual(keys);
+});
+
+test("the errors with a change are counted at the peak, as its own survey counts them", async () => {
+  const overrides = [
+    "faults=[]",
+    "client.retries=0",
+    budgets("figure: availability, min: 95%"),
+    "run.to=150s",
+    "regions=[{id: eu, users: 100%, campuses: [a, b, c]}]",
+    "traffic={buy: {background: [{rate: 2/s}, {from: 80s, to: 110s, rate: 20/s}]}}",
+    "requests={buy: {does: [call: stock]}}",
+    "services={stock: {servers: {c: 1}, threads: 50, does: [logic: 2ms]}}",
+  ];
+  const { fixes } = await searched(["campus/c/down"], overrides);
+  const { set = [], rows } = fixes?.together ?? {};
+  const retest = await surveyed(["campus/c/down"], shopTrials(overrides, { store }).on(set));
+  expect(retest.rows[0]?.peakRun).toBeDefined();
+  expect(rows?.[0]?.lostRequests).toBe(retest.rows[0]?.lostRequests);
+});
+
+/** The fixes of a survey in which the change against a slow server also undoes the earlier change against a lost consumer. */
+async function fixesWithConflict(hasWayOut: boolean) {
+  const harmful = { what: "", overrides: ["services.stock.choose=leastBusy", "queues.mails.consumers=3"] };
+  const { complete } = RepairSearch.prototype;
+  const spy = vi.spyOn(RepairSearch.prototype, "complete");
+  onTestFinished(() => spy.mockRestore());
+  spy.mockImplementation(function (this: RepairSearch, ids, changes, runsMax) {
+    if (ids.join() === "server/stock/slow") return this.test(ids, [harmful]);
+    return complete.call(this, ids, changes, ids.length === 1 || hasWayOut ? runsMax : 0);
+  });
+  const overrides = [...QUEUE, ...SLOW_SERVER.slice(-2)];
+  const { fixes } = await searched(["server/stock/slow", "consumer/mails/down"], overrides);
+  return { ...fixes, sets: fixes?.weakPoints.map(({ change }) => change?.set) ?? [] };
+}
+
+test("a change that undoes an earlier repair is replaced, and its weak point lists the replacement", async () => {
+  const { together, sets } = await fixesWithConflict(true);
+  expect(together).toMatchObject({
+    unrepaired: [],
+    set: expect.arrayContaining(["queues.mails.consumers=4"]),
+  });
+  expect(sets).not.toContain(undefined);
+  expect(sets.flat()).toEqual(together?.set);
+});
+
+test("a change that undoes an earlier repair is dropped if nothing replaces it", async () => {
+  const { together, sets } = await fixesWithConflict(false);
+  expect(together?.unrepaired).toEqual([]);
+  expect(sets).toEqual([together?.set, undefined]);
 });
 
 test("a failure that stands for equal components is not repaired by a change for one of them", async () => {

@@ -35,11 +35,18 @@ export function fewerThreads(scenario: Scenario, result: Result): SettingChange[
     const load = estimateLoad(scenario).services.get(name);
     if (load === undefined || threads === "none" || cores === undefined || !crowding) return [];
     const enough = Math.ceil((SPARE * cores * busyPlaces(load)) / busyCores(load));
-    const what = `${enough} threads for each server of ${name} instead of ${threads}`;
-    // Few threads are soon all blocked by a slow call.
-    const called = callsForRequests(scenario, name);
-    const condition = onlyIf("neverSlow", called);
-    const overrides = [`${serviceKey(name, scenario.services?.[name])}.threads=${enough}`];
-    return enough < threads ? [{ what, overrides, ...(called.length > 0 && { condition }) }] : [];
+    return enough < threads ? threadsChange(scenario, name, enough) : [];
   });
+}
+
+/** Fewer threads for each server of a service. */
+export function threadsChange(scenario: Scenario, name: string, threads: number): SettingChange {
+  const service = scenario.services?.[name];
+  // Few threads are soon all blocked by a slow call.
+  const called = callsForRequests(scenario, name);
+  return {
+    what: `${threads} threads for each server of ${name} instead of ${service?.threads}`,
+    overrides: [`${serviceKey(name, service)}.threads=${threads}`],
+    ...(called.length > 0 && { condition: onlyIf("neverSlow", called) }),
+  };
 }

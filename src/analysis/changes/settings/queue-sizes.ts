@@ -21,6 +21,7 @@ import { partsWithoutHeadroom } from "../lacking.ts";
 import { blockingCalls, callsTo, timeoutFor } from "./blocking-calls.ts";
 import { shorterTimeouts } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
+import { threadsChange } from "./cpu-limits.ts";
 
 /** The acceptable wait in a queue, as a share of the caller's timeout. */
 const WAIT_SHARE_MAX = 0.5;
@@ -75,6 +76,27 @@ function withShorterTimeouts(scenario: Scenario, queue: Queue): SettingChange[] 
     // If the queue never filled up, the timeout alone may be enough.
     return queue.isSaturated ? [bothChanges] : [timeoutChange, bothChanges];
   });
+}
+
+/** A server holds these shares of the calls that it can finish before their callers give up. */
+const BACKLOG_SHARES = [1, 1 / 4];
+
+/** For each saturated service: a smaller backlog. Calls in progress share the cores, so they delay each other as waiting calls do. */
+export const boundedBacklogs = (scenario: Scenario, result: Result): SettingChange[] =>
+  [...partsWithoutHeadroom(result, "services")].flatMap((name) =>
+    BACKLOG_SHARES.flatMap((share) =>
+      backlogChange(scenario, name, Math.floor(share * longestQueue(scenario, name))),
+    ),
+  );
+
+/** Limits the calls that a server holds: by its queue alone, if its threads leave room for one. */
+function backlogChange(scenario: Scenario, name: string, callsMax: number): SettingChange[] {
+  const { threads = "none", queue = 0 } = scenario.services?.[name] ?? {};
+  if (threads === "none" || callsMax === 0 || threads + queue <= callsMax) return [];
+  if (threads < callsMax) return [queueChange(scenario, name, callsMax - threads)];
+  const half = Math.ceil(callsMax / 2);
+  const fewerThreads = threadsChange(scenario, name, half);
+  return [queue > half ? combined([fewerThreads, queueChange(scenario, name, half)]) : fewerThreads];
 }
 
 export const queueChange = ({ services }: Scenario, name: string, size: number): SettingChange => ({
