@@ -51,8 +51,6 @@ const WORDS = {
   canApplyFaster: () => "the replicas can be that fast, for example by applying writes in parallel",
   canRebuildMessages: () => "lost messages can be rebuilt from stored records",
   mayCommitAlone: (database: string) => `${database} may acknowledge writes that no replica has`,
-  writesMayWait: (campuses: readonly string[]) =>
-    `you accept longer outages of writes after the loss of ${listText(campuses, 4, "or")}, whose sets would move without a write quorum`,
   fastFailover: () => "the failover can be that fast",
   fastDatabaseFailover: () =>
     "the database can fail over that fast, and a brief stall does not trigger a needless failover",

@@ -22,7 +22,7 @@ export function failoverText(result: Result, place: number): Sentence {
   if (first === undefined) return [];
   const after = timeText(sumAt(result, "failovers", place, "servesAfterMs"));
   if (first.awaitsRecovery)
-    return msg`a replica takes over after ${after}, but writes wait until the lost replicas are back and have caught up (sets.storage.recovery)`;
+    return msg`a replica takes over after ${after}, but writes wait until the lost replicas are back`;
   return msg`a replica takes over after ${after}${waitForRequests(result, first) ?? []}`;
 }
 

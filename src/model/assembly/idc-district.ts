@@ -10,10 +10,10 @@ import { type PlaceInLoad, SharedLoad } from "../base/shared-load.ts";
 import { LadderCheck, takeRungsByHand } from "../degradation/ladder-check.ts";
 import { watchFailures } from "../measure/set-writes.ts";
 import type { TimelineLog } from "../measure/timeline.ts";
-import { NOWHERE } from "../network/paths.ts";
 import type { PlannedIdc } from "../parameters/plan.ts";
 import { keptShares, type WorldParams } from "../parameters/world-params.ts";
 import { setsAsPublisher } from "../places/queue-places.ts";
+import { isServedAt } from "../places/set-places.ts";
 import { FanOut } from "../red-packets/fan-out.ts";
 import { SetWork, type Visit } from "../requests/custom/set-work.ts";
 import type { PartnerLimits } from "../services/partner-limits.ts";
@@ -164,17 +164,16 @@ export class IdcDistrict {
   }
 
   /** Records when the database of each set accepts no writes, from `fromMs` on. */
-  watchDatabases({ plan, paths, setPlaces }: WorldParams, fromMs: number): void {
+  watchDatabases(params: WorldParams, fromMs: number): void {
     const { sim, district } = this;
     for (const { parts, databaseFaults } of this.cells) {
-      const acceptsWrites = () => {
-        const place = setPlaces[district].at(sim.now);
-        const isServed = place !== NOWHERE && paths.isPresent(place, sim.now);
-        return isServed && !databaseFaults.isDown && parts.replicas.acceptsWritesAt(sim.now);
-      };
+      const acceptsWrites = () =>
+        isServedAt(params, district, sim.now) &&
+        !databaseFaults.isDown &&
+        parts.replicas.acceptsWritesAt(sim.now);
       watchFailures(
         sim,
-        Math.max(fromMs, plan.sets[parts.index].joinsAtMs),
+        Math.max(fromMs, params.plan.sets[parts.index].joinsAtMs),
         acceptsWrites,
         databaseFaults.failures,
       );

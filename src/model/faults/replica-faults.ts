@@ -29,6 +29,7 @@ export class ReplicaFaults {
   /** Replicas in lost campuses, and replicas to which no path leads. */
   private lost: readonly number[] = [];
   private unreachable: readonly number[] = [];
+  private isServed = true;
   private partition = NO_PARTITION;
   private hasNewSides = false;
   private survivors: number;
@@ -53,7 +54,10 @@ export class ReplicaFaults {
   }
 
   /** Follows a change of the places and paths. */
-  follow({ atMs, lost, unreachable, paused, survivors, places }: ReplicaReach): void {
+  follow({ atMs, lost, unreachable, isServed, paused, survivors, places }: ReplicaReach): void {
+    if (this.isServed && !isServed) this.group.suspendWrites(atMs);
+    if (!this.isServed && isServed) this.group.resumeWrites(atMs);
+    this.isServed = isServed;
     this.group.reroutePaths(places);
     this.group.pauseReplicas(paused, atMs);
     if (survivors.length > 0 && survivors.length < this.survivors)

@@ -3,7 +3,7 @@ import { CUT } from "../network/paths.ts";
 import { during, turnsOf } from "../network/step-function.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 import type { CopyPlaces } from "../replicas/replica-delays.ts";
-import { locationsOfReplicas } from "./set-places.ts";
+import { isServedAt, locationsOfReplicas } from "./set-places.ts";
 
 type Params = Pick<WorldParams, "scenario" | "paths" | "setPlaces" | "endMs">;
 
@@ -13,6 +13,8 @@ export interface ReplicaReach {
   /** Replicas in lost campuses, and running replicas that the set's callers cannot reach. */
   readonly lost: readonly number[];
   readonly unreachable: readonly number[];
+  /** Whether calls can reach the set. */
+  readonly isServed: boolean;
   /** Replicas that are down while the set only pauses. */
   readonly paused: readonly number[];
   /** Replicas whose campuses are present, or will be again. */
@@ -50,10 +52,13 @@ export function reachOfReplicas(params: Params, home: number): ReplicaReach[] {
   ]);
   let lost: readonly number[] = [];
   let unreachable: readonly number[] = [];
-  return turnsOf(inputs).map((atMs) => {
+  let callers = home;
+  return turnsOf([...inputs, setPlaces[home]]).map((atMs) => {
     const isGivenUp = givenUp.at(atMs) === 1;
-    const isPaused = !isGivenUp && !paths.isUp(home, atMs);
-    const callers = (isGivenUp ? replicas.find((at) => paths.isPresent(at, atMs)) : home) ?? home;
+    const isServed = isServedAt(params, home, atMs);
+    if (isServed) callers = setPlaces[home].at(atMs);
+    else if (isGivenUp) callers = replicas.find((at) => paths.isPresent(at, atMs)) ?? home;
+    const isPaused = !isGivenUp && callers === home && !paths.isUp(home, atMs);
     const where = (test: (location: number) => boolean) =>
       range(replicas.length).filter((i) => test(replicas[i]));
     // A set that pauses makes no write that a replica could miss.
@@ -63,7 +68,8 @@ export function reachOfReplicas(params: Params, home: number): ReplicaReach[] {
     }
     const survivors = where((at) => paths.gone[at].periodsOf(0).some(({ toMs }) => toMs > atMs));
     const paused = where((at) => isPaused && !paths.isUp(at, atMs));
-    return { atMs, lost, unreachable, paused, survivors, places: placesAt(params, callers, replicas, atMs) };
+    const places = placesAt(params, callers, replicas, atMs);
+    return { atMs, lost, unreachable, isServed, paused, survivors, places };
   });
 }
 

@@ -148,6 +148,7 @@ export class ReplicaGroup {
       unsampled: options.unsampled,
       count: replicas,
       write,
+      mayCommitAlone: options.ackTimeout !== undefined,
       ordered: this.isOrdered,
       recovery,
       catchUpFactor,
@@ -324,6 +325,15 @@ export class ReplicaGroup {
     if (!this.state.isUp(replica)) this.state.restart(replica, nowMs);
   }
 
+  /** See `Replicas.suspendWrites`. */
+  suspendWrites(nowMs: number): void {
+    this.state.suspendWrites(nowMs);
+  }
+
+  resumeWrites(nowMs: number): void {
+    this.state.resumeWrites(nowMs);
+  }
+
   /** See `Replicas.pause`. */
   pauseReplicas(replicas: readonly number[], nowMs: number): void {
     this.state.pause(replicas, nowMs);
@@ -388,13 +398,9 @@ export class ReplicaGroup {
 
   /** Whether a write from the main side would be acknowledged at `nowMs`. */
   acceptsWritesAt(nowMs: number): boolean {
-    const { state, replication, isOrdered } = this;
-    if (isOrdered && state.primaryAt(nowMs, state.sides.main) < 0) return false;
-    if (isOrdered && replication.semiSync !== undefined) return true;
-    let ready = 0;
-    for (let i = 0; i < this.replicas; i++)
-      if (isOrdered ? state.inStep(i, nowMs) : state.servesTo(i, state.sides.main, nowMs)) ready++;
-    return ready >= replication.writeQuorum;
+    const { state } = this;
+    if (this.isOrdered && state.primaryAt(nowMs, state.sides.main) < 0) return false;
+    return state.hasQuorum(state.sides.main, nowMs);
   }
 
   get lostPrimaries(): Leader["losses"] {

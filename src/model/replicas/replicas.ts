@@ -19,6 +19,8 @@ export interface Clock {
 interface ReplicasOptions extends ReplicaLogsOptions {
   /** Number of answers before a write is acknowledged (W). */
   write: number;
+  /** Whether a primary acknowledges alone if too few replicas answer. */
+  mayCommitAlone: boolean;
   /** Time until another primary serves; default: none. */
   failover: FailoverDelays | undefined;
   slowdowns?: readonly (ReplicaSlowdowns | undefined)[] | undefined;
@@ -46,6 +48,7 @@ export class Replicas extends ReplicaLogs {
   regions: readonly number[] = [];
 
   private readonly write: number;
+  private readonly mayCommitAlone: boolean;
   private readonly needsMajority: boolean;
   private readonly slowdowns: ReplicasOptions["slowdowns"];
   private readonly clock: Clock;
@@ -57,10 +60,16 @@ export class Replicas extends ReplicaLogs {
   private readonly peakLagMs: Float64Array;
   /** By replica: later arrivals do not count during a failover, because the primary had stopped sending [ms]. */
   private readonly receivesUntilMs: Float64Array;
+  /** Number of causes outside the group for which it gets no writes. */
+  private suspensions = 0;
+  /** When the last fault began or ended, and the last such time before which a write could be committed [ms]. */
+  private lastFaultMs = -NEVER;
+  private couldCommitUntilMs = -NEVER;
 
   constructor(options: ReplicasOptions) {
     super(options);
     this.write = options.write;
+    this.mayCommitAlone = options.mayCommitAlone;
     this.leader = new Leader(options.failover);
     this.needsMajority = options.failover?.isDecidedOutside !== true;
     this.slowdowns = options.slowdowns;
@@ -83,6 +92,33 @@ export class Replicas extends ReplicaLogs {
   /** Whether a replica answers callers on this side of a divided group. */
   servesTo(replica: number, side: number, nowMs: number): boolean {
     return this.sides.sideOf[replica] === side && this.serves(replica, nowMs);
+  }
+
+  /** Whether enough replicas would acknowledge a write from a side. With a primary, the write needs that primary, too. */
+  hasQuorum(side: number, nowMs: number): boolean {
+    const { ordered } = this;
+    if (ordered && this.mayCommitAlone) return true;
+    let ready = 0;
+    for (let i = 0; i < this.count; i++)
+      if (ordered ? this.inStep(i, nowMs) : this.servesTo(i, side, nowMs)) ready++;
+    return ready >= this.write;
+  }
+
+  /** Begins a period in which the group gets no writes. Such periods may overlap. */
+  suspendWrites(nowMs: number): void {
+    this.beforeFault(nowMs);
+    this.suspensions++;
+  }
+
+  resumeWrites(nowMs: number): void {
+    this.beforeFault(nowMs);
+    this.suspensions--;
+  }
+
+  private canCommit(nowMs: number): boolean {
+    if (this.suspensions > 0) return false;
+    if (this.ordered) return this.leader.servesAt(nowMs) && this.hasQuorum(this.sides.main, nowMs);
+    return this.hasQuorum(0, nowMs) || this.hasQuorum(1, nowMs);
   }
 
   crash(replica: number, nowMs: number): void {
@@ -143,11 +179,13 @@ export class Replicas extends ReplicaLogs {
     this.reviewLeader(nowMs);
   }
 
-  /** A replica that was only away while the primary was suspected has missed no write. */
+  /**
+   * A replica has missed no write if nothing could be committed while it was away. The log cannot tell: at a coarse scale, it lacks most
+   * writes.
+   */
   protected override catchUp(replica: number, nowMs: number): void {
-    const { failedMs, detectedMs } = this.leader;
     super.catchUp(replica, nowMs);
-    if (this.wiped[replica] === 0 && failedMs <= this.goneMs[replica] && nowMs <= detectedMs)
+    if (this.wiped[replica] === 0 && this.couldCommitUntilMs <= this.goneMs[replica])
       this.markInStep(replica, nowMs);
   }
 
@@ -250,9 +288,13 @@ export class Replicas extends ReplicaLogs {
     return range(this.count).filter((i) => i !== this.leader.previous);
   }
 
-  /** Faults at the very end of a detection come before the election. */
+  /** Call it before a fault begins or ends. */
   private beforeFault(nowMs: number): void {
+    // Faults at the very end of a detection come before the election.
     if (this.leader.isSuspected && this.leader.detectedMs < nowMs) this.endDetection();
+    // Only a fault stops commits, so a group that cannot commit now could not since the last fault.
+    if (nowMs > this.lastFaultMs && this.canCommit(nowMs)) this.couldCommitUntilMs = nowMs;
+    this.lastFaultMs = nowMs;
   }
 
   /** @param atMs may be ahead of the clock, but a fault can still come before it */

@@ -31,12 +31,12 @@ export class WriteReplication {
   readonly arrivalMs: Float64Array;
   /** By replica: the time that faults add until a write reaches it [ms]. */
   readonly addedLagMs: Float64Array;
-  readonly writeQuorum: number;
   readonly asyncLags: AsyncLags | undefined;
   readonly semiSync: SemiSync | undefined;
 
   private readonly state: Replicas;
   private readonly replicas: number;
+  private readonly writeQuorum: number;
   private readonly legsMs: WriteReplicationOptions["legsMs"];
   private readonly stream: RandomStream;
   private readonly legOrder: LegOrder;

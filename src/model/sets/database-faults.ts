@@ -36,13 +36,15 @@ export class DatabaseFaults {
   }
 
   /** Starts an outage, in which the database returns errors, or hangs. */
-  beginOutage(isHanging = false): void {
+  beginOutage(nowMs: number, isHanging = false): void {
+    this.parts.replicas.suspendWrites(nowMs);
     if (isHanging) this.hangingOutages++;
     if (this.outages++ === 0) this.parts.engine.databaseFailed();
   }
 
   /** Ends an outage. The database is up again after the last one. */
-  endOutage(wasHanging = false): void {
+  endOutage(nowMs: number, wasHanging = false): void {
+    this.parts.replicas.resumeWrites(nowMs);
     if (wasHanging) this.hangingOutages--;
     this.outages--;
   }

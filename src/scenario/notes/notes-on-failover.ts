@@ -1,5 +1,4 @@
 import { sum } from "d3-array";
-import { durationText } from "../../result/number-text.ts";
 import type { LoadEstimate } from "../flow/flow.ts";
 import { activeFaults } from "../names.ts";
 import { campusesOfSets, campusesTakenBy } from "../places/locations.ts";
@@ -32,6 +31,6 @@ export function notesOnMovedSets(scenario: Scenario, { storage: { loads } }: Loa
   );
   if (home === undefined) return [];
   return [
-    `sets.storage.recovery: a set that moves from data centre ${home} has too few replicas left for a write. Its writes wait until ${home} is back, and then up to ${durationText(scenario.sets.storage.recovery)} more for its replicas to catch up. Set the time that yours need, or spread them over more data centres`,
+    `sets.elsewhere: a set that moves from data centre ${home} has too few replicas left for a write. Its writes wait until ${home} is back. Spread its replicas over more data centres`,
   ];
 }

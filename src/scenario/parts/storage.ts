@@ -227,7 +227,8 @@ export const storageSchema = z
     recovery: quantity(
       duration,
       lifted("0s", {
-        description: "Time until a replica that returns has caught up",
+        description:
+          "Time until a replica that returns has caught up. It is up to date at once if no write could be committed while it was away",
         mark: "published",
         source: "PaxosStore paper (2017): 95 % of the throughput within 3 min",
       }),

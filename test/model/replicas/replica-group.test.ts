@@ -192,11 +192,18 @@ describe("a crash", () => {
     expect(made.copiesOf(lastVersion, 10_000)).toBe(3);
   });
 
-  test("of every replica ends once they are back and in step", () => {
+  test("of every replica at once ends with the election after their return", () => {
     const made = group();
     for (const replica of [0, 1, 2]) made.crashReplica(replica, 1000);
     for (const replica of [0, 1, 2]) made.restartReplica(replica, 2000);
-    expect(made.write(2500, -1)).toBe(Number.POSITIVE_INFINITY);
+    expect(made.write(2040, -1)).toBe(2042);
+  });
+
+  test("of a replica ends when it has caught up, if others could commit meanwhile", () => {
+    const made = group();
+    made.crashReplica(1, 500);
+    made.crashReplica(2, 1000);
+    made.restartReplica(1, 2000);
     expect(made.write(2999, -1)).toBe(Number.POSITIVE_INFINITY);
     expect(made.write(3000, -1)).toBe(3002);
   });

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { protectionChanges } from "../../../src/analysis/changes/protections/table.ts";
 import { failoverText } from "../../../src/findings/first-screen/failover-text.ts";
 import { plainText } from "../../../src/result/text/message.ts";
 import { runObserved } from "../../../src/run/run.ts";
@@ -53,18 +52,14 @@ test("the note on servers that cannot follow their set gives a line with which t
 });
 
 test.each([
-  ["s1", [], true],
-  ["n2", [], false],
-  ["s1", ["sets.storage.recovery=0s"], false],
-])(
-  "a set that moves from %s with %j says whether its writes wait for the recovery",
-  async (idc, set, waits) => {
-    const scenario = load(FILE, [`faults.0.idc=${idc}`, "faults.0.for=20s", "run.to=40s", ...set]);
-    const { result } = await runObserved(scenario);
-    expect(result.failovers?.[0]?.awaitsRecovery === true).toBe(waits);
-    expect(plainText(failoverText(result, 0)).includes("sets.storage.recovery")).toBe(waits);
-  },
-);
+  ["s1", true],
+  ["n2", false],
+])("a set that moves from %s says whether its writes wait for the lost replicas", async (idc, waits) => {
+  const scenario = load(FILE, [`faults.0.idc=${idc}`, "faults.0.for=20s", "run.to=40s"]);
+  const { result } = await runObserved(scenario);
+  expect(result.failovers?.[0]?.awaitsRecovery === true).toBe(waits);
+  expect(plainText(failoverText(result, 0)).includes("writes wait")).toBe(waits);
+});
 
 test.each([
   [[], true],
@@ -74,17 +69,10 @@ test.each([
   [["services.gift.does=[read: 1]"], false],
 ])("with %j, a check warns of a move without a write quorum: %s", (set, warns) => {
   const notes = notesOn(load(FILE, set), undefined, "check");
-  expect(notes.some((note) => note.startsWith("sets.storage.recovery"))).toBe(warns);
+  expect(notes.some((note) => note.includes("too few replicas"))).toBe(warns);
 });
 
-test.each([
-  [[], [["s1", "s2"]]],
-  [["regions.south.campuses=[s1, s2, s3]"], undefined],
-])("with %j, advice to move sets names the data centres that it harms: %j", async (set, about) => {
-  const scenario = load(FILE, ["sets.elsewhere=none", "run.to=20s", ...set]);
-  const changes = protectionChanges(scenario, (await runObserved(scenario)).result, "dataCentre");
-  const moves = changes.filter(({ overrides }) => overrides.some((one) => one.startsWith("sets.elsewhere")));
-  expect(moves).not.toEqual([]);
-  for (const { condition } of moves)
-    expect(condition?.find(({ kind }) => kind === "writesMayWait")?.about).toEqual(about);
+test("a set that moves without a write quorum writes again as soon as its data centre is back", async () => {
+  const goal = await rtoOf("faults.0.idc=s1", "faults.0.for=20s", "budgets.back.max=30s");
+  expect(goal?.isKept).toBe(true);
 });

@@ -21,13 +21,7 @@ export const EXPECTED: Expected[] = [
   { system: "thin-backup-line", set: ["bytes.service=100kB"], verdict: "fail", within: [0.45, 0.53] },
   { system: "central-login", verdict: "fail", within: [0.855, 0.885] },
   { system: "chatty-overseas", verdict: "fail", within: [550, 580] },
-  { system: "synchronous-standby", verdict: "fail", within: [0.235, 0.265] },
-  {
-    system: "synchronous-standby",
-    set: ["sets.storage.recovery=1s"],
-    verdict: "fail",
-    within: [0.72, 0.755],
-  },
+  { system: "synchronous-standby", verdict: "fail", within: [0.72, 0.755] },
   // Recovery lasts until the last requests have timed out. With the default of 15 s it is exactly at its limit.
   { system: "warm-standby-region", verdict: "undecided", within: [45_000, 45_000] },
   {

@@ -7,12 +7,11 @@ import { confinedServices } from "../../../scenario/places/confined-services.ts"
 import { hasReplicasAbroad, regionOfCampus } from "../../../scenario/places/locations.ts";
 import { namedCampuses, serversIn } from "../../../scenario/places/service-places.ts";
 import { byPlace, lostPlaces } from "../../../scenario/places/surviving.ts";
-import { movesWithoutQuorum } from "../../../scenario/places/write-quorum.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { isInCells } from "../../../scenario/services/shards.ts";
 import { firstServers, serverCount } from "../../../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../../../scenario/steps.ts";
-import { homesInUse, type PartsInUse, partsInUse } from "../../../scenario/tested/parts-in-use.ts";
+import { homesInUse, partsInUse } from "../../../scenario/tested/parts-in-use.ts";
 import { duration, NO_LIMIT } from "../../../scenario/units/unit.ts";
 import { combined } from "../change.ts";
 import { allOf, type Condition, onlyIf } from "../condition.ts";
@@ -84,16 +83,8 @@ export function movedSets({ scenario }: Symptoms): Protection[] {
   const ofData = leavesRegion ? remoteData(scenario) : undefined;
   return [
     ...omittedIf(isOmitted && spread.length === 0, "sets.elsewhere"),
-    ...failovers(scenario, "sets", spread, allOf(ofData, isOmitted ? waitingWrites(use) : undefined)),
+    ...failovers(scenario, "sets", spread, ofData),
   ];
-}
-
-/** `sets.elsewhere` applies to all sets, also to those that have too few replicas left for a write after they move. */
-function waitingWrites(use: PartsInUse): Condition | undefined {
-  const { scenario } = use;
-  const moving = { ...scenario, sets: { ...scenario.sets, elsewhere: FAILOVER_MS } };
-  const homes = [...new Set(homesInUse(use))].filter((home) => movesWithoutQuorum(moving, home, [home]));
-  return use.writes && homes.length > 0 ? onlyIf("writesMayWait", homes) : undefined;
 }
 
 /** Without replicas in another region, a run assumes that the sets' data is there. */

@@ -1,4 +1,4 @@
-# Expected: fail; 25 % with the default recovery of 180 s, 73.6 % with sets.storage.recovery=1s
+# Expected: fail; 75 %: nothing is committed during the cut, so no replica needs a recovery
 version: 1
 name: synchronous standby
 defaults: neutral
