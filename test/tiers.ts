@@ -83,6 +83,7 @@ const SLOW = [
   "system/cells/callers",
   "system/cells/cells",
   "system/cells/ladders",
+  "system/cells/mask-evidence",
   "system/cells/placed-sets",
   "system/cells/sets-in-the-gate",
   "system/cells/scale",

@@ -48,8 +48,11 @@ interface Peers {
    * of those could explain its slowness.
    */
   mayMask(isGray: boolean): boolean;
-  /** Share of failures of the set's peers in the long window for such calls, 0..1. */
-  failureShare(nowMs: number, proves: boolean): number;
+  /**
+   * Share of failures of the set's peers in the long window for such calls, 0..1. Peers without calls prove nothing, so the calls that they
+   * lack for `callsMin` count as failures.
+   */
+  failureShare(nowMs: number, proves: boolean, callsMin: number): number;
 }
 
 /** Limits on failures in the short and in the long window. */
@@ -212,10 +215,11 @@ export class Health {
     }
   }
 
-  /** Whether the other sets fail about as often, which points to a common cause. */
+  /** Whether the other sets may fail about as often, which points to a common cause. */
   private isLikePeers(proves: boolean, nowMs: number): boolean {
     const { failureShare } = this.windowsOf(proves).long;
-    return failureShare < this.params.gray.peers * this.peers.failureShare(nowMs, proves);
+    const shareOfPeers = this.peers.failureShare(nowMs, proves, this.rules.long.minCalls);
+    return failureShare < this.params.gray.peers * shareOfPeers;
   }
 
   private judgeProbe(ok: boolean, proves: boolean, nowMs: number): void {

@@ -51,7 +51,8 @@ export class Router {
     this.health = Array.from({ length: params.sets }, (_, set) => {
       const peers = {
         mayMask: (isGray: boolean) => this.mayMask(set, isGray),
-        failureShare: (nowMs: number, proves: boolean) => this.failureShareBut(set, nowMs, proves),
+        failureShare: (nowMs: number, proves: boolean, callsMin: number) =>
+          this.failureShareBut(set, nowMs, proves, callsMin),
       };
       return new Health(params.partOf(set), params.health, peers, sink, (nowMs) => failsAlike(set, nowMs));
     });
@@ -169,18 +170,20 @@ export class Router {
     return shareOfKey(userId) < share;
   }
 
-  /** Share of failed calls over all other sets in use. */
-  private failureShareBut(set: SetIndex, nowMs: number, proves: boolean): number {
+  /** See `Peers.failureShare`. */
+  private failureShareBut(set: SetIndex, nowMs: number, proves: boolean, callsMin: number): number {
     let calls = 0;
-    let failures = 0;
-    this.health.forEach((health, other) => {
-      if (other === set || health.isMasked) return;
+    let successes = 0;
+    for (let other = 0; other < this.health.length; other++) {
+      const health = this.health[other];
+      if (other === set || health.isMasked) continue;
       const { long } = health.windowsOf(proves);
       long.slide(nowMs);
       calls += long.calls;
-      failures += long.failures;
-    });
-    return calls > 0 ? failures / calls : 0;
+      successes += long.calls - long.failures;
+    }
+    const judgedCalls = Math.max(calls, callsMin);
+    return (judgedCalls - successes) / judgedCalls;
   }
 }
 

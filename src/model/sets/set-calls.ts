@@ -1,5 +1,6 @@
 import { enlarge } from "../../kernel/enlarge.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { AccessLayer } from "../access/access-layer.ts";
 import type { AccessRungs } from "../access/access-server.ts";
 import type { CallDeadlines } from "../base/call-deadlines.ts";
 import {
@@ -58,6 +59,7 @@ import {
   REFUSED_EARLY,
   TOLD_LATER,
 } from "../measure/step-counts.ts";
+import type { Steps } from "../network/step-function.ts";
 import type { CalleeBreakers } from "../overload/callee-breakers.ts";
 import type { CalleeLevels } from "../overload/callee-levels.ts";
 import type { Journey } from "../requests/journey.ts";
@@ -68,6 +70,9 @@ interface SetCallsOptions {
   sim: Simulation;
   requests: RequestTable;
   router: Router;
+  access: AccessLayer;
+  /** 1 while the whole region is down. */
+  regionLost: Steps;
   /** Number of sets in all regions. */
   sets: number;
   /** By set, if a budget needs the outages of sets. */
@@ -148,6 +153,8 @@ export class SetCalls {
   private readonly sim: Simulation;
   private readonly requests: RequestTable;
   private readonly router: Router;
+  private readonly access: AccessLayer;
+  private readonly regionLost: Steps;
   private readonly ownSets: readonly number[];
   private readonly ownIndex: Int16Array;
   private readonly setsAreHere: boolean;
@@ -174,6 +181,8 @@ export class SetCalls {
     this.callHandler = this.sim.register((slot) => this.make(slot, this.sim.now), "call a set");
     this.requests = options.requests;
     this.router = options.router;
+    this.access = options.access;
+    this.regionLost = options.regionLost;
     this.ownSets = options.ownSets;
     this.ownIndex = new Int16Array(1 + Math.max(-1, ...options.ownSets)).fill(-1);
     options.ownSets.forEach((set, index) => {
@@ -510,7 +519,7 @@ export class SetCalls {
   private report(slot: RequestSlot, ok: boolean, nowMs: number, flags = 0): void {
     const { requests, own } = this;
     const step = requests.step(slot);
-    if (step === GRAB || step === SHARE || requests.isLuckless(slot)) return;
+    if (step === GRAB || step === SHARE || requests.isLuckless(slot) || this.hasCallerCrashed(slot)) return;
     const isSlow = nowMs - this.calledMs[slot] > this.slowMs;
     if (own?.usesCells(step) && !requests.isProbe(slot) && (ok || requests.isOfService(slot))) {
       if (isSlow) own.wasSlow(slot);
@@ -524,6 +533,15 @@ export class SetCalls {
       step < FIRST_OWN || (own?.changes[requests.place(slot)] !== 0 && (flags & REPLY_WROTE_NOTHING) === 0),
       own?.usesCells(step) ? own.choosesSet(step) : this.creates(slot),
     );
+  }
+
+  /** Whether the server that made a call has gone down since, so that it never learns the outcome. */
+  hasCallerCrashed(slot: RequestSlot): boolean {
+    const { access, regionLost, requests, sim } = this;
+    // A separate probe has no server, and its failure cannot mask a set.
+    if (!access.hasOutages || requests.isProbe(slot)) return false;
+    if (!requests.isOfService(slot)) return access.crashMs(slot, requests.enteredMs(slot)) <= sim.now;
+    return regionLost.at(sim.now) === 1 || regionLost.sinceMs(sim.now) > this.calledMs[slot];
   }
 
   /** See `Router.report`. The router knows only the sets where this region creates orders. */

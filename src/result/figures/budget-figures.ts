@@ -151,7 +151,7 @@ export const BUDGET_FIGURES = {
   timeToMask: figure(
     "ms",
     "less",
-    "Time from a fault's start until all sets that it affects are masked, automatically or by hand. It is the rest of the run if a set is never masked, and 0 if the fault is off",
+    "Time from a fault's start until all sets that it affects are masked, automatically or by hand, in every region that sends new data to them. A set that joins during the fault counts from then. It is the rest of the run if a set is never masked, and 0 if the fault is off",
   ),
   blastRadius: figure(
     "share",

@@ -149,7 +149,7 @@ export class CellCalls {
     const { sim, requests, calls, program } = this.options;
     const request = program.requests[requests.step(slot) - FIRST_OWN];
     const { usesCell, isNew, commits } = request;
-    if (usesCell)
+    if (usesCell && !calls.hasCallerCrashed(slot))
       calls.tellRouter(set, isOk, this.slow.has(slot), sim.now, isNew || commits, choosesSet(request));
   }
 }
