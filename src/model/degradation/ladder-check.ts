@@ -63,10 +63,10 @@ export function meanPerCall(amount: Load, calls: Load, checks: number): Load {
 export const movingRatio = (amount: () => number, calls: () => number, checks: number): Load =>
   meanPerCall(counterIncrease(amount), counterIncrease(calls), checks);
 
-/** The mean wait in a set [ms], and the share of its requests that were refused or failed. */
+/** The mean wait in a set, for logic servers, commits, reads and workers [ms], and the share of its requests that were refused or failed. */
 export const troubleMeters = (cell: SetCell, checks: number): Load[] => [
   movingRatio(
-    () => cell.waitedMs,
+    () => cell.waitedMs + (cell.parts.reads.limit?.waitedMs ?? 0),
     () => cell.parts.logic.arrived,
     checks,
   ),

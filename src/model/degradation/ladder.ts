@@ -1,4 +1,4 @@
-import { range, rollup } from "d3-array";
+import { group, range } from "d3-array";
 import type { TimelineSink } from "../measure/timeline.ts";
 
 /** An additional reason to take a rung, beside the load of the part. */
@@ -42,17 +42,15 @@ export interface RungSwitch {
   on: boolean;
 }
 
-/** Rungs that depend on the same load, as indices into all rungs, and how many of them that load has taken. */
-interface Order {
-  readonly rungs: readonly number[];
-  level: number;
-}
+/** Rungs that depend on the same load, as indices into all rungs. */
+type Order = readonly number[];
 
 const NO_FIGURES: readonly number[] = [];
 
 /**
  * The features that a part gives up under load, in order. Each is a rung. To *take* a rung is to stop its feature, to
- * *give it back* is to resume it. The rung taken last is given back first. Each load has an order of its own.
+ * *give it back* is to resume it. A rung is taken when it is reached, whatever the rungs before it do. The rungs of one load
+ * are given back in reverse order.
  *
  * Two thresholds (hysteresis) and a dwell time, in which a rung may not switch again, prevent flapping. When the load
  * jumps, several rungs may be taken at once. They are given back one by one, a settling time apart, so that the load
@@ -91,11 +89,7 @@ export class Ladder {
     }
     const { length } = params.rungs;
     const loadOf = ({ watches, wide = false }: RungParams) => watches ?? wide;
-    this.orders = rollup(
-      range(length),
-      (rungs) => ({ rungs, level: 0 }),
-      (rung) => loadOf(params.rungs[rung]),
-    );
+    this.orders = group(range(length), (rung) => loadOf(params.rungs[rung]));
     this.part = params.part;
     this.rungs = params.rungs;
     this.dwell = params.dwell;
@@ -123,11 +117,6 @@ export class Ladder {
     return this.lastedMs[rung] + current;
   }
 
-  /** Number of rungs that the load has taken. */
-  get level(): number {
-    return [...this.orders.values()].reduce((sum, { level }) => sum + level, 0);
-  }
-
   /**
    * Takes and gives back rungs for the load at nowMs.
    *
@@ -147,20 +136,25 @@ export class Ladder {
 
   private climb(order: Order | undefined, nowMs: number, load: number, figures: ArrayLike<number>): void {
     if (order === undefined) return;
-    while (order.level < order.rungs.length) {
-      const rung = order.rungs[order.level];
-      if (!this.maySwitch(rung, nowMs) || !isReached(this.rungs[rung], load, figures)) break;
-      order.level++;
-      this.switch(nowMs, rung, true);
-    }
-    while (order.level > 0) {
-      const rung = order.rungs[order.level - 1];
+    for (const rung of order)
+      if (
+        !this.isTakenByLoad(rung) &&
+        this.maySwitch(rung, nowMs) &&
+        isReached(this.rungs[rung], load, figures)
+      )
+        this.switch(nowMs, rung, true);
+    for (let place = order.length - 1; place >= 0; place--) {
+      const rung = order[place];
+      if (!this.isTakenByLoad(rung)) continue;
       if (!this.maySwitch(rung, nowMs) || nowMs - this.givenBackMs < this.settle) break;
       if (!isOver(this.rungs[rung], load, figures)) break;
       this.givenBackMs = nowMs;
-      order.level--;
       this.switch(nowMs, rung, false);
     }
+  }
+
+  private isTakenByLoad(rung: number): boolean {
+    return (this.takenByLoad & (1 << rung)) !== 0;
   }
 
   /** An operator takes the rung, at any load. */
@@ -188,7 +182,7 @@ export class Ladder {
 
   /** Takes the rung if the load or an operator needs it, otherwise gives it back. */
   private record(nowMs: number, rung: number, suffix: string): void {
-    const on = (this.takenByLoad & (1 << rung)) !== 0 || this.byHand[rung] > 0;
+    const on = this.isTakenByLoad(rung) || this.byHand[rung] > 0;
     if (on === this.active(rung)) return;
     this.activeRungs ^= 1 << rung;
     if (on) {

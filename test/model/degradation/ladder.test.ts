@@ -14,8 +14,19 @@ function ladder(events: TimelineEntry[] = []): Ladder {
   return new Ladder({ part: "ladder", rungs: RUNGS, dwell: 10_000 }, (event) => events.push(event));
 }
 
+/** Number of rungs that the load has taken. */
+const levelOf = ({ history }: Ladder): number => history.reduce((level, { on }) => level + (on ? 1 : -1), 0);
+
 describe("Ladder", () => {
-  it("keeps the order of rungs, and never switches a rung twice within the dwell time", () => {
+  it("takes a later rung while an earlier one waits for its dwell time", () => {
+    const steps = ladder();
+    steps.update(0, 0.86);
+    steps.update(10_000, 0.5);
+    steps.update(11_000, 0.92);
+    expect([0, 1, 2].map((rung) => steps.active(rung))).toEqual([false, true, false]);
+  });
+
+  it("gives rungs back in reverse order, and never switches a rung twice within the dwell time", () => {
     fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.integer({ min: 1, max: 3000 }), fc.double({ min: 0.5, max: 1.2, noNaN: true }))),
@@ -24,10 +35,10 @@ describe("Ladder", () => {
           let nowMs = 0;
           for (const [waitMs, load] of loads) {
             nowMs += waitMs;
+            const before = steps.history.length;
             steps.update(nowMs, load);
-            expect([0, 1, 2].map((rung) => steps.active(rung))).toEqual(
-              [0, 1, 2].map((rung) => rung < steps.level),
-            );
+            for (const { rung, on } of steps.history.slice(before))
+              if (!on) expect(steps.highest).toBeLessThanOrEqual(rung);
           }
           RUNGS.forEach((_, rung) => {
             const switches = steps.history.filter((change) => change.rung === rung);
@@ -47,7 +58,7 @@ describe("Ladder", () => {
     const steps = ladder();
     const levels = [0.8, 0.86, 0.91, 0.96, 0.81, 0.79, 0.74, 0.69].map((load, i) => {
       steps.update(i * 20_000, load);
-      return steps.level;
+      return levelOf(steps);
     });
     expect(levels).toEqual([0, 1, 2, 3, 3, 2, 1, 0]);
   });
@@ -55,11 +66,11 @@ describe("Ladder", () => {
   it("takes several rungs at once when the load jumps", () => {
     const steps = ladder();
     steps.update(0, 2);
-    expect(steps.level).toBe(3);
+    expect(levelOf(steps)).toBe(3);
     steps.update(9_999, 0);
-    expect(steps.level).toBe(3);
+    expect(levelOf(steps)).toBe(3);
     steps.update(10_000, 0);
-    expect(steps.level).toBe(0);
+    expect(levelOf(steps)).toBe(0);
   });
 
   it("gives rungs back one by one, a settling time apart, if the load is still low enough", () => {
@@ -67,11 +78,11 @@ describe("Ladder", () => {
     steps.update(0, 2);
     const levels = [10, 16, 17, 18, 24, 25].map((second) => {
       steps.update(1000 * second, second === 24 ? 0.72 : 0.1);
-      return steps.level;
+      return levelOf(steps);
     });
     expect(levels).toEqual([2, 2, 1, 1, 1, 0]);
     steps.update(40_000, 2);
-    expect(steps.level).toBe(3);
+    expect(levelOf(steps)).toBe(3);
   });
 
   it("keeps its rungs between the two thresholds", () => {
@@ -128,7 +139,7 @@ describe("Ladder", () => {
       [0.1, 4],
     ].map(([load = 0, wait = 0], i) => {
       steps.update(i * 1000, load, [999, wait]);
-      return steps.level;
+      return levelOf(steps);
     });
     expect(levels).toEqual([0, 1, 1, 1, 1, 0]);
   });
@@ -137,7 +148,7 @@ describe("Ladder", () => {
     const events: TimelineEntry[] = [];
     const steps = ladder(events);
     steps.take(0, 1);
-    expect([steps.level, steps.active(0), steps.active(1)]).toEqual([0, false, true]);
+    expect([levelOf(steps), steps.active(0), steps.active(1)]).toEqual([0, false, true]);
     steps.update(1000, 0.95);
     // A rung that is still taken has been held until now.
     expect(steps.heldMs(0, 1500)).toBe(500);

@@ -46,10 +46,16 @@ export function startWatchedLoads(world: Districts, federation: Federation): voi
       const region = paths.regionOf[district];
       const sets = set === undefined ? setsBehind(region, plans, params) : [set];
       const seen = sources
-        .filter((source) => source.serves(region) && (source.set === undefined || sets.includes(source.set)))
-        .map((source) => readings.subscribe(district, source));
+        .filter((source) => source.set === undefined || sets.includes(source.set))
+        .flatMap((source) => {
+          const serves = source.serves(region);
+          return serves.values.includes(1) ? { serves, reading: readings.subscribe(district, source) } : [];
+        });
       readings.afterEachCheck(district, (nowMs) => {
-        const [load, ...figures] = COLUMNS.map((column) => max(seen, (reading) => reading[column]) ?? 0);
+        const serving = seen.filter(({ serves }) => serves.at(nowMs) === 1);
+        const [load, ...figures] = COLUMNS.map(
+          (column) => max(serving, ({ reading }) => reading[column]) ?? 0,
+        );
         ladder.follow(order, nowMs, load, figures);
       });
     }
