@@ -21,6 +21,7 @@ import { Rows } from "../requests/custom/rows.ts";
 import type { Database } from "../sets/database.ts";
 import type { Slowdowns } from "../sets/slowdowns.ts";
 import { Arrivals } from "../traffic/arrivals.ts";
+import { makeEntries } from "./edge-parts.ts";
 import { curveIn } from "./traffic-curve.ts";
 
 /**
@@ -96,12 +97,13 @@ export function setsOfGuests(
 
 /** One source for each carrier and each request with a curve. Closed clients stay in their own region. */
 function askersFrom(
-  { own, scenario, plan, seed, k }: WorldParams,
+  params: WorldParams,
   region: RegionIndex,
   entries: readonly CarrierEntry[],
   home: number,
   share: Steps,
 ): OwnRequestsOptions["askers"] {
+  const { own, scenario, plan, seed, k } = params;
   const { id, users } = scenario.regions[home];
   const areGuests = home !== region;
   const { program, curves } = own as OwnParams;
@@ -110,6 +112,8 @@ function askersFrom(
     plan.entryShare[home].map((share) => users * share),
   );
   const first = plan.entryShare.slice(0, region).reduce((sum, { length }) => sum + length, 0);
+  // Guests keep their phones and their carriers.
+  const networks = areGuests ? makeEntries(params, home) : entries;
   return program.requests.flatMap(({ name }, request) => {
     const curve = customTraffic(scenario.traffic, name);
     const whole = curves[request];
@@ -124,9 +128,10 @@ function askersFrom(
     return entries.map((entry, i) => ({
       request,
       entry: i,
+      networks: networks[i],
       arrivals: new Arrivals(
         here,
-        (users * plan.entryShare[region][i]) / k / atOnce,
+        (users * plan.entryShare[home][i]) / k / atOnce,
         Math.max(1, (k * atOnce) / batch),
       ),
       batch: atOnce,

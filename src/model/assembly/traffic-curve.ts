@@ -29,7 +29,7 @@ export function trafficCurve(
       frames: frames.map(({ after, rate, approach }) => ({ afterMs: after, rateRps: load * rate, approach })),
     })),
     measured: [...new Set(measured.map((interval) => interval.region))]
-      .filter((id) => region === undefined || id === undefined || id === region.id)
+      .filter((id) => region === undefined || id === undefined || (id === region.id && region.users > 0))
       .map((id) => {
         const share = region === undefined || id === undefined ? 1 : region.users;
         return measured

@@ -36,7 +36,7 @@ export function measuredMembers() {
   const stretch = z.strictObject({
     region: reference(
       "region",
-      "Region of this traffic; by default [[it is split over all regions like the users]]",
+      "Region of this traffic, which must have users; by default [[it is split over all regions like the users]]",
     ).optional(),
     from: momentLeaf("Start of a measured interval"),
     to: momentLeaf("End of the interval"),

@@ -18,17 +18,17 @@ export function hostsOfCells(scenario: Scenario, named: readonly number[] | unde
 /**
  * By set: its servers of a service in a region; 0 if they are in another one. Cells get equal numbers, as far as these divide.
  *
- * @param total servers of all regions together, in place of `named`
+ * @param counts servers by region, or of all regions together
  */
 export function serversOfCells(
   scenario: Scenario,
   region: number,
-  named: readonly number[] | undefined,
-  total: number | undefined,
+  counts: readonly number[] | number,
 ): number[] {
-  const hosts = hostsOfCells(scenario, named);
-  const sharing = range(hosts.length).filter((set) => total !== undefined || hosts[set] === region);
-  const servers = Math.max(sharing.length, total ?? named?.[region] ?? 0);
+  const isTotal = typeof counts === "number";
+  const hosts = hostsOfCells(scenario, isTotal ? undefined : counts);
+  const sharing = range(hosts.length).filter((set) => isTotal || hosts[set] === region);
+  const servers = Math.max(sharing.length, isTotal ? counts : (counts[region] ?? 0));
   const upTo = (cells: number) => Math.floor((cells * servers) / sharing.length);
   return hosts.map((host, set) =>
     host === region ? upTo(sharing.indexOf(set) + 1) - upTo(sharing.indexOf(set)) : 0,

@@ -34,19 +34,24 @@ export function serversIn(
 ): number[] {
   const { shards } = service;
   const all = total ?? firstServers(service);
-  if (shards === "sets")
-    return serversOfCells(
-      scenario,
-      region,
-      namedServers(scenario, service),
-      typeof all === "number" ? all : undefined,
-    );
+  if (shards === "sets") return serversOfCells(scenario, region, serversForCells(scenario, service, all));
   const named = namedServers(scenario, typeof all === "object" ? { servers: all } : service)?.[region];
   const own =
     typeof all === "number" && named !== 0
       ? Math.max(shards, distributeByShares(all, sharesOfServers(scenario, service), shards)[region] ?? 0)
       : (named ?? shards);
   return range(shards).map((i) => Math.floor(((i + 1) * own) / shards) - Math.floor((i * own) / shards));
+}
+
+/** The servers of a service in cells: by region if the service names places, or else their total. */
+function serversForCells(
+  scenario: Scenario,
+  service: ServiceSpec,
+  all: ServerCounts | undefined,
+): number[] | number {
+  const named = namedServers(scenario, service);
+  if (typeof all !== "number") return named ?? 0;
+  return named === undefined ? all : distributeByShares(all, sharesOfServers(scenario, service));
 }
 
 /** By region: its share of a service's servers. That follows the servers which the service names, or else the users. */

@@ -9,6 +9,7 @@ import { checkFailures } from "../checks/failures.ts";
 import type { Finding } from "../checks/finding.ts";
 import { checkReferences } from "../checks/references.ts";
 import { reservedNames } from "../checks/requests.ts";
+import { withDoubtsOnStandbys } from "../checks/standby-traffic.ts";
 import { withDatabaseMachines } from "../databases/machines.ts";
 import { withAmpleDefaults } from "../defaults/ample-defaults.ts";
 import { withDependentDefaults } from "../defaults/dependent-defaults.ts";
@@ -64,7 +65,9 @@ export function checkTree(
       architecture: (architecture) =>
         withCallsToShards(
           withOmittedKeys(
-            withKeyOrder(withDependentDefaults(withDatabaseMachines(architecture), tree)),
+            withKeyOrder(
+              withDependentDefaults(withDatabaseMachines(withDoubtsOnStandbys(architecture)), tree),
+            ),
             tree,
           ),
         ),
