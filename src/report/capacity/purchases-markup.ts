@@ -1,7 +1,8 @@
 import type { PurchaseLine, PurchaseTable } from "../../findings/capacity/purchase-table.ts";
 import { capitalised } from "../../result/text/message.ts";
 import { html, type Markup } from "../markup.ts";
-import { type PageCell, tableMarkup } from "../table-markup.ts";
+import { escapeControls } from "../safe-text.ts";
+import { type PageCell, type PageTable, tableMarkup } from "../table-markup.ts";
 
 interface Column {
   readonly head: string;
@@ -11,36 +12,48 @@ interface Column {
 }
 
 /** A row for each value of a purchase. The first row has the price of the purchase, and its reason. */
-export function purchasesMarkup({ name, unit, lines }: PurchaseTable): Markup {
-  const all: Column[] = [
-    { head: name, isShown: true, cells: ({ values }) => values.map(({ what }) => what) },
-    {
-      head: "Where",
-      isShown: lines.some(({ values }) => values.some(({ where }) => where !== "")),
-      cells: ({ values }) => values.map(({ where }) => where),
-    },
-    {
-      head: "Today → new",
-      isShown: true,
-      cells: ({ values }) =>
-        values.map(({ change, total }) => html`<b>${change}</b>${total && html` <small>${total}</small>`}`),
-    },
-    { head: unit ?? "", isShown: unit !== undefined, cells: ({ price }) => [price] },
-    {
-      head: "Without it",
-      isShown: lines.some(({ without }) => without !== undefined),
-      cells: ({ without = "" }) => [capitalised(without)],
-    },
-  ];
-  const columns = all.filter(({ isShown }) => isShown);
+export function purchasesMarkup(table: PurchaseTable): Markup {
+  const { unit, lines } = table;
+  const columns = columnsOf(table).filter(({ isShown }) => isShown);
   return tableMarkup({
     caption: "",
     style: "purchases",
     columns: columns.map(({ head }) => head),
-    heads: columns.map(({ head }) => html`${head}`),
+    heads: columns.map(({ head }) => (head === unit ? priceMarkup(head) : html`${head}`)),
     rows: lines.flatMap((line) =>
       line.values.map((_, i) => columns.map(({ cells }) => cells(line)[i] ?? "")),
     ),
-    marks: lines.flatMap(({ values }) => values.map((_, i) => (i === 0 ? { tone: "opening" } : {}))),
+    marks: lines.flatMap(marksOf),
   });
+}
+
+const priceMarkup = (text: string): Markup => html`<span class="price">${escapeControls(text)}</span>`;
+
+const columnsOf = ({ name, unit, lines }: PurchaseTable): Column[] => [
+  { head: name, isShown: true, cells: ({ values }) => values.map(({ what }) => what) },
+  {
+    head: "Where",
+    isShown: lines.some(({ values }) => values.some(({ where }) => where !== "")),
+    cells: ({ values }) => values.map(({ where }) => where),
+  },
+  {
+    head: "Today → new",
+    isShown: true,
+    cells: ({ values }) =>
+      values.map(({ change, total }) => html`<b>${change}</b>${total && html` <small>${total}</small>`}`),
+  },
+  { head: unit ?? "", isShown: unit !== undefined, cells: ({ price }) => [priceMarkup(price)] },
+  {
+    head: "Without it",
+    isShown: lines.some(({ without }) => without !== undefined),
+    cells: ({ without = "" }) => [capitalised(without)],
+  },
+];
+
+/** A phone has no room for the column of reasons, and shows a line below the purchase instead. */
+function marksOf({ values, without }: PurchaseLine): NonNullable<PageTable["marks"]> {
+  return values.map((_, i) => ({
+    tone: i === 0 ? "opening" : undefined,
+    more: without !== undefined && i === values.length - 1 ? [`Without it, ${without}.`] : [],
+  }));
 }
