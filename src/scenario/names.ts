@@ -37,7 +37,7 @@ export function hasPlacedSets(scenario: Pick<Scenario, "regions" | "sets">): boo
 }
 
 /** The campuses that can have sets. If the last region would get no set, the regions take turns. */
-function defaultTurns({ regions, sets }: Pick<Scenario, "regions" | "sets">): number[] {
+export function defaultTurns({ regions, sets }: Pick<Scenario, "regions" | "sets">): number[] {
   const homes = regions
     .flatMap(({ campuses, orders }, region) => campuses.map((_, place) => ({ region, place, orders })))
     .flatMap(({ orders, ...home }, campus) => (orders === undefined ? [{ ...home, campus }] : []));

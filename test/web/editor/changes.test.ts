@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { applyOverrides } from "../../../src/scenario/edit/apply-overrides.ts";
 import { EditedText } from "../../../src/scenario/edit/edited-text.ts";
 import { loadAny } from "../../../src/scenario/load.ts";
+import { campusesOfSets } from "../../../src/scenario/places/locations.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
 import { addCache, addPart } from "../../../src/web/editor/page/changes/add-part.ts";
 import {
@@ -14,10 +15,11 @@ import {
   setNeed,
 } from "../../../src/web/editor/page/changes/calls.ts";
 import { collectLater } from "../../../src/web/editor/page/changes/fixes.ts";
-import { addRegion, removeRegion, removeZone } from "../../../src/web/editor/page/changes/places.ts";
+import { addRegion, addZone, removeRegion, removeZone } from "../../../src/web/editor/page/changes/places.ts";
 import { renamePart } from "../../../src/web/editor/page/changes/rename-part.ts";
 import { serversByPlace } from "../../../src/web/editor/page/changes/servers.ts";
-import { Draft } from "../../../src/web/editor/page/draft.ts";
+import { addSet } from "../../../src/web/editor/page/changes/sets.ts";
+import { Draft, type ValidDraft } from "../../../src/web/editor/page/draft.ts";
 import { ROOT } from "../../house/sources.ts";
 import { fromGallery, SHOP, valid } from "./drafts.ts";
 
@@ -143,4 +145,57 @@ test("listed sets stay valid when a place is added or removed", () => {
   expect(listAfter((file) => removeRegion(file, draft, 1))).toBe(
     "east-1 east-2 east-3 east-1 east-1 east-2 east-3 east-1",
   );
+});
+
+describe("sets stay in their data centres", () => {
+  const REGIONS = `regions: [{id: n, users: 70%, campuses: [n1, n2, n3]}, {id: s, users: 30%, campuses: [s1, s2]}]
+lines: [{id: main, between: [n, s], bandwidth: 100Mbps, delay: 15ms}]`;
+  const draftWith = (keys: string) => valid(new Draft(`${SHOP}${REGIONS}\n${keys}\n`));
+  const scenarioAfter = (draft: ValidDraft, edit: (file: EditedText) => void) =>
+    valid(new Draft(changed(draft.text, edit).text)).scenario;
+  const SETS = [
+    "",
+    "sets: {count: 3}",
+    "sets: {count: 4}",
+    "sets: {count: 12}",
+    "sets: {count: 3, in: [s1, n2]}",
+  ];
+
+  test.each([...SETS, "sets: {count: 4, joins: [{at: 10s, count: 3}]}"])(
+    "when a data centre or a region is added to {%s}",
+    (keys) => {
+      const draft = draftWith(keys);
+      const homes = campusesOfSets(draft.scenario);
+      for (const region of [0, 1])
+        expect(campusesOfSets(scenarioAfter(draft, (file) => addZone(file, draft, region, "new")))).toEqual(
+          homes,
+        );
+      expect(campusesOfSets(scenarioAfter(draft, (file) => addRegion(file, draft, "east")))).toEqual(
+        homes.toSpliced(draft.scenario.sets.count, 0, "east-1"),
+      );
+    },
+  );
+
+  test.each(SETS)("when a set is added to {%s}", (keys) => {
+    const draft = draftWith(keys);
+    const homes = campusesOfSets(scenarioAfter(draft, (file) => addSet(file, draft.scenario)));
+    expect(homes.slice(0, -1)).toEqual(campusesOfSets(draft.scenario));
+  });
+
+  test.each([
+    ["{count: 4}", "set-01", "set-01"],
+    ["{count: 4, joins: [{at: 10s}]}", "set-04", "set-05"],
+    ["{count: 100}", "set-07", "set-007"],
+  ])("and a new region leaves a fault on its set, among %s", (sets, name, renamed) => {
+    const draft = draftWith(`sets: ${sets}\nfaults: [{kind: graySet, set: ${name}, delay: 1s, at: 20s}]`);
+    expect(scenarioAfter(draft, (file) => addRegion(file, draft, "east")).faults).toMatchObject([
+      { set: renamed },
+    ]);
+  });
+
+  test("and a file in which no set would move gets no `sets.in`", () => {
+    const draft = draftWith("");
+    expect(scenarioAfter(draft, (file) => addZone(file, draft, 0, "new")).sets.in).toBeUndefined();
+    expect(scenarioAfter(draft, (file) => addRegion(file, draft, "east")).sets.in).toBeUndefined();
+  });
 });

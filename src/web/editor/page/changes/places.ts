@@ -10,7 +10,7 @@ import { NEW_FAILOVER, NEW_LINE } from "./blueprints.ts";
 import { removeReplica } from "./databases.ts";
 import { freeName } from "./names.ts";
 import { serversByPlace, setServers } from "./servers.ts";
-import { addListedSet } from "./sets.ts";
+import { addListedSet, hasSetPerRegion, keepSetsInPlace } from "./sets.ts";
 
 /** Writes out a list that the file has by default, so that one of its elements can change. */
 export function writeList(file: EditedText, draft: Draft, path: Path): void {
@@ -47,7 +47,18 @@ export function setUsers(file: EditedText, draft: ValidDraft, region: number, sh
   divideUsers(file, weights.with(region, share));
 }
 
-/** Adds a region with one zone, its share of the users, lines to all others, and a copy of each service. Databases stay where they are. */
+/** Adds a data centre to a region. Sets stay where they are. */
+export function addZone(file: EditedText, draft: ValidDraft, region: number, zone: string): void {
+  const { scenario } = draft;
+  const regions = scenario.regions.map((spec, i) =>
+    i === region ? { ...spec, campuses: [...spec.campuses, zone] } : spec,
+  );
+  writePlaces(file, draft);
+  file.add(["regions", region, "campuses"], zone);
+  keepSetsInPlace(file, scenario, { ...scenario, regions });
+}
+
+/** Adds a region with one zone, its share of the users, lines to all others, a set, and a copy of each service. Databases and other sets stay where they are. */
 export function addRegion(file: EditedText, draft: ValidDraft, id: string): void {
   const { scenario, system } = draft;
   const { regions, access } = scenario;
@@ -62,9 +73,7 @@ export function addRegion(file: EditedText, draft: ValidDraft, id: string): void
     file.set(["access", "elsewhere"], NEW_FAILOVER.users);
   if (typeof access.servers === "object")
     file.set(["access", "servers", id], Math.max(...Object.values(access.servers)));
-  if (scenario.sets.in !== undefined) addListedSet(file, scenario, id, zone);
-  else if (scenario.sets.count <= regions.length && file.value(["sets", "count"]) !== undefined)
-    file.set(["sets", "count"], regions.length + 1);
+  if (!hasSetPerRegion(file, scenario)) addListedSet(file, scenario, id, zone);
   for (const name of file.keys("services")) {
     if (scenario.services?.[name]?.shards === "sets") continue;
     const isDatabase = system.parts.get(mapId("services", name))?.kind === "database";

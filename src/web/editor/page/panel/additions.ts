@@ -4,7 +4,7 @@ import { addCache, addPart, callToCache, homeOf } from "../changes/add-part.ts";
 import { NEW_NAMES, type NewPart, SECTION_OF } from "../changes/blueprints.ts";
 import { addReplica } from "../changes/databases.ts";
 import { freeName, unusedName } from "../changes/names.ts";
-import { addRegion, writePlaces } from "../changes/places.ts";
+import { addRegion, addZone } from "../changes/places.ts";
 import { addSet, hasSets } from "../changes/sets.ts";
 import type { ValidDraft } from "../draft.ts";
 import type { Action } from "../fields/controls.ts";
@@ -77,10 +77,7 @@ export function newZone(draft: ValidDraft, region: number): Action {
   return {
     opens: mapId("campuses", zone),
     asksName: true,
-    edit(file) {
-      writePlaces(file, draft);
-      file.add(["regions", region, "campuses"], zone);
-    },
+    edit: (file) => addZone(file, draft, region, zone),
   };
 }
 
