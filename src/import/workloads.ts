@@ -12,7 +12,7 @@ import { coresOfNode } from "./nodes.ts";
 import { type PodGroup, podGroupsIn } from "./pod-groups.ts";
 import { type Probe, probesOf } from "./probes.ts";
 import { type PodUse, workloadOfPod } from "./processors.ts";
-import { rolloutOf, withOrderedStarts } from "./rollouts.ts";
+import { rolloutOf } from "./rollouts.ts";
 import { zoneSpreadOf } from "./zone-spread.ts";
 
 /** The pods of one Deployment. */
@@ -60,6 +60,8 @@ export interface Workload {
   /** The shortest time from the start of a pod until it is ready [s]. */
   readonly startS: number;
   readonly isStatefulSet: boolean;
+  /** Whether a pod starts only when all others are ready. */
+  readonly isOrdered: boolean;
   readonly leftOut: readonly LeftOut[];
   /** Whether a Service leads to these servers, so that other services can call them. */
   readonly isCalled: boolean;
@@ -186,7 +188,7 @@ function workloadOf(
         isIdle,
       },
     ],
-    scaling: scaling && rollout.isOrdered ? withOrderedStarts(scaling, probes.startS) : scaling,
+    scaling,
     file,
     aliases,
     deployments: [name],
@@ -211,6 +213,7 @@ function workloadOf(
     ],
     ...probes,
     isStatefulSet: rollout.isStatefulSet,
+    isOrdered: rollout.isOrdered,
     leftOut: [...leftOut, ...probes.leftOut, ...rollout.leftOut, ...spread.leftOut],
     isCalled: leading.length > 0,
   };
@@ -249,6 +252,7 @@ function joinVersions(a: Workload, b: Workload): Workload {
     unused: [...a.unused, ...b.unused],
     scaling: joinedScaling(a, b),
     startS: Math.max(a.startS, b.startS),
+    isOrdered: a.isOrdered || b.isOrdered,
     leftOut: [...a.leftOut, ...b.leftOut, ...differences(a, b)],
   };
 }

@@ -28,7 +28,9 @@ function skewOf(constraint: Fields, labels: PodGroup["labels"]): number | undefi
   }
   const isOwn = constraint.read("labelSelector", (selector) => selects(selector, labels) || undefined);
   if (constraint.oneOf("topologyKey", ...ZONE_KEYS) === undefined || !isOwn) return undefined;
-  return ignoresLostZones && !constraint.has("minDomains") ? undefined : maxSkew || undefined;
+  // With fewer zones than `minDomains`, the scheduler compares each zone with an empty one.
+  if ((constraint.number("minDomains") ?? 1) > 1) return 0;
+  return ignoresLostZones ? undefined : maxSkew || undefined;
 }
 
 /** Any `matchExpressions` are taken to match. */

@@ -34,6 +34,9 @@ function countsOf(result: Result, service: string): ServerCount[] {
     ({ kind, part, servers, downForMs }) =>
       kind === "scale" && unqualified(part) === service && (servers !== 0 || downForMs),
   );
+  const waits = result.timeline.filter(
+    ({ kind, part }) => kind === "unstarted" && unqualified(part) === service,
+  );
   const outages = scalings.flatMap(({ atMs, downForMs = [] }) =>
     downForMs.map((ms) => ({ fromMs: atMs - ms, toMs: atMs })),
   );
@@ -51,10 +54,11 @@ function countsOf(result: Result, service: string): ServerCount[] {
     const inForce = actions.filter(({ fromMs, toMs }) => fromMs <= ms && ms < toMs);
     const { count = initial, fromMs = 0 } = greatest(inForce.reverse(), (action) => action.fromMs) ?? {};
     const since = scalings.filter(({ atMs }) => fromMs <= atMs && atMs <= ms);
-    return Math.round(count + each * sum(since, (event) => withFacts(event).servers));
+    const unstarted = sum(waits, ({ atMs, servers }) => (atMs <= ms ? servers : 0));
+    return Math.round(count + each * (sum(since, (event) => withFacts(event).servers) - unstarted));
   };
   const moments = [
-    ...scalings.map(({ atMs }) => atMs),
+    ...[...scalings, ...waits].map(({ atMs }) => atMs),
     ...[...actions, ...outages].flatMap(({ fromMs, toMs }) => [fromMs, toMs]),
   ];
   const changes = sort(new Set(moments.filter((ms) => ms < result.clock.toMs)));

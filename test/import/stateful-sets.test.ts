@@ -24,26 +24,23 @@ function extending(measured: string, own: string, ...set: string[]) {
 }
 
 test.each([
-  ["StatefulSet", "", [1, 1], false],
-  ["StatefulSet", "podManagementPolicy: Parallel", [2, 4], true],
-  ["Deployment", "", [2, 4], true],
-])(
-  "the autoscaler of a %s with {%s} starts %j pods at its first steps",
-  async (kind, fields, steps, isKept) => {
-    const { text, stdout } = await importedShop({ ...POD, kind, fields, hasAutoscaler: true });
+  ["StatefulSet", "", false],
+  ["StatefulSet", "podManagementPolicy: Parallel", true],
+  ["Deployment", "", true],
+])("the autoscaler of a %s with {%s} keeps up with a spike: %s", async (kind, fields, isKept) => {
+  // Without a probe, the start time is the user's.
+  for (const readyAfterS of [20, 0]) {
+    const { text, stdout } = await importedShop({ ...POD, readyAfterS, kind, fields, hasAutoscaler: true });
     const set = ["run.to=70s", "traffic.load=6", "budgets.up.when={from: 60s}"];
-    const { timeline, goals } = await run(scenarioOf(text + SHOP_BUDGET, set));
-    const starts = timeline.filter((event) => event.kind === "scale").map(({ servers }) => servers);
-    expect([starts.slice(0, 2), goals?.[0]?.isKept]).toEqual([steps, isKept]);
+    const { goals } = await run(extending(text, "services: {web: {start: {takes: 20s}}}", ...set));
+    expect(goals?.[0]?.isKept).toBe(isKept);
     expect(stdout).not.toContain("podManagementPolicy");
-  },
-);
+  }
+});
 
-test("pods that start quickly may follow each other within one evaluation", async () => {
-  const { text } = await importedShop({ ...POD, kind: "StatefulSet", readyAfterS: 5, hasAutoscaler: true });
-  expect(scenarioOf(text, []).services?.web?.scaling?.up?.policies).toMatchObject([
-    { servers: 3, per: 15_000 },
-  ]);
+test("a StatefulSet without an autoscaler is ordered, too", async () => {
+  const { text } = await importedShop({ ...POD, kind: "StatefulSet" });
+  expect(scenarioOf(text, []).services?.web?.start).toMatchObject({ takes: 20_000, ordered: true });
 });
 
 test("the update of a StatefulSet has no surge, and an update that may have one does not pass", async () => {

@@ -10,7 +10,9 @@ test.each([
   [`${HARD}, ${OF_ZONES}, ${OWN}`, 2, false],
   [`maxSkew: 2, whenUnsatisfiable: ScheduleAnyway, ${OF_ZONES}, ${OWN}`, undefined, false],
   [`${HARD}, ${OF_ZONES}, ${OWN}, nodeTaintsPolicy: Honor`, undefined, false],
-  [`${HARD}, ${OF_ZONES}, ${OWN}, nodeTaintsPolicy: Honor, minDomains: 3`, 2, true],
+  [`${HARD}, ${OF_ZONES}, ${OWN}, nodeTaintsPolicy: Honor, minDomains: 3`, 0, false],
+  [`${HARD}, ${OF_ZONES}, ${OWN}, minDomains: 3`, 0, false],
+  [`${HARD}, ${OF_ZONES}, ${OWN}, minDomains: 1`, 2, false],
   [`${HARD}, ${OF_ZONES}, labelSelector: {matchLabels: {app: other}}`, undefined, true],
   [`${HARD}, topologyKey: kubernetes.io/hostname, ${OWN}`, undefined, true],
 ])("the spread {%s} gives maxSkew %s, and is named as not used: %s", async (spread, maxSkew, isNamed) => {

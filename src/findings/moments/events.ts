@@ -57,11 +57,16 @@ export function byHand(result: Result): Moment[] {
   });
 }
 
-/** Scaling events: the first start and stop of each service's servers, the first ones after requests were lost, and an overload that a rule missed. */
+/** Scaling events: the first start and stop of each service's servers, the first ones after requests were lost, the first servers that had to wait, and an overload that a rule missed. */
 export function scaled(result: Result, [trouble]: readonly Span[]): Moment[] {
   const groupOf = ({ atMs, kind, part, servers = 0 }: Event) =>
     `${kind} ${part} ${Math.sign(servers)} ${trouble !== undefined && atMs >= trouble.fromMs}`;
-  return firstEvents(result, ["scale", "scaleMissed"], groupOf).map(({ at, part, text }) =>
+  const isTold = ({ kind, servers = 0 }: Event) => kind !== "unstarted" || servers > 0;
+  // The autoscaler asks for servers before they have to wait.
+  const events = [["scale", "scaleMissed"], ["unstarted"]].flatMap((kinds) =>
+    firstEvents(result, kinds, groupOf, isTold),
+  );
+  return events.map(({ at, part, text }) =>
     moment(result, at, "scaling", msg`${{ name: part }} ${{ name: text }}`),
   );
 }

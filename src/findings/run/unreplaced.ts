@@ -13,6 +13,8 @@ export function unreplacedText(result: Result): Sentence | undefined {
     return (
       scaling() !== undefined &&
       scaling("replaceAfter") === undefined &&
+      // A StatefulSet replaces no pod, and a zone spread would keep the replacements waiting, too.
+      !timeline.some(({ kind, part }) => kind === "unstarted" && part === service) &&
       incidents.some(
         ({ kind, part }) =>
           hasTrait({ kind }, "stops dataCentre", "cuts dataCentre") ||

@@ -8,6 +8,7 @@ export type TimelineKind =
   | "join"
   | "scale"
   | "scaleMissed"
+  | "unstarted"
   | "detect"
   | "clear"
   | "probe"
@@ -37,7 +38,7 @@ export interface TimelineEntry {
   state?: "up" | "back";
   /** After a route's switch, the path in use; null if no path is left. For connections, the called service. */
   to?: string | null;
-  /** Servers that a scaling rule adds, or stops if it is negative; servers that have no connection. */
+  /** Servers that a scaling rule adds, or stops if it is negative; the change in unstarted servers; servers that have no connection. */
   servers?: number;
   /** For a scaling rule that removes failed servers: how long each had been down. */
   downForMs?: number[];

@@ -9,6 +9,9 @@ import type { ServerState, Servers } from "./servers.ts";
 /** Absorbs rounding errors in sums of times [ms]. */
 const SAME_INSTANT_MS = 1e-6;
 
+/** Time between two attempts of a fleet that a failure keeps from changing [ms]. */
+const RETRY_MS = 1000;
+
 /** Terms of a rolling update, as of a Deployment in Kubernetes. */
 export interface UpdateTerms {
   /** Servers that may run beyond the wanted number, and servers of the wanted number that may be missing. */
@@ -29,8 +32,14 @@ interface FleetOptions {
   stream: RandomStream;
   /** Builds a server on a new machine; by default, in the campus whose turn it is. */
   build: (campus?: number) => ServerIndex;
-  /** Whether a campus is neither down nor isolated. */
-  isWorking: (campus: number) => boolean;
+  /** Real servers that each simulated server represents. */
+  serverSize: number;
+  /** Whether any campus may get another server. Only a zone spread forbids that. */
+  hasPlace: () => boolean;
+  /** Whether a campus is neither down nor isolated, and a zone spread allows another server there. */
+  isOpen: (campus: number) => boolean;
+  /** Whether a server is down or lost, or fails its health checks. */
+  hasFailed: (server: ServerIndex) => boolean;
   /** Whether the machine of a removed server is as good as a new machine. */
   isReusable: (server: ServerIndex) => boolean;
   /** Whether a server's campus keeps its minimum without it. */
@@ -39,12 +48,13 @@ interface FleetOptions {
   isOut: (server: ServerIndex) => boolean;
   /** Tells the balancer that the group's servers have changed. */
   deal: () => void;
-  /** Called after servers were added, once those that they replace at once are gone. */
-  grown: () => void;
+  /** Called when the number of `unstarted` servers has changed. */
+  unstartedChanged: (by: number) => void;
 }
 
 /**
  * The servers of one shard. Only this class changes their states during a run, and only `reconcile` decides how many there are.
+ * It may have to wait: for a zone spread, or because its servers start in order.
  *
  *     absent -> starting -> running -> stopped -> starting      added, then restarted
  *               running -> down -> recovering -> running        an outage, and its end
@@ -73,8 +83,9 @@ export class Fleet {
   /** The rolling update in progress, and the servers that it still has to replace. */
   private rollout: UpdateTerms | undefined;
   private readonly outdated = new Set<ServerIndex>();
-  /** Number of servers that were added during the run. */
-  private added = 0;
+  /** `unstarted` after the last change. */
+  private lastUnstarted = 0;
+  private isRetryDue = false;
   private isReconciling = false;
 
   constructor(options: FleetOptions) {
@@ -88,6 +99,16 @@ export class Fleet {
   /** Number of servers that the balancer knows. */
   get serving(): number {
     return this.options.servers.members[this.options.group].length - this.singles.length;
+  }
+
+  /** Number of wanted servers that may not be added yet. */
+  get unstarted(): number {
+    return Math.max(0, this.size - this.present.size);
+  }
+
+  /** Whether the fleet has the wanted number of servers, apart from the surge of an update. */
+  get isResized(): boolean {
+    return this.unstarted === 0 && (this.present.size === this.size || this.rollout !== undefined);
   }
 
   get all(): ServerIndex[] {
@@ -184,6 +205,7 @@ export class Fleet {
   /** Contradictions between the servers and their wanted number, in words. */
   audit(): string[] {
     const { all, size, rollout, options } = this;
+    if (this.isRetryDue || (this.unstarted > 0 && this.awaitsStart)) return [];
     if (rollout === undefined)
       return all.length === size ? [] : [`fleet ${options.group}: ${all.length} servers, ${size} wanted`];
     const isAtRest = all.every((server) => this.is(server, "running"));
@@ -195,11 +217,11 @@ export class Fleet {
     // A server that needs no time to start calls this from within `adjust`.
     if (this.isReconciling) return;
     this.isReconciling = true;
-    const { added } = this;
     while (this.adjust());
     this.isReconciling = false;
-    if (this.added > added) this.options.grown();
-    if (this.outdated.size > 0) return;
+    this.reportUnstarted();
+    this.retryIfBlocked();
+    if (this.outdated.size > 0 || this.unstarted > 0) return;
     this.vacancies = [];
     if (this.rollout === undefined) return;
     if (this.all.some((server) => this.is(server, "starting", "pending"))) return;
@@ -207,15 +229,44 @@ export class Fleet {
     for (const update of this.updates) update.untilMs ??= this.options.sim.now;
   }
 
+  private reportUnstarted(): void {
+    const change = this.unstarted - this.lastUnstarted;
+    this.lastUnstarted = this.unstarted;
+    if (change !== 0) this.options.unstartedChanged(change);
+  }
+
+  /** Nothing tells the fleet that a server passes its checks again, or that a campus is no longer isolated. */
+  private retryIfBlocked(): void {
+    const { sim, hasPlace } = this.options;
+    const isComplete = this.present.size === this.size && this.outdated.size === 0;
+    if (isComplete || this.isRetryDue || (hasPlace() && !this.awaitsRepair)) return;
+    this.isRetryDue = true;
+    sim.callAt(sim.now + RETRY_MS, () => {
+      this.isRetryDue = false;
+      this.reconcile();
+    });
+  }
+
+  /** An ordered StatefulSet neither adds, removes nor updates a pod while one has failed. */
+  private get awaitsRepair(): boolean {
+    const { terms, hasFailed } = this.options;
+    return terms.isOrdered && [...this.singles, ...this.present].some(hasFailed);
+  }
+
+  /** An ordered StatefulSet adds a pod only when all others are ready. */
+  private get awaitsStart(): boolean {
+    return this.options.terms.isOrdered && this.all.some((server) => !this.is(server, "running"));
+  }
+
   /** Adds or removes one server; false if neither is needed or allowed now. */
   private adjust(): boolean {
+    if (this.awaitsRepair) return false;
     const { size, present, outdated, rollout } = this;
     const sizeMax = size + (rollout?.surge(size) ?? 0);
     const upToDate = present.size - outdated.size;
-    if (present.size < sizeMax && upToDate < size) {
-      this.added++;
-      this.launch(this.nextToAdd());
-    } else if (rollout !== undefined && this.canSpareOutdated(rollout))
+    const needsServer = present.size < sizeMax && upToDate < size;
+    if (needsServer && !this.awaitsStart && this.options.hasPlace()) this.add();
+    else if (rollout !== undefined && this.canSpareOutdated(rollout))
       this.remove(this.inUpdateOrder(outdated)[0], rollout.drainMs);
     else if (present.size > sizeMax || upToDate > size) {
       const server = this.nextToRemove();
@@ -234,9 +285,15 @@ export class Fleet {
     return outdated.size > 0 && counted.length > size - missingMax;
   }
 
+  /** At a coarse scale, the real servers behind an ordered server start one after another. */
+  private add(): void {
+    const { terms, serverSize } = this.options;
+    this.launch(this.nextToAdd(), terms.isOrdered ? Math.max(1, serverSize) : 1);
+  }
+
   private nextToAdd(): ServerIndex {
-    const { build, isWorking, isReusable, processes } = this.options;
-    const vacancy = this.vacancies.findIndex(isWorking);
+    const { build, isOpen, isReusable, processes } = this.options;
+    const vacancy = this.vacancies.findIndex(isOpen);
     if (vacancy >= 0) return build(this.vacancies.splice(vacancy, 1)[0]);
     if (this.rollout !== undefined) return build();
     const at = this.freeList.findLastIndex((server) => isReusable(server) && processes.hasEnded(server));
@@ -269,19 +326,23 @@ export class Fleet {
     );
   }
 
-  /** Starts a server that the balancer does not know, as soon as its machine works. */
-  private launch(server: ServerIndex): void {
+  /**
+   * Starts a server that the balancer does not know, as soon as its machine works.
+   *
+   * @param starts number of consecutive starts that it needs
+   */
+  private launch(server: ServerIndex, starts = 1): void {
     this.markYoungest(server);
     if (this.options.servers.outages[server] > 0) this.setState(server, "pending");
-    else this.startProcess(server, "starting");
+    else this.startProcess(server, "starting", starts);
   }
 
-  private startProcess(server: ServerIndex, state: "starting" | "recovering"): void {
+  private startProcess(server: ServerIndex, state: "starting" | "recovering", starts = 1): void {
     const { sim, processes, terms, stream } = this.options;
     this.setState(server, state);
     processes.start(server);
     const startMs = terms.takesMs + (terms.spreadMs === 0 ? 0 : terms.spreadMs * stream.uniform());
-    const readyMs = sim.now + startMs;
+    const readyMs = sim.now + starts * startMs;
     this.readyMs.set(server, readyMs);
     if (startMs === 0) this.completeStart(server);
     else

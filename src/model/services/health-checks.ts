@@ -113,7 +113,12 @@ export class HealthChecks {
 
   /** Whether a server has failed its checks or calls, or is a pod that is not ready. */
   isOut(server: ServerIndex): boolean {
-    return this.out.has(server) || this.resting.has(server) || this.pods?.notReady.has(server) === true;
+    return this.isUnready(server) || this.resting.has(server);
+  }
+
+  /** Whether a server has failed its checks, or is a pod that is not ready. Only the balancer knows of failed calls. */
+  isUnready(server: ServerIndex): boolean {
+    return this.out.has(server) || this.pods?.notReady.has(server) === true;
   }
 
   /** Records the outcome of a call to a server, or to `NOBODY`. */

@@ -2,6 +2,7 @@ import { least, sum } from "d3-array";
 import type { RegionIndex } from "../base/numbers.ts";
 import type { Paths } from "../network/paths.ts";
 import type { ServiceGraph } from "./graph.ts";
+import type { ZoneSpread } from "./zone-spread.ts";
 
 /** Where a region's calls to a service are served. */
 export interface ServicePlace {
@@ -97,11 +98,22 @@ export class CampusChoice {
     return Math.max(0, most - this.countIn(service, campus));
   }
 
-  /** The campus for a server that is built at `atMs`: one that takes it, if the service has any. */
-  next(service: number, shard: number, group: number, atMs: number): number {
+  /** Whether a spread lets a shard get another server. A shard with a fixed location has no spread. */
+  hasPlace(service: number, shard: number, atMs: number, spread: ZoneSpread): boolean {
+    return (
+      this.fixedLocation(service, shard) !== undefined || this.candidates(service, atMs, spread).length > 0
+    );
+  }
+
+  private fixedLocation(service: number, shard: number): number | undefined {
+    const location = this.placement.services[service].instances?.[shard];
+    return location === this.placement.region ? undefined : location;
+  }
+
+  /** The campuses that take a server, if the service has any, as indexes into its `campuses`. Only a spread can leave none. */
+  private candidates(service: number, atMs: number, spread: ZoneSpread | undefined): number[] {
     const { paths, services } = this.placement;
-    const { campuses, weights, instances } = services[service];
-    if (instances !== undefined && instances[shard] !== this.placement.region) return instances[shard];
+    const { campuses } = services[service];
     const all = [...campuses.keys()];
     const present = all.filter((i) => paths.isPresent(campuses[i], atMs));
     // The servers with which a service begins are placed as the scenario says, even outside the limits.
@@ -109,6 +121,15 @@ export class CampusChoice {
       ? all.filter((i) => this.takes(service, campuses[i], atMs))
       : present;
     const among = [taking, present].find(({ length }) => length > 0) ?? all;
+    return among.filter((i) => spread?.allows(campuses[i], atMs) ?? true);
+  }
+
+  /** The campus for a server that is built at `atMs`. With a spread, ask `hasPlace` first. */
+  next(service: number, shard: number, group: number, atMs: number, spread?: ZoneSpread): number {
+    const location = this.fixedLocation(service, shard);
+    if (location !== undefined) return location;
+    const { campuses, weights } = this.placement.services[service];
+    const among = this.candidates(service, atMs, spread);
     const placed = this.ofGroup[group] ?? 0;
     const counts = this.inCampus[service];
     const chosen =

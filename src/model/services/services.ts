@@ -29,7 +29,7 @@ import { type ServerFault, ServerFaults } from "./server-faults.ts";
 import { Servers } from "./servers.ts";
 import { ABOUT_NO_ORDER, CALLER_CHECK, CALLER_OUTSIDE, TASK_CANCELS, Tasks } from "./tasks.ts";
 import { Work } from "./work.ts";
-import { EVICTION_MS, excessOver, type SpreadExcess } from "./zone-spread.ts";
+import { EVICTION_MS, ZoneSpread } from "./zone-spread.ts";
 
 export interface ServicesOptions {
   sim: Simulation;
@@ -99,7 +99,6 @@ export class Services {
   /** By group: adds and removes servers. */
   readonly fleets: readonly Fleet[];
   readonly lateRestarts: LateRestart[] = [];
-  readonly spreadExcesses: (SpreadExcess & { readonly service: string })[] = [];
   /** First group of each service. A group is the servers of one shard. */
   readonly firstGroup: readonly number[];
   /** By service: number of servers ever built. */
@@ -231,7 +230,7 @@ export class Services {
       isNodeLost: (server) => this.isNodeLost(server),
     });
     this.fleets = services.flatMap((plan, service) =>
-      plan.servers.map((_, shard) => this.fleet(service, shard, k)),
+      plan.servers.map((_, shard) => this.fleet(service, shard, options)),
     );
     for (const [service, plan] of services.entries()) this.scale(service, plan, options);
     this.weighGauges();
@@ -312,11 +311,14 @@ export class Services {
     return server;
   }
 
-  private fleet(service: number, shard: number, k: number): Fleet {
+  private fleet(service: number, shard: number, { k = 1, sink }: ServicesOptions): Fleet {
     const { sim, servers, campuses, faults } = this;
     const plan = this.graph.services[service];
     const group = this.firstGroup[service] + shard;
     const checks = this.checks[service];
+    const serverSize = plan.size * k;
+    const spread = this.spreadOf(service, group, serverSize);
+    const isInSpread = (campus: number) => spread?.allows(campus, sim.now) ?? true;
     return new Fleet({
       sim,
       servers,
@@ -324,14 +326,19 @@ export class Services {
       group,
       terms: plan.start,
       stream: this.streams[service],
-      build: (campus = campuses?.next(service, shard, group, sim.now)) => {
+      serverSize,
+      build: (campus = campuses?.next(service, shard, group, sim.now, spread)) => {
         const server = this.addServer(service, group, campus);
         faults.extendTo(server);
         return server;
       },
-      isWorking: (campus) => this.placement?.paths.isPresent(campus, sim.now) ?? true,
+      hasPlace: () => spread === undefined || (campuses?.hasPlace(service, shard, sim.now, spread) ?? true),
+      isOpen: (campus) => (this.placement?.paths.isPresent(campus, sim.now) ?? true) && isInSpread(campus),
+      hasFailed: (server) => this.lostSinceMs(server) <= sim.now || checks?.isUnready(server) === true,
       isReusable: (server) =>
-        !faults.isSingledOut(server) && (campuses?.takes(service, servers.location[server], sim.now) ?? true),
+        !faults.isSingledOut(server) &&
+        isInSpread(servers.location[server]) &&
+        (campuses?.takes(service, servers.location[server], sim.now) ?? true),
       isDispensable: (server) => (campuses?.surplusIn(service, servers.location[server]) ?? 1) > 0,
       isOut: (server) => checks?.isOut(server) ?? false,
       deal: () => {
@@ -342,19 +349,24 @@ export class Services {
         if (plan.threadsPerPeer > 0)
           for (const server of servers.members[group]) this.work.serveWaiting(server);
       },
-      grown: () => this.checkSpread(service, group, k),
+      unstartedChanged: (by) =>
+        sink?.({
+          atMs: sim.now,
+          kind: "unstarted",
+          part: plan.name,
+          text: unstartedText(plan, by),
+          servers: by,
+        }),
     });
   }
 
-  /** Records it if a shard has just got servers that a hard zone spread would not allow. */
-  private checkSpread(service: number, group: number, k: number): void {
-    const { name, maxSkew, scaling, size } = this.graph.services[service];
-    if (maxSkew === undefined || this.placement === undefined) return;
+  private spreadOf(service: number, group: number, size: number): ZoneSpread | undefined {
+    const { maxSkew, scaling } = this.graph.services[service];
+    if (maxSkew === undefined || this.placement === undefined) return undefined;
     const { paths, services } = this.placement;
     const evictionMs = Number.isFinite(scaling?.replaceMs) ? Number(scaling?.replaceMs) : EVICTION_MS;
-    const spread = { maxSkew, evictionMs, zones: services[service].campuses, size: size * k };
-    const excess = excessOver(spread, this.campusesOfFleet(group), paths, this.sim.now);
-    if (excess !== undefined) this.spreadExcesses.push({ ...excess, service: name });
+    const pods = () => this.campusesOfFleet(group);
+    return new ZoneSpread({ paths, maxSkew, evictionMs, zones: services[service].campuses, size, pods });
   }
 
   /** The campus of each server of a shard. */
@@ -406,7 +418,8 @@ export class Services {
       capacity,
       usedMs,
       serversMs,
-      room: () => this.campuses?.room(service, sim.now) ?? Number.POSITIVE_INFINITY,
+      room: () =>
+        (this.campuses?.room(service, sim.now) ?? Number.POSITIVE_INFINITY) - this.fleets[group].unstarted,
       lack: () => this.campuses?.lack(service, sim.now) ?? 0,
       lostSinceMs: (server) => this.lostSinceMs(server),
       hasWorkingPlace: () => this.campuses?.hasPresent(service, sim.now) ?? true,
@@ -655,4 +668,14 @@ export class Services {
     while (caller[first] >= 0) first = caller[first];
     return slot[first];
   }
+}
+
+/** @param by the change in the number of servers that wait */
+function unstartedText({ start }: ServicePlan, by: number): string {
+  const servers = `server${Math.abs(by) > 1 ? "s" : ""}`;
+  if (by < 0) return `has ${-by} fewer ${servers} waiting to start`;
+  const reason = start.isOrdered
+    ? "each has to wait until all others are ready"
+    : "its zone spread still counts a lost data centre";
+  return `cannot start ${by} ${servers} yet: ${reason}`;
 }

@@ -30,7 +30,7 @@ export function stepsOfRun(figures: MapFigures, endMs: number): Moment[] {
   const startMs = figures.startMs(0);
   const isInRun = (ms: number) => ms > startMs && ms < endMs;
   const resizes = figures.result.timeline.flatMap(({ kind, atMs, untilMs }) =>
-    kind === "scale" || kind === "action" ? [atMs, untilMs ?? atMs] : [],
+    kind === "scale" || kind === "unstarted" || kind === "action" ? [atMs, untilMs ?? atMs] : [],
   );
   const cuts = new Set(
     [...figures.conditions.flatMap(({ fromMs, toMs }) => [fromMs, toMs]), ...resizes].filter(isInRun),

@@ -31,7 +31,6 @@ import {
   stalledSetReplica,
   unendedOutage,
 } from "./writes.ts";
-import { exceededSpread } from "./zone-spread.ts";
 
 /** The sources of doubt about a figure, or the reason why it has none. */
 type Row<Of extends Budget> = readonly [Source<Of>, ...Source<Of>[]] | string;
@@ -87,7 +86,6 @@ export function leftOpen(budget: Budget, figure: Figure, run: ObservedRun): Doub
     forbiddenPromotion,
     lostMajority,
     exceededCluster,
-    exceededSpread,
     overdueCommits,
     postponedBatches,
   ]) {

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { mapOf } from "../schema/custom-names.ts";
-import { positive, quantity, text } from "../schema/leaf.ts";
+import { quantity, text } from "../schema/leaf.ts";
 import { cores, count } from "../units/unit.ts";
 
 const quota = z.strictObject({
@@ -40,9 +40,9 @@ export const podSchema = z
       cores,
       "CPU limits of the pod's other containers, which count against a quota in addition to `cores`; [[none]] by default",
     ).optional(),
-    maxSkew: positive(
+    maxSkew: quantity(
       count,
-      "`maxSkew` of a spread over zones with `whenUnsatisfiable: DoNotSchedule`. While a data centre is lost, each other one may get only this many more pods than the lost one has. A run that starts more gets no pass; [[no limit]] by default",
+      "`maxSkew` of a spread over zones with `whenUnsatisfiable: DoNotSchedule`. While a data centre is lost, each other one may get only this many more pods than the lost one has. Further pods wait until it is back. With 0, all of them wait, as with `minDomains`; [[no limit]] by default",
     ).optional(),
   })
   .optional();

@@ -382,6 +382,9 @@ const startSchema = z.strictObject({
     duration,
     assumed("Duration of the warm-up, during which a new server is slower", "no source"),
   ).prefault("0s"),
+  ordered: flag(
+    "Whether servers are added one at a time, as in a StatefulSet with `OrderedReady`. While a server is down or fails its health checks, none is added, removed or updated; by default [[servers start together]]",
+  ).optional(),
 });
 
 const autoscaler = (description: string): LeafMeta => ({

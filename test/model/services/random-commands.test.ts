@@ -70,6 +70,7 @@ test.each([
   ],
   ["adaptiveLimit", "takes: 1s, spread: 2s", `cancel: true, network: 20ms, breaker: {${BREAKER}}`],
   ["gradient", "takes: 2s", "hedge: 20ms, poolTo: server, network: 20ms"],
+  ["codel", "takes: 1s, ordered: true", "retries: 1"],
   ["codel", "takes: 1s", `poolTimeout: 50ms, retries: 1, hedge: 20ms, breaker: {${BREAKER}}`],
 ])(
   "After random faults, restarts and resizes, a fleet with %s is as good as new.",
