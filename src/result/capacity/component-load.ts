@@ -12,7 +12,7 @@ export const componentLoadSchema = z.strictObject({
   lag: z.strictObject({ ms: z.number().nonnegative(), allowedMs: z.number().nonnegative() }).optional(),
   /** Set if it was saturated only because it waited for another component. */
   isWaiting: z.literal(true).optional(),
-  /** The features that were turned off to relieve it. */
+  /** The features that were turned off by the degradation rules that watch it. */
   turnedOff: z.array(z.string()).optional(),
   /** Whether the run has more of it than today's system. */
   isBought: z.literal(true).optional(),
