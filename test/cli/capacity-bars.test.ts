@@ -3,7 +3,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { max } from "d3-array";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { componentLoads } from "../../src/analysis/capacity/component-loads.ts";
 import { main } from "../../src/cli/main.ts";
+import { utilisationsOf } from "../../src/findings/capacity/load-columns.ts";
 import { renderCapacity } from "../../src/report/capacity/capacity-report.ts";
 import { type CapacityResult, capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
 import { headroomByPart } from "../../src/result/parts/headroom.ts";
@@ -71,4 +73,48 @@ test("The bars of a service are its utilisation in the busiest region: today, at
     { name: "service web", turnedOff: ["extras"] },
     { name: "queue mails", lag: { allowedMs: 20_000 } },
   ]);
+});
+
+const TWO_SERVICES = `version: 1
+name: shop
+defaults: neutral
+run: {to: 10s, drain: 5s}
+traffic: {page: {background: [{rate: 10/s}]}}
+requests: {page: {does: [call: web]}}
+services:
+  web: {servers: 1, cores: 1, threads: 20, does: [logic: 20ms, {part: clips, does: [call: media]}]}
+  media: {servers: 1, cores: 1, threads: 20, does: [logic: 20ms]}
+ladder: {window: 2s, rungs: [{name: clips, gives: web/clips, "on": 1%, "off": 0%}]}
+`;
+
+test.each(["web", "media"])(
+  "A feature that is turned off is noted at the component that its rule watches: %s.",
+  async (name) => {
+    const scenario = scenarioOf(TWO_SERVICES, [`ladder.rungs.clips.watches=${name}`]);
+    const noted = componentLoads(scenario, await run(scenario)).filter(({ turnedOff }) => turnedOff);
+    expect(noted).toMatchObject([{ name: `service ${name}`, turnedOff: ["clips"] }]);
+  },
+);
+
+const WORK_RANGE = `version: 1
+name: shop
+defaults: neutral
+run: {to: 10s, drain: 5s}
+traffic: {a: {background: [{rate: 20/s}]}, b: {background: [{rate: 2/s}]}}
+requests: {a: {does: [call: web/a]}, b: {does: [call: web/b]}}
+services:
+  web: {servers: 2, cores: 1, threads: 20, does: {a: [logic: 30ms], b: [logic: 30ms]}, workRange: [{a: 5ms, b: 55ms}, {a: 55ms, b: 5ms}]}
+budgets: [{id: fast, figure: latency, step: a, quantile: 50%, max: 1s}]
+plan: 1.25
+`;
+
+test("Today's bars are left out if they have the longest times of a workRange, and those of the plan do not.", async () => {
+  const [file, out] = [join(folder, "range.yaml"), join(folder, "range")];
+  writeFileSync(file, WORK_RANGE);
+  await main(["capacity", file, "--quiet", "--runs", "10", "--workers", "1", "--out", out], fakeTerminal());
+  const withRange = capacityResultSchema.parse(JSON.parse(readFileSync(join(out, "capacity.json"), "utf8")));
+  const hasToday = (result: CapacityResult) =>
+    utilisationsOf(result)?.columns.some(({ components }) => components === result.system?.components?.today);
+  expect(withRange.system?.components?.today).toBeDefined();
+  expect([withRange, found].map(hasToday)).toEqual([false, true]);
 });

@@ -9,11 +9,13 @@ import { Trials } from "../search/trials.ts";
 import { caseJudgement } from "./order/verdict.ts";
 import { faultlessOverrides, type SearchContext } from "./trying.ts";
 
+export const hasWorkRange = (scenario: Scenario | undefined): boolean =>
+  Object.values(scenario?.services ?? {}).some(({ workRange }) => workRange !== undefined);
+
 /** The search at the end of `workRange` that needs the most CPU time, because a check passes only if that end does. */
 export function atMostWork(searching: SearchContext): SearchContext {
   const { setup, options } = searching.trials;
-  const own = architectureOf(searching.trials.scenarioAt([]));
-  if (Object.values(own?.services ?? {}).every(({ workRange }) => workRange === undefined)) return searching;
+  if (!hasWorkRange(architectureOf(searching.trials.scenarioAt([])))) return searching;
   const read = (overrides: Overrides) => {
     const scenario = setup.read(overrides);
     const architecture = architectureOf(scenario);

@@ -17,8 +17,7 @@ export function utilisationsOf(
     load: number,
     components: readonly ComponentLoad[] | undefined,
   ): LoadColumn[] => (components ? [{ head: [name, loadText(result, load)], components }] : []);
-  const hasSameFaults = !order || !order.withoutFaults === !system?.withoutFaults;
-  const first = column("Today", today, hasSameFaults ? system?.components?.today : undefined);
+  const first = column("Today", today, hasSameAssumptions(result) ? system?.components?.today : undefined);
   const limit = shownLimit(result) && system?.components?.limit;
   const second = order
     ? column("At the plan", order.load, order.choices[0]?.components)
@@ -35,4 +34,10 @@ export function utilisationsOf(
   if (deciding === undefined) return undefined;
   const columns = [...own, ...bought];
   return { columns, rows: componentRows(columns, deciding, markedBottlenecks(result)) };
+}
+
+/** Whether the runs at today's load have the faults and the CPU times of the runs at the plan, so that their bars can be compared. */
+function hasSameAssumptions({ order, system }: CapacityResult): boolean {
+  if (order === undefined) return true;
+  return !system?.isAtMostWork && !order.withoutFaults === !system?.withoutFaults;
 }

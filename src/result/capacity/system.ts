@@ -118,6 +118,8 @@ export const systemSchema = z.strictObject({
     .nullable(),
   /** The goals that the scenario's faults break at any load. The search then leaves out the faults. */
   withoutFaults: z.array(z.string()).optional(),
+  /** Set with a plan if the search used the end of `workRange` that needs the most CPU time. The options have the times of the file. */
+  isAtMostWork: z.literal(true).optional(),
   /** Whether the runs have faults, and whether they have only one set. */
   hasFaults: z.literal(true).optional(),
   hasOneSet: z.literal(true).optional(),
