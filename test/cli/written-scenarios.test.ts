@@ -58,6 +58,13 @@ test("A plan writes the recommended and the surviving option, with the command's
   expect(verdicts).toEqual(await verdictsOf(recommended?.cells[0]?.command));
 });
 
+test("A stated scale and period are in the next commands of a plan, but not in its scenarios.", async () => {
+  save("shop.yaml", SHOP.replace("health: {every: 1s}, ", ""));
+  const { stdout } = await plan("--scale 1/1 --to 15s");
+  for (const verb of ["check", "ask"]) expect(printed(stdout, verb)).toContain("--scale 1/1 --to 15s");
+  expect(parse(textOf("out/shop-recommended.yaml")).run).toEqual(parse(SHOP).run);
+});
+
 test("A new plan deletes the scenarios of the earlier plan, but keeps an edited one, and takes another name.", async () => {
   save("shop.yaml", SHOP);
   await plan();

@@ -24,6 +24,8 @@ export interface ExperimentSetup<Of extends Window = Required<Window>> {
   readonly oftenMissed?: readonly string[] | undefined;
   /** Whether neither the file nor the command states a scale, so that a printed `check` chooses its own. */
   readonly isScaleOpen?: boolean;
+  /** `--scale`, `--from` and `--to` with their values, as far as the command has stated them. */
+  readonly statedFlags?: readonly string[];
 }
 
 /** A variant of the scenario, run with the first `seeds` seeds. */

@@ -43,6 +43,7 @@ import {
   printPeriod,
   refuseSetByOption,
   WINDOW_OPTIONS,
+  windowOptions,
 } from "../options/window-options.ts";
 import { fileWord } from "../repeat-command.ts";
 import type { Delivery } from "../sweep/deliver-search.ts";
@@ -163,6 +164,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     read: (all) => withRequired(read(all).scenario, added),
     window,
     seeds: seedsOf(textOption(args, "seed") ?? first.run.seed, runsMax),
+    statedFlags: windowOptions(args, scenario).flags,
     isScaleOpen: isOpenScale,
     finestK: isOpenScale ? finestScaleOfSearch(architecture, window) : undefined,
   };
@@ -197,6 +199,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   return withSearch(file, args, context, where, async (runs) => {
     const { executor, signal, endProgress, onFinding, onProgress, onStage } = runs;
     const soFar = new SoFarFile(folder, terminal, flag(args, "quiet") ? undefined : endProgress);
+    await soFar.remove();
     const listeners = {
       onFinding,
       onStage,

@@ -54,7 +54,7 @@ export class SoFarFile {
       await this.#terminal.stderr.write("report.html in that folder is from an earlier search\n");
   }
 
-  /** Deletes the page, also that of an earlier search which was interrupted. */
+  /** Deletes the page: at the start that of an earlier search which was interrupted, and at the end this search's own. */
   async remove(): Promise<void> {
     await this.#writing;
     await rm(join(this.#folder, SO_FAR_FILE), { force: true }).catch(() => {});
