@@ -46,6 +46,7 @@ test("A plan writes the recommended and the surviving option, with the command's
     expect([stdout, textOf("out/report.html")].every((text) => text.includes(file))).toBe(true);
 
   expect(printed(stdout, "check")).toBe("check out/shop-recommended.yaml --set traffic.load=1.5");
+  expect(printed(stdout, "ask")).toBe("ask out/shop-survives.yaml failures --set traffic.load=1.5");
   const verdictsOf = async (command = "") => {
     const check = await hongbao(`${printed(command, "check")} --workers 1 --json`);
     // Only the names of the files differ.
@@ -59,9 +60,9 @@ test("A plan writes the recommended and the surviving option, with the command's
 });
 
 test("A stated scale and period are in the next commands of a plan, but not in its scenarios.", async () => {
-  save("shop.yaml", SHOP.replace("health: {every: 1s}, ", ""));
-  const { stdout } = await plan("--scale 1/1 --to 15s");
-  for (const verb of ["check", "ask"]) expect(printed(stdout, verb)).toContain("--scale 1/1 --to 15s");
+  save("shop.yaml", SHOP);
+  const { stdout } = await plan("--scale 1/1 --to 19s");
+  for (const verb of ["check", "ask"]) expect(printed(stdout, verb)).toContain("--scale 1/1 --to 19s");
   expect(parse(textOf("out/shop-recommended.yaml")).run).toEqual(parse(SHOP).run);
 });
 

@@ -13,13 +13,15 @@ export function optionsToWrite(result: CapacityResult): OptionToWrite[] {
   const { order } = result;
   const found = optionsOf(result);
   if (order === undefined || found?.advised === undefined) return [];
-  const { all, advised } = found;
+  const options = optionsOf(result);
+  if (order === undefined || options?.advised === undefined) return [];
   const toWrite = (purpose: OptionToWrite["purpose"], option: Option): OptionToWrite => {
-    const { sets = [] } = order.choices[all.indexOf(option)] ?? order.redesign ?? {};
+    // A change of design follows the choices.
+    const { sets = [] } = order.choices[options.all.indexOf(option)] ?? order.redesign ?? {};
     return { purpose, letter: option.letter, changes: sets };
   };
-  const surviving = survivingOption(found);
-  const options = [toWrite("recommended", advised)];
-  if (surviving !== undefined && surviving !== advised) options.push(toWrite("survives", surviving));
-  return options.filter(({ changes }) => changes.length > 0);
+  const wanted = [toWrite("recommended", options.advised)];
+  const surviving = survivingOption(options);
+  if (surviving !== undefined && surviving !== options.advised) wanted.push(toWrite("survives", surviving));
+  return wanted.filter(({ changes }) => changes.length > 0);
 }
