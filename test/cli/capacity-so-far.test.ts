@@ -31,12 +31,13 @@ function plan(
   name: string,
   executorOf: (terminal: ReturnType<typeof fakeTerminal>) => Executor,
   yaml = SHOP,
+  options: readonly string[] = [],
 ) {
   const [file, out] = [join(folder, "shop.yaml"), join(folder, name)];
   writeFileSync(file, yaml);
   const terminal = fakeTerminal();
   const engine = { ...lazyEngine, executor: async () => executorOf(terminal) };
-  const ended = main(["capacity", file, "--runs", "20", "--out", out], terminal, engine);
+  const ended = main(["capacity", file, "--runs", "20", "--out", out, ...options], terminal, engine);
   const path = (name: string) => join(out, name);
   return { ended, terminal, path, text: (name: string) => readFileSync(path(name), "utf8") };
 }
@@ -78,6 +79,27 @@ test("After three runs, the early page has a guess without a price. The finished
     false,
     true,
   ]);
+});
+
+test("The early page names its search and the plan's peak, and warns of a period without that peak.", async () => {
+  const withSpike = SHOP.replace("{rate: 10/s}", "{rate: 4/s}, {from: 15s, to: 18s, rate: 6/s}");
+  const pageWith = async (...options: string[]) => {
+    const stopped = plan(`period-${options.length}`, slowRuns(3), withSpike, options);
+    await stopped.ended;
+    return stopped.text("so-far.html").replaceAll("\u00a0", " ");
+  };
+  const [part, whole] = [await pageWith("--set", "services.web.threads=30", "--to", "12s"), await pageWith()];
+  expect(part).toContain("--set services.web.threads=30 --to 12s");
+  expect([part, whole].map((page) => page.includes("<em>30 requests/s"))).toEqual([true, true]);
+  expect([part, whole].map((page) => page.includes("of the peak traffic"))).toEqual([true, false]);
+});
+
+test("A search that is interrupted before its first page leaves no page of an earlier search.", async () => {
+  const earlier = plan("twice", slowRuns(3));
+  await earlier.ended;
+  expect(existsSync(earlier.path("so-far.html"))).toBe(true);
+  await plan("twice", slowRuns(1), SHOP.replace("plan: 3", "plan: 4")).ended;
+  expect(existsSync(earlier.path("so-far.html"))).toBe(false);
 });
 
 test("A quick plan has no early page, and its result does not depend on the order in which its stages get workers.", async () => {

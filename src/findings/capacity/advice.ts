@@ -193,9 +193,15 @@ function caseRisk(order: Order | undefined, cell: Cell | undefined, name: string
 /** Runs have covered the peak if they reach this share of it. */
 const PEAK_MIN = 0.99;
 
+/** The risk of a simulated period that does not have the peak; none if it has. */
+export function missedPeakTexts(demand: Order["demand"]): string[] {
+  const covered = demand ? demand.simulated.peakPerSecond / peakOf(demand) : 1;
+  if (covered >= PEAK_MIN) return [];
+  return [`the simulated period reaches only ${percentText(covered, 2)} of the peak traffic`];
+}
+
 /** What a plan leaves out, for all options. */
 function untestedTexts({ withoutFaults, demand, failures, undecidable }: Order): string[] {
-  const covered = demand ? demand.simulated.peakPerSecond / peakOf(demand) : 1;
   const reasons = failures.whyUntested?.join("; ") ?? "";
   return [
     ...(withoutFaults
@@ -206,9 +212,7 @@ function untestedTexts({ withoutFaults, demand, failures, undecidable }: Order):
     ...(undecidable
       ? [`nothing more is bought for ${goalsText(undecidable)}: far more capacity gave no verdict either`]
       : []),
-    ...(covered < PEAK_MIN
-      ? [`the simulated period reaches only ${percentText(covered, 2)} of the peak traffic`]
-      : []),
+    ...missedPeakTexts(demand),
     ...(failures.untested.length > 0
       ? [
           `these failures could not be simulated: ${quotedText(failures.untested)}${reasons && ` (${reasons})`}`,

@@ -1,8 +1,10 @@
+import { peakOf } from "../../result/capacity/demand.ts";
 import { isDegraded } from "../../result/capacity/order.ts";
 import type { PlanSoFar, Stage } from "../../result/capacity/so-far.ts";
 import { factorText } from "../../result/number-text.ts";
 import { capitalised } from "../../result/text/message.ts";
 import { goalsText } from "../run/verdict-text.ts";
+import { missedPeakTexts } from "./advice.ts";
 import { addText, PURPOSE_NAMES, priceOf, visibleShareText } from "./order-table.ts";
 import { changeTexts, purchaseTable } from "./purchase-table.ts";
 import { type Fact, rateText, type SearchAnswer } from "./search-words.ts";
@@ -10,8 +12,8 @@ import { type Fact, rateText, type SearchAnswer } from "./search-words.ts";
 type Purchase = NonNullable<PlanSoFar["purchase"]>;
 
 /** "7,500 requests/s" */
-const planText = ({ perSecond, growth }: PlanSoFar): string =>
-  perSecond === null ? `${factorText(growth)} times today’s traffic` : `${rateText(perSecond)} requests/s`;
+const planText = ({ demand, growth }: PlanSoFar): string =>
+  demand === null ? `${factorText(growth)} times today’s traffic` : `${rateText(peakOf(demand))} requests/s`;
 
 /** How today's system fares at the planned traffic, and the purchase so far. Only a checked purchase has a price. */
 export function soFarAnswer(plan: PlanSoFar): SearchAnswer {
@@ -29,6 +31,7 @@ export function soFarAnswer(plan: PlanSoFar): SearchAnswer {
   const figure = planText(plan);
   const shown = purchase ?? today;
   const bought = purchase?.items.length ? purchase : undefined;
+  const risks = missedPeakTexts(plan.demand).map((clause) => `${capitalised(clause)}.`);
   return {
     tone: verdict === "missed" || verdict === "overloaded" ? "bad" : "warn",
     figure,
@@ -47,6 +50,7 @@ export function soFarAnswer(plan: PlanSoFar): SearchAnswer {
       "The plan is not finished.",
     ],
     but: missesGate ? "With this option, the failure gate does not pass." : undefined,
+    risks: risks.length > 0 ? { label: "Risks", texts: risks } : undefined,
   };
 }
 
@@ -84,9 +88,9 @@ const TO_COME: Readonly<Record<Stage, string>> = {
 
 /** What later stages have found, and what is still to come. */
 export function soFarFacts(plan: PlanSoFar): Fact[] {
-  const { limitPerSecond, perSecond, today, others = [], stagesLeft } = plan;
+  const { limitPerSecond, demand, today, others = [], stagesLeft } = plan;
   // Only a plan counts a queue without a budget, so it may refute the limit.
-  const isRefuted = today.cell.verdict !== "met" && (limitPerSecond ?? 0) >= (perSecond ?? 0);
+  const isRefuted = today.cell.verdict !== "met" && (limitPerSecond ?? 0) >= (demand ? peakOf(demand) : 0);
   const facts: Fact[] = [
     {
       label: "Limit",

@@ -29,7 +29,7 @@ export function renderSoFar(plan: PlanSoFar): string {
     top: searchTop("Capacity plan, not finished", name, soFarAnswer(plan)),
     sections: [],
     body: html`${budgetsSection(plan, columns)}${componentsSection(columns, componentRows(columns, first, plan.bottlenecks))}
-<section><h2>The rest of the plan</h2>${factsMarkup(soFarFacts(plan))}</section>`,
+<section><h2>The rest of the plan</h2>${factsMarkup(soFarFacts(plan), [["This search", plan.command]])}</section>`,
   });
 }
 

@@ -26,9 +26,11 @@ export interface OptionSoFar {
 export interface PlanSoFar {
   readonly name: string;
   readonly description: string;
-  /** The planned traffic as a factor on today's, and its peak; null for closed clients. */
+  /** The command of the search, with the options that change its scenario or period. */
+  readonly command: string;
+  /** The planned traffic as a factor on today's. */
   readonly growth: number;
-  readonly perSecond: number | null;
+  readonly demand: Order["demand"];
   readonly budgets: readonly Omit<CapacityBudget, "breaks" | "between">[];
   readonly bill: Order["bill"];
   readonly today: OptionSoFar;

@@ -26,8 +26,9 @@ export function firstKnown(
   return {
     name: scenario.name,
     description: scenario.description,
+    command: simulator.search,
     growth,
-    perSecond: plannedDemand(simulator, growth)?.simulated.peakPerSecond ?? null,
+    demand: plannedDemand(simulator, growth),
     budgets: budgetsIn(requiredIn(searchLimitsOf(scenario), today.runs), today.runs[0]?.budgets ?? []),
     bill: bill ? { unit: bill.unit, total: bill.total } : null,
     today: optionSoFar(purchases, TODAY, today, false),
