@@ -4,11 +4,11 @@ import { theLimit } from "../../result/capacity/the-limit.ts";
 import { rareNeeds } from "../../result/parts/needs.ts";
 import { needsSentence } from "../../result/parts/needs-text.ts";
 import { listText } from "../../result/text/listed.ts";
-import { capitalised, plainText } from "../../result/text/message.ts";
+import { capitalised, plainText, uncapitalised } from "../../result/text/message.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import { isRefuted, loadsOf, loadText, placeOf, verdictAt } from "./loads.ts";
 import type { Options } from "./options.ts";
-import { isClusterFull, missedText, type SearchAnswer, uncapitalised, valueTexts } from "./search-words.ts";
+import { isClusterFull, missedText, type SearchAnswer, valueTexts } from "./search-words.ts";
 
 /** The load that today's system handles, and the load that it has to handle. */
 export function loadAnswer(

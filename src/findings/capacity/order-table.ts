@@ -8,7 +8,7 @@ import {
 import { percentText } from "../../result/number-text.ts";
 import { amountText, costText } from "../../result/schema/bill.ts";
 import { listText } from "../../result/text/listed.ts";
-import { uncapitalised } from "./search-words.ts";
+import { uncapitalised } from "../../result/text/message.ts";
 
 export const PURPOSE_NAMES: Readonly<Record<Purpose, string>> = {
   nothing: "no change",

@@ -76,8 +76,6 @@ export const rateText = (perSecond: number): string =>
 export const perSecondText = ({ own }: Pick<System, "own">, load: number): string =>
   rateText((own.perSecond * load) / own.load);
 
-export const uncapitalised = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
-
 /** A tested value without and with its unit: "38" and "38 access servers", "160,000" and "160,000 requests/s". */
 export function valueTexts(
   { axis, system }: Pick<CapacityResult, "axis" | "system">,

@@ -48,6 +48,7 @@ export function plainText(sentence: Sentence): string {
 }
 
 export const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+export const uncapitalised = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
 
 /** The sentence with a capital first letter. */
 export function capitaliseSentence(sentence: Sentence): Sentence {
