@@ -3,6 +3,7 @@ import { billLines } from "../../src/result/schema/bill.ts";
 import { loadAny } from "../../src/scenario/load.ts";
 import { notesOn } from "../../src/scenario/notes/notes.ts";
 import { billOf } from "../../src/scenario/parameters/bill.ts";
+import { extraCost, sizeParametersOf } from "../../src/scenario/parameters/levers.ts";
 import { load, messages, small } from "./small.ts";
 
 const LAYOUT = `regions: [{id: a, users: 60%, campuses: [a1]}, {id: b, users: 40%, campuses: [b1]}]
@@ -126,3 +127,28 @@ costs: {serviceServer: 100 EUR/month, accessServer: 50 EUR/month}`;
     ).toBe(isWarned);
   },
 );
+
+const DATABASES = `version: 1
+name: shop
+defaults: neutral
+run: {to: 10s}
+regions: [{id: eu, users: 100%, campuses: [a, b]}]
+traffic: {page: {background: [{rate: 5/s}]}}
+requests: {page: {does: [call: web, call: rows, call: orders/get]}}
+services:
+  web: {servers: 2, threads: 9, cores: 8, does: [logic: 1ms]}
+  rows: {is: database, threads: 9, cores: 3, does: [logic: 1ms]}
+databases: {orders: {replicas: [{in: b}], cores: 2, reads: {get: [logic: 1ms]}}}
+costs: {databaseInstance: 100 EUR/month}
+`;
+
+test.each([
+  [["costs.databaseCore=10 EUR/month"], 270, { web: 0, rows: 30, orders: 40 }],
+  [[], 200, { web: 0, rows: 0, orders: 0 }],
+])("The cores of each instance of a database are billed if they have a price: %j", (set, total, doubled) => {
+  const scenario = load(DATABASES, set);
+  expect(billOf(scenario)?.total).toBe(total);
+  const cores = sizeParametersOf(scenario).filter(({ key }) => key.endsWith(".cores"));
+  const costs = cores.map((size) => [size.name, extraCost(scenario, size, 2 * size.count)]);
+  expect(Object.fromEntries(costs)).toEqual(doubled);
+});

@@ -243,6 +243,7 @@ const OTHERWISE: Readonly<Record<string, { when: string; text?: string }>> = {
   "services.front.queue": { when: "its queue is full", text: FULL },
   "services.store.queue": { when: "its queue is full" },
   "costs.databaseInstance": { when: "the file has databases" },
+  "costs.databaseCore": { when: "the file has databases" },
   reserve: { when: "capacity makes an order" },
   "run.study": { when: "a check of several files" },
   "services.front.overload.requests": { when: "a flood", text: FLOOD },

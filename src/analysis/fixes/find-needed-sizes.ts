@@ -1,11 +1,11 @@
 import { max } from "d3-array";
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import { serviceKey } from "../../result/service-key.ts";
+import { isDatabase } from "../../scenario/databases/is-database.ts";
 import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
 import { extraCost, sizeParametersOf } from "../../scenario/parameters/levers.ts";
 import { curvesOf, isOfClosedClients } from "../../scenario/parts/traffic.ts";
 import { resizeOverrides } from "../changes/lacking.ts";
-import { isDatabase } from "../changes/settings/essential-work.ts";
 import { SEEDS } from "../search/base-run.ts";
 import type { CureSearch } from "./fix-list.ts";
 import { amountOf, BOUGHT_MAX, sizeEdit, sizeOf } from "./sizing.ts";

@@ -3,12 +3,13 @@ import { PART_KINDS } from "../../result/parts/kinds.ts";
 import type { Bill } from "../../result/schema/bill.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
 import { byKind } from "../by-kind.ts";
+import { isDatabase } from "../databases/is-database.ts";
 import { carrierLinkKey, isUndescribed, lineKey, WAYS, type Way } from "../defaults/undescribed-sizes.ts";
 import { setCount } from "../names.ts";
 import { effectsIn } from "../notes/idle-keys.ts";
 import { queuesByName } from "../parts/queues.ts";
 import type { AnyScenario, Scenario } from "../scenario.ts";
-import { serverCount } from "../services/work.ts";
+import { mostServers, serverCount } from "../services/work.ts";
 import type { Price } from "../units/price.ts";
 import { NO_LIMIT } from "../units/unit.ts";
 import { placesAt } from "./places-at.ts";
@@ -19,6 +20,7 @@ export function billOf(scenario: AnyScenario): Bill | undefined {
     architecture: (architecture) => [
       ...partsOf(architecture),
       ...instancesIn(architecture),
+      ...databaseCoresIn(architecture),
       ...carrierLinksIn(architecture),
       ...consumersIn(architecture),
     ],
@@ -71,6 +73,17 @@ function partsOf(scenario: Scenario): Part[] {
 function instancesIn({ databases = {}, costs }: Scenario): Part[] {
   const count = sum(Object.values(databases), ({ replicas }) => 1 + replicas.length);
   return count === 0 ? [] : [{ of: "instances of databases", count, price: costs?.databaseInstance }];
+}
+
+/** The cores of `databases`, and of services that are databases. */
+function databaseCoresIn(scenario: Scenario): Part[] {
+  const { services = {}, databases = {}, costs } = scenario;
+  const count = sum(Object.entries(services), ([name, service]) => {
+    if (!isDatabase(name, scenario)) return 0;
+    const machines = mostServers(service, scenario) + (databases[name]?.replicas.length ?? 0);
+    return machines * (service.cores ?? 0);
+  });
+  return count === 0 ? [] : [{ of: "cores of databases", count, price: costs?.databaseCore }];
 }
 
 function carrierLinksIn(scenario: Scenario): Part[] {

@@ -24,6 +24,9 @@ export const costsSchema = z
     logicServer: priceOf("Price of a logic server").optional(),
     serviceServer: priceOf("Price of a server of a service").optional(),
     databaseInstance: priceOf("Price of a primary or a replica in `databases`").optional(),
+    databaseCore: priceOf(
+      "Price of one of the `cores` of a database, in each of its instances or servers. It is added to their own price",
+    ).optional(),
     set: priceOf(
       "Price of a set without its logic servers: its database replicas, caches and queues",
     ).optional(),

@@ -4,6 +4,7 @@ import { areEquallyBusy, type Headroom, headroomByPart } from "../../../result/p
 import { mapWords, type SizeWords, units } from "../../../result/parts/kinds.ts";
 import type { PartLoad } from "../../../result/parts/part-loads.ts";
 import type { Result } from "../../../result/result.ts";
+import { isDatabase } from "../../../scenario/databases/is-database.ts";
 import { isUndescribed } from "../../../scenario/defaults/undescribed-sizes.ts";
 import {
   enlarges,
@@ -19,7 +20,6 @@ import { byPlace, lostPlaces } from "../../../scenario/places/surviving.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { isInCells } from "../../../scenario/services/shards.ts";
 import { type ServiceSpec, serverCount } from "../../../scenario/services/work.ts";
-import { isDatabase } from "../../changes/settings/essential-work.ts";
 import { serverWords } from "../findings.ts";
 
 /** Servers in a region, or in a campus that the file names. */

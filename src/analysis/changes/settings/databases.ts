@@ -80,6 +80,8 @@ function furtherReplicas(
   );
   if (campus === undefined) return [];
   const lacksFailover = database.failover === undefined;
+  const { databaseInstance, databaseCore } = scenario.costs ?? {};
+  const price = (databaseInstance?.amount ?? 0) + (database.cores ?? 0) * (databaseCore?.amount ?? 0);
   return [false, true].map((sync) => ({
     what: `a ${sync ? "synchronous " : ""}replica of ${name} in data centre ${campus}${lacksFailover ? `, with a failover after ${durationText(FAILOVER_MS)}` : ""}`,
     overrides: [
@@ -87,7 +89,7 @@ function furtherReplicas(
       ...(lacksFailover ? [`databases.${name}.failover=${duration.print(FAILOVER_MS)}`] : []),
       ...(sync ? ackTimeout : []),
     ],
-    cost: scenario.costs?.databaseInstance?.amount,
+    cost: price || undefined,
   }));
 }
 

@@ -1,5 +1,4 @@
-import { isDatabaseName } from "../../../result/database-name.ts";
-import { hasTrait } from "../../../result/fault-traits.ts";
+import { isDatabase } from "../../../scenario/databases/is-database.ts";
 import { traverseCalls } from "../../../scenario/flow/call-graph.ts";
 import { callsOf, operationsOf, type WorkStep } from "../../../scenario/flow/operations.ts";
 import { meanMs, timesNeeded } from "../../../scenario/flow/times.ts";
@@ -45,12 +44,6 @@ export type Need =
 
 /** A request that spends a larger share of its time on a single call does nothing else. */
 const ALL = 0.9;
-
-/** The work of a database does not say which of its transactions change data. */
-export const isDatabase = (name: string, { services = {}, faults }: Scenario): boolean =>
-  (services[name]?.is ?? (isDatabaseName(name) && "database")) === "database" ||
-  services[name]?.maxConnections !== undefined ||
-  faults.some((fault) => hasTrait(fault, "stops table") && fault.service === name);
 
 /** A service that calls nothing may keep its data on its own server. */
 export const mayHoldData = (service: ServiceSpec | undefined): boolean =>

@@ -1,5 +1,6 @@
 import type { Result } from "../../../result/result.ts";
 import { listText } from "../../../result/text/listed.ts";
+import { isDatabase } from "../../../scenario/databases/is-database.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { callsChangeData } from "../../../scenario/services/work.ts";
 import { share } from "../../../scenario/units/unit.ts";
@@ -7,7 +8,6 @@ import { onlyIf } from "../condition.ts";
 import { answerableShare } from "../lacking.ts";
 import { blockingCalls } from "./blocking-calls.ts";
 import type { SettingChange } from "./change.ts";
-import { isDatabase } from "./essential-work.ts";
 import { partsHit } from "./trouble.ts";
 
 /** Number of popular responses that a cache keeps. */

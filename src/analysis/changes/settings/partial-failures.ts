@@ -3,6 +3,7 @@ import { hasTrait, takesCampuses } from "../../../result/fault-traits.ts";
 import { durationText } from "../../../result/number-text.ts";
 import type { Result } from "../../../result/result.ts";
 import { listText } from "../../../result/text/listed.ts";
+import { isDatabase } from "../../../scenario/databases/is-database.ts";
 import { activeFaults } from "../../../scenario/names.ts";
 import { usersTimeout } from "../../../scenario/patience.ts";
 import type { Fault, Scenario } from "../../../scenario/scenario.ts";
@@ -21,7 +22,7 @@ import {
 } from "./blocking-calls.ts";
 import { shorterTimeouts } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
-import { isDatabase, isEssential, keepsMoney } from "./essential-work.ts";
+import { isEssential, keepsMoney } from "./essential-work.ts";
 import { partsHit } from "./trouble.ts";
 
 /** After this many failed calls in a row, callers avoid a server for a while. */
