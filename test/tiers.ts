@@ -76,6 +76,7 @@ const SLOW = [
   "analysis/capacity/order/hidden-overload",
   "analysis/capacity/order/order",
   "analysis/capacity/order/printed-rows",
+  "analysis/capacity/order/purchases",
   "analysis/capacity/order/reasons",
   "analysis/capacity/order/recommend",
   "analysis/capacity/search",

@@ -45,6 +45,10 @@ export const hasNoHeadroom = ({ full, lost, load, span }: Headroom): boolean =>
 export const hasLittleHeadroom = (part: Headroom): boolean =>
   hasNoHeadroom(part) || part.full.value >= CROWDED;
 
+/** The work that came to a part, as a share of its capacity. */
+export const offeredLoad = (room: Headroom): number =>
+  room.full.value / (hasNoHeadroom(room) ? 1 - Math.min(1, room.lost) : 1);
+
 /** Utilisations that differ by less than this share may do so by chance. */
 const UTILISATION_TOLERANCE = 0.2;
 

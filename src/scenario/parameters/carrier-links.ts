@@ -1,7 +1,7 @@
 /** Which links of carriers a purchase enlarges. Plans, fixes and the survey all get them here. */
 import { extent, max } from "d3-array";
 import { isMemberNamed } from "../../result/component-id.ts";
-import { areEquallyBusy, type Headroom } from "../../result/parts/headroom.ts";
+import { areEquallyBusy, type Headroom, offeredLoad } from "../../result/parts/headroom.ts";
 import { CARRIER_LINKS, PART_KINDS, type Size, withName } from "../../result/parts/kinds.ts";
 import { carrierLinkKey, isUndescribed, type Way } from "../defaults/undescribed-sizes.ts";
 import type { Scenario } from "../scenario.ts";
@@ -36,9 +36,11 @@ export function carrierLinkSizes(scenario: Scenario, way: Way, rooms: readonly H
     size,
     links: { link, carriers: ids, isCommon: size === common },
   });
-  const utilisationOf = (id: string) =>
-    max(rooms, ({ load, full }) =>
-      kinds.includes(load.kind) && isMemberNamed(load.part, id) ? full.value : 0,
+  // A congested link may be hardly busier than the others, but it loses messages.
+  const demandOf = (id: string) =>
+    max(
+      rooms.filter(({ load }) => kinds.includes(load.kind) && isMemberNamed(load.part, id)),
+      offeredLoad,
     ) ?? 0;
 
   const ownLinks = carriers.entries.flatMap((entry) =>
@@ -47,8 +49,8 @@ export function carrierLinkSizes(scenario: Scenario, way: Way, rooms: readonly H
   const sharing = carriers.entries.filter((entry) => entry[link] === undefined).map(({ id }) => id);
   if (sharing.length === 0 || isUndescribed(scenario, carrierLinkKey(way))) return ownLinks;
   const { bandwidth } = carriers[link];
-  const [idlest = 0, busiest = 0] = extent(sharing, utilisationOf);
-  if (areEquallyBusy(busiest, idlest)) return [...ownLinks, parameterOf(common, sharing, bandwidth)];
+  const [idlest = 0, busiest = 0] = extent(sharing, demandOf);
+  if (areEquallyBusy(idlest, busiest)) return [...ownLinks, parameterOf(common, sharing, bandwidth)];
   return [...ownLinks, ...sharing.map((id) => parameterOf(single, [id], bandwidth))];
 }
 
