@@ -2,6 +2,7 @@ import { mean } from "d3-array";
 import type { Result, Step } from "../result.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
 import { type Headroom, hasNoHeadroom } from "./headroom.ts";
+import { busiestFactor } from "./load-windows.ts";
 import { wasSaturated } from "./part-loads.ts";
 
 /** The requests that load a part. Shakes load carriers and access servers; packet requests load sets and lines. */
@@ -38,7 +39,7 @@ export function fullAt(result: Result, room: Headroom): { driver: Driver; rps: n
   const takenRps = offeredThen(result, driver, span) * (hasNoHeadroom(room) ? 1 - lost : 1);
   // The other data centres of a service take more requests after the busiest one is full.
   const share = load.busiest
-    ? load.busiest.factor * (mean(load.busy.slice(...span)) ?? 0)
+    ? busiestFactor(result, load, span) * (mean(load.busy.slice(...span)) ?? 0)
     : Math.min(1, full.value);
   return {
     driver,

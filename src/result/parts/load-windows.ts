@@ -1,7 +1,9 @@
 /** Reads a component's load over ranges of time windows. Sums are `SourcedNumber`s, which record where in the result they come from. */
+import { range, sum } from "d3-array";
 import type { Result } from "../result.ts";
 import { constant, dividedBy, type SourcedNumber, sumAt, times } from "../text/message.ts";
 import { FULL, type PartLoad } from "./part-loads.ts";
+import { dataCentreFactor } from "./utilisation.ts";
 
 /** A range of time windows; `to` is excluded. */
 export type Span = readonly [from: number, to: number];
@@ -26,18 +28,32 @@ export const metricSum = (
 ): SourcedNumber => sumAt(result, "series", "parts", load.kind.family, load.part, metric, windows);
 
 export const meanUtilisation = (result: Result, load: PartLoad, span: Span): SourcedNumber =>
-  whereBusiest(load, dividedBy(metricSum(result, load, load.metric, span), constant(span[1] - span[0])));
+  whereBusiest(
+    result,
+    load,
+    span,
+    dividedBy(metricSum(result, load, load.metric, span), constant(span[1] - span[0])),
+  );
+
+/** How many times as busy as the mean a component's busiest data centre is during a span. Windows count by their load. */
+export function busiestFactor(result: Result, load: PartLoad, span: Span): number {
+  const windows = range(...span);
+  const busy = (window: number) => load.busy[window] ?? 0;
+  const inBusiest = sum(windows, (window) => busy(window) * dataCentreFactor(result, load, window));
+  return inBusiest / sum(windows, busy) || 1;
+}
 
 /** The utilisation of a component's busiest data centre, from the mean of all. */
-function whereBusiest({ busiest }: PartLoad, mean: SourcedNumber): SourcedNumber {
-  if (busiest === undefined) return mean;
-  return mean.value * busiest.factor < 1 ? times(mean, constant(busiest.factor)) : constant(1);
+function whereBusiest(result: Result, load: PartLoad, span: Span, mean: SourcedNumber): SourcedNumber {
+  if (load.busiest === undefined) return mean;
+  const factor = busiestFactor(result, load, span);
+  return mean.value * factor < 1 ? times(mean, constant(factor)) : constant(1);
 }
 
 /** A peak that consists of a single window. */
 export const peakIn = (result: Result, load: PartLoad, window: number): Peak => ({
   span: [window, window + 1],
-  utilisation: whereBusiest(load, metricSum(result, load, load.metric, window)),
+  utilisation: whereBusiest(result, load, [window, window + 1], metricSum(result, load, load.metric, window)),
 });
 
 /** Ranges of neighbouring windows that are included and have a value. */

@@ -3,7 +3,14 @@ import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { type SourcedNumber, sumAt } from "../text/message.ts";
 import { PART_KINDS } from "./kinds.ts";
-import { FULL, metricsOfRow, type UtilisationRow, utilisationRows, type Values } from "./utilisation.ts";
+import {
+  FULL,
+  inBusiestDataCentre,
+  metricsOfRow,
+  type UtilisationRow,
+  utilisationRows,
+  type Values,
+} from "./utilisation.ts";
 
 export { FULL };
 
@@ -20,7 +27,7 @@ export interface PartLoad extends UtilisationRow {
   /** For background work: the age of the oldest message, as a share of the allowed lag. */
   readonly late?: Values;
   /** For a service whose data centres do not help each other out: the busiest. `full` is its utilisation, `busy` the mean of all. */
-  readonly busiest?: { readonly dataCentre: string; readonly factor: number };
+  readonly busiest?: { readonly dataCentre: string };
 }
 
 /** From this utilisation on, requests often wait for a part, and how long differs much from run to run. */
@@ -52,7 +59,7 @@ function loadOfRow(result: Result, row: UtilisationRow): PartLoad {
         share === null ? null : share - (excluded[window] ?? 0),
       );
   const busiest = row.kind.family === "services" ? result.topology.busiest?.[row.part] : undefined;
-  const busy = busiest ? row.busy.map((share) => share && Math.min(1, share * busiest.factor)) : row.busy;
+  const busy = busiest ? inBusiestDataCentre(result, row) : row.busy;
   return {
     ...row,
     ...(busiest && { busiest }),

@@ -116,6 +116,21 @@ export function busiestOf(
 export const consumerRows = (result: Recorded, queue: string): UtilisationRow[] =>
   utilisationRows(result, "queues", queue).filter(({ kind }) => kind.mayLag !== undefined);
 
+/** For a service with `routing: sameZone`, how many times as busy as the mean its busiest data centre is in a window; otherwise 1. */
+export function dataCentreFactor(result: Result, row: UtilisationRow, window: number): number {
+  if (row.kind.family !== "services") return 1;
+  // Older results have one factor for the whole run.
+  const ofRun = result.topology.busiest?.[row.part]?.factor;
+  return metricsOfRow(result, row).busiestDataCentreFactor?.[window] ?? ofRun ?? 1;
+}
+
+/** A service's row is the mean of its data centres. With `routing: sameZone`, they do not help each other out. */
+export const inBusiestDataCentre = (result: Result, row: UtilisationRow): Values =>
+  row.busy.map((share, window) => {
+    const factor = dataCentreFactor(result, row, window);
+    return share && factor > 1 ? Math.min(1, share * factor) : share;
+  });
+
 /** The other series of a row's part, such as its rate of calls. */
 export const metricsOfRow = ({ series }: Recorded, { kind, part }: UtilisationRow): Members[string] =>
   series.parts[kind.family]?.[part] ?? {};

@@ -1,5 +1,6 @@
 import { max } from "d3-array";
 import { BACKLOGS, PODS } from "../../model/assembly/services.ts";
+import { EVEN_ZONE_CALLS, ZONE_CALLS } from "../../model/assembly/watch/zones.ts";
 import { SHAKE } from "../../model/base/step.ts";
 import { masksByHand } from "../../model/faults/actions-in-force.ts";
 import { OF_QUEUE, type PartValues } from "../../model/measure/part-series.ts";
@@ -69,12 +70,14 @@ export function collectOwnWindows(world: WorldSnapshot, own: OwnWindows): Parts 
   return { [family]: family === "replicas" ? { ...members, ...replicaLagsIn(world, own) } : members };
 }
 
+const INTERNAL_FAMILIES = [BACKLOGS, PODS, ZONE_CALLS, EVEN_ZONE_CALLS];
+
 /** Joins the series of all districts. */
 function mergedParts(districts: readonly { values: PartValues }[]): Parts {
   const parts: Parts = {};
   for (const series of districts) {
     for (const [family, members] of series.values) {
-      if (family === BACKLOGS || family === PODS) continue;
+      if (INTERNAL_FAMILIES.includes(family)) continue;
       const into = parts[family] ?? {};
       parts[family] = into;
       for (const [part, metrics] of members) into[part] = fullest(into[part], Object.fromEntries(metrics));

@@ -135,7 +135,7 @@ export function collect(
     network: collectNetwork(world, parts),
     ...collectNeeds(world, { ...ownParts, ...ofDatabases, parts }),
     ...(costs === undefined ? {} : { costs }),
-    topology: { ...collectTopology(world), ...busiestDataCentres(world, parts) },
+    topology: { ...collectTopology(world), ...busiestDataCentres(world) },
   };
   const incidents = collectIncidents(world, result);
   return withoutPackets(withFaultImpacts(world, { ...result, incidents }, counts, latencies));

@@ -45,7 +45,44 @@ test.each([
   expect((fullAt(result, room).rps ?? 0) / rps).toBeCloseTo(1, 1);
 });
 
-test("No data centre is the busiest if a fault moves the calls.", async () => {
-  const { topology } = await runWith("faults=[{kind: loseIdc, idc: c, at: 5s}]");
+test("No data centre is the busiest if a fault leaves equal ones.", async () => {
+  const { topology } = await runWith("services.api.servers=12", "faults=[{kind: loseIdc, idc: c, at: 5s}]");
   expect(topology.busiest).toBeUndefined();
+});
+
+/** At 54 calls a second, two servers that get a third of them are 90 % busy, and the mean of ten is 54 %. */
+const LIMITED = [
+  "traffic.get.background=[{rate: 54/s}]",
+  "services.api.does=[logic: 100ms]",
+  "budgets=[{id: room, figure: utilisation, of: services, parts: [api], max: 78%}]",
+];
+
+test.each([
+  ["has unequal data centres", []],
+  ["is limited in a period of its own", ["budgets.room.when={from: 3s, to: 27s}"]],
+  ["stands beside an autoscaler", ["services.ingress.cores=1", "services.ingress.scaling={min: 3, max: 6}"]],
+  [
+    "loses servers in one data centre",
+    [
+      "services.api.servers={a: 4, b: 4, c: 4}",
+      "faults=[{kind: loseServers, service: api, region: eu, in: c, servers: 2, at: 10s}]",
+      "services.api.health={every: 1s}",
+    ],
+  ],
+  [
+    "is called by consumers",
+    ["requests.get.does=[publish: jobs]", "queues.jobs={in: [a, b, c], consumers: 30, calls: api}"],
+  ],
+])("If a service %s, its budget and its headroom take the busiest data centre.", async (_, overrides) => {
+  const uneven = await runWith(...LIMITED, ...overrides);
+  const room = headroomByPart(uneven).find(({ load }) => load.metric === "coresUtilisation") as Headroom;
+  expect([uneven.goals?.[0]?.isKept, room.load.busiest?.dataCentre]).toEqual([false, "c"]);
+  expect(Math.abs((uneven.goals?.[0]?.value ?? 0) - room.full.value)).toBeLessThan(0.12);
+  const even = await runWith(...LIMITED, ...overrides, "services.api.routing=anyZone");
+  expect(even.goals?.[0]?.isKept).toBe(true);
+});
+
+test("A budget on the utilisation of equal data centres is met.", async () => {
+  const { goals } = await runWith(...LIMITED, "services.api.servers=12");
+  expect(goals?.[0]?.isKept).toBe(true);
 });
