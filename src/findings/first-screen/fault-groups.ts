@@ -48,10 +48,10 @@ export function faultGroupsOf(result: Result): FaultGroup[] {
   return faults.map((fault) => (isUnique(fault) ? fault : withPart(result, fault)));
 }
 
-/** Adds the part that was hit, to distinguish faults of a kind: "congested network (mobile in Shanghai)". */
+/** Adds the parts that were hit, to distinguish faults of a kind: "congested network (mobile in Shanghai)". */
 function withPart(result: Result, fault: FaultGroup): FaultGroup {
-  const part = result.incidents?.[fault.places[0] ?? 0]?.part ?? "";
-  const withPartName = (text: string) => `${text} (${partLabel(result, part)})`;
+  const parts = new Set(incidentsOf(result, fault).map(({ part }) => partLabel(result, part)));
+  const withPartName = (text: string) => `${text} (${listText([...parts], STATED_MAX)})`;
   return {
     ...fault,
     short: withPartName(fault.short),

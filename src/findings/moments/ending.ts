@@ -1,9 +1,12 @@
 import { sort, sum } from "d3-array";
+import { lastPartWindow } from "../../result/derived/last-window.ts";
 import { hasLateCredits, type LateQueue, lateQueues } from "../../result/derived/late-messages.ts";
 import { offeredUntil, REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { continues, type ErrorPeriod, errorsEndOf } from "../../result/derived/outages.ts";
 import { repeatedMessages } from "../../result/derived/people-of.ts";
 import { countText, durationText } from "../../result/number-text.ts";
+import { allowedLagMs } from "../../result/parts/part-loads.ts";
+import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { minus, msg, sumAt, withText, withTimeText } from "../../result/text/message.ts";
 import { roundedCountText } from "../../result/text/people-text.ts";
@@ -19,6 +22,9 @@ export const ends = (result: Result, outages: readonly ErrorPeriod[]): Moment[] 
   ...moneyEnd(result),
   ...lateQueues(result).map((queue) => queueEnd(result, queue)),
 ];
+
+/** While messages expire, the oldest that are left have at least this share of the `ttl`. */
+const NEARLY_EXPIRED = 0.9;
 
 /** Outages that end within this time share a recovery [ms]. */
 const TOGETHER_MS = 5000;
@@ -76,8 +82,31 @@ function moneyEnd(result: Result): Moment[] {
   return [moment(result, right, "caughtUp", msg`all payments have reached the users' wallets`)];
 }
 
+/**
+ * The window from which a queue's messages are neither late nor old enough to expire, if that is under traffic. Expired messages stay missing by
+ * design, so they do not keep a queue from recovering. Undefined if none expired, or if other messages are wrong.
+ */
+function windowAfterExpiry(result: Result, queue: string): number | undefined {
+  const { expired = 0 } = result.books?.[queue] ?? {};
+  const hasOnlyExpired =
+    expired > 0 &&
+    expired === unprocessedMessages(result, queue).value &&
+    repeatedMessages(result, queue).value === 0;
+  if (!hasOnlyExpired) return undefined;
+  const ttlMs = Number(scenarioValue(result, "queues", queue, "ttl"));
+  const limitMs = Math.min(NEARLY_EXPIRED * ttlMs, allowedLagMs(result, queue).value);
+  const { peakAgeMs = [] } = result.series.parts.queues?.[queue] ?? {};
+  const window = peakAgeMs.findLastIndex((ageMs) => (ageMs ?? 0) >= limitMs) + 1;
+  return window > 0 && window <= lastPartWindow(result) ? window : undefined;
+}
+
 function queueEnd(result: Result, { queue }: LateQueue): Moment {
   const name = { name: queue };
+  const onTimeWindow = windowAfterExpiry(result, queue);
+  if (onTimeWindow !== undefined) {
+    const at = startOf(result, "partWindowMs", onTimeWindow);
+    return moment(result, at, "caughtUp", msg`the queue ${name} is on time again`);
+  }
   if (result.books?.[queue]?.rightAgainAtMs === null) {
     const missing = sumAt(result, "books", queue, "missing");
     const left = unprocessedMessages(result, queue);

@@ -51,6 +51,8 @@ const EVIDENCE_MIN = 8;
 const NOTABLE_SHARE = 0.1;
 /** From this number on, errors are not stray if their rate is that of an outage. */
 const FREQUENT_MIN = 8;
+/** An outage begins and ends within a window, so errors this close to it do not make a milder neighbour a spell [ms]. */
+const EDGE_MS = 2000;
 
 interface Segment {
   readonly from: number;
@@ -83,14 +85,21 @@ export function spellsOf(errors: readonly number[], requests: readonly number[],
   const windows = requests.flatMap((count, w) =>
     count > 0 ? { from: w, to: w + 1, errors: errors[w] ?? 0, requests: count } : [],
   );
-  const spells = mergeNeighbours(windows, mergeCost)
-    .filter(
-      (one) => one.errors >= errorsMin || (one.errors >= FREQUENT_MIN && rateOf(one) >= LOSS_SHARES.some),
-    )
-    .map((one) => {
-      const [from, to] = trimmed(errors, [one.from, one.to]);
-      return { ...one, from, to };
-    });
+  const segments = mergeNeighbours(windows, mergeCost);
+  const edgeWindows = Math.floor(EDGE_MS / windowMs);
+  const isNotable = (segment: Segment, i: number): boolean => {
+    const edgeAt = (neighbour?: Segment) =>
+      neighbour && rateOf(neighbour) > rateOf(segment) ? edgeWindows : 0;
+    const innerErrors = sumIn(errors, [
+      segment.from + edgeAt(segments[i - 1]),
+      segment.to - edgeAt(segments[i + 1]),
+    ]);
+    return innerErrors >= errorsMin || (innerErrors >= FREQUENT_MIN && rateOf(segment) >= LOSS_SHARES.some);
+  };
+  const spells = segments.filter(isNotable).map((one) => {
+    const [from, to] = trimmed(errors, [one.from, one.to]);
+    return { ...one, from, to };
+  });
   const isFlawless = requests.map((count, w) => count > 0 && !errors[w]);
   const pauseCost = (a: Segment, b: Segment) =>
     isUsualPause(isFlawless, a, b) ? 0 : Number.POSITIVE_INFINITY;

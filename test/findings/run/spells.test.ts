@@ -63,3 +63,23 @@ test("Three bursts of losses are three spells, although few requests come betwee
     [180, 185],
   ]);
 });
+
+test("The edges of two outages form no spell between them, but errors all through that time do.", () => {
+  const spellsAround = (pause: readonly number[]) => {
+    const errors = [...Array(5).fill(50), ...pause, ...Array(30).fill(50)];
+    return spellsOf(
+      errors,
+      errors.map(() => 50),
+      1000,
+    );
+  };
+  expect(spellsAround([8, 1, ...Array(12).fill(0), 1])).toEqual([
+    [0, 5],
+    [20, 50],
+  ]);
+  expect(spellsAround(Array(15).fill(2))).toEqual([
+    [0, 5],
+    [5, 20],
+    [20, 50],
+  ]);
+});
