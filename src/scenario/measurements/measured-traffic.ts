@@ -22,6 +22,7 @@ import {
 } from "./table.ts";
 import { rowsOfRequest, totalsOrParts } from "./table-rows.ts";
 import { noTimesError, type TimedTable } from "./timed-table.ts";
+import { PLAIN_NUMBER } from "./times.ts";
 import { type ColumnSelection, columnsToRead, isOfRequests, USER_COUNT } from "./traffic-columns.ts";
 import { soleTypeDoubts, statisticDoubts, unitDoubts, unnamedDoubt } from "./traffic-doubts.ts";
 import { unitMeasure } from "./unit-word.ts";
@@ -456,9 +457,12 @@ function duplicateTime(table: TimedTable): TableError | undefined {
   const { atMs, rows, timeColumn } = table;
   const row = rows[atMs.findIndex((at, i) => at === atMs[i - 1])];
   if (row === undefined) return undefined;
-  const found = quoted(row.cells[timeColumn.index] ?? "");
-  const expected =
-    'one row for each time ("rows" next to "file" selects some; when summer time ends, add time zones to the times)';
+  const time = row.cells[timeColumn.index] ?? "";
+  const found = quoted(time);
+  const remedy = PLAIN_NUMBER.test(time)
+    ? "if the date is in several columns, join the date and the time in one"
+    : "when summer time ends, add time zones to the times";
+  const expected = `one row for each time ("rows" next to "file" selects some; ${remedy})`;
   const at = cellPlace(table, row, timeColumn.index);
   return { problems: [{ kind: "duplicate", ...at, path: "", found, expected }] };
 }

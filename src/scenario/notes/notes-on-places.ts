@@ -159,11 +159,15 @@ function onRouting({ services = {}, regions }: Scenario): string[] {
 /** The size of a request is not that of the calls and queries that it causes. */
 function onBytes(use: PartsInUse): string[] {
   const { requests = {}, services = {}, bytes } = use.scenario;
-  const [name] = Object.entries(requests).find(([, request]) => request.bytes !== undefined) ?? [];
+  const crossesLine = (request: string) =>
+    crossingsInUse(partsInUse(use.scenario, [request])).calls.length > 0;
+  const name = use.firstRequests.find(
+    (request) => requests[request]?.bytes !== undefined && crossesLine(request),
+  );
   const isGiven = Object.values(services).some(({ calls }) =>
     Object.values(calls).some((terms) => terms?.bytes !== undefined),
   );
-  return name === undefined || isGiven || crossingsInUse(use).calls.length === 0
+  return name === undefined || isGiven
     ? []
     : [
         `requests.${name}.bytes: lines between regions carry ${size.print(bytes.service)} for each read, write or call between services, not this size. Set bytes.service, or services.NAME.calls.NAME.bytes`,

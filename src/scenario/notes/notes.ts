@@ -13,7 +13,7 @@ import type { AnyScenario, Scenario } from "../scenario.ts";
 import { notesOnCallsToShards } from "../services/calls-to-shards.ts";
 import { notesOnUntested } from "../tested/untested.ts";
 import { notesOnFaults, notesOnFlushed } from "./fault-notes.ts";
-import { notesOnIdle } from "./idle-keys.ts";
+import { notesOnIdle, notesOnPriorities } from "./idle-keys.ts";
 import { notesOnDefaults } from "./inherited.ts";
 import { type KindOfNote, lineFor } from "./kind-of-note.ts";
 import { notesOnBalance } from "./notes-on-balance.ts";
@@ -114,6 +114,7 @@ const RULES: readonly Rule[] = [
     alsoIn: ["summary", "check"],
   },
   { notes: oneKind(notesOnSharedBreakers), alsoIn: ["summary", "check"] },
+  { notes: oneKind(notesOnPriorities), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnRungs), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnBalance), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnMasking), alsoIn: ["check"] },

@@ -65,9 +65,13 @@ function request(custom: CustomNames | undefined) {
     core: flag(
       "Whether this is a core request type: one that the system exists for. In most budgets, `steps` defaults to all core request types",
     ).prefault(true),
-    priority: quantity(count, "Business priority for overload control, 0 being the most important", {
-      max: 15,
-    }).optional(),
+    priority: quantity(
+      count,
+      "Business priority for the overload controls queueWait and dagor, 0 being the most important",
+      {
+        max: 15,
+      },
+    ).optional(),
     bytes: z
       .strictObject({
         up: quantity(

@@ -362,6 +362,13 @@ test.each([
     /^traffic\.csv:3:1: "20:00" is given twice, expected one row/,
   ],
   [
+    "a date in several columns",
+    "year,month,day,hour,shake\n2015,2,18,20,60\n2015,2,18,21,6\n",
+    "column: shake, unit: /s",
+    "traffic.csv",
+    /^traffic\.csv:3:1: "2015" is given twice, .* several columns/,
+  ],
+  [
     "another day's traffic",
     "time,shake\n2014-02-18 20:00,6\n2014-02-18 20:01,6\n",
     "unit: /s",
