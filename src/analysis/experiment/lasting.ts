@@ -56,6 +56,8 @@ export interface LastingExperiment extends FailureExperiment {
 export interface LastingPlan {
   readonly experiments: readonly LastingExperiment[];
   readonly untested: string | undefined;
+  /** Whether a budget with too few samples earns no longer run. */
+  readonly isBrief: boolean;
 }
 
 /** Plans the experiments of a scenario's failures. */
@@ -96,6 +98,7 @@ export class LastingPlanner {
         this.experiment(failure, seed, ms + shiftMs, withinMs, 0),
       ),
       untested: tooEarlyText(found),
+      isBrief,
     };
   }
 

@@ -10,7 +10,7 @@ import { curvesOf, type TrafficCurve } from "../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
-import { FAILURE_MS, JUDGED_MS } from "./timing.ts";
+import { FAILURE_MS, JUDGED_MS, timingOf } from "./timing.ts";
 
 /** A system starts empty, and needs this time to fill [ms]. */
 const LEAD_MS = 30_000;
@@ -62,7 +62,7 @@ const COVERED = 0.8;
 /** The peak of all traffic decides a system's limit, so a window has to cover nearly all of it. */
 const ALL_COVERED = 0.99;
 
-/** A brief survey leaves the peak to its run without a repair if the repaired run is judged by this share of the peak's requests. */
+/** A brief survey accepts this share of the peak's requests for a run with a repair. Its run without a repair covers the peak. */
 const BRIEFLY_COVERED = 0.5;
 
 /** The busiest half minute of some traffic. */
@@ -126,12 +126,10 @@ function peakOfWrites(curves: readonly TrafficCurve[], { fromMs, toMs }: Span) {
   };
 }
 
-/** A failure's brief errors are those of the peak if it begins with this share of the highest rate. */
-const ERRORS_COVERED = 0.5;
 /** The usual length of brief errors [ms]. */
 const BRIEF_MS = 10_000;
 
-/** The start at which a failure causes most brief errors, and whether another start comes near it. */
+/** The start at which a failure causes most brief errors, and the share of the highest rate with which another start begins. */
 function peakOfErrors(curves: readonly TrafficCurve[], { fromMs, toMs }: Span) {
   const { corners, rateAt, peakIn } = outlineOf(...curves);
   const rateFrom = (ms: number, forMs: number) => mean(range(ms + 500, ms + forMs, 1000), rateAt) ?? 0;
@@ -141,14 +139,22 @@ function peakOfErrors(curves: readonly TrafficCurve[], { fromMs, toMs }: Span) {
   const atMs =
     greatest(sort(new Set(moments)), (ms: number) => rateFrom(ms, BRIEF_MS) + rateFrom(ms, 1000) / 1000) ??
     fromMs;
-  const rateMin = ERRORS_COVERED * peakIn(fromMs, toMs);
-  return { atMs, isCoveredAt: (ms: number) => peakIn(ms, ms + 999) >= rateMin };
+  const peak = peakIn(fromMs, toMs);
+  return { atMs, coveredAt: (ms: number) => (peak === 0 ? 1 : peakIn(ms, ms + 999) / peak) };
 }
 
 /** The moments at which a failure has to begin, and the traffic whose peak comes too early for any of them. */
 export interface Starts {
   readonly starts: number[];
   readonly tooEarly: string[];
+}
+
+/** The moments at which a failure with a repair begins [ms]. */
+export interface RepairedStarts extends Starts {
+  /** Starts at a peak of writes or of traffic. Their spare may be judged after the spike. */
+  readonly further: number[];
+  /** Those of all starts that are at the peak of the component's requests. There is at least one. */
+  readonly atPeak: number[];
 }
 
 /** Finds the starts at which failures meet the peaks of a scenario. */
@@ -179,11 +185,30 @@ export class Peaks {
   }
 
   /**
+   * All starts of a failure with a repair, for the gate and the survey. Some come early enough for the spare to meet the peak. Health checks
+   * then act before the spike, so one start is at the peak itself.
+   *
+   * @param shiftMs delays the starts for the spare. The further starts would miss a short spike.
+   * @param isBrief leaves out a start if another meets half of its traffic
+   */
+  withRepair(failure: Failure, shiftMs: number, isBrief: boolean): RepairedStarts {
+    const { withinMs } = timingOf(failure, 0, this.scenario.failures?.within);
+    const forSpare = this.ofRequests(failure, withinMs, isBrief);
+    const starts = forSpare.starts.map((ms) => ms + shiftMs);
+    const further = this.ofWrites(failure, starts);
+    const peak = peakOfErrors(this.curvesUsing(failure), this.span);
+    const shareMin = isBrief ? BRIEFLY_COVERED : COVERED;
+    const atPeak = [...starts, ...further].filter((ms) => ms === peak.atMs || peak.coveredAt(ms) >= shareMin);
+    if (atPeak.length > 0) return { ...forSpare, starts, further, atPeak };
+    return { ...forSpare, starts, further: [...further, peak.atMs], atPeak: [peak.atMs] };
+  }
+
+  /**
    * The busiest minute, and the peaks of those of the file's own requests that use the part.
    *
    * @param isBrief of two starts in the same spike, keeps only the busiest minute
    */
-  ofRequests(failure: Failure, withinMs: number, isBrief = false): Starts {
+  private ofRequests(failure: Failure, withinMs: number, isBrief = false): Starts {
     const found: Starts = { starts: [this.busiestMs], tooEarly: [] };
     for (const { name, atMs, coveredFrom } of this.peaksFor(withinMs).ofRequests) {
       const isCovered = found.starts.some((ms) => coveredFrom(ms) >= COVERED);
@@ -229,13 +254,10 @@ export class Peaks {
     return further;
   }
 
-  /** The start that counts a failure's brief errors: the first of these with half the peak rate of the component's requests, or else the peak. */
-  ofErrors(failure: Failure, starts: readonly number[]): number {
-    const curves = curvesOf(this.scenario.traffic).flatMap(([name, curve]) =>
+  private curvesUsing(failure: Failure): TrafficCurve[] {
+    return curvesOf(this.scenario.traffic).flatMap(([name, curve]) =>
       !this.reach.has(name) || isAmong(failure, this.reach.get(name)?.loads) ? curve : [],
     );
-    const { atMs, isCoveredAt } = peakOfErrors(curves, this.span);
-    return starts.find(isCoveredAt) ?? atMs;
   }
 
   /** Whether a failure that begins then reaches into the busiest minute. */

@@ -25,8 +25,8 @@ import { FAILURE_MS } from "./timing.ts";
 import { counterId, dependsOnTraffic, earlyCounterId, TOO_QUIET } from "./window-budgets.ts";
 
 /**
- * What earns a longer run. `screen`: a doubt, until the file's traffic ends; it serves searches. `survey`: any doubt, and any wait that may grow.
- * `gate`: also a goal with too few samples.
+ * What earns a longer run. `screen`: a doubt, until the file's traffic ends; it serves searches. `survey` and `gate`: any doubt, any wait that
+ * may grow, and a goal with too few samples, unless the plan is brief.
  */
 export type Depth = "screen" | "survey" | "gate";
 
@@ -71,12 +71,12 @@ export const prepare = (
 /** Judges the experiments of a failure. The first miss ends it. */
 export async function survival(
   runs: Runs,
-  { experiments, untested }: LastingPlan,
+  { experiments, untested, isBrief }: LastingPlan,
   depth: Depth,
 ): Promise<Survival> {
   const all: Survival[] = [];
   for (const experiment of experiments) {
-    all.push(await follow(runs, experiment, depth));
+    all.push(await follow(runs, experiment, depth, isBrief));
     if (all.at(-1)?.state === "missed") break;
   }
   const worst = greatest(all, ({ state }) => GOAL_STATES.indexOf(state)) as Survival;
@@ -97,11 +97,11 @@ async function finished(runs: Runs, task: PlannedRun): Promise<FinishedRun | str
   return completeRun(runs, task);
 }
 
-async function follow(runs: Runs, experiment: LastingExperiment, depth: Depth): Promise<Survival> {
+async function follow(runs: Runs, experiment: LastingExperiment, depth: Depth, isBrief: boolean): Promise<Survival> {
   const run = experiment.tooLarge ?? (await finished(runs, experiment.broken));
   if (typeof run === "string") return notRun(runs, experiment, run);
   if (run.replication.tooCoarse)
-    return follow(runs, atNeededScale(experiment, run.replication.tooCoarse), depth);
+    return follow(runs, atNeededScale(experiment, run.replication.tooCoarse), depth, isBrief);
   const all = readingsOf(experiment, run);
   const isBeyondFile = experiment.judged.toMs > (runs.scenarioAt([]) as Scenario).run.to;
   const mayBeUsual = ({ goal, addedFor, isOfPeak }: Reading) =>
@@ -113,7 +113,7 @@ async function follow(runs: Runs, experiment: LastingExperiment, depth: Depth): 
   const usual = needsUsual ? await finished(runs, experiment.baseline) : undefined;
   if (typeof usual === "string") return notRun(runs, experiment, usual);
   if (usual?.replication.tooCoarse)
-    return follow(runs, atNeededScale(experiment, usual.replication.tooCoarse), depth);
+    return follow(runs, atNeededScale(experiment, usual.replication.tooCoarse), depth, isBrief);
   const usualReadings = usual ? readingsOf(experiment, usual) : [];
   const own = all.filter((reading) => {
     const before = usualReadings.find(({ figure }) => figure.id === reading.figure.id);
@@ -135,10 +135,10 @@ async function follow(runs: Runs, experiment: LastingExperiment, depth: Depth): 
   const wantsMore = own.some(({ goal, goesOn, doubt, isGrowing, isThin }) => {
     if (depth === "screen") return goesOn && doubt !== undefined && !isBeyondFile;
     const mayGrow = isGrowing || isNearlyFull(run.result, limitedQueue(goal), experiment.judged);
-    return goesOn && (doubt !== undefined || mayGrow || (isThin && depth === "gate"));
+    return goesOn && (doubt !== undefined || mayGrow || (isThin && !isBrief));
   });
   const longer = found.state !== "missed" && wantsMore ? experiment.longer() : undefined;
-  return longer === undefined ? found : follow(runs, longer, depth);
+  return longer === undefined ? found : follow(runs, longer, depth, isBrief);
 }
 
 /** The budgets that depend on the traffic and have no window left in which the baseline meets them, as doubts. */

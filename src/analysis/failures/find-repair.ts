@@ -57,7 +57,7 @@ export async function findRepair(
   options: RepairOptions & Pick<SurveyOptions, "seed"> & { readonly runsMax?: number } = {},
 ): Promise<Repair | undefined> {
   // No caller shows the errors of these rows.
-  const brief = { ...options, isCountedAtPeak: () => false };
+  const brief = { ...options };
   const survey = await surveyFailures(trials, { ...brief, failures });
   const ids = survey.rows.map(({ id }) => id);
   const repair = await new RepairSearch(trials, survey, brief).complete(

@@ -78,11 +78,12 @@ export class Gate {
     const planner = new LastingPlanner(trials);
     const repaired = open.map((gateRow) => {
       const { entry, survivals } = gateRow;
-      const { atPeaks = [], atWrites = [] } = starts.get(entry.failure.id) ?? {};
+      const { forSpare = [], further = [], atPeakMs = [] } = starts.get(entry.failure.id) ?? {};
       const asJudged = (one: FailureRow) => (entry.mustKeepData ? one : withoutLimitedLoss(one));
       const row =
-        atPeaks[0] && mergedStarts({ atPeaks: atPeaks.map(asJudged), atWrites: atWrites.map(asJudged) });
-      const others = [...atPeaks, ...atWrites].map((one) => gateRunOf(entry, one, survey));
+        forSpare[0] &&
+        mergedStarts({ forSpare: forSpare.map(asJudged), further: further.map(asJudged), atPeakMs });
+      const others = [...forSpare, ...further].map((one) => gateRunOf(entry, one, survey));
       const runOf = (one: FailureRow | undefined) => withRisk(entry, gateRunOf(entry, one, survey), others);
       const isMissed = judgeFailure([runOf(row)], entry.accepted).misses > 0;
       // Minutes of a broken part depend little on the seed, so one run that meets all goals is enough.

@@ -3,16 +3,26 @@ import { FAILURE_VERDICTS } from "../../result/ask/failure-verdicts.ts";
 import { type FailureRow, NOTABLE_LOSS } from "../../result/ask/failures.ts";
 import { isContained, isSurvived, verdictOf, worstLoss, worstRow } from "./verdict.ts";
 
-/** The rows of one failure: those whose spare is judged at a peak, and those that begin at the highest rate of writes. */
+/** The rows of one failure, by the purpose of their starts. `Peaks.withRepair` describes these. */
 export interface RowsByStart {
-  readonly atPeaks: readonly FailureRow[];
-  readonly atWrites: readonly FailureRow[];
+  readonly forSpare: readonly FailureRow[];
+  readonly further: readonly FailureRow[];
+  readonly atPeakMs: readonly number[];
 }
 
-/** A failure at the highest rate of writes may be judged after the spike is over, so it is shown only for a worse outcome or more lost data. */
-const worstStart = ({ atPeaks, atWrites }: RowsByStart, preferred = worstRow(atPeaks)): FailureRow =>
+/** The row of a failure, for the gate and the survey: its worst start, with the errors at the peak. */
+export function rowOfStarts(starts: RowsByStart): FailureRow {
+  const { forSpare, further, atPeakMs } = starts;
+  const rows = [...forSpare, ...further];
+  const worst = worstOf([preferredOf(forSpare), ...rows]);
+  const atPeak = [worst, ...rows].find(({ atMs }) => atPeakMs.includes(atMs)) ?? worst;
+  return withErrorsOf(atPeak, worst);
+}
+
+/** A further start may be judged after the spike is over, so it replaces the first row only for a worse outcome or more lost data. */
+const worstOf = (rows: readonly FailureRow[]): FailureRow =>
   sort(
-    [preferred, ...atPeaks, ...atWrites],
+    rows,
     (row) => Number(isContained(row)) + Number(isSurvived(row)),
     (row) => (isSurvived(row) ? 0 : FAILURE_VERDICTS.indexOf(row.verdict)),
     ({ missed }) => -missed.data.length,
@@ -22,42 +32,38 @@ const worstStart = ({ atPeaks, atWrites }: RowsByStart, preferred = worstRow(atP
 /** Lasting errors count as equal from this share of the higher rate on. */
 const SIMILAR = 0.8;
 
-/** The start with most errors may be judged after the spike. So a survey prefers one with the same outcome and a much higher rate of lasting errors. */
-export function shownStart(starts: RowsByStart): FailureRow {
-  const worst = worstRow(starts.atPeaks);
+/** The start with most errors may be judged after the spike. So one with the same outcome and a much higher rate of lasting errors is preferred. */
+function preferredOf(rows: readonly FailureRow[]): FailureRow {
+  const worst = worstRow(rows);
   const lastingOf = (row: FailureRow) => worstLoss(row, "settled");
-  const higher = starts.atPeaks.filter(
+  const higher = rows.filter(
     (row) =>
       row.verdict === worst.verdict &&
       lastingOf(row) >= NOTABLE_LOSS &&
       SIMILAR * lastingOf(row) > lastingOf(worst),
   );
-  return worstStart(starts, greatest(higher, lastingOf));
+  return greatest(higher, lastingOf) ?? worst;
 }
 
-/**
- * A row with the errors of its failure at the peak, if these are more. That run is judged after the spike, so it decides the row only if its
- * outcome is worse.
- */
-export function withErrorsOf(atPeak: FailureRow, row: FailureRow): FailureRow {
+/** A row without lasting errors takes those of its failure at the peak, if these are more. */
+function withErrorsOf(atPeak: FailureRow, row: FailureRow): FailureRow {
   const { atMs, command, lostRequests, lossesEndMs, strip } = atPeak;
-  const peakRun = { atMs, command };
-  if (worstStart({ atPeaks: [row], atWrites: [atPeak] }) === atPeak) return { ...atPeak, peakRun };
-  if (lostRequests <= row.lostRequests) return row;
-  const steps = row.steps.map((step) => ({
-    ...step,
-    during: atPeak.steps.find((other) => other.step === step.step)?.during ?? 0,
-  }));
-  const merged = { ...row, peakRun, lostRequests, lossesEndMs, strip, steps };
+  if (lostRequests <= row.lostRequests || worstLoss(row, "settled") >= NOTABLE_LOSS) return row;
+  const steps = row.steps.map((step) => {
+    const { during = 0, expected = 0, outside } = atPeak.steps.find((other) => other.step === step.step) ?? {};
+    return outside === undefined ? { ...step, during, expected } : { ...step, during, expected, outside };
+  });
+  const merged = { ...row, peakRun: { atMs, command }, lostRequests, lossesEndMs, strip, steps };
   return isSurvived(row) ? { ...merged, verdict: verdictOf(merged) } : merged;
 }
 
-/** The worst row, with the risks to data and the worst value of each provoked budget from all starts. */
+/** The row of a failure, with the doubts, the risks to data and the worst value of each provoked budget from all starts. */
 export function mergedStarts(starts: RowsByStart): FailureRow {
-  const worst = worstStart(starts);
-  const rows = [worst, ...starts.atPeaks, ...starts.atWrites];
-  const union = (namesOf: (row: FailureRow) => string[] | undefined) => [
-    ...new Set(rows.flatMap((row) => namesOf(row) ?? [])),
+  const worst = rowOfStarts(starts);
+  const rows = [worst, ...starts.forSpare, ...starts.further];
+  const withDoubts = [worst, worstRow(starts.forSpare)];
+  const union = (namesOf: (row: FailureRow) => string[] | undefined, among = rows) => [
+    ...new Set(among.flatMap((row) => namesOf(row) ?? [])),
   ];
   const readings = sort(
     rows.flatMap(({ provoked = [], command }) => provoked.map((reading) => ({ ...reading, command }))),
@@ -68,7 +74,12 @@ export function mergedStarts(starts: RowsByStart): FailureRow {
     ...worst,
     exposed: union((row) => row.exposed),
     exposedWithinLimits: union((row) => row.exposedWithinLimits),
-    undecided: { ...worst.undecided, data: union((row) => row.undecided.data) },
+    undecided: {
+      ...worst.undecided,
+      settled: union((row) => row.undecided.settled, withDoubts),
+      after: union((row) => row.undecided.after, withDoubts),
+      data: union((row) => row.undecided.data),
+    },
     provoked: groups(readings, ({ id }) => id).flatMap(([, same]) => same.slice(0, 1)),
   };
 }

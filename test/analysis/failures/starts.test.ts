@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { leftToGate } from "../../../src/analysis/experiment/left-to-gate.ts";
 import { Peaks } from "../../../src/analysis/experiment/peaks.ts";
 import { Gate } from "../../../src/analysis/failures/gate.ts";
-import { withErrorsOf } from "../../../src/analysis/failures/worst-start.ts";
+import { rowOfStarts } from "../../../src/analysis/failures/worst-start.ts";
 import type { FailureRow } from "../../../src/result/ask/failures.ts";
 import { acceptLines } from "../../../src/result/text/accept-entry.ts";
 import { allFailures, type Failure } from "../../../src/scenario/failures/catalogue.ts";
@@ -42,10 +42,10 @@ function peaksOf(id: string, ...overrides: string[]) {
 test("a survey tries a spike with one start, unless the file requires the failure", async () => {
   const runsWith = async (...more: string[]) => {
     const trials = shopTrials([...SETS, `traffic.buy.rounds=${spike("40s", 10, "80s")}`, ...more]);
-    await surveyed(["replica/set-00/down"], trials, { isCountedAtPeak: () => false });
+    await surveyed(["replica/set-00/down"], trials);
     return trials.runs;
   };
-  expect([await runsWith(), await runsWith("failures.survive=[replica/set-01]")]).toEqual([3, 6]);
+  expect([await runsWith(), await runsWith("failures.survive=[replica/set-01]")]).toEqual([5, 8]);
 });
 
 /** The busiest minute begins at the foot of this spike, whose peak is at 55 s. */
@@ -58,45 +58,36 @@ const FOOT = [
   "traffic={buy: {background: [{rate: 2/s}], rounds: [{name: sale, at: 40s, frames: [{after: 0s, rate: 0/s}, {after: 15s, rate: 30/s}, {after: 60s, rate: 10/s}]}]}}",
 ];
 
-async function surveyedRow(id: string, overrides: string[], isCountedAtPeak: boolean) {
-  const trials = shopTrials(overrides);
-  const { rows } = await surveyed([id], trials, { isCountedAtPeak: () => isCountedAtPeak });
-  return { ...(rows[0] as FailureRow), runs: trials.runs };
-}
+test.each([
+  ["a further run", "server/stock/down", 55_000],
+  ["the run at the peak of writes", LEADER, 56_000],
+])("brief errors at the foot of a spike are counted again by %s", async (_, id, atMs) => {
+  const { rows } = await surveyed([id], shopTrials(FOOT));
+  expect(rows).toMatchObject([{ verdict: "short gap", atMs: 40_000, peakRun: { atMs } }]);
+});
 
 test.each([
-  ["a run with its baseline", "server/stock/down", 2, 55_000],
-  ["the run at the peak of writes", LEADER, 0, 56_000],
-])("brief errors at the foot of a spike are counted again by %s", async (_, id, furtherRuns, atMs) => {
-  const [atFoot, row] = [await surveyedRow(id, FOOT, false), await surveyedRow(id, FOOT, true)];
-  const { budgets, lasting, runs } = atFoot;
-  expect(row).toMatchObject({ verdict: "short gap", peakRun: { atMs }, runs: runs + furtherRuns });
-  expect(row).toMatchObject({ atMs: 40_000, budgets, lasting });
-  expect(row.lostRequests).toBeGreaterThan(atFoot.lostRequests);
-});
-
-test("a failure that begins with half of the peak rate gets no further run", async () => {
-  const high = [...FOOT, "traffic.buy.background=[{rate: 30/s}]"];
-  expect(await surveyedRow("server/stock/down", high, true)).toEqual(
-    await surveyedRow("server/stock/down", high, false),
-  );
-});
-
-test("a failure with lasting errors gets no run at the peak", async () => {
-  const trials = shopTrials(FOOT);
-  await surveyed(["set/set-00/down"], trials);
-  expect(trials.runs).toBe(2);
+  [2, [55_000]],
+  [200, []],
+])("with %i requests a second before a spike, a failure gets the further starts %j", (rate, further) => {
+  const scenario = shop([...FOOT, `traffic.buy.background=[{rate: ${rate}/s}]`]);
+  const failure = allFailures(scenario).find(({ id }) => id === "server/stock/down") as Failure;
+  const peaks = new Peaks(scenario, { fromMs: 0, toMs: scenario.run.to });
+  for (const isBrief of [true, false])
+    expect(peaks.withRepair(failure, 0, isBrief)).toMatchObject({ further });
 });
 
 test("the run at the peak decides a row only if its outcome is worse", async () => {
   const [row] = (await surveyed(["server/web/slow"])).rows as [FailureRow];
   const atPeak = { ...row, atMs: 45_000, lostRequests: 50 };
   const weak = { ...row, verdict: "spare fails" } as const;
-  expect(withErrorsOf({ ...atPeak, verdict: "spreads" }, weak)).toMatchObject({
+  const shownWith = (further: FailureRow) =>
+    rowOfStarts({ forSpare: [weak], further: [further], atPeakMs: [45_000] });
+  expect(shownWith({ ...atPeak, verdict: "spreads" })).toMatchObject({
     verdict: "spreads",
     atMs: 45_000,
   });
-  expect(withErrorsOf(atPeak, weak)).toMatchObject({
+  expect(shownWith(atPeak)).toMatchObject({
     verdict: "spare fails",
     atMs: row.atMs,
     lostRequests: 50,

@@ -1,9 +1,13 @@
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
+import { Gate } from "../../../src/analysis/failures/gate.ts";
+import type { GateRow } from "../../../src/analysis/failures/gate-row.ts";
 import { type SurveyOptions, surveyFailures } from "../../../src/analysis/failures/survey.ts";
 import { windowOf } from "../../../src/analysis/search/base-run.ts";
 import { memoryStore } from "../../../src/analysis/search/memory-store.ts";
 import { Trials } from "../../../src/analysis/search/trials.ts";
+import { hongbao } from "../../../src/result/text/command-text.ts";
 import { allFailures, failuresNamed } from "../../../src/scenario/failures/catalogue.ts";
+import { requiredFailures } from "../../../src/scenario/failures/required.ts";
 import { InputError } from "../../../src/scenario/input-error.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
@@ -73,4 +77,13 @@ export function surveyed(patterns: readonly string[], trials = shopTrials(), opt
     failures: patterns.flatMap((pattern) => failuresNamed(all, pattern)),
     ...options,
   });
+}
+
+/** The gate's verdict on its first failure, with its first seed, and the rows that it saw. Their commands are those of a survey. */
+export async function gated(trials: Trials) {
+  const required = requiredFailures(trials.scenarioAt([]) as Scenario);
+  const gate = new Gate(required, (flags) => hongbao("run", "FILE", ...flags));
+  await gate.addSeed(trials, "1");
+  const row = gate.rows[0] as GateRow;
+  return { ...gate.verdictOf(row), seen: row.seen };
 }
