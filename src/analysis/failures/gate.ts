@@ -89,7 +89,7 @@ export class Gate {
       // Minutes of a broken part depend little on the seed, so one run that meets all goals is enough.
       const mustLast =
         entry.rule === "survive" && survivals[0]?.state !== "met" && !(isMissed && isVerdictEnough);
-      const plan = row && row.unused === undefined && mustLast && planner.plan(entry.failure, seed, shiftMs);
+      const plan = row && !row.lacksRun && row.unused === undefined && mustLast && planner.plan(entry.failure, seed, shiftMs);
       return { gateRow, row, plan, isMissed, runOf };
     });
     await prepare(
@@ -177,6 +177,7 @@ function gateRunOf(
   if (row === undefined) return { why: `not run: ${survey.notRun.find(({ id }) => id === failure.id)?.why}` };
   if (row.unused !== undefined) return { why: `not in use: ${row.unused}` };
   const { lasting } = row;
+  if (row.lacksRun && lasting === undefined) return { why: `not run: ${row.untested}` };
   const mustSurvive = rule === "survive";
   const goalsIn = (goals: FailureRow["missed"]) =>
     judgedGoals(mustSurvive ? goals : { ...goals, settled: [] });

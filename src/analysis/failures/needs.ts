@@ -59,11 +59,11 @@ export function withNeeds(
         errorShare(counts.step, isDataCentre ? settled : during, counts.otherErrors) /
         shareOf(counts, "other"),
     ) ?? 0;
-  const hasSpread = lostOutside > 0 && (!isDataCentre || hasCascade(experiment, result));
+  const hasSpread = lostOutside > 0 && (!isDataCentre || hasCascade(experiment, result, baseline.result));
   const canMove = isDataCentre || counted.some(({ movable }) => movable > 0);
   const failing = steps.filter((step) => step.settled >= NOTABLE_LOSS);
   const isUsed = (service: string) => failing.some(({ step }) => reach.get(step)?.uses.has(service));
-  const overloaded = failing.length > 0 ? overloadedServices(experiment, result, isUsed) : [];
+  const overloaded = failing.length > 0 ? overloadedServices(experiment, result, baseline.result, isUsed) : [];
   return {
     steps: steps.map((row) => ({
       ...row,
