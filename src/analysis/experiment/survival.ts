@@ -97,7 +97,12 @@ async function finished(runs: Runs, task: PlannedRun): Promise<FinishedRun | str
   return completeRun(runs, task);
 }
 
-async function follow(runs: Runs, experiment: LastingExperiment, depth: Depth, isBrief: boolean): Promise<Survival> {
+async function follow(
+  runs: Runs,
+  experiment: LastingExperiment,
+  depth: Depth,
+  isBrief: boolean,
+): Promise<Survival> {
   const run = experiment.tooLarge ?? (await finished(runs, experiment.broken));
   if (typeof run === "string") return notRun(runs, experiment, run);
   if (run.replication.tooCoarse)

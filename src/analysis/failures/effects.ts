@@ -30,6 +30,7 @@ import {
   isUndecided,
   tooQuietFor,
 } from "../experiment/window-budgets.ts";
+import { type BrokenRuns, lastingErrorRate, retriesOutlast } from "./lasting-errors.ts";
 import { withNeeds } from "./needs.ts";
 import { observationsOf } from "./observations.ts";
 import { effectsOnGoals } from "./provoked.ts";
@@ -37,6 +38,7 @@ import { effectsOnGoals } from "./provoked.ts";
 export type Effects = Pick<
   FailureRow,
   | "steps"
+  | "retriesOutlast"
   | "hasSpare"
   | "lostRequests"
   | "lostOutside"
@@ -71,16 +73,16 @@ export const stepsWithTraffic = (result: Result): Step[] =>
 /** What a failure changed: the difference between its run and the run without faults. */
 export function effectsOf(
   experiment: FailureExperiment,
-  run: FinishedRun,
+  runs: BrokenRuns,
   baseline: FinishedRun,
   reach: ReadonlyMap<string, Reach>,
 ): Effects {
   const { timing, broken } = experiment;
-  const { result } = run;
+  const { result } = runs.repaired;
   const { result: usual } = baseline;
   const { during, settled, after, whole } = windowsOf(timing);
   const steps = stepsWithTraffic(usual);
-  const lostIn = (span: Span, step: string, answers: "any" | "full" = "any") => {
+  const lostInRun = (run: FinishedRun, span: Span, step: string, answers: "any" | "full" = "any") => {
     const counter = counterId(answers, step);
     const now = outcomesIn(run, counter, span);
     const before = outcomesIn(baseline, counter, span);
@@ -88,6 +90,7 @@ export function effectsOf(
     // During the failure, fewer requests may only mean slower answers.
     return Math.max(moreLost(now, before), unsent === 1 || span.fromMs >= during.toMs ? unsent : 0);
   };
+  const lostIn = (span: Span, step: string) => lostInRun(runs.repaired, span, step);
   const more = (countOf: (of: Result) => number) =>
     beyondChance(countOf(result), countOf(usual), result.scale.k);
   const bars = range(whole.fromMs, whole.toMs - ENDING_MS, BAR_MS).map((ms) => ({
@@ -100,16 +103,17 @@ export function effectsOf(
   const losses = steps.map((step) => ({
     step,
     during: lostIn(during, step),
-    settled: lostIn(settled, step),
+    settled: lastingErrorRate(runs, step, timing, (run, span) => lostInRun(run, span, step)),
     after: lostIn(after, step),
-    degraded: Math.max(0, lostIn(during, step, "full") - lostIn(during, step)),
+    degraded: Math.max(0, lostInRun(runs.repaired, during, step, "full") - lostIn(during, step)),
     slowP99Ms: slowP99Ms(result, usual, step, during),
   }));
   // With little traffic, chance may explain each bar of errors that last until the repair.
   const lastingMs = losses.some((loss) => loss.settled > 0) ? timing.forMs : 0;
   const endMs = lossesEndMs(lost);
   return {
-    ...withNeeds(losses, experiment, run, baseline, reach),
+    ...withNeeds(losses, experiment, runs, baseline, reach),
+    ...(retriesOutlast(result, steps, timing) && { retriesOutlast: true }),
     lostRequests: more((of) => unansweredRequests(of).value),
     strip: { lost, overdue: bars.map((bar) => more((of) => overdueAt(of, bar.fromMs))) },
     lossesEndMs: endMs === null ? null : Math.max(endMs, lastingMs),

@@ -27,7 +27,7 @@ export const REPAIR_RUNS = 60;
 /** Maximum number of times that the loop adds changes. */
 const ROUNDS = 4;
 
-type RepairOptions = Pick<SurveyOptions, "shiftMs" | "commandOf" | "isCountedAtPeak"> &
+type RepairOptions = Pick<SurveyOptions, "shiftMs" | "commandOf"> &
   Partial<Pick<LoopTerms, "allows" | "seeds">>;
 
 /** Failures with a change. */
@@ -56,11 +56,9 @@ export async function findRepair(
   failures: readonly Failure[],
   options: RepairOptions & Pick<SurveyOptions, "seed"> & { readonly runsMax?: number } = {},
 ): Promise<Repair | undefined> {
-  // No caller shows the errors of these rows.
-  const brief = { ...options };
-  const survey = await surveyFailures(trials, { ...brief, failures });
+  const survey = await surveyFailures(trials, { ...options, failures });
   const ids = survey.rows.map(({ id }) => id);
-  const repair = await new RepairSearch(trials, survey, brief).complete(
+  const repair = await new RepairSearch(trials, survey, options).complete(
     ids,
     [],
     options.runsMax ?? REPAIR_RUNS,

@@ -89,7 +89,12 @@ export class Gate {
       // Minutes of a broken part depend little on the seed, so one run that meets all goals is enough.
       const mustLast =
         entry.rule === "survive" && survivals[0]?.state !== "met" && !(isMissed && isVerdictEnough);
-      const plan = row && !row.lacksRun && row.unused === undefined && mustLast && planner.plan(entry.failure, seed, shiftMs);
+      const plan =
+        row &&
+        !row.lacksRun &&
+        row.unused === undefined &&
+        mustLast &&
+        planner.plan(entry.failure, seed, shiftMs);
       return { gateRow, row, plan, isMissed, runOf };
     });
     await prepare(

@@ -3,6 +3,7 @@ import { max, sum } from "d3-array";
 import { type FailureRow, NOTABLE_LOSS } from "../../result/ask/failures.ts";
 import type { RequestsBySet } from "../../result/schema/fault-hit.ts";
 import type { Span } from "../../result/span.ts";
+import { customStep } from "../../result/steps.ts";
 import { isAmong, type Reach } from "../../scenario/failures/reach.ts";
 import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import type { FailureExperiment } from "../experiment/failure.ts";
@@ -11,31 +12,37 @@ import type { FinishedRun } from "../experiment/runs.ts";
 import { windowsOf } from "../experiment/timing.ts";
 import { counterId } from "../experiment/window-budgets.ts";
 import { hasCascade, overloadedServices } from "./cascade.ts";
+import { type BrokenRuns, lastingErrorRate } from "./lasting-errors.ts";
 
 type StepRow = FailureRow["steps"][number];
+type ErrorGroup = keyof Pick<RequestsBySet, "unmaskedErrors" | "otherErrors">;
 
 /** Adds to each request type how it depends on the component. The run has counted that for sets. For other components, the file says it. */
 export function withNeeds(
   steps: readonly Omit<StepRow, "expected" | "isBystander">[],
   experiment: FailureExperiment,
-  run: FinishedRun,
+  runs: BrokenRuns,
   baseline: FinishedRun,
   reach: ReadonlyMap<string, Reach>,
 ): Pick<FailureRow, "steps" | "hasSpare" | "lostOutside" | "overloaded"> {
   const { failure, timing } = experiment;
-  const { result } = run;
-  const { during, settled } = windowsOf(timing);
+  const { result } = runs.repaired;
+  const { during } = windowsOf(timing);
   const isDataCentre = failure.group === "campus" && failure.isOfSets === true;
   const isNeededBy = (step: string) => isAmong(failure, reach.get(step)?.needs);
   // All faults of a failure hit the same sets.
   const recorded = failure.isOfSets ? result.incidents?.[0]?.requestsBySet : undefined;
   const counted = recorded?.filter(({ step }) => isNeededBy(step)) ?? [];
-  const errorShare = (step: string, span: Span, ...series: number[][]) => {
+  const errorShare = (run: FinishedRun, span: Span, step: string, groups: readonly ErrorGroup[]) => {
     const counter = counterId("any", step);
-    const first = (span.fromMs - during.fromMs) / STEP_WINDOW_MS;
-    const lost = sum(series, (errors) => sum(errors.slice(first))) / result.scale.k;
+    const counts = run.result.incidents?.[0]?.requestsBySet?.find((one) => one.step === step);
+    const seconds = [span.fromMs, span.toMs].map((ms) => (ms - during.fromMs) / STEP_WINDOW_MS);
+    const lost = sum(groups, (group) => sum(counts?.[group].slice(...seconds) ?? [])) / result.scale.k;
     return moreLost({ ...outcomesIn(run, counter, span), lost }, outcomesIn(baseline, counter, span));
   };
+  const lastingShare = (step: string, ...groups: ErrorGroup[]) =>
+    lastingErrorRate(runs, customStep(step), timing, (run, span) => errorShare(run, span, step, groups));
+  const outsideShare = (step: string) => errorShare(runs.repaired, during, step, ["otherErrors"]);
 
   const needsOf = ({ step, settled: lost }: (typeof steps)[number]) => {
     const counts = counted.find((one) => one.step === step);
@@ -47,8 +54,8 @@ export function withNeeds(
     const isAllAvoidable = failure.hasSpare || (counts.bound === 0 && lost === 1);
     return {
       expected: failure.share * shareOf(counts, "bound"),
-      avoidable: isAllAvoidable ? lost : errorShare(step, settled, counts.unmaskedErrors, counts.otherErrors),
-      outside: errorShare(step, during, counts.otherErrors),
+      avoidable: isAllAvoidable ? lost : lastingShare(step, "unmaskedErrors", "otherErrors"),
+      outside: outsideShare(step),
     };
   };
 
@@ -56,14 +63,15 @@ export function withNeeds(
     max(
       counted.filter(({ other }) => other > 0),
       (counts) =>
-        errorShare(counts.step, isDataCentre ? settled : during, counts.otherErrors) /
+        (isDataCentre ? lastingShare(counts.step, "otherErrors") : outsideShare(counts.step)) /
         shareOf(counts, "other"),
     ) ?? 0;
   const hasSpread = lostOutside > 0 && (!isDataCentre || hasCascade(experiment, result, baseline.result));
   const canMove = isDataCentre || counted.some(({ movable }) => movable > 0);
   const failing = steps.filter((step) => step.settled >= NOTABLE_LOSS);
   const isUsed = (service: string) => failing.some(({ step }) => reach.get(step)?.uses.has(service));
-  const overloaded = failing.length > 0 ? overloadedServices(experiment, result, baseline.result, isUsed) : [];
+  const overloaded =
+    failing.length > 0 ? overloadedServices(experiment, result, baseline.result, isUsed) : [];
   return {
     steps: steps.map((row) => ({
       ...row,

@@ -27,7 +27,8 @@ const exceedsShare = ({ during, expected, avoidable }: FailureRow["steps"][numbe
 export const outlastsRun = (row: Effects): boolean =>
   worstLoss(row, "after") >= NOTABLE_LOSS || row.data.missing > 0;
 
-const isHarmed = (row: Effects): boolean => worstLoss(row) > 0 || Object.values(row.missed).flat().length > 0;
+const isHarmed = (row: Effects): boolean =>
+  worstLoss(row) + worstLoss(row, "settled") > 0 || Object.values(row.missed).flat().length > 0;
 
 /** The first rule that fits is the verdict. */
 const RULES: Readonly<Record<FailureVerdict, (row: Judged) => boolean>> = {

@@ -50,7 +50,11 @@ function withErrorsOf(atPeak: FailureRow, row: FailureRow): FailureRow {
   const { atMs, command, lostRequests, lossesEndMs, strip } = atPeak;
   if (lostRequests <= row.lostRequests || worstLoss(row, "settled") >= NOTABLE_LOSS) return row;
   const steps = row.steps.map((step) => {
-    const { during = 0, expected = 0, outside } = atPeak.steps.find((other) => other.step === step.step) ?? {};
+    const {
+      during = 0,
+      expected = 0,
+      outside,
+    } = atPeak.steps.find((other) => other.step === step.step) ?? {};
     return outside === undefined ? { ...step, during, expected } : { ...step, during, expected, outside };
   });
   const merged = { ...row, peakRun: { atMs, command }, lostRequests, lossesEndMs, strip, steps };
