@@ -62,6 +62,12 @@ export function goalsOf(
   });
 }
 
+/** A budget of a run that was cut short. Its value would count open requests as errors, and time that was never simulated. */
+export function withoutVerdict({ id, figure, text, unit, max, min, severity, errorsCountAsMs }: Goal): Goal {
+  const goal = { id, figure, text, unit, value: null, max, min, severity, isKept: null, worst: null };
+  return errorsCountAsMs === undefined ? goal : { ...goal, errorsCountAsMs };
+}
+
 /** How errors bear on the verdict on a latency. */
 function errorsOf(budget: Budget, figure: Figure): Pick<Goal, "ignoredErrors" | "isMissedByErrors"> {
   const ignoredErrors = ignoredShare([figure]);

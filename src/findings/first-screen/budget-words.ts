@@ -122,7 +122,7 @@ function uncountedErrorsText({ result, goal, budget }: GoalContext): string {
 function valueText(context: GoalContext): Sentence {
   const { result, goal, place } = context;
   const figure = figureOfGoal(result, goal);
-  if (goal.value === null) return [figure === "latency" ? "too few requests" : "no data"];
+  if (goal.value === null) return [figure === "latency" && result.complete ? "too few requests" : "no data"];
   const value = withText(sumAt(result, "goals", place, "value"), (number) =>
     figureText(number, goal.unit, goal.min, goal.max),
   );

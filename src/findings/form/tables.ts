@@ -1,6 +1,7 @@
 import { sort, sum } from "d3-array";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
 import { scaledCountText } from "../../result/derived/significance.ts";
+import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import { countText, durationText, percentText } from "../../result/number-text.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
@@ -116,10 +117,11 @@ export function goalsTable(
 /** The columns on degraded responses and on the two kinds of errors are left out where they would say little. */
 export function requestsTable(result: Result): ReportTable {
   const all = stepsOf(result).map((step) => {
-    const { offered, refused, failed, inFlight } = result.totals[step];
+    const { offered } = result.totals[step];
+    const refused = sum(Object.values(result.totals[step].refused));
     const counts = {
-      refused: sum(Object.values(refused)),
-      failed: sum(Object.values(failed)) + inFlight,
+      refused,
+      failed: unansweredRequests(result, step).value - refused,
       degraded: degradedAnswers(result, step).value,
     };
     return { step, offered, errors: counts.refused + counts.failed, ...counts };

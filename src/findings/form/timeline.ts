@@ -1,14 +1,22 @@
 import { sort } from "d3-array";
 import { WINDOW_MS } from "../../result/derived/loss-windows.ts";
 import { outagesOf } from "../../result/derived/outages.ts";
+import { countText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { mergedSpans } from "../../result/span.ts";
-import { type FormattedNumber, joined, msg, type Sentence, withTimeText } from "../../result/text/message.ts";
+import {
+  type FormattedNumber,
+  joined,
+  msg,
+  type Sentence,
+  sumAt,
+  withTimeText,
+} from "../../result/text/message.ts";
 import { faultGroupsOf } from "../first-screen/fault-groups.ts";
 import type { Moment } from "../moments/moment.ts";
 import { momentsOf } from "../moments/moments.ts";
 import { LEAD_MS } from "../run/outage.ts";
-import { present } from "./cells.ts";
+import { countIn, present } from "./cells.ts";
 import { databaseEntries } from "./database-entries.ts";
 import { effectsOf } from "./fault-effects.ts";
 
@@ -108,7 +116,12 @@ export function timelineOf(result: Result): TimelineEntry[] {
       detail.length > 0 && { event: "reach", atMs, part, text: detail, isDetail: true },
     ]);
   });
-  const all = inOrder([...entries, ...databaseEntries(result), ...outlastedEntries(result, moments)]);
+  const all = inOrder([
+    ...entries,
+    ...databaseEntries(result),
+    ...outlastedEntries(result, moments),
+    ...earlyEnd(result),
+  ]);
   const rankOf = ({ event }: Entry) => (MAIN.includes(event) ? MAIN.indexOf(event) : MAIN.length);
   const shown = new Set(
     sort(
@@ -117,6 +130,15 @@ export function timelineOf(result: Result): TimelineEntry[] {
     ).slice(0, ENTRIES_MAX),
   );
   return all.map((entry) => ({ label: EVENT_LABELS[entry.event], ...entry, isDetail: !shown.has(entry) }));
+}
+
+/** The end of a run that was cut short. */
+function earlyEnd(result: Result): Entry[] {
+  if (result.complete) return [];
+  const endedMs = sumAt(result, "clock", "endedMs");
+  const open = countIn(result, sumAt(result, "totals", "*", "inFlight"), countText);
+  const text = msg`the run stops early; open requests: ${open}`;
+  return [{ event: "over", atMs: endedMs.value, at: withTimeText(result, endedMs), text }];
 }
 
 /** A recovery is dated in whole seconds, and follows the failover of its second. */

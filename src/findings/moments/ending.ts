@@ -16,12 +16,16 @@ import { lossWords, unprocessedMessages } from "../undelivered.ts";
 import { type Moment, moment, startOf, timesOf } from "./moment.ts";
 
 /** The end of each outage, and of the lag of payments and of each of the scenario's own queues. */
-export const ends = (result: Result, outages: readonly ErrorPeriod[]): Moment[] => [
-  ...recoveries(result, outages),
-  ...noRecovery(result, outages),
-  ...moneyEnd(result),
-  ...lateQueues(result).map((queue) => queueEnd(result, queue)),
-];
+export function ends(result: Result, outages: readonly ErrorPeriod[]): Moment[] {
+  const all = [
+    ...recoveries(result, outages),
+    ...noRecovery(result, outages),
+    ...moneyEnd(result),
+    ...lateQueues(result).map((queue) => queueEnd(result, queue)),
+  ];
+  // A run that was cut short does not show what fails to recover.
+  return result.complete ? all : all.filter(({ event }) => event !== "unrecovered");
+}
 
 /** While messages expire, the oldest that are left have at least this share of the `ttl`. */
 const NEARLY_EXPIRED = 0.9;

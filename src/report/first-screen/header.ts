@@ -4,10 +4,11 @@ import { finerCommand } from "../../findings/form/commands.ts";
 import { namesPart } from "../../findings/form/miss-rows.ts";
 import { titleOf } from "../../findings/form/title.ts";
 import { peakText, verdictOf } from "../../findings/form/verdict.ts";
+import { availabilityOf } from "../../result/derived/unanswered.ts";
 import { percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Explanation, Line, Note } from "../../result/schema/form.ts";
-import { dividedBy, msg, plainText, type Sentence, sumAt, withText } from "../../result/text/message.ts";
+import { msg, plainText, type Sentence, sumAt, withText } from "../../result/text/message.ts";
 import { checkAnswer } from "../check/check-answer.ts";
 import { linesMarkup, notesMarkup } from "../form-markup.ts";
 import { html, type Markup } from "../markup.ts";
@@ -100,7 +101,7 @@ function stressed(title: Sentence, { verdict, tone }: Explanation): Markup[] {
 function leadOf(result: Result): Sentence {
   const offered = sumAt(result, "totals", "*", "offered");
   if (offered.value === 0) return ["The system received no requests."];
-  const answered = withText(dividedBy(sumAt(result, "totals", "*", "answered", "*"), offered), percentText);
+  const answered = withText(availabilityOf(result), percentText);
   // Without faults, the headline of met goals has the peak.
   const peak =
     (result.incidents ?? []).length === 0 && verdictOf(result) === "met"

@@ -9,7 +9,7 @@ import {
   trafficEnd,
 } from "../../result/derived/error-rate.ts";
 import { WINDOW_MS } from "../../result/derived/loss-windows.ts";
-import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import { availabilityOf, unansweredRequests } from "../../result/derived/unanswered.ts";
 import { countText, factorText, percentText } from "../../result/number-text.ts";
 import type { Result, Step } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
@@ -153,20 +153,20 @@ function groupOf(about: RowGroup["about"], rows: readonly Row[], axis: Span): Ro
 const figures = (
   result: Result,
   all: SourcedNumber,
-  answered: SourcedNumber,
+  shareAnswered: SourcedNumber,
   shareDegraded: SourcedNumber,
 ): Sentence[] =>
   all.value === 0
     ? []
     : [
         [countIn(result, all, countText)],
-        [withText(dividedBy(answered, all), percentText)],
+        [withText(shareAnswered, percentText)],
         [withText(shareDegraded, twoDigitPercentText)],
       ];
 
 function figuresOf(result: Result, step: Step): Sentence[] {
-  const total = (...path: string[]) => sumAt(result, "totals", step, ...path);
-  return figures(result, total("offered"), total("answered", "*"), degradedShare(result, [step]));
+  const offered = sumAt(result, "totals", step, "offered");
+  return figures(result, offered, availabilityOf(result, step), degradedShare(result, [step]));
 }
 
 function besides(result: Result, axis: Span, windowMs: number): RowGroup[] {
@@ -179,7 +179,7 @@ function besides(result: Result, axis: Span, windowMs: number): RowGroup[] {
       const errors = errorCountsByEnd(counts.answered, counts.unanswered, trafficEnd(result));
       return {
         ...rowOf(step, errorCurve(result, errors, windowMs), axis),
-        figures: figures(result, all, total("answered"), dividedBy(total("degraded"), all)),
+        figures: figures(result, all, dividedBy(total("answered"), all), dividedBy(total("degraded"), all)),
       };
     });
     return rows.length === 0 ? [] : groupOf(html`<b><bdi>${shorten(what, 80)}</bdi>.</b>`, rows, axis);

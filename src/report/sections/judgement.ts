@@ -1,5 +1,6 @@
 import { titleOf } from "../../findings/form/title.ts";
 import { judgementOf } from "../../findings/judgement.ts";
+import { availabilityOf } from "../../result/derived/unanswered.ts";
 import type { Result, Step } from "../../result/result.ts";
 import { usedSteps } from "../../result/steps.ts";
 import { msg, plainText, type Sentence } from "../../result/text/message.ts";
@@ -14,10 +15,7 @@ interface Outcome {
 /** The answered share of each step that had requests, the lowest first. */
 export function outcomes(result: Result): Outcome[] {
   return usedSteps(result)
-    .map((step) => {
-      const { offered, answered } = result.totals[step];
-      return { step, answeredShare: (answered.full + answered.degraded) / offered };
-    })
+    .map((step) => ({ step, answeredShare: availabilityOf(result, step).value }))
     .sort((a, b) => a.answeredShare - b.answeredShare);
 }
 

@@ -1,5 +1,6 @@
 import { titleOf } from "../../findings/form/title.ts";
 import { judgementOf } from "../../findings/judgement.ts";
+import { availabilityOf } from "../../result/derived/unanswered.ts";
 import { percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { usedSteps } from "../../result/steps.ts";
@@ -42,8 +43,7 @@ function goalCells({ goals = [] }: Result): Cell[] {
 
 function answeredCells(result: Result): Cell[] {
   return usedSteps(result).map((step): Cell => {
-    const { offered, answered } = result.totals[step];
-    const text = percentText((answered.full + answered.degraded) / offered);
+    const text = percentText(availabilityOf(result, step).value);
     return { id: `answered ${step}`, name: `availability of ${step}`, limit: "", text, tone: "" };
   });
 }

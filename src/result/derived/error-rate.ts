@@ -21,7 +21,9 @@ export interface ErrorCounts {
 
 /** The window after the traffic of a run, or of one request type. */
 export function trafficEnd(result: Result, step?: Step): number {
-  const end = Math.ceil((result.clock.toMs - result.series.fromMs) / result.series.stepWindowMs);
+  const { complete, clock, series } = result;
+  const endMs = complete ? clock.toMs : Math.min(clock.toMs, clock.endedMs);
+  const end = Math.max(0, Math.ceil((endMs - series.fromMs) / series.stepWindowMs));
   return step === undefined ? end : Math.min(end, offeredUntil(result, step));
 }
 

@@ -1,34 +1,48 @@
 import type { Result, Step } from "../result.ts";
-import { plus, type SourcedNumber, sumAt } from "../text/message.ts";
+import { dividedBy, plus, type SourcedNumber, sumAt } from "../text/message.ts";
+
+/** Requests that still wait at the end of a complete run are errors. In a run that was cut short, their outcome is unknown. */
+type Ending = Pick<Result, "series" | "complete">;
 
 /**
- * Requests without an answer: refused, failed, or still waiting when the run ended.
+ * Requests without an answer: refused, failed, or still waiting at the end of a complete run.
  *
  * @param step default: all steps
  */
-export const unansweredRequests = (result: Result, step = "*"): SourcedNumber =>
-  [
+export function unansweredRequests(result: Result, step = "*"): SourcedNumber {
+  const ended = plus(
     sumAt(result, "totals", step, "refused", "*"),
     sumAt(result, "totals", step, "failed", "*"),
-    sumAt(result, "totals", step, "inFlight"),
-  ].reduce(plus);
+  );
+  return result.complete ? plus(ended, sumAt(result, "totals", step, "inFlight")) : ended;
+}
 
-/** Requests without an answer by window. Requests in flight at the end count in the last window. */
-export function unansweredByWindow({ series }: Pick<Result, "series">, step: Step): number[] {
+/** The share of requests that are no errors. @param step default: all steps */
+export function availabilityOf(result: Result, step = "*"): SourcedNumber {
+  const total = (...path: string[]) => sumAt(result, "totals", step, ...path);
+  const answered = total("answered", "*");
+  return dividedBy(result.complete ? answered : plus(answered, total("inFlight")), total("offered"));
+}
+
+/** Requests without an answer by window. Requests in flight at the end of a complete run count in the last window. */
+export function unansweredByWindow({ series, complete }: Ending, step: Step): number[] {
   const { refused, failed, inFlight } = series.steps[step];
   const last = inFlight.length - 1;
-  return refused.map((count, w) => count + (failed[w] ?? 0) + (w === last ? (inFlight[w] ?? 0) : 0));
+  return refused.map(
+    (count, w) => count + (failed[w] ?? 0) + (complete && w === last ? (inFlight[w] ?? 0) : 0),
+  );
 }
 
 /** Requests without an answer by window, for charts. In a crowd of endless retries, a request is lost when it joined the crowd. */
-export const unansweredForChart = (result: Pick<Result, "series" | "clock">, step: Step): number[] =>
+export const unansweredForChart = (result: Ending & Pick<Result, "clock">, step: Step): number[] =>
   lostInCrowd(result, step) ?? unansweredByWindow(result, step);
 
 /**
  * Unanswered requests by window, for a run with more losses after its traffic than its last minute can explain: a crowd retried in vain for
  * longer. Each request counts in the window in which the crowd grew. Undefined for other runs.
  */
-export function lostInCrowd(result: Pick<Result, "series" | "clock">, step: Step): number[] | undefined {
+export function lostInCrowd(result: Ending & Pick<Result, "clock">, step: Step): number[] | undefined {
+  if (!result.complete) return undefined;
   const { fromMs, stepWindowMs, steps } = result.series;
   const { offered, inFlight } = steps[step];
   const lost = unansweredByWindow(result, step);
@@ -70,5 +84,6 @@ export function lostIn(result: Result, step: Step, [from, to]: readonly [number,
   const countOf = (name: string, first = from) =>
     sumAt(result, "series", "steps", step, name, [first, to] as const);
   const lost = plus(countOf("refused"), countOf("failed"));
-  return to < result.series.steps[step].inFlight.length ? lost : plus(lost, countOf("inFlight", to - 1));
+  const hasEnd = result.complete && to >= result.series.steps[step].inFlight.length;
+  return hasEnd ? plus(lost, countOf("inFlight", to - 1)) : lost;
 }

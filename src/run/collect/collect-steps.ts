@@ -145,17 +145,26 @@ export function collectStepSeries(counts: RequestCounts, params: WorldParams): R
   });
 }
 
-/** Requests without an answer by the window in which they began, multiplied by k; only for steps that have any. */
-export function collectUnanswered(counts: RequestCounts, params: WorldParams): Record<string, number[]> {
+/**
+ * Requests without an answer by the window in which they began, multiplied by k; only for steps that have any. Requests that are still open
+ * count only in a complete run.
+ */
+export function collectUnanswered(
+  counts: RequestCounts,
+  params: WorldParams,
+  isComplete: boolean,
+): Record<string, number[]> {
   const { windowMs, windows } = counts.windows;
   const first = Math.floor(params.fromMs / windowMs);
   const entries = params.steps.map((name, step) => {
     const at = (column: number, i: number) => counts.windows.at(step * COLUMNS + column, first + i);
+    const errorsAt = (i: number) =>
+      isComplete
+        ? at(COLUMN_OFFERED, i) - at(COLUMN_FULL + BEGUN, i) - at(COLUMN_DEGRADED + BEGUN, i)
+        : at(COLUMN_REFUSED + BEGUN, i) + at(COLUMN_FAILED + BEGUN, i);
     const lost = Array.from(
       { length: Math.max(0, windows - first) },
-      (_, i) =>
-        params.k *
-        Math.max(0, at(COLUMN_OFFERED, i) - at(COLUMN_FULL + BEGUN, i) - at(COLUMN_DEGRADED + BEGUN, i)),
+      (_, i) => params.k * Math.max(0, errorsAt(i)),
     );
     return [name, lost] as const;
   });

@@ -83,13 +83,14 @@ export function collect(
   const ownParts = collectOwn(world);
   const failovers = collectFailovers(world);
   const changes = changesOfLeaders(failovers);
+  const complete = incompleteBecause.length === 0;
   const costs = billOf(scenario);
   const series: Result["series"] = {
     fromMs: params.fromMs,
     stepWindowMs: STEP_WINDOW_MS,
     partWindowMs: PART_WINDOW_MS,
     steps: collectStepSeries(counts, params),
-    unanswered: collectUnanswered(counts, params),
+    unanswered: collectUnanswered(counts, params, complete),
     latency: collectLatencySeries(latencies, params, world.nowMs),
     parts,
   };
@@ -104,7 +105,7 @@ export function collect(
     // The caller adds the command.
     command: "",
     clock: { start: scenario.run.from, fromMs: params.fromMs, toMs: params.toMs, endedMs: world.nowMs },
-    complete: incompleteBecause.length === 0,
+    complete,
     incompleteBecause: [...incompleteBecause],
     events: world.eventsFired,
     ...(scenario.requests === undefined

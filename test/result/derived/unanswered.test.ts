@@ -45,6 +45,7 @@ test("requests that fail long after the traffic has ended are drawn at the time 
     const toMs = series.fromMs + 240_000;
     return unansweredForChart(
       {
+        complete: true,
         clock: { ...clock, toMs },
         series: { ...series, stepWindowMs: 60_000, steps: { ...series.steps, shake } },
       },
