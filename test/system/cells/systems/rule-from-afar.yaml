@@ -3,7 +3,7 @@ name: A rule in a region without the watched service
 defaults: neutral
 run: {to: 40s}
 client: {retries: 0}
-regions: [{id: us, users: 10%, campuses: [u1]}, {id: eu, users: 70%, campuses: [e1]}, {id: asia, users: 20%, campuses: [s1]}]
+regions: [{id: us, users: 10%, campuses: [us-a]}, {id: eu, users: 70%, campuses: [eu-a]}, {id: asia, users: 20%, campuses: [asia-a]}]
 lines:
   - {id: us-eu, between: [us, eu], bandwidth: 1Gbps, delay: 40ms}
   - {id: us-asia, between: [us, asia], bandwidth: 1Gbps, delay: 50ms}
