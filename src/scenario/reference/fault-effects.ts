@@ -15,7 +15,7 @@ export const FAULT_EFFECTS: Readonly<Record<Fault["kind"], string>> = {
   cutCampuses:
     "Cuts two data centres of a region off from each other. Calls between the two are dropped, sets lose contact with their replicas on the other side, and published messages wait. Health checks still pass",
   crashReplica:
-    "Stops one replica of a set's database. If it is the primary, writes need a failover. After the fault, the replica has to catch up",
+    "Stops one replica of a set's database. If it is the primary, writes need a failover. After the fault, the replica has to catch up, unless no write could be committed meanwhile",
   setDatabaseDown:
     "Takes the whole database of one set down. Requests that need this database fail at once, or hang. For a database in `databases` or `services`, use `loseServers` or `grayService`",
   slowDatabase:
