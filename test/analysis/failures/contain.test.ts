@@ -87,3 +87,20 @@ test.each([
   const trials = trialsOf(withAuth(`${INTACT}, ${auth}`), [...WITH_SETS, ...overrides]);
   expect(await gated(trials)).toMatchObject({ verdict: "pass", outcome: "spare fails" });
 });
+
+/** The users of the lost region move. With a pool of 5, the other region makes 20 calls a second, and 30 arrive. */
+test.each([
+  [5, "fail"],
+  [20, "pass"],
+])("the servers of a lost region do not excuse a pool of %i in another region", async (pool, verdict) => {
+  const trials = trialsOf(withAuth("servers: 2, threads: 50, does: [call: ledger]"), [
+    "regions=[{id: eu, users: 60%, campuses: [a]}, {id: us, users: 40%, campuses: [b]}]",
+    "lines=[{id: main, between: [eu, us], bandwidth: 1Gbps, delay: 10ms}]",
+    "access.elsewhere=5s",
+    "requests.buy.does=[call: auth]",
+    `services.auth.calls={ledger: {pool: ${pool}, whenFull: wait, poolTimeout: 1s}}`,
+    "services.ledger={servers: 2, threads: 50, does: [wait: 250ms]}",
+    "failures.contain=[region/eu/down]",
+  ]);
+  expect(await gated(trials)).toMatchObject({ verdict });
+});
