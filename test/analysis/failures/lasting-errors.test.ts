@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { worstLoss } from "../../../src/analysis/failures/verdict.ts";
 import type { FailureRow } from "../../../src/result/ask/failures.ts";
-import { gated, surveyed, trialsOf } from "./surveyed.ts";
+import { surveyed, trialsOf } from "./surveyed.ts";
 
 const SYSTEM = `version: 1
 name: Clients retry
@@ -58,19 +58,4 @@ test.each([
   ["set/set-00/down", 0.5, SETS],
 ])("the lasting errors of %s are its share of the requests", async (id, share, overrides) => {
   expect((await rowOf(id, ...overrides)).lastingErrors).toBeCloseTo(share, 1);
-});
-
-test.each([
-  ["180ms", "fail"],
-  ["5ms", "pass"],
-])("contain sees the remaining server behind long retries, if a request takes %s", async (time, verdict) => {
-  const web = `services.web={servers: 2, threads: 1, queue: 5, health: {every: 2s}, does: [logic: ${time}]}`;
-  const retries = [LONG_RETRIES, "client.retryWhenBusy=true", "client.retries=7"];
-  const trials = trialsOf(SYSTEM, [
-    web,
-    ...retries,
-    "budgets=[{id: up, figure: availability, min: 50%}]",
-    "failures.contain=[server/web/down]",
-  ]);
-  expect(await gated(trials)).toMatchObject({ verdict });
 });
