@@ -319,6 +319,8 @@ export class Services {
     const serverSize = plan.size * k;
     const spread = this.spreadOf(service, group, serverSize);
     const isInSpread = (campus: number) => spread?.allows(campus, sim.now) ?? true;
+    const hasPlace = () =>
+      spread === undefined || (campuses?.hasPlace(service, shard, sim.now, spread) ?? true);
     return new Fleet({
       sim,
       servers,
@@ -332,7 +334,7 @@ export class Services {
         faults.extendTo(server);
         return server;
       },
-      hasPlace: () => spread === undefined || (campuses?.hasPlace(service, shard, sim.now, spread) ?? true),
+      hasPlace,
       isOpen: (campus) => (this.placement?.paths.isPresent(campus, sim.now) ?? true) && isInSpread(campus),
       hasFailed: (server) => this.lostSinceMs(server) <= sim.now || checks?.isUnready(server) === true,
       isReusable: (server) =>
@@ -354,7 +356,7 @@ export class Services {
           atMs: sim.now,
           kind: "unstarted",
           part: plan.name,
-          text: unstartedText(plan, by),
+          text: unstartedText(by, hasPlace()),
           servers: by,
         }),
     });
@@ -670,11 +672,14 @@ export class Services {
   }
 }
 
-/** @param by the change in the number of servers that wait */
-function unstartedText({ start }: ServicePlan, by: number): string {
+/**
+ * @param by the change in the number of servers that wait
+ * @param hasPlace whether a zone spread would let them start
+ */
+function unstartedText(by: number, hasPlace: boolean): string {
   const servers = `server${Math.abs(by) > 1 ? "s" : ""}`;
   if (by < 0) return `has ${-by} fewer ${servers} waiting to start`;
-  const reason = start.isOrdered
+  const reason = hasPlace
     ? "each has to wait until all others are ready"
     : "its zone spread still counts a lost data centre";
   return `cannot start ${by} ${servers} yet: ${reason}`;

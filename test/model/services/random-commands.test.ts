@@ -41,8 +41,10 @@ function command({ sim, services }: Served, draws: RandomStream): void {
     () => {
       const surge = draws.integer(3);
       const unavailable = draws.integer(3);
+      // A failed server may have held back the scale-down of an ordered fleet.
+      const kept = services.graph.services[service]?.start.isOrdered ? fleet.all.length : 0;
       fleet.update({ surge: () => surge, unavailable: () => unavailable, drainMs: 300 });
-      expect(fleet.all.length).toBeLessThanOrEqual(fleet.size + surge);
+      expect(fleet.all.length).toBeLessThanOrEqual(Math.max(kept, fleet.size + surge));
       const missingMax = Math.max(unavailable, surge === 0 ? 1 : 0);
       expect(inState("running").length).toBeGreaterThanOrEqual(
         Math.min(running.length, fleet.size - missingMax),
