@@ -2,7 +2,7 @@ import type { Replication } from "../../result/figures/figure.ts";
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
-import { shortWarmUpMs, warmUpMsOf } from "../../run/settling/warm-up.ts";
+import { worldOptionsOf } from "../../run/run-options.ts";
 import { isLarge } from "../../scenario/scale/chosen-scale.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import { scale } from "../../scenario/units/unit.ts";
@@ -46,9 +46,12 @@ const isFullScale = (scenario: Scenario, window: Required<Window>): boolean =>
 
 /** Adds an override that begins the file's run with a run's period, if that lies earlier, or if `--from` alone would warm up for longer. */
 export function withBegin(runs: Runs, run: PlannedRun, overrides: Overrides): Overrides {
-  const { scenario, fromMs, hasShortWarmUp } = run;
-  const isShorter = hasShortWarmUp && shortWarmUpMs(scenario, fromMs) !== warmUpMsOf(scenario, fromMs);
-  if (!isShorter && fromMs >= scenario.run.begin) return overrides;
+  const { scenario, fromMs } = run;
+  const warmsUpLonger = () =>
+    runs.isValid(overrides) &&
+    worldOptionsOf(runs.scenarioAt(overrides) as Scenario, { fromMs }).warmUpMs >
+      worldOptionsOf(scenario, run).warmUpMs;
+  if (fromMs >= scenario.run.begin && !warmsUpLonger()) return overrides;
   const moved = mergeOverrides(overrides, [`run.begin=${secondsText(fromMs)}`]);
   return runs.isValid(moved) ? moved : overrides;
 }

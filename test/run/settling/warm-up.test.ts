@@ -122,7 +122,7 @@ test.each([
 test("A search keeps a short warm-up, and the overrides of its command repeat it.", () => {
   const scenario = mailer("faults=[]");
   const planned = { ...lastMinutes, scenario, seed: "", k: 1, toMs: scenario.run.to, hasShortWarmUp: true };
-  const runs = { isValid: () => true } as unknown as Runs;
+  const runs = { isValid: () => true, scenarioAt: (set: string[]) => mailer(...set) } as unknown as Runs;
   const repeated = mailer(...withBegin(runs, planned, ["faults=[]"]));
   expect(worldOptionsOf(scenario, planned).warmUpMs).toBe(60_000);
   expect(worldOptionsOf(repeated, lastMinutes).warmUpMs).toBe(60_000);
