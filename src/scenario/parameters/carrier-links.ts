@@ -2,62 +2,53 @@
 import { extent, max } from "d3-array";
 import { isMemberNamed } from "../../result/component-id.ts";
 import { areEquallyBusy, type Headroom, offeredLoad } from "../../result/parts/headroom.ts";
-import { CARRIER_LINKS, PART_KINDS, type Size, withName } from "../../result/parts/kinds.ts";
+import { CARRIER_LINKS } from "../../result/parts/kinds.ts";
 import { carrierLinkKey, isUndescribed, type Way } from "../defaults/undescribed-sizes.ts";
 import type { Scenario } from "../scenario.ts";
-import type { SizeParameter } from "./levers.ts";
 
-/** One direction of some carriers. A key sets it in all regions. */
+/** One direction of some carriers, whose bandwidth a key sets in all regions. */
 export interface CarrierLinks {
-  readonly link: `${Way}link`;
+  readonly way: Way;
+  readonly bandwidth: number;
   readonly carriers: readonly string[];
   /** Whether the carriers share the key, instead of one carrier having a link of its own. */
   readonly isCommon: boolean;
 }
 
 /**
- * The bandwidths of one direction that can be bought. Carriers without a link of their own grow together if they are equally busy. Otherwise
- * each is a size of its own, so that one congested carrier does not enlarge the others.
+ * The links of one direction that can be bought. Carriers without a link of their own grow together if they are equally busy. Otherwise
+ * each is bought alone, so that one congested carrier does not enlarge the others.
  *
  * @param rooms the components of a run; without any, the carriers count as equally busy
  */
-export function carrierLinkSizes(scenario: Scenario, way: Way, rooms: readonly Headroom[]): SizeParameter[] {
+export function linksToBuy(scenario: Scenario, way: Way, rooms: readonly Headroom[]): CarrierLinks[] {
   const { carriers } = scenario;
   const link = `${way}link` as const;
-  const { common, single } = CARRIER_LINKS[way];
-  const kinds = PART_KINDS.filter(({ larger }) => larger.includes(common));
-  const parameterOf = (size: Size, ids: readonly string[], count: number): SizeParameter => ({
-    key: withName(size.keys[0], ids[0]),
-    what: withName(size.what, ids[0]),
-    isCounted: false,
-    count,
-    kinds,
-    name: undefined,
-    size,
-    links: { link, carriers: ids, isCommon: size === common },
-  });
+  const single = (id: string, bandwidth: number) => ({ way, bandwidth, carriers: [id], isCommon: false });
+  const ofWay = rooms.filter(({ load }) => load.kind.larger.includes(CARRIER_LINKS[way].common));
   // A congested link may be hardly busier than the others, but it loses messages.
   const demandOf = (id: string) =>
     max(
-      rooms.filter(({ load }) => kinds.includes(load.kind) && isMemberNamed(load.part, id)),
+      ofWay.filter(({ load }) => isMemberNamed(load.part, id)),
       offeredLoad,
     ) ?? 0;
 
   const ownLinks = carriers.entries.flatMap((entry) =>
-    entry[link] === undefined ? [] : parameterOf(single, [entry.id], entry[link].bandwidth),
+    entry[link] === undefined ? [] : single(entry.id, entry[link].bandwidth),
   );
   const sharing = carriers.entries.filter((entry) => entry[link] === undefined).map(({ id }) => id);
   if (sharing.length === 0 || isUndescribed(scenario, carrierLinkKey(way))) return ownLinks;
   const { bandwidth } = carriers[link];
   const [idlest = 0, busiest = 0] = extent(sharing, demandOf);
-  if (areEquallyBusy(idlest, busiest)) return [...ownLinks, parameterOf(common, sharing, bandwidth)];
-  return [...ownLinks, ...sharing.map((id) => parameterOf(single, [id], bandwidth))];
+  if (areEquallyBusy(idlest, busiest))
+    return [...ownLinks, { way, bandwidth, carriers: sharing, isCommon: true }];
+  return [...ownLinks, ...sharing.map((id) => single(id, bandwidth))];
 }
 
 /** The scenario with a bandwidth for some links. A carrier that gets a link of its own keeps its buffer. */
 export function withBandwidth(scenario: Scenario, links: CarrierLinks, bandwidth: number): Scenario {
   const { carriers } = scenario;
-  const { link } = links;
+  const link = `${links.way}link` as const;
   if (links.isCommon)
     return { ...scenario, carriers: { ...carriers, [link]: { ...carriers[link], bandwidth } } };
   const entries = carriers.entries.map((entry) =>

@@ -2,6 +2,7 @@ import { groups, sum } from "d3-array";
 import { isMemberNamed } from "../../result/component-id.ts";
 import type { Headroom } from "../../result/parts/headroom.ts";
 import {
+  CARRIER_LINKS,
   mapWords,
   PART_KINDS,
   type PartKind,
@@ -30,7 +31,7 @@ import { firstServers, serverCount } from "../services/work.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { NO_LIMIT } from "../units/unit.ts";
 import { billOf } from "./bill.ts";
-import { type CarrierLinks, carrierLinkSizes, withBandwidth } from "./carrier-links.ts";
+import { type CarrierLinks, linksToBuy, withBandwidth } from "./carrier-links.ts";
 import { type NumberPlace, placesAt } from "./places-at.ts";
 
 /** A number or a size of a part in a scenario, which can be changed. */
@@ -70,7 +71,25 @@ export const isServers = ({ key, name }: Pick<SizeParameter, "key" | "name">): b
  * @param rooms the components of a run, which show whether carriers need different bandwidths
  */
 export function sizeParametersOf(scenario: Scenario, rooms: readonly Headroom[] = []): SizeParameter[] {
-  return [...WAYS.flatMap((way) => carrierLinkSizes(scenario, way, rooms)), ...sizesBehindCarriers(scenario)];
+  const links = WAYS.flatMap((way) => linksToBuy(scenario, way, rooms));
+  return [...links.map(sizeOfLinks), ...sizesBehindCarriers(scenario)];
+}
+
+const kindsEnlargedBy = (size: Size): PartKind[] => PART_KINDS.filter(({ larger }) => larger.includes(size));
+
+function sizeOfLinks(links: CarrierLinks): SizeParameter {
+  const size = CARRIER_LINKS[links.way][links.isCommon ? "common" : "single"];
+  const [carrier] = links.carriers;
+  return {
+    key: withName(size.keys[0], carrier),
+    what: withName(size.what, carrier),
+    isCounted: false,
+    count: links.bandwidth,
+    kinds: kindsEnlargedBy(size),
+    name: undefined,
+    size,
+    links,
+  };
 }
 
 function sizesBehindCarriers(written: Scenario): SizeParameter[] {
@@ -100,7 +119,7 @@ function sizesBehindCarriers(written: Scenario): SizeParameter[] {
         isCounted: size.isCounted,
         count: places.reduce((sum, { value }) => sum + value, 0),
         ...(key === "services.*.servers" && { step: setsSharing(scenario, name) }),
-        kinds: PART_KINDS.filter(({ larger }) => larger.includes(size)),
+        kinds: kindsEnlargedBy(size),
         name,
         size: described,
       };

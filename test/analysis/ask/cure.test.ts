@@ -18,7 +18,10 @@ budgets:
 /** Parts that were full, by family and metric. */
 function fullOf(...parts: readonly (readonly [family: string, metric: string])[]) {
   const { series } = sampleResult();
-  const full = parts.map(([family, metric]) => [family, { one: { [metric]: [1] as number[] } }] as const);
+  const full = parts.map(([family, metric]) => {
+    const names = family === "carriers" ? ["sz/telecom", "sz/unicom", "sz/mobile"] : ["one"];
+    return [family, Object.fromEntries(names.map((name) => [name, { [metric]: [1] }]))] as const;
+  });
   return sampleResult({ series: { ...series, parts: Object.fromEntries(full) } });
 }
 
@@ -46,7 +49,7 @@ test("The cure is the smallest sufficient number of a saturated part, and its co
   expect(columnsOf(text, "remedy")).toEqual([[`access.servers=${servers}`]]);
 });
 
-test("The data of a cure has the number of servers that it sets, although each place is rounded.", async () => {
+test("The data of a cure has the number of servers that it sets, also if they stand in several regions.", async () => {
   const { trials, scenario } = madeUpTrials({
     text: NIGHT.replace("servers: 600", "servers: {sz: 9, sh: 9}"),
     result: fullOf(["clusters", "utilisation"]),
@@ -65,7 +68,7 @@ test("If only two changes together meet a goal, the cure has both.", async () =>
       packets: 1,
     }),
   });
-  expect(keysOf(found)).toEqual([["carriers.downlink.bandwidth", "access.servers"]]);
+  expect(keysOf(found)).toEqual([["carriers.uplink.bandwidth", "access.servers"]]);
 });
 
 test("The cheapest cure comes first, and the answer names the goals that no cure meets.", async () => {

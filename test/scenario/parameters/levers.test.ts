@@ -46,7 +46,7 @@ test("a scenario has a size parameter for each number that enlarges a part, unle
   expect(sizes).not.toHaveProperty("partners.stamps.connections");
 });
 
-test("a size parameter changes only its number, and regions keep their proportions", () => {
+test("a size parameter changes only its number, and regions grow by the same factor", () => {
   expect(resized(shop, lever("access.servers"), 20).access.servers).toEqual({ a: 12, b: 8 });
   const more = resized(shop, lever("partners.provider.connections"), 120);
   expect(more.partners?.provider?.connections).toBe(120);
