@@ -248,6 +248,7 @@ const SLOW = [
   "run/settling/longer-runs",
   "run/settling/still-waiting",
   "run/settling/unfinished",
+  "run/settling/warm-up",
   "run/standstill",
   "run/troubled-peaks",
   "run/unwritten",
