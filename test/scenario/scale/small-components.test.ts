@@ -7,6 +7,8 @@ const blocking = (kind: string) =>
 const bucket = (rate: string) =>
   `access={servers: 4, overload: {kind: tokenBucket, rate: ${rate}, burst: 200}}`;
 const does = (work: string) => `requests.get.does=[${work}]`;
+const ordered = (takes: string) => `services.web.start={takes: ${takes}, ordered: true}`;
+const GROWTH = "actions=[{at: 10s, set: services.web.servers, to: 400}]";
 const policies = (select: string) =>
   `services.web.scaling={min: 200, max: 400, up: {select: ${select}, policies: [{servers: 4, per: 15s}, {share: 100%, per: 15s}]}}`;
 const CALLS = ["services.web.does=[call: a]", "services.a={servers: 200, threads: 10, does: [wait: 10ms]}"];
@@ -43,6 +45,10 @@ test.each<[string, number, string[]]>([
   ["a policy that adds few servers", 1, [policies("min")]],
   ["a policy that a faster one overrides", 20, [policies("max")]],
   ["a policy that is disabled", 20, [policies("disabled")]],
+  ["ordered servers that an autoscaler adds", 1, [ordered("20s"), policies("max")]],
+  ["ordered servers that an action adds", 1, [ordered("20s"), GROWTH]],
+  ["ordered servers that start at once", 20, [ordered("0s"), GROWTH]],
+  ["ordered servers that nothing adds", 100, [ordered("20s")]],
   ["a small fallback", 1, [...FALLBACK, SMALL]],
   [
     "an external fallback",
