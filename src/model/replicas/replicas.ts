@@ -65,6 +65,8 @@ export class Replicas extends ReplicaLogs {
   /** When the last fault began or ended, and the last such time before which a write could be committed [ms]. */
   private lastFaultMs = -NEVER;
   private couldCommitUntilMs = -NEVER;
+  /** By replica that is away or catching up: when it was last up to date [ms]. */
+  private readonly upToDateUntilMs: Float64Array;
 
   constructor(options: ReplicasOptions) {
     super(options);
@@ -77,6 +79,7 @@ export class Replicas extends ReplicaLogs {
     this.unsampled = options.unsampled;
     this.peakLagMs = new Float64Array(options.count);
     this.receivesUntilMs = new Float64Array(options.count).fill(NEVER);
+    this.upToDateUntilMs = new Float64Array(options.count);
     this.sides = new Sides(options.count);
     this.slowness = new Float64Array(options.count).fill(1);
   }
@@ -179,13 +182,18 @@ export class Replicas extends ReplicaLogs {
     this.reviewLeader(nowMs);
   }
 
+  protected override halt(replica: number, nowMs: number): void {
+    if (this.inStep(replica, nowMs)) this.upToDateUntilMs[replica] = nowMs;
+    super.halt(replica, nowMs);
+  }
+
   /**
-   * A replica has missed no write if nothing could be committed while it was away. The log cannot tell: at a coarse scale, it lacks most
-   * writes.
+   * A replica has missed no write if nothing could be committed since it was up to date. The log cannot tell: at a coarse scale, it lacks
+   * most writes.
    */
   protected override catchUp(replica: number, nowMs: number): void {
     super.catchUp(replica, nowMs);
-    if (this.wiped[replica] === 0 && this.couldCommitUntilMs <= this.goneMs[replica])
+    if (this.wiped[replica] === 0 && this.couldCommitUntilMs <= this.upToDateUntilMs[replica])
       this.markInStep(replica, nowMs);
   }
 

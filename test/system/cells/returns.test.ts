@@ -95,6 +95,16 @@ describe("a replica needs no recovery if nothing could be committed while it was
     expect(await figureOf(SYSTEM, oneByOne, ...set)).toBe(0);
   });
 
+  test.each([
+    ["a second crash", crash(1, "at: 25s, for: 1s")],
+    ["an isolation", "isolateCampus, idc: main-1, at: 25s, for: 1s"],
+  ])("%s does not end the recovery of a replica that has missed writes", async (_fault, again) => {
+    const behind = faults(crash(1, "at: 2s, for: 10s"), crash(2, "at: 13s"), again);
+    expect(await figureOf(SYSTEM, behind)).toBe(0);
+    const upToDate = faults(crash(2, "at: 2s"), crash(1, "at: 3s, for: 9s"), again);
+    expect(await figureOf(SYSTEM, upToDate, "budgets.0.when.from=30s")).toBe(1);
+  });
+
   test("a lost disk is rebuilt although nothing was committed", async () => {
     const lostDisk = faults(crash(1, "at: 10s, for: 5s, disk: lost"));
     expect(await figureOf(SYSTEM, ALL_NEEDED, lostDisk)).toBe(0);
