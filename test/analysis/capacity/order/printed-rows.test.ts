@@ -193,3 +193,38 @@ test("A carrier's own link is bought, too, and a link that no carrier uses has n
   ]);
   expect(option.sets).toEqual(expect.arrayContaining(rows));
 });
+
+test.each([
+  ["{eu: 2, us: 2}", "{eu: 4, us: 2}", [[2, 4]]],
+  ["4", "{eu: 4, us: 2}", [[2, 4]]],
+  ["{a: 2, b: 1, us: 2}", "{a: 2, b: 2, us: 2}", [[1, 2]]],
+  ["{eu: 5, us: 2}", undefined, []],
+])(
+  "A service with the servers %s begins with at least the new minimum of a region.",
+  (servers, raised, rows) => {
+    const layouts = layoutsOf(`version: 1
+name: shop
+defaults: neutral
+run: {to: 40s}
+regions: [{id: eu, users: 50%, campuses: [a, b]}, {id: us, users: 50%, campuses: [c]}]
+lines: [{id: main, between: [eu, us], bandwidth: 1Gbps, delay: 40ms}]
+traffic: {page: {background: [{rate: 12/s}]}}
+requests: {page: {does: [call: web]}}
+services:
+  web:
+    servers: ${servers}
+    cores: 1
+    threads: 20
+    scaling: {by: cores, target: 50%, min: {eu: 2, us: 2}, max: {eu: 8, us: 8}}
+    does: [logic: 9ms]
+`);
+    const minimum = layouts.sizes.filter(({ key }) => key.endsWith(".min")).slice(0, 1);
+    const layout = withCounts(TODAY, minimum, () => 4);
+    expect(layouts.overridesOf(layout)).toEqual([
+      "services.web.scaling.min={eu: 4, us: 2}",
+      ...(raised ? [`services.web.servers=${raised}`] : []),
+    ]);
+    const implied = layouts.itemsOf(layout).filter(({ isImplied }) => isImplied);
+    expect(implied.map(({ from, to }) => [from, to])).toEqual(rows);
+  },
+);
