@@ -149,6 +149,13 @@ test.each([
   expect(fixes?.together?.set.map(pathOf)).toEqual(keys);
 });
 
+test("a service that stays down after it hangs gets no servers, even if nothing else helps", async () => {
+  const stock = "services={stock: {servers: 2, cores: 1, threads: none, does: [logic: 180ms]}}";
+  const { rows, fixes } = await searched(["service/stock/hangs"], [...RETRY_STORM, stock]);
+  expect(rows).toMatchObject([{ verdict: "stays down" }]);
+  expect(fixes?.together?.set.map(pathOf) ?? []).not.toContain("services.stock.servers");
+});
+
 test("the errors with a change are counted at the peak, as its own survey counts them", async () => {
   const overrides = [
     "faults=[]",
