@@ -136,8 +136,10 @@ test("A change of design gives an overloaded system a failover of its database, 
     "services.web.calls={db: {timeout: 1s}}",
     "databases={db: {primary: a, replicas: [{in: b, sync: true}], ackTimeout: 1s, writes: {put: [wait: 2ms]}}}",
   );
-  const { sets = [], cost, cells = [] } = redesign ?? {};
+  const { sets = [], changes, items, cost, cells = [] } = redesign ?? {};
   expect(sets.map(pathOf).sort()).toEqual(["databases.db.failover", "services.web.servers"]);
+  // With ample capacity, the failover alone is the change. The servers are bought afterwards.
+  expect([changes?.length, items?.map(({ key }) => key)]).toEqual([1, ["services.web.servers"]]);
   expect([cost, cells.map(({ verdict }) => verdict)]).toEqual([100, ["met", "met", "met"]]);
 });
 
