@@ -11,8 +11,6 @@ interface OptionToWrite {
 /** The options of a plan that get a scenario file: the recommended one, and the one that survives a failure. Today's system needs none. */
 export function optionsToWrite(result: CapacityResult): OptionToWrite[] {
   const { order } = result;
-  const found = optionsOf(result);
-  if (order === undefined || found?.advised === undefined) return [];
   const options = optionsOf(result);
   if (order === undefined || options?.advised === undefined) return [];
   const toWrite = (purpose: OptionToWrite["purpose"], option: Option): OptionToWrite => {
