@@ -1,6 +1,7 @@
 import { max, rollup } from "d3-array";
 import { NEVER } from "../../model/base/never.ts";
 import { masksByHand } from "../../model/faults/actions-in-force.ts";
+import { COLUMN_OFFERED, COLUMNS } from "../../model/measure/step-counts.ts";
 import type { PlannedSet } from "../../model/parameters/plan.ts";
 import type { Span } from "../../result/span.ts";
 import { activeFaults, periodOfFault } from "../../scenario/names.ts";
@@ -53,12 +54,16 @@ function maskedAtMs(set: PlannedSet, period: Span, run: ObservedRun): number {
   return Math.min(slowestMs, ...byHand.map(({ fromMs }) => fromMs));
 }
 
-/** The regions whose users send new orders to a set, without regions that are down for the whole period. */
+/** The regions whose users send new orders to a set, without regions that have no traffic, or are down for the whole period. */
 function regionsCalling(set: PlannedSet, { fromMs, toMs }: Span, { world }: ObservedRun): string[] {
-  const { scenario, plan, paths } = world.params;
+  const { scenario, plan, paths, steps } = world.params;
+  const hasTraffic = (region: number) =>
+    world.edges[region]?.counts.some(({ windows }) =>
+      steps.some((_, step) => windows.total(step * COLUMNS + COLUMN_OFFERED) > 0),
+    );
   const isDown = (region: number) =>
     paths.gone[region]?.periodsOf(1).some((gone) => gone.fromMs <= fromMs && gone.toMs >= toMs);
-  return scenario.regions
-    .filter(({ users }, region) => users > 0 && plan.ordersIn[region] === set.region && !isDown(region))
-    .map(({ id }) => id);
+  const isCalling = (region: number) =>
+    plan.ordersIn[region] === set.region && hasTraffic(region) && !isDown(region);
+  return scenario.regions.filter(({ users }, region) => users > 0 && isCalling(region)).map(({ id }) => id);
 }

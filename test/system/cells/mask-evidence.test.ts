@@ -81,6 +81,7 @@ describe("timeToMask", () => {
   test.each([
     ["masks the set, too", ["faults.0.hangs=false"]],
     ["has no users", ["regions.home.users=100%", "regions.overseas.users=0%"]],
+    ["has no traffic", ["traffic.pay={measured: [{from: 0s, to: 1min, rate: 300/s, region: home}]}"]],
     ["has sets of its own", [OWN_SETS, "sets.count=4"]],
     ["is down", [`faults=[${HANGS}, {kind: loseRegion, region: overseas, at: 10s}]`]],
   ])("is met if the other region %s", async (_how, set) => {
