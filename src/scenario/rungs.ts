@@ -77,7 +77,7 @@ const partsOfServices = (gives: string, { services = {} }: Scenario): Part[] =>
       ),
   );
 
-/** Rungs with the same key are taken in the order of the file. */
+/** Rungs with the same key are given back in the reverse order of the file. */
 export const orderOf = ({ watched }: RungPlan): string | undefined =>
   watched && `${watched.kind} ${watched.name}`;
 

@@ -144,7 +144,7 @@ function settle() {
   ).prefault("0s");
 }
 
-/** Rules for graceful degradation: features that are disabled in order under load, by each set and by each region's access servers. */
+/** Rules for graceful degradation: features that are disabled under load, by each set and by each region's access servers. */
 export function ladderSchema(custom?: CustomNames) {
   return z
     .strictObject({
