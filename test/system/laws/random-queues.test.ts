@@ -6,6 +6,8 @@ import { CALLS, jobs } from "../brokers/jobs.ts";
 const WORK_MS = 100;
 /** Mail between a set and a queue elsewhere takes this long at most, in which a message does not age [ms]. */
 const TRANSIT_MS = 5;
+/** With these keys, each acknowledgement comes too late, and does not count. */
+const ALWAYS_REFUSED = ["order=user", "fetch=300ms", "visibilityTimeout=250ms"];
 
 /** One of the values of a key, or the key is left out. */
 const key = (name: string, ...values: (string | number)[]) =>
@@ -86,8 +88,8 @@ test("Every message is accounted for; and if none is lost, the highest age is at
     const left = queue.unfinished + queue.onDisk + queue.atPublishers;
     expect(centre.claims).toBe(queue.acked + queue.dead + queue.lost + left);
     expect(queue.acked).toBeLessThanOrEqual(centre.credits);
-    // If acknowledgements are always too late, the repeated work can outlast the drain.
-    const overdue = keys.includes("visibilityTimeout=250ms") ? left : 0;
+    // If every acknowledgement is refused, retries and replays can keep the consumers from the other messages.
+    const overdue = ALWAYS_REFUSED.every((key) => keys.includes(key)) ? left : 0;
     expect(centre.claims - centre.credits).toBeLessThanOrEqual(queue.dead + queue.lost + overdue);
     expect([queue.ready >= 0, queue.ready <= queue.depth, queue.expired <= queue.lost]).toEqual([
       true,
