@@ -251,7 +251,8 @@ function multipliedValues(
   if (!lever.isCounted) return places.map(({ value }) => times(value));
   if (!isServers(lever)) return places.map(({ value }) => Math.round(times(value)));
   const today = places.map(({ member, value }) => [member, value] as const);
-  return withNewServers(scenario, today, Math.round(times(sum(places, ({ value }) => value))));
+  const keptMax = lever.keepsMax ? scenario.services?.[lever.name ?? ""]?.scaling?.max : undefined;
+  return withNewServers(scenario, today, Math.round(times(sum(places, ({ value }) => value))), keptMax);
 }
 
 /** The additional cost of another number, by the scenario's own prices; undefined if it has none. */

@@ -2,6 +2,7 @@
 import { groups, least, sum } from "d3-array";
 import { nameAndQualifiers, ownerOf } from "../../result/component-id.ts";
 import type { UtilisationRow } from "../../result/parts/utilisation.ts";
+import type { ServerCounts } from "../parts/access.ts";
 import type { Scenario } from "../scenario.ts";
 import { distributeByShares } from "./distribute.ts";
 import { regionOfCampus, regionOfPlace } from "./locations.ts";
@@ -20,13 +21,16 @@ export function regionOfServers({ regions }: Regions, { kind, part }: Utilisatio
  * region, each server goes to the data centre with the fewest, so that the loss of any data centre takes as few servers as possible.
  *
  * @param today the servers in the regions that need more, by the id of a region or a data centre
+ * @param limits a place with this many servers gets more only if no other place of its region is below its limit
  */
 export function withNewServers(
   scenario: Regions,
   today: readonly (readonly [place: string, servers: number])[],
   total: number,
+  limits: ServerCounts = {},
 ): number[] {
-  const places = today.map(([id, servers]) => ({ region: regionOfPlace(scenario, id), servers }));
+  const limitIn = new Map(Object.entries(limits));
+  const places = today.map(([id, servers]) => ({ id, region: regionOfPlace(scenario, id), servers }));
   // To run in one more place would be another design.
   const hosts = places.filter(({ servers }) => servers > 0);
   const regions = groups(hosts, ({ region }) => region).map(([, regionPlaces]) => regionPlaces);
@@ -34,7 +38,9 @@ export function withNewServers(
   const shares = regions.map((regionPlaces) => sum(regionPlaces, ({ servers }) => servers) / count);
   for (const [region, added] of distributeByShares(total - count, shares, 0).entries())
     for (let i = 0; i < added; i++) {
-      const emptiest = least(regions[region] ?? [], ({ servers }) => servers);
+      const all = regions[region] ?? [];
+      const withRoom = all.filter(({ id, servers }) => servers < (limitIn.get(id) ?? 0));
+      const emptiest = least(withRoom.length > 0 ? withRoom : all, ({ servers }) => servers);
       if (emptiest !== undefined) emptiest.servers++;
     }
   return places.map(({ servers }) => servers);

@@ -75,7 +75,7 @@ export function raisedTo(
     if (wanted <= now) return [];
     const campuses = campusesIn(scenario, region, places);
     if (campuses.length === 0) return [[id, wanted] as const];
-    const counts = withNewServers(scenario, campuses, wanted);
+    const counts = withNewServers(scenario, campuses, wanted, service.scaling?.max);
     return campuses.map(([campus, count], i) => [campus, counts[i] ?? count] as const);
   });
   return raised.length === 0 ? servers : { ...places, ...Object.fromEntries(raised) };

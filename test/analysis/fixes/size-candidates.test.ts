@@ -1,8 +1,12 @@
 import { expect, test } from "vitest";
+import { Layouts, TODAY, withCounts } from "../../../src/analysis/capacity/order/layout.ts";
 import { sizesOf } from "../../../src/analysis/capacity/order/sizes.ts";
 import { sizeCandidates } from "../../../src/analysis/fixes/size-candidates.ts";
 import { sizeChange } from "../../../src/analysis/fixes/sizing.ts";
+import { isScalingMinimum } from "../../../src/result/capacity/order.ts";
 import { headroomByPart } from "../../../src/result/parts/headroom.ts";
+import { flowText } from "../../../src/scenario/edit/flow-text.ts";
+import { raisedTo } from "../../../src/scenario/places/surviving.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { shopTrials } from "../capacity/order/order-of.ts";
 
@@ -96,4 +100,26 @@ test("The losses of a congested downlink do not count against the uplink.", asyn
   const { result } = await runOf(OWN_LINK);
   const losing = headroomByPart(result).filter(({ lost }) => lost > 0);
   expect(losing.map(({ load }) => [load.part, load.metric])).toEqual([["main/thin", "downUtilisation"]]);
+});
+
+test.each([
+  ["{a: 2, b: 40}", "{a: 2, b: 6}"],
+  ["{a: 20, b: 22}", "{a: 4, b: 4}"],
+])("A higher minimum stays within the maximum of each data centre: %s", async (maximum, minimum) => {
+  const { trials, scenario, result } = await runOf([
+    "traffic.load=4",
+    "regions=[{id: eu, users: 100%, campuses: [a, b]}]",
+    `${SERVERS}={a: 1, b: 3}`,
+    `services.web.scaling={by: cores, target: 60%, min: {a: 1, b: 3}, max: ${maximum}, every: 30s}`,
+  ]);
+  const expected = [`${SERVERS}=${minimum}`, `services.web.scaling.min=${minimum}`];
+  const levers = sizeCandidates(scenario, result).lacked.filter(({ key }) => key === SERVERS);
+  expect(sizeChange(scenario, { levers, factor: 2 }).overrides).toEqual(expected);
+
+  const service = scenario.services?.web;
+  expect(service && flowText(raisedTo(scenario, service, { a: 1, b: 3 }, 8))).toBe(minimum);
+
+  const layouts = new Layouts(sizesOf(scenario, result), (set) => trials.scenarioAt(set) as Scenario);
+  const planned = layouts.overridesOf(withCounts(TODAY, layouts.sizes.filter(isScalingMinimum), () => 8));
+  expect(planned).toEqual(expected.toReversed());
 });
