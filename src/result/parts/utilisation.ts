@@ -116,12 +116,12 @@ export function busiestOf(
 export const consumerRows = (result: Recorded, queue: string): UtilisationRow[] =>
   utilisationRows(result, "queues", queue).filter(({ kind }) => kind.mayLag !== undefined);
 
-/** For a service with `routing: sameZone`, how many times as busy as the mean its busiest data centre is in a window; otherwise 1. */
+/** How many times as busy as the mean a service's busiest data centre is in a window. It is 1 if only chance makes any of them busier. */
 export function dataCentreFactor(result: Result, row: UtilisationRow, window: number): number {
-  if (row.kind.family !== "services") return 1;
+  const busiest = row.kind.family === "services" ? result.topology.busiest?.[row.part] : undefined;
+  if (busiest === undefined) return 1;
   // Older results have one factor for the whole run.
-  const ofRun = result.topology.busiest?.[row.part]?.factor;
-  return metricsOfRow(result, row).busiestDataCentreFactor?.[window] ?? ofRun ?? 1;
+  return metricsOfRow(result, row).busiestDataCentreFactor?.[window] ?? busiest.factor;
 }
 
 /** A service's row is the mean of its data centres. With `routing: sameZone`, they do not help each other out. */

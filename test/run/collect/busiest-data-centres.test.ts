@@ -1,3 +1,4 @@
+import { max } from "d3-array";
 import { expect, test } from "vitest";
 import { fullAt } from "../../../src/result/parts/full-at.ts";
 import { type Headroom, headroomByPart } from "../../../src/result/parts/headroom.ts";
@@ -85,4 +86,10 @@ test.each([
 test("A budget on the utilisation of equal data centres is met.", async () => {
   const { goals } = await runWith(...LIMITED, "services.api.servers=12");
   expect(goals?.[0]?.isKept).toBe(true);
+});
+
+test("With few calls, chance makes none of equal data centres busier than their mean.", async () => {
+  const fewCalls = ["traffic.get.background=[{rate: 6/s}]", "services.api.does=[logic: 900ms]"];
+  const { goals, series } = await runWith(...LIMITED, "services.api.servers=12", ...fewCalls);
+  expect(goals?.[0]?.value).toBeCloseTo(max(series.parts.services?.api?.coresUtilisation ?? []) ?? 0, 3);
 });
