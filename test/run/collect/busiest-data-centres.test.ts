@@ -1,8 +1,8 @@
-import { max } from "d3-array";
 import { expect, test } from "vitest";
 import { fullAt } from "../../../src/result/parts/full-at.ts";
 import { type Headroom, headroomByPart } from "../../../src/result/parts/headroom.ts";
 import { run } from "../../../src/run/run.ts";
+import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 
 /** A third of the calls begin in c, whose two servers can take 67 a second. */
@@ -91,5 +91,18 @@ test("A budget on the utilisation of equal data centres is met.", async () => {
 test("With few calls, chance makes none of equal data centres busier than their mean.", async () => {
   const fewCalls = ["traffic.get.background=[{rate: 6/s}]", "services.api.does=[logic: 900ms]"];
   const { goals, series } = await runWith(...LIMITED, "services.api.servers=12", ...fewCalls);
-  expect(goals?.[0]?.value).toBeCloseTo(max(series.parts.services?.api?.coresUtilisation ?? []) ?? 0, 3);
+  const means = series.parts.services?.api?.coresUtilisation ?? [];
+  expect(goals?.[0]?.value).toBeCloseTo(Math.max(...means.map(Number)), 3);
+});
+
+test("A budget on the busiest data centre needs a scale that rounds no servers into unequal ones.", async () => {
+  const large = ["traffic.load=20", "run.to=10s", "services.api.servers=240", "services.ingress.servers=120"];
+  const scaleWith = (...overrides: string[]) =>
+    coarsestScale(scenarioOf(ZONES, [...LIMITED, ...large, ...overrides]));
+  const { goals } = await runWith(...LIMITED, ...large, `run.scale=1/${scaleWith()}`);
+  // 1,080 calls a second of 100 ms, on 240 cores.
+  expect(goals?.[0]?.value).toBeCloseTo(0.45, 1);
+  expect(scaleWith("services.ingress.servers=12")).toBe(1);
+  expect(scaleWith("budgets=[]")).toBeGreaterThan(scaleWith());
+  expect(scaleWith("services.api.routing=anyZone")).toBeGreaterThan(scaleWith());
 });
