@@ -150,7 +150,8 @@ const HEADROOM = 1.25;
 /** Searches on the minutes in which the losses begin, and confirms the best fixes on the whole run. */
 async function curesOfLongRun(own: Result, asked: SearchSetup, scenario: Scenario): Promise<Searched> {
   const { k } = own.scale;
-  const window = { ...onsetOfLosses(scenario, own), k };
+  const onset = onsetOfLosses(scenario, own);
+  const window = { ...onset, k, hasShortWarmUp: onset.fromMs > own.clock.fromMs };
   const start = new Trials(
     { overrides: [], read: asked.read, seeds: [own.seed], window },
     { version: "", store: asked.store ?? memoryStore(), executor: asked.executor, signal: asked.signal },

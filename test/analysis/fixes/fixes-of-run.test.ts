@@ -5,6 +5,7 @@ import { withGoals } from "../../../src/analysis/experiment/budgets.ts";
 import { curesOfRun } from "../../../src/analysis/fixes/fixes-of-run.ts";
 import type { Cure } from "../../../src/result/schema/fixes.ts";
 import { run } from "../../../src/run/run.ts";
+import { worldOptionsOf } from "../../../src/run/run-options.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 
 /** 100 requests a second wait 300 ms: for that they need 30 threads. */
@@ -73,6 +74,29 @@ test("A cure of a long run meets its goal in the whole run; a run of several min
   expect(await isKept(read, cure?.set ?? [])).toBe(true);
   expect(await curesAfter(6e7)).toEqual([]);
   expect(await curesAfter(6e7, true)).toHaveLength(1);
+});
+
+test("A search on the last minutes of a long run does not warm up from its start, although a budget limits an age.", async () => {
+  const read = (overrides: readonly string[]) =>
+    shop(2)([
+      "run.to=6min",
+      "traffic.page.background=[{rate: 1/s}, {from: 340s, to: 350s, rate: 100/s}]",
+      "requests.page.does=[call: web, publish: mails]",
+      "queues={mails: {consumers: 4, serviceTime: 1ms}}",
+      "budgets=[{id: answered, figure: availability, min: 99%}, {id: mailed, figure: queueAge, queue: mails, max: 1min}]",
+      ...overrides,
+    ]);
+  const warmUpsMs: number[] = [];
+  const executor: Executor = {
+    ...inProcess(),
+    execute: (tasks, options) => {
+      const partial = tasks.filter(({ fromMs = 0 }) => fromMs > 0);
+      warmUpsMs.push(...partial.map((task) => worldOptionsOf(read([]), task).warmUpMs ?? 0));
+      return inProcess().execute(tasks, options);
+    },
+  };
+  await curesOfRun({ ...(await run(read([]))), events: 6e6 }, { read, window: {}, executor });
+  expect([...new Set(warmUpsMs)]).toEqual([60_000]);
 });
 
 /** The cures of a shop whose ratings stay silent. */
