@@ -1,4 +1,6 @@
+import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import { withStoredOrder } from "../../result/key-order.ts";
+import { scenarioList } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { aboutFile, commandText } from "../../result/text/command-text.ts";
@@ -55,14 +57,12 @@ export function whatIf(view: View, { script, packed, version, hashes }: WhatIfAs
 }
 
 /** The command that simulates the same part of the run. The page adds overrides to it. */
-function commandOf(
-  { result, clock }: View,
-  { k, fromMs, toMs, why }: ReturnType<typeof askedWindow>,
-): string {
+function commandOf({ result, clock }: View, { k, fromMs, toMs, hasShortWarmUp, why }: AskedWindow): string {
   if (result.command !== "" && why === "") return result.command;
   const sets = result.command.match(/ --set (?:'(?:[^']|'\\'')*'|\S+)/g) ?? [];
+  const begin = hasShortWarmUp ? ` --set run.begin=${fromMs / 1000}s` : "";
   const part = `--from ${clock.time(fromMs)} --to ${clock.time(toMs)}`;
-  const how = `${commandText([`--seed=${result.seed}`])} --scale 1/${k}${sets.join("")} ${part}`;
+  const how = `${commandText([`--seed=${result.seed}`])} --scale 1/${k}${sets.join("")}${begin} ${part}`;
   return aboutFile(result.command, "run", how);
 }
 
@@ -101,6 +101,7 @@ interface AskedWindow {
   readonly k: number;
   readonly fromMs: number;
   readonly toMs: number;
+  readonly hasShortWarmUp?: boolean;
   /** Why the page does not simulate the whole run; "" if it does. */
   readonly why: string;
 }
@@ -123,7 +124,14 @@ function askedWindow(
   const coarser = Math.max(1, Math.ceil((left * 3) / EVENTS_MAX));
   const scaleText = coarser === 1 ? "" : `, at the coarser scale of 1/${scale.k * coarser}`;
   const why = `The whole run would take too long in a browser, so the page simulates only ${clock.time(start)} to ${clock.time(end)}${scaleText}.`;
-  return { k: scale.k * coarser, fromMs: start, toMs: end, why };
+  const hasShortWarmUp = start > fromMs && canShortenWarmUp(result);
+  return { k: scale.k * coarser, fromMs: start, toMs: end, hasShortWarmUp, why };
+}
+
+/** A budget on an age or a lag makes `--from` warm up from the start. `run.begin` avoids that, but must not follow the period of a budget. */
+function canShortenWarmUp(result: Pick<Result, "scenario">): boolean {
+  const budgets = scenarioList(result, "budgets");
+  return budgets.some(({ figure }) => budgetFigure(figure)?.ofBacklog) && !budgets.some(({ when }) => when);
 }
 
 /** The start of the first fault; without faults, the second with the most shakes. */

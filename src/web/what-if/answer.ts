@@ -7,6 +7,7 @@ import type { Figure } from "../../result/figures/figure.ts";
 import { standardFigures } from "../../result/figures/standard-figures.ts";
 import type { Result } from "../../result/result.ts";
 import { withScale } from "../../result/text/command-text.ts";
+import { worldOptionsOf } from "../../run/run-options.ts";
 import { simulate } from "../../run/simulate.ts";
 import { finerScale } from "../../scenario/scale/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -71,10 +72,18 @@ function decidingWindow(scenario: Scenario, window: Window): Window {
   return { ...window, k: finerScale(scenario, window) ?? window.k };
 }
 
-/** A complete scenario file, which gives the same run without options. */
+/** A complete scenario file, which gives the same run without options. If a later `run.begin` would lose a backlog, it measures from its start. */
 function yamlOf(scenario: Scenario, { window, seed }: Extract<WorkerRequest, { ask: "check" }>): string {
   const { k, fromMs, toMs } = decidingWindow(scenario, window);
-  const run = { ...scenario.run, seed, scale: k, begin: fromMs, to: toMs };
+  const warmUpMsOf = (options: Window) => worldOptionsOf(scenario, options).warmUpMs;
+  const hasSameWarmUp = warmUpMsOf(window) === warmUpMsOf({ ...window, hasShortWarmUp: true });
+  const run = {
+    ...scenario.run,
+    seed,
+    scale: k,
+    begin: hasSameWarmUp ? fromMs : scenario.run.begin,
+    to: toMs,
+  };
   return stringify(writtenScenario({ ...scenario, run }));
 }
 

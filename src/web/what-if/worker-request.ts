@@ -16,6 +16,8 @@ export interface Window {
   readonly k: number;
   readonly fromMs: number;
   readonly toMs: number;
+  /** See `RunOptions`. */
+  readonly hasShortWarmUp?: boolean;
 }
 
 /** Requests from the page to its worker. Each is complete, because the worker keeps no state. */
