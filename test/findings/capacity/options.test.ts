@@ -102,6 +102,9 @@ test("A change of design is the last option, costs at least its capacity, is not
     all: [{}, { cost: 80 }, { cost: 160, isPartlyPriced: true }],
     advised: { letter: "B" },
   });
+  // The change itself may add servers, which only the stored price includes.
+  const priced = orderSchema.parse({ ...order, redesign: { ...order.redesign, cost: 200 } });
+  expect(shownPlan(priced).options).toMatchObject({ all: [{}, {}, { cost: 200 }] });
   for (const text of outputsOf(order))
     expect(text).toMatch(/the replicas exist.*Verify option C.{0,20}check failure/s);
 });

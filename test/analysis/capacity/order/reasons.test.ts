@@ -27,6 +27,19 @@ test("Each purchase has the budget that is missed without it, in the case for wh
   ]);
 });
 
+test("A purchase does not get the budget that another purchase is made for.", async () => {
+  const order = await orderOf(
+    "services.api={servers: 2, threads: 20, cores: 1, does: [logic: 100ms]}",
+    "requests.search={does: [call: api]}",
+    "traffic.search={background: [{rate: 12/s}]}",
+    "budgets=[{id: up, figure: availability, step: page, min: 95%}, {id: found, figure: availability, step: search, min: 95%}]",
+  );
+  expect(reasonsOf(order)).toMatchObject([
+    { keys: ["services.web.servers"], goals: ["up"] },
+    { keys: ["services.api.servers"], goals: ["found"] },
+  ]);
+});
+
 test("A purchase that only a required failure needs names that failure.", async () => {
   const order = await orderOf(...withApi(1, 5), "failures={survive: [server/api/down], within: 10s}");
   expect(reasonsOf(order)).toMatchObject([
