@@ -33,6 +33,7 @@ const SEARCHES = [
   "analysis/after-run/fixes-with-other-seeds",
   "analysis/fixes/loop/system-fix",
   "analysis/fixes/margin-near-collapse",
+  "analysis/fixes/size-candidates",
   "analysis/ask/plan-sheet",
   "analysis/ask/rules",
   "analysis/changes/protections",

@@ -281,3 +281,15 @@ test("If no purchase is enough, the headline names the component that stays satu
     purchases: undefined,
   });
 });
+
+test("A purchase that adds nothing to the bill is not offered as free.", () => {
+  const figureWith = (cost: number) => {
+    const order = planWith("missed");
+    const choices = order.choices.map((choice) => ({
+      ...choice,
+      items: choice.items.map((item) => ({ ...item, cost })),
+    }));
+    return capacityAnswer(searchWithLimit(1.2, { order: { ...order, choices } })).figure;
+  };
+  expect([figureWith(80), figureWith(0)]).toEqual([expect.stringMatching(/^80\sEUR/), ""]);
+});
