@@ -24,6 +24,11 @@ export default {
 const UNUSED_TRANSFORMS = /^vega-(?:geo|force|hierarchy|voronoi|wordcloud|crossfilter|label|regression)$/;
 const NOTHING = "\0nothing";
 
+/** No chart is a geographic map, so these packages are replaced by the names that Vega imports from them. */
+const GEOGRAPHY = /^(?:d3-geo|vega-projection|topojson-client)$/;
+const NO_GEOGRAPHY = "\0no-geography";
+const GEOGRAPHY_NAMES = "export let projection, geoArea, geoBounds, geoCentroid, feature, mesh;";
+
 const forBrowsers = {
   name: "for-browsers",
   resolveId(wanted, importer) {
@@ -31,9 +36,10 @@ const forBrowsers = {
     if (wanted === "vega" && importer?.endsWith("draw.js")) return pathOf("../web/what-if/vega.js");
     if (wanted === "iconv-lite") return CODE_PAGES;
     if (UNUSED_TRANSFORMS.test(wanted)) return NOTHING;
+    if (GEOGRAPHY.test(wanted)) return NO_GEOGRAPHY;
     return inBrowsers(wanted, importer);
   },
-  load: (id) => ({ [CODE_PAGES]: DECODER, [NOTHING]: "export {};" })[id],
+  load: (id) => ({ [CODE_PAGES]: DECODER, [NOTHING]: "export {};", [NO_GEOGRAPHY]: GEOGRAPHY_NAMES })[id],
 };
 
 /**
