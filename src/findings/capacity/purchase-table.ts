@@ -7,7 +7,7 @@ import { goalsText } from "../run/verdict-text.ts";
 import { addedCostText, priceOf, signedText, whenText } from "./order-table.ts";
 
 /** A value that a purchase changes, in one place. */
-export interface ChangedValue {
+interface ChangedValue {
   /** Empty if it is that of the value before. */
   readonly what: string;
   /** Empty if the system has only one place. */
