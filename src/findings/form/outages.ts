@@ -50,7 +50,9 @@ function periodLine(
   { at, until }: ReturnType<typeof timesOf>,
   { steps, share, isOpenEnded }: Pick<ErrorPeriod, "steps" | "share" | "isOpenEnded">,
 ): Omit<Line, "kind" | "label"> {
-  const end = isOpenEnded ? "the end of the run, NOT RECOVERED" : withTimeText(result, until);
+  // A run that was cut short does not show whether the system recovers.
+  const openEnd = result.complete ? "the end of the run, NOT RECOVERED" : "the run's early end";
+  const end = isOpenEnded ? openEnd : withTimeText(result, until);
   return {
     question: "what",
     about: [...steps],
