@@ -10,6 +10,7 @@ import { consumerRows } from "../../result/parts/utilisation.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { budgetsAreText, undecidedBudgetsText } from "../../result/text/failure-text.ts";
+import { listText } from "../../result/text/listed.ts";
 import { isBeyondLimit, isMissed, verdictOn } from "../../run/budgets.ts";
 import { limitedQueue } from "../../run/queues-behind.ts";
 import { isOnLostWrites } from "../../scenario/budgets/lost-writes.ts";
@@ -216,7 +217,7 @@ function survivalOf(
   const goals = [...new Set((missed.length > 0 ? missed : open).map(({ id }) => id))];
   const judgement = (): Pick<Survival, "state" | "why"> => {
     const ifBroken = `during a failure of ${durationText(timing.forMs)}`;
-    if (missed.length > 0) return { state: "missed", why: `${budgetsAreText(goals)} missed ${ifBroken}` };
+    if (missed.length > 0) return { state: "missed", why: `${missesText(missed)} ${ifBroken}` };
     if (lost > 0) return { state: "missed", why: `${wholeText(lost)} messages are lost ${ifBroken}` };
     const overload =
       overloadIn(experiment) ?? open.find(({ isUnsettled, goesOn }) => isUnsettled && goesOn)?.doubt;
@@ -240,6 +241,16 @@ function survivalOf(
   };
 }
 
+/** A budget that was added for a core request type is not in the file, so its id would mean nothing to the reader. */
+function missesText(missed: readonly Reading[]): string {
+  const written = missed.filter(({ addedFor }) => addedFor === undefined);
+  if (written.length > 0) return `${budgetsAreText(written.map(({ id }) => id))} missed`;
+  return `${listText([...new Set(missed.flatMap(({ addedFor }) => addedFor ?? []))])} requests fail`;
+}
+
+const closeText = (id: string, addedFor: string | undefined): string =>
+  addedFor === undefined ? undecidedBudgetsText([id]) : `the error rate of ${addedFor} is undecided`;
+
 const laggingQueues = (result: Result): string[] => [
   ...stuckQueues(result),
   ...Object.entries(result.books ?? {}).flatMap(([queue, { missing }]) => (missing > 0 ? queue : [])),
@@ -259,10 +270,12 @@ const budgetValues = (readings: readonly Reading[]): BudgetValue[] =>
   groups(readings, ({ id }) => id).flatMap(([id, own]) => {
     const deciding = own.find((one) => one.isMissed) ?? own.find(({ isOfPeak }) => !isOfPeak);
     if (deciding === undefined) return [];
-    const { goal, figure, value } = deciding;
+    const { goal, figure, value, addedFor } = deciding;
     const { unit, errorsCountAsMs } = figure;
-    const limits = { min: goal.min ?? null, max: goal.max ?? null };
-    return { id, unit, value, ...limits, ...(errorsCountAsMs !== undefined && { errorsCountAsMs }) };
+    const budget: BudgetValue = { id, unit, value, min: goal.min ?? null, max: goal.max ?? null };
+    if (errorsCountAsMs !== undefined) budget.errorsCountAsMs = errorsCountAsMs;
+    if (addedFor !== undefined) budget.addedFor = addedFor;
+    return budget;
   });
 
 /** A wait that grows by this share of the time earns a longer run, even if that may be chance. */
@@ -299,7 +312,8 @@ function readingOf(lasting: LastingGoal, figure: Figure, endMs: number) {
   const seen =
     value === null ? { ...figure, samplesMin: 1, ...(figure.take !== "mean" && { take: 1 }) } : figure;
   const isClose = !isByTrend(goal) && isBeyondLimit(seen, goal);
-  const doubt = (reachesEnd ? unsettled : undefined) ?? (isClose ? undecidedBudgetsText([id]) : undefined);
+  const doubt =
+    (reachesEnd ? unsettled : undefined) ?? (isClose ? closeText(id, lasting.addedFor) : undefined);
   return {
     ...lasting,
     id,

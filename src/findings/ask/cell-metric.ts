@@ -17,6 +17,7 @@ import {
   failureCountText,
   lastingRate,
   lostRecordsOf,
+  missedWrittenBudgets,
 } from "./failure-facts.ts";
 
 export interface CellMetric {
@@ -68,7 +69,9 @@ const METRICS: readonly Metric[] = [
 export const LARGEST_FIRST = METRICS.map((metric) => (row: FailureRow) => -metric[1](row));
 
 function mostSerious(row: FailureRow): CellMetric {
-  const metric = METRICS.find(([, value]) => value(row) > 0);
+  // A few lost writes must not hide an outage. The cell's reason still names the loss.
+  const isMostlyOutage = row.lostRequests > Math.max(ERRORS_MIN, lostRecordsOf(row));
+  const metric = METRICS.find(([kind, value]) => value(row) > 0 && !(kind === "lost" && isMostlyOutage));
   return metric ? { kind: metric[0], text: metric[2](metric[1](row)) } : { kind: "brief", text: "brief" };
 }
 
@@ -90,12 +93,12 @@ function isMissedByErrors(
 export function cellMetric(row: FailureRow): CellMetric {
   const metric = mostSerious(row);
   if (!isWeakPoint(row)) return metric;
-  const ids = missedBudgets(row);
+  const ids = missedWrittenBudgets(row);
   const missed = ids.flatMap((id) => budgetValuesOf([row], id)).filter((one) => (usedOf(one) ?? 0) > 1);
   const byErrors = missed.find((one) => isMissedByErrors(one, lastingRate(row)));
   const worst = greatest(missed, (one: BudgetValue) => usedOf(one) ?? 0);
   const id = (byErrors ?? worst)?.id ?? ids[0];
-  if (id === undefined || metric.kind === "down" || metric.kind === "lost")
+  if (id === undefined || metric.kind === "down" || lostRecordsOf(row) > 0)
     return { ...metric, reason: FAILURE_OUTCOMES[row.verdict].heading.toLowerCase() };
   const reason = `misses “${id}”`;
   return byErrors !== undefined || worst === undefined
@@ -110,13 +113,10 @@ function beyondText({ value, unit, min, max }: BudgetValue): string {
 }
 
 /** The lasting error rates from which a weak point is severe or serious. */
-export const GRADE_RATES = { severe: 0.5, serious: 0.05 } as const;
-
-export const GRADES = ["severe", "serious", "slight"] as const;
-export type Grade = (typeof GRADES)[number];
+const GRADE_RATES = { severe: 0.5, serious: 0.05 } as const;
 
 /** How hard a weak point hits users. */
-export function gradeOf(row: FailureRow): Grade {
+export function gradeOf(row: FailureRow): "severe" | "serious" | "slight" {
   const rate = lastingRate(row);
   if (row.verdict === "stays down" || lostRecordsOf(row) > 0 || rate >= GRADE_RATES.severe) return "severe";
   return rate >= GRADE_RATES.serious ? "serious" : "slight";

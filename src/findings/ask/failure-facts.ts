@@ -1,6 +1,7 @@
 /** What the runs of single failures measured, as labelled values. */
 import { greatest, max } from "d3-array";
 import {
+  budgetValuesOf,
   type FailureRow,
   judgedGoals,
   missedBudgets,
@@ -20,6 +21,10 @@ export const lastingRate = (row: FailureRow): number =>
 
 export const lostRecordsOf = (row: FailureRow): number =>
   Math.max(row.data.lost, missedRun(row)?.lostRecords ?? 0);
+
+/** Without the budgets that the survey adds for core request types, which the reader has never seen. */
+export const missedWrittenBudgets = (row: FailureRow): string[] =>
+  missedBudgets(row).filter((id) => budgetValuesOf([row], id).every(({ addedFor }) => !addedFor));
 
 export const degradedShare = ({ steps }: FailureRow): number =>
   max(steps, ({ degraded }) => (degraded < NOTABLE_LOSS ? 0 : degraded)) ?? 0;
@@ -69,7 +74,7 @@ export function failureFacts(row: FailureRow, start: string): [label: string, va
   const facts = {
     Outcome: `${heading}: ${row.unused ?? meaning}`,
     Period: `${roundedSecondsText(row.forMs)} from ${timeOfDay(start, row.atMs)}; budgets apply after ${roundedSecondsText(row.withinMs)}`,
-    "Missed budgets": missedBudgets(row).join(", "),
+    "Missed budgets": missedWrittenBudgets(row).join(", "),
     "Undecided budgets": judgedGoals(row.undecided).join(", "),
     "Errors counted":
       peakRun && peakRun.atMs !== row.atMs && `for a start at ${timeOfDay(start, peakRun.atMs)}, the peak`,

@@ -54,8 +54,8 @@ export function positionOf(id: string, { rows }: FailureSurvey) {
 }
 
 /** How much attention a failure deserves, the most first. */
-export const IMPACTS = ["weak", "expected", "mild", "ok", "unused"] as const;
-export type Impact = (typeof IMPACTS)[number];
+const IMPACTS = ["weak", "expected", "mild", "ok", "unused"] as const;
+type Impact = (typeof IMPACTS)[number];
 
 export function impactOf(row: FailureRow): Impact {
   if (isWeakPoint(row)) return "weak";

@@ -1,8 +1,7 @@
 import type { FailureRow } from "../../result/ask/failures.ts";
 import { secondsRangeText } from "../../result/text/failure-text.ts";
 import { present } from "../form/cells.ts";
-import type { CellMetric } from "./cell-metric.ts";
-import { type FailureMatrix, namesSet } from "./failure-matrix.ts";
+import { type FailureMatrix, impactOf, namesSet } from "./failure-matrix.ts";
 
 export interface LegendTerm {
   readonly term: string;
@@ -14,24 +13,22 @@ export interface LegendTerm {
 /** The terms that a matrix shows, and that do not explain themselves. */
 export function matrixLegend(rows: readonly FailureRow[], matrix: FailureMatrix): LegendTerm[] {
   const cells = matrix.rows.flatMap((row) => row.cells);
-  const shows = (kind: CellMetric["kind"]) => cells.some((cell) => cell?.metric?.kind === kind);
+  const shown = cells.flatMap((cell) => cell?.failures[0] ?? []);
   return present<LegendTerm>([
-    shows("rate") && {
+    cells.some((cell) => cell?.metric?.kind === "rate") && {
       term: "%",
-      meaning: "lasting errors of the worst request type",
-      detail: `They count after the first ${secondsRangeText(rows.map(({ withinMs }) => withinMs))}.`,
+      meaning: `lasting errors of the worst request type, after the first ${secondsRangeText(rows.map(({ withinMs }) => withinMs))}`,
     },
-    shows("budget") && { term: "> or <", meaning: "a missed budget's metric and limit" },
-    shows("lost") && { term: "Lost", meaning: "writes or messages" },
-    shows("late") && { term: "Late", meaning: "overdue messages" },
-    shows("stale") && { term: "Stale", meaning: "reads of old data" },
+    shown.some((row) => impactOf(row) === "expected") && {
+      term: "( )",
+      meaning: "expected, because nothing can take over",
+    },
     matrix.rows.some(({ count }) => count > 1) && { term: "×N", meaning: "worst of N" },
     matrix.modes.includes("slow") && {
       term: "Slow",
       meaning: "usually 10× slower",
       detail: slowDetail(rows),
     },
-    rows.some(({ like }) => like.some(namesSet)) && { term: "Set", meaning: "servers with their own data" },
   ]);
 }
 

@@ -5,14 +5,13 @@ import { indentedLines } from "../../result/text/indented-lines.ts";
 import { fittedTable } from "../../result/text/terminal-table.ts";
 import { columnsOf, plainLine, wrapped } from "../../result/text/terminal-text.ts";
 import { failureFacts } from "./failure-facts.ts";
-import type { Impact, MatrixCell } from "./failure-matrix.ts";
+import type { MatrixCell } from "./failure-matrix.ts";
 import { type SurveySummary, surveySummary, tagsIn } from "./survey-summary.ts";
 import type { TogetherView, WeakPointView } from "./weak-point-views.ts";
 
 /** A longer matrix shows only the rows that need attention. */
 const ROWS_MAX = 45;
 const INDENT = "    ";
-const SIGNS: Readonly<Partial<Record<Impact, string>>> = { weak: " [ ]", expected: " ( )" };
 
 /**
  * A survey for a terminal.
@@ -27,15 +26,14 @@ export function surveyLines(
   shortened = (command: string) => command,
 ): string[] {
   const summary = surveySummary(survey);
-  const { headline, terms, counts, legend, warnings, weakPoints, together } = summary;
+  const { headline, terms, legend, warnings, weakPoints, together } = summary;
   const [worst] = survey.rows;
-  const counted = counts.map(({ impact, count, text }) => `${count} ${text}${SIGNS[impact] ?? ""}`);
   const meanings = legend.map(({ term, meaning }) => `${term} = ${meaning}.`);
   const blocks = [
     [headline, ...indentedLines(terms, 0)],
     [
       ...matrixLines(summary),
-      ...(worst ? indentedLines(`Failures: ${counted.join("; ")}. ${meanings.join(" ")}`.trim(), 0) : []),
+      ...(meanings.length > 0 ? indentedLines(meanings.join(" "), 0) : []),
       ...warnings.flatMap((text) => wrapped(text)),
     ],
     [...weakPoints.flatMap(weakPointLines), ...(together ? togetherLines(together, shortened) : [])],
@@ -69,7 +67,8 @@ function matrixLines(summary: SurveySummary): string[] {
 
 function weakPointLines({ tag, title, finding, metrics, change, warnings }: WeakPointView): string[] {
   const values = metrics.map(
-    ({ label, before, after }) => `${label}: ${before}${after ? ` → ${after}` : ""}`,
+    ({ label, limit, before, after }) =>
+      `${label}${limit ? ` (${limit})` : ""}: ${before.text}${after ? ` → ${after.text}` : ""}`,
   );
   const heading = plainLine(`[${tag}] ${title}`);
   const cost = change ? `cost: ${plainLine(change.price)}` : "";
@@ -77,7 +76,7 @@ function weakPointLines({ tag, title, finding, metrics, change, warnings }: Weak
   const isBeside = cost !== "" && gap >= 2;
   return [
     ...(isBeside ? [heading + " ".repeat(gap) + cost] : wrapped(heading, 80, INDENT)),
-    ...indentedLines(`${finding}.`, INDENT.length),
+    ...(finding ? indentedLines(`${finding}.`, INDENT.length) : []),
     ...packed(values, "   ").flatMap((line) =>
       columnsOf(line) > 80 ? indentedLines(line, INDENT.length) : line,
     ),

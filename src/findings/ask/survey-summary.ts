@@ -5,16 +5,7 @@ import { mergedAssumptions, passAssumptionText } from "../../result/schema/verdi
 import { MISSED_ANYWAY, secondsRangeText } from "../../result/text/failure-text.ts";
 import { listText } from "../../result/text/listed.ts";
 import type { Tone } from "../../result/text/report-table.ts";
-import { failureCountText } from "./failure-facts.ts";
-import {
-  doubtOf,
-  type FailureMatrix,
-  failureMatrix,
-  IMPACTS,
-  type Impact,
-  impactOf,
-  type MatrixCell,
-} from "./failure-matrix.ts";
+import { doubtOf, type FailureMatrix, failureMatrix, type MatrixCell } from "./failure-matrix.ts";
 import { type LegendTerm, matrixLegend } from "./matrix-legend.ts";
 import {
   reasonTexts,
@@ -31,8 +22,6 @@ export interface SurveySummary {
   /** How the failures were simulated. */
   readonly terms: string;
   readonly matrix: FailureMatrix;
-  /** The number of failures with each impact. */
-  readonly counts: readonly { readonly impact: Impact; readonly count: number; readonly text: string }[];
   readonly legend: readonly LegendTerm[];
   /** What the matrix leaves open or assumes. */
   readonly warnings: readonly string[];
@@ -40,15 +29,6 @@ export interface SurveySummary {
   readonly together: TogetherView | undefined;
 }
 
-const IMPACT_TEXTS: Readonly<Record<Impact, string>> = {
-  weak: "in weak points",
-  expected: "expected: nothing can take over",
-  mild: "brief or mild",
-  ok: "without impact",
-  unused: "not in use",
-};
-
-const paragraph = (...sentences: (string | false)[]): string => sentences.filter(Boolean).join(" ");
 const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`;
 
 export function surveySummary(all: FailureSurvey): SurveySummary {
@@ -69,15 +49,12 @@ export function surveySummary(all: FailureSurvey): SurveySummary {
     tone: weakPoints.length > 0 ? "bad" : isTested ? "good" : "warn",
     terms: termsOf(survey),
     matrix,
-    counts: IMPACTS.flatMap((impact) => {
-      const count = rows.filter((row) => impactOf(row) === impact).length;
-      return count === 0 ? [] : { impact, count, text: IMPACT_TEXTS[impact] };
-    }),
     legend: matrixLegend(rows, matrix),
     warnings: [
       ...doubts,
       ...(mergedAssumptions(rows).assumes ?? []).map((one) => `* ${passAssumptionText(one)}`),
       ...(notJudged.length === 0 ? [] : [`Budgets that are not judged: ${notJudged.join(", ")}.`]),
+      ...scaleTexts(survey),
     ],
     weakPoints,
     together: togetherView(survey),
@@ -103,16 +80,17 @@ export const tagsIn = ({ failures }: MatrixCell, { weakPoints }: SurveySummary):
     failures.some(({ id, sameAs = id }) => point.failures.includes(sameAs)) ? point.tag : [],
   );
 
-function termsOf({ seed, rows }: FailureSurvey): string {
-  if (rows.length === 0) return "No failure was simulated.";
+function scaleTexts({ rows }: FailureSurvey): string[] {
   const k = max(rows, (row) => row.k) ?? 1;
-  const lost = max(rows, ({ lostWrites }) => lostWrites) ?? 0;
+  return k > 1 ? [`Counts are estimates: at least 1 in ${wholeText(k)} requests was simulated.`] : [];
+}
+
+function termsOf({ rows }: FailureSurvey): string {
+  if (rows.length === 0) return "No failure was simulated.";
+  const terms = `Each component failed alone for ${secondsRangeText(rows.map(({ forMs }) => forMs))} at a peak.`;
   // Where writes were exposed, only luck has saved them.
   const isSafe =
-    rows.some(({ rtoMs }) => rtoMs !== null) && !rows.some((row) => row.exposed ?? row.exposedWithinLimits);
-  return paragraph(
-    `Each component failed alone for ${secondsRangeText(rows.map(({ forMs }) => forMs))} around a peak (seed ${seed}).`,
-    lost > 0 ? `Lost writes: up to ${failureCountText(lost)}.` : isSafe && "Lost writes: 0.",
-    k > 1 && `Counts are estimates: at least 1 in ${wholeText(k)} requests was simulated.`,
-  );
+    rows.some(({ rtoMs }) => rtoMs !== null) &&
+    !rows.some((row) => row.lostWrites > 0 || (row.exposed ?? row.exposedWithinLimits));
+  return isSafe ? `${terms} No write was lost.` : terms;
 }

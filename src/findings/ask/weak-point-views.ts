@@ -1,12 +1,9 @@
 /** The weak points of a survey and their tested changes, in words. */
-import { greatest, groups, rollups, sort } from "d3-array";
+import { groups, rollups, sort } from "d3-array";
 import {
-  type BudgetValue,
-  budgetValuesOf,
   type FailureRow,
   type FailureSurvey,
   isWeakPoint,
-  missedBudgets,
   type TestedChange,
   type WeakPoint,
 } from "../../result/ask/failures.ts";
@@ -15,31 +12,20 @@ import type { SearchEnd } from "../../result/schema/trials.ts";
 import { mergedAssumptions } from "../../result/schema/verdict-assumption.ts";
 import { FAILURE_OUTCOMES } from "../../result/text/failure-outcomes.ts";
 import { budgetsAreText } from "../../result/text/failure-text.ts";
-import { limitText, roughFigureText } from "../../result/text/figure-text.ts";
 import { listText } from "../../result/text/listed.ts";
-import { usedOf } from "../first-screen/budget-words.ts";
-import { goalsText } from "../run/verdict-text.ts";
-import {
-  errorRateText,
-  errorsText,
-  failureCountText,
-  lastingRate,
-  lostRecordsOf,
-  observedText,
-  rtoText,
-  writeOutageMs,
-} from "./failure-facts.ts";
+import { capitalised } from "../../result/text/message.ts";
+import { missedWrittenBudgets, observedText } from "./failure-facts.ts";
 import { doubtOf, positionOf, worstFirst } from "./failure-matrix.ts";
+import { type WeakPointMetric, weakPointMetrics } from "./weak-point-metrics.ts";
 
 export interface WeakPointView {
   readonly tag: string;
   readonly failures: readonly string[];
   /** "db: primary down/hangs; Data centre down (a and b)" */
   readonly title: string;
-  /** The missed budgets, and the components that a run saw down or saturated. */
+  /** The outcome unless a missed budget says more, and the components that a run saw down or saturated. It may be empty. */
   readonly finding: string;
-  /** The worst values of its failures; `after` is with the change. */
-  readonly metrics: readonly { label: string; before: string; after: string | undefined }[];
+  readonly metrics: readonly WeakPointMetric[];
   readonly change: (Pick<TestedChange, "set" | "changes"> & { readonly price: string }) | undefined;
   /** The conditions of the change, or why there is no change. */
   readonly warnings: readonly string[];
@@ -75,7 +61,7 @@ export const weakPointViews = (survey: FailureSurvey): WeakPointView[] =>
       failures,
       title: titleOf(failures, survey),
       finding: findingOf(rows),
-      metrics: metricsOf(rows, change?.rows ?? []),
+      metrics: weakPointMetrics(rows, change?.rows ?? []),
       change: change && { set: change.set, changes: change.changes, price: priceText(change) },
       warnings: warningsOf(point),
     };
@@ -96,52 +82,9 @@ function titleOf(failures: readonly string[], survey: FailureSurvey): string {
 function findingOf(rows: readonly FailureRow[]): string {
   const [worst] = rows;
   if (worst === undefined) return "";
-  const missed = [...new Set(rows.flatMap(missedBudgets))];
-  const outcome =
-    missed.length === 0 ? FAILURE_OUTCOMES[worst.verdict].heading : `Misses ${goalsText(missed)}`;
-  return [outcome, rows.map(observedText).find(Boolean)].filter(Boolean).join("; ");
-}
-
-/** Beside a change, a metric is shown only if its values differ by more than this share. */
-const CHANGE_MIN = 0.1;
-
-/** The missed budgets, and the other metrics that the change affects. */
-function metricsOf(before: readonly FailureRow[], after: readonly FailureRow[]): WeakPointView["metrics"] {
-  const ofBudget = (id: string) => {
-    const [now, then] = [before, after].map((rows) =>
-      greatest(budgetValuesOf(rows, id), (value: BudgetValue) => usedOf(value) ?? -1),
-    );
-    if (now === undefined || (usedOf(now) ?? 0) <= 1) return [];
-    const { min, max, unit } = now;
-    const text = (value: number | null) =>
-      value === null ? "no data" : roughFigureText(value, unit, max, min);
-    const label = `budget “${id}” (${limitText(max, min, unit, ["≥", "≤"])})`;
-    return { label, before: text(now.value), after: after[0] && text(then?.value ?? null) };
-  };
-  const metric = (
-    label: string,
-    size: (row: FailureRow) => number,
-    text: (row: FailureRow) => string,
-    { evenIfEqual = false } = {},
-  ) => {
-    const [now, then] = [before, after].map((rows) => greatest(rows, size));
-    const isShown =
-      now !== undefined &&
-      ((evenIfEqual && size(now) > 0) ||
-        Math.abs(size(now) - (then ? size(then) : 0)) > CHANGE_MIN * size(now));
-    return isShown ? [{ label, before: text(now), after: then && text(then) }] : [];
-  };
-  const lasting = metric("lasting errors", lastingRate, (row) => errorRateText(lastingRate(row)));
-  return [
-    ...[...new Set(before.flatMap(missedBudgets))].flatMap(ofBudget),
-    ...metric("lost writes or messages", lostRecordsOf, (row) => failureCountText(lostRecordsOf(row))),
-    ...lasting,
-    // A change may end the lasting errors, and leave nearly all the others.
-    ...metric("all errors", ({ lostRequests }) => lostRequests, errorsText, {
-      evenIfEqual: lasting.length > 0,
-    }),
-    ...metric("RTO", writeOutageMs, rtoText),
-  ];
+  const missesBudget = rows.flatMap(missedWrittenBudgets).length > 0;
+  const outcome = !missesBudget && FAILURE_OUTCOMES[worst.verdict].heading;
+  return capitalised([outcome, rows.map(observedText).find(Boolean)].filter(Boolean).join("; "));
 }
 
 function priceText({ cost, unpriced = [], changesDesign }: TestedChange): string {
@@ -176,17 +119,29 @@ export interface TogetherView {
   readonly command?: string;
 }
 
+function whyLeftOut({ change, isLeftOut }: WeakPoint): string | undefined {
+  if (change === undefined) return "no change was found";
+  return isLeftOut && "the change assumes a copy of the data in another region";
+}
+
+const leftOutTexts = (points: readonly (WeakPoint & { tag: string })[]): string[] =>
+  rollups(points, (some) => some.map(({ tag }) => tag), whyLeftOut).flatMap(([reason, tags]) =>
+    reason === undefined
+      ? []
+      : `${listText(tags, tags.length)} ${tags.length === 1 ? "is" : "are"} left out, because ${reason}.`,
+  );
+
 /** The test of all changes at once; undefined if there is no change to combine. */
 export function togetherView(survey: FailureSurvey): TogetherView | undefined {
   const { fixes } = survey;
-  const points = weakPointsOf(survey).flatMap((point, i) =>
-    point.change && !point.isLeftOut ? { ...point, tag: tagAt(i) } : [],
-  );
+  const all = weakPointsOf(survey).map((point, i) => ({ ...point, tag: tagAt(i) }));
+  const points = all.filter(({ change, isLeftOut }) => change && !isLeftOut);
   if (fixes === undefined || points.length === 0) return undefined;
   const tags = points.map(({ tag }) => tag);
   const title = `With change${tags.length === 1 ? "" : "s"} ${listText(tags, tags.length)}`;
   const { together, end } = fixes;
-  if (together === undefined) return { title, text: `Not tested as a whole${ENDS[end]}.` };
+  if (together === undefined)
+    return { title, text: [`Not tested as a whole${ENDS[end]}.`, ...leftOutTexts(all)].join(" ") };
   const { unrepaired, budgets, conditions, command } = together;
   const count = points.flatMap(({ failures }) => failures).length;
   const states = Object.entries({
@@ -195,12 +150,16 @@ export function togetherView(survey: FailureSurvey): TogetherView | undefined {
     undecided: budgets.undecided,
   }).flatMap(([state, ids]) => (ids.length === 0 ? [] : `${budgetsAreText(ids)} ${state}`));
   const known = points.flatMap(({ change }) => change?.conditions ?? []).map(({ text }) => text);
+  const rowsAlone = points.flatMap(({ change }) => change?.rows ?? []);
+  const isNewDoubt = (row: FailureRow) =>
+    !rowsAlone.some((other) => other.id === row.id && doubtOf(other) === doubtOf(row));
   const sentences = [
     `${count - unrepaired.length} of ${count} ${count === 1 ? "failure" : "failures"} fixed${unrepaired.length === 0 ? "" : `, but not ${listText(unrepaired, 5)}`}.`,
     `In the file's own run, ${states.join(", and ") || "no budget is missed"}.`,
     `Cost: ${priceText(together)}.`,
+    ...leftOutTexts(all),
     ...conditionTexts(conditions.filter(({ text }) => !known.includes(text))),
-    ...reasonTexts(together.rows, doubtOf),
+    ...reasonTexts(together.rows.filter(isNewDoubt), doubtOf),
   ];
   return { title, text: sentences.join(" "), command };
 }

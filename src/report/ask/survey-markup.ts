@@ -2,6 +2,7 @@ import { gradeOf } from "../../findings/ask/cell-metric.ts";
 import { failureFacts } from "../../findings/ask/failure-facts.ts";
 import { impactOf, type MatrixCell } from "../../findings/ask/failure-matrix.ts";
 import { type SurveySummary, surveySummary, tagsIn } from "../../findings/ask/survey-summary.ts";
+import type { MetricValue, WeakPointMetric } from "../../findings/ask/weak-point-metrics.ts";
 import type { TogetherView, WeakPointView } from "../../findings/ask/weak-point-views.ts";
 import { type FailureRow, type FailureSurvey, isWeakPoint, rowCommands } from "../../result/ask/failures.ts";
 import { capitalised } from "../../result/text/message.ts";
@@ -58,13 +59,31 @@ const chartMarkup = (row: FailureRow): Markup | false =>
   html`<svg viewBox="0 0 ${row.strip.lost.length} 100" preserveAspectRatio="none" aria-hidden="true"><path d="M0 100${row.strip.lost.map((share) => `V${Math.round(100 * (1 - share))}h1`)}V100"/></svg>`;
 
 const weakPointMarkup = ({ tag, title, finding, metrics, change, warnings }: WeakPointView): Markup =>
-  html`<article><h3>${tagMarkup(tag)}${textMarkup(title)}</h3><p class="note">${textMarkup(finding)}.</p>
-${change && html`<p>${textMarkup(capitalised(change.changes.join("; ")))}.</p>`}
-<dl class="effect">${metrics.map(({ label, before, after }) => html`<div><dt>${textMarkup(capitalised(label))}<dd><span>${before}</span>${after && html` → <span>${after}</span>`}</div>`)}</dl>
+  html`<article><h3>${tagMarkup(tag)}${textMarkup(title)}</h3>${finding && html`<p class="note">${textMarkup(finding)}.</p>`}
+${change && html`<p>${textMarkup(capitalised(change.changes.join("; ")))}.</p>`}${metrics.length > 0 && metricsMarkup(metrics)}
 ${change && html`<pre>${change.set.join("\n")}</pre><p class="note">Cost: ${change.price}.</p>`}${warnings.map(warningMarkup)}</article>`;
 
+/** Colour alone would not reach every reader. */
+const SIGNS = { met: "✓", undecided: "?", missed: "✗" };
+
+const valueMarkup = ({ text, state }: MetricValue): Markup | string =>
+  state ? html`<b class="${state}" title="${state}">${SIGNS[state]}&nbsp;${withNbsp(text)}</b>` : text;
+
+function metricsMarkup(metrics: readonly WeakPointMetric[]): Markup {
+  const hasChange = metrics.some(({ after }) => after !== undefined);
+  return tableMarkup({
+    caption: "",
+    style: "effect",
+    columns: hasChange ? ["Metric", "Before", "After"] : [],
+    rows: metrics.map(({ label, limit, before, after }) => [
+      html`${textMarkup(capitalised(label))}${limit && html` <small>${withNbsp(limit)}</small>`}`,
+      ...(after ? [before, after] : [before]).map(valueMarkup),
+    ]),
+  });
+}
+
 const togetherMarkup = ({ title, text, command }: TogetherView): Markup =>
-  html`<article><h3>${title}</h3><p>${textMarkup(text)}</p>${command && html`<p class="note">To test all failures again:</p><pre>${command}</pre>`}</article>`;
+  html`<article><h3>${title}</h3><p>${textMarkup(text)}</p>${command && folded("The command that tests all failures again", html`<pre>${command}</pre>`)}</article>`;
 
 const detailsMarkup = ({ rows, notRun, start }: FailureSurvey, control: Control): Markup =>
   tableMarkup({

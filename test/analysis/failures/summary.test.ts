@@ -71,7 +71,6 @@ test("a row of the matrix shows its worst failure, even if another row has that 
   const ofSets = summary.matrix.rows.find(({ count }) => count === 2)?.cells[0] ?? expect.fail("no row");
   expect(ofSets.failures.map(({ id }) => id)).toEqual(["cell/set-00/down", "cell/set-01/down"]);
   expect(tagsIn(ofSets, summary)).toEqual(["A"]);
-  expect(summary.counts.map(({ count }) => count)).toEqual([1, 1]);
 });
 
 const lasting = base.lasting ?? expect.fail("no run without a repair");
@@ -88,6 +87,10 @@ test.each([
 test.each<[string, Partial<FailureRow>]>([
   ["stays down", { verdict: "stays down", data: { ...base.data, lost: 3 } }],
   ["3 lost", { data: { ...base.data, lost: 3 }, steps: stepsWith({ settled: 0.5 }) }],
+  ["50 %", { data: { ...base.data, lost: 3 }, steps: stepsWith({ settled: 0.5 }), lostRequests: 900 }],
+  ["900 errors", { data: { ...base.data, lost: 3 }, lostRequests: 900 }],
+  ["950 lost", { data: { ...base.data, lost: 950 }, lostRequests: 900 }],
+  ["3 lost", { data: { ...base.data, lost: 3 }, lostRequests: 9 }],
   ["(50 %)", { verdict: "no spare", steps: stepsWith({ settled: 0.5 }), lostRequests: 90 }],
   ["30 %", { verdict: "spare fails", lasting: { ...lasting, state: "missed", loss: 0.3 } }],
   ["90 errors", { steps: stepsWith({ slowP99Ms: 2000 }), lostRequests: 90 }],
@@ -149,9 +152,9 @@ test.each<[string, FailureRow]>([
   ["severe", row("server/web/down", { verdict: "loses data", data: { ...base.data, lost: 3 } })],
   ["serious", weak("server/web/down", 0.2)],
   ["slight", weak("server/web/down", 0.005)],
-])("the page and its legend have only the grade of its weak point: %s", (grade, failure) => {
+])("a cell has the grade of its weak point: %s", (grade, failure) => {
   const page = surveyMarkup({ ...healthy, rows: [failure, row("server/api/down")] }).text;
-  expect(page.match(/(?<=class="impact-weak )\w+/g)).toEqual([grade, grade]);
+  expect(page.match(/(?<=class="impact-weak )\w+/g)).toEqual([grade]);
 });
 
 test("the legend has only the terms that the cells show", () => {
@@ -159,8 +162,9 @@ test("the legend has only the terms that the cells show", () => {
   const termsOf = (failure: FailureRow) =>
     surveySummary({ ...healthy, rows: [failure] }).legend.map(({ term }) => term);
   expect(termsOf(row("server/web/down"))).toEqual([]);
-  expect(termsOf(row("server/web/down", late))).toEqual(["Late"]);
+  expect(termsOf(row("server/web/down", late))).toEqual([]);
   expect(termsOf(row("server/web/down", { ...late, steps: stepsWith({ settled: 0.2 }) }))).toEqual(["%"]);
+  expect(termsOf(row("server/web/down", { ...late, verdict: "no spare" }))).toEqual(["( )"]);
 });
 
 test("a survey records the time with which errors count in a latency", async () => {
@@ -229,7 +233,12 @@ test.each<[string, Partial<FailureRow>]>([
     const change = { set: [], changes: [], conditions: [], changesDesign: true, rows };
     const fixes = { weakPoints: [{ failures: [before.id], change }], end: "complete" as const };
     expect(surveySummary({ ...healthy, rows: [before], fixes }).weakPoints[0]?.metrics).toEqual([
-      { label: expect.stringContaining("browsing"), before: "50 %", after: "100 %" },
+      {
+        label: expect.stringContaining("browsing"),
+        limit: expect.stringContaining("%"),
+        before: { text: "50 %", state: "missed" },
+        after: { text: "100 %", state: "met" },
+      },
     ]);
   },
 );
@@ -240,9 +249,94 @@ test("lasting errors that a change ends stand beside all errors that remain", ()
   const change = { set: [], changes: [], conditions: [], changesDesign: true, rows };
   const fixes = { weakPoints: [{ failures: [before.id], change }], end: "complete" as const };
   expect(surveySummary({ ...healthy, rows: [before], fixes }).weakPoints[0]?.metrics).toMatchObject([
-    { before: "30 %", after: "0 %" },
-    { before: expect.stringContaining("170"), after: expect.stringContaining("160") },
+    { before: { text: "30 %" }, after: { text: "0 %" } },
+    { before: { text: expect.stringContaining("170") }, after: { text: expect.stringContaining("160") } },
   ]);
+});
+
+const missing = (...ids: string[]) => ({ ...base.missed, settled: ids });
+const changeWith = (...rows: FailureRow[]): TestedChange => ({
+  set: [],
+  changes: [],
+  conditions: [],
+  changesDesign: true,
+  rows,
+});
+
+test("a lost region shows its outage, and names its data loss", () => {
+  const data = { ...base.data, lost: 5 };
+  const region = {
+    ...weak("region/eu/down", 0.7),
+    data,
+    lostRequests: 49_500,
+    budgets: [LAG],
+    missed: missing("lag"),
+  };
+  expect(cellMetric({ ...region, verdict: "loses data" })).toEqual({
+    kind: "rate",
+    text: "70 %",
+    reason: "data loss",
+  });
+});
+
+test("every missed budget of a weak point is marked, also without a value, and a met budget is left out", () => {
+  const budgets = [LAG, UP, budget("later", {}), budget("met", {})];
+  const failure = { ...weak("server/web/down"), budgets, missed: missing("lag", "up", "later", "older") };
+  const survey = { ...healthy, rows: [failure] };
+  const shown = surveySummary(survey).weakPoints[0]?.metrics.filter(({ before }) => before.state);
+  expect(shown?.map(({ before }) => before.text)).toEqual(["4 s", "80 %", "missed", "missed"]);
+  expect(surveyMarkup(survey).text.match(/class="missed"[^>]*>✗/g)).toHaveLength(4);
+});
+
+test.each<[string, Partial<FailureRow>]>([
+  ["met", { budgets: [budget("lag", { value: 900 })] }],
+  ["missed", { budgets: [LAG], missed: missing("lag") }],
+  ["undecided", { budgets: [budget("lag", { value: 1010 })] }],
+  ["undecided", { budgets: [budget("lag", { value: 990 })], undecided: missing("lag") }],
+])("a budget has its own state after a change: %s", (state, after) => {
+  const before = { ...weak("server/web/down"), budgets: [LAG], missed: missing("lag") };
+  const weakPoints = [{ failures: [before.id], change: changeWith(row(before.id, after)) }];
+  const summary = surveySummary({ ...healthy, rows: [before], fixes: { weakPoints, end: "complete" } });
+  expect(summary.weakPoints[0]?.metrics[0]?.after?.state).toBe(state);
+});
+
+test("the combined change says why it leaves out each weak point, and repeats no doubt", () => {
+  const change = changeWith(row("server/web/down", { untested: "too few requests" }));
+  const together = {
+    ...change,
+    unrepaired: [],
+    budgets: { missed: [], undecided: [], missedBefore: [] },
+    command: "",
+  };
+  const rows = [weak("server/web/down", 0.9), weak("region/eu/down", 0.5), weak("campus/a/down")];
+  const weakPoints = [
+    { failures: ["server/web/down"], change },
+    { failures: ["region/eu/down"], change: changeWith(), isLeftOut: true as const },
+    { failures: ["campus/a/down"], end: "complete" as const },
+  ];
+  const textOf = (count: number) =>
+    surveySummary({
+      ...healthy,
+      rows,
+      fixes: { weakPoints: weakPoints.slice(0, count), together, end: "complete" },
+    }).together?.text;
+  expect(textOf(3)).toMatch(/\bB [^.]*another region.* C [^.]*no change/);
+  expect(textOf(1)).not.toMatch(/left out|too few requests/);
+});
+
+test("no text names the budget that a survey adds for a core request type", async () => {
+  const trials = shopTrials([
+    "requests.order={core: true, does: [call: till]}",
+    "traffic.order={background: [{rate: 5/s}]}",
+    "services.till={servers: 1, threads: 10, does: [logic: 2ms]}",
+    "failures={survive: [server/till/down]}",
+  ]);
+  const survey = await surveyed(["server/till/down"], trials);
+  expect(survey.rows[0]?.lasting).toMatchObject({ state: "missed", goals: ["core-order"] });
+  const rows = survey.rows.map((one) => ({ ...one, verdict: "spare fails" as const }));
+  const text = [...surveyLines({ ...survey, rows }, true), surveyMarkup({ ...survey, rows }).text].join("\n");
+  // Only a command may have the id, because it defines the budget.
+  expect(text.replace(/hongbao run .*/g, "")).not.toContain("core-order");
 });
 
 test("a terminal folds only the healthy rows of a long matrix", () => {
@@ -270,7 +364,9 @@ test("conditions, prices and what the combined changes leave open are never fold
     end: "limited",
   };
   const survey = { ...healthy, rows: WEAK, fixes };
-  expect(surveySummary(survey).weakPoints[0]?.metrics).toMatchObject([{ before: "20 %", after: "0 %" }]);
+  expect(surveySummary(survey).weakPoints[0]?.metrics).toMatchObject([
+    { before: { text: "20 %" }, after: { text: "0 %" } },
+  ]);
   for (const text of outputsOf(survey))
     for (const fact of [
       "servers=4",
@@ -282,9 +378,10 @@ test("conditions, prices and what the combined changes leave open are never fold
       "1 of 2",
       "broken",
       "close",
-      "ask again",
     ])
       expect(text).toContain(fact);
+  for (const text of [surveyLines(survey, false).join(), surveyMarkup(survey).text])
+    expect(text).toContain("ask again");
 });
 
 const lostRegion = (...set: string[]) =>
