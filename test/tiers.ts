@@ -65,6 +65,7 @@ const SLOW = [
   "analysis/failures/starts",
   "analysis/failures/summary",
   "analysis/failures/survey",
+  "analysis/failures/survey-batches",
   "analysis/failures/weak-points",
   "analysis/ask/plan",
   "analysis/ask/settings",

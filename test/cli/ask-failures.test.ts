@@ -98,6 +98,30 @@ test("the matrix is written before the search for changes, and again with them",
   expect(last.failures).toEqual({ ...first.failures, fixes: expect.anything() });
 });
 
+test.each([
+  ["slow", 10_000, [true]],
+  ["quick", 0, []],
+])("a %s survey writes its first rows early, or needs no early page", async (out, stepMs, areRunning) => {
+  const terminal = fakeTerminal();
+  terminal.now = () => (terminal.nowMs += stepMs);
+  const text = (name: string) => readFileSync(join(folder, out, name), "utf8");
+  const stored = () => askedSchema.parse(JSON.parse(text("failures.json")));
+  const early: AskResult[] = [];
+  terminal.stderr.write = async (line) => {
+    if (!line.includes("failures.html")) return;
+    early.push(stored());
+    expect(text("failures.html")).toBe(renderAskResult(stored()));
+  };
+  await main(
+    ["ask", file, "failures", "--only=server/web", "--no-why", "--workers=1", "--out", join(folder, out)],
+    terminal,
+  );
+  expect(early.map(({ search }) => search?.isRunning)).toEqual(areRunning);
+  for (const { tone, failures } of early)
+    expect([tone, failures?.rows.length, failures?.notRun.length]).toEqual(["warn", 1, 2]);
+  expect([stored().search, stored().failures?.notRun]).toEqual([undefined, []]);
+});
+
 test("--only keeps a whole survey of the same scenario in the default folder, and replaces any other", async () => {
   const before = process.cwd();
   const requests = "traffic: {page: {background: [{rate: 2/s}]}}\nrequests: {page: {does: [call: pay]}}";

@@ -2,7 +2,7 @@ import type { AnswerFinding } from "../../findings/run/answer-text.ts";
 import type { AskResult } from "../../result/ask/asked.ts";
 import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import type { SurveyOptions } from "../failures/survey.ts";
+import type { SoFarOptions, SurveyOptions } from "../failures/survey.ts";
 import type { FixOptions } from "../failures/weak-points.ts";
 import type { Try } from "../search/trial-records.ts";
 import type { Trials } from "../search/trials.ts";
@@ -20,6 +20,8 @@ export interface Experiment {
   readonly alerts?: AlertInputs | undefined;
   /** For the question on failures. */
   readonly survey?: SurveyOptions;
+  /** With these options, `onPreliminary` also takes a survey while it goes on. */
+  readonly surveySoFar?: Omit<SoFarOptions, "take">;
   /** Without these options, the question on failures searches for no changes. */
   readonly fixes?: FixOptions | undefined;
   /** Takes the first part of an answer, before a search completes it. */

@@ -7,13 +7,14 @@ import type { AnswerDetails, Experiment } from "./answer-details.ts";
 /**
  * What happens if any one part fails?
  *
- * @param onMatrix takes the answer without changes, before the search for them
+ * @param onMatrix takes the answer without changes: while the survey goes on, and before the search for changes
  */
 export async function answer(
-  { trials, survey, fixes }: Experiment,
+  { trials, survey, surveySoFar, fixes }: Experiment,
   onMatrix: (details: AnswerDetails) => Promise<void>,
 ): Promise<AnswerDetails> {
-  const surveyed = await surveyFailures(trials, survey);
+  const soFar = surveySoFar && { ...surveySoFar, take: (part: FailureSurvey) => onMatrix(detailsOf(part)) };
+  const surveyed = await surveyFailures(trials, { ...survey, soFar });
   if (fixes === undefined) return detailsOf(surveyed);
   if (surveyed.rows.some(isWeakPoint) && trials.end === "complete") await onMatrix(detailsOf(surveyed));
   return detailsOf(await withFixes(trials, surveyed, fixes));

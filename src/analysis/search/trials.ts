@@ -98,6 +98,8 @@ export class Trials<Of extends Window = Required<Window>> {
   readonly options: TrialsOptions;
   private scenarios = new Map<string, AnyScenario>();
   private eventsOf = new Map<string, number>();
+  /** The jobs that calls of `runAffordable` are working on, by their keys. */
+  private begun = new Map<string, Promise<void>>();
   private limit = { isReached: false };
   private readonly log: RunLog;
   private isOwnScale = false;
@@ -135,6 +137,7 @@ export class Trials<Of extends Window = Required<Window>> {
     const others = new Trials(setup, options);
     others.eventsOf = this.eventsOf;
     others.scenarios = this.scenarios;
+    others.begun = this.begun;
     others.limit = this.limit;
     return others;
   }
@@ -300,21 +303,40 @@ export class Trials<Of extends Window = Required<Window>> {
     return Promise.all(jobs.map((job) => this.replicationOf(performed[planned.indexOf(job)] as Job, [])));
   }
 
-  /** Runs the first tasks, as many as the limit on runs allows, until it is interrupted. Stored runs are free. See `storedRun`. */
+  /**
+   * Runs the first tasks, as many as the limit on runs allows, until it is interrupted. Stored runs are free, and concurrent calls share
+   * their runs. See `storedRun`.
+   */
   async runAffordable(
     tasks: readonly Task[],
     onProgress?: (done: number, total: number) => void,
   ): Promise<void> {
-    const { version, store, executor, signal, runsMax = Number.POSITIVE_INFINITY } = this.options;
-    const jobs = new Map(tasks.map((task) => jobOf(task, version)).map((job) => [job.key, job]));
+    const jobs = new Map(tasks.map((task) => jobOf(task, this.options.version)).map((job) => [job.key, job]));
+    const ofOthers = [...jobs.keys()].flatMap((key) => this.begun.get(key) ?? []);
+    const newJobs = [...jobs.values()].filter(({ key }) => !this.begun.has(key));
+    const finished = this.finishAffordable(newJobs, onProgress);
+    for (const { key } of newJobs) this.begun.set(key, finished);
+    try {
+      await finished;
+    } finally {
+      for (const { key } of newJobs) this.begun.delete(key);
+    }
+    await Promise.all(ofOthers);
+  }
+
+  private async finishAffordable(
+    jobs: readonly Job[],
+    onProgress?: (done: number, total: number) => void,
+  ): Promise<void> {
+    const { store, executor, signal, runsMax = Number.POSITIVE_INFINITY } = this.options;
     const missing: Job[] = [];
-    for (const job of jobs.values()) if (!(await store.has(job))) missing.push(job);
+    for (const job of jobs) if (!(await store.has(job))) missing.push(job);
     const allowed = missing.slice(0, Math.max(0, runsMax - this.runs));
     if (allowed.length < missing.length) this.noteLimit();
-    let done = jobs.size - missing.length;
+    let done = jobs.length - missing.length;
     const keep: RunStore["keep"] = async (key, outcome) => {
       await store.keep(key, outcome);
-      onProgress?.(++done, jobs.size);
+      onProgress?.(++done, jobs.length);
     };
     if (allowed.length > 0) await finish(allowed, { has: async () => false, keep }, executor, signal);
   }

@@ -40,7 +40,8 @@ export const namesSet = (part: string): boolean => part.split(".").some((name) =
 export function positionOf(id: string, { rows }: FailureSurvey) {
   const [group = "", part = "", written = ""] = segmentsOf(id);
   const [first = ""] = part.split(".");
-  const isAllRegions = group === "region" && rows.some((row) => row.id === id && row.like.length > 1);
+  const isAllRegions =
+    group === "region" && rows.some((row) => row.group === group && row.part === part && row.like.length > 1);
   const owner = namesSet(first) ? "Set" : isAllRegions ? "" : first;
   const mode = written === "lossy" ? "slow" : written;
   const isInSets =
@@ -115,7 +116,11 @@ export interface FailureMatrix {
 export function failureMatrix(survey: FailureSurvey): FailureMatrix {
   const byId = new Map(survey.rows.map((row) => [row.id, row]));
   const all = sort(
-    [...survey.rows, ...survey.notRun].map(({ id }) => ({ ...positionOf(id, survey), row: byId.get(id) })),
+    [...survey.rows, ...survey.notRun].map(({ id, sameAs }) => ({
+      ...positionOf(id, survey),
+      sameAs,
+      row: byId.get(id),
+    })),
     ({ section }) => section,
     ({ section, owner }) => (section === 0 ? "" : owner.toLowerCase()),
     ({ group }) => [...NAMES.keys()].indexOf(group),
@@ -124,16 +129,18 @@ export function failureMatrix(survey: FailureSurvey): FailureMatrix {
   const used = all.map(({ mode }) => mode);
   const modes = [...new Set([...USUAL_MODES, ...used])].filter((mode) => used.includes(mode));
   const isOpen = ({ row }: (typeof all)[number]) => row === undefined || doubtOf(row) !== undefined;
+  const pending = new Set(survey.notRun.flatMap(({ id, isPending }) => (isPending ? id : [])));
   const cellOf = (some: typeof all): MatrixCell | undefined => {
     if (some.length === 0) return undefined;
     const failures = worstFirst(some.flatMap(({ row }) => row ?? []));
     const marks = `${some.some(isOpen) ? " ?" : ""}${failures.some(({ assumes }) => assumes) ? " *" : ""}`;
-    if (failures[0] === undefined) return { failures, text: "not run" };
+    if (failures[0] === undefined)
+      return { failures, text: some.some(({ id }) => pending.has(id)) ? "pending" : "not run" };
     const worst = shownOf(failures[0]);
     return { ...worst, failures, text: worst.text + marks };
   };
   // A row is left out if other rows have all of its failures.
-  const shown = groups(all, ({ name }) => name).filter(([, some]) => some.some(({ row }) => !row?.sameAs));
+  const shown = groups(all, ({ name }) => name).filter(([, some]) => some.some(({ sameAs }) => !sameAs));
   const rows = shown.map(([name, some]) => {
     // "one server ×6" would read as the number of servers, but counts their sets or regions.
     const { size } = new Set(

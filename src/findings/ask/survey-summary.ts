@@ -1,5 +1,5 @@
 import { max } from "d3-array";
-import type { FailureSurvey } from "../../result/ask/failures.ts";
+import { type FailureSurvey, isInProgress, lacksRuns } from "../../result/ask/failures.ts";
 import { wholeText } from "../../result/number-text.ts";
 import { mergedAssumptions, passAssumptionText } from "../../result/schema/verdict-assumption.ts";
 import { MISSED_ANYWAY, secondsRangeText } from "../../result/text/failure-text.ts";
@@ -31,21 +31,26 @@ export interface SurveySummary {
 
 const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`;
 
+/** A failure that has two ids counts once. */
+const isDistinct = ({ sameAs }: { sameAs?: string | undefined }): boolean => sameAs === undefined;
+
 export function surveySummary(all: FailureSurvey): SurveySummary {
-  // A failure that has two ids counts once.
-  const survey = { ...all, rows: all.rows.filter(({ sameAs }) => sameAs === undefined) };
+  const survey = { ...all, rows: all.rows.filter(isDistinct) };
   const { rows, notRun, missedAnyway, notJudged } = survey;
   const weakPoints = weakPointViews(survey);
   const matrix = failureMatrix(all);
   const doubts = [
     ...reasonTexts(rows, doubtOf).map((text) => `? ${text}`),
     ...unaffordableTexts(notRun),
-    ...reasonTexts(notRun, ({ why, needs }) => (needs === undefined ? `Not run (${why})` : undefined)),
+    ...reasonTexts(notRun, ({ why, needs, isPending }) =>
+      needs || isPending ? undefined : `Not run (${why})`,
+    ),
     ...(missedAnyway.length === 0 ? [] : [`${MISSED_ANYWAY}: ${missedAnyway.join(", ")}.`]),
   ];
-  const isTested = doubts.length === 0 && rows.some(({ unused }) => unused === undefined);
+  const isTested =
+    doubts.length === 0 && !lacksRuns(survey) && rows.some(({ unused }) => unused === undefined);
   return {
-    headline: `${plural(weakPoints.length, "weak point")} in ${plural(rows.length, "single failure")}${notRun.length > 0 ? `; ${notRun.length} more could not be run` : ""}`,
+    headline: headlineOf(survey, weakPoints.length),
     tone: weakPoints.length > 0 ? "bad" : isTested ? "good" : "warn",
     terms: termsOf(survey),
     matrix,
@@ -59,6 +64,17 @@ export function surveySummary(all: FailureSurvey): SurveySummary {
     weakPoints,
     together: togetherView(survey),
   };
+}
+
+/** A survey that lacks runs says so first, because its other failures may have further weak points. */
+function headlineOf(survey: FailureSurvey, weakPoints: number): string {
+  const { rows, notRun } = survey;
+  const failures = plural(rows.length + notRun.filter(isDistinct).length, "single failure");
+  if (!lacksRuns(survey)) return `${plural(weakPoints, "weak point")} in ${failures}`;
+  const state = isInProgress(survey) ? "In progress" : "Incomplete";
+  const tested = rows.filter(({ lacksRun }) => !lacksRun).length;
+  const found = weakPoints > 0 ? `, ${plural(weakPoints, "weak point")} so far` : "";
+  return `${state}: ${tested} of ${failures} tested${found}`;
 }
 
 /** One line that names all failures whose scale would take too long, each with that scale. */
@@ -85,12 +101,13 @@ function scaleTexts({ rows }: FailureSurvey): string[] {
   return k > 1 ? [`Counts are estimates: at least 1 in ${wholeText(k)} requests was simulated.`] : [];
 }
 
-function termsOf({ rows }: FailureSurvey): string {
+function termsOf(survey: FailureSurvey): string {
+  const { rows } = survey;
   if (rows.length === 0) return "No failure was simulated.";
   const terms = `Each component failed alone for ${secondsRangeText(rows.map(({ forMs }) => forMs))} at a peak.`;
   // Where writes were exposed, only luck has saved them.
   const isSafe =
     rows.some(({ rtoMs }) => rtoMs !== null) &&
     !rows.some((row) => row.lostWrites > 0 || (row.exposed ?? row.exposedWithinLimits));
-  return isSafe ? `${terms} No write was lost.` : terms;
+  return isSafe && !lacksRuns(survey) ? `${terms} No write was lost.` : terms;
 }

@@ -1,6 +1,6 @@
 import { surveySummary } from "../../findings/ask/survey-summary.ts";
 import type { AskResult } from "../../result/ask/asked.ts";
-import type { FailureSurvey } from "../../result/ask/failures.ts";
+import { type FailureSurvey, isInProgress } from "../../result/ask/failures.ts";
 import { commandText } from "../../result/text/command-text.ts";
 import { numberWord } from "../../result/text/people-text.ts";
 import { writtenLabel } from "../../result/written-scenario.ts";
@@ -91,12 +91,16 @@ export function renderAskResult(answer: AskResult): string {
 const PRELIMINARY =
   "This page was written before the search for changes. If the command is still running, reload the page when it has ended.";
 
+const IN_PROGRESS =
+  "If the command is still running, reload this page for more rows. A result with “?” may still get worse.";
+
 /** The stored headline of an older survey counts failures, so it would not match the matrix. */
 function surveyPage(survey: FailureSurvey, written: AskResult["written"], isPreliminary = false) {
   const { tone, headline, terms } = surveySummary(survey);
+  const notice = isInProgress(survey) ? IN_PROGRESS : PRELIMINARY;
   return {
     kind: "simulated failures",
-    answer: { tone, headline, details: isPreliminary ? [terms, PRELIMINARY] : [terms] },
+    answer: { tone, headline, details: isPreliminary ? [terms, notice] : [terms] },
     body: html`${surveyMarkup(survey)}${written && html`<p class="note">${writtenLabel(written)}: <code>${written.file}</code></p>`}`,
   };
 }

@@ -1,0 +1,78 @@
+import { expect, test } from "vitest";
+import type { Executor } from "../../../src/analysis/execute/executor.ts";
+import { inProcess } from "../../../src/analysis/execute/in-process.ts";
+import { surveySummary } from "../../../src/findings/ask/survey-summary.ts";
+import type { FailureSurvey } from "../../../src/result/ask/failures.ts";
+import { shopTrials, surveyed, TWO_REGIONS } from "./surveyed.ts";
+
+const PATTERNS = ["server/stock/down", "service/stock", "region/us", "database/db/down"];
+
+/** A survey in batches, or without `workers` in one piece. */
+async function watchedSurvey(workers?: number, runsMax = 1000) {
+  const counts = { runs: 0, lists: 0, listsMax: 0 };
+  const here = inProcess();
+  const executor: Executor = {
+    ...here,
+    execute: (tasks, options) => {
+      counts.runs += tasks.length;
+      counts.listsMax = Math.max(counts.listsMax, ++counts.lists);
+      return here.execute(tasks, options).finally(() => counts.lists--);
+    },
+  };
+  const early: FailureSurvey[] = [];
+  const take = async (survey: FailureSurvey) => void early.push(survey);
+  const soFar = workers === undefined ? undefined : { workers, isDue: () => true, take };
+  const survey = await surveyed(PATTERNS, shopTrials(TWO_REGIONS, { executor, runsMax }), { soFar });
+  return { survey, early, ...counts };
+}
+
+const [whole, alone, together] = [await watchedSurvey(), await watchedSurvey(1), await watchedSurvey(3)];
+
+test("batches give the same survey with the same number of runs, for any number of workers", () => {
+  for (const { survey, runs } of [alone, together])
+    expect([survey, runs]).toEqual([whole.survey, whole.runs]);
+});
+
+test("several workers get the runs of several batches at a time", () => {
+  expect(alone.listsMax).toBe(1);
+  expect(together.listsMax).toBeGreaterThanOrEqual(3);
+});
+
+test("a survey begins with the region, although its catalogue has that last", () => {
+  expect(alone.early[0]?.rows.map(({ id }) => id)).toEqual(["region/us/down"]);
+});
+
+test("an early row is final, and each other failure is pending", () => {
+  expect(alone.early.length).toBeGreaterThan(1);
+  for (const { rows, notRun } of [...alone.early, ...together.early]) {
+    expect(whole.survey.rows).toEqual(expect.arrayContaining(rows));
+    expect(notRun.filter(({ isPending }) => isPending)).toHaveLength(whole.survey.rows.length - rows.length);
+  }
+});
+
+test("the rows within a limit on runs do not depend on the number of workers", async () => {
+  const [one, many] = [await watchedSurvey(1, 5), await watchedSurvey(3, 5)];
+  expect([many.survey, many.runs]).toEqual([one.survey, 5]);
+  expect(one.survey.notRun).toContainEqual(expect.not.objectContaining({ isPending: true }));
+});
+
+test("a survey in progress marks its missing cells, and its headline has both counts", () => {
+  const { headline, matrix } = surveySummary(alone.early[0] as FailureSurvey);
+  const missing = matrix.rows.flatMap(({ cells }) => cells).filter((cell) => cell?.failures.length === 0);
+  expect(missing.map((cell) => cell?.text)).toEqual(Array(5).fill("pending"));
+  expect(headline).toContain(` 1 of ${whole.survey.rows.length} `);
+});
+
+test("a part of a survey claims neither that no write is lost nor that there is no weak point", () => {
+  const rows = whole.survey.rows.filter(({ group }) => group === "server");
+  const healthy = { ...whole.survey, rows };
+  const notRun = [{ id: "database/db/down", label: "", why: "pending", isPending: true } as const];
+  const claims = [healthy, { ...healthy, notRun }].map((survey) => {
+    const { headline, terms } = surveySummary(survey);
+    return [/weak point/.test(headline), /No write/.test(terms)];
+  });
+  expect(claims).toEqual([
+    [true, true],
+    [false, false],
+  ]);
+});
