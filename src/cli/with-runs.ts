@@ -5,7 +5,7 @@ import { FoundSoFar } from "./found-so-far.ts";
 import { runFailure } from "./input-error.ts";
 import { type ExecutionPlace, openExecutor } from "./options/open-executor.ts";
 import { withProgress } from "./terminal/progress-line.ts";
-import { RunsProgress } from "./terminal/runs-progress.ts";
+import { RunsProgress, type RunsStage } from "./terminal/runs-progress.ts";
 
 /** Executor, interruption and progress for a command with many runs. */
 export interface RunsContext {
@@ -15,44 +15,33 @@ export interface RunsContext {
   signal: AbortSignal;
   /** Removes the progress from the terminal, before anything else is written. */
   endProgress: () => void;
-  /** Takes a search's count of its runs and its estimate of their total. Progress shows the time for the difference. */
-  onProgress: (done: number, total: number) => void;
-  /** Names the stage that the progress belongs to. */
-  onStage: (stage: string) => void;
-  /** Prints that runs are repeated at another scale. Progress then begins again. */
+  /** Takes the stage that begins, and those that follow it. The progress shows them. */
+  beginStages: (stages: readonly RunsStage[]) => void;
+  /** Prints a message between the lines of the progress. */
   announce: (text: string) => Promise<void>;
-  /** The terminal's clock [ms]. */
-  now: () => number;
 }
 
-/**
- * Executes work that needs many runs. Closes the executor afterwards, even after an error.
- *
- * @param isSearch whether the number of runs depends on their outcomes, so that progress has no exact total
- */
+/** Executes work that needs many runs, by default as one foreseen stage. Closes the executor afterwards, even after an error. */
 export async function withRuns<Found>(
   args: Arguments,
   context: Context,
   where: ExecutionPlace,
   work: (runs: RunsContext) => Promise<Found>,
-  isSearch = false,
 ): Promise<Found> {
   const executor = await openExecutor(where, context);
   try {
     return await withProgress(args, context.terminal, ({ progress, signal }) => {
-      const runs = progress && new RunsProgress(progress, isSearch);
+      const runs = progress && new RunsProgress(progress, () => context.terminal.now());
+      runs?.begin([{ isForeseen: true }]);
       return work({
         executor: runs?.watching(executor) ?? executor,
         signal,
         endProgress: () => progress?.end(),
-        onProgress: (done, total) => runs?.expect(total - done),
-        onStage: (stage) => progress?.beginStage(stage),
+        beginStages: (stages) => runs?.begin(stages),
         announce: async (text) => {
           progress?.end();
-          runs?.restart();
           await context.terminal.stderr.write(`${text}\n`);
         },
-        now: () => context.terminal.now(),
       });
     });
   } finally {
@@ -66,7 +55,7 @@ interface SearchRunsContext extends RunsContext {
   onFinding: (finding: string, isFinal?: boolean) => void;
 }
 
-/** Like `withRuns`, for a search. A failed run ends the search; after an interruption, it says how to continue. */
+/** Like `withRuns`, for a search, whose runs cannot be foreseen. A failed run ends the search; after an interruption, it says how to continue. */
 export async function withSearch(
   file: string,
   args: Arguments,
@@ -77,6 +66,7 @@ export async function withSearch(
   const { RunFailed, Stopped } = await import("../analysis/search/trials.ts");
   const searchWithMessages = async (runs: RunsContext) => {
     const found = new FoundSoFar(context.terminal, flag(args, "quiet") ? undefined : runs.endProgress);
+    runs.beginStages([]);
     try {
       return await search({ ...runs, onFinding: found.tell });
     } catch (error) {
@@ -88,5 +78,5 @@ export async function withSearch(
       return EXIT.interrupted;
     }
   };
-  return withRuns(args, context, where, searchWithMessages, true);
+  return withRuns(args, context, where, searchWithMessages);
 }

@@ -80,7 +80,7 @@ test("If the system cannot handle the planned load, the answer names a size that
   for (const { command, verdict } of cells) expect(await passes(command), command).toBe(verdict === "met");
   expect(page).not.toMatch(/<script/);
   const [before = "", after = ""] = stderr.split(String(sizes[0]));
-  const stagesIn = (text: string) => new Set(text.match(/^.+?(?= {2}\d+ of about)/gm));
+  const stagesIn = (text: string) => new Set(text.match(/^.+?(?=: \d+ runs? so far)/gm));
   expect(
     [stagesIn(before).size, stagesIn(after).size > 1],
     "the stages before and after the recommendation",

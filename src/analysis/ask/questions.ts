@@ -5,7 +5,7 @@ interface Question {
   readonly asks: string;
   /** Whether it is about the harm of a single run, whose report then contains the answer. */
   readonly isAboutRun?: boolean;
-  /** The usual number of its runs, for the time left. A survey counts its own. */
+  /** The usual number of its runs, for the note on its cost before it begins. A survey counts its own. */
   readonly usualRuns?: number;
   /** Loads its search, so that the command line starts without it. */
   readonly load: () => Promise<{ readonly answer: Answer }>;

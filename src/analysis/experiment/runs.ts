@@ -23,7 +23,7 @@ export interface Runs {
   };
   scenarioAt(overrides: Overrides): AnyScenario;
   isValid(overrides: Overrides): boolean;
-  runAffordable(tasks: readonly Task[], onProgress?: (done: number, total: number) => void): Promise<void>;
+  runAffordable(tasks: readonly Task[]): Promise<void>;
   /** A run, or why there is none. */
   storedRun(task: Task): Promise<FinishedRun | string>;
 }

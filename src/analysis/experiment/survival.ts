@@ -57,16 +57,11 @@ export interface Survival {
 }
 
 /** Runs the first length of these plans side by side, so that `survival` finds them stored. */
-export const prepare = (
-  runs: Runs,
-  plans: readonly LastingPlan[],
-  onProgress?: (done: number, total: number) => void,
-) =>
+export const prepare = (runs: Runs, plans: readonly LastingPlan[]) =>
   runs.runAffordable(
     plans.flatMap(({ experiments }) =>
       experiments.flatMap(({ broken, tooLarge }) => (tooLarge ? [] : broken)),
     ),
-    onProgress,
   );
 
 /** Judges the experiments of a failure. The first miss ends it. */

@@ -41,10 +41,10 @@ interface TrialsOptions {
   readonly signal?: AbortSignal | undefined;
   /** Takes what a long search knows so far. A final finding is part of the result. */
   readonly onFinding?: (finding: string, isFinal?: boolean) => void;
-  /** Takes the name of the stage that a search begins. */
-  readonly onStage?: (stage: string) => void;
-  /** Takes a search's count of its runs, and its estimate of their total. */
-  readonly onProgress?: (done: number, total: number) => void;
+  /** Takes the names of the stage that a capacity plan is in, and of those that follow. */
+  readonly onStages?: (names: readonly string[]) => void;
+  /** Called when a capacity plan has finished a run. */
+  readonly onRun?: () => void;
   /** Takes what a capacity plan knows so far. */
   readonly onSoFar?: (plan: PlanSoFar) => void;
   /** Maximum number of runs; default unlimited. Beyond it, only stored runs are used. */
@@ -307,14 +307,11 @@ export class Trials<Of extends Window = Required<Window>> {
    * Runs the first tasks, as many as the limit on runs allows, until it is interrupted. Stored runs are free, and concurrent calls share
    * their runs. See `storedRun`.
    */
-  async runAffordable(
-    tasks: readonly Task[],
-    onProgress?: (done: number, total: number) => void,
-  ): Promise<void> {
+  async runAffordable(tasks: readonly Task[]): Promise<void> {
     const jobs = new Map(tasks.map((task) => jobOf(task, this.options.version)).map((job) => [job.key, job]));
     const ofOthers = [...jobs.keys()].flatMap((key) => this.begun.get(key) ?? []);
     const newJobs = [...jobs.values()].filter(({ key }) => !this.begun.has(key));
-    const finished = this.finishAffordable(newJobs, onProgress);
+    const finished = this.finishAffordable(newJobs);
     for (const { key } of newJobs) this.begun.set(key, finished);
     try {
       await finished;
@@ -324,20 +321,13 @@ export class Trials<Of extends Window = Required<Window>> {
     await Promise.all(ofOthers);
   }
 
-  private async finishAffordable(
-    jobs: readonly Job[],
-    onProgress?: (done: number, total: number) => void,
-  ): Promise<void> {
+  private async finishAffordable(jobs: readonly Job[]): Promise<void> {
     const { store, executor, signal, runsMax = Number.POSITIVE_INFINITY } = this.options;
     const missing: Job[] = [];
     for (const job of jobs) if (!(await store.has(job))) missing.push(job);
     const allowed = missing.slice(0, Math.max(0, runsMax - this.runs));
     if (allowed.length < missing.length) this.noteLimit();
-    let done = jobs.length - missing.length;
-    const keep: RunStore["keep"] = async (key, outcome) => {
-      await store.keep(key, outcome);
-      onProgress?.(++done, jobs.length);
-    };
+    const keep: RunStore["keep"] = (key, outcome) => store.keep(key, outcome);
     if (allowed.length > 0) await finish(allowed, { has: async () => false, keep }, executor, signal);
   }
 

@@ -100,7 +100,7 @@ async function runGate(
   runnable: Runnable,
   source: GateSource,
   budgets: readonly Verdict[],
-  { executor, signal, store, announce }: GateOptions,
+  { executor, signal, store, announce, beginStages }: GateOptions,
 ) {
   const { file, isScaleChosen } = runnable;
   const { scenario } = source;
@@ -123,8 +123,10 @@ async function runGate(
   return { gate, ...found };
 
   async function addSeeds(k: number): Promise<void> {
-    for (const seed of seedsOf(scenario.run.seed, SHIFTS_MS.length)) {
+    const seeds = seedsOf(scenario.run.seed, SHIFTS_MS.length);
+    for (const [i, seed] of seeds.entries()) {
       if (isCutShort()) return;
+      beginStages([{ name: `failure gate, seed ${i + 1} of ${seeds.length}` }]);
       const trials = new Trials(
         { ...setup, window: { ...setup.window, k }, seeds: [seed] },
         { version: buildVersion(), store: store ?? memoryStore(), executor: watched, signal },

@@ -35,6 +35,7 @@ import type { Checkable, Runnable } from "../engine.ts";
 import { atScale } from "../options/chosen-window.ts";
 import { partialPeriod, scaleOf } from "../options/window-options.ts";
 import { replayCommand } from "../repeat-command.ts";
+import type { RunsStage } from "../terminal/runs-progress.ts";
 import type { GateOptions } from "./check-gate.ts";
 import { runsThatCount, type ScaledRuns } from "./chosen-scale-runs.ts";
 import { keepingMisses, type SeenRuns, withRows } from "./seen-misses.ts";
@@ -48,13 +49,25 @@ interface CheckOptions extends GateOptions {
   testsDefaults?: boolean;
 }
 
+/** The stages after the first seeds. Their runs depend on the verdicts so far. */
+function laterStages(scenarios: readonly Runnable[]): RunsStage[] {
+  const further = { name: "more runs as needed" };
+  if (scenarios.every(({ gate }) => gate === undefined)) return [further];
+  return scenarios.length === 1
+    ? [further, { name: "failure gate" }]
+    : [{ name: "more runs and failure gates" }];
+}
+
 /** Checks scenarios in parallel, as far as there are workers. The report keeps their order. */
 export async function checkScenarios(
   scenarios: readonly Runnable[],
   leftOut: readonly Checkable[],
   options: CheckOptions,
 ): Promise<CheckReport> {
-  const checked = await Promise.all(scenarios.map((scenario) => checkScenario(scenario, options)));
+  options.beginStages([{ name: "first seeds", isForeseen: true }, ...laterStages(scenarios)]);
+  // Several scenarios are in different stages at the same time, so none of them names its stages.
+  const optionsOfEach = scenarios.length === 1 ? options : { ...options, beginStages: () => {} };
+  const checked = await Promise.all(scenarios.map((scenario) => checkScenario(scenario, optionsOfEach)));
   const most = Math.max(...LOOKS, ...checked.map(({ seeds }) => seeds.length));
   return reportOf(checked, options.looks ?? looksFor(0).filter((seeds) => seeds <= most), leftOut);
 }
@@ -102,6 +115,7 @@ async function checkAtChosenScale(runnable: Runnable, options: CheckOptions): Pr
     runnable,
     (k, isProvisional) => checkBudgets(atScale(runnable, k), options, isProvisional),
     options,
+    laterStages([runnable]),
   );
   return { ...found, checked: { ...found.checked, chosenScale: choice } };
 }

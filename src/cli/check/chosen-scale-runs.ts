@@ -1,13 +1,12 @@
 /** Runs at a scale that hongbao chose. They are repeated at a finer scale if a light component becomes busy, and once more for a close verdict. */
 import type { ScaleChoice, Verdict } from "../../analysis/check/check-report.ts";
 import { isClose, repeatScale } from "../../analysis/check/close-verdict.ts";
-import { REPLICATIONS_MIN } from "../../analysis/check/limit.ts";
 import { neededScale } from "../../result/figures/busy-components.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import { budgetWords } from "../../result/text/verdict-table.ts";
 import type { Runnable } from "../engine.ts";
 import { discardedText } from "../options/chosen-window.ts";
-import { roughText } from "../terminal/progress-line.ts";
+import type { RunsStage } from "../terminal/runs-progress.ts";
 import type { RunsContext } from "../with-runs.ts";
 
 /** What the runs at one scale have shown. */
@@ -22,13 +21,18 @@ export interface ScaledRuns {
 /** @param isProvisional whether a close verdict will be repeated, so that it needs no further seeds */
 type RunAtScale<Found> = (k: number, isProvisional: boolean) => Promise<Found>;
 
-export type Announcer = Pick<RunsContext, "announce" | "now">;
+export type Announcer = Pick<RunsContext, "announce" | "beginStages">;
 
-/** The runs whose verdicts count, and how their scale came about. */
+/**
+ * The runs whose verdicts count, and how their scale came about.
+ *
+ * @param following the stages after the first runs at a scale
+ */
 export async function runsThatCount<Found extends ScaledRuns>(
   { file, scenario, window: { k: chosenK = 1 } }: Runnable,
   runAt: RunAtScale<Found>,
-  { announce, now }: Announcer,
+  { announce, beginStages }: Announcer,
+  following: readonly RunsStage[] = [],
 ): Promise<{ found: Found; choice: ScaleChoice }> {
   const choice: ScaleChoice = { k: chosenK, busy: [], close: [] };
   const first = await runWithoutBusy(chosenK, true);
@@ -36,28 +40,21 @@ export async function runsThatCount<Found extends ScaledRuns>(
   const finerK = isCutShort ? undefined : repeatScale(verdicts, scenario, first.k);
   if (finerK === undefined) return { found: first.found, choice };
   choice.close = [...new Set(verdicts.filter((verdict) => isClose(verdict, scenario)).map(({ id }) => id))];
-  const seedsShare =
-    REPLICATIONS_MIN / Math.max(REPLICATIONS_MIN, ...verdicts.map((one) => one.replications));
-  const leftMs = first.tookMs * seedsShare * (first.k / finerK);
-  await announce(`${file}: ${provisionalText(verdicts, first.k, finerK, leftMs)}`);
+  await announce(`${file}: ${provisionalText(verdicts, first.k, finerK)}`);
   return { found: (await runWithoutBusy(finerK, false)).found, choice };
 
-  async function runWithoutBusy(
-    k: number,
-    mayRepeat: boolean,
-  ): Promise<{ found: Found; k: number; tookMs: number }> {
-    const startMs = now();
+  async function runWithoutBusy(k: number, mayRepeat: boolean): Promise<{ found: Found; k: number }> {
+    beginStages([{ name: `scale 1/${k}`, isForeseen: true }, ...following]);
     const found = await runAt(k, mayRepeat && k > 1);
     const needed = neededScale(found.replications);
-    if (found.isCutShort || needed === undefined || needed.k >= k)
-      return { found, k, tookMs: now() - startMs };
+    if (found.isCutShort || needed === undefined || needed.k >= k) return { found, k };
     choice.busy = [...new Set([...choice.busy, ...needed.busy])];
     await announce(`${file}: ${discardedText(needed, k)}`);
     return runWithoutBusy(needed.k, mayRepeat);
   }
 }
 
-function provisionalText(verdicts: readonly Verdict[], k: number, finerK: number, leftMs: number): string {
+function provisionalText(verdicts: readonly Verdict[], k: number, finerK: number): string {
   const lines = verdicts.map((verdict) => {
     const { state, name, estimate, needs } = budgetWords({ ...verdict, replay: null });
     return `  ${state}  ${name}: ${estimate} (limit: ${needs})`;
@@ -65,6 +62,6 @@ function provisionalText(verdicts: readonly Verdict[], k: number, finerK: number
   return [
     `provisional verdicts at 1/${k}:`,
     ...lines,
-    `A chosen scale does not decide a close case, so the runs are repeated at 1/${finerK}: about ${roughText(leftMs)} left`,
+    `A chosen scale does not decide a close case, so the runs are repeated at 1/${finerK}`,
   ].join("\n");
 }

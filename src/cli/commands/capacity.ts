@@ -55,7 +55,6 @@ import { withSearch } from "../with-runs.ts";
 const RUNS = 39;
 /** Maximum number of runs to search a mix of several ranges. */
 const MIX_RUNS = 100;
-const USUAL_MIX_RUNS = 50;
 /** Number of further runs for a small system, unless the command limits them. */
 const SPARE_RUNS = 120;
 
@@ -197,19 +196,15 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     );
 
   return withSearch(file, args, context, where, async (runs) => {
-    const { executor, signal, endProgress, onFinding, onProgress, onStage } = runs;
+    const { executor, signal, endProgress, onFinding, beginStages } = runs;
     const soFar = new SoFarFile(folder, terminal, flag(args, "quiet") ? undefined : endProgress);
     await soFar.remove();
     const listeners = {
       onFinding,
-      onStage,
+      onStages: (names: readonly string[]) => beginStages(names.map((name) => ({ name }))),
       onSoFar: soFar.update,
-      onProgress: (done: number, total: number) => {
-        onProgress(done, total);
-        soFar.update();
-      },
+      onRun: soFar.update,
     };
-    if (!hasPlan) onProgress(0, Math.min(runsMax, mixes === undefined ? RUNS : USUAL_MIX_RUNS));
     const { Trials } = await import("../../analysis/search/trials.ts");
     const { searchLimitsOf } = await import("../../analysis/experiment/left-to-gate.ts");
     const found = await find(ranges, isOpen, mixes, {

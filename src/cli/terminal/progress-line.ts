@@ -9,8 +9,6 @@ interface Step {
   clock: string;
   /** The completed share, 0 to 1; undefined if the total is unknown. */
   share?: number;
-  /** Whether the total behind `share` is only an estimate. */
-  isGuess?: boolean;
   events: number;
 }
 
@@ -19,12 +17,6 @@ const TERMINAL_EVERY_MS = 100;
 const LOG_EVERY_MS = 10_000;
 /** The speed is the average over this recent time [ms]. */
 const SPEED_OVER_MS = 5000;
-
-/** Whole minutes, or steps of five seconds. */
-export function roughText(ms: number): string {
-  const stepMs = ms > 55_000 ? 60_000 : 5000;
-  return durationText(stepMs * Math.max(1, Math.round(ms / stepMs)));
-}
 
 /**
  * Shows progress on standard error: on a terminal a line that is rewritten, elsewhere a new line every 10 s.
@@ -35,7 +27,6 @@ export class ProgressLine {
   #shownMs: number;
   #recent: { atMs: number; events: number }[];
   #open = false;
-  #stage = "";
 
   constructor(terminal: Terminal) {
     this.#terminal = terminal;
@@ -48,11 +39,6 @@ export class ProgressLine {
   restart(): void {
     this.#startedMs = this.#terminal.now();
     this.#recent = [];
-  }
-
-  /** Names the stage of the work in all further updates. */
-  beginStage(stage: string): void {
-    this.#stage = `${stage}  `;
   }
 
   update(step: Step): void {
@@ -74,7 +60,7 @@ export class ProgressLine {
     this.#open = false;
   }
 
-  #text({ clock, share, isGuess, events }: Step, nowMs: number): string {
+  #text({ clock, share, events }: Step, nowMs: number): string {
     // A run that is discarded and repeated counts its events from 0 again.
     if (events < (this.#recent.at(-1)?.events ?? 0)) this.#recent = [{ atMs: nowMs, events }];
     const recent = this.#recent.filter(({ atMs }) => nowMs - atMs <= SPEED_OVER_MS);
@@ -82,12 +68,10 @@ export class ProgressLine {
     this.#recent = [...recent, { atMs: nowMs, events }];
     const seconds = (nowMs - since.atMs) / 1000;
     const speed = seconds > 0 ? `  ${countText((events - since.events) / seconds)} events/s` : "";
-    const start = `${this.#stage}${clock}`;
-    if (share === undefined) return `${start}${speed}`;
+    if (share === undefined) return `${clock}${speed}`;
     const leftMs = ((nowMs - this.#startedMs) * (1 - share)) / share;
     const hasTimeLeft = share > 0 && share < 1;
-    if (isGuess) return `${start}${hasTimeLeft ? `  about ${roughText(leftMs)} left` : ""}${speed}`;
-    return `${start}  ${Math.floor(share * 100)} %${speed}${hasTimeLeft ? `  ETA ${durationText(leftMs)}` : ""}`;
+    return `${clock}  ${Math.floor(share * 100)} %${speed}${hasTimeLeft ? `  ETA ${durationText(leftMs)}` : ""}`;
   }
 
   #show(text: string): void {

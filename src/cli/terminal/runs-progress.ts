@@ -1,44 +1,59 @@
 import type { Executor, ListProgress } from "../../analysis/execute/executor.ts";
+import { durationText } from "../../result/number-text.ts";
 import type { ProgressLine } from "./progress-line.ts";
 
-/** A search that has used up its estimate is expected to need this share of its runs so far again. */
-const OVERRUN = 0.25;
+/** A part of a command's work. */
+export interface RunsStage {
+  /** What its runs are for. A command with a single stage needs no name. */
+  readonly name?: string;
+  /** Whether it requests all its runs at its start. Only then their number is known, and it has a time left. It ends with these runs. */
+  readonly isForeseen?: boolean;
+}
+
 /** The start of the first run says too little about its time [runs]. */
 const WORKED_MIN = 0.5;
 
-/** Shows the progress of all runs of a command, and the time that the rest will take. */
+/** Whole minutes, or steps of five seconds. */
+function roughText(ms: number): string {
+  const stepMs = ms > 55_000 ? 60_000 : 5000;
+  return durationText(stepMs * Math.max(1, Math.round(ms / stepMs)));
+}
+
+const runsText = (runs: number): string => `${runs} run${runs === 1 ? "" : "s"}`;
+
+const total = (lists: readonly ListProgress[], amountOf: (list: ListProgress) => number): number =>
+  lists.reduce((sum, list) => sum + amountOf(list), 0);
+
+/** Shows the stage of a command's runs, its time left if that can be known, and the stages that follow. */
 export class RunsProgress {
   readonly #line: ProgressLine;
-  readonly #isSearch: boolean;
+  readonly #now: () => number;
   /** Several lists of runs may be executed at a time. */
   readonly #lists: ListProgress[] = [];
-  #expected: number | undefined;
+  #stages: readonly RunsStage[] = [];
+  /** The lists that were requested in this stage before any of its runs had ended. */
+  #firstLists: ListProgress[] = [];
+  #startedMs = 0;
 
-  /** @param isSearch whether the number of runs depends on their outcomes */
-  constructor(line: ProgressLine, isSearch: boolean) {
+  /** @param now the clock [ms] */
+  constructor(line: ProgressLine, now: () => number) {
     this.#line = line;
-    this.#isSearch = isSearch;
+    this.#now = now;
   }
 
-  /** Takes the number of runs that a search expects to finish from now on. It replaces earlier estimates. */
-  expect(runs: number): void {
-    this.#expected = this.#total(({ done }) => done) + runs;
-  }
-
-  /** Forgets finished runs, because the next ones take much longer. */
-  restart(): void {
-    for (const [index, { done, tasks }] of this.#lists.entries())
-      if (done === tasks) this.#lists[index] = { done: 0, running: 0, tasks: 0, share: 0, events: 0 };
-    this.#line.restart();
+  /** Takes the stage that begins, and those that follow it. */
+  begin(stages: readonly RunsStage[]): void {
+    this.#stages = stages;
+    this.#firstLists = [];
   }
 
   /** An executor whose runs count as progress. */
   watching(executor: Executor): Executor {
     return {
       execute: (tasks, options) => {
-        const index = this.#lists.push({ done: 0, running: 0, tasks: tasks.length, share: 0, events: 0 }) - 1;
+        const list = this.#addList(tasks.length);
         const onProgress = (progress: ListProgress) => {
-          this.#lists[index] = progress;
+          Object.assign(list, progress);
           this.#show();
         };
         return executor.execute(tasks, { ...options, onProgress });
@@ -47,25 +62,43 @@ export class RunsProgress {
     };
   }
 
-  #total(amountOf: (list: ListProgress) => number): number {
-    return this.#lists.reduce((sum, list) => sum + amountOf(list), 0);
+  #addList(tasks: number): ListProgress {
+    const list = { done: 0, running: 0, tasks, share: 0, events: 0 };
+    this.#lists.push(list);
+    if (this.#firstLists.length === 0) this.#startedMs = this.#now();
+    if (this.#firstLists.every(({ done }) => done === 0)) this.#firstLists.push(list);
+    return list;
   }
 
   #show(): void {
-    const done = this.#total((list) => list.done);
-    const asked = this.#total((list) => list.tasks);
-    const worked = this.#total((list) => list.share * list.tasks);
-    const events = this.#total((list) => list.events);
-    const running = this.#total((list) => list.running);
-    const busy = running > 0 ? `, ${running} running` : "";
-    if (!this.#isSearch) {
-      this.#line.update({ clock: `${done} of ${asked} runs`, share: worked / asked, events });
-    } else if (this.#expected === undefined) {
-      this.#line.update({ clock: `${done} runs done${busy}`, events });
-    } else {
-      const all = Math.max(asked, this.#expected > done ? this.#expected : Math.ceil((1 + OVERRUN) * done));
-      const guess = worked >= WORKED_MIN ? { share: worked / all, isGuess: true } : {};
-      this.#line.update({ clock: `${done} of about ${all} runs${busy}`, ...guess, events });
-    }
+    const [stage, ...following] = this.#stages;
+    const count = stage?.isForeseen ? this.#timeLeftText() : this.#soFarText();
+    const name = stage?.name === undefined ? "" : `${stage.name}: `;
+    const next = following.length === 0 ? "" : `; then ${following.map(({ name }) => name).join(", ")}`;
+    const running = total(this.#lists, (list) => list.running);
+    // A narrow terminal cuts off the end of the line.
+    const busy = running === 0 ? "" : `  ${running} running`;
+    this.#line.update({
+      clock: `${name}${count}${next}${busy}`,
+      events: total(this.#lists, ({ events }) => events),
+    });
+    if (stage?.isForeseen && this.#areFirstListsDone) this.begin(following);
+  }
+
+  get #areFirstListsDone(): boolean {
+    return this.#firstLists.length > 0 && this.#firstLists.every(({ done, tasks }) => done === tasks);
+  }
+
+  #soFarText(): string {
+    return `${runsText(total(this.#lists, ({ done }) => done))} so far`;
+  }
+
+  #timeLeftText(): string {
+    const lists = this.#firstLists;
+    const runs = total(lists, ({ tasks }) => tasks);
+    const count = `${total(lists, ({ done }) => done)} of ${runsText(runs)}`;
+    const worked = total(lists, ({ share, tasks }) => share * tasks);
+    if (worked < WORKED_MIN || worked === runs) return count;
+    return `${count}, about ${roughText(((this.#now() - this.#startedMs) * (runs - worked)) / worked)} left`;
   }
 }

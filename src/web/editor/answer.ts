@@ -126,9 +126,8 @@ async function answerSurvey(scenario: Scenario, question: Question): Promise<voi
     { overrides: [], read, window: windowOf(scenario, { k }), seeds: [scenario.run.seed] },
     { version: "", store: memoryStore(), executor: inProcess(), signal },
   );
-  const unit = survey ? "failures" : "runs";
   const options = {
-    onProgress: (done: number, total: number) => tell({ kind: "surveying", done, total, unit }),
+    onProgress: (done: number, total: number) => tell({ kind: "surveying", done, total }),
   };
   tell({
     kind: "survey",

@@ -104,13 +104,8 @@ export type AnswerPart =
   /** The findings once causes are proven. */
   | { readonly kind: "causes"; readonly findings: Findings }
   | { readonly kind: "fixes"; readonly findings: Findings }
-  /** A survey tells how many runs are done, and its search for changes how many failures. Both end with the survey. */
-  | {
-      readonly kind: "surveying";
-      readonly done: number;
-      readonly total: number;
-      readonly unit: "runs" | "failures";
-    }
+  /** A survey and its search for changes tell how many failures are done. Both end with the survey. */
+  | { readonly kind: "surveying"; readonly done: number; readonly total: number }
   | { readonly kind: "survey"; readonly survey: FailureSurvey }
   | { readonly kind: "failed"; readonly message: string };
 

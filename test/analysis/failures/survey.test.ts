@@ -106,15 +106,21 @@ test("a single server of a huge system is tried at a coarse scale only if it get
 test("an interrupted survey keeps its rows, and goes on where it stopped", async () => {
   const store = memoryStore();
   const stop = new AbortController();
-  const first = await surveyed(["server/web"], shopTrials([], { store, signal: stop.signal }), {
-    onProgress: (done) => done === 2 && stop.abort(),
-  });
+  let runs = 0;
+  const counting: typeof store = {
+    ...store,
+    keep: async (key, outcome) => {
+      await store.keep(key, outcome);
+      if (++runs === 2) stop.abort();
+    },
+  };
+  const first = await surveyed(["server/web"], shopTrials([], { store: counting, signal: stop.signal }));
   expect([first.rows.length, first.notRun.length]).toEqual([1, 2]);
-  const progress: number[] = [];
-  const second = await surveyed(["server/web"], shopTrials([], { store }), {
-    onProgress: (done) => progress.push(done),
+  const progress: string[] = [];
+  const second = await surveyed(["server/web"], shopTrials([], { store: counting }), {
+    onProgress: (done, total) => progress.push(`${done}/${total}`),
   });
-  expect([progress, second.notRun]).toEqual([[3, 4, 5, 6, 7], []]);
+  expect([runs, progress, second.notRun]).toEqual([7, ["0/3", "1/3", "2/3", "3/3"], []]);
   const [kept] = first.rows;
   expect(kept?.lasting?.state).toBe("untested");
   expect(second.rows.find(({ id }) => id === kept?.id)).toMatchObject({

@@ -44,18 +44,6 @@ test("a survey without a weak point takes no further run", async () => {
   expect([(await withFixes(trials, survey)).fixes, trials.runs]).toEqual([undefined, runs]);
 });
 
-test("the search for changes estimates its runs before the first one", async () => {
-  const trials = shopTrials(SLOW_SERVER, { store });
-  const survey = await surveyed(["server/stock/slow"], trials);
-  const told: { runs: number; expected: number }[] = [];
-  const before = trials.runs;
-  await withFixes(trials, survey, {
-    onProgress: (_done, _total, expected) => told.push({ runs: trials.runs, expected }),
-  });
-  expect(told[0]?.runs).toBe(before);
-  expect(told[0]?.expected).toBeGreaterThan(1);
-});
-
 test("a weak point that misses no budget gets a change, which has no price", async () => {
   const { rows, fixes } = await searched(["server/stock/slow"], SLOW_SERVER);
   expect(rows.map(({ verdict, missed }) => [verdict, judgedGoals(missed)])).toEqual([["spare fails", []]]);

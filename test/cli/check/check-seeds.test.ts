@@ -32,6 +32,17 @@ budgets: [{id: missed, figure: meanLatency, step: page, max: 1ms}, {id: met, fig
   expect(await checked(text, "--fail-on", "never")).toMatchObject({ exitCode: 0, seeds: 20 });
 });
 
+test("The progress of a check gives a total only for its first seeds, so further seeds do not set it back.", async () => {
+  const budgets = "budgets: [{id: met, figure: meanLatency, step: page, max: 5s}]";
+  const terminal = fakeTerminal({ input: `${SHOP}${OPEN}\n${budgets}` });
+  // Each update of the progress is due.
+  terminal.now = () => (terminal.nowMs += 10_000);
+  await main(["check", "-", "--workers", "1"], terminal);
+  const { stderr } = terminal.printed;
+  expect(new Set(stderr.match(/(?<=\d of )\d+(?= runs)/g))).toEqual(new Set(["5"]));
+  expect(stderr.match(/\d+(?= runs so far)/g)?.at(-1)).toBe("20");
+});
+
 test("A budget without data fails the check at a scale that is too coarse, too.", async () => {
   const text = `${OPEN}\nbudgets: [{id: tail, figure: latency, step: page, quantile: 99.999%, max: 10s}]`;
   const found = await checked(text, "--seeds", "5", "--scale", "1/10", "--on-undecided", "warn");

@@ -1,46 +1,39 @@
-import { difference, sum } from "d3-array";
+import { difference } from "d3-array";
 import type { PlanSoFar, Stage } from "../../../result/capacity/so-far.ts";
-import { SHORT_EVENTS } from "../../check/decide.ts";
 import type { Executor } from "../../execute/executor.ts";
 import type { Task } from "../../execute/task.ts";
 import { Stopped, type Store, type Trials } from "../../search/trials.ts";
 
 export type RunOptions = Trials["options"];
 
-/** The name of each stage in the progress, and its usual number of runs. */
-const STAGES: Readonly<Record<Stage, { name: string; runs: number }>> = {
-  recommendation: { name: "the recommendation", runs: 50 },
-  confirmation: { name: "confirming the recommendation", runs: 25 },
-  survives: { name: "other options", runs: 25 },
-  redesign: { name: "other options", runs: 50 },
-  fullAnswers: { name: "other options", runs: 20 },
-  limit: { name: "today's limit", runs: 25 },
-  curve: { name: "the next bottleneck", runs: 3 },
-  comparison: { name: "comparing the options", runs: 14 },
+/** The name of each stage in the progress. */
+const STAGE_NAMES: Readonly<Record<Stage, string>> = {
+  recommendation: "recommendation",
+  confirmation: "confirmation",
+  survives: "other options",
+  redesign: "other options",
+  fullAnswers: "other options",
+  limit: "today's limit",
+  curve: "comparison",
+  comparison: "comparison",
 };
+const STAGES = Object.keys(STAGE_NAMES) as Stage[];
 /** Most plans need no confirmation, and no change of design. */
 const RARE_STAGES: readonly Stage[] = ["confirmation", "redesign"];
-/** Checks of short runs take more seeds. */
-const SHORT_FACTOR = 1.5;
-/** A stage that has used up its usual runs is expected to need this share of its runs so far again. */
-const OVERRUN = 0.25;
 
-/** Runs the stages of a plan, and tells how many runs are left and what is known so far. */
+/** Runs the stages of a plan, and tells which are left and what is known so far. */
 export class PlanProgress {
   private readonly options: RunOptions;
   /** Aborted when a stage fails, so that the others do not go on. */
   private readonly failed = new AbortController();
-  /** The stages that have not ended, each with its runs so far. */
-  private readonly open = new Map<Stage, number>();
+  /** The stages that have not ended. */
+  private readonly open = new Set(difference(STAGES, RARE_STAGES));
   /** The runs that each stage has made or reused, by their keys. */
   private readonly runs = new Map<Stage, Map<string, Task>>();
-  private areRunsShort = false;
   private known: Partial<PlanSoFar> = {};
 
   constructor(options: RunOptions) {
     this.options = options;
-    for (const stage of Object.keys(STAGES) as Stage[])
-      if (!RARE_STAGES.includes(stage)) this.open.set(stage, 0);
   }
 
   /**
@@ -53,7 +46,7 @@ export class PlanProgress {
     yieldsTo?: Promise<unknown>,
   ): Promise<Found> {
     const { store, executor, signal } = this.options;
-    this.open.set(stage, 0);
+    this.open.add(stage);
     this.tellStages();
     const asked = new Map<string, Task>();
     const finished = new Map<string, Task>();
@@ -68,10 +61,7 @@ export class PlanProgress {
       result: (key) => store.result(key),
       keep: (key, outcome) => {
         finished.set(key, asked.get(key) as Task);
-        this.open.set(stage, (this.open.get(stage) ?? 0) + 1);
-        if (stage === "recommendation" && outcome.kind === "done")
-          this.areRunsShort = outcome.replication.events < SHORT_EVENTS;
-        this.tellRuns();
+        this.options.onRun?.();
         return store.keep(key, outcome);
       },
     };
@@ -121,22 +111,10 @@ export class PlanProgress {
   }
 
   private get stagesLeft(): Stage[] {
-    return (Object.keys(STAGES) as Stage[]).filter((stage) => this.open.has(stage));
+    return STAGES.filter((stage) => this.open.has(stage));
   }
 
   private tellStages(): void {
-    const { options } = this;
-    const [stage] = this.stagesLeft;
-    if (stage === undefined) return;
-    options.onStage?.(STAGES[stage].name);
-    this.tellRuns();
-  }
-
-  private tellRuns(): void {
-    const factor = this.areRunsShort ? SHORT_FACTOR : 1;
-    const left = sum(this.open, ([stage, runs]) =>
-      Math.max(factor * STAGES[stage].runs - runs, OVERRUN * runs),
-    );
-    this.options.onProgress?.(0, Math.ceil(left));
+    this.options.onStages?.([...new Set(this.stagesLeft.map((stage) => STAGE_NAMES[stage]))]);
   }
 }

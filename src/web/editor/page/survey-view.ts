@@ -44,7 +44,7 @@ export class SurveyView {
       { text: draft.text, files: draft.files, wanted: "survey", ...(survey && { survey }) },
       tell,
     );
-    tell({ kind: "surveying", done: 0, total: 0, unit: "runs" });
+    tell({ kind: "surveying", done: 0, total: 0 });
   }
 
   private draw(): void {
@@ -71,7 +71,7 @@ export class SurveyView {
   private content(part: AnswerPart | undefined, isOutdated: boolean): TemplateResult {
     switch (part?.kind) {
       case "surveying":
-        return html`<p><label><progress max=${part.total || 1} value=${part.done}></progress> ${part.total === 0 ? "Preparing …" : `${part.done} of ${part.total} ${part.unit}`}</label></p>`;
+        return html`<p><label><progress max=${part.total || 1} value=${part.done}></progress> ${part.total === 0 ? "Preparing …" : `${part.done} of ${part.total} failures`}</label></p>`;
       case "survey":
         return this.findings(part.survey, isOutdated);
       case "failed":
