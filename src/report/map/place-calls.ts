@@ -1,4 +1,5 @@
 import { max, mean, min, pairs, range, sort, sum } from "d3-array";
+import { isotonicFit } from "../../stats/isotonic.ts";
 import type { CallOrder } from "./call-order.ts";
 import type { MapArrow, MapNode } from "./diagram.ts";
 import { type Block, type Box, clamp, inRows, type Measure, type Point, type Size } from "./shapes.ts";
@@ -236,13 +237,6 @@ function portsOf({ x, width, row, neighbours }: Slot): Map<Slot, number> {
 /** The centres nearest to the wanted ones that keep their order, their widths and the limits (isotonic regression). */
 function spread(wanted: readonly number[], widths: readonly number[], from: number, to: number): number[] {
   const packed = widths.map((width, i) => sum(widths.slice(0, i)) + width / 2);
-  /** The wanted shifts of slots that touch each other, and so move together. */
-  const pools: number[][] = [];
-  for (const [i, x] of wanted.entries()) {
-    const pool = [x - (packed[i] ?? 0)];
-    while ((mean(pools.at(-1) ?? []) ?? -Infinity) > (mean(pool) ?? 0)) pool.push(...(pools.pop() ?? []));
-    pools.push(pool);
-  }
-  const shifts = pools.flatMap((pool) => pool.fill(clamp(mean(pool) ?? 0, from, to - sum(widths))));
-  return shifts.map((shift, i) => shift + (packed[i] ?? 0));
+  const shifts = isotonicFit(wanted.map((x, i) => x - (packed[i] ?? 0)));
+  return shifts.map((shift, i) => clamp(shift, from, to - sum(widths)) + (packed[i] ?? 0));
 }
