@@ -45,6 +45,9 @@ function toneOf(
 
 const degradedShareOf = (option: Option | undefined): number => cellOf(option, "planned")?.degraded ?? 0;
 const isMostlyDegraded = (option: Option | undefined): boolean => degradedShareOf(option) > 0.5;
+/** "Today's system is enough" must not stand alone if most responses are degraded. Other degradation is a risk. */
+const isDegradationInAnswer = ({ all: [today], advised }: Options): boolean =>
+  advised === today && isMostlyDegraded(today);
 
 type Headline = Pick<SearchAnswer, "headline" | "figure">;
 
@@ -57,10 +60,10 @@ function withHeadline(result: CapacityResult, options: Options, answer: SearchAn
   if (order && !advised) return { ...answer, ...noPurchaseHeadline(result, order), details };
   if (advised && advised !== today)
     return { ...answer, ...purchaseHeadline(result, options, advised), details };
-  const degraded = `At that traffic, ${visibleShareText(degradedShareOf(today))} of responses are degraded`;
+  const degraded = `At the planned traffic, ${visibleShareText(degradedShareOf(today))} of responses are degraded.`;
   return {
     ...answer,
-    headline: isMostlyDegraded(today) ? `${answer.headline}. ${degraded}` : answer.headline,
+    details: isDegradationInAnswer(options) ? [degraded, ...answer.details] : answer.details,
     purchase: offerText(result, options),
   };
 }
@@ -128,7 +131,7 @@ function risksOf(order: Order | undefined, options: Options): Fact | undefined {
   const name = advised === today ? "today’s system" : `option ${advised.letter}`;
   // Without a plan, only today's system is tested with failures, and the headline has its other verdict.
   const clauses = order
-    ? planRisks(order, advised, name, all.slice(all.indexOf(advised) + 1))
+    ? planRisks(order, options, advised, name)
     : [
         ...today.cells.flatMap((cell) => (cell.failure ? caseRisk(order, cell, "today’s system") : [])),
         ...(advised === today ? [] : [`${name} rests on one run, without an added failure`]),
@@ -138,7 +141,8 @@ function risksOf(order: Order | undefined, options: Options): Fact | undefined {
 }
 
 /** The risks of an option, each with the first of the larger options that avoids it. */
-function planRisks(order: Order, option: Option, name: string, larger: readonly Option[]): string[] {
+function planRisks(order: Order, options: Options, option: Option, name: string): string[] {
+  const larger = options.all.slice(options.all.indexOf(option) + 1);
   const withRemedy = (risks: readonly string[], kind: Cell["case"], avoids: (cell: Cell) => boolean) => {
     const remedy = larger.find((other) => {
       const cell = cellOf(other, kind);
@@ -148,7 +152,7 @@ function planRisks(order: Order, option: Option, name: string, larger: readonly 
   };
   const degraded = CASES.map((kind) => cellOf(option, kind)).find(isDegraded);
   return [
-    ...(degraded
+    ...(degraded && !isDegradationInAnswer(options)
       ? withRemedy([degradationRisk(order, option, degraded)], degraded.case, (other) => !isDegraded(other))
       : []),
     ...(option.caveat ? [option.caveat] : []),

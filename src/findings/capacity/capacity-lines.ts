@@ -19,7 +19,7 @@ const COLUMNS = 80;
 const BUDGETS_MAX = 4;
 
 /**
- * The result of a search for a terminal, in the order of its page.
+ * The result of a search for a terminal.
  *
  * @param footer lines above the commands
  * @param shortened returns a command as it is printed

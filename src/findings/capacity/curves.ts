@@ -2,9 +2,9 @@ import { max, sort } from "d3-array";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityBudget, CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
 import type { BudgetValues } from "../../result/capacity/curve.ts";
+import { isotonicFit } from "../../stats/isotonic.ts";
 import { shareUsed } from "./budget-used.ts";
 import { isSameLoad, loadsOf, placeOf, shownLimit } from "./loads.ts";
-import { noiseOf, trendsIn } from "./noise.ts";
 import { type Option, optionsOf } from "./options.ts";
 import { isClusterFull, numbersOf } from "./search-words.ts";
 
@@ -65,21 +65,21 @@ export function curvesOf(result: CapacityResult): Curves {
   };
 }
 
-/** Returns which values of a budget's curve to join. More traffic is not expected to improve a metric. */
-export function trendsOf(
-  { axis, tested }: CapacityResult,
-  { today, bought }: Curves,
+/**
+ * The values of the line through a budget's points. More traffic does not improve a metric, so the line is the nearest one that never improves,
+ * and a point counts once for each seed. A throughput, or a metric over another key, may rise and then fall, so its line joins the measured values.
+ */
+export function trendOf(
+  axis: string,
   budget: CapacityBudget,
-): (values: readonly number[]) => [from: number, to: number][] {
-  const { id, max, min } = budget;
-  const at = tested.figures.findIndex((figure) => figure.budgeted && figure.id === id);
-  const noise = noiseOf(
-    budget,
-    tested.points.map(({ runs }) => runs.flatMap(({ figures }) => figures[at] ?? [])),
-    axis === LOAD ? [today, bought].map((points) => points.flatMap(({ values }) => values[id] ?? [])) : [],
-  );
-  const way = axis !== LOAD ? undefined : min === null ? 1 : max === null ? -1 : undefined;
-  return (values) => trendsIn(values, noise, way);
+  points: readonly { readonly y: number; readonly seeds: number }[],
+): number[] {
+  const values = points.map(({ y }) => y);
+  const seeds = points.map((point) => point.seeds);
+  if (axis !== LOAD) return values;
+  if (budget.min === null) return isotonicFit(values, seeds);
+  const isFallingShare = budget.max === null && budget.unit === "share";
+  return isFallingShare ? isotonicFit(values.toReversed(), seeds.toReversed()).toReversed() : values;
 }
 
 export const pointAt = (points: readonly Point[], at: number): Point | undefined =>

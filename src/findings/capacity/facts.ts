@@ -20,6 +20,7 @@ import { capitalised, plainText } from "../../result/text/message.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import { missText } from "./advice.ts";
 import { bottlenecksOf } from "./bottlenecks.ts";
+import { utilisationsOf } from "./load-columns.ts";
 import { isWithheld, loadText, shownLimit } from "./loads.ts";
 import { giveBackCommand } from "./next-commands.ts";
 import { cellFrom, optionsOf } from "./options.ts";
@@ -35,7 +36,8 @@ function fact(label: string, ...clauses: readonly (string | false | null | undef
 /** What the answer of a search rests on. */
 export function factsOf(result: CapacityResult): Fact[] {
   const { order, system, notes } = result;
-  const remarks = notes.length === 0 ? [] : [{ label: "Note", texts: notes.map((note) => `${note}.`) }];
+  const remarks =
+    notes.length === 0 ? [] : [{ label: "Note", texts: notes.map((note) => `${capitalised(note)}.`) }];
   if (isWithheld(result)) return remarks;
   const demand = (order ?? system)?.demand;
   return [
@@ -84,11 +86,16 @@ function limitFacts(result: CapacityResult): Fact[] {
   return fact(
     "Limit",
     ...sureText(result),
+    includesFaults(result) && "these runs include the scenario’s faults",
     first &&
       `beyond the limit, ${goalsText([first])} is missed first${isGrowing ? ", but only in a longer run, because queues keep growing" : ""}`,
     order && system?.caveat && `warning at the limit: ${system.caveat}`,
   );
 }
+
+/** Older results name a fault only where it saturates a component. */
+const includesFaults = ({ system }: CapacityResult): boolean =>
+  system?.withoutFaults === undefined && Boolean(system?.hasFaults ?? system?.parts[0]?.full?.when);
 
 /** Consumers that work off a backlog are always busy, so the utilisation of a queue says little. */
 const isQueue = ({ size }: SystemPart): boolean => size?.key.startsWith("queues.") === true;
@@ -138,15 +145,22 @@ function curveFacts(result: CapacityResult): Fact[] {
     `Option ${letter}`,
     met && `one run met all budgets at ${loadText(result, met.load)}`,
     missed && `one run ${miss} at ${loadText(result, missed.load)}`,
-    curve && nextBottleneckText(curve, missed !== undefined),
+    curve && nextBottleneckText(result, curve, missed !== undefined),
   );
 }
 
-function nextBottleneckText({ busiest, alsoFull = [] }: Curve, hasMiss: boolean): string | undefined {
+function nextBottleneckText(
+  result: CapacityResult,
+  { busiest, alsoFull = [] }: Curve,
+  hasMiss: boolean,
+): string | undefined {
   if (busiest === null) return undefined;
-  if (alsoFull.length > 0) return `next bottleneck: ${listText([busiest.part, ...alsoFull], 4, "or")}`;
+  const bought = utilisationsOf(result)?.rows.filter(({ isBought }) => isBought) ?? [];
+  const nameOf = (part: string) => (bought.some(({ name }) => name === part) ? `the enlarged ${part}` : part);
+  if (alsoFull.length > 0)
+    return `next bottleneck: ${listText([busiest.part, ...alsoFull].map(nameOf), 4, "or")}`;
   const label = hasMiss && busiest.busy >= BUSY_MIN ? "next bottleneck" : "busiest component";
-  return `${label}: ${busiest.part} (${useText(busiest.busy)} in that run)`;
+  return `${label}: ${nameOf(busiest.part)} (${useText(busiest.busy)} in that run)`;
 }
 
 /** What is lacking if no purchase serves a purpose. */

@@ -30,7 +30,7 @@ export function loadAnswer(
     tone: withoutFaults && tone === "good" ? "warn" : tone,
     figure,
     headline: `${withoutFaults ? `Without the faults, ${uncapitalised(finding)}` : finding}${isHeadline ? need : ""}`,
-    details: [...details, ...(status === "found" || withoutFaults ? faultsText(result) : [])],
+    details: [...details, ...faultsText(result)],
     hints:
       status === "all hold" && unlimited.length === 0
         ? [`To test higher loads: --vary traffic.load=${to.text}..HIGHEST`]
@@ -81,11 +81,10 @@ export function loadAnswer(
 const limitsText = ({ name, limits }: NonNullable<System["unlimited"]>[number]): string =>
   `${limits.length === 1 ? "no" : "neither"} ${limits.join(" nor ")} of ${name}`;
 
-/** That the limit is the one with the scenario's faults, or the reason for leaving them out. */
+/** The reason for leaving out the scenario's faults; none if the runs include them. */
 export function faultsText(result: CapacityResult): string[] {
-  const { withoutFaults, lowestWithFaults, hasFaults, parts } = result.system ?? {};
-  if (withoutFaults === undefined)
-    return (hasFaults ?? parts?.[0]?.full?.when) ? ["These runs include the scenario’s faults."] : [];
+  const { withoutFaults, lowestWithFaults } = result.system ?? {};
+  if (withoutFaults === undefined) return [];
   const subject =
     withoutFaults.length === 0
       ? "a budget is"

@@ -47,7 +47,6 @@ export function soFarAnswer(plan: PlanSoFar): SearchAnswer {
           ]
         : []),
       ...(isWithoutFaults ? ["No tested purchase meets the budgets with the scenario’s faults."] : []),
-      "The plan is not finished.",
     ],
     but: missesGate ? "With this option, the failure gate does not pass." : undefined,
     risks: risks.length > 0 ? { label: "Risks", texts: risks } : undefined,
@@ -103,7 +102,10 @@ export function soFarFacts(plan: PlanSoFar): Fact[] {
       label: capitalised(PURPOSE_NAMES[option.purpose]),
       texts:
         option.items.length > 0
-          ? [`${capitalised(addText(priceOf(option), plan.bill?.unit))}:`, ...changeTexts(option.items)]
+          ? [
+              `${capitalised(addText(priceOf(option), plan.bill?.unit))}:`,
+              ...changeTexts(option.items).map(capitalised),
+            ]
           : ["Nothing has to be bought."],
     })),
     { label: "Still to come", texts: stagesLeft.map((stage) => `${capitalised(TO_COME[stage])}.`) },

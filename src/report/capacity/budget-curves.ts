@@ -5,7 +5,7 @@ import {
   isBeyond,
   type Point,
   pointAt,
-  trendsOf,
+  trendOf,
 } from "../../findings/capacity/curves.ts";
 import { atText, valueTexts } from "../../findings/capacity/search-words.ts";
 import { goalsText } from "../../findings/run/verdict-text.ts";
@@ -22,22 +22,25 @@ import { html, type Markup, raw } from "../markup.ts";
 import { escapeControls } from "../safe-text.ts";
 import { folded } from "../table-markup.ts";
 import { counted, withNbsp } from "../words.ts";
+import { BESIDE_PX, type LabelPlace, placeLabels } from "./mark-labels.ts";
 
 /** Number of charts that are shown, and that are drawn at all. The table of tested values has every budget. */
 const [SHOWN, DRAWN] = [3, 18];
 /** Runs beyond this multiple of the highest marked load would squeeze the others. */
 const LOAD_FACTOR_MAX = 2;
 const TEXT_PX = 13;
+/** Height of a row of labels above the plot. */
+const ROW_PX = 18;
 
 const SMALL: Frame = { name: "wide", width: 296, height: 104, left: 58, right: 10, top: 8, bottom: 22 };
-const LARGE: Frame = { ...SMALL, width: 690, height: 250, top: 38, bottom: 38 };
+const LARGE: Frame = { ...SMALL, width: 690, height: 260, bottom: 38 };
 const X = { field: "x", type: "quantitative" };
 const Y = { field: "y", type: "quantitative" };
 
 /** Each budget's metric over the tested values. The first budget to break is large. */
 export function budgetCurves(result: CapacityResult): Markup | null {
   const curves = curvesOf(result);
-  const { budgets, alwaysZero, bought, letter, marks } = curves;
+  const { budgets, alwaysZero, marks } = curves;
   if (budgets.length === 0) return null;
   const isOfLoad = result.axis === LOAD;
   const end =
@@ -50,10 +53,13 @@ export function budgetCurves(result: CapacityResult): Markup | null {
     .map((budget, i) => chart(result, { ...curves, today }, budget, i === 0));
   const missed = marks.find(({ name }) => name === "Missed");
   const more = charts.slice(SHOWN);
-  return html`<section><h2>Budgets ${isOfLoad ? "as the traffic grows" : "at each tested value"}</h2><div class="curves">${charts.slice(0, SHOWN)}</div>
-<p class="note">${isOfLoad && `Today’s system${result.system?.withoutFaults ? " without its faults" : ""}: `}● several runs, ○ one run, △ off the scale. A line joins only values that differ by more than chance. ${bought.length > 0 && html`<b class="tone good">◆ Option ${letter}.</b> `}Red: beyond the budget. ${missed && escapeControls(`Grey: between the limit and the first miss, ${atText(result, missed)}. `)}${alwaysZero.length > 0 && escapeControls(`Always 0: ${goalsText(alwaysZero)}.`)}</p>
+  return html`<section><h2>Budgets ${isOfLoad ? "as the traffic grows" : "at each tested value"}</h2>${isOfLoad && legend(result, curves)}<div class="curves">${charts.slice(0, SHOWN)}</div>
+<p class="note">Points are measured; triangles are off the scale. Red: beyond the budget. ${missed && escapeControls(`Grey: between the limit and the first miss, ${atText(result, missed)}. `)}${alwaysZero.length > 0 && escapeControls(`Always 0: ${goalsText(alwaysZero)}.`)}</p>
 ${more.length > 0 && folded(counted(more.length, "more budget"), html`<div class="curves">${more}</div>`)}</section>`;
 }
+
+const legend = ({ system }: CapacityResult, { bought, letter }: Curves): Markup =>
+  html`<p class="systems"><b>Today’s system${system?.withoutFaults && " without its faults"}</b>${bought.length > 0 && html` <b class="bought">Option ${letter}</b>`}</p>`;
 
 /** The range of a metric that a chart shows: twice or three times what its budget allows. */
 function rangeOf({ max, min, unit }: CapacityBudget, values: readonly number[]): [number, number] {
@@ -80,12 +86,19 @@ function chart(result: CapacityResult, curves: Curves, budget: CapacityBudget, i
     { y: max, y2: range[1] },
   ].flatMap(({ y, y2 }) => (y === null ? [] : { y, y2 }));
   const levels = [...new Set([...range, ...bounds.map(({ y }) => y)])];
-  const trends = trendsOf(result, curves, budget);
   const across = valueAxis(result, curves);
   const [limit, missed] = ["Limit", "Missed"].map((name) => marks.find((mark) => mark.name === name)?.number);
   const lines = marks.filter(({ name }) => name !== "Missed");
-  const wide = isLarge ? LARGE : SMALL;
-  const phone: Frame = { ...wide, name: "phone", width: 290, height: isLarge ? 200 : 80 };
+  const desk = isLarge ? LARGE : SMALL;
+  const labelled = isLarge ? lines : [];
+  const wide = withLabels(result, labelled, across.domain, desk);
+  const phone = withLabels(result, labelled, across.domain, {
+    ...desk,
+    name: "phone",
+    width: 290,
+    height: isLarge ? 200 : 80,
+  });
+  const plot = { axis: result.axis, budget, range, isLarge };
   const compared = isLarge ? bought[0] : undefined;
   const plain = { grid: false, tickCount: 10 };
   const layers = [
@@ -104,7 +117,7 @@ function chart(result: CapacityResult, curves: Curves, budget: CapacityBudget, i
       y2: { field: "y2" },
     }),
     ...layer(
-      { type: "rect", color: "var(--muted)", opacity: 0.14 },
+      { type: "rect", color: "var(--muted)", opacity: 0.1 },
       [{ x: limit ?? across.domain[0], x2: missed ?? limit ?? across.domain[0] }],
       {
         x: {
@@ -123,25 +136,14 @@ function chart(result: CapacityResult, curves: Curves, budget: CapacityBudget, i
     ...layer({ type: "rule", color: LIMIT.colour, strokeDash: LIMIT.dash }, bounds, { y: Y }),
     ...layer(
       { type: "rule", color: { expr: "datum.colour" } },
-      lines.map(({ name, number }) => ({
-        x: number,
-        colour: name === "Limit" ? "var(--ink)" : "var(--waiting)",
-      })),
+      lines.map(({ name, number }) => ({ x: number, colour: lineColour(name) })),
       { x: X },
     ),
-    ...(isLarge ? markLabels(result, lines, across.domain, phone) : []),
-    ...curve(today, budget, range, trends, {
-      colour: "var(--accent)",
-      shape: "circle",
-      size: isLarge ? 64 : 36,
-    }),
-    ...curve(bought, budget, range, trends, {
-      colour: "var(--good)",
-      shape: "diamond",
-      size: isLarge ? 110 : 60,
-    }),
-    ...pointLabel("A", compared && pointAt(today, compared.number), budget, range, across.domain),
-    ...pointLabel(letter, compared, budget, range, across.domain),
+    ...markLabels(labelled, wide, phone),
+    ...curve(today, plot, "var(--accent)"),
+    ...curve(bought, plot, "var(--good)"),
+    ...missLabel(compared && pointAt(today, compared.number), plot),
+    ...pointLabel(`Option ${letter}`, compared, plot, "var(--good)"),
   ];
   const svgs = drawSvgs(
     { spec: () => ({ layer: layers }), ticks: () => across.ticks.map(([x]) => x) },
@@ -152,6 +154,14 @@ function chart(result: CapacityResult, curves: Curves, budget: CapacityBudget, i
 }
 
 type Range = readonly [number, number];
+
+/** What the curves of one chart share. */
+interface Plot {
+  readonly axis: string;
+  readonly budget: CapacityBudget;
+  readonly range: Range;
+  readonly isLarge: boolean;
+}
 
 /** A load has ticks at round rates. The unit of another key is known only from its tested values. */
 function valueAxis(
@@ -179,97 +189,118 @@ function valueAxis(
 const clamped = (value: number, [low, high]: Range): number => Math.max(low, Math.min(high, value));
 const shareOf = (value: number, [low, high]: Range): number => (value - low) / (high - low);
 
-function curve(
-  points: readonly Point[],
-  budget: CapacityBudget,
-  range: Range,
-  trends: ReturnType<typeof trendsOf>,
-  { colour, shape, size }: { colour: string; shape: string; size: number },
-): Spec[] {
-  const all = points.flatMap(({ number: x, seeds, values: { [budget.id]: y } }) =>
-    y === undefined ? [] : { x, y, seeds },
-  );
-  const joined = trends(all.map(({ y }) => y)).flatMap((ends, line) =>
-    ends.map((i) => ({ ...all[i], line })),
-  );
-  const dots = all.map(({ x, y, seeds }) => ({
-    x,
-    y: clamped(y, range),
-    fill: seeds > 1 ? colour : "var(--page)",
-    shape: y > range[1] ? "triangle-up" : y < range[0] ? "triangle-down" : shape,
-  }));
-  return [
-    ...layer({ type: "line", color: colour, strokeWidth: 2, clip: true }, joined, {
-      x: X,
-      y: Y,
-      detail: { field: "line", type: "nominal" },
-    }),
-    ...layer(
-      {
-        type: "point",
-        size,
-        opacity: 1,
-        stroke: colour,
-        strokeWidth: 1.5,
-        fill: { expr: "datum.fill" },
-        shape: { expr: "datum.shape" },
-      },
-      dots,
-      { x: X, y: Y },
-    ),
-  ];
+const lineColour = (name: string): string => (name === "Limit" ? "var(--ink)" : "var(--waiting)");
+
+function shapeOf(value: number, [low, high]: Range): string {
+  if (value > high) return "triangle-up";
+  return value < low ? "triangle-down" : "circle";
 }
 
-/** "B: 15.2 s", beside its point. */
-function pointLabel(
-  letter: string | undefined,
-  point: Point | undefined,
-  budget: CapacityBudget,
-  range: Range,
-  domain: Range,
-): Spec[] {
+/** One line for a system, with its runs as small points. */
+function curve(points: readonly Point[], { axis, budget, range, isLarge }: Plot, colour: string): Spec[] {
+  // The fit takes the values as drawn, so that a run that collapses cannot lift its neighbours off the scale.
+  const dots = points.flatMap(({ number: x, seeds, values: { [budget.id]: value } }) =>
+    value === undefined ? [] : { x, y: clamped(value, range), seeds, shape: shapeOf(value, range) },
+  );
+  const trend = trendOf(axis, budget, dots).map((y, i) => ({ x: dots[i]?.x, y }));
+  const line = { type: "line", color: colour, strokeWidth: isLarge ? 2.5 : 2, strokeJoin: "round" };
+  const size = isLarge ? 36 : 22;
+  const dot = {
+    type: "point",
+    filled: true,
+    color: colour,
+    opacity: 0.65,
+    shape: { expr: "datum.shape" },
+    size: { expr: `datum.shape === "circle" ? ${size} : ${3 * size}` },
+  };
+  return [...layer(line, trend, { x: X, y: Y }), ...layer(dot, dots, { x: X, y: Y })];
+}
+
+/** Today's system has a label only beyond the budget. Within it, its point may be too near that of the purchase. */
+function missLabel(point: Point | undefined, plot: Plot): Spec[] {
+  if (!isBeyond(plot.budget, point?.values[plot.budget.id])) return [];
+  return pointLabel("No change", point, plot, "var(--accent)");
+}
+
+/** A large point at the measured value, with "Option B: 15.2 s" to its right, if it fits there. */
+function pointLabel(name: string, point: Point | undefined, { budget, range }: Plot, colour: string): Spec[] {
   const value = point?.values[budget.id];
-  const isOfPurchase = letter !== "A";
-  // Within the budget, today's point may be too near that of the purchase for two labels.
-  if (point === undefined || value === undefined || !(isOfPurchase || isBeyond(budget, value))) return [];
-  // The curve of a purchase goes to the right.
-  const isLeft = shareOf(point.number, domain) > (isOfPurchase ? 0.3 : 0.7);
-  const mark = {
+  if (point === undefined || value === undefined) return [];
+  const text = `${name}: ${figureText(value, budget.unit, budget.max, budget.min)}`;
+  const roomPx = 8 + textWidth(text, TEXT_PX, true);
+  const isLeft = `scale("x", datum.x) > width - ${roomPx}`;
+  const label = {
     type: "text",
-    text: `${letter}: ${figureText(value, budget.unit, budget.max, budget.min)}`,
-    color: isBeyond(budget, value) ? "var(--bad)" : "var(--good)",
+    text,
+    color: isBeyond(budget, value) ? "var(--bad)" : colour,
     fontSize: TEXT_PX,
     fontWeight: "bold",
-    align: isLeft ? "right" : "left",
-    dx: isLeft ? -8 : 8,
-    dy: shareOf(value, range) < 0.12 ? -8 : 14,
+    align: { expr: `${isLeft} ? "right" : "left"` },
+    dx: { expr: `${isLeft} ? -8 : 8` },
+    dy: shareOf(value, range) < 0.12 ? -10 : 13,
   };
-  return layer(mark, [{ x: point.number, y: clamped(value, range) }], { x: X, y: Y });
+  const dot = {
+    type: "point",
+    filled: true,
+    color: colour,
+    opacity: 1,
+    size: 110,
+    shape: shapeOf(value, range),
+  };
+  const place = [{ x: point.number, y: clamped(value, range) }];
+  return [dot, label].flatMap((mark) => layer(mark, place, { x: X, y: Y }));
 }
 
-/** The name and value above each vertical line, or as near to it as the other labels allow. */
-function markLabels(result: CapacityResult, marks: Curves["marks"], domain: Range, phone: Frame): Spec[] {
-  const texts = marks.map((mark) => ({ name: mark.name, value: valueTexts(result, mark)[0] }));
-  const gapPx = 8 + Math.max(36, ...texts.map(({ value }) => textWidth(value, TEXT_PX, true)));
-  const [widePx, phonePx] = [LARGE, phone].map(({ width, right }) => {
-    let lastPx = -Infinity;
-    return marks.map(({ number }, i) => {
-      lastPx = clamped(width * shareOf(number, domain), [
-        lastPx + gapPx,
-        width + right - gapPx * (marks.length - i - 0.5),
-      ]);
-      return lastPx;
-    });
-  });
-  const values = texts.map((text, i) => ({ ...text, wide: widePx?.[i], phone: phonePx?.[i] }));
-  const mark = {
+/** A frame with room for the labels above its vertical lines. */
+interface LabelledFrame extends Frame {
+  readonly texts: readonly string[];
+  readonly places: readonly LabelPlace[];
+}
+
+function withLabels(
+  result: CapacityResult,
+  marks: Curves["marks"],
+  domain: Range,
+  frame: Frame,
+): LabelledFrame {
+  const texts = marks.map((mark) => `${mark.name} ${valueTexts(result, mark)[0]}`);
+  const places = placeLabels(
+    marks.map(({ number }, i) => ({
+      xPx: frame.width * shareOf(number, domain),
+      widthPx: textWidth(texts[i] ?? "", TEXT_PX, true),
+    })),
+    [-frame.left, frame.width + frame.right],
+  );
+  const rows = Math.max(0, ...places.map(({ row }) => row + 1));
+  return { ...frame, top: frame.top + rows * ROW_PX, texts, places };
+}
+
+/** The name and value of each vertical line. The line ends below a centred text, and runs along a text beside it. */
+function markLabels(marks: Curves["marks"], wide: LabelledFrame, phone: LabelledFrame): Spec[] {
+  const values = marks.map(({ name, number }, i) => ({
+    x: number,
+    text: wide.texts[i],
+    colour: lineColour(name),
+    wide: wide.places[i],
+    phone: phone.places[i],
+  }));
+  const place = `datum[width < ${wide.width} ? "phone" : "wide"]`;
+  const bottomPx = `(-6 - ${ROW_PX} * ${place}.row)`;
+  const line = {
+    type: "rule",
+    color: { expr: "datum.colour" },
+    y: 0,
+    y2: { expr: `${bottomPx} - (${place}.align === "center" ? 0 : ${TEXT_PX + 1})` },
+  };
+  const text = {
     type: "text",
     color: "var(--ink)",
     fontSize: TEXT_PX,
-    x: { expr: `width < ${LARGE.width} ? datum.phone : datum.wide` },
+    fontWeight: "bold",
+    baseline: "bottom",
+    align: { expr: `${place}.align` },
+    dx: { expr: `{ left: ${BESIDE_PX}, center: 0, right: -${BESIDE_PX} }[${place}.align]` },
+    y: { expr: bottomPx },
   };
-  return [
-    ...layer({ ...mark, y: -28 }, values, { text: { field: "name" } }),
-    ...layer({ ...mark, y: -13, fontWeight: "bold" }, values, { text: { field: "value" } }),
-  ];
+  return [...layer(line, values, { x: X }), ...layer(text, values, { x: X, text: { field: "text" } })];
 }

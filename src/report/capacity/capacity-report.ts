@@ -24,7 +24,7 @@ import { componentsSection } from "./components-section.ts";
 import { demandChart } from "./demand-chart.ts";
 import { optionsSection } from "./options-section.ts";
 import { purchasesMarkup } from "./purchases-markup.ts";
-import { factsMarkup, searchPage } from "./search-page.ts";
+import { factsMarkup, risksSection, searchPage } from "./search-page.ts";
 import { valueRungs } from "./value-rungs.ts";
 
 /** Maximum number of parts with a column in the table of all values. */
@@ -45,9 +45,10 @@ export function renderCapacity(result: CapacityResult, run?: LimitRun): string {
   const facts = factsOf(result);
   const files = (result.written ?? []).map((scenario) => [writtenLabel(scenario), scenario.file] as const);
   const utilisations = isShown ? utilisationsOf(result) : undefined;
-  return searchPage(tested, capacityAnswer(result), {
+  const answer = capacityAnswer(result);
+  return searchPage(tested, answer, {
     about: counted(runs + (order?.runs ?? 0), "run"),
-    picture: html`${isShown && [axis === LOAD ? null : valueRungs(result), budgetCurves(result), utilisations && componentsSection(utilisations.columns, utilisations.rows), optionsSection(result)]}
+    picture: html`${isShown && [axis === LOAD ? null : valueRungs(result), budgetCurves(result), risksSection(answer), utilisations && componentsSection(utilisations.columns, utilisations.rows), optionsSection(result)]}
 ${facts.length > 0 && html`<section><h2>What this rests on</h2>${factsMarkup(facts, [...files, ...nextCommands(result)])}</section>`}`,
     all: `${order ? "itemised costs, " : ""}commands, and all tested values`,
     table: html`${isShown && html`${demandChart(result)}${run && mapOf(result, run)}`}${order && optionDetails(order)}

@@ -55,7 +55,7 @@ function money({ axes, mixes, cheapest, unit }: MixResult): Markup | null {
     partText(path, mix.values[i] ?? ""),
     amountText(mix.parts?.[i] ?? 0),
   ]);
-  const others = rest > 0.001 * mix.cost ? [["everything else", amountText(rest)]] : [];
+  const others = rest > 0.001 * mix.cost ? [["Everything else", amountText(rest)]] : [];
   const rows = [...items, ...others, [`Total, ${unit}`, amountText(mix.cost)]];
   const marks = rows.map((_, i) => (i === rows.length - 1 ? { tone: "whole" as const } : {}));
   return html`<section><h2>Cost of each component</h2>${tableMarkup({ caption: "", columns: [], rows, marks })}</section>`;

@@ -46,7 +46,7 @@ export function optionsSection(result: CapacityResult): Markup | null {
 
 function nameMarkup(options: Options, option: Option): Markup {
   const mark = markOf(options, option);
-  return html`<b>${option.letter}</b> ${capitalised(option.name)}${mark && html`: <strong>${mark}</strong>`}${option.changes.map(small)}`;
+  return html`<b>${option.letter}</b> ${capitalised(option.name)}${mark && html`: <strong>${mark}</strong>`}${option.changes.map((change) => small(capitalised(change)))}`;
 }
 
 const cellMarkup = ({ text, tone, seeds, remarks = [] }: TableCell): Markup =>

@@ -42,15 +42,19 @@ export const factsMarkup = (
 ): Markup =>
   html`<dl class="capacity-facts">${facts.map(({ label, texts }) => html`<dt>${label}</dt>${texts.map((text) => html`<dd>${withKeys(withNbsp(text))}</dd>`)}`)}${commands.map(([label, command]) => html`<dt>${label}</dt><dd><code>${escapeControls(command)}</code></dd>`)}</dl>`;
 
+export const risksSection = ({ risks }: SearchAnswer): Markup | undefined =>
+  risks &&
+  html`<section><h2>${risks.label}</h2><ul class="risks">${risks.texts.map((text) => html`<li>${withKeys(withNbsp(text))}</li>`)}</ul></section>`;
+
 export function searchTop(kind: string, name: string, answer: SearchAnswer): Markup {
-  const { tone, headline, purchase, purchases, details, but, risks } = answer;
+  const { tone, headline, purchase, purchases, details, but } = answer;
   const figure = headline.includes(answer.figure) ? answer.figure : "";
   const at = headline.indexOf(figure);
   const before = headline.slice(0, at);
   const after = withNbsp(headline.slice(at + figure.length));
   return html`<header class="top of-search"><p class="kicker"><b>${kind}:</b> <bdi>${shorten(escapeControls(name), NAME_MAX)}</bdi></p>
 <h1 class="headline ${tone}${headline.length > LONG ? " long" : ""}"><bdi>${escapeControls(before)}<em>${withNbsp(escapeControls(figure))}</em>${escapeControls(after)}</bdi></h1>
-<p class="stand">${purchase && html`<b><bdi>${withKeys(withNbsp(purchase))}</bdi></b> `}<bdi>${withKeys(withNbsp(details.join(" ")))}</bdi>${but === undefined ? null : html` <b class="red">${escapeControls(but)}</b>`}</p>${purchases && purchasesMarkup(purchases)}${risks && factsMarkup([risks])}</header>`;
+<p class="stand">${purchase && html`<b><bdi>${withKeys(withNbsp(purchase))}</bdi></b> `}<bdi>${withKeys(withNbsp(details.join(" ")))}</bdi>${but === undefined ? null : html` <b class="red">${escapeControls(but)}</b>`}</p>${purchases && purchasesMarkup(purchases)}</header>`;
 }
 
 /** Keys of the scenario stand between backticks. */

@@ -11,7 +11,7 @@ import { tableMarkup } from "../table-markup.ts";
 import { counted, withNbsp } from "../words.ts";
 import { componentsSection } from "./components-section.ts";
 import { columnHeads, small } from "./options-section.ts";
-import { factsMarkup, searchTop } from "./search-page.ts";
+import { factsMarkup, risksSection, searchTop } from "./search-page.ts";
 
 type Column = OptionSoFar & LoadColumn;
 
@@ -21,14 +21,15 @@ export function renderSoFar(plan: PlanSoFar): string {
   const purchase = plan.purchase?.items.length ? plan.purchase : undefined;
   const first = columnOf("Today’s system", today);
   const columns = purchase ? [first, columnOf(purchaseHead(purchase), purchase)] : [first];
+  const answer = soFarAnswer(plan);
   return staticPage({
     kind: "capacity, not finished",
     name,
     description,
     about: "Reload this page to see more. When the plan is finished, report.html replaces it.",
-    top: searchTop("Capacity plan, not finished", name, soFarAnswer(plan)),
+    top: searchTop("Capacity plan, not finished", name, answer),
     sections: [],
-    body: html`${budgetsSection(plan, columns)}${componentsSection(columns, componentRows(columns, first, plan.bottlenecks))}
+    body: html`${budgetsSection(plan, columns)}${risksSection(answer)}${componentsSection(columns, componentRows(columns, first, plan.bottlenecks))}
 <section><h2>The rest of the plan</h2>${factsMarkup(soFarFacts(plan), [["This search", plan.command]])}</section>`,
   });
 }

@@ -230,16 +230,56 @@ test.each([
   [0.91, true],
   [0.39, false],
 ])(
-  "If nothing has to be bought, the headline says that most responses are degraded: %d",
-  (degraded, isSaid) => {
+  "If nothing has to be bought, degradation stands once: in the answer if most responses are degraded, and else as a risk: %d",
+  (degraded, isInAnswer) => {
     const choices = [
       { ...planWith("met").choices[0], cells: ALL_MET.map((cell) => ({ ...cell, degraded })) },
     ];
-    expect(shownPlan(planWith("met", { choices, recommended: 0 }), 1.6).headline.includes("degraded")).toBe(
-      isSaid,
-    );
+    const { headline, details, risks } = shownPlan(planWith("met", { choices, recommended: 0 }), 1.6);
+    const places = [[headline], details, risks?.texts ?? []];
+    expect(places.map((texts) => texts.join().includes("degraded"))).toEqual([
+      false,
+      isInAnswer,
+      !isInAnswer,
+    ]);
   },
 );
+
+test("On the page, the risks follow the answer instead of being a part of it.", () => {
+  const order = planWithLarger(DEGRADED, ALL_MET);
+  const [, page = ""] = outputsOf(order);
+  expect(page.split("</header>").map((part) => part.includes("Option C avoids"))).toEqual([false, true]);
+});
+
+test.each([
+  ["web", ["db"], ["web"]],
+  ["db", ["web"], ["web"]],
+  ["db", [], []],
+])(
+  "The next bottleneck is called enlarged only if the purchase enlarges it: %s, %j",
+  (part, alsoFull, enlarged) => {
+    const [today, larger] = planWith("missed").choices;
+    const components = [
+      { name: "web", busy: 0.5, isBought: true },
+      { name: "db", busy: 0.5 },
+    ];
+    const order = planWith("missed", {
+      choices: [today, larger].map((choice) => ({ ...choice, components })),
+    });
+    const points = [{ load: 2, verdict: "missed", goals: ["fast"], values: {} }];
+    const curve = { points, busiest: { part, busy: 1 }, alsoFull };
+    const facts = factsOf(searchWithLimit(1.2, { order, curve }));
+    const text = facts.find(({ label }) => label === "Option B")?.texts.at(-1) ?? "";
+    expect(text).toContain(part);
+    expect(["web", "db"].filter((name) => text.includes(`enlarged ${name}`))).toEqual(enlarged);
+  },
+);
+
+test("Every fact begins with a capital letter, also a note of the search.", () => {
+  const facts = factsOf(searchWithLimit(1.2, { order: planWith("missed"), notes: ["a note"] }));
+  expect(facts.at(-1)?.texts).toEqual(["A note."]);
+  expect(facts.flatMap(({ texts }) => texts).filter((text) => /^[a-z]/.test(text))).toEqual([]);
+});
 
 test("The way to the survey starts from the option that survives a failure.", () => {
   expect(commandsOf(planWithLarger(cells("met", "met", "missed"), ALL_MET))).toContain("survey of C");
