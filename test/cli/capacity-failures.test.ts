@@ -127,7 +127,7 @@ test("An order does not draw today's limit above a plan that overloads a queue w
   expect(found.limit?.low.number).toBeGreaterThan(2);
   expect(found.order?.choices[0]?.cells[0]?.verdict).toBe("overloaded");
   expect([shownLimit(found), capacityAnswer(found).tone]).toEqual([undefined, "bad"]);
-  expect(page).not.toContain(">Limit<");
+  expect(page).not.toMatch(/>Limit[< ]/);
 });
 
 test("A plan between the proven load and the missed one is checked, too.", async () => {

@@ -102,6 +102,6 @@ test("A search never reports a limit at which a part is permanently overloaded."
   expect(Number(high)).toBeGreaterThan(99.9);
   expect(Number(high)).toBeLessThanOrEqual(100);
   expect(stdout).toMatch(
-    /Note +with \S+poisson=1\d\d(\.\d+)?\/s, desk receives\s+1\d\d(\.\d+)?\/s\s+and\s+can\s+serve\s+100\/s,\s+so\s+its\s+queue\s+grows\s+without\s+limit\./,
+    /Note +With \S+poisson=1\d\d(\.\d+)?\/s, desk receives\s+1\d\d(\.\d+)?\/s\s+and\s+can\s+serve\s+100\/s,\s+so\s+its\s+queue\s+grows\s+without\s+limit\./,
   );
 });

@@ -60,7 +60,7 @@ function withHeadline(result: CapacityResult, options: Options, answer: SearchAn
   if (order && !advised) return { ...answer, ...noPurchaseHeadline(result, order), details };
   if (advised && advised !== today)
     return { ...answer, ...purchaseHeadline(result, options, advised), details };
-  const degraded = `At the planned traffic, ${visibleShareText(degradedShareOf(today))} of responses are degraded.`;
+  const degraded = `Today’s system degrades ${visibleShareText(degradedShareOf(today))} of responses at the plan.`;
   return {
     ...answer,
     details: isDegradationInAnswer(options) ? [degraded, ...answer.details] : answer.details,

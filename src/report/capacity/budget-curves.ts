@@ -237,7 +237,7 @@ function pointLabel(name: string, point: Point | undefined, { budget, range }: P
     fontWeight: "bold",
     align: { expr: `${isLeft} ? "right" : "left"` },
     dx: { expr: `${isLeft} ? -8 : 8` },
-    dy: shareOf(value, range) < 0.12 ? -10 : 13,
+    dy: shareOf(value, range) < 0.12 ? -10 : 16,
   };
   const dot = {
     type: "point",

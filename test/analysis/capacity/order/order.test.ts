@@ -283,11 +283,12 @@ const LADDER = [
   'ladder={window: 2s, rungs: [{name: extras, gives: web/extras, watches: web, "on": 80%, "off": 5%}]}',
 ];
 
-test("If the recommended choice degrades answers, that is a risk, and the smallest purchase that ends it is a choice.", async () => {
+test("If the recommended choice degrades answers, that is said once, and the smallest purchase that ends it is a choice.", async () => {
   const order = await orderOf(...LADDER);
   const [today] = order.choices;
   const share = visibleShareText(caseResultOf(today, "planned")?.degraded ?? Number.NaN);
-  expect(shownPlan(order).risks?.texts[0]).toContain(share);
+  const { details, risks } = shownPlan(order);
+  expect([...details, ...(risks?.texts ?? [])].filter((text) => text.includes(share))).toHaveLength(1);
   expect(today?.caveat ?? "").not.toContain("degraded");
   for (const kind of CASES) expect(caseResultOf(today, kind)?.degraded).toBeGreaterThan(0.5);
   expect(caseResultOf(today, "planned")?.verdict).toBe("met");

@@ -155,7 +155,7 @@ const FORMS: readonly Form<Searched>[] = [
     (searched, load) => isTooMuch(searched, atLoad(searched, Number(load))),
   ],
   [
-    "(?:Note: without its faults, all|All|The) budgets (?:are|may be) met up to (?:about )?([\\d.]+) times the scenario’s traffic",
+    "(?:Note: Without its faults, all|All|The) budgets (?:are|may be) met up to (?:about )?([\\d.]+) times the scenario’s traffic",
     (searched, load) =>
       isCarried(searched, [
         ...withoutFaults(searched),
