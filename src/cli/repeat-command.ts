@@ -42,6 +42,10 @@ export const replayCommand = (file: string, flags: readonly string[]): string =>
 export const surveyCommand = (file: string, flags: readonly string[], overrides: readonly string[]): string =>
   `${hongbao("ask")} ${fileWord(file)} ${commandText(["failures", ...flags, ...overrides.flatMap((set) => ["--set", set])])}`;
 
+/** The command that prints all notes on a scenario with these overrides. */
+export const validationCommand = (file: string, overrides: readonly string[]): string =>
+  [hongbao("validate"), fileWord(file), ...overrides.map((set) => commandText(["--set", set]))].join(" ");
+
 /**
  * A file name for a command: relative to the working folder, so that ./shop.yaml and shop.yaml give the same text. For a scenario from
  * standard input it is FILE, because there is no file to name.

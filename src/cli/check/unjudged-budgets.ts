@@ -12,10 +12,6 @@ export async function noteUnjudgedGoals(scenario: AnyScenario, { stderr }: Termi
     const why = whyNoQuantile(budget, architecture);
     if (why !== undefined) await stderr.write(`Note: budget “${budget.id}” is left out: ${why}\n`);
   }
-  const { estimateLoad } = await import("../../scenario/flow/flow.ts");
-  const { notesOnWalletBudgets } = await import("../../scenario/notes/notes-on-wallet-budgets.ts");
-  for (const note of notesOnWalletBudgets(architecture, estimateLoad(architecture)))
-    await stderr.write(`Note: ${note}\n`);
 }
 
 /** For commands that give verdicts on budgets only. */

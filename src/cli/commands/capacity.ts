@@ -37,8 +37,8 @@ import { scenarioReader } from "../files/scenario-reader.ts";
 import { nameOf } from "../files/standard-input.ts";
 import { InputError } from "../input-error.ts";
 import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
+import { printNotes } from "../options/print-notes.ts";
 import {
-  printDoubts,
   printFinerScales,
   printPeriod,
   refuseSetByOption,
@@ -189,7 +189,8 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
         : `Up to ${runsMax} runs${hasSpareRuns ? ", and more if they are short or test a failure" : ""}\n`,
     );
   const { notesOn } = await import("../../scenario/notes/notes.ts");
-  await printDoubts([{ file, doubts: notesOn(first, undefined, "check") }], terminal);
+  const warnings = notesOn(first, undefined, "check");
+  await printNotes({ file, warnings, readingNotes: notesOn(scenario, source, "count") }, args, terminal);
   for (const { id, max = 0 } of added)
     await terminal.stderr.write(
       `No budget covers the varied queue, so budget “${id}” was added: no message may wait longer than ${durationText(max)}\n`,

@@ -98,15 +98,6 @@ export async function printPeriod(
   for (const note of notes) await stderr.write(`${file}: ${note}\n`);
 }
 
-/** Prints what a verdict does not cover. */
-export async function printDoubts(
-  judged: readonly Pick<Checkable, "file" | "doubts">[],
-  { stderr }: Terminal,
-): Promise<void> {
-  for (const { file, doubts = [] } of judged)
-    for (const note of doubts) await stderr.write(`${file}: ${note}\n`);
-}
-
 /** The scale and window of all runs from --scale, --from and --to, and these flags as typed. */
 export function windowOptions(args: Arguments, scenario: AnyScenario): { window: Window; flags: string[] } {
   const architecture = architectureOf(scenario);

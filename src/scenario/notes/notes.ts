@@ -50,14 +50,25 @@ import { notesOnWalletBudgets } from "./notes-on-wallet-budgets.ts";
 import { notesOnOpenLimits } from "./open-limits.ts";
 import {
   notesOnConsumersApart,
+  notesOnConsumersInSets,
   notesOnPartitions,
   notesOnQueues,
   notesOnSlowMessages,
 } from "./queue-notes.ts";
 import { notesOnReplacedBudgets, notesOnReplacedServers } from "./replaced-values.ts";
 
-/** Where a note appears, in addition to `validate`: before a run, in its summary as a warning or as a default, or with the verdicts of `check`. */
-type NotePlace = "run" | "summary" | "defaults" | "check";
+/**
+ * Where a note appears, in addition to `validate`:
+ * - `run`: before a run.
+ * - `summary`, `defaults`: in the summary of a run, as a warning or as a default.
+ * - `check`: before the runs of `check` and `capacity`.
+ * - `ask`: before the runs of a question.
+ * - `count`: in the number that other commands print instead of the notes that only say how the file was read.
+ */
+type NotePlace = "run" | "summary" | "defaults" | "check" | "ask" | "count";
+
+/** The places of a note that only says how the file was read. A warning or an assumption is never only counted. */
+const OF_READING: readonly NotePlace[] = ["run", "count"];
 
 /** Finds notes on a scenario without a simulation. */
 type Finder<Notes> = (scenario: Scenario, flow: LoadEstimate, source: ScenarioSource | undefined) => Notes;
@@ -82,15 +93,16 @@ const RULES: readonly Rule[] = [
     notes: ownKinds(({ doubts = [], budgets }) => [...doubts, ...doubtsOnBudgets(budgets)]),
     alsoIn: ["run", "check"],
   },
-  { notes: ownKinds((_scenario, _flow, source) => [...new Set(source?.notes)]), alsoIn: ["run"] },
-  { notes: ownKinds(notesOnTraffic), alsoIn: ["run"] },
+  { notes: ownKinds((_scenario, _flow, source) => [...new Set(source?.notes)]), alsoIn: OF_READING },
+  { notes: ownKinds(notesOnTraffic), alsoIn: OF_READING },
   { notes: ownKinds((scenario, _flow, source) => notesOnData(scenario, source?.uses)), alsoIn: ["run"] },
   { notes: notesOnSize, alsoIn: ["run"] },
   { notes: (scenario, _flow, source) => notesOnTraps(scenario, source?.tree), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnWorkers), alsoIn: ["run", "check"] },
   { notes: oneKind(notesOnClosedClients) },
+  { notes: oneKind(notesOnConsumersInSets), alsoIn: OF_READING },
   { notes: notesOnQueues, alsoIn: ["check"] },
-  { notes: oneKind(notesOnConsumersApart), alsoIn: ["check"] },
+  { notes: oneKind(notesOnConsumersApart), alsoIn: OF_READING },
   { notes: oneKind(notesOnSlowMessages), alsoIn: ["run", "check"] },
   { notes: oneKind(notesOnPartitions), alsoIn: ["summary", "check"] },
   { notes: ownKinds((scenario) => notesOnScale(scenario)) },
@@ -143,7 +155,7 @@ const RULES: readonly Rule[] = [
   },
   { notes: oneKind(notesOnOpenLimits) },
   { notes: oneKind(notesOnNetworks), alsoIn: ["summary", "check"] },
-  { notes: oneKind(notesOnWalletBudgets), alsoIn: ["summary", "check"] },
+  { notes: oneKind(notesOnWalletBudgets), alsoIn: ["summary", "check", "ask"] },
   { notes: oneKind(notesOnUncoveredRequests), alsoIn: ["check"] },
   {
     notes: (scenario, _flow, source) => (source === undefined ? [] : notesOnIdle(scenario, source.tree)),

@@ -7,34 +7,39 @@ import { callsOfService, serverCount } from "../services/work.ts";
 import { duration, NO_LIMIT } from "../units/unit.ts";
 import { type KindOfNote, type WeighedNote, worstFirst } from "./kind-of-note.ts";
 
-/**
- * Notes on consumers, by kind. One gives their total number, because `consumers` is per set, but dashboards show totals. Another counts
- * consumers that have no partition to read. The last names batches whose messages are late before the batch is done.
- */
-export function notesOnQueues(scenario: Scenario): KindOfNote[] {
-  const { queues } = scenario;
-  const own = [...queuesByName(queues)].filter(([name, spec]) => !isBuiltIn(name, spec));
-  const inSets = own.flatMap(([name, spec]): WeighedNote[] => {
+const customQueues = ({ queues }: Scenario) =>
+  [...queuesByName(queues)].filter(([name, spec]) => !isBuiltIn(name, spec));
+
+/** Notes on the total number of consumers, because `consumers` is per set, but dashboards show totals. */
+export function notesOnConsumersInSets(scenario: Scenario): KindOfNote {
+  const notes = customQueues(scenario).flatMap(([name, spec]): WeighedNote[] => {
     const { consumers } = spec;
     const count = queueCount(spec, scenario);
     const text = `queues.${name}: ${countText(consumers)} consumers in each of ${countText(count)} sets, ${countText(consumers * count)} in all. For ${countText(consumers)} in all, set queues.${name}.consumers={all: ${consumers}}`;
     return count === 1 ? [] : [{ text, weight: consumers * count }];
   });
-  const withoutPartition = own.flatMap(([name, { consumers }]): WeighedNote[] => {
+  return worstFirst(notes);
+}
+
+/** Warnings on consumers that have no partition to read, and on batches whose messages are late before the batch is done. */
+export function notesOnQueues(scenario: Scenario): KindOfNote[] {
+  const { queues } = scenario;
+  const custom = customQueues(scenario);
+  const withoutPartition = custom.flatMap(([name, { consumers }]): WeighedNote[] => {
     const set = (queues as unknown as Readonly<Record<string, { consumers: number | { all: number } }>>)[name]
       ?.consumers;
     const written = typeof set === "object" ? set.all : (set ?? consumers);
     const text = `queues.${name}: only ${countText(consumers)} of ${countText(written)} consumers work, one for each partition. To use them all, set queues.${name}.partitions=${written}`;
     return written === NO_LIMIT || written <= consumers ? [] : [{ text, weight: written / consumers }];
   });
-  const longBatches = own.flatMap(([name, spec]): WeighedNote[] => {
+  const longBatches = custom.flatMap(([name, spec]): WeighedNote[] => {
     const { batch, calls, serviceTime, allowedLag = NO_LIMIT } = spec;
     const batchMs = batch.size * compileDistribution(serviceTime).mean;
     const isPlain = batch.size === 1 || batch.serviceTime !== undefined || calls !== undefined;
     const text = `queues.${name}: a full batch takes ${durationText(batchMs)}, ${countText(batch.size)} times the serviceTime of a message. For the time of a whole batch, set queues.${name}.batch.serviceTime`;
     return isPlain || batchMs <= allowedLag ? [] : [{ text, weight: batchMs / allowedLag }];
   });
-  return [inSets, withoutPartition, longBatches].map(worstFirst);
+  return [withoutPartition, longBatches].map(worstFirst);
 }
 
 /** Messages are often late without any wait if their mean time of handling is this share of the allowed lag. */
@@ -69,15 +74,13 @@ const BURDEN = 0.5;
 
 /** Notes on consumers whose work would burden a service that calls no others, such as a database, if it happened there. */
 export function notesOnConsumersApart(scenario: Scenario): string[] {
-  const { services = {}, queues } = scenario;
+  const { services = {} } = scenario;
   const called = Object.entries(services).flatMap(([name, service]) =>
     service.cores === undefined || callsOfService(service).length > 0
       ? []
       : [{ name, cores: service.cores * serverCount(service, scenario) }],
   );
-  const apart = [...queuesByName(queues)].filter(
-    ([name, spec]) => !isBuiltIn(name, spec) && spec.calls === undefined,
-  );
+  const apart = customQueues(scenario).filter(([, spec]) => spec.calls === undefined);
   if (called.length === 0 || apart.length === 0) return [];
   const { queues: parts } = estimateLoad(scenario);
   return apart.flatMap(([name]) => {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import {
   notesOnConsumersApart,
-  notesOnQueues,
+  notesOnConsumersInSets,
   notesOnSlowMessages,
 } from "../../../src/scenario/notes/queue-notes.ts";
 import { steady, system } from "../../analysis/ask/small-system.ts";
@@ -15,12 +15,12 @@ test("a note states the number of a queue's consumers per set and in total", () 
     ).replace("shake:", "buy:"),
   );
   const sets = { ...shop.sets, count: 48 };
-  expect(notesOnQueues({ ...shop, sets }).flat()).toEqual([
+  expect(notesOnConsumersInSets({ ...shop, sets })).toEqual([
     "queues.mails: 4 consumers in each of 48 sets, 192 in all. For 4 in all, set queues.mails.consumers={all: 4}",
   ]);
-  expect(notesOnQueues(shop).flat()).toEqual([]);
+  expect(notesOnConsumersInSets(shop)).toEqual([]);
   // The gala only has built-in queues.
-  expect(notesOnQueues(load(SMALL)).flat()).toEqual([]);
+  expect(notesOnConsumersInSets(load(SMALL))).toEqual([]);
 });
 
 test("A note says how consumers burden a service, if their work would fill half of its cores.", () => {
