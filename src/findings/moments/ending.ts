@@ -54,7 +54,8 @@ function recoveries(result: Result, begun: readonly ErrorPeriod[]): Moment[] {
       ? msg`nearly all ${which} succeed again`
       : msg`errors end with the last ${kinds(result, steps)}`;
     const until = withTimeText(result, timesOf(result, spell).until);
-    const late = toMs - until.value > TOGETHER_MS ? msg`requests from before ${until} failed until now` : [];
+    const late =
+      toMs - until.value > TOGETHER_MS ? msg`the last requests to fail were sent before ${until}` : [];
     const isDetail = remaining.some(({ isOpenEnded }) => !isOpenEnded);
     return { ...moment(result, endOf(last), "recovery", text, late), isDetail };
   });

@@ -98,7 +98,7 @@ export const instantSetReplay: AssumptionSource = (budget, figure, run) => {
 
 const assumption = (replica: string, key: string, writesRps: Series) => ({
   key,
-  text: `${replica} applies every write at once, at up to ${rateText(max(writesRps, Number) ?? 0, 2)}`,
+  text: `${replica} keeps up with the writes, which peak at ${rateText(max(writesRps, Number) ?? 0, 2)}`,
   advice: `A slower replica lags, even if it is synchronous. Set ${key} to the rate that each of your replicas can apply.`,
 });
 
