@@ -320,9 +320,10 @@ function caveatOf(replications: readonly Replication[]): string | undefined {
     first.seed,
     replications.map(({ seed }) => seed),
   );
-  if (warned.length === 1) return `But in ${run} (--seed=${first.seed}), ${first.caveat}.`;
-  const runs = `${warned.length < replications.length ? `${warned.length} of` : "all"} ${replications.length} runs`;
-  return warned.every(({ caveat }) => caveat === first.caveat) && warned.length === replications.length
-    ? `But ${runs} have this warning: ${first.caveat}.`
-    : `But ${runs} have a warning. For example, in ${run} (--seed=${first.seed}), ${first.caveat}.`;
+  if (warned.length === 1) return `In ${run} (--seed=${first.seed}), ${first.caveat}.`;
+  const isInAll = warned.length === replications.length;
+  if (isInAll && warned.every(({ caveat }) => caveat === first.caveat))
+    return `In all ${replications.length} runs, ${first.caveat}.`;
+  const runs = `${isInAll ? "All" : `${warned.length} of`} ${replications.length} runs`;
+  return `${runs} have a warning. For example, in ${run} (--seed=${first.seed}), ${first.caveat}.`;
 }

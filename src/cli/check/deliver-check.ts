@@ -30,12 +30,12 @@ export async function deliverCheck(
     const { checkAnswer } = await import("../../report/check/check-answer.ts");
     const { checkText } = await import("../../analysis/check/output/check-text.ts");
     const { wrapped } = await import("../../result/text/terminal-text.ts");
-    const { tone, headline, details } = checkAnswer(report.scenarios, () => true);
+    const { headline, details } = checkAnswer(report.scenarios, () => true);
     const isOne = report.scenarios.length === 1;
-    // Below the answer on one scenario, its missed budgets and failures follow at once.
-    const told = [headline, ...details.slice(0, isOne && tone === "bad" ? 0 : 1)];
+    // Below the answer on one scenario, its details follow at once.
+    const told = [headline, ...details.slice(0, isOne ? 0 : 1)];
     const answer = `${wrapped(told.join(" ").replaceAll("\u00a0", " "), 80, "").join("\n")}\n`;
-    const verdicts = checkText(report, { colour: mayColour(stdout, env) }, told);
+    const verdicts = checkText(report, { colour: mayColour(stdout, env) });
     // The text on several scenarios is long, so their answer comes last, where the log of a build ends.
     await stdout.write(isOne ? `${answer}\n${verdicts}` : `${verdicts}\n${answer}`, "painted");
   }

@@ -92,7 +92,7 @@ export function gateRows({ verdicts, notes }: JudgedGate): Markup {
       verdictRow(
         gateState(judged),
         html`<b><bdi>${judged.text}</bdi></b> <small>id: <bdi>${judged.id}</bdi></small>`,
-        gateDetails(judged),
+        gateDetails(judged, verdicts),
         judged.verdict === "pass" ? null : judged.replay,
         acceptLines(judged),
       ),

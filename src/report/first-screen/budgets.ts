@@ -1,5 +1,4 @@
 import { smallestOf } from "../../findings/causes/context.ts";
-import { aloneText } from "../../findings/first-screen/alone-text.ts";
 import {
   budgetIdOf,
   figureOfGoal,
@@ -13,7 +12,6 @@ import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import { countText } from "../../result/number-text.ts";
 import { scenarioList, textMember } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
-import { passAssumptionText } from "../../result/schema/verdict-assumption.ts";
 import { distinctText } from "../../result/text/figure-text.ts";
 import {
   constant,
@@ -135,7 +133,7 @@ function list(result: Result, of: readonly JudgedGoal[]): Markup | null {
   if (of.length === 0) return null;
   return html`<ul class="goals">${of.map(
     ({ goal, text, value, used }) =>
-      html`<li><strong><bdi>${shorten(goal.id, ID_MAX)}</bdi></strong><b>${sentence(value, TEXT_MAX)}</b><span>${sentence(text, TEXT_MAX)}${goal.unsettled === undefined || goal.isKept !== null ? null : html`<small>Undecided: <bdi>${goal.unsettled}</bdi></small>`}${goal.alone === undefined ? null : html`<small>But ${sentence(aloneText(result, goal))}</small>`}${assumptions(goal)}${shortfallNote(result, goal)}</span>${used === undefined || isClaim(result, goal) ? null : gauge(used, isLateness(result, goal) ? "late" : "cost")}</li>\n`,
+      html`<li><strong><bdi>${shorten(goal.id, ID_MAX)}</bdi></strong><b>${sentence(value, TEXT_MAX)}</b><span>${sentence(text, TEXT_MAX)}${shortfallNote(result, goal)}</span>${used === undefined || isClaim(result, goal) ? null : gauge(used, isLateness(result, goal) ? "late" : "cost")}</li>\n`,
   )}</ul>`;
 }
 
@@ -151,9 +149,6 @@ function shortfallNote(result: Result, goal: Goal): Markup | null {
     );
   return html`<small>${sentence(msg`Error budget: ${gapOf("value")} used, ${gapOf("min")} allowed.`)}</small>`;
 }
-
-const assumptions = ({ isKept, assumes = [] }: Goal): Markup[] =>
-  isKept ? assumes.map((one) => html`<small><bdi>${passAssumptionText(one)}</bdi></small>`) : [];
 
 const isLateness = (result: Result, goal: Goal): boolean =>
   budgetFigure(figureOfGoal(result, goal))?.ofLateness === true;

@@ -57,7 +57,7 @@ export function ignoredShare(figures: readonly Figure[]): number | undefined {
 }
 
 export const ignoredErrorsText = (share: number): string =>
-  `this latency leaves out errors (${percentText(share)} of the requests that it covers)`;
+  `this latency leaves out errors (${percentText(share)} of its requests)`;
 
 /** The note on a pass that ignores errors. */
 export function ignoredErrorsNote(figures: readonly Figure[]): string | null {

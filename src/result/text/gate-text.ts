@@ -90,12 +90,26 @@ function whyTexts(judged: GateVerdict): string[] {
     : [`${missesText(judged)}: ${why}.`];
 }
 
-/** The sentences below a failure: its outcome, why it has not passed, and what the file accepts. `acceptLines` follow the last one. */
-export function gateDetails(judged: GateVerdict): string[] {
+/** What a failure that passes assumes. Only the first failure with an assumption states it. */
+function assumptionTexts(judged: GateVerdict, listed: readonly GateVerdict[]): string[] {
+  return assumptionLines(judged).map((line) => {
+    const first = failuresByRule(listed)
+      .flatMap((rule) => rule.verdicts)
+      .find((other) => assumptionLines(other).includes(line));
+    return first === undefined || first === judged ? line : `This assumes the same as ${first.id}.`;
+  });
+}
+
+/**
+ * The sentences below a failure: its outcome, why it has not passed, and what the file accepts. `acceptLines` follow the last one.
+ *
+ * @param listed the failures of the same list; none for a message that stands alone
+ */
+export function gateDetails(judged: GateVerdict, listed: readonly GateVerdict[] = []): string[] {
   const { verdict, misses, omitted = [] } = judged;
   return [
     outcomeText(judged),
-    ...(verdict === "pass" ? assumptionLines(judged) : omittedKeyTexts(omitted)),
+    ...(verdict === "pass" ? assumptionTexts(judged, listed) : omittedKeyTexts(omitted)),
     ...whyTexts(judged),
     ...riskTexts(judged),
     ...(misses === 0 ? [] : [HOW_TO_ACCEPT]),

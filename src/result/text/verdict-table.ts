@@ -1,9 +1,10 @@
+import { groups } from "d3-array";
 import type { FigureUnit } from "../figures/figure.ts";
 import type { MetricNotes } from "../figures/metric-notes.ts";
 import { inPlainWords } from "../lab/lab-figures.ts";
 import { countText, durationText, percentText } from "../number-text.ts";
 import type { DecidingDefaults } from "../schema/deciding-defaults.ts";
-import { assumptionLines, type WithAssumptions } from "../schema/verdict-assumption.ts";
+import { assumptionLines, passAssumptionText, type WithAssumptions } from "../schema/verdict-assumption.ts";
 import { timeOfDay } from "./clock-text.ts";
 import {
   distanceText,
@@ -135,6 +136,19 @@ export const passDetails = (judged: BudgetVerdict): string[] => [
   ...reasonTexts(judged),
   ...assumptionLines(judged),
 ];
+
+/** What the met budgets do not cover, and what they assume. A fact about several budgets stands once, after all their names. */
+export function passNotes(verdicts: readonly BudgetVerdict[]): string[] {
+  const facts = verdicts.flatMap(({ id, verdict, why, assumes = [] }) => {
+    if (verdict !== "pass") return [];
+    const texts = [...assumes.map(passAssumptionText), ...(why === null ? [] : [`${why}.`])];
+    return texts.map((text) => ({ id, text }));
+  });
+  return groups(facts, ({ text }) => text).map(([text, budgets]) => {
+    const names = [...new Set(budgets.map(({ id }) => `“${id}”`))];
+    return `${names.length === 1 ? "Budget" : "Budgets"} ${listText(names, names.length)}: ${text}`;
+  });
+}
 
 /** Each budget with the interval of its figure. Details follow each budget that does not pass. */
 export function verdictTable<Of extends BudgetVerdict>(

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { Finding } from "../../../src/findings/run/finding.ts";
 import { goals } from "../../../src/report/first-screen/budgets.ts";
+import { first } from "../../../src/report/first-screen/first.ts";
 import { viewOf } from "../../../src/report/view.ts";
 import type { Goal, Result } from "../../../src/result/result.ts";
 import { fixtureResult } from "../fixture.ts";
@@ -35,11 +36,11 @@ test("goals that are missed even without a fault do not stand below the heading 
   expect(places).toEqual(places.toSorted((a, b) => a - b));
 });
 
-test("a goal whose figure had not settled says so only if that leaves it without a verdict", () => {
-  const textOf = (isKept: false | null) => {
+test("the reason for an undecided budget stands once on the first screen, and not for a missed budget", () => {
+  const timesWith = (isKept: false | null) => {
     const goal = { ...missed("slow"), isKept, unsettled: "9 more calls wait at node" };
-    return goals(viewOf({ ...fixtureResult(), goals: [goal] }), [], [])?.text.replace(/<[^>]*>/g, "");
+    const { text } = first(viewOf({ ...fixtureResult(), goals: [goal] }));
+    return text.split("calls wait at node").length - 1;
   };
-  expect(textOf(null)).toContain("Undecided: 9 more calls wait at node");
-  expect(textOf(false)).not.toContain("9 more calls");
+  expect([timesWith(null), timesWith(false)]).toEqual([1, 0]);
 });

@@ -129,11 +129,13 @@ describe.each(CASES)("In %s,", (file, budgets, key, real, twins) => {
   });
 });
 
-test("A run names an assumption in its result, its summary and its report.", async () => {
+test("A run names an assumption in its result, its summary and, once, its report.", async () => {
   const result = await run(read("follower"));
   expect(result.goals).toMatchObject([{ isKept: true, assumes: [{ key: IN_SYNC }] }]);
   expect(runNotes(result)).toContainEqual(expect.objectContaining({ code: "assumption", goals: ["up"] }));
-  expect(renderReport(result)).toContain(IN_SYNC);
+  const shown = renderReport(result).replace(/<script.*?<\/script>/gs, "");
+  expect(shown.split("This assumes that")).toHaveLength(2);
+  expect(shown).toContain(IN_SYNC);
 });
 
 test("A row of the gate names an assumption that could break a budget after the time for its recovery.", async () => {

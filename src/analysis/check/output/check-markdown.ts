@@ -2,7 +2,6 @@ import { inPlainWords } from "../../../result/lab/lab-figures.ts";
 import { defaultLines } from "../../../result/schema/deciding-defaults.ts";
 import { type JudgedGate, notJudgedText } from "../../../result/schema/gate-verdict.ts";
 import { MISS_LABELS, type MissRow } from "../../../result/schema/miss.ts";
-import { assumptionLines } from "../../../result/schema/verdict-assumption.ts";
 import { acceptLines } from "../../../result/text/accept-entry.ts";
 import { failuresByRule, gateDetails, gateState } from "../../../result/text/gate-text.ts";
 import { plainLine } from "../../../result/text/terminal-text.ts";
@@ -20,7 +19,6 @@ import { allVerdicts, type CheckedScenario, type CheckReport, type Judged } from
 import { commandsAfterCheck } from "./commands.ts";
 import {
   countsText,
-  detailsOf,
   errorText,
   leftOutText,
   loadTexts,
@@ -28,6 +26,7 @@ import {
   observedText,
   runText,
   sameRowsText,
+  shownDetails,
 } from "./facts.ts";
 import { markdownRows, paragraphs, withinBytes } from "./markdown-document.ts";
 import { BYTES_MAX, bytes, codeFence, markdownCode, markdownSafe } from "./safe-text.ts";
@@ -60,11 +59,6 @@ function scenarioLines(scenario: CheckedScenario, hasGood: boolean): string[] {
     ...metLines(
       verdicts.filter(({ verdict }) => verdict === "pass"),
       hasGood,
-    ),
-    ...paragraphs(
-      verdicts.flatMap((judged) =>
-        assumptionLines(judged).map((line) => `Budget “${judged.id}” is met. ${line}`),
-      ),
     ),
     ...paragraphs([...notesOf(scenario), ...(error === undefined ? [] : [error])]),
     ...(failures === undefined ? [] : gateLines(failures, hasGood)),
@@ -112,7 +106,7 @@ function budgetLines(judged: Judged, scenario: CheckedScenario): string[] {
   return [
     `### ${markdownSafe(`Budget “${id}” ${STATE_PREDICATES[verdict]}`)}`,
     "",
-    ...paragraphs([[verdictSentence(judged), ...detailsOf(judged, scenario)].join(" ")]),
+    ...paragraphs([[verdictSentence(judged), ...shownDetails(judged, scenario)].join(" ")]),
     ...(same === undefined ? rows : paragraphs([same])),
     ...paragraphs(defaultLines(judged)),
   ];
@@ -127,7 +121,7 @@ function gateLines({ verdicts, notes }: JudgedGate, hasGood: boolean): string[] 
         `${sign} ${word}`,
         judged.text,
         judged.id,
-        [...gateDetails(judged), ...acceptLines(judged)].join(" "),
+        [...gateDetails(judged, verdicts), ...acceptLines(judged)].join(" "),
       ];
     });
     return [
@@ -146,7 +140,7 @@ function rowItem({ kind, what, detail }: MissRow): string {
   return `${MISS_LABELS[kind]}: ${subject}${detail === "" ? "" : ` (${markdownSafe(detail)})`}`;
 }
 
-/** The budgets that are met, folded. What a pass does not cover stays in sight. */
+/** The budgets that are met, folded. */
 function metLines(met: readonly Judged[], hasGood: boolean): string[] {
   if (met.length === 0) return [];
   const summary = `${VERDICT_STYLES.pass.sign} ${met.length} ${judgedNoun(met, met.length)} met`;
@@ -161,6 +155,5 @@ function metLines(met: readonly Judged[], hasGood: boolean): string[] {
     ...markdownRows({ columns: ["budget", "result", "limit", "metric"], rows }),
     "</details>",
     "",
-    ...paragraphs(met.flatMap(({ id, why }) => (why === null ? [] : `Budget “${id}” is met, but ${why}.`))),
   ];
 }

@@ -15,7 +15,6 @@ import type { CheckedScenario, CheckReport, Judged } from "../check-report.ts";
 import { commandsAfterCheck } from "./commands.ts";
 import {
   countsText,
-  detailsOf,
   errorText,
   leftOutText,
   loadTexts,
@@ -23,6 +22,7 @@ import {
   observedText,
   runText,
   sameRowsText,
+  shownDetails,
   shownRows,
 } from "./facts.ts";
 
@@ -32,21 +32,17 @@ const COLUMNS_MAX = 80;
 /** In the table of met budgets, the last column has at least this width. */
 const METRIC_COLUMNS_MIN = 28;
 
-/**
- * A check for a terminal: each budget that is not met with its rows, a table of the others, the failure gate, and the commands.
- *
- * @param told sentences that stand beside this text, which it does not repeat
- */
-export function checkText(report: CheckReport, paint: Paint, told: readonly string[] = []): string {
+/** A check for a terminal: each budget that is not met with its rows, a table of the others, the failure gate, and the commands. */
+export function checkText(report: CheckReport, paint: Paint): string {
   const blocks = [
-    ...report.scenarios.flatMap((scenario) => scenarioBlocks(scenario, paint, told)),
+    ...report.scenarios.flatMap((scenario) => scenarioBlocks(scenario, paint)),
     [...(report.scenarios.length > 1 ? [countsText(report)] : []), ...leftOutText(report)].map(plainLine),
   ];
   const texts = blocks.filter((lines) => lines.length > 0).map((lines) => lines.join("\n"));
   return `${texts.join("\n\n")}\n`;
 }
 
-function scenarioBlocks(scenario: CheckedScenario, paint: Paint, told: readonly string[]): string[][] {
+function scenarioBlocks(scenario: CheckedScenario, paint: Paint): string[][] {
   const { file, name, failures } = scenario;
   const verdicts = worstFirst(scenario.verdicts);
   const unmet = verdicts.filter(({ verdict }) => verdict !== "pass");
@@ -55,9 +51,9 @@ function scenarioBlocks(scenario: CheckedScenario, paint: Paint, told: readonly 
   const error = errorText(scenario);
   const budgets = [
     ...unmet.map((judged) => unmetLines(judged, scenario, indent, paint)),
-    metLines(met, scenario, paint),
+    metLines(met, paint),
     [
-      ...notesOf(scenario).flatMap((note) => (told.includes(note) ? [] : indentedLines(note, 0))),
+      ...notesOf(scenario).flatMap((note) => indentedLines(note, 0)),
       ...(error === undefined ? [] : [plainLine(error)]),
     ],
   ];
@@ -92,7 +88,7 @@ function unmetLines(judged: Judged, scenario: CheckedScenario, indent: number, p
   return [
     `${stateCell(budgetWords(judged).state, VERDICT_STYLES[verdict].tone, indent, paint)}${first.trimStart()}`,
     ...rest,
-    ...sentences(detailsOf(judged, scenario)),
+    ...sentences(shownDetails(judged, scenario)),
     ...(same === undefined ? rows : sentences([same])),
     ...sentences(defaultLines(judged)),
   ];
@@ -107,7 +103,7 @@ function rowLines(rows: readonly MissRow[], indent: number): string[] {
   });
 }
 
-function metLines(met: readonly Judged[], scenario: CheckedScenario, paint: Paint): string[] {
+function metLines(met: readonly Judged[], paint: Paint): string[] {
   if (met.length === 0) return [];
   const rows = met.map((judged) => {
     const { state, name, estimate, needs } = budgetWords(judged);
@@ -128,9 +124,7 @@ function metLines(met: readonly Judged[], scenario: CheckedScenario, paint: Pain
       ...wrapped(inPlainWords(judged.text), metricWidth, "").map((text, line) =>
         line === 0 ? `${painted[i]}${gapAfter(starts[i] ?? "")}${text}` : `${gapAfter("")}${text}`,
       ),
-      ...[...detailsOf(judged, scenario), ...defaultLines(judged)].flatMap((text) =>
-        indentedLines(text, "met  ".length),
-      ),
+      ...defaultLines(judged).flatMap((text) => indentedLines(text, "met  ".length)),
     ]),
   ];
 }
@@ -144,7 +138,7 @@ function gateBlocks({ verdicts, notes }: JudgedGate, paint: Paint): string[][] {
       const { word, tone } = gateState(judged);
       return [
         `  ${stateCell(word, tone, width, paint)}${failureLine(judged.text, judged.id, indent)}`,
-        ...gateDetails(judged).flatMap((text) => indentedLines(text, indent)),
+        ...gateDetails(judged, verdicts).flatMap((text) => indentedLines(text, indent)),
         ...acceptLines(judged).map((line) => `${" ".repeat(indent + 2)}${plainLine(line)}`),
       ];
     }),

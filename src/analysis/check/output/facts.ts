@@ -11,6 +11,7 @@ import {
   onlyWarns,
   partialPeriodText,
   passDetails,
+  passNotes,
   reasonTexts,
   worstFirst,
   worstRunText,
@@ -119,11 +120,21 @@ export function detailsOf(judged: Judged, scenario: CheckedScenario): string[] {
   ];
 }
 
-/** What holds for all budgets of a scenario. */
+/** Like `detailsOf`, but without a reason that an undecided budget above it has given. */
+export function shownDetails(judged: Judged, scenario: CheckedScenario): string[] {
+  const { verdict, why } = judged;
+  if (verdict !== "undecided" || why === null) return detailsOf(judged, scenario);
+  const first = worstFirst(scenario.verdicts).find((other) => other.verdict === verdict && other.why === why);
+  if (first === undefined || first === judged) return detailsOf(judged, scenario);
+  return [...detailsOf({ ...judged, why: null }, scenario), `The reason is the same as for “${first.id}”.`];
+}
+
+/** The notes below the budgets of a scenario, warnings first. */
 export function notesOf(scenario: CheckedScenario): string[] {
-  const { caveat, onlyIf } = scenario;
+  const { caveat, onlyIf, verdicts } = scenario;
   return [
     caveat,
+    ...passNotes(verdicts),
     onlyIf?.text,
     chosenScaleText(scenario),
     planText(scenario),
@@ -177,7 +188,7 @@ function countWithNoun(count: number, what: string): string {
 }
 
 export const planText = ({ hasPlan }: CheckedScenario): string | undefined =>
-  hasPlan && "The planned traffic (the key plan) is not checked. To test it, use hongbao capacity.";
+  hasPlan && "The planned traffic (the key plan) is tested only by hongbao capacity.";
 
 /** A budget's rows, without those that a budget above it has shown for the same run. */
 export function shownRows(judged: Judged, { verdicts }: CheckedScenario): readonly MissRow[] {

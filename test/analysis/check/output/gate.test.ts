@@ -122,3 +122,12 @@ test("unset keys of one kind share a sentence", () => {
     expect.stringContaining("databases.db.ackTimeout"),
   ]);
 });
+
+test("failures that pass under the same assumption state it once, except in JUnit cases, which stand alone", () => {
+  const assumes = [{ key: "db.applyRate", text: "replicas are quick", advice: "Set it." }];
+  const passes = verdicts.slice(0, 1).flatMap((pass) => ["a", "b"].map((id) => ({ ...pass, id, assumes })));
+  const failures = { seeds: ["1"], verdicts: passes, notes: [] };
+  const assuming = sampleReport([sampleScenario({ verdicts: [], failures })]);
+  const texts = [checkText(assuming, { colour: false }), checkMarkdown(assuming), checkJunit(assuming)];
+  expect(texts.map((text) => text.split("replicas are quick").length - 1)).toEqual([1, 1, 2]);
+});

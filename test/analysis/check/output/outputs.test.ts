@@ -58,6 +58,22 @@ test("text, Markdown and page give the risk of a wrong verdict, and say that it 
   expect(checkHtml(report)).not.toContain("pass wrongly");
 });
 
+test("text and Markdown state an assumption or a reason once, however many budgets share it", () => {
+  const assumes = (text: string) => [{ key: "db.applyRate", text, advice: "Set it." }];
+  const verdicts = [
+    sampleJudged({ id: "a", assumes: assumes("replicas are quick") }),
+    sampleJudged({ id: "b", assumes: assumes("replicas are quick") }),
+    sampleJudged({ id: "c", assumes: assumes("brokers are quick") }),
+    undecided({ id: "d", why: "the file is ambiguous" }),
+    undecided({ id: "e", why: "the file is ambiguous" }),
+    undecided({ id: "f", why: "the queue still grows" }),
+  ];
+  const report = sampleReport([sampleScenario({ verdicts })]);
+  const facts = ["replicas are", "brokers are", "file is ambiguous", "queue still grows", "“a” and “b”"];
+  for (const text of [checkText(report, { colour: false }), checkMarkdown(report)])
+    expect(facts.map((fact) => text.split(fact).length - 1)).toEqual([1, 1, 1, 1, 1]);
+});
+
 test("an estimate has the digits of its confidence interval, so it never lies outside", () => {
   const narrow = sampleJudged({ estimate: 15_024, low: 15_021, high: 15_032 });
   expect(verdictClause(narrow)).toMatch(/is 15\.02 s;.* 15\.02 s to 15\.03 s/);
