@@ -1,10 +1,11 @@
 import { greatest, groups, max, maxIndex, range } from "d3-array";
 import { figureOfGoal } from "../findings/first-screen/budget-words.ts";
 import { isMemberOf } from "../result/component-id.ts";
+import { LAG_MIN_MS } from "../result/derived/lag-min.ts";
 import type { Result } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
 import { constant, type SourcedNumber, sumAt } from "../result/text/message.ts";
-import { LAG_MIN_MS, setReplicasOf } from "./set-replicas.ts";
+import { setReplicasOf } from "./set-replicas.ts";
 import { levelsOf, overlaps, type Values } from "./strips/columns.ts";
 
 /** The lag of the replica that is furthest behind [ms]. */

@@ -3,9 +3,6 @@ import { hitOf } from "../result/json/older-incidents.ts";
 import type { Result } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
 
-/** Replicas that are further behind show old data to users, and messages that wait longer are late [ms]. */
-export const LAG_MIN_MS = { replica: 1000, queue: 5000 };
-
 /** A replica of a set's database. */
 export interface SetReplica {
   /** "set-04/0" */

@@ -16,6 +16,7 @@ import { faultGroupsOf } from "../first-screen/fault-groups.ts";
 import type { Moment } from "../moments/moment.ts";
 import { momentsOf } from "../moments/moments.ts";
 import { LEAD_MS } from "../run/outage.ts";
+import { backlogEntries } from "./backlog-entries.ts";
 import { countIn, present } from "./cells.ts";
 import { databaseEntries } from "./database-entries.ts";
 import { effectsOf } from "./fault-effects.ts";
@@ -119,6 +120,7 @@ export function timelineOf(result: Result): TimelineEntry[] {
   const all = inOrder([
     ...entries,
     ...databaseEntries(result),
+    ...backlogEntries(result),
     ...outlastedEntries(result, moments),
     ...earlyEnd(result),
   ]);

@@ -7,6 +7,7 @@ import {
   regionName,
   shardWord,
 } from "../../findings/first-screen/words.ts";
+import { longBacklogs } from "../../findings/form/backlog-entries.ts";
 import { queueLagOf } from "../../findings/form/reactions.ts";
 import { placeIn, segmentsOf } from "../../result/component-id.ts";
 import { lateQueues } from "../../result/derived/late-messages.ts";
@@ -73,8 +74,11 @@ export function parts(view: View): Markup | null {
   const fullNames = [
     ...new Set([
       ...refusers,
-      ...full
-        .filter((room) => !isOnlyRejecting(result, room))
+      ...found
+        .filter(
+          (room) =>
+            (hasNoHeadroom(room) && !isOnlyRejecting(result, room)) || isLongSaturatedQueue(result, room),
+        )
         // After "the pool from a to b", another name would read as a third end.
         .sort((a, b) => Number(a.load.kind.family === "calls") - Number(b.load.kind.family === "calls"))
         .map((room) => `${room.load.kind.family === "calls" ? "the pool from " : ""}${nameOf(result, room)}`),
@@ -111,6 +115,12 @@ const isOnlyRejecting = (result: Result, { full, load }: Headroom): boolean =>
     ? full.value < FULL &&
       (result.incidents ?? []).some((one) => hasTrait(one, "cuts carrier") && one.part === load.part)
     : load.kind.family === "services" && full.value * serversOf(result, load.name).count < IDLE_SERVER;
+
+/** A queue whose messages may wait has headroom, although its consumers were saturated for minutes. */
+const isLongSaturatedQueue = (result: Result, room: Headroom): boolean =>
+  room.load.kind.mayLag !== undefined &&
+  peakOf(result, room).utilisation.value >= FULL &&
+  longBacklogs(result, room.load.name).length > 0;
 
 const refuserRow = ({ services }: Result, name: string): PageCell[] => [
   html`<bdi>${name}</bdi><small>open connections</small>`,

@@ -1,8 +1,8 @@
 import { callId, isMemberOf, mapId, withoutOwner } from "../../result/component-id.ts";
+import { LAG_MIN_MS } from "../../result/derived/lag-min.ts";
 import { durationText, rateText } from "../../result/number-text.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Span } from "../../result/span.ts";
-import { LAG_MIN_MS } from "../set-replicas.ts";
 import { overlaps } from "../strips/columns.ts";
 import type { Condition } from "./condition.ts";
 import { isOneOfMany, isSetFrame, type MapArrow, type MapItem, type MapNode } from "./diagram.ts";

@@ -1,5 +1,6 @@
 import { group, max, mean, sum } from "d3-array";
 import { callId, memberId, ownerOf } from "../../result/component-id.ts";
+import { LAG_MIN_MS } from "../../result/derived/lag-min.ts";
 import { windowsWithLosses } from "../../result/derived/loss-windows.ts";
 import { unansweredForChart } from "../../result/derived/unanswered.ts";
 import {
@@ -13,7 +14,7 @@ import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { stepsOf } from "../../result/steps.ts";
-import { LAG_MIN_MS, type SetReplica, setReplicasOf } from "../set-replicas.ts";
+import { type SetReplica, setReplicasOf } from "../set-replicas.ts";
 import { overlaps } from "../strips/columns.ts";
 import type { Condition } from "./condition.ts";
 import type { MapArrow, MapNode } from "./diagram.ts";

@@ -8,6 +8,7 @@ import { hasReplicaFault, hits, queueLagMetric, queueLagOf } from "../../../find
 import { count } from "../../../findings/run/count-text.ts";
 import { observedDuring } from "../../../findings/run/impact-at-time.ts";
 import { userFacingQueues } from "../../../findings/undelivered.ts";
+import { LAG_MIN_MS } from "../../../result/derived/lag-min.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
 import { budgetFigure } from "../../../result/figures/budget-figures.ts";
@@ -24,7 +25,6 @@ import {
   withTimeText,
 } from "../../../result/text/message.ts";
 import { replicaLagsOf } from "../../replica-lag.ts";
-import { LAG_MIN_MS } from "../../set-replicas.ts";
 import {
   extentOf,
   inTone,
