@@ -1,15 +1,45 @@
-import { count, maxIndex, median } from "d3-array";
+import { count, least, maxIndex, median } from "d3-array";
 import { answersMin } from "../result/measured/simulated-figure.ts";
 import type { Result, Step } from "../result/result.ts";
 
-/** The quantiles that charts show, the highest first. */
+/** A quantile, or the mean, that a result has for each window. */
+export interface Statistic {
+  readonly name: string;
+  /** The share of the responses that are faster. The mean counts as a median. */
+  readonly share: number;
+  /** The end of its name in `series.latency`. */
+  readonly metric: string;
+  /** Its name in `latencyMs`, if it is recorded for the whole run. */
+  readonly total?: string;
+}
+
+/** The quantiles that rows show, the highest first. */
 export const QUANTILES = [
-  { name: "p99", metric: "P99Ms" },
-  { name: "p90", metric: "P90Ms" },
-  { name: "p50", metric: "P50Ms" },
-] as const;
+  { name: "p99", share: 0.99, metric: "P99Ms", total: "p99" },
+  { name: "p90", share: 0.9, metric: "P90Ms", total: "p90" },
+  { name: "p50", share: 0.5, metric: "P50Ms", total: "p50" },
+] as const satisfies Statistic[];
 export type Quantile = (typeof QUANTILES)[number];
 const MEDIAN = QUANTILES[2];
+
+const RECORDED_QUANTILES: readonly Statistic[] = [
+  ...QUANTILES,
+  { name: "p95", share: 0.95, metric: "P95Ms" },
+  { name: "p99.9", share: 0.999, metric: "P999Ms", total: "p999" },
+];
+
+export const MEAN: Statistic = { name: "mean", share: MEDIAN.share, metric: "MeanMs", total: "mean" };
+
+/**
+ * The recorded statistic that is nearest to that of a budget. Older results have fewer quantiles, and no mean.
+ *
+ * @param quantile absent for the mean
+ */
+export function nearestStatistic(result: Result, step: Step, quantile?: number): Statistic {
+  const isRecorded = ({ metric }: Statistic) => `client${metric}` in result.series.latency[step];
+  if (quantile === undefined) return isRecorded(MEAN) ? MEAN : MEDIAN;
+  return least(RECORDED_QUANTILES.filter(isRecorded), ({ share }) => Math.abs(share - quantile)) ?? MEDIAN;
+}
 
 export type Side = "client" | "service";
 
@@ -21,13 +51,13 @@ export function quantileOverTime(
   result: Result,
   step: Step,
   side: Side,
-  { metric }: Quantile,
+  { metric }: Statistic,
 ): (number | null)[] {
   const { answered = [], [`${side}${metric}`]: recorded = [] } = result.series.latency[step];
-  const least = answersMin(metric) * result.scale.k;
+  const responsesMin = answersMin(metric) * result.scale.k;
   // A rare request type would have no chart at all.
-  const isRare = metric === MEDIAN.metric && (median(answered.filter(Boolean)) ?? 0) < least;
-  return recorded.map((value, w) => (isRare || (answered[w] ?? least) >= least ? value : null));
+  const isRare = metric === MEDIAN.metric && (median(answered.filter(Boolean)) ?? 0) < responsesMin;
+  return recorded.map((value, w) => (isRare || (answered[w] ?? responsesMin) >= responsesMin ? value : null));
 }
 
 /** The quantile for charts that show only one: the highest that nearly all windows have, including the slowest, which often has few responses. */

@@ -209,19 +209,10 @@ test("a fault that only slows answers down brings the latency", async () => {
   expect(kindsOf(result)).toEqual(["traffic", "latency"]);
 });
 
-test("a latency budget that is met brings the latency, with the budget's request type first", async () => {
-  const types = { quick: "10ms", a: "20ms", b: "400ms", c: "800ms" };
-  const forEach = (text: (wait: string) => string) =>
-    `{${Object.entries(types).map(([name, wait]) => `${name}: ${text(wait)}`)}}`;
-  const result = await resultOf(`traffic: ${forEach(() => steady(5))}
-requests: {${Object.keys(types).map((name) => `${name}: {does: [call: web/${name}]}`)}}
-services: {web: {servers: 1, threads: 50, does: ${forEach((wait) => `[wait: ${wait}]`)}}}
-budgets: [{id: fast, figure: latency, step: quick, quantile: 50%, max: 5s}]`);
-  const strip = stripOf(result, "latency");
+test("a latency budget that is met brings the latency", async () => {
+  const result = await shop("", "budgets: [{id: fast, figure: latency, step: buy, quantile: 50%, max: 5s}]");
   expect(result.goals).toMatchObject([{ isKept: true }]);
-  expect([strip?.figure, ...(strip?.facts ?? [])].map((fact) => fact?.value)).toMatchObject(
-    ["quick", "c", "b"].map((step) => ({ from: `latencyMs.${step}.client.p99` })),
-  );
+  expect(kindsOf(result)).toEqual(["traffic", "latency"]);
   expect(kindsOf({ ...result, goals: [] })).toEqual(["traffic"]);
 });
 

@@ -15,6 +15,7 @@ const COLOURS: Readonly<Record<Tone, string>> = {
 const x = { field: "left", type: "quantitative", scale: { domain: [0, 1] }, axis: null };
 const y = { field: "top", type: "quantitative", scale: null, axis: null, stack: null };
 const BOX = { x, x2: { field: "right" }, y, y2: { field: "bottom" } };
+const LINE = { x, y, detail: { field: "line" }, stroke: { field: "colour", scale: null } };
 
 /** All strips and rows share one Vega-Lite specification, and differ only in their data. */
 const draw = stretchedChart({
@@ -29,8 +30,9 @@ const draw = stretchedChart({
     {
       data: { name: "lines" },
       mark: { type: "line", order: false, strokeWidth: 1 },
-      encoding: { x, y, detail: { field: "line" }, stroke: { field: "colour", scale: null } },
+      encoding: LINE,
     },
+    { data: { name: "boldLines" }, mark: { type: "line", order: false, strokeWidth: 2 }, encoding: LINE },
     {
       data: { name: "outages" },
       mark: { type: "rect", filled: false, stroke: COLOURS.lost, strokeWidth: 1.2, strokeDash: [4, 3] },
@@ -61,6 +63,7 @@ interface Layers {
   readonly areas: readonly Steps[];
   /** Lines along the tops of boxes. */
   readonly lines?: readonly Steps[];
+  readonly boldLines?: readonly Steps[];
   readonly outages?: readonly Box[];
   readonly levels?: readonly Box[];
   readonly moments?: readonly Box[];
@@ -88,7 +91,10 @@ function lineCorners({ colour, boxes }: Steps, curve: number) {
 }
 
 /** A chart over time, without its labels. It takes the width of its container. */
-export const layersSvg = (heightPx: number, { faults, bases, areas, lines = [], ...boxes }: Layers): Markup =>
+export const layersSvg = (
+  heightPx: number,
+  { faults, bases, areas, lines = [], boldLines = [], ...boxes }: Layers,
+): Markup =>
   raw(
     draw(heightPx, {
       ...boxes,
@@ -96,6 +102,7 @@ export const layersSvg = (heightPx: number, { faults, bases, areas, lines = [], 
       bases: bases.map((bottom) => ({ top: bottom + 0.5 })),
       areas: areas.flatMap(areaCorners),
       lines: lines.flatMap(lineCorners),
+      boldLines: boldLines.flatMap(lineCorners),
     }),
   );
 
@@ -111,6 +118,7 @@ export const chartSvg = (shapes: readonly LaneShape[], faults: readonly number[]
     areas: shapes.flatMap(({ areas }) =>
       TONES.map((tone) => ({ colour: COLOURS[tone], boxes: areas.filter((area) => area.tone === tone) })),
     ),
+    boldLines: shapes.map(({ line }) => ({ colour: COLOURS.served, boxes: line })),
     outages: shapes.flatMap(({ outages }) => outages),
     levels: shapes.flatMap(({ levels }) => levels),
     moments: shapes.flatMap(({ moments }) => moments),

@@ -203,9 +203,10 @@ export class LaneLabels {
     return { ...sides, top: (top + bottom - LINE_PX) / 2, bottom: (top + bottom + LINE_PX) / 2 };
   }
 
-  /** Just above the areas. A red label may stand within the frame of an outage. */
+  /** Just above the areas, or at the top of a lane with a line. A red label may stand within the frame of an outage. */
   private boxAbove(sides: Pick<Box, "left" | "right">, tone: Tone | undefined): Box {
-    const { areas, outages, moments, bottom: base } = this.shape;
+    const { lane, areas, outages, moments, top: head, bottom: base } = this.shape;
+    if (lane.hasLine) return { ...sides, top: head + LIFT_PX, bottom: head + LIFT_PX + LINE_PX };
     const frame = outages.find(
       ({ left, right }) => tone === "lost" && left <= sides.left && sides.right <= right,
     );

@@ -19,6 +19,8 @@ export interface LaneShape {
   readonly bottom: number;
   /** The stacked pieces of all columns, in order of time. */
   readonly areas: readonly (Box & { readonly tone: Tone })[];
+  /** The whole columns, if a line runs along their tops. */
+  readonly line: readonly Box[];
   readonly gaps: readonly Box[];
   readonly outages: readonly Box[];
   readonly moments: readonly Box[];
@@ -74,6 +76,9 @@ export function shapesOf(lanes: readonly Lane[], axis: Span): LaneShape[] {
       top,
       bottom,
       areas: areas.filter((area) => area.top < area.bottom),
+      line: lane.hasLine
+        ? columns.map((column) => ({ ...sides(column), top: bottom - scale * totalOf(column), bottom }))
+        : [],
       gaps: boxes(lane.gaps),
       outages: boxes(lane.outages),
       moments: boxes(lane.momentsMs?.map((ms) => ({ fromMs: ms, toMs: ms }))),

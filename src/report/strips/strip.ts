@@ -34,6 +34,8 @@ export interface Lane {
   readonly max?: number;
   /** Bars have no space for labels above them, and no base line. */
   readonly isBar?: boolean;
+  /** Whether a line runs along the tops of the columns. */
+  readonly hasLine?: boolean;
   /** Periods in which the part had failed, and the system had not yet reacted. */
   readonly gaps?: readonly Gap[];
   /** Periods in which the part was out of use. */

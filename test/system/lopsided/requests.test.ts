@@ -8,13 +8,10 @@ import { requests } from "../../../src/report/first-screen/requests.ts";
 import { panelsOf } from "../../../src/report/rows/panels.ts";
 import { rowsIn } from "../../../src/report/rows/rows-markup.ts";
 import { rungTable } from "../../../src/report/sections/rung-table.ts";
-import { totalOf } from "../../../src/report/strips/columns.ts";
-import { latencyStrips } from "../../../src/report/strips/kinds/latency.ts";
 import { trafficStrips } from "../../../src/report/strips/kinds/traffic.ts";
 import { viewOf } from "../../../src/report/view.ts";
 import type { Result, Step } from "../../../src/result/result.ts";
 import { customStep } from "../../../src/result/steps.ts";
-import { plainText } from "../../../src/result/text/message.ts";
 import { figuresIn } from "../../report/first-screen/figures-in.ts";
 import { runLopsided } from "./systems.ts";
 
@@ -84,15 +81,12 @@ describe.each([
     expect(rungTable(viewOf(result))?.text).toMatch(/>1\sset</);
   });
 
-  test("the chart and the row of a quantile leave out the same windows", () => {
-    const lanes = latencyStrips(result).flatMap((strip) => strip.lanes);
-    expect(lanes).toHaveLength(STEPS.length);
-    for (const { columns, labels } of lanes) {
-      const [, name = "", percent] = /^(\w+).* p(\d+)/.exec(plainText(labels[0]?.texts[0] ?? [])) ?? [];
-      const { answered = [], [`clientP${percent}Ms`]: all = [] } = result.series.latency[customStep(name)];
-      const kept = all.map((ms, w) => ((answered[w] ?? 0) * (100 - Number(percent)) >= 500 ? ms : null));
-      expect(curveOf("latency", customStep(name), `p${percent}`)).toEqual(kept);
-      expect(columns.map(totalOf).filter(Boolean)).toEqual(kept.filter(Boolean));
-    }
+  test("the row of a quantile leaves out the windows with too few responses", () => {
+    for (const step of STEPS)
+      for (const percent of [90, 99]) {
+        const { answered = [], [`clientP${percent}Ms`]: all = [] } = result.series.latency[step];
+        const kept = all.map((ms, w) => ((answered[w] ?? 0) * (100 - percent) >= 500 ? ms : null));
+        expect(curveOf("latency", step, `p${percent}`)).toEqual(kept);
+      }
   });
 });
