@@ -7,6 +7,7 @@ import type { GoalEvidence } from "../../result/schema/trials.ts";
 import { hasPackets, stepsOf, usedSteps } from "../../result/steps.ts";
 import { figureText, limitText } from "../../result/text/figure-text.ts";
 import { constant, minus, msg, plainText, type SourcedNumber, sumAt } from "../../result/text/message.ts";
+import { quantileText } from "../../result/text/quantile-text.ts";
 import { cellText } from "../../result/text/report-table.ts";
 import { typeName } from "../../result/text/type-name.ts";
 import { isMetByDefinition } from "../causes/tried.ts";
@@ -64,8 +65,7 @@ export function verdictInRuns(cell: Cell): string {
 /** The name of a budget's metric, if it is short enough for a row. */
 function metricLabel(result: Result, goal: Goal): string {
   const { figure, quantile, answers } = budgetOf(result, goal) ?? {};
-  if (figure === "latency" && typeof quantile === "number")
-    return `p${Number((100 * quantile).toFixed(6))} latency`;
+  if (figure === "latency" && typeof quantile === "number") return `${quantileText(quantile)} latency`;
   if (figure === "queueAge") return "queue lag";
   if (figure === "lag") return "replica lag";
   if (figure !== "availability") return "result";

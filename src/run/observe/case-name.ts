@@ -10,7 +10,7 @@ import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
 import { listText } from "../../result/text/listed.ts";
-import { quantileText } from "../../scenario/budgets/quantile-text.ts";
+import { quantileText } from "../../result/text/quantile-text.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { share } from "../../scenario/units/unit.ts";
 import { caseFaultName } from "./case-fault-name.ts";

@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import { durationText } from "../../result/number-text.ts";
-import { quantileText } from "../budgets/quantile-text.ts";
+import { quantileText } from "../../result/text/quantile-text.ts";
 import { isOfClosedClients } from "../parts/traffic.ts";
 import type { Budget, Scenario } from "../scenario.ts";
 import { NETWORK_TYPES, type Networks, networkMeanMs, networkQuantileMs } from "../users-networks.ts";

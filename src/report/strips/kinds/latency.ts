@@ -8,7 +8,7 @@ import type { Goal, Result, Step } from "../../../result/result.ts";
 import { usedSteps } from "../../../result/steps.ts";
 import { figureText, sliceText } from "../../../result/text/figure-text.ts";
 import { msg, type Sentence, sumAt, withText } from "../../../result/text/message.ts";
-import { quantileText } from "../../../scenario/budgets/quantile-text.ts";
+import { quantileText } from "../../../result/text/quantile-text.ts";
 import {
   MEAN,
   nearestStatistic,
