@@ -5,7 +5,7 @@ import type { Search } from "../../result/schema/trials.ts";
 import { causesOfRun } from "../causes/causes-of-run.ts";
 import { curesOfRun } from "../fixes/fixes-of-run.ts";
 import { refutedCures } from "../fixes/tried-changes.ts";
-import { isLongRun } from "../search/event-budget.ts";
+import { hasFewEvents } from "../search/event-budget.ts";
 import { memoryStore } from "../search/memory-store.ts";
 import { RunLog } from "../search/run-log.ts";
 import { type SearchSetup, trialsOf } from "../search/search-setup.ts";
@@ -24,7 +24,7 @@ export interface Wanted {
   readonly hasCauses: boolean;
   /** The search for some fixes gives up after a number of simulated events. The search for all fixes has no limit. */
   readonly fixes: "none" | "some" | "all";
-  /** Whether to leave out the searches if the run is long or has a chosen scale, and meets all its budgets. */
+  /** Whether to leave out the searches if the run meets all its budgets, and has many events or a chosen scale. */
   readonly skipsIfMet?: boolean;
   /** Called before each step, with all that is known by then. */
   readonly onStep?: (next: Step, known: Result) => void | Promise<void>;
@@ -42,7 +42,7 @@ export async function explain(simulated: Result, setup: SearchSetup, wanted: Wan
   let known = simulated;
   await step("verdict", hasCauses, () => withVerdictOfSeeds(simulated, shared));
   const judged = known;
-  const isLarge = isLongRun(judged) || judged.scale.origin === "chosen";
+  const isLarge = !hasFewEvents(judged) || judged.scale.origin === "chosen";
   if (wanted.skipsIfMet && isLarge && verdictOf(judged) === "met")
     return wentWrong(judged) ? withSearch(judged, { causes: "tooLong" }) : judged;
   await step("causes", hasCauses, async () => {

@@ -16,6 +16,11 @@ const LONG_EVENTS = 2e6;
 
 export const isLongRun = ({ events }: Run): boolean => events > LONG_EVENTS;
 
+/** Up to this size, the searches are quick enough to be made even if a run meets all budgets. */
+const FEW_EVENTS = 3e5;
+
+export const hasFewEvents = ({ events }: Run): boolean => events <= FEW_EVENTS;
+
 /** Runs without a fault may have more events, so half a run is added. */
 export const eventsForCauses = ({ events }: Run, faults = CAUSES.runsMax): number =>
   Math.max(CAUSES.eventsMin, (Math.min(faults + 1, CAUSES.runsMax) + 0.5) * events);

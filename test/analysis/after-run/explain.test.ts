@@ -38,6 +38,33 @@ test("A search that was not asked for differs from one that a long run cannot af
   });
 });
 
+test.each([
+  { events: 300_000, min: "1%", skipsIfMet: true, isSearched: true },
+  { events: 300_001, min: "1%", skipsIfMet: true, isSearched: false },
+  { events: 300_001, min: "1%", skipsIfMet: false, isSearched: true },
+  { events: 300_001, min: "95%", skipsIfMet: true, isSearched: true },
+])(
+  "A run that meets all budgets gets a search only if it has few events, or on request: %o.",
+  async ({ events, min, skipsIfMet, isSearched }) => {
+    const readWithLimit = (overrides: readonly string[]) => read([`budgets.0.min=${min}`, ...overrides]);
+    const result = { ...(await run(readWithLimit([]))), events };
+    const wanted: Wanted = { hasCauses: true, fixes: "none", skipsIfMet };
+    const { search } = await explain(result, { ...setup, read: readWithLimit }, wanted);
+    expect(search?.causes).toBe(isSearched ? "complete" : "tooLong");
+  },
+);
+
+test("Runs and searches do not change a scenario, so values that are computed from it can be cached.", async () => {
+  const readFrozen = (overrides: readonly string[]) => deepFreeze(structuredClone(read(overrides)));
+  const { search } = await explain(own, { ...setup, read: readFrozen, store: memoryStore() }, ALL);
+  expect(search).toMatchObject({ causes: "complete", fixes: "complete" });
+});
+
+function deepFreeze<Value>(value: Value): Value {
+  if (typeof value === "object" && value !== null) Object.values(value).forEach(deepFreeze);
+  return Object.freeze(value);
+}
+
 test("A large run gets a limited search, which names the kinds of changes that it left out.", async () => {
   const { search } = await explain({ ...own, events: 5e6 }, { ...setup, store: expensiveStore() }, ALL);
   expect(search).toMatchObject({ fixes: "limited", untried: expect.arrayContaining(["settings"]) });
