@@ -25,6 +25,8 @@ const EVENTS_PER_PILE = 256;
 const PILES_MAX = 16_384;
 /** Number of events that are prefetched together. Their data fits into the nearest cache. */
 const PREFETCH_EVENTS = 128;
+/** With fewer slots, the data of all pending events is in the processor's caches anyway. */
+const PREFETCH_SLOTS_MIN = 4096;
 /** The rows are rebuilt when there are this many times more events than they were built for. */
 const CROWDED = 4;
 
@@ -114,7 +116,9 @@ export class LaterEvents {
     const { foresight, slots } = this;
     const { heads, buckets } = row;
     let bucket = row.firstOpen;
-    if (foresight === undefined) bucket = buckets;
+    // Events in the piles of a coarse row may have no slots yet.
+    const hasFewEvents = !this.isCoarse && slots.used < PREFETCH_SLOTS_MIN;
+    if (foresight === undefined || hasFewEvents) bucket = buckets;
     else {
       for (let left = PREFETCH_EVENTS; left > 0 && bucket < buckets; bucket++) {
         for (let slot = heads[bucket]; slot >= 0; slot = slots.next(slot)) {

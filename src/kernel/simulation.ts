@@ -141,7 +141,7 @@ export class Simulation {
   /**
    * Registers `fn` as a handler and returns its number. Call it during set-up, not for each event.
    *
-   * @param prefetch gets the arguments of the handler's next events, some dozens before their turn
+   * @param prefetch gets the arguments of the handler's next events, some dozens before their turn, if many events are pending
    */
   register(fn: Handler, name?: string, prefetch?: PrefetchReads): number {
     const { handlers, handlerNames, foresight } = this.engine;

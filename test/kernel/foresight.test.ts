@@ -39,10 +39,10 @@ test("Cancelled events are not passed to a prefetch callback.", () => {
     "seen ahead",
     (args, count) => seen.push(...args.subarray(0, count)),
   );
-  const ids = Array.from({ length: 2000 }, (_, i) => sim.at(i, handler, i));
+  const ids = Array.from({ length: 20_000 }, (_, i) => sim.at(i, handler, i));
   for (const id of ids.filter((_, i) => i % 2 === 1)) sim.cancel(id);
   sim.runIdle();
-  expect(seen.length).toBeGreaterThan(900);
+  expect(seen.length).toBeGreaterThan(9000);
   expect(seen.every((arg) => arg % 2 === 0)).toBe(true);
 });
 

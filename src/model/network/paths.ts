@@ -66,6 +66,8 @@ export class Paths {
   readonly gone: readonly Steps[];
   readonly campusTurnsMs: readonly number[];
   readonly campusDelayMs: number;
+  /** Whether no fault ever cuts or takes away a campus. Calls then need no look-ups. */
+  private readonly isAlwaysIntact: boolean;
   private readonly options: PathsOptions;
   private readonly paths: Path[][];
   private readonly cuts: Steps[][];
@@ -77,6 +79,8 @@ export class Paths {
     this.gone = options.gone;
     this.campusTurnsMs = options.campusTurnsMs;
     this.campusDelayMs = options.campusDelayMs;
+    this.isAlwaysIntact =
+      options.campusTurnsMs.length === 0 && options.gone.every(({ values }) => !values.includes(1));
     this.paths = options.regionOf.map(() => []);
     this.cuts = options.regionOf.map(() => []);
   }
@@ -88,7 +92,7 @@ export class Paths {
 
   /** Whether a location is neither lost nor isolated. */
   isPresent(location: number, atMs: number): boolean {
-    return this.gone[location].at(atMs) === 0;
+    return this.isAlwaysIntact || this.gone[location].at(atMs) === 0;
   }
 
   /** The path of a stream, such as replication. It may lead to a campus that is lost: see `isUp`. */
@@ -102,11 +106,13 @@ export class Paths {
    * stand. Between regions a call is a message on a `Line`, which decides the rest.
    */
   carriesCall(caller: number, called: number, atMs: number): boolean {
+    if (this.isAlwaysIntact) return true;
     return this.severed(caller, called).at(atMs) + this.severed(this.regionOf[caller], called).at(atMs) === 0;
   }
 
   /** The same for the answer to a call. */
   carriesAnswer(caller: number, called: number, atMs: number): boolean {
+    if (this.isAlwaysIntact) return true;
     return this.severed(called, caller).at(atMs) + this.severed(called, this.regionOf[caller]).at(atMs) === 0;
   }
 

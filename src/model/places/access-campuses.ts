@@ -27,8 +27,9 @@ export class AccessCampuses {
     const clusters = this.clusters[entry];
     let left = 0;
     for (const { location, servers } of clusters) if (paths.isPresent(location, atMs)) left += servers;
-    // The fraction of a microsecond in the time is as good as a random draw, and stays the same for a request.
-    left *= (atMs * 1000) % 1;
+    // The fraction of a microsecond in the time is as good as a random draw, and stays the same for a request. `% 1` is slower.
+    const atMicros = atMs * 1000;
+    left *= atMicros - Math.floor(atMicros);
     for (const { location, servers } of clusters) {
       if (paths.isPresent(location, atMs)) left -= servers;
       if (left < 0) return location;
