@@ -8,7 +8,7 @@ import { clientSchema } from "./parts/client.ts";
 import { networkSchema } from "./parts/network.ts";
 import { queuesByName } from "./parts/queues.ts";
 import { isOfClosedClients } from "./parts/traffic.ts";
-import { remember } from "./remember.ts";
+import { oncePer, remember } from "./remember.ts";
 import type { Scenario } from "./scenario.ts";
 import type { ServiceSpec } from "./services/work.ts";
 import { NO_LIMIT } from "./units/unit.ts";
@@ -45,9 +45,12 @@ export function usersTimeout(scenario: Scenario, step: string): Timeout {
   const request = requests[step];
   if (request?.timeout !== undefined) return { wifi: request.timeout, cellular: request.timeout };
   if (request === undefined || !isOmitted(scenario, "client.timeout")) return client.timeout;
-  const ms = PATIENCE * workP99Ms(scenario, request.does);
+  const ms = PATIENCE * knownP99s(scenario)(step, () => workP99Ms(scenario, request.does));
   return { wifi: Math.max(USUAL.wifi, ms), cellular: Math.max(USUAL.cellular, ms) };
 }
+
+/** By request type [ms]. While a world is built, every set asks for the timeout at every step of every request type. */
+const knownP99s = oncePer((_: Scenario) => remember<number>());
 
 /** The p99 of the time that work takes on idle parts, whose times vary independently [ms]. */
 function workP99Ms(scenario: Scenario, work: Parameters<WorkTimes["ofWork"]>[0]): number {

@@ -10,6 +10,7 @@ const BINS = (HIGHEST_EXPONENT - LOWEST_EXPONENT) << OCTAVE_BITS;
 /** Adding and then subtracting 3 * 2^31 rounds a float64 below 2^31 to a multiple of 2^-20. */
 const ROUND = 3 * 2 ** 31;
 const SUM_CARRY = 2 ** 32;
+const NO_BINS = new Float64Array(0);
 
 /**
  * A histogram as plain data. `bins` is [index, count, index, count, ...] of all bins that are not empty, in ascending order. Bin 0 begins
@@ -38,7 +39,8 @@ export interface HistogramJson {
  * commutative to the last bit, and the mean is off by at most 2^-21.
  */
 export class Histogram {
-  private readonly bins = new Float64Array(BINS);
+  /** Empty until a value is counted. Most request types of a run never occur, and the bins take 38 kB. */
+  private bins = NO_BINS;
   private readonly scratch = new Float64Array(1);
   /** The upper half of scratch[0] on a little-endian machine, which every platform of V8 is. */
   private readonly scratchBits = new Int32Array(this.scratch.buffer);
@@ -90,7 +92,7 @@ export class Histogram {
       this.addOutside(x, 1);
       return;
     }
-    this.bins[bin] = this.bins[bin] + 1;
+    this.openBins()[bin]++;
     this.total++;
     if (x < this.least) this.least = x;
     if (x > this.greatest) this.greatest = x;
@@ -100,7 +102,8 @@ export class Histogram {
 
   /** Counts the first n values, with the same result as n calls of `add`. */
   addAll(values: Float64Array, n: number): void {
-    const { bins, scratch, scratchBits } = this;
+    const { scratch, scratchBits } = this;
+    const bins = this.openBins();
     let { least, greatest } = this;
     let within = 0;
     let sum = 0;
@@ -137,7 +140,7 @@ export class Histogram {
       this.addOutside(x, n);
       return;
     }
-    this.bins[bin] = this.bins[bin] + n;
+    this.openBins()[bin] += n;
     this.total += n;
     if (x < this.least) this.least = x;
     if (x > this.greatest) this.greatest = x;
@@ -147,9 +150,9 @@ export class Histogram {
   /** Adds the counts of another histogram. */
   merge(other: Histogram): void {
     if (other.total === 0 && other.far === undefined) return;
-    const { bins } = this;
+    const bins = this.openBins();
     const from = other.bins;
-    for (let i = 0; i < BINS; i++) bins[i] = bins[i] + from[i];
+    for (let i = 0; i < from.length; i++) bins[i] = bins[i] + from[i];
     this.total += other.total;
     this.below += other.below;
     this.above += other.above;
@@ -236,7 +239,7 @@ export class Histogram {
     for (let i = 0; i < json.bins.length; i += 2) {
       const bin = json.bins[i];
       const count = json.bins[i + 1];
-      if (bin >= 0 && bin < BINS) histogram.bins[bin] = count;
+      if (bin >= 0 && bin < BINS) histogram.openBins()[bin] = count;
       else {
         histogram.far ??= new FarBins();
         histogram.far.add(bin, count);
@@ -250,6 +253,11 @@ export class Histogram {
     histogram.below = json.below;
     histogram.above = json.above;
     return histogram;
+  }
+
+  private openBins(): Float64Array {
+    if (this.bins.length === 0) this.bins = new Float64Array(BINS);
+    return this.bins;
   }
 
   /** Counts x, which is already in the scratch, outside the array. */

@@ -39,6 +39,11 @@ test("a figure that is not finite throws an error that names its place", () => {
   expect(() => encodeResult(broken)).toThrow("totals.grab.outcomes.granted is NaN");
 });
 
+test("canonical JSON refuses a number that is not finite in a list of numbers", () => {
+  expect(canonicalJson([1, -0, 0.5])).toBe("[1,0,0.5]");
+  expect(() => canonicalJson([1, Number.NaN])).toThrow("value[1] is NaN");
+});
+
 test("a list of numbers takes one line, so that a long night can be searched by line", () => {
   const text = encodeResult(sampleResult());
   expect(text.split("\n").find((line) => line.includes('"offered":[400'))).toBeDefined();

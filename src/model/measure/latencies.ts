@@ -1,4 +1,5 @@
 import { Histogram, type HistogramJson } from "../../stats/histogram.ts";
+import type { LogBins } from "../../stats/log-bins.ts";
 import type { StepNumber } from "../base/numbers.ts";
 
 /** Width of the windows of client and service latencies by step, and start of the first window [ms]. */
@@ -212,14 +213,18 @@ export class LatencyWindows {
    * Total counts of the windows from startMs to endMs, in the format of stats/log-bins: [bin, count, ...] at 32 bins
    * per octave.
    */
-  between(startMs: number, endMs: number): { binsAnOctave: number; bins: number[] } {
-    const first = Math.max(0, (startMs - this.fromMs) / this.windowMs);
-    const end = (endMs - this.fromMs) / this.windowMs;
+  between(startMs: number, endMs: number): LogBins {
+    return LatencyWindows.sumBetween([this], startMs, endMs);
+  }
+
+  /** The sum of `between` over several objects, such as those of all regions. */
+  static sumBetween(all: readonly LatencyWindows[], startMs: number, endMs: number): LogBins {
     // Float64, because an evening at 1/1 has more than 2^32 shakes.
     const sum = new Float64Array(BINS_MAX);
-    for (let window = first; window < Math.min(end, this.bins.length); window++) {
-      const from = this.bins[window];
-      if (from !== undefined) addTo(sum, from);
+    for (const { bins: windows, fromMs, windowMs } of all) {
+      const first = Math.max(0, (startMs - fromMs) / windowMs);
+      const end = Math.min(windows.length, (endMs - fromMs) / windowMs);
+      for (let window = first; window < end; window++) addTo(sum, windows[window] ?? EMPTY);
     }
     const bins: number[] = [];
     sum.forEach((count, bin) => {
@@ -288,7 +293,7 @@ function binOf(bits: number): number {
 }
 
 function addTo(into: Uint32Array | Float64Array, from: Uint32Array): void {
-  for (let i = 0; i < from.length; i++) into[i] = into[i] + from[i];
+  for (let i = 0; i < from.length; i++) if (from[i] !== 0) into[i] = into[i] + from[i];
 }
 
 /** Placeholder before a window is looked up. */

@@ -12,6 +12,8 @@ export function canonicalJson(value: Json, path = "value"): string {
     return JSON.stringify(value);
   }
   if (value === null || typeof value !== "object") return JSON.stringify(value);
+  // Most of a result is lists of numbers, which need neither sorting nor a path for each item.
+  if (isArray(value) && value.every(Number.isFinite)) return JSON.stringify(value);
   if (isArray(value)) return `[${value.map((item, i) => canonicalJson(item, `${path}[${i}]`)).join(",")}]`;
   const members = sortedMembers(value).map(
     ([name, member]) => `${JSON.stringify(name)}:${canonicalJson(member, `${path}.${name}`)}`,

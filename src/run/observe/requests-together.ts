@@ -18,6 +18,8 @@ import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
  */
 export function requestsTogether({ edges, params }: WorldSnapshot): number | undefined {
   const { scenario, k, steps, fromMs, toMs } = params;
+  const hasMessages = [...queuesByName(scenario.queues)].some(([name, spec]) => !isBuiltIn(name, spec));
+  if (hasMessages) return undefined;
   const counts = edges.flatMap((edge) => edge.counts);
   const columnsOf = (column: number) => Array.from(steps, (_, step) => step * COLUMNS + column);
   const countIn = (columns: readonly number[], first: number, end: number) => {
@@ -36,8 +38,7 @@ export function requestsTogether({ edges, params }: WorldSnapshot): number | und
     end,
   );
   const isDense = k * offered > end - first;
-  const hasMessages = [...queuesByName(scenario.queues)].some(([name, spec]) => !isBuiltIn(name, spec));
-  if (offered === 0 || isDense || hasMessages || answered < offered) return undefined;
+  if (offered === 0 || isDense || answered < offered) return undefined;
   const longestMs =
     max(edges, ({ latencies }) =>
       max(latencies, ({ client }) => max(client, (histogram) => histogram.max)),

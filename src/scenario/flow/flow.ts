@@ -14,6 +14,7 @@ import type { Span } from "../../result/span.ts";
 import { queryKind } from "../databases/queries.ts";
 import { type QueueSpec, queueCount } from "../parts/queues.ts";
 import { accessServers, coresOf } from "../places/campus-weights.ts";
+import { oncePer } from "../remember.ts";
 import type { Scenario } from "../scenario.ts";
 import { serverCount } from "../services/work.ts";
 import { ADMIT_ALL, type Admission } from "./admission.ts";
@@ -97,15 +98,10 @@ export const utilisationOf = (part: PartLoad): number =>
     sum(part.loads, ({ rateRps }) => rateRps) / part.limitRps,
   );
 
-/** Loads at the peak. Each run needs its scenario's load several times. */
-const peakLoads = new WeakMap<Scenario, LoadEstimate>();
-
-/** The load at the peak of all traffic. */
-export function estimateLoad(scenario: Scenario): LoadEstimate {
-  const load = peakLoads.get(scenario) ?? computeLoad(scenario, { kind: "peak" }, ADMIT_ALL);
-  peakLoads.set(scenario, load);
-  return load;
-}
+/** The load at the peak of all traffic. Each run needs it several times. */
+export const estimateLoad = oncePer((scenario: Scenario) =>
+  computeLoad(scenario, { kind: "peak" }, ADMIT_ALL),
+);
 
 /** A lower bound of the load during a period: the lowest traffic, with the fewest and shortest calls. */
 export const estimateLowestLoad = (scenario: Scenario, during: Span): LoadEstimate =>

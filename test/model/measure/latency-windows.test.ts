@@ -116,6 +116,20 @@ test("widened windows hold the same latencies", () => {
   expect(wide.between(10_000, 20_000)).toEqual(windows.between(10_000, 20_000));
 });
 
+test("the sum of unequal regions has the counts of their merged windows", () => {
+  const [east, west, merged] = [0, 1, 2].map(() => new LatencyWindows(1000, 0));
+  east.add(500, 7);
+  east.add(1500, 7);
+  west.add(1500, 7);
+  west.add(4500, 1e7);
+  west.add(5500, 300);
+  merged.merge(east);
+  merged.merge(west);
+  const sum = LatencyWindows.sumBetween([east, west], 1000, 5000);
+  expect(sum).toEqual(merged.between(1000, 5000));
+  expect(sum.bins.filter((_, i) => i % 2 === 1)).toEqual([2, 1]);
+});
+
 test("the bins of several windows have the format of stats/log-bins", () => {
   const windows = new LatencyWindows(1000, 0);
   const sum = new LogBinSum(32);
