@@ -2,6 +2,8 @@ import type { World } from "../model/world.ts";
 
 /** Larger runs take much memory, and hardly notice the time for optimizing again. */
 const SMALL_RUN_EVENTS = 1_000_000;
+/** Series grow with the simulated time, even with few events: the gala's whole evening takes over 100 MB. */
+const SMALL_RUN_MS = 3_600_000;
 
 /** Holds at most one world, which nothing reads. */
 const keptWorlds: World[] = [];
@@ -12,5 +14,6 @@ const keptWorlds: World[] = [];
  */
 export function keepIfSmall(world: World): void {
   keptWorlds.length = 0;
-  if (world.eventsFired < SMALL_RUN_EVENTS) keptWorlds.push(world);
+  const simulatedMs = world.nowMs - world.params.startMs;
+  if (world.eventsFired < SMALL_RUN_EVENTS && simulatedMs < SMALL_RUN_MS) keptWorlds.push(world);
 }
