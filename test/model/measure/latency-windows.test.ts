@@ -117,7 +117,9 @@ test("widened windows hold the same latencies", () => {
 });
 
 test("the sum of unequal regions has the counts of their merged windows", () => {
-  const [east, west, merged] = [0, 1, 2].map(() => new LatencyWindows(1000, 0));
+  const east = new LatencyWindows(1000, 0);
+  const west = new LatencyWindows(1000, 0);
+  const merged = new LatencyWindows(1000, 0);
   east.add(500, 7);
   east.add(1500, 7);
   west.add(1500, 7);
