@@ -2,7 +2,7 @@ import type { Figure } from "../../result/figures/figure.ts";
 import { ignoredErrorsNote, MISSED_BY_ERRORS } from "../../result/figures/latency-errors.ts";
 import { percentText, wholeText } from "../../result/number-text.ts";
 import { seedText } from "../../result/text/seed-text.ts";
-import { errorsScopeText } from "../../result/text/verdict-text.ts";
+import { slowErrorsClause } from "../../result/text/verdict-text.ts";
 import type { Reason } from "./decision.ts";
 import type { Remark } from "./remarks.ts";
 import { openText, WITHIN } from "./settle.ts";
@@ -55,7 +55,7 @@ function clauseOf(fact: Reason | Remark, figures: readonly Figure[], alpha: numb
     case "missedAlone":
       return `“${fact.step}” requests alone miss the limit in ${fact.runs < seeds ? "at least " : ""}${fact.runs} of ${seeds} runs, at worst with ${percentText(fact.worst)}. To judge each request type separately, add “judge: eachStep” to the budget`;
     case "errorsAsSlow":
-      return `${percentText(fact.share)} ${errorsScopeText(fact)} were errors, which count as too slow`;
+      return slowErrorsClause(fact);
     case "noResponse": {
       const included = [
         fact.requestShare > 0 &&

@@ -4,7 +4,7 @@ import { DEFAULT_LABEL, defaultTexts } from "../../result/schema/deciding-defaul
 import { NO_PROOF, type Seen } from "../../result/schema/miss.ts";
 import { runAmongText, seedOptionText } from "../../result/text/seed-text.ts";
 import { type BudgetVerdict, budgetWords, onlyWarns } from "../../result/text/verdict-table.ts";
-import { confidenceIntervalText, errorsScopeText } from "../../result/text/verdict-text.ts";
+import { confidenceIntervalText, remainingWhy, slowErrorsText } from "../../result/text/verdict-text.ts";
 import { html, type Markup } from "../markup.ts";
 import { goalStrip } from "../missed/budget-strip.ts";
 import { shorten } from "../safe-text.ts";
@@ -32,7 +32,7 @@ function leadOf(judged: BudgetVerdict): { estimate: string; follows?: string } {
     ? { estimate }
     : {
         estimate: percentText(errors.share),
-        follows: `${errorsScopeText(errors)} were errors, but the latency must be ${needs}`,
+        follows: `${slowErrorsText(errors)}; the latency must be ${needs}`,
       };
 }
 
@@ -48,7 +48,8 @@ export function drawnRun(
     const goal = recorded.goals?.find(({ id }) => id === judged.id);
     const { decidingErrors: errors } = judged;
     const interval = errors ? undefined : confidenceIntervalText(judged);
-    const about = judged.why === null ? judged.text : `${judged.text}; ${judged.why}`;
+    const why = remainingWhy(judged);
+    const about = why === null ? judged.text : `${judged.text}; ${why}`;
     const remark = [
       ...(interval === undefined ? [] : [interval]),
       ...(onlyWarns(judged) ? ["only a warning"] : []),

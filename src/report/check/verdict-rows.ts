@@ -17,7 +17,7 @@ import {
   verdictDetails,
   worstFirst,
 } from "../../result/text/verdict-table.ts";
-import { decidingErrorsClause, verdictSentence } from "../../result/text/verdict-text.ts";
+import { decidingErrorsClause, remainingWhy, verdictSentence } from "../../result/text/verdict-text.ts";
 import { html, type Markup, withCode } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
 import { withNbsp } from "../words.ts";
@@ -73,7 +73,7 @@ export function budgetRows(verdicts: readonly PageVerdict[], context: VerdictCon
       html`<b>Budget “<bdi>${shorten(judged.id, 80)}</bdi>”</b>`,
       [
         leadOf(judged),
-        ...verdictDetails(context)(judged),
+        ...verdictDetails(context)({ ...judged, why: remainingWhy(judged) }),
         ...(judged.seen?.rows ?? []).map((row) => `${MISS_LABELS[row.kind]}: ${rowText(row)}`),
         ...defaultLines(judged),
         ...(onlyWarns(judged) ? [ONLY_WARNS] : []),

@@ -34,14 +34,23 @@ export function metricClause(judged: BudgetVerdict): string {
 export function decidingErrorsClause(judged: BudgetVerdict): string | undefined {
   const { decidingErrors: errors, text } = judged;
   return (
-    errors &&
-    `${percentText(errors.share)} ${errorsScopeText(errors)} were errors, but the ${inPlainWords(text)} must be ${budgetWords(judged).needs}`
+    errors && `${slowErrorsClause(errors)}; the ${inPlainWords(text)} must be ${budgetWords(judged).needs}`
   );
 }
 
-/** Follows the share of the errors that decide a latency. */
-export const errorsScopeText = ({ isSliced }: DecidingErrors): string =>
-  `of the requests${isSliced ? " in the worst time window" : ""}`;
+/** Follows the share of the errors that count in a latency. */
+export const slowErrorsText = ({ isSliced }: DecidingErrors): string =>
+  `of the requests${isSliced ? " in the worst time window" : ""} were errors, which count as too slow`;
+
+export const slowErrorsClause = (errors: DecidingErrors): string =>
+  `${percentText(errors.share)} ${slowErrorsText(errors)}`;
+
+/** The `why` of a verdict, for a text that has already stated the deciding errors. */
+export function remainingWhy({ why, decidingErrors: errors }: BudgetVerdict): string | null {
+  if (why === null || errors === undefined) return why;
+  const clauses = why.split("; ").filter((clause) => clause !== slowErrorsClause(errors));
+  return clauses.join("; ") || null;
+}
 
 /** `metricClause` with the confidence interval. */
 export function verdictClause(judged: BudgetVerdict): string {

@@ -8,7 +8,7 @@ import { checkHtml } from "../../../../src/cli/check/check-html.ts";
 import { intervalText, limitText, marginText } from "../../../../src/result/text/figure-text.ts";
 import { plainLine } from "../../../../src/result/text/terminal-text.ts";
 import { budgetWords } from "../../../../src/result/text/verdict-table.ts";
-import { verdictClause } from "../../../../src/result/text/verdict-text.ts";
+import { slowErrorsClause, verdictClause } from "../../../../src/result/text/verdict-text.ts";
 import {
   failing,
   HOSTILE,
@@ -323,6 +323,13 @@ describe("the page", () => {
       [true, false],
       [false, true],
     ]);
+  });
+
+  test("states the deciding errors once, and keeps the other remarks on the budget", () => {
+    const decidingErrors = { share: 0.186, isSliced: false };
+    const why = `${slowErrorsClause(decidingErrors)}; another remark`;
+    const page = checkHtml(sampleReport([sampleScenario({ verdicts: [failing({ decidingErrors, why })] })]));
+    expect(page.split("<main>")[1]?.match(/18\.6\s%|another remark/g)).toHaveLength(2);
   });
 
   test("lists the budgets that do not pass and have no chart, by verdict", () => {
