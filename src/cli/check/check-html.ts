@@ -3,7 +3,7 @@ import {
   confidenceText,
   errorText,
   leftOutText,
-  loadTexts,
+  offeredLoadTexts,
   planText,
   runText,
 } from "../../analysis/check/output/facts.ts";
@@ -21,7 +21,7 @@ export function checkHtml(report: CheckReport, runs: SeenRuns = new Map()): stri
         ...scenario,
         results,
         about: runText(scenario),
-        loadTexts: loadTexts(scenario),
+        loadTexts: offeredLoadTexts(scenario),
         confidence: confidenceText(scenario),
         errorText: errorText(scenario),
       };

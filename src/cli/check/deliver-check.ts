@@ -30,7 +30,7 @@ export async function deliverCheck(
     const { checkAnswer } = await import("../../report/check/check-answer.ts");
     const { checkText } = await import("../../analysis/check/output/check-text.ts");
     const { wrapped } = await import("../../result/text/terminal-text.ts");
-    const { headline, details } = checkAnswer(report.scenarios, () => true);
+    const { headline, details } = checkAnswer(report.scenarios);
     const isOne = report.scenarios.length === 1;
     // Below the answer on one scenario, its details follow at once.
     const told = [headline, ...details.slice(0, isOne ? 0 : 1)];

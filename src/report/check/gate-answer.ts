@@ -20,7 +20,7 @@ export function gateAnswer(gates: readonly JudgedGate[]): Answer {
   const named = (label: string, some: readonly GateVerdict[]) =>
     some.length === 0 ? [] : [`${label}: ${listText([...new Set(some.map(({ id }) => shorten(id, 80)))])}.`];
   const details = [
-    ...failed.slice(0, SHOWN_MAX).map(({ text }) => `Not tolerated: ${shorten(text, 120)}.`),
+    ...(failed.length === 0 ? [] : [notToleratedText(failed)]),
     ...named("Without a verdict", open),
     ...named(
       "No longer needed in failures.accept",
@@ -39,4 +39,10 @@ export function gateAnswer(gates: readonly JudgedGate[]): Answer {
     return { tone: "warn", headline: `The failure gate has no verdict on ${ofAll(open)}.`, details };
   const risks = accepted.length === 0 ? "" : `, with ${counted(accepted.length, "accepted risk")}`;
   return { tone: "good", headline: `The failure gate passes${risks}${notJudgedText(gates)}.`, details };
+}
+
+function notToleratedText(failed: readonly GateVerdict[]): string {
+  const texts = failed.slice(0, SHOWN_MAX).map(({ text }) => shorten(text, 120));
+  const others = failed.length > SHOWN_MAX ? `; and ${failed.length - SHOWN_MAX} more` : "";
+  return `Not tolerated: ${texts.join("; ")}${others}.`;
 }

@@ -1,3 +1,4 @@
+import { groups } from "d3-array";
 import { percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { DEFAULT_LABEL, defaultTexts } from "../../result/schema/deciding-defaults.ts";
@@ -6,11 +7,12 @@ import { runAmongText, seedOptionText } from "../../result/text/seed-text.ts";
 import { type BudgetVerdict, budgetWords, onlyWarns } from "../../result/text/verdict-table.ts";
 import { confidenceIntervalText, remainingWhy, slowErrorsText } from "../../result/text/verdict-text.ts";
 import { html, type Markup } from "../markup.ts";
-import { goalStrip } from "../missed/budget-strip.ts";
+import { DRAWN_MAX, goalStrip } from "../missed/budget-strip.ts";
 import { shorten } from "../safe-text.ts";
 import { stripsOf } from "../strips/choose.ts";
 import { stripsMarkup } from "../strips/strips-markup.ts";
 import { viewOf } from "../view.ts";
+import { listText } from "../words.ts";
 import { commandMarkup } from "./verdict-rows.ts";
 
 /** A missed budget, with the run that shows it. */
@@ -18,6 +20,26 @@ export interface DrawnBudget {
   readonly judged: BudgetVerdict;
   readonly seen: Seen;
   readonly result: Result;
+}
+
+/** The budgets that one run shows. It is the worst run for the first of them. */
+type BudgetsOfRun = readonly [DrawnBudget, ...DrawnBudget[]];
+
+export const budgetsByRun = (drawn: readonly DrawnBudget[]): BudgetsOfRun[] =>
+  groups(drawn, ({ result }) => result).flatMap(([, [first, ...others]]) =>
+    first === undefined ? [] : [[first, ...others] as const],
+  );
+
+/** The sentences on the runs from which the charts are. */
+export function chartTexts(drawn: readonly DrawnBudget[], seeds?: readonly string[]): string[] {
+  if (drawn.length === 0) return [];
+  const nameOf = ({ judged }: DrawnBudget) => `“${shorten(judged.id, 60)}”`;
+  const sources = budgetsByRun(drawn).map((budgets) => {
+    const [worst] = budgets;
+    const run = shorten(runAmongText(worst.seen.seed, seeds), 80);
+    return `The charts and details of ${listText(budgets.map(nameOf), DRAWN_MAX)} are from ${run}, the worst run for ${nameOf(worst)}.`;
+  });
+  return [`Each budget’s result is from all runs together. ${sources.join(" ")} ${NO_PROOF}`];
 }
 
 /** A row of the page that has a name, as a strip has, but no chart. */
@@ -37,11 +59,8 @@ function leadOf(judged: BudgetVerdict): { estimate: string; follows?: string } {
 }
 
 /** The budgets that one run shows, each with its curve and its rows; then the run itself, and its commands. */
-export function drawnRun(
-  budgets: readonly [DrawnBudget, ...DrawnBudget[]],
-  seeds?: readonly string[],
-): Record<"missed" | "run", Markup> {
-  const [{ judged: worst, seen, result }] = budgets;
+export function drawnRun(budgets: BudgetsOfRun, seeds?: readonly string[]): Record<"missed" | "run", Markup> {
+  const [{ seen, result }] = budgets;
   const { recorded, clock } = viewOf(result);
   const run = stripsOf(recorded);
   const strips = budgets.flatMap(({ judged }) => {
@@ -63,8 +82,7 @@ export function drawnRun(
   const option = seedOptionText(shorten(seen.seed, 60));
   const replay = html`${commandMarkup(seen.replay)}${option && html`<small><bdi>${option}</bdi></small>`}`;
   return {
-    missed: html`<p class="stand">Each budget’s result is from all runs together. All charts and their details are from ${runName}, the worst run for “<bdi>${shorten(worst.id, 60)}</bdi>”. ${NO_PROOF}</p>
-<div class="missed">${stripsMarkup({ ...run, strips }, clock)}</div>${defaults}`,
+    missed: html`<div class="missed">${stripsMarkup({ ...run, strips }, clock)}</div>${defaults}`,
     run: html`<h3 class="check-heading">Traffic and faults in ${runName}</h3>${stripsMarkup(run, clock)}
 ${namedRow("Reproduce this run", replay)}${namedRow("Find the cause", commandMarkup(seen.ask))}`,
   };

@@ -32,8 +32,7 @@ const SENTENCE_MAX = 600;
 export const sentenceMarkup = (text: string): Markup =>
   html`<bdi>${withCode(withNbsp(shorten(text, SENTENCE_MAX)))}</bdi>`;
 
-export const noteMarkup = (text: string): Markup =>
-  html`<p class="note"><bdi>${withCode(withNbsp(text))}</bdi></p>`;
+const noteMarkup = (text: string): Markup => html`<p class="note"><bdi>${withCode(withNbsp(text))}</bdi></p>`;
 
 /** A command on one line, which scrolls if the page is too narrow. */
 export const commandMarkup = (command: string): Markup =>

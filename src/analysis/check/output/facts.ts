@@ -52,11 +52,17 @@ export function runText(scenario: CheckedScenario): string {
   return `${runs}${scale}${ended}`;
 }
 
-/** "Load: requests peak at 230/s.", the period if it is not the whole run, and the warnings on files of traffic. */
-export function loadTexts(scenario: CheckedScenario): string[] {
+/** The load that was judged, and the warnings on files of traffic. */
+export const loadTexts = (scenario: CheckedScenario): string[] => [
+  ...offeredLoadTexts(scenario),
+  ...(scenario.load?.warnings ?? []).map((warning) => `Warning: ${warning}.`),
+];
+
+/** "Load: requests peak at 230/s.", and the period if it is not the whole run. */
+export function offeredLoadTexts(scenario: CheckedScenario): string[] {
   const { load, period } = scenario;
   if (load === undefined) return [];
-  const { peakRps, clients, hasFollowing, warnings } = load;
+  const { peakRps, clients, hasFollowing } = load;
   const parts = [
     ...(peakRps > 0 || clients === 0 ? [`requests peak at ${rateText(peakRps)}`] : []),
     ...(clients > 0 ? [countWithNoun(clients, "closed-loop client")] : []),
@@ -65,7 +71,6 @@ export function loadTexts(scenario: CheckedScenario): string[] {
   return [
     `Load: ${parts.join(", plus ")}.`,
     ...(period === undefined ? [] : [`Period: only the time${partialPeriodText(scenario)} was checked.`]),
-    ...warnings.map((warning) => `Warning: ${warning}.`),
   ];
 }
 

@@ -282,7 +282,7 @@ describe("the page", () => {
   test("loads nothing and runs no script", () => {
     const page = checkHtml(sampleReport());
     expect(page).toContain(`content="default-src 'none'; style-src 'sha256-`);
-    expect(page).not.toMatch(/<script|src=|(?<!\[)href=|url\((?!#)/);
+    expect(page).not.toMatch(/<script|src=|(?<!\[)href="(?!#)|url\((?!#)/);
     expect(page).toContain("availability of core requests");
     expect(page).toContain("hongbao run scenarios/night.yaml --seed=gala/3");
   });
@@ -312,6 +312,60 @@ describe("the page", () => {
     for (const key of ["caveat", "onlyIf", "met", "open"]) expect(main).toContain(`<code>${key}</code>`);
     expect(main).not.toContain("`");
     expect([main, footer].map((part) => part?.includes("hongbao capacity"))).toEqual([false, true]);
+  });
+
+  const assumes = [{ key: "db.applyRate", text: "replicas keep up", advice: "Set the rate." }];
+  const headerOf = (page: string) => /<header.*?<\/header>/s.exec(page)?.[0] ?? "";
+
+  test("has one line below the headline, and each caveat once", () => {
+    const scenario = sampleScenario({
+      caveat: "But queues grew.",
+      load: { peakRps: 34, clients: 0, warnings: ["rows are missing"] },
+      verdicts: [
+        sampleJudged({ assumes }),
+        sampleJudged({ id: "other", assumes, why: "errors are left out" }),
+      ],
+    });
+    const page = checkHtml(sampleReport([scenario]));
+    expect(headerOf(page).match(/class="stand"/g)).toHaveLength(1);
+    expect(headerOf(page)).toMatch(/verdict warn.*queues grew.*href="#notes"/s);
+    expect(page).toContain('<main>\n<div class="check-row">');
+    for (const text of ["queues grew", "rows are missing", "replicas keep up", "errors are left out", "34/s"])
+      expect(page.split(text), text).toHaveLength(2);
+    expect(page.split('id="notes"')[1]).toMatch(/rows are missing.*other.*replicas keep up.*34\/s/s);
+  });
+
+  test("links to no caveat if there is none", () => {
+    const page = checkHtml(sampleReport([sampleScenario({ verdicts: [sampleJudged()] })]));
+    expect(headerOf(page)).toContain("verdict good");
+    expect(page).not.toContain('href="#notes"');
+  });
+
+  test("has a warning at its foot if an error takes the line below the headline", () => {
+    const scenario = sampleScenario({
+      error: "it broke",
+      caveat: "But queues grew.",
+      verdicts: [sampleJudged()],
+    });
+    expect(checkHtml(sampleReport([scenario]))).toMatch(/it broke.*<\/header>.*id="notes".*queues grew/s);
+  });
+
+  test("of several scenarios begins with the worst, and links to each", () => {
+    const scenarios = [sampleJudged(), undecided(), failing()].map((judged) =>
+      sampleScenario({ name: judged.verdict, verdicts: [judged] }),
+    );
+    const page = checkHtml(sampleReport(scenarios));
+    expect(page.match(/(?<=<h2 id="scenario-\d-title">)\w+/g)).toEqual(["fail", "undecided", "pass"]);
+    expect(headerOf(page).match(/(?<=scenario-link verdict )\w+/g)).toEqual(["bad", "warn", "good"]);
+  });
+
+  test.each([
+    [true, "warn"],
+    [false, "good"],
+  ])("of met budgets and a scenario with interrupted: %s has the tone %s", (interrupted, tone) => {
+    const met = sampleScenario({ verdicts: [sampleJudged()] });
+    const second = interrupted ? sampleScenario({ interrupted, verdicts: [] }) : met;
+    expect(headerOf(checkHtml(sampleReport([met, second])))).toContain(`top verdict ${tone}`);
   });
 
   test("leads a latency that errors decide with their share, also without a chart", () => {
