@@ -1,8 +1,6 @@
 import { max, sort } from "d3-array";
-import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityBudget, CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
 import type { BudgetValues } from "../../result/capacity/curve.ts";
-import { isotonicFit } from "../../stats/isotonic.ts";
 import { shareUsed } from "./budget-used.ts";
 import { isSameLoad, loadsOf, placeOf, shownLimit } from "./loads.ts";
 import { type Option, optionsOf } from "./options.ts";
@@ -63,23 +61,6 @@ export function curvesOf(result: CapacityResult): Curves {
     ),
     alwaysZero: measured.filter(isZero).map(({ id }) => id),
   };
-}
-
-/**
- * The values of the line through a budget's points. More traffic does not improve a metric, so the line is the nearest one that never improves,
- * and a point counts once for each seed. A throughput, or a metric over another key, may rise and then fall, so its line joins the measured values.
- */
-export function trendOf(
-  axis: string,
-  budget: CapacityBudget,
-  points: readonly { readonly y: number; readonly seeds: number }[],
-): number[] {
-  const values = points.map(({ y }) => y);
-  const seeds = points.map((point) => point.seeds);
-  if (axis !== LOAD) return values;
-  if (budget.min === null) return isotonicFit(values, seeds);
-  const isFallingShare = budget.max === null && budget.unit === "share";
-  return isFallingShare ? isotonicFit(values.toReversed(), seeds.toReversed()).toReversed() : values;
 }
 
 export const pointAt = (points: readonly Point[], at: number): Point | undefined =>

@@ -23,6 +23,7 @@ import { escapeControls } from "../safe-text.ts";
 import { folded } from "../table-markup.ts";
 import { counted, withNbsp } from "../words.ts";
 import { BESIDE_PX, type LabelPlace, placeLabels } from "./mark-labels.ts";
+import { trendOf } from "./trend.ts";
 
 /** Number of charts that are shown, and that are drawn at all. The table of tested values has every budget. */
 const [SHOWN, DRAWN] = [3, 18];

@@ -237,11 +237,7 @@ test.each([
     ];
     const { headline, details, risks } = shownPlan(planWith("met", { choices, recommended: 0 }), 1.6);
     const places = [[headline], details, risks?.texts ?? []];
-    expect(places.map((texts) => texts.join().includes("degrade"))).toEqual([
-      false,
-      isInAnswer,
-      !isInAnswer,
-    ]);
+    expect(places.map((texts) => texts.join().includes("degrade"))).toEqual([false, isInAnswer, !isInAnswer]);
   },
 );
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { trendOf } from "../../../src/findings/capacity/curves.ts";
+import { trendOf } from "../../../src/report/capacity/trend.ts";
 import { LOAD } from "../../../src/result/capacity/axis.ts";
 import type { CapacityBudget } from "../../../src/result/capacity/capacity-result.ts";
 
