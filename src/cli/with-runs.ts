@@ -17,6 +17,8 @@ export interface RunsContext {
   endProgress: () => void;
   /** Takes the stage that begins, and those that follow it. The progress shows them. */
   beginStages: (stages: readonly RunsStage[]) => void;
+  /** Takes the number of finished items of the stage, and that of all. The time left follows from them. */
+  countItems: (done: number, all: number, unit: string) => void;
   /** Prints a message between the lines of the progress. */
   announce: (text: string) => Promise<void>;
 }
@@ -38,6 +40,7 @@ export async function withRuns<Found>(
         signal,
         endProgress: () => progress?.end(),
         beginStages: (stages) => runs?.begin(stages),
+        countItems: (done, all, unit) => runs?.countItems(done, all, unit),
         announce: async (text) => {
           progress?.end();
           await context.terminal.stderr.write(`${text}\n`);

@@ -6,12 +6,14 @@ import type { ProgressLine } from "./progress-line.ts";
 export interface RunsStage {
   /** What its runs are for. A command with a single stage needs no name. */
   readonly name?: string;
-  /** Whether it requests all its runs at its start. Only then their number is known, and it has a time left. It ends with these runs. */
+  /** Whether it requests all its runs at its start. Their number is then known, and gives a time left. It ends with these runs. */
   readonly isForeseen?: boolean;
 }
 
 /** The start of the first run says too little about its time [runs]. */
 const WORKED_MIN = 0.5;
+/** Items differ in their runs, so the first few say too little about the others. */
+const ITEMS_MIN = 3;
 
 /** Whole minutes, or steps of five seconds. */
 function roughText(ms: number): string {
@@ -34,6 +36,10 @@ export class RunsProgress {
   /** The lists that were requested in this stage before any of its runs had ended. */
   #firstLists: ListProgress[] = [];
   #startedMs = 0;
+  /** The items of this stage that were finished before its first run, because their runs were stored. */
+  #storedItems = 0;
+  #itemsText: string | undefined;
+  #runningMax = 0;
 
   /** @param now the clock [ms] */
   constructor(line: ProgressLine, now: () => number) {
@@ -45,6 +51,17 @@ export class RunsProgress {
   begin(stages: readonly RunsStage[]): void {
     this.#stages = stages;
     this.#firstLists = [];
+    this.#storedItems = 0;
+    this.#itemsText = undefined;
+  }
+
+  /** Measures the stage in items whose number is known although that of their runs is not, such as "failures". */
+  countItems(done: number, all: number, unit: string): void {
+    if (this.#firstLists.length === 0) this.#storedItems = done;
+    const worked = done - this.#storedItems;
+    // Many workers begin many items before they finish one.
+    const isPaceKnown = worked >= Math.max(ITEMS_MIN, this.#runningMax);
+    this.#itemsText = `${done} of ${all} ${unit}${isPaceKnown ? this.#timeLeftText(worked, all - done) : ""}`;
   }
 
   /** An executor whose runs count as progress. */
@@ -72,10 +89,11 @@ export class RunsProgress {
 
   #show(): void {
     const [stage, ...following] = this.#stages;
-    const count = stage?.isForeseen ? this.#timeLeftText() : this.#soFarText();
+    const count = this.#itemsText ?? (stage?.isForeseen ? this.#foreseenText() : this.#soFarText());
     const name = stage?.name === undefined ? "" : `${stage.name}: `;
     const next = following.length === 0 ? "" : `; then ${following.map(({ name }) => name).join(", ")}`;
     const running = total(this.#lists, (list) => list.running);
+    this.#runningMax = Math.max(this.#runningMax, running);
     // A narrow terminal cuts off the end of the line.
     const busy = running === 0 ? "" : `  ${running} running`;
     this.#line.update({
@@ -93,12 +111,16 @@ export class RunsProgress {
     return `${runsText(total(this.#lists, ({ done }) => done))} so far`;
   }
 
-  #timeLeftText(): string {
+  #foreseenText(): string {
     const lists = this.#firstLists;
     const runs = total(lists, ({ tasks }) => tasks);
     const count = `${total(lists, ({ done }) => done)} of ${runsText(runs)}`;
     const worked = total(lists, ({ share, tasks }) => share * tasks);
-    if (worked < WORKED_MIN || worked === runs) return count;
-    return `${count}, about ${roughText(((this.#now() - this.#startedMs) * (runs - worked)) / worked)} left`;
+    return worked < WORKED_MIN ? count : `${count}${this.#timeLeftText(worked, runs - worked)}`;
+  }
+
+  /** The time for the rest of the stage, at its pace so far. */
+  #timeLeftText(worked: number, left: number): string {
+    return left === 0 ? "" : `, about ${roughText(((this.#now() - this.#startedMs) * left) / worked)} left`;
   }
 }

@@ -84,3 +84,18 @@ test("The time left of a stage does not depend on the speed of earlier stages.",
   progress.begin([{ name: "finer", isForeseen: true }]);
   expect(minutesIn(await run(2, 10))).toEqual([15, 10, 5]);
 });
+
+test.each([
+  ["a new stage", 0],
+  ["a stage whose first items were stored", 50],
+])("The time left of %s follows from the items that its runs have finished.", async (_, stored) => {
+  const { progress, run } = command([{ name: "matrix" }, { name: "changes" }]);
+  const lines: string[] = [];
+  for (let done = stored; done < stored + 6; done++) {
+    progress.countItems(done, stored + 6, "failures");
+    lines.push(...(await run(1)), ...(await run(1)));
+  }
+  // The first three items give no time, and it does not rise while an item is worked on.
+  expect(minutesIn(lines)).toEqual([12, 8, 4].flatMap((minutes) => Array(4).fill(minutes)));
+  expect(lines.at(-1)).toMatch(/^matrix: \d*5 of \d*6 failures, about 4 min left; then changes/);
+});
