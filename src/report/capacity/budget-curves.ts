@@ -1,12 +1,5 @@
 import { extent, ticks } from "d3-array";
-import {
-  type Curves,
-  curvesOf,
-  isBeyond,
-  type Point,
-  pointAt,
-  trendOf,
-} from "../../findings/capacity/curves.ts";
+import { type Curves, curvesOf, isBeyond, type Point, pointAt } from "../../findings/capacity/curves.ts";
 import { atText, valueTexts } from "../../findings/capacity/search-words.ts";
 import { goalsText } from "../../findings/run/verdict-text.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
