@@ -108,7 +108,7 @@ const FIGURES: Record<keyof typeof PAGES, (result: Result) => Record<string, unk
   cells: (result) => ({
     Requests: allLost(result),
     "Set masking": result.goals?.find(({ figure }) => figure === "timeToMask")?.value,
-    Latency: slowestP99Ms(result),
+    Latency: result.latencyMs.browse?.client.p99,
   }),
   healthy: ({ totals }) => ({
     Requests: Object.values(totals).reduce((sum, { offered }) => sum + offered, 0),

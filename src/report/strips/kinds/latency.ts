@@ -176,12 +176,15 @@ function periodText({ slices, when }: Budget): string {
 
 /** The budget's metric, or else the statistic of all successful requests. A result lacks that for some quantiles. */
 function wholeRunFact(result: Result, { step, side, statistic, budget }: Curve): Fact | undefined {
-  if (budget !== undefined && budget.goal.value !== null) return budgetFact(result, step, budget);
+  // If the quantile falls on errors, the value is only the time with which they count.
+  const fallsOnErrors = budget?.goal.inTime !== undefined;
+  if (budget !== undefined && budget.goal.value !== null && !fallsOnErrors)
+    return budgetFact(result, step, budget);
   if (statistic.total === undefined) return undefined;
   return {
     value: lasting(sumAt(result, "latencyMs", step, side, statistic.total)),
     tone: "served",
-    what: msg`${metricName(result, step, side, statistic.name)}, over the whole run`,
+    what: msg`${metricName(result, step, side, statistic.name)}, over the whole run${fallsOnErrors ? " (errors are not counted)" : ""}`,
   };
 }
 
@@ -193,7 +196,7 @@ function budgetFact(result: Result, step: Step, budget: Budget): Fact {
   return {
     value: withText(value, (ms) => figureText(ms, goal.unit, goal.min, goal.max)),
     tone: goal.isKept === false ? "lost" : "served",
-    // The value of a missed budget may be the time with which errors count, which only its full name explains.
+    // The full name says how errors count, which matters if the budget is missed.
     what:
       isOfWholeRun && goal.isKept === true
         ? msg`${metricName(result, step, side, statisticText(budget))}, over the whole run`
