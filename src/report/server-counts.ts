@@ -1,7 +1,7 @@
 import { greatest, pairs, sort, sum } from "d3-array";
-import { oncePerResult } from "../findings/once.ts";
 import { unqualified } from "../result/component-id.ts";
 import { withFacts } from "../result/derived/event-facts.ts";
+import { oncePer } from "../result/once-per.ts";
 import { scenarioList, scenarioValue } from "../result/resolved.ts";
 import type { Result } from "../result/result.ts";
 import { serversOf } from "../result/servers.ts";
@@ -23,7 +23,7 @@ export function serverCounts(result: Result, service: string): readonly ServerCo
 }
 
 /** The map asks again for each moment of its playback. */
-const knownOf = oncePerResult((_: Result) => new Map<string, ServerCount[]>());
+const knownOf = oncePer((_: Result) => new Map<string, ServerCount[]>());
 
 function countsOf(result: Result, service: string): ServerCount[] {
   const initial = serversOf(result, service).count;

@@ -1,7 +1,8 @@
 import { lateQueues } from "../../result/derived/late-messages.ts";
 import { REPORTED_SHARE_MIN, windowsOf } from "../../result/derived/loss-windows.ts";
 import { outagesOf } from "../../result/derived/outages.ts";
-import { oncePerResult } from "../once.ts";
+import { oncePer } from "../../result/once-per.ts";
+import type { Result } from "../../result/result.ts";
 import { answeredWithout } from "./answered-without.ts";
 import { ends } from "./ending.ts";
 import {
@@ -23,7 +24,7 @@ import { throttled } from "./throttled.ts";
 import { callsAgain, retries, surges } from "./traffic.ts";
 
 /** The course of the run in order of time: faults, overloaded parts, retries, degraded features, masked sets, outages and recovery. */
-export const momentsOf = oncePerResult((result): readonly Moment[] => {
+export const momentsOf = oncePer((result: Result): readonly Moment[] => {
   const windows = windowsOf(result);
   const outages = outagesOf(result);
   const troubled = outagesOf(result, REPORTED_SHARE_MIN);

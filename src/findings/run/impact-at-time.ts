@@ -2,10 +2,10 @@ import { groups, max, sort } from "d3-array";
 import { olderFaultPeriods } from "../../result/derived/fault-periods.ts";
 import { REPORTED_MIN, WINDOW_MS } from "../../result/derived/loss-windows.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import { oncePer } from "../../result/once-per.ts";
 import type { FaultHarm, FaultPeriod, ObservedCount, Result } from "../../result/result.ts";
 import { constant, plus, type SourcedNumber, sumAt } from "../../result/text/message.ts";
 import { type FaultGroup, faultGroupsOf, incidentsOf } from "../first-screen/fault-groups.ts";
-import { oncePerResult } from "../once.ts";
 
 /** One kind of impact in the period of some faults. Only a run without these faults proves that they caused it. */
 export interface Observation extends Pick<FaultPeriod, "fromMs" | "toMs" | "mostOverMs"> {
@@ -41,7 +41,7 @@ const isFew = ({ scale: { k } }: Result, kind: string, count: number): boolean =
   (k > 1 || kind === "slow") && count < REPORTED_MIN * k;
 
 /** What was observed during the faults of a run. */
-export const observationsOf = oncePerResult((result): readonly Observation[] => {
+export const observationsOf = oncePer((result: Result): readonly Observation[] => {
   const all = faultGroupsOf(result);
   const periods = result.faultPeriods ?? olderFaultPeriods(result);
   const entries = periods.flatMap((period, p) =>

@@ -9,12 +9,12 @@
  * is what a request holds there: a thread, worker, connection or consumer. A *set* is a cell with logic servers and a built-in database.
  */
 import { group, maxIndex, range, sum } from "d3-array";
+import { oncePer } from "../../result/once-per.ts";
 import { serviceKey } from "../../result/service-key.ts";
 import type { Span } from "../../result/span.ts";
 import { queryKind } from "../databases/queries.ts";
 import { type QueueSpec, queueCount } from "../parts/queues.ts";
 import { accessServers, coresOf } from "../places/campus-weights.ts";
-import { oncePer } from "../remember.ts";
 import type { Scenario } from "../scenario.ts";
 import { serverCount } from "../services/work.ts";
 import { ADMIT_ALL, type Admission } from "./admission.ts";
