@@ -76,3 +76,19 @@ test("a part of a survey claims neither that no write is lost nor that there is 
     [false, false],
   ]);
 });
+
+test("a failure with two ids counts once, whether it is pending, beyond the limit on runs or finished", async () => {
+  const totalsWith = async (services: string[], runsMax: number) => {
+    const overrides = ["sets.count=3", ...services.map((name) => `services.${name}.shards=sets`)];
+    const patterns = ["shard/stock/down", "cell/set-00/down", "service/stock/down"];
+    const surveys: FailureSurvey[] = [];
+    const take = async (survey: FailureSurvey) => void surveys.push(survey);
+    const trials = shopTrials(overrides, { runsMax });
+    surveys.push(await surveyed(patterns, trials, { soFar: { workers: 1, isDue: () => true, take } }));
+    return [...new Set(surveys.map((survey) => surveySummary(survey).headline.match(/(\d+) single/)?.[1]))];
+  };
+  for (const runsMax of [0, 1000]) {
+    expect(await totalsWith(["stock"], runsMax)).toEqual(["2"]);
+    expect(await totalsWith(["stock", "web"], runsMax)).toEqual(["3"]);
+  }
+});
