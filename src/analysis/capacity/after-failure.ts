@@ -178,3 +178,7 @@ export class FailureJudge {
 
 /** Whether a screened failure may still be survived: a longer run may decide what a short one leaves open. */
 export const isPromising = ({ state }: AfterFailure): boolean => state !== "missed" && state !== "overloaded";
+
+/** The goals that are not met, without those that were added for core request types. The reader has never seen these, and `why` covers them. */
+export const writtenGoals = ({ goals, survival: { experiment } }: AfterFailure): string[] =>
+  goals.filter((id) => !experiment.goals.some(({ goal, addedFor }) => goal.id === id && addedFor));

@@ -178,7 +178,8 @@ test("Core requests without a goal have to survive in capacity, too, and the ord
   const choice = order?.choices[order.recommended ?? -1];
   expect(caseResultOf(order?.choices[0], "failure")).toMatchObject({
     verdict: "missed",
-    goals: ["core-order"],
+    goals: [],
+    why: expect.stringContaining("order"),
   });
   expect([choice?.sets, order?.gate?.open]).toEqual([["services.checkout.servers=2"], []]);
   const overrides = ["traffic.load=1.05", ...(choice?.sets ?? [])].flatMap((set) => ["--set", set]);
