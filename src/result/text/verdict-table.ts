@@ -132,10 +132,7 @@ export function reasonTexts(judged: BudgetVerdict): string[] {
 }
 
 /** The lines beside a met budget: what the pass does not cover, and what it assumes. */
-export const passDetails = (judged: BudgetVerdict): string[] => [
-  ...reasonTexts(judged),
-  ...assumptionLines(judged),
-];
+const passDetails = (judged: BudgetVerdict): string[] => [...reasonTexts(judged), ...assumptionLines(judged)];
 
 /** What the met budgets do not cover, and what they assume. A fact about several budgets stands once, after all their names. */
 export function passNotes(verdicts: readonly BudgetVerdict[]): string[] {

@@ -10,7 +10,6 @@ import {
   ONLY_WARNS,
   onlyWarns,
   partialPeriodText,
-  passDetails,
   passNotes,
   reasonTexts,
   worstFirst,
@@ -111,10 +110,9 @@ export function worstTexts(
   return [worstRunText(worst, text(worst.value, unit, max, min), scenario)];
 }
 
-/** The sentences below a budget, apart from its rows. */
-export function detailsOf(judged: Judged, scenario: CheckedScenario): string[] {
+/** The sentences below a budget that is not met, apart from its rows. */
+function detailsOf(judged: Judged, scenario: CheckedScenario): string[] {
   const { verdict, samples, samplesMin, replications, seen } = judged;
-  if (verdict === "pass") return passDetails(judged);
   const lacksSamples = verdict === "no data" && samples < samplesMin;
   return [
     ...scopeTexts(judged, scenario),
