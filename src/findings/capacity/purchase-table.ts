@@ -97,10 +97,11 @@ function copiesText({ key, copies }: OrderItem): string | undefined {
 }
 
 function shortfallText(order: Order | undefined, shortfall: Shortfall): string {
-  const { verdict, goals } = shortfall;
+  const { verdict, goals, failure } = shortfall;
   const when = whenText(order, shortfall);
   if (verdict === "met") return `one run still met the budgets ${when}`;
   if (verdict === "overloaded") return `the system is overloaded ${when}`;
+  if (goals.length === 0 && failure && verdict === "missed") return `the system does not survive ${when}`;
   if (goals.length === 0) return `a budget is ${verdict} ${when}`;
   return `${goalsText(goals)} ${goals.length === 1 ? "is" : "are"} ${verdict} ${when}`;
 }
