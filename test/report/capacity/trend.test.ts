@@ -19,6 +19,14 @@ test("The line of an availability never rises with more traffic.", () => {
 });
 
 test.each([
+  ["a miss below a load that is met", LATENCY, [1000, 4000, 1200, 9000], [1, 1, 5]],
+  ["a met load above a miss", LATENCY, [1000, 9000, 1200, 9000], []],
+  ["an availability", AVAILABILITY, [1, 0.25, 1, 0], []],
+])("The line is beyond the budget exactly where the points are: %s", (_, budget, values, seeds) => {
+  expect(trendOf(LOAD, budget, pointsOf(values, seeds))).toEqual(values);
+});
+
+test.each([
   ["a throughput over the load", LOAD, THROUGHPUT, [100, 200, 50]],
   ["a latency over the threads", "services.web.threads", LATENCY, [9000, 200, 5000]],
 ])("A metric that may turn keeps its measured values: %s", (_, axis, budget, values) => {
