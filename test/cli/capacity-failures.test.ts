@@ -55,7 +55,9 @@ test("Each failure that must be survived has its limit, which overloads no serve
   expect(80 * (server?.met?.load ?? 0)).toBeLessThan(75);
   expect(service).toMatchObject({ met: null, missed: { load: 0.5 } });
   expect([code, capacityAnswer(found).tone]).toEqual([0, "warn"]);
-  expect(/<header.*<\/header>/s.exec(page.replace(/\s/g, " "))?.[0]).toContain(server?.label.slice(1));
+  expect(/<ul class="risks">.*?<\/ul>/s.exec(page.replace(/\s/g, " "))?.[0]).toContain(
+    server?.label.slice(1),
+  );
   for (const { command, met } of found.afterFailures ?? []) {
     const words = [
       ...overridesInCommand(command).flatMap((set) => ["--set", set]),

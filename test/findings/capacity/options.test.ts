@@ -241,6 +241,16 @@ test.each([
   },
 );
 
+test("If no purchase helps, the degradation of today's system is a risk, however many responses it affects.", () => {
+  const degradedCells = cells("missed", "missed", "missed").map((cell) => ({ ...cell, degraded: 0.91 }));
+  const choices = [{ ...planWith("missed").choices[0], cells: degradedCells }];
+  const { details, risks } = shownPlan(planWith("missed", { choices, recommended: null }), 1.2);
+  expect([details, risks?.texts ?? []].map((texts) => texts.join().includes("degrade"))).toEqual([
+    false,
+    true,
+  ]);
+});
+
 test("On the page, the risks follow the answer instead of being a part of it.", () => {
   const order = planWithLarger(DEGRADED, ALL_MET);
   const [, page = ""] = outputsOf(order);
