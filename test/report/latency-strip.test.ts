@@ -61,22 +61,6 @@ test("of several budgets of a request type, the missed budget is drawn", async (
   expect(figure).toMatchObject({ value: { from: "goals.1.value" }, tone: "lost" });
 });
 
-test("a budget that is missed by errors is red, although the line of the responses stays below its limit", async () => {
-  const result = await resultOf(
-    `traffic: {buy: {background: [{rate: 15/s}]}}
-requests: {buy: {does: [call: web]}}
-services: {web: {servers: 2, threads: 100, does: [wait: {constant: 20ms}]}}
-faults: [{kind: grayService, service: web, failures: 100%, at: 10s, for: 30s}]
-budgets: [{id: fast, step: buy, figure: latency, clock: service, quantile: 95%, max: 1s}]`,
-    "to: 60s, drain: 20s",
-  );
-  const { lanes, facts } = stripOf(result);
-  expect(result.goals).toMatchObject([{ isKept: false }]);
-  expect(Math.max(...(valuesOf(lanes[0]) ?? []))).toBeLessThan(1000);
-  expect(facts).toMatchObject([{ value: { from: "goals.0.inTime" }, tone: "lost" }]);
-  expect(stripOf(met).facts.filter(({ tone }) => tone === "lost")).toEqual([]);
-});
-
 test("the curve of all users has no limit that applies to one region", async () => {
   const result = await shop("figure: latency, quantile: 50%, regions: [west], max: 1s");
   expect(stripOf(result).lanes[0]?.levels).toEqual([]);

@@ -4,7 +4,6 @@ import { requestNoun } from "../../../findings/first-screen/words.ts";
 import { lasting } from "../../../findings/form/cells.ts";
 import { harmsOf } from "../../../findings/form/impact.ts";
 import { answersMin } from "../../../result/measured/simulated-figure.ts";
-import { percentText } from "../../../result/number-text.ts";
 import type { Goal, Result, Step } from "../../../result/result.ts";
 import { usedSteps } from "../../../result/steps.ts";
 import { figureText, sliceText } from "../../../result/text/figure-text.ts";
@@ -60,7 +59,7 @@ export function latencyStrips(result: Result): EventStrip[] {
   const drawn = curvesOf(result)
     .flatMap((curve) => chartOf(result, curve) ?? [])
     .slice(0, LANES_MAX);
-  const [figure, ...facts] = drawn.flatMap((chart) => chart.facts);
+  const [figure, ...facts] = drawn.map(({ fact }) => fact);
   if (figure === undefined) return [];
   const { fromMs } = wholeRun(result);
   const window = { name: sliceText(result.series.partWindowMs) };
@@ -125,7 +124,7 @@ function hasChanged(result: Result, { step, side, statistic }: Curve): boolean {
   });
 }
 
-function chartOf(result: Result, curve: Curve): { lane: Lane; facts: Fact[] } | undefined {
+function chartOf(result: Result, curve: Curve): { lane: Lane; fact: Fact } | undefined {
   const { step, side, statistic, budget } = curve;
   const metric = `${side}${statistic.metric}`;
   const { answered = [], [metric]: values = [] } = result.series.latency[step];
@@ -148,15 +147,7 @@ function chartOf(result: Result, curve: Curve): { lane: Lane; facts: Fact[] } | 
     labels: [{ ...wholeRun(result), prefers: "start", tone: "served", texts }],
   };
   const fact = wholeRunFact(result, curve) ?? { value: highest, tone: "served", what: msg`highest ${name}` };
-  return { lane, facts: [fact, ...errorFacts(result, curve)] };
-}
-
-/** If the quantile falls on errors, the budget is missed however far the line stays below its limit. */
-function errorFacts(result: Result, { step, budget }: Curve): Fact[] {
-  if (budget?.goal.inTime === undefined) return [];
-  const share = sumAt(result, "goals", result.goals?.indexOf(budget.goal) ?? 0, "inTime");
-  const what = msg`of ${requestNoun(result, step)} were fast enough for budget “${{ name: budget.goal.id }}” (errors count as too slow)`;
-  return [{ value: withText(share, percentText), tone: "lost", what }];
+  return { lane, fact };
 }
 
 const isOfAllUsers = ({ regions, carriers }: Budget): boolean =>
