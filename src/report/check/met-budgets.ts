@@ -21,10 +21,14 @@ function allowanceUsed(judged: PageVerdict): number | undefined {
   return used === undefined ? undefined : Math.max(0, used);
 }
 
-/** The met budgets with their bars, the closest to its limit first. */
+/** The met budgets with their bars. Budgets with a note come first, and then the closest to its limit. */
 export function metBudgets(verdicts: readonly PageVerdict[]): Markup | null {
   if (verdicts.length === 0) return null;
-  const items = sort(verdicts, (judged) => -(allowanceUsed(judged) ?? 0)).map(itemMarkup);
+  const items = sort(
+    verdicts,
+    (judged) => (reasonTexts(judged).length > 0 ? 0 : 1),
+    (judged) => -(allowanceUsed(judged) ?? 0),
+  ).map(itemMarkup);
   return namedRow(`${counted(verdicts.length, "budget")} met`, html`<ul class="goals">${items}</ul>`);
 }
 

@@ -287,7 +287,7 @@ describe("the page", () => {
     expect(page).toContain("hongbao run scenarios/night.yaml --seed=gala/3");
   });
 
-  test("has a bar of the used allowance for each met budget, the fullest first", () => {
+  test("has a bar of the used allowance for each met budget: first those with a note, then the fullest", () => {
     const verdicts = [
       sampleJudged({ estimate: 600, why: "errors are left out" }),
       sampleJudged({ unit: "share", estimate: 0.9925, max: null, min: 0.99 }),
@@ -296,7 +296,7 @@ describe("the page", () => {
       failing(),
     ];
     const page = checkHtml(sampleReport([sampleScenario({ verdicts })]));
-    expect(page.match(/(?<=class="bar did" x="0%" y="2" width=")[^"]+/g)).toEqual(["75%", "20%", "0%"]);
+    expect(page.match(/(?<=class="bar did" x="0%" y="2" width=")[^"]+/g)).toEqual(["20%", "75%", "0%"]);
     expect(page).toContain("errors are left out");
   });
 
@@ -328,11 +328,11 @@ describe("the page", () => {
     });
     const page = checkHtml(sampleReport([scenario]));
     expect(headerOf(page).match(/class="stand"/g)).toHaveLength(1);
-    expect(headerOf(page)).toMatch(/verdict warn.*queues grew.*href="#notes"/s);
+    expect(headerOf(page)).toMatch(/verdict warn.*34\/s.*queues grew.*href="#notes"/s);
     expect(page).toContain('<main>\n<div class="check-row">');
     for (const text of ["queues grew", "rows are missing", "replicas keep up", "errors are left out", "34/s"])
       expect(page.split(text), text).toHaveLength(2);
-    expect(page.split('id="notes"')[1]).toMatch(/rows are missing.*other.*replicas keep up.*34\/s/s);
+    expect(page.split('id="notes"')[1]).toMatch(/rows are missing.*other.*replicas keep up/s);
   });
 
   test("links to no caveat if there is none", () => {
