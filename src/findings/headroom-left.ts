@@ -1,7 +1,7 @@
 import { type Headroom, hasNoHeadroom, headroomByPart, headroomFactor } from "../result/parts/headroom.ts";
 import type { PartLoad } from "../result/parts/part-loads.ts";
 import { isGrowing } from "../result/parts/stuck-queues.ts";
-import { wholeIn } from "../result/parts/whole.ts";
+import { faultFreeWindowFilter } from "../result/parts/whole.ts";
 import type { Result } from "../result/result.ts";
 import { judgementOf } from "./judgement.ts";
 
@@ -53,7 +53,7 @@ const isSame = (a: PartLoad, b: PartLoad): boolean => a.kind === b.kind && a.par
 
 /** Empty if there was no fault, or always one. */
 function headroomWithoutFaults(result: Result): Headroom[] {
-  const isFaultFree = wholeIn(result);
+  const isFaultFree = faultFreeWindowFilter(result);
   const hasFaults = result.timeline.some(({ kind }) => kind === "fault");
   return hasFaults && isFaultFree !== undefined ? headroomByPart(result, isFaultFree) : [];
 }

@@ -9,7 +9,7 @@ import type { Goal, Result } from "../result/result.ts";
 import { coreStepsOf, stepsOf } from "../result/steps.ts";
 import { msg, type Sentence, sumAt, withText } from "../result/text/message.ts";
 import type { Tone } from "../result/text/report-table.ts";
-import { budgetOf, figureOfGoal, isClaim, usedOf } from "./first-screen/budget-words.ts";
+import { budgetOf, figureOfGoal, hasReversedLimit, usedOf } from "./first-screen/budget-words.ts";
 import { type Impact, impactOf } from "./impact.ts";
 import { undeliveredText } from "./undelivered.ts";
 import { type WorstMinute, worstMinute } from "./worst-minute.ts";
@@ -180,4 +180,6 @@ const hasAvailabilityGoal = (result: Result): boolean => goalsOn(result, "availa
 
 /** A budget that reproduces a failure is no goal. */
 const goalsOn = (result: Result, figure: string): Goal[] =>
-  (result.goals ?? []).filter((goal) => figureOfGoal(result, goal) === figure && !isClaim(result, goal));
+  (result.goals ?? []).filter(
+    (goal) => figureOfGoal(result, goal) === figure && !hasReversedLimit(result, goal),
+  );

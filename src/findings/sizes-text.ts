@@ -1,4 +1,4 @@
-import { factorText, wholeText } from "../result/number-text.ts";
+import { allDigitsText, factorText } from "../result/number-text.ts";
 import type { Cure } from "../result/schema/fixes.ts";
 import { constant, dividedBy, joined, msg, type Sentence, withText } from "../result/text/message.ts";
 
@@ -8,7 +8,7 @@ export function sizesText(
 ): Sentence {
   const each = more.map(({ what, isCounted, from, to }) =>
     isCounted
-      ? msg`${withText(constant(to), wholeText)} ${{ name: what }} instead of ${withText(constant(from), wholeText)}`
+      ? msg`${withText(constant(to), allDigitsText)} ${{ name: what }} instead of ${withText(constant(from), allDigitsText)}`
       : msg`${withText(dividedBy(constant(to), constant(from)), timesText)} the ${{ name: what }}`,
   );
   return joined(each, ", and ");

@@ -115,4 +115,4 @@ export function numberScript(): string {
 }
 
 /** "12,500": a setting, with all its digits. */
-export const wholeText = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ",");
+export const allDigitsText = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ",");

@@ -16,7 +16,7 @@ import {
   usualRate,
   windowOf,
 } from "../result/derived/fault-periods.ts";
-import { SLOW_MS, WINDOW_MS } from "../result/derived/loss-windows.ts";
+import { LOSS_WINDOW_MS, SLOW_MS } from "../result/derived/loss-windows.ts";
 import type { FaultHarm, FaultPeriod, Incident, Result } from "../result/result.ts";
 import { hasPackets } from "../result/steps.ts";
 import { spreadsAcrossSets } from "../scenario/failures/fault-reach.ts";
@@ -279,7 +279,7 @@ function excessOf(result: Result, fault: Incident, series: RunSeries, isUntilRec
   const usual = isOfOwnQueue ? 0 : usualRate(series, fault.atMs, untilMs);
   const takesOver = ({ atMs }: Incident) => {
     if (atMs < untilMs)
-      return atMs >= fault.atMs + WINDOW_MS && !isRaised(series, blockBefore(series, atMs), usual, k);
+      return atMs >= fault.atMs + LOSS_WINDOW_MS && !isRaised(series, blockBefore(series, atMs), usual, k);
     const next = firstWindowOf(series, atMs);
     return !isUntilRecovery || !isRaised(series, blockAt(series, next - PAUSE_WINDOWS, next), usual, k);
   };

@@ -1,7 +1,7 @@
 import { sum } from "d3-array";
 import { hasTrait, type WithTrait } from "../result/fault-traits.ts";
 import { faultText } from "./parts/faults.ts";
-import { serversIn } from "./places/service-places.ts";
+import { serversPerShard } from "./places/service-places.ts";
 import type { Fault, Scenario } from "./scenario.ts";
 
 /** A fault's name in a run. A number of servers applies to each region: "1 server lost in each of 2 regions". */
@@ -15,5 +15,5 @@ function regionsLosingServers(fault: Extract<Fault, WithTrait<"stops servers">>,
   const isDatabase = scenario.databases?.[fault.service] !== undefined;
   if (service === undefined || isDatabase || fault.servers === undefined || fault.region !== undefined)
     return 1;
-  return scenario.regions.filter((_, region) => sum(serversIn(scenario, region, service)) > 0).length;
+  return scenario.regions.filter((_, region) => sum(serversPerShard(scenario, region, service)) > 0).length;
 }

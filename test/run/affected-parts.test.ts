@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { wholeIn } from "../../src/result/parts/whole.ts";
+import { faultFreeWindowFilter } from "../../src/result/parts/whole.ts";
 import { runWeb } from "./web-system.ts";
 
 test.each([
@@ -20,7 +20,7 @@ test("the time after a rolling update counts for the headroom", async () => {
     "services.web.start.takes=2s",
     "faults=[{kind: restartServers, service: web, at: 20s}]",
   );
-  expect([2, 10].map((window) => wholeIn(result)?.(window))).toEqual([false, true]);
+  expect([2, 10].map((window) => faultFreeWindowFilter(result)?.(window))).toEqual([false, true]);
 });
 
 test("a saturated item explains only the miss of requests that visit sets", async () => {

@@ -1,5 +1,5 @@
-import { isClaim } from "../../findings/first-screen/budget-words.ts";
-import { isBeyond } from "../../findings/run/slow-answers.ts";
+import { hasReversedLimit } from "../../findings/first-screen/budget-words.ts";
+import { isBeyondItsLimit } from "../../findings/run/slow-answers.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import type { DecidingDefaults, LiftedDefault } from "../../result/schema/deciding-defaults.ts";
@@ -18,7 +18,9 @@ type Setup = Pick<SearchSetup, "read" | "window" | "executor" | "signal" | "defa
 /** Adds to each budget that a run misses the defaults without which it is met. */
 export async function withDecidingDefaults(own: Result, setup: Setup): Promise<Result> {
   const { goals = [], seed, scale, events } = own;
-  const missed = goals.flatMap((goal) => (isBeyond(goal) && !isClaim(own, goal) ? { ...goal, seed } : []));
+  const missed = goals.flatMap((goal) =>
+    isBeyondItsLimit(goal) && !hasReversedLimit(own, goal) ? { ...goal, seed } : [],
+  );
   const found = await decidingDefaults(missed, events, { ...setup, window: { ...setup.window, k: scale.k } });
   return found.size === 0 ? own : { ...own, goals: goals.map((goal) => withDefaultsIn(found, goal)) };
 }

@@ -1,6 +1,6 @@
 import { judgementOf } from "../../findings/judgement.ts";
 import { mayBeLuckyRun } from "../../findings/run/caveat.ts";
-import { isBeyond } from "../../findings/run/slow-answers.ts";
+import { isBeyondItsLimit } from "../../findings/run/slow-answers.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import { missedByChanceIn } from "../search/doubts.ts";
 import { seedsForChance } from "../search/event-budget.ts";
@@ -26,7 +26,8 @@ export async function withVerdictOfSeeds(own: Result, asked: SearchSetup): Promi
     left.map(({ id }) => id),
   );
   if (found === undefined) return { ...own, goals };
-  const runs = found.runs + Number(left.some((goal) => found.goals.includes(goal.id) && isBeyond(goal)));
+  const runs =
+    found.runs + Number(left.some((goal) => found.goals.includes(goal.id) && isBeyondItsLimit(goal)));
   return { ...own, goals, missedByChance: { ...found, runs, of: 1 + others.replications.length } };
 }
 
@@ -38,6 +39,6 @@ function decidedBy(others: TrialOutcome, goal: Goal): Goal {
   const { between, isTooClose: _, ...rest } = goal;
   const of = 1 + others.replications.length;
   const runs = 1 + others.replications.filter((_, run) => others.isBeyondIn(run, goal.id)).length;
-  if (between === undefined || !isBeyond(goal) || runs < MOST * of) return goal;
+  if (between === undefined || !isBeyondItsLimit(goal) || runs < MOST * of) return goal;
   return { ...rest, isKept: false, missedIn: { runs, of } };
 }

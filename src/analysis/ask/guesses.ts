@@ -7,7 +7,7 @@ import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import { SEEDS } from "../search/base-run.ts";
 import { type Screen, screenOf } from "../search/coarse-scale.ts";
 import { withManySeeds } from "../search/doubts.ts";
-import { lossesOf } from "../search/losses.ts";
+import { lossLimitsOf } from "../search/losses.ts";
 import { reducedHarms, type TrialOutcome } from "../search/outcome.ts";
 import { testedAt } from "../search/trial-records.ts";
 import type { Trials } from "../search/trials.ts";
@@ -176,7 +176,7 @@ function keyText(scenario: Scenario, path: string): string {
 async function guesses(trials: Trials, scenario: Scenario): Promise<Guesses> {
   const own = await trials.runOne({ overrides: [], k: trials.setup.window.k, seeds: SEEDS });
   const screen = await screenOf(trials, own);
-  const until = lossesOf(scenario, own).filter(({ goal }) => own.stateOf(goal) === "kept");
+  const until = lossLimitsOf(scenario, own).filter(({ goal }) => own.stateOf(goal) === "kept");
   const coarse = (all: readonly Candidate[], seeds: number) =>
     all.map((candidate) => ({ overrides: overridesOf(candidate), k: screen.k, seeds, until }));
   const coarsely = (all: readonly Candidate[], seeds: number) => trials.run(coarse(all, seeds));

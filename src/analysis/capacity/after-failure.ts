@@ -9,7 +9,7 @@ import { repeatedAt } from "../check/close-verdict.ts";
 import { isJudged } from "../check/limit.ts";
 import type { Window } from "../execute/task.ts";
 import type { GoalsState } from "../experiment/judge.ts";
-import { type LastingExperiment, type LastingPlan, LastingPlanner } from "../experiment/lasting.ts";
+import { ExperimentPlanner, type LastingExperiment, type LastingPlan } from "../experiment/lasting.ts";
 import { plannedFlags, prepare, type Survival, survival } from "../experiment/survival.ts";
 import { SHIFTS_MS } from "../experiment/timing.ts";
 import { closeRows } from "../failures/close-rows.ts";
@@ -40,7 +40,7 @@ const EVENTS_MAX = 500_000;
 export class FailureJudge {
   readonly trials: Trials;
   private readonly scenario: Scenario;
-  private readonly planner: LastingPlanner;
+  private readonly planner: ExperimentPlanner;
   private readonly seeds: readonly string[];
   private readonly commandOf: (flags: readonly string[]) => string;
 
@@ -48,7 +48,7 @@ export class FailureJudge {
   constructor(trials: Trials<Window>, search: string) {
     this.scenario = trials.scenarioAt([]) as Scenario;
     this.trials = trials.in(windowOf(this.scenario, trials.setup.window));
-    this.planner = new LastingPlanner(this.trials);
+    this.planner = new ExperimentPlanner(this.trials);
     this.seeds = seedsOf(trials.setup.seeds[0] ?? this.scenario.run.seed, SHIFTS_MS.length);
     this.commandOf = (flags) => aboutFile(search, "run", commandText(flags));
   }

@@ -13,7 +13,7 @@ import { windowOf } from "../search/base-run.ts";
 import { budgetValues } from "../sweep/tabulate.ts";
 import { bottlenecksOfMiss } from "./bottleneck.ts";
 import { hasHiddenOverload } from "./order/hidden-overload.ts";
-import { busyParts, NEARLY } from "./parts-full.ts";
+import { NEARLY, utilisationByComponent } from "./parts-full.ts";
 import { atLoad, faultlessOverrides, type SearchContext } from "./trying.ts";
 
 const RUNS = 3;
@@ -105,7 +105,7 @@ function othersFull({ point, result }: Run, part: string): string[] {
  * that only more load saturates come first.
  */
 function busiestIn(runs: readonly Run[], start: Run): Curve["busiest"] {
-  const [before, ...all] = [start, ...runs].map(({ result }) => busyParts(result, () => true));
+  const [before, ...all] = [start, ...runs].map(({ result }) => utilisationByComponent(result, () => true));
   const isNewlySaturated = (part: string) =>
     before?.get(part)?.busy !== 1 && all.some((parts) => parts.get(part)?.busy === 1);
   const [{ point, result }] = runs as [Run];

@@ -2,7 +2,7 @@ import { max, maxIndex, range } from "d3-array";
 import type { Demand, DemandCurve } from "../../result/capacity/demand.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
 import { outlineOf } from "../../scenario/checks/traffic.ts";
-import { begunTogether } from "../../scenario/flow/rates.ts";
+import { requestsInBusiestSecond } from "../../scenario/flow/rates.ts";
 import { curvesOf } from "../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Window } from "../execute/task.ts";
@@ -18,7 +18,7 @@ const SHORT = 0.1;
 export function demandOf(
   scenario: Scenario,
   window: Window,
-  peakPerSecond = begunTogether(scenario),
+  peakPerSecond = requestsInBusiestSecond(scenario),
 ): Demand {
   const curves = curvesOf(scenario.traffic).map(([, curve]) => curve);
   const { corners, peakIn } = outlineOf(...curves);

@@ -21,7 +21,7 @@ import { architectureOf } from "../../scenario/by-kind.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Range } from "../../scenario/units/range.ts";
 import { SHORT_EVENTS } from "../check/decide.ts";
-import { crossing, hasFigure, isMeasured } from "../experiment/excess.ts";
+import { crossing, isExcessKnown, isMeasured } from "../experiment/excess.ts";
 import type { Bracket } from "../search/limit/bracket.ts";
 import { SearchAxis } from "../search/limit/span.ts";
 import { SearchRuns } from "../search/limit/tested.ts";
@@ -33,7 +33,14 @@ import { checkAt } from "./proof.ts";
 import { breaksBetween, type Found, RUNS_MIN, search, searchInside } from "./search.ts";
 import { RUNS_BESIDE, systemOf } from "./system.ts";
 import { unlessTooCoarse } from "./too-coarse.ts";
-import { measure, type Note, overloads, type SearchContext, tableOf, tellKnown } from "./trying.ts";
+import {
+  type Note,
+  overloads,
+  replicationsAtPoints,
+  type SearchContext,
+  tableOf,
+  tellKnown,
+} from "./trying.ts";
 
 /** A limit is unknown if the upper end of its interval is more than this multiple of the lower end. */
 const VAGUE = 1.3;
@@ -68,7 +75,7 @@ export async function findLimit(
     most,
     (wanted) => {
       tellKnown(searching, axis, tested);
-      return measure(searching, [axis], wanted);
+      return replicationsAtPoints(searching, [axis], wanted);
     },
     known?.tested,
     hasSpareRuns ? searching.spareRuns : 0,
@@ -262,7 +269,7 @@ export function brokenBefore(tested: SearchRuns, { good, bad, at }: Bracket): st
   const broken = warnings.filter((warning) => {
     const before = tested.reading(warning, good);
     const beyond = tested.reading(warning, bad);
-    if (before.excess.plain > 0) return hasFigure(before.excess);
+    if (before.excess.plain > 0) return isExcessKnown(before.excess);
     return isMeasured(before, beyond) && beyond.excess.plain > 0 && way * crossing(before, beyond) < way * at;
   });
   return broken.map(({ id }) => id);

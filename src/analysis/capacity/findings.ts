@@ -11,7 +11,7 @@ import type { PartLoad } from "../../result/parts/part-loads.ts";
 import type { Result } from "../../result/result.ts";
 import { plainText } from "../../result/text/message.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
-import { begunTogether } from "../../scenario/flow/rates.ts";
+import { requestsInBusiestSecond } from "../../scenario/flow/rates.ts";
 import {
   enlarges,
   extraCost,
@@ -22,7 +22,7 @@ import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import { resizeOverrides } from "../changes/lacking.ts";
-import { busyByLoad, busyParts, utilisationsByName } from "./parts-full.ts";
+import { busyByLoad, utilisationByComponent, utilisationsByName } from "./parts-full.ts";
 import type { SystemFindings } from "./seen.ts";
 import { unlimitedParts } from "./unlimited-parts.ts";
 
@@ -42,13 +42,15 @@ export function findingsOf(
 ): SystemFindings {
   const [first] = results;
   // If a size was varied, windows with faults count, too, because the size must suffice during faults.
-  const parts = isOfLoad ? busyByLoad(results, last) : results.map((result) => busyParts(result, () => true));
+  const parts = isOfLoad
+    ? busyByLoad(results, last)
+    : results.map((result) => utilisationByComponent(result, () => true));
   const atLimit = results[last] ?? first;
   const levers = sizeParametersOf(scenario, headroomByPart(atLimit));
   return {
     own: {
       load: scenario.traffic.load ?? 1,
-      perSecond: roundFigure(begunTogether(scenario), "figure"),
+      perSecond: roundFigure(requestsInBusiestSecond(scenario), "figure"),
     },
     goals: goalsOf(first),
     needs: atLimit.needs ?? [],

@@ -9,7 +9,7 @@ import { SearchRuns } from "../search/limit/tested.ts";
 import { overridesOf } from "../search/overrides.ts";
 import { busyByLoad } from "./parts-full.ts";
 import { peakWindow } from "./peak.ts";
-import { measure, type SearchContext, trialsIn } from "./trying.ts";
+import { replicationsAtPoints, type SearchContext, trialsIn } from "./trying.ts";
 
 /** Two loads on both sides of the limit, which cheap runs have found and whole runs have confirmed. */
 export interface Guess {
@@ -108,7 +108,9 @@ export async function guessLimit(
     whole: false,
     text: (x) => span.text(x),
   });
-  const cheap = new SearchRuns(near, limits, runsMax, (wanted) => measure(atPeak, [LOAD], wanted, isWhole));
+  const cheap = new SearchRuns(near, limits, runsMax, (wanted) =>
+    replicationsAtPoints(atPeak, [LOAD], wanted, isWhole),
+  );
   const pair = await searchNear(cheap, full, { seeds: 1, close: BRACKET_SHARE_MAX });
   if (isWhole) await tested.test(cheap.values, 1);
   if (typeof pair === "string" || !cheap.breaks(pair.bad)) return undefined;

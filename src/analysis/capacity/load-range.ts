@@ -1,7 +1,7 @@
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { Overrides } from "../../result/override-path.ts";
 import { architectureOf, byKind } from "../../scenario/by-kind.ts";
-import { begunTogether } from "../../scenario/flow/rates.ts";
+import { requestsInBusiestSecond } from "../../scenario/flow/rates.ts";
 import { InputError } from "../../scenario/input-error.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import { plainDecimal } from "../../scenario/units/decimal.ts";
@@ -11,7 +11,7 @@ import { SearchRuns } from "../search/limit/tested.ts";
 import { overridesOf } from "../search/overrides.ts";
 import { EVENTS_MAX, type Guess, guessLimit, loadWhenFull } from "./guess-limit.ts";
 import { labTraffic } from "./lab-findings.ts";
-import { atLoad, measure, type SearchContext, tellKnown } from "./trying.ts";
+import { atLoad, replicationsAtPoints, type SearchContext, tellKnown } from "./trying.ts";
 
 /** Largest load that is tried, and the smallest, as factors on today's. */
 export const TIMES_MAX = 100;
@@ -28,7 +28,7 @@ export const FURTHER = 1.2;
 /** The scenario's own `traffic.load`, the planned one or 0, and the highest load that is always tried. */
 export function usualLoads(scenario: AnyScenario, plan: SearchContext["plan"]) {
   const traffic = byKind(scenario, {
-    architecture: (night) => ({ load: night.traffic.load ?? 1, perSecond: begunTogether(night) }),
+    architecture: (night) => ({ load: night.traffic.load ?? 1, perSecond: requestsInBusiestSecond(night) }),
     lab: labTraffic,
   });
   const own = traffic.load;
@@ -88,7 +88,7 @@ export function runsIn(range: Range, searching: SearchContext): SearchRuns {
     searching.runsMax,
     (wanted) => {
       tellKnown(searching, LOAD, tested);
-      return measure(searching, [LOAD], wanted);
+      return replicationsAtPoints(searching, [LOAD], wanted);
     },
   );
   return tested;

@@ -1,6 +1,6 @@
 import { pairs, sort } from "d3-array";
 import { clusterShortageIn } from "../experiment/cluster-shortage.ts";
-import { crossing, hasFigure } from "../experiment/excess.ts";
+import { crossing, isExcessKnown } from "../experiment/excess.ts";
 import { SEEDS_MAX } from "../search/base-run.ts";
 import { type Bracket, bracketOf } from "../search/limit/bracket.ts";
 import { LIMIT_SEEDS, type NoLimit, searchLimit } from "../search/limit/search.ts";
@@ -118,7 +118,7 @@ function firstCollapse(tested: SearchRuns, { good, bad }: Bracket, proven: numbe
       Math.max(
         ...tested.binding
           .map((judged) => tested.ofSeed(judged, x, seed))
-          .filter(hasFigure)
+          .filter(isExcessKnown)
           .map(({ log }) => log),
       ),
     );
@@ -170,7 +170,7 @@ async function narrowLimit(
 function noLimit(tested: SearchRuns, status: NoLimit): Found {
   const { span, binding } = tested;
   const notes = [span.low, span.last].flatMap((x) => {
-    const blank = binding.filter((judged) => !hasFigure(tested.reading(judged, x).excess));
+    const blank = binding.filter((judged) => !isExcessKnown(tested.reading(judged, x).excess));
     const ids = [...new Set(blank.map(({ limit }) => limit.id))].join(", ");
     if (ids === "") return [];
     return [
@@ -208,7 +208,7 @@ export function breaksBetween(
   const way = Math.sign(to - from) || 1;
   const values = tested.values.filter((x) => (x - from) * way >= 0 && (to - x) * way >= 0);
   if (way < 0) values.reverse();
-  const readings = values.map((x) => tested.reading(budget, x)).filter(({ excess }) => hasFigure(excess));
+  const readings = values.map((x) => tested.reading(budget, x)).filter(({ excess }) => isExcessKnown(excess));
   for (const [i, bad] of readings.entries()) {
     const good = readings[i - 1];
     if (good === undefined || good.excess.plain > 0 || bad.excess.plain <= 0) continue;

@@ -63,7 +63,7 @@ export function tellKnown({ trials }: SearchContext, axis: string, tested: Searc
 }
 
 /** @param withResult whether to keep whole results, from which the components of an architecture are read */
-export function measure(
+export function replicationsAtPoints(
   { trials }: SearchContext,
   axes: readonly string[],
   wanted: readonly SearchPoint[],

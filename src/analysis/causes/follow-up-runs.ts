@@ -2,7 +2,7 @@ import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
 import type { Suspect } from "../changes/suspects/suspects.ts";
 import { SEEDS } from "../search/base-run.ts";
-import { keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "../search/halved-impact.ts";
+import { keptOrSpared, MOST_ANSWERED_GOAL, mainImpactKind } from "../search/halved-impact.ts";
 import type { TrialOutcome } from "../search/outcome.ts";
 import type { CauseSearch, Without } from "./cause-search.ts";
 import { type Causes, groupsOf, sameGroup } from "./causes.ts";
@@ -38,7 +38,7 @@ export async function mostHarmfulSuspect(
     .flatMap((outcome, i) =>
       isSparing(outcome, MOST_ANSWERED_GOAL) ? [{ outcome, group: some[i] ?? [] }] : [],
     )
-    .sort((a, b) => a.outcome.people("unanswered") - b.outcome.people("unanswered"));
+    .sort((a, b) => a.outcome.affectedCount("unanswered") - b.outcome.affectedCount("unanswered"));
   if (best === undefined) return undefined;
   const [outcome] = (await search.runsWithout([best.group], trials.setup.window.k, SEEDS)) as [TrialOutcome];
   return keptOrSpared(() => own)(outcome, MOST_ANSWERED_GOAL) ? best.group : undefined;
@@ -47,8 +47,8 @@ export async function mostHarmfulSuspect(
 /** Runs without a burst that leave hardly any losses, or without an operator's change or an amplifier that leave under half, although the faults stay. A fault alone would then be half of the cause. */
 export async function withoutAmplifiers(search: CauseSearch, k: number): Promise<Without[]> {
   const { trials, own, stages } = search;
-  const harm = lossOf(own);
-  if (!own.isShort || !harm || own.people(harm) < REPORTED_MIN * k) return [];
+  const harm = mainImpactKind(own);
+  if (!own.isShort || !harm || own.affectedCount(harm) < REPORTED_MIN * k) return [];
   const besideFault = harm === "late" ? [isAmplifier] : [isBurst, isAction, isAmplifier];
   const untried = (search.suspects.some(isFault) ? besideFault : [isBurst]).flatMap((isOfKind) =>
     stages.flat().filter((one) => isOfKind(one) && (isAmplifier(one) || !search.suspects.some(isOfKind))),
@@ -60,7 +60,7 @@ export async function withoutAmplifiers(search: CauseSearch, k: number): Promise
     if (outcome === undefined) continue;
     const left = isBurst(suspect) ? LEFT_WITHOUT_BURST : LOSS_SHARES.most;
     const savesMessages = harm === "late" && outcome.totalOf("missing") < left * own.totalOf("missing");
-    if (outcome.people(harm) > left * own.people(harm) && !savesMessages) continue;
+    if (outcome.affectedCount(harm) > left * own.affectedCount(harm) && !savesMessages) continue;
     found.push({ suspects: [search.suspects.length], outcome });
     search.suspects = [...search.suspects, suspect];
   }

@@ -77,13 +77,14 @@ async function isHarmLeft(search: CauseSearch, left: readonly string[], k: numbe
   const { result, stages } = search;
   const [as] = (await search.runsWithout([[]], k, 1)) as [TrialOutcome];
   const missed = left.filter((goal) => goal !== MOST_ANSWERED_GOAL);
-  const late = as.people("late");
-  const isLate = late > Math.max(REPORTED_MIN * k, as.people("unanswered"));
+  const late = as.affectedCount("late");
+  const isLate = late > Math.max(REPORTED_MIN * k, as.affectedCount("unanswered"));
   if (missed.length === 0 && !isLate) return false;
   const rest = await search.affordableWithout([...search.suspects.keys()], k);
   if (rest === undefined) return false;
   const isMuchLeft = (harm: "unanswered" | "late", name?: string) =>
-    rest.people(harm, name) >= Math.max(REPORTED_MIN * k, OTHER_TROUBLE[harm] * as.people(harm, name));
+    rest.affectedCount(harm, name) >=
+    Math.max(REPORTED_MIN * k, OTHER_TROUBLE[harm] * as.affectedCount(harm, name));
   // A rest of the same losses is no other trouble. But without a fault, a safeguard or a scaling rule may only have reacted to a burst.
   const isTrigger = (one: Suspect) => isFault(one) || isAction(one) || isBurst(one);
   const lacksTrigger = !search.suspects.some(isTrigger) && stages.flat().some(isTrigger);
@@ -115,7 +116,7 @@ async function likeliestSuspects(
       const far = farFrom(suspect);
       const isPointedTo = outcome === undefined || goals.some((goal) => isKept?.(outcome, goal) === true);
       const isLikely = isPointedTo || (far === 0 && suspect.faults.length > 0);
-      return { suspect, far, isLikely, lost: outcome?.people("unanswered") ?? 0 };
+      return { suspect, far, isLikely, lost: outcome?.affectedCount("unanswered") ?? 0 };
     })
     .filter(({ isLikely }) => isLikely)
     .sort((a, b) => a.far - b.far || a.lost - b.lost)

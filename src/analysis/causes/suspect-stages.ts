@@ -1,4 +1,4 @@
-import { isBeyond } from "../../findings/run/slow-answers.ts";
+import { isBeyondItsLimit } from "../../findings/run/slow-answers.ts";
 import { windowsWithLosses } from "../../result/derived/loss-windows.ts";
 import { hasLittleHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import { UTILISATION_BUSY } from "../../result/parts/part-loads.ts";
@@ -89,7 +89,7 @@ export function stagesOf(scenario: Scenario, result: Result, { fromMs, toMs }: S
       ),
     ],
     // Requests wait for a busy part long before it is saturated.
-    result.goals?.some((goal) => /^(meanL|l)atency$/.test(goal.figure ?? "") && isBeyond(goal))
+    result.goals?.some((goal) => /^(meanL|l)atency$/.test(goal.figure ?? "") && isBeyondItsLimit(goal))
       ? partsUnderSuspicion(
           scenario,
           result,

@@ -2,7 +2,7 @@ import { sum } from "d3-array";
 import { MINOR } from "../../findings/run/comparison.ts";
 import { EXPLAINED } from "../../result/derived/losses.ts";
 import { isClearlyMore } from "../../result/derived/significance.ts";
-import { keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "../search/halved-impact.ts";
+import { keptOrSpared, MOST_ANSWERED_GOAL, mainImpactKind } from "../search/halved-impact.ts";
 import type { TrialOutcome } from "../search/outcome.ts";
 
 /** A run without several suspects. */
@@ -21,10 +21,10 @@ export const goalsMetIn = (as: TrialOutcome, outcome: TrialOutcome): string[] =>
 
 /** Whether runs without single suspects spare most of the losses in all; without losses, whether one of them meets a goal. */
 export function explainHarm(as: TrialOutcome, alone: readonly TrialOutcome[]): boolean {
-  const harm = lossOf(as);
+  const harm = mainImpactKind(as);
   if (harm === undefined) return alone.some((outcome) => goalsMetIn(as, outcome).length > 0);
-  const spared = sum(alone, (outcome) => Math.max(0, as.people(harm) - outcome.people(harm)));
-  return spared >= EXPLAINED * as.people(harm);
+  const spared = sum(alone, (outcome) => Math.max(0, as.affectedCount(harm) - outcome.affectedCount(harm)));
+  return spared >= EXPLAINED * as.affectedCount(harm);
 }
 
 /**
@@ -39,8 +39,8 @@ export function hidesSecondFault(
   all: readonly TrialOutcome[],
 ): boolean {
   const harmsOf = (run: TrialOutcome) => [
-    run.people("unanswered"),
-    run.people("late"),
+    run.affectedCount("unanswered"),
+    run.affectedCount("late"),
     run.totalOf("missing"),
   ];
   const isCause = (run: TrialOutcome) =>
@@ -66,11 +66,11 @@ export async function smallestGroup(
 ): Promise<Together | undefined> {
   const whole = await runWithout(all);
   if (whole === undefined) return undefined;
-  const harm = lossOf(as);
+  const harm = mainImpactKind(as);
   const goals = goalsMetIn(as, whole);
   const helps = goals.length > 0 || keptOrSpared(() => as)(whole, MOST_ANSWERED_GOAL);
   const savedBy = (outcome: TrialOutcome) =>
-    harm === undefined ? 0 : as.people(harm) - outcome.people(harm);
+    harm === undefined ? 0 : as.affectedCount(harm) - outcome.affectedCount(harm);
   let found: Together = { suspects: all, outcome: whole, helps };
   for (const suspect of helps ? all : []) {
     if (found.suspects.length === 2) break;

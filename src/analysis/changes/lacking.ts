@@ -2,11 +2,11 @@ import { sum } from "d3-array";
 import { hasTrait } from "../../result/fault-traits.ts";
 import type { Overrides } from "../../result/override-path.ts";
 import {
-  CROWDED,
   type Headroom,
   hasLittleHeadroom,
   hasNoHeadroom,
   headroomByPart,
+  UTILISATION_CROWDED,
 } from "../../result/parts/headroom.ts";
 import type { Result } from "../../result/result.ts";
 import { serviceKey } from "../../result/service-key.ts";
@@ -83,7 +83,7 @@ export function shieldedParts(scenario: Scenario, result: Result): Headroom[] {
   );
   const isShielded = ({ load: { metric, name, full } }: Headroom) => {
     const part = metric === "coresUtilisation" ? services.get(name) : undefined;
-    const isBusyBetweenRestarts = hasRestarts && full.some((share) => (share ?? 0) >= CROWDED);
+    const isBusyBetweenRestarts = hasRestarts && full.some((share) => (share ?? 0) >= UTILISATION_CROWDED);
     return part !== undefined && (isBusyBetweenRestarts || lacksCores(scenario, name, part));
   };
   return headroomByPart(result).filter((room) => !hasLittleHeadroom(room) && isShielded(room));

@@ -1,6 +1,6 @@
 import type { Figure } from "../../result/figures/figure.ts";
 import { ignoredErrorsNote, MISSED_BY_ERRORS } from "../../result/figures/latency-errors.ts";
-import { percentText, wholeText } from "../../result/number-text.ts";
+import { allDigitsText, percentText } from "../../result/number-text.ts";
 import { seedText } from "../../result/text/seed-text.ts";
 import { slowErrorsClause } from "../../result/text/verdict-text.ts";
 import type { Reason } from "./decision.ts";
@@ -29,7 +29,7 @@ function clauseOf(fact: Reason | Remark, figures: readonly Figure[], alpha: numb
     case "fewSamples":
       return fact.samplesMin === 1
         ? "the metric has no samples"
-        : `the metric needs at least ${wholeText(fact.samplesMin)} samples`;
+        : `the metric needs at least ${allDigitsText(fact.samplesMin)} samples`;
     case "noValue":
       return `the metric has no value in ${seedText(fact.seed)}, so there is no mean of all runs`;
     case "insideInterval":

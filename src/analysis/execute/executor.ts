@@ -37,7 +37,7 @@ export interface Executor {
 }
 
 /** Adds up the progress of a list's tasks. */
-export class Tally {
+export class ProgressTally {
   private readonly progress: TaskProgress[];
   private readonly running = new Set<number>();
   private done = 0;

@@ -1,4 +1,4 @@
-import { type ExecuteOptions, type Executor, Tally } from "./executor.ts";
+import { type ExecuteOptions, type Executor, ProgressTally } from "./executor.ts";
 import { perform } from "./perform.ts";
 import type { Task, TaskOutcome } from "./task.ts";
 
@@ -22,7 +22,7 @@ async function executeInSequence(
   tasks: readonly Task[],
   { onProgress, onOutcome, forget, signal }: ExecuteOptions,
 ): Promise<TaskOutcome[]> {
-  const tally = new Tally(tasks.length, onProgress);
+  const tally = new ProgressTally(tasks.length, onProgress);
   const outcomes: TaskOutcome[] = [];
   const keep = (outcome: TaskOutcome): void => {
     if (forget !== true) outcomes.push(outcome);

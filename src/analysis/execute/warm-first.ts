@@ -1,4 +1,4 @@
-import { type ExecuteOptions, type Executor, Tally } from "./executor.ts";
+import { type ExecuteOptions, type Executor, ProgressTally } from "./executor.ts";
 import type { Task, TaskOutcome, TaskProgress } from "./task.ts";
 
 /** A new thread needs about as much time as this many events take to optimize the simulator's code for itself. */
@@ -97,14 +97,14 @@ export function warmFirst(
 class TaskList {
   private readonly tasks: readonly Task[];
   private readonly options: ExecuteOptions;
-  private readonly tally: Tally;
+  private readonly tally: ProgressTally;
   /** Aborted when a listener throws: no further task of the list begins. */
   private readonly failed = new AbortController();
 
   constructor(tasks: readonly Task[], options: ExecuteOptions) {
     this.tasks = tasks;
     this.options = options;
-    this.tally = new Tally(tasks.length, options.onProgress);
+    this.tally = new ProgressTally(tasks.length, options.onProgress);
   }
 
   /** Adds the tasks to those that wait for a thread. Returns their outcomes when all are done. */

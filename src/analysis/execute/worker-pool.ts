@@ -1,7 +1,7 @@
 import { setMaxListeners } from "node:events";
 import { MessageChannel } from "node:worker_threads";
 import { Piscina } from "piscina";
-import { type Executor, Tally } from "./executor.ts";
+import { type Executor, ProgressTally } from "./executor.ts";
 import type { Task, TaskOutcome, TaskProgress } from "./task.ts";
 import type { ThreadTask } from "./worker.ts";
 
@@ -30,7 +30,7 @@ export function workerPool({
   });
   return {
     execute: async (tasks, options = {}) => {
-      const tally = new Tally(tasks.length, options.onProgress);
+      const tally = new ProgressTally(tasks.length, options.onProgress);
       const failedOutcome = new AbortController();
       const signal =
         options.signal === undefined
@@ -63,7 +63,7 @@ async function send(
   pool: Piscina<ThreadTask, TaskOutcome>,
   task: Task,
   i: number,
-  tally: Tally,
+  tally: ProgressTally,
   signal: AbortSignal,
 ): Promise<TaskOutcome> {
   if (signal.aborted) return { kind: "skipped" };

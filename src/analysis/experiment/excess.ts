@@ -21,7 +21,7 @@ const UNKNOWN: Excess = { plain: Number.POSITIVE_INFINITY, log: Number.POSITIVE_
 /** Far beyond the limit: overloaded, or so many losses that the run ended early. */
 const OVERLOADED: Excess = { ...UNKNOWN };
 /** Whether there is a figure, or no such part. */
-export const hasFigure = (excess: Excess): boolean => excess !== UNKNOWN;
+export const isExcessKnown = (excess: Excess): boolean => excess !== UNKNOWN;
 /** The part exists only at other values, so the budget cannot fail. */
 const ABSENT: Excess = { plain: Number.NEGATIVE_INFINITY, log: Number.NEGATIVE_INFINITY };
 
@@ -32,7 +32,7 @@ export interface Judged {
 }
 
 /** All budgets and parts that are judged, in order. */
-export function judgedOf(limits: readonly Limit[], replication: Replication): Judged[] {
+export function judgedBudgetsOf(limits: readonly Limit[], replication: Replication): Judged[] {
   return limits
     .filter(isJudged)
     .flatMap((limit) =>

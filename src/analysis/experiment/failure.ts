@@ -3,7 +3,7 @@ import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import { replicasHitBy } from "../../scenario/databases/replica-names.ts";
 import { flowText } from "../../scenario/edit/flow-text.ts";
 import { type Failure, faultsAt } from "../../scenario/failures/catalogue.ts";
-import { begunTogether } from "../../scenario/flow/rates.ts";
+import { requestsInBusiestSecond } from "../../scenario/flow/rates.ts";
 import { coarsestScale, SLOWDOWN_MAX } from "../../scenario/scale/scale-notes.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { gapOfFault } from "../../scenario/tested/fault-gaps.ts";
@@ -79,7 +79,7 @@ export function experimentOf(
   const use = partsInUse(scenario);
   const gaps = scenario.faults.map((fault) => gapOfFault(fault, use));
   const usualK = Math.min(window.k, coarsestScale(runs.scenarioAt(calm) as Scenario));
-  const requests = (begunTogether(scenario) * (toMs - fromMs)) / 1000;
+  const requests = (requestsInBusiestSecond(scenario) * (toMs - fromMs)) / 1000;
   const finestK = Math.min(usualK / SLOWDOWN_MAX, requests / REQUESTS_MAX, runs.setup.finestK ?? usualK);
   const run = { seed, k, fromMs, toMs, hasShortWarmUp: true, withResult: true };
   return {

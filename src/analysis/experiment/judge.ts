@@ -8,7 +8,7 @@ import type { Verdict } from "../check/check-report.ts";
 import { Decision, needsAllSeeds, SHORT_EVENTS } from "../check/decide.ts";
 import { budgetFigures } from "../check/figures-of-runs.ts";
 import { FURTHER_LOOK, type Limit, LOOKS } from "../check/limit.ts";
-import { excessOf, hasFigure, type Judged, judgedOf } from "./excess.ts";
+import { excessOf, isExcessKnown, type Judged, judgedBudgetsOf } from "./excess.ts";
 
 export type GoalsState = (typeof GOAL_STATES)[number];
 
@@ -21,7 +21,7 @@ export interface Judgement {
 
 /** The goals that have to be met, each with the parts that a run has of it. */
 export const requiredIn = (limits: readonly Limit[], [first]: readonly Replication[]): Judged[] =>
-  first === undefined ? [] : judgedOf(limits, first).filter(({ limit }) => limit.severity === "error");
+  first === undefined ? [] : judgedBudgetsOf(limits, first).filter(({ limit }) => limit.severity === "error");
 
 /** Judges by the estimates of the runs so far, without intervals. That steers a search, and proves nothing. */
 export function screen(required: readonly Judged[], runs: readonly Replication[]): Judgement {
@@ -34,7 +34,7 @@ export function screen(required: readonly Judged[], runs: readonly Replication[]
   if (missed.length > 0) return { state: "missed", goals: missed.map(({ id }) => id), runs };
   if (runs.some(({ complete }) => !complete) || all.some(({ figures }) => unsettledIn(figures)))
     return { state: "overloaded", goals: [], runs };
-  const beyond = all.filter(({ excess }) => hasFigure(excess));
+  const beyond = all.filter(({ excess }) => isExcessKnown(excess));
   const [state, goals] = beyond.length > 0 ? (["undecided", beyond] as const) : (["untested", all] as const);
   return { state, goals: goals.map(({ id }) => id), runs };
 }

@@ -4,7 +4,7 @@ import { samplesForQuantile } from "../../result/figures/figure.ts";
 import type { Span } from "../../result/span.ts";
 import { budgetSpan, isMisfit } from "../../scenario/budgets/budget-span.ts";
 import type { Failure } from "../../scenario/failures/catalogue.ts";
-import { begunTogether } from "../../scenario/flow/rates.ts";
+import { requestsInBusiestSecond } from "../../scenario/flow/rates.ts";
 import { budgetsSchema } from "../../scenario/parts/budgets.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { reportedSteps } from "../../scenario/steps.ts";
@@ -61,7 +61,7 @@ export interface LastingPlan {
 }
 
 /** Plans the experiments of a scenario's failures. */
-export class LastingPlanner {
+export class ExperimentPlanner {
   private readonly runs: Runs;
   private readonly scenario: Scenario;
   private readonly peaks: Peaks;
@@ -144,7 +144,10 @@ export class LastingPlanner {
       { seed, budgets, isRepaired: false },
     );
     const nextMs = LENGTHS_MS[look + 1] ?? Number.POSITIVE_INFINITY;
-    const isLongest = !((begunTogether(scenario) * nextMs) / 1000 / experiment.broken.k <= REQUESTS_MAX);
+    const isLongest = !(
+      (requestsInBusiestSecond(scenario) * nextMs) / 1000 / experiment.broken.k <=
+      REQUESTS_MAX
+    );
     return {
       ...experiment,
       goals,

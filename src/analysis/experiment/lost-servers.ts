@@ -7,7 +7,7 @@ import { type Failure, faultsAt } from "../../scenario/failures/catalogue.ts";
 import { TOTAL_MODES } from "../../scenario/failures/modes.ts";
 import { setNames } from "../../scenario/names.ts";
 import { faultsSchema } from "../../scenario/parts/faults.ts";
-import { serversIn } from "../../scenario/places/service-places.ts";
+import { serversPerShard } from "../../scenario/places/service-places.ts";
 import { remember } from "../../scenario/remember.ts";
 import { withoutPartsGivenUp } from "../../scenario/rungs.ts";
 import { coarsestScale } from "../../scenario/scale/scale-notes.ts";
@@ -48,7 +48,7 @@ export function lostServers(scenario: Scenario, failure: Failure): ServerLoss[] 
   const places = group === "campus" && services.length > 0 ? placesOf(scenario, failure) : undefined;
   return services.flatMap(([service, spec]) =>
     scenario.regions.map(({ id: region, campuses }, index) => {
-      const byShard = serversIn(scenario, index, spec);
+      const byShard = serversPerShard(scenario, index, spec);
       const servers = sum(byShard);
       const lostHere = (): number => {
         if (!TOTAL_MODES.includes(mode) || servers === 0) return 0;

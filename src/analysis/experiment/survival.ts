@@ -4,7 +4,7 @@ import { greatest, groups, max, mean } from "d3-array";
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import { type BudgetValue, GOAL_STATES, NOTABLE_LOSS } from "../../result/ask/failures.ts";
 import type { Figure } from "../../result/figures/figure.ts";
-import { durationText, wholeText } from "../../result/number-text.ts";
+import { allDigitsText, durationText } from "../../result/number-text.ts";
 import { stuckQueues } from "../../result/parts/stuck-queues.ts";
 import { consumerRows } from "../../result/parts/utilisation.ts";
 import type { Result } from "../../result/result.ts";
@@ -213,7 +213,7 @@ function survivalOf(
   const judgement = (): Pick<Survival, "state" | "why"> => {
     const ifBroken = `during a failure of ${durationText(timing.forMs)}`;
     if (missed.length > 0) return { state: "missed", why: `${missesText(missed)} ${ifBroken}` };
-    if (lost > 0) return { state: "missed", why: `${wholeText(lost)} messages are lost ${ifBroken}` };
+    if (lost > 0) return { state: "missed", why: `${allDigitsText(lost)} messages are lost ${ifBroken}` };
     const overload =
       overloadIn(experiment) ?? open.find(({ isUnsettled, goesOn }) => isUnsettled && goesOn)?.doubt;
     if (overload !== undefined) return { state: "overloaded", why: overload };

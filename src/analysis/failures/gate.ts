@@ -10,7 +10,7 @@ import { budgetsAreText, undecidedBudgetsText } from "../../result/text/failure-
 import { listText } from "../../result/text/listed.ts";
 import type { RequiredFailure } from "../../scenario/failures/required.ts";
 import { type GateRun, judgeFailure, type MissingRun, worstRisk } from "../check/judge-failure.ts";
-import { LastingPlanner } from "../experiment/lasting.ts";
+import { ExperimentPlanner } from "../experiment/lasting.ts";
 import { prepare, survival } from "../experiment/survival.ts";
 import { SHIFTS_MS } from "../experiment/timing.ts";
 import { TOO_QUIET } from "../experiment/window-budgets.ts";
@@ -75,7 +75,7 @@ export class Gate {
     const shiftMs = SHIFTS_MS[this.seedsTaken++] ?? 0;
     const failures = open.map(({ entry }) => entry.failure);
     const { survey, starts } = await repairedSurvey(trials, { failures, seed, shiftMs, commandOf });
-    const planner = new LastingPlanner(trials);
+    const planner = new ExperimentPlanner(trials);
     const repaired = open.map((gateRow) => {
       const { entry, survivals } = gateRow;
       const { forSpare = [], further = [], atPeakMs = [] } = starts.get(entry.failure.id) ?? {};

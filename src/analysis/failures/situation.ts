@@ -12,7 +12,7 @@ import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { partsInUse } from "../../scenario/tested/parts-in-use.ts";
 import type { Window } from "../execute/task.ts";
 import { type FailureExperiment, repairedExperiment, setWithGoals } from "../experiment/failure.ts";
-import { LastingPlanner } from "../experiment/lasting.ts";
+import { ExperimentPlanner } from "../experiment/lasting.ts";
 import { survival } from "../experiment/survival.ts";
 import { windowsOf } from "../experiment/timing.ts";
 import { ofWindows } from "../experiment/window-budgets.ts";
@@ -41,7 +41,7 @@ export async function situationOf(
   const budgetsIn = ({ broken }: FailureExperiment, windows: readonly string[]) =>
     ofWindows(broken.scenario.budgets, ...windows).filter((budget) => !isAmong(budget, missedAnyway));
   if (lasting !== undefined && lasting.state !== "met") {
-    const plan = new LastingPlanner(trials).plan(failure, seed, shiftMs, !isRequiredIn(scenario)(failure));
+    const plan = new ExperimentPlanner(trials).plan(failure, seed, shiftMs, !isRequiredIn(scenario)(failure));
     const { experiment } = await survival(trials, plan, "survey");
     // No change decides a budget on the lost writes of data that stays down.
     const isDecidable = (budget: Budget) =>

@@ -2,7 +2,7 @@
 import { greatest, min } from "d3-array";
 import { listText } from "../../result/text/listed.ts";
 import type { Failure } from "../../scenario/failures/catalogue.ts";
-import { begunTogether } from "../../scenario/flow/rates.ts";
+import { requestsInBusiestSecond } from "../../scenario/flow/rates.ts";
 import { durationOf, type PlannedRuns, roughDurationText, SLOW_MS } from "../../scenario/scale/run-cost.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
@@ -36,7 +36,7 @@ export function runsOfFailures(
     { version: "", store: memoryStore(), executor: inProcess() },
   );
   const scenario = trials.scenarioAt([]) as Scenario;
-  if (!hasOnlyCustomRequests(scenario) || begunTogether(scenario) < QUICK_RPS) return [];
+  if (!hasOnlyCustomRequests(scenario) || requestsInBusiestSecond(scenario) < QUICK_RPS) return [];
   const { busiestMs } = new Peaks(scenario, trials.setup.window);
   return failures.flatMap((failure) => {
     const timing = timingOf(failure, busiestMs, scenario.failures?.within);

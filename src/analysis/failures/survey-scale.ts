@@ -1,5 +1,5 @@
 import type { Span } from "../../result/span.ts";
-import { begunTogether } from "../../scenario/flow/rates.ts";
+import { requestsInBusiestSecond } from "../../scenario/flow/rates.ts";
 import { defaultScale, SCALED_REQUESTS, type ScaleUse } from "../../scenario/scale/chosen-scale.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { FAILURE_MS, WATCH_MS } from "../experiment/timing.ts";
@@ -9,7 +9,7 @@ import { FAILURE_MS, WATCH_MS } from "../experiment/timing.ts";
  * around the peak, which must keep enough requests however long the file's run is.
  */
 export function surveyScale(use: ScaleUse, scenario: Scenario, period: Partial<Span>): number {
-  const requests = (begunTogether(scenario) * (FAILURE_MS + WATCH_MS)) / 1000;
+  const requests = (requestsInBusiestSecond(scenario) * (FAILURE_MS + WATCH_MS)) / 1000;
   const keepingK = Math.max(1, Math.floor(requests / SCALED_REQUESTS[use].kept));
   return Math.min(keepingK, defaultScale(use, [{ ...scenario, faults: [] }], period));
 }

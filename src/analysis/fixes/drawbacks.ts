@@ -16,7 +16,7 @@ export function drawbackOf(
   refuses: readonly string[] = [],
 ): Drawback | undefined {
   const { k } = before.trial;
-  const spared = before.people("unanswered") - after.people("unanswered");
+  const spared = before.affectedCount("unanswered") - after.affectedCount("unanswered");
   const broken = regressedGoals(before, after);
   if (broken.length > 0) return { kind: "breaksGoals", goals: broken };
   if (sellsLess(before, after)) return { kind: "sellsLess" };
@@ -27,7 +27,7 @@ export function drawbackOf(
   // The reader is told the counts of the first seed.
   const isWorseFirst = spared < 0 && isClearlyMore(lostWithFirstSeed(after), lostWithFirstSeed(before), k);
   if (isWorseFirst || reducedHarms(after, before).includes("unanswered")) return { kind: "moreUnanswered" };
-  const late = after.people("late") - before.people("late");
+  const late = after.affectedCount("late") - before.affectedCount("late");
   // Late messages that miss no goal do not stand in the way of a change that ends an outage.
   const endsOutage =
     after.goalsThatAre("missed").every((goal) => !after.isOf("queueAge", goal)) &&
@@ -37,7 +37,7 @@ export function drawbackOf(
   if (late > Math.max(REPORTED_MIN * k, LATE * spared) && !before.losesMoreMessages(after) && !endsOutage)
     return { kind: "moreLate" };
   // A request that waits long with the change, but had no answer without it, fares no worse. Many of them are no cure.
-  const waiting = after.people("waited") - before.people("waited");
+  const waiting = after.affectedCount("waited") - before.affectedCount("waited");
   const share = endsOutage ? WAITING_FOR_GOAL : WAITING;
   return waiting > Math.max(REPORTED_MIN * k, share * spared) && !after.allowsLongWaits
     ? { kind: "longWaits" }
@@ -83,14 +83,15 @@ export const isRegression = (...runs: Parameters<typeof drawbackOf>): boolean =>
  * stand in the way of a change that answers most of them.
  */
 function isMetByOutage(before: TrialOutcome, after: TrialOutcome, goal: string): boolean {
-  const lost = before.people("unanswered");
-  const spared = lost - after.people("unanswered");
+  const lost = before.affectedCount("unanswered");
+  const spared = lost - after.affectedCount("unanswered");
   if (2 * spared <= lost) return false;
   const isOfMessages = before.isOf("queueAge", goal) || before.isOf("lateRecords", goal);
   const [was = 0, is = 0] = [before, after].map(({ peopleBySeed }) => peopleBySeed[0]?.messages);
   return isOfMessages
-    ? is - was >= REPORTED_MIN * before.trial.k && after.people("late") - before.people("late") < spared
-    : before.isOf("latency", goal) && 2 * lost > before.people("asked");
+    ? is - was >= REPORTED_MIN * before.trial.k &&
+        after.affectedCount("late") - before.affectedCount("late") < spared
+    : before.isOf("latency", goal) && 2 * lost > before.affectedCount("asked");
 }
 
 /** A goal on the age of messages may be met only because many were lost. A late message is better than a lost one. */

@@ -4,7 +4,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { fullWithoutFault } from "../changes/observed-parts.ts";
 import { switchesThrown } from "../changes/switches.ts";
 import { coarseScale, finestFor } from "../search/coarse-scale.ts";
-import { lossOf, MOST_ANSWERED_GOAL } from "../search/halved-impact.ts";
+import { MOST_ANSWERED_GOAL, mainImpactKind } from "../search/halved-impact.ts";
 import { ownOutcome } from "../search/losses.ts";
 import type { TrialOutcome } from "../search/outcome.ts";
 import { RunLimitError, type Trials, unlessRunLimit } from "../search/trials.ts";
@@ -66,7 +66,8 @@ export async function cure(trials: Trials, scenario: Scenario): Promise<Cures> {
   await addUnconditional(search);
   const cures = await stressed(search, fullRanking(search), (outcome) => list.own.isQuick || outcome.isQuick);
   const staysDown =
-    list.isOutageLeft && cures.every(({ cure }) => 2 * cure.unanswered > list.own.people("unanswered"));
+    list.isOutageLeft &&
+    cures.every(({ cure }) => 2 * cure.unanswered > list.own.affectedCount("unanswered"));
   if (hasNoFix || staysDown)
     cures.push(...(await standbysFor(list.left, !list.isOutOfRuns, hasNoFix ? [] : list.left)));
   if (list.left.length > 0 && cures.length > 0) await trySizesAlone(search, cures);
@@ -76,7 +77,7 @@ export async function cure(trials: Trials, scenario: Scenario): Promise<Cures> {
 async function quickSearch(trials: Trials, scenario: Scenario): Promise<CureSearch> {
   const list = await emptyList(trials, scenario);
   // Many unanswered requests are reason enough for a cure, even if no goal is missed.
-  if (lossOf(list.own) !== undefined) list.aimAtLosses();
+  if (mainImpactKind(list.own) !== undefined) list.aimAtLosses();
   const factorMax = finestFor(trials, QUICK_RUNS) / trials.setup.window.k;
   const coarse = await coarseScale(trials, list.own, list.missed, factorMax).catch(unlessRunLimit);
   return { trials, scenario, list, coarse: coarse ?? list.own.trial.k };

@@ -6,7 +6,7 @@ import { type Change, editsOf, isUnconditional, type SizeEdit } from "../changes
 import { limitsExceededBy, poolsToMatch } from "../changes/lacking.ts";
 import { partsHit } from "../changes/settings/trouble.ts";
 import { SEEDS, SEEDS_AT_LIMIT, SEEDS_MAX } from "../search/base-run.ts";
-import { type IsKept, lossOf, MOST_ANSWERED_GOAL } from "../search/halved-impact.ts";
+import { type IsKept, MOST_ANSWERED_GOAL, mainImpactKind } from "../search/halved-impact.ts";
 import type { TrialOutcome } from "../search/outcome.ts";
 import { effectOf, isRegression } from "./drawbacks.ts";
 import { type CureList, type CureSearch, type Found, unchangedAt } from "./fix-list.ts";
@@ -226,7 +226,7 @@ async function addCheapest(search: SizeSearch, ways: readonly ResizeFix[], k: nu
   const isWorthBuying = (outcome: TrialOutcome) =>
     list.missed.length === 0 ||
     list.missed.some((goal) => outcome.stateOf(goal) === "kept") ||
-    outcome.people("unanswered") <= NEARLY_PAID * list.own.people("unanswered");
+    outcome.affectedCount("unanswered") <= NEARLY_PAID * list.own.affectedCount("unanswered");
   for (const [place, untrimmed] of ranked.entries()) {
     const least = await fitting.least(untrimmed, triedFactor, k);
     if (least === undefined) continue;
@@ -258,9 +258,10 @@ async function leastInTime(
   k: number,
   closeness: Closeness,
 ) {
-  if (list.missed.length > 0 || lossOf(list.own) !== "late") return undefined;
+  if (list.missed.length > 0 || mainImpactKind(list.own) !== "late") return undefined;
   const isKept: IsKept = (outcome, goal) =>
-    list.isKept(outcome, goal) && outcome.people("late") <= NEARLY_PAID * list.own.people("late");
+    list.isKept(outcome, goal) &&
+    outcome.affectedCount("late") <= NEARLY_PAID * list.own.affectedCount("late");
   return new Sizing(trials, scenario, list.own, isKept).least(way, k, closeness);
 }
 
@@ -278,7 +279,11 @@ async function equivalentSizes(
   if (before === undefined || best === undefined) return [];
   const isAlike = (after: TrialOutcome) =>
     best.goalsThatAre("kept").every((goal) => after.stateOf(goal) === "kept") &&
-    !isClearlyMore(after.people("unanswered"), SAME_EFFECT_RATIO_MAX * best.people("unanswered"), k);
+    !isClearlyMore(
+      after.affectedCount("unanswered"),
+      SAME_EFFECT_RATIO_MAX * best.affectedCount("unanswered"),
+      k,
+    );
   const found: ResizeFix[] = [];
   for (const way of ways) {
     const after = await run(sizeOverrides(scenario, way.levers, way.factor));
@@ -307,7 +312,7 @@ async function addFewerServers(
   if (lever === undefined || others.length > 0 || !lever.key.endsWith(".servers")) return;
   const { count, name = "" } = lever;
   if (advisedAmount(lever, factor) < 2 * count || !partsHit(scenario).has(name)) return;
-  if (lossOf(own) !== "unanswered") return;
+  if (mainImpactKind(own) !== "unanswered") return;
   const halfOf = (more: number) => Math.floor(more / 2);
   let fewest: { readonly factor: number; readonly outcome: TrialOutcome } | undefined;
   for (let more = halfOf(advisedAmount(lever, factor) - count); more > 0; more = halfOf(more)) {
@@ -315,7 +320,11 @@ async function addFewerServers(
     const less = (count + more - 0.5) / count;
     const overrides = sizeOverrides(scenario, [lever], less);
     const outcome = await trials.runIfAffordable({ overrides, k: own.trial.k, seeds: SEEDS });
-    if (outcome === undefined || outcome.people("unanswered") > NEARLY_PAID * own.people("unanswered")) break;
+    if (
+      outcome === undefined ||
+      outcome.affectedCount("unanswered") > NEARLY_PAID * own.affectedCount("unanswered")
+    )
+      break;
     fewest = { factor: less, outcome };
   }
   if (fewest === undefined) return;

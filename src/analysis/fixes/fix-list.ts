@@ -11,7 +11,7 @@ import type { KindOfChange } from "../../result/schema/trials.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type Change, changeRecord, type Description } from "../changes/change.ts";
-import { type IsKept, keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "../search/halved-impact.ts";
+import { type IsKept, keptOrSpared, MOST_ANSWERED_GOAL, mainImpactKind } from "../search/halved-impact.ts";
 import type { TrialOutcome } from "../search/outcome.ts";
 import { keyOf } from "../search/overrides.ts";
 import type { Trials } from "../search/trials.ts";
@@ -104,7 +104,7 @@ export class CureList {
   /** Whether fewer unanswered requests are worth telling without a met goal. They are not if only goals of other kinds are missed. */
   get isAboutLosses(): boolean {
     const { own, missed } = this;
-    const isOutage = own.people("unanswered") > LOSS_SHARES.many * own.people("asked");
+    const isOutage = own.affectedCount("unanswered") > LOSS_SHARES.many * own.affectedCount("asked");
     return (
       isOutage ||
       missed.length === 0 ||
@@ -153,7 +153,7 @@ export class CureList {
     const goals = missed.filter((goal) => outcome.stateOf(goal) === "kept");
     if (this.gainsByAnsweringLess(outcome, goals)) return false;
     // A backlog that still grows has only put its late messages off until after the run.
-    const isOnlyLate = lossOf(own) === "late" && own.totalOf("missing") === 0;
+    const isOnlyLate = mainImpactKind(own) === "late" && own.totalOf("missing") === 0;
     if (goals.length === 0 && isOnlyLate && outcome.unsettled !== undefined) return false;
     const cure = cureRecord(this.result, own, outcome, { ...how, goals });
     const breaksGoal = cure.missed?.some((goal) => own.stateOf(goal) === "kept") === true;
@@ -168,7 +168,7 @@ export class CureList {
     });
     // A change that ends slow answers leaves the unanswered requests of another fault to another change.
     const isOutageLeft =
-      2 * outcome.people("unanswered") > own.people("unanswered") &&
+      2 * outcome.affectedCount("unanswered") > own.affectedCount("unanswered") &&
       missed.some((goal) => own.isOf("availability", goal) && !goals.includes(goal));
     const without = (goals: readonly string[]) =>
       goals.filter((goal) => !this.isKept(outcome, goal) || (goal === MOST_ANSWERED_GOAL && isOutageLeft));
@@ -183,13 +183,13 @@ export class CureList {
   /** Refused requests publish no late messages. In an outage, slow answers that fail instead meet a goal on latency. */
   private gainsByAnsweringLess(outcome: TrialOutcome, goals: readonly string[]): boolean {
     const { own } = this;
-    const added = (harm: "unanswered" | "late") => outcome.people(harm) - own.people(harm);
+    const added = (harm: "unanswered" | "late") => outcome.affectedCount(harm) - own.affectedCount(harm);
     // Nobody cares how fast the few answers of a lasting outage are.
-    const lost = outcome.people("unanswered");
+    const lost = outcome.affectedCount("unanswered");
     const slow = sum(Object.values(own.peopleBySeed[0]?.tooSlow ?? {}));
     const isStillDown =
-      lost > LOSS_SHARES.many * outcome.people("asked") &&
-      2 * lost > own.people("unanswered") &&
+      lost > LOSS_SHARES.many * outcome.affectedCount("asked") &&
+      2 * lost > own.affectedCount("unanswered") &&
       slow < TENTH * lost;
     if (isStillDown && goals.length > 0 && goals.every((goal) => own.isOf("latency", goal))) return true;
     if (added("unanswered") <= 0) return false;
@@ -199,7 +199,7 @@ export class CureList {
       added("unanswered") >= Math.max(REPORTED_MIN * own.trial.k, savedMessages, TENTH * -added("late"));
     if (goals.length === 0 && (isCostly || added("unanswered") > -added("late"))) return true;
     const isOutage =
-      own.people("unanswered") > LOSS_SHARES.many * own.people("asked") ||
+      own.affectedCount("unanswered") > LOSS_SHARES.many * own.affectedCount("asked") ||
       this.missed.some((goal) => own.isOf("availability", goal));
     return (
       isOutage &&
@@ -265,7 +265,7 @@ export function cureRecord(
     ...(lostUntilMs !== undefined && { lostUntilMs }),
     ...(own.totalOf("twice") + twice > 0 && { twice }),
     ...(outcome.totalOf("degraded") > 0 && { degraded: outcome.totalOf("degraded") }),
-    ...(own.people("late") + outcome.people("late") > 0 && {
+    ...(own.affectedCount("late") + outcome.affectedCount("late") > 0 && {
       late: Math.round(sum(Object.values(late))),
       ...(Object.keys(result.books ?? {}).length > 1 && !hasPackets(result) && { lateBy: late }),
       missing,

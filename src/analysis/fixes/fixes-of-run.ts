@@ -77,7 +77,7 @@ export async function curesOfRun(
         lost: unanswered,
         missed: missed.length - goals.length,
         isEnough: missed.length === goals.length,
-        late: Math.round(outcome.people("late")),
+        late: Math.round(outcome.affectedCount("late")),
       },
     ];
   });

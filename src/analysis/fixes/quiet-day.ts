@@ -53,7 +53,7 @@ export function degradesForGood(outcome: TrialOutcome, { incidents = [], clock }
     return false;
   const faultyMs = sum(incidents, ({ atMs, untilMs }) => (untilMs ?? clock.toMs) - atMs);
   return (
-    outcome.totalOf("degraded") / outcome.people("asked") >
+    outcome.totalOf("degraded") / outcome.affectedCount("asked") >
     DEGRADED_MAX + faultyMs / (clock.toMs - clock.fromMs)
   );
 }
@@ -66,14 +66,15 @@ function isWorse(after: TrialOutcome, before?: TrialOutcome): boolean {
   const isMore = (count: (outcome: TrialOutcome) => number, share: number) => {
     const was = before === undefined ? 0 : count(before);
     return (
-      isClearlyMore(count(after), was, after.trial.k) && count(after) - was > share * after.people("asked")
+      isClearlyMore(count(after), was, after.trial.k) &&
+      count(after) - was > share * after.affectedCount("asked")
     );
   };
   // A short run has too few losses for a clear difference, even if they use up a goal.
   const isEndangered = (goal: string) =>
     after.isOf("availability", goal) &&
-    (before?.people("unanswered") ?? 0) === 0 &&
-    after.people("unanswered") >= FEW_MIN * after.trial.k;
+    (before?.affectedCount("unanswered") ?? 0) === 0 &&
+    after.affectedCount("unanswered") >= FEW_MIN * after.trial.k;
   return (
     after.goalsThatAre("missed").some((goal) => before?.stateOf(goal) !== "missed") ||
     after.closeGoals.some(isEndangered) ||
@@ -81,7 +82,7 @@ function isWorse(after: TrialOutcome, before?: TrialOutcome): boolean {
     (after.isQuick &&
       after.replications[0]?.hasUserRetries === true &&
       !before?.replications[0]?.hasUserRetries) ||
-    isMore((outcome) => outcome.people("unanswered"), LOSS_SHARES.few) ||
+    isMore((outcome) => outcome.affectedCount("unanswered"), LOSS_SHARES.few) ||
     isMore((outcome) => outcome.totalOf("degraded"), LOSS_SHARES.some)
   );
 }

@@ -3,7 +3,7 @@ import { isWithin } from "../../findings/causes/tried.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { isClearlyMore } from "../../result/derived/significance.ts";
 import type { Caveat } from "../../result/figures/figure.ts";
-import { silencesIn } from "../../scenario/flow/silence.ts";
+import { outageEffectsOf } from "../../scenario/flow/silence.ts";
 import type { ServiceWork } from "../../scenario/parts/services.ts";
 import { isUnconditional, sizesOf } from "../changes/change.ts";
 import { isSameCondition } from "../changes/condition.ts";
@@ -68,16 +68,16 @@ function rankingOf({ own, missed, found }: CureList, isNearlyEnough: (found: Fou
       .goalsThatAre("borderline")
       .filter((goal) => cure.outcome.missedInRun.includes(goal) && !own.missedInRun.includes(goal)).length;
   // Changes that meet no goal are sorted by their losses.
-  const lostBy = (cure: Found) => (worthOf(cure) > 0 ? 0 : cure.outcome.people("unanswered"));
+  const lostBy = (cure: Found) => (worthOf(cure) > 0 ? 0 : cure.outcome.affectedCount("unanswered"));
   const isAboutAge = missed.some((goal) => own.isOf("queueAge", goal));
-  const lateBy = (cure: Found) => (isAboutAge && worthOf(cure) <= 0 ? cure.outcome.people("late") : 0);
+  const lateBy = (cure: Found) => (isAboutAge && worthOf(cure) <= 0 ? cure.outcome.affectedCount("late") : 0);
   // A change may meet the goal of one kind of requests at as high a cost to another kind.
   const losesMore = ({ outcome, hasDrawback, cure: { unansweredBy = {} } }: Found) =>
     Number(hasDrawback === true) +
     Number(
       !isClearlyMore(own.lostCore, outcome.lostCore, own.trial.k) &&
         Object.entries(unansweredBy).some(([step, lost]) =>
-          isClearlyMore(lost, own.people("unanswered", step), own.trial.k),
+          isClearlyMore(lost, own.affectedCount("unanswered", step), own.trial.k),
         ),
     );
   const inOrder = (a: Found, b: Found) =>
@@ -130,7 +130,7 @@ const replacesServers = (setting: Found, { change, cure, outcome, way }: Found):
   ) &&
   setting.cure.condition === undefined &&
   doubtsAbout(setting).length === 0 &&
-  (setting.cure.goals.length > 0 || outcome.people("unanswered") > 0) &&
+  (setting.cure.goals.length > 0 || outcome.affectedCount("unanswered") > 0) &&
   cure.goals.every((goal) => setting.cure.goals.includes(goal)) &&
   // Beside a complete fix, its alternatives are worth knowing.
   outcome.goalsThatAre("kept").length < outcome.readings.size &&
@@ -150,7 +150,7 @@ function isEnoughAlone(one: Found, whole: Found): boolean {
 /** Whether larger sizes still lose requests, and leave a part saturated at the end of the run. */
 export const leavesOverload = ({ way, outcome }: Found): boolean =>
   way !== undefined &&
-  outcome.people("unanswered") >= REPORTED_MIN * outcome.trial.k &&
+  outcome.affectedCount("unanswered") >= REPORTED_MIN * outcome.trial.k &&
   outcome.caveats.some(({ kind }) => kind === "saturated");
 
 /** Whether a cure meets the goals of sizes that leave an overload, and loses fewer requests without a warning. */
@@ -185,14 +185,14 @@ function placesOf(found: readonly Found[]): (cure: Found) => number {
  */
 function avoidableLosses({ scenario, list }: Ranked): (outcome: TrialOutcome) => number {
   const { requests = {} } = scenario;
-  const needs = [...partsHit(scenario)].map(silencesIn(scenario));
+  const needs = [...partsHit(scenario)].map(outageEffectsOf(scenario));
   const others = Object.entries(requests).flatMap(([step, { does }]) =>
     needs.every((need) => need(does as readonly ServiceWork[]).needed === 0) ? [step] : [],
   );
-  const lostOf = (outcome: TrialOutcome) => sum(others, (step) => outcome.people("unanswered", step));
-  return needs.length > 0 && lostOf(list.own) > COLLATERAL * list.own.people("unanswered")
+  const lostOf = (outcome: TrialOutcome) => sum(others, (step) => outcome.affectedCount("unanswered", step));
+  return needs.length > 0 && lostOf(list.own) > COLLATERAL * list.own.affectedCount("unanswered")
     ? lostOf
-    : (outcome) => outcome.people("unanswered");
+    : (outcome) => outcome.affectedCount("unanswered");
 }
 
 /** The doubts about the goals that a cure meets. A missed goal says more than one that may be missed. */

@@ -68,12 +68,13 @@ export async function settingFixes(
     const way = {
       change,
       goals: kept,
-      lost: outcome.people("unanswered"),
+      lost: outcome.affectedCount("unanswered"),
       lostCore: outcome.lostCore,
       isNarrow: kept.some((goal) => outcome.isClose(goal)),
     };
     const isHarmless = isUnconditional(change) && !isRegression(as, outcome);
-    const isSparing = isHarmless && way.lost < SPARED * as.people("unanswered") && !costsMore(as, outcome);
+    const isSparing =
+      isHarmless && way.lost < SPARED * as.affectedCount("unanswered") && !costsMore(as, outcome);
     const milder = ways.find((other) => isMilder(other, way));
     if (milder?.isNarrow && !way.isNarrow && kept.length === milder.goals.length)
       ways[ways.indexOf(milder)] = way;
@@ -99,7 +100,8 @@ const SPARED = 0.8;
 /** Whether a change costs requests of some kinds more answers than all kinds together gain. */
 function costsMore(before: TrialOutcome, after: TrialOutcome): boolean {
   const steps = Object.keys(after.replications[0]?.people?.unanswered ?? {});
-  const moreLost = (step?: string) => after.people("unanswered", step) - before.people("unanswered", step);
+  const moreLost = (step?: string) =>
+    after.affectedCount("unanswered", step) - before.affectedCount("unanswered", step);
   return sum(steps, (step) => Math.max(0, moreLost(step))) > -moreLost();
 }
 

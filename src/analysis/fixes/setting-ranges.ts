@@ -17,7 +17,7 @@ import { SEEDS } from "../search/base-run.ts";
 import { type Screen, screenOf } from "../search/coarse-scale.ts";
 import { withManySeeds } from "../search/doubts.ts";
 import { findBoundary } from "../search/limit/boundary.ts";
-import { lossesOf, withMissesOfRun } from "../search/losses.ts";
+import { lossLimitsOf, withMissesOfRun } from "../search/losses.ts";
 import { brokenGoals, reducedHarms, type TrialOutcome } from "../search/outcome.ts";
 import type { Trials } from "../search/trials.ts";
 import { harmsQuietDay } from "./quiet-day.ts";
@@ -110,7 +110,7 @@ export async function settings(
   const unchanged = await trials.runOne({ overrides: [], k: asked, seeds: SEEDS });
   const own = withMissesOfRun(unchanged, scenario);
   const screen = await screenOf(trials, own);
-  const until = lossesOf(scenario, own).filter(({ goal }) => own.stateOf(goal) === "kept");
+  const until = lossLimitsOf(scenario, own).filter(({ goal }) => own.stateOf(goal) === "kept");
   // In an overload that lasts to the end, a longer queue only holds requests until the traffic stops.
   const isLasting = hasLastingOutage(await trials.result());
   const isAdvisable = (dial: NumberParameter, factor: number) => {
@@ -171,8 +171,8 @@ export async function settings(
         const goals = goalsKeptIn(outcome).filter((goal) => own.stateOf(goal) === "missed");
         // Requests that fail are not slow, so an outage may meet a goal on latency.
         const losesMore = isClearlyMore(
-          outcome.people("unanswered"),
-          own.people("unanswered"),
+          outcome.affectedCount("unanswered"),
+          own.affectedCount("unanswered"),
           outcome.trial.k,
         );
         return !isAdvisable(dial, factor) && goals.length > 0 && !losesMore ? { factor, goals } : [];
@@ -221,11 +221,11 @@ export async function settings(
     // A goal that is missed anyway does not limit the harm.
     const lostMax =
       wanted.length < own.readings.size
-        ? WORSE * own.people("unanswered") + REPORTED_MIN * screen.k
+        ? WORSE * own.affectedCount("unanswered") + REPORTED_MIN * screen.k
         : Number.POSITIVE_INFINITY;
     const isGood = (outcome: TrialOutcome) =>
       wanted.every((goal) => outcome.stateOf(goal) === "kept") &&
-      outcome.people("unanswered") <= lostMax &&
+      outcome.affectedCount("unanswered") <= lostMax &&
       !isTighterThanUsual(dial, outcome) &&
       // Goals may be met only because this run never fills the pools.
       !(/\.(pool|maxConnections)$/.test(dial.path) && lacksConnections(outcome) && !lacksConnections(own)) &&

@@ -18,7 +18,7 @@ import { areAllSetsHit, partsBeyondHelp, partsSlowed } from "../changes/settings
 import { SEEDS, type Trial } from "../search/base-run.ts";
 import { type IsKept, MOST_ANSWERED_GOAL } from "../search/halved-impact.ts";
 import { halve } from "../search/limit/boundary.ts";
-import { lossesOf } from "../search/losses.ts";
+import { lossLimitsOf } from "../search/losses.ts";
 import { reducedHarms, type TrialOutcome } from "../search/outcome.ts";
 import { RunLimitError, type Trials, unlessRunLimit } from "../search/trials.ts";
 import { safeFactor } from "./safe-size.ts";
@@ -253,7 +253,7 @@ export class Sizing {
 
   /** Runs the scenario with enlarged sizes, as far as its goals need. */
   async with({ levers, goals }: ResizeFix, factor: number, { k, seeds }: Pick<Trial, "k" | "seeds">) {
-    const until = lossesOf(this.scenario, this.own).filter(({ goal }) => goals.includes(goal));
+    const until = lossLimitsOf(this.scenario, this.own).filter(({ goal }) => goals.includes(goal));
     return this.trials.runOne({ overrides: sizeOverrides(this.scenario, levers, factor), k, seeds, until });
   }
 
@@ -361,7 +361,10 @@ export class Sizing {
           )
             break;
           // If some seeds collapse and others do not, their ranges overlap, however far the means are apart.
-          const lost = [outcome, least.outcome].map((one) => one.people("unanswered")) as [number, number];
+          const lost = [outcome, least.outcome].map((one) => one.affectedCount("unanswered")) as [
+            number,
+            number,
+          ];
           if (isClearlyMore((1 - NO_WORSE) * lost[0], lost[1], outcome.trial.k)) break;
           if (reducedHarms(outcome, least.outcome, NO_WORSE).length > 0) break;
           best = { ...least, levers, outcome };

@@ -47,7 +47,7 @@ export async function standbyAdvice(
     const cure = {
       goals: [],
       set: [],
-      unanswered: own.people("unanswered"),
+      unanswered: own.affectedCount("unanswered"),
       more: [],
       standby: listText(parts),
       ...(missed.length > 0 && { missed }),

@@ -8,7 +8,7 @@ import type { Result } from "../../result/result.ts";
 import { coreStepsOf } from "../../result/steps.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Limit } from "../check/limit.ts";
-import { type Excess, excessOf, hasFigure, type Judged, judgedOf } from "../experiment/excess.ts";
+import { type Excess, excessOf, isExcessKnown, type Judged, judgedBudgetsOf } from "../experiment/excess.ts";
 
 /** Whether a goal is met. `borderline`: seeds disagree. `unseen`: too few samples to judge. */
 export type GoalState = "kept" | "missed" | "borderline" | "unseen";
@@ -20,7 +20,7 @@ export function readingsOf(
 ): ReadonlyMap<string, readonly Excess[]> {
   const all = new Map<string, Judged>();
   for (const replication of replications)
-    for (const judged of judgedOf(limits, replication)) all.set(judged.id, judged);
+    for (const judged of judgedBudgetsOf(limits, replication)) all.set(judged.id, judged);
   return new Map(
     [...all.values()].map((judgement) => {
       // A run that ended early because of one goal says nothing about the others.
@@ -38,7 +38,7 @@ const EACH_EXCESS_FACTOR = 1.15;
 const MEAN_EXCESS_FACTOR = 2;
 
 export function stateOf(readings: readonly Excess[]): GoalState {
-  if (readings.length === 0 || !readings.every(hasFigure)) return "unseen";
+  if (readings.length === 0 || !readings.every(isExcessKnown)) return "unseen";
   const isMissed = readings.map(({ plain }) => plain > 0);
   if (new Set(isMissed).size > 1) return "borderline";
   const isBeyond = (factor: number) => readings.every(({ log }) => log > Math.log(factor));

@@ -57,7 +57,7 @@ export async function provingScale(trials: Trials, own: TrialOutcome, scenario: 
   if (own.isQuick || k < 2 * asked) return asked;
   const as = await trials.runOne({ overrides: [], k, seeds: 1 });
   const isMissed = own.goalsThatAre("missed").some((goal) => as.stateOf(goal) === "missed");
-  return isMissed || 2 * as.people("unanswered") >= own.people("unanswered") ? k : asked;
+  return isMissed || 2 * as.affectedCount("unanswered") >= own.affectedCount("unanswered") ? k : asked;
 }
 
 /** A coarse scale to try many small changes, and the goals that it judges like the scenario's own scale. */

@@ -13,8 +13,10 @@ const MORE_SENT = 1.5;
 export type IsKept = (outcome: TrialOutcome, goal: string) => boolean;
 
 /** The harm that a run did: unanswered requests, or else late messages. Few may be chance. */
-export const lossOf = (before: TrialOutcome): "unanswered" | "late" | undefined =>
-  (["unanswered", "late"] as const).find((harm) => before.people(harm) >= REPORTED_MIN * before.trial.k);
+export const mainImpactKind = (before: TrialOutcome): "unanswered" | "late" | undefined =>
+  (["unanswered", "late"] as const).find(
+    (harm) => before.affectedCount(harm) >= REPORTED_MIN * before.trial.k,
+  );
 
 /** @param asItWas returns the unchanged run at scale 1/k */
 export const keptOrSpared =
@@ -33,28 +35,30 @@ export const keptOrSpared =
 /** Whether a change halves the harm: the losses, or else the late messages or slow answers by which a goal is missed. */
 export function halvesHarm(before: TrialOutcome, after: TrialOutcome): boolean {
   const isHalved = (was: number, is: number) => was >= REPORTED_MIN * before.trial.k && is <= SPARES * was;
-  const harm = lossOf(before);
-  if (harm !== undefined && isHalved(before.people(harm), after.people(harm))) return true;
+  const harm = mainImpactKind(before);
+  if (harm !== undefined && isHalved(before.affectedCount(harm), after.affectedCount(harm))) return true;
   // Closed clients that wait for lost answers lose one request each, and never send the others.
-  const sendsMore = after.people("asked") >= MORE_SENT * before.people("asked");
+  const sendsMore = after.affectedCount("asked") >= MORE_SENT * before.affectedCount("asked");
   if (
     sendsMore &&
-    before.people("unanswered") > 0 &&
-    after.people("unanswered") <= before.people("unanswered")
+    before.affectedCount("unanswered") > 0 &&
+    after.affectedCount("unanswered") <= before.affectedCount("unanswered")
   )
     return true;
   // A late message is better than a lost one.
   if (harm === "late" && isHalved(before.totalOf("missing"), after.totalOf("missing"))) return true;
   if (harm === undefined && isHalved(before.totalOf("twice"), after.totalOf("twice"))) return true;
   const countOf = (outcome: TrialOutcome, goal: string) =>
-    outcome.isOf("queueAge", goal) ? outcome.people("late") : (outcome.peopleBySeed[0]?.tooSlow?.[goal] ?? 0);
+    outcome.isOf("queueAge", goal)
+      ? outcome.affectedCount("late")
+      : (outcome.peopleBySeed[0]?.tooSlow?.[goal] ?? 0);
   return (
-    after.people("unanswered") < before.people("unanswered") + REPORTED_MIN * before.trial.k &&
+    after.affectedCount("unanswered") < before.affectedCount("unanswered") + REPORTED_MIN * before.trial.k &&
     before
       .goalsThatAre("missed")
       .some(
         (goal) =>
-          countOf(before, goal) > before.people("unanswered") &&
+          countOf(before, goal) > before.affectedCount("unanswered") &&
           isHalved(countOf(before, goal), countOf(after, goal)),
       )
   );

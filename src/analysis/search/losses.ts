@@ -15,7 +15,7 @@ const MARGIN = 1.5;
  * @param before a complete run, for the number of requests
  * @param load factor on the traffic of that run
  */
-export function lossesOf(scenario: Scenario, before: TrialOutcome, load = 1): LossLimit[] {
+export function lossLimitsOf(scenario: Scenario, before: TrialOutcome, load = 1): LossLimit[] {
   const allSteps = reportedSteps(scenario);
   return scenario.budgets.flatMap((budget) => {
     if (budget.figure !== "availability" || budget.min === undefined || budget.severity !== "error")
@@ -29,7 +29,7 @@ export function lossesOf(scenario: Scenario, before: TrialOutcome, load = 1): Lo
       typeof of === "string"
         ? allSteps.flatMap(({ name, core }) => (core || of === "whole" ? [name] : []))
         : of;
-    const offered = steps.reduce((sum, step) => sum + before.people("asked", step), 0);
+    const offered = steps.reduce((sum, step) => sum + before.affectedCount("asked", step), 0);
     return [{ goal: id, steps: [...steps], unanswered: Math.max(1, MARGIN * load * (1 - min) * offered) }];
   });
 }
@@ -37,9 +37,9 @@ export function lossesOf(scenario: Scenario, before: TrialOutcome, load = 1): Lo
 /** Loss limits if only one goal is of interest. With several, a run that ends early would leave the others open. */
 export function lossesOfOne(
   goals: readonly string[],
-  ...args: Parameters<typeof lossesOf>
+  ...args: Parameters<typeof lossLimitsOf>
 ): readonly LossLimit[] {
-  return goals.length === 1 ? lossesOf(...args).filter(({ goal }) => goal === goals[0]) : [];
+  return goals.length === 1 ? lossLimitsOf(...args).filter(({ goal }) => goal === goals[0]) : [];
 }
 
 /**

@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
-import { isBeyond } from "../../findings/run/slow-answers.ts";
+import { isBeyondItsLimit } from "../../findings/run/slow-answers.ts";
 import { goalsText } from "../../findings/run/verdict-text.ts";
 import { LONG_MS, REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { losesMessages, peopleOf } from "../../result/derived/people-of.ts";
@@ -12,7 +12,7 @@ import { isBeyondLimit, isMissed, isTooClose } from "../../run/budgets.ts";
 import { limitsOf } from "../../scenario/budgets/limits-of.ts";
 import { allowLostWrites } from "../../scenario/budgets/lost-writes.ts";
 import type { AnyScenario, Budget, Scenario } from "../../scenario/scenario.ts";
-import { type Excess, hasFigure } from "../experiment/excess.ts";
+import { type Excess, isExcessKnown } from "../experiment/excess.ts";
 import { hasRetries } from "../experiment/judge.ts";
 import { SEEDS, SEEDS_AT_LIMIT, SEEDS_MAX, type Trial } from "./base-run.ts";
 import { type GoalState, missedIn, readingsOf, stateOf } from "./budgets.ts";
@@ -69,7 +69,7 @@ export class TrialOutcome {
   goalsMissedIn(run: number): string[] {
     return [...this.readings].flatMap(([id, all]) => {
       const reading = all[run];
-      return reading !== undefined && hasFigure(reading) && reading.plain > 0 ? [id] : [];
+      return reading !== undefined && isExcessKnown(reading) && reading.plain > 0 ? [id] : [];
     });
   }
 
@@ -168,7 +168,9 @@ export class TrialOutcome {
     const { budgets = [] } = this.scenario as Partial<Scenario>;
     const budget = budgets.find((one) => one.id === id);
     const { samplesMin = 0 } = this.replications[0]?.budgets.find((figure) => figure.id === id) ?? {};
-    return budget?.figure === "latency" && this.people("asked", budget.step) / this.trial.k < samplesMin;
+    return (
+      budget?.figure === "latency" && this.affectedCount("asked", budget.step) / this.trial.k < samplesMin
+    );
   }
 
   private holdsInRun(id: string, verdict: typeof isMissed, run = 0): boolean {
@@ -192,7 +194,7 @@ export class TrialOutcome {
     return [...this.readings.values()].some(
       (all) =>
         all.some(({ log }) => log < -CLEAR_LOG_DISTANCE) &&
-        all.some((one) => hasFigure(one) && one.log > CLEAR_LOG_DISTANCE),
+        all.some((one) => isExcessKnown(one) && one.log > CLEAR_LOG_DISTANCE),
     );
   }
 
@@ -209,7 +211,7 @@ export class TrialOutcome {
   }
 
   /** A count of users' requests or messages, averaged over complete runs: of one step or queue, or of all. */
-  people(kind: CountByName, name?: string): number {
+  affectedCount(kind: CountByName, name?: string): number {
     const counts = this.countsOf(kind, name);
     return counts.reduce((sum, count) => sum + count, 0) / Math.max(1, counts.length);
   }
@@ -218,7 +220,7 @@ export class TrialOutcome {
   get lostCore(): number {
     const { requests = {} } = this.scenario as Partial<Scenario>;
     const others = Object.keys(requests).filter((step) => requests[step]?.core === false);
-    return this.people("unanswered") - sum(others, (step) => this.people("unanswered", step));
+    return this.affectedCount("unanswered") - sum(others, (step) => this.affectedCount("unanswered", step));
   }
 
   /** Degraded answers, kept units of items that sold out or of all items, repeated or missing messages, or lost writes, with the first seed. */
@@ -295,9 +297,9 @@ export function reducedHarms(
   shareMin = REDUCED_MIN,
 ): CountByName[] {
   return HARMS.filter((harm) => {
-    const was = before.people(harm);
+    const was = before.affectedCount(harm);
     const least = Math.max(shareMin * was, REPORTED_MIN * before.trial.k);
-    return was - after.people(harm) > least && !before.overlaps(after, harm);
+    return was - after.affectedCount(harm) > least && !before.overlaps(after, harm);
   });
 }
 
@@ -335,7 +337,9 @@ export function outcomeOfRun(own: Result, scenario: Scenario, trial: Trial): Tri
   );
   const readingOf = (far: number): Excess[] => [{ plain: far, log: far }];
   const readings = new Map([
-    ...undecided.map((goal) => [goal.id, (isBeyond(goal) ? [1, -1] : [-1, 1]).flatMap(readingOf)] as const),
+    ...undecided.map(
+      (goal) => [goal.id, (isBeyondItsLimit(goal) ? [1, -1] : [-1, 1]).flatMap(readingOf)] as const,
+    ),
     ...kept.map((id) => [id, readingOf(Number.NEGATIVE_INFINITY)] as const),
     ...missed.map((id) => [id, readingOf(Number.POSITIVE_INFINITY)] as const),
   ]);

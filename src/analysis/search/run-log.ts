@@ -6,7 +6,7 @@ import { verdictOn } from "../../run/budgets.ts";
 import { limitsOf } from "../../scenario/budgets/limits-of.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import type { Window } from "../execute/task.ts";
-import { judgedOf } from "../experiment/excess.ts";
+import { judgedBudgetsOf } from "../experiment/excess.ts";
 import { keyOf } from "./overrides.ts";
 
 /** A change at a scale, in a part of the run. */
@@ -54,7 +54,7 @@ export class RunLog {
 
 function judged(scenario: AnyScenario, run: Replication): JudgedRun {
   const { seed, complete, lost, people, caveats = [] } = run;
-  const goals = judgedOf(limitsOf(scenario), run).map(({ id, limit }) => {
+  const goals = judgedBudgetsOf(limitsOf(scenario), run).map(({ id, limit }) => {
     const figure = run.budgets.find((one) => one.id === id);
     const goal = { id, min: limit.min ?? null, max: limit.max ?? null };
     // A run that ended early shows only the goal that it has missed for certain.

@@ -49,7 +49,7 @@ export function trialRecord(
 /** @param namedAs the count whose names it has. Runs leave out a count of 0 */
 function meansOf(outcome: TrialOutcome, kind: CountByName, namedAs = kind): Record<string, number> {
   const names = new Set(outcome.replications.flatMap(({ people }) => Object.keys(people?.[namedAs] ?? {})));
-  return Object.fromEntries([...names].map((name) => [name, Math.round(outcome.people(kind, name))]));
+  return Object.fromEntries([...names].map((name) => [name, Math.round(outcome.affectedCount(kind, name))]));
 }
 
 /** The goals that a value decides, by default all that its runs did not meet. */

@@ -8,7 +8,7 @@ import { activeFaults } from "../../scenario/names.ts";
 import { grayText } from "../../scenario/parts/fault-texts.ts";
 import { faultTarget, faultText, wordsOf } from "../../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
-import { shardNoun, shardsHit } from "../../scenario/services/shards.ts";
+import { affectedShardCount, shardNoun } from "../../scenario/services/shards.ts";
 import type { Disturbance } from "./trouble.ts";
 
 interface FaultPhrases {
@@ -84,7 +84,7 @@ export function faultNoun(fault: Fault, { services }: Scenario): FaultPhrases {
   if (!hasTrait(fault, "degrades servers", "degrades partner"))
     return { one: `the ${words.one}`, happens: words.happens.replace("*", () => part) };
   // Services and partners have names of their own, which need no article.
-  const hit = hasTrait(fault, "degrades servers") ? (fault.servers ?? shardsHit(fault)) : undefined;
+  const hit = hasTrait(fault, "degrades servers") ? (fault.servers ?? affectedShardCount(fault)) : undefined;
   if (!hasTrait(fault, "degrades servers") || hit === undefined)
     return { one: `the ${words.one} ${part}`, ...grayPhrases(fault, part) };
   const unit = fault.servers !== undefined ? "server" : shardNoun(services?.[fault.service]);

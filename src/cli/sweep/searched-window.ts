@@ -1,5 +1,5 @@
 import { architectureOf } from "../../scenario/by-kind.ts";
-import { begunTogether } from "../../scenario/flow/rates.ts";
+import { requestsInBusiestSecond } from "../../scenario/flow/rates.ts";
 import { chooseScale } from "../../scenario/scale/chosen-scale.ts";
 import { coarsestScale, finerScale, SLOWDOWN_MAX } from "../../scenario/scale/scale-notes.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
@@ -31,7 +31,7 @@ export function searchedWindow(
   const fileScale = architecture.run.scale;
   const requested = windowOptions(args, scenario);
   const { fromMs = architecture.run.begin, toMs = architecture.run.to } = requested.window;
-  const requests = (begunTogether(architecture) * (toMs - fromMs)) / 1000;
+  const requests = (requestsInBusiestSecond(architecture) * (toMs - fromMs)) / 1000;
   const acceptedK = coarsestScale(architecture);
   const coarsest = Math.max(Math.min(fileScale, acceptedK), chooseScale("capacity", requests, acceptedK));
   const finest = Math.min(coarsest, ...ends.flatMap((end) => architectureOf(end) ?? []).map(coarsestScale));

@@ -9,7 +9,7 @@ import {
   NOTABLE_LOSS,
 } from "../../result/ask/failures.ts";
 import { OUTAGE_MIN_MS } from "../../result/derived/loss-windows.ts";
-import { countText, durationText, percentText, wholeText } from "../../result/number-text.ts";
+import { allDigitsText, countText, durationText, percentText } from "../../result/number-text.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
 import { FAILURE_OUTCOMES } from "../../result/text/failure-outcomes.ts";
 import { reactionsText, roundedSecondsText } from "../../result/text/failure-text.ts";
@@ -32,7 +32,7 @@ export const degradedShare = ({ steps }: FailureRow): number =>
 export const errorRateText = (share: number): string => percentText(share, share < NOTABLE_LOSS ? 1 : 2);
 
 export const failureCountText = (count: number): string =>
-  count < 1e6 ? wholeText(Math.round(Number(count.toPrecision(3)))) : countText(count);
+  count < 1e6 ? allDigitsText(Math.round(Number(count.toPrecision(3)))) : countText(count);
 
 /** "1,170 in 70 s" */
 export function errorsText({ lostRequests, lossesEndMs }: FailureRow): string {

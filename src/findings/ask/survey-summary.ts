@@ -1,6 +1,6 @@
 import { max } from "d3-array";
 import { type FailureSurvey, isInProgress, lacksRuns } from "../../result/ask/failures.ts";
-import { wholeText } from "../../result/number-text.ts";
+import { allDigitsText } from "../../result/number-text.ts";
 import { mergedAssumptions, passAssumptionText } from "../../result/schema/verdict-assumption.ts";
 import { MISSED_ANYWAY, secondsRangeText } from "../../result/text/failure-text.ts";
 import { listText } from "../../result/text/listed.ts";
@@ -98,7 +98,7 @@ export const tagsIn = ({ failures }: MatrixCell, { weakPoints }: SurveySummary):
 
 function scaleTexts({ rows }: FailureSurvey): string[] {
   const k = max(rows, (row) => row.k) ?? 1;
-  return k > 1 ? [`Counts are estimates: at least 1 in ${wholeText(k)} requests was simulated.`] : [];
+  return k > 1 ? [`Counts are estimates: at least 1 in ${allDigitsText(k)} requests was simulated.`] : [];
 }
 
 function termsOf(survey: FailureSurvey): string {

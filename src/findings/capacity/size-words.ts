@@ -1,4 +1,4 @@
-import { wholeText } from "../../result/number-text.ts";
+import { allDigitsText } from "../../result/number-text.ts";
 import { mapWords, type SizeWords, sizeAt, units, withName, wordsOfSize } from "../../result/parts/kinds.ts";
 
 /** The noun for the number at a key of the scenario: "access servers in fra"; undefined if the key is not a count. */
@@ -14,7 +14,7 @@ export function nounAt(path: string, isUndivided = false): Required<SizeWords> |
 
 /** A number from `--set` with a thousands separator: "1,077". */
 export const groupedText = (value: string): string =>
-  /^\d+$/.test(value) ? wholeText(Number(value)) : value;
+  /^\d+$/.test(value) ? allDigitsText(Number(value)) : value;
 
 /** "40 access servers in fra", "1 set", "lines.atlantic.bandwidth 10Gbps" */
 export function partText(path: string, value: string, isUndivided = false): string {

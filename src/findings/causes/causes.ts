@@ -17,8 +17,8 @@ import {
   isOfMessages,
   isWithin,
   isWithinNoise,
+  JOINT_SAVING_SHARE,
   onlySendsFewer,
-  TOGETHER,
   type Tried,
 } from "./tried.ts";
 import { goalsLeft, latenessUnexplained, lossesUnexplained } from "./unexplained.ts";
@@ -55,7 +55,7 @@ export function causes(result: Result): Finding[] {
       (size) =>
         size.isSize &&
         isWithin(size.rerun, rerun) &&
-        savedLike(result, size.at, comparison) > TOGETHER * savedBy(comparison),
+        savedLike(result, size.at, comparison) > JOINT_SAVING_SHARE * savedBy(comparison),
     );
   const spikes = plainSpikes(changes);
   // Requests and messages may each lack another size.

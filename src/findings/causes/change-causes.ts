@@ -3,7 +3,7 @@ import { ownFaultName } from "../../result/json/older-members.ts";
 import { suspectsOf } from "../../result/json/older-reruns.ts";
 import { scenarioList } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
-import { gainWithOtherSeed, isMinor, savedBy, savedLike, weightOf } from "../run/comparison.ts";
+import { gainWithOtherSeed, isMinorImprovement, savedBy, savedLike, weightOf } from "../run/comparison.ts";
 import type { FindingOf } from "../run/finding.ts";
 import { recoveryIn } from "../run/outlasted.ts";
 import { clauseOf, faultList } from "./fault-names.ts";
@@ -48,7 +48,7 @@ function causeOf(result: Result, change: Tried, tried: readonly Tried[]): Cause 
     without: comparison,
     ...namesOf(result, change),
     ...(comparison.measure === "unanswered" &&
-      isMinor(comparison, goals) && {
+      isMinorImprovement(comparison, goals) && {
         recoveredMs: recoveryIn(result, at),
         otherSeed: gainWithOtherSeed(result, at, comparison),
       }),

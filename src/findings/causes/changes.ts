@@ -3,7 +3,7 @@
  * group, and others leave out *parts* of that group.
  */
 import { savedBy } from "../run/comparison.ts";
-import { isSingle, isWithin, SIMILAR_SAVING_SHARE, TOGETHER, type Tried } from "./tried.ts";
+import { isSingle, isWithin, JOINT_SAVING_SHARE, SIMILAR_SAVING_SHARE, type Tried } from "./tried.ts";
 
 /** The changes that explain the impact, followed by the smallest changes that explain the remaining missed budgets. */
 export function explainingChanges(helping: readonly Tried[]): Tried[] {
@@ -43,7 +43,7 @@ function groupsOrParts(changes: readonly Tried[]): Tried[] {
   const savesMoreThanParts = (group: Tried) => {
     const parts = changes.filter((part) => isWithin(part.rerun, group.rerun));
     const savedByParts = parts.reduce((sum, { comparison }) => sum + savedBy(comparison), 0);
-    return parts.length === 0 || savedByParts < TOGETHER * savedBy(group.comparison);
+    return parts.length === 0 || savedByParts < JOINT_SAVING_SHARE * savedBy(group.comparison);
   };
   const kept = changes.filter(savesMoreThanParts);
   return kept.filter((change) => !kept.some((group) => isWithin(change.rerun, group.rerun)));

@@ -2,14 +2,14 @@ import { min, sum } from "d3-array";
 import { REPORTED_MIN, windowsOf } from "../../result/derived/loss-windows.ts";
 import type { Result } from "../../result/result.ts";
 import type { FaultGroup } from "../first-screen/fault-groups.ts";
-import { accountsOf, ownAccount } from "../run/accounts.ts";
+import { ownAccount, rerunAndUnchangedCounts } from "../run/accounts.ts";
 import { hasRetries } from "../run/caveat.ts";
 import { gainWithOtherSeed, savedBy } from "../run/comparison.ts";
 import type { Finding } from "../run/finding.ts";
 import { estimatedImpact } from "../run/impact-at-time.ts";
 import { LEAD_MS, lastingOutageOf } from "../run/outage.ts";
 import { faultName } from "./fault-names.ts";
-import { ENOUGH, stillMissed, TOGETHER, type Tried } from "./tried.ts";
+import { ENOUGH, JOINT_SAVING_SHARE, stillMissed, type Tried } from "./tried.ts";
 
 /** Faults without which as much harm is done. Several may do harm only together, so a single rerun has to leave out all of them. */
 export function harmless(
@@ -58,9 +58,9 @@ function isDownBefore(result: Result, atMs: number): boolean {
 /** Whether a run ends most missing or repeated messages. These may be too few to prove a cause, but they acquit no fault either. */
 function savesFewMessages(result: Result, { at }: Tried): boolean {
   const before = ownAccount(result);
-  const after = accountsOf(result, at)?.after;
+  const after = rerunAndUnchangedCounts(result, at)?.after;
   return (["missing", "twice"] as const).some(
-    (harm) => (after?.[harm]?.value ?? 0) + result.scale.k < TOGETHER * (before[harm]?.value ?? 0),
+    (harm) => (after?.[harm]?.value ?? 0) + result.scale.k < JOINT_SAVING_SHARE * (before[harm]?.value ?? 0),
   );
 }
 

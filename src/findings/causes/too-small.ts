@@ -6,10 +6,17 @@ import type { Result } from "../../result/result.ts";
 import type { Rerun } from "../../result/schema/reruns.ts";
 import { listText } from "../../result/text/listed.ts";
 import type { Sentence } from "../../result/text/message.ts";
-import { type Comparison, harmIn, isMinor, savedBy, savedLike, weightOf } from "../run/comparison.ts";
+import {
+  type Comparison,
+  harmIn,
+  isMinorImprovement,
+  savedBy,
+  savedLike,
+  weightOf,
+} from "../run/comparison.ts";
 import type { FindingOf } from "../run/finding.ts";
 import { isHiddenLimit, shortageText } from "../run/shortage.ts";
-import { isWithin, leavesLittle, SIMILAR_SAVING_SHARE, TOGETHER, type Tried } from "./tried.ts";
+import { isWithin, JOINT_SAVING_SHARE, leavesLittle, SIMILAR_SAVING_SHARE, type Tried } from "./tried.ts";
 
 /**
  * Among sizes that help about equally, the first one is that of the bottleneck. A larger size may spare all requests, whatever caused the load. So
@@ -20,7 +27,7 @@ export function tooSmall(
   all: readonly Tried[],
   changes: readonly Tried[],
 ): FindingOf<"tooSmall">[] {
-  const main = changes.filter(({ comparison, goals }) => !isMinor(comparison, goals));
+  const main = changes.filter(({ comparison, goals }) => !isMinorImprovement(comparison, goals));
   const leftBy = (comparison: Comparison) =>
     harmIn(comparison) - sum(main, ({ at }) => Math.max(0, savedLike(result, at, comparison)));
   const enlargesHiddenLimit = ({ set }: Comparison) =>
@@ -31,7 +38,7 @@ export function tooSmall(
       (enlargesHiddenLimit(comparison) &&
         (goals.length > 0 || savedBy(comparison) > EXPLAINED * harmIn(comparison))) ||
       goals.some((goal) => !changes.some((change) => change.goals.includes(goal))) ||
-      (!isMinor(comparison, goals) && leftBy(comparison) > (1 - EXPLAINED) * harmIn(comparison)),
+      (!isMinorImprovement(comparison, goals) && leftBy(comparison) > (1 - EXPLAINED) * harmIn(comparison)),
   );
   const most = Math.max(...sizes.map(({ comparison }) => savedBy(comparison)));
   const best = sizes.find(({ comparison }) => savedBy(comparison) >= SIMILAR_SAVING_SHARE * most);
@@ -87,6 +94,8 @@ export function besideSizes(
   sizes: readonly FindingOf<"tooSmall">[],
 ): FindingOf<"cause"> {
   const { shortage, without, weight } = cause;
-  const size = sizes.find((one) => isWithin(one.enlarged, without) && one.weight > TOGETHER * weight);
+  const size = sizes.find(
+    (one) => isWithin(one.enlarged, without) && one.weight > JOINT_SAVING_SHARE * weight,
+  );
   return shortage && size ? { ...cause, weight: weight - size.weight } : cause;
 }

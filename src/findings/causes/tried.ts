@@ -1,5 +1,5 @@
 import { sum } from "d3-array";
-import { WINDOW_MS } from "../../result/derived/loss-windows.ts";
+import { LOSS_WINDOW_MS } from "../../result/derived/loss-windows.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import { suspectsOf } from "../../result/json/older-reruns.ts";
 import { textMember } from "../../result/resolved.ts";
@@ -10,14 +10,14 @@ import { budgetOf, figureOfGoal } from "../first-screen/budget-words.ts";
 import type { FaultGroup } from "../first-screen/fault-groups.ts";
 import { faultId } from "../first-screen/fault-words.ts";
 import { requests, windowAt } from "../moments/moment.ts";
-import { type Comparison, isMinor, isRefuted, isUselessWithOtherSeed } from "../run/comparison.ts";
+import { type Comparison, isMinorImprovement, isRefuted, isUselessWithOtherSeed } from "../run/comparison.ts";
 import { areManyRequests } from "../run/count-text.ts";
 
 /** Changes are each enough alone, or harm only together, if leaving out single ones saves less than this share of what leaving out all saves. */
-export const TOGETHER = 0.5;
+export const JOINT_SAVING_SHARE = 0.5;
 
 /** One of several changes is enough alone if leaving out the others saves less than this share of what leaving out all saves. */
-export const ENOUGH = TOGETHER / 2;
+export const ENOUGH = JOINT_SAVING_SHARE / 2;
 
 /** Without a cause that explains all harm, at most this share of it is left. */
 const LEFT = 0.05;
@@ -60,12 +60,12 @@ export function isMetByDefinition(result: Result, goal: Goal, { without, unanswe
     return isLeftOut && sum(Object.values(late)) > 0;
   const saved = unansweredRequests(result).value - sum(Object.values(unanswered));
   const own = ownLosses(result, fault, goal.worst?.atMs ?? 0);
-  if (own > 0 && saved > TOGETHER * own) return false;
+  if (own > 0 && saved > JOINT_SAVING_SHARE * own) return false;
   // The outage that ended last must be one that the rerun lacks.
   const end = windowAt(result, goal.worst?.atMs ?? 0) + 1;
   const last = requests(
     result,
-    [Math.max(0, end - WINDOW_MS / result.series.stepWindowMs), end + 1],
+    [Math.max(0, end - LOSS_WINDOW_MS / result.series.stepWindowMs), end + 1],
     "refused",
     "failed",
   );
@@ -82,7 +82,7 @@ function ownLosses(result: Result, fault: string, untilMs: number): number {
   const isAlone = incidents.every(
     (one) => faultId(result, one) === fault || one.atMs > untilMs || (one.untilMs ?? untilMs) < atMs,
   );
-  return isAlone && lostIn(atMs - 2 * WINDOW_MS, atMs) === 0 ? lostIn(atMs, untilMs) : 0;
+  return isAlone && lostIn(atMs - 2 * LOSS_WINDOW_MS, atMs) === 0 ? lostIn(atMs, untilMs) : 0;
 }
 
 /** Missed goals that a rerun clearly misses, too. If there are any, goals that only the rerun misses are among them. */
@@ -111,7 +111,8 @@ export function isDueToChance(comparison: Comparison): boolean {
 
 /** A small effect shows nothing if another seed lacks it. Slow answers come in bunches, so their count varies far more than that of losses. */
 export const isWithinNoise = ({ comparison, goals }: Tried): boolean =>
-  isMinor(comparison, goals) && (comparison.measure === "slow" || isUselessWithOtherSeed(comparison));
+  isMinorImprovement(comparison, goals) &&
+  (comparison.measure === "slow" || isUselessWithOtherSeed(comparison));
 
 /** Requests fare alike in two runs if one loses at least this part of the share that the other one loses. */
 const SAME_SHARE = 0.8;

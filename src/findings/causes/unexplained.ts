@@ -8,12 +8,12 @@ import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import type { Result } from "../../result/result.ts";
 import { budgetIdOf } from "../first-screen/budget-words.ts";
-import { accountsOf } from "../run/accounts.ts";
+import { rerunAndUnchangedCounts } from "../run/accounts.ts";
 import { savedBy } from "../run/comparison.ts";
 import { areManyRequests } from "../run/count-text.ts";
 import { comparisonOf, type Finding } from "../run/finding.ts";
 import { slowAnswers } from "../run/slow-answers.ts";
-import { isOfMessages, SIMILAR_SAVING_SHARE, TOGETHER, type Tried } from "./tried.ts";
+import { isOfMessages, JOINT_SAVING_SHARE, SIMILAR_SAVING_SHARE, type Tried } from "./tried.ts";
 
 /** Whether a goal is missed that no single cause accounts for. */
 export const goalsLeft = ({ goals = [] }: Result, causes: readonly Finding[]): boolean =>
@@ -41,12 +41,13 @@ export function lossesUnexplained(
     // The rest may be the requests of a burst that was left out.
     const isOpen =
       goalsLeft(result, proven) || proven.every((cause) => "faults" in cause && cause.faults.length > 0);
-    return isCounted && isOpen && saved < TOGETHER * lost.value ? [{ ...found, harm: "rest" }] : [];
+    return isCounted && isOpen && saved < JOINT_SAVING_SHARE * lost.value ? [{ ...found, harm: "rest" }] : [];
   }
   const [slow] = slowAnswers(result);
   if (slow === undefined) return [];
   const isHalvedBy = ({ at }: Tried) =>
-    (accountsOf(result, at)?.after.tooSlow(slow.id)?.value ?? slow.count.value) < TOGETHER * slow.count.value;
+    (rerunAndUnchangedCounts(result, at)?.after.tooSlow(slow.id)?.value ?? slow.count.value) <
+    JOINT_SAVING_SHARE * slow.count.value;
   const explainsSlow = (cause: Finding) =>
     tried.some((run) => run.comparison === comparisonOf(cause) && isHalvedBy(run)) ||
     comparisonOf(cause)?.measure === "slow" ||

@@ -49,7 +49,8 @@ export const figureOfGoal = (result: Result, goal: Goal): string =>
   goal.figure ?? textMember(budgetOf(result, goal) ?? {}, "figure");
 
 /** Whether the goal is the wrong way round, as in a file that demonstrates a failure: at most 50 % answered, or at least 1 s latency. */
-export const isClaim = (result: Result, goal: Goal): boolean => isReversed(figureOfGoal(result, goal), goal);
+export const hasReversedLimit = (result: Result, goal: Goal): boolean =>
+  isReversed(figureOfGoal(result, goal), goal);
 
 /** Whether limits keep a metric from being good. @param name the budget's `figure` */
 export function isReversed(name: string, { max, min }: Pick<Goal, "max" | "min">): boolean {

@@ -1,5 +1,5 @@
 import { greatest, range, sum } from "d3-array";
-import { WINDOW_MS, windowsOf } from "../../result/derived/loss-windows.ts";
+import { LOSS_WINDOW_MS, windowsOf } from "../../result/derived/loss-windows.ts";
 import type { Spell } from "../../result/derived/spells.ts";
 import { countText } from "../../result/number-text.ts";
 import type { Result, Step } from "../../result/result.ts";
@@ -16,7 +16,7 @@ import { countWithDigits } from "../../result/text/people-text.ts";
 import { perSecond } from "../run/count-text.ts";
 
 /** Lengths of the periods that are compared [ms]. */
-const PERIODS_MS = [WINDOW_MS, 5000, 2000, 1000];
+const PERIODS_MS = [LOSS_WINDOW_MS, 5000, 2000, 1000];
 /** Random arrivals can make the busiest of many periods this many standard deviations too high. */
 const DEVIATIONS = 4;
 /** Counts that are certain to this share are equally exact, so that the peak of heavy traffic is its busiest second. */

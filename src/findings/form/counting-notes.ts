@@ -10,7 +10,7 @@ import { hasPackets, stepsOf, stepsOfBudget } from "../../result/steps.ts";
 import { budgetIdOf, budgetOf, countsCopies, figureOfGoal } from "../first-screen/budget-words.ts";
 import { hasClosedClients } from "../run/closed-clients.ts";
 import { areManyRequests } from "../run/count-text.ts";
-import { isBeyond, slowAnswers } from "../run/slow-answers.ts";
+import { isBeyondItsLimit, slowAnswers } from "../run/slow-answers.ts";
 import { present } from "./cells.ts";
 import { note } from "./note-codes.ts";
 
@@ -40,11 +40,11 @@ const RULES: Readonly<Record<string, Rule>> = {
     const slow = slowAnswers(result).find(({ id }) => id === budgetIdOf(goal));
     const hasLosses = areManyRequests(result, unansweredRequests(result, step));
     return [
-      isBeyond(goal) &&
+      isBeyondItsLimit(goal) &&
         !errorsNote(goal) &&
         (slow?.isTippedByLosses ?? goal.inTime !== undefined) &&
         "errors count as too slow",
-      !isBeyond(goal) && !errorsNote(goal) && hasLosses && !countsUnanswered(goal) && ONLY_ANSWERS,
+      !isBeyondItsLimit(goal) && !errorsNote(goal) && hasLosses && !countsUnanswered(goal) && ONLY_ANSWERS,
       slow !== undefined &&
         hasClosedClients(result, step) &&
         "these clients wait for each response before they send again, so real users would see more slow responses",

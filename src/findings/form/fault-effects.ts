@@ -23,7 +23,7 @@ import type { FaultGroup } from "../first-screen/fault-groups.ts";
 import { incidentsOf } from "../first-screen/fault-groups.ts";
 import { partLabel, regionOfOnlySet } from "../first-screen/words.ts";
 import { newWorkText } from "../moments/events.ts";
-import { count, inNumber } from "../run/count-text.ts";
+import { count, singularOrPlural } from "../run/count-text.ts";
 import { type Observation, observedDuring } from "../run/impact-at-time.ts";
 import { countIn, lasting } from "./cells.ts";
 import { observedText, periodText } from "./fault-impacts.ts";
@@ -150,7 +150,7 @@ function reconciliation(result: Result, fault: FaultGroup): Effect[] {
     // Reconciliation also writes records that were only late.
     if (recovered.value === 0 || recovered.value > sumAt(result, "books", part, "lost").value) return [];
     const messages = hasPackets(result) ? queueMessagesText(part) : "messages";
-    const text = msg`a reconciliation job recovers ${countIn(result, recovered)} lost ${inNumber(recovered, [messages])}`;
+    const text = msg`a reconciliation job recovers ${countIn(result, recovered)} lost ${singularOrPlural(recovered, [messages])}`;
     return [{ event: "repair", text }];
   });
 }

@@ -1,4 +1,4 @@
-import { SLOW_MS, WINDOW_MS } from "../../result/derived/loss-windows.ts";
+import { LOSS_WINDOW_MS, SLOW_MS } from "../../result/derived/loss-windows.ts";
 import type { Result, Step } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { listText } from "../../result/text/listed.ts";
@@ -7,7 +7,7 @@ import { typeName } from "../../result/text/type-name.ts";
 import type { FaultGroup } from "../first-screen/fault-groups.ts";
 import { cameBack } from "../first-screen/left-out.ts";
 import { partLabel, requestNoun } from "../first-screen/words.ts";
-import { inNumber, lateWords } from "../run/count-text.ts";
+import { lateWords, singularOrPlural } from "../run/count-text.ts";
 import type { Observation } from "../run/impact-at-time.ts";
 import { countIn, lasting } from "./cells.ts";
 
@@ -29,20 +29,20 @@ export function observedLabel(result: Result, { kind, of, count, parts }: Observ
   const types = names.length >= TYPES_MAX || names.includes("") ? [] : msg`${{ name: listText(names) }} `;
   switch (kind) {
     case "unanswered":
-      return msg`${inNumber(count, ["errors"])}${of === undefined ? [] : msg` in ${requestNoun(result, of as Step)}`}`;
+      return msg`${singularOrPlural(count, ["errors"])}${of === undefined ? [] : msg` in ${requestNoun(result, of as Step)}`}`;
     case "slow":
       return msg`${types}responses slower than ${lasting(constant(SLOW_MS))}`;
     case "degraded": {
       // Only the totals of a run tell these apart.
       const hasPostponed = parts.some((part) => cameBack(result, part.of as Step).value > 0);
-      return msg`${types}${inNumber(count, ["responses"])} degraded${hasPostponed ? " or postponed" : ""}`;
+      return msg`${types}${singularOrPlural(count, ["responses"])} degraded${hasPostponed ? " or postponed" : ""}`;
     }
     case "unseen":
       return [UNSEEN_LABEL];
     case "late":
       return msg`${messagesOf(result, of ?? "")} ${lateWords(result)}`;
     case "stale":
-      return msg`${inNumber(count, ["reads"])} got data over ${lasting(constant(OLD_MS))} old`;
+      return msg`${singularOrPlural(count, ["reads"])} got data over ${lasting(constant(OLD_MS))} old`;
   }
 }
 
@@ -66,14 +66,15 @@ export function observedText(result: Result, observation: Observation): Sentence
 export const beforeText = (result: Result, { before }: Observation): Sentence =>
   before === undefined
     ? []
-    : msg` (already ${countIn(result, before)} in the ${lasting(constant(WINDOW_MS))} before)`;
+    : msg` (already ${countIn(result, before)} in the ${lasting(constant(LOSS_WINDOW_MS))} before)`;
 
 /** "during the fault", "during and after the fault", "during faults 2 and 3" */
 export function duringText({ ongoing, faults, toMs }: Observation, all: readonly FaultGroup[]): Sentence {
   const own = faults.map(({ places }) => 1 + all.findIndex((fault) => fault.places[0] === places[0]));
   const numbers = [...ongoing, ...own].map(String);
   const isOutlasted =
-    ongoing.length === 0 && faults.every(({ untilMs }) => untilMs !== null && toMs > untilMs + WINDOW_MS);
+    ongoing.length === 0 &&
+    faults.every(({ untilMs }) => untilMs !== null && toMs > untilMs + LOSS_WINDOW_MS);
   const which = numbers.length === 1 ? "the fault" : msg`faults ${{ name: listText(numbers) }}`;
   return msg`during ${isOutlasted ? "and after " : ""}${which}`;
 }

@@ -26,7 +26,7 @@ import { partLabel, requestNoun } from "../first-screen/words.ts";
 import { judgementOf } from "../judgement.ts";
 import { sumOf } from "../run/accounts.ts";
 import { hasRetriesByUsers } from "../run/caveat.ts";
-import { inNumber } from "../run/count-text.ts";
+import { singularOrPlural } from "../run/count-text.ts";
 import { mainObservationsOf } from "../run/impact-at-time.ts";
 import { slowAnswers } from "../run/slow-answers.ts";
 import { lossWords, userFacingQueues } from "../undelivered.ts";
@@ -52,7 +52,7 @@ export function harmsOf(result: Result): Harm[] {
     kind: "unanswered",
     count: errors,
     of,
-    what: inNumber(errors, ["errors"]),
+    what: singularOrPlural(errors, ["errors"]),
   };
   const all = [
     lost,

@@ -1,7 +1,7 @@
 import { groups, sort } from "d3-array";
 import { hasOwner, segmentsOf, withoutPlace } from "../../result/component-id.ts";
 import { countsUnanswered } from "../../result/figures/metric-notes.ts";
-import { countText, durationText, percentText, wholeText } from "../../result/number-text.ts";
+import { allDigitsText, countText, durationText, percentText } from "../../result/number-text.ts";
 import { PART_KINDS } from "../../result/parts/kinds.ts";
 import { FULL, partLoads } from "../../result/parts/part-loads.ts";
 import { componentOf } from "../../result/parts/utilisation.ts";
@@ -216,7 +216,7 @@ function fullName(result: Result, { family, parts: [part = "", ...others], of, r
 
 function noConnectionRow(result: Result, { part, share }: NonNullable<MissPeriod["noConnection"]>): MissRow {
   const limit = scenarioValue(result, "services", withoutPlace(part), "maxConnections");
-  const detail = `at its limit of ${wholeText(Number(limit))} connections; ${percent(share)} of calls got no connection`;
+  const detail = `at its limit of ${allDigitsText(Number(limit))} connections; ${percent(share)} of calls got no connection`;
   return { kind: "full", what: partLabel(result, part), detail };
 }
 

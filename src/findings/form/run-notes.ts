@@ -1,6 +1,6 @@
 import { ROUGH_BELOW, ROUGH_MARK } from "../../result/derived/significance.ts";
 import type { Caveat } from "../../result/figures/figure.ts";
-import { wholeText } from "../../result/number-text.ts";
+import { allDigitsText } from "../../result/number-text.ts";
 import { conditionsOf } from "../../result/parts/needs.ts";
 import { defaultLimits, keysSentence, needsTold, whenSlowedText } from "../../result/parts/needs-text.ts";
 import { scenarioValue } from "../../result/resolved.ts";
@@ -12,7 +12,7 @@ import { listText } from "../../result/text/listed.ts";
 import { msg } from "../../result/text/message.ts";
 import { isNumberedSeed, seedName } from "../../result/text/seed-text.ts";
 import { aloneMetricText } from "../first-screen/alone-text.ts";
-import { figureOfGoal, isClaim } from "../first-screen/budget-words.ts";
+import { figureOfGoal, hasReversedLimit } from "../first-screen/budget-words.ts";
 import { provisionalGoals } from "../first-screen/next-question.ts";
 import { isTooCoarse, judgementOf } from "../judgement.ts";
 import { caveatsOf } from "../run/caveat.ts";
@@ -70,7 +70,7 @@ function goalNotes(result: Result, goal: Goal): Note[] {
       note("one-kind", msg`met for its request types together, but ${aloneMetricText(result, goal)}`, [id]),
     ...assumes.map((one) => isKept === true && note("assumption", passAssumptionText(one), [id])),
     missedIn && note("seeds", `missed in ${missedIn.runs} of ${missedIn.of} runs with different seeds`, [id]),
-    isClaim(result, goal) &&
+    hasReversedLimit(result, goal) &&
       note("expected", "expects a failure, so “met” means that the failure happened", [id]),
   ]);
 }
@@ -138,7 +138,7 @@ function assumptionNotes(result: Result): Note[] {
     k > 1 &&
       note(
         "scale",
-        `counts are estimates: 1 in ${wholeText(k)} requests was simulated. Counts marked ${ROUGH_MARK} come from fewer than ${ROUGH_BELOW} simulated requests, and may be several times too high or too low`,
+        `counts are estimates: 1 in ${allDigitsText(k)} requests was simulated. Counts marked ${ROUGH_MARK} come from fewer than ${ROUGH_BELOW} simulated requests, and may be several times too high or too low`,
       ),
   ]);
 }

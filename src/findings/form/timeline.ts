@@ -1,5 +1,5 @@
 import { sort } from "d3-array";
-import { WINDOW_MS } from "../../result/derived/loss-windows.ts";
+import { LOSS_WINDOW_MS } from "../../result/derived/loss-windows.ts";
 import { outagesOf } from "../../result/derived/outages.ts";
 import { countText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
@@ -157,7 +157,8 @@ function outlastedEntries(result: Result, moments: readonly Moment[]): Entry[] {
   return moments.flatMap(({ event, at, until }): Entry[] => {
     if (until === undefined || until.value <= at.value) return [];
     const since = mergedSpans(outages.filter(({ fromMs }) => at.value <= fromMs + LEAD_MS));
-    if (!since.some(({ fromMs, toMs }) => fromMs < until.value && until.value + WINDOW_MS < toMs)) return [];
+    if (!since.some(({ fromMs, toMs }) => fromMs < until.value && until.value + LOSS_WINDOW_MS < toMs))
+      return [];
     const text = msg`the ${EVENT_LABELS[event].toLowerCase()} that began at ${at} ends, but the outage continues`;
     return [{ event: "over", atMs: until.value, at: withTimeText(result, until), text }];
   });

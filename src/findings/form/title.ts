@@ -4,11 +4,17 @@ import type { BudgetFigureName } from "../../result/figures/budget-figures.ts";
 import type { Goal, Result, Step } from "../../result/result.ts";
 import { capitaliseSentence, msg, type Sentence, sumAt } from "../../result/text/message.ts";
 import { numberWord } from "../../result/text/people-text.ts";
-import { budgetOf, countsUnseen, figureOfGoal, isClaim, stepsOfGoal } from "../first-screen/budget-words.ts";
+import {
+  budgetOf,
+  countsUnseen,
+  figureOfGoal,
+  hasReversedLimit,
+  stepsOfGoal,
+} from "../first-screen/budget-words.ts";
 import { faultGroupsOf } from "../first-screen/fault-groups.ts";
 import { judgementOf } from "../judgement.ts";
 import { sumOf } from "../run/accounts.ts";
-import { inNumber, kinds, NAMED_MAX } from "../run/count-text.ts";
+import { kinds, NAMED_MAX, singularOrPlural } from "../run/count-text.ts";
 import { SLOW_WEIGHT } from "../run/slow-answers.ts";
 import { countIn, quotedList } from "./cells.ts";
 import { type Harm, harmCount, harmsOf } from "./impact.ts";
@@ -75,7 +81,7 @@ const COUNTED: Partial<Record<string, readonly Harm["kind"][]>> = {
 /** Whether a goal counts a harm: by its metric, and by its requests, queue or item. */
 function isCounted(result: Result, goal: Goal, { kind, about = [] }: Harm): boolean {
   const { answers, of, queue, book } = budgetOf(result, goal) ?? {};
-  if (isClaim(result, goal) || !COUNTED[figureOfGoal(result, goal)]?.includes(kind)) return false;
+  if (hasReversedLimit(result, goal) || !COUNTED[figureOfGoal(result, goal)]?.includes(kind)) return false;
   if (kind === "unseen") return countsUnseen(result, goal);
   if (kind === "reduced") return answers === "full";
   const covered: readonly unknown[] = [...stepsOfGoal(result, goal), of, queue, book];
@@ -108,7 +114,7 @@ function unansweredOf(result: Result, goals: readonly Goal[], all: Harm): Harm |
     kind: all.kind,
     count,
     of: sumOf((step) => sumAt(result, "totals", step, "offered"), steps),
-    what: msg`${inNumber(count, ["errors"])} in ${kinds(result, steps)}`,
+    what: msg`${singularOrPlural(count, ["errors"])} in ${kinds(result, steps)}`,
   };
 }
 

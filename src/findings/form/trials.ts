@@ -9,7 +9,7 @@ import type { Evidence, TriedChange } from "../../result/schema/trials.ts";
 import { capitalised } from "../../result/text/message.ts";
 import { clauseOf, faultName } from "../causes/fault-names.ts";
 import { faultGroupsOf } from "../first-screen/fault-groups.ts";
-import { type Account, accountAt, accountOfCure, accountsOf } from "../run/accounts.ts";
+import { type Account, accountAt, accountOfCure, rerunAndUnchangedCounts } from "../run/accounts.ts";
 import { compareRerun } from "../run/comparison.ts";
 import { comparisonOf, type Finding, type FindingOf } from "../run/finding.ts";
 
@@ -130,7 +130,7 @@ function rerunTrial(
   const ids = [...all.flatMap((other, i) => (comparisonOf(other) === main ? letter(i) : [])), id];
   const noun = finding.kind === "harmless" ? "suspect" : "cause";
   const column = { id, kind: finding.kind, title: `without ${noun} ${ids.join("+")}`, set, k, isDetail };
-  const account = { ...accountAt(result, ["reruns", at], k), ...accountsOf(result, at)?.after };
+  const account = { ...accountAt(result, ["reruns", at], k), ...rerunAndUnchangedCounts(result, at)?.after };
   const label = `${capitalised(noun)} ${id}`;
   return [{ kind: "rerun", finding, record, column, label, account, evidence }];
 }

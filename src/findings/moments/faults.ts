@@ -25,7 +25,7 @@ import {
 import { roundedCountText } from "../../result/text/people-text.ts";
 import { faultGroupsOf, groupStatement, incidentsOf } from "../first-screen/fault-groups.ts";
 import { approximateCountIn, countIn } from "../form/cells.ts";
-import { inNumber } from "../run/count-text.ts";
+import { singularOrPlural } from "../run/count-text.ts";
 import { endOfFault } from "../run/impact-at-time.ts";
 import { eventAt, type Moment, moment } from "./moment.ts";
 
@@ -140,7 +140,9 @@ function harmOf(result: Result, places: readonly number[]): Sentence[] {
     ...(needed.value / k >= REPORTED_MIN
       ? [msg`${share} ${countIn(result, needed, countText)} ${noun} that needed ${needs} succeeded`]
       : requests.value > 0
-        ? [msg`calls of ${countIn(result, requests, countText)} ${inNumber(requests, ["requests"])} failed`]
+        ? [
+            msg`calls of ${countIn(result, requests, countText)} ${singularOrPlural(requests, ["requests"])} failed`,
+          ]
         : []),
     ...countedText(sum("blast", "inside", "later"), "requests were told to try later"),
     ...countedText(

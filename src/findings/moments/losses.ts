@@ -1,5 +1,5 @@
 import { range, sum } from "d3-array";
-import { REPORTED_MIN, WINDOW_MS } from "../../result/derived/loss-windows.ts";
+import { LOSS_WINDOW_MS, REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
 import { continues, type ErrorPeriod } from "../../result/derived/outages.ts";
 import { type Spell, spellsWhere, sumIn, trimmed } from "../../result/derived/spells.ts";
@@ -23,7 +23,9 @@ export function errorStarts(
     const { fromMs, toMs, spell, steps, share, isOpenEnded } = period;
     // A request may begin some seconds before the fault or the overload that it meets.
     const marksStart = ({ atMs, role }: Moment) =>
-      role !== "saved" && atMs >= fromMs - WINDOW_MS && atMs <= fromMs + (role === "hand" ? 0 : WINDOW_MS);
+      role !== "saved" &&
+      atMs >= fromMs - LOSS_WINDOW_MS &&
+      atMs <= fromMs + (role === "hand" ? 0 : LOSS_WINDOW_MS);
     const isChange = periods.some((earlier) => continues(period, earlier));
     if (!isChange && others.some(marksStart)) return [];
     const { at, until } = timesOf(result, spell);
@@ -67,5 +69,5 @@ function stalledSpells({ series, scale }: Result, steps: readonly Step[]): Spell
   return spellsWhere(isStalled)
     .filter((spell) => sumIn(offered, spell) >= REPORTED_MIN * scale.k)
     .map((spell) => trimmed(offered, spell))
-    .filter(([from, to]) => (to - from) * series.stepWindowMs >= WINDOW_MS);
+    .filter(([from, to]) => (to - from) * series.stepWindowMs >= LOSS_WINDOW_MS);
 }

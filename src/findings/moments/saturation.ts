@@ -1,6 +1,6 @@
 import { greatest, groups, max, range, sort } from "d3-array";
 import { callEnds, isCallTo, placeIn, withoutPlace } from "../../result/component-id.ts";
-import { WINDOW_MS } from "../../result/derived/loss-windows.ts";
+import { LOSS_WINDOW_MS } from "../../result/derived/loss-windows.ts";
 import { type Spell, spellsWhere } from "../../result/derived/spells.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import {
@@ -50,9 +50,9 @@ export function saturationMoments(result: Result, periods: readonly Span[]): Mom
   );
   const all = sort(overloadsOf(result, loads, periods), ({ spell }) => spell[0]);
   // A short pause does not end an outage.
-  const ends = mergedSpans(periods.map(({ fromMs, toMs }) => ({ fromMs: fromMs - WINDOW_MS, toMs }))).map(
-    ({ toMs }) => toMs,
-  );
+  const ends = mergedSpans(
+    periods.map(({ fromMs, toMs }) => ({ fromMs: fromMs - LOSS_WINDOW_MS, toMs })),
+  ).map(({ toMs }) => toMs);
   const byPeriod = groups(all, ({ spell }) => ends.find((endMs) => spanOf(result, spell).fromMs < endMs));
   return byPeriod.flatMap(([, some]) => {
     const main = some.find(({ load }) => load.name === bottlenecks[0]);

@@ -2,8 +2,8 @@ import { greatest, groups } from "d3-array";
 import { callEnds } from "../../result/component-id.ts";
 import {
   busyWindows,
+  LOSS_WINDOW_MS,
   REPORTED_MIN,
-  WINDOW_MS,
   type Window,
   windowsOf,
 } from "../../result/derived/loss-windows.ts";
@@ -155,7 +155,7 @@ export function retries(result: Result, windows: readonly Window[]): Moment[] {
   const at = sinceFault(
     result,
     startOf(result, "stepWindowMs", (busy[calm + 1] ?? first).span[0]),
-    WINDOW_MS,
+    LOSS_WINDOW_MS,
   );
   return [moment(result, at, "retries", ["clients retry"], many)];
 }

@@ -121,7 +121,10 @@ export const accountOfCure = (result: Result, at: number): Account =>
   });
 
 /** The counts of a rerun at the run's own scale, and those of the unchanged run at the rerun's scale. Undefined if the latter is missing. */
-export function accountsOf(result: Result, at: number): { after: Account; unchanged: Account } | undefined {
+export function rerunAndUnchangedCounts(
+  result: Result,
+  at: number,
+): { after: Account; unchanged: Account } | undefined {
   const { reruns = [] } = result;
   const { k = result.scale.k } = reruns[at] ?? {};
   const account = accountAt(result, ["reruns", at], k);

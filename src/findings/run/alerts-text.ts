@@ -1,6 +1,6 @@
 import { groups } from "d3-array";
 import { type AlertAnswer, type AlertsAnswer, dependsOnScrapes } from "../../result/ask/alerts.ts";
-import { durationText, percentText, wholeText } from "../../result/number-text.ts";
+import { allDigitsText, durationText, percentText } from "../../result/number-text.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
 import { listText } from "../../result/text/listed.ts";
 import { alertRows } from "../ask/alert-lines.ts";
@@ -51,7 +51,7 @@ export function alertsTexts({ answer, fault, behind, quietLoad, unjudged }: Aler
     `${countText(rules, fires, byScrapes)} ${trouble}.`,
     total === 0
       ? "No requests fail or are refused."
-      : `The run has ${wholeText(total)} ${total === 1 ? "error" : "errors"} (requests that fail or are refused).`,
+      : `The run has ${allDigitsText(total)} ${total === 1 ? "error" : "errors"} (requests that fail or are refused).`,
     ...rows.map((rule) => rowText(rule, total)),
     ...listed(
       "These alerts fire later",

@@ -10,9 +10,9 @@ import {
   type Account,
   accountAt,
   accountOfCure,
-  accountsOf,
   ownAccount,
   type Path,
+  rerunAndUnchangedCounts,
   sumOf,
 } from "./accounts.ts";
 import { type Change, RunPair, WORTH_SAYING, type Worse, worseOf } from "./run-pair.ts";
@@ -64,7 +64,7 @@ export interface Comparison extends Change {
 /** Compares the run with the one at this index in `reruns`. */
 export function compareRerun(result: Result, at: number): Comparison | undefined {
   const { set = [], missed = [], closeGoals = [], others = [] } = result.reruns?.[at] ?? {};
-  const accounts = set.length === 0 ? undefined : accountsOf(result, at);
+  const accounts = set.length === 0 ? undefined : rerunAndUnchangedCounts(result, at);
   if (accounts === undefined) return undefined;
   const comparison = {
     ...compare(result, accounts.after, set),
@@ -90,7 +90,7 @@ export function gainWithOtherSeed(result: Result, at: number, like: Comparison):
 
 /** What the rerun at this index saves, counted as in another comparison. */
 export function savedLike(result: Result, at: number, like: Comparison): number {
-  const { after } = accountsOf(result, at) ?? {};
+  const { after } = rerunAndUnchangedCounts(result, at) ?? {};
   return after === undefined ? 0 : savedBy({ ...like, after: countLike(result, after, like) });
 }
 
@@ -375,7 +375,7 @@ export const isUselessWithOtherSeed = ({ doubt, ...own }: Comparison): boolean =
 export const MINOR = 1 / 4;
 
 /** Whether a change meets no goal, and leaves most of the harm, and of the unanswered requests of every kind. */
-export const isMinor = (comparison: Comparison, goals: readonly string[]): boolean =>
+export const isMinorImprovement = (comparison: Comparison, goals: readonly string[]): boolean =>
   goals.length === 0 &&
   comparison.measure !== "answered" &&
   !comparison.isMainForOneKind &&

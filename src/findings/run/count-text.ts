@@ -1,5 +1,5 @@
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
-import { countText, wholeText } from "../../result/number-text.ts";
+import { allDigitsText, countText } from "../../result/number-text.ts";
 import type { Result, Step } from "../../result/result.ts";
 import { hasPackets, usedSteps } from "../../result/steps.ts";
 import { msg, type Sentence, type SourcedNumber, sumAt, withText } from "../../result/text/message.ts";
@@ -32,7 +32,7 @@ export const lateWords = (result: Result): string =>
     : "late";
 
 /** A noun in the plural, or in the singular after "1". */
-export function inNumber({ value }: SourcedNumber, noun: Sentence): Sentence {
+export function singularOrPlural({ value }: SourcedNumber, noun: Sentence): Sentence {
   const last = noun.at(-1);
   return roundedCountText(value) === "1" && typeof last === "string" && last.endsWith("s")
     ? [...noun.slice(0, -1), last.slice(0, -1)]
@@ -51,7 +51,7 @@ interface Part {
 function exactPartOf({ count, of }: Part): Sentence {
   const digits = [2, 3].find((n) => countWithDigits(count.value, n) !== countWithDigits(of.value, n));
   const text = (value: number) =>
-    digits === undefined ? wholeText(Math.round(value)) : countWithDigits(value, digits);
+    digits === undefined ? allDigitsText(Math.round(value)) : countWithDigits(value, digits);
   return msg`${withText(count, text)} of ${withText(of, text)}`;
 }
 

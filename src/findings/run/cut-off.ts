@@ -4,7 +4,7 @@ import { max, sum } from "d3-array";
 import { withoutPlace } from "../../result/component-id.ts";
 import { endMsOf } from "../../result/derived/end-of-fault.ts";
 import { lastPartWindow } from "../../result/derived/last-window.ts";
-import { REPORTED_MIN, WINDOW_MS } from "../../result/derived/loss-windows.ts";
+import { LOSS_WINDOW_MS, REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { lostIn } from "../../result/derived/unanswered.ts";
 import { durationText } from "../../result/number-text.ts";
 import { metricsOfRow, utilisationRows } from "../../result/parts/utilisation.ts";
@@ -44,7 +44,7 @@ const isLosing = ({ harm }: Incident): boolean => harm?.kind === "unanswered";
 function lateFault(result: Result): Sentence | undefined {
   const { incidents = [], clock } = result;
   // A fault that lasts for most of a short run needs no warning.
-  const lastMs = Math.max(clock.toMs - WINDOW_MS, (clock.fromMs + clock.toMs) / 2);
+  const lastMs = Math.max(clock.toMs - LOSS_WINDOW_MS, (clock.fromMs + clock.toMs) / 2);
   const place = incidents.findIndex(
     (fault) =>
       fault.atMs > clock.toMs - SOON_MS &&

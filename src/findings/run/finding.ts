@@ -1,6 +1,6 @@
 import type { Cure } from "../../result/schema/fixes.ts";
 import type { Sentence, SourcedNumber } from "../../result/text/message.ts";
-import { type Comparison, isMinor } from "./comparison.ts";
+import { type Comparison, isMinorImprovement } from "./comparison.ts";
 
 /** The questions that findings answer: why it went wrong, and what would help. */
 export type Question = "why" | "help";
@@ -103,7 +103,7 @@ export type FindingOf<Kind extends Finding["kind"]> = Extract<Finding, { readonl
 
 /** A cause of few losses is not minor if it keeps the system from recovering, or does most of the harm with another seed. */
 export const isMinorCause = ({ without, goals, recoveredMs, otherSeed }: FindingOf<"cause">): boolean =>
-  isMinor(without, goals) && recoveredMs === undefined && otherSeed === undefined;
+  isMinorImprovement(without, goals) && recoveredMs === undefined && otherSeed === undefined;
 
 /** The two runs behind a cause or a remedy. */
 export function comparisonOf(finding: Finding): Comparison | undefined {

@@ -1,6 +1,6 @@
 import { groups, max, sort } from "d3-array";
 import { olderFaultPeriods } from "../../result/derived/fault-periods.ts";
-import { REPORTED_MIN, WINDOW_MS } from "../../result/derived/loss-windows.ts";
+import { LOSS_WINDOW_MS, REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import { oncePer } from "../../result/once-per.ts";
 import type { FaultHarm, FaultPeriod, ObservedCount, Result } from "../../result/result.ts";
@@ -83,7 +83,7 @@ export const observationsOf = oncePer((result: Result): readonly Observation[] =
         ongoing: all.flatMap((fault, i) => (isOngoing(fault) ? i + 1 : [])),
         of: of !== "" && parts.every((part) => part.of === of) ? of : undefined,
         ...(kind === "slow" && { mostOverMs }),
-        ...((before.value * (toMs - fromMs)) / WINDOW_MS >= SHARE_MIN * count.value && { before }),
+        ...((before.value * (toMs - fromMs)) / LOSS_WINDOW_MS >= SHARE_MIN * count.value && { before }),
       };
     },
   );

@@ -1,5 +1,5 @@
 import { greatest } from "d3-array";
-import { RECOVERY_MS, WINDOW_MS } from "../../result/derived/loss-windows.ts";
+import { LOSS_WINDOW_MS, RECOVERY_MS } from "../../result/derived/loss-windows.ts";
 import { scenarioList } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";
@@ -13,7 +13,7 @@ export function isOutlasted(result: Result, sinceMs: number, overMs: number): bo
   return (
     beganMs !== undefined &&
     sinceMs <= beganMs + LEAD_MS &&
-    beganMs <= overMs + WINDOW_MS &&
+    beganMs <= overMs + LOSS_WINDOW_MS &&
     overMs + RECOVERY_MS <= result.clock.toMs
   );
 }

@@ -1,7 +1,7 @@
 import { mean, sum } from "d3-array";
 import { lastPartWindow } from "../../result/derived/last-window.ts";
 import { isOnlyCatchingUp } from "../../result/parts/draining.ts";
-import { CROWDED } from "../../result/parts/headroom.ts";
+import { UTILISATION_CROWDED } from "../../result/parts/headroom.ts";
 import { FULL, partLoads } from "../../result/parts/part-loads.ts";
 import { consumerSkew } from "../../result/parts/queue-utilisation.ts";
 import { LAST_WINDOWS, stuckQueues } from "../../result/parts/stuck-queues.ts";
@@ -95,4 +95,4 @@ function busyConsumers(result: Result, last: number): Sentence | undefined {
 const lastWindowsOf = (values: Values | undefined, last: number): Values =>
   values?.slice(0, last + 1).slice(-LAST_WINDOWS) ?? [];
 
-const isCrowded = (shares: Values): boolean => shares.every((share) => (share ?? 0) > CROWDED);
+const isCrowded = (shares: Values): boolean => shares.every((share) => (share ?? 0) > UTILISATION_CROWDED);

@@ -1,7 +1,7 @@
 import { least } from "d3-array";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
-import { wholeText } from "../../result/number-text.ts";
+import { allDigitsText } from "../../result/number-text.ts";
 import { overridesAt } from "../../result/override-path.ts";
 import { scenarioList, scenarioValue, shardsIn } from "../../result/resolved.ts";
 import type { Result, Step } from "../../result/result.ts";
@@ -39,7 +39,7 @@ export const smallerStockText = (result: Result, all: readonly string[]): Senten
     const now = Number(rows) * Number(each);
     const before = own("count") * own("stock");
     if (!(now < before)) return [];
-    const [is, was] = [now, before].map((units) => withText(constant(units), wholeText));
+    const [is, was] = [now, before].map((units) => withText(constant(units), allDigitsText));
     return [
       msg`the stock does not divide evenly among the rows, so this run has only ${is ?? ""} of the ${was ?? ""} ${{ name: item }}`,
     ];

@@ -27,7 +27,7 @@ export function lossWeight(result: Result): number {
 }
 
 /** A run with few requests may leave a goal undecided, however far its figure is from the limit. */
-export const isBeyond = ({ isKept, value, min, max }: Goal): boolean =>
+export const isBeyondItsLimit = ({ isKept, value, min, max }: Goal): boolean =>
   isKept === false ||
   (isKept === null && value !== null && (value > (max ?? value) || value < (min ?? value)));
 
@@ -35,7 +35,7 @@ export const isBeyond = ({ isKept, value, min, max }: Goal): boolean =>
 export function slowAnswers(result: Result): SlowAnswers[] {
   const all = latencyLimits(result).flatMap((limit): SlowAnswers[] => {
     const { id, step, count } = limit;
-    const goal = result.goals?.find((one) => isBeyond(one) && budgetIdOf(one) === id);
+    const goal = result.goals?.find((one) => isBeyondItsLimit(one) && budgetIdOf(one) === id);
     if (goal === undefined || count.value === 0) return [];
     const of = sumAt(result, "totals", step, "answered", "*");
     // A few slow answers do not explain a goal that unanswered requests have missed.

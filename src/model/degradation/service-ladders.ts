@@ -1,5 +1,5 @@
 import { memberId } from "../../result/component-id.ts";
-import { serversIn } from "../../scenario/places/service-places.ts";
+import { serversPerShard } from "../../scenario/places/service-places.ts";
 import { planOfRung, type RungPlan } from "../../scenario/rungs.ts";
 import { isInCells } from "../../scenario/services/shards.ts";
 import type { FaultSchedule } from "../base/fault-schedule.ts";
@@ -29,7 +29,7 @@ export class ServiceLadders {
     const ownersOf = ({ isAtEdge, parts }: RungPlan): (number | undefined)[] => {
       const service = scenario.services?.[parts[0]?.service ?? ""];
       if (service === undefined) return isAtEdge ? [undefined] : [];
-      return serversIn(scenario, region, service).flatMap((servers, shard) =>
+      return serversPerShard(scenario, region, service).flatMap((servers, shard) =>
         servers === 0 ? [] : [isInCells(service) ? shard : undefined],
       );
     };

@@ -1,7 +1,7 @@
 import { max, range, sum } from "d3-array";
 import { isOfDatabase } from "../../result/service-key.ts";
 import { reachOfSteps } from "../../scenario/failures/reach.ts";
-import { serversIn } from "../../scenario/places/service-places.ts";
+import { serversPerShard } from "../../scenario/places/service-places.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { NO_LIMIT } from "../../scenario/units/unit.ts";
 import type { RegionIndex } from "../base/numbers.ts";
@@ -50,7 +50,7 @@ function startMsOf(scenario: Scenario, region: RegionIndex): number {
     ([name, service]) =>
       !isOfDatabase(service) &&
       reaches.some(({ needs }) => needs.has(name)) &&
-      sum(serversIn(scenario, region, service)) > 0,
+      sum(serversPerShard(scenario, region, service)) > 0,
   );
   return max(needed, ([, { start }]) => start.takes + (start.spread ?? 0)) ?? 0;
 }

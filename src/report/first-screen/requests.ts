@@ -4,7 +4,7 @@ import { degradedShare } from "../../findings/first-screen/left-out.ts";
 import { requestNoun } from "../../findings/first-screen/words.ts";
 import { countIn, percent } from "../../findings/form/cells.ts";
 import { errorCountsOf, errorRates, errorsIn } from "../../result/derived/error-rate.ts";
-import { WINDOW_MS } from "../../result/derived/loss-windows.ts";
+import { LOSS_WINDOW_MS } from "../../result/derived/loss-windows.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import { percentText } from "../../result/number-text.ts";
 import type { Result, Step } from "../../result/result.ts";
@@ -46,7 +46,7 @@ ${tableMarkup({ caption: "", columns: COLUMNS, rows, style: "answers" })}${steps
 }
 
 function worstAvailability(result: Result, step: Step): SourcedNumber {
-  const length = Math.max(1, Math.round(WINDOW_MS / result.series.stepWindowMs));
+  const length = Math.max(1, Math.round(LOSS_WINDOW_MS / result.series.stepWindowMs));
   const from = length * maxIndex(errorRates(errorCountsOf(result, step), length));
   return minus(constant(1), errorsIn(result, [step], [from, from + length]).rate);
 }

@@ -1,5 +1,5 @@
 import { sum } from "d3-array";
-import { wholeText } from "../../result/number-text.ts";
+import { allDigitsText } from "../../result/number-text.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { totalServers } from "../../result/servers.ts";
@@ -7,7 +7,8 @@ import { serverCounts } from "../server-counts.ts";
 import type { MapNode } from "./diagram.ts";
 import { placeOf } from "./places.ts";
 
-const counted = (count: number, one: string): string => `${wholeText(count)} ${one}${count === 1 ? "" : "s"}`;
+const counted = (count: number, one: string): string =>
+  `${allDigitsText(count)} ${one}${count === 1 ? "" : "s"}`;
 
 /** The size of a service just before a moment of a run, or as its file has it: "4 servers", "9 shards", "max 97 connections". */
 export function sizeText({ part, region }: MapNode, result: Result | undefined, beforeMs: number): string {

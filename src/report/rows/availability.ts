@@ -8,7 +8,7 @@ import {
   errorRates,
   trafficEnd,
 } from "../../result/derived/error-rate.ts";
-import { WINDOW_MS } from "../../result/derived/loss-windows.ts";
+import { LOSS_WINDOW_MS } from "../../result/derived/loss-windows.ts";
 import { availabilityOf, unansweredRequests } from "../../result/derived/unanswered.ts";
 import { countText, factorText, percentText } from "../../result/number-text.ts";
 import type { Result, Step } from "../../result/result.ts";
@@ -55,7 +55,7 @@ type Counts = readonly number[];
 /** For each kind of request, the share without an answer. Runs of `--beside` follow, each on a scale of its own. */
 export function availability(view: View, axis: Span): Panel | undefined {
   const { result, before } = view;
-  const windowMs = lengthMs(axis) <= SHORT_RUN_MS ? result.series.stepWindowMs : WINDOW_MS;
+  const windowMs = lengthMs(axis) <= SHORT_RUN_MS ? result.series.stepWindowMs : LOSS_WINDOW_MS;
   const rows = usedSteps(result).map((step) => {
     const { offered, attempts, full, degraded } = result.series.steps[step];
     const rate = (name: string, counts: Counts) => rateOf(result, name, counts, windowMs);

@@ -3,7 +3,7 @@ import type { FaultPeriod, Incident, ObservedCount, Result, Step } from "../resu
 import { usedSteps } from "../steps.ts";
 import { endMsOf } from "./end-of-fault.ts";
 import { errorCountsOf } from "./error-rate.ts";
-import { WINDOW_MS } from "./loss-windows.ts";
+import { LOSS_WINDOW_MS } from "./loss-windows.ts";
 import { maxSeedDifference } from "./significance.ts";
 import { unansweredByWindow } from "./unanswered.ts";
 
@@ -50,7 +50,7 @@ export function errorSeries(result: Result, step: Step): ImpactSeries {
 }
 
 /** Rates are compared in blocks of ten seconds. Returns their number of windows. */
-export const blockLength = ({ windowMs }: ImpactSeries): number => Math.ceil(WINDOW_MS / windowMs);
+export const blockLength = ({ windowMs }: ImpactSeries): number => Math.ceil(LOSS_WINDOW_MS / windowMs);
 
 /** The sums of the block that begins with a window. Without requests it has no rate. */
 export function blockAt(series: ImpactSeries, first: number, end = Number.POSITIVE_INFINITY) {

@@ -9,7 +9,7 @@ export const REPORTED_MIN = 20;
 export const OUTAGE_MIN_MS = 1000;
 /** Minimum share of unanswered requests, of a step in 10 s, that counts as trouble. */
 export const REPORTED_SHARE_MIN = 0.001;
-export const WINDOW_MS = 10_000;
+export const LOSS_WINDOW_MS = 10_000;
 /** How long a system may need to recover after a fault [ms]. */
 export const RECOVERY_MS = 30_000;
 /** Responses that take longer than this are slow for a user [ms]. */
@@ -31,7 +31,7 @@ export interface Window {
 
 export function windowsOf(result: Result, steps: readonly Step[] = stepsOf(result)): Window[] {
   const { series } = result;
-  const length = Math.max(1, Math.round(WINDOW_MS / series.stepWindowMs));
+  const length = Math.max(1, Math.round(LOSS_WINDOW_MS / series.stepWindowMs));
   const all = steps.map((step) => ({ ...series.steps[step], lost: unansweredForChart(result, step) }));
   const count = Math.ceil(Math.max(0, ...all.map(({ offered }) => offered.length)) / length);
   return Array.from({ length: count }, (_, w) => {

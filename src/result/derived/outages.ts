@@ -5,7 +5,7 @@ import type { Span } from "../span.ts";
 import { stepsOf } from "../steps.ts";
 import type { SourcedNumber } from "../text/message.ts";
 import { type ErrorCounts, errorCountsOf, errorsIn, trafficEnd } from "./error-rate.ts";
-import { REPORTED_MIN, WINDOW_MS } from "./loss-windows.ts";
+import { LOSS_WINDOW_MS, REPORTED_MIN } from "./loss-windows.ts";
 import { LOSS_SHARES } from "./losses.ts";
 import { type Spell, spellsOf, sumIn } from "./spells.ts";
 import { unansweredByWindow } from "./unanswered.ts";
@@ -57,7 +57,7 @@ export function errorPeriodsOf(result: Result): ErrorPeriod[] {
 export const continues = (later: ErrorPeriod, earlier: ErrorPeriod): boolean =>
   later.fromMs > earlier.fromMs &&
   later.toMs > earlier.toMs &&
-  later.fromMs < earlier.toMs + WINDOW_MS &&
+  later.fromMs < earlier.toMs + LOSS_WINDOW_MS &&
   later.steps.some((step) => earlier.steps.includes(step));
 
 /** A window has notable errors if it has this share of those in an average window of their period. */
@@ -98,7 +98,7 @@ const rateIn = ({ errors, requests }: Counts, spell: Spell): number =>
 function hasEnded(result: Result, counts: Counts, spell: Spell): boolean {
   const rest: Spell = [spell[1], trafficEnd(result)];
   const isIdle =
-    sumIn(counts.requests, rest) === 0 && (rest[1] - rest[0]) * result.series.stepWindowMs >= WINDOW_MS;
+    sumIn(counts.requests, rest) === 0 && (rest[1] - rest[0]) * result.series.stepWindowMs >= LOSS_WINDOW_MS;
   // Clients that wait forever send no further requests.
   if (isIdle) return result.totals[counts.step].inFlight === 0;
   const withErrors = range(...spell).filter((w) => counts.errors[w]);

@@ -8,7 +8,7 @@
  * neighbours clearly differ.
  */
 import { sum } from "d3-array";
-import { REPORTED_MIN, WINDOW_MS } from "./loss-windows.ts";
+import { LOSS_WINDOW_MS, REPORTED_MIN } from "./loss-windows.ts";
 import { LOSS_SHARES } from "./losses.ts";
 import { isSignificant } from "./significance.ts";
 
@@ -79,7 +79,7 @@ export function spellsOf(errors: readonly number[], requests: readonly number[],
       evidence >= EVIDENCE_MIN &&
       severe.errors >= errorsMin &&
       rateOf(severe) >= ratioMin * rateOf(mild) &&
-      lengthMs(mild) >= WINDOW_MS;
+      lengthMs(mild) >= LOSS_WINDOW_MS;
     return areDistinct ? Number.POSITIVE_INFINITY : evidence;
   };
   const windows = requests.flatMap((count, w) =>

@@ -3,7 +3,7 @@
  * grow in proportion to traffic, so a component with a peak utilisation of 50 % can take twice as much.
  *
  *     no headroom       it is saturated (busy all the time), or it refuses requests
- *     little headroom   it has none, or its peak utilisation is at least `CROWDED`
+ *     little headroom   it has none, or its peak utilisation is at least `UTILISATION_CROWDED`
  */
 
 import { range } from "d3-array";
@@ -30,7 +30,7 @@ export interface Headroom {
 /** A component may refuse up to this share of its requests by chance. */
 const REFUSED_BY_CHANCE = 0.001;
 /** At this utilisation many requests wait, although the component is not saturated. */
-export const CROWDED = 0.8;
+export const UTILISATION_CROWDED = 0.8;
 /** In the ranking, being saturated is as bad as refusing this share of the requests. */
 const SATURATION_AS_REFUSED_SHARE = 0.05;
 
@@ -43,7 +43,7 @@ export const hasNoHeadroom = ({ full, lost, load, span }: Headroom): boolean =>
   range(...span).every((window) => wasOverflowing(load, window));
 
 export const hasLittleHeadroom = (part: Headroom): boolean =>
-  hasNoHeadroom(part) || part.full.value >= CROWDED;
+  hasNoHeadroom(part) || part.full.value >= UTILISATION_CROWDED;
 
 /** The work that came to a part, as a share of its capacity. */
 export const offeredLoad = (room: Headroom): number =>

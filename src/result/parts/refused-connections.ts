@@ -3,7 +3,7 @@ import { isSelfOrPlaced, withoutPlace } from "../component-id.ts";
 import { REPORTED_MIN, REPORTED_SHARE_MIN } from "../derived/loss-windows.ts";
 import type { Result } from "../result.ts";
 import { connectionRefusers } from "./bottlenecks.ts";
-import { CROWDED } from "./headroom.ts";
+import { UTILISATION_CROWDED } from "./headroom.ts";
 
 /** A service, or an instance of a database, that refused connections because of its `maxConnections`. */
 interface RefusingPart {
@@ -29,7 +29,7 @@ export function refusingParts({ series, scale }: Result): RefusingPart[] {
       ]);
     const own = (values: readonly (number | null)[]) =>
       values.map((value, window) =>
-        busy.some((shares) => (shares[window] ?? 0) >= CROWDED) ? 0 : (value ?? 0),
+        busy.some((shares) => (shares[window] ?? 0) >= UTILISATION_CROWDED) ? 0 : (value ?? 0),
       );
     const shares = own(crowdedOutShare);
     const isNotable =

@@ -21,7 +21,7 @@ function disturbedSpans(result: Result): Span[] {
 }
 
 /** Returns whether no fault, nor its aftermath, touched a window. Undefined if every window with traffic was touched. */
-export function wholeIn(result: Result): ((window: number) => boolean) | undefined {
+export function faultFreeWindowFilter(result: Result): ((window: number) => boolean) | undefined {
   const { fromMs, partWindowMs } = result.series;
   const spans = disturbedSpans(result);
   const isWhole = (window: number): boolean => {

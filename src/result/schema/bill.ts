@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { countText, wholeText } from "../number-text.ts";
+import { allDigitsText, countText } from "../number-text.ts";
 import { clip } from "../text/terminal-text.ts";
 
 /** The cost of a system, in the scenario's currency and period. */
@@ -34,7 +34,7 @@ export function amountText(amount: number): string {
   const rounded = Number(amount.toPrecision(DIGITS));
   const places = rounded >= 100 ? 0 : Math.max(4, rounded > 0 ? 2 - Math.floor(Math.log10(rounded)) : 0);
   const [whole = "", fraction = ""] = rounded.toFixed(Math.min(100, places)).split(".");
-  const grouped = wholeText(Number(whole));
+  const grouped = allDigitsText(Number(whole));
   const decimals = fraction.replace(/0+$/, "");
   return decimals === "" ? grouped : `${grouped}.${decimals}`;
 }

@@ -1,6 +1,6 @@
 /** The only wording of a fault's size, for the texts of scenarios and of results. */
 import { type ByTrait, byTrait } from "../fault-traits.ts";
-import { durationText, factorText, percentText, wholeText } from "../number-text.ts";
+import { allDigitsText, durationText, factorText, percentText } from "../number-text.ts";
 
 /** The keys of a fault in its scenario. */
 export type FaultKeys = Readonly<Record<string, unknown>>;
@@ -10,7 +10,7 @@ export const portionText = (share: number, things: string): string =>
   share === 1 ? `all ${things}` : `${percentText(share)} of ${things}`;
 
 const multipleText = (factor: number): string =>
-  `${Number.isInteger(factor) ? wholeText(factor) : factorText(factor)} times`;
+  `${Number.isInteger(factor) ? allDigitsText(factor) : factorText(factor)} times`;
 
 export const timesSlower = (factor: number): string =>
   factor < 1

@@ -1,5 +1,5 @@
 import { groups } from "d3-array";
-import { wholeText } from "../number-text.ts";
+import { allDigitsText } from "../number-text.ts";
 import { type GateVerdict, isAccepted } from "../schema/gate-verdict.ts";
 import { assumptionLines } from "../schema/verdict-assumption.ts";
 import { acceptLines, HOW_TO_ACCEPT } from "./accept-entry.ts";
@@ -42,7 +42,7 @@ export function failuresByRule(
 }
 
 const recordsText = (records: number | null): string =>
-  records ? `${wholeText(records)} lost or stuck record${records === 1 ? "" : "s"}` : "";
+  records ? `${allDigitsText(records)} lost or stuck record${records === 1 ? "" : "s"}` : "";
 
 /** The values that an accepted risk limits; empty if both are 0. */
 function sizeText({ loss, lostRecords, accepted }: GateVerdict): string {

@@ -1,5 +1,5 @@
 /** Numbers for sentences: two digits, and a word. */
-import { wholeText } from "../number-text.ts";
+import { allDigitsText } from "../number-text.ts";
 
 const SIZES = [
   [1e12, "trillion"],
@@ -15,7 +15,7 @@ export function countWithDigits(count: number, digits: number): string {
   const rounded = Number(count.toPrecision(digits));
   const size = SIZES.find(([from]) => rounded >= from);
   if (size !== undefined) return `${Number((rounded / size[0]).toPrecision(digits))} ${size[1]}`;
-  return wholeText(count < 100 ? Math.round(count) : rounded);
+  return allDigitsText(count < 100 ? Math.round(count) : rounded);
 }
 
 /** "about 410 million", rounded as in findings. Counts below `FEW` are exact. */

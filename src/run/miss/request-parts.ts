@@ -1,13 +1,13 @@
 import { greatest, groups, mean, range, rollups, sort, sum } from "d3-array";
 import { callEnds, placeIn, splitCall } from "../../result/component-id.ts";
 import { blockingCallees, callerOf } from "../../result/parts/bottlenecks.ts";
-import { CROWDED } from "../../result/parts/headroom.ts";
+import { UTILISATION_CROWDED } from "../../result/parts/headroom.ts";
 import { type PartLoad, partLoads, wasSaturated } from "../../result/parts/part-loads.ts";
 import { refusingParts } from "../../result/parts/refused-connections.ts";
 import type { Result, Step } from "../../result/result.ts";
 import type { FullParts, MissPeriod } from "../../result/schema/miss.ts";
 import type { Span } from "../../result/span.ts";
-import { silencesIn } from "../../scenario/flow/silence.ts";
+import { outageEffectsOf } from "../../scenario/flow/silence.ts";
 import type { ServiceWork } from "../../scenario/parts/services.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { namesOf } from "../../scenario/steps.ts";
@@ -51,7 +51,7 @@ function stepsOf(budget: ShareBudget | LatencyBudget, scenario: Scenario): reado
 /** Returns how a budget's requests depend on a service or partner. Nothing is known of the gala's own steps, so they depend on all. */
 function dependenceOf(budget: ShareBudget | LatencyBudget, scenario: Scenario) {
   const works = stepsOf(budget, scenario).map((step) => scenario.requests?.[step]?.does);
-  const effectOf = silencesIn(scenario);
+  const effectOf = outageEffectsOf(scenario);
   return (part: string): { isCalled: boolean; isNeeded: boolean } => {
     if (works.length === 0 || works.includes(undefined)) return { isCalled: true, isNeeded: true };
     const effects = works
@@ -104,7 +104,8 @@ export function fullPartsIn(
   const busiest = isOfLatency(budget) ? greatest(loads, ({ busy }) => busy) : undefined;
   const isNamed = loads.some(({ isFull }) => isFull)
     ? (one: (typeof loads)[number]) => one.isFull
-    : (one: (typeof loads)[number]) => one.load.kind === busiest?.load.kind && one.busy >= CROWDED;
+    : (one: (typeof loads)[number]) =>
+        one.load.kind === busiest?.load.kind && one.busy >= UTILISATION_CROWDED;
   const span = [windows[0]?.at ?? 0, (windows.at(-1)?.at ?? 0) + 1] as const;
   const isAlone = ({ kind }: PartLoad) => !["clusters", "carriers", "sets"].includes(kind.family);
   const keyOf = ({ load, region }: (typeof loads)[number]) =>

@@ -1,7 +1,7 @@
 import { sum } from "d3-array";
 import { idcIds } from "../names.ts";
 import { type ServerCounts, totalOf } from "../parts/access.ts";
-import { campusesIn, namedCampuses, namedServers, serversIn } from "../places/service-places.ts";
+import { campusesIn, namedCampuses, namedServers, serversPerShard } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
 import { badReference, contradiction, type Finding, type KeyPath } from "./finding.ts";
@@ -34,7 +34,7 @@ function checkLimitsByPlace(name: string, service: ServiceSpec, scenario: Scenar
   const path = (end: string) => ["services", name, "scaling", end];
   const uses = [["services", name, "servers"], ["regions"]];
   return scenario.regions.flatMap(({ id, campuses }, region) => {
-    const count = (servers?: ServerCounts) => sum(serversIn(scenario, region, service, servers));
+    const count = (servers?: ServerCounts) => sum(serversPerShard(scenario, region, service, servers));
     const named = namedCampuses(scenario, region, service).map(([campus]) => campus);
     const own = named.length > 0 ? named : campuses;
     const misplaced = (["min", "max"] as const).flatMap((end) => {

@@ -4,7 +4,7 @@
  */
 import { max, sum } from "d3-array";
 import { estimateLoad, utilisationOf } from "../flow/flow.ts";
-import { begunIn, begunTogether } from "../flow/rates.ts";
+import { begunIn, requestsInBusiestSecond } from "../flow/rates.ts";
 import { totalOf } from "../parts/access.ts";
 import { bytesOfStep, linksInUse } from "../places/links.ts";
 import type { Scenario } from "../scenario.ts";
@@ -29,7 +29,7 @@ const GROWTH_MAX = { servers: 100, rate: 1e6 };
 
 export function withAmpleDefaults(scenario: Scenario): Scenario {
   if (scenario.defaults !== "neutral") return scenario;
-  const peakRps = begunTogether(scenario);
+  const peakRps = requestsInBusiestSecond(scenario);
   return {
     ...scenario,
     access: ampleAccess(scenario, peakRps),

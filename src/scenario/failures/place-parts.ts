@@ -7,7 +7,7 @@ import type { DatabaseSpec } from "../parts/databases.ts";
 import { queuesByName } from "../parts/queues.ts";
 import { usesCarriers } from "../parts/traffic.ts";
 import { campusesOfQueue, campusesOfSets, regionOfCampus } from "../places/locations.ts";
-import { namedCampuses, serversIn } from "../places/service-places.ts";
+import { namedCampuses, serversPerShard } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
 import { NO_LIMIT } from "../units/unit.ts";
@@ -75,7 +75,7 @@ export function likenessOfRegion(scenario: Scenario, region: number): string {
     typeof access.servers === "number" ? 0 : access.servers[id],
     campusesOfSets(scenario).filter(isHere).length,
     Object.values(services).map((service) =>
-      serversIn(scenario, region, service).filter((count) => count > 0),
+      serversPerShard(scenario, region, service).filter((count) => count > 0),
     ),
   ]);
 }

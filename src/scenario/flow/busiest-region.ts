@@ -1,6 +1,6 @@
 import { greatest, sum } from "d3-array";
 import type { ServerCounts } from "../parts/access.ts";
-import { serversIn } from "../places/service-places.ts";
+import { serversPerShard } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
 import type { OfferedLoad } from "./work-loads.ts";
@@ -43,6 +43,6 @@ export function loadsByRegion(
   return scenario.regions.map(({ id }, region) => ({
     region: id,
     loads: loads.map((load) => ({ ...load, rateRps: load.rateRps * (shares.get(load.kind)?.[region] ?? 0) })),
-    servers: sum(serversIn(scenario, region, service, servers)),
+    servers: sum(serversPerShard(scenario, region, service, servers)),
   }));
 }

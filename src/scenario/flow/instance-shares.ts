@@ -2,7 +2,7 @@ import { sum } from "d3-array";
 import { distancesFrom, firstRoles, instancesOf, instancesServing } from "../databases/instances.ts";
 import type { DatabaseSpec } from "../parts/databases.ts";
 import type { ReadSource } from "../parts/services.ts";
-import { namedCampuses, serversIn } from "../places/service-places.ts";
+import { namedCampuses, serversPerShard } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
 
@@ -10,7 +10,7 @@ import type { ServiceSpec } from "../services/work.ts";
 export function campusShares(scenario: Scenario, region: number, service: ServiceSpec): [string, number][] {
   const named = namedCampuses(scenario, region, service);
   const { campuses = [] } = scenario.regions[region] ?? {};
-  const servers = sum(serversIn(scenario, region, service));
+  const servers = sum(serversPerShard(scenario, region, service));
   return named.length === 0
     ? campuses.map((campus) => [campus, 1 / campuses.length])
     : named.map(([campus, count]) => [campus, count / servers]);

@@ -7,7 +7,7 @@ import { hasTrait } from "../../result/fault-traits.ts";
 import { activeActions, activeFaults, setNames } from "../names.ts";
 import { faultTarget, ofServers } from "../parts/faults.ts";
 import { campusesOfSets, campusesTakenBy, hasReplicasAbroad, regionOfCampus } from "../places/locations.ts";
-import { namedCampuses, serversIn } from "../places/service-places.ts";
+import { namedCampuses, serversPerShard } from "../places/service-places.ts";
 import type { Action, Fault, Scenario } from "../scenario.ts";
 import { hasNewOrders, setsHitBy } from "../services/cells.ts";
 import { isInCells } from "../services/shards.ts";
@@ -158,7 +158,7 @@ function busiestServerShareIn(
     set === `services.${name}.servers` ? Number(to) : [],
   );
   const perServer = callShares(scenario, name, service, situation).map((share, region) => {
-    const shards = serversIn(scenario, region, service, min(sizes)).filter((servers) => servers > 0);
+    const shards = serversPerShard(scenario, region, service, min(sizes)).filter((servers) => servers > 0);
     const lostShare = sum(situation.faults, (fault) => lostShareOf(scenario, name, region, shards, fault));
     const left = sum(shards) * (1 - lostShare);
     return left > 0 ? share / left : 0;

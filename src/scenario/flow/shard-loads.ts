@@ -1,4 +1,4 @@
-import { serversIn } from "../places/service-places.ts";
+import { serversPerShard } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import { type ServiceSpec, shardShares } from "../services/work.ts";
 import type { LoadEstimate, PartLoad } from "./flow.ts";
@@ -39,7 +39,7 @@ export function loadsByShard(
   size?: ServiceSpec["servers"],
 ) {
   return scenario.regions.flatMap(({ id: regionId }, region) => {
-    const shards = serversIn(scenario, region, service, size).filter((servers) => servers > 0);
+    const shards = serversPerShard(scenario, region, service, size).filter((servers) => servers > 0);
     const shares = shardShares(shards.length, service.largest);
     return shards.map((servers, shard) => ({
       regionId,

@@ -26,7 +26,10 @@ const UNTOUCHED: OutageEffect = { needed: 0, waitMs: 0, fails: false };
 type EffectOnWork = (work: readonly WorkStep[], service?: ServiceSpec) => OutageEffect;
 
 /** Computes the effect of each service or partner that stops responding, from timeouts and retries, before any part is full. */
-export function silencesIn({ services = {}, partners = {} }: Scenario): (silent: string) => EffectOnWork {
+export function outageEffectsOf({
+  services = {},
+  partners = {},
+}: Scenario): (silent: string) => EffectOnWork {
   const kinds = kindsOfWork(services);
   const calls = callsOfKinds(services);
   const cache = new Map<string, EffectOnWork>();

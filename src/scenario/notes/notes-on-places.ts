@@ -9,7 +9,7 @@ import { customTraffic } from "../parts/traffic.ts";
 import { confinedServices } from "../places/confined-services.ts";
 import { type LinkInUse, linksInUse, slowsLog } from "../places/links.ts";
 import { campusesOfQueue, campusesOfReplicas, campusesOfSets, regionOfCampus } from "../places/locations.ts";
-import { isCalledFromAfar, namedCampuses, serversIn } from "../places/service-places.ts";
+import { isCalledFromAfar, namedCampuses, serversPerShard } from "../places/service-places.ts";
 import { furtherRounds, roundBytes } from "../places/tcp.ts";
 import { childOf, isWritten } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
@@ -58,7 +58,7 @@ function onSingleServers(scenario: Scenario): string[] {
       service.scaling === undefined &&
       !isInCells(service) &&
       namedCampuses(scenario, region, service).length === 0 &&
-      serversIn(scenario, region, service).every((servers) => servers === 1)
+      serversPerShard(scenario, region, service).every((servers) => servers === 1)
         ? [name]
         : [],
     );

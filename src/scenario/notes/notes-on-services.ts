@@ -7,7 +7,7 @@ import { busyCores, busyPlaces, type LoadEstimate } from "../flow/flow.ts";
 import { callsOf, operationsOf, type WorkStep } from "../flow/operations.ts";
 import type { ScenarioSource } from "../load.ts";
 import { customTraffic } from "../parts/traffic.ts";
-import { hostOf, serversIn } from "../places/service-places.ts";
+import { hostOf, serversPerShard } from "../places/service-places.ts";
 import { isWritten, nodeAt } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
 import { shardCount, shardsCalledBy } from "../services/shards.ts";
@@ -57,7 +57,7 @@ export function notesOnScalingLimits(scenario: Scenario): string[] {
     if (typeof limit === "object")
       return scenario.regions.flatMap(({ id }, region) => {
         const [servers, max] = [undefined, limit].map((counts) =>
-          sum(serversIn(scenario, region, service, counts)),
+          sum(serversPerShard(scenario, region, service, counts)),
         );
         return Number(servers) <= Number(max)
           ? []

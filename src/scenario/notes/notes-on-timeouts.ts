@@ -1,5 +1,5 @@
 import { traverseCalls } from "../flow/call-graph.ts";
-import { silencesIn } from "../flow/silence.ts";
+import { outageEffectsOf } from "../flow/silence.ts";
 import { queuesByName } from "../parts/queues.ts";
 import { generousTimeoutMs, hasTimeout } from "../patience.ts";
 import type { Scenario } from "../scenario.ts";
@@ -26,7 +26,7 @@ export function notesOnBlockedConsumers(scenario: Scenario): string[] {
   const { queues, partners = {} } = scenario;
   return [...queuesByName(queues)].flatMap(([name, { calls, consumers }]) => {
     if (calls === undefined || consumers === NO_LIMIT) return [];
-    const silenceOf = silencesIn(scenario);
+    const silenceOf = outageEffectsOf(scenario);
     return [...traverseCalls([serviceOf(calls)], callGraphOf(scenario)).met]
       .filter((to) => to in partners && silenceOf(to)([{ call: calls }]).waitMs >= NO_LIMIT)
       .map(

@@ -9,7 +9,7 @@ import { type CallGraph, callCycles, traverseCalls } from "../flow/call-graph.ts
 import { busyCores, busyPlaces, type LoadEstimate } from "../flow/flow.ts";
 import { callsOf, callsOfOperation, type WorkStep, workParts } from "../flow/operations.ts";
 import { regionShares } from "../flow/region-shares.ts";
-import { silencesIn } from "../flow/silence.ts";
+import { outageEffectsOf } from "../flow/silence.ts";
 import type { WorkLoad } from "../flow/work-loads.ts";
 import { activeActions } from "../names.ts";
 import { type KindOfNote, type WeighedNote, worstFirst } from "../notes/kind-of-note.ts";
@@ -47,7 +47,7 @@ export function notesOnWaiting(scenario: Scenario, flow = admittedLoad(scenario)
   const context: Context = {
     scenario,
     flow,
-    silenceOf: silencesIn(scenario),
+    silenceOf: outageEffectsOf(scenario),
     generousTimeoutMs: generousTimeoutsIn(scenario),
     calls: callGraphOf(scenario),
     regionShares: regionShares(scenario, flow),
@@ -72,7 +72,7 @@ export const callGraphOf = ({ services = {} }: Scenario): CallGraph => ofEach(se
 interface Context {
   readonly scenario: Scenario;
   readonly flow: LoadEstimate;
-  readonly silenceOf: ReturnType<typeof silencesIn>;
+  readonly silenceOf: ReturnType<typeof outageEffectsOf>;
   readonly generousTimeoutMs: (called: string) => number;
   readonly calls: CallGraph;
   readonly regionShares: ReturnType<typeof regionShares>;

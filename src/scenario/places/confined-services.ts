@@ -2,7 +2,7 @@ import { sum } from "d3-array";
 import type { Scenario } from "../scenario.ts";
 import { isInCells } from "../services/shards.ts";
 import type { ServiceSpec } from "../services/work.ts";
-import { namedCampuses, serversIn } from "./service-places.ts";
+import { namedCampuses, serversPerShard } from "./service-places.ts";
 
 /** A service of which some set has all its servers in one data centre. */
 interface ConfinedService {
@@ -24,7 +24,7 @@ export const confinedServices = (scenario: Scenario, called: ReadonlySet<string>
 
 /** Whether some set has all its servers of a service in one data centre of a region, and servers by data centre with which no set has. */
 function spreadServers(scenario: Scenario, region: number, service: ServiceSpec) {
-  const ofSets = serversIn(scenario, region, service).filter((count) => count > 0);
+  const ofSets = serversPerShard(scenario, region, service).filter((count) => count > 0);
   const named = namedCampuses(scenario, region, service);
   const campuses = ofSets.length === 0 ? [] : (scenario.regions[region]?.campuses ?? []);
   const isConfined = ofSets.length > 0 && (named.length < 2 || ofSets.includes(1));

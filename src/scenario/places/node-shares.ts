@@ -3,7 +3,7 @@ import { idcIds } from "../names.ts";
 import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
 import { regionOfCampus } from "./locations.ts";
-import { campusesOfService, namedCampuses, serversIn } from "./service-places.ts";
+import { campusesOfService, namedCampuses, serversPerShard } from "./service-places.ts";
 
 /**
  * The share of a cluster's cores that is in some data centres. A scenario does not place its nodes, so they are taken to be spread like
@@ -27,5 +27,5 @@ function serversOfCampus(scenario: Scenario, service: ServiceSpec, campus: strin
   // A service with servers for each set lists a data centre once for each of its sets.
   const hosts = campusesOfService(scenario, service).filter((id) => regionOfCampus(scenario, id) === region);
   const share = hosts.filter((id) => id === campus).length / Math.max(1, hosts.length);
-  return share * sum(serversIn(scenario, region, service));
+  return share * sum(serversPerShard(scenario, region, service));
 }

@@ -26,7 +26,7 @@ export function namedServers(
  *
  * @param total servers of all regions together or by place, as a scaling rule or an action sets them; by default as the service begins
  */
-export function serversIn(
+export function serversPerShard(
   scenario: Scenario,
   region: number,
   service: ServiceSpec,
@@ -107,7 +107,7 @@ export function campusesWithServers(scenario: Scenario, region: number, service:
   if (service.shards !== 1) return [];
   const named = namedCampuses(scenario, region, service).map(([campus]) => campus);
   const campuses = named.length > 0 ? named : (scenario.regions[region]?.campuses ?? []);
-  return sum(serversIn(scenario, region, service)) >= campuses.length ? [...campuses] : [];
+  return sum(serversPerShard(scenario, region, service)) >= campuses.length ? [...campuses] : [];
 }
 
 /** By set: the region with its servers of a service, and their campus. They stand with the set, unless the service names other places. */

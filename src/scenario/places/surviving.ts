@@ -5,7 +5,7 @@ import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
 import { campusesTakenBy } from "./locations.ts";
 import { withNewServers } from "./new-servers.ts";
-import { campusesIn, hostOf, serversIn } from "./service-places.ts";
+import { campusesIn, hostOf, serversPerShard } from "./service-places.ts";
 
 /** The campuses that the faults of a scenario take, and the regions that lose all of theirs. */
 export function lostPlaces(scenario: Scenario): string[] {
@@ -24,7 +24,7 @@ export const byPlace = (
     ? { ...servers }
     : Object.fromEntries(
         scenario.regions
-          .map(({ id }, region) => [id, sum(serversIn(scenario, region, service, servers))] as const)
+          .map(({ id }, region) => [id, sum(serversPerShard(scenario, region, service, servers))] as const)
           .filter(([, count]) => count > 0),
       );
 
@@ -42,7 +42,7 @@ export function survivingServers(scenario: Scenario, service: ServiceSpec, serve
   return hosts === undefined
     ? totalOf(servers)
     : sum(scenario.regions, ({ id }, region) =>
-        hosts.includes(id) ? sum(serversIn(scenario, region, service, servers)) : 0,
+        hosts.includes(id) ? sum(serversPerShard(scenario, region, service, servers)) : 0,
       );
 }
 
@@ -71,7 +71,7 @@ export function raisedTo(
   const places = byPlace(scenario, service, servers);
   const raised = regions.flatMap(({ id }, region) => {
     const wanted = Math.ceil((needed * (weights[region] ?? 0)) / sum(weights) - 1e-9);
-    const now = sum(serversIn(scenario, region, service, servers));
+    const now = sum(serversPerShard(scenario, region, service, servers));
     if (wanted <= now) return [];
     const campuses = campusesIn(scenario, region, places);
     if (campuses.length === 0) return [[id, wanted] as const];

@@ -8,7 +8,7 @@ import { hasTrait } from "../../result/fault-traits.ts";
 import { callsOf } from "../flow/operations.ts";
 import { activeFaults, valuesByHand } from "../names.ts";
 import { faultTarget } from "../parts/faults.ts";
-import { namedCampuses, serversIn } from "../places/service-places.ts";
+import { namedCampuses, serversPerShard } from "../places/service-places.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { isInCells } from "../services/shards.ts";
 import { listsOf, type ServiceSpec, serviceOf } from "../services/work.ts";
@@ -106,7 +106,7 @@ function failsChecksByChance(scenario: Scenario, name: string, { health }: Servi
 
 /** Real servers of each shard that a region has. */
 const shardsIn = (scenario: Scenario, region: number, service: ServiceSpec): number[] =>
-  serversIn(scenario, region, service).filter((servers) => servers > 0);
+  serversPerShard(scenario, region, service).filter((servers) => servers > 0);
 
 /** All divided shards of a region are as large as the smallest, so the real ones may differ by a tenth at most. */
 function areAlike(shards: readonly number[]): boolean {

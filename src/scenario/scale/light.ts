@@ -4,7 +4,7 @@
  */
 
 import { estimateLoad } from "../flow/flow.ts";
-import { begunTogether } from "../flow/rates.ts";
+import { requestsInBusiestSecond } from "../flow/rates.ts";
 import { queuesByName } from "../parts/queues.ts";
 import { curvesOf } from "../parts/traffic.ts";
 import type { Scenario } from "../scenario.ts";
@@ -20,7 +20,7 @@ const REQUESTS_MIN = 10;
 /** The coarsest scale at which a component may keep its real size. */
 export function lightScale(scenario: Scenario, component: ScaledComponent): number {
   if (hasBatches(scenario)) return NEVER_LIGHT;
-  return Math.min(begunTogether(scenario) / REQUESTS_MIN, lightScaleByKind(scenario, component));
+  return Math.min(requestsInBusiestSecond(scenario) / REQUESTS_MIN, lightScaleByKind(scenario, component));
 }
 
 /** The requests of a batch wait for each other at any load, and a scaled run has only a k-th of each batch. */

@@ -10,7 +10,7 @@ import { shardLoads } from "../flow/shard-loads.ts";
 import { withSteadyTraffic } from "../flow/steady.ts";
 import { activeFaults } from "../names.ts";
 import { faultTarget, ofServers } from "../parts/faults.ts";
-import { placesOfCells, serversIn } from "../places/service-places.ts";
+import { placesOfCells, serversPerShard } from "../places/service-places.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { isInCells, namedShard } from "../services/shards.ts";
 import type { ServiceSpec } from "../services/work.ts";
@@ -84,7 +84,7 @@ function ofLostCampuses({ scenario, name, service, region }: Target): number[] {
     ? placesOfCells(scenario, service).every((set) => set.region !== region || set.campus !== undefined)
     : divisionOf(scenario, name)?.pieces[region] === campuses.length;
   if (isExact) return [];
-  const shards = serversIn(scenario, region, service).filter((servers) => servers > 0);
+  const shards = serversPerShard(scenario, region, service).filter((servers) => servers > 0);
   return ofWholeServers(sum(shards) / campuses.length, shards);
 }
 
@@ -106,7 +106,7 @@ const countedFaults = (target: Target): ServerFault[] =>
 
 /** Real servers of each shard that a fault may hit. */
 function shardsInReach(fault: Fault, { scenario, service, region }: Target): number[] {
-  const all = serversIn(scenario, region, service);
+  const all = serversPerShard(scenario, region, service);
   if (!isOfServers(fault)) return all.filter((servers) => servers > 0);
   const named = namedShard(fault, scenario);
   return all.filter((servers, shard) => servers > 0 && (named ?? shard) === shard).slice(0, fault.shards);
@@ -131,7 +131,7 @@ function singleServersNeeded(target: Target): number {
     return shards === 0 ? 0 : Math.ceil((fault.servers ?? 0) / shards);
   });
   const sizes = [undefined, service.scaling?.min].flatMap((size) =>
-    serversIn(scenario, region, service, size),
+    serversPerShard(scenario, region, service, size),
   );
   const fewest = min(sizes.filter((servers) => servers > 0)) ?? 0;
   return needed <= SINGLE_SHARE_MAX * fewest ? needed : 0;
@@ -173,6 +173,6 @@ function ofShareOfCalls(fault: ServerFault, { scenario, name, service, region }:
   const steady = withSteadyTraffic(scenario, { fromMs: fault.at, toMs: fault.at + exposedMs });
   const loads = shardLoads(steady, estimateLoad(steady), name, scenario.regions[region]?.id);
   const shardRps = min(loads, (shard) => sum(shard.loads, ({ rateRps }) => rateRps)) ?? 0;
-  const servers = Math.max(...serversIn(scenario, region, service));
+  const servers = Math.max(...serversPerShard(scenario, region, service));
   return ((shardRps / servers) * exposedMs) / 1000 / ROUNDED_MIN;
 }

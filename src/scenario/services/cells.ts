@@ -3,7 +3,7 @@ import { callsOf, commitsOf, type WorkStep } from "../flow/operations.ts";
 import { setNames } from "../names.ts";
 import { faultTarget } from "../parts/faults.ts";
 import { campusesOfSets, campusesTakenBy } from "../places/locations.ts";
-import { serversIn } from "../places/service-places.ts";
+import { serversPerShard } from "../places/service-places.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { partsInUse } from "../tested/parts-in-use.ts";
@@ -76,7 +76,7 @@ export function setsHitBy(fault: Fault, scenario: Scenario): string[] {
     servers = shards,
   } = fault as Extract<Fault, { kind: "loseServers" }>;
   return scenario.regions.flatMap(({ id }, number) => {
-    const here = serversIn(scenario, number, service).flatMap((count, set) =>
+    const here = serversPerShard(scenario, number, service).flatMap((count, set) =>
       count > 0 && (cell ?? sets[set]) === sets[set] ? (sets[set] ?? []) : [],
     );
     // Single servers are taken from the cells in turn.

@@ -8,7 +8,7 @@ import { meanMs, timesNeeded, type WorkTimes } from "../flow/times.ts";
 import { activeActions } from "../names.ts";
 import type { DatabaseSpec } from "../parts/databases.ts";
 import { ofServers } from "../parts/faults.ts";
-import { serversIn } from "../places/service-places.ts";
+import { serversPerShard } from "../places/service-places.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { groupCount, shardsCalledBy } from "./shards.ts";
 import {
@@ -108,7 +108,7 @@ function toFullestInstance(
       const calling = sum(
         scenario.regions.keys(),
         (region) =>
-          sum(serversIn(scenario, region, caller)) *
+          sum(serversPerShard(scenario, region, caller)) *
           sum(campusShares(scenario, region, caller), ([campus, share]) => (calls(campus) ? share : 0)),
       );
       return calling === 0

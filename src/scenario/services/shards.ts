@@ -23,7 +23,7 @@ export const namedShard = (
 ): number | undefined => (cell === undefined ? shard && shard - 1 : setNames(scenario).indexOf(cell));
 
 /** Number of the shards or cells to which a fault is limited; undefined if it is not. */
-export function shardsHit(fault: Fault): number | undefined {
+export function affectedShardCount(fault: Fault): number | undefined {
   if (!hasTrait(fault, "stops servers", "degrades servers")) return undefined;
   return (fault.shard ?? fault.cell) === undefined ? fault.shards : 1;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
-import { type LastingExperiment, LastingPlanner } from "../../../src/analysis/experiment/lasting.ts";
+import { ExperimentPlanner, type LastingExperiment } from "../../../src/analysis/experiment/lasting.ts";
 import { lostServers } from "../../../src/analysis/experiment/lost-servers.ts";
 import { overloadIn } from "../../../src/analysis/experiment/survival.ts";
 import { windowOf } from "../../../src/analysis/search/base-run.ts";
@@ -34,7 +34,7 @@ function setup(id: string, overrides: readonly string[]) {
 
 function planOf(id: string, ...overrides: string[]) {
   const { trials, failure } = setup(id, overrides);
-  const { experiments, untested } = new LastingPlanner(trials).plan(failure, "1");
+  const { experiments, untested } = new ExperimentPlanner(trials).plan(failure, "1");
   return {
     first: experiments[0] as LastingExperiment,
     judged: experiments.map(({ judged }) => judged.fromMs),

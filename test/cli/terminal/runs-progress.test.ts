@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type Executor, Tally } from "../../../src/analysis/execute/executor.ts";
+import { type Executor, ProgressTally } from "../../../src/analysis/execute/executor.ts";
 import type { Task } from "../../../src/analysis/execute/task.ts";
 import { ProgressLine } from "../../../src/cli/terminal/progress-line.ts";
 import { RunsProgress, type RunsStage } from "../../../src/cli/terminal/runs-progress.ts";
@@ -12,7 +12,7 @@ function command(stages: readonly RunsStage[]) {
   let queue: Promise<unknown> = Promise.resolve();
   const oneWorker: Executor = {
     execute: async (tasks, options) => {
-      const tally = new Tally(tasks.length, options?.onProgress);
+      const tally = new ProgressTally(tasks.length, options?.onProgress);
       queue = queue.then(() => {
         for (const i of tasks.keys()) {
           terminal.nowMs += runMs / 2;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { busyPlaces, estimateLowestLoad } from "../../../src/scenario/flow/flow.ts";
-import { begunIn, begunTogether } from "../../../src/scenario/flow/rates.ts";
+import { begunIn, requestsInBusiestSecond } from "../../../src/scenario/flow/rates.ts";
 import { web } from "../web.ts";
 
 const CALLS = ["services.web.does=[call: a]", "services.web.calls.a.whenFailed=goOn"];
@@ -32,7 +32,7 @@ test("the load of requests that follow each other on a trillion paths is compute
     ...pages,
   );
   expect(begunIn(scenario, undefined).requests.get("r40")).toBe(1000);
-  expect(begunTogether(scenario)).toBeCloseTo(42_000);
+  expect(requestsInBusiestSecond(scenario)).toBeCloseTo(42_000);
 });
 
 test.each([

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { serversIn } from "../../../src/scenario/places/service-places.ts";
+import { serversPerShard } from "../../../src/scenario/places/service-places.ts";
 import { expectWithin, figureOf, runOf, system } from "./systems.ts";
 
 describe("an action keeps the proportions of unequal sets", () => {
@@ -29,7 +29,7 @@ describe("an action keeps the proportions of unequal sets", () => {
   ])("servers: %s and a total of %i give the sets %j", (servers, total, bySet) => {
     const scenario = system(SYSTEM, `services.web.servers=${servers}`);
     const [north = [], south = []] = Object.values(scenario.services ?? {}).flatMap((web) =>
-      [0, 1].map((region) => serversIn(scenario, region, web, total)),
+      [0, 1].map((region) => serversPerShard(scenario, region, web, total)),
     );
     expect(north.map((count, set) => count + (south[set] ?? 0))).toEqual(bySet);
   });

@@ -8,7 +8,7 @@ import { sizeCandidates } from "../../../src/analysis/fixes/size-candidates.ts";
 import { caveatsOf } from "../../../src/findings/run/caveat.ts";
 import { run } from "../../../src/run/run.ts";
 import { idcIds } from "../../../src/scenario/names.ts";
-import { serversIn } from "../../../src/scenario/places/service-places.ts";
+import { serversPerShard } from "../../../src/scenario/places/service-places.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import type { ServiceSpec } from "../../../src/scenario/services/work.ts";
 import { runWorld } from "../laws/small-night.ts";
@@ -111,7 +111,7 @@ const light = (...set: string[]) =>
 function countsIn(scenario: Scenario, region: number) {
   const app = scenario.services?.app as ServiceSpec;
   return [undefined, app.scaling?.min, app.scaling?.max].map(
-    (counts) => serversIn(scenario, region, app, counts)[0],
+    (counts) => serversPerShard(scenario, region, app, counts)[0],
   );
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { begunTogether } from "../../../src/scenario/flow/rates.ts";
+import { requestsInBusiestSecond } from "../../../src/scenario/flow/rates.ts";
 import { steady, system } from "../../analysis/ask/small-system.ts";
 import { variedSystem } from "../cases/varied-system.ts";
 import { scenarioOf } from "../laws/small-night.ts";
@@ -78,7 +78,9 @@ test("Requests that follow a rush a minute later do not add to its busiest secon
         /requests: .*/,
         `requests: {page: {does: [call: web], then: [{request: save, after: ${after}}]}, save: {does: [call: web]}}`,
       );
-  expect(["60s", "2s"].map((after) => begunTogether(scenarioOf(exam(after), [])))).toEqual([40, 80]);
+  expect(["60s", "2s"].map((after) => requestsInBusiestSecond(scenarioOf(exam(after), [])))).toEqual([
+    40, 80,
+  ]);
 });
 
 test("A limit is no good news if a rare kind of requests fails at every load.", async () => {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
-import { serversIn } from "../../../src/scenario/places/service-places.ts";
+import { serversPerShard } from "../../../src/scenario/places/service-places.ts";
 import type { ServiceSpec } from "../../../src/scenario/services/work.ts";
 import { untestedIn } from "../../../src/scenario/tested/untested.ts";
 import { scenarioOf } from "../laws/small-night.ts";
@@ -161,7 +161,7 @@ test.each([
 test("a new total of servers is divided like the servers that a service names", () => {
   const scenario = scenarioOf(SHOP, ["services.web.servers={us: 4, eu: 1}"]);
   const web = scenario.services?.web as ServiceSpec;
-  expect([0, 1].map((region) => serversIn(scenario, region, web, 20))).toEqual([[16], [4]]);
+  expect([0, 1].map((region) => serversPerShard(scenario, region, web, 20))).toEqual([[16], [4]]);
 });
 
 const LOST_WRITES = "figure: count, of: staleness.lostWrites, max: 0";

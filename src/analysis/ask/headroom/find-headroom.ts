@@ -18,7 +18,7 @@ import { type LoadLimit, testedLimit } from "../../search/limit/load-limit.ts";
 import { searchNear } from "../../search/limit/search.ts";
 import { SearchAxis } from "../../search/limit/span.ts";
 import { SearchRuns } from "../../search/limit/tested.ts";
-import { lossesOf, lossesOfOne } from "../../search/losses.ts";
+import { lossesOfOne, lossLimitsOf } from "../../search/losses.ts";
 import { seedsToConfirm, type TrialOutcome } from "../../search/outcome.ts";
 import type { Trials } from "../../search/trials.ts";
 
@@ -111,7 +111,8 @@ export async function roomOf(
   );
   // A few losses that end at a slightly lower load are no chance: the current load is at the limit.
   const [lower] = ofFew.length === 0 ? [] : await trials.run([trialAt(LOWER, asked, own.seedsAtLimit)]);
-  const isAtLimit = lower !== undefined && lower.people("unanswered") < FEWER * own.people("unanswered");
+  const isAtLimit =
+    lower !== undefined && lower.affectedCount("unanswered") < FEWER * own.affectedCount("unanswered");
   const byChance = ofFew.filter((goal) => !isAtLimit || lower.stateOf(goal) !== "kept");
   const needingLoad = (least?.goalsThatAre("missed") ?? []).filter(
     (goal) => !missed.includes(goal) && figureOf(goal, scenario) === "goodput",
@@ -131,7 +132,7 @@ export async function roomOf(
     new SearchRuns(spanOf(1 / MOST, MOST), limits, Number.POSITIVE_INFINITY, async (wanted) => {
       const outcomes = await trials.run(
         wanted.map(({ x, seeds }) => {
-          const losses = lossesOf(scenario, own, x).filter(({ goal }) =>
+          const losses = lossLimitsOf(scenario, own, x).filter(({ goal }) =>
             limits.some(({ id }) => id === goal),
           );
           return { ...trialAt(x, k, seeds), until: isComplete ? [] : losses };
@@ -243,7 +244,7 @@ function uncoveredHarm({ budgets, requests = {} }: Scenario, outcome: TrialOutco
   const least = Math.max(REPORTED_MIN * outcome.trial.k, LOSS_SHARES.some * messages);
   const hasGoal = (queue: string) => budgets.some((budget) => limitedQueue(budget) === queue);
   const queues = Object.keys(late).filter((queue) => (late[queue] ?? 0) > least && !hasGoal(queue));
-  const isDegraded = outcome.totalOf("degraded") > LOSS_SHARES.most * outcome.people("asked");
+  const isDegraded = outcome.totalOf("degraded") > LOSS_SHARES.most * outcome.affectedCount("asked");
   const steps = Object.keys(requests);
   const isNoticed = outcome.goalsThatAre("missed").some((goal) => outcome.isOf("availability", goal));
   // A goal on all requests hides the losses of a rare kind.
@@ -252,12 +253,13 @@ function uncoveredHarm({ budgets, requests = {} }: Scenario, outcome: TrialOutco
       steps.length > 1 &&
       !isNoticed &&
       requests[step]?.core !== false &&
-      outcome.people("unanswered", step) >=
-        Math.max(REPORTED_MIN * outcome.trial.k, LOSS_SHARES.many * outcome.people("asked", step)) &&
+      outcome.affectedCount("unanswered", step) >=
+        Math.max(REPORTED_MIN * outcome.trial.k, LOSS_SHARES.many * outcome.affectedCount("asked", step)) &&
       !budgets.some((budget) => countsRequests(budget) && String(budget.steps) === step),
   );
   const areMost = failing.every(
-    (step) => outcome.people("unanswered", step) > LOSS_SHARES.most * outcome.people("asked", step),
+    (step) =>
+      outcome.affectedCount("unanswered", step) > LOSS_SHARES.most * outcome.affectedCount("asked", step),
   );
   const harms: UncoveredHarm[] = [];
   if (failing.length > 0) harms.push({ kind: "unanswered", of: failing, areMost });
@@ -281,8 +283,8 @@ const isDecidedByFew = (goal: string, scenario: Scenario, own: TrialOutcome): bo
   figureOf(goal, scenario) === "availability" &&
   (own.stateOf(goal) !== "kept" || own.isClose(goal)) &&
   own.unsettled === undefined &&
-  own.people("unanswered") > 0 &&
-  own.people("unanswered") < REPORTED_MIN * own.trial.k;
+  own.affectedCount("unanswered") > 0 &&
+  own.affectedCount("unanswered") < REPORTED_MIN * own.trial.k;
 
 /** A load that misses a single goal, if there is one between these two, or else the lowest tested one that misses any. */
 async function lowestMiss(

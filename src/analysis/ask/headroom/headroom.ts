@@ -90,7 +90,8 @@ const caveatOf = (room: Room): string | undefined =>
 /** The search leaves some goals out. The other goals may then be met only because requests fail. */
 function outageOf({ shown: [highest] = [], own }: Room): string | undefined {
   if (highest === undefined) return undefined;
-  const shareOf = (outcome: TrialOutcome) => outcome.people("unanswered") / outcome.people("asked");
+  const shareOf = (outcome: TrialOutcome) =>
+    outcome.affectedCount("unanswered") / outcome.affectedCount("asked");
   const { outcome } = highest;
   const isMissed = outcome.goalsThatAre("missed").some((goal) => outcome.isOf("availability", goal));
   return isMissed && shareOf(outcome) > Math.max(LOSS_SHARES.some, 2 * shareOf(own))

@@ -54,7 +54,10 @@ async function halfEffectDeadline(search: PlanSearch, timed: TimedSwitch): Promi
   // The report may quote any impact that the switch reduces, such as errors or late messages. `people` is its count.
   const impacts = reducedHarms(baseline, best);
   const hasHalfEffect = (late: TrialOutcome) =>
-    impacts.every((impact) => late.people(impact) <= (baseline.people(impact) + best.people(impact)) / 2);
+    impacts.every(
+      (impact) =>
+        late.affectedCount(impact) <= (baseline.affectedCount(impact) + best.affectedCount(impact)) / 2,
+    );
   const lastMs = await lastGoodTime(search, timed, hasHalfEffect, SEEDS);
   return lastMs === timed.atMs ? undefined : lastMs;
 }

@@ -59,5 +59,5 @@ export function faresWorse(one: TrialOutcome, other: TrialOutcome, run: number):
 const savesOneKind = (before: TrialOutcome, after: TrialOutcome): boolean =>
   Object.entries(before.peopleBySeed[0]?.unanswered ?? {}).some(
     ([step, lost]) =>
-      lost - after.people("unanswered", step) >= Math.max(REPORTED_MIN * before.trial.k, lost / 2),
+      lost - after.affectedCount("unanswered", step) >= Math.max(REPORTED_MIN * before.trial.k, lost / 2),
   );

@@ -71,7 +71,7 @@ const requiredBudgetsSaved = ({ saved, outcome }: SwitchEffect): number =>
 /** Prefers more required budgets saved, then fewer errors, more budgets of any kind saved, and fewer degraded responses. */
 const mostHelpfulFirst = (a: SwitchEffect, b: SwitchEffect): number =>
   requiredBudgetsSaved(b) - requiredBudgetsSaved(a) ||
-  a.outcome.people("unanswered") - b.outcome.people("unanswered") ||
+  a.outcome.affectedCount("unanswered") - b.outcome.affectedCount("unanswered") ||
   b.saved.length - a.saved.length ||
   a.outcome.totalOf("degraded") - b.outcome.totalOf("degraded");
 

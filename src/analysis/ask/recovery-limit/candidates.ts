@@ -57,7 +57,7 @@ async function sortedByImpact(candidates: readonly TroubleRuns[]): Promise<Troub
       return {
         candidate,
         missedBudgets: outcome.goalsThatAre("missed").length,
-        errors: outcome.people("unanswered"),
+        errors: outcome.affectedCount("unanswered"),
       };
     }),
   );

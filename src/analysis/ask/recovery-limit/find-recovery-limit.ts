@@ -8,7 +8,7 @@ import { unansweredRequests } from "../../../result/derived/unanswered.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import { pathOf } from "../../../result/override-path.ts";
 import { saturatedBottlenecks } from "../../../result/parts/bottlenecks.ts";
-import { CROWDED } from "../../../result/parts/headroom.ts";
+import { UTILISATION_CROWDED } from "../../../result/parts/headroom.ts";
 import type { Result } from "../../../result/result.ts";
 import { plus, sumAt } from "../../../result/text/message.ts";
 import { estimateLoad, utilisationOf } from "../../../scenario/flow/flow.ts";
@@ -172,7 +172,7 @@ function overloadedIn(result: Result): OverloadedPart | undefined {
 /** The calculated utilisation of a service, if it has headroom. */
 function usualShareOf(scenario: Scenario, part: OverloadedPart | undefined): number | undefined {
   const load = part?.isQueue === false ? estimateLoad(scenario).services.get(part.name) : undefined;
-  return load !== undefined && utilisationOf(load) < CROWDED ? utilisationOf(load) : undefined;
+  return load !== undefined && utilisationOf(load) < UTILISATION_CROWDED ? utilisationOf(load) : undefined;
 }
 
 /** Messages that always fail are given up without any trouble, too, so their queues do not count. */

@@ -9,14 +9,14 @@ import type { Result } from "../../../result/result.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import { architectureOf } from "../../../scenario/by-kind.ts";
 import { demandText } from "../../../scenario/notes/notes-on-connections.ts";
-import { hasFigure } from "../../experiment/excess.ts";
+import { isExcessKnown } from "../../experiment/excess.ts";
 import { SearchRuns } from "../../search/limit/tested.ts";
 import { overridesOf } from "../../search/overrides.ts";
 import { goalsOf } from "../findings.ts";
 import { excessDemand } from "../fitting-range.ts";
-import { busyParts } from "../parts-full.ts";
+import { utilisationByComponent } from "../parts-full.ts";
 import { unlessTooCoarse } from "../too-coarse.ts";
-import { measure, overloads, type SearchContext, tableOf } from "../trying.ts";
+import { overloads, replicationsAtPoints, type SearchContext, tableOf } from "../trying.ts";
 import type { Grid } from "./grid.ts";
 import { costAt } from "./next-mix.ts";
 import { holdsAt, searchMix } from "./search-mix.ts";
@@ -36,7 +36,9 @@ export async function findMix(
   const axes = grid.axes.map(({ path }) => path);
   const { limits, runsMax, trials } = searching;
   const isArchitecture = architectureOf(trials.scenarioAt([])) !== undefined;
-  const tested = new SearchRuns(grid, limits, runsMax, (wanted) => measure(searching, axes, wanted));
+  const tested = new SearchRuns(grid, limits, runsMax, (wanted) =>
+    replicationsAtPoints(searching, axes, wanted),
+  );
   const found = await searchMix(tested, costs, (x) => {
     const scenario = architectureOf(trials.scenarioAt(overridesOf(axes, grid.texts(x))));
     const demand = scenario && excessDemand(scenario);
@@ -95,7 +97,7 @@ export async function findMix(
 }
 
 function fullestOf(result: Result | undefined): Pick<TriedMix, "fullest"> {
-  const parts = result === undefined ? [] : [...busyParts(result, () => true)];
+  const parts = result === undefined ? [] : [...utilisationByComponent(result, () => true)];
   const [most] = parts.sort(([, a], [, b]) => b.busy - a.busy);
   return most === undefined
     ? {}
@@ -128,7 +130,7 @@ function triedOf(tested: SearchRuns<Grid>, x: number, cost: number): TriedMix {
     seeds: tested.replications(x).length,
     verdict: holdsAt(tested, x) ? "holds" : tested.breaks(x) ? "breaks" : "no data",
     broken: readings
-      .filter(({ excess }) => hasFigure(excess) && excess.plain > 0)
+      .filter(({ excess }) => isExcessKnown(excess) && excess.plain > 0)
       .sort((a, b) => (a.excess.log === b.excess.log ? 0 : b.excess.log - a.excess.log))
       .map(({ id }) => id),
   };

@@ -1,4 +1,4 @@
-import { hasFigure, type Judged } from "../../experiment/excess.ts";
+import { isExcessKnown, type Judged } from "../../experiment/excess.ts";
 import { LIMIT_SEEDS } from "../../search/limit/search.ts";
 import type { SearchRuns } from "../../search/limit/tested.ts";
 import { checkAt, LONGER, TRIES } from "../proof.ts";
@@ -198,7 +198,7 @@ function mixesToConfirm(
 function isClear(tested: SearchRuns<Grid>, x: number, best: number, beside: readonly number[]): boolean {
   return tested.binding.some((judged) => {
     const { excess } = tested.reading(judged, x);
-    if (!hasFigure(excess) || excess.plain <= 0) return false;
+    if (!isExcessKnown(excess) || excess.plain <= 0) return false;
     const apart = beside.map((other) => scatterBetween(tested, judged, best, other)).filter(Number.isFinite);
     return !(excess.log - seedDeviation(tested, judged, x) <= SURE * Math.max(0, ...apart));
   });

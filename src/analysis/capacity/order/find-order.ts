@@ -9,9 +9,9 @@ import { type Headroom, hasNoHeadroom } from "../../../result/parts/headroom.ts"
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import { billOf } from "../../../scenario/parameters/bill.ts";
 import { clusterShortageIn } from "../../experiment/cluster-shortage.ts";
+import { awaitAll } from "../await-all.ts";
 import { goalsOf } from "../findings.ts";
 import { partName } from "../parts-full.ts";
-import { sideBySide } from "../side-by-side.ts";
 import type { Allowance } from "./allowance.ts";
 import { type Case, FAILURE, labelOf, PLANNED } from "./cases.ts";
 import { choiceOf, rowsOf, surveyCommand } from "./choices.ts";
@@ -135,7 +135,7 @@ async function otherOptions(
     );
   const surviving = survivingOptions(recommendation, progress, inStage);
   if (allowance) await surviving;
-  return sideBySide([surviving, fullAnswersOption(recommendation, progress, inStage)]);
+  return awaitAll([surviving, fullAnswersOption(recommendation, progress, inStage)]);
 }
 
 /** The purchase that survives a failure which the file does not require; if no purchase survives a failure, a change of design. */

@@ -3,7 +3,7 @@ import { min, rollups } from "d3-array";
 import type { Overrides } from "../../../result/override-path.ts";
 import type { Headroom } from "../../../result/parts/headroom.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import type { TakenRung } from "./full-answers.ts";
+import type { AppliedDegradationRule } from "./full-answers.ts";
 import { countIn, type Layout } from "./layout.ts";
 import { busyOf, type Size } from "./sizes.ts";
 import { multiplied, type Reading, type SizeSearch } from "./smallest.ts";
@@ -32,7 +32,7 @@ export const ampleLayout = (search: Pick<SizeSearch, "sizes" | "floor" | "ceilin
 export async function firstSizes(
   search: SizeSearch,
   measure: (ample: Layout) => Promise<Reading>,
-  avoided: readonly TakenRung[],
+  avoided: readonly AppliedDegradationRule[],
 ): Promise<Layout> {
   const { floor } = search;
   const sizes = search.sizes.filter(canBeAmple);
@@ -47,12 +47,16 @@ export async function firstSizes(
   return multiplied(search, floor, lacking, factorOf);
 }
 
-const thresholdOf = (size: Size, rooms: readonly Headroom[], rungs: readonly TakenRung[]): number =>
+const thresholdOf = (
+  size: Size,
+  rooms: readonly Headroom[],
+  rungs: readonly AppliedDegradationRule[],
+): number =>
   min(rungs, (rung) => (rooms.some(({ load }) => size.relieves(load) && rung.watches(load)) ? rung.on : 1)) ??
   1;
 
 /** Applies degradation rules at any load. An ample system would not degrade, and so overstate the demand. */
-export const forcedRungs = (rungs: readonly TakenRung[]): Overrides =>
+export const forcedRungs = (rungs: readonly AppliedDegradationRule[]): Overrides =>
   rungs.flatMap(({ key }) => [`${key}.on=0.01%`, `${key}.off=0%`]);
 
 /** The utilisation of a queue refers to its `allowedLag`, but a purchase has to meet its budgets. */

@@ -1,5 +1,5 @@
 import type { Demand } from "../../../result/capacity/demand.ts";
-import { begunTogether } from "../../../scenario/flow/rates.ts";
+import { requestsInBusiestSecond } from "../../../scenario/flow/rates.ts";
 import { curvesOf } from "../../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { demandOf } from "../demand.ts";
@@ -12,5 +12,5 @@ export function plannedDemand({ read, trials }: CaseSimulator, growth: number): 
   if (curvesOf(traffic).some(([, { closed }]) => closed !== undefined)) return null;
   // Like all rates of a search, the peak is a multiple of today's.
   const today = { ...scenario, traffic: { ...traffic, load: (traffic.load ?? 1) / growth } } as Scenario;
-  return demandOf(scenario, trials.setup.window, growth * begunTogether(today));
+  return demandOf(scenario, trials.setup.window, growth * requestsInBusiestSecond(today));
 }

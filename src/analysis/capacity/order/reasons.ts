@@ -1,7 +1,7 @@
 /** Why each purchase of the recommended option is needed. */
 import { groups, least, sum } from "d3-array";
 import type { Choice, OrderItem, Shortfall } from "../../../result/capacity/order.ts";
-import { sideBySide } from "../side-by-side.ts";
+import { awaitAll } from "../await-all.ts";
 import { type Case, FAILURE } from "./cases.ts";
 import { countIn, covers, type Layout, withCounts } from "./layout.ts";
 import type { Purchase, Purchases } from "./purchases.ts";
@@ -25,7 +25,7 @@ export async function purchasesIn(
     .filter(({ rest }) => purchases.isValid(rest));
   const remaining = separable.map(({ rest }) => layouts.itemsOf(rest));
   const owners = items.map((item) => remaining.findIndex((some) => !hasItem(some, item)));
-  return sideBySide(
+  return awaitAll(
     separable.flatMap(({ sizes, rest }, index) => {
       const owned = owners.flatMap((owner, item) => (owner === index ? item : []));
       if (owned.length === 0) return [];

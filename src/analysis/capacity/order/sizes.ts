@@ -15,7 +15,7 @@ import {
 import { totalOf } from "../../../scenario/parts/access.ts";
 import { accessServersByRegion, clustersOfCampus } from "../../../scenario/places/campus-weights.ts";
 import { regionOfServers } from "../../../scenario/places/new-servers.ts";
-import { namedCampuses, serversIn } from "../../../scenario/places/service-places.ts";
+import { namedCampuses, serversPerShard } from "../../../scenario/places/service-places.ts";
 import { byPlace, lostPlaces } from "../../../scenario/places/surviving.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { isInCells } from "../../../scenario/services/shards.ts";
@@ -174,7 +174,7 @@ function serviceServers(
   service: ServiceSpec,
 ): RegionalSize[] {
   return scenario.regions.map(({ id }, region) => {
-    const shards = serversIn(scenario, region, service).filter((servers) => servers > 0);
+    const shards = serversPerShard(scenario, region, service).filter((servers) => servers > 0);
     const today = sum(shards);
     const campuses = namedCampuses(scenario, region, service).map(([campus, servers]) => ({
       id: campus,

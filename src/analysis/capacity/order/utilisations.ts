@@ -11,7 +11,7 @@ import type { Result } from "../../../result/result.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { partName, peakOf } from "../parts-full.ts";
-import { takenRungs } from "./full-answers.ts";
+import { appliedDegradationRules } from "./full-answers.ts";
 import type { Outcome } from "./outcome.ts";
 import type { Size } from "./sizes.ts";
 
@@ -40,7 +40,7 @@ export function busiestIn(
   // Scaling and degradation keep a utilisation from growing with the traffic.
   const isRegulated =
     bought.some(({ scales }) => scales !== undefined) ||
-    takenRungs(scenario, result).some((rung) => rung.watches(load));
+    appliedDegradationRules(scenario, result).some((rung) => rung.watches(load));
   return {
     busy: roundFigure(busy, "share"),
     busiest: partName(result, room),

@@ -5,7 +5,7 @@ import { listText } from "../../../result/text/listed.ts";
 import { serversOverride } from "../../../scenario/parts/access.ts";
 import { confinedServices } from "../../../scenario/places/confined-services.ts";
 import { hasReplicasAbroad, regionOfCampus } from "../../../scenario/places/locations.ts";
-import { namedCampuses, serversIn } from "../../../scenario/places/service-places.ts";
+import { namedCampuses, serversPerShard } from "../../../scenario/places/service-places.ts";
 import { byPlace, lostPlaces } from "../../../scenario/places/surviving.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { isInCells } from "../../../scenario/services/shards.ts";
@@ -130,7 +130,7 @@ export function serversInOtherDataCentre({ scenario, result }: Symptoms): Protec
       const isLost = homes.length > 0 && homes.every((home) => lost.includes(home));
       if (!isLost || spare === undefined || !called.has(name) || isInCells(service) || service.scaling)
         return [];
-      const count = sum(serversIn(scenario, region, service));
+      const count = sum(serversPerShard(scenario, region, service));
       const total = serverCount(service, scenario);
       // A region's servers go to its data centres in turn, unless the file names these.
       const more =

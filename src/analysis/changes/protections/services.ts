@@ -8,7 +8,7 @@ import {
 } from "../../../scenario/flow/flow.ts";
 import { activeFaults } from "../../../scenario/names.ts";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
-import { serversIn } from "../../../scenario/places/service-places.ts";
+import { serversPerShard } from "../../../scenario/places/service-places.ts";
 import type { Fault, Scenario } from "../../../scenario/scenario.ts";
 import { callsOfAccess, callsOfService, listsOf } from "../../../scenario/services/work.ts";
 import { duration, NO_LIMIT } from "../../../scenario/units/unit.ts";
@@ -56,7 +56,7 @@ export const failedServers = ({ scenario }: Symptoms): string[] =>
     if (!hasTrait(fault, "stops servers", "degrades servers") || isOnlySlow(fault)) return [];
     const service = scenario.services?.[fault.service];
     const counts = scenario.regions.flatMap(({ id }, region) =>
-      service !== undefined && (fault.region ?? id) === id ? serversIn(scenario, region, service) : [],
+      service !== undefined && (fault.region ?? id) === id ? serversPerShard(scenario, region, service) : [],
     );
     return counts.some((count) => count > (fault.servers ?? count)) ? fault.service : [];
   });

@@ -1,5 +1,5 @@
 import { groups } from "d3-array";
-import { durationText, percentText, wholeText } from "../../../result/number-text.ts";
+import { allDigitsText, durationText, percentText } from "../../../result/number-text.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import type { Result } from "../../../result/result.ts";
 import { serviceKey } from "../../../result/service-key.ts";
@@ -178,7 +178,7 @@ function limitsOfCallee(scenario: Scenario, calls: readonly BlockingCalls[]): Se
   if (threads === "none" || places >= threads || callsOfService(service).length > 0) return [];
   const limits = calls.map((call) => timeoutFor(scenario, call));
   const changed = limits.find(({ overrides }) => overrides.length > 0);
-  const sizes = `${places} concurrent ${places === 1 ? "call" : "calls"} instead of ${wholeText(threads)}, plus ${places} waiting`;
+  const sizes = `${places} concurrent ${places === 1 ? "call" : "calls"} instead of ${allDigitsText(threads)}, plus ${places} waiting`;
   const overrides = [
     `${serviceKey(to, scenario.services?.[to])}.threads=${places}`,
     `${serviceKey(to, scenario.services?.[to])}.queue=${places}`,

@@ -1,5 +1,5 @@
 import { sum } from "d3-array";
-import { wholeText } from "../../../result/number-text.ts";
+import { allDigitsText } from "../../../result/number-text.ts";
 import { outOfConnections } from "../../../result/parts/refused-connections.ts";
 import type { Result } from "../../../result/result.ts";
 import { serviceKey } from "../../../result/service-key.ts";
@@ -58,7 +58,7 @@ function higherLimit(scenario: Scenario, { to, limit, pools }: ConnectionDemand)
   );
   const enough = Math.max(ofPools, hasCallerWithoutPool ? WITHOUT_POOL * maxConnections : 0);
   const at = (count: number): SettingChange => ({
-    what: `a limit of ${wholeText(count)} connections at ${to} instead of ${wholeText(maxConnections)}`,
+    what: `a limit of ${allDigitsText(count)} connections at ${to} instead of ${allDigitsText(maxConnections)}`,
     overrides: [`${serviceKey(to, services[to])}.maxConnections=${count}`],
     condition: onlyIf("takesConnections", to),
   });

@@ -8,7 +8,7 @@ import { countsRequests } from "../../../scenario/budgets/counts-requests.ts";
 import { isActiveFault } from "../../../scenario/names.ts";
 import { isOfClosedClients } from "../../../scenario/parts/traffic.ts";
 import type { Action, Scenario } from "../../../scenario/scenario.ts";
-import { shardNoun, shardsHit } from "../../../scenario/services/shards.ts";
+import { affectedShardCount, shardNoun } from "../../../scenario/services/shards.ts";
 import { serviceOf } from "../../../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../../../scenario/steps.ts";
 import { onlyIf } from "../condition.ts";
@@ -104,7 +104,10 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
 const areShardsHit = ({ faults }: Scenario, name: string): boolean =>
   faults.some(
     (fault) =>
-      isActiveFault(fault) && "service" in fault && shardsHit(fault) !== undefined && fault.service === name,
+      isActiveFault(fault) &&
+      "service" in fault &&
+      affectedShardCount(fault) !== undefined &&
+      fault.service === name,
   );
 
 /** Named parts of the work of saturated services, left out during the trouble. */

@@ -1,4 +1,4 @@
-import { durationText, wholeText } from "../../../result/number-text.ts";
+import { allDigitsText, durationText } from "../../../result/number-text.ts";
 import type { Result } from "../../../result/result.ts";
 import { timeOfDay } from "../../../result/text/clock-text.ts";
 import { curvesOf } from "../../../scenario/parts/traffic.ts";
@@ -98,7 +98,7 @@ const fewerClients = ({ traffic, requests = {} }: Scenario, { totals }: Result):
     const fewer = new Set(CLIENTS.map((share) => Math.ceil(share * closed.clients)));
     fewer.delete(closed.clients);
     return [...fewer].map((clients) => ({
-      what: `${wholeText(clients)} “${name}” ${clients === 1 ? "request" : "requests"} at a time instead of ${wholeText(closed.clients)}`,
+      what: `${allDigitsText(clients)} “${name}” ${clients === 1 ? "request" : "requests"} at a time instead of ${allDigitsText(closed.clients)}`,
       overrides: [`traffic.${name}.closed.clients=${clients}`],
       condition: onlyIf("mayTakeLonger"),
     }));

@@ -1,6 +1,6 @@
 import { max, sum } from "d3-array";
 import { isCallTo } from "../../../result/component-id.ts";
-import { countText, durationText, wholeText } from "../../../result/number-text.ts";
+import { allDigitsText, countText, durationText } from "../../../result/number-text.ts";
 import { roundedUp } from "../../../result/parts/needs.ts";
 import type { Result } from "../../../result/result.ts";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
@@ -105,7 +105,7 @@ export function standbyLimits(scenario: Scenario, result: Result): SettingChange
     const enough = roundedUp(HEADROOM * peak);
     if ((!full.has(name) && peak <= limit) || enough <= limit) return [];
     const at = (count: number): SettingChange => ({
-      what: `a limit of ${wholeText(count)} calls a second at ${name} instead of ${countText(limit, 2)}`,
+      what: `a limit of ${allDigitsText(count)} calls a second at ${name} instead of ${countText(limit, 2)}`,
       overrides: [`partners.${name}.limit=${count}/s`],
       condition: onlyIf("agrees", name),
     });

@@ -6,12 +6,12 @@
  *
  * The acceptable wait is a share of the caller's timeout. Each proposal is later tested by a run.
  */
-import { wholeText } from "../../../result/number-text.ts";
+import { allDigitsText } from "../../../result/number-text.ts";
 import type { Result } from "../../../result/result.ts";
 import { serviceKey } from "../../../result/service-key.ts";
 import { callersIn, traverseCalls } from "../../../scenario/flow/call-graph.ts";
 import { estimateLoad } from "../../../scenario/flow/flow.ts";
-import { silencesIn } from "../../../scenario/flow/silence.ts";
+import { outageEffectsOf } from "../../../scenario/flow/silence.ts";
 import type { ServiceWork } from "../../../scenario/parts/services.ts";
 import { timeoutOf } from "../../../scenario/patience.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
@@ -100,7 +100,7 @@ function backlogChange(scenario: Scenario, name: string, callsMax: number): Sett
 }
 
 export const queueChange = ({ services }: Scenario, name: string, size: number): SettingChange => ({
-  what: `a queue of ${wholeText(size)} ${size === 1 ? "call" : "calls"} at each server of ${name} instead of ${wholeText(services?.[name]?.queue ?? 0)}`,
+  what: `a queue of ${allDigitsText(size)} ${size === 1 ? "call" : "calls"} at each server of ${name} instead of ${allDigitsText(services?.[name]?.queue ?? 0)}`,
   overrides: [`${serviceKey(name, services?.[name])}.queue=${size}`],
 });
 
@@ -126,7 +126,7 @@ function dequeueIntervalOf(scenario: Scenario, name: string): number {
 /** The timeouts of a service's callers, the shortest first: of users whose requests need it, and of calls anywhere above it. */
 function timeoutsOfCallers(scenario: Scenario, name: string): number[] {
   const { services = {}, requests = {}, client } = scenario;
-  const dependenceOf = silencesIn(scenario)(name);
+  const dependenceOf = outageEffectsOf(scenario)(name);
   const userTimeouts = Object.entries(requests).flatMap(([requestType, { does }]) => {
     const { wifi, cellular } = timeoutOf(scenario, requestType);
     const needsService = dependenceOf(does as readonly ServiceWork[]).needed > 0;

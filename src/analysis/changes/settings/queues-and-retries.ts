@@ -1,4 +1,4 @@
-import { durationText, wholeText } from "../../../result/number-text.ts";
+import { allDigitsText, durationText } from "../../../result/number-text.ts";
 import { hasNoHeadroom, headroomByPart } from "../../../result/parts/headroom.ts";
 import type { Result } from "../../../result/result.ts";
 import { sumAt } from "../../../result/text/message.ts";
@@ -96,7 +96,7 @@ const ofMessages = (scenario: Scenario, result: Result): SettingChange[] => {
   const full = partsWithoutHeadroom(result, "queues");
   const poisoned = queuesWithPoison(scenario, result).flatMap(([name, { retries }]) =>
     GIVEN_UP.filter((fewer) => fewer < retries).map((fewer) => ({
-      what: `giving up on a message in the queue ${name} after ${fewer === 0 ? "1 attempt" : `${fewer + 1} attempts`} instead of ${wholeText(retries + 1)}`,
+      what: `giving up on a message in the queue ${name} after ${fewer === 0 ? "1 attempt" : `${fewer + 1} attempts`} instead of ${allDigitsText(retries + 1)}`,
       overrides: [`queues.${name}.retries=${fewer}`],
     })),
   );

@@ -7,7 +7,7 @@ import { callsOf } from "../../../scenario/flow/operations.ts";
 import { isActiveFault } from "../../../scenario/names.ts";
 import { faultTarget } from "../../../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../../../scenario/scenario.ts";
-import { shardsHit } from "../../../scenario/services/shards.ts";
+import { affectedShardCount } from "../../../scenario/services/shards.ts";
 import { serverCount, serviceOf } from "../../../scenario/services/work.ts";
 import { duration } from "../../../scenario/units/unit.ts";
 import { changeText, editsOf } from "../change.ts";
@@ -134,7 +134,7 @@ function memoryWarmUpMs(scenario: Scenario, name: string): number {
 function oneServerFirst(scenario: Scenario, fault: FaultOf<"grayService">, key: string): SettingChange[] {
   const { service: name, part, servers, at } = fault;
   const service = scenario.services?.[name];
-  if (service === undefined || servers !== undefined || shardsHit(fault) !== undefined) return [];
+  if (service === undefined || servers !== undefined || affectedShardCount(fault) !== undefined) return [];
   const deploy = scenario.faults.find(
     (other) =>
       hasTrait(other, "restarts servers") &&

@@ -1,4 +1,4 @@
-import { CROWDED } from "../../../result/parts/headroom.ts";
+import { UTILISATION_CROWDED } from "../../../result/parts/headroom.ts";
 import { partLoads } from "../../../result/parts/part-loads.ts";
 import type { Result } from "../../../result/result.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
@@ -24,7 +24,7 @@ export function shortQueues(scenario: Scenario, result: Result): ShortQueue[] {
   return [...partsWithoutHeadroom(result, "services")].flatMap((name) => {
     const { queue = 0, overload } = scenario.services?.[name] ?? {};
     const isBusy = loads.some(
-      (load) => load.name === name && load.full.some((share) => Number(share) > CROWDED),
+      (load) => load.name === name && load.full.some((share) => Number(share) > UTILISATION_CROWDED),
     );
     if (isBusy || hit.has(name) || (overload?.kind ?? "none") !== "none") return [];
     const longer = Math.min(LONGER * Math.max(1, queue), longestQueue(scenario, name));

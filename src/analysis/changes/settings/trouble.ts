@@ -8,7 +8,7 @@ import { activeActions, isActiveFault, setNames } from "../../../scenario/names.
 import { faultTarget } from "../../../scenario/parts/faults.ts";
 import { curvesOf, endOfRound } from "../../../scenario/parts/traffic.ts";
 import type { Fault, Scenario } from "../../../scenario/scenario.ts";
-import { shardsHit } from "../../../scenario/services/shards.ts";
+import { affectedShardCount } from "../../../scenario/services/shards.ts";
 import { serverCount } from "../../../scenario/services/work.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 
@@ -97,7 +97,7 @@ export const partsToSpare = (scenario: Scenario, result: Result): ReadonlySet<st
 function isWhole(fault: Fault, scenario: Scenario): boolean {
   const canHitAll =
     hasTrait(fault, "stops servers", "degrades servers", "degrades partner") || takesCampuses(fault.kind);
-  if (!canHitAll || shardsHit(fault) !== undefined) return false;
+  if (!canHitAll || affectedShardCount(fault) !== undefined) return false;
   const replicas = "service" in fault ? scenario.databases?.[fault.service]?.replicas : undefined;
   if ("service" in fault && replicas !== undefined)
     return instancesHit(scenario, fault).length > replicas.length;

@@ -2,7 +2,7 @@ import { group, min } from "d3-array";
 import { isHiddenLimit } from "../../../findings/run/shortage.ts";
 import { lateQueues } from "../../../result/derived/late-messages.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
-import { durationText, percentText, rateText, wholeText } from "../../../result/number-text.ts";
+import { allDigitsText, durationText, percentText, rateText } from "../../../result/number-text.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import { bottlenecks } from "../../../result/parts/bottlenecks.ts";
 import { outOfConnections } from "../../../result/parts/refused-connections.ts";
@@ -216,7 +216,7 @@ export function connectionsUnderSuspicion(scenario: Scenario, result: Result): S
   const { services = {} } = scenario;
   const refusers = outOfConnections(result);
   const limits = refusers.map((to) => {
-    const name = `the limit of ${wholeText(services[to]?.maxConnections ?? 0)} connections to ${to}`;
+    const name = `the limit of ${allDigitsText(services[to]?.maxConnections ?? 0)} connections to ${to}`;
     return suspectOf(name, [roomyLimit(scenario, to)]);
   });
   const rules = partsScaled(scenario, result, "starts").flatMap((name) => {
@@ -309,7 +309,7 @@ export const idleRulesUnderSuspicion = (scenario: Scenario, result: Result): Sus
 /** Queues before services that were too short for bursts of calls. */
 export const shortQueuesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
   shortQueues(scenario, result).map(({ name, queue, longer }) =>
-    suspectOf(`the limit of ${wholeText(queue)} waiting calls at each server of ${name}`, [
+    suspectOf(`the limit of ${allDigitsText(queue)} waiting calls at each server of ${name}`, [
       `${serviceKey(name, scenario.services?.[name])}.queue=${longer}`,
     ]),
   );

@@ -1,5 +1,5 @@
 import { greatest, min } from "d3-array";
-import { isBeyond } from "../../../findings/run/slow-answers.ts";
+import { isBeyondItsLimit } from "../../../findings/run/slow-answers.ts";
 import { durationText, percentText } from "../../../result/number-text.ts";
 import type { Result } from "../../../result/result.ts";
 import { pathOfWork } from "../../../scenario/databases/queries.ts";
@@ -43,7 +43,7 @@ export function slowCallsUnderSuspicion(scenario: Scenario, result: Result): Sus
   );
   // A partner's own p99 may be beyond a goal. Calls that all take its mean time leave its load as it is.
   const limitMs = min(result.goals ?? [], (goal) =>
-    goal.figure === "latency" && isBeyond(goal) ? goal.max : undefined,
+    goal.figure === "latency" && isBeyondItsLimit(goal) ? goal.max : undefined,
   );
   const ofSpreads = Object.entries(partners).flatMap(([called, { serviceTime }]) => {
     const usual = meanMs(serviceTime);
@@ -64,7 +64,7 @@ export function longWorkUnderSuspicion(scenario: Scenario, result: Result): Susp
   const { services = {}, partners = {}, requests = {}, budgets } = scenario;
   const { ofWork } = timesNeeded(scenario, meanMs);
   const limitMs = min(budgets, (budget) => {
-    const isMissed = result.goals?.some((goal) => goal.id === budget.id && isBeyond(goal));
+    const isMissed = result.goals?.some((goal) => goal.id === budget.id && isBeyondItsLimit(goal));
     if (budget.figure !== "latency" || !isMissed) return undefined;
     return ofWork(requests[budget.step]?.does ?? []) > (budget.max ?? 0) ? budget.max : undefined;
   });

@@ -1,4 +1,4 @@
-import { percentText, rateText, wholeText } from "../../../result/number-text.ts";
+import { allDigitsText, percentText, rateText } from "../../../result/number-text.ts";
 import { MISS_LABELS, type MissRow, rowsKey, rowText } from "../../../result/schema/miss.ts";
 import { figureText } from "../../../result/text/figure-text.ts";
 import { listText } from "../../../result/text/listed.ts";
@@ -46,7 +46,7 @@ export function runText(scenario: CheckedScenario): string {
   const { k, interrupted, error, failures } = scenario;
   const { seeds } = scenario.seeds.length === 0 && failures !== undefined ? failures : scenario;
   const runs = `${countWithNoun(seeds.length, "run")}${seeds.length > 1 ? " with different seeds" : ""}`;
-  const scale = k === null || k === 1 ? "" : `, simulating 1 in ${wholeText(k)} requests`;
+  const scale = k === null || k === 1 ? "" : `, simulating 1 in ${allDigitsText(k)} requests`;
   const ended = error !== null ? ", ended by an ERROR" : interrupted ? ", INTERRUPTED" : "";
   return `${runs}${scale}${ended}`;
 }
@@ -117,7 +117,7 @@ function detailsOf(judged: Judged, scenario: CheckedScenario): string[] {
   return [
     ...scopeTexts(judged, scenario),
     ...reasonTexts(judged),
-    ...(lacksSamples ? [`Samples: ${wholeText(samples)} in ${countWithNoun(replications, "run")}.`] : []),
+    ...(lacksSamples ? [`Samples: ${allDigitsText(samples)} in ${countWithNoun(replications, "run")}.`] : []),
     ...(seen === undefined ? worstTexts(judged, scenario) : []),
     ...(onlyWarns(judged) ? [ONLY_WARNS] : []),
   ];

@@ -2,7 +2,7 @@ import { setTimeout as rest } from "node:timers/promises";
 import { Queue } from "bullmq";
 import type { Redis } from "ioredis";
 import { scenarioHash } from "../../../scenario/write/canonical.ts";
-import { type ExecuteOptions, type Executor, Tally } from "../executor.ts";
+import { type ExecuteOptions, type Executor, ProgressTally } from "../executor.ts";
 import { jobKey } from "../job-key.ts";
 import type { Task, TaskOutcome } from "../task.ts";
 import type { QueueAddress } from "./address.ts";
@@ -85,7 +85,7 @@ class Round {
   private readonly signal: AbortSignal;
   private readonly onWorkers: ((workers: number) => void) | undefined;
   private readonly outcomes: TaskOutcome[];
-  private readonly tally: Tally;
+  private readonly tally: ProgressTally;
   /** Runs to be requested, and requested runs, by the names of their jobs. */
   private readonly wanted: Map<string, RequestedRun>;
   private readonly asked = new Map<string, RequestedRun>();
@@ -103,7 +103,7 @@ class Round {
     this.signal = options.signal ?? new AbortController().signal;
     this.onWorkers = onWorkers;
     this.outcomes = tasks.map(() => ({ kind: "skipped" }));
-    this.tally = new Tally(tasks.length, options.onProgress);
+    this.tally = new ProgressTally(tasks.length, options.onProgress);
     this.wanted = new Map();
     for (const [place, task] of tasks.entries()) {
       const name = nameOf(task, version);

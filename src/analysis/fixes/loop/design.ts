@@ -41,7 +41,7 @@ export function shortfallOf(unchanged: TrialOutcome, outcome: TrialOutcome): Sho
   return {
     open: missed.length + (undecided.length + Number(losesMore) + Number(isBlocked)) / 2,
     distance: sum(missed, (goal) => outcome.distanceOf(goal)),
-    impact: outcome.people("unanswered") + outcome.people("late") + slow + lost,
+    impact: outcome.affectedCount("unanswered") + outcome.affectedCount("late") + slow + lost,
   };
 }
 

@@ -52,7 +52,8 @@ export async function findDesign(trials: Trials, terms: LoopTerms): Promise<Desi
 const isClearlyMet = (outcome: TrialOutcome | undefined, goal: string): boolean =>
   outcome?.stateOf(goal) === "kept" && !outcome.isClose(goal);
 
-const errorsOf = ({ outcomes }: Design): number => sum(outcomes, (outcome) => outcome.people("unanswered"));
+const errorsOf = ({ outcomes }: Design): number =>
+  sum(outcomes, (outcome) => outcome.affectedCount("unanswered"));
 
 class Loop {
   /** The last design that was found harmless. It remains if the trials run out of runs. */

@@ -1,6 +1,6 @@
 import { tQuantile } from "../../../stats/student.ts";
 import { jackknifeError } from "../../check/bounds.ts";
-import { crossing, hasFigure, type Judged } from "../../experiment/excess.ts";
+import { crossing, isExcessKnown, type Judged } from "../../experiment/excess.ts";
 import type { SearchRuns } from "./tested.ts";
 
 /** Two neighbouring values between which the first budget breaks, and the estimated limit. */
@@ -35,7 +35,7 @@ export function bracketOf(tested: SearchRuns, good: number, bad: number): Bracke
       tested.reading(judged, good, seeds).excess.plain <= 0,
   );
   // Budgets without a figure count only if no other budget breaks.
-  const seen = broken.filter((judged) => hasFigure(tested.reading(judged, bad, seeds).excess));
+  const seen = broken.filter((judged) => isExcessKnown(tested.reading(judged, bad, seeds).excess));
   const breaking = seen.length > 0 ? seen : broken;
   const whole = firstOf(tested, breaking, good, bad, seeds);
   const common = { good, bad, at: whole.x, first: whole.id, seeds };

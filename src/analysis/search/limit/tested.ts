@@ -6,9 +6,9 @@ import type { Limit } from "../../check/limit.ts";
 import {
   type Excess,
   excessOf,
-  hasFigure,
+  isExcessKnown,
   type Judged,
-  judgedOf,
+  judgedBudgetsOf,
   type Reading,
 } from "../../experiment/excess.ts";
 import { screen } from "../../experiment/judge.ts";
@@ -98,7 +98,7 @@ export class SearchRuns<Searched extends SearchSpace = SearchAxis> {
   /** Budgets that are judged at one value or more. Some budgets exist only at some values. */
   get judged(): Judged[] {
     const all = [...this.at.values()].flatMap(([first]) =>
-      first === undefined ? [] : judgedOf(this.limits, first),
+      first === undefined ? [] : judgedBudgetsOf(this.limits, first),
     );
     return [...new Map(all.map((judged) => [judged.id, judged])).values()];
   }
@@ -138,7 +138,7 @@ export class SearchRuns<Searched extends SearchSpace = SearchAxis> {
   broken(x: number): Judged[] {
     return this.binding.filter((judged) => {
       const { excess } = this.reading(judged, x);
-      return hasFigure(excess) && excess.plain > 0;
+      return isExcessKnown(excess) && excess.plain > 0;
     });
   }
 

@@ -1,8 +1,8 @@
 import { greatest, least, pairs } from "d3-array";
 import { partLabel } from "../../../findings/first-screen/words.ts";
 import { lasting } from "../../../findings/form/cells.ts";
-import { inNumber } from "../../../findings/run/count-text.ts";
-import { wholeText } from "../../../result/number-text.ts";
+import { singularOrPlural } from "../../../findings/run/count-text.ts";
+import { allDigitsText } from "../../../result/number-text.ts";
 import { constant, msg, sumAt, withText } from "../../../result/text/message.ts";
 import { serverCounts, serverPeriods } from "../../server-counts.ts";
 import { withScale } from "../columns.ts";
@@ -25,8 +25,8 @@ export const scalingStrips: StripSource = (result) =>
     const fewest = least(columns, ({ served }) => served);
     const most = greatest(columns, ({ served }) => served);
     if (fewest === undefined || most === undefined) return [];
-    const count = (servers: number) => withText(constant(servers), wholeText);
-    const noun = (servers: number) => inNumber(constant(servers), ["servers"]);
+    const count = (servers: number) => withText(constant(servers), allDigitsText);
+    const noun = (servers: number) => singularOrPlural(constant(servers), ["servers"]);
     const starting = columns.filter(({ degraded }) => degraded > 0);
     const range: Fact = {
       value: count(most.served),

@@ -3,7 +3,7 @@ import { type FaultGroup, incidentsOf } from "../../../findings/first-screen/fau
 import { partLabel } from "../../../findings/first-screen/words.ts";
 import { present } from "../../../findings/form/cells.ts";
 import { isDuring, removalOf } from "../../../findings/form/reactions.ts";
-import { count, inNumber } from "../../../findings/run/count-text.ts";
+import { count, singularOrPlural } from "../../../findings/run/count-text.ts";
 import { calleeOf } from "../../../result/component-id.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
 import type { Incident, Result } from "../../../result/result.ts";
@@ -69,7 +69,8 @@ export const serverStrips: StripSource = (result, faults) => {
   });
 };
 
-const serversText = (servers: SourcedNumber) => msg`${count(servers)} ${inNumber(servers, ["servers"])}`;
+const serversText = (servers: SourcedNumber) =>
+  msg`${count(servers)} ${singularOrPlural(servers, ["servers"])}`;
 
 const partsOf = ({ series }: Result, name: string): string[] =>
   Object.keys(series.parts.services ?? {}).filter((part) => calleeOf(part) === name);

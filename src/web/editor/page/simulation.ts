@@ -1,7 +1,7 @@
 import { optionalCalls } from "../../../findings/first-screen/gone-without.ts";
 import { MapFigures } from "../../../report/map/figures.ts";
 import type { FailureRow } from "../../../result/ask/failures.ts";
-import { wholeText } from "../../../result/number-text.ts";
+import { allDigitsText } from "../../../result/number-text.ts";
 import type { Result } from "../../../result/result.ts";
 import { applyOverrides } from "../../../scenario/edit/apply-overrides.ts";
 import type { EditedText } from "../../../scenario/edit/edited-text.ts";
@@ -264,9 +264,9 @@ export class Simulation {
     const { k = 1, ownK = 1 } = this.shown.scale ?? {};
     if (k <= ownK) return undefined;
     return {
-      text: `This traffic is large, so it is scaled down: each simulated request represents ${wholeText(k)} real ones.`,
+      text: `This traffic is large, so it is scaled down: each simulated request represents ${allDigitsText(k)} real ones.`,
       actions: {
-        [`Use scale 1/${ownK} (takes ${wholeText(Math.ceil(k / ownK))} times as long)`]: () =>
+        [`Use scale 1/${ownK} (takes ${allDigitsText(Math.ceil(k / ownK))} times as long)`]: () =>
           this.simulate(this.preview, ownK),
       },
     };

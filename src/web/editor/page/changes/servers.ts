@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import type { EditedText } from "../../../../scenario/edit/edited-text.ts";
-import { namedCampuses, serversIn } from "../../../../scenario/places/service-places.ts";
+import { namedCampuses, serversPerShard } from "../../../../scenario/places/service-places.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
 
 /** The servers of a service in each region and in each zone, by the id of the place. */
@@ -22,7 +22,7 @@ function spread(scenario: Scenario, region: number, name: string): number[] {
   const { campuses = [] } = scenario.regions[region] ?? {};
   const { length } = campuses;
   const shards = Object.entries(scenario.services ?? {}).flatMap(([owner, service]) =>
-    serversIn(scenario, region, service).map((servers) => (owner === name ? servers : 0)),
+    serversPerShard(scenario, region, service).map((servers) => (owner === name ? servers : 0)),
   );
   return campuses.map((_, zone) =>
     sum(shards, (servers, first) => Math.floor((servers + ((first + length - 1 - zone) % length)) / length)),
