@@ -3,8 +3,8 @@ import { isTooCoarse } from "../../findings/judgement.ts";
 import type { Result } from "../../result/result.ts";
 import type { Search } from "../../result/schema/trials.ts";
 import { causesOfRun } from "../causes/causes-of-run.ts";
-import { curesOfRun } from "../fixes/fixes-of-run.ts";
-import { refutedCures } from "../fixes/tried-changes.ts";
+import { fixesOfRun } from "../fixes/fixes-of-run.ts";
+import { refutedFixes } from "../fixes/tried-changes.ts";
 import { hasFewEvents } from "../search/event-budget.ts";
 import { memoryStore } from "../search/memory-store.ts";
 import { RunLog } from "../search/run-log.ts";
@@ -55,11 +55,11 @@ export async function explain(simulated: Result, setup: SearchSetup, wanted: Wan
   const hasFixes = fixes === "all" || (fixes === "some" && !isTooCoarse(simulated));
   await step("fixes", hasFixes, async () => {
     const isThorough = fixes === "all";
-    const { members, tries, search } = await curesOfRun(judged, { ...shared, isThorough });
+    const { members, tries, search } = await fixesOfRun(judged, { ...shared, isThorough });
     return withSearch({ ...known, ...members, ...(isThorough && { advice: { tries } }) }, search);
   });
   await step("seeds", hasCauses, () => withOtherSeeds(known, shared));
-  const refuted = refutedCures(known, known.cures ?? []);
+  const refuted = refutedFixes(known, known.cures ?? []);
   return refuted.length === 0
     ? known
     : withSearch(known, { tried: [...refuted, ...(known.search?.tried ?? [])] });

@@ -9,13 +9,13 @@ import { plainText } from "../../result/text/message.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { changeText } from "../changes/change.ts";
 import { conditionText } from "../changes/condition.ts";
-import { cure, quickCures } from "../fixes/find-fixes.ts";
+import { cure, quickFixes } from "../fixes/find-fixes.ts";
 import type { Found } from "../fixes/fix-list.ts";
 import { hasSmallerSize, isRepeatOf } from "../fixes/rank.ts";
 import { riskyFindings } from "../fixes/setting-ranges.ts";
 import { rangesData } from "../fixes/setting-words.ts";
 import { advisedAmount, type ResizeFix, sizeEdits } from "../fixes/sizing.ts";
-import { isProven, refutedCures } from "../fixes/tried-changes.ts";
+import { isProven, refutedFixes } from "../fixes/tried-changes.ts";
 import { undecidedIn } from "../search/doubts.ts";
 import { keyOf, shareKey } from "../search/overrides.ts";
 import { unlessRunLimit } from "../search/trials.ts";
@@ -47,7 +47,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     keyOf(levers.map((lever) => `${lever.key}=${advisedAmount(lever, factor)}`));
   const isUntold = (other: ResizeFix) => !cures.some(({ way }) => way && amountsOf(way) === amountsOf(other));
   const tried = [
-    ...refutedCures(
+    ...refutedFixes(
       result,
       all.map(({ cure }) => cure),
     ),
@@ -78,7 +78,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   ];
   const hasHarmWithinGoals =
     missed.length + cures.length === 0 && own.isShort && trials.hasRunsToSpare && wentWrong(result);
-  const ofHarm = hasHarmWithinGoals ? await quickCures(trials, scenario).catch(unlessRunLimit) : undefined;
+  const ofHarm = hasHarmWithinGoals ? await quickFixes(trials, scenario).catch(unlessRunLimit) : undefined;
   const fixesOfHarm = (ofHarm?.cures ?? []).filter((found) => isProven(result, found.cure));
   const search: Search = {
     ...((missed.length > 0 || hasHarmWithinGoals) && { fixes: trials.end }),

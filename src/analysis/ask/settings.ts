@@ -3,8 +3,8 @@ import { triedText } from "../../findings/trial-text.ts";
 import { pathOf } from "../../result/override-path.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { drawbackOf, effectOf } from "../fixes/drawbacks.ts";
-import { quickCures } from "../fixes/find-fixes.ts";
-import { cureRecord, type Found } from "../fixes/fix-list.ts";
+import { quickFixes } from "../fixes/find-fixes.ts";
+import { type Found, fixRecord } from "../fixes/fix-list.ts";
 import { harmsQuietDay } from "../fixes/quiet-day.ts";
 import { isRetry, riskyFindings, settings } from "../fixes/setting-ranges.ts";
 import { amountText, betterValueText, rangesData, tunedChange } from "../fixes/setting-words.ts";
@@ -30,7 +30,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     const goals = missed.filter((goal) => outcome.stateOf(goal) === "kept");
     if (drawback === undefined) {
       const change = { ...tunedChange(scenario, range), overrides };
-      const cure = trials.withEvidence(cureRecord(result, own, outcome, { ...change, goals }));
+      const cure = trials.withEvidence(fixRecord(result, own, outcome, { ...change, goals }));
       const found = { change, cure, outcome, place: Number(range.isSwitchedOff === true) };
       better.push(await inOtherTroubles(search, own, await withManyRuns(search, own, found)));
     } else rejected.push(triedText({ what: betterValueText(range), ...effectOf(own, outcome, drawback) }));
@@ -101,7 +101,7 @@ async function settingCures(
   goals: readonly string[],
 ): Promise<readonly Found[]> {
   if (goals.length === 0) return [];
-  const { cures } = await quickCures(trials, scenario);
+  const { cures } = await quickFixes(trials, scenario);
   const isSetting = ({ cure }: Found) =>
     cure.more.length === 0 && cure.condition === undefined && cure.standby === undefined;
   return cures.filter((found) => isSetting(found) && found.cure.goals.some((goal) => goals.includes(goal)));

@@ -5,7 +5,7 @@ import { SEEDS_MAX } from "../search/base-run.ts";
 import { halvesHarm } from "../search/halved-impact.ts";
 import type { TrialOutcome } from "../search/outcome.ts";
 import { shareKey } from "../search/overrides.ts";
-import type { CureSearch, Found } from "./fix-list.ts";
+import type { FixSearch, Found } from "./fix-list.ts";
 import { BURDEN, burdenOf, type Candidate, enlarged, isSize, secondServers } from "./loop/candidates.ts";
 import { changeOf, shortfallOf } from "./loop/design.ts";
 import { findDesign, type LoopTerms } from "./loop/loop.ts";
@@ -16,7 +16,7 @@ import { sizeCandidates } from "./size-candidates.ts";
 const RUNS = { quick: 25, full: 60 };
 
 /** If no fix meets all budgets, adds changes that together do more. */
-export async function completeFixes(search: CureSearch, seeds: readonly string[]): Promise<void> {
+export async function completeFixes(search: FixSearch, seeds: readonly string[]): Promise<void> {
   if (leastBurden(search) !== undefined) return;
   const { scenario, list } = search;
   // A last resort, such as a larger database, is too much for a budget that a fix meets narrowly.
@@ -27,7 +27,7 @@ export async function completeFixes(search: CureSearch, seeds: readonly string[]
 }
 
 /** Like `completeFixes`, with more runs. Beside a fix that meets all budgets, it searches for changes that demand less. */
-export async function improveFixes(search: CureSearch): Promise<void> {
+export async function improveFixes(search: FixSearch): Promise<void> {
   const { trials, list } = search;
   if (!list.own.isShort) return completeFixes(search, trials.setup.seeds);
   const known = leastBurden(search) ?? Number.POSITIVE_INFINITY;
@@ -44,7 +44,7 @@ export async function improveFixes(search: CureSearch): Promise<void> {
 }
 
 /** Adds free settings that together meet all budgets, which makes the long search for sizes needless. */
-export async function combineSettings(search: CureSearch): Promise<void> {
+export async function combineSettings(search: FixSearch): Promise<void> {
   if (leastBurden(search) === BURDEN.none) return;
   await addDesign(search, {
     runsMax: RUNS.quick,
@@ -55,7 +55,7 @@ export async function combineSettings(search: CureSearch): Promise<void> {
 }
 
 /** Adds a second server where a fault hits the only one, also beside a fix with a condition. Callers may need a further change to avoid the bad one. */
-export async function addSecondServers(search: CureSearch): Promise<void> {
+export async function addSecondServers(search: FixSearch): Promise<void> {
   const { scenario, list } = search;
   const servers = secondServers(scenario, list.result).flatMap(({ overrides }) => overrides);
   const isSecondServer = ({ overrides }: Candidate) => shareKey(overrides, servers);
@@ -70,7 +70,7 @@ export async function addSecondServers(search: CureSearch): Promise<void> {
 const seedsOfFullSearch = (own: TrialOutcome): number => (own.isQuick ? SEEDS_MAX : own.seedsAtLimit);
 
 /** The least that a fix demands which meets all budgets; undefined without such a fix. */
-const leastBurden = ({ scenario, list }: CureSearch): number | undefined =>
+const leastBurden = ({ scenario, list }: FixSearch): number | undefined =>
   min(
     list.found.filter(({ outcome }) => shortfallOf(list.own, outcome).open === 0),
     (one) => burdenOf(candidateOf(scenario, one)),
@@ -78,7 +78,7 @@ const leastBurden = ({ scenario, list }: CureSearch): number | undefined =>
 
 /** Adds the design of the loop, if it meets all budgets, or does clearly more than each known fix. */
 async function addDesign(
-  search: CureSearch,
+  search: FixSearch,
   terms: LoopTerms,
   seeds = search.trials.setup.seeds,
 ): Promise<void> {

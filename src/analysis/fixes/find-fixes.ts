@@ -13,7 +13,7 @@ import { findNeededSizes } from "./find-needed-sizes.ts";
 import { addUnconditional, safeSettings, trySettings, tuneSettings } from "./find-settings.ts";
 import { trySizes, trySizesAlone, tuneSizes } from "./find-sizes.ts";
 import { findValues } from "./find-values.ts";
-import { CureList, type CureSearch, type Found } from "./fix-list.ts";
+import { FixList, type FixSearch, type Found } from "./fix-list.ts";
 import { fullRanking, type Ranking, shortRanking } from "./rank.ts";
 import { withSafetyMargin } from "./safety-margin.ts";
 import type { Settings } from "./setting-ranges.ts";
@@ -26,7 +26,7 @@ const QUICK_RUNS = 12;
 /** Number of cures that are tried with many seeds and in other troubles, if runs or time are scarce. */
 const STRESSED = 2;
 
-export interface Cures extends Pick<CureList, "own" | "left" | "maybe"> {
+export interface Cures extends Pick<FixList, "own" | "left" | "maybe"> {
   readonly result: Result;
   /** Best first. */
   readonly cures: readonly Found[];
@@ -39,7 +39,7 @@ export interface Cures extends Pick<CureList, "own" | "left" | "maybe"> {
 }
 
 /** The search of `hongbao run`: a single fix for each goal, among saturated parts only. Out of runs, it keeps what it has found. */
-export async function quickCures(
+export async function quickFixes(
   trials: Trials,
   scenario: Scenario,
   seeds = trials.setup.seeds,
@@ -74,7 +74,7 @@ export async function cure(trials: Trials, scenario: Scenario): Promise<Cures> {
   return { ...report(search, cures), values };
 }
 
-async function quickSearch(trials: Trials, scenario: Scenario): Promise<CureSearch> {
+async function quickSearch(trials: Trials, scenario: Scenario): Promise<FixSearch> {
   const list = await emptyList(trials, scenario);
   // Many unanswered requests are reason enough for a cure, even if no goal is missed.
   if (mainImpactKind(list.own) !== undefined) list.aimAtLosses();
@@ -83,22 +83,22 @@ async function quickSearch(trials: Trials, scenario: Scenario): Promise<CureSear
   return { trials, scenario, list, coarse: coarse ?? list.own.trial.k };
 }
 
-async function fullSearch(trials: Trials, scenario: Scenario): Promise<CureSearch> {
+async function fullSearch(trials: Trials, scenario: Scenario): Promise<FixSearch> {
   const list = await emptyList(trials, scenario);
   const coarse = await coarseScale(trials, list.own, list.missed);
   return { trials, scenario, list, coarse };
 }
 
-async function emptyList(trials: Trials, scenario: Scenario): Promise<CureList> {
+async function emptyList(trials: Trials, scenario: Scenario): Promise<FixList> {
   const result = await trials.result();
-  return new CureList(await ownOutcome(trials, scenario), result);
+  return new FixList(await ownOutcome(trials, scenario), result);
 }
 
 /**
  * Changes without a price come first, in the order of an experienced engineer; then larger sizes, then prepared switches. A long run affords
  * few changes, so sizes come first if a part was full without a fault.
  */
-async function trySingleChanges(search: CureSearch): Promise<void> {
+async function trySingleChanges(search: FixSearch): Promise<void> {
   const { list } = search;
   const settings = () => stage(search, "settings", () => trySettings(search, settingsFor(search)));
   const sizes = () => stage(search, "sizes", () => trySizes(search).then(() => addSecondServers(search)));
@@ -112,7 +112,7 @@ async function trySingleChanges(search: CureSearch): Promise<void> {
 }
 
 /** The kinds of changes of a quick search, their combinations, and last other values of all settings, which take most runs. */
-async function tuneChanges(search: CureSearch): Promise<Settings | undefined> {
+async function tuneChanges(search: FixSearch): Promise<Settings | undefined> {
   const { list, scenario } = search;
   await stage(search, "settings", () => tuneSettings(search, settingsFor(search)));
   await combineSettings(search);
@@ -128,14 +128,14 @@ async function tuneChanges(search: CureSearch): Promise<Settings | undefined> {
   return values;
 }
 
-const settingsFor = ({ scenario, list }: CureSearch) => safeSettings(scenario, list.result);
+const settingsFor = ({ scenario, list }: FixSearch) => safeSettings(scenario, list.result);
 
-const switchesFor = ({ trials, scenario, list }: CureSearch) =>
+const switchesFor = ({ trials, scenario, list }: FixSearch) =>
   switchesThrown(scenario, list.result, trials.setup.window);
 
 /** Tries one kind of changes, or records that the runs are used up. */
 async function stage<Out>(
-  { list }: CureSearch,
+  { list }: FixSearch,
   kind: KindOfChange,
   find: () => Promise<Out>,
 ): Promise<Out | undefined> {
@@ -155,7 +155,7 @@ async function stage<Out>(
 
 /** The cures in their final order, after the best ones, and any with cheap runs, were tried with many seeds and in other troubles. */
 async function stressed(
-  search: CureSearch,
+  search: FixSearch,
   ranking: Ranking,
   isCheap: (outcome: TrialOutcome) => boolean = () => false,
 ): Promise<Found[]> {
@@ -169,7 +169,7 @@ async function stressed(
   return ranking.finalOrder(cures);
 }
 
-function report({ trials, list }: CureSearch, cures: readonly Found[]): Cures {
+function report({ trials, list }: FixSearch, cures: readonly Found[]): Cures {
   const { own, result, left, untried } = list;
   return {
     own,

@@ -7,7 +7,7 @@ import { extraCost, sizeParametersOf } from "../../scenario/parameters/levers.ts
 import { curvesOf, isOfClosedClients } from "../../scenario/parts/traffic.ts";
 import { resizeOverrides } from "../changes/lacking.ts";
 import { SEEDS } from "../search/base-run.ts";
-import type { CureSearch } from "./fix-list.ts";
+import type { FixSearch } from "./fix-list.ts";
 import { amountOf, BOUGHT_MAX, sizeEdit, sizeOf } from "./sizing.ts";
 
 /** Utilisation at the peak of a service with some headroom. */
@@ -20,7 +20,7 @@ const CLOSE = 1.06;
  * Adds the sizes that the load needs by calculation, if services are far too small for a search step by step. Databases get more cores, other
  * services more servers.
  */
-export async function findNeededSizes({ trials, scenario, list }: CureSearch): Promise<void> {
+export async function findNeededSizes({ trials, scenario, list }: FixSearch): Promise<void> {
   if (list.unmet.length === 0) return;
   const sizes = sizeParametersOf(scenario);
   const needed = [...estimateLoad(scenario).services].flatMap(([name, load]) => {

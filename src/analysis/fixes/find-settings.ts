@@ -15,7 +15,7 @@ import { finestFor } from "../search/coarse-scale.ts";
 import { MOST_ANSWERED_GOAL } from "../search/halved-impact.ts";
 import { brokenGoals, reducedHarms } from "../search/outcome.ts";
 import type { Trials } from "../search/trials.ts";
-import { type CureSearch, unchangedAt } from "./fix-list.ts";
+import { type FixSearch, unchangedAt } from "./fix-list.ts";
 import { addIfHarmless, degradesForGood, harmsQuietDay } from "./quiet-day.ts";
 import {
   leastFirst,
@@ -39,7 +39,7 @@ export const safeSettings = (scenario: Scenario, result: Result): SettingChange[
 type Fit = (way: SettingFix) => Promise<SettingChange[]>;
 
 /** Adds changes without a price as they are, as many as the remaining events allow. */
-export async function trySettings(search: CureSearch, all: readonly SettingChange[]): Promise<void> {
+export async function trySettings(search: FixSearch, all: readonly SettingChange[]): Promise<void> {
   const { trials, list, coarse } = search;
   if (list.open.length === 0 || all.length === 0) return;
   const k = Math.min(coarse, finestFor(trials, Math.min(all.length + 1, FIRST_RUNS)));
@@ -57,7 +57,7 @@ export async function trySettings(search: CureSearch, all: readonly SettingChang
 }
 
 /** Adds changes without a price, each with the smallest number that is enough. */
-export async function tuneSettings(search: CureSearch, all: readonly SettingChange[]): Promise<void> {
+export async function tuneSettings(search: FixSearch, all: readonly SettingChange[]): Promise<void> {
   const { trials, scenario, list, coarse } = search;
   if (list.open.length === 0 || all.length === 0) return;
   // These searches take few runs, so a finer scale is affordable. A scale too coarse for a verdict would change queues and pools.
@@ -76,7 +76,7 @@ export async function tuneSettings(search: CureSearch, all: readonly SettingChan
 
 /** Adds the first variant of a fix from scale 1/k that holds at the scenario's own scale, and has no drawback. */
 async function confirm(
-  search: CureSearch,
+  search: FixSearch,
   way: SettingFix,
   all: readonly SettingChange[],
   k: number,
@@ -118,7 +118,7 @@ async function confirm(
   }
 }
 
-const pricedChange = ({ trials }: CureSearch, change: SettingChange): Change =>
+const pricedChange = ({ trials }: FixSearch, change: SettingChange): Change =>
   withPrice(trials, { ...combined([change]), refuses: change.refuses });
 
 /** A change with the amount that it adds to the scenario's bill. */
@@ -129,7 +129,7 @@ export function withPrice<One extends Change>(trials: Trials, change: One): One 
 }
 
 /** If there is no cure without a condition, adds the change without one that spares most requests. */
-export async function addUnconditional(search: CureSearch): Promise<void> {
+export async function addUnconditional(search: FixSearch): Promise<void> {
   const { trials, list } = search;
   const { found, sparing, own } = list;
   for (const { change } of list.isAboutLosses ? sparing : []) {
@@ -146,7 +146,7 @@ export async function addUnconditional(search: CureSearch): Promise<void> {
 
 /** Fixes that leave threads blocked for good, with the timeouts that they lack. */
 async function withTimeouts(
-  { trials }: CureSearch,
+  { trials }: FixSearch,
   fixes: readonly SettingChange[],
   k: number,
 ): Promise<SettingChange[]> {
@@ -163,7 +163,7 @@ async function withTimeouts(
 
 /** The variant of a fix with the longest timeout that meets its goals, and loses hardly more requests; none if only the tight one does. */
 async function generousFirst(
-  { trials, scenario, list }: CureSearch,
+  { trials, scenario, list }: FixSearch,
   { change, goals }: SettingFix,
   k: number,
 ): Promise<SettingChange[]> {

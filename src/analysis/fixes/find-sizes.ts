@@ -9,7 +9,7 @@ import { SEEDS, SEEDS_AT_LIMIT, SEEDS_MAX } from "../search/base-run.ts";
 import { type IsKept, MOST_ANSWERED_GOAL, mainImpactKind } from "../search/halved-impact.ts";
 import type { TrialOutcome } from "../search/outcome.ts";
 import { effectOf, isRegression } from "./drawbacks.ts";
-import { type CureList, type CureSearch, type Found, unchangedAt } from "./fix-list.ts";
+import { type FixList, type FixSearch, type Found, unchangedAt } from "./fix-list.ts";
 import { harmsQuietDay } from "./quiet-day.ts";
 import { leavesOverload, NEARLY_PAID } from "./rank.ts";
 import { SAME_EFFECT_RATIO_MAX } from "./setting-fixes.ts";
@@ -52,10 +52,10 @@ interface Fitting {
   equivalents(advised: ResizeFix, others: readonly ResizeFix[], k: number): Promise<ResizeFix[]>;
 }
 
-type SizeSearch = CureSearch & { readonly size: Sizing; readonly fitting: Fitting };
+type SizeSearch = FixSearch & { readonly size: Sizing; readonly fitting: Fitting };
 
 /** Adds larger sizes of saturated parts, roughly fitted. */
-export async function trySizes(search: CureSearch): Promise<void> {
+export async function trySizes(search: FixSearch): Promise<void> {
   const { trials, scenario, list, coarse } = search;
   const size = new Sizing(trials, scenario, list.own, list.isKept);
   const { lacked, pools, crowded, lastResorts } = sizeCandidates(scenario, list.result);
@@ -69,7 +69,7 @@ export async function trySizes(search: CureSearch): Promise<void> {
 }
 
 /** Adds larger sizes of saturated parts, then of others. Goals that a coarse scale leaves are searched again at the scenario's own scale. */
-export async function tuneSizes(search: CureSearch): Promise<void> {
+export async function tuneSizes(search: FixSearch): Promise<void> {
   const { trials, scenario, list, coarse } = search;
   const size = new Sizing(trials, scenario, list.own, list.isKept);
   const { lacked, pools, crowded, used, lastResorts, ofBadServers, cores } = sizeCandidates(
@@ -92,7 +92,7 @@ export async function tuneSizes(search: CureSearch): Promise<void> {
 }
 
 /** Runs each size alone that was only tried together with others. A reader would otherwise take a size that helps for useless. */
-export async function trySizesAlone({ trials, list }: CureSearch, cures: readonly Found[]): Promise<void> {
+export async function trySizesAlone({ trials, list }: FixSearch, cures: readonly Found[]): Promise<void> {
   const { k } = list.own.trial;
   for (const { change, effect } of list.tried.beside(cures.map((one) => one.change))) {
     if (effect !== undefined || !trials.hasRunsToSpare) continue;
@@ -102,7 +102,7 @@ export async function trySizesAlone({ trials, list }: CureSearch, cures: readonl
 }
 
 /** The rate limit of a standby is among the settings, too. */
-const notYetAdvised = ({ found }: CureList, levers: readonly Lever[]): Lever[] =>
+const notYetAdvised = ({ found }: FixList, levers: readonly Lever[]): Lever[] =>
   levers.filter(
     ({ key }) => !found.some(({ change }) => change.overrides.every((set) => pathOf(set) === key)),
   );
@@ -114,7 +114,7 @@ export const isWaiting = ({ levers }: Pick<ResizeFix, "levers">): boolean =>
 /** Without a goal, the smallest size would be one that still loses half as much. */
 const meetsNoGoal = ({ goals }: ResizeFix): boolean => goals.every((goal) => goal === MOST_ANSWERED_GOAL);
 
-const roughFitting = (search: CureSearch, size: Sizing): Fitting => ({
+const roughFitting = (search: FixSearch, size: Sizing): Fitting => ({
   estimate: async ({ factor }) => factor,
   least: async (way, _, k) => {
     const hasPrice = isWaiting(way) || (search.list.missed.length > 0 && !isUnpaid(way));
@@ -127,7 +127,7 @@ const roughFitting = (search: CureSearch, size: Sizing): Fitting => ({
   equivalents: async () => [],
 });
 
-const closeFitting = (search: CureSearch, size: Sizing): Fitting => ({
+const closeFitting = (search: FixSearch, size: Sizing): Fitting => ({
   estimate: (way, k) => size.guess(way, k),
   least: async (way, factor, k) => {
     const least =
@@ -253,7 +253,7 @@ async function addCheapest(search: SizeSearch, ways: readonly ResizeFix[], k: nu
 
 /** The smallest sizes that have nearly all messages in time, if no goal limits late messages. Half of them would be a poor aim. */
 async function leastInTime(
-  { trials, scenario, list }: CureSearch,
+  { trials, scenario, list }: FixSearch,
   way: ResizeFix,
   k: number,
   closeness: Closeness,
@@ -267,7 +267,7 @@ async function leastInTime(
 
 /** The sizes that do as much as the advised one at scale 1/k, and no other harm. */
 async function equivalentSizes(
-  { trials, scenario, list }: CureSearch,
+  { trials, scenario, list }: FixSearch,
   advised: ResizeFix,
   ways: readonly ResizeFix[],
   k: number,
@@ -304,7 +304,7 @@ async function equivalentSizes(
  * some. Many servers only lower the share of requests that reach the failed ones.
  */
 async function addFewerServers(
-  { trials, scenario, list }: CureSearch,
+  { trials, scenario, list }: FixSearch,
   { levers, goals, factor }: ResizeFix,
 ): Promise<void> {
   const { own } = list;

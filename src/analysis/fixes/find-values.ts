@@ -1,12 +1,12 @@
 import type { NumberParameter } from "../../scenario/parameters/dials.ts";
 import { sizeParametersOf } from "../../scenario/parameters/levers.ts";
-import type { CureSearch } from "./fix-list.ts";
+import type { FixSearch } from "./fix-list.ts";
 import { addIfHarmless } from "./quiet-day.ts";
 import { type Settings, settings } from "./setting-ranges.ts";
 import { tunedChange } from "./setting-words.ts";
 
 /** Tries many values of timeouts, retries, pools and breakers. For long runs, and beside a free fix, only for goals without any other fix. */
-export async function findValues(search: CureSearch): Promise<Settings | undefined> {
+export async function findValues(search: FixSearch): Promise<Settings | undefined> {
   const { trials, scenario, list } = search;
   const isForAll = list.own.isQuick && list.found.every(({ cure }) => cure.more.length > 0);
   const saving = list.missed.filter((goal) => isForAll || list.open.includes(goal));

@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import { warningText } from "../../findings/run/caveat.ts";
-import { compareCure } from "../../findings/run/comparison.ts";
+import { compareFix } from "../../findings/run/comparison.ts";
 import { TENTH } from "../../findings/run/count-text.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
@@ -41,10 +41,10 @@ export interface Found {
 }
 
 /** What all searches for cures use. */
-export interface CureSearch {
+export interface FixSearch {
   readonly trials: Trials;
   readonly scenario: Scenario;
-  readonly list: CureList;
+  readonly list: FixList;
   /** The scale 1/k at which changes are tried before they are confirmed at the scenario's own scale. */
   readonly coarse: number;
 }
@@ -52,7 +52,7 @@ export interface CureSearch {
 type Details = Partial<Omit<Found, "change" | "cure" | "outcome">>;
 
 /** The cures that searches have found, and the goals that still need one. A search that runs out of runs keeps what it has found. */
-export class CureList {
+export class FixList {
   readonly found: Found[] = [];
   readonly own: TrialOutcome;
   readonly missed: readonly string[];
@@ -155,9 +155,9 @@ export class CureList {
     // A backlog that still grows has only put its late messages off until after the run.
     const isOnlyLate = mainImpactKind(own) === "late" && own.totalOf("missing") === 0;
     if (goals.length === 0 && isOnlyLate && outcome.unsettled !== undefined) return false;
-    const cure = cureRecord(this.result, own, outcome, { ...how, goals });
+    const cure = fixRecord(this.result, own, outcome, { ...how, goals });
     const breaksGoal = cure.missed?.some((goal) => own.stateOf(goal) === "kept") === true;
-    const { worse = [] } = compareCure({ ...this.result, cures: [cure] }, 0) ?? {};
+    const { worse = [] } = compareFix({ ...this.result, cures: [cure] }, 0) ?? {};
     found.push({
       ...more,
       change,
@@ -210,7 +210,7 @@ export class CureList {
 }
 
 /** A change as a result records it, with the counts of the run that the printed command reproduces. */
-export function cureRecord(
+export function fixRecord(
   result: Result,
   own: TrialOutcome,
   outcome: TrialOutcome,
@@ -276,7 +276,7 @@ export function cureRecord(
 }
 
 /** Runs the scenario without changes at scale 1/k, so that changes can be judged at that scale. */
-export async function unchangedAt({ trials, list }: CureSearch, k: number): Promise<TrialOutcome> {
+export async function unchangedAt({ trials, list }: FixSearch, k: number): Promise<TrialOutcome> {
   const unchanged = await trials.runOne({ overrides: [], k, seeds: 1 });
   list.compareWith(unchanged);
   return unchanged;

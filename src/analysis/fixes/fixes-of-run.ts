@@ -13,8 +13,8 @@ import { type SearchSetup, seedsFrom, trialsOf } from "../search/search-setup.ts
 import { Trials } from "../search/trials.ts";
 import { wentWrong } from "../search/went-wrong.ts";
 import { drawbackOf, effectOf } from "./drawbacks.ts";
-import { type Cures, quickCures } from "./find-fixes.ts";
-import { CureList, type Found as FoundCure } from "./fix-list.ts";
+import { type Cures, quickFixes } from "./find-fixes.ts";
+import { FixList, type Found as FoundFix } from "./fix-list.ts";
 import { type ResizeFix, sizeChange } from "./sizing.ts";
 import { triedRecord } from "./tried-changes.ts";
 
@@ -37,7 +37,7 @@ interface Found {
  *
  * @param isThorough whether to search without an event budget
  */
-export async function curesOfRun(
+export async function fixesOfRun(
   own: Result,
   { isThorough = false, ...given }: SearchSetup & { readonly isThorough?: boolean },
 ): Promise<Found> {
@@ -58,12 +58,12 @@ export async function curesOfRun(
   const trials = trialsOf(own, asked, isThorough ? {} : limitForFixes(own));
   const isLong = own.events > LONG.events && !isThorough;
   const { cures, tried, untried } = isLong
-    ? await curesOfLongRun(own, asked, scenario)
+    ? await fixesOfLongRun(own, asked, scenario)
     : await confirmedSizes(
         own,
         asked,
         scenario,
-        await quickCures(trials, scenario, seedsFrom(own, asked, 1 + seedsForChance(own))),
+        await quickFixes(trials, scenario, seedsFrom(own, asked, 1 + seedsForChance(own))),
       );
   const tries = cures.flatMap(({ cure: { goals, unanswered, more }, outcome }): Tried[] => {
     const [{ what, from, to, isCounted } = {}, ...others] = more;
@@ -112,8 +112,8 @@ async function confirmedSizes(
     );
   };
   const trials = trialsOf(own, asked, {});
-  const withHeadroom = async (found: FoundCure, fitted: ResizeFix): Promise<FoundCure | undefined> => {
-    const list = new CureList(unchanged, own);
+  const withHeadroom = async (found: FoundFix, fitted: ResizeFix): Promise<FoundFix | undefined> => {
+    const list = new FixList(unchanged, own);
     const levers = fitted.levers.map((lever) => ({
       ...lever,
       factorMax: HEADROOM * (lever.factorMax ?? fitted.factor),
@@ -125,7 +125,7 @@ async function confirmedSizes(
     list.addAgain(outcome, { ...found, change }, { ...found, way });
     return list.found[0];
   };
-  const confirmed: FoundCure[] = [];
+  const confirmed: FoundFix[] = [];
   const refuted: TriedChange[] = [];
   for (const one of cures) {
     const { change, cure, way, outcome } = one;
@@ -148,7 +148,7 @@ async function confirmedSizes(
 const HEADROOM = 1.25;
 
 /** Searches on the minutes in which the losses begin, and confirms the best fixes on the whole run. */
-async function curesOfLongRun(own: Result, asked: SearchSetup, scenario: Scenario): Promise<Searched> {
+async function fixesOfLongRun(own: Result, asked: SearchSetup, scenario: Scenario): Promise<Searched> {
   const { k } = own.scale;
   const onset = onsetOfLosses(scenario, own);
   const window = { ...onset, k, hasShortWarmUp: onset.fromMs > own.clock.fromMs };
@@ -157,7 +157,7 @@ async function curesOfLongRun(own: Result, asked: SearchSetup, scenario: Scenari
     { version: "", store: asked.store ?? memoryStore(), executor: asked.executor, signal: asked.signal },
   );
   const begins = await start.result();
-  const { cures, untried, ...atOnset } = await quickCures(
+  const { cures, untried, ...atOnset } = await quickFixes(
     trialsOf(begins, { ...asked, window }, limitForFixes(begins)),
     scenario,
   );
@@ -167,7 +167,7 @@ async function curesOfLongRun(own: Result, asked: SearchSetup, scenario: Scenari
   if (standbys.length > 0) return { cures: standbys, tried, untried };
   const trials = trialsOf(own, asked, {});
   const unchanged = await trials.runOne({ overrides: [], k, seeds: 1 });
-  const list = new CureList(unchanged, own);
+  const list = new FixList(unchanged, own);
   list.aimAtLosses();
   for (const found of cures.slice(0, LONG.confirmed)) {
     if (list.open.length === 0) break;

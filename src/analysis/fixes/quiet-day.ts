@@ -6,7 +6,7 @@ import type { Result } from "../../result/result.ts";
 import { withoutFaults } from "../changes/suspects/suspects.ts";
 import { trafficUnderSuspicion } from "../changes/suspects/traffic-suspects.ts";
 import type { TrialOutcome } from "../search/outcome.ts";
-import type { CureList, CureSearch } from "./fix-list.ts";
+import type { FixList, FixSearch } from "./fix-list.ts";
 
 /** Whether a change applies only while the trouble lasts, or to the fault itself. */
 export const changesTrouble = (change: Overrides): boolean =>
@@ -19,7 +19,7 @@ export const changesTrouble = (change: Overrides): boolean =>
  * @param k the scale, 1/k
  */
 export async function harmsQuietDay(
-  { trials, scenario }: Pick<CureSearch, "trials" | "scenario">,
+  { trials, scenario }: Pick<FixSearch, "trials" | "scenario">,
   change: Overrides,
   k: number,
 ): Promise<boolean> {
@@ -89,8 +89,8 @@ function isWorse(after: TrialOutcome, before?: TrialOutcome): boolean {
 
 /** Adds a change to the cures, or else to the rejected changes. */
 export async function addIfHarmless(
-  search: CureSearch,
-  ...[outcome, change, details]: Parameters<CureList["add"]>
+  search: FixSearch,
+  ...[outcome, change, details]: Parameters<FixList["add"]>
 ): Promise<void> {
   const { list, coarse } = search;
   const isHarmful = await harmsQuietDay(search, outcome.trial.overrides, coarse);

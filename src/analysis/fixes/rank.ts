@@ -10,7 +10,7 @@ import { isSameCondition } from "../changes/condition.ts";
 import { partsHit } from "../changes/settings/trouble.ts";
 import { reducedHarms, type TrialOutcome } from "../search/outcome.ts";
 import { haveSameKeys, keyOf } from "../search/overrides.ts";
-import type { CureList, CureSearch, Found } from "./fix-list.ts";
+import type { FixList, FixSearch, Found } from "./fix-list.ts";
 import { isUnpaid, type ResizeFix } from "./sizing.ts";
 
 /** Share of the unanswered requests that a setting may leave to be as good as one that meets the goals. */
@@ -28,7 +28,7 @@ export interface Ranking {
   finalOrder(cures: readonly Found[]): Found[];
 }
 
-type Ranked = Pick<CureSearch, "scenario" | "list">;
+type Ranked = Pick<FixSearch, "scenario" | "list">;
 
 /** For an answer that shows only the first fixes. */
 export const shortRanking = (search: Ranked): Ranking => rankingOf(search.list, nearlyEnough(search));
@@ -40,7 +40,7 @@ export function fullRanking(search: Ranked): Ranking {
   return rankingOf(search.list, (one) => isNearlyEnough(one) && !(isCured && one.cure.more.length > 0));
 }
 
-const completeCures = ({ found, missed }: CureList): Found[] =>
+const completeCures = ({ found, missed }: FixList): Found[] =>
   found.filter(({ cure }) => cure.condition === undefined && cure.goals.length === missed.length);
 
 /** A change without a condition that answers nearly all requests is as good as one that meets the goals. */
@@ -59,7 +59,7 @@ function nearlyEnough(search: Ranked): (found: Found) => boolean {
 }
 
 /** Cures are sorted by their worth, then by their harm to others, their losses, and the order in which they were tried. */
-function rankingOf({ own, missed, found }: CureList, isNearlyEnough: (found: Found) => boolean): Ranking {
+function rankingOf({ own, missed, found }: FixList, isNearlyEnough: (found: Found) => boolean): Ranking {
   // The worth of a change is the number of goals that it meets, less the goals that it endangers.
   const worthOf = (cure: Found) =>
     (isNearlyEnough(cure) ? missed.length : cure.cure.goals.length) -

@@ -1,6 +1,6 @@
 import { SEEDS_MAX } from "../search/base-run.ts";
 import { isRegression } from "./drawbacks.ts";
-import { type CureSearch, cureRecord, type Found } from "./fix-list.ts";
+import { type FixSearch, type Found, fixRecord } from "./fix-list.ts";
 import { harmsQuietDay } from "./quiet-day.ts";
 import { advisedAmount, Sizing, sizeChange } from "./sizing.ts";
 
@@ -11,7 +11,7 @@ const MARGINS = [1.2, 1.5];
  * A size is fitted with few seeds, so it may stand at the edge of a collapse. Returns a larger one with which all seeds meet its goals, or else
  * the cure as it is.
  */
-export async function withSafetyMargin(search: CureSearch, found: Found): Promise<Found> {
+export async function withSafetyMargin(search: FixSearch, found: Found): Promise<Found> {
   const { trials, list, coarse } = search;
   const { own } = list;
   const { cure } = found;
@@ -25,7 +25,7 @@ export async function withSafetyMargin(search: CureSearch, found: Found): Promis
     const isEnough = [...cure.goals, ...unconfirmedGoals].every((goal) => goals.includes(goal));
     if (outcome === undefined || !isEnough || isRegression(own, outcome)) continue;
     if (mayHarm && (await harmsQuietDay(search, overrides, coarse))) break;
-    const safer = cureRecord(await trials.result(), own, outcome, { ...change, goals });
+    const safer = fixRecord(await trials.result(), own, outcome, { ...change, goals });
     return {
       ...found,
       change,
@@ -42,7 +42,7 @@ export async function withSafetyMargin(search: CureSearch, found: Found): Promis
 type Larger = Pick<Found, "change" | "way"> & { readonly mayHarm: boolean };
 
 /** Larger values of the size or setting of a cure, the smallest first. */
-function largerThan({ trials, scenario, list }: CureSearch, { way, larger = [] }: Found): readonly Larger[] {
+function largerThan({ trials, scenario, list }: FixSearch, { way, larger = [] }: Found): readonly Larger[] {
   const [lever] = way?.levers ?? [];
   if (way === undefined || lever === undefined) return larger.map((change) => ({ change, mayHarm: true }));
   const size = new Sizing(trials, scenario, list.own, list.isKept);

@@ -5,14 +5,14 @@ import { standbysOf } from "../changes/settings/partners.ts";
 import { whollyHit } from "../changes/settings/trouble.ts";
 import { withoutFaults } from "../changes/suspects/suspects.ts";
 import { reducedHarms, type TrialOutcome } from "../search/outcome.ts";
-import type { CureSearch, Found } from "./fix-list.ts";
+import type { FixSearch, Found } from "./fix-list.ts";
 
 /**
  * Prepares the advice for parts that fail as a whole. It runs the scenario without faults at once, while there are runs left. The returned
  * function names the parts whose faults alone miss goals that are met without faults. It also takes the goals that other fixes leave missed.
  */
 export async function standbyAdvice(
-  search: CureSearch,
+  search: FixSearch,
 ): Promise<(goals: readonly string[], isComplete: boolean, missed?: string[]) => Promise<Found[]>> {
   const { scenario, list } = search;
   const hit = [...whollyHit(scenario, list.result)].filter(
@@ -58,7 +58,7 @@ export async function standbyAdvice(
 
 /** The run without all other faults; undefined if no more runs are allowed. */
 function withOnly(
-  { trials, scenario, list }: CureSearch,
+  { trials, scenario, list }: FixSearch,
   kept: readonly Fault[],
 ): Promise<TrialOutcome | undefined> {
   const overrides = withoutFaults(scenario, kept);

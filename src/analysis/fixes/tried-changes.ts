@@ -63,7 +63,7 @@ export const isProven = (result: Result, cure: Cure): boolean =>
   remedies({ ...result, cures: [cure] }).some(({ kind }) => kind === "remedy");
 
 /** The cures that met a goal only by luck, if no other cure meets that goal. */
-export function refutedCures(result: Result, cures: readonly Cure[]): TriedChange[] {
+export function refutedFixes(result: Result, cures: readonly Cure[]): TriedChange[] {
   const isLeft = (goal: string) => !cures.some(({ goals }) => goals.includes(goal));
   return cures
     .filter((cure) => cure.unconfirmedGoals?.some(isLeft) && !isProven(result, cure))

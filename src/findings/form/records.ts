@@ -11,7 +11,7 @@ import { mergedNotes, noteLabel, noteText } from "./note-codes.ts";
 import { isFact } from "./tables.ts";
 import { trialLines } from "./trial-lines.ts";
 import { trialNotes } from "./trial-notes.ts";
-import { cureTrial, ownColumn } from "./trials.ts";
+import { fixTrial, ownColumn } from "./trials.ts";
 import { isSubRow, MORE_MARK, rowsOf, verdictInRuns } from "./what-if.ts";
 
 export type FindingRecord = NonNullable<Result["findings"]>[number];
@@ -90,7 +90,7 @@ function columnText(
 /** The column of a single change as a text, for questions whose answers are sentences. */
 export function effectText(run: Result, finding: FindingOf<"remedy" | "harmful">): string {
   const result = { ...run, cures: [finding.cure] };
-  const trial = cureTrial(result, finding);
+  const trial = fixTrial(result, finding);
   const { column } = trial;
   const effect = columnText(
     {

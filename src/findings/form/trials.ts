@@ -9,7 +9,7 @@ import type { Evidence, TriedChange } from "../../result/schema/trials.ts";
 import { capitalised } from "../../result/text/message.ts";
 import { clauseOf, faultName } from "../causes/fault-names.ts";
 import { faultGroupsOf } from "../first-screen/fault-groups.ts";
-import { type Account, accountAt, accountOfCure, rerunAndUnchangedCounts } from "../run/accounts.ts";
+import { type Account, accountAt, accountOfFix, rerunAndUnchangedCounts } from "../run/accounts.ts";
 import { compareRerun } from "../run/comparison.ts";
 import { comparisonOf, type Finding, type FindingOf } from "../run/finding.ts";
 
@@ -57,7 +57,7 @@ export function trialsOf(
   return [
     ...reruns.flatMap((finding) => rerunTrial(result, finding, reruns, !first.includes(finding))),
     ...(hasAllRuns ? minorFaults(result, reruns) : []),
-    ...remedies.map((finding, i) => cureTrial(result, finding, i + 1, !first.includes(finding))),
+    ...remedies.map((finding, i) => fixTrial(result, finding, i + 1, !first.includes(finding))),
     ...rejected.map((change, i) =>
       rejectedTrial(result, change, i + 1, i >= REJECTED_MAX || remedies.some(meetsAll)),
     ),
@@ -135,7 +135,7 @@ function rerunTrial(
   return [{ kind: "rerun", finding, record, column, label, account, evidence }];
 }
 
-export function cureTrial(
+export function fixTrial(
   result: Result,
   finding: TrialOf<"cure">["finding"],
   number = 1,
@@ -147,7 +147,7 @@ export function cureTrial(
   const at = result.cures?.indexOf(record) ?? 0;
   const account = evidence?.people
     ? accountAt(result, ["cures", at, "evidence", "people"], k)
-    : accountOfCure(result, at);
+    : accountOfFix(result, at);
   const column: Column = {
     id: `fix ${number}`,
     kind: "remedy",

@@ -112,7 +112,7 @@ export function accountAt(
   };
 }
 
-export const accountOfCure = (result: Result, at: number): Account =>
+export const accountOfFix = (result: Result, at: number): Account =>
   accountAt(result, ["cures", at], result.scale.k, {
     unanswered: "unansweredBy",
     asked: "askedBy",

@@ -9,7 +9,7 @@ import { constant, type Key, minus, type SourcedNumber } from "../../result/text
 import {
   type Account,
   accountAt,
-  accountOfCure,
+  accountOfFix,
   ownAccount,
   type Path,
   rerunAndUnchangedCounts,
@@ -34,7 +34,7 @@ export type Measure = "unanswered" | "answered" | "late" | "missing" | "twice" |
 declare const isCompared: unique symbol;
 
 /**
- * Two runs that differ in one change, with all requests counted alike. Only `compareRerun` and `compareCure` make one, so every cause and every
+ * Two runs that differ in one change, with all requests counted alike. Only `compareRerun` and `compareFix` make one, so every cause and every
  * remedy has two runs behind it.
  */
 export interface Comparison extends Change {
@@ -111,12 +111,12 @@ function knownCount(
 }
 
 /** Compares the run with the remedy at this index in `cures`. */
-export function compareCure(result: Result, at: number): Comparison | undefined {
+export function compareFix(result: Result, at: number): Comparison | undefined {
   const cure = result.cures?.[at];
   if (cure?.unansweredBy === undefined) return undefined;
   const { set, closeGoals = [], others = [], unconfirmedGoals } = cure;
   const comparison = {
-    ...compare(result, accountOfCure(result, at), set, true, cure.refuses),
+    ...compare(result, accountOfFix(result, at), set, true, cure.refuses),
     closeGoals,
     ...(unconfirmedGoals && { unconfirmedGoals }),
   };

@@ -2,7 +2,7 @@ import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import type { Result } from "../../result/result.ts";
 import type { Cure } from "../../result/schema/fixes.ts";
 import { sizesText } from "../sizes-text.ts";
-import { compareCure, isRefuted, isUselessWithOtherSeed, savedBy } from "./comparison.ts";
+import { compareFix, isRefuted, isUselessWithOtherSeed, savedBy } from "./comparison.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 
 /** What would help: changes in the order of the search, which knows what each demands. */
@@ -12,7 +12,7 @@ export function remedies(result: Result): Finding[] {
     const goals = [...new Set([cure.goals, cure.closeGoals ?? [], cure.unconfirmedGoals ?? []].flat())];
     const weight = (result.cures?.length ?? 0) - at;
     if (standby !== undefined) return [{ question: "help", kind: "standby", part: standby, weight }];
-    const changed = compareCure(result, at);
+    const changed = compareFix(result, at);
     // Several seeds may miss a goal that this run meets. The default goal has no name that readers know.
     const stateOf = (id: string) => result.goals?.find((goal) => goal.id === id)?.isKept;
     const met = goals.filter((id) => stateOf(id) !== true && (id !== "answered" || stateOf(id) === false));
@@ -38,7 +38,7 @@ export function remedies(result: Result): Finding[] {
 
 /** A change that operators should not make. Undefined if it does no harm in the run with the first seed. */
 export function harmful(result: Result, cure: Cure, hint?: string): FindingOf<"harmful"> | undefined {
-  const changed = compareCure({ ...result, cures: [cure] }, 0);
+  const changed = compareFix({ ...result, cures: [cure] }, 0);
   const { what = "", goals } = cure;
   if (changed === undefined || (changed.effect !== "worse" && changed.worse.length + goals.length === 0))
     return undefined;

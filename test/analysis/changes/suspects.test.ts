@@ -5,7 +5,7 @@ import {
 } from "../../../src/analysis/changes/suspects/suspects.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import { withGoals } from "../../../src/analysis/experiment/budgets.ts";
-import { curesOfRun } from "../../../src/analysis/fixes/fixes-of-run.ts";
+import { fixesOfRun } from "../../../src/analysis/fixes/fixes-of-run.ts";
 import { run } from "../../../src/run/run.ts";
 import { sampleResult } from "../../result/sample-result.ts";
 import { scenarioOf, smallNight } from "../../system/laws/small-night.ts";
@@ -51,7 +51,7 @@ faults:
 test("Values of two faults with one name, and a count that two sizes share, are changed once each.", async () => {
   const cured = async (text: string) => {
     const scenario = read(text);
-    const { cures } = await curesOfRun(await run(scenario([])), {
+    const { cures } = await fixesOfRun(await run(scenario([])), {
       read: scenario,
       window: {},
       executor: inProcess(),

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
-import { curesOfRun } from "../../../src/analysis/fixes/fixes-of-run.ts";
+import { fixesOfRun } from "../../../src/analysis/fixes/fixes-of-run.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 import { reader } from "../ask/contradictions/examined.ts";
@@ -18,7 +18,7 @@ budgets: [{id: answered, figure: availability, min: 99.9%}]
 
 async function cures(text: string) {
   const own = await run(scenarioOf(text));
-  return (await curesOfRun(own, { read: reader(text), window: {}, executor: inProcess() })).cures;
+  return (await fixesOfRun(own, { read: reader(text), window: {}, executor: inProcess() })).cures;
 }
 
 test("a service that is far too small gets the servers that its load needs", async () => {

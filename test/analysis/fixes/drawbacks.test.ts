@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { drawbackOf } from "../../../src/analysis/fixes/drawbacks.ts";
-import { CureList } from "../../../src/analysis/fixes/fix-list.ts";
+import { FixList } from "../../../src/analysis/fixes/fix-list.ts";
 import { TrialOutcome } from "../../../src/analysis/search/outcome.ts";
 import type { Drawback } from "../../../src/result/schema/trials.ts";
 import { sampleResult } from "../../result/sample-result.ts";
@@ -39,7 +39,7 @@ test("Requests that a change refuses on purpose do not count against it.", () =>
 });
 
 test("A rejected change replaces the candidate that it was tuned from, with its goals and its drawback.", () => {
-  const list = new CureList(scripted(OUTAGE), sampleResult());
+  const list = new FixList(scripted(OUTAGE), sampleResult());
   const candidate = { what: "", overrides: ["x=8"] };
   const tuned = scripted({ b: MISSED }, ["x=2"]);
   list.tried.add({ change: candidate, k: 1 });
@@ -53,7 +53,7 @@ test("A rejected change replaces the candidate that it was tuned from, with its 
 });
 
 test("A part of an advised change is listed as tried only if it does harm alone.", () => {
-  const list = new CureList(scripted(OUTAGE), sampleResult());
+  const list = new FixList(scripted(OUTAGE), sampleResult());
   for (const set of ["x=1", "z=1"]) list.tried.add({ change: { what: "", overrides: [set] }, k: 1 });
   list.reject(scripted({ b: MISSED }, ["y=1"]), { what: "" });
   const listed = list.tried.beside([{ what: "", overrides: ["x=1", "y=1"] }]);

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { Executor } from "../../../src/analysis/execute/executor.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import { withGoals } from "../../../src/analysis/experiment/budgets.ts";
-import { curesOfRun } from "../../../src/analysis/fixes/fixes-of-run.ts";
+import { fixesOfRun } from "../../../src/analysis/fixes/fixes-of-run.ts";
 import type { Cure } from "../../../src/result/schema/fixes.ts";
 import { run } from "../../../src/run/run.ts";
 import { worldOptionsOf } from "../../../src/run/run-options.ts";
@@ -37,7 +37,7 @@ const isKept = async (read: ReturnType<typeof shop>, overrides: readonly string[
 
 test("A run finds the number of threads or servers that meets its goal, and a smaller number that does not.", async () => {
   const read = shop(2);
-  const { cures, tries } = await curesOfRun(await run(read([])), {
+  const { cures, tries } = await fixesOfRun(await run(read([])), {
     read,
     window: {},
     executor: inProcess(),
@@ -57,7 +57,7 @@ test("A run finds the number of threads or servers that meets its goal, and a sm
 test("If all goals are met, no changes are tried.", async () => {
   const read = shop(10);
   const executor: Executor = { execute: () => Promise.reject(new Error("tried")), close: async () => {} };
-  expect(await curesOfRun(await run(read([])), { read, window: {}, executor })).toEqual({
+  expect(await fixesOfRun(await run(read([])), { read, window: {}, executor })).toEqual({
     cures: [],
     tries: [],
     members: {},
@@ -69,7 +69,7 @@ test("A cure of a long run meets its goal in the whole run; a run of several min
   const read = shop(2);
   const own = await run(read([]));
   const curesAfter = async (events: number, isThorough = false) =>
-    (await curesOfRun({ ...own, events }, { read, window: {}, executor: inProcess(), isThorough })).cures;
+    (await fixesOfRun({ ...own, events }, { read, window: {}, executor: inProcess(), isThorough })).cures;
   const [cure] = await curesAfter(6e6);
   expect(await isKept(read, cure?.set ?? [])).toBe(true);
   expect(await curesAfter(6e7)).toEqual([]);
@@ -95,7 +95,7 @@ test("A search on the last minutes of a long run does not warm up from its start
       return inProcess().execute(tasks, options);
     },
   };
-  await curesOfRun({ ...(await run(read([]))), events: 6e6 }, { read, window: {}, executor });
+  await fixesOfRun({ ...(await run(read([]))), events: 6e6 }, { read, window: {}, executor });
   expect([...new Set(warmUpsMs)]).toEqual([60_000]);
 });
 
@@ -121,7 +121,7 @@ budgets: [{id: answered, ${goal}}]
         overrides,
       ),
     );
-  return (await curesOfRun(await run(read([])), { read, window: {}, executor: inProcess() })).cures;
+  return (await fixesOfRun(await run(read([])), { read, window: {}, executor: inProcess() })).cures;
 }
 
 test("If no larger size helps, the cure is a prepared switch, thrown when the first fault begins.", async () => {

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { onlyIf } from "../../../src/analysis/changes/condition.ts";
-import { CureList, type Found } from "../../../src/analysis/fixes/fix-list.ts";
+import { FixList, type Found } from "../../../src/analysis/fixes/fix-list.ts";
 import { fullRanking, isRepeatOf, shortRanking } from "../../../src/analysis/fixes/rank.ts";
 import { sampleResult } from "../../result/sample-result.ts";
 import { MISSED, type Script, scripted, TWO_GOALS } from "../ask/scripted.ts";
 
-type How = Partial<Parameters<CureList["add"]>[1]>;
+type How = Partial<Parameters<FixList["add"]>[1]>;
 /** The overrides of a change, and what its run shows. */
 type Candidate = readonly [overrides: string, script: Script, how?: How];
 
@@ -21,8 +21,8 @@ const servers = (to: number): How => ({
 });
 
 /** All changes have the same words, so that words cannot decide. */
-function listOf(candidates: readonly Candidate[]): CureList {
-  const list = new CureList(scripted(losing(10_000)), sampleResult());
+function listOf(candidates: readonly Candidate[]): FixList {
+  const list = new FixList(scripted(losing(10_000)), sampleResult());
   for (const [place, [overrides, script, how]] of candidates.entries())
     expect(list.add(scripted(script, overrides.split(" ")), { what: "", ...how }, { place })).toBe(true);
   return list;

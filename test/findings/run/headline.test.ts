@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { formOf } from "../../../src/findings/form/form.ts";
-import { compareCure, compareRerun } from "../../../src/findings/run/comparison.ts";
+import { compareFix, compareRerun } from "../../../src/findings/run/comparison.ts";
 import { findingsOf } from "../../../src/findings/run/findings.ts";
 import { peopleOf } from "../../../src/result/derived/people-of.ts";
 import type { Result } from "../../../src/result/result.ts";
@@ -90,7 +90,7 @@ test("More slow answers are no harm if they are a smaller share of more answers.
       askedBy: { buy: more * result.totals["buy" as "shake"].offered },
       waitedBy: { buy: 2000 },
     };
-    return compareCure({ ...slow, cures: [cure] }, 0)?.worse.length;
+    return compareFix({ ...slow, cures: [cure] }, 0)?.worse.length;
   };
   expect([worse(3), worse(1)]).toEqual([0, 1]);
 });

@@ -2,7 +2,7 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import { withGoals } from "../../../src/analysis/experiment/budgets.ts";
-import { curesOfRun } from "../../../src/analysis/fixes/fixes-of-run.ts";
+import { fixesOfRun } from "../../../src/analysis/fixes/fixes-of-run.ts";
 import { formOf } from "../../../src/findings/form/form.ts";
 import { unansweredRequests } from "../../../src/result/derived/unanswered.ts";
 import type { Result, Step } from "../../../src/result/result.ts";
@@ -21,7 +21,7 @@ async function cured(file: string, own: readonly string[]) {
     return withGoals(loaded.scenario);
   };
   const before = await run(read([]));
-  const { cures } = await curesOfRun(before, { read, window: {}, executor: inProcess() });
+  const { cures } = await fixesOfRun(before, { read, window: {}, executor: inProcess() });
   const { rows } = formOf({ ...before, cures });
   return { before, after: await run(read(cures[0]?.set ?? [])), rows };
 }

@@ -11,7 +11,7 @@ import type { Switch } from "../../../scenario/scenario.ts";
 import { notesOnGivenUp } from "../../../scenario/services/given-up.ts";
 import type { Description } from "../../changes/change.ts";
 import { combinedText, switchText, thrownText } from "../../changes/switches.ts";
-import { cureRecord } from "../../fixes/fix-list.ts";
+import { fixRecord } from "../../fixes/fix-list.ts";
 import { ownOutcome } from "../../search/losses.ts";
 import type { TrialOutcome } from "../../search/outcome.ts";
 import type { AnswerDetails, Experiment } from "../answer-details.ts";
@@ -60,7 +60,7 @@ async function rehearsed({
   const goals = missed.filter((goal) => together?.stateOf(goal) === "kept");
   const all =
     together &&
-    trials.withEvidence(cureRecord(result, own, together, { what: combinedText(scenario, thrown), goals }));
+    trials.withEvidence(fixRecord(result, own, together, { what: combinedText(scenario, thrown), goals }));
   const ofAll = all ? remedyFindings(result, all) : [];
   const combined = ofAll.length > 0 ? thrown : [];
   const rows = switches.map((effect) => {
@@ -284,7 +284,7 @@ function findingOf(
   hint: string | undefined,
 ): FindingOf<"remedy"> | FindingOf<"harmful"> | undefined {
   const recordOf = (goals: readonly string[]) =>
-    trials.withEvidence(cureRecord(result, own, outcome, { ...how, goals: [...goals] }));
+    trials.withEvidence(fixRecord(result, own, outcome, { ...how, goals: [...goals] }));
   if (does === "harms") {
     const found = harmful(result, recordOf(spoiled), hint);
     return found && spoiled.length === 0 && endsOverload(own, outcome)

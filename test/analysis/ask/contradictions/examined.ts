@@ -1,7 +1,7 @@
 import { causesOfRun } from "../../../../src/analysis/causes/causes-of-run.ts";
 import { inProcess } from "../../../../src/analysis/execute/in-process.ts";
 import { withGoals } from "../../../../src/analysis/experiment/budgets.ts";
-import { curesOfRun } from "../../../../src/analysis/fixes/fixes-of-run.ts";
+import { fixesOfRun } from "../../../../src/analysis/fixes/fixes-of-run.ts";
 import type { Result } from "../../../../src/result/result.ts";
 import { run } from "../../../../src/run/run.ts";
 import { scenarioOf } from "../../../system/laws/small-night.ts";
@@ -32,6 +32,6 @@ async function explained(text: string): Promise<Result> {
   const own = await run(scenarioOf(text));
   const search = { read: reader(text), window: {}, executor: inProcess() };
   const { reruns } = await causesOfRun(own, search);
-  const { cures } = await curesOfRun(own, search);
+  const { cures } = await fixesOfRun(own, search);
   return { ...own, reruns, cures };
 }
