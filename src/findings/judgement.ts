@@ -21,7 +21,7 @@ export interface Judgement {
   readonly doubt?: Doubt;
   readonly who: Impact;
   /** How requests or messages suffered; absent if hardly any did. */
-  readonly harm?: Harm;
+  readonly impactKind?: ImpactKind;
   /** Absent if no minute had enough losses to report. */
   readonly worst?: WorstMinute;
 }
@@ -35,14 +35,14 @@ interface Doubt {
   readonly neededK?: number;
 }
 
-/** Other harm: degraded or slow answers, or late messages, of which a goal allows fewer. */
-type Harm = "unanswered" | "other";
+/** Other impact: degraded or slow answers, or late messages, of which a goal allows fewer. */
+type ImpactKind = "unanswered" | "other";
 
 export function judgementOf(result: Result): Judgement {
   const who = impactOf(result);
   const worst = worstMinute(result);
-  const harm = harmOf(result, who);
-  const found = { who, ...(worst && { worst }), ...(harm && { harm }) };
+  const impactKind = impactKindOf(result, who);
+  const found = { who, ...(worst && { worst }), ...(impactKind && { impactKind }) };
   const without = (doubt: Doubt): Judgement => ({ ...found, doubt, tone: doubt.tone });
 
   const nothing = missingVerdict(result);
@@ -69,8 +69,8 @@ export function judgementOf(result: Result): Judgement {
 export const isTooCoarse = (result: Result): boolean => judgementOf(result).doubt?.neededK !== undefined;
 
 /** Whether the loss is large enough to report as a share instead of a count. */
-const isMuch = ({ harm, who }: Pick<Judgement, "harm" | "who">): boolean =>
-  harm === "unanswered" && who.share.value >= LOSS_SHARES.many;
+const isMuch = ({ impactKind, who }: Pick<Judgement, "impactKind" | "who">): boolean =>
+  impactKind === "unanswered" && who.share.value >= LOSS_SHARES.many;
 
 function missingVerdict(result: Result): Doubt | undefined {
   const { money, complete, incompleteBecause, undecided } = result;
@@ -128,7 +128,7 @@ function hasCollapsed(result: Result): boolean {
   );
 }
 
-function harmOf(result: Result, { lost, share }: Impact): Harm | undefined {
+function impactKindOf(result: Result, { lost, share }: Impact): ImpactKind | undefined {
   const isSlow = missedGoal(result, "latency") !== undefined;
   // Unanswered requests also count as too late, and weigh more than slow ones.
   const isExcused = hasAvailabilityGoal(result) && !isSlow;
@@ -150,10 +150,10 @@ const wereMostDegraded = (result: Result, goal: Goal, lost: number): boolean =>
 const LATENESS = ["lateCredits", "moneyRight", "lateRecords", "allRight"];
 
 /** Judged by the scenario's goals. Losses count, too, if no goal covers them, or if they are too large for any goal to excuse. */
-function toneOf(result: Result, found: Pick<Judgement, "who" | "harm" | "worst">): Tone {
+function toneOf(result: Result, found: Pick<Judgement, "who" | "impactKind" | "worst">): Tone {
   const { goals = [] } = result;
-  const { who, harm, worst } = found;
-  const isUncovered = harm === "unanswered" && !hasAvailabilityGoal(result);
+  const { who, impactKind, worst } = found;
+  const isUncovered = impactKind === "unanswered" && !hasAvailabilityGoal(result);
   const isMissed = goals.some(({ isKept, severity }) => isKept === false && severity === "error");
   if (isMissed || isUncovered || isMuch(found) || isWorse(worst, LOSS_SHARES.most)) return "bad";
   if (goals.length > 0)

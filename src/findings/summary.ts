@@ -51,7 +51,7 @@ export function summary(stored: Result, options: SummaryOptions): string {
   return `${opening(result, options.colour)}${details(result, options)}`;
 }
 
-/** The beginning of the summary: verdict and harm. It can be printed before the search for causes. */
+/** The beginning of the summary: verdict and impact. It can be printed before the search for causes. */
 export function opening(result: Result, colour: boolean): string {
   const form = brief(explanationOf(result, []));
   const [verdict = "", ...others] = answerLines(openingLines(result, form));

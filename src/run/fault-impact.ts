@@ -17,7 +17,7 @@ import {
   windowOf,
 } from "../result/derived/fault-periods.ts";
 import { LOSS_WINDOW_MS, SLOW_MS } from "../result/derived/loss-windows.ts";
-import type { FaultHarm, FaultPeriod, Incident, Result } from "../result/result.ts";
+import type { FaultImpact, FaultPeriod, Incident, Result } from "../result/result.ts";
 import { hasPackets } from "../result/steps.ts";
 import { spreadsAcrossSets } from "../scenario/failures/fault-reach.ts";
 import { queuesByName } from "../scenario/parts/queues.ts";
@@ -46,10 +46,10 @@ export function withFaultImpacts(
     ...faultPeriods(result, incidents, ofRequests).map((period) => withSlowness(period, ofRequests)),
     ...ofQueues.flatMap((series) => faultPeriods(result, series.faults, [series])),
   ];
-  const withHarm = (fault: Incident): Incident => {
+  const withImpact = (fault: Incident): Incident => {
     const reached = [...ofRequests, ...ofQueues].filter(({ faults }) => faults.includes(fault));
-    const excess = (kind: FaultHarm["kind"], of?: string, isUntilRecovery = false) =>
-      harmOf(
+    const excess = (kind: FaultImpact["kind"], of?: string, isUntilRecovery = false) =>
+      impactOf(
         result,
         fault,
         kind,
@@ -61,7 +61,7 @@ export function withFaultImpacts(
     // They are an effect of their own only if most of them did not end as errors.
     const repeated = repeatedRequests(result, fault).filter(({ count }) => count > 2 * errors.count);
     const largest = greatest([errors, ...late, ...repeated, excess("stale")], ({ count }) => count);
-    const harm = largest?.count ? largest : excess("slow");
+    const impact = largest?.count ? largest : excess("slow");
     const outage = excess("unanswered", undefined, true);
     const recoveredMs = outage.fromMs + outage.counts.length * outage.windowMs;
     const afterMs = Math.max(0, recoveredMs - Math.max(fault.atMs, world.params.startMs));
@@ -74,22 +74,22 @@ export function withFaultImpacts(
       ...(fault.part === "wallet" && {
         touched: { ...fault.touched, creditsLate: excess("late", "wallet").count },
       }),
-      harm,
-      ...(harm !== errors && errors.count > 0 && { unanswered: errors }),
+      harm: impact,
+      ...(impact !== errors && errors.count > 0 && { unanswered: errors }),
     };
   };
   return {
     ...result,
-    incidents: incidents.map(withHarm),
+    incidents: incidents.map(withImpact),
     faultPeriods: periods.filter((period) => period.counts.length > 0),
   };
 }
 
 /** Postponed requests, and attempts that found no access server. Only their totals are known, so the whole fault is one window. */
-function repeatedRequests(result: Result, fault: Incident): FaultHarm[] {
+function repeatedRequests(result: Result, fault: Incident): FaultImpact[] {
   const { atMs, blast, touched } = fault;
   const windowMs = Math.max(1, faultEndMs(result, fault) - atMs);
-  const harm = (kind: FaultHarm["kind"], count = 0) => ({
+  const impact = (kind: FaultImpact["kind"], count = 0) => ({
     kind,
     count,
     fromMs: atMs,
@@ -101,8 +101,8 @@ function repeatedRequests(result: Result, fault: Incident): FaultHarm[] {
     (side) => (side?.later ?? 0) / (side?.requests || 1),
   );
   return [
-    harm("putOff", inside > 2 * outside ? blast?.inside.later : 0),
-    harm("again", touched.attemptsWithoutAccess),
+    impact("putOff", inside > 2 * outside ? blast?.inside.later : 0),
+    impact("again", touched.attemptsWithoutAccess),
   ];
 }
 
@@ -228,17 +228,17 @@ function withSlowness(period: FaultPeriod, all: readonly RunSeries[]): FaultPeri
   return { ...period, ...slowness(listed, period.fromMs, period.toMs) };
 }
 
-/** A request type names a harm if it has at least this share of it. */
+/** A request type names an impact if it has at least this share of it. */
 const MAIN_SHARE_MIN = 0.9;
 
 /** The sum of the excesses of some series with the same windows. */
-function harmOf(
+function impactOf(
   result: Result,
   fault: Incident,
-  kind: FaultHarm["kind"],
+  kind: FaultImpact["kind"],
   all: readonly RunSeries[],
   isUntilRecovery: boolean,
-): FaultHarm {
+): FaultImpact {
   const excesses = all.map((series) => excessOf(result, fault, series, isUntilRecovery));
   const totals = range(max(excesses, ({ length }) => length) ?? 0).map((w) => sum(excesses, (one) => one[w]));
   const first = Math.max(

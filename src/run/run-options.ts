@@ -56,7 +56,7 @@ export interface LossLimit {
 }
 
 /** A disturbance from which a system should recover by itself [ms since the scenario's start]. */
-export interface Trouble {
+export interface DisturbanceTimes {
   atMs: number;
   overMs: number;
   /** How long the system must stay well to have recovered [ms]. */

@@ -142,7 +142,7 @@ test("in the model, only the builders of places and paths know the faults of lin
   const traits = /"(?:stops|cuts|degrades|partitions) (?:line|access|dataCentre|region)"/;
   const knowing = sources("src/model").filter(({ text }) => kinds.test(text) || traits.test(text));
   expect(knowing.map(({ path }) => path).sort()).toEqual([
-    "src/model/places/line-troubles.ts",
+    "src/model/places/line-faults.ts",
     "src/model/places/make-paths.ts",
   ]);
 });

@@ -14,7 +14,7 @@ import { QUESTIONS } from "./questions.ts";
 
 /** Answers a question about a scenario, as one document. */
 export async function answer(question: keyof typeof QUESTIONS, asked: Experiment): Promise<AskResult> {
-  // A lucky run has no harm to explain, and every fix would seem useless in it.
+  // A lucky run has no impact to explain, and every fix would seem useless in it.
   const isAboutRun = "isAboutRun" in QUESTIONS[question];
   const { unlucky, count } = isAboutRun ? await otherSeedsOf(asked) : {};
   const experiment = unlucky === undefined ? asked : withSeed(asked, unlucky);
@@ -64,11 +64,11 @@ export async function answer(question: keyof typeof QUESTIONS, asked: Experiment
           ...assumed,
         ].flatMap(answerRecords),
       };
-  const isHarmed = tone === "good" && explained !== undefined && tries.length > 1;
+  const isAffected = tone === "good" && explained !== undefined && tries.length > 1;
   const [headline = "", ...told] = (worded.findings ?? []).map(({ text }) => text);
   return {
     ...about,
-    tone: doubts.length === 0 && !unlucky && !count && !isHarmed && !cut ? tone : "warn",
+    tone: doubts.length === 0 && !unlucky && !count && !isAffected && !cut ? tone : "warn",
     headline,
     told,
     ...worded,

@@ -76,21 +76,23 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     { kind: "unseen", all: own.goalsThatAre("unseen") },
     { kind: "tried", all: values && left.length > 0 ? [UNTRIED.values] : [] },
   ];
-  const hasHarmWithinGoals =
+  const hasImpactWithinGoals =
     missed.length + cures.length === 0 && own.isShort && trials.hasRunsToSpare && wentWrong(result);
-  const ofHarm = hasHarmWithinGoals ? await quickFixes(trials, scenario).catch(unlessRunLimit) : undefined;
-  const fixesOfHarm = (ofHarm?.cures ?? []).filter((found) => isProven(result, found.cure));
+  const ofImpact = hasImpactWithinGoals
+    ? await quickFixes(trials, scenario).catch(unlessRunLimit)
+    : undefined;
+  const fixesOfImpact = (ofImpact?.cures ?? []).filter((found) => isProven(result, found.cure));
   const search: Search = {
-    ...((missed.length > 0 || hasHarmWithinGoals) && { fixes: trials.end }),
+    ...((missed.length > 0 || hasImpactWithinGoals) && { fixes: trials.end }),
     ...trials.unchanged,
-    tried: [...tried, ...(ofHarm?.tried ?? [])],
+    tried: [...tried, ...(ofImpact?.tried ?? [])],
     untried: [...done.untried],
   };
   return {
-    explained: { ...result, cures: [...cures, ...fixesOfHarm].map(({ cure }) => cure), search },
+    explained: { ...result, cures: [...cures, ...fixesOfImpact].map(({ cure }) => cure), search },
     tone: missed.length === 0 ? "good" : "plain",
     findings,
-    tries: [{ what: "unchanged", outcome: own }, ...[...shown, ...fixesOfHarm].map(tryOf)],
+    tries: [{ what: "unchanged", outcome: own }, ...[...shown, ...fixesOfImpact].map(tryOf)],
     more: {
       search,
       ...(untried.length === 0 ? {} : { untried: [...untried] }),

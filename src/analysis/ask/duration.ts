@@ -7,10 +7,10 @@ import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { duration as durationUnit } from "../../scenario/units/unit.ts";
 import { segmentOf } from "../changes/suspects/suspects.ts";
 import { SEEDS } from "../search/base-run.ts";
+import { disturbanceWords, slowdownText } from "../search/disturbance-words.ts";
 import { lastingFindings, lastingLimit, unmetIn } from "../search/limit/lasting.ts";
 import type { TrialOutcome } from "../search/outcome.ts";
 import { testedAt } from "../search/trial-records.ts";
-import { slowdownText, troubleWords } from "../search/trouble-words.ts";
 import type { AnswerDetails, Experiment } from "./answer-details.ts";
 
 /** The shortest duration that is tried [ms]. */
@@ -31,7 +31,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     const what = `fault whose duration could be varied${scenario.faults.some((fault) => hasTrait(fault, "restarts servers")) ? ", apart from restarts, which this question leaves out" : ""}`;
     return { tone: "warn", findings: [{ kind: "lacking", what, example }], tries: [] };
   }
-  const trouble = troubleWords({ kind: "faults", faults: [fault], atMs: fault.at }, scenario);
+  const words = disturbanceWords({ kind: "faults", faults: [fault], atMs: fault.at }, scenario);
   const keyOf = (i: number) => `faults.${segmentOf(scenario, i)}`;
   const others = scenario.faults.flatMap(({ off }, i) =>
     off || i === place ? [] : [`${keyOf(i)}.off=true`],
@@ -61,13 +61,13 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const longestMs = limit.kept?.ms ?? null;
   const missedMs = limit.missed?.ms ?? null;
   const missed = limit.missed === undefined ? [] : unmetIn(limit.missed.outcome, limit.close);
-  // Threads that are blocked without this fault, too, are the harm of another fault.
+  // Threads that are blocked without this fault, too, are the impact of another fault.
   const isBlockedAnyway =
     others.length > 0 && !isAlone && blockedThreadsText(await trials.result([off])) !== undefined;
   const blocked =
     longestMs === null || isBlockedAnyway
       ? []
-      : blockedIn(await trials.result(overridesAt(longestMs)), longestMs, trouble.lasts);
+      : blockedIn(await trials.result(overridesAt(longestMs)), longestMs, words.lasts);
   // All tried durations end, and so does a leak that they cause.
   const endless = fault.for === undefined && missedMs === null ? (await run([])).unsettled : undefined;
   const isAllMet =
@@ -81,11 +81,11 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     findings: [
       ...blocked,
       ...(anyway.length > 0
-        ? [{ kind: "limit", fails: testedAt(`even without ${trouble.one}`, without) } as const]
+        ? [{ kind: "limit", fails: testedAt(`even without ${words.one}`, without) } as const]
         : []),
       ...(anyway.length > 0 && !isAlone && longestMs === null
         ? []
-        : lastingFindings(trouble, limit, isAlone ? "without the other faults" : undefined).filter(
+        : lastingFindings(words, limit, isAlone ? "without the other faults" : undefined).filter(
             ({ kind }) => kind !== "caveat" || blocked.length === 0,
           )),
       ...(endless === undefined
@@ -97,7 +97,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         : [
             {
               kind: "ownLength",
-              lasts: trouble.lasts,
+              lasts: words.lasts,
               size: slowdownText([fault]),
               lastsMs: fault.for,
             } as const,

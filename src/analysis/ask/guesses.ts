@@ -8,7 +8,7 @@ import { SEEDS } from "../search/base-run.ts";
 import { type Screen, screenOf } from "../search/coarse-scale.ts";
 import { withManySeeds } from "../search/doubts.ts";
 import { lossLimitsOf } from "../search/losses.ts";
-import { reducedHarms, type TrialOutcome } from "../search/outcome.ts";
+import { reducedImpacts, type TrialOutcome } from "../search/outcome.ts";
 import { testedAt } from "../search/trial-records.ts";
 import type { Trials } from "../search/trials.ts";
 import type { AnswerDetails, Experiment } from "./answer-details.ts";
@@ -297,7 +297,7 @@ function decisiveGuess(candidate: Candidate, outcome: TrialOutcome, goals: reado
 /** Goals whose outcome changed clearly between met and missed. */
 function changedGoals(outcome: TrialOutcome, before: TrialOutcome, goals: readonly string[]): string[] {
   // Requests that fail are not slow, and publish no late messages.
-  const losesMore = reducedHarms(outcome, before).includes("unanswered");
+  const losesMore = reducedImpacts(outcome, before).includes("unanswered");
   return goals.filter((goal) => {
     const now = outcome.stateOf(goal);
     const isMet = now === "kept" && !outcome.isClose(goal) && !losesMore;

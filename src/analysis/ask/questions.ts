@@ -3,7 +3,7 @@ import type { AnswerDetails, Experiment } from "./answer-details.ts";
 interface Question {
   /** What it asks, for `hongbao ask --help`. */
   readonly asks: string;
-  /** Whether it is about the harm of a single run, whose report then contains the answer. */
+  /** Whether it is about the impact of a single run, whose report then contains the answer. */
   readonly isAboutRun?: boolean;
   /** The usual number of its runs, for the note on its cost before it begins. A survey counts its own. */
   readonly usualRuns?: number;

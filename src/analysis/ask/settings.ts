@@ -5,10 +5,10 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { drawbackOf, effectOf } from "../fixes/drawbacks.ts";
 import { quickFixes } from "../fixes/find-fixes.ts";
 import { type Found, fixRecord } from "../fixes/fix-list.ts";
-import { harmsQuietDay } from "../fixes/quiet-day.ts";
+import { worsensQuietDay } from "../fixes/quiet-day.ts";
 import { isRetry, riskyFindings, settings } from "../fixes/setting-ranges.ts";
 import { amountText, betterValueText, rangesData, tunedChange } from "../fixes/setting-words.ts";
-import { inOtherTroubles, withManyRuns } from "../fixes/stress-tests.ts";
+import { inOtherDisturbances, withManyRuns } from "../fixes/stress-tests.ts";
 import { heldAt } from "../search/trial-records.ts";
 import type { Trials } from "../search/trials.ts";
 import type { AnswerDetails, Experiment } from "./answer-details.ts";
@@ -25,14 +25,14 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   for (const range of ranges) {
     if (range.better === undefined) continue;
     const { outcome, overrides } = range.better;
-    const isHarmful = await harmsQuietDay(search, overrides, screen.k);
-    const drawback = isHarmful ? ({ kind: "harmsQuietDay" } as const) : drawbackOf(own, outcome);
+    const isWorsening = await worsensQuietDay(search, overrides, screen.k);
+    const drawback = isWorsening ? ({ kind: "harmsQuietDay" } as const) : drawbackOf(own, outcome);
     const goals = missed.filter((goal) => outcome.stateOf(goal) === "kept");
     if (drawback === undefined) {
       const change = { ...tunedChange(scenario, range), overrides };
       const cure = trials.withEvidence(fixRecord(result, own, outcome, { ...change, goals }));
       const found = { change, cure, outcome, place: Number(range.isSwitchedOff === true) };
-      better.push(await inOtherTroubles(search, own, await withManyRuns(search, own, found)));
+      better.push(await inOtherDisturbances(search, own, await withManyRuns(search, own, found)));
     } else rejected.push(triedText({ what: betterValueText(range), ...effectOf(own, outcome, drawback) }));
   }
   const unmetBy = (cures: readonly Found[], goals: readonly string[] = missed) =>

@@ -11,7 +11,7 @@ import { namesOf, triesOf } from "../causes/tries.ts";
 import { SEEDS, SEEDS_AT_LIMIT } from "../search/base-run.ts";
 import { undecidedIn } from "../search/doubts.ts";
 import { seedsForChance } from "../search/event-budget.ts";
-import { reducedHarms } from "../search/outcome.ts";
+import { reducedImpacts } from "../search/outcome.ts";
 import { trialRecord } from "../search/trial-records.ts";
 import { type Trials, unlessRunLimit } from "../search/trials.ts";
 import { wentWrong } from "../search/went-wrong.ts";
@@ -108,9 +108,9 @@ async function otherTriesOfRun(
     : triesOf({ ...quick, without: singleChanges(quick, found.without.length === 0) })) {
     const { overrides } = attempt.outcome.trial;
     const before = quick?.own ?? found.own;
-    // A goal on a rare kind of requests may depend on a small part of the harm.
+    // A goal on a rare kind of requests may depend on a small part of the impact.
     const isHelping =
-      reducedHarms(before, attempt.outcome).length > 0 || goalsMetIn(before, attempt.outcome).length > 0;
+      reducedImpacts(before, attempt.outcome).length > 0 || goalsMetIn(before, attempt.outcome).length > 0;
     if (overrides.every((set) => known.has(set)) || !isHelping) continue;
     const outcome = await trials.runIfAffordable({ overrides, k: found.own.trial.k, seeds: SEEDS });
     if (outcome !== undefined) tries.push({ ...attempt, outcome });
@@ -123,5 +123,5 @@ const singleChanges = ({ own, without, suspects }: Why, hasNoOtherCause: boolean
   without.filter(
     ({ suspects: [first = -1, ...more], outcome }) =>
       more.length === 0 &&
-      (hasNoOtherCause || !suspects[first]?.isMore || reducedHarms(own, outcome).join() === "late"),
+      (hasNoOtherCause || !suspects[first]?.isMore || reducedImpacts(own, outcome).join() === "late"),
   );

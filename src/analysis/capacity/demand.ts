@@ -9,9 +9,9 @@ import type { Window } from "../execute/task.ts";
 import { windowOf } from "../search/base-run.ts";
 
 const POINTS = 180;
-/** A rush lasts while the rate is above this share of its peak. */
-const RUSH_MIN = 0.25;
-/** A rush gets a curve of its own if it lasts less than this share of the scenario. */
+/** A spike lasts while the rate is above this share of its peak. */
+const SPIKE_MIN = 0.25;
+/** A spike gets a curve of its own if it lasts less than this share of the scenario. */
 const SHORT = 0.1;
 
 /** The requests of all kinds over time. Requests that follow other requests are added in proportion. */
@@ -30,7 +30,7 @@ export function demandOf(
   };
   // A file may end its runs before its traffic ends.
   const whole = curveIn(0, Math.max(scenario.run.to, max(corners) ?? 0));
-  const [from, to] = rushIn(whole.perSecond);
+  const [from, to] = spikeIn(whole.perSecond);
   const { fromMs, toMs } = windowOf(scenario, window);
   return {
     start: scenario.run.from,
@@ -40,10 +40,10 @@ export function demandOf(
   };
 }
 
-/** Start and end of the largest rush, as shares of the whole time. */
-function rushIn(rates: readonly number[]): [from: number, to: number] {
+/** Start and end of the largest spike, as shares of the whole time. */
+function spikeIn(rates: readonly number[]): [from: number, to: number] {
   const peak = maxIndex(rates);
-  const isCalm = (rate: number) => rate < RUSH_MIN * (rates[peak] ?? 0);
+  const isCalm = (rate: number) => rate < SPIKE_MIN * (rates[peak] ?? 0);
   const before = rates.findLastIndex((rate, i) => i < peak && isCalm(rate));
   const after = rates.findIndex((rate, i) => i > peak && isCalm(rate));
   return [(before + 1) / rates.length, after < 0 ? 1 : after / rates.length];

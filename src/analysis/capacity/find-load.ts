@@ -71,24 +71,24 @@ export async function findLoad(range: Range | undefined, searching: SearchContex
   }
   const missed = brokenThroughout(whole).map(({ id }) => id);
   const { larger } = found.system;
-  const harm = larger && architecture && (await harmWithFaults(searching, architecture, larger.sets));
+  const drawback = larger && architecture && (await drawbackWithFaults(searching, architecture, larger.sets));
   return {
     ...found,
     notes: [
-      ...(harm ? [`with the faults, ${larger.sets.join(" and ")} does not help (${harm})`] : []),
+      ...(drawback ? [`with the faults, ${larger.sets.join(" and ")} does not help (${drawback})`] : []),
       ...found.notes,
     ],
     system: {
       ...found.system,
       withoutFaults: missed,
       lowestWithFaults: whole.values?.[0],
-      larger: harm ? null : larger,
+      larger: drawback ? null : larger,
     },
   };
 }
 
 /** A layout that was sized without the faults may fare worse with them: more consumers send a backlog to their partner faster. */
-async function harmWithFaults(
+async function drawbackWithFaults(
   { trials, spareRuns }: SearchContext,
   scenario: Scenario,
   overrides: Overrides,

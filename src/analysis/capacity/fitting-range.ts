@@ -12,7 +12,7 @@ interface FittingRange {
 
 /**
  * Cuts a range of whole numbers, such as servers, where their callers open more connections than a service takes. A search assumes that
- * more is better, but beyond that number more servers do harm.
+ * more is better, but beyond that number more servers make things worse.
  */
 export function fittingRange(range: Range, scenarioAt: (value: number) => Scenario): FittingRange {
   if (!range.whole) return { range };

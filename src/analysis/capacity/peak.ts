@@ -10,10 +10,10 @@ import { windowOf } from "../search/base-run.ts";
 /** A part of a run is judged only if it lasts `JUDGED_MS`, and has this number of simulated requests. */
 const REQUESTS_MIN = 50_000;
 
-/** When a run that is judged from `sinceMs` on has shown enough. Steady traffic may be cut short, but a backlog grows until a rush ends. */
+/** When a run that is judged from `sinceMs` on has shown enough. Steady traffic may be cut short, but a backlog grows until a spike ends. */
 function endOfPeak(peak: Peak, sinceMs: number, { k, toMs }: Required<Window>): number {
   const neededMs = Math.max(JUDGED_MS, (1000 * REQUESTS_MIN * k) / peak.perSecond);
-  const endMs = Math.max(sinceMs + neededMs, peak.toMs < toMs ? peak.rush.toMs : 0);
+  const endMs = Math.max(sinceMs + neededMs, peak.toMs < toMs ? peak.spike.toMs : 0);
   return Math.min(toMs, PART_WINDOW_MS * Math.ceil(endMs / PART_WINDOW_MS));
 }
 
@@ -31,7 +31,7 @@ export function peakWindow(scenario: Scenario, window: Window): Window {
   if (hasOtherTimes) return window;
   const whole = windowOf(scenario, window);
   const peak = peakOf(scenario, whole);
-  const { fromMs } = peak.rush;
+  const { fromMs } = peak.spike;
   const hasShortWarmUp = fromMs > whole.fromMs;
   const alone = { ...window, fromMs, toMs: endOfPeak(peak, peak.fromMs, whole), hasShortWarmUp };
   return 2 * simulatedMs(scenario, alone) <= simulatedMs(scenario, window) ? alone : window;

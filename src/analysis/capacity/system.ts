@@ -76,7 +76,7 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
   });
   if (seen === undefined) return undefined;
   const { own, goals, needs, unlimited = [], tried, answered } = seen;
-  const planned = plan === undefined ? null : rushAt(own, plan(own));
+  const planned = plan === undefined ? null : spikeAt(own, plan(own));
   const firstMissed = isOfLoad ? values.find((x) => tested.breaks(x)) : undefined;
   const shortage = clusterShortageIn(firstMissed === undefined ? [] : tested.replications(firstMissed));
   const hasBottleneck = limit.isFound && shortage.clusterShortage === undefined;
@@ -186,7 +186,7 @@ function withMost({ trials }: SearchContext, seen: SystemFindings, part: SystemP
 
 const figureOr = (value: number | undefined): number | null => (value === undefined ? null : figure(value));
 
-const rushAt = (own: System["own"], load: number): System["own"] => ({
+const spikeAt = (own: System["own"], load: number): System["own"] => ({
   load: figure(load),
   perSecond: figure((own.perSecond * load) / own.load),
 });

@@ -5,7 +5,7 @@ type Indexes = readonly number[];
 export interface Causes {
   readonly goal: string;
   /**
-   * Minimal groups of suspects without which the goal is met. Several groups are alternatives: their suspects harm only together. Empty if the
+   * Minimal groups of suspects without which the goal is met. Several groups are alternatives: their suspects have an impact only together. Empty if the
    * goal is missed whatever is left out.
    */
   readonly ways: readonly Indexes[];
@@ -18,21 +18,21 @@ type Probe = (without: readonly Indexes[]) => Promise<ReadonlySet<string>[]>;
  * Finds the suspects that each missed goal depends on. It leaves out all of them, and each alone. A goal that is met only without all has several
  * independent causes, which it then separates.
  *
- * @param mayHarm whether the change of a suspect may do harm beside others, as a larger size may. Then each suspect is tried alone. Such a
+ * @param mayWorsen whether the change of a suspect may make things worse beside others, as a larger size may. Then each suspect is tried alone. Such a
  *   suspect is named with others only if no other suspect does as much.
  */
 export async function causesOf(
   goals: readonly string[],
   suspects: number,
   probe: Probe,
-  mayHarm = (_suspect: number) => false,
+  mayWorsen = (_suspect: number) => false,
 ): Promise<Causes[]> {
   const all = Array.from({ length: suspects }, (_, i) => i);
   if (suspects === 0) return goals.map((goal) => ({ goal, ways: [] }));
   const kept = cached(probe);
   const [none = new Set()] = await kept([all]);
-  const alone = await oneByOne(goals, none.size > 0 || all.some(mayHarm) ? suspects : 0, kept);
-  const inOrder = all.toSorted((a, b) => Number(mayHarm(b)) - Number(mayHarm(a)));
+  const alone = await oneByOne(goals, none.size > 0 || all.some(mayWorsen) ? suspects : 0, kept);
+  const inOrder = all.toSorted((a, b) => Number(mayWorsen(b)) - Number(mayWorsen(a)));
   const found: Causes[] = [];
   for (const cause of alone) {
     const isKept = async (without: Indexes) => (await kept([without]))[0]?.has(cause.goal) === true;
@@ -43,7 +43,7 @@ export async function causesOf(
   return found;
 }
 
-/** Finds suspects that harm a goal on their own. */
+/** Finds suspects that make a goal fail on their own. */
 export async function oneByOne(goals: readonly string[], suspects: number, probe: Probe): Promise<Causes[]> {
   const all = Array.from({ length: suspects }, (_, i) => [i]);
   const kept = suspects === 0 ? [] : await probe(all);
@@ -61,7 +61,7 @@ async function suspectsTogether(
   const needed: number[] = [];
   for (const i of all) if (!(await isKept(others(i)))) needed.push(i);
   if (needed.length > 0 && (await isKept(needed))) return needed;
-  // Some harm only in combination: put each back unless the goal then fails.
+  // Some have an impact only in combination: put each back unless the goal then fails.
   let without = all;
   for (const i of all) {
     if (needed.includes(i)) continue;
@@ -103,14 +103,14 @@ export async function fewest<Change>(
   all: readonly Change[],
   goals: readonly string[],
   probe: (groups: readonly (readonly Change[])[]) => Promise<ReadonlySet<string>[]>,
-  mayHarm = (_change: Change) => false,
+  mayWorsen = (_change: Change) => false,
 ): Promise<{ changes: Change[]; goals: string[] }[]> {
   const changesOf = (group: Indexes) => group.flatMap((i) => all.slice(i, i + 1));
   const causes = await causesOf(
     goals,
     all.length,
     (groups) => probe(groups.map(changesOf)),
-    (i) => changesOf([i]).some(mayHarm),
+    (i) => changesOf([i]).some(mayWorsen),
   );
   return groupsOf(causes).map((way) => ({
     changes: changesOf(way),

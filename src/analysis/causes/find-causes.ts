@@ -5,13 +5,13 @@ import { SEEDS } from "../search/base-run.ts";
 import { coarseScale, provingScale } from "../search/coarse-scale.ts";
 import { MOST_ANSWERED_GOAL } from "../search/halved-impact.ts";
 import { ownOutcome } from "../search/losses.ts";
-import { reducedHarms, type TrialOutcome } from "../search/outcome.ts";
+import { reducedImpacts, type TrialOutcome } from "../search/outcome.ts";
 import type { Trials } from "../search/trials.ts";
 import { CauseSearch, type Without } from "./cause-search.ts";
 import { type Causes, groupsOf, sameGroup } from "./causes.ts";
 import {
-  harmfulBurstGroups,
-  mostHarmfulSuspect,
+  burstGroupsWithImpact,
+  suspectWithMostImpact,
   withEachBack,
   withoutAlike,
   withoutAmplifiers,
@@ -44,7 +44,7 @@ type Confirmation = Pick<Why, "without" | "innocent">;
  * Finds what each missed goal depends on. It searches at a coarse scale, where runs are cheap, and confirms at the scenario's own scale with
  * several seeds. Findings that are not confirmed are searched again at a finer scale.
  *
- * @param isQuick whether to leave out single suspects only, stop once the harm is explained, and skip the confirmation
+ * @param isQuick whether to leave out single suspects only, stop once the impact is explained, and skip the confirmation
  */
 export async function why(trials: Trials, scenario: Scenario, isQuick = false): Promise<Why> {
   const result = await trials.result();
@@ -92,8 +92,8 @@ async function fullSearch(search: CauseSearch): Promise<Why> {
 
 /** Repeats the findings of scale 1/k at the scenario's own scale with several seeds: without each cause, and without all other faults. */
 async function confirm(search: CauseSearch, causes: readonly Causes[], k: number): Promise<Confirmation> {
-  const sparing = await mostHarmfulSuspect(search, causes, k);
-  const bursts = await harmfulBurstGroups(search, k);
+  const sparing = await suspectWithMostImpact(search, causes, k);
+  const bursts = await burstGroupsWithImpact(search, k);
   const ways = sparing === undefined ? bursts : [sparing, ...bursts];
   const groups = groupsOf([...causes, { goal: MOST_ANSWERED_GOAL, ways }]);
   const others = search.faults.map((_, i) => i).filter((i) => !groups.some((group) => group.includes(i)));
@@ -120,10 +120,10 @@ async function withFollowUpRuns(
   { without, innocent }: Confirmation,
 ): Promise<Without[]> {
   const { k } = search.trials.setup.window;
-  // Suspects that no goal depends on may still do harm.
-  const harmful =
-    innocent !== undefined && reducedHarms(search.own, innocent.outcome).length > 0 ? [innocent] : [];
-  const groupsWithoutSizes = [...without, ...harmful]
+  // Suspects that no goal depends on may still have an impact.
+  const withImpact =
+    innocent !== undefined && reducedImpacts(search.own, innocent.outcome).length > 0 ? [innocent] : [];
+  const groupsWithoutSizes = [...without, ...withImpact]
     .map((run) => run.suspects)
     .filter((group) => !group.some((i) => search.suspects[i]?.isMore));
   const runs = [...without];

@@ -7,16 +7,16 @@ import type { TrialOutcome } from "../search/outcome.ts";
 import type { CauseSearch, Without } from "./cause-search.ts";
 import { type Causes, groupsOf, sameGroup } from "./causes.ts";
 import { isAction, isAmplifier, isBurst, isFault, isSize } from "./suspect-stages.ts";
-import { explainHarm, hidesSecondFault, smallestGroup, type Together } from "./together.ts";
+import { explainImpact, hidesSecondFault, smallestGroup, type Together } from "./together.ts";
 
-/** Less traffic loses fewer requests to any fault. So a burst is a cause beside a fault only if at most this share of the harm is left without it. */
+/** Less traffic loses fewer requests to any fault. So a burst is a cause beside a fault only if at most this share of the impact is left without it. */
 const LEFT_WITHOUT_BURST = 0.05;
 
 /**
  * The suspect without which most of the unanswered requests are answered, if no goal depends on a fault or rule. Traffic, timeouts and sizes
  * count only if some goal is missed in any case. Confirmed at the scenario's own scale.
  */
-export async function mostHarmfulSuspect(
+export async function suspectWithMostImpact(
   search: CauseSearch,
   causes: readonly Causes[],
   k: number,
@@ -47,9 +47,9 @@ export async function mostHarmfulSuspect(
 /** Runs without a burst that leave hardly any losses, or without an operator's change or an amplifier that leave under half, although the faults stay. A fault alone would then be half of the cause. */
 export async function withoutAmplifiers(search: CauseSearch, k: number): Promise<Without[]> {
   const { trials, own, stages } = search;
-  const harm = mainImpactKind(own);
-  if (!own.isShort || !harm || own.affectedCount(harm) < REPORTED_MIN * k) return [];
-  const besideFault = harm === "late" ? [isAmplifier] : [isBurst, isAction, isAmplifier];
+  const impactKind = mainImpactKind(own);
+  if (!own.isShort || !impactKind || own.affectedCount(impactKind) < REPORTED_MIN * k) return [];
+  const besideFault = impactKind === "late" ? [isAmplifier] : [isBurst, isAction, isAmplifier];
   const untried = (search.suspects.some(isFault) ? besideFault : [isBurst]).flatMap((isOfKind) =>
     stages.flat().filter((one) => isOfKind(one) && (isAmplifier(one) || !search.suspects.some(isOfKind))),
   );
@@ -59,16 +59,16 @@ export async function withoutAmplifiers(search: CauseSearch, k: number): Promise
     const outcome = await trials.runIfAffordable({ overrides: suspect.overrides, k, seeds: 1 });
     if (outcome === undefined) continue;
     const left = isBurst(suspect) ? LEFT_WITHOUT_BURST : LOSS_SHARES.most;
-    const savesMessages = harm === "late" && outcome.totalOf("missing") < left * own.totalOf("missing");
-    if (outcome.affectedCount(harm) > left * own.affectedCount(harm) && !savesMessages) continue;
+    const savesMessages = impactKind === "late" && outcome.totalOf("missing") < left * own.totalOf("missing");
+    if (outcome.affectedCount(impactKind) > left * own.affectedCount(impactKind) && !savesMessages) continue;
     found.push({ suspects: [search.suspects.length], outcome });
     search.suspects = [...search.suspects, suspect];
   }
   return found;
 }
 
-/** Several bursts that are each enough for most of the harm, if no single change explains it. */
-export async function harmfulBurstGroups(
+/** Several bursts that are each enough for most of the impact, if no single change explains it. */
+export async function burstGroupsWithImpact(
   search: CauseSearch,
   k: number,
 ): Promise<readonly (readonly number[])[]> {
@@ -77,7 +77,7 @@ export async function harmfulBurstGroups(
   return found.flatMap(({ suspects: group, helps }) => (helps ? [group] : []));
 }
 
-/** Runs without several suspects of a kind, of which each may be enough for the harm: then leaving out a single one changes nothing. */
+/** Runs without several suspects of a kind, of which each may be enough for the impact: then leaving out a single one changes nothing. */
 export async function withoutAlike(
   search: CauseSearch,
   kinds: readonly ((suspect: Suspect) => boolean)[],
@@ -92,7 +92,7 @@ export async function withoutAlike(
     const group = search.suspects.flatMap((suspect, i) => (isAlike(suspect) ? [i] : []));
     const members = group.flatMap((i) => alone[i] ?? []);
     const isExplained =
-      explainHarm(as, rivals) && !(isAlike === isFault && hidesSecondFault(as, members, rivals));
+      explainImpact(as, rivals) && !(isAlike === isFault && hidesSecondFault(as, members, rivals));
     if (group.length < 2 || isExplained || found.some(({ helps }) => helps)) continue;
     const together = await smallestGroup(as, group, (some) => search.affordableWithout(some, k));
     if (together !== undefined) found.push(together);

@@ -17,8 +17,8 @@ const COARSER = 8;
 /** Number of the stages of suspects up to that of saturated parts. */
 const USUAL_STAGES = 3;
 
-/** Harm that is left without all suspects points to another trouble from this share on. */
-const OTHER_TROUBLE = { unanswered: 1 / 3, late: 1 / 2 };
+/** An impact that is left without all suspects points to another cause from this share on. */
+const OTHER_CAUSE_SHARE = { unanswered: 1 / 3, late: 1 / 2 };
 
 /** The causes that runs at scale 1/k show. The next kind of suspects is tried only for goals without a cause. */
 export async function searchStages(
@@ -33,7 +33,7 @@ export async function searchStages(
   for (const stage of isQuick ? observedFirst(search, k) : stages) {
     const left = open.filter((goal) => found.get(goal)?.ways.length === 0);
     const isExplained = left.length < open.length || isExplainedTogether;
-    if (isQuick && isExplained ? !(await isHarmLeft(search, left, k)) : left.length === 0) break;
+    if (isQuick && isExplained ? !(await isImpactLeft(search, left, k)) : left.length === 0) break;
     const fresh = stage.filter((suspect) => search.isNew(suspect));
     const more =
       fresh.length <= trials.runsLeftAt(k)
@@ -72,8 +72,8 @@ function observedFirst(search: CauseSearch, k: number): readonly Suspect[][] {
   return parts.length === 0 ? stages : [[...parts, ...struck].slice(0, runs), ...stages];
 }
 
-/** Whether another trouble is at work: without all suspects so far, some of these goals are still missed, or most late messages are still late. */
-async function isHarmLeft(search: CauseSearch, left: readonly string[], k: number): Promise<boolean> {
+/** Whether another cause is at work: without all suspects so far, some of these goals are still missed, or most late messages are still late. */
+async function isImpactLeft(search: CauseSearch, left: readonly string[], k: number): Promise<boolean> {
   const { result, stages } = search;
   const [as] = (await search.runsWithout([[]], k, 1)) as [TrialOutcome];
   const missed = left.filter((goal) => goal !== MOST_ANSWERED_GOAL);
@@ -82,10 +82,10 @@ async function isHarmLeft(search: CauseSearch, left: readonly string[], k: numbe
   if (missed.length === 0 && !isLate) return false;
   const rest = await search.affordableWithout([...search.suspects.keys()], k);
   if (rest === undefined) return false;
-  const isMuchLeft = (harm: "unanswered" | "late", name?: string) =>
-    rest.affectedCount(harm, name) >=
-    Math.max(REPORTED_MIN * k, OTHER_TROUBLE[harm] * as.affectedCount(harm, name));
-  // A rest of the same losses is no other trouble. But without a fault, a safeguard or a scaling rule may only have reacted to a burst.
+  const isMuchLeft = (impactKind: "unanswered" | "late", name?: string) =>
+    rest.affectedCount(impactKind, name) >=
+    Math.max(REPORTED_MIN * k, OTHER_CAUSE_SHARE[impactKind] * as.affectedCount(impactKind, name));
+  // A rest of the same losses is no other cause. But without a fault, a safeguard or a scaling rule may only have reacted to a burst.
   const isTrigger = (one: Suspect) => isFault(one) || isAction(one) || isBurst(one);
   const lacksTrigger = !search.suspects.some(isTrigger) && stages.flat().some(isTrigger);
   const isLost = lacksTrigger || stepsOf(result).some((step) => isMuchLeft("unanswered", step));
@@ -135,8 +135,8 @@ const SOON_MS = 30_000;
 
 /** Time between the start of a suspect and the nearest start of losses, in units of `SOON_MS`. */
 function distanceToLosses(result: Result): (suspect: Suspect) => number {
-  const troubled = windowsWithLosses(result);
-  const begins = troubled.filter(({ atMs }, i) => troubled[i - 1]?.toMs !== atMs);
+  const lossWindows = windowsWithLosses(result);
+  const begins = lossWindows.filter(({ atMs }, i) => lossWindows[i - 1]?.toMs !== atMs);
   return ({ sinceMs = Number.POSITIVE_INFINITY }) =>
     Math.min(...begins.map(({ atMs }) => Math.floor(Math.abs(sinceMs - atMs) / SOON_MS)));
 }

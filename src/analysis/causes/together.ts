@@ -9,7 +9,7 @@ import type { TrialOutcome } from "../search/outcome.ts";
 export interface Together {
   readonly suspects: readonly number[];
   readonly outcome: TrialOutcome;
-  /** Whether it spares most of the harm. */
+  /** Whether it spares most of the impact. */
   readonly helps: boolean;
 }
 
@@ -20,15 +20,17 @@ export const goalsMetIn = (as: TrialOutcome, outcome: TrialOutcome): string[] =>
   as.goalsThatAre("missed").filter((goal) => outcome.stateOf(goal) === "kept");
 
 /** Whether runs without single suspects spare most of the losses in all; without losses, whether one of them meets a goal. */
-export function explainHarm(as: TrialOutcome, alone: readonly TrialOutcome[]): boolean {
-  const harm = mainImpactKind(as);
-  if (harm === undefined) return alone.some((outcome) => goalsMetIn(as, outcome).length > 0);
-  const spared = sum(alone, (outcome) => Math.max(0, as.affectedCount(harm) - outcome.affectedCount(harm)));
-  return spared >= EXPLAINED * as.affectedCount(harm);
+export function explainImpact(as: TrialOutcome, alone: readonly TrialOutcome[]): boolean {
+  const impact = mainImpactKind(as);
+  if (impact === undefined) return alone.some((outcome) => goalsMetIn(as, outcome).length > 0);
+  const spared = sum(alone, (outcome) =>
+    Math.max(0, as.affectedCount(impact) - outcome.affectedCount(impact)),
+  );
+  return spared >= EXPLAINED * as.affectedCount(impact);
 }
 
 /**
- * Whether a goal has no cause yet, while a fault seems to do little harm. Beside one that did most of the harm, it may be enough to miss that goal.
+ * Whether a goal has no cause yet, while a fault seems to have little impact. Beside one that caused most of the impact, it may be enough to miss that goal.
  *
  * @param faults the runs without each fault
  * @param all the runs without each suspect
@@ -38,15 +40,15 @@ export function hidesSecondFault(
   faults: readonly TrialOutcome[],
   all: readonly TrialOutcome[],
 ): boolean {
-  const harmsOf = (run: TrialOutcome) => [
+  const impactsOf = (run: TrialOutcome) => [
     run.affectedCount("unanswered"),
     run.affectedCount("late"),
     run.totalOf("missing"),
   ];
   const isCause = (run: TrialOutcome) =>
-    harmsOf(as).some((harm, at) => {
-      const left = harmsOf(run)[at] ?? harm;
-      return isClearlyMore(harm, left, as.trial.k) && harm - left >= MINOR * harm;
+    impactsOf(as).some((impact, at) => {
+      const left = impactsOf(run)[at] ?? impact;
+      return isClearlyMore(impact, left, as.trial.k) && impact - left >= MINOR * impact;
     });
   return (
     !faults.every(isCause) &&
@@ -66,11 +68,11 @@ export async function smallestGroup(
 ): Promise<Together | undefined> {
   const whole = await runWithout(all);
   if (whole === undefined) return undefined;
-  const harm = mainImpactKind(as);
+  const impact = mainImpactKind(as);
   const goals = goalsMetIn(as, whole);
   const helps = goals.length > 0 || keptOrSpared(() => as)(whole, MOST_ANSWERED_GOAL);
   const savedBy = (outcome: TrialOutcome) =>
-    harm === undefined ? 0 : as.affectedCount(harm) - outcome.affectedCount(harm);
+    impact === undefined ? 0 : as.affectedCount(impact) - outcome.affectedCount(impact);
   let found: Together = { suspects: all, outcome: whole, helps };
   for (const suspect of helps ? all : []) {
     if (found.suspects.length === 2) break;

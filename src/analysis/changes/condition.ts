@@ -63,7 +63,7 @@ interface Clause<Kind extends keyof Subjects = keyof Subjects> {
   readonly about: Subjects[Kind];
 }
 
-/** What must be true for a change to do no harm, and the scenario does not say. It has at least one clause. */
+/** What must be true for a change to have no drawback, and the scenario does not say. It has at least one clause. */
 export type Condition = readonly Clause[];
 
 export const onlyIf = <Kind extends keyof Subjects>(kind: Kind, ...about: Subjects[Kind]): Condition => [

@@ -16,7 +16,7 @@ import type { SettingChange } from "./settings/change.ts";
 import { dispensableParts } from "./settings/essential-work.ts";
 import { faultsUnderSuspicion, type Suspect } from "./suspects/suspects.ts";
 
-/** Default switches: factors on the handsets' pause, released packets, consumers and admitted requests. */
+/** Default switches: factors on the clients' pause, released packets, consumers and admitted requests. */
 const USUAL = { pause: 2, packets: 0.4, consumers: 4, admit: 0.7 };
 
 /** The scenario's switches, or else the usual actions of operators. */
@@ -90,10 +90,10 @@ export function switchesThrown(scenario: Scenario, own: Result, { fromMs, toMs }
   const { switches = [] } = scenario;
   const faults = faultsUnderSuspicion(scenario, fromMs, toMs);
   const firstMs = beginOf(scenario, faults, fromMs);
-  const troubleMs = troubleOf(own) ?? firstMs;
+  const lossesMs = firstLossesMs(own) ?? firstMs;
   const starts = faults.map((fault) => beginOf(scenario, [fault], fromMs));
-  const lastMs = Math.max(firstMs, ...starts.filter((atMs) => atMs < troubleMs));
-  const usual = [...new Set([lastMs, firstMs, troubleMs])];
+  const lastMs = Math.max(firstMs, ...starts.filter((atMs) => atMs < lossesMs));
+  const usual = [...new Set([lastMs, firstMs, lossesMs])];
   // An earlier fault may have cost only a few requests. A switch that is thrown then degrades answers for nothing.
   const [outage] = mainOutagesOf(own);
   const mainMs = Math.max(lastMs, ...starts.filter((atMs) => outage && atMs <= outage.fromMs + LEAD_MS));
@@ -148,7 +148,7 @@ export function beginOf(scenario: Scenario, faults: readonly Suspect[], fromMs: 
 }
 
 /** The time at which requests have been lost for ten seconds. Undefined if hardly any are. */
-export function troubleOf(result: Result): number | undefined {
+export function firstLossesMs(result: Result): number | undefined {
   const [first] = windowsWithLosses(result);
   return first === undefined || first.toMs >= result.clock.toMs
     ? undefined

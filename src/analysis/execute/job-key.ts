@@ -21,7 +21,7 @@ export const jobOf = (task: Task, version: string): Job => ({ key: jobKey(task, 
  * @returns SHA-256 in hex
  */
 export function jobKey(
-  { scenario, seed, k, fromMs, toMs, hasShortWarmUp, until, trouble, attemptLimitsMs }: Task,
+  { scenario, seed, k, fromMs, toMs, hasShortWarmUp, until, disturbance, attemptLimitsMs }: Task,
   version: string,
 ): string {
   const inputs = {
@@ -35,7 +35,7 @@ export function jobKey(
     toMs: toMs ?? null,
     hasShortWarmUp: hasShortWarmUp ?? false,
     ...(until === undefined ? {} : { until: until.map((loss) => ({ ...loss, steps: [...loss.steps] })) }),
-    ...(trouble === undefined ? {} : { trouble: { ...trouble } }),
+    ...(disturbance === undefined ? {} : { disturbance: { ...disturbance } }),
     ...(attemptLimitsMs === undefined ? {} : { attemptLimitsMs: [...attemptLimitsMs] }),
   };
   return sha256Hex(canonicalJson(inputs));

@@ -27,19 +27,19 @@ interface Watch extends Pick<ObserveOptions, "look" | "onLossLimit" | "onRepeat"
 
 /** Executes a task in this thread. The outcome depends only on the task. */
 export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}): Promise<TaskOutcome> {
-  const { scenario, withResult, trouble, ...settings } = task;
+  const { scenario, withResult, disturbance, ...settings } = task;
   const isRead = Boolean(withResult);
-  let recovery = trouble && new RecoveryWatch(trouble);
+  let recovery = disturbance && new RecoveryWatch(disturbance);
   let lost: string | undefined;
   const watch: Watch = {
     onLossLimit: ({ goal }) => {
       lost = goal;
     },
     onRepeat: () => {
-      recovery = trouble && new RecoveryWatch(trouble);
+      recovery = disturbance && new RecoveryWatch(disturbance);
       lost = undefined;
     },
-    ...(trouble === undefined ? {} : { look: (world) => recovery?.look(world) }),
+    ...(disturbance === undefined ? {} : { look: (world) => recovery?.look(world) }),
     ...(onProgress === undefined ? {} : { onProgress }),
     shouldStop: () => {
       if (shouldStop?.() === true) throw new Interrupted();
@@ -114,7 +114,7 @@ interface RunData {
   encode: () => string;
 }
 
-type RunSettings = Omit<Task, "scenario" | "withResult" | "trouble">;
+type RunSettings = Omit<Task, "scenario" | "withResult" | "disturbance">;
 
 async function runOf(scenario: Scenario, settings: ObserveOptions, watch: Watch): Promise<RunData> {
   const { result, budgets } = await runObserved(scenario, { ...settings, ...watch, progressEveryMs: 5000 });

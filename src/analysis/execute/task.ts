@@ -1,5 +1,5 @@
 import type { Replication } from "../../result/figures/figure.ts";
-import type { LossLimit, Trouble } from "../../run/run-options.ts";
+import type { DisturbanceTimes, LossLimit } from "../../run/run-options.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 
 /**
@@ -18,7 +18,7 @@ export interface Task {
   /** The run ends as soon as one of these limits is reached. Labs ignore them. */
   until?: readonly LossLimit[];
   /** The run ends as soon as it is known whether the system recovers from this disturbance. Labs ignore it. */
-  trouble?: Trouble;
+  disturbance?: DisturbanceTimes;
   /** See `RunOptions`. Labs ignore it. */
   attemptLimitsMs?: readonly number[];
   /** Whether the outcome includes the text of result.json: always, or only if the run shows where it missed a goal. */

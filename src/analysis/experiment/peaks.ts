@@ -34,13 +34,13 @@ const MOMENTS_MAX = 2000;
 /** Traffic at or above this share of the highest rate counts as the peak. */
 const TOP = 0.999;
 /** Traffic at or above this share of the highest rate counts as the spike around the peak. */
-const RUSH = 0.8;
+const SPIKE = 0.8;
 
 /** The first period in which the traffic is at its highest. */
 export interface Peak extends Span {
   readonly perSecond: number;
   /** The period around it in which the traffic is nearly as high. */
-  readonly rush: Span;
+  readonly spike: Span;
 }
 
 export function peakOf(scenario: Scenario, { fromMs, toMs }: Span): Peak {
@@ -54,7 +54,7 @@ export function peakOf(scenario: Scenario, { fromMs, toMs }: Span): Peak {
     const after = rates.findIndex((rate, i) => i > top && rate < share * perSecond);
     return { fromMs: fromMs + (before + 1) * stepMs, toMs: after < 0 ? toMs : fromMs + after * stepMs };
   };
-  return { ...above(TOP), perSecond, rush: above(RUSH) };
+  return { ...above(TOP), perSecond, spike: above(SPIKE) };
 }
 
 /** A window covers the peak of a kind of request if it has this share of the peak's requests. */

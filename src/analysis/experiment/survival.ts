@@ -118,7 +118,7 @@ async function follow(
   const usualReadings = usual ? readingsOf(experiment, usual) : [];
   const own = all.filter((reading) => {
     const before = usualReadings.find(({ figure }) => figure.id === reading.figure.id);
-    // A survey lists only the harm of a failure.
+    // A survey lists only the impact of a failure.
     if (depth === "survey" && before !== undefined && isBad(before)) return false;
     if (before === undefined || !mayBeUsual(reading)) return true;
     if (dependsOnTraffic(reading.goal)) return !(reading.isMissed && before.isMissed);

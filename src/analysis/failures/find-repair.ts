@@ -235,13 +235,13 @@ export class RepairSearch {
         : await surveyFailures(changed, { ...options, seed: survey.seed, failures });
     if (changed.end === "interrupted") throw new Stopped();
     // No row shows a budget that the change misses even without a failure.
-    const isHarmless = after.missedAnyway.every((id) => survey.missedAnyway.includes(id));
+    const isSafe = after.missedAnyway.every((id) => survey.missedAnyway.includes(id));
     return [...successors].map(([id, own]) => {
       const before = survey.rows.find((row) => row.id === id) as FailureRow;
       const rows = after.rows.filter((row) => own.some((failure) => failure.id === row.id));
       const open = rows.find((row) => !isRepaired(before, row, scenario));
       const hasAllRows = own.length > 0 && rows.length === own.length;
-      if (hasAllRows && isHarmless && !open) return [id, { rows, open, state: "repaired" }];
+      if (hasAllRows && isSafe && !open) return [id, { rows, open, state: "repaired" }];
       const hasAllRuns = hasAllRows && !rows.some(({ lacksRun }) => lacksRun);
       return [id, { rows, open, state: hasAllRuns ? "refuted" : "incomplete" }];
     });

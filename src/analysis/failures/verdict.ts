@@ -1,6 +1,11 @@
 import { max, sort } from "d3-array";
 import { FAILURE_VERDICTS, type FailureVerdict, needsAttention } from "../../result/ask/failure-verdicts.ts";
-import { type FailureRow, isHarmedBystander, judgedGoals, NOTABLE_LOSS } from "../../result/ask/failures.ts";
+import {
+  type FailureRow,
+  isAffectedBystander,
+  judgedGoals,
+  NOTABLE_LOSS,
+} from "../../result/ask/failures.ts";
 import type { Survival } from "../experiment/survival.ts";
 import type { Effects } from "./effects.ts";
 
@@ -23,11 +28,11 @@ export const excessOf = ({ steps }: Pick<FailureRow, "steps">): number =>
 const exceedsShare = ({ during, expected, avoidable }: FailureRow["steps"][number]): boolean =>
   avoidable === undefined && during - expected >= EXCESS_MAX;
 
-/** Whether the harm is still there at the end of the run. */
+/** Whether the impact is still there at the end of the run. */
 export const outlastsRun = (row: Effects): boolean =>
   worstLoss(row, "after") >= NOTABLE_LOSS || row.data.missing > 0;
 
-const isHarmed = (row: Effects): boolean =>
+const isAffected = (row: Effects): boolean =>
   worstLoss(row) + worstLoss(row, "settled") > 0 || Object.values(row.missed).flat().length > 0;
 
 /** The first rule that fits is the verdict. */
@@ -35,7 +40,7 @@ const RULES: Readonly<Record<FailureVerdict, (row: Judged) => boolean>> = {
   "stays down": (row) => outlastsRun(row) && row.recovery?.how !== "back",
   "loses data": ({ data, missed }) => data.lost > 0 || missed.data.length > 0,
   spreads: (row) =>
-    row.steps.some(isHarmedBystander) ||
+    row.steps.some(isAffectedBystander) ||
     row.lostOutside >= NOTABLE_LOSS ||
     (!row.hasSpare && row.steps.some(exceedsShare)),
   "spare fails": ({ steps, hasSpare, missed }) =>
@@ -43,9 +48,9 @@ const RULES: Readonly<Record<FailureVerdict, (row: Judged) => boolean>> = {
     (hasSpare && missed.settled.length > 0),
   "short gap": (row) =>
     worstLoss(row) > 0 && worstLoss(row, "settled") === 0 && row.missed.settled.length === 0,
-  "no spare": (row) => !row.hasSpare && isHarmed(row),
+  "no spare": (row) => !row.hasSpare && isAffected(row),
   degrades: (row) =>
-    isHarmed(row) ||
+    isAffected(row) ||
     row.lossesEndMs !== 0 ||
     Object.values(row.data).some((count) => count > 0) ||
     row.steps.some(({ degraded, slowP99Ms }) => degraded >= NOTABLE_LOSS || slowP99Ms !== null),
@@ -111,7 +116,7 @@ export const worstRow = (rows: readonly FailureRow[]): FailureRow =>
     (row) => -worstLoss(row),
   )[0] as FailureRow;
 
-/** Sorts by verdict, then by the loss beyond the expected share. Slow servers come last, because the chosen factor decides their harm. */
+/** Sorts by verdict, then by the loss beyond the expected share. Slow servers come last, because the chosen factor decides their impact. */
 export function ranked(rows: readonly FailureRow[]): FailureRow[] {
   const shown: FailureRow[] = [];
   return sort(

@@ -15,7 +15,7 @@ import {
   quietest,
   type Stretch,
   shoulder,
-  withoutRush,
+  withoutPeak,
 } from "./stretches.ts";
 import { type Distributions, type RequestTime, withDistributions } from "./times.ts";
 import { unknownTimes } from "./unknown-times.ts";
@@ -36,7 +36,7 @@ export interface Range {
 
 export interface Fit {
   readonly quiet: Stretch;
-  readonly rush: Stretch;
+  readonly peak: Stretch;
   readonly latencies: readonly Latency[];
   /** Whether an earlier period with as little load was ignored because its latencies were higher, as after a start. */
   readonly isAfterSlower: boolean;
@@ -50,7 +50,7 @@ export interface Fit {
 }
 
 /** Minimum ratio of the peak's load to that of the quiet period. With less, a prediction proves nothing. */
-const RUSH = 1.3;
+const PEAK_FACTOR_MIN = 1.3;
 /** Limits for a quiet period: shares of lost requests and of CPU use, and the ratio of its highest to its lowest latency. */
 const QUIET = { lost: 0.01, busy: 0.8, varies: 1.6 };
 /** If the undetermined times change a latency by more than this factor, there is no prediction. */
@@ -74,21 +74,21 @@ export async function fitAndPredict(
 ): Promise<Fit> {
   const { play } = how;
   const latencies = latenciesIn(dashboard, Object.keys(scenario.requests ?? {}));
-  const rush = busiest(dashboard);
-  const found = quietest(dashboard, latencies, rush);
+  const peak = busiest(dashboard);
+  const found = quietest(dashboard, latencies, peak);
   const least = Math.min(...dashboard.rows.map(({ load }) => load));
-  if (rush.load < RUSH * (found?.quiet.load ?? least))
+  if (peak.load < PEAK_FACTOR_MIN * (found?.quiet.load ?? least))
     throw new MissingMeasurementError(
-      `the busiest period has only ${(rush.load / (found?.quiet.load ?? least)).toFixed(1)} times the load of the quietest. That is too little to test a prediction: ${NEEDED_LOADS}`,
+      `the busiest period has only ${(peak.load / (found?.quiet.load ?? least)).toFixed(1)} times the load of the quietest. That is too little to test a prediction: ${NEEDED_LOADS}`,
     );
   if (found === undefined)
     throw new MissingMeasurementError(
       `no period of steady low load is long enough, with enough requests of each type: ${NEEDED_LOADS}`,
     );
   const { quiet } = found;
-  const calm = withoutRush(dashboard, rush);
+  const calm = withoutPeak(dashboard, peak);
   const atRest = figuresAtRest(quiet, calm);
-  const common = { ...found, rush, latencies, atRest };
+  const common = { ...found, peak, latencies, atRest };
 
   const before = how.wasFitted ? await predict(scenario, dashboard, common, play) : undefined;
   if (before !== undefined && isTrusted(before)) return { ...common, before };
@@ -106,7 +106,7 @@ export async function fitAndPredict(
   const split =
     learned.sums.length === 0
       ? undefined
-      : await splits(scenario, shoulder(dashboard, rush), { latencies, learned, play });
+      : await splits(scenario, shoulder(dashboard, peak), { latencies, learned, play });
   const distributions = split?.likely ?? learned.distributions;
   const outcome =
     (split && (await rangeOf(split.extremes))) ??
@@ -127,13 +127,13 @@ export async function fitAndPredict(
   /** The latency that the undetermined times change most; undefined if the change is small. */
   async function rangeOf(extremes: readonly Distributions[]): Promise<Range | undefined> {
     const all = await Promise.all(
-      extremes.map((distributions) => play(withDistributions(scenario, distributions), rush, 1)),
+      extremes.map((distributions) => play(withDistributions(scenario, distributions), peak, 1)),
     );
     const ranges = latencies.map(({ middle }): Range => {
-      const values = all.map((results) => simulatedOver(results, middle, rush) ?? 0);
+      const values = all.map((results) => simulatedOver(results, middle, peak) ?? 0);
       const from = min(values) ?? 0;
       const to = max(values) ?? 0;
-      const measured = measuredIn(rush.rows, middle) ?? 0;
+      const measured = measuredIn(peak.rows, middle) ?? 0;
       return {
         name: middle.name,
         from,

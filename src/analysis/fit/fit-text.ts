@@ -9,14 +9,14 @@ import type { Stretch } from "./stretches.ts";
 
 /** The outcome of a fit as text. The error comes before the advice. */
 export function fitLines(fit: Fit, file: string, start: string): string[] {
-  const { quiet, rush, isAfterSlower, before, learned } = fit;
+  const { quiet, peak, isAfterSlower, before, learned } = fit;
   const dayOf = ({ fromMs }: Span) => clockText(start, fromMs).slice(0, "2015-02-18".length);
   const during = (stretch: Stretch) =>
-    `${dayOf(quiet) === dayOf(rush) ? "" : `${dayOf(stretch)} `}${spanText(stretch, start)}, ${rateText(stretch.load, 3).replace("/s", " requests/s")}`;
+    `${dayOf(quiet) === dayOf(peak) ? "" : `${dayOf(stretch)} `}${spanText(stretch, start)}, ${rateText(stretch.load, 3).replace("/s", " requests/s")}`;
   const asItStood =
     before === undefined
       ? []
-      : [`Before fitting, ${file} predicts for the peak (${during(rush)}):`, ...forecastLines(before)];
+      : [`Before fitting, ${file} predicts for the peak (${during(peak)}):`, ...forecastLines(before)];
   if (learned === undefined) return asItStood;
   const cold = isAfterSlower
     ? " Earlier rows were left out: all requests were slower then, as during a warm-up."
@@ -24,7 +24,7 @@ export function fitLines(fit: Fit, file: string, start: string): string[] {
   return [
     ...asItStood,
     `Fitted to the quietest period (${during(quiet)}).${cold}`,
-    `Prediction for the peak (${during(rush)}), which was not used for fitting:`,
+    `Prediction for the peak (${during(peak)}), which was not used for fitting:`,
     ...("verdict" in learned.outcome ? forecastLines(learned.outcome) : rangeLines(learned.outcome)),
     ...spreadText(fit),
     ...crowdingText(fit),

@@ -68,20 +68,20 @@ export async function predict(
   scenario: Scenario,
   dashboard: Dashboard,
   {
-    rush,
+    peak,
     quiet: { rows: quiet },
     atRest,
     latencies,
-  }: { rush: Stretch; quiet: Stretch; atRest: AtRest; latencies: readonly Latency[] },
+  }: { peak: Stretch; quiet: Stretch; atRest: AtRest; latencies: readonly Latency[] },
   play: Play,
 ): Promise<Forecast> {
-  const results = await play(scenario, rush, SEEDS);
+  const results = await play(scenario, peak, SEEDS);
   const figureOf = (gauge: Gauge): PredictedFigure[] => {
-    const measured = measuredIn(rush.rows, gauge);
-    const predicted = simulatedOver(results, gauge, rush);
+    const measured = measuredIn(peak.rows, gauge);
+    const predicted = simulatedOver(results, gauge, peak);
     if (measured === undefined || predicted === undefined) return [];
     const { name, unit } = gauge;
-    const each = results.flatMap((result) => simulatedOver([result], gauge, rush) ?? []);
+    const each = results.flatMap((result) => simulatedOver([result], gauge, peak) ?? []);
     const [least = predicted, most = predicted] = extent(each);
     return [{ name, unit, predicted, least, most, measured, quiet: atRest(gauge) }];
   };
@@ -123,9 +123,9 @@ export async function predict(
     }
     // Requests that also fail at low load are subtracted.
     const always = mean(lost, (gauge) => atRest(gauge)) ?? 0;
-    const was = (mean(lost, (gauge) => measuredIn(rush.rows, gauge)) ?? 0) - always;
+    const was = (mean(lost, (gauge) => measuredIn(peak.rows, gauge)) ?? 0) - always;
     const lossIn = (results: readonly Result[]) =>
-      mean(lost, (gauge) => simulatedOver(results, gauge, rush)) ?? 0;
+      mean(lost, (gauge) => simulatedOver(results, gauge, peak)) ?? 0;
     if (compared.length === 0 && Math.max(was, lossIn(results)) < LOST) {
       if (latencies.some(({ all }) => all.flatMap(figureOf).length > 0)) return { kind: "untested" };
       throw new MissingMeasurementError(
@@ -138,16 +138,16 @@ export async function predict(
     const fullerIn = (results: readonly Result[]): number => {
       const more = lossIn(results) - was;
       if (Math.max(was, more) > LOST) return Math.abs(more) < SAME.lost ? 0 : more;
-      const weights = compared.map(({ whose }) => countIn(rush.rows, whose));
+      const weights = compared.map(({ whose }) => countIn(peak.rows, whose));
       const longer =
-        sum(compared, (gauge, i) => (weights[i] ?? 0) * logLatencyRatio(results, gauge, rush)) /
+        sum(compared, (gauge, i) => (weights[i] ?? 0) * logLatencyRatio(results, gauge, peak)) /
         (sum(weights) || 1);
       return Math.abs(longer) < sameLatency ? 0 : longer;
     };
     const now = fullerIn(results);
     // If the measurement lies between two seeds, the prediction counts as exact.
     if (results.some((result) => fullerIn([result]) * now <= 0)) return { kind: "tested", traffic: 1 };
-    const at = async (load: number) => fullerIn(await play(withLoad(scenario, load), rush, 1));
+    const at = async (load: number) => fullerIn(await play(withLoad(scenario, load), peak, 1));
     let known = 1;
     for (const step of STEPS) {
       const next = now < 0 ? step : 1 / step;

@@ -13,7 +13,7 @@ export function predictionOf(
   { rows }: Dashboard,
   about: Pick<Prediction, "name" | "description" | "about" | "start" | "changes">,
 ): Prediction {
-  const { quiet, rush, latencies, before, learned } = fit;
+  const { quiet, peak, latencies, before, learned } = fit;
   const outcome = learned?.outcome ?? (before as Forecast);
   const isRange = !("verdict" in outcome);
   const had =
@@ -25,12 +25,12 @@ export function predictionOf(
     answer: {
       ...forecastAnswer(outcome),
       details: [
-        `The model ${had}. The peak, at ${countText(rush.load)} requests/s, was not used for fitting.`,
+        `The model ${had}. The peak, at ${countText(peak.load)} requests/s, was not used for fitting.`,
         ...(isRange ? [wantedText(outcome)] : [...worthText(outcome), ...spreadText(fit)]),
       ],
     },
     ...(learned === undefined ? {} : { learned: quiet }),
-    rush,
+    peak,
     ...waitsIn(rows, fit, latencies, outcome.runs),
     figures: isRange
       ? [

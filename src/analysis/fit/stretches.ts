@@ -32,7 +32,7 @@ const ROWS_MAX = 60;
  */
 const EVEN = 1.5;
 /** The peak lasts while the load is at least this share of its maximum. */
-const RUSH = 0.85;
+const PEAK_SHARE = 0.85;
 /**
  * Number of requests at the end of the peak that are compared, and of requests simulated before them, so that queues and retries can
  * grow.
@@ -73,9 +73,9 @@ interface Candidate extends Stretch {
 export function quietest(
   { rows }: Dashboard,
   latencies: readonly Latency[],
-  rush: Stretch,
+  peak: Stretch,
 ): { quiet: Stretch; isAfterSlower: boolean } | undefined {
-  const all = rows.flatMap((_, from) => candidateFrom(rows, from, latencies, rush));
+  const all = rows.flatMap((_, from) => candidateFrom(rows, from, latencies, peak));
   const least = latencies.map((_, i) => min(all, ({ middles }) => middles[i]) ?? 0);
   const isSlow = ({ highest }: Candidate) => highest.some((ms = 0, i) => ms > SLOW * (least[i] ?? 0));
   let best: Candidate | undefined;
@@ -99,7 +99,7 @@ function candidateFrom(
   rows: readonly Row[],
   from: number,
   latencies: readonly Latency[],
-  rush: Stretch,
+  peak: Stretch,
 ): Candidate[] {
   const rarestIn = (some: readonly Row[]) => min(latencies, ({ request }) => countIn(some, request)) ?? 0;
   const own: Row[] = [];
@@ -108,7 +108,7 @@ function candidateFrom(
   for (const row of rows.slice(from, from + ROWS_MAX)) {
     const chance = 2 * Math.sqrt((1000 * row.load) / (row.toMs - row.fromMs));
     [low, high] = [Math.min(low, row.load + chance), Math.max(high, row.load - chance)];
-    if (high > EVEN * low || row.load >= RUSH * rush.load) break;
+    if (high > EVEN * low || row.load >= PEAK_SHARE * peak.load) break;
     own.push(row);
     if (own.length >= ROWS_MIN && rarestIn(own) >= REQUESTS_MIN[0]) break;
   }
@@ -126,10 +126,10 @@ function candidateFrom(
 /** The end of the peak. */
 export function busiest({ rows }: Dashboard): Stretch {
   const most = max(rows, ({ load }) => load) ?? 0;
-  const isRush = ({ load }: Row) => load >= RUSH * most;
+  const isPeak = ({ load }: Row) => load >= PEAK_SHARE * most;
   const peak = rows.findIndex(({ load }) => load === most);
-  const from = rows.findLastIndex((row, i) => i < peak && !isRush(row)) + 1;
-  const after = rows.findIndex((row, i) => i > peak && !isRush(row));
+  const from = rows.findLastIndex((row, i) => i < peak && !isPeak(row)) + 1;
+  const after = rows.findIndex((row, i) => i > peak && !isPeak(row));
   const end = after < 0 ? rows.length : after;
   const judged = lastOf(rows.slice(from, end), JUDGED);
   return { ...stretchOf(judged), beginMs: lastOf(rows.slice(0, end), JUDGED + BEFORE)[0]?.fromMs ?? 0 };
@@ -146,18 +146,18 @@ function lastOf(rows: readonly Row[], requests: number): readonly Row[] {
 }
 
 /** The rows outside the peak, which can be used for fitting. */
-export const withoutRush = ({ rows }: Dashboard, rush: Stretch): Row[] =>
-  rows.filter(({ load }) => load < RUSH * rush.load);
+export const withoutPeak = ({ rows }: Dashboard, peak: Stretch): Row[] =>
+  rows.filter(({ load }) => load < PEAK_SHARE * peak.load);
 
 /** The period with the highest load outside the peak. */
-export function shoulder(dashboard: Dashboard, rush: Stretch): Stretch | undefined {
+export function shoulder(dashboard: Dashboard, peak: Stretch): Stretch | undefined {
   const { rows } = dashboard;
-  const lower = withoutRush(dashboard, rush);
+  const lower = withoutPeak(dashboard, peak);
   const most = max(lower, ({ load }) => load);
   const at = rows.findIndex((row) => row.load === most && lower.includes(row));
   if (at < 0) return undefined;
   const isPeakRow = (row: Row | undefined) =>
-    row !== undefined && lower.includes(row) && row.load > RUSH * (most ?? 0);
+    row !== undefined && lower.includes(row) && row.load > PEAK_SHARE * (most ?? 0);
   let from = at;
   let to = at + 1;
   while (to - from < 6 && (isPeakRow(rows[from - 1]) || isPeakRow(rows[to])))

@@ -8,31 +8,31 @@ import type { Latency, Stretch } from "./stretches.ts";
 /** Maximum number of steps in each part of the chart. */
 const STEPS = 40;
 /** The chart also shows the time around each period, as a share of its length. */
-const BESIDE = { quiet: 0.5, rush: 1.5 };
+const BESIDE = { quiet: 0.5, peak: 1.5 };
 
 /** The latencies of the request that was most frequent in the peak: around the quiet period, and before and during the peak. */
 export function waitsIn(
   rows: readonly Row[],
-  { quiet, rush }: { readonly quiet: Stretch; readonly rush: Stretch },
+  { quiet, peak }: { readonly quiet: Stretch; readonly peak: Stretch },
   latencies: readonly Latency[],
   runs: readonly Result[],
 ): { figure: string; parts: Wait[][] } {
-  const rateOf = ({ request }: Latency) => mean(rush.rows, (row) => row.rates.get(request)) ?? 0;
-  const shown = latencies.filter(({ middle }) => measuredIn(rush.rows, middle) !== undefined);
+  const rateOf = ({ request }: Latency) => mean(peak.rows, (row) => row.rates.get(request)) ?? 0;
+  const shown = latencies.filter(({ middle }) => measuredIn(peak.rows, middle) !== undefined);
   const { middle } = (greatest(shown, rateOf) ?? latencies[0]) as Latency;
   const lengthOf = ({ fromMs, toMs }: Span) => toMs - fromMs;
   const aside = BESIDE.quiet * lengthOf(quiet);
-  const isQuietFirst = quiet.fromMs < rush.fromMs;
+  const isQuietFirst = quiet.fromMs < peak.fromMs;
   const ofQuiet = isQuietFirst
-    ? { fromMs: quiet.fromMs - aside, toMs: Math.min(quiet.toMs + aside, rush.fromMs) }
-    : { fromMs: Math.max(quiet.fromMs - aside, rush.toMs), toMs: quiet.toMs + aside };
+    ? { fromMs: quiet.fromMs - aside, toMs: Math.min(quiet.toMs + aside, peak.fromMs) }
+    : { fromMs: Math.max(quiet.fromMs - aside, peak.toMs), toMs: quiet.toMs + aside };
   const ofPeak = {
-    fromMs: Math.max(isQuietFirst ? ofQuiet.toMs : 0, rush.fromMs - BESIDE.rush * lengthOf(rush)),
-    toMs: rush.toMs,
+    fromMs: Math.max(isQuietFirst ? ofQuiet.toMs : 0, peak.fromMs - BESIDE.peak * lengthOf(peak)),
+    toMs: peak.toMs,
   };
-  const begunMs = rush.beginMs ?? rush.fromMs;
+  const begunMs = peak.beginMs ?? peak.fromMs;
   const predictedIn = (span: Span) =>
-    span.fromMs < begunMs || span.toMs > rush.toMs
+    span.fromMs < begunMs || span.toMs > peak.toMs
       ? []
       : runs.flatMap((run) => simulatedOver([run], middle, span) ?? []);
   return {

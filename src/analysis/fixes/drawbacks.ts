@@ -2,11 +2,11 @@ import { sum } from "d3-array";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { isClearlyMore } from "../../result/derived/significance.ts";
 import type { Drawback, TriedChange } from "../../result/schema/trials.ts";
-import { halvesHarm } from "../search/halved-impact.ts";
-import { brokenGoals, reducedHarms, type TrialOutcome } from "../search/outcome.ts";
+import { halvesImpact } from "../search/halved-impact.ts";
+import { brokenGoals, reducedImpacts, type TrialOutcome } from "../search/outcome.ts";
 
 /**
- * The harm for which a change is not advised. Undefined if it does none.
+ * The drawback for which a change is not advised. Undefined if it has none.
  *
  * @param refuses requests that the change refuses on purpose
  */
@@ -26,7 +26,7 @@ export function drawbackOf(
   if (refuses.length > 0) return undefined;
   // The reader is told the counts of the first seed.
   const isWorseFirst = spared < 0 && isClearlyMore(lostWithFirstSeed(after), lostWithFirstSeed(before), k);
-  if (isWorseFirst || reducedHarms(after, before).includes("unanswered")) return { kind: "moreUnanswered" };
+  if (isWorseFirst || reducedImpacts(after, before).includes("unanswered")) return { kind: "moreUnanswered" };
   const late = after.affectedCount("late") - before.affectedCount("late");
   // Late messages that miss no goal do not stand in the way of a change that ends an outage.
   const endsOutage =
@@ -71,7 +71,7 @@ export const effectOf = (before: TrialOutcome, after: TrialOutcome, drawback?: D
   meets: before
     .goalsThatAre("missed")
     .filter((goal) => after.stateOf(goal) === "kept" && !after.isClose(goal)),
-  helps: halvesHarm(before, after) || 2 * after.totalOf("missing") < before.totalOf("missing"),
+  helps: halvesImpact(before, after) || 2 * after.totalOf("missing") < before.totalOf("missing"),
   ...(drawback && { drawback }),
 });
 

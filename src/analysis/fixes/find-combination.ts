@@ -2,7 +2,7 @@ import { min } from "d3-array";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { sizesOf } from "../changes/change.ts";
 import { SEEDS_MAX } from "../search/base-run.ts";
-import { halvesHarm } from "../search/halved-impact.ts";
+import { halvesImpact } from "../search/halved-impact.ts";
 import type { TrialOutcome } from "../search/outcome.ts";
 import { shareKey } from "../search/overrides.ts";
 import type { FixSearch, Found } from "./fix-list.ts";
@@ -91,7 +91,7 @@ async function addDesign(
     [own, ...found.map((one) => one.outcome)].every(
       (rival) =>
         openIn(outcome) < openIn(rival) ||
-        (openIn(outcome) === openIn(rival) && openIn(rival) >= 1 && halvesHarm(rival, outcome)),
+        (openIn(outcome) === openIn(rival) && openIn(rival) >= 1 && halvesImpact(rival, outcome)),
     );
   const design = await findDesign(trials.on([], seeds), {
     ...terms,

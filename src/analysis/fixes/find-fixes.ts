@@ -18,12 +18,12 @@ import { fullRanking, type Ranking, shortRanking } from "./rank.ts";
 import { withSafetyMargin } from "./safety-margin.ts";
 import type { Settings } from "./setting-ranges.ts";
 import { standbyAdvice } from "./standby.ts";
-import { inOtherTroubles, withManyRuns } from "./stress-tests.ts";
+import { inOtherDisturbances, withManyRuns } from "./stress-tests.ts";
 import { triedRecord } from "./tried-changes.ts";
 
 /** A quick search uses a scale at which it can afford this many runs. */
 const QUICK_RUNS = 12;
-/** Number of cures that are tried with many seeds and in other troubles, if runs or time are scarce. */
+/** Number of cures that are tried with many seeds and in other disturbances, if runs or time are scarce. */
 const STRESSED = 2;
 
 export interface Cures extends Pick<FixList, "own" | "left" | "maybe"> {
@@ -153,7 +153,7 @@ async function stage<Out>(
   return found;
 }
 
-/** The cures in their final order, after the best ones, and any with cheap runs, were tried with many seeds and in other troubles. */
+/** The cures in their final order, after the best ones, and any with cheap runs, were tried with many seeds and in other disturbances. */
 async function stressed(
   search: FixSearch,
   ranking: Ranking,
@@ -164,7 +164,7 @@ async function stressed(
   for (const [i, cure] of cures.entries())
     if (i < STRESSED || isCheap(cure.outcome)) {
       const safe = await withSafetyMargin(search, await withManyRuns(search, own, cure));
-      cures[i] = await inOtherTroubles(search, own, safe);
+      cures[i] = await inOtherDisturbances(search, own, safe);
     }
   return ranking.finalOrder(cures);
 }

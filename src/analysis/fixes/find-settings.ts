@@ -13,10 +13,10 @@ import { withGenerousTimeouts } from "../changes/settings/generous-timeouts.ts";
 import { SEEDS } from "../search/base-run.ts";
 import { finestFor } from "../search/coarse-scale.ts";
 import { MOST_ANSWERED_GOAL } from "../search/halved-impact.ts";
-import { brokenGoals, reducedHarms } from "../search/outcome.ts";
+import { brokenGoals, reducedImpacts } from "../search/outcome.ts";
 import type { Trials } from "../search/trials.ts";
 import { type FixSearch, unchangedAt } from "./fix-list.ts";
-import { addIfHarmless, degradesForGood, harmsQuietDay } from "./quiet-day.ts";
+import { addIfSafe, degradesForGood, worsensQuietDay } from "./quiet-day.ts";
 import {
   leastFirst,
   overridesIfLonger,
@@ -102,7 +102,7 @@ async function confirm(
     const isLast = variant === variants.at(-1) && kept.some((goal) => wanted.includes(goal));
     if (kept.length < way.goals.length && !isLast) continue;
     const change = pricedChange(search, variant);
-    if (degradesForGood(outcome, list.result) || (await harmsQuietDay(search, overrides, k))) {
+    if (degradesForGood(outcome, list.result) || (await worsensQuietDay(search, overrides, k))) {
       list.reject(outcome, change, [way.change], { kind: "harmsQuietDay" });
       continue;
     }
@@ -140,7 +140,7 @@ export async function addUnconditional(search: FixSearch): Promise<void> {
       seeds: SEEDS,
     });
     if (outcome === undefined || degradesForGood(outcome, list.result)) continue;
-    await addIfHarmless(search, outcome, combined([change]), { place: 0 });
+    await addIfSafe(search, outcome, combined([change]), { place: 0 });
   }
 }
 
@@ -176,13 +176,13 @@ async function generousFirst(
       goals.every((goal) => list.isKept(outcome, goal)) &&
       outcome.marginalGoals.every((goal) => tight.marginalGoals.includes(goal)) &&
       brokenGoals(tight, outcome).length === 0 &&
-      reducedHarms(outcome, tight, SAME_EFFECT_RATIO_MAX - 1).length === 0;
+      reducedImpacts(outcome, tight, SAME_EFFECT_RATIO_MAX - 1).length === 0;
     if (isAsGood) return [generous];
   }
   return [];
 }
 
-/** Moves changes to the end that concern only the parts of faults with less harm than another one. */
+/** Moves changes to the end that concern only the parts of faults with less impact than another one. */
 function worstFaultFirst(all: readonly SettingChange[], { incidents = [] }: Result): SettingChange[] {
   const [worst = "", ...others] = new Set(
     incidents.toSorted((a, b) => (b.harm?.count ?? 0) - (a.harm?.count ?? 0)).map(({ part }) => part),

@@ -4,13 +4,13 @@ import { pathOf } from "../../result/override-path.ts";
 import type { Drawback } from "../../result/schema/trials.ts";
 import { type Change, editsOf, isUnconditional, type SizeEdit } from "../changes/change.ts";
 import { limitsExceededBy, poolsToMatch } from "../changes/lacking.ts";
-import { partsHit } from "../changes/settings/trouble.ts";
+import { partsHit } from "../changes/settings/disturbed-parts.ts";
 import { SEEDS, SEEDS_AT_LIMIT, SEEDS_MAX } from "../search/base-run.ts";
 import { type IsKept, MOST_ANSWERED_GOAL, mainImpactKind } from "../search/halved-impact.ts";
 import type { TrialOutcome } from "../search/outcome.ts";
 import { effectOf, isRegression } from "./drawbacks.ts";
 import { type FixList, type FixSearch, type Found, unchangedAt } from "./fix-list.ts";
-import { harmsQuietDay } from "./quiet-day.ts";
+import { worsensQuietDay } from "./quiet-day.ts";
 import { leavesOverload, NEARLY_PAID } from "./rank.ts";
 import { SAME_EFFECT_RATIO_MAX } from "./setting-fixes.ts";
 import { sizeCandidates } from "./size-candidates.ts";
@@ -152,8 +152,8 @@ async function addRounds(
   for (const { kind, levers, factor } of rounds) {
     // Larger pools before a saturated database only move the overload, so its cores are worth trying.
     const complete = list.found.filter(({ cure }) => list.areAll(cure.goals) && cure.condition === undefined);
-    const movesHarm = (one: Found) => one.hasDrawback === true || leavesOverload(one);
-    const isOnlyMoved = kind === "lastResort" && list.found.some(movesHarm) && complete.every(movesHarm);
+    const movesImpact = (one: Found) => one.hasDrawback === true || leavesOverload(one);
+    const isOnlyMoved = kind === "lastResort" && list.found.some(movesImpact) && complete.every(movesImpact);
     const open = () => [...new Set([...(isOnlyMoved ? list.missed : []), ...list.open])];
     const goals = open().filter((goal) => !hopeless.includes(goal));
     if (goals.length === 0) continue;
@@ -237,8 +237,8 @@ async function addCheapest(search: SizeSearch, ways: readonly ResizeFix[], k: nu
     const reject = (drawback?: Drawback) =>
       list.reject(outcome, triedSizes(search, levers, factor), candidates, drawback);
     if (
-      levers.some((lever) => size.mayHarm(lever)) &&
-      (await harmsQuietDay(search, outcome.trial.overrides, k))
+      levers.some((lever) => size.mayWorsen(lever)) &&
+      (await worsensQuietDay(search, outcome.trial.overrides, k))
     ) {
       reject({ kind: "harmsQuietDay" });
       continue;
@@ -265,7 +265,7 @@ async function leastInTime(
   return new Sizing(trials, scenario, list.own, isKept).least(way, k, closeness);
 }
 
-/** The sizes that do as much as the advised one at scale 1/k, and no other harm. */
+/** The sizes that do as much as the advised one at scale 1/k, and no other drawback. */
 async function equivalentSizes(
   { trials, scenario, list }: FixSearch,
   advised: ResizeFix,

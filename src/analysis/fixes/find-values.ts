@@ -1,7 +1,7 @@
 import type { NumberParameter } from "../../scenario/parameters/dials.ts";
 import { sizeParametersOf } from "../../scenario/parameters/levers.ts";
 import type { FixSearch } from "./fix-list.ts";
-import { addIfHarmless } from "./quiet-day.ts";
+import { addIfSafe } from "./quiet-day.ts";
 import { type Settings, settings } from "./setting-ranges.ts";
 import { tunedChange } from "./setting-words.ts";
 
@@ -16,6 +16,6 @@ export async function findValues(search: FixSearch): Promise<Settings | undefine
   const values = await settings(trials, scenario, { isSetting, saving });
   for (const range of values.ranges)
     if (range.better !== undefined)
-      await addIfHarmless(search, range.better.outcome, tunedChange(scenario, range));
+      await addIfSafe(search, range.better.outcome, tunedChange(scenario, range));
   return values;
 }

@@ -31,7 +31,7 @@ export interface Found {
   readonly isFeltByUsers?: boolean;
   /** Whether it misses a goal that was met, or loses most requests of a kind that fared better. */
   readonly hasDrawback?: boolean;
-  /** Its overrides in a trouble that lasts longer, if they differ. */
+  /** Its overrides in a disturbance that lasts longer, if they differ. */
   readonly overridesIfLonger?: Overrides;
   /** For a setting that was fitted with few seeds: its larger values, the smallest first. */
   readonly larger?: readonly Change[];
@@ -82,7 +82,7 @@ export class FixList {
     this.compareWith(own);
   }
 
-  /** Begins with the missed goals, and with the aim to halve the harm. */
+  /** Begins with the missed goals, and with the aim to halve the impact. */
   aimAtLosses(): void {
     this.open = [...this.missed, MOST_ANSWERED_GOAL];
     this.unmet = this.open;
@@ -135,7 +135,7 @@ export class FixList {
       this.tried.add(attempt, candidate);
   }
 
-  /** Adds the cure of another search with a new outcome. It keeps the warning that it fits only this trouble. */
+  /** Adds the cure of another search with a new outcome. It keeps the warning that it fits only this disturbance. */
   addAgain(outcome: TrialOutcome, { change, cure }: Found, details?: Details): boolean {
     return this.add(outcome, { ...change, fitsOnlyThis: cure.fitsOnlyThis }, details);
   }
@@ -183,7 +183,8 @@ export class FixList {
   /** Refused requests publish no late messages. In an outage, slow answers that fail instead meet a goal on latency. */
   private gainsByAnsweringLess(outcome: TrialOutcome, goals: readonly string[]): boolean {
     const { own } = this;
-    const added = (harm: "unanswered" | "late") => outcome.affectedCount(harm) - own.affectedCount(harm);
+    const added = (impactKind: "unanswered" | "late") =>
+      outcome.affectedCount(impactKind) - own.affectedCount(impactKind);
     // Nobody cares how fast the few answers of a lasting outage are.
     const lost = outcome.affectedCount("unanswered");
     const slow = sum(Object.values(own.peopleBySeed[0]?.tooSlow ?? {}));

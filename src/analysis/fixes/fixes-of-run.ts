@@ -4,7 +4,7 @@ import type { Result, Tried } from "../../result/result.ts";
 import { CURED_EVENTS, type Cure } from "../../result/schema/fixes.ts";
 import type { Search, TriedChange } from "../../result/schema/trials.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { onsetOfLosses } from "../changes/settings/trouble.ts";
+import { onsetOfLosses } from "../changes/settings/disturbed-parts.ts";
 import type { Executor } from "../execute/executor.ts";
 import { missedIn } from "../search/budgets.ts";
 import { limitForFixes, seedsForChance } from "../search/event-budget.ts";

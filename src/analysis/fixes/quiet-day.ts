@@ -8,17 +8,17 @@ import { trafficUnderSuspicion } from "../changes/suspects/traffic-suspects.ts";
 import type { TrialOutcome } from "../search/outcome.ts";
 import type { FixList, FixSearch } from "./fix-list.ts";
 
-/** Whether a change applies only while the trouble lasts, or to the fault itself. */
-export const changesTrouble = (change: Overrides): boolean =>
+/** Whether a change applies only while the disturbance lasts, or to the fault itself. */
+export const changesDisturbance = (change: Overrides): boolean =>
   change.some((set) => /^(actions|switches|faults|traffic)\b/.test(pathOf(set)));
 
 /**
- * Whether a lasting change does harm on a day without faults and bursts: it misses a goal, loses requests, makes users retry or degrades answers. A tight limit, or a short
+ * Whether a lasting change makes things worse on a day without faults and bursts: it misses a goal, loses requests, makes users retry or degrades answers. A tight limit, or a short
  * timeout with retries, may help in an outage, and fail all other days.
  *
  * @param k the scale, 1/k
  */
-export async function harmsQuietDay(
+export async function worsensQuietDay(
   { trials, scenario }: Pick<FixSearch, "trials" | "scenario">,
   change: Overrides,
   k: number,
@@ -29,18 +29,18 @@ export async function harmsQuietDay(
     faultless,
     bursts.flatMap(({ overrides }) => overrides),
   );
-  if (off.length === 0 || changesTrouble(change)) return false;
+  if (off.length === 0 || changesDisturbance(change)) return false;
   const run = (overrides: Overrides) => trials.withoutEventLimit.runIfAffordable({ overrides, k, seeds: 1 });
-  /** The runs of a day with and without the change. Most changes do no harm at all, which needs no second run. */
-  const troubledDay = async (day: Overrides) => {
+  /** The runs of a day with and without the change. Most changes have no impact at all, which needs no second run. */
+  const dayWithProblems = async (day: Overrides) => {
     const after = await run(mergeOverrides(day, change));
     return after === undefined || !isWorse(after) ? undefined : { after, before: await run(day) };
   };
-  const quiet = await troubledDay(off);
+  const quiet = await dayWithProblems(off);
   if (quiet !== undefined && (quiet.before === undefined || isWorse(quiet.after, quiet.before))) return true;
   if (faultless.length === 0 || bursts.length === 0) return false;
-  // A burst that the system takes without any harm is part of an ordinary day.
-  const busy = await troubledDay(faultless);
+  // A burst that the system takes without any impact is part of an ordinary day.
+  const busy = await dayWithProblems(faultless);
   return busy?.before !== undefined && !isWorse(busy.before) && isWorse(busy.after, busy.before);
 }
 
@@ -88,12 +88,12 @@ function isWorse(after: TrialOutcome, before?: TrialOutcome): boolean {
 }
 
 /** Adds a change to the cures, or else to the rejected changes. */
-export async function addIfHarmless(
+export async function addIfSafe(
   search: FixSearch,
   ...[outcome, change, details]: Parameters<FixList["add"]>
 ): Promise<void> {
   const { list, coarse } = search;
-  const isHarmful = await harmsQuietDay(search, outcome.trial.overrides, coarse);
-  if (!isHarmful && list.add(outcome, change, details)) return;
-  list.reject(outcome, change, [], isHarmful ? { kind: "harmsQuietDay" } : undefined);
+  const isWorsening = await worsensQuietDay(search, outcome.trial.overrides, coarse);
+  if (!isWorsening && list.add(outcome, change, details)) return;
+  list.reject(outcome, change, [], isWorsening ? { kind: "harmsQuietDay" } : undefined);
 }

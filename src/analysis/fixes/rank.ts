@@ -7,8 +7,8 @@ import { outageEffectsOf } from "../../scenario/flow/silence.ts";
 import type { ServiceWork } from "../../scenario/parts/services.ts";
 import { isUnconditional, sizesOf } from "../changes/change.ts";
 import { isSameCondition } from "../changes/condition.ts";
-import { partsHit } from "../changes/settings/trouble.ts";
-import { reducedHarms, type TrialOutcome } from "../search/outcome.ts";
+import { partsHit } from "../changes/settings/disturbed-parts.ts";
+import { reducedImpacts, type TrialOutcome } from "../search/outcome.ts";
 import { haveSameKeys, keyOf } from "../search/overrides.ts";
 import type { FixList, FixSearch, Found } from "./fix-list.ts";
 import { isUnpaid, type ResizeFix } from "./sizing.ts";
@@ -24,7 +24,7 @@ const COLLATERAL = 0.2;
 export interface Ranking {
   /** The cures that no other one makes needless, best first. */
   shortlist(): Found[];
-  /** The order after the stress tests. Among changes of equal worth, those that fit only this trouble come last. */
+  /** The order after the stress tests. Among changes of equal worth, those that fit only this disturbance come last. */
   finalOrder(cures: readonly Found[]): Found[];
 }
 
@@ -58,7 +58,7 @@ function nearlyEnough(search: Ranked): (found: Found) => boolean {
     lost(outcome) <= (cure.more.length === 0 ? NEARLY : NEARLY_PAID) * lost(own);
 }
 
-/** Cures are sorted by their worth, then by their harm to others, their losses, and the order in which they were tried. */
+/** Cures are sorted by their worth, then by their impact on others, their losses, and the order in which they were tried. */
 function rankingOf({ own, missed, found }: FixList, isNearlyEnough: (found: Found) => boolean): Ranking {
   // The worth of a change is the number of goals that it meets, less the goals that it endangers.
   const worthOf = (cure: Found) =>
@@ -109,7 +109,7 @@ const repeatsSize = ({ cure, outcome, way }: Found, earlier: Found): boolean =>
   cure.more.length > 0 &&
   (way ? isUnpaid(way) : cure.more.every(({ to }, i) => to >= Number(earlier.cure.more[i]?.to))) &&
   isVariantOf(cure, earlier.cure) &&
-  reducedHarms(earlier.outcome, outcome).length === 0;
+  reducedImpacts(earlier.outcome, outcome).length === 0;
 
 /** Whether a cure gives the settings of another one values that do more, or as much without a condition. A reader would take the two for different settings. */
 const isBetterValue = (better: Found, { change, cure, way }: Found): boolean =>
@@ -134,7 +134,7 @@ const replacesServers = (setting: Found, { change, cure, outcome, way }: Found):
   cure.goals.every((goal) => setting.cure.goals.includes(goal)) &&
   // Beside a complete fix, its alternatives are worth knowing.
   outcome.goalsThatAre("kept").length < outcome.readings.size &&
-  reducedHarms(setting.outcome, outcome).length === 0;
+  reducedImpacts(setting.outcome, outcome).length === 0;
 
 /** Whether a cure only adds a change to another one, and then fares worse, or gains nothing by it. */
 function isEnoughAlone(one: Found, whole: Found): boolean {
@@ -143,7 +143,7 @@ function isEnoughAlone(one: Found, whole: Found): boolean {
   if (!isWithin(part, cure)) return false;
   const isBetter =
     part.unanswered < cure.unanswered && part.goals.some((goal) => cure.missed?.includes(goal));
-  const isAlike = haveSameVerdict(one, whole) && reducedHarms(alone, outcome).length === 0;
+  const isAlike = haveSameVerdict(one, whole) && reducedImpacts(alone, outcome).length === 0;
   return isBetter || (isAlike && cure.unanswered > 0);
 }
 
@@ -159,7 +159,7 @@ const endsOverload = ({ cure, outcome }: Found, other: Found): boolean =>
   cure.condition === undefined &&
   !outcome.hasCaveat &&
   other.cure.goals.every((goal) => cure.goals.includes(goal)) &&
-  reducedHarms(other.outcome, outcome).includes("unanswered");
+  reducedImpacts(other.outcome, outcome).includes("unanswered");
 
 /** The ways in which a cure makes another one needless. */
 const REPLACES = [replacesServers, isBetterValue, isEnoughAlone, endsOverload];
@@ -223,8 +223,8 @@ export function isRepeatOf(earlier: Found, later: Found): boolean {
     haveSameKeys(earlier.change.overrides.toSorted(), later.change.overrides.toSorted()) &&
     haveSameVerdict(earlier, later) &&
     termsOf(earlier) === termsOf(later) &&
-    reducedHarms(earlier.outcome, later.outcome).length +
-      reducedHarms(later.outcome, earlier.outcome).length ===
+    reducedImpacts(earlier.outcome, later.outcome).length +
+      reducedImpacts(later.outcome, earlier.outcome).length ===
       0
   );
 }

@@ -1,7 +1,7 @@
 import { SEEDS_MAX } from "../search/base-run.ts";
 import { isRegression } from "./drawbacks.ts";
 import { type FixSearch, type Found, fixRecord } from "./fix-list.ts";
-import { harmsQuietDay } from "./quiet-day.ts";
+import { worsensQuietDay } from "./quiet-day.ts";
 import { advisedAmount, Sizing, sizeChange } from "./sizing.ts";
 
 /** Factors on a size that was too small for some seeds. */
@@ -18,13 +18,13 @@ export async function withSafetyMargin(search: FixSearch, found: Found): Promise
   const { unconfirmedGoals = [] } = cure;
   const isRefuted = cure.missedByChance !== undefined || cure.mostlyMissed !== undefined;
   if (!isRefuted || unconfirmedGoals.length === 0) return found;
-  for (const { change, way, mayHarm } of largerThan(search, found)) {
+  for (const { change, way, mayWorsen } of largerThan(search, found)) {
     const { overrides } = change;
     const outcome = await trials.runIfAffordable({ overrides, k: own.trial.k, seeds: SEEDS_MAX });
     const goals = list.missed.filter((goal) => outcome?.stateOf(goal) === "kept");
     const isEnough = [...cure.goals, ...unconfirmedGoals].every((goal) => goals.includes(goal));
     if (outcome === undefined || !isEnough || isRegression(own, outcome)) continue;
-    if (mayHarm && (await harmsQuietDay(search, overrides, coarse))) break;
+    if (mayWorsen && (await worsensQuietDay(search, overrides, coarse))) break;
     const safer = fixRecord(await trials.result(), own, outcome, { ...change, goals });
     return {
       ...found,
@@ -39,12 +39,12 @@ export async function withSafetyMargin(search: FixSearch, found: Found): Promise
   return found;
 }
 
-type Larger = Pick<Found, "change" | "way"> & { readonly mayHarm: boolean };
+type Larger = Pick<Found, "change" | "way"> & { readonly mayWorsen: boolean };
 
 /** Larger values of the size or setting of a cure, the smallest first. */
 function largerThan({ trials, scenario, list }: FixSearch, { way, larger = [] }: Found): readonly Larger[] {
   const [lever] = way?.levers ?? [];
-  if (way === undefined || lever === undefined) return larger.map((change) => ({ change, mayHarm: true }));
+  if (way === undefined || lever === undefined) return larger.map((change) => ({ change, mayWorsen: true }));
   const size = new Sizing(trials, scenario, list.own, list.isKept);
   const fitted = advisedAmount(lever, way.factor) / lever.count;
   return MARGINS.map((margin) => {
@@ -52,7 +52,7 @@ function largerThan({ trials, scenario, list }: FixSearch, { way, larger = [] }:
     return {
       change: sizeChange(scenario, more, way.factor),
       way: more,
-      mayHarm: way.levers.some((one) => size.mayHarm(one)),
+      mayWorsen: way.levers.some((one) => size.mayWorsen(one)),
     };
   });
 }

@@ -56,11 +56,11 @@ export async function settingFixes(
     const kept = keptIn(outcome, change.refuses);
     const isOnlyMoved = kept.length > 0 && (await failsAlone(trials, change, as));
     // No count in the answer shows lower sales, so a reader would not know why such a change is in no fix.
-    const isHarmful =
+    const isWorsening =
       kept.length === 0 && (goals.some((goal) => isKept(outcome, goal)) || sellsLess(as, outcome));
     const drawback: Drawback | undefined = isOnlyMoved
       ? { kind: "movesHarm" }
-      : isHarmful
+      : isWorsening
         ? drawbackOf(as, outcome, change.refuses)
         : undefined;
     tried.add({ change, k: as.trial.k, effect: effectOf(as, outcome, drawback) });
@@ -72,9 +72,8 @@ export async function settingFixes(
       lostCore: outcome.lostCore,
       isNarrow: kept.some((goal) => outcome.isClose(goal)),
     };
-    const isHarmless = isUnconditional(change) && !isRegression(as, outcome);
-    const isSparing =
-      isHarmless && way.lost < SPARED * as.affectedCount("unanswered") && !costsMore(as, outcome);
+    const isSafe = isUnconditional(change) && !isRegression(as, outcome);
+    const isSparing = isSafe && way.lost < SPARED * as.affectedCount("unanswered") && !costsMore(as, outcome);
     const milder = ways.find((other) => isMilder(other, way));
     if (milder?.isNarrow && !way.isNarrow && kept.length === milder.goals.length)
       ways[ways.indexOf(milder)] = way;
@@ -87,7 +86,7 @@ export async function settingFixes(
   return ways.sort((a, b) => keptBy(b) - keptBy(a) || lostBy(a) - lostBy(b));
 }
 
-/** Whether a change only moves the harm to another time. */
+/** Whether a change only moves the impact to another time. */
 export async function failsAlone(trials: Trials, { jobAlone }: SettingChange, as: TrialOutcome) {
   if (jobAlone === undefined) return false;
   const outcome = await trials.runIfAffordable({ overrides: jobAlone, k: as.trial.k, seeds: 1 });
@@ -117,7 +116,7 @@ export const SAME_EFFECT_RATIO_MAX = 1.25;
 /** The overrides of a change, without those that a later override replaces. */
 export const overridesOf = (change: SettingChange): Overrides => combined([change]).overrides;
 
-/** The overrides of changes in a trouble that lasts longer. */
+/** The overrides of changes in a disturbance that lasts longer. */
 export const overridesIfLonger = (changes: readonly SettingChange[]): Overrides =>
   changes.map((change) => change.overridesIfLonger ?? change.overrides).reduce(mergeOverrides, []);
 

@@ -18,9 +18,9 @@ import { type Screen, screenOf } from "../search/coarse-scale.ts";
 import { withManySeeds } from "../search/doubts.ts";
 import { findBoundary } from "../search/limit/boundary.ts";
 import { lossLimitsOf, withMissesOfRun } from "../search/losses.ts";
-import { brokenGoals, reducedHarms, type TrialOutcome } from "../search/outcome.ts";
+import { brokenGoals, reducedImpacts, type TrialOutcome } from "../search/outcome.ts";
 import type { Trials } from "../search/trials.ts";
-import { harmsQuietDay } from "./quiet-day.ts";
+import { worsensQuietDay } from "./quiet-day.ts";
 
 /** Factors on the current value. */
 const FACTORS = [1 / 8, 1 / 4, 1 / 2, 1, 2, 4, 8];
@@ -218,7 +218,7 @@ export async function settings(
       .map((outcome) => goalsKeptIn(outcome).filter((goal) => isDecided(goal) && !unconfirmed.includes(goal)))
       .sort((a, b) => b.length - a.length);
     if (wanted.length === 0) return undefined;
-    // A goal that is missed anyway does not limit the harm.
+    // A goal that is missed anyway does not limit the impact.
     const lostMax =
       wanted.length < own.readings.size
         ? WORSE * own.affectedCount("unanswered") + REPORTED_MIN * screen.k
@@ -254,7 +254,7 @@ export async function settings(
     const isFarBetter = (factor: number) =>
       (factor < first || factor > last) &&
       byFactor.get(factor)?.peopleBySeed.length !== 0 &&
-      reducedHarms(screen.as, byFactor.get(factor) as TrialOutcome, 1 / 4).includes("unanswered");
+      reducedImpacts(screen.as, byFactor.get(factor) as TrialOutcome, 1 / 4).includes("unanswered");
     if (isIn && Number.isFinite(lostMax) && factors.some(isFarBetter)) return undefined;
     // Only settings that meet a wanted goal with another value are of interest.
     if (saving?.every((goal) => isIn || !wanted.includes(goal))) return otherRange();
@@ -263,7 +263,7 @@ export async function settings(
     const unmet = wanted.filter((goal) => better !== undefined && better.outcome.stateOf(goal) !== "kept");
     if (unmet.length > 0) return rangeOf(dial, byFactor, [...unconfirmed, ...unmet]);
     // Meeting goals by answering fewer requests is no improvement.
-    if (better && (!isGood(better.outcome) || reducedHarms(better.outcome, own).includes("unanswered")))
+    if (better && (!isGood(better.outcome) || reducedImpacts(better.outcome, own).includes("unanswered")))
       return otherRange();
     const isHeld = async (factor: number) => {
       const overrides = overridesAt(dial, factor) ?? [];
@@ -289,14 +289,14 @@ export async function settings(
         // The current value stays in its range.
         if (isIn && factor ** way < 1) break;
         const value = await valueAt(dial, factor);
-        // A goal that a fault misses anyway hides the harm of a value on all other days.
-        const isHarmful = () =>
-          Number.isFinite(lostMax) && harmsQuietDay({ trials, scenario }, value.overrides, screen.k);
+        // A goal that a fault misses anyway hides the drawback of a value on all other days.
+        const isWorsening = () =>
+          Number.isFinite(lostMax) && worsensQuietDay({ trials, scenario }, value.overrides, screen.k);
         // With blocked threads, a saturated part or retries, a few runs may collapse.
         const isSure = async () =>
           (!value.outcome.hasCaveat && !value.outcome.replications.some(({ isRetrying }) => isRetrying)) ||
           isGood(await withManySeeds(trials, own, value.outcome));
-        if (isGood(value.outcome) && !(await isHarmful()) && (await isSure())) return value;
+        if (isGood(value.outcome) && !(await isWorsening()) && (await isSure())) return value;
       }
       return valueAt(dial, isIn ? 1 : middle);
     };

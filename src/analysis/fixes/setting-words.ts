@@ -26,7 +26,7 @@ export function tunedChange(scenario: Scenario, range: Range): Description {
   return { what: tunedText(range), ...(condition && { condition }) };
 }
 
-/** The value that was tried, and the values that meet its goals. A range with an open end is left out, because extreme values do other harm. */
+/** The value that was tried, and the values that meet its goals. A range with an open end is left out, because extreme values have other drawbacks. */
 function tunedText(range: Range): string {
   const { from, to } = range;
   if (range.isSwitchedOff)

@@ -15,7 +15,7 @@ import { lostPlaces, survivingServers } from "../../scenario/places/surviving.ts
 import type { Scenario } from "../../scenario/scenario.ts";
 import { serverCount } from "../../scenario/services/work.ts";
 import { limitsExceededBy, shieldedParts, undersizedParameters } from "../changes/lacking.ts";
-import { partsHit } from "../changes/settings/trouble.ts";
+import { partsHit } from "../changes/settings/disturbed-parts.ts";
 import { advisableSizes, amountOf, type Lever, lastResorts, MORE, MOST } from "./sizing.ts";
 
 /** Networks, access servers and databases that are less busy at their peak are not enlarged. */

@@ -14,12 +14,12 @@ import { type Change, editsOf, type SizeEdit } from "../changes/change.ts";
 import { allOf, type Condition, onlyIf } from "../changes/condition.ts";
 import { onlyBuffers, poolsToMatch, resizeOverrides } from "../changes/lacking.ts";
 import { missingTimeouts } from "../changes/settings/blocking-calls.ts";
-import { areAllSetsHit, partsBeyondHelp, partsSlowed } from "../changes/settings/trouble.ts";
+import { areAllSetsHit, partsBeyondHelp, partsSlowed } from "../changes/settings/disturbed-parts.ts";
 import { SEEDS, type Trial } from "../search/base-run.ts";
 import { type IsKept, MOST_ANSWERED_GOAL } from "../search/halved-impact.ts";
 import { halve } from "../search/limit/boundary.ts";
 import { lossLimitsOf } from "../search/losses.ts";
-import { reducedHarms, type TrialOutcome } from "../search/outcome.ts";
+import { reducedImpacts, type TrialOutcome } from "../search/outcome.ts";
 import { RunLimitError, type Trials, unlessRunLimit } from "../search/trials.ts";
 import { safeFactor } from "./safe-size.ts";
 
@@ -32,7 +32,7 @@ export const MOST = 16;
 export const BOUGHT_MAX = 3;
 /** The smallest sufficient size without a price is enlarged by this factor, because seeds that were not tried often need more. */
 const SPARE = 1.2;
-/** A smaller size is no worse if a larger one reduces harm by less than this share. */
+/** A smaller size is no worse if a larger one reduces the impact by less than this share. */
 const NO_WORSE = 0.1;
 /** Sizes that are no settings: part of a machine, and the limits of partners. */
 const FIXED =
@@ -209,7 +209,7 @@ export class Sizing {
    * More consumers may use up the tries of more messages on a part that fails. More servers may use up the connections of a database, and have
    * more caches to fill.
    */
-  mayHarm({ key, name = "" }: SizeParameter): boolean {
+  mayWorsen({ key, name = "" }: SizeParameter): boolean {
     const { services = {} } = this.scenario;
     if (key === `services.${name}.servers`)
       return Object.entries(services[name]?.calls ?? {}).some(
@@ -366,7 +366,7 @@ export class Sizing {
             number,
           ];
           if (isClearlyMore((1 - NO_WORSE) * lost[0], lost[1], outcome.trial.k)) break;
-          if (reducedHarms(outcome, least.outcome, NO_WORSE).length > 0) break;
+          if (reducedImpacts(outcome, least.outcome, NO_WORSE).length > 0) break;
           best = { ...least, levers, outcome };
         }
     });
@@ -403,7 +403,7 @@ export async function resizeFixes(
     byDrawback,
     goals,
     (groups) => size.kept(goals, groups, factor, k),
-    (lever) => size.mayHarm(lever),
+    (lever) => size.mayWorsen(lever),
   );
   return ways
     .map((way) => ({

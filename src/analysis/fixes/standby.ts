@@ -1,10 +1,10 @@
 import { hasTrait } from "../../result/fault-traits.ts";
 import { listText } from "../../result/text/listed.ts";
 import type { Fault } from "../../scenario/scenario.ts";
+import { whollyHit } from "../changes/settings/disturbed-parts.ts";
 import { standbysOf } from "../changes/settings/partners.ts";
-import { whollyHit } from "../changes/settings/trouble.ts";
 import { withoutFaults } from "../changes/suspects/suspects.ts";
-import { reducedHarms, type TrialOutcome } from "../search/outcome.ts";
+import { reducedImpacts, type TrialOutcome } from "../search/outcome.ts";
 import type { FixSearch, Found } from "./fix-list.ts";
 
 /**
@@ -32,7 +32,7 @@ export async function standbyAdvice(
     }
     const { own } = list;
     if (parts.length === 0) return [];
-    // At best, a standby undoes these faults. Another fault may do the same harm.
+    // At best, a standby undoes these faults. Another fault may have the same impact.
     const undone = hit.flatMap(([part, faults]) => (parts.includes(part) ? faults : []));
     const best = await withOnly(
       search,
@@ -41,7 +41,7 @@ export async function standbyAdvice(
     if (
       best &&
       ofFaults.every((goal) => best.stateOf(goal) === "missed") &&
-      reducedHarms(own, best).length === 0
+      reducedImpacts(own, best).length === 0
     )
       return [];
     const cure = {

@@ -33,7 +33,7 @@ export class TriedChanges {
     if (this.attempts.get(key)?.effect?.drawback === undefined) this.attempts.set(key, attempt);
   }
 
-  /** The attempts that are no part of the advice. A part that does harm alone stays, because the other part would seem needless. */
+  /** The attempts that are no part of the advice. A part that makes things worse alone stays, because the other part would seem needless. */
   beside(advised: readonly Change[]): Attempt[] {
     const distinct = new Map([...this.attempts.values()].map((one) => [keyOf(one.change.overrides), one]));
     for (const { overrides } of advised) distinct.delete(keyOf(overrides));

@@ -12,10 +12,10 @@ const MORE_SENT = 1.5;
 /** Whether an outcome meets a goal. */
 export type IsKept = (outcome: TrialOutcome, goal: string) => boolean;
 
-/** The harm that a run did: unanswered requests, or else late messages. Few may be chance. */
+/** The impact of a run: unanswered requests, or else late messages. Few may be chance. */
 export const mainImpactKind = (before: TrialOutcome): "unanswered" | "late" | undefined =>
   (["unanswered", "late"] as const).find(
-    (harm) => before.affectedCount(harm) >= REPORTED_MIN * before.trial.k,
+    (impactKind) => before.affectedCount(impactKind) >= REPORTED_MIN * before.trial.k,
   );
 
 /** @param asItWas returns the unchanged run at scale 1/k */
@@ -28,15 +28,16 @@ export const keptOrSpared =
     return (
       before !== undefined &&
       outcome.replications.every(({ complete }) => complete) &&
-      halvesHarm(before, outcome)
+      halvesImpact(before, outcome)
     );
   };
 
-/** Whether a change halves the harm: the losses, or else the late messages or slow answers by which a goal is missed. */
-export function halvesHarm(before: TrialOutcome, after: TrialOutcome): boolean {
+/** Whether a change halves the impact: the losses, or else the late messages or slow answers by which a goal is missed. */
+export function halvesImpact(before: TrialOutcome, after: TrialOutcome): boolean {
   const isHalved = (was: number, is: number) => was >= REPORTED_MIN * before.trial.k && is <= SPARES * was;
-  const harm = mainImpactKind(before);
-  if (harm !== undefined && isHalved(before.affectedCount(harm), after.affectedCount(harm))) return true;
+  const impactKind = mainImpactKind(before);
+  if (impactKind !== undefined && isHalved(before.affectedCount(impactKind), after.affectedCount(impactKind)))
+    return true;
   // Closed clients that wait for lost answers lose one request each, and never send the others.
   const sendsMore = after.affectedCount("asked") >= MORE_SENT * before.affectedCount("asked");
   if (
@@ -46,8 +47,8 @@ export function halvesHarm(before: TrialOutcome, after: TrialOutcome): boolean {
   )
     return true;
   // A late message is better than a lost one.
-  if (harm === "late" && isHalved(before.totalOf("missing"), after.totalOf("missing"))) return true;
-  if (harm === undefined && isHalved(before.totalOf("twice"), after.totalOf("twice"))) return true;
+  if (impactKind === "late" && isHalved(before.totalOf("missing"), after.totalOf("missing"))) return true;
+  if (impactKind === undefined && isHalved(before.totalOf("twice"), after.totalOf("twice"))) return true;
   const countOf = (outcome: TrialOutcome, goal: string) =>
     outcome.isOf("queueAge", goal)
       ? outcome.affectedCount("late")

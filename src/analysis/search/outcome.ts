@@ -284,22 +284,22 @@ export function seedsToConfirm(own: TrialOutcome, near: readonly TrialOutcome[])
   return mayTip && own.isShort ? SEEDS_MAX : own.seedsAtLimit;
 }
 
-/** Kinds of harm, the worst first. */
-const HARMS = ["unanswered", "late", "waited"] as const;
+/** Kinds of impact, the worst first. */
+const IMPACT_KINDS = ["unanswered", "late", "waited"] as const;
 
-/** Minimum relative change of a harm to report. Smaller changes may be chance. */
+/** Minimum relative change of an impact to report. Smaller changes may be chance. */
 const REDUCED_MIN = 0.05;
 
-/** Kinds of harm that a change clearly reduces. */
-export function reducedHarms(
+/** Kinds of impact that a change clearly reduces. */
+export function reducedImpacts(
   before: TrialOutcome,
   after: TrialOutcome,
   shareMin = REDUCED_MIN,
 ): CountByName[] {
-  return HARMS.filter((harm) => {
-    const was = before.affectedCount(harm);
+  return IMPACT_KINDS.filter((impactKind) => {
+    const was = before.affectedCount(impactKind);
     const least = Math.max(shareMin * was, REPORTED_MIN * before.trial.k);
-    return was - after.affectedCount(harm) > least && !before.overlaps(after, harm);
+    return was - after.affectedCount(impactKind) > least && !before.overlaps(after, impactKind);
   });
 }
 

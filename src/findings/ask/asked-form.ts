@@ -60,7 +60,7 @@ export function askedForm(
   };
 }
 
-/** The harm at the time of each fault that no run blames or acquits. These answers have no timeline that would show it. */
+/** The impact at the time of each fault that no run blames or acquits. These answers have no timeline that would show it. */
 function unprovenFaults(result: Result): Note[] {
   const judged = findingsOf(result, ["why"]).flatMap((one) => ("faults" in one ? one.faults : []));
   return faultGroupsOf(result).flatMap((fault) => {

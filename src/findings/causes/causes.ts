@@ -80,11 +80,11 @@ export function causes(result: Result): Finding[] {
     ...sizes,
   ];
   const unblamed = groups.filter((group) => !blamed.includes(group));
-  // If harm is left without each cause, other faults may have done it. A little is enough to miss a goal.
+  // If an impact is left without each cause, other faults may have done it. A little is enough to miss a goal.
   const isExplained = proven.some(
     (cause) => explainsAll(cause) && (comparisonOf(cause)?.after.value === 0 || !goalsLeft(result, proven)),
   );
-  // A change that harms only together with another one must not be called a cause in one line, and none in the next.
+  // A change that has an impact only together with another one must not be called a cause in one line, and none in the next.
   const isApart = ({ rerun }: Tried) =>
     !proven.some((cause) => comparisonOf(cause)?.set.some((change) => rerun.set.includes(change)));
   const shown = [

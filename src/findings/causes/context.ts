@@ -2,10 +2,10 @@ import { greatest, min } from "d3-array";
 import type { Result } from "../../result/result.ts";
 import { comparisonOf, type Finding, type FindingOf } from "../run/finding.ts";
 import { endOfFault } from "../run/impact-at-time.ts";
-import { endBeforeOutage, endOfRushes, isOutlasted } from "../run/outlasted.ts";
+import { endBeforeOutage, endOfSpikes, isOutlasted } from "../run/outlasted.ts";
 import { isWithin, leavesLittle } from "./tried.ts";
 
-/** Adds what the runs show about causes that each explain all harm: that they need each other, and that the outage outlasts them. */
+/** Adds what the runs show about causes that each explain the whole impact: that they need each other, and that the outage outlasts them. */
 export function withContext(result: Result, causes: readonly FindingOf<"cause">[]): FindingOf<"cause">[] {
   const decisive = causes
     .filter(({ without }) => without.effect === "better" && leavesLittle(without))
@@ -19,7 +19,7 @@ export function withContext(result: Result, causes: readonly FindingOf<"cause">[
   const sinceMs = min(places, (place) => result.incidents?.[place]?.atMs) ?? 0;
   const endOf = ({ faults, without }: FindingOf<"cause">) =>
     last === undefined
-      ? endOfRushes(result, without.set)
+      ? endOfSpikes(result, without.set)
       : faults.includes(last)
         ? endOfFault(result, last)
         : undefined;
@@ -44,7 +44,7 @@ export function withContext(result: Result, causes: readonly FindingOf<"cause">[
       };
     if (!decisive.includes(cause)) return cause;
     const { measure, set } = cause.without;
-    // A limit that is part of the cause does its harm with or without a recovery.
+    // A limit that is part of the cause has its impact with or without a recovery.
     const isTemporary = set.every((change) => /^(faults|traffic)\./.test(change));
     const end =
       measure === "unanswered" && isTemporary && complete.includes(cause) ? endOf(cause) : undefined;
@@ -58,7 +58,7 @@ export function withContext(result: Result, causes: readonly FindingOf<"cause">[
   });
 }
 
-/** Whether hardly any harm is left without a cause, in all kinds of requests. */
+/** Whether hardly any impact is left without a cause, in all kinds of requests. */
 export function explainsAll(cause: Finding): boolean {
   const run = comparisonOf(cause);
   return run !== undefined && run.only === undefined && leavesLittle(run);

@@ -11,7 +11,7 @@ import { LEAD_MS, lastingOutageOf } from "../run/outage.ts";
 import { faultName } from "./fault-names.ts";
 import { ENOUGH, JOINT_SAVING_SHARE, stillMissed, type Tried } from "./tried.ts";
 
-/** Faults without which as much harm is done. Several may do harm only together, so a single rerun has to leave out all of them. */
+/** Faults without which the impact is as large. Several may have an impact only together, so a single rerun has to leave out all of them. */
 export function harmless(
   result: Result,
   tried: readonly Tried[],
@@ -60,7 +60,9 @@ function savesFewMessages(result: Result, { at }: Tried): boolean {
   const before = ownAccount(result);
   const after = rerunAndUnchangedCounts(result, at)?.after;
   return (["missing", "twice"] as const).some(
-    (harm) => (after?.[harm]?.value ?? 0) + result.scale.k < JOINT_SAVING_SHARE * (before[harm]?.value ?? 0),
+    (impactKind) =>
+      (after?.[impactKind]?.value ?? 0) + result.scale.k <
+      JOINT_SAVING_SHARE * (before[impactKind]?.value ?? 0),
   );
 }
 

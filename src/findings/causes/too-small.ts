@@ -8,7 +8,7 @@ import { listText } from "../../result/text/listed.ts";
 import type { Sentence } from "../../result/text/message.ts";
 import {
   type Comparison,
-  harmIn,
+  impactBefore,
   isMinorImprovement,
   savedBy,
   savedLike,
@@ -20,7 +20,7 @@ import { isWithin, JOINT_SAVING_SHARE, leavesLittle, SIMILAR_SAVING_SHARE, type 
 
 /**
  * Among sizes that help about equally, the first one is that of the bottleneck. A larger size may spare all requests, whatever caused the load. So
- * it is a cause only if changes leave a goal, or much of the harm that it ends, and weighs only what they leave.
+ * it is a cause only if changes leave a goal, or much of the impact that it ends, and weighs only what they leave.
  */
 export function tooSmall(
   result: Result,
@@ -29,16 +29,17 @@ export function tooSmall(
 ): FindingOf<"tooSmall">[] {
   const main = changes.filter(({ comparison, goals }) => !isMinorImprovement(comparison, goals));
   const leftBy = (comparison: Comparison) =>
-    harmIn(comparison) - sum(main, ({ at }) => Math.max(0, savedLike(result, at, comparison)));
+    impactBefore(comparison) - sum(main, ({ at }) => Math.max(0, savedLike(result, at, comparison)));
   const enlargesHiddenLimit = ({ set }: Comparison) =>
     set.every((change) => isHiddenLimit(result, pathOf(change)));
   const sizes = all.filter(
     ({ comparison, goals }) =>
       main.length === 0 ||
       (enlargesHiddenLimit(comparison) &&
-        (goals.length > 0 || savedBy(comparison) > EXPLAINED * harmIn(comparison))) ||
+        (goals.length > 0 || savedBy(comparison) > EXPLAINED * impactBefore(comparison))) ||
       goals.some((goal) => !changes.some((change) => change.goals.includes(goal))) ||
-      (!isMinorImprovement(comparison, goals) && leftBy(comparison) > (1 - EXPLAINED) * harmIn(comparison)),
+      (!isMinorImprovement(comparison, goals) &&
+        leftBy(comparison) > (1 - EXPLAINED) * impactBefore(comparison)),
   );
   const most = Math.max(...sizes.map(({ comparison }) => savedBy(comparison)));
   const best = sizes.find(({ comparison }) => savedBy(comparison) >= SIMILAR_SAVING_SHARE * most);
@@ -68,7 +69,7 @@ export const onlyReveals = (spike: FindingOf<"cause">, sizes: readonly FindingOf
     ? spike.goals.every((goal) => sizes.some(({ goals }) => goals.includes(goal)))
     : sizes.some(({ enlarged }) => enlarged.measure === spike.without.measure && leavesLittle(enlarged)));
 
-/** Ten times a size that leaves much harm and meets no goal is not what was lacking, if a fix meets the goals with other sizes alone. */
+/** Ten times a size that leaves much impact and meets no goal is not what was lacking, if a fix meets the goals with other sizes alone. */
 export const isOtherSizeEnough = ({ cures = [] }: Result, { rerun, comparison, goals }: Tried): boolean =>
   goals.length === 0 &&
   !leavesLittle(comparison) &&
@@ -88,7 +89,7 @@ export function shortageOf(result: Result, rerun: Rerun): { what: Sentence; more
   return { what: [{ name: [...shortages].join(", and ") || more }], more: [{ name: more }] };
 }
 
-/** A change that was left out together with larger sizes weighs only the harm that these sizes leave, if they are a cause of their own. */
+/** A change that was left out together with larger sizes weighs only the impact that these sizes leave, if they are a cause of their own. */
 export function besideSizes(
   cause: FindingOf<"cause">,
   sizes: readonly FindingOf<"tooSmall">[],

@@ -13,13 +13,13 @@ import { requests, windowAt } from "../moments/moment.ts";
 import { type Comparison, isMinorImprovement, isRefuted, isUselessWithOtherSeed } from "../run/comparison.ts";
 import { areManyRequests } from "../run/count-text.ts";
 
-/** Changes are each enough alone, or harm only together, if leaving out single ones saves less than this share of what leaving out all saves. */
+/** Changes are each enough alone, or have an impact only together, if leaving out single ones saves less than this share of what leaving out all saves. */
 export const JOINT_SAVING_SHARE = 0.5;
 
 /** One of several changes is enough alone if leaving out the others saves less than this share of what leaving out all saves. */
 export const ENOUGH = JOINT_SAVING_SHARE / 2;
 
-/** Without a cause that explains all harm, at most this share of it is left. */
+/** Without a cause that explains the whole impact, at most this share of it is left. */
 const LEFT = 0.05;
 
 /** Changes help about equally if each saves this share of what the best one saves. */
@@ -101,7 +101,7 @@ export function isHelping({ comparison, goals }: Tried): boolean {
   return goals.length > 0 ? effect !== "worse" : effect === "better" && !isTraded && !isBesideOutage;
 }
 
-/** Another seed may have the opposite effect. If it has about the same harm either way, a change that ends this run's harm still shows a cause. */
+/** Another seed may have the opposite effect. If it has about the same impact either way, a change that ends this run's impact still shows a cause. */
 export function isDueToChance(comparison: Comparison): boolean {
   const { before, after } = comparison.doubt ?? comparison;
   return (
@@ -128,7 +128,7 @@ export function onlySendsFewer(result: Result, { rerun, comparison, goals }: Tri
   return set.every((change) => change.startsWith("traffic.")) && lost.length > 0 && lost.every(faresAlike);
 }
 
-/** Whether a change leaves hardly any of the harm that it is told by. */
+/** Whether a change leaves hardly any of the impact that it is told by. */
 export const leavesLittle = ({ measure, before, after }: Comparison): boolean =>
   measure !== "answered" && after.value <= LEFT * before.value;
 

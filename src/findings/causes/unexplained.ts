@@ -21,7 +21,7 @@ export const goalsLeft = ({ goals = [] }: Result, causes: readonly Finding[]): b
     ({ id, isKept }) => isKept === false && !causes.some((one) => "goals" in one && one.goals.includes(id)),
   );
 
-/** Without this finding, a reader takes the cause of a lesser harm for that of the requests in the first sentence. */
+/** Without this finding, a reader takes the cause of a lesser impact for that of the requests in the first sentence. */
 export function lossesUnexplained(
   result: Result,
   proven: readonly Finding[],
@@ -32,7 +32,7 @@ export function lossesUnexplained(
   if (proven.length === 0) return [];
   if (areManyRequests(result, lost)) {
     const runs = proven.flatMap((cause) => comparisonOf(cause) ?? []);
-    if (runs.every(isOfMessages)) return [{ ...found, harm: "unanswered" }];
+    if (runs.every(isOfMessages)) return [{ ...found, impact: "unanswered" }];
     const ofRequests = runs.map((run) =>
       run.fewerLost ? { ...run.fewerLost, measure: "unanswered" as const } : run,
     );
@@ -41,7 +41,9 @@ export function lossesUnexplained(
     // The rest may be the requests of a burst that was left out.
     const isOpen =
       goalsLeft(result, proven) || proven.every((cause) => "faults" in cause && cause.faults.length > 0);
-    return isCounted && isOpen && saved < JOINT_SAVING_SHARE * lost.value ? [{ ...found, harm: "rest" }] : [];
+    return isCounted && isOpen && saved < JOINT_SAVING_SHARE * lost.value
+      ? [{ ...found, impact: "rest" }]
+      : [];
   }
   const [slow] = slowAnswers(result);
   if (slow === undefined) return [];
@@ -52,27 +54,27 @@ export function lossesUnexplained(
     tried.some((run) => run.comparison === comparisonOf(cause) && isHalvedBy(run)) ||
     comparisonOf(cause)?.measure === "slow" ||
     ("goals" in cause && cause.goals.some((id) => budgetIdOf({ id }) === slow.id));
-  return proven.some(explainsSlow) ? [] : [{ ...found, harm: "slow" }];
+  return proven.some(explainsSlow) ? [] : [{ ...found, impact: "slow" }];
 }
 
-/** Late and missing messages may be the first harm, while all causes that were found are those of another one. */
+/** Late and missing messages may be the first impact, while all causes that were found are those of another one. */
 export function latenessUnexplained(
   result: Result,
   proven: readonly Finding[],
   tried: readonly Tried[],
 ): Finding[] {
   const late = lateMessageCount(result).value;
-  const isLargestHarm = late > Math.max(REPORTED_MIN * result.scale.k, unansweredRequests(result).value);
+  const isLargestImpact = late > Math.max(REPORTED_MIN * result.scale.k, unansweredRequests(result).value);
   const runs = tried.filter(({ comparison }) => proven.some((cause) => comparisonOf(cause) === comparison));
   const isExplained = runs.some(
     ({ rerun, comparison }) =>
       comparison.measure === "missing" || sum(Object.values(rerun.late)) < SIMILAR_SAVING_SHARE * late,
   );
-  return isLargestHarm &&
+  return isLargestImpact &&
     runs.length > 0 &&
     !isExplained &&
     !isLatenessAllowed(result) &&
     !isLatenessWithinGoals(result)
-    ? [{ question: "why", kind: "lossesUnexplained", weight: 0, harm: "late" }]
+    ? [{ question: "why", kind: "lossesUnexplained", weight: 0, impact: "late" }]
     : [];
 }

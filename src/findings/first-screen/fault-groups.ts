@@ -34,7 +34,7 @@ export function faultGroupsOf(result: Result): FaultGroup[] {
   );
   // A fault that ended before the simulated hours matters only if requests still fail.
   const isRelevant = ({ untilMs }: FaultGroup) =>
-    untilMs === null || untilMs > result.clock.fromMs || judgementOf(result).harm !== undefined;
+    untilMs === null || untilMs > result.clock.fromMs || judgementOf(result).impactKind !== undefined;
   const faults = together
     .map(([, entries]) =>
       faultGroupOf(

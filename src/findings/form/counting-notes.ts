@@ -16,7 +16,7 @@ import { note } from "./note-codes.ts";
 
 const STOPPED_QUEUE_NOTE = `${STOPPED_QUEUE}, so its messages count as too old`;
 
-/** How a goal counts, where its verdict would otherwise seem to contradict the harm. */
+/** How a goal counts, where its verdict would otherwise seem to contradict the impact. */
 export function countingNotes(result: Result, goal: Goal): Note[] {
   const rule = hasPackets(result) ? undefined : RULES[figureOfGoal(result, goal)];
   const texts = rule?.(result, goal, budgetOf(result, goal) ?? {}) ?? [];

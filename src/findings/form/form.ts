@@ -3,7 +3,7 @@ import type { Explanation, Note, Row } from "../../result/schema/form.ts";
 import { isTooCoarse, judgementOf } from "../judgement.ts";
 import { findingsOf, firstOf } from "../run/findings.ts";
 import { commandsOf, type NextCommand } from "./commands.ts";
-import { besideLines, harmLines } from "./impact.ts";
+import { besideLines, impactLines } from "./impact.ts";
 import { missLines } from "./miss-rows.ts";
 import { mergedNotes } from "./note-codes.ts";
 import { untoldOutages } from "./outages.ts";
@@ -43,7 +43,7 @@ export function formOf(result: Result): Form {
 }
 
 /**
- * Verdict and harm, then causes and fixes with their table, and the notes.
+ * Verdict and impact, then causes and fixes with their table, and the notes.
  *
  * @param questions whether to show causes ("why"), fixes ("help"), both or neither
  * @param pick selects the findings that are no details
@@ -68,7 +68,7 @@ export function explanationOf(
     tone: judgementOf(result).tone,
     lines: [
       verdictLine(result, ofRun.filter(({ level }) => level === "warning").length),
-      ...(isCoarse ? [] : [...harmLines(result), ...untoldOutages(result)]),
+      ...(isCoarse ? [] : [...impactLines(result), ...untoldOutages(result)]),
       ...besideLines(result),
       ...(isCoarse ? [] : missLines(result)),
       ...incompleteLines(result),

@@ -34,7 +34,7 @@ import { countIn, lasting, percent, present } from "./cells.ts";
 import { messagesOf, UNSEEN_LABEL } from "./fault-impacts.ts";
 
 /** Requests or messages that suffered in one way. */
-export interface Harm {
+export interface CountedImpact {
   readonly kind: Line["kind"];
   readonly about?: string[];
   readonly count: SourcedNumber;
@@ -44,11 +44,11 @@ export interface Harm {
   readonly what: Sentence;
 }
 
-/** Every harm of a run. The count of unanswered requests is always there, and comes last if it is 0. */
-export function harmsOf(result: Result): Harm[] {
+/** Every impact of a run. The count of unanswered requests is always there, and comes last if it is 0. */
+export function impactsOf(result: Result): CountedImpact[] {
   const of = sumAt(result, "totals", "*", "offered");
   const errors = unansweredRequests(result);
-  const lost: Harm = {
+  const lost: CountedImpact = {
     kind: "unanswered",
     count: errors,
     of,
@@ -68,16 +68,16 @@ export function harmsOf(result: Result): Harm[] {
   ]);
 }
 
-export const harmLines = (result: Result): Line[] =>
-  harmsOf(result).map(({ count, of, what, ...harm }) => {
-    const line = { question: "what", label: "Impact", ...harm, count: count.value } as const;
+export const impactLines = (result: Result): Line[] =>
+  impactsOf(result).map(({ count, of, what, ...impact }) => {
+    const line = { question: "what", label: "Impact", ...impact, count: count.value } as const;
     // Older results lack the number of all messages. A small total would be below the bound that stands for a few.
     if (!of?.value || (count.value > 0 && isFew(result, of)))
-      return { ...line, text: msg`${harmCount(result, count)} ${what}` };
+      return { ...line, text: msg`${impactCount(result, count)} ${what}` };
     const share = count.value === 0 || isFew(result, count) ? [] : msg` (${percent(dividedBy(count, of))})`;
-    const some = harmCount(result, count);
+    const some = impactCount(result, count);
     const text =
-      harm.kind === "unanswered" || harm.kind === "answered"
+      impact.kind === "unanswered" || impact.kind === "answered"
         ? msg`${some} ${what} in ${countIn(result, of)} requests${share}`
         : msg`${some} of ${countIn(result, of)} ${what}${share}`;
     return { ...line, of: of.value, text };
@@ -87,13 +87,13 @@ export const harmLines = (result: Result): Line[] =>
 export const isFew = ({ scale: { k } }: Result, { value }: SourcedNumber): boolean =>
   k > 1 && value > 0 && value < REPORTED_MIN * k;
 
-export const harmCount = (result: Result, count: SourcedNumber): Sentence =>
+export const impactCount = (result: Result, count: SourcedNumber): Sentence =>
   isFew(result, count)
     ? msg`fewer than ${withText(times(constant(REPORTED_MIN), sumAt(result, "scale", "k")), roundedCountText)}`
     : [countIn(result, count)];
 
 /** What users lose without an answer, if the scenario has a word for it. */
-const inUsersWords = (result: Result): Harm[] =>
+const inUsersWords = (result: Result): CountedImpact[] =>
   usedSteps(result).flatMap((step) => {
     const name = scenarioValue(result, "words", step, "lost");
     const counts = { count: unansweredRequests(result, step), of: sumAt(result, "totals", step, "offered") };
@@ -103,15 +103,15 @@ const inUsersWords = (result: Result): Harm[] =>
   });
 
 /** Members who were never shown a packet made no request, so they are not among the unanswered ones. */
-const unseenPackets = (result: Result): Harm => ({
+const unseenPackets = (result: Result): CountedImpact => ({
   kind: "unseen",
   count: sumAt(result, "totals", "*", "unseen"),
   what: [UNSEEN_LABEL],
 });
 
-function lostWrites(result: Result): Harm[] {
+function lostWrites(result: Result): CountedImpact[] {
   const ofItems = Object.keys(result.items ?? {}).map(
-    (name): Harm => ({
+    (name): CountedImpact => ({
       kind: "lostWrites",
       about: [name],
       count: sumAt(result, "items", name, "lost"),
@@ -130,10 +130,10 @@ function lostWrites(result: Result): Harm[] {
 }
 
 /** The gala's reconciliation takes repeated payments back. */
-function ofMessages(result: Result): Harm[] {
+function ofMessages(result: Result): CountedImpact[] {
   const isGala = hasPackets(result);
   return userFacingQueues(result).flatMap((queue) => {
-    const harm = (kind: Harm["kind"], count: SourcedNumber, how: Sentence): Harm => ({
+    const impact = (kind: CountedImpact["kind"], count: SourcedNumber, how: Sentence): CountedImpact => ({
       kind,
       about: [queue],
       count,
@@ -143,9 +143,9 @@ function ofMessages(result: Result): Harm[] {
     const counted = (name: string) =>
       isGala ? sumAt(result, "money", `${name}Credits`) : sumAt(result, "books", queue, name);
     return present([
-      harm("missing", counted("missing"), [lossWords(result, queue) ?? "still unprocessed at the end"]),
-      harm("late", counted("late"), msg`delayed by more than ${lasting(allowedLagMs(result, queue))}`),
-      !isGala && harm("twice", repeatedMessages(result, queue), ["processed twice"]),
+      impact("missing", counted("missing"), [lossWords(result, queue) ?? "still unprocessed at the end"]),
+      impact("late", counted("late"), msg`delayed by more than ${lasting(allowedLagMs(result, queue))}`),
+      !isGala && impact("twice", repeatedMessages(result, queue), ["processed twice"]),
     ]);
   });
 }
@@ -157,15 +157,15 @@ export const slowLabel = ({ step, limitMs, isAtServers }: LatencyLimit): Sentenc
 export const WAITED_LABEL = msg`responses slower than ${lasting(constant(LONG_MS))}`;
 
 /** Answers that were slow, lacked something, or took several attempts. */
-function ofAnswers(result: Result): Harm[] {
+function ofAnswers(result: Result): CountedImpact[] {
   const total = (...path: string[]) => sumAt(result, "totals", "*", ...path);
   const of = total("answered", "*");
   // Requests whose work alone takes that long have no count of waits.
   const waiting = usedSteps(result).filter((step) => result.totals[step].waited);
   const missing = serviceMissing(result);
-  return present<Harm>([
+  return present<CountedImpact>([
     ...slowAnswers(result).map(
-      (slow): Harm => ({
+      (slow): CountedImpact => ({
         kind: "slow",
         about: [slow.step],
         count: slow.count,
@@ -201,7 +201,7 @@ function ofAnswers(result: Result): Harm[] {
 }
 
 /** Without a missed goal on latency, the fault with most slow answers and no worse impact tells what is slow. */
-function slowDuringFault(result: Result): Harm[] {
+function slowDuringFault(result: Result): CountedImpact[] {
   const most = greatest(
     mainObservationsOf(result).filter(({ kind }) => kind === "slow"),
     ({ count }) => count.value,

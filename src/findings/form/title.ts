@@ -17,7 +17,7 @@ import { sumOf } from "../run/accounts.ts";
 import { kinds, NAMED_MAX, singularOrPlural } from "../run/count-text.ts";
 import { SLOW_WEIGHT } from "../run/slow-answers.ts";
 import { countIn, quotedList } from "./cells.ts";
-import { type Harm, harmCount, harmsOf } from "./impact.ts";
+import { type CountedImpact, impactCount, impactsOf } from "./impact.ts";
 import { goalCount, peakText, stateOf, verdictOf } from "./verdict.ts";
 
 /** The title of a page: one template for each verdict. */
@@ -27,11 +27,11 @@ export function titleOf(result: Result): Sentence {
     case "noVerdict":
       return msg`No verdict: ${judgementOf(result).doubt?.why ?? []}`;
     case "noGoals":
-      return capitaliseSentence(mainHarm(result));
+      return capitaliseSentence(mainImpact(result));
     case "met":
-      // Goals may be too lax for a harm, or expect it.
+      // Goals may be too lax for an impact, or expect it.
       return judgementOf(result).tone === "bad"
-        ? msg`${goalCount(result, verdict)}, but ${mainHarm(result)}`
+        ? msg`${goalCount(result, verdict)}, but ${mainImpact(result)}`
         : msg`${goalCount(result, verdict)} ${trialText(result)}`;
     case "missed":
     case "undecided": {
@@ -49,16 +49,16 @@ function trialText(result: Result): Sentence {
     : msg`despite ${{ name: numberWord(length) }} fault${length === 1 ? "" : "s"}`;
 }
 
-/** What a harm weighs beside an unanswered request; default 1. */
-const WEIGHTS: Partial<Record<Harm["kind"], number>> = {
+/** What an impact weighs beside an unanswered request; default 1. */
+const WEIGHTS: Partial<Record<CountedImpact["kind"], number>> = {
   slow: SLOW_WEIGHT,
   waited: SLOW_WEIGHT,
   reduced: SLOW_WEIGHT ** 2,
   retries: -1,
 };
 
-/** The harms that each metric counts. */
-const COUNTED: Partial<Record<string, readonly Harm["kind"][]>> = {
+/** The impacts that each metric counts. */
+const COUNTED: Partial<Record<string, readonly CountedImpact["kind"][]>> = {
   availability: ["unanswered", "lost", "unseen", "reduced"],
   recovery: ["unanswered", "lost", "reduced"],
   refused: ["unanswered", "lost"],
@@ -76,10 +76,10 @@ const COUNTED: Partial<Record<string, readonly Harm["kind"][]>> = {
   moneyRight: ["late", "missing"],
   allRight: ["late", "missing"],
   wrongRecords: ["missing", "twice", "lostWrites"],
-} satisfies Partial<Record<BudgetFigureName, readonly Harm["kind"][]>>;
+} satisfies Partial<Record<BudgetFigureName, readonly CountedImpact["kind"][]>>;
 
-/** Whether a goal counts a harm: by its metric, and by its requests, queue or item. */
-function isCounted(result: Result, goal: Goal, { kind, about = [] }: Harm): boolean {
+/** Whether a goal counts an impact: by its metric, and by its requests, queue or item. */
+function isCounted(result: Result, goal: Goal, { kind, about = [] }: CountedImpact): boolean {
   const { answers, of, queue, book } = budgetOf(result, goal) ?? {};
   if (hasReversedLimit(result, goal) || !COUNTED[figureOfGoal(result, goal)]?.includes(kind)) return false;
   if (kind === "unseen") return countsUnseen(result, goal);
@@ -88,20 +88,20 @@ function isCounted(result: Result, goal: Goal, { kind, about = [] }: Harm): bool
   return about.every((name) => covered.includes(name));
 }
 
-/** The largest harm that some goals count, or else their names. A reader would take any other harm for the reason of their verdict. */
+/** The largest impact that some goals count, or else their names. A reader would take any other impact for the reason of their verdict. */
 function reasonText(result: Result, goals: readonly Goal[]): Sentence {
-  const harms = harmsOf(result).flatMap((harm) => {
-    const counting = goals.filter((goal) => isCounted(result, goal, harm));
+  const impacts = impactsOf(result).flatMap((impact) => {
+    const counting = goals.filter((goal) => isCounted(result, goal, impact));
     if (counting.length === 0) return [];
-    return harm.kind === "unanswered" ? unansweredOf(result, counting, harm) : harm;
+    return impact.kind === "unanswered" ? unansweredOf(result, counting, impact) : impact;
   });
-  return harms.length === 0
+  return impacts.length === 0
     ? msg`: ${{ name: quotedList(goals.map(({ id }) => id)) }}`
-    : msg`, with ${mainHarm(result, harms)}`;
+    : msg`, with ${mainImpact(result, impacts)}`;
 }
 
 /** The unanswered requests of the types that some goals cover. @param all the unanswered requests of all types */
-function unansweredOf(result: Result, goals: readonly Goal[], all: Harm): Harm | [] {
+function unansweredOf(result: Result, goals: readonly Goal[], all: CountedImpact): CountedImpact | [] {
   const countOf = (step: Step) => unansweredRequests(result, step);
   const covered = new Set(goals.flatMap((goal) => stepsOfGoal(result, goal)));
   if (sum(covered, (step) => countOf(step).value) === all.count.value) return all;
@@ -118,11 +118,11 @@ function unansweredOf(result: Result, goals: readonly Goal[], all: Harm): Harm |
   };
 }
 
-function mainHarm(result: Result, harms = harmsOf(result)): Sentence {
-  const main = greatest(harms, ({ kind, count }) => count.value * (WEIGHTS[kind] ?? 1));
+function mainImpact(result: Result, impacts = impactsOf(result)): Sentence {
+  const main = greatest(impacts, ({ kind, count }) => count.value * (WEIGHTS[kind] ?? 1));
   if (main === undefined || main.kind === "answered") return ["no errors"];
   // "1 of 3,990 messages" needs no singular.
   const isOneOfMany = main.count.value === 1 && main.kind !== "unanswered";
   const of = isOneOfMany && main.of ? msg` of ${countIn(result, main.of)}` : [];
-  return msg`${harmCount(result, main.count)}${of} ${main.what}`;
+  return msg`${impactCount(result, main.count)}${of} ${main.what}`;
 }

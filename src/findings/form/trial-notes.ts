@@ -167,8 +167,8 @@ function limitsOfFix(result: Result, cure: Cure): Note[] {
   const isEnough = [cure.missed, cure.closeGoals, cure.unconfirmedGoals, cure.unsettled].every(
     (doubts) => !doubts?.length,
   );
-  // The change may be to shorten the trouble, or to leave it out.
-  const isOfTrouble = ["faults.*.for", "faults.*.off", "actions.*.for", "actions.*.off"].some(sets);
+  // The change may be to shorten the disturbance, or to leave it out.
+  const isOfDisturbance = ["faults.*.for", "faults.*.off", "actions.*.for", "actions.*.off"].some(sets);
   return present([
     ...SIDE_EFFECTS.flatMap((textOf) => textOf(result, set)).map((text) => note("side-effect", text)),
     ...[...smallerPoolsText(result, set), ...regionsText(result, set)].map((text) => note("includes", text)),
@@ -178,7 +178,7 @@ function limitsOfFix(result: Result, cure: Cure): Note[] {
       note("includes", "this also changes the autoscaler's maximum"),
     fitsOnlyThis &&
       !backfires &&
-      !isOfTrouble &&
+      !isOfDisturbance &&
       note("fitted", "helps less if the fault or spike is longer or stronger"),
     isGenerous && isEnough && cure.goals.length > 0 && note("untuned", "a smaller change may be enough"),
     cost !== undefined && result.costs && note("cost", `costs ${costText(cost, result.costs.unit)} more`),
@@ -195,7 +195,7 @@ const keptRequestText = (set: readonly string[]): string[] =>
     ([, cores]) => `that run keeps the CPU request of ${cores}, on which the autoscaler bases its decisions`,
   );
 
-const UNEXPLAINED: Readonly<Record<FindingOf<"lossesUnexplained">["harm"], string>> = {
+const UNEXPLAINED: Readonly<Record<FindingOf<"lossesUnexplained">["impact"], string>> = {
   slow: COUNTED.slow,
   unanswered: COUNTED.unanswered,
   rest: `other ${COUNTED.unanswered}`,
@@ -215,7 +215,7 @@ export function findingNotes(result: Result, finding: Finding): Note[] {
       );
     }
     case "lossesUnexplained":
-      return [note("unexplained", `no cause was found for the ${UNEXPLAINED[finding.harm]}`)];
+      return [note("unexplained", `no cause was found for the ${UNEXPLAINED[finding.impact]}`)];
     // Columns
     case "harmless":
     case "remedy":

@@ -174,7 +174,7 @@ interface Measure extends Pick<Row, "kind" | "about" | "label"> {
   readonly countOf: (account: Account) => SourcedNumber | undefined;
 }
 
-/** Rows that count no harm. They are shown if the runs differ by this factor. */
+/** Rows that count no impact. They are shown if the runs differ by this factor. */
 const NEUTRAL = { kinds: ["sent", "kept"], apart: 1.05 };
 
 /** Begins a count that is higher than in the run itself. */
@@ -184,20 +184,20 @@ function countRows(result: Result, trials: readonly Trial[]): Row[] {
   const own = { ...ownAccount(result), degraded: sumAt(result, "totals", "*", "answered", "degraded") };
   const accounts = [own, ...trials.map(({ account }) => account)];
   return [...ofRequests(result), ...ofMessages(result)].flatMap(({ countOf, ...row }) => {
-    const isHarm = !NEUTRAL.kinds.includes(row.kind);
+    const isImpact = !NEUTRAL.kinds.includes(row.kind);
     const was = countOf(own)?.value ?? 0;
     const cells = accounts.map((account): Cell => {
       const count = countOf(account);
       if (count === undefined) return { text: "-" };
       const { value } = count;
-      const isMore = isHarm && (was === 0 ? value > 0 : isClearlyMore(value, was, account.k));
+      const isMore = isImpact && (was === 0 ? value > 0 : isClearlyMore(value, was, account.k));
       // A rough count has the mark already.
       const mark = account.k === own.k || isRoughCount(value, account.k) ? "" : ROUGH_MARK;
       const text = msg`${isMore ? MORE_MARK : ""}${mark}${countIn({ scale: account }, count)}`;
       return { text, value, isMore };
     });
     const [least = 0, most = 0] = extent(cells, ({ value }) => value);
-    return most > (isHarm ? 0 : NEUTRAL.apart * least) ? { ...row, cells } : [];
+    return most > (isImpact ? 0 : NEUTRAL.apart * least) ? { ...row, cells } : [];
   });
 }
 

@@ -58,9 +58,9 @@ export function byHand(result: Result): Moment[] {
 }
 
 /** Scaling events: the first start and stop of each service's servers, the first ones after requests were lost, the first servers that had to wait, and an overload that a rule missed. */
-export function scaled(result: Result, [trouble]: readonly Span[]): Moment[] {
+export function scaled(result: Result, [firstOutage]: readonly Span[]): Moment[] {
   const groupOf = ({ atMs, kind, part, servers = 0 }: Event) =>
-    `${kind} ${part} ${Math.sign(servers)} ${trouble !== undefined && atMs >= trouble.fromMs}`;
+    `${kind} ${part} ${Math.sign(servers)} ${firstOutage !== undefined && atMs >= firstOutage.fromMs}`;
   const isTold = ({ kind, servers = 0 }: Event) => kind !== "unstarted" || servers > 0;
   // The autoscaler asks for servers before they have to wait.
   const events = [["scale", "scaleMissed"], ["unstarted"]].flatMap((kinds) =>

@@ -53,7 +53,7 @@ export function faults(result: Result): Moment[] {
         sumAt(result, "incidents", last, "atMs"),
         "fault",
         text,
-        joined(harmOf(result, places)),
+        joined(impactTexts(result, places)),
         parts,
       ),
       incidents: places,
@@ -116,8 +116,8 @@ function fatesOf(result: Result, queue: string): Sentence[] {
   });
 }
 
-/** The total harm of the incidents at these indexes. */
-function harmOf(result: Result, places: readonly number[]): Sentence[] {
+/** The total impact of the incidents at these indexes. */
+function impactTexts(result: Result, places: readonly number[]): Sentence[] {
   const { k } = result.scale;
   // Simultaneous faults of one part count the same requests.
   const counted = groups(places, (place) => result.incidents?.[place]?.part).flatMap(

@@ -31,13 +31,13 @@ export interface Moment {
   readonly isDetail?: boolean;
   /** For a fault: its indexes in `incidents`. */
   readonly incidents?: readonly number[];
-  /** The end of a fault or rush, if it has one. */
+  /** The end of a fault or spike, if it has one. */
   readonly until?: SourcedNumber | undefined;
   /** Saturated or missing parts, and when. */
   readonly full?: { readonly text: Sentence; readonly spans: readonly Span[] };
 }
 
-/** The kinds of moments. Each is a trigger, a part that gave way, a protection, an intervention, the end of the trouble, or trouble without end. */
+/** The kinds of moments. Each is a trigger, a part that gave way, a protection, an intervention, the end of the disturbance, or a disturbance without end. */
 const ROLES = {
   fault: "fault",
   rush: "fault",

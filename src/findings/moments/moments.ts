@@ -27,32 +27,32 @@ import { callsAgain, retries, surges } from "./traffic.ts";
 export const momentsOf = oncePer((result: Result): readonly Moment[] => {
   const windows = windowsOf(result);
   const outages = outagesOf(result);
-  const troubled = outagesOf(result, REPORTED_SHARE_MIN);
+  const reportedOutages = outagesOf(result, REPORTED_SHARE_MIN);
   const faultMoments = faults(result);
   const late = lateQueues(result).map(({ queue }) => queue);
-  const isHarmed =
-    troubled.length + late.length > 0 || result.goals?.some(({ isKept }) => isKept === false) === true;
+  const isAffected =
+    reportedOutages.length + late.length > 0 || result.goals?.some(({ isKept }) => isKept === false) === true;
   const earlier = [
     ...faultMoments,
     ...byHand(result),
-    ...(isHarmed
+    ...(isAffected
       ? [
-          ...scaled(result, troubled),
-          ...surges(result, troubled),
+          ...scaled(result, reportedOutages),
+          ...surges(result, reportedOutages),
           ...refusedConnections(result),
           ...failedChecks(result),
         ]
       : []),
     ...throttled(result),
-    ...(isHarmed ? saturationMoments(result, troubled) : []),
+    ...(isAffected ? saturationMoments(result, reportedOutages) : []),
     ...queueLags(result, late),
-    ...(troubled.length > 0
+    ...(reportedOutages.length > 0
       ? [...retries(result, windows), ...callsAgain(result), ...stalls(result, outages)]
       : []),
     // A breaker may make an outage far longer than its fault.
     ...(faultMoments.length === 0
       ? overloads(result)
-      : troubled.length > 0
+      : reportedOutages.length > 0
         ? overloads(result, ["breaker"])
         : []),
     ...givenUp(result),
@@ -60,7 +60,7 @@ export const momentsOf = oncePer((result: Result): readonly Moment[] => {
     ...answeredWithout(result),
     ...money(result),
   ];
-  return [...earlier, ...ends(result, outages), ...errorStarts(result, troubled, earlier)].sort(
+  return [...earlier, ...ends(result, outages), ...errorStarts(result, reportedOutages, earlier)].sort(
     (a, b) => a.atMs - b.atMs,
   );
 });

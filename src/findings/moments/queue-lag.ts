@@ -44,7 +44,7 @@ const firstLateWindow = (result: Result, load: PartLoad): number =>
 /** A backlog is past its peak below this share of it. */
 const PAST_PEAK = 0.75;
 
-/** Messages may become late only when the backlog of a past rush has been shrinking for a while. */
+/** Messages may become late only when the backlog of a past spike has been shrinking for a while. */
 function isShrinking(
   { series, clock, incidents = [] }: Result,
   { kind, part }: PartLoad,

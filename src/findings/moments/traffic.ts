@@ -49,7 +49,7 @@ export function surges(result: Result, periods: readonly Span[]): Moment[] {
 
 function surgesBefore(result: Result, lostMs: number): Moment[] {
   const all = stepsOf(result).flatMap((step) => {
-    // Clients that wait for their answers send more again when a stall ends, which is no rush.
+    // Clients that wait for their answers send more again when a stall ends, which is no spike.
     const windows = hasClosedClients(result, step) ? [] : windowsOf(result, [step]);
     const w = windows.findIndex(({ offered, atMs }, i) => {
       const before = windows[i - 1]?.offered ?? offered;
@@ -75,13 +75,13 @@ function surgesBefore(result: Result, lostMs: number): Moment[] {
     const isSurge =
       hasBegun && windows.slice(0, w).every(({ offered }) => SURGE_MIN * offered <= now.offered);
     const isNew = before.offered === 0 && !isSurge;
-    const rush = scenarioList(result, "traffic", step, "rounds").find(
+    const spike = scenarioList(result, "traffic", step, "rounds").find(
       ({ at }) => Number(at) >= before.atMs && Number(at) < now.toMs,
     );
-    const name = textMember(rush ?? {}, "name");
+    const name = textMember(spike ?? {}, "name");
     const { offered } = result.series.steps[step];
     const burst = burstIn(offered, now.span, result.scale.k);
-    const start = name === "" ? startOf(result, "stepWindowMs", burst[0]) : constant(Number(rush?.at));
+    const start = name === "" ? startOf(result, "stepWindowMs", burst[0]) : constant(Number(spike?.at));
     const unnamed = isNew
       ? msg`${many} ${hasBegun ? "begin to arrive again" : "begin to arrive"}`
       : msg`${many} rise from ${rateIn(result, step, before.span)} to ${rateIn(result, step, burst)} a second`;

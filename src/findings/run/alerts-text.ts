@@ -10,13 +10,13 @@ import { scrapesText, withOwnNames } from "../ask/alert-words.ts";
 const NAMES_MAX = 12;
 const REASONS_MAX = 3;
 
-/** When alerting rules fired, second by second, in runs with the trouble and without it. */
+/** When alerting rules fired, second by second, in runs with the disturbance and without it. */
 export interface AlertsFinding {
   readonly kind: "alerts";
   readonly answer: AlertsAnswer;
-  /** The fault with which the trouble begins; undefined if it begins without a fault. */
+  /** The fault with which the disturbance begins; undefined if it begins without a fault. */
   readonly fault: { readonly part: string; readonly text: string } | undefined;
-  /** The queue or replica with which the trouble begins, if it falls behind before any fault and any losses. */
+  /** The queue or replica with which the disturbance begins, if it falls behind before any fault and any losses. */
   readonly behind?: string | undefined;
   /** Share of the load on the quiet day; undefined if any load overloads the system. */
   readonly quietLoad: number | undefined;
@@ -35,7 +35,7 @@ export function alertsTexts({ answer, fault, behind, quietLoad, unjudged }: Aler
   const byScrapes = borderline.filter(dependsOnScrapes);
   const rows = alertRows({ ...answer, rules });
   const total = Math.round(answer.lost.reduce((sum, lost) => sum + lost, 0));
-  const trouble =
+  const when =
     beganAtMs === null
       ? "The run has no fault, and hardly any errors"
       : fault === undefined
@@ -48,7 +48,7 @@ export function alertsTexts({ answer, fault, behind, quietLoad, unjudged }: Aler
       : `would fire if the ${fault === undefined ? "overload" : "fault"} lasted ${durationText(afterMs)}`);
   const periods = missed.map(([first, last]) => `${timeOfDay(start, first)} to ${timeOfDay(start, last)}`);
   return [
-    `${countText(rules, fires, byScrapes)} ${trouble}.`,
+    `${countText(rules, fires, byScrapes)} ${when}.`,
     total === 0
       ? "No requests fail or are refused."
       : `The run has ${allDigitsText(total)} ${total === 1 ? "error" : "errors"} (requests that fail or are refused).`,

@@ -33,7 +33,7 @@ export type AnswerFinding =
       readonly kind: "noneMissed";
       readonly isClear: boolean;
     }
-  /** Threads that were still blocked long after a trouble: "tax does not answer for 8 s". */
+  /** Threads that were still blocked long after a disturbance: "tax does not answer for 8 s". */
   | {
       readonly kind: "blocked";
       readonly after: string;
@@ -55,7 +55,7 @@ export type AnswerFinding =
   | { readonly kind: "tipping"; readonly runs: number }
   /** Values that miss no further goal, and lose not many more requests. */
   | { readonly kind: "noWorse"; readonly setting: string; readonly range: string; readonly now: string }
-  /** No change of this kind helps without other harm: "switch". */
+  /** No change of this kind helps without another drawback: "switch". */
   | { readonly kind: "helpless"; readonly tried: string; readonly aim?: string }
   /** The scenario has nothing that the question could vary. */
   | { readonly kind: "lacking"; readonly what: string; readonly example?: string }
@@ -90,7 +90,7 @@ const LISTED = {
   /** Goals that are missed now, and that no lower load meets with all seeds. */
   noLimit: (all) =>
     `No safe load was found: even at the lower loads that were tested, some runs may miss ${goals(all)}.`,
-  /** Harm that no goal limits. */
+  /** An impact that no goal limits. */
   uncovered: (all, at = "") => `However, ${at}, ${all.join(", and ")}. No budget covers that.`,
   /** Switches that get in each other's way. */
   notTogether: (all, best) =>
@@ -107,7 +107,7 @@ const LISTED = {
   warning: (all) => `This result leaves out ${goals(all)}, which ${onlyWarn(all)}.`,
   /** Goals that need a finer scale than the search could afford. */
   unjudged: (all) => `The search simulated too small a share of the requests to judge ${goals(all)}.`,
-  /** Goals that no change meets, unless it does other harm. */
+  /** Goals that no change meets, unless it has another drawback. */
   unmet: (all, tried) =>
     `No ${tried === undefined ? "fix was found for" : `${tried} was found that meets`} ${goals(all)}.`,
   /** Changes that a search has tried. */
@@ -117,7 +117,7 @@ const LISTED = {
     tried === undefined
       ? `These settings change no verdict ${TESTED_RANGE} (one run each): ${names(all)}.`
       : `No verdict changes ${tried} ${names(all, "or")}.`,
-  /** Switches that help or harm with some seeds only. */
+  /** Switches that help or make things worse with some seeds only. */
   unsureSwitch: (all) => `The runs disagree on the effect of the switch ${names(all, "or")}.`,
   /** The time that lost servers need to start. */
   startTime: ([time]) => `However short the fault is, the servers need ${time} to start again.`,
@@ -126,7 +126,7 @@ const LISTED = {
     `The autoscaler may undo the switch ${names(all)}. Raise its minimum number of servers instead.`,
   /** Faults that miss no goal without the others. */
   harmless: (all) => `No switch is needed if the only fault is ${names(all, "or")}.`,
-  /** Values that meet no missed goal. They may still do harm. */
+  /** Values that meet no missed goal. They may still make things worse. */
   noFix: (all) => `These settings fix no missed budget ${TESTED_RANGE}: ${names(all)}.`,
   /** Goals that more or faster retries meet, or more room to wait in. */
   risky: (all, values) =>
@@ -187,7 +187,7 @@ export function growingIn({ goals = [] }: Result, missed: readonly string[]): An
 }
 
 /**
- * A system that answers again has not recovered if a trouble has blocked threads for good.
+ * A system that answers again has not recovered if a disturbance has blocked threads for good.
  *
  * @param downMs a longer duration, after which requests keep failing
  */

@@ -118,7 +118,7 @@ const queueWithMany = (result: Result, countOf: (queue: string) => number): stri
     ([name, { owed }]) => countOf(name) >= Math.max(REPORTED_MIN * result.scale.k, LOSS_SHARES.some * owed),
   )?.[0];
 
-/** A copy of a message does no harm in the simulation by default, but a partner gets a call for it. */
+/** A copy of a message has no impact in the simulation by default, but a partner gets a call for it. */
 function recognisedText(result: Result): Sentence | undefined {
   const calledBy = (queue: string) => String(scenarioValue(result, "queues", queue, "calls"));
   const copiesIn = (queue: string) => sumAt(result, "books", queue, "duplicatesStopped");

@@ -74,7 +74,7 @@ export function compareRerun(result: Result, at: number): Comparison | undefined
   return confirmed(result, comparison, ["reruns", at], { others, isMet }, accounts.unchanged);
 }
 
-/** The counts with another seed for which the rerun at this index saves most of a harm that is about as large as the run's. */
+/** The counts with another seed for which the rerun at this index saves most of an impact that is about as large as the run's. */
 export function gainWithOtherSeed(result: Result, at: number, like: Comparison): Comparison["doubt"] {
   const { others = [], k = result.scale.k } = result.reruns?.[at] ?? {};
   const countAt = (...path: Key[]) =>
@@ -127,10 +127,10 @@ export function compareFix(result: Result, at: number): Comparison | undefined {
 /** Another seed confirms a change if it has at least this share of the effect. */
 const CONFIRMED = 0.5;
 
-/** With less harm than this share of the run's, another seed says little about a change. */
+/** With less impact than this share of the run's, another seed says little about a change. */
 const COMPARABLE = 0.1;
 
-/** Whether a change has about the same effect with another seed: it saves about as many, or as large a share of a smaller harm. */
+/** Whether a change has about the same effect with another seed: it saves about as many, or as large a share of a smaller impact. */
 function isAlike(comparison: Comparison, other: Pick<Change, "before" | "after">): boolean {
   const { before, after, measure } = comparison;
   if (savedBy({ measure, ...other }) / savedBy(comparison) >= CONFIRMED) return true;
@@ -193,7 +193,7 @@ function confirmed(
 }
 
 /**
- * @param isAdvice whether to name harm that may be chance, too: nobody should follow advice without knowing of it
+ * @param isAdvice whether to name a drawback that may be chance, too: nobody should follow advice without knowing of it
  * @param refuses kinds of requests that the change refuses on purpose, so that its gain is that of the others
  */
 function compare(
@@ -341,7 +341,7 @@ function countsAnswers(
 ): boolean {
   const saved = unanswered.before.value - unanswered.after.value;
   const gained = after.value - before.value;
-  // Fewer answers are no harm if the change is less traffic, or a longer hold, with which fewer users get an item and pay.
+  // Fewer answers are no drawback if the change is less traffic, or a longer hold, with which fewer users get an item and pay.
   const isOfTraffic = set.some((one) => /^(traffic\.|items\..+\.hold=)/.test(one));
   return (
     !isOfTraffic &&
@@ -349,7 +349,7 @@ function countsAnswers(
   );
 }
 
-/** Requests that a change saves; below 0 if it does harm. */
+/** Requests that a change saves; below 0 if it makes things worse. */
 export const savedBy = ({
   before,
   after,
@@ -357,24 +357,24 @@ export const savedBy = ({
 }: Pick<Comparison, "before" | "after" | "measure">): number =>
   measure === "answered" ? after.value - before.value : before.value - after.value;
 
-/** The harm that a change can save at most; for answers, the ones that it gains. */
-export const harmIn = ({ before, after, measure }: Comparison): number =>
+/** The impact that a change can save at most; for answers, the ones that it gains. */
+export const impactBefore = ({ before, after, measure }: Comparison): number =>
   measure === "answered" ? Math.abs(after.value - before.value) : before.value;
 
 /** Whether a change has the opposite effect with another seed. */
 export const isRefuted = (comparison: Comparison): boolean =>
   comparison.doubt !== undefined && savedBy({ ...comparison, ...comparison.doubt }) / savedBy(comparison) < 0;
 
-/** Whether a change hardly reduces a comparable harm with another seed. */
+/** Whether a change hardly reduces a comparable impact with another seed. */
 export const isUselessWithOtherSeed = ({ doubt, ...own }: Comparison): boolean =>
   doubt !== undefined &&
   doubt.before.value >= CONFIRMED * own.before.value &&
   savedBy({ ...own, ...doubt }) <= COMPARABLE * savedBy(own);
 
-/** A cause is minor if it did less than this share of the harm. */
+/** A cause is minor if it caused less than this share of the impact. */
 export const MINOR = 1 / 4;
 
-/** Whether a change meets no goal, and leaves most of the harm, and of the unanswered requests of every kind. */
+/** Whether a change meets no goal, and leaves most of the impact, and of the unanswered requests of every kind. */
 export const isMinorImprovement = (comparison: Comparison, goals: readonly string[]): boolean =>
   goals.length === 0 &&
   comparison.measure !== "answered" &&

@@ -33,7 +33,7 @@ export function keptConnectionsText(result: Result, set: readonly string[]): Sen
 }
 
 /**
- * Why more servers do harm, if these overrides raise the limit that an autoscaler's new servers run into, or keep the autoscaler at its minimum.
+ * Why more servers make things worse, if these overrides raise the limit that an autoscaler's new servers run into, or keep the autoscaler at its minimum.
  * Of two such causes, the limit has the sentence.
  */
 export function refusedServersText(result: Result, [change = "", ...others]: readonly string[]): Sentence[] {

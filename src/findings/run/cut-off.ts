@@ -25,7 +25,7 @@ export function cutOffText(result: Result): Sentence | undefined {
     (update && msg`${update} when the run ended`) ??
     lateFault(result) ??
     lastingFault(result) ??
-    laterRush(result) ??
+    laterSpike(result) ??
     fillingQueue(result) ??
     pendingScaleDown(result);
   return what && msg`${what}, so a longer run may miss budgets`;
@@ -36,10 +36,10 @@ function unfinishedUpdateText(result: Result): Sentence | undefined {
   return update && msg`the update of ${{ name: partLabel(result, update.part) }} had not finished`;
 }
 
-/** Within this time, timeouts and retries may not have shown the harm of a fault yet [ms]. */
+/** Within this time, timeouts and retries may not have shown the impact of a fault yet [ms]. */
 const SOON_MS = 30_000;
 
-const isLosing = ({ harm }: Incident): boolean => harm?.kind === "unanswered";
+const isLosing = ({ harm: impact }: Incident): boolean => impact?.kind === "unanswered";
 
 function lateFault(result: Result): Sentence | undefined {
   const { incidents = [], clock } = result;
@@ -79,13 +79,15 @@ function lastingFault(result: Result): Sentence | undefined {
   );
 }
 
-/** A rush after the file's own end. Files of the gala share the rounds of the whole evening. */
-function laterRush(result: Result): Sentence | undefined {
+/** A spike after the file's own end. Files of the gala share the rounds of the whole evening. */
+function laterSpike(result: Result): Sentence | undefined {
   const endMs = Number(scenarioValue(result, "run", "to"));
-  const rush = (hasPackets(result) ? [] : stepsOf(result))
+  const spike = (hasPackets(result) ? [] : stepsOf(result))
     .flatMap((step) => scenarioList(result, "traffic", step, "rounds"))
     .find(({ at }) => Number(at) >= endMs);
-  return rush && msg`the spike “${{ name: textMember(rush, "name") }}” begins only after the end of the run`;
+  return (
+    spike && msg`the spike “${{ name: textMember(spike, "name") }}” begins only after the end of the run`
+  );
 }
 
 /** A queue that fills up gets at least this many times the messages that it handles. */

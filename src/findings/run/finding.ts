@@ -25,7 +25,7 @@ export type Finding = {
       readonly called?: string;
       /** Indexes in `incidents`; empty if the cause is no fault. */
       readonly faults: readonly number[];
-      /** Whether a run with each of several changes put back has shown that this one is enough for the harm. */
+      /** Whether a run with each of several changes put back has shown that this one is enough for the impact. */
       readonly isEachEnough: boolean;
       /** Whether some of several changes may not matter, because they were left out only together. */
       readonly isAmbiguous: boolean;
@@ -33,13 +33,13 @@ export type Finding = {
       readonly isList: boolean;
       /** The run of another cause in the list, if this one is among its changes, and meets fewer goals. */
       readonly whole?: Comparison;
-      /** Its other changes, if the run `main` shows one of them to be a cause of its own, with most of the harm. */
+      /** Its other changes, if the run `main` shows one of them to be a cause of its own, with most of the impact. */
       readonly rest?: { readonly what: Sentence; readonly main: Comparison };
       /** Sizes that its run enlarges, too, as in `tooSmall`. */
       readonly shortage?: { readonly what: Sentence; readonly more: Sentence };
       /** The end of its faults, if the outage went on to the end of the run, long after them. */
       readonly overMs?: SourcedNumber;
-      /** When the outage ends without it, if it otherwise lasts to the end of the run, and much other harm is left. */
+      /** When the outage ends without it, if it otherwise lasts to the end of the run, and much other impact is left. */
       readonly recoveredMs?: SourcedNumber | undefined;
       /** The counts with another seed, if it is the main cause with that seed, and a minor one with the run's. */
       readonly otherSeed?: Comparison["doubt"] | undefined;
@@ -50,7 +50,7 @@ export type Finding = {
       readonly without: Comparison;
     }
   | {
-      /** No change of the run explains the harm, but it is smaller with ten times a size. */
+      /** No change of the run explains the impact, but it is smaller with ten times a size. */
       readonly kind: "tooSmall";
       /** "too few servers of rows", and "ten times the servers of rows" */
       readonly what: Sentence;
@@ -59,14 +59,14 @@ export type Finding = {
       readonly enlarged: Comparison;
     }
   | {
-      /** Faults without which as much harm is done. */
+      /** Faults without which the impact is as large. */
       readonly kind: "harmless";
       readonly what: readonly Sentence[];
       readonly faults: readonly number[];
       readonly without: Comparison;
       /** Whether most requests failed just before the first of these faults, so that a sound system may not survive them. */
       readonly isDuringOutage?: boolean;
-      /** The counts with another seed, if most of its harm is gone without these faults. */
+      /** The counts with another seed, if most of its impact is gone without these faults. */
       readonly otherSeed?: Comparison["doubt"];
     }
   | {
@@ -79,7 +79,7 @@ export type Finding = {
       readonly goals: readonly string[];
     }
   | {
-      /** A change that does harm: more requests are lost, or goals are missed that were met. */
+      /** A change that makes things worse: more requests are lost, or goals are missed that were met. */
       readonly kind: "harmful";
       readonly cure: Cure;
       readonly what: Sentence;
@@ -87,11 +87,11 @@ export type Finding = {
       readonly goals: readonly string[];
       /** Whether it does good, too. */
       readonly isTradeOff: boolean;
-      /** A setting without which it always does harm, or a gain that its counts do not show. */
+      /** A setting without which it always makes things worse, or a gain that its counts do not show. */
       readonly hint?: string;
     }
   /** Causes were found, but not of the many unanswered requests, of most of them, or of the slow answers that miss a goal. */
-  | { readonly kind: "lossesUnexplained"; readonly harm: "unanswered" | "rest" | "slow" | "late" }
+  | { readonly kind: "lossesUnexplained"; readonly impact: "unanswered" | "rest" | "slow" | "late" }
   | {
       /** Parts that failed as a whole, which no setting replaces. */
       readonly kind: "standby";
@@ -101,7 +101,7 @@ export type Finding = {
 
 export type FindingOf<Kind extends Finding["kind"]> = Extract<Finding, { readonly kind: Kind }>;
 
-/** A cause of few losses is not minor if it keeps the system from recovering, or does most of the harm with another seed. */
+/** A cause of few losses is not minor if it keeps the system from recovering, or causes most of the impact with another seed. */
 export const isMinorCause = ({ without, goals, recoveredMs, otherSeed }: FindingOf<"cause">): boolean =>
   isMinorImprovement(without, goals) && recoveredMs === undefined && otherSeed === undefined;
 

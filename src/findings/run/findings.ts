@@ -37,7 +37,7 @@ function rankOf(finding: Finding): number {
   return finding.kind === "tooSmall" ? -3 : Number(finding.kind === "harmless");
 }
 
-/** A cause that decides no goal says little if it did less than this share of the harm of the first one, or if another seed lacks its effect. */
+/** A cause that decides no goal says little if it caused less than this share of the impact of the first one, or if another seed lacks its effect. */
 const SMALL = 0.1;
 
 /** Maximum number of causes in a terminal. */

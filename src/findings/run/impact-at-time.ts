@@ -3,7 +3,7 @@ import { olderFaultPeriods } from "../../result/derived/fault-periods.ts";
 import { LOSS_WINDOW_MS, REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import { oncePer } from "../../result/once-per.ts";
-import type { FaultHarm, FaultPeriod, ObservedCount, Result } from "../../result/result.ts";
+import type { FaultImpact, FaultPeriod, ObservedCount, Result } from "../../result/result.ts";
 import { constant, plus, type SourcedNumber, sumAt } from "../../result/text/message.ts";
 import { type FaultGroup, faultGroupsOf, incidentsOf } from "../first-screen/fault-groups.ts";
 
@@ -104,13 +104,13 @@ export const observedDuring = (result: Result, { places }: FaultGroup): Observat
   observationsOf(result).filter(({ faults }) => faults.some((fault) => fault.places[0] === places[0]));
 
 /** The run's estimate of the requests or messages that a fault affected. Faults of one group count the same ones. */
-export function estimatedImpact(result: Result, fault: FaultGroup, kind?: FaultHarm["kind"]): number {
-  const harms = incidentsOf(result, fault).flatMap(({ harm = [], unanswered = [] }) =>
-    [harm, unanswered].flat(),
+export function estimatedImpact(result: Result, fault: FaultGroup, kind?: FaultImpact["kind"]): number {
+  const impacts = incidentsOf(result, fault).flatMap(({ harm: impact = [], unanswered = [] }) =>
+    [impact, unanswered].flat(),
   );
   return (
-    max(harms, (harm) =>
-      harm.kind === (kind ?? harm.kind) && !isFew(result, harm.kind, harm.count) ? harm.count : 0,
+    max(impacts, (impact) =>
+      impact.kind === (kind ?? impact.kind) && !isFew(result, impact.kind, impact.count) ? impact.count : 0,
     ) ?? 0
   );
 }

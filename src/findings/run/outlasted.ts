@@ -7,7 +7,7 @@ import { maxAt, plus, type SourcedNumber, sumAt } from "../../result/text/messag
 import { endOfFault } from "./impact-at-time.ts";
 import { hasLastingOutage, LEAD_MS, lastingOutageOf, mainOutagesOf } from "./outage.ts";
 
-/** Whether an outage began during a trouble, and still goes on at the end of the run, long after it. */
+/** Whether an outage began during a disturbance, and still goes on at the end of the run, long after it. */
 export function isOutlasted(result: Result, sinceMs: number, overMs: number): boolean {
   const beganMs = lastingOutageOf(result)?.fromMs;
   return (
@@ -32,8 +32,8 @@ export function endOfRound(result: Result, step: string, place: number): Sourced
   return plus(sumAt(result, ...round, "at"), maxAt(result, ...round, "frames", "*", "after"));
 }
 
-/** When the run's last rush ended; undefined unless a change leaves out only rushes. */
-export function endOfRushes(result: Result, set: readonly string[]): SourcedNumber | undefined {
+/** When the run's last spike ended; undefined unless a change leaves out only spikes. */
+export function endOfSpikes(result: Result, set: readonly string[]): SourcedNumber | undefined {
   const parts = set.map((change) => /^traffic\.([^.]+)\.(rounds|background)\.(\d+)\./.exec(change));
   if (parts.includes(null)) return undefined;
   const ends = stepsOf(result).flatMap((step) => {
@@ -54,7 +54,7 @@ export function endOfRushes(result: Result, set: readonly string[]): SourcedNumb
 /** A reader expects requests to fail during a fault of this length [ms]. */
 const LONG_FAULT_MS = 20_000;
 
-/** The end of a single long fault, if the outage began only after it: a backlog or cold caches did the harm. */
+/** The end of a single long fault, if the outage began only after it: a backlog or cold caches caused the impact. */
 export function endBeforeOutage(
   result: Result,
   [place = -1, ...others]: readonly number[],

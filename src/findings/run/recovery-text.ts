@@ -10,7 +10,7 @@ export interface OverloadedPart {
 /** What `ask edge` has found, and how its runs differ from the scenario. */
 export type RecoveryFinding =
   | {
-      /** Durations of a fault or rush, and whether the system recovered from them; null if runs disagree. */
+      /** Durations of a fault or spike, and whether the system recovered from them; null if runs disagree. */
       readonly kind: "recovery";
       /** Text that fits between "if" and a duration: "db stays slow for". */
       readonly lasts: string;
@@ -26,13 +26,13 @@ export type RecoveryFinding =
       readonly set?: readonly string[];
       /** Longest time until the system had recovered. */
       readonly afterMs?: number;
-      /** Messages that were lost in a run with the longest trouble that the system recovered from. */
+      /** Messages that were lost in a run with the longest disturbance that the system recovered from. */
       readonly lostMessages?: number | undefined;
     }
-  /** The system fails at today's load without any trouble, and is well at a share of it. */
+  /** The system fails at today's load without any disturbance, and is well at a share of it. */
   | {
       readonly kind: "overload";
-      readonly trouble: string;
+      readonly disturbance: string;
       readonly rps: number;
       readonly part?: OverloadedPart | undefined;
       /** The part's utilisation without retries, if only these overload it. */
@@ -40,12 +40,12 @@ export type RecoveryFinding =
       readonly wellAt: number | null;
     }
   /** The scenario's own run still fails at its end, and also if its last traffic goes on for this long [ms]. */
-  | { readonly kind: "staysDown"; readonly forMs: number; readonly hasTrouble: boolean }
+  | { readonly kind: "staysDown"; readonly forMs: number; readonly hasDisturbance: boolean }
   /** The traffic of runs for recovery, which differs from the scenario's [1/s]. */
   | { readonly kind: "heldTraffic"; readonly rps: number; readonly between: readonly [number, number] }
   /** The scenario has several faults, and each run has only one of them. */
   | { readonly kind: "oneAtATime" }
-  /** The duration of the trouble in the scenario [ms]. */
+  /** The duration of the disturbance in the scenario [ms]. */
   | {
       readonly kind: "ownLength";
       readonly lasts: string;
@@ -70,11 +70,11 @@ export function recoveryText(finding: RecoveryFinding): string {
       const part = `${finding.part?.isQueue ? "the queue " : ""}${finding.part?.name ?? "the system"}`;
       const load = `sustained load of ${countText(finding.rps, 2)} requests a second`;
       return usualShare === undefined
-        ? `A ${load} would overload ${part}, even without ${finding.trouble}.${well}`
-        : `At a ${load}, retries could overload ${part} at any time, even without ${finding.trouble}. Without retries, ${part} is ${percentText(usualShare, 2)} busy.${well}`;
+        ? `A ${load} would overload ${part}, even without ${finding.disturbance}.${well}`
+        : `At a ${load}, retries could overload ${part} at any time, even without ${finding.disturbance}. Without retries, ${part} is ${percentText(usualShare, 2)} busy.${well}`;
     }
     case "staysDown":
-      return `${finding.hasTrouble ? "The system does not recover in the scenario’s own run" : "Requests fail even without a fault"}. In a run that is ${durationText(finding.forMs)} longer, requests still fail at the end. The questions \`why\` and \`cure\` find the cause and a fix.`;
+      return `${finding.hasDisturbance ? "The system does not recover in the scenario’s own run" : "Requests fail even without a fault"}. In a run that is ${durationText(finding.forMs)} longer, requests still fail at the end. The questions \`why\` and \`cure\` find the cause and a fix.`;
     case "heldTraffic":
       return `Recovery was tested at a steady ${countText(finding.rps, 2)} requests a second. The scenario itself has between ${finding.between.map((rps) => countText(rps, 2)).join(" and ")} requests a second.`;
     case "ownLength":

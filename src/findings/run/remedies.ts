@@ -36,7 +36,7 @@ export function remedies(result: Result): Finding[] {
   });
 }
 
-/** A change that operators should not make. Undefined if it does no harm in the run with the first seed. */
+/** A change that operators should not make. Undefined if it has no drawback in the run with the first seed. */
 export function harmful(result: Result, cure: Cure, hint?: string): FindingOf<"harmful"> | undefined {
   const changed = compareFix({ ...result, cures: [cure] }, 0);
   const { what = "", goals } = cure;

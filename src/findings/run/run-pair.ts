@@ -16,7 +16,7 @@ const HIDDEN = 0.1;
 export interface Change {
   readonly before: SourcedNumber;
   readonly after: SourcedNumber;
-  /** Whether the change helped, did harm, or neither beyond chance. */
+  /** Whether the change helped, made things worse, or neither beyond chance. */
   readonly effect: "better" | "worse" | "none";
 }
 
@@ -76,7 +76,7 @@ interface Told {
   readonly isOfOneKind: boolean;
   /** Whether it counts something else than requests with or without an answer. */
   readonly isOfOtherCount: boolean;
-  /** Nobody should follow advice without knowing of its harm, even if that may be chance. */
+  /** Nobody should follow advice without knowing of its drawback, even if that may be chance. */
   readonly isAdvice: boolean;
 }
 

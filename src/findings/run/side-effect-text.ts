@@ -52,7 +52,7 @@ const timedCalls = (all: readonly string[]) =>
     return { from, to, ms };
   });
 
-/** Beside a change of another part, a timeout would seem to have nothing to do with the harm. */
+/** Beside a change of another part, a timeout would seem to have nothing to do with the impact. */
 export function whyTimeoutText(result: Result, all: readonly string[]): Sentence[] {
   const call = timedCalls(all).find(({ from, to }) => neverReturn(result, from, to));
   return call === undefined || all.every((change) => change.includes(`.calls.${call.to}.`))

@@ -7,7 +7,7 @@ export type SwitchFinding =
   | {
       readonly kind: "messages";
       readonly what: string;
-      readonly harm: "missing" | "twice";
+      readonly impact: "missing" | "twice";
       readonly before: number;
       readonly after: number;
       readonly set: readonly string[];
@@ -26,8 +26,12 @@ export type SwitchFinding =
 export const switchTexts = (finding: SwitchFinding): string[] =>
   finding.kind === "messages" ? [`Avoid ${finding.what}. ${messagesText(finding)}`] : inTimeText(finding);
 
-export const messagesText = ({ harm, before, after }: Extract<SwitchFinding, { kind: "messages" }>): string =>
-  `With it, ${roundedCountText(after)} messages would have been ${harm === "missing" ? "missing at the end" : "handled twice"} instead of ${roundedCountText(before)}.`;
+export const messagesText = ({
+  impact,
+  before,
+  after,
+}: Extract<SwitchFinding, { kind: "messages" }>): string =>
+  `With it, ${roundedCountText(after)} messages would have been ${impact === "missing" ? "missing at the end" : "handled twice"} instead of ${roundedCountText(before)}.`;
 
 function inTimeText({
   goals: met,

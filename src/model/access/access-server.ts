@@ -85,7 +85,7 @@ export class AccessServer {
   /** Total requests served, and rejected, and total wait of served requests [ms]. */
   served = 0;
   rejected = 0;
-  /** Admitted requests whose handsets gave up before their turn. */
+  /** Admitted requests whose clients gave up before their turn. */
   expired = 0;
   /** Whether all real servers behind this simulated one are lost. */
   isGone = false;

@@ -28,8 +28,8 @@ import { Showings } from "../red-packets/showings.ts";
 import type { CallChainParams } from "../requests/call-trips.ts";
 import { IdleConnections } from "../requests/idle-connections.ts";
 import { Population } from "../traffic/population.ts";
+import { longestTimeoutsMs } from "./clients.ts";
 import { eveningSteps } from "./evenings.ts";
-import { longestTimeoutsMs } from "./handsets.ts";
 
 export function makeEntries(params: WorldParams, region: RegionIndex): CarrierEntry[] {
   const { carriers, network, regions } = params.scenario;

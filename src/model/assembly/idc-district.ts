@@ -213,7 +213,7 @@ export class IdcDistrict {
 const FOLLOWS_MS = 20_000;
 /** A set whose share of new orders halves within this time has been masked, or is returning [ms]. */
 const TURNS_MS = 5_000;
-/** How long a set must be free of trouble before it shares load estimates with the other sets again [ms]. */
+/** How long a set must be free of errors before it shares load estimates with the other sets again [ms]. */
 const APART_MS = 10_000;
 
 /** The sets of a campus that behave alike, and the share of the total work that each has at scale 1/k. */
@@ -221,13 +221,13 @@ class AlikeSets {
   private readonly logic: SharedLoad;
   private readonly commits: SharedLoad;
   /**
-   * By set: orders created in total, recently and since the last update; calls in trouble; until when it is handled
+   * By set: orders created in total, recently and since the last update; failed calls; until when it is handled
    * separately [ms].
    */
   private readonly created: Float64Array;
   private readonly recent: Float64Array;
   private readonly newest: Float64Array;
-  private readonly troubles: Float64Array;
+  private readonly failedCalls: Float64Array;
   private readonly apartUntilMs: Float64Array;
   private readonly logicWeights: Float64Array;
   private readonly commitWeights: Float64Array;
@@ -239,7 +239,7 @@ class AlikeSets {
     this.created = new Float64Array(sets);
     this.recent = new Float64Array(sets);
     this.newest = new Float64Array(sets);
-    this.troubles = new Float64Array(sets);
+    this.failedCalls = new Float64Array(sets);
     this.apartUntilMs = new Float64Array(sets);
     this.logicWeights = new Float64Array(sets);
     this.commitWeights = new Float64Array(sets);
@@ -252,7 +252,7 @@ class AlikeSets {
 
   /** Updates the shares from the sets' figures since the last call. */
   check(cells: readonly SetCell[], nowMs: number): void {
-    const { created, recent, newest, troubles, apartUntilMs } = this;
+    const { created, recent, newest, failedCalls, apartUntilMs } = this;
     const recentFades = Math.exp((this.checkedMs - nowMs) / FOLLOWS_MS);
     const newestFades = Math.exp((this.checkedMs - nowMs) / TURNS_MS);
     this.checkedMs = nowMs;
@@ -268,10 +268,10 @@ class AlikeSets {
     const halved = newestSum / recentSum / 2;
     for (let set = 0; set < cells.length; set++) {
       const cell = cells[set];
-      const inTrouble = cell.unavailable + cell.expired;
+      const failed = cell.unavailable + cell.expired;
       const turns = newest[set] < halved * recent[set];
-      if (inTrouble > troubles[set] || cell.isImpaired || turns) apartUntilMs[set] = nowMs + APART_MS;
-      troubles[set] = inTrouble;
+      if (failed > failedCalls[set] || cell.isImpaired || turns) apartUntilMs[set] = nowMs + APART_MS;
+      failedCalls[set] = failed;
       const { overload, writes } = cell.parts;
       const weight = nowMs < apartUntilMs[set] ? 0 : recent[set];
       // Requests that a set rejects at once cause no work.

@@ -16,9 +16,9 @@ import { Arrivals } from "../traffic/arrivals.ts";
 import { Crowd } from "../traffic/crowd.ts";
 import type { Curve } from "../traffic/curve.ts";
 import { TransitArrivals } from "../traffic/transit-arrivals.ts";
+import { makeOpenLater, makeShakeAgain, shakeGaps } from "./clients.ts";
 import { type EdgeForUsers, trafficShare, userShare } from "./edge-for-users.ts";
 import { cumulative, makePopulation, shareMix, usersAtScale } from "./edge-parts.ts";
-import { makeOpenLater, makeShakeAgain, shakeGaps } from "./handsets.ts";
 import { makeBank } from "./partners.ts";
 import { curveIn } from "./traffic-curve.ts";
 

@@ -96,10 +96,10 @@ const calledBy = (scenario: Scenario, queue: string, { calls = "", serviceTime }
 /** The bank that credits wallets; undefined if only its response time is modelled. */
 function creditor(scenario: Scenario, serviceTime: PartnerSpec["serviceTime"]): PartnerSpec | undefined {
   const { credits, timeout } = scenario.bank;
-  const isTroubled = activeFaults(scenario).some(
+  const isFaulty = activeFaults(scenario).some(
     (fault) => hasTrait(fault, "degrades partner") && isBuiltInBank(fault.partner, scenario),
   );
-  return credits === undefined && !isTroubled
+  return credits === undefined && !isFaulty
     ? undefined
     : { serviceTime, limit: credits, timeout, whenFull: "wait", made: 1 };
 }

@@ -1,7 +1,7 @@
 import type { Scenario, TrafficCurve } from "../../scenario/scenario.ts";
 import type { Steps } from "../network/step-function.ts";
 import { Curve, type RateFactor } from "../traffic/curve.ts";
-import { shakeGaps } from "./handsets.ts";
+import { shakeGaps } from "./clients.ts";
 
 /**
  * The traffic of one kind of request, as a curve of first attempts.
@@ -18,7 +18,7 @@ export function trafficCurve(
 ): Curve {
   const { population, traffic } = scenario;
   const { load = 1 } = traffic;
-  // Users shake less often when operators make handsets pause for longer.
+  // Users shake less often when operators make clients pause for longer.
   const paces = shakeGaps(scenario).map(({ atMs, gapMs }) => ({ atMs, factor: population.shakeGap / gapMs }));
   const { background, rounds, measured = [] } = curve;
   const params = {

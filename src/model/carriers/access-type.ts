@@ -3,7 +3,7 @@ import type { RandomStream } from "../../kernel/random.ts";
 import { GilbertElliott, type GilbertElliottParams } from "../network/gilbert-elliott.ts";
 import { burstRetransmissionMs, retransmissionMs } from "../network/retransmission.ts";
 
-/** How handsets connect, in the order of typed arrays. An air path encodes the index. */
+/** How clients connect, in the order of typed arrays. An air path encodes the index. */
 export const ACCESS_TYPES = ["wifi", "4g", "3g", "2g"] as const;
 export const WIFI = 0;
 /** Access type of clients in the data centre, which need no carrier. */
@@ -18,7 +18,7 @@ export interface AccessTypeParams {
   bursts?: GilbertElliottParams | undefined;
   /** First retransmission timeout [ms]; it doubles each time. */
   retransmit: number;
-  /** How long handsets wait for an answer before they stop resending [ms]; default: forever. */
+  /** How long clients wait for an answer before they stop resending [ms]; default: forever. */
   giveUpMs?: number;
   /** When the radio sleeps; default: never. */
   sleep?: RadioSleep;
@@ -49,7 +49,7 @@ export class AccessType {
   readonly retransmit: number;
   readonly giveUpMs: number;
   readonly sleep: RadioSleep | undefined;
-  /** The channel of the last lost message. Each handset has its own, but all are alike, so one object is reused. */
+  /** The channel of the last lost message. Each client has its own, but all are alike, so one object is reused. */
   private readonly channel: GilbertElliott | undefined;
   private readonly rtt: Distribution;
   private readonly table = new Float32Array(BINS);
@@ -77,7 +77,7 @@ export class AccessType {
   }
 
   /**
-   * The delay of a lost message by its retransmissions [ms]. A handset's messages are far apart, so each finds the
+   * The delay of a lost message by its retransmissions [ms]. A client's messages are far apart, so each finds the
    * channel in its long-run state. Only its own retransmissions fall into the same burst.
    *
    * @param draw a uniform draw below `loss`

@@ -64,7 +64,7 @@ export const movingRatio = (amount: () => number, calls: () => number, checks: n
   meanPerCall(counterIncrease(amount), counterIncrease(calls), checks);
 
 /** The mean wait in a set, for logic servers, commits, reads and workers [ms], and the share of its requests that were refused or failed. */
-export const troubleMeters = (cell: SetCell, checks: number): Load[] => [
+export const waitAndErrorMeters = (cell: SetCell, checks: number): Load[] => [
   movingRatio(
     () => cell.waitedMs + (cell.parts.reads.limit?.waitedMs ?? 0),
     () => cell.parts.logic.arrived,
@@ -101,7 +101,7 @@ export class LadderCheck {
     // Figures that no rung uses are not computed.
     this.others = rungs.every(({ also }) => also.length === 0)
       ? []
-      : [...troubleMeters(cell, checks), () => k * cell.wallet.queue.depth];
+      : [...waitAndErrorMeters(cell, checks), () => k * cell.wallet.queue.depth];
   }
 
   /** Updates the figures for the last everyMs. */

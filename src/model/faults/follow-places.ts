@@ -5,7 +5,7 @@ import type { RegionEdge } from "../assembly/region-edge.ts";
 import { NOWHERE } from "../network/paths.ts";
 import { turnsOf } from "../network/step-function.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
-import { breakLines } from "../places/line-troubles.ts";
+import { breakLines } from "../places/line-faults.ts";
 import { reachOfReplicas } from "../places/replica-places.ts";
 import type { Book } from "../queues/book.ts";
 import { CRASHED, HUNG } from "../queues/broker-cluster.ts";
@@ -13,9 +13,9 @@ import type { SetCell } from "../sets/set-cell.ts";
 import type { ReplicaFaults } from "./replica-faults.ts";
 
 /** Lets the lines and carriers of a region follow their faults, and its access servers and services the losses of places. */
-export function followPlacesAtEdge(edge: RegionEdge, { scenario, paths, lineTroubles }: WorldParams): void {
+export function followPlacesAtEdge(edge: RegionEdge, { scenario, paths, lineFaults }: WorldParams): void {
   const { sim, schedule, access, journey, users } = edge;
-  breakLines(lineTroubles, edge, (change) => edge.disturb(change));
+  breakLines(lineFaults, edge, (change) => edge.disturb(change));
   for (const entry of edge.entries)
     for (const atMs of entry.turnsMs) schedule.callAt(atMs, () => edge.disturb(() => entry.update(atMs)));
   for (const campus of scenario.regions[edge.region].campuses) {

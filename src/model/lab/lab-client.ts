@@ -40,7 +40,7 @@ class ClientTable extends Table {
 }
 
 /**
- * Clients with the same deadlines and retries as handsets. After a client gives up, the stations still serve the attempt,
+ * Clients with the same deadlines and retries as users' devices. After a client gives up, the stations still serve the attempt,
  * unless the plan says that clients withdraw.
  */
 export class LabClient extends ClientTable {

@@ -5,7 +5,7 @@ import type { StepNumber } from "../base/numbers.ts";
  * edges is the total.
  *
  * A *hop* is one message from one place to another: from the access layer to an IDC or back, out of an IDC, or over
- * one line. Messages of handsets are not hops. Messages that a line loses count, too.
+ * one line. Messages of clients are not hops. Messages that a line loses count, too.
  */
 export class ChainCounts {
   /**

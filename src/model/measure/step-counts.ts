@@ -111,20 +111,20 @@ export interface CountedSteps {
  * step: the refusing part, the reason of failure, and the content of answers. Simulated counts, not multiplied by the
  * scale.
  *
- * A request is offered in the window in which its first attempt leaves the handset. It ends in the window in which the
- * handset gets the answer or gives up. Its end is also counted in the window in which it began (`BEGUN`), because most
+ * A request is offered in the window in which its first attempt leaves the client. It ends in the window in which the
+ * client gets the answer or gives up. Its end is also counted in the window in which it began (`BEGUN`), because most
  * requests of a burst fail after the burst.
  */
 export class RequestCounts {
   readonly windows: WindowedCounts;
-  /** By step: requests answered after a retry, in the window in which their first attempt left the handset. */
+  /** By step: requests answered after a retry, in the window in which their first attempt left the client. */
   readonly triedAgain: WindowedCounts;
   /** By step: failed requests that the carrier's network lost, in the window in which they began. */
   readonly lostByCarrier: WindowedCounts;
   /**
    * Index of the packets that shakes have won, which are counted like another step. COLUMN_OFFERED is every packet due. COLUMN_FULL
    * is every packet whose winner got the message. Both count in the window in which the shake's first attempt left the
-   * handset.
+   * client.
    */
   readonly wins: number;
   /** By step: number of new requests of users whose earlier request was unsuccessful. */

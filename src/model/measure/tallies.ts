@@ -153,7 +153,7 @@ export class ShakeTally {
     this.counts = counts;
   }
 
-  /** Adds a shake that leaves its handset. */
+  /** Adds a shake that leaves its client. */
   began(sentMs: number): void {
     if (this.sent === SHAKES_BATCH) this.settle();
     this.sentMs[this.sent++] = sentMs;

@@ -72,7 +72,7 @@ export function retransmissionMs(firstTimeoutMs: number, loss: Loss, draw: numbe
  * another message on the channel. Gilbert's channel loses all messages in its bad state and no others. So a retransmission is lost with
  * probability 1 - r, where r is the probability to turn good. The mean over all messages is p / (p + r) / (2r - 1) first timeouts.
  *
- * @param channel the handset's channel, which keeps its state after the message
+ * @param channel the client's channel, which keeps its state after the message
  */
 export function burstRetransmissionMs(
   firstTimeoutMs: number,

@@ -11,7 +11,7 @@ import type { Topology } from "../databases/topology.ts";
 import type { Paths } from "../network/paths.ts";
 import type { Steps } from "../network/step-function.ts";
 import { Priorities } from "../overload/priorities.ts";
-import type { LineTrouble } from "../places/line-troubles.ts";
+import type { LineFault } from "../places/line-faults.ts";
 import type { QueuePlaces } from "../places/queue-places.ts";
 import type { Legs } from "../replicas/replica-group.ts";
 import type { ItemPlan } from "../requests/custom/item-plan.ts";
@@ -24,7 +24,7 @@ export interface WorldParams {
   scenario: Scenario;
   plan: SitePlan;
   paths: Paths;
-  lineTroubles: readonly LineTrouble[];
+  lineFaults: readonly LineFault[];
   databases: readonly Topology[];
   /** By the location of a campus: where its sets are served. */
   setPlaces: readonly Steps[];

@@ -5,19 +5,19 @@ import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { Paths } from "../network/paths.ts";
 import { during, Steps, turnsOf } from "../network/step-function.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
-import { lineTroublesOf } from "./line-troubles.ts";
+import { lineFaultsOf } from "./line-faults.ts";
 import type { NetworkParams } from "./route-ends.ts";
 import { RoutePaths } from "./route-paths.ts";
 
 /** Turns the faults of campuses, regions and lines into the table of paths. It knows no part that uses them. */
 export function makePaths(
-  params: Omit<NetworkParams, "lineTroubles">,
-): Pick<WorldParams, "paths" | "lineTroubles"> {
+  params: Omit<NetworkParams, "lineFaults">,
+): Pick<WorldParams, "paths" | "lineFaults"> {
   const { scenario, endMs } = params;
   const faults = activeFaults(scenario);
   const gone = takenBy(faults, scenario);
-  const lineTroubles = lineTroublesOf(scenario, gone, endMs);
-  const routes = new RoutePaths({ ...params, lineTroubles });
+  const lineFaults = lineFaultsOf(scenario, gone, endMs);
+  const routes = new RoutePaths({ ...params, lineFaults });
   const cuts = faults.flatMap((fault) => {
     const severs = seversOf(fault, scenario);
     return severs === undefined ? [] : [{ ...periodOfFault(fault), severs }];
@@ -34,7 +34,7 @@ export function makePaths(
     route: (from, to) => routes.between(from, to),
     campusDelayMs: scenario.network.campusDelay,
   });
-  return { paths, lineTroubles };
+  return { paths, lineFaults };
 }
 
 /** By location: 1 while one of these faults takes it away. A region's routers stand in its campuses, so its edge goes with the last one. */

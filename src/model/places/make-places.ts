@@ -10,13 +10,13 @@ import { placesOfSets } from "./set-places.ts";
 
 type Places = Pick<
   WorldParams,
-  "paths" | "lineTroubles" | "databases" | "setPlaces" | "queuePlaces" | "regionsApartMs"
+  "paths" | "lineFaults" | "databases" | "setPlaces" | "queuePlaces" | "regionsApartMs"
 >;
 
 /** The paths of a world, and the places of the parts that can move. */
 export function makePlaces(params: Pick<WorldParams, "scenario" | "seed"> & Rehearsed): Places {
   const { scenario } = params;
-  const { paths, lineTroubles } = makePaths(params);
+  const { paths, lineFaults } = makePaths(params);
   const { regionOf, campusDelayMs } = paths;
   const setPlaces = placesOfSets(scenario, paths);
   const [firstCampus = ""] = campusesOfSets(scenario);
@@ -31,7 +31,7 @@ export function makePlaces(params: Pick<WorldParams, "scenario" | "seed"> & Rehe
   const lineMs = min(scenario.lines, ({ delay }) => delay) ?? campusDelayMs;
   return {
     paths,
-    lineTroubles,
+    lineFaults,
     setPlaces,
     databases: Object.entries(scenario.databases ?? {}).map(
       ([name, spec]) => new Topology(name, spec, scenario, paths, params),

@@ -7,7 +7,7 @@ import { LinePost } from "../lines/line-post.ts";
 import type { WayTo } from "../lines/region-lines.ts";
 import { ChainCounts } from "../measure/chain-counts.ts";
 import { TimelineLog } from "../measure/timeline.ts";
-import { breakLines } from "./line-troubles.ts";
+import { breakLines } from "./line-faults.ts";
 import type { NetworkParams } from "./route-ends.ts";
 import { makeRouteEnds, preferLine, probePaths } from "./route-ends.ts";
 
@@ -18,7 +18,7 @@ import { makeRouteEnds, preferLine, probePaths } from "./route-ends.ts";
  * @returns by region: its ends of the routes, as they are after the run
  */
 export function rehearseRoutes(params: NetworkParams): (WayTo | undefined)[][] {
-  const { scenario, seed, endMs, lineTroubles } = params;
+  const { scenario, seed, endMs, lineFaults } = params;
   const { regions, network, lines } = scenario;
   const federation = new Federation({
     districts: regions.length,
@@ -53,7 +53,7 @@ export function rehearseRoutes(params: NetworkParams): (WayTo | undefined)[][] {
     });
     edgeHandler.push(federation.onMessage(region, (slot) => post.probeArrived(slot), "probe"));
     probePaths(params, region, sim, ways, post);
-    breakLines(lineTroubles, { name, sim, ways });
+    breakLines(lineFaults, { name, sim, ways });
     followActions(scenario, new FaultSchedule(sim), undefined, (now, last) => {
       if (last.set === "routes.lines") preferLine(ways, last.to, now?.to as string | undefined);
     });
@@ -64,8 +64,8 @@ export function rehearseRoutes(params: NetworkParams): (WayTo | undefined)[][] {
 }
 
 /** A route keeps its first line unless hellos are lost there, probes judge the line, or operators choose another one. */
-const maySwitch = ({ scenario: { lines, routes, actions }, lineTroubles }: NetworkParams): boolean =>
-  lineTroubles.length > 0 ||
+const maySwitch = ({ scenario: { lines, routes, actions }, lineFaults }: NetworkParams): boolean =>
+  lineFaults.length > 0 ||
   lines.some(({ loss }) => loss > 0) ||
   routes.some(({ quality }) => quality.kind !== "none") ||
   actions.some(({ set }) => set === "routes.lines");

@@ -15,7 +15,7 @@ import { boundsOf, during, Steps } from "../network/step-function.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 
 /** What the network of a world is built from. */
-export type NetworkParams = Pick<WorldParams, "scenario" | "seed" | "k" | "endMs" | "lineTroubles">;
+export type NetworkParams = Pick<WorldParams, "scenario" | "seed" | "k" | "endMs" | "lineFaults">;
 
 /** The ends of a region's routes to other regions, by region. */
 export function makeRouteEnds(
@@ -60,8 +60,8 @@ export function makeRouteEnds(
 }
 
 function makeLine(params: NetworkParams, line: LineSpec, from: string): Line {
-  const troubles = params.lineTroubles.filter((trouble) => trouble.line === line.id && trouble.from === from);
-  const impaired = troubles.flatMap(({ impairment, ...period }) =>
+  const faults = params.lineFaults.filter((fault) => fault.line === line.id && fault.from === from);
+  const impaired = faults.flatMap(({ impairment, ...period }) =>
     impairment ? { ...period, impairment } : [],
   );
   return new Line({
@@ -69,7 +69,7 @@ function makeLine(params: NetworkParams, line: LineSpec, from: string): Line {
     name: `${line.id} from ${from}`,
     scaleK: params.k,
     capacity: new Steps(boundsOf(impaired), (atMs) => impairmentsAt(impaired, atMs).capacityShare),
-    plannedCuts: during(troubles.filter(({ impairment }) => impairment === undefined)),
+    plannedCuts: during(faults.filter(({ impairment }) => impairment === undefined)),
   });
 }
 

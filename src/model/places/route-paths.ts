@@ -47,13 +47,13 @@ export class RoutePaths {
 
   /** A stream sends again what a line loses. That adds the mean time of these tries to its delay. */
   private overLine(id: string, from: number): Path {
-    const { scenario, lineTroubles } = this.params;
+    const { scenario, lineFaults } = this.params;
     const line = scenario.lines.find((line) => line.id === id) as Scenario["lines"][number];
-    const troubles = lineTroubles.filter((trouble) => trouble.line === id);
-    const cuts = during(troubles.filter(({ impairment }) => (impairment?.extraLoss ?? 1) === 1));
-    const impaired = troubles.flatMap(({ impairment, ...trouble }) =>
-      impairment !== undefined && trouble.from === scenario.regions[from].id
-        ? [{ impairment, when: during([trouble]) }]
+    const faults = lineFaults.filter((fault) => fault.line === id);
+    const cuts = during(faults.filter(({ impairment }) => (impairment?.extraLoss ?? 1) === 1));
+    const impaired = faults.flatMap(({ impairment, ...fault }) =>
+      impairment !== undefined && fault.from === scenario.regions[from].id
+        ? [{ impairment, when: during([fault]) }]
         : [],
     );
     return new Path(turnsOf([cuts, ...impaired.map(({ when }) => when)]), (atMs) => {

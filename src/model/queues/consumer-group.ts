@@ -2,7 +2,7 @@ import { sort } from "d3-array";
 import { NOBODY, WaitingLines } from "../../kernel/waiting-lines.ts";
 import { NO_LIMIT } from "../../scenario/units/unit.ts";
 import { NEVER } from "../base/never.ts";
-import type { ConsumerTrouble } from "./consumers.ts";
+import type { ConsumerImpairment } from "./consumers.ts";
 import type { MessageQueueOptions } from "./queue-options.ts";
 
 /** One consumer. It works on one message at a time. */
@@ -36,12 +36,12 @@ export class Consumer {
   }
 }
 
-function effectOf({ frozen, slower }: ConsumerTrouble): "freezes" | "kills" | "slows" {
+function effectOf({ frozen, slower }: ConsumerImpairment): "freezes" | "kills" | "slows" {
   if (frozen === true) return "freezes";
   return slower === undefined ? "kills" : "slows";
 }
 
-const endsBy = ({ at = 0, for: lengthMs = NEVER }: ConsumerTrouble, nowMs: number): boolean =>
+const endsBy = ({ at = 0, for: lengthMs = NEVER }: ConsumerImpairment, nowMs: number): boolean =>
   at + lengthMs <= nowMs;
 
 /** The only line of `turns`. */
@@ -63,7 +63,7 @@ export class ConsumerGroup {
   /** Members that have room for messages, in the order in which they get them. */
   private readonly turns = new WaitingLines(1);
   /** The consumers that each fault hits; undefined if it hits all, including later ones. */
-  private readonly troubles = new Map<ConsumerTrouble, ReadonlySet<Consumer> | undefined>();
+  private readonly impairments = new Map<ConsumerImpairment, ReadonlySet<Consumer> | undefined>();
 
   constructor({ readBy, k, partitions, consumersMax = NO_LIMIT }: MessageQueueOptions) {
     this.hasOwners = readBy === "owner";
@@ -130,50 +130,54 @@ export class ConsumerGroup {
    * Begins a fault. It hits consumers that no lasting fault has hit, and members before consumers that stand by. A fault that ends now
    * passes its consumers on, preferably to a fault of its own kind.
    */
-  impair(trouble: ConsumerTrouble, nowMs: number): void {
+  impair(impairment: ConsumerImpairment, nowMs: number): void {
     const { all } = this;
-    const count = trouble.consumers === undefined ? undefined : this.simulated(trouble.consumers);
+    const count = impairment.consumers === undefined ? undefined : this.simulated(impairment.consumers);
     while (count !== undefined && all.length < Math.min(this.size, count)) this.add();
     const candidates = sort(
       all.slice(0, this.size),
-      (consumer) => this.troublesOf(consumer).some((other) => !endsBy(other, nowMs)),
+      (consumer) => this.impairmentsOf(consumer).some((other) => !endsBy(other, nowMs)),
       (consumer) =>
-        !this.troublesOf(consumer).some(
-          (other) => effectOf(other) === effectOf(trouble) && endsBy(other, nowMs),
+        !this.impairmentsOf(consumer).some(
+          (other) => effectOf(other) === effectOf(impairment) && endsBy(other, nowMs),
         ),
-      (consumer) => !this.troublesOf(consumer).some((other) => endsBy(other, nowMs)),
+      (consumer) => !this.impairmentsOf(consumer).some((other) => endsBy(other, nowMs)),
       ({ isMember }) => !isMember,
     );
-    this.troubles.set(trouble, count === undefined ? undefined : new Set(candidates.slice(0, count)));
+    this.impairments.set(impairment, count === undefined ? undefined : new Set(candidates.slice(0, count)));
     this.examineAll();
   }
 
-  mend(trouble: ConsumerTrouble): void {
-    this.troubles.delete(trouble);
+  mend(impairment: ConsumerImpairment): void {
+    this.impairments.delete(impairment);
     this.examineAll();
   }
 
   private examineAll(): void {
-    this.isAllFrozen = [...this.troubles].some(([{ frozen }, hit]) => frozen === true && hit === undefined);
+    this.isAllFrozen = [...this.impairments].some(
+      ([{ frozen }, hit]) => frozen === true && hit === undefined,
+    );
     for (const consumer of this.all) this.examine(consumer);
   }
 
-  private troublesOf(consumer: Consumer): ConsumerTrouble[] {
-    return [...this.troubles].flatMap(([trouble, hit]) => (hit?.has(consumer) === false ? [] : trouble));
+  private impairmentsOf(consumer: Consumer): ConsumerImpairment[] {
+    return [...this.impairments].flatMap(([impairment, hit]) =>
+      hit?.has(consumer) === false ? [] : impairment,
+    );
   }
 
   private examine(consumer: Consumer): void {
-    const own = this.troublesOf(consumer);
+    const own = this.impairmentsOf(consumer);
     consumer.faults = own.length;
-    consumer.freezes = own.filter((trouble) => effectOf(trouble) === "freezes").length;
-    consumer.kills = own.filter((trouble) => effectOf(trouble) === "kills").length;
+    consumer.freezes = own.filter((impairment) => effectOf(impairment) === "freezes").length;
+    consumer.kills = own.filter((impairment) => effectOf(impairment) === "kills").length;
     consumer.slower = own.reduce((product, { slower = 1 }) => product * slower, 1);
   }
 
   private add(): Consumer {
     const consumer = new Consumer(this.all.length);
     this.all.push(consumer);
-    if (this.troubles.size > 0) this.examine(consumer);
+    if (this.impairments.size > 0) this.examine(consumer);
     return consumer;
   }
 

@@ -9,7 +9,7 @@ import type { QueueCounts } from "./queue-counts.ts";
 import type { MessageQueueOptions } from "./queue-options.ts";
 
 /** A fault of consumers. Without `slower` and `frozen`, they are killed. */
-export interface ConsumerTrouble {
+export interface ConsumerImpairment {
   /** Number of real consumers that it hits; default: all. */
   readonly consumers?: number | undefined;
   readonly slower?: number | undefined;
@@ -38,8 +38,8 @@ export interface Consumers {
   shutDown(): void;
   /** A broker has crashed. The messages that consumers have from it return to the queue, and their acknowledgements no longer count. */
   forgetDeliveries(): void;
-  impair(trouble: ConsumerTrouble): void;
-  mend(trouble: ConsumerTrouble): void;
+  impair(impairment: ConsumerImpairment): void;
+  mend(impairment: ConsumerImpairment): void;
   /** Mean busy time of a consumer until nowMs [ms]; 0 without a limit on consumers. */
   busyMs(nowMs: number): number;
   /** Total busy time of the simulated consumers until nowMs [ms]. */

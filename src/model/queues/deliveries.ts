@@ -107,7 +107,7 @@ export class Deliveries {
     return attempts.process(message, options.simulation.now + effectAfterMs);
   }
 
-  /** Lets a message age again, because its consumer is in trouble. */
+  /** Lets a message age again, because its consumer is impaired. */
   interrupt(deliveryId: DeliveryId): void {
     if (this.isOpen(this.all[deliveryId])) this.parts.ring.interruptWork(this.all[deliveryId].messageId);
   }

@@ -6,7 +6,7 @@ import type { DeliveryId } from "../base/numbers.ts";
 import { Gauges } from "../services/levels.ts";
 import { ENDING_OK } from "../services/link.ts";
 import { type Consumer, ConsumerGroup } from "./consumer-group.ts";
-import type { Consumers, ConsumerTrouble, QueueParts } from "./consumers.ts";
+import type { ConsumerImpairment, Consumers, QueueParts } from "./consumers.ts";
 import { Deliveries, type Delivery } from "./deliveries.ts";
 import { NEVER_MS } from "./message-attempts.ts";
 import { agesAtWork, noticesKilledConsumers } from "./queue-options.ts";
@@ -337,10 +337,10 @@ export class SingleConsumers implements Consumers {
     this.deliveries.forget();
   }
 
-  impair(trouble: ConsumerTrouble): void {
+  impair(impairment: ConsumerImpairment): void {
     const { group, deliveries } = this;
     const isNoticed = noticesKilledConsumers(this.parts.options);
-    group.impair(trouble, this.simulation.now);
+    group.impair(impairment, this.simulation.now);
     for (const consumer of group.all.filter(({ faults }) => faults > 0)) {
       for (const deliveryId of this.deliveriesOf(consumer)) deliveries.interrupt(deliveryId);
       if (consumer.kills > 0) this.giveUpAll(consumer, isNoticed);
@@ -349,9 +349,9 @@ export class SingleConsumers implements Consumers {
     this.rebalance();
   }
 
-  mend(trouble: ConsumerTrouble): void {
+  mend(impairment: ConsumerImpairment): void {
     const { group } = this;
-    group.mend(trouble);
+    group.mend(impairment);
     for (const consumer of group.all) {
       this.changeSpeed(consumer);
       if (consumer.faults > 0 || this.agesAtWork) continue;

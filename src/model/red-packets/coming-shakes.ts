@@ -8,7 +8,7 @@ import type { Phase } from "../traffic/curve.ts";
 import type { Population } from "../traffic/population.ts";
 import type { TransitArrivals } from "../traffic/transit-arrivals.ts";
 
-/** Fields of a shake: when it reaches the carrier, when it left its handset, and when the handset gives up [ms]. */
+/** Fields of a shake: when it reaches the carrier, when it left its client, and when the client gives up [ms]. */
 const AT_MS = 0;
 export const SENT_MS = 1;
 export const DEADLINE_MS = 2;

@@ -19,7 +19,7 @@ export interface PaymentTerms {
 
 /** The payment of a send in progress. */
 interface Payment {
-  /** Number of calls for the payment since the handset's last attempt. */
+  /** Number of calls for the payment since the client's last attempt. */
   asked: number;
   /** Number of times that the bank has charged the user. */
   taken: number;

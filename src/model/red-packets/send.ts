@@ -29,7 +29,7 @@ interface SendOptions {
 }
 
 /**
- * Send: put money into a packet. The access server charges the user's bank, then creates the order in a set. When the handset has
+ * Send: put money into a packet. The access server charges the user's bank, then creates the order in a set. When the client has
  * the answer, the user shares the packet.
  */
 export class Send extends PacketStep {
@@ -60,7 +60,7 @@ export class Send extends PacketStep {
     const slot = this.requests.take(SEND, entry, carrier.draw(stream));
     this.requests.setMember(slot, stream.integer(users));
     this.options.newPacket.sent(slot);
-    // The handset's radio was idle before.
+    // The client's radio was idle before.
     this.journey.sendFirstAttempt(slot, this.sim.now, Number.POSITIVE_INFINITY);
     this.scheduleNext(entry, this.sim.now);
   }

@@ -15,7 +15,7 @@ interface AttemptsOptions {
   /** How long a user waits for the answer to one attempt, by step and access type [ms]. */
   timeoutsMs: readonly (readonly number[])[];
   stream: RandomStream;
-  /** Sends the next attempt from the handset, now. */
+  /** Sends the next attempt from the client, now. */
   send: (slot: RequestSlot) => void;
   /** Called when a user gives up an attempt while servers still work on it in `slot`. The request continues in `next`. */
   left: (slot: RequestSlot, next: number) => void;
@@ -88,7 +88,7 @@ export class Attempts {
   }
 
   /**
-   * Handles an attempt whose answer will not reach the handset in time: it retries after the deadline, or gives up. A client without
+   * Handles an attempt whose answer will not reach the client in time: it retries after the deadline, or gives up. A client without
    * a deadline notices at once that its connection is broken.
    */
   unanswered(slot: RequestSlot, why: FailureReason): void {
@@ -103,7 +103,7 @@ export class Attempts {
     const { requests, sim } = this;
     requests.rest(slot);
     const pauseMs = this.clients[requests.step(slot)].pauseMs(requests.attempts(slot), this.stream, isBusy);
-    // An answer may be read later than its handset's deadline, and events cannot be in the past.
+    // An answer may be read later than its client's deadline, and events cannot be in the past.
     sim.post(Math.max(atMs + pauseMs, sim.now), this.retryHandler, slot);
   }
 

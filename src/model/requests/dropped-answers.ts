@@ -2,7 +2,7 @@ import { Inbox, MESSAGE_FIELDS } from "../../kernel/inbox.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { AnswerDetail, AnswerKind, RequestSlot } from "../base/numbers.ts";
 
-/** Kinds of answers to a handset. */
+/** Kinds of answers to a client. */
 export const FULL_ANSWER: AnswerKind = 0;
 export const DEGRADED_ANSWER: AnswerKind = 1;
 export const BUSY_PAGE: AnswerKind = 2;

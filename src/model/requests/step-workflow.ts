@@ -11,7 +11,7 @@ export const FED_FORWARD_MAX_MS = 1;
 export interface StepWorkflow {
   /** Called when the access server has done its own work for a request, at `doneMs`. */
   entered(slot: RequestSlot, server: AccessServer, nowMs: number, doneMs: number): void;
-  /** Called when the handset reads the answer, at `atMs`. The slot is freed afterwards. */
+  /** Called when the client reads the answer, at `atMs`. The slot is freed afterwards. */
   settled(slot: RequestSlot, outcome: AnswerOutcome, atMs: number): void;
   /**
    * Called when a request ends at `atMs` without an answer: rejected by one of `REFUSERS`, or `NOT_REFUSED`. The slot is freed
@@ -22,7 +22,7 @@ export interface StepWorkflow {
    * Called when a user is told to come back later. Returns whether the user does so. Then the request continues in another slot.
    */
   comesBack?(slot: RequestSlot, atMs: number): boolean;
-  /** Called when the next attempt leaves the handset. Servers know of earlier attempts only what they have stored. */
+  /** Called when the next attempt leaves the client. Servers know of earlier attempts only what they have stored. */
   retried?(slot: RequestSlot): void;
   /**
    * Called when the user gives up an attempt. Work on it continues in its slot without a receiver. The request continues in

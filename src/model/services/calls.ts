@@ -501,7 +501,7 @@ export class Calls {
 
   private send(task: TaskSlot, link: ServiceLink): void {
     const { networkMs } = link;
-    const { survival } = link.troubles;
+    const { survival } = link.impairments;
     if (survival < 1 && !this.streamOf(task).chance(survival)) this.lose(task);
     else if (networkMs > 0 && networkMs >= this.partners.timeoutMs(task)) this.lose(task);
     else if (networkMs > 0) this.sim.post(this.sim.now + networkMs / 2, this.arriveHandler, task);

@@ -13,11 +13,11 @@ export interface FaultEffect {
 }
 
 /** Total effect of simultaneous faults. */
-export function combinedEffect(troubles: readonly FaultEffect[]): FaultEffect {
-  const sum = (pick: (trouble: FaultEffect) => number) =>
-    troubles.reduce((total, fault) => total + pick(fault), 0);
+export function combinedEffect(effects: readonly FaultEffect[]): FaultEffect {
+  const sum = (pick: (effect: FaultEffect) => number) =>
+    effects.reduce((total, fault) => total + pick(fault), 0);
   return {
-    slower: troubles.reduce((product, { slower }) => product * slower, 1),
+    slower: effects.reduce((product, { slower }) => product * slower, 1),
     delayMs: sum(({ delayMs }) => delayMs),
     failShare: sum(({ failShare }) => failShare),
     silentShare: sum(({ silentShare }) => silentShare),
@@ -26,14 +26,14 @@ export function combinedEffect(troubles: readonly FaultEffect[]): FaultEffect {
 
 /** Effects of faults whose times are known in advance. */
 export class FaultSchedule {
-  private readonly all: { trouble: FaultEffect; fromMs: number; untilMs: number }[] = [];
+  private readonly all: { effect: FaultEffect; fromMs: number; untilMs: number }[] = [];
   /** Total effect between two changes, and when it begins and ends [ms]. */
   private present = combinedEffect([]);
   private presentFromMs = Number.NEGATIVE_INFINITY;
   private presentUntilMs = Number.POSITIVE_INFINITY;
 
-  add(trouble: FaultEffect, fromMs: number, untilMs: number): void {
-    this.all.push({ trouble, fromMs, untilMs });
+  add(effect: FaultEffect, fromMs: number, untilMs: number): void {
+    this.all.push({ effect, fromMs, untilMs });
     this.moveTo(this.presentFromMs);
   }
 
@@ -51,7 +51,7 @@ export class FaultSchedule {
   private moveTo(ms: number): void {
     const { all } = this;
     this.present = combinedEffect(
-      all.filter(({ fromMs, untilMs }) => fromMs <= ms && ms < untilMs).map(({ trouble }) => trouble),
+      all.filter(({ fromMs, untilMs }) => fromMs <= ms && ms < untilMs).map(({ effect }) => effect),
     );
     const changes = all.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs]);
     this.presentFromMs = Math.max(Number.NEGATIVE_INFINITY, ...changes.filter((atMs) => atMs <= ms));

@@ -82,7 +82,7 @@ export class ServiceLink {
   readonly pool: ConnectionPool | undefined;
   readonly cache: CallCache | undefined;
   /** Current faults of the network between the two services. */
-  readonly troubles = new Impairments();
+  readonly impairments = new Impairments();
   readonly breakers: CallBreakers | undefined;
   /** Calls, and their tries. */
   calls = 0;
@@ -177,12 +177,12 @@ export class ServiceLink {
 
   /** Whether all calls are made, and the network neither delays nor loses them. */
   get isPlain(): boolean {
-    return this.madeShare === 1 && this.networkMs === 0 && this.troubles.survival === 1;
+    return this.madeShare === 1 && this.networkMs === 0 && this.impairments.survival === 1;
   }
 
   /** Current round trip of the network [ms]. */
   get networkMs(): number {
-    return this.plan.networkMs + this.troubles.extraRttMs;
+    return this.plan.networkMs + this.impairments.extraRttMs;
   }
 
   /** Changes the share of all callers' calls to the service that is made. */

@@ -43,7 +43,7 @@ export class Partner {
   private lastServiceMs = -0;
   private readonly options: PartnerOptions;
   private madeShare: number;
-  private readonly troubles = new FaultSchedule();
+  private readonly faults = new FaultSchedule();
 
   constructor(options: PartnerOptions) {
     this.options = options;
@@ -75,7 +75,7 @@ export class Partner {
     const timeoutMs = Math.min(options.timeoutMs, patienceMs);
     const turnAfterMs = options.refuses === true || limit === undefined ? 0 : limits.limitedMs(nowMs, limit);
     const waitMs = turnAfterMs + (pool?.backlogMs(nowMs + turnAfterMs) ?? 0);
-    const { slower, delayMs, failShare, silentShare } = this.troubles.at(nowMs + waitMs);
+    const { slower, delayMs, failShare, silentShare } = this.faults.at(nowMs + waitMs);
     this.lastWaitMs = waitMs;
     this.lastServiceMs = serviceMs.sample(stream);
     let neededMs = this.lastServiceMs * slower + delayMs;
@@ -106,13 +106,13 @@ export class Partner {
    */
   repeatedMs(times: number, fromMs: number): number {
     if (this.ending === ENDING_STOPPED || this.ending === ENDING_REFUSED) return 0;
-    const { troubles, timeoutMs } = this;
+    const { faults, timeoutMs } = this;
     let atMs = fromMs;
     for (let left = times; left > 0; ) {
-      const { slower, delayMs, silentShare } = troubles.at(atMs);
+      const { slower, delayMs, silentShare } = faults.at(atMs);
       const answeredMs = Math.min(timeoutMs, this.lastWaitMs + this.lastServiceMs * slower + delayMs);
       const callMs = answeredMs + Math.min(1, silentShare) * (timeoutMs - answeredMs);
-      const calls = Math.min(left, Math.ceil((troubles.nextChangeMs(atMs) - atMs) / callMs));
+      const calls = Math.min(left, Math.ceil((faults.nextChangeMs(atMs) - atMs) / callMs));
       atMs += calls * callMs;
       left -= calls;
     }
@@ -145,7 +145,7 @@ export class Partner {
    * Adds the effect of a fault for a period. It must be known in advance, because a call's duration depends on when it gets its
    * connection.
    */
-  impair(trouble: FaultEffect, fromMs: number, untilMs = Number.POSITIVE_INFINITY): void {
-    this.troubles.add(trouble, fromMs, untilMs);
+  impair(effect: FaultEffect, fromMs: number, untilMs = Number.POSITIVE_INFINITY): void {
+    this.faults.add(effect, fromMs, untilMs);
   }
 }

@@ -326,7 +326,7 @@ export class SetCalls {
     const degraded = (flags & 1) === 1;
     this.levels?.learn(requests.set(slot), levelsOf(flags), nowMs);
     this.journey.catchUp();
-    // This ends the call, even if the answer is lost on its way to the handset.
+    // This ends the call, even if the answer is lost on its way to the client.
     requests.renew(slot);
     const step = requests.step(slot);
     this.count(this.replied, slot);

@@ -35,7 +35,7 @@ export class TraceRecorder {
     this.wanted = wanted;
   }
 
-  /** Whether a request of this step that leaves its handset at beganMs may be one of the requested stories. */
+  /** Whether a request of this step that leaves its client at beganMs may be one of the requested stories. */
   follows(step: StepNumber, beganMs: number): boolean {
     return (
       step === this.wanted.step && beganMs >= this.wanted.fromMs && this.found.length < this.wanted.count

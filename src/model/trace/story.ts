@@ -26,7 +26,7 @@ export interface RequestTrace {
   order: { set: string; packet?: number } | null;
   /** Names of the called sets, in order. */
   sets: string[];
-  /** When the first attempt left the handset, and when the user saw the result [ms]. */
+  /** When the first attempt left the client, and when the user saw the result [ms]. */
   beganMs: number;
   endedMs: number;
   attempts: number;
@@ -43,7 +43,7 @@ export interface RequestTrace {
 export interface TraceFilter {
   /** Number of the step. */
   step: StepNumber;
-  /** Minimum time at which the first attempt leaves the handset [ms]. */
+  /** Minimum time at which the first attempt leaves the client [ms]. */
   fromMs: number;
   /** Maximum number of stories: the first requests to begin. */
   count: number;

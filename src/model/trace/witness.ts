@@ -39,7 +39,7 @@ export function recordTraces(world: World, book: TraceRecorder): void {
 }
 
 /**
- * Records what happens to requests at a region's edge: handset, carrier, access servers, calls to sets and back.
+ * Records what happens to requests at a region's edge: client, carrier, access servers, calls to sets and back.
  *
  * The journey sets the current request. All work of links and servers until it returns belongs to that request.
  */

@@ -2,7 +2,7 @@ import { power } from "../../kernel/power.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 
 export interface ClientPolicy {
-  /** How long a handset waits for the answer to an attempt, by access type [ms]. */
+  /** How long a client waits for the answer to an attempt, by access type [ms]. */
   timeoutMs: readonly number[];
   /** Maximum number of attempts after the first. */
   retries: number;
@@ -34,7 +34,7 @@ interface Persistence {
 }
 
 /**
- * What a handset does when its attempt gets no answer: it waits until the deadline, pauses, retries, and finally gives
+ * What a client does when its attempt gets no answer: it waits until the deadline, pauses, retries, and finally gives
  * up. Defaults follow the first-packet timeouts of Mars, WeChat's open-source client network library (2016).
  */
 export class Client {
@@ -43,7 +43,7 @@ export class Client {
   private readonly users: Persistence | undefined;
 
   /**
-   * @param budget limits the retries of all these handsets together
+   * @param budget limits the retries of all these clients together
    * @param users share of the users who try again; default: all
    */
   constructor(policy: ClientPolicy, budget?: RetryBudget, users?: Persistence) {
@@ -57,7 +57,7 @@ export class Client {
     this.budget?.earn();
   }
 
-  /** When the handset stops waiting for an attempt that was sent at attemptMs [ms]. */
+  /** When the client stops waiting for an attempt that was sent at attemptMs [ms]. */
   deadlineMs(attemptMs: number, access: number): number {
     return attemptMs + this.policy.timeoutMs[access];
   }

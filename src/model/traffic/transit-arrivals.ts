@@ -15,10 +15,10 @@ export interface Transit {
 }
 
 interface TransitArrivalsOptions {
-  /** Rate at which attempts leave handsets, before `factor`. */
+  /** Rate at which attempts leave clients, before `factor`. */
   curve: Curve;
   factor: number;
-  /** First and last time at which attempts leave handsets [ms]. */
+  /** First and last time at which attempts leave clients [ms]. */
   fromMs: number;
   untilMs: number;
   transit: Transit;
@@ -34,7 +34,7 @@ const BLOCK = 128;
 const TRANSIT_MAX_MS = 64_000;
 
 /**
- * Attempts that leave handsets as a non-homogeneous Poisson process, each delayed by its own transit time, in the
+ * Attempts that leave clients as a non-homogeneous Poisson process, each delayed by its own transit time, in the
  * order in which they *arrive*. So the next station can be fed without an event or a record for each attempt on its
  * way.
  *
@@ -51,7 +51,7 @@ const TRANSIT_MAX_MS = 64_000;
  * The simulation does not affect the draws, so arrivals are drawn in advance, a block at a time.
  */
 export class TransitArrivals {
-  /** Details of the last arrival: when it left its handset [ms], its air path, and whether it was sent more than once. */
+  /** Details of the last arrival: when it left its client [ms], its air path, and whether it was sent more than once. */
   sentMs = 0;
   airPath = 0;
   isRetransmitted = false;

@@ -25,7 +25,7 @@ const SECONDS = [1, 2, 5, 10, 20, 60, 120, 300, 600, 1200, 3600, 7200, 18_000, 4
 
 /** A bar of durations at today's load: from which the system recovers, and from which it does not. */
 export function recoveryLimitPicture(recoveryLimit: RecoveryLimit, headline: string): Markup {
-  const { trouble, goal, points } = recoveryLimit;
+  const { trouble: disturbance, goal, points } = recoveryLimit;
   const [own] = points;
   const rows = [
     ["the system recovers", own?.always ?? null],
@@ -35,7 +35,7 @@ export function recoveryLimitPicture(recoveryLimit: RecoveryLimit, headline: str
   return html`<figure class="full edge"><div class="plots">${FRAMES.map((frame) => raw(drawPicture(recoveryLimit, frame, headline)))}</div>
 <p class="note">Durations up to ${durationText(recoveryLimit.longestMs, 2)} were tested. Between “recovers” and “does not recover”, either may happen.</p>
 <details><summary>Table: the limits</summary>${tableMarkup({
-    caption: `How long ${trouble.happens}, at the current load`,
+    caption: `How long ${disturbance.happens}, at the current load`,
     columns: ["result", "duration"],
     rows: rows.map(([what, ms]) => [what, ms === null ? "none found" : durationText(ms, 2)]),
   })}</details></figure>`;
@@ -46,7 +46,7 @@ function drawPicture(
   { name, width }: (typeof FRAMES)[number],
   headline: string,
 ): string {
-  const { trouble, shortestMs, longestMs, points, goal } = recoveryLimit;
+  const { trouble: disturbance, shortestMs, longestMs, points, goal } = recoveryLimit;
   const [own] = points;
   const right = width - RIGHT;
   const x = (ms: number) => {
@@ -66,12 +66,12 @@ function drawPicture(
   };
   const ticks = SECONDS.map((s) => 1000 * s).filter((ms) => ms >= shortestMs && ms <= longestMs);
   const shown = ticks.filter((ms, i) => i === 0 || x(ms) - x(ticks[i - 1] ?? ms) > TICK_PX || i % 2 === 0);
-  const title = html`${shorten(`how long ${trouble.happens} →`, Math.floor(width / LETTER_PX))}`.text;
+  const title = html`${shorten(`how long ${disturbance.happens} →`, Math.floor(width / LETTER_PX))}`.text;
   return `<svg class="plot ${name}" viewBox="0 0 ${width} ${HEIGHT}" width="${width}" height="${HEIGHT}" role="img" aria-label="${html`${headline}`.text}" font-size="12">
 ${part(LEFT, safe, "var(--l1)")}${part(safe, lost, "var(--box)")}${part(lost, right, "var(--lost)")}
 ${safe - LEFT > 70 ? `<text x="${LEFT + 8}" y="${BAR_TOP + BAR - 10}" font-weight="700" fill="var(--accent)">recovers</text>` : ""}
 ${right - lost > 125 ? `<text x="${right - 8}" y="${BAR_TOP + BAR - 10}" font-weight="700" text-anchor="end" fill="var(--page)">does not recover</text>` : ""}
-${trouble.isAssumed ? "" : mark(trouble.lastsMs, `your scenario: ${durationText(trouble.lastsMs, 2)}`, 20)}
+${disturbance.isAssumed ? "" : mark(disturbance.lastsMs, `your scenario: ${durationText(disturbance.lastsMs, 2)}`, 20)}
 ${goal?.missedMs == null ? "" : mark(goal.missedMs, `budget ${goal.isSure ? "" : "may be "}missed: ${durationText(goal.missedMs, 2)}`, 44)}
 ${shown.map((ms) => `<text x="${x(ms)}" y="${BAR_TOP + BAR + 18}" text-anchor="${ms === shortestMs ? "start" : "middle"}" fill="var(--muted)">${durationText(ms)}</text>`).join("")}
 <text x="${right}" y="${HEIGHT - 6}" text-anchor="end" font-weight="700" fill="var(--ink)">${title}</text>

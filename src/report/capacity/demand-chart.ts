@@ -49,11 +49,11 @@ export function demandChart(result: CapacityResult): Markup | null {
 
 /** The periods of the chart that no run covers, as shares of its width. */
 export function unsimulatedSpans({
-  rush,
+  rush: spike,
   whole,
   simulated,
 }: Demand): (readonly [from: number, to: number])[] {
-  const { fromMs, toMs } = rush ?? whole;
+  const { fromMs, toMs } = spike ?? whole;
   const xOf = (ms: number) => Math.max(0, Math.min(1, (ms - fromMs) / (toMs - fromMs)));
   return (
     [

@@ -10,11 +10,11 @@ const frame = (content: Markup): Markup =>
 export const barOf = (share: number, style: string): Markup =>
   frame(html`${rect("others", 0, 1)}${rect(style, 0, share)}`);
 
-/** A bar of the used share of a limit. A bar beyond its limit has a mark at the limit, and from there on the style of harm. */
-export function gauge(used: number, harm: "cost" | "late"): Markup {
+/** A bar of the used share of a limit. A bar beyond its limit has a mark at the limit, and from there on the style of an impact. */
+export function gauge(used: number, styleBeyondLimit: "cost" | "late"): Markup {
   if (used <= 1) return barOf(used, "did");
   const limit = 1 / used;
   return frame(
-    html`${rect("until", 0, limit)}${rect(harm, limit, 1)}<line class="limit" x1="${percent(limit)}" x2="${percent(limit)}" y2="10"/>`,
+    html`${rect("until", 0, limit)}${rect(styleBeyondLimit, limit, 1)}<line class="limit" x1="${percent(limit)}" x2="${percent(limit)}" y2="10"/>`,
   );
 }

@@ -87,10 +87,10 @@ function headline({ result, budgets: verdicts, gate: failures }: View, form: Exp
 <p class="stand"><bdi>${check.details.join(" ")}</bdi> The run on this page: ${sentence(title, TEXT_MAX)}.</p>`;
 }
 
-/** Colours the count of goals, with which a verdict begins. Without goals, or if met goals hide a harm, it colours the count of the harm. */
+/** Colours the count of goals, with which a verdict begins. Without goals, or if met goals hide an impact, it colours the count of the impact. */
 function stressed(title: Sentence, { verdict, tone }: Explanation): Markup[] {
-  const isOfHarm = verdict === "noGoals" || (verdict === "met" && tone === "bad");
-  const at = isOfHarm ? title.findIndex((part) => typeof part === "object" && "value" in part) : 0;
+  const isOfImpact = verdict === "noGoals" || (verdict === "met" && tone === "bad");
+  const at = isOfImpact ? title.findIndex((part) => typeof part === "object" && "value" in part) : 0;
   return title.map((part, i) =>
     i === at && verdict !== "noVerdict"
       ? html`<em${verdict === "undecided" && html` class="late"`}>${sentence([part])}</em>`

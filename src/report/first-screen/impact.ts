@@ -1,6 +1,6 @@
 import { approximateCountIn, countIn, percent } from "../../findings/form/cells.ts";
 import { brief } from "../../findings/form/form.ts";
-import { type Harm, harmCount, harmsOf, isFew } from "../../findings/form/impact.ts";
+import { type CountedImpact, impactCount, impactsOf, isFew } from "../../findings/form/impact.ts";
 import { isMissRow } from "../../findings/form/miss-rows.ts";
 import { isTooCoarse } from "../../findings/judgement.ts";
 import type { Result } from "../../result/result.ts";
@@ -20,11 +20,11 @@ interface Style {
   readonly tone: "served" | "late" | "lost";
 }
 
-function styleOf(result: Result, { kind, about }: Harm): Style {
+function styleOf(result: Result, { kind, about }: CountedImpact): Style {
   // Only postponed requests are a degradation of one request type.
   if (kind === "reduced" && about !== undefined) return { label: "Succeeded on a later try", tone: "late" };
   const messages = hasPackets(result) ? "payments" : "messages";
-  const styles: Partial<Record<Harm["kind"], Style>> = {
+  const styles: Partial<Record<CountedImpact["kind"], Style>> = {
     answered: { label: "Errors", tone: "served" },
     unanswered: { label: "Errors", tone: "lost" },
     unseen: { label: "Red packets not shown", tone: "lost" },
@@ -44,7 +44,9 @@ function styleOf(result: Result, { kind, about }: Harm): Style {
 export function impact(result: Result, form: Explanation): Markup {
   const notes = form.notes.filter(isOnRun);
   const hasWarnings = notes.some(({ level }) => level === "warning");
-  const numbers = isTooCoarse(result) ? [] : harmsOf(result).map((harm) => numberMarkup(result, harm));
+  const numbers = isTooCoarse(result)
+    ? []
+    : impactsOf(result).map((countedImpact) => numberMarkup(result, countedImpact));
   return html`<section id="impact" aria-labelledby="impact-title"><h2 id="impact-title">Impact on users${hasWarnings && ", and warnings"}</h2>
 ${numbers.length > 0 && html`<dl class="numbers-of-run">${numbers}</dl>`}${linesMarkup({ ...form, lines: brief(form).lines.filter(isShownAsText) })}${notesMarkup({ ...form, notes })}</section>`;
 }
@@ -56,15 +58,18 @@ const isShownAsText = (line: Line): boolean =>
   !["goals", "miss", "beside"].includes(line.kind) &&
   !isMissRow(line);
 
-function numberMarkup(result: Result, harm: Harm): Markup {
-  const { label, tone } = styleOf(result, harm);
-  const { value, caption } = textsOf(result, harm);
-  return html`<div class="${tone}" data-impact="${harm.kind}"><dt>${label}</dt><dd><b>${sentence(value)}</b> ${sentence(caption, TEXT_MAX)}</dd></div>`;
+function numberMarkup(result: Result, countedImpact: CountedImpact): Markup {
+  const { label, tone } = styleOf(result, countedImpact);
+  const { value, caption } = textsOf(result, countedImpact);
+  return html`<div class="${tone}" data-impact="${countedImpact.kind}"><dt>${label}</dt><dd><b>${sentence(value)}</b> ${sentence(caption, TEXT_MAX)}</dd></div>`;
 }
 
 /** The large number is a share, because rounded counts of different things look alike. It is a count if the share is unknown or may be chance. */
-function textsOf(result: Result, { kind, count, of, what }: Harm): { value: Sentence; caption: Sentence } {
-  const counted = harmCount(result, count);
+function textsOf(
+  result: Result,
+  { kind, count, of, what }: CountedImpact,
+): { value: Sentence; caption: Sentence } {
+  const counted = impactCount(result, count);
   if (!of?.value || (count.value > 0 && isFew(result, of))) return { value: counted, caption: what };
   const isErrors = kind === "unanswered" || kind === "answered";
   const total = countIn(result, of);

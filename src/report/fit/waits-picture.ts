@@ -7,8 +7,8 @@ import { html, type Markup, raw, swatch } from "../markup.ts";
 
 /** The sizes of the picture on a desk and on a phone. Text has the same size on both [px]. */
 const FRAMES = [
-  { name: "wide", width: 988, high: 300, learned: "used for fitting", rush: "not used for fitting" },
-  { name: "phone", width: 330, high: 240, learned: "fitted", rush: "not fitted" },
+  { name: "wide", width: 988, high: 300, learned: "used for fitting", peak: "not used for fitting" },
+  { name: "phone", width: 330, high: 240, learned: "fitted", peak: "not fitted" },
 ] as const;
 /** The share of the width for the quiet time, and the gap between it and the peak [px]. */
 const QUIET = 0.38;
@@ -29,7 +29,7 @@ export function waitsPicture(test: Prediction): Markup {
 }
 
 function drawPicture(
-  { parts, learned, rush, start, answer, figure }: Prediction,
+  { parts, learned, peak, start, answer, figure }: Prediction,
   { name, width, high, ...words }: (typeof FRAMES)[number],
 ): string {
   const steps = parts.flat();
@@ -61,7 +61,7 @@ function drawPicture(
       const right = x(span.toMs);
       return `<rect x="${left}" y="${TOP}" width="${px(right - left)}" height="${high + LOADS}" ${colour}/><text x="${px((left + right) / 2)}" y="${TOP + 18}" text-anchor="middle" font-weight="700" fill="var(--ink)">${text}</text><text x="${px((left + right) / 2)}" y="${TOP + 36}" text-anchor="middle" fill="var(--ink)">${rateText(span.load)}</text>`;
     };
-    const under = `${ground(learned, 'fill="var(--box)"', words.learned)}${ground(rush, 'fill="var(--late)" fill-opacity="0.14"', words.rush)}`;
+    const under = `${ground(learned, 'fill="var(--box)"', words.learned)}${ground(peak, 'fill="var(--late)" fill-opacity="0.14"', words.peak)}`;
     const bars = part
       .map((step) => {
         const height = px((step.load / load) * (LOADS - 24));

@@ -153,7 +153,7 @@ function nodeAppearance(node: MapNode, moment: Moment | undefined): Appearance {
     const faults = conditions.filter(({ kind }) => kind !== "route");
     return { name, figure: "idle", notes: faults.map(noteOf), states: ["idle"] };
   }
-  const notes = [description, ...lost.notes, ...troubleNotes(node, conditions, load)];
+  const notes = [description, ...lost.notes, ...problemNotes(node, conditions, load)];
   if (part.kind === "users" && load.failed === 0)
     notes.push({ text: load.rate === 0 ? "no requests" : "no errors", tone: "detail" });
   // Neutral access servers have no limit.
@@ -243,7 +243,7 @@ function isIdleBackup({ part }: MapNode, { busy = 0 }: Load, moment: Moment | un
 }
 
 /** Faults, reactions and losses, the most important first. A mask or a lag takes the place of the fault that explains it, and gets its number. */
-function troubleNotes({ part }: MapNode, conditions: readonly Condition[], load: Load): Note[] {
+function problemNotes({ part }: MapNode, conditions: readonly Condition[], load: Load): Note[] {
   const all = (...kinds: Condition["kind"][]) => conditions.filter(({ kind }) => kinds.includes(kind));
   const inPlaceOf = (faults: readonly Condition[], effect: Note | false): Note[] =>
     effect

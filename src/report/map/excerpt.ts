@@ -15,18 +15,18 @@ import {
 
 /** A map draws a system whole up to this size. Each cell counts as another set. */
 export const WHOLE_MAX = { parts: 40, links: 60, sets: 48 };
-/** Of a larger system it draws this many parts in trouble, neighbours on each side of these, parts in all, links, and sets. */
-const EXCERPT_MAX = { troubled: 8, neighbours: 5, parts: 18, links: 30, sets: 24 };
+/** Of a larger system it draws this many parts with problems, neighbours on each side of these, parts in all, links, and sets. */
+const EXCERPT_MAX = { withProblems: 8, neighbours: 5, parts: 18, links: 30, sets: 24 };
 
 /** A part, and its worst state in the run. */
 export interface RatedPart {
   readonly part: MapPart;
   /** "12 % refused", "up to 40 % busy". */
   readonly text: string;
-  readonly isTroubled: boolean;
+  readonly hasProblems: boolean;
 }
 
-/** What a map draws of a system, and the other parts, those in trouble first. */
+/** What a map draws of a system, and the other parts, those with problems first. */
 export interface Excerpt {
   readonly system: SystemParts;
   readonly others: readonly RatedPart[];
@@ -34,8 +34,8 @@ export interface Excerpt {
   readonly otherLinks: number;
 }
 
-/** Kinds of trouble, the worst last. */
-const TROUBLES = ["degraded", "late", "lost", "fault"];
+/** Kinds of problems, the worst last. */
+const PROBLEM_TONES = ["degraded", "late", "lost", "fault"];
 
 /** @param wanted the id of a part that is drawn in any case */
 export function excerptOf(system: SystemParts, moments: readonly Moment[], wanted?: string): Excerpt {
@@ -48,18 +48,18 @@ export function excerptOf(system: SystemParts, moments: readonly Moment[], wante
   const others: RatedPart[] = [];
   let drawnLinks = links;
   if (callers.length > WHOLE_MAX.parts || links.length > WHOLE_MAX.links) {
-    const rated = byTrouble(callers.map(tileOf), moments, wanted);
+    const rated = byProblem(callers.map(tileOf), moments, wanted);
     const near = neighbourhood(rated, links);
     others.push(...rated.filter(({ part }) => !near.ids.has(part.id)));
     drawnLinks = near.links;
   }
   const tiles = 1 + callers.filter(isInCells).length - others.filter(({ part }) => isInCells(part)).length;
   if (sets.length * tiles > WHOLE_MAX.sets)
-    others.push(...byTrouble(sets, moments, wanted).slice(Math.ceil(EXCERPT_MAX.sets / tiles)));
+    others.push(...byProblem(sets, moments, wanted).slice(Math.ceil(EXCERPT_MAX.sets / tiles)));
   const hidden = new Set(others.map(({ part }) => part));
   return {
     system: { ...system, parts: byIds(parts.filter((part) => !hidden.has(part))), links: byIds(drawnLinks) },
-    others: sort(others, ({ isTroubled }) => !isTroubled),
+    others: sort(others, ({ hasProblems }) => !hasProblems),
     otherLinks: links.length - drawnLinks.length,
   };
 }
@@ -67,7 +67,7 @@ export function excerptOf(system: SystemParts, moments: readonly Moment[], wante
 const tileOf = (part: MapPart): MapNode => ({ key: part.id, part, shape: "tile" });
 
 /** Parts with faults come first, then those with losses, then the busiest. A set is rated with its services. */
-function byTrouble(nodes: readonly MapNode[], moments: readonly Moment[], wanted?: string): RatedPart[] {
+function byProblem(nodes: readonly MapNode[], moments: readonly Moment[], wanted?: string): RatedPart[] {
   const onLinks = moments[0]?.figures.conditions.filter(({ id }) => isCallId(id)) ?? [];
   const rated = nodes.map((node) => {
     const { part, inside = [] } = node;
@@ -78,23 +78,25 @@ function byTrouble(nodes: readonly MapNode[], moments: readonly Moment[], wanted
       ...appearances.flatMap((appearance) => appearance.notes),
       ...onLinks.flatMap(({ id, text }) => (splitCall(id).includes(part.id) ? { text, tone: "fault" } : [])),
     ];
-    const level = max(notes, ({ tone }) => TROUBLES.indexOf(tone)) ?? -1;
+    const level = max(notes, ({ tone }) => PROBLEM_TONES.indexOf(tone)) ?? -1;
     const busy = max(appearances, (appearance) => appearance.busy);
     const usual = busy === undefined ? "" : `up to ${wholePercentText(Math.min(1, busy))} busy`;
     return {
       part,
-      text: notes.find(({ tone }) => tone === TROUBLES[level])?.text ?? usual,
-      isTroubled: level >= 0 || (busy ?? 0) >= FULL_MIN,
+      text: notes.find(({ tone }) => tone === PROBLEM_TONES[level])?.text ?? usual,
+      hasProblems: level >= 0 || (busy ?? 0) >= FULL_MIN,
       weight: part.id === wanted ? Infinity : 2 * level + (busy ?? 0),
     };
   });
   return sort(rated, ({ weight }) => -weight);
 }
 
-/** The first part, further parts in trouble, and their neighbours. The parts in trouble take turns in adding a caller and a called part. */
+/** The first part, further parts with problems, and their neighbours. The parts with problems take turns in adding a caller and a called part. */
 function neighbourhood(rated: readonly RatedPart[], links: readonly MapLink[]) {
   const place = new Map(rated.map(({ part }, i) => [part.id, i]));
-  const centres = rated.filter(({ isTroubled }, i) => isTroubled || i === 0).slice(0, EXCERPT_MAX.troubled);
+  const centres = rated
+    .filter(({ hasProblems }, i) => hasProblems || i === 0)
+    .slice(0, EXCERPT_MAX.withProblems);
   const ids = new Set(centres.map(({ part }) => part.id));
   const candidates = [...ids].flatMap((id) =>
     [
@@ -117,7 +119,7 @@ function neighbourhood(rated: readonly RatedPart[], links: readonly MapLink[]) {
     ids.add(link.from).add(link.to);
     drawn.add(link);
   }
-  // Calls between neighbours show how the trouble reaches the users.
+  // Calls between neighbours show how the problem reaches the users.
   for (const link of links)
     if (drawn.size < EXCERPT_MAX.links && ids.has(link.from) && ids.has(link.to)) drawn.add(link);
   return { ids, links: links.filter((link) => drawn.has(link)) };

@@ -32,8 +32,8 @@ function drawn(result: Result, moments: readonly Moment[], step: number) {
 
 function othersList({ others, otherLinks }: Excerpt): Markup | null {
   if (others.length + otherLinks === 0) return null;
-  const troubled = others.filter(({ isTroubled }) => isTroubled).length;
-  return html`<details class="not-drawn"><summary>Not drawn: ${counted(others.length, "component")} (${troubled || "none"} with problems)${otherLinks > 0 && ` and ${allDigitsText(otherLinks)} of the calls`}</summary>
+  const withProblems = others.filter(({ hasProblems }) => hasProblems).length;
+  return html`<details class="not-drawn"><summary>Not drawn: ${counted(others.length, "component")} (${withProblems || "none"} with problems)${otherLinks > 0 && ` and ${allDigitsText(otherLinks)} of the calls`}</summary>
 <p class="muted">With more than ${WHOLE_MAX.parts} components, ${WHOLE_MAX.links} calls or ${WHOLE_MAX.sets} sets, the map shows the components with the worst problems, or else the busiest ones, and their neighbours.</p>
 <ul>${others.map(({ part, text }) => html`<li><b><bdi>${part.name}</bdi></b> ${text}</li>`)}</ul></details>`;
 }

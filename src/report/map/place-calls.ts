@@ -138,7 +138,7 @@ function slotsOf(
       Object.assign(boxes.get(node) as Slot, turned({ width, height: measure(node, width).height }, options));
     }
   }
-  // Caches come first, then the labels that tell of trouble, which are the tallest. Labels without room are left out.
+  // Caches come first, then the labels that show problems, which are the tallest. Labels without room are left out.
   const labels = arrows.map((arrow) => ({ arrow, size: measure(arrow, LABEL_WIDTH_MAX) }));
   for (const { arrow, size } of sort(labels, ({ size }) => -size.height)) {
     const slot = courses.get(arrow)?.at(-2) as Slot;

@@ -212,7 +212,7 @@ function rowOf(result: Result, loads: readonly PartLoad[], axis: Span, isDetaile
       busy,
       ...(isDetailed && resources.length > 1 ? resources.map(([name, some]) => curveOf(name, some)) : []),
       ...(isDetailed ? detailsOf(result, scarcest) : []),
-      ...troubleOf(result, loads),
+      ...problemCurves(result, loads),
     ],
     peak,
     figures: peak
@@ -238,7 +238,7 @@ const detailsOf = (result: Result, { kind, part, name }: PartLoad): Curve[] =>
   });
 
 /** Late messages, and work that the part rejected or dropped. */
-function troubleOf(result: Result, loads: readonly PartLoad[]): Curve[] {
+function problemCurves(result: Result, loads: readonly PartLoad[]): Curve[] {
   const { name, overflows } = loads[0] as PartLoad;
   const { oldestAgeMs } = result.series.parts.queues?.[name] ?? {};
   const lagMs = loads.some(({ late }) => late) ? allowedLagMs(result, name).value : undefined;
@@ -267,7 +267,7 @@ function troubleOf(result: Result, loads: readonly PartLoad[]): Curve[] {
       look: cellsFrom(1, LOST),
     },
   ];
-  return all.filter(({ values }) => values.some(Boolean)).map((curve) => ({ ...curve, isTrouble: true }));
+  return all.filter(({ values }) => values.some(Boolean)).map((curve) => ({ ...curve, isProblem: true }));
 }
 
 /** Finds the faults of a part, as the map names them, and the masks that no fault explains. */

@@ -25,7 +25,7 @@ export interface Curve extends WindowValues {
   readonly unit: Unit;
   readonly look?: Look | undefined;
   /** Whether it is drawn only where work was late or lost. */
-  readonly isTrouble?: boolean;
+  readonly isProblem?: boolean;
 }
 
 /** One kind of request or one part over time, with its figures of the whole run. */

@@ -99,7 +99,7 @@ function summaryOf(
     peak
       ? peakText(peak)
       : `${curves[0]?.name}: ${curves[0]?.values.includes(0) ? "none" : "too few samples"}`,
-    ...curves.flatMap((curve) => (curve.isTrouble && peakOf([curve], axis)) || []).map(peakText),
+    ...curves.flatMap((curve) => (curve.isProblem && peakOf([curve], axis)) || []).map(peakText),
     ...outages
       .slice(0, SPOKEN_MAX)
       .map(
@@ -137,19 +137,19 @@ function labelsOf(row: Row, axis: Span): Markup {
   return html`<div><svg class="row-labels" width="100%" height="${bottom + 1}">${frames}${peakLabel(row, axis)}</svg></div>`;
 }
 
-/** A frame with the number of the fault. Its text needs room, and must not cover cells that show trouble. */
+/** A frame with the number of the fault. Its text needs room, and must not cover cells that show problems. */
 function outageSvg({ curves }: Row, outage: Outage, axis: Span): Markup {
   const { text, number } = outage;
   const left = shareOf(axis, outage.fromMs);
   const right = shareOf(axis, outage.toMs);
   const x = percent(left);
   const indentPx = SPACE_PX + (number === undefined ? 0 : CELL_PX / 2);
-  const coversTrouble = curves.some(
-    (curve) => curve.isTrouble && curve.look && piecesOf(curve, curve.look, outage, CELLS).length > 0,
+  const coversProblem = curves.some(
+    (curve) => curve.isProblem && curve.look && piecesOf(curve, curve.look, outage, CELLS).length > 0,
   );
   const texts = Object.entries(WIDTHS).map(
     ([name, px]) =>
-      !coversTrouble &&
+      !coversProblem &&
       indentPx + textWidth(text, TEXT_PX - 1, true) + SPACE_PX <= (right - left) * px &&
       html`<text class="strip-${name}" x="${x}" dx="${indentPx}" y="10">${text}</text>`,
   );

@@ -19,7 +19,7 @@ export function moments(view: View): Markup | null {
   if (timeline.length === 0) return null;
   const all = momentsOf(view.result);
   const first = brokeFirst(view.result, all);
-  // The first event may have done no harm.
+  // The first event may have had no impact.
   const isEarliest = all.length > 1 && first === all.find(({ role }) => role === "fault" || role === "broke");
   const marked =
     isEarliest &&

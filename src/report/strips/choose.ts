@@ -35,7 +35,7 @@ const SOURCES: readonly StripSource[] = [
 
 /** Maximum number of strips between those of the traffic and the latency. */
 const STRIPS_MAX = 4;
-/** Maximum number of marked faults in a lane, and of harms beside a strip. */
+/** Maximum number of marked faults in a lane, and of impacts beside a strip. */
 const FAULTS_MAX = 4;
 
 /** The strips that show the figures of budgets. Late messages are in the strip of the lag, too. */
@@ -64,24 +64,24 @@ interface Options {
   readonly hasLatency?: boolean;
 }
 
-/** The traffic, and the strips that the run's events call for: chosen by missed goals, then by harm, and ordered by time. */
+/** The traffic, and the strips that the run's events call for: chosen by missed goals, then by impact, and ordered by time. */
 export function stripsOf(result: Result, { before, hasLatency = false }: Options = {}): RunStrips {
   const faults = faultGroupsOf(result);
-  const harms = harmFacts(result, faults);
-  const harmOf = (some: readonly FaultGroup[]) =>
+  const impacts = impactFacts(result, faults);
+  const impactOf = (some: readonly FaultGroup[]) =>
     sum(new Set(some), (fault) => estimatedImpact(result, fault));
   const events = sort(
     SOURCES.flatMap((source) => source(result, faults)),
     (strip) => -missedGoalsIn(result, strip),
     // In the traffic, a carrier's fault would seem to cause the degradation.
     ({ kind }) => kind !== "carriers",
-    (strip) => -harmOf(faultsIn(strip)),
+    (strip) => -impactOf(faultsIn(strip)),
   );
   // A second strip of the same name tells less than the first strip of another name.
   const chosen = sort(events, (strip) =>
     Number(events.find(({ kind }) => kind === strip.kind) !== strip),
   ).slice(0, STRIPS_MAX);
-  const isSlowedByFault = harms.some(({ kind }) => kind === "slow");
+  const isSlowedByFault = impacts.some(({ kind }) => kind === "slow");
   const latency =
     hasLatency || needsLatency(result) || (isSlowedByFault && chosen.length < STRIPS_MAX - 1)
       ? latencyStrips(result)
@@ -96,10 +96,10 @@ export function stripsOf(result: Result, { before, hasLatency = false }: Options
   };
 
   /**
-   * Each harm stands once. If its fault is in several strips, late and old data belong to the lag. Other harms then belong to the traffic,
+   * Each impact stands once. If its fault is in several strips, late and old data belong to the lag. Other impacts then belong to the traffic,
    * because no single mechanism explains them.
    */
-  const homeOf = ({ kind, faults: causes }: (typeof harms)[number]): Strip => {
+  const homeOf = ({ kind, faults: causes }: (typeof impacts)[number]): Strip => {
     const own = chosen.filter((strip) => faultsIn(strip).some((fault) => causes.includes(fault)));
     const fitting = own.filter((strip) => (strip.kind === "lag") === (kind === "late" || kind === "stale"));
     return fitting.length > 1 ? annotated : (fitting[0] ?? own[0] ?? annotated);
@@ -107,18 +107,18 @@ export function stripsOf(result: Result, { before, hasLatency = false }: Options
   const strips = [annotated, ...twins, ...sort(chosen, ({ fromMs }) => fromMs), ...latency].map(
     (strip): Strip => {
       const own = sort(
-        harms.filter((harm) => homeOf(harm) === strip).slice(0, FAULTS_MAX),
-        (harm) => harm.faults[0]?.atMs,
+        impacts.filter((impact) => homeOf(impact) === strip).slice(0, FAULTS_MAX),
+        (impact) => impact.faults[0]?.atMs,
       );
       return {
         ...strip,
         lanes: strip.lanes.map((lane) => ({
           ...lane,
-          faults: sort(lane.faults ?? [], (fault) => -harmOf([fault])).slice(0, FAULTS_MAX),
+          faults: sort(lane.faults ?? [], (fault) => -impactOf([fault])).slice(0, FAULTS_MAX),
         })),
         facts: [
-          ...strip.facts.filter((fact) => !own.some((harm) => isSame(harm, fact))),
-          ...own.filter((harm) => faults.length > 1 || !isSame(harm, strip.figure)),
+          ...strip.facts.filter((fact) => !own.some((impact) => isSame(impact, fact))),
+          ...own.filter((impact) => faults.length > 1 || !isSame(impact, strip.figure)),
         ],
       };
     },
@@ -130,7 +130,7 @@ const isSame = (a: Fact, b: Fact): boolean =>
   a.isErrorCount === true && b.isErrorCount === true && plainText([a.value]) === plainText([b.value]);
 
 /** What was observed during faults, the most severe first. */
-function harmFacts(result: Result, all: readonly FaultGroup[]) {
+function impactFacts(result: Result, all: readonly FaultGroup[]) {
   return sort(
     mainObservationsOf(result),
     ({ kind }) => OBSERVED_KINDS.indexOf(kind),

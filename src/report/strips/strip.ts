@@ -56,11 +56,11 @@ export interface Fact {
   readonly what: Sentence;
   /** Whether the value is a number of errors. A strip shows the same number of errors only once. */
   readonly isErrorCount?: boolean;
-  /** The faults whose harm it is. */
+  /** The faults whose impact it is. */
   readonly faults?: readonly FaultGroup[];
 }
 
-/** One mechanism of the system over time: a name, a chart, one large figure, and the harm. */
+/** One mechanism of the system over time: a name, a chart, one large figure, and the impact. */
 export interface Strip {
   readonly kind:
     | "traffic"

@@ -100,7 +100,7 @@ function marginMarkup(all: readonly FaultGroup[], notes: readonly MarginNote[]):
   return html`<ul class="strip-margin">${items}</ul>`;
 }
 
-/** Of many faults, the strips mark only those with most harm. */
+/** Of many faults, the strips mark only those with the most impact. */
 function unmarkedFaults({ faults, strips }: RunStrips): Markup | null {
   const marked = new Set(strips.flatMap(faultsIn));
   const others = faults.flatMap((fault) => (marked.has(fault) ? [] : { fault }));

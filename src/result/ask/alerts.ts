@@ -16,15 +16,15 @@ const alert = z.strictObject({
   /** All labels of the rule. Older answers lack them. */
   labels: z.record(z.string(), z.string()).optional(),
   /**
-   * `fires`: with all seeds, and only in the trouble. `edge`: only with some seeds, moments or intervals of the scrapes. `falseAlarm`: also on
+   * `fires`: with all seeds, and only in the disturbance. `edge`: only with some seeds, moments or intervals of the scrapes. `falseAlarm`: also on
    * a quiet day. `unknown`: it cannot be judged.
    */
   verdict,
-  /** Earliest and latest time from the beginning of the trouble to the alert, over all seeds [ms]; null if it does not fire. */
+  /** Earliest and latest time from the beginning of the disturbance to the alert, over all seeds [ms]; null if it does not fire. */
   firesAfterMs: z.tuple([z.number(), z.number()]).nullable(),
   /** Requests lost before the earliest of these times. */
   lostBefore: z.number().nullable(),
-  /** When it would fire if the trouble did not end; null if it fires, or never would. */
+  /** When it would fire if the disturbance did not end; null if it fires, or never would. */
   wouldFireAfterMs: z.number().nullable(),
   /** Labels that only the rule names: it fires only if the real series have them. */
   conditions: z.array(z.string()),
@@ -45,13 +45,13 @@ const alert = z.strictObject({
   firing: periods,
 });
 
-/** For `alerts`: when alerting rules fire in the scenario's trouble. */
+/** For `alerts`: when alerting rules fire in the scenario's disturbance. */
 export const alertsSchema = z.strictObject({
   /** Time between two scrapes; the shortest if several were tried. */
   everyMs: z.number(),
   /** "2026-11-27T20:00:00", from which times count. */
   start: z.string(),
-  /** When the first fault begins, requests are lost first, or a queue or replica falls behind; null without any trouble. */
+  /** When the first fault begins, requests are lost first, or a queue or replica falls behind; null without any disturbance. */
   beganAtMs: z.number().nullable(),
   /** Requests without an answer, by second since `fromMs`. */
   fromMs: z.number(),
@@ -69,7 +69,7 @@ export type AlertAnswer = AlertsAnswer["rules"][number];
 export const dependsOnScrapes = ({ verdict, intervals = [] }: AlertAnswer): boolean =>
   verdict === "edge" && intervals.some((interval) => interval.verdict === "fires");
 
-/** The period that a picture of the alerts covers: from a minute before the trouble until the last of these alerts has begun. */
+/** The period that a picture of the alerts covers: from a minute before the disturbance until the last of these alerts has begun. */
 export function shownPeriod(
   { beganAtMs, fromMs, lost }: AlertsAnswer,
   rows: readonly AlertAnswer[],

@@ -64,7 +64,7 @@ const line = {
 const recoveryLimit = z.strictObject({
   ...line,
   /**
-   * The system recovered from a trouble of the duration `always` in all checks, and of the duration `never` in none; null if the checks
+   * The system recovered from a disturbance of the duration `always` in all checks, and of the duration `never` in none; null if the checks
    * disagreed.
    */
   points: z.array(
@@ -86,7 +86,7 @@ const recoveryLimit = z.strictObject({
   k: z.number(),
   shortestMs: z.number(),
   longestMs: z.number(),
-  /** How long the trouble may last in the scenario's own run until goals are missed; null if there is none. Older answers lack it. */
+  /** How long the disturbance may last in the scenario's own run until goals are missed; null if there is none. Older answers lack it. */
   goal: z
     .strictObject({
       keptMs: z.number().nullable(),
@@ -184,7 +184,7 @@ export const askedSchema = z.strictObject({
       to: z.string().optional(),
       /** Faults that need no action, each tested alone. */
       harmless: z.array(z.string()).optional(),
-      /** Whether a helpful switch does harm on top of the switches to set. */
+      /** Whether a helpful switch makes things worse on top of the switches to set. */
       isWorseTogether: z.boolean().optional(),
       /** The effect of the switches to set, in words, if they are several. */
       together: z.string().optional(),
@@ -192,7 +192,7 @@ export const askedSchema = z.strictObject({
         z.strictObject({
           text: z.string(),
           does: z.enum(["helps", "harms", "nothing"]),
-          /** Set it; set it instead of these switches, where `onlyInstead` does harm on top of them; or weigh its help against its harm. */
+          /** Set it; set it instead of these switches, where `onlyInstead` makes things worse on top of them; or weigh its help against its drawback. */
           use: z.enum(["set", "instead", "onlyInstead", "tradeOff"]).optional(),
           /** The effect in words; empty without one. */
           effect: z.string(),

@@ -13,6 +13,6 @@ export const FAILURE_VERDICTS = [
 
 export type FailureVerdict = (typeof FAILURE_VERDICTS)[number];
 
-/** Whether a failure does more harm than a drawing of the system lets one expect. */
+/** Whether a failure has more impact than a drawing of the system lets one expect. */
 export const needsAttention = (verdict: FailureVerdict): boolean =>
   FAILURE_VERDICTS.indexOf(verdict) <= FAILURE_VERDICTS.indexOf("spare fails");

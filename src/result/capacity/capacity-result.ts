@@ -21,7 +21,7 @@ export const capacityResultSchema = z.strictObject({
   axis: z.string(),
   from: place,
   to: place,
-  /** Why the range ends at `to`, if it was cut there: larger values would do harm. */
+  /** Why the range ends at `to`, if it was cut there: larger values would make things worse. */
   bound: z.string().optional(),
   /** What the answer assumes: "db accepts 180 connections". */
   assumes: z.string().optional(),

@@ -11,7 +11,7 @@ export const demandSchema = z.strictObject({
   /** The scenario's start, from which all times count: "2015-02-18T20:00:00". */
   start: z.string(),
   whole: curve,
-  /** The largest rush, if it is too short to be seen in the whole. */
+  /** The largest spike, if it is too short to be seen in the whole. */
   rush: curve.optional(),
   /** The period that runs cover, and its highest rate. */
   simulated: z.strictObject({ ...span, peakPerSecond: rate }),

@@ -10,7 +10,7 @@ const positive = z.number().positive();
 const share = z.number().nonnegative();
 
 /** A value of `traffic.load`, and the number of requests that begin in its busiest second. */
-const rush = z.strictObject({ load: positive, perSecond: positive });
+const spike = z.strictObject({ load: positive, perSecond: positive });
 
 /** How certain the load is at which a part is full: confirmed by a check, seen in a run, or estimated from the utilisation. */
 const certainty = z.enum(["proven", "seen", "estimated"]);
@@ -56,11 +56,11 @@ const bottleneck = z.strictObject({ part: z.string(), region: z.string().optiona
 /** The system that a search examined: its load, parts and prices. */
 export const systemSchema = z.strictObject({
   /** The scenario's own traffic. */
-  own: rush,
+  own: spike,
   /** That traffic over time, if the search varied the load of an architecture. Older results lack it. */
   demand: demandSchema.optional(),
   /** The planned traffic, if the command names one. */
-  plan: rush.nullable(),
+  plan: spike.nullable(),
   /** If the search varied a count instead of the load: the number in the scenario, and the cost of one more. */
   varied: z.strictObject({ today: positive, each: share.nullable() }).optional(),
   /** The cost of the scenario's layout. */
@@ -71,7 +71,7 @@ export const systemSchema = z.strictObject({
   needs: z.array(needSchema),
   /** Parts whose load the scenario does not limit, with the limits that it could have: "cores", "threads". Older results lack them. */
   unlimited: z.array(z.strictObject({ name: z.string(), limits: z.array(z.string()) })).optional(),
-  /** Harm that the met goals hide, as a clause that fits after "but". */
+  /** An impact that the met goals hide, as a clause that fits after "but". */
   caveat: z.string().optional(),
   /** Why the input may have been misread, so that no load passes. */
   doubt: z.string().optional(),

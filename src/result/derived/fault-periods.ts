@@ -173,13 +173,13 @@ export function faultPeriods(
 /** An older result has no periods. Its series have the errors, and its incidents the largest of their other effects. */
 export function olderFaultPeriods(result: Result): FaultPeriod[] {
   const { incidents = [], clock } = result;
-  const same = groups(incidents, ({ atMs, harm }) =>
-    [atMs, harm?.kind, harm?.kind === "late" && harm.of].join(),
+  const same = groups(incidents, ({ atMs, harm: impact }) =>
+    [atMs, impact?.kind, impact?.kind === "late" && impact.of].join(),
   );
   const others = same.flatMap(([, faults]): FaultPeriod[] => {
-    const { atMs = 0, harm } = greatest(faults, (fault) => fault.harm?.count ?? 0) ?? {};
-    if (!harm?.count) return [];
-    const { kind, of, count, fromMs, windowMs, counts, mostOverMs } = harm;
+    const { atMs = 0, harm: impact } = greatest(faults, (fault) => fault.harm?.count ?? 0) ?? {};
+    if (!impact?.count) return [];
+    const { kind, of, count, fromMs, windowMs, counts, mostOverMs } = impact;
     if (kind !== "late" && kind !== "stale" && kind !== "slow") return [];
     const span = {
       fromMs: Math.max(atMs, clock.fromMs),

@@ -7,7 +7,7 @@ export const REPORTED_MIN = 20;
 
 /** A shorter time without writes is no outage [ms]. */
 export const OUTAGE_MIN_MS = 1000;
-/** Minimum share of unanswered requests, of a step in 10 s, that counts as trouble. */
+/** Minimum share of unanswered requests, of a step in 10 s, that counts as a loss. */
 export const REPORTED_SHARE_MIN = 0.001;
 export const LOSS_WINDOW_MS = 10_000;
 /** How long a system may need to recover after a fault [ms]. */
@@ -56,7 +56,7 @@ export function windowsOf(result: Result, steps: readonly Step[] = stepsOf(resul
 
 /** Windows in which some step lost more than `REPORTED_SHARE_MIN` of its requests. Neighbouring windows count only with `REPORTED_MIN` simulated losses together. */
 export function windowsWithLosses(result: Result, all: readonly Window[] = windowsOf(result)): Window[] {
-  const troubled = new Set<number>();
+  const withLosses = new Set<number>();
   for (const step of stepsOf(result)) {
     let spell: number[] = [];
     let lost = 0;
@@ -68,11 +68,11 @@ export function windowsWithLosses(result: Result, all: readonly Window[] = windo
         lost += window.lost;
         continue;
       }
-      if (lost / result.scale.k >= REPORTED_MIN) for (const index of spell) troubled.add(index);
+      if (lost / result.scale.k >= REPORTED_MIN) for (const index of spell) withLosses.add(index);
       [spell, lost] = [[], 0];
     }
   }
-  return all.filter((_, w) => troubled.has(w));
+  return all.filter((_, w) => withLosses.has(w));
 }
 
 /** The window of `series.steps` after a step's last request. */

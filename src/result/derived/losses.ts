@@ -14,7 +14,7 @@ export const LOSS_SHARES = {
   nearlyAll: 0.99,
 } as const;
 
-/** Causes that together did less than this share of a harm leave a rest that needs a cause of its own. */
+/** Causes that together caused less than this share of an impact leave a rest that needs a cause of its own. */
 export const EXPLAINED = 0.75;
 
 /** "nearly all", "about 80 %": rounded so that other seeds give the same text. */

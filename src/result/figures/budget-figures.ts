@@ -7,7 +7,7 @@ interface BudgetFigure extends Pick<Figure, "better"> {
   readonly meaning: string;
   /** What the figure says about requests: whether they were answered, or how fast. Undefined for other figures. */
   readonly tells?: "whether" | "how fast";
-  /** Whether the figure counts late work, which is less harmful than lost work. */
+  /** Whether the figure counts late work, which is less serious than lost work. */
   readonly ofLateness?: true;
   /** Whether the figure depends on the age of messages, or on the lag of replicas. */
   readonly ofBacklog?: true;

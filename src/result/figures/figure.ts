@@ -40,7 +40,7 @@ const observation = z.discriminatedUnion("kind", [
     unseen: z.number().optional(),
     /** Requests answered only after a retry that the scenario does not set. */
     triedAgain: z.number().optional(),
-    /** Number of requests that one trouble would hit, if the run shows that it would be few. */
+    /** Number of requests that one stall would hit, if the run shows that it would be few. */
     together: z.number().optional(),
     /** Set if the design of the system rules out the counted event, so that a `part` of 0 is no luck. */
     isImpossible: z.literal(true).optional(),

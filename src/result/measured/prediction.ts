@@ -21,7 +21,7 @@ export interface Prediction {
   readonly start: string;
   /** The period that was used for fitting; absent if the model was tested without fitting. */
   readonly learned?: Span & { readonly load: number };
-  readonly rush: Span & { readonly load: number };
+  readonly peak: Span & { readonly load: number };
   /** The latency that the picture shows: "browse p50". */
   readonly figure: string;
   /** The quiet period, and the peak with the time before it. */

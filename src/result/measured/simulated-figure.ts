@@ -237,7 +237,7 @@ function countFigure(
 
 type Values = readonly (number | null)[];
 
-/** Latency at the handset, or inside the service if the name has "service", by the start of requests. */
+/** Latency at the client, or inside the service if the name has "service", by the start of requests. */
 function latencyFigure(
   { series, scale }: Result,
   step: Step,

@@ -10,11 +10,11 @@ interface Span {
 /** Each fault with the losses that began during it. Load in this time says nothing about headroom. */
 function disturbedSpans(result: Result): Span[] {
   const endMs = result.clock.endedMs;
-  const trouble = windowsWithLosses(result).map(({ atMs, toMs }) => ({ fromMs: atMs, toMs }));
+  const lossWindows = windowsWithLosses(result).map(({ atMs, toMs }) => ({ fromMs: atMs, toMs }));
   return result.timeline.flatMap(({ kind, part, atMs, untilMs }) => {
     if (kind !== "fault") return [];
     let toMs = Math.min(endMsOf(result, { part, atMs, untilMs }) ?? endMs, endMs);
-    for (const losses of trouble)
+    for (const losses of lossWindows)
       if (losses.fromMs <= toMs && losses.toMs > atMs) toMs = Math.max(toMs, losses.toMs);
     return [{ fromMs: atMs, toMs }];
   });

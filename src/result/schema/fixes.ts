@@ -82,7 +82,7 @@ export const cureSchema = z.strictObject({
   others: z.array(otherSeedSchema).optional(),
   /** The change in words, if it is not a size: "keeping at least 20 servers of web". */
   what: z.string().optional(),
-  /** What must be true for the change to do no harm, and the scenario does not say: "web may answer without ads". */
+  /** What must be true for the change to have no drawback, and the scenario does not say: "web may answer without ads". */
   condition: z.string().optional(),
   /** The single changes in words, sizes included, and the single conditions with their kinds; absent in older results. */
   changes: z.array(z.string()).optional(),
@@ -91,9 +91,9 @@ export const cureSchema = z.strictObject({
   isUntuned: z.boolean().optional(),
   /** Requests that it refuses on purpose, by step. */
   refuses: z.array(z.string()).optional(),
-  /** Whether it loses more requests in each minute of a longer trouble, or of one with longer delays. */
+  /** Whether it loses more requests in each minute of a longer disturbance, or of one with longer delays. */
   fitsOnlyThis: z.boolean().optional(),
-  /** Another trouble in which it loses clearly more requests than the unchanged system: its words after "if", its overrides, and both counts. */
+  /** Another disturbance in which it loses clearly more requests than the unchanged system: its words after "if", its overrides, and both counts. */
   backfires: z
     .strictObject({
       when: z.string(),

@@ -11,7 +11,7 @@ const isDetail = z.boolean().optional();
 const lineSchema = z.strictObject({
   kind: z.enum([
     ...(["goals", "noVerdict", "incomplete", "outage", "worstMinute", "beside"] as const),
-    // Harm
+    // Impact
     ...(["answered", "unanswered", "lost", "slow", "waited", "retries", "reduced"] as const),
     ...(["late", "missing", "twice", "lostWrites", "unseen"] as const),
     // A missed goal, and where the run shows it
@@ -35,7 +35,7 @@ const lineSchema = z.strictObject({
   /** The kinds of requests, or the queue, item or part, that it is about. */
   about: names.optional(),
   goals: names.optional(),
-  /** For harm: the requests or messages that suffered, and all of them. */
+  /** For impact: the requests or messages that suffered, and all of them. */
   count: z.number().optional(),
   of: z.number().optional(),
   /** For an outage: its time, its share of unanswered requests, and whether it lasted to the end. */
@@ -63,7 +63,7 @@ const cellSchema = z.strictObject({
   text: z.string(),
   /** A count, or a goal's figure, with the run's own seed; absent if it is unknown. */
   value: z.number().optional(),
-  /** Whether the harm is larger than in the run itself. */
+  /** Whether the impact is larger than in the run itself. */
   isMore: z.boolean().optional(),
   /** For a goal: the worst verdict of any seed, and the number of seeds by verdict. Older results lack the numbers. */
   state: z.enum(["met", "missed", "undecided", "unknown"]).optional(),
@@ -94,7 +94,7 @@ const noteSchema = z.strictObject({
   isDetail,
 });
 
-/** Verdict, harm, causes and fixes in a fixed form: labelled lines, a table with each count of each run, and coded notes. */
+/** Verdict, impact, causes and fixes in a fixed form: labelled lines, a table with each count of each run, and coded notes. */
 export const explanationSchema = z.strictObject({
   verdict: z.enum(["met", "missed", "undecided", "noVerdict", "noGoals"]),
   tone: z.enum(["good", "warn", "bad"]),

@@ -43,7 +43,7 @@ export const suspectNames = {
   enlarged: z.array(z.string()).optional(),
 };
 
-/** The harm for which a change is not advised. */
+/** The drawback for which a change is not advised. */
 const drawbackSchema = z.strictObject({
   kind: z.enum([
     "breaksGoals",
@@ -67,11 +67,11 @@ const triedChangeSchema = z.strictObject({
   /** The change in words, and as `--set` takes it. */
   what: z.string(),
   set: z.array(z.string()),
-  /** What must be true for the change to do no harm. */
+  /** What must be true for the change to have no drawback. */
   condition: z.string().optional(),
   /** Ids of the missed goals that it met. Without a drawback, it lost to a better fix, or other seeds did not confirm it. */
   meets: ids,
-  /** Whether it reduced the harm. */
+  /** Whether it reduced the impact. */
   helps: z.boolean(),
   drawback: drawbackSchema.optional(),
   /** Absent for a size that was only run together with others. */

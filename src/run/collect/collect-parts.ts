@@ -143,7 +143,7 @@ const higherValue = (a: number | null, b: number | null): number | null =>
   a === null ? b : b === null ? a : Math.max(a, b);
 
 /**
- * First attempts of shakes by the window in which a region's handsets sent them. They are counted after the run, because at the end of a
+ * First attempts of shakes by the window in which a region's clients sent them. They are counted after the run, because at the end of a
  * window the last attempts are still in transit.
  */
 function offeredShakes({ params }: WorldSnapshot, edge: EdgeSnapshot, windows: number): Metrics {

@@ -1,4 +1,4 @@
-import { shakeGaps } from "../../model/assembly/handsets.ts";
+import { shakeGaps } from "../../model/assembly/clients.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
 import type { Result } from "../../result/result.ts";
 import { followingRequests, peakLoadOf } from "../../scenario/checks/traffic.ts";

@@ -19,7 +19,7 @@ const AWAY_SHARE = 0.5;
 
 /**
  * The load of the remaining parts while others are away. The load of a region's sets is measured by new orders, from the last mask until
- * the fault ends; that of access servers from when handsets have switched to another campus. A load of 1 is the mean with all parts
+ * the fault ends; that of access servers from when clients have switched to another campus. A load of 1 is the mean with all parts
  * present. Null if no part was away for a whole window.
  */
 export function collectSurvivors(

@@ -60,7 +60,7 @@ export const unfeltLosses: Source = (budget, figure, run) => {
 
 /** The highest packet loss of the lines that carried messages, or any traffic between two other regions. In a run without a whole window, of all lines. */
 function worstLossOfMessages({ world, result }: ObservedRun): number {
-  const { scenario, lineTroubles } = world.params;
+  const { scenario, lineFaults } = world.params;
   const used = Object.entries(result.series.parts.lines ?? {}).flatMap(
     ([direction, { bytesPerS = [], messagesBytesPerS = bytesPerS, transitBytesPerS = [] }]) =>
       bytesPerS.length === 0 || [...messagesBytesPerS, ...transitBytesPerS].some(Boolean)
@@ -69,7 +69,7 @@ function worstLossOfMessages({ world, result }: ObservedRun): number {
   );
   const losses = [
     ...scenario.lines.map(({ id, loss }) => ({ line: id, loss })),
-    ...lineTroubles.map(({ line, impairment }) => ({ line, loss: impairment?.extraLoss ?? 0 })),
+    ...lineFaults.map(({ line, impairment }) => ({ line, loss: impairment?.extraLoss ?? 0 })),
   ];
   // A line that loses everything is cut, which requests do feel.
   return max(losses, ({ line, loss }) => (used.includes(line) && loss < 1 ? loss : 0)) ?? 0;

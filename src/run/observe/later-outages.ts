@@ -12,7 +12,7 @@ import type { ObservedRun } from "./observed.ts";
 const GAP_MS = 1000 * STRETCH_S;
 
 /** The end of the faults with this name. Without such an end, the start of the recovery [ms]. */
-export function endOfTrouble(scenario: Scenario, fault: string | undefined, fromMs: number): number {
+export function endOfDisturbance(scenario: Scenario, fault: string | undefined, fromMs: number): number {
   const own = activeFaults(scenario).filter(({ name, kind }) => (name ?? kind) === fault);
   return Math.max(fromMs, ...own.map(({ at, for: lastsMs = 0 }) => at + lastsMs));
 }
@@ -37,7 +37,7 @@ export function withoutLaterOutages(
   { world, result }: ObservedRun,
 ): readonly Span[] {
   const { scenario } = world.params;
-  const overMs = endOfTrouble(scenario, budget.fault, fromMs);
+  const overMs = endOfDisturbance(scenario, budget.fault, fromMs);
   const calmMs = Math.max(GAP_MS, longestPeriodMs(scenario));
   // A permanent fault may do its damage slowly, too, and an action is a nearer cause than a fault that has had no impact so far.
   const hasOtherCause = (atMs: number) =>

@@ -11,7 +11,7 @@ import { isBuiltIn, queuesByName } from "../../scenario/parts/queues.ts";
 import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
 
 /**
- * The number of requests that one trouble of the system would hit: an average request's group, if a group ends where the system has no
+ * The number of requests that one stall of the system would hit: an average request's group, if a group ends where the system has no
  * request left. Groups are independent, because each finds the system idle.
  *
  * @returns undefined for dense traffic, if a request got no good answer, and if the system also processes messages

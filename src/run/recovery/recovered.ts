@@ -5,7 +5,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { NO_LIMIT } from "../../scenario/units/unit.ts";
 
 /**
- * The definition of "recovered": for `steadyMs`, each stretch of `STRETCH_S` seconds has as many full answers as before the trouble, and no backlog
+ * The definition of "recovered": for `steadyMs`, each stretch of `STRETCH_S` seconds has as many full answers as before the disturbance, and no backlog
  * grows. `RecoveryWatch` applies it.
  */
 export const STRETCH_S = 10;

@@ -4,7 +4,7 @@ import type { World } from "../../model/world.ts";
 import type { Recovery } from "../../result/figures/figure.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { countIn, stepNumbers } from "../observe/request-outcomes.ts";
-import type { Trouble } from "../run-options.ts";
+import type { DisturbanceTimes } from "../run-options.ts";
 import { isBad, longestPeriodMs, restorationMs, STRETCH_S, searchSteadyMs, steadyMs } from "./recovered.ts";
 
 const SECOND_MS = 1000;
@@ -59,7 +59,7 @@ interface Outcomes {
 export class RecoveryWatch {
   /** The outcome, once it is known. */
   found: Recovery | undefined;
-  private readonly trouble: Trouble;
+  private readonly disturbance: DisturbanceTimes;
   private readonly seen: StretchCounts[] = [];
   /** The normal state: the mean of the stretches before the disturbance. */
   private usual: StretchCounts | undefined;
@@ -76,21 +76,21 @@ export class RecoveryWatch {
   /** Number of stretches in a row that were slightly worse than normal. */
   private worse = LASTING;
 
-  constructor(trouble: Trouble) {
-    this.trouble = trouble;
-    this.badMs = trouble.overMs;
-    this.goodMs = trouble.overMs;
-    this.recoveredMs = trouble.overMs;
+  constructor(disturbance: DisturbanceTimes) {
+    this.disturbance = disturbance;
+    this.badMs = disturbance.overMs;
+    this.goodMs = disturbance.overMs;
+    this.recoveredMs = disturbance.overMs;
   }
 
   /** Measures the end of each stretch. Returns a reason to end the run once the outcome is known. */
   look(world: World): string | undefined {
-    const { trouble, seen } = this;
+    const { disturbance, seen } = this;
     const endMs = world.nowMs;
     if (endMs < this.lastMs + STRETCH_MS) return undefined;
     this.lastMs = endMs;
-    const now = { ...countStretch(world, trouble), messages: this.messagesSinceLastCheck(world) };
-    if (endMs <= trouble.atMs) {
+    const now = { ...countStretch(world, disturbance), messages: this.messagesSinceLastCheck(world) };
+    if (endMs <= disturbance.atMs) {
       seen.push(now);
       return undefined;
     }
@@ -101,7 +101,7 @@ export class RecoveryWatch {
         return this.end("unwell");
       seen.length = 0;
     }
-    if (endMs - STRETCH_MS < trouble.overMs) return undefined;
+    if (endMs - STRETCH_MS < disturbance.overMs) return undefined;
     seen.push(now);
     const isWaiting = hasBacklog(now, this.usual) || hasStuckClients(now, this.usual);
     this.worse = isWaiting || !isAnswered(now, this.usual, 1) ? this.worse + 1 : 0;
@@ -112,7 +112,8 @@ export class RecoveryWatch {
     if (isWorse && !isStray) this.recoveredMs = endMs;
     if (isWorse) this.badMs = endMs;
     else this.goodMs = endMs;
-    if (endMs - this.badMs >= trouble.steadyMs) return this.end("back", this.recoveredMs - trouble.overMs);
+    if (endMs - this.badMs >= disturbance.steadyMs)
+      return this.end("back", this.recoveredMs - disturbance.overMs);
     return this.isDown(world.params.scenario, this.usual) ? this.end("down") : undefined;
   }
 
@@ -123,8 +124,8 @@ export class RecoveryWatch {
   }
 
   private isDown(scenario: Scenario, usual: StretchCounts): boolean {
-    const { seen, lastMs, goodMs, trouble } = this;
-    if (lastMs <= trouble.overMs + restorationMs(scenario) + HALF_MS) return false;
+    const { seen, lastMs, goodMs, disturbance } = this;
+    if (lastMs <= disturbance.overMs + restorationMs(scenario) + HALF_MS) return false;
     const longestMs = longestPeriodMs(scenario);
     const trendOver = (periodMs: number) => {
       const stretches = Math.ceil(periodMs / STRETCH_MS);
@@ -147,12 +148,12 @@ export class RecoveryWatch {
     const before = this.isBadAt.slice(-2 * stretches, -stretches);
     const now = this.isBadAt.slice(-stretches);
     const isFailingAgain = before.includes(true) && now.includes(true);
-    return lastMs - trouble.overMs >= 3 * periodMs && isFailingAgain && trendOver(periodMs) !== "better";
+    return lastMs - disturbance.overMs >= 3 * periodMs && isFailingAgain && trendOver(periodMs) !== "better";
   }
 
   /** Whether a kind of request has had no answer for two periods, no timeout is pending, and no backlog drains in time. */
   private isHopeless(scenario: Scenario, usual: StretchCounts, periodMs: number): boolean {
-    const { hopelessMs } = this.trouble;
+    const { hopelessMs } = this.disturbance;
     if (hopelessMs === undefined) return false;
     const timeoutsMs = callTimeoutsOf(scenario).filter((ms) => ms < hopelessMs);
     if (this.lastMs - this.goodMs <= 2 * Math.max(periodMs, ...timeoutsMs)) return false;
@@ -183,11 +184,11 @@ const callTimeoutsOf = ({ partners = {}, services = {} }: Scenario): number[] =>
   ].filter((ms) => ms !== undefined);
 
 /** Measurements at the end of a stretch. */
-function countStretch(world: World, trouble: Trouble): Omit<StretchCounts, "messages"> {
+function countStretch(world: World, disturbance: DisturbanceTimes): Omit<StretchCounts, "messages"> {
   // Counts that are updated lazily are brought up to date.
   for (const edge of world.edges) edge.catchUp();
   const counts = world.edges.flatMap(({ tallies }) => tallies.countsOf());
-  const steps = stepNumbers(trouble.steps ?? "core", world);
+  const steps = stepNumbers(disturbance.steps ?? "core", world);
   const since = (fromMs: number) => countIn(counts, steps, { fromMs, toMs: world.nowMs });
   const all = since(0);
   const requests = { ...since(Math.max(0, world.nowMs - STRETCH_MS)), underWay: all.offered - all.ended };

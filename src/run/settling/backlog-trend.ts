@@ -14,7 +14,7 @@ import { isRelieved } from "./relief.ts";
 const CONTINUED_SHARE = 0.25;
 
 /**
- * Undefined if the growth is harmless, has ended, or cannot be measured.
+ * Undefined if the growth is under control, has ended, or cannot be measured.
  *
  * @param judged the period of a budget, which later growth does not concern
  */
@@ -43,8 +43,8 @@ export function backlogTrend(backlog: Backlog, judged: Span, run: ObservedRun): 
   }
   const tail = Math.ceil(TAIL_SHARE * (to - from));
   const hasLevelledOff = peakBefore(to) - peakBefore(to - tail) <= tail * continuedMs;
-  const isHarmless = backlog.isUnderControl?.(from, to, grownMs / apartMs) ?? hasLevelledOff;
-  return isHarmless || !outlastsEvents(backlog, period, continuedMs, params) ? undefined : growth;
+  const isUnderControl = backlog.isUnderControl?.(from, to, grownMs / apartMs) ?? hasLevelledOff;
+  return isUnderControl || !outlastsEvents(backlog, period, continuedMs, params) ? undefined : growth;
 }
 
 /** Growth may have begun only with the last permanent fault or change within the period. */

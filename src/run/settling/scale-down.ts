@@ -31,7 +31,7 @@ const JUST_BEFORE_MS = 60_000;
  * Services whose scaling rule has yet to stop servers, and will then leave too few threads for the traffic of the run's end. Waiting threads use
  * no cores, so a rule that measures cores does not see them.
  */
-export function harmfulScaleDowns(scenario: Scenario, { clock, timeline }: Result) {
+export function prematureScaleDowns(scenario: Scenario, { clock, timeline }: Result) {
   let flow: LoadEstimate | undefined;
   return Object.entries(scenario.services ?? {}).flatMap(([name, service]) => {
     const { scaling, threads } = service;
@@ -55,7 +55,7 @@ const serversAdded = (timeline: Result["timeline"], name: string): number =>
   sum(timeline, ({ part, servers = 0 }) => (part === name ? servers : 0));
 
 export const scaleDownDoubt = (scenario: Scenario, result: Result): Doubt | undefined =>
-  harmfulScaleDowns(scenario, result).map(({ name, kept, needed }) => ({
+  prematureScaleDowns(scenario, result).map(({ name, kept, needed }) => ({
     why: `${name} needs the threads of ${countText(needed)} servers, and its scaling rule will keep at most ${countText(kept)} after the run`,
     about: [name],
   }))[0];

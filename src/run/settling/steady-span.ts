@@ -8,7 +8,13 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { repetitionMs } from "./repetition.ts";
 
 /** Events that do not change the capacity of a part. */
-const HARMLESS: readonly Result["timeline"][number]["kind"][] = ["phase", "detect", "clear", "probe", "lag"];
+const WITHOUT_IMPACT: readonly Result["timeline"][number]["kind"][] = [
+  "phase",
+  "detect",
+  "clear",
+  "probe",
+  "lag",
+];
 /** Traffic that differs by less than this share has not changed. */
 const RATE_TOLERANCE = 0.02;
 /** Minimum length of a steady period, as a share of the run. Shortly after a change, waits may grow only temporarily. */
@@ -59,7 +65,9 @@ export function changesOf(
     const ownNames = names.filter((name) => isOwnPart(scenario, name));
     return ownNames.length === 0 || ownNames.some((name) => onPath.has(name));
   };
-  return timeline.filter(({ kind, part, atMs }) => atMs < toMs && !HARMLESS.includes(kind) && isOnPath(part));
+  return timeline.filter(
+    ({ kind, part, atMs }) => atMs < toMs && !WITHOUT_IMPACT.includes(kind) && isOnPath(part),
+  );
 }
 
 /** When an event last changes something. A reaction that ends during the drain would have lasted under traffic, unlike a fault or an action. */
@@ -128,12 +136,12 @@ function spansAtOtherRates({ params }: Pick<WorldSnapshot, "params">, step = -1)
       );
       if (isOther && startMs < toMs && endMs > fromMs) spans.push({ fromMs: startMs, toMs: endMs });
     }
-    return isRush(curve, spans.at(-1)?.toMs ?? fromMs, params) ? [{ fromMs, toMs }] : spans;
+    return isSpike(curve, spans.at(-1)?.toMs ?? fromMs, params) ? [{ fromMs, toMs }] : spans;
   });
 }
 
 /** Whether a run ends within a phase that is only a short peak: it begins in the second half, or would end soon after the run. */
-function isRush(
+function isSpike(
   { phases }: Curve,
   sinceMs: number,
   { fromMs, toMs, scenario }: WorldSnapshot["params"],

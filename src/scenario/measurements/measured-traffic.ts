@@ -200,7 +200,7 @@ function seriesOf(table: TimedTable, selection: TrafficSelection): Traffic | Tab
           ]
         : []),
       ...peaksHiddenIn(table),
-      ...rushNotes(table, rates),
+      ...spikeNotes(table, rates),
       ...(series.length === 1 && !isOfTotal ? gapsIn(table, column, periods) : []),
     ],
   };
@@ -246,23 +246,23 @@ function peaksHiddenIn({ file, atMs, isBefore }: TimedTable): string[] {
   ];
 }
 
-/** A rush, in which requests may wait: the rate doubles within some rows, from or to a number of requests that is no chance. */
-const RUSH = { rows: 3, times: 2, requests: 50, rowsMin: 8 };
+/** A spike, in which requests may wait: the rate doubles within some rows, from or to a number of requests that is no chance. */
+const SPIKE = { rows: 3, times: 2, requests: 50, rowsMin: 8 };
 
 /**
- * Warns that the measurement includes a rush. Most servers count a request when it is answered. So a saturated server shows its capacity,
+ * Warns that the measurement includes a spike. Most servers count a request when it is answered. So a saturated server shows its capacity,
  * not the number of requests that arrived, and after a pause it counts all waiting requests at once.
  */
-function rushNotes({ file }: TimedTable, rates: readonly MeasuredRate[]): string[] {
-  const isRush = rates.some((before, i) =>
+function spikeNotes({ file }: TimedTable, rates: readonly MeasuredRate[]): string[] {
+  const isSpike = rates.some((before, i) =>
     rates
-      .slice(i + 1, i + 1 + RUSH.rows)
+      .slice(i + 1, i + 1 + SPIKE.rows)
       .some(
         ({ from, to, rate }) =>
-          rate > RUSH.times * before.rate && (rate * (to - from)) / 1000 > RUSH.requests,
+          rate > SPIKE.times * before.rate && (rate * (to - from)) / 1000 > SPIKE.requests,
       ),
   );
-  if (rates.length < RUSH.rowsMin || !isRush) return [];
+  if (rates.length < SPIKE.rowsMin || !isSpike) return [];
   return [
     `${file}: its traffic doubles quickly. If requests queued at that time, the real peak may have been higher, because most servers count a request when they respond. An access log with durations shows when each request began`,
   ];

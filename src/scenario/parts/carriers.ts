@@ -66,7 +66,7 @@ interface RadioDefaults {
 
 const WAKE = "How long a message waits for a sleeping radio to wake up";
 
-/** A handset's radio: always awake, or asleep after an idle time. */
+/** A client's radio: always awake, or asleep after an idle time. */
 function radioSchema({ after, wake: [min, max, meta] }: RadioDefaults) {
   const kind = {
     description:
@@ -97,7 +97,7 @@ const LOSS = "Share of the messages lost on the wireless link";
 /** At a higher loss, the model of TCP's retransmissions is no longer valid. */
 const LOSS_MAX = 0.5;
 
-/** Carriers' networks between handsets and the access clusters of a city. */
+/** Carriers' networks between clients and the access clusters of a city. */
 export const carriersSchema = z
   .strictObject({
     mix: z

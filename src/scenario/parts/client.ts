@@ -100,7 +100,7 @@ export const backOff = (byDefault: string) =>
     { min: 1, max: 100 },
   ).optional();
 
-/** Timeouts and retries of handsets. */
+/** Timeouts and retries of clients. */
 export const clientSchema = z
   .strictObject({
     timeout: z

@@ -82,7 +82,7 @@ const CURVE =
 const SENDS =
   "assumed: 177 M personal packets, the published 1.01 bn without the packets won by shaking (the next five days had 450 M a day sent and received); the peak above 10 k/s is published (payment system for 2016)";
 
-/** Rates of first attempts that leave handsets. Grabs, opens and shares have no curve, because packets cause them. */
+/** Rates of first attempts that leave clients. Grabs, opens and shares have no curve, because packets cause them. */
 export function trafficSchema(custom?: CustomNames) {
   const curves = z.strictObject({
     load: positive(

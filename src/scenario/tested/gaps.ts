@@ -4,7 +4,7 @@ import type { PartsInUse } from "./parts-in-use.ts";
 export interface Gap {
   readonly why: string;
   readonly key: string;
-  /** Whether the figure can move, or the fault acts, but leaves out a part of the harm. */
+  /** Whether the figure can move, or the fault acts, but leaves out a part of the impact. */
   readonly isPartial?: true;
 }
 

@@ -56,7 +56,7 @@ export interface TextProblem extends Problem {
   readonly message: string;
 }
 
-/** A fault, or a rush of additional traffic, as a bar of the timeline. */
+/** A fault, or a spike of additional traffic, as a bar of the timeline. */
 export interface TimelineBar {
   /** Where the file defines it: `["faults", 0]`. */
   readonly path: readonly (string | number)[];

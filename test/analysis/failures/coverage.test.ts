@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { Gate } from "../../../src/analysis/failures/gate.ts";
-import { runOf } from "../../../src/analysis/search/trouble.ts";
+import { runOf } from "../../../src/analysis/search/disturbance.ts";
 import { requiredFailures } from "../../../src/scenario/failures/required.ts";
 import { shop, shopTrials } from "./surveyed.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
-import { harmsQuietDay } from "../../../src/analysis/fixes/quiet-day.ts";
+import { worsensQuietDay } from "../../../src/analysis/fixes/quiet-day.ts";
 import { windowOf } from "../../../src/analysis/search/base-run.ts";
 import { memoryStore } from "../../../src/analysis/search/memory-store.ts";
 import { Trials } from "../../../src/analysis/search/trials.ts";
@@ -35,5 +35,5 @@ test.each([
     { overrides: [], read, seeds: ["1"], window: windowOf(scenario, { k: 1 }) },
     { version: "", store: memoryStore(), executor: inProcess() },
   );
-  expect(await harmsQuietDay({ trials, scenario }, change, 1)).toBe(isHarmful);
+  expect(await worsensQuietDay({ trials, scenario }, change, 1)).toBe(isHarmful);
 });

@@ -5,7 +5,7 @@ import { scenarioOf } from "../../system/laws/small-night.ts";
 import { served } from "./served.ts";
 
 const degrade = (system: ReturnType<typeof served>, extraLoss: number, extraRttMs: number) =>
-  system.services.linkOf("web", "db")?.troubles.add({ capacityShare: 1, extraLoss, extraRttMs });
+  system.services.linkOf("web", "db")?.impairments.add({ capacityShare: 1, extraLoss, extraRttMs });
 
 test("If a share p of the calls is lost, p^(1 + r) of them fail after r retries.", () => {
   const failed = Array.from({ length: 50 }, (_, i) => {

@@ -365,6 +365,6 @@ ads: {servers: 3, threads: 1, queue: 100, choose: random, does: [wait: 5ms]}`);
   expect(calm).toHaveLength(100);
   expect(ended((system) => system.services.make("db", 0.5))).toEqual(calm);
   const lose = (system: ReturnType<typeof served>) =>
-    system.services.linkOf("web", "db")?.troubles.add({ capacityShare: 1, extraLoss: 0.5, extraRttMs: 0 });
+    system.services.linkOf("web", "db")?.impairments.add({ capacityShare: 1, extraLoss: 0.5, extraRttMs: 0 });
   expect(ended(lose)).toEqual(calm);
 });

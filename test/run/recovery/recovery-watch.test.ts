@@ -25,8 +25,8 @@ services: {db: {threads: 1, queue: 1M, does: [logic: 18.5ms]}}
 faults: [{kind: grayService, service: db, slower: 5, at: 1min, for: ${seconds}s}]`);
 
 async function recovery(seconds: number, rate?: number) {
-  const trouble = { atMs: MINUTE_MS, overMs: MINUTE_MS + 1000 * seconds, steadyMs: 3 * MINUTE_MS };
-  const outcome = await perform({ scenario: retrying(seconds, rate), seed: "1", k: 1, trouble });
+  const disturbance = { atMs: MINUTE_MS, overMs: MINUTE_MS + 1000 * seconds, steadyMs: 3 * MINUTE_MS };
+  const outcome = await perform({ scenario: retrying(seconds, rate), seed: "1", k: 1, disturbance });
   if (outcome.kind !== "done") throw new Error(outcome.kind);
   return outcome.replication;
 }
@@ -44,8 +44,8 @@ test("A run ends as soon as its system has recovered from a disturbance, stays d
 });
 
 async function found(text: string, lastsS: number, steadyMs: number) {
-  const trouble = { atMs: 2 * MINUTE_MS, overMs: 2 * MINUTE_MS + 1000 * lastsS, steadyMs };
-  const outcome = await perform({ scenario: read(text), seed: "1", k: 1, trouble });
+  const disturbance = { atMs: 2 * MINUTE_MS, overMs: 2 * MINUTE_MS + 1000 * lastsS, steadyMs };
+  const outcome = await perform({ scenario: read(text), seed: "1", k: 1, disturbance });
   if (outcome.kind !== "done") throw new Error(outcome.kind);
   return outcome.replication.recovery;
 }

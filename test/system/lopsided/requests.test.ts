@@ -1,7 +1,7 @@
 /** Compares the numbers on requests in the summary and the charts with a plain recomputation from the result's series. */
 import { range, sum } from "d3-array";
 import { beforeAll, describe, expect, test } from "vitest";
-import { harmsOf } from "../../../src/findings/form/impact.ts";
+import { impactsOf } from "../../../src/findings/form/impact.ts";
 import { peakText } from "../../../src/findings/form/verdict.ts";
 import { worstMinute } from "../../../src/findings/worst-minute.ts";
 import { requests } from "../../../src/report/first-screen/requests.ts";
@@ -68,7 +68,7 @@ describe.each([
   test("the summary and the chart give degraded responses as a share of all requests", () => {
     const total = (name: "degraded" | "offered") =>
       sum(STEPS, (step) => sum(result.series.steps[step][name]));
-    expect(harmsOf(result).find(({ kind }) => kind === "reduced")).toMatchObject({
+    expect(impactsOf(result).find(({ kind }) => kind === "reduced")).toMatchObject({
       count: { value: total("degraded") },
       of: { value: total("offered") },
     });

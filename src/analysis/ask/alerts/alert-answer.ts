@@ -16,8 +16,8 @@ const LATE = 0.5;
 export async function answer({ trials, scenario, alerts: inputs }: Experiment): Promise<AnswerDetails> {
   if (inputs === undefined) throw new Error("alerts need rules");
   const found = await alerts(trials, scenario, inputs);
-  const { troubledRun, lost, course, quietLoad } = found;
-  const { result } = troubledRun;
+  const { disturbedRun, lost, course, quietLoad } = found;
+  const { result } = disturbedRun;
   const { timeline } = result;
   const answer = alertsAnswer(found);
   const first = answer.rules.find(({ verdict }) => verdict === "fires");
@@ -49,8 +49,8 @@ export async function answer({ trials, scenario, alerts: inputs }: Experiment): 
 }
 
 /** The answer as data: all alerts, those that fire first. */
-function alertsAnswer({ troubledRun, lost, course, alerts, everyS }: AlertsFound): AlertsAnswer {
-  const { start, fromMs } = troubledRun.result.clock;
+function alertsAnswer({ disturbedRun, lost, course, alerts, everyS }: AlertsFound): AlertsAnswer {
+  const { start, fromMs } = disturbedRun.result.clock;
   const atMs = (second: number) => fromMs + 1000 * second;
   const rules = alerts.map((alert) => ruleAnswer(alert, course.beganS ?? 0, lost, atMs));
   const fires = rules.filter(({ verdict }) => verdict === "fires");
@@ -65,7 +65,7 @@ function alertsAnswer({ troubledRun, lost, course, alerts, everyS }: AlertsFound
     fromMs,
     beganAtMs: course.beganS === undefined ? null : atMs(course.beganS),
     lost: [...lost.perSecond],
-    missed: lost.troubles
+    missed: lost.outages
       .filter(([fromS, toS]) => !isCovered(fromS, toS))
       .map(([fromS, toS]) => [atMs(fromS), atMs(toS)]),
     rules: [...new Set([...first, ...rules])],

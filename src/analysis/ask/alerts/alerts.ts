@@ -3,13 +3,13 @@ import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Task } from "../../execute/task.ts";
 import { rateAt } from "../../experiment/traffic.ts";
 import { SEEDS } from "../../search/base-run.ts";
+import { runOf } from "../../search/disturbance.ts";
 import type { Trials } from "../../search/trials.ts";
-import { runOf } from "../../search/trouble.ts";
 import type { AlertStates } from "./alert-states.ts";
 import { type Candidate, candidatesOf, limitsFor, type RuleInputs } from "./candidates.ts";
 import { type Course, courseOf, fallingBehind } from "./course.ts";
 import { type RecordedRun, recordedRun } from "./day.ts";
-import { judge, type Outcome, type Plan, type TroubledRun } from "./judge.ts";
+import { type DisturbedRun, judge, type Outcome, type Plan } from "./judge.ts";
 import { levelOf, partsOf } from "./levels.ts";
 import { type LostRequests, lostRequests } from "./lost-requests.ts";
 import type { Promtool } from "./promtool.ts";
@@ -20,14 +20,14 @@ import { whyEmpty } from "./why-empty.ts";
 const QUIET_MS = 300_000;
 /** The quiet run has the first of these shares of the load at which nearly all requests are answered, and nothing falls behind. */
 const QUIET_LOADS = [1, 1 / 2, 1 / 4, 1 / 8, 1 / 16];
-/** The trouble begins at several moments between two scrapes or evaluations [s]. */
+/** The disturbance begins at several moments between two scrapes or evaluations [s]. */
 const MOMENT_S = 10;
 const MOMENTS = { least: 3, most: 6 };
 /** Maximum share of requests that are lost in a healthy system. */
 const HEALTHY = 0.02;
-/** Time after the troubled run in which rules are judged: as long as they look back, within these limits [s]. */
+/** Time after the disturbed run in which rules are judged: as long as they look back, within these limits [s]. */
 const AFTER_S = { least: 600, most: 1800 };
-/** Simulated duration of a trouble that does not end [s]. */
+/** Simulated duration of a disturbance that does not end [s]. */
 const ENDLESS_S = 7200;
 /** A longer lag that a metric does not show is named as the reason for a silent alert [s]. */
 const HIDDEN_S = 10;
@@ -37,14 +37,14 @@ export interface AlertInputs extends RuleInputs {
   readonly promtool: Promtool;
 }
 
-/** What an alert did with one time between two scrapes. All times are in seconds since the troubled run's beginning. */
+/** What an alert did with one time between two scrapes. All times are in seconds since the disturbed run's beginning. */
 export interface JudgedInterval {
   readonly everyS: number;
   /** Time between two evaluations [s]. */
   readonly evaluatedS: number;
   /** Whether it also fires in a quiet time. */
   readonly isFalse: boolean;
-  /** When the alert first fires after the trouble began, by seed and moment; undefined if it does not fire. */
+  /** When the alert first fires after the disturbance began, by seed and moment; undefined if it does not fire. */
   readonly fires: readonly (number | undefined)[];
   /** What it did with the first seed. */
   readonly states: AlertStates;
@@ -54,12 +54,12 @@ export interface JudgedInterval {
 export interface JudgedAlert extends Omit<Candidate, "question"> {
   /** Empty if it cannot be judged. */
   readonly intervals: readonly JudgedInterval[];
-  /** When the alert would have fired if the trouble had gone on; undefined if it never fires. */
+  /** When the alert would have fired if the disturbance had gone on; undefined if it never fires. */
   readonly wouldFire?: number | undefined;
 }
 
 export interface AlertsFound {
-  readonly troubledRun: RecordedRun;
+  readonly disturbedRun: RecordedRun;
   /** Share of the load on the quiet day; undefined if any load overloads the system, so false alarms are not judged. */
   readonly quietLoad: number | undefined;
   readonly lost: LostRequests;
@@ -68,23 +68,23 @@ export interface AlertsFound {
   readonly everyS: readonly number[];
 }
 
-/** Finds out when alerts fire in the scenario's trouble, and whether they also fire without it. */
+/** Finds out when alerts fire in the scenario's disturbance, and whether they also fire without it. */
 export async function alerts(trials: Trials, scenario: Scenario, inputs: AlertInputs): Promise<AlertsFound> {
   const { rules, metrics, everyS, promtool } = inputs;
   await promtool.check(rules);
   const attemptLimitsMs = limitsFor(rules, metrics);
-  const troubledRuns = await recordedTroubles(trials, scenario, attemptLimitsMs);
+  const disturbedRuns = await recordedDisturbedRuns(trials, scenario, attemptLimitsMs);
   const { quiet, quietLoad } = await quietRun(trials, scenario, attemptLimitsMs);
-  const [troubledRun] = troubledRuns as [RecordedRun, ...RecordedRun[]];
-  const lost = lostRequests(troubledRun.result, troubledRun.seconds);
-  const course = courseOf(scenario, troubledRun, quiet, lost);
-  const candidates = candidatesOf(inputs, troubledRun.result);
+  const [disturbedRun] = disturbedRuns as [RecordedRun, ...RecordedRun[]];
+  const lost = lostRequests(disturbedRun.result, disturbedRun.seconds);
+  const course = courseOf(scenario, disturbedRun, quiet, lost);
+  const candidates = candidatesOf(inputs, disturbedRun.result);
   const questions = candidates.flatMap(({ question }) => question ?? []);
 
   const how = { promtool, quiet };
   const outcomes = await judge(
     questions,
-    everyS.map((every) => planFor(every, troubledRuns, course)),
+    everyS.map((every) => planFor(every, disturbedRuns, course)),
     how,
   );
   const isWatched = (question: Question) =>
@@ -93,21 +93,21 @@ export async function alerts(trials: Trials, scenario: Scenario, inputs: AlertIn
   const [firstS = 0] = everyS;
   const later = await judge(
     silent,
-    [{ everyS: firstS, troubledRuns: () => [endless(troubledRun, lost)] }],
+    [{ everyS: firstS, disturbedRuns: () => [endless(disturbedRun, lost)] }],
     how,
   );
   const empty = await whyEmpty(
     silent.filter((question) => isSilent(later.get(question))),
-    { promtool, quiet, everyS: firstS, troubledRun: endless(troubledRun, lost) },
+    { promtool, quiet, everyS: firstS, disturbedRun: endless(disturbedRun, lost) },
   );
-  /** Whether an alert that has not fired yet may or may not fire, depending on how the trouble goes on. */
+  /** Whether an alert that has not fired yet may or may not fire, depending on how the disturbance goes on. */
   const isUndecided = (question: Question) => {
-    if (firesInRun(outcomes.get(question), troubledRun)) return false;
-    if (readsBacklogAtEnd(question, course, troubledRun, quiet)) return true;
+    if (firesInRun(outcomes.get(question), disturbedRun)) return false;
+    if (readsBacklogAtEnd(question, course, disturbedRun, quiet)) return true;
     return course.ending === "open" && !isSilent(later.get(question));
   };
   return {
-    troubledRun,
+    disturbedRun,
     quietLoad,
     lost,
     course,
@@ -121,27 +121,27 @@ export async function alerts(trials: Trials, scenario: Scenario, inputs: AlertIn
       const [endlessly] = later.get(question) ?? [];
       return {
         ...candidate,
-        never: candidate.never ?? empty.get(question) ?? whyLagIsHidden(question, troubledRun),
+        never: candidate.never ?? empty.get(question) ?? whyLagIsHidden(question, disturbedRun),
         intervals: own.flatMap((outcome, i) =>
           "reason" in outcome ? [] : [intervalOf(outcome, everyS[i] ?? 0, course, quietLoad !== undefined)],
         ),
         wouldFire:
-          endlessly !== undefined && "troubledRuns" in endlessly
-            ? endlessly.troubledRuns[0]?.firing[0]
+          endlessly !== undefined && "disturbedRuns" in endlessly
+            ? endlessly.disturbedRuns[0]?.firing[0]
             : undefined,
       };
     }),
   };
 }
 
-/** When an alert fires in each troubled run, with each time between two scrapes. */
+/** When an alert fires in each disturbed run, with each time between two scrapes. */
 const firingsOf = (outcomes: readonly Outcome[] = []): (readonly number[])[] =>
   outcomes.flatMap((outcome) =>
-    "reason" in outcome ? [] : outcome.troubledRuns.map(({ firing }) => firing),
+    "reason" in outcome ? [] : outcome.disturbedRuns.map(({ firing }) => firing),
   );
 
 const isSilent = (outcomes: readonly Outcome[] = []): boolean =>
-  outcomes.every((outcome) => "troubledRuns" in outcome) && firingsOf(outcomes).flat().length === 0;
+  outcomes.every((outcome) => "disturbedRuns" in outcome) && firingsOf(outcomes).flat().length === 0;
 
 /** Whether an alert always fires, even if quiet times follow the run. */
 const alwaysFires = (outcomes?: readonly Outcome[]): boolean =>
@@ -189,13 +189,13 @@ function whyLagIsHidden({ needs }: Question, run: RecordedRun): string | undefin
     : undefined;
 }
 
-/** The troubled runs with several seeds, each beginning at another moment between two scrapes. */
+/** The disturbed runs with several seeds, each beginning at another moment between two scrapes. */
 function planFor(everyS: number, runs: readonly RecordedRun[], { ending }: Course): Plan {
   const [{ seconds }] = runs as [RecordedRun, ...RecordedRun[]];
   const judgedS = (backS: number) => seconds + Math.min(AFTER_S.most, Math.max(AFTER_S.least, backS));
   return {
     everyS,
-    troubledRuns: (periodS) => {
+    disturbedRuns: (periodS) => {
       const count = Math.min(MOMENTS.most, Math.max(MOMENTS.least, Math.ceil(periodS / MOMENT_S)));
       return Array.from({ length: count }, (_, i) => ({
         run: runs[i % runs.length] as RecordedRun,
@@ -208,7 +208,7 @@ function planFor(everyS: number, runs: readonly RecordedRun[], { ending }: Cours
   };
 }
 
-const endless = (run: RecordedRun, { worstS }: LostRequests): TroubledRun => ({
+const endless = (run: RecordedRun, { worstS }: LostRequests): DisturbedRun => ({
   run,
   age: 1,
   lateS: 0,
@@ -217,7 +217,7 @@ const endless = (run: RecordedRun, { worstS }: LostRequests): TroubledRun => ({
 });
 
 function intervalOf(
-  { troubledRuns, evaluatedS }: Extract<Outcome, { troubledRuns: unknown }>,
+  { disturbedRuns, evaluatedS }: Extract<Outcome, { disturbedRuns: unknown }>,
   everyS: number,
   { beganS, quietUntilS }: Course,
   isQuietKnown: boolean,
@@ -226,9 +226,9 @@ function intervalOf(
   return {
     everyS,
     evaluatedS,
-    states: troubledRuns[0] ?? { pending: [], firing: [] },
-    isFalse: isQuietKnown && troubledRuns.some(({ firing }) => firing.some(isQuiet)),
-    fires: troubledRuns.map(({ firing }) => {
+    states: disturbedRuns[0] ?? { pending: [], firing: [] },
+    isFalse: isQuietKnown && disturbedRuns.some(({ firing }) => firing.some(isQuiet)),
+    fires: disturbedRuns.map(({ firing }) => {
       const atS = firing.find((second) => !isQuiet(second));
       return atS === undefined ? undefined : Math.max(beganS ?? atS, atS);
     }),
@@ -236,7 +236,7 @@ function intervalOf(
 }
 
 /** Runs the scenario with three seeds. */
-async function recordedTroubles(
+async function recordedDisturbedRuns(
   trials: Trials,
   scenario: Scenario,
   attemptLimitsMs: readonly number[],
@@ -251,7 +251,7 @@ async function recordedTroubles(
   return runs;
 }
 
-/** Runs the scenario without faults and rushes, as its traffic was at the beginning. A load that overloads the system is lowered. */
+/** Runs the scenario without faults and spikes, as its traffic was at the beginning. A load that overloads the system is lowered. */
 async function quietRun(
   trials: Trials,
   scenario: Scenario,

@@ -12,16 +12,16 @@ const AGES = { queues: "oldestAgeMs", replicas: "lagMaxMs" } as const;
 const BEHIND = { times: 2, ms: 5000 };
 /** An age still grows if the last third of a run has this many times the highest age of the first half. */
 const GROWING = 1.3;
-/** Traffic of this many times the first rate is a rush. */
-const RUSH = 1.1;
+/** Traffic of this many times the first rate is a spike. */
+const SPIKE = 1.1;
 /** Losses are over if the last `calm` seconds have none. They last if the last `latest` seconds of the last `minute` have half its rate. */
 const END_S = { calm: 30, latest: 5, minute: 60 };
 
-/** How the trouble of a run begins and ends. All times are in seconds since the run's start. */
+/** How the disturbance of a run begins and ends. All times are in seconds since the run's start. */
 export interface Course {
   /** When the first fault begins, requests are lost, or a part falls behind; undefined without any of them. */
   readonly beganS: number | undefined;
-  /** The queue or replica that falls behind then, if that is how the trouble begins. */
+  /** The queue or replica that falls behind then, if that is how the disturbance begins. */
   readonly behind: string | undefined;
   /** Until then, an alert is a false alarm. */
   readonly quietUntilS: number;
@@ -56,11 +56,11 @@ export function courseOf(
     return [{ family, part, fromS, risesS, isLasting: (agesMs.at(-1) ?? 0) > limitMs }];
   });
   const first = least<{ fromS: number; risesS?: number; part?: string }>(
-    [...faultsS.map((fromS) => ({ fromS })), ...lost.troubles.map(([fromS]) => ({ fromS })), ...lagging],
+    [...faultsS.map((fromS) => ({ fromS })), ...lost.outages.map(([fromS]) => ({ fromS })), ...lagging],
     ({ fromS }) => fromS,
   );
-  const hasRush = peakRateOf(scenario, clock.fromMs, clock.toMs) > RUSH * rateAt(scenario, clock.fromMs);
-  const harmlessS = hasRush || scenario.actions.some(({ off }) => !off) ? 0 : run.seconds;
+  const hasSpike = peakRateOf(scenario, clock.fromMs, clock.toMs) > SPIKE * rateAt(scenario, clock.fromMs);
+  const undisturbedS = hasSpike || scenario.actions.some(({ off }) => !off) ? 0 : run.seconds;
   const stillBehind = lagging.flatMap(({ family, isLasting }) => (isLasting ? family : []));
   const isReplicaAway =
     stillBehind.includes("replicas") ||
@@ -71,7 +71,7 @@ export function courseOf(
   return {
     beganS: first?.risesS ?? first?.fromS,
     behind: first?.part,
-    quietUntilS: first === undefined ? harmlessS : faultsS.includes(first.fromS) ? first.fromS : 0,
+    quietUntilS: first === undefined ? undisturbedS : faultsS.includes(first.fromS) ? first.fromS : 0,
     ending: endingOf(scenario, run, lost),
     hasBacklog: lagging.length > 0,
     stillBehind,
@@ -104,7 +104,7 @@ function endingOf(
   { result, seconds }: RecordedRun,
   lost: LostRequests,
 ): Course["ending"] {
-  const last = lost.troubles.at(-1);
+  const last = lost.outages.at(-1);
   if (last === undefined || last[1] < seconds - END_S.calm) return "over";
   const minuteS = Math.min(END_S.minute, seconds);
   const minuteMs = result.clock.toMs - 1000 * minuteS;

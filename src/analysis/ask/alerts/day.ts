@@ -14,20 +14,20 @@ export const recordedRun = (result: Result): RecordedRun => ({
 
 /** How often series are scraped, and how long a day is. */
 interface DayOptions {
-  /** The run with its troubles. */
-  readonly troubledRun: RecordedRun;
-  /** A run without troubles, which fills the time before and after. */
+  /** The run with its disturbances. */
+  readonly disturbedRun: RecordedRun;
+  /** A run without disturbances, which fills the time before and after. */
   readonly quiet: RecordedRun;
   /** Time between two scrapes [s]. */
   readonly everyS: number;
-  /** Quiet time before the troubled run, and the time after its beginning in which rules are judged [s]. */
+  /** Quiet time before the disturbed run, and the time after its beginning in which rules are judged [s]. */
   readonly leadS: number;
   readonly judgedS: number;
   /** Age of the newest sample when a rule is evaluated, in thirds of the interval: 1 or 2. */
   readonly age: 1 | 2;
-  /** How much later than an evaluation the troubled run begins [s]. */
+  /** How much later than an evaluation the disturbed run begins [s]. */
   readonly lateS: number;
-  /** From this second of the troubled run on, its last minute repeats; undefined: a quiet time follows the troubled run. */
+  /** From this second of the disturbed run on, its last minute repeats; undefined: a quiet time follows the disturbed run. */
   readonly holdsFromS?: number | undefined;
 }
 
@@ -40,7 +40,7 @@ export interface SeriesOfRun {
 
 const MINUTE_S = 60;
 
-/** The seconds of a day to judge: a quiet past, the troubled run, and what follows. Samples lie between evaluations, as in a real Prometheus. */
+/** The seconds of a day to judge: a quiet past, the disturbed run, and what follows. Samples lie between evaluations, as in a real Prometheus. */
 export class Day {
   readonly options: DayOptions;
 
@@ -48,10 +48,10 @@ export class Day {
     this.options = options;
   }
 
-  levels(troubled: SeriesOfRun, quiet: SeriesOfRun): string {
+  levels(disturbed: SeriesOfRun, quiet: SeriesOfRun): string {
     return this.samples((atS) => {
       const [run, second] = this.placeOf(atS);
-      const { values, isReported } = { troubled, quiet }[run];
+      const { values, isReported } = { disturbed, quiet }[run];
       return isReported(Math.floor(second)) ? (values[Math.floor(second)] ?? 0) : undefined;
     });
   }
@@ -61,14 +61,14 @@ export class Day {
    *
    * @param windowS each sample is the increase within this time; undefined: since the day began
    */
-  counts(troubled: SeriesOfRun, quiet: SeriesOfRun, windowS: number | undefined): string {
-    const ofTrouble = counterOf(troubled.values);
+  counts(disturbed: SeriesOfRun, quiet: SeriesOfRun, windowS: number | undefined): string {
+    const ofDisturbance = counterOf(disturbed.values);
     const ofQuiet = counterOf(quiet.values);
-    const countAt = (atS: number) => this.sumUntil(atS, ofTrouble, ofQuiet);
+    const countAt = (atS: number) => this.sumUntil(atS, ofDisturbance, ofQuiet);
     if (windowS !== undefined) return this.samples((atS) => countAt(atS) - countAt(atS - windowS));
     return this.samples((atS) => {
       const [run, second] = this.placeOf(atS);
-      return { troubled, quiet }[run].isReported(Math.floor(second)) ? countAt(atS) : undefined;
+      return { disturbed, quiet }[run].isReported(Math.floor(second)) ? countAt(atS) : undefined;
     });
   }
 
@@ -85,45 +85,45 @@ export class Day {
   }
 
   /** The run that fills a second of the day, and the second of that run. */
-  private placeOf(atS: number): [run: "troubled" | "quiet", second: number] {
-    const { troubledRun, quiet, leadS, lateS, holdsFromS } = this.options;
+  private placeOf(atS: number): [run: "disturbed" | "quiet", second: number] {
+    const { disturbedRun, quiet, leadS, lateS, holdsFromS } = this.options;
     const second = atS - leadS - lateS;
-    if (second >= 0 && second < this.troubleLastsS) {
-      const lastS = Math.min(troubledRun.seconds, holdsFromS ?? troubledRun.seconds);
+    if (second >= 0 && second < this.disturbanceLastsS) {
+      const lastS = Math.min(disturbedRun.seconds, holdsFromS ?? disturbedRun.seconds);
       const repeatedS = Math.min(MINUTE_S, lastS);
-      return ["troubled", second < lastS ? second : lastS - repeatedS + ((second - lastS) % repeatedS)];
+      return ["disturbed", second < lastS ? second : lastS - repeatedS + ((second - lastS) % repeatedS)];
     }
     return ["quiet", atS % quiet.seconds];
   }
 
-  private get troubleLastsS(): number {
-    const { troubledRun, holdsFromS } = this.options;
-    return holdsFromS === undefined ? troubledRun.seconds : Number.POSITIVE_INFINITY;
+  private get disturbanceLastsS(): number {
+    const { disturbedRun, holdsFromS } = this.options;
+    return holdsFromS === undefined ? disturbedRun.seconds : Number.POSITIVE_INFINITY;
   }
 
   /** What a counter has counted since the day began; negative before it. */
-  private sumUntil(atS: number, ofTrouble: Counter, ofQuiet: Counter): number {
-    const { troubledRun, quiet, leadS, lateS, holdsFromS } = this.options;
+  private sumUntil(atS: number, ofDisturbance: Counter, ofQuiet: Counter): number {
+    const { disturbedRun, quiet, leadS, lateS, holdsFromS } = this.options;
     const beginS = leadS + lateS;
     const quietUntil = (second: number) => {
       const rounds = Math.floor(second / quiet.seconds);
       return rounds * ofQuiet(quiet.seconds) + ofQuiet(second - rounds * quiet.seconds);
     };
     if (atS <= beginS) return quietUntil(atS);
-    const lastS = Math.min(troubledRun.seconds, holdsFromS ?? troubledRun.seconds);
+    const lastS = Math.min(disturbedRun.seconds, holdsFromS ?? disturbedRun.seconds);
     const second = atS - beginS;
-    const troubled = ofTrouble(Math.min(second, lastS));
-    if (second <= lastS) return quietUntil(beginS) + troubled;
+    const disturbed = ofDisturbance(Math.min(second, lastS));
+    if (second <= lastS) return quietUntil(beginS) + disturbed;
     if (holdsFromS === undefined)
-      return quietUntil(beginS) + troubled + quietUntil(atS) - quietUntil(beginS + lastS);
+      return quietUntil(beginS) + disturbed + quietUntil(atS) - quietUntil(beginS + lastS);
     const repeatedS = Math.min(MINUTE_S, lastS);
     const more = second - lastS;
-    const repeatedFrom = ofTrouble(lastS - repeatedS);
+    const repeatedFrom = ofDisturbance(lastS - repeatedS);
     return (
       quietUntil(beginS) +
-      troubled +
-      Math.floor(more / repeatedS) * (troubled - repeatedFrom) +
-      ofTrouble(lastS - repeatedS + (more % repeatedS)) -
+      disturbed +
+      Math.floor(more / repeatedS) * (disturbed - repeatedFrom) +
+      ofDisturbance(lastS - repeatedS + (more % repeatedS)) -
       repeatedFrom
     );
   }

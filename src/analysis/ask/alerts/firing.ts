@@ -14,7 +14,7 @@ export interface FiringAlert {
 /**
  * The alerts that fire in a run, for people who watch it. Whether they are right is another question: `alerts`.
  *
- * @param healthy a run of the same system without trouble, which fills the time before
+ * @param healthy a run of the same system without a disturbance, which fills the time before
  */
 export async function firingAlerts(
   result: Result,
@@ -25,13 +25,13 @@ export async function firingAlerts(
   const candidates = candidatesOf(inputs, result);
   const questions = candidates.flatMap(({ question }) => question ?? []);
   const [everyS = 0] = inputs.everyS;
-  const troubledRun = { run, age: 1, lateS: 0, judgedS: () => run.seconds } as const;
-  const plan = { everyS, troubledRuns: () => [troubledRun] };
+  const disturbedRun = { run, age: 1, lateS: 0, judgedS: () => run.seconds } as const;
+  const plan = { everyS, disturbedRuns: () => [disturbedRun] };
   const outcomes = await judge(questions, [plan], { promtool, quiet: recordedRun(healthy) });
   return candidates.flatMap(({ rule, question }) => {
     const [outcome] = (question && outcomes.get(question)) ?? [];
     if (outcome === undefined || "reason" in outcome) return [];
-    const [states] = outcome.troubledRuns;
+    const [states] = outcome.disturbedRuns;
     const periods = periodsOf(states?.firing ?? [], outcome.evaluatedS);
     const atMs = (second: number) => result.clock.fromMs + 1000 * Math.max(0, second);
     const firing = periods.map(([fromS, toS]) => [atMs(fromS), atMs(toS)] as const);

@@ -7,7 +7,7 @@ import type { Reason } from "./reasons.ts";
 import type { Rule } from "./rules.ts";
 import { seriesOf } from "./simulated-series.ts";
 
-/** Quiet time before each troubled run in which a false alarm is noticed: the quiet run repeats after it [s]. */
+/** Quiet time before each disturbed run in which a false alarm is noticed: the quiet run repeats after it [s]. */
 const QUIET_S = 300;
 const QUIET_STEPS = 5;
 /** The warm-up is a multiple of this time, so that similar rules share their series [s]. */
@@ -16,26 +16,26 @@ const WARM_UP_S = 900;
 const LOOKBACK_S = 300;
 const STATES = "count by (alertname, alertstate) (ALERTS)";
 
-/** A run with its troubles, and how alerts are judged in it. */
-export interface TroubledRun {
+/** A run with its disturbances, and how alerts are judged in it. */
+export interface DisturbedRun {
   readonly run: RecordedRun;
   readonly age: 1 | 2;
   readonly lateS: number;
   readonly holdsFromS?: number | undefined;
-  /** Time from the troubled run's beginning in which rules are judged [s]. */
+  /** Time from the disturbed run's beginning in which rules are judged [s]. */
   readonly judgedS: (backS: number) => number;
 }
 
-/** Troubled runs for a time between two scrapes. */
+/** Disturbed runs for a time between two scrapes. */
 export interface Plan {
   readonly everyS: number;
   /** @param periodS time in which scrapes and evaluations repeat [s] */
-  readonly troubledRuns: (periodS: number) => readonly TroubledRun[];
+  readonly disturbedRuns: (periodS: number) => readonly DisturbedRun[];
 }
 
-/** What an alert did in each troubled run, in seconds since its beginning; or why Prometheus could not evaluate it. */
+/** What an alert did in each disturbed run, in seconds since its beginning; or why Prometheus could not evaluate it. */
 export type Outcome =
-  | { readonly troubledRuns: readonly AlertStates[]; readonly evaluatedS: number }
+  | { readonly disturbedRuns: readonly AlertStates[]; readonly evaluatedS: number }
   | { readonly reason: Reason };
 
 export interface Judging {
@@ -53,7 +53,7 @@ interface Batch {
   readonly questions: readonly Question[];
 }
 
-/** Lets promtool evaluate alerts in runs with troubles. Returns an outcome for each plan. */
+/** Lets promtool evaluate alerts in runs with disturbances. Returns an outcome for each plan. */
 export async function judge(
   questions: readonly Question[],
   plans: readonly Plan[],
@@ -70,7 +70,7 @@ export async function judge(
 async function judgeBatch(batch: Batch, plan: Plan, how: Judging): Promise<[Question, Outcome][]> {
   const { questions, evaluatedS, periodS } = batch;
   if (questions.length === 0) return [];
-  const days = plan.troubledRuns(periodS).map((run) => dayOf(batch, run, how.quiet));
+  const days = plan.disturbedRuns(periodS).map((run) => dayOf(batch, run, how.quiet));
   const { results, errors } = await how.promtool.replay({
     evaluatedS,
     rules: questions.flatMap(({ rules }) => rules.map((rule) => forPromtool(rule, batch))),
@@ -89,37 +89,37 @@ async function judgeBatch(batch: Batch, plan: Plan, how: Judging): Promise<[Ques
     return [...failed, ...(await judgeBatch({ ...batch, questions: others }, plan, how))];
   }
   return questions.map((question) => {
-    const troubledRuns = days.map(({ times, beginS }, day) => {
+    const disturbedRuns = days.map(({ times, beginS }, day) => {
       const timesIn = (state: keyof AlertStates) =>
         times
           .filter((_, i) =>
             results[day]?.[i]?.some((one) => one.alertname === question.id && one.alertstate === state),
           )
           .map((atS) => atS - beginS);
-      // A group with an offset sees the trouble later. The quiet time before it is always the same.
+      // A group with an offset sees the disturbance later. The quiet time before it is always the same.
       const delayed = (atS: number) => (atS < 0 ? atS : atS + question.alert.offsetS);
       return { pending: timesIn("pending").map(delayed), firing: timesIn("firing").map(delayed) };
     });
-    return [question, { troubledRuns, evaluatedS }];
+    return [question, { disturbedRuns, evaluatedS }];
   });
 }
 
-/** The expressions that have a result at the end of a troubled run, among some that read the series of each question. */
+/** The expressions that have a result at the end of a disturbed run, among some that read the series of each question. */
 export async function heldAtEnd(
   asked: ReadonlyMap<Question, readonly string[]>,
   {
     promtool,
     quiet,
     everyS,
-    troubledRun,
-  }: Judging & { readonly everyS: number; readonly troubledRun: TroubledRun },
+    disturbedRun,
+  }: Judging & { readonly everyS: number; readonly disturbedRun: DisturbedRun },
 ): Promise<Set<string>> {
   const held = new Set<string>();
   for (const batch of batchesOf([...asked.keys()], everyS)) {
     const { questions, evaluatedS } = batch;
     const exprs = questions.flatMap((question) => asked.get(question) ?? []);
     if (exprs.length === 0) continue;
-    const day = dayOf(batch, troubledRun, quiet);
+    const day = dayOf(batch, disturbedRun, quiet);
     const recordings = questions.flatMap(({ rules }) => rules.filter(({ record }) => record !== undefined));
     const { results } = await promtool.replay({
       evaluatedS,
@@ -156,17 +156,17 @@ function forPromtool(rule: Rule, { everyS, evaluatedS }: Batch): object {
   return { alert, record, expr, labels, for: rule.for, keep_firing_for };
 }
 
-/** The series of a day with a troubled run, the evaluations that count, and when the run begins [s]. */
+/** The series of a day with a disturbed run, the evaluations that count, and when the run begins [s]. */
 function dayOf(
   { everyS, evaluatedS, warmUpS, questions }: Batch,
-  { run, judgedS, ...how }: TroubledRun,
+  { run, judgedS, ...how }: DisturbedRun,
   quiet: RecordedRun,
 ) {
   const quietS = evaluatedS * Math.max(QUIET_STEPS, Math.ceil(QUIET_S / evaluatedS));
   const togetherS = leastCommonMultiple(everyS, evaluatedS);
   const leadS = togetherS * Math.ceil((warmUpS + quietS) / togetherS);
   const judged = judgedS(max(questions, ({ reachS }) => reachS) ?? 0);
-  const day = new Day({ troubledRun: run, quiet, everyS, leadS, judgedS: judged, ...how });
+  const day = new Day({ disturbedRun: run, quiet, everyS, leadS, judgedS: judged, ...how });
   return {
     placeS: everyS / 3,
     series: [...new Set(questions.flatMap(({ needs }) => needs))].flatMap((need) => seriesOf(need, day)),

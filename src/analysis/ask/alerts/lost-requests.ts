@@ -1,9 +1,9 @@
 import type { Result } from "../../../result/result.ts";
 import { stepsOf } from "../../../result/steps.ts";
 
-/** Share of lost requests above which a second counts as trouble. */
-const TROUBLED = 0.02;
-/** Troubles with less time between them are one [s]. */
+/** Share of lost requests above which a second counts as an outage. */
+const OUTAGE_SHARE = 0.02;
+/** Outages with less time between them are one [s]. */
 const APART_S = 60;
 
 /** Requests that were refused or failed, second by second from the run's start. */
@@ -13,7 +13,7 @@ export interface LostRequests {
   /** Part of all requests, from 0 to 1. */
   readonly share: number;
   /** Periods with losses: first and last second. */
-  readonly troubles: readonly (readonly [fromS: number, toS: number])[];
+  readonly outages: readonly (readonly [fromS: number, toS: number])[];
   /** End of the minute with the most losses [s]. */
   readonly worstS: number;
 }
@@ -24,18 +24,18 @@ export function lostRequests(result: Result, seconds: number): LostRequests {
   const sumOf = (second: number, kinds: readonly ("refused" | "failed" | "offered")[]) =>
     steps.reduce((sum, step) => sum + kinds.reduce((all, kind) => all + (step[kind][second] ?? 0), 0), 0);
   const perSecond = Array.from({ length: seconds }, (_, second) => sumOf(second, ["refused", "failed"]));
-  const troubles: [number, number][] = [];
+  const outages: [number, number][] = [];
   for (const [second, lost] of perSecond.entries()) {
-    if (lost <= TROUBLED * Math.max(1, sumOf(second, ["offered"]))) continue;
-    const last = troubles.at(-1);
+    if (lost <= OUTAGE_SHARE * Math.max(1, sumOf(second, ["offered"]))) continue;
+    const last = outages.at(-1);
     if (last !== undefined && second - last[1] <= APART_S) last[1] = second;
-    else troubles.push([second, second]);
+    else outages.push([second, second]);
   }
   const total = lostUntil(perSecond, seconds);
   const offered = perSecond.reduce((sum, _, second) => sum + sumOf(second, ["offered"]), 0);
   return {
     perSecond,
-    troubles,
+    outages,
     total,
     share: total / Math.max(1, offered),
     worstS: worstMinute(perSecond),

@@ -15,7 +15,7 @@ export interface Question {
   readonly needs: readonly Need[];
   /** How long the rules must have been evaluated until the alert's state is right [s]. */
   readonly warmUpS: number;
-  /** How long after a trouble the alert may still begin to fire [s]. */
+  /** How long after a disturbance the alert may still begin to fire [s]. */
   readonly reachS: number;
 }
 

@@ -24,14 +24,14 @@ const isAlways = () => true;
 const NONE: SeriesOfRun = { values: [], isReported: isAlways };
 
 function levels(need: Need, metric: LevelMetric, day: Day): InputSeries[] {
-  const { troubledRun, quiet } = day.options;
-  return reportersOf(metric, need.view, troubledRun.result).map((reporter) => {
+  const { disturbedRun, quiet } = day.options;
+  return reportersOf(metric, need.view, disturbedRun.result).map((reporter) => {
     const ofRun = (run: RecordedRun): SeriesOfRun => {
       const values = levelOf(metric, reporter.service, run);
       return { values: values.map((value) => value ?? 0), isReported: (second) => values[second] !== null };
     };
     const series = seriesName(need.name, labelsOf(need, reporter));
-    return { series, values: day.levels(ofRun(troubledRun), ofRun(quiet)) };
+    return { series, values: day.levels(ofRun(disturbedRun), ofRun(quiet)) };
   });
 }
 
@@ -46,27 +46,27 @@ interface Group {
 }
 
 function counters(need: Need, metric: RequestMetric, day: Day): InputSeries[] {
-  const { troubledRun, quiet } = day.options;
-  const runs = [troubledRun, quiet].map(({ result, seconds }) => {
+  const { disturbedRun, quiet } = day.options;
+  const runs = [disturbedRun, quiet].map(({ result, seconds }) => {
     const reporters = reportersOf(metric, need.view, result);
     return { seconds, groups: groupsOf(need, metric, reporters), isReported: reportedOf(need, reporters) };
   });
   const groups = new Map(runs.flatMap((run) => [...run.groups]));
   return [...groups].flatMap(([key, { labels, processes }]) => {
     const line = (more: Labels, pick: (ended: Ended) => readonly number[], isCount = true): InputSeries => {
-      const [ofTrouble = NONE, ofQuiet = NONE] = runs.map((run) => ({
+      const [ofDisturbance = NONE, ofQuiet = NONE] = runs.map((run) => ({
         values: valuesOf(run.groups.get(key), run.seconds, pick, isCount),
         isReported: run.isReported(processes),
       }));
       return {
         series: seriesName(need.name, { ...labels, ...more }),
-        values: day.counts(ofTrouble, ofQuiet, need.windowS),
+        values: day.counts(ofDisturbance, ofQuiet, need.windowS),
       };
     };
     if (need.name.endsWith("_sum"))
       return [line({}, ({ tookMs }) => tookMs.map((ms) => (ms * metric.unit) / 1000), false)];
     if (!need.name.endsWith("_bucket")) return [line({}, ({ attempts }) => attempts)];
-    const limitsMs = troubledRun.result.attempts?.limitsMs ?? [];
+    const limitsMs = disturbedRun.result.attempts?.limitsMs ?? [];
     return [
       ...limitsMs.map((limitMs, i) =>
         line({ le: String((limitMs * metric.unit) / 1000) }, ({ attempts, longer }) =>

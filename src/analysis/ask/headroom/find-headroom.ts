@@ -33,7 +33,7 @@ const BRACKET_SHARE_MAX = 0.03;
 /** If several goals are missed above the limit, the two loads are brought closer this many times at most, to find those that are missed first. */
 const HALVINGS = 2;
 
-/** Factor between the loads at which harm without a goal is looked for. */
+/** Factor between the loads at which an impact without a goal is looked for. */
 const UNCOVERED_STEP = 1.25;
 
 /** Share of the load at which a system is run again, to test whether it is at its limit. */
@@ -58,10 +58,10 @@ export interface Room {
   readonly close: readonly string[];
   /** A load below the limit that misses goals nevertheless, as with a scaling rule that stops too many servers. */
   readonly gap?: { readonly load: number; readonly missed: readonly string[] };
-  /** Harm without a goal at a load that meets the goals, as clauses ("most answers are degraded"), and the lowest tested load with it. */
-  readonly uncovered?: { readonly load: number; readonly harms: readonly UncoveredHarm[] };
-  /** Harm without a goal at the current load, if that load meets the goals. */
-  readonly uncoveredNow: readonly UncoveredHarm[];
+  /** An impact without a goal at a load that meets the goals, as clauses ("most answers are degraded"), and the lowest tested load with it. */
+  readonly uncovered?: { readonly load: number; readonly impacts: readonly UncoveredImpact[] };
+  /** An impact without a goal at the current load, if that load meets the goals. */
+  readonly uncoveredNow: readonly UncoveredImpact[];
   /** The loads that the answer names, as they were run. */
   readonly shown?: readonly { readonly load: number; readonly outcome: TrialOutcome }[];
   /** The outcome at the lowest load, if it was run. */
@@ -124,7 +124,7 @@ export async function roomOf(
   const judged = [...own.readings.keys()].filter((id) =>
     limits.some((limit) => limit.id === budgetIdOf({ id }) && limit.severity === "error"),
   );
-  const uncoveredNow = missed.length === 0 ? uncoveredHarm(scenario, own) : [];
+  const uncoveredNow = missed.length === 0 ? uncoveredImpact(scenario, own) : [];
   const known = { never, ofRate, needingLoad, byChance, close, judged, own, least, uncoveredNow };
   if (judged.length === 0) return { ...known, limit: undefined, beyond: undefined };
 
@@ -148,12 +148,12 @@ export async function roomOf(
   const found = await searchNear(tested, guess, { seeds: SEEDS, close: BRACKET_SHARE_MAX });
   const outcomeAt = async (x: number, seeds: number) => trials.runOne(trialAt(x, asked, seeds));
   const uncoveredBelow = async (load: number): Promise<NonNullable<Room["uncovered"]>> => {
-    const harms = uncoveredHarm(scenario, await outcomeAt(load, 1)).filter(
-      (harm) => !uncoveredNow.some((now) => now.kind === harm.kind && now.of.join() === harm.of.join()),
+    const impacts = uncoveredImpact(scenario, await outcomeAt(load, 1)).filter(
+      (impact) => !uncoveredNow.some((now) => now.kind === impact.kind && now.of.join() === impact.of.join()),
     );
     const next = Math.max(1, twoDigits(load / UNCOVERED_STEP));
-    const lower = harms.length > 0 && load > 1 ? await uncoveredBelow(next) : undefined;
-    return lower !== undefined && lower.harms.length >= harms.length ? lower : { load, harms };
+    const lower = impacts.length > 0 && load > 1 ? await uncoveredBelow(next) : undefined;
+    return lower !== undefined && lower.impacts.length >= impacts.length ? lower : { load, impacts };
   };
   const confirming: TrialOutcome[] = [];
   const goalsOtherThan = async (state: GoalState, goals: readonly string[], x: number, seeds: number) => {
@@ -239,7 +239,7 @@ export async function roomOf(
   };
 }
 
-function uncoveredHarm({ budgets, requests = {} }: Scenario, outcome: TrialOutcome): UncoveredHarm[] {
+function uncoveredImpact({ budgets, requests = {} }: Scenario, outcome: TrialOutcome): UncoveredImpact[] {
   const { late = {}, messages = 0 } = outcome.peopleBySeed[0] ?? {};
   const least = Math.max(REPORTED_MIN * outcome.trial.k, LOSS_SHARES.some * messages);
   const hasGoal = (queue: string) => budgets.some((budget) => limitedQueue(budget) === queue);
@@ -261,15 +261,15 @@ function uncoveredHarm({ budgets, requests = {} }: Scenario, outcome: TrialOutco
     (step) =>
       outcome.affectedCount("unanswered", step) > LOSS_SHARES.most * outcome.affectedCount("asked", step),
   );
-  const harms: UncoveredHarm[] = [];
-  if (failing.length > 0) harms.push({ kind: "unanswered", of: failing, areMost });
-  if (queues.length > 0) harms.push({ kind: "late", of: queues });
-  if (isDegraded) harms.push({ kind: "degraded", of: [] });
-  return harms;
+  const impacts: UncoveredImpact[] = [];
+  if (failing.length > 0) impacts.push({ kind: "unanswered", of: failing, areMost });
+  if (queues.length > 0) impacts.push({ kind: "late", of: queues });
+  if (isDegraded) impacts.push({ kind: "degraded", of: [] });
+  return impacts;
 }
 
-/** Harm that misses no goal. */
-export interface UncoveredHarm {
+/** An impact that misses no goal. */
+export interface UncoveredImpact {
   readonly kind: "unanswered" | "late" | "degraded";
   /** The kinds of requests, or the queues. */
   readonly of: readonly string[];

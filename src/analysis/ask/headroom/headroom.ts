@@ -10,7 +10,7 @@ import type { Bracket } from "../../search/limit/bracket.ts";
 import type { TrialOutcome } from "../../search/outcome.ts";
 import { testedAt } from "../../search/trial-records.ts";
 import type { AnswerDetails, Experiment } from "../answer-details.ts";
-import { MOST, type Room, roomOf, type UncoveredHarm } from "./find-headroom.ts";
+import { MOST, type Room, roomOf, type UncoveredImpact } from "./find-headroom.ts";
 
 /** A limit this close to the current load counts as equal. */
 const NEAR = 0.05;
@@ -36,7 +36,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         (other.kind === "uncovered" &&
           finding.kind === "uncovered" &&
           other.tried === finding.tried &&
-          finding.all.every((harm) => other.all.includes(harm))),
+          finding.all.every((impact) => other.all.includes(impact))),
     );
   return {
     tone: toneOf(as),
@@ -77,7 +77,7 @@ const triesOf = (room: Room | undefined, loadText: LoadText, given: string): Ans
 
 /** The warning of the run at the highest load that meets the goals. */
 const caveatOf = (room: Room): string | undefined =>
-  hasUncoveredHarm(room)
+  hasUncoveredImpact(room)
     ? undefined
     : (outageOf(room) ??
       warningText(
@@ -99,7 +99,7 @@ function outageOf({ shown: [highest] = [], own }: Room): string | undefined {
     : undefined;
 }
 
-function uncoveredText({ kind, of, areMost }: UncoveredHarm): string {
+function uncoveredText({ kind, of, areMost }: UncoveredImpact): string {
   switch (kind) {
     case "unanswered":
       return `${areMost ? "most" : `over ${percentText(LOSS_SHARES.many)} of`} ${listText(of)} requests are errors`;
@@ -110,13 +110,13 @@ function uncoveredText({ kind, of, areMost }: UncoveredHarm): string {
   }
 }
 
-const hasUncoveredHarm = ({ uncovered, uncoveredNow }: Room): boolean =>
-  uncoveredNow.length + (uncovered?.harms.length ?? 0) > 0;
+const hasUncoveredImpact = ({ uncovered, uncoveredNow }: Room): boolean =>
+  uncoveredNow.length + (uncovered?.impacts.length ?? 0) > 0;
 
 function toneOf(room: Room): AnswerDetails["tone"] {
   const { never, byChance, close, limit, beyond } = room;
   if (never.length + missedNow(room).length > 0) return "bad";
-  if (byChance.length + close.length > 0 || hasUncoveredHarm(room)) return "warn";
+  if (byChance.length + close.length > 0 || hasUncoveredImpact(room)) return "warn";
   if (caveatOf(room) && (limit?.at ?? 1) >= 1) return "warn";
   if (limit === undefined) return beyond === "most" ? "good" : "bad";
   return isAtOwn(limit) ? "warn" : limit.at >= 1 ? "good" : "bad";
@@ -158,7 +158,7 @@ function findingsOf(room: Room, loadText: LoadText, given?: string): AnswerFindi
     { kind: "uncovered", all: room.uncoveredNow.map(uncoveredText), tried: "even at the current load" },
     {
       kind: "uncovered",
-      all: room.uncovered?.harms.map(uncoveredText) ?? [],
+      all: room.uncovered?.impacts.map(uncoveredText) ?? [],
       tried: `${(room.uncovered?.load ?? 1) > 1 ? "" : "even "}${loadText(room.uncovered?.load ?? 1)}`,
     },
     ...(gap ? [{ ...common, fails: { at: loadText(gap.load), missed: gap.missed } }] : []),

@@ -17,7 +17,7 @@ import { DRAIN_MS, type TimedSwitch } from "./timing.ts";
 
 /** The effect of a switch at its best time. */
 export interface SwitchEffect extends TimedSwitch, Effect, Deadlines {
-  /** Whether it helps in some runs, and does harm in others. */
+  /** Whether it helps in some runs, and makes things worse in others. */
   readonly isByChance?: boolean;
   /** Faults against which it helps, each alone; undefined with fewer than two faults. */
   readonly against: readonly Suspect[] | undefined;
@@ -37,7 +37,7 @@ async function confirmEffect(search: PlanSearch, timed: TimedSwitch): Promise<Sw
   const coarseEffect = effectOf(coarseBaseline, timed.outcome);
   if (coarseEffect.does === "nothing") return { ...timed, ...NO_EFFECT };
 
-  // One seed is enough to confirm harm. If both scales are equal, the other seeds have run already.
+  // One seed is enough to confirm a drawback. If both scales are equal, the other seeds have run already.
   const seeds = coarseEffect.does === "helps" || coarseK === fineK ? SEEDS : 1;
   const firstOutcome = await search.run([timed], seeds, fineK);
   const effect = effectOf(fineBaseline, firstOutcome);
@@ -86,11 +86,11 @@ async function faultsMitigatedBy(search: PlanSearch, timed: TimedSwitch): Promis
   const { trials, scenario, singleFaults, fineBaseline, coarseK } = search;
   if (singleFaults.length === 0) return undefined;
   const missed = fineBaseline.goalsThatAre("missed");
-  const harmful = singleFaults.filter(({ outcome }) =>
+  const worsening = singleFaults.filter(({ outcome }) =>
     missed.some((budget) => outcome.stateOf(budget) === "missed"),
   );
   const withSwitch = await trials.run(
-    harmful.map(({ fault, overrides }) => {
+    worsening.map(({ fault, overrides }) => {
       const atMs = beginOfFault(scenario, fault, trials.setup.window.fromMs);
       return {
         overrides: [...overrides, ...switchOverrides(scenario, { ...timed, atMs })],
@@ -99,7 +99,7 @@ async function faultsMitigatedBy(search: PlanSearch, timed: TimedSwitch): Promis
       };
     }),
   );
-  return harmful
+  return worsening
     .filter(({ outcome }, i) => isHelp(outcome, withSwitch[i] as TrialOutcome))
     .map(({ fault }) => fault);
 }

@@ -3,7 +3,7 @@ import type { TrialOutcome } from "../../search/outcome.ts";
 import { effectOf, isAsGood } from "./effect.ts";
 import type { Rehearsal } from "./timing.ts";
 
-/** The switches to throw, and helpful switches that do harm on top of them. */
+/** The switches to throw, and helpful switches that make things worse on top of them. */
 export interface Combination {
   readonly thrown: readonly Thrown[];
   readonly clashing: readonly Thrown[];
@@ -22,13 +22,13 @@ export async function combine(
   const thrown: Thrown[] = helpful.slice(0, 1);
   const clashing: Thrown[] = [];
   let before = (await rehearsal.run(...thrown)) as TrialOutcome;
-  const duringTroubles =
+  const duringDisturbances =
     rehearsal.isThorough && thrown.length > 0
       ? [...helpful, ...others].flatMap((one) =>
-          rehearsal.troubles.map((time) => ({ switch: one.switch, ...time })),
+          rehearsal.disturbances.map((time) => ({ switch: one.switch, ...time })),
         )
       : [];
-  for (const next of [...helpful, ...duringTroubles]) {
+  for (const next of [...helpful, ...duringDisturbances]) {
     const isHelpful = helpful.includes(next);
     // A setting can have only one value at a time.
     const isTaken = thrown.some((one) => one.switch.set === next.switch.set);

@@ -4,7 +4,7 @@
  */
 
 import { SEEDS, SEEDS_MAX } from "../../search/base-run.ts";
-import { reducedHarms, type TrialOutcome } from "../../search/outcome.ts";
+import { reducedImpacts, type TrialOutcome } from "../../search/outcome.ts";
 import { WORTH } from "./effect.ts";
 import type { PlanSearch } from "./plan-search.ts";
 import type { TimedSwitch } from "./timing.ts";
@@ -49,10 +49,10 @@ function addsNoDoubt(best: TrialOutcome, late: TrialOutcome, budgets: readonly s
 async function halfEffectDeadline(search: PlanSearch, timed: TimedSwitch): Promise<number | undefined> {
   const baseline = search.coarseBaseline;
   const best = timed.outcome;
-  const hasLargeEffect = reducedHarms(baseline, best, WORTH).length > 0;
+  const hasLargeEffect = reducedImpacts(baseline, best, WORTH).length > 0;
   if (!hasLargeEffect) return undefined;
   // The report may quote any impact that the switch reduces, such as errors or late messages. `people` is its count.
-  const impacts = reducedHarms(baseline, best);
+  const impacts = reducedImpacts(baseline, best);
   const hasHalfEffect = (late: TrialOutcome) =>
     impacts.every(
       (impact) =>

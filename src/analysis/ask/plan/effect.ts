@@ -1,8 +1,8 @@
 import { sum } from "d3-array";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
-import { brokenGoals, reducedHarms, type TrialOutcome } from "../../search/outcome.ts";
+import { brokenGoals, reducedImpacts, type TrialOutcome } from "../../search/outcome.ts";
 
-/** A switch is worth using if it reduces a harm by at least this share. */
+/** A switch is worth using if it reduces an impact by at least this share. */
 export const WORTH = 0.2;
 
 /** What a switch does to goals and users. */
@@ -18,28 +18,28 @@ export const isHelp = (before: TrialOutcome, after: TrialOutcome): boolean =>
 
 export const isAsGood = (before: TrialOutcome, after: TrialOutcome): boolean =>
   before.goalsThatAre("kept").every((goal) => after.stateOf(goal) === "kept") &&
-  reducedHarms(after, before).length === 0;
+  reducedImpacts(after, before).length === 0;
 
-/** The effect of a change on goals and users. Meeting goals by rejecting core requests or losing messages is harm. */
+/** The effect of a change on goals and users. Meeting goals by rejecting core requests or losing messages is a drawback. */
 export function effectOf(before: TrialOutcome, after: TrialOutcome): Effect {
   const unmet = new Set([...before.goalsThatAre("missed"), ...before.missedInRun]);
   const saved = [...unmet].filter((goal) => after.stateOf(goal) === "kept");
   const spoiled = brokenGoals(before, after);
-  const less = reducedHarms(before, after, WORTH);
-  const more = reducedHarms(after, before);
+  const less = reducedImpacts(before, after, WORTH);
+  const more = reducedImpacts(after, before);
   // A required goal is worth any number of warnings.
   const isRequired = (goal: string) => !before.isOnlyWarning(goal);
   const { length: cost } = saved.some(isRequired) ? spoiled.filter(isRequired) : spoiled;
   const isShedding = saved.length > 0 && cost === 0 && after.lostCore <= before.lostCore;
-  const harms =
+  const worsens =
     (more.includes("unanswered") && !isShedding) || cost > saved.length || after.losesMoreMessages(before);
   // Faster messages are no help if only goals on requests are missed.
-  const isWanted = (harm: string) =>
-    harm !== "late" ||
+  const isWanted = (impactKind: string) =>
+    impactKind !== "late" ||
     unmet.size === 0 ||
     [...unmet].some((goal) => !before.isOf("availability", goal) && !before.isOf("latency", goal));
   const helps = saved.length > cost || less.some(isWanted) || savesOneKind(before, after);
-  const does = harms ? "harms" : helps ? "helps" : more.length > 0 ? "harms" : "nothing";
+  const does = worsens ? "harms" : helps ? "helps" : more.length > 0 ? "harms" : "nothing";
   return { does, saved, spoiled };
 }
 

@@ -6,7 +6,7 @@
  *     2. bestTime         find the best time for each switch alone
  *     3. assessSwitch     confirm its effect, and find how late it may come
  *     4. combine          begin with the most helpful switch, and add each switch that helps further
- *     5. harmlessFaults   list the faults that need no action
+ *     5. faultsToIgnore   list the faults that need no action
  */
 
 import type { Scenario } from "../../../scenario/scenario.ts";
@@ -43,7 +43,7 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
   // A switch that changes anything at all may still help beside another switch.
   const possibleAdditions = unhelpful.filter(({ outcome }) => !outcome.isSameAs(search.coarseBaseline));
   const combination = await combine(search.rehearsal, helpful, possibleAdditions);
-  const harmless = await harmlessFaults(search);
+  const harmless = await faultsToIgnore(search);
   return {
     ...combination,
     baseline: search.fineBaseline,
@@ -76,7 +76,7 @@ const mostHelpfulFirst = (a: SwitchEffect, b: SwitchEffect): number =>
   a.outcome.totalOf("degraded") - b.outcome.totalOf("degraded");
 
 /** The faults that miss no budget alone. One coarse run has suggested this; several seeds at the fine scale must confirm it. */
-async function harmlessFaults({ trials, singleFaults, fineK }: PlanSearch): Promise<Suspect[]> {
+async function faultsToIgnore({ trials, singleFaults, fineK }: PlanSearch): Promise<Suspect[]> {
   const candidates = singleFaults.filter(({ outcome }) => outcome.goalsThatAre("missed").length === 0);
   const outcomes = await trials.run(
     candidates.map(({ overrides }) => ({ overrides, k: fineK, seeds: SEEDS })),

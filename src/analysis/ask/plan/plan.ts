@@ -18,7 +18,7 @@ import type { AnswerDetails, Experiment } from "../answer-details.ts";
 import type { SwitchEffect } from "./assess-switch.ts";
 import { findPlan } from "./find-plan.ts";
 
-/** Which switches to use and until when, which do harm, and which have no effect. */
+/** Which switches to use and until when, which make things worse, and which have no effect. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
   const { fromMs, toMs } = trials.setup.window;
   const [at = "", to] = [fromMs, toMs].map((ms) => timeOfDay(scenario.run.from, ms));
@@ -252,14 +252,14 @@ function lostMessages(
 ): AnswerFinding | undefined {
   if (does !== "harms" || !outcome.losesMoreMessages(own)) return undefined;
   const [before, after] = [own, outcome].map(({ peopleBySeed }) => peopleBySeed[0]);
-  const more = (harm: "missing" | "twice") => (after?.[harm] ?? 0) - (before?.[harm] ?? 0);
-  const harm = more("missing") >= more("twice") ? "missing" : "twice";
+  const more = (impact: "missing" | "twice") => (after?.[impact] ?? 0) - (before?.[impact] ?? 0);
+  const impact = more("missing") >= more("twice") ? "missing" : "twice";
   return {
     kind: "messages",
     what,
-    harm,
-    before: before?.[harm] ?? 0,
-    after: after?.[harm] ?? 0,
+    impact,
+    before: before?.[impact] ?? 0,
+    after: after?.[impact] ?? 0,
     set: outcome.trial.overrides,
   };
 }
@@ -274,7 +274,7 @@ function endsOverload(before: TrialOutcome, after: TrialOutcome): boolean {
   return isOverloaded(before) && !isOverloaded(after) && after.lostCore < HEAD_START * before.lostCore;
 }
 
-/** What a switch would do, if its run proves a help or a harm. */
+/** What a switch would do, if its run proves that it helps or makes things worse. */
 function findingOf(
   trials: Experiment["trials"],
   result: Result,

@@ -1,6 +1,6 @@
 /**
  * Lists the disturbances whose recovery limits `weakest.ts` compares. A *disturbance* is a traffic spike, or faults that begin and end
- * together. Each *candidate* is a `TroubleRuns`, which simulates one disturbance for any duration.
+ * together. Each *candidate* is a `DisturbanceRuns`, which simulates one disturbance for any duration.
  *
  * Candidates come from the scenario. If it has no disturbance, outages of its busiest components are assumed instead.
  */
@@ -11,12 +11,12 @@ import { estimateLoad } from "../../../scenario/flow/flow.ts";
 import { curvesOf } from "../../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { withoutFaults } from "../../changes/suspects/suspects.ts";
+import { type Disturbance, disturbancesOf, ownRateOf } from "../../search/disturbance.ts";
 import type { Trials } from "../../search/trials.ts";
-import { type Disturbance, disturbancesOf, ownRateOf } from "../../search/trouble.ts";
-import { TroubleRuns } from "./trouble-runs.ts";
+import { DisturbanceRuns } from "./disturbance-runs.ts";
 
 /** The number of runs left, which all candidates share. */
-type RunAllowance = TroubleRuns["runs"];
+type RunAllowance = DisturbanceRuns["runs"];
 
 /** The entries in the catalogue of single failures in which a whole component stops responding. */
 const OUTAGES = ["service/*/silent", "database/*/silent", "partner/*/hangs"];
@@ -28,14 +28,14 @@ export async function scenarioCandidates(
   scenario: Scenario,
   disturbances: readonly Disturbance[],
   runs: RunAllowance,
-): Promise<TroubleRuns[]> {
+): Promise<DisturbanceRuns[]> {
   const comparedFaults = disturbances.flatMap(({ faults }) => faults);
   const candidates = withoutRepeats(scenario, disturbances).map((disturbance) => {
     const faultsToKeep = scenario.faults.filter(
       (fault) => disturbance.faults.includes(fault) || !comparedFaults.includes(fault),
     );
     const overrides = withoutFaults(scenario, faultsToKeep);
-    return new TroubleRuns(trials, disturbance, overrides, runs);
+    return new DisturbanceRuns(trials, disturbance, overrides, runs);
   });
   return candidates.length === 1 ? candidates : sortedByImpact(candidates);
 }
@@ -50,7 +50,7 @@ function withoutRepeats(scenario: Scenario, disturbances: readonly Disturbance[]
 }
 
 /** Runs each candidate once, for the duration that the scenario gives it. */
-async function sortedByImpact(candidates: readonly TroubleRuns[]): Promise<TroubleRuns[]> {
+async function sortedByImpact(candidates: readonly DisturbanceRuns[]): Promise<DisturbanceRuns[]> {
   const impacts = await Promise.all(
     candidates.map(async (candidate) => {
       const outcome = await candidate.ownRun(candidate.disturbance.lastsMs, 1);
@@ -69,14 +69,14 @@ async function sortedByImpact(candidates: readonly TroubleRuns[]): Promise<Troub
 }
 
 /** For a scenario without a disturbance: an outage of each of the components that get most calls. */
-export function assumedCandidates(trials: Trials, scenario: Scenario, runs: RunAllowance): TroubleRuns[] {
+export function assumedCandidates(trials: Trials, scenario: Scenario, runs: RunAllowance): DisturbanceRuns[] {
   const { fromMs, toMs } = trials.setup.window;
   const atMs = outageStartMs(scenario, fromMs, toMs);
   return outagesOfBusiest(scenario).flatMap((outage) => {
     const overrides = [`faults=${flowText(faultsAt(outage, `${atMs}ms`, "30s"))}`];
     if (!trials.isValid(overrides)) return [];
     return disturbancesOf(trials.scenarioAt(overrides) as Scenario, fromMs, toMs).map(
-      (disturbance) => new TroubleRuns(trials, disturbance, overrides, runs),
+      (disturbance) => new DisturbanceRuns(trials, disturbance, overrides, runs),
     );
   });
 }

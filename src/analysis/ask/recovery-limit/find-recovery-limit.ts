@@ -16,15 +16,16 @@ import { queuesByName } from "../../../scenario/parts/queues.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { missingTimeouts } from "../../changes/settings/blocking-calls.ts";
 import { losesWrites, regressedGoals } from "../../fixes/drawbacks.ts";
-import { harmsQuietDay } from "../../fixes/quiet-day.ts";
+import { worsensQuietDay } from "../../fixes/quiet-day.ts";
 import { SEEDS } from "../../search/base-run.ts";
+import { type Disturbance, disturbancesOf, ownRateOf } from "../../search/disturbance.ts";
+import type { DisturbanceWords } from "../../search/disturbance-words.ts";
 import { type Boundary, findBoundary, twoDigits } from "../../search/limit/boundary.ts";
 import { type LastingLimit, lastingLimit, unmetIn } from "../../search/limit/lasting.ts";
 import type { TrialOutcome } from "../../search/outcome.ts";
 import type { Trials } from "../../search/trials.ts";
-import { type Disturbance, disturbancesOf, ownRateOf } from "../../search/trouble.ts";
-import type { TroubleWords } from "../../search/trouble-words.ts";
 import { assumedCandidates, scenarioCandidates } from "./candidates.ts";
+import type { DisturbanceRuns } from "./disturbance-runs.ts";
 import {
   type CheckedLimit,
   checkLimit,
@@ -34,7 +35,6 @@ import {
   SHORTEST_MS,
 } from "./recovery-limit.ts";
 import { type Remedy, remediesFor } from "./remedies.ts";
-import type { TroubleRuns } from "./trouble-runs.ts";
 import { weakestOf } from "./weakest.ts";
 
 /** Maximum number of long runs of the search. Runs that check its results come on top. */
@@ -52,7 +52,7 @@ const TRIED_MIN = 3;
 /** Findings about the limit of recovery. */
 export interface RecoveryFindings {
   readonly disturbance: Disturbance;
-  readonly words: TroubleWords;
+  readonly words: DisturbanceWords;
   /** Whether the scenario lacks the fault. */
   readonly isAssumed: boolean;
   /** Overrides that add the fault, or leave out the other faults. */
@@ -61,34 +61,34 @@ export interface RecoveryFindings {
   readonly ownRps: number;
   readonly lengths: { readonly shortest: number; readonly longest: number };
   readonly k: number;
-  /** The largest load at which the system is well without trouble, and the smallest at which it is not. */
+  /** The largest load at which the system is well without a disturbance, and the smallest at which it is not. */
   readonly well: Boundary;
-  /** The part that fails without any trouble. */
+  /** The part that fails without any disturbance. */
   readonly overloaded?: OverloadedPart | undefined;
   /** Its utilisation without retries, if only these overload it. */
   readonly usualShare?: number | undefined;
-  /** The durations at today's load that the search found; undefined if the system is not well without trouble. */
+  /** The durations at today's load that the search found; undefined if the system is not well without a disturbance. */
   readonly limit?: Boundary & CheckedLimit;
-  /** The run with the longest trouble after which requests are answered again, if it has blocked threads for good. */
+  /** The run with the longest disturbance after which requests are answered again, if it has blocked threads for good. */
   readonly blocked?: Result;
   /** Messages that are lost or given up in that run, if they are many. A backlog that is thrown away is soon gone. */
   readonly lostMessages?: number;
-  /** The largest load at which it recovers from the longest trouble, and the smallest at which it does not. */
+  /** The largest load at which it recovers from the longest disturbance, and the smallest at which it does not. */
   readonly safe: Boundary;
-  /** A slightly lower load and its time to recover, unless it is the current one, or a higher one that misses goals without any trouble. */
+  /** A slightly lower load and its time to recover, unless it is the current one, or a higher one that misses goals without any disturbance. */
   readonly otherLoad?: { readonly load: number; readonly afterMs: number | null };
-  /** How long the trouble may last in the scenario's own run, and that run without it. */
+  /** How long the disturbance may last in the scenario's own run, and that run without it. */
   readonly goal?: LastingLimit & { readonly without: TrialOutcome; readonly runMs: number };
-  /** Changes with which the system recovers from a trouble that it does not recover from today [ms]. */
+  /** Changes with which the system recovers from a disturbance that it does not recover from today [ms]. */
   readonly remedies: readonly (Remedy & { readonly recoversMs: number; readonly afterMs: number | null })[];
-  /** Calls and requests that the trouble loses, and that no timeout ends, in words. */
+  /** Calls and requests that the disturbance loses, and that no timeout ends, in words. */
   readonly endless?: readonly string[];
   /** All changes that were tried, in words. */
   readonly changes?: readonly string[];
-  /** Whether the system recovers with one of them that does other harm. */
-  readonly hasHarmful?: boolean;
+  /** Whether the system recovers with one of them that has another drawback. */
+  readonly hasWorsening?: boolean;
   /** The other faults that were tried. */
-  readonly others: readonly TroubleRuns[];
+  readonly others: readonly DisturbanceRuns[];
 }
 
 /** Undefined if nothing could fail. */
@@ -110,7 +110,9 @@ export async function findRecoveryLimit(
   return { ...(await searchRecovery(weakest)), isAssumed, others: all.filter((one) => one !== weakest) };
 }
 
-async function searchRecovery(runs: TroubleRuns): Promise<Omit<RecoveryFindings, "isAssumed" | "others">> {
+async function searchRecovery(
+  runs: DisturbanceRuns,
+): Promise<Omit<RecoveryFindings, "isAssumed" | "others">> {
   const { disturbance, words, overrides } = runs;
   const lengths = lengthsOf(disturbance);
   const common = { disturbance, words, overrides, lengths, ownRps: ownRateOf(runs.changed(), disturbance) };
@@ -156,12 +158,12 @@ async function searchRecovery(runs: TroubleRuns): Promise<Omit<RecoveryFindings,
   };
 }
 
-/** The bottleneck of a run without any trouble; if nearly all requests are answered, the queue with the longest backlog. */
+/** The bottleneck of a run without any disturbance; if nearly all requests are answered, the queue with the longest backlog. */
 function overloadedIn(result: Result): OverloadedPart | undefined {
   const depthOf = (queue: string) => max(result.series.parts.queues?.[queue]?.depth ?? [], Number) ?? 0;
   const queue = greatest(Object.keys(result.books ?? {}), depthOf);
-  const harmed = plus(unansweredRequests(result), sumAt(result, "totals", "*", "answered", "degraded"));
-  if (queue && depthOf(queue) >= REPORTED_MIN * result.scale.k && !areManyRequests(result, harmed))
+  const affected = plus(unansweredRequests(result), sumAt(result, "totals", "*", "answered", "degraded"));
+  if (queue && depthOf(queue) >= REPORTED_MIN * result.scale.k && !areManyRequests(result, affected))
     return { name: queue, isQueue: true };
   const bottleneck = saturatedBottlenecks(result).find(({ load }) =>
     ["services", "partners"].includes(load.kind.family),
@@ -175,7 +177,7 @@ function usualShareOf(scenario: Scenario, part: OverloadedPart | undefined): num
   return load !== undefined && utilisationOf(load) < UTILISATION_CROWDED ? utilisationOf(load) : undefined;
 }
 
-/** Messages that always fail are given up without any trouble, too, so their queues do not count. */
+/** Messages that always fail are given up without any disturbance, too, so their queues do not count. */
 function lostMessagesIn(
   { queues }: Scenario,
   { books = {}, scale }: Result,
@@ -187,9 +189,9 @@ function lostMessagesIn(
   return lostMessages >= REPORTED_MIN * scale.k ? { lostMessages } : {};
 }
 
-/** The largest load at which the system recovers from the longest trouble, checked with another seed. */
+/** The largest load at which the system recovers from the longest disturbance, checked with another seed. */
 async function safeLoad(
-  runs: TroubleRuns,
+  runs: DisturbanceRuns,
   isSafeNow: boolean,
 ): Promise<Pick<RecoveryFindings, "safe" | "otherLoad">> {
   const { longest } = lengthsOf(runs.disturbance);
@@ -204,8 +206,8 @@ async function safeLoad(
   return isUseless ? { safe } : { safe, otherLoad: { load, afterMs } };
 }
 
-/** Varies the duration of the trouble within the scenario's own run. */
-export async function goalLimit(runs: TroubleRuns): Promise<NonNullable<RecoveryFindings["goal"]>> {
+/** Varies the duration of the disturbance within the scenario's own run. */
+export async function goalLimit(runs: DisturbanceRuns): Promise<NonNullable<RecoveryFindings["goal"]>> {
   const { disturbance, trials } = runs;
   const { fromMs, toMs } = trials.setup.window;
   const without = await runs.ownRun(0, SEEDS);
@@ -223,7 +225,7 @@ export async function goalLimit(runs: TroubleRuns): Promise<NonNullable<Recovery
 
 /** Some long runs have stayed down after durations between the checked ones, so the goals are not safe there either. */
 async function belowCollapse<Limit extends LastingLimit>(
-  runs: TroubleRuns,
+  runs: DisturbanceRuns,
   goal: Limit,
   { below, above, isBelowSure }: CheckedLimit,
 ): Promise<Limit> {
@@ -234,11 +236,11 @@ async function belowCollapse<Limit extends LastingLimit>(
   return unmetIn(outcome, close).length > 0 ? goal : { ...goal, kept: { ms: below, outcome } };
 }
 
-/** Remedies with which the system recovers from the longest trouble, or at least from twice the trouble that is too much today. */
+/** Remedies with which the system recovers from the longest disturbance, or at least from twice the disturbance that is too much today. */
 async function helpfulRemedies(
-  runs: TroubleRuns,
+  runs: DisturbanceRuns,
   tooMuchMs: number,
-): Promise<Pick<RecoveryFindings, "remedies" | "changes" | "hasHarmful">> {
+): Promise<Pick<RecoveryFindings, "remedies" | "changes" | "hasWorsening">> {
   const { trials, overrides, disturbance } = runs;
   const { longest } = lengthsOf(disturbance);
   const recoversMs = Math.min(longest, twoDigits(2 * tooMuchMs));
@@ -252,7 +254,7 @@ async function helpfulRemedies(
     );
   const isHelpful = await Promise.all(all.map((remedy) => runs.recovers(1, recoversMs, remedy.overrides)));
   const remedies: RecoveryFindings["remedies"][number][] = [];
-  const harmful = new Set<Remedy>();
+  const worsening = new Set<Remedy>();
   for (const remedy of all.filter((_, i) => isHelpful[i])) {
     const alike = remedies.filter(
       ({ isFree, isAction }) => isFree === remedy.isFree && isAction === remedy.isAction,
@@ -262,8 +264,8 @@ async function helpfulRemedies(
       overrides.every((set) => remedy.overrides.map(pathOf).includes(pathOf(set))),
     );
     if (isRedundant || alike.length >= (remedy.isFree ? FREE : PAID)) continue;
-    if (await isHarmful(trials, remedy)) {
-      harmful.add(remedy);
+    if (await isWorsening(trials, remedy)) {
+      worsening.add(remedy);
       continue;
     }
     const lastsMs = (await runs.recovers(1, longest, remedy.overrides)) ? longest : recoversMs;
@@ -271,15 +273,19 @@ async function helpfulRemedies(
     if (how === "back") remedies.push({ ...remedy, recoversMs: lastsMs, afterMs });
   }
   const noteOn = (remedy: Remedy) =>
-    harmful.has(remedy) ? " (the system recovers, but something else gets worse)" : "";
-  return { remedies, changes: all.map((one) => `${one.what}${noteOn(one)}`), hasHarmful: harmful.size > 0 };
+    worsening.has(remedy) ? " (the system recovers, but something else gets worse)" : "";
+  return {
+    remedies,
+    changes: all.map((one) => `${one.what}${noteOn(one)}`),
+    hasWorsening: worsening.size > 0,
+  };
 }
 
-/** Whether a remedy misses a goal that the scenario meets, loses writes, or does harm without the trouble. */
-async function isHarmful(trials: Trials, { overrides }: Remedy): Promise<boolean> {
+/** Whether a remedy misses a goal that the scenario meets, loses writes, or makes things worse without the disturbance. */
+async function isWorsening(trials: Trials, { overrides }: Remedy): Promise<boolean> {
   const { k } = trials.setup.window;
   const [before, after] = await trials.run([[], overrides].map((overrides) => ({ overrides, k, seeds: 1 })));
   if (before && after && (regressedGoals(before, after).length > 0 || losesWrites(before, after)))
     return true;
-  return harmsQuietDay({ trials, scenario: trials.scenarioAt([]) as Scenario }, overrides, k);
+  return worsensQuietDay({ trials, scenario: trials.scenarioAt([]) as Scenario }, overrides, k);
 }

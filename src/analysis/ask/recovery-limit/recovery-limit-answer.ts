@@ -13,15 +13,15 @@ import { missingTimeouts } from "../../changes/settings/blocking-calls.ts";
 import { segmentOf } from "../../changes/suspects/suspects.ts";
 import { peakRateOf } from "../../experiment/traffic.ts";
 import { SEEDS } from "../../search/base-run.ts";
+import type { Disturbance } from "../../search/disturbance.ts";
+import { slowdownText } from "../../search/disturbance-words.ts";
 import { lastingFindings } from "../../search/limit/lasting.ts";
 import { testedAt } from "../../search/trial-records.ts";
-import type { Disturbance } from "../../search/trouble.ts";
-import { slowdownText } from "../../search/trouble-words.ts";
 import type { AnswerDetails, Experiment } from "../answer-details.ts";
+import type { DisturbanceRuns } from "./disturbance-runs.ts";
 import { findRecoveryLimit, goalLimit, type RecoveryFindings } from "./find-recovery-limit.ts";
 import { mayStayDown } from "./recovery-limit.ts";
 import { staysDownMs } from "./stays-down.ts";
-import type { TroubleRuns } from "./trouble-runs.ts";
 
 /** Traffic counts as changing if it grows by this factor after the start of a fault. */
 const HIGHER = 1.1;
@@ -30,7 +30,7 @@ const WIDE = 1.6;
 /** Recovery times below this are not reported [ms]. */
 const AT_ONCE_MS = 15_000;
 
-/** Finds from which duration on a fault or rush makes the run miss a goal, and from which the system recovers. */
+/** Finds from which duration on a fault or spike makes the run miss a goal, and from which the system recovers. */
 export async function answer({ trials, scenario, commandOf }: Experiment): Promise<AnswerDetails> {
   const found = await findRecoveryLimit(trials, scenario);
   if (found === undefined) {
@@ -45,7 +45,7 @@ export async function answer({ trials, scenario, commandOf }: Experiment): Promi
     return {
       tone: "bad",
       findings: [
-        { kind: "staysDown", forMs, hasTrouble: !found.isAssumed || activeFaults(scenario).length > 0 },
+        { kind: "staysDown", forMs, hasDisturbance: !found.isAssumed || activeFaults(scenario).length > 0 },
         { kind: "endless", all: missingTimeouts(scenario).map(({ waiting }) => waiting) },
       ],
       tries: [],
@@ -79,7 +79,7 @@ export async function answer({ trials, scenario, commandOf }: Experiment): Promi
   };
 }
 
-/** Whether the system recovers from the scenario's own trouble; null if that is not sure. */
+/** Whether the system recovers from the scenario's own disturbance; null if that is not sure. */
 function isOwnBack({ limit, blocked, disturbance: { lastsMs } }: RecoveryFindings): boolean | null {
   if (limit === undefined) return false;
   const { below, above, isBelowSure, isAboveSure } = limit;
@@ -111,13 +111,13 @@ function findingsOf(
   byOthers: readonly AnswerFinding[],
 ): AnswerFinding[] {
   const { limit, goal, well, otherLoad, lengths, blocked, isAssumed, remedies, changes = [] } = found;
-  const { one: trouble, lasts } = found.words;
-  const without = isAssumed || isAlone(found) ? "any fault" : trouble;
+  const { one: disturbanceText, lasts } = found.words;
+  const without = isAssumed || isAlone(found) ? "any fault" : disturbanceText;
   if (limit === undefined || goal === undefined)
     return [
       {
         kind: "overload",
-        trouble: found.disturbance.kind === "faults" ? "any fault" : without,
+        disturbance: found.disturbance.kind === "faults" ? "any fault" : without,
         rps: found.ownRps,
         wellAt: well.holds,
         part: found.overloaded,
@@ -202,7 +202,7 @@ function findingsOf(
           {
             kind: "helpless",
             tried: "change",
-            aim: `lets the system recover${found.hasHarmful ? " without making something else worse" : ""}`,
+            aim: `lets the system recover${found.hasWorsening ? " without making something else worse" : ""}`,
           } as const,
           { kind: "tried", all: changes } as const,
         ]),
@@ -211,7 +211,7 @@ function findingsOf(
   ];
 }
 
-/** Another load, as text that fits after "with". Of a rush, only the height is changed. */
+/** Another load, as text that fits after "with". Of a spike, only the height is changed. */
 function loadText(load: number, kind: Disturbance["kind"]): string {
   const times = load < 1 ? percentText(load, 2) : load === 2 ? "twice" : `${load} times`;
   return kind === "rush"
@@ -219,7 +219,7 @@ function loadText(load: number, kind: Disturbance["kind"]): string {
     : `${times}${load < 1 ? " of" : ""} the current load`;
 }
 
-/** Goals that the scenario's other faults miss, each alone, now or if they last longer. A fault that the system recovers from is not harmless for that. */
+/** Goals that the scenario's other faults miss, each alone, now or if they last longer. A fault that the system recovers from may still have an impact. */
 async function missedByOthers({ others, goal, isAssumed }: RecoveryFindings): Promise<AnswerFinding[]> {
   const found: AnswerFinding[] = [];
   for (const other of isAssumed || goal === undefined ? [] : others) {
@@ -245,20 +245,24 @@ async function missedByOthers({ others, goal, isAssumed }: RecoveryFindings): Pr
 
 /** The other faults: first the shortest duration of each that was too long, then the faults that the system always recovered from. */
 async function otherFaults({ others }: RecoveryFindings): Promise<AnswerFinding[]> {
-  const [weak, harmless] = [true, false].map((isWeak) =>
+  const [weak, recovering] = [true, false].map((isWeak) =>
     others.filter(({ tried }) => tried.down.length > 0 === isWeak),
-  ) as [TroubleRuns[], TroubleRuns[]];
-  const found = (some: readonly TroubleRuns[], lastsMs: number, isBack: boolean | null): AnswerFinding => ({
+  ) as [DisturbanceRuns[], DisturbanceRuns[]];
+  const found = (
+    some: readonly DisturbanceRuns[],
+    lastsMs: number,
+    isBack: boolean | null,
+  ): AnswerFinding => ({
     kind: "recovery",
     ...(some.length === 1 && some[0]
       ? { lasts: some[0].words.lasts }
       : { lasts: "one of these faults lasts", faults: some.map(({ words }) => words.one) }),
     tried: [{ lastsMs, isBack }],
   });
-  const longest = ({ tried }: TroubleRuns) => Math.max(...tried.back);
-  const unsure: TroubleRuns[] = [];
-  for (const one of harmless) if (await mayStayDown(one, longest(one))) unsure.push(one);
-  const sure = harmless.filter((one) => !unsure.includes(one));
+  const longest = ({ tried }: DisturbanceRuns) => Math.max(...tried.back);
+  const unsure: DisturbanceRuns[] = [];
+  for (const one of recovering) if (await mayStayDown(one, longest(one))) unsure.push(one);
+  const sure = recovering.filter((one) => !unsure.includes(one));
   return [
     ...groups(weak, ({ tried }) => Math.min(...tried.down)).map(([ms, some]) => found(some, ms, false)),
     ...unsure.map((one) => found([one], longest(one), null)),

@@ -2,10 +2,10 @@ import { mayRetryUnderStress } from "../../../findings/run/caveat.ts";
 import type { Recovery } from "../../../result/figures/figure.ts";
 import { SEEDS_AT_LIMIT, SEEDS_MAX } from "../../search/base-run.ts";
 import { type Boundary, halve, twoDigits } from "../../search/limit/boundary.ts";
-import type { TroubleRuns } from "./trouble-runs.ts";
+import type { DisturbanceRuns } from "./disturbance-runs.ts";
 
 const SECOND_MS = 1000;
-/** The shortest and the longest trouble that are tried, unless the scenario's own is longer. */
+/** The shortest and the longest disturbance that are tried, unless the scenario's own is longer. */
 export const SHORTEST_MS = SECOND_MS;
 const LONGEST_MS = 300 * SECOND_MS;
 /** The search ends when two durations differ by at most this factor. */
@@ -16,23 +16,23 @@ const BESIDE = [1.1, 2.2] as const;
 const CHECK_SEEDS = [1, 2];
 
 /** The shortest and the longest duration to try [ms]. */
-export function lengthsOf({ kind, lastsMs }: TroubleRuns["disturbance"]) {
-  // A rush of a second has no effect.
+export function lengthsOf({ kind, lastsMs }: DisturbanceRuns["disturbance"]) {
+  // A spike of a second has no effect.
   const shortest = kind === "rush" ? Math.max(SHORTEST_MS, lastsMs / 16) : SHORTEST_MS;
   return { shortest, longest: Math.max(LONGEST_MS, 2 * lastsMs) };
 }
 
 /** The scenario's own duration, if it is among those that are tried [ms]. */
-export const ownLengthOf = (disturbance: TroubleRuns["disturbance"]): number =>
+export const ownLengthOf = (disturbance: DisturbanceRuns["disturbance"]): number =>
   Math.max(lengthsOf(disturbance).shortest, disturbance.lastsMs);
 
-/** Finds the longest trouble that the system recovers from at today's load, and the shortest that it does not. */
-export async function recoveryLimit(runs: TroubleRuns): Promise<Boundary> {
+/** Finds the longest disturbance that the system recovers from at today's load, and the shortest that it does not. */
+export async function recoveryLimit(runs: DisturbanceRuns): Promise<Boundary> {
   const { disturbance } = runs;
   const { shortest, longest } = lengthsOf(disturbance);
   const recovers = (lastsMs: number) => runs.recovers(1, lastsMs);
   const own = ownLengthOf(disturbance);
-  // A system may recover from a long trouble, but not from a shorter one: its restarts may then be out of step.
+  // A system may recover from a long disturbance, but not from a shorter one: its restarts may then be out of step.
   const isOwnBack = await recovers(own);
   if (isOwnBack && (await recovers(longest))) return { holds: longest, fails: null };
   if (!isOwnBack && (own === shortest || !(await recovers(shortest))))
@@ -54,13 +54,13 @@ export interface CheckedLimit {
 }
 
 /** Checks a limit with two seeds on each side, and the safe side with further seeds. */
-export async function checkLimit(runs: TroubleRuns, { holds, fails }: Boundary): Promise<CheckedLimit> {
+export async function checkLimit(runs: DisturbanceRuns, { holds, fails }: Boundary): Promise<CheckedLimit> {
   const below = await checkedSide(runs, holds, fails === null ? [1] : BESIDE.map((by) => 1 / by), "back");
   const ownMs = ownLengthOf(runs.disturbance);
   // Even the shortest duration may be right at the limit. Its margin ends at the scenario's own duration, which needs a verdict.
   const margins = holds === null ? [Math.min(BESIDE[0], ownMs / (fails ?? ownMs))] : BESIDE;
   const above = await checkedSide(runs, fails, margins, "down");
-  // A shorter rush is steeper, and may leave more to recover from.
+  // A shorter spike is steeper, and may leave more to recover from.
   const own = below.isSure && ownMs < (below.lastsMs ?? 0) ? [await runs.recovery(1, ownMs)] : [];
   return {
     below: below.lastsMs,
@@ -76,7 +76,7 @@ export async function checkLimit(runs: TroubleRuns, { holds, fails }: Boundary):
 
 /** Moves away from one end of a limit until all seeds have the expected outcome. */
 async function checkedSide(
-  runs: TroubleRuns,
+  runs: DisturbanceRuns,
   endMs: number | null,
   factors: readonly number[],
   how: Recovery["how"],
@@ -94,14 +94,14 @@ async function checkedSide(
   return found;
 }
 
-/** With retries, a system that has recovered from the longest trouble in some runs may stay down in others. */
-export const mayStayDown = async (runs: TroubleRuns, lastsMs: number): Promise<boolean> =>
+/** With retries, a system that has recovered from the longest disturbance in some runs may stay down in others. */
+export const mayStayDown = async (runs: DisturbanceRuns, lastsMs: number): Promise<boolean> =>
   mayRetryUnderStress(await runs.trials.result()) &&
   (await runs.isSmall()) &&
   !(await alwaysRecovers(runs, lastsMs));
 
 /** Tries further seeds with the short runs of the search. Two seeds often miss that a third of the runs stay down. */
-async function alwaysRecovers(runs: TroubleRuns, lastsMs: number): Promise<boolean> {
+async function alwaysRecovers(runs: DisturbanceRuns, lastsMs: number): Promise<boolean> {
   const { trials } = runs;
   if (!trials.hasRunsToSpare) return true;
   const seeds = (await runs.ownRun(0, 1)).isShort ? SEEDS_MAX : SEEDS_AT_LIMIT;

@@ -19,7 +19,7 @@ export interface Remedy {
   readonly condition?: Condition | undefined;
   readonly overrides: Overrides;
   readonly isFree: boolean;
-  /** Whether operators make it when the trouble begins. */
+  /** Whether operators make it when the disturbance begins. */
   readonly isAction?: boolean;
   /** Additional cost by the scenario's prices, if it has any. */
   readonly cost: number | undefined;

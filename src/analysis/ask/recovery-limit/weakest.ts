@@ -1,6 +1,6 @@
 /**
  * Finds the system's weakest point: the fault or spike with the lowest *recovery limit*, which is the longest duration from which the
- * system still recovers by itself. Each *candidate* is a `TroubleRuns`, which simulates one fault or spike for any duration.
+ * system still recovers by itself. Each *candidate* is a `DisturbanceRuns`, which simulates one fault or spike for any duration.
  *
  * The method is one bisection over the duration, on a logarithmic scale, for all candidates together:
  *
@@ -8,8 +8,8 @@
  *     otherwise                                 drop the candidates from which it recovers, and try a shorter duration
  */
 import { twoDigits } from "../../search/limit/boundary.ts";
+import type { DisturbanceRuns } from "./disturbance-runs.ts";
 import { lengthsOf } from "./recovery-limit.ts";
-import type { TroubleRuns } from "./trouble-runs.ts";
 
 /** Number of runs to leave for finding the exact limit of the weakest candidate. */
 const RESERVED_RUNS = 10;
@@ -19,7 +19,10 @@ const BOUNDS_RATIO_MAX = 1.5;
 const CURRENT_LOAD = 1;
 
 /** The candidate with the lowest recovery limit; the earliest in a tie. Before comparing, it gives all candidates the scale of `first`. */
-export async function weakestOf(first: TroubleRuns, others: readonly TroubleRuns[]): Promise<TroubleRuns> {
+export async function weakestOf(
+  first: DisturbanceRuns,
+  others: readonly DisturbanceRuns[],
+): Promise<DisturbanceRuns> {
   if (others.length === 0) return first;
   const isHealthyWithoutFault = await first.isWell();
   if (!isHealthyWithoutFault) return first;
@@ -28,7 +31,7 @@ export async function weakestOf(first: TroubleRuns, others: readonly TroubleRuns
   return bisect(first, others);
 }
 
-async function bisect(first: TroubleRuns, others: readonly TroubleRuns[]): Promise<TroubleRuns> {
+async function bisect(first: DisturbanceRuns, others: readonly DisturbanceRuns[]): Promise<DisturbanceRuns> {
   let remaining = await withoutRecovery([first, ...others]);
   let { shortest: lowerMs, longest: upperMs } = lengthsOf(first.disturbance);
   while (remaining.length > 1) {
@@ -49,9 +52,9 @@ async function bisect(first: TroubleRuns, others: readonly TroubleRuns[]): Promi
 
 /** The candidates from which the system does not recover. Without a duration, each lasts as long as the search allows. */
 async function withoutRecovery(
-  candidates: readonly TroubleRuns[],
+  candidates: readonly DisturbanceRuns[],
   durationMs?: number,
-): Promise<TroubleRuns[]> {
+): Promise<DisturbanceRuns[]> {
   const hasRecovered = await Promise.all(
     candidates.map((candidate) =>
       candidate.recovers(CURRENT_LOAD, durationMs ?? lengthsOf(candidate.disturbance).longest),

@@ -19,7 +19,7 @@ export interface FoundMix {
 const SURE = 3;
 
 /**
- * Searches for the cheapest mix that meets all budgets. It assumes that larger values never do harm. It first finds the minimum of each
+ * Searches for the cheapest mix that meets all budgets. It assumes that larger values never make things worse. It first finds the minimum of each
  * value, with all others at their maximum. Then it repeatedly tests the mix that decides most others. All mixes that the answer depends on
  * are tested with several seeds, the same for all mixes; if these contradict a result, the search continues.
  *

@@ -124,7 +124,7 @@ function sizesOfSets(scenario: Scenario, levers: readonly SizeParameter[]): Size
 const isOfService = (name: string, load: PartLoad): boolean =>
   load.kind.family === "services" && load.name === name;
 
-/** A scaling rule may stop too early, or start from too few servers for a sudden rush. Limits by place have a size for each region. */
+/** A scaling rule may stop too early, or start from too few servers for a sudden spike. Limits by place have a size for each region. */
 function scalingLimits(
   scenario: Scenario,
   name: string,

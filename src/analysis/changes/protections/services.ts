@@ -14,8 +14,8 @@ import { callsOfAccess, callsOfService, listsOf } from "../../../scenario/servic
 import { duration, NO_LIMIT } from "../../../scenario/units/unit.ts";
 import { onlyIf } from "../condition.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
+import { partsHit } from "../settings/disturbed-parts.ts";
 import { dispensableParts } from "../settings/essential-work.ts";
-import { partsHit } from "../settings/trouble.ts";
 import { listOverride, omittedIf, type Protection, type Symptoms } from "./protection.ts";
 
 /** Whether the servers that a fault hits still respond to every call. */

@@ -18,7 +18,7 @@ import { duration, NO_LIMIT } from "../../../scenario/units/unit.ts";
 import { twoDigits } from "../../search/limit/boundary.ts";
 import { type TimeoutEdit, timeoutEdit } from "../change.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
-import { partsHit, partsToSpare } from "./trouble.ts";
+import { partsHit, partsToSpare } from "./disturbed-parts.ts";
 
 /** A timeout should be this many times the usual response time. */
 const PATIENCE = 8;

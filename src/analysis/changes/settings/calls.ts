@@ -25,7 +25,7 @@ import {
 } from "./blocking-calls.ts";
 import { breakerChanges, USUAL_BREAKER } from "./breakers.ts";
 import type { SettingChange } from "./change.ts";
-import { partsHit } from "./trouble.ts";
+import { partsHit } from "./disturbed-parts.ts";
 
 /** Threads for each core of a service that only computes. */
 const THREADS_OF_CORE = 2;

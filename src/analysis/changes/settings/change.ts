@@ -3,7 +3,7 @@ import type { Change } from "../change.ts";
 
 /** Another value of a setting, or a spare for a component that failed. */
 export interface SettingChange extends Change {
-  /** The same change in a trouble that lasts `LONGER` times as long, if it ends with the trouble. */
+  /** The same change in a disturbance that lasts `LONGER` times as long, if it ends with the disturbance. */
   readonly overridesIfLonger?: Overrides;
   /** For a job at another time: overrides that remove all other traffic. That run must not miss a goal. */
   readonly jobAlone?: Overrides;

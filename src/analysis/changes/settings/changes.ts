@@ -12,6 +12,7 @@ import { connectionChanges } from "./connections.ts";
 import { fewerConsumers, sharedPartitions, withoutRepeats } from "./consumers.ts";
 import { cpuLimitChanges, fewerThreads } from "./cpu-limits.ts";
 import { databaseChanges } from "./databases.ts";
+import { outlastsItsCause } from "./disturbed-parts.ts";
 import { hedges, withoutHedges } from "./hedges.ts";
 import { longerHolds } from "./holds.ts";
 import { lossyChanges } from "./lossy.ts";
@@ -23,7 +24,6 @@ import { routingToAnyZone } from "./routing.ts";
 import { scalingAndHealthChanges } from "./scaling-and-health.ts";
 import { longerQueues } from "./short-queues.ts";
 import { shorterStops } from "./shorter-stops.ts";
-import { outlastsItsCause } from "./trouble.ts";
 
 /**
  * Changes that may have helped, in the order in which an experienced engineer tries them: protect what failed; take single bad servers out; undo

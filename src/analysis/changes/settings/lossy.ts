@@ -12,16 +12,16 @@ import { affectedShardCount, shardNoun } from "../../../scenario/services/shards
 import { serviceOf } from "../../../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../../../scenario/steps.ts";
 import { onlyIf } from "../condition.ts";
-import { LONGER } from "../harder-trouble.ts";
+import { LONGER } from "../harder-disturbance.ts";
 import { answerableShare, partsWithoutHeadroom } from "../lacking.ts";
 import { protectionChanges } from "../protections/table.ts";
 import { jobsIn } from "../suspects/traffic-suspects.ts";
 import { actionOverrides } from "../switches.ts";
 import { blockingCalls, timeoutFor, whenFailing } from "./blocking-calls.ts";
 import type { SettingChange } from "./change.ts";
+import { disturbedPeriodOf, partsToSpare } from "./disturbed-parts.ts";
 import { dispensableParts, needOf, readsAllShards } from "./essential-work.ts";
 import { olderAnswers } from "./older-answers.ts";
-import { partsToSpare, troubleOfRun } from "./trouble.ts";
 import { waitingRooms } from "./waiting-rooms.ts";
 
 /** The share of requests that is admitted if the load alone is no overload. */
@@ -29,14 +29,14 @@ const HALF = 0.5;
 
 /** Changes that answer less while the system cannot answer everything: lossy service. */
 export function lossyChanges(scenario: Scenario, result: Result): SettingChange[] {
-  const trouble = troubleOfRun(scenario, result);
+  const period = disturbedPeriodOf(scenario, result);
   return [
     ...withoutAnswers(scenario, result),
     ...protectionChanges(scenario, result, "spike"),
-    ...(trouble === undefined ? [] : withoutParts(scenario, result, trouble)),
+    ...(period === undefined ? [] : withoutParts(scenario, result, period)),
     ...waitingRooms(scenario, result),
-    ...(trouble === undefined ? [] : withoutTheLeastImportant(scenario, result, trouble)),
-    ...(trouble === undefined ? [] : olderAnswers(scenario, result)),
+    ...(period === undefined ? [] : withoutTheLeastImportant(scenario, result, period)),
+    ...(period === undefined ? [] : olderAnswers(scenario, result)),
   ];
 }
 
@@ -110,18 +110,13 @@ const areShardsHit = ({ faults }: Scenario, name: string): boolean =>
       fault.service === name,
   );
 
-/** Named parts of the work of saturated services, left out during the trouble. */
-function withoutParts(scenario: Scenario, result: Result, trouble: Span): SettingChange[] {
+/** Named parts of the work of saturated services, left out during the disturbance. */
+function withoutParts(scenario: Scenario, result: Result, period: Span): SettingChange[] {
   const full = partsWithoutHeadroom(result, "services");
   return dispensableParts(scenario).flatMap(({ key, service, part, isOptional }) => {
     if (!full.has(service)) return [];
     return {
-      ...during(
-        scenario,
-        trouble,
-        `turning off the feature “${part}” of ${service}`,
-        `services.${key}.share`,
-      ),
+      ...during(scenario, period, `turning off the feature “${part}” of ${service}`, `services.${key}.share`),
       ...(!isOptional && {
         condition: onlyIf("mayLackPart", service, part),
       }),
@@ -129,8 +124,8 @@ function withoutParts(scenario: Scenario, result: Result, trouble: Span): Settin
   });
 }
 
-/** Requests that no goal covers, refused during the trouble. */
-function withoutTheLeastImportant(scenario: Scenario, result: Result, trouble: Span): SettingChange[] {
+/** Requests that no goal covers, refused during the disturbance. */
+function withoutTheLeastImportant(scenario: Scenario, result: Result, period: Span): SettingChange[] {
   const { requests = {}, budgets } = scenario;
   if (!hasOnlyCustomRequests(scenario)) return [];
   const wanted = new Set(
@@ -161,7 +156,7 @@ function withoutTheLeastImportant(scenario: Scenario, result: Result, trouble: S
       .map((some) => ({
         ...during(
           scenario,
-          trouble,
+          period,
           `admitting only ${percentText(some)} of the “${step}” requests`,
           `requests.${step}.admit`,
           some,
@@ -173,9 +168,9 @@ function withoutTheLeastImportant(scenario: Scenario, result: Result, trouble: S
   );
 }
 
-/** A setting that is lower during the trouble. */
-function during(scenario: Scenario, trouble: Span, what: string, set: string, to = 0): SettingChange {
-  const { fromMs, toMs } = trouble;
+/** A setting that is lower during the disturbance. */
+function during(scenario: Scenario, period: Span, what: string, set: string, to = 0): SettingChange {
+  const { fromMs, toMs } = period;
   const clock = (ms: number) => timeOfDay(scenario.run.from, ms);
   const overridesFor = (lastsMs: number) => {
     const action = { set, to, at: fromMs, for: lastsMs } as unknown as Action;

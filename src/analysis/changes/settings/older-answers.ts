@@ -8,21 +8,21 @@ import { onlyIf } from "../condition.ts";
 import { answerableShare } from "../lacking.ts";
 import { blockingCalls } from "./blocking-calls.ts";
 import type { SettingChange } from "./change.ts";
-import { partsHit } from "./trouble.ts";
+import { partsHit } from "./disturbed-parts.ts";
 
 /** Number of popular responses that a cache keeps. */
 const ENTRIES = 1000;
 /** Largest share of the calls that may ask for popular responses. */
 const POPULAR_MAX = 0.9;
 
-/** Caches before services that a rush has saturated. Where a fault hits a service, older answers are a condition of answering without it. */
+/** Caches before services that a spike has saturated. Where a fault hits a service, older answers are a condition of answering without it. */
 export function olderAnswers(scenario: Scenario, result: Result): SettingChange[] {
   const { services = {} } = scenario;
-  const partsInTrouble = partsHit(scenario);
+  const faultyParts = partsHit(scenario);
   return blockingCalls(scenario, result).flatMap((calls): SettingChange[] => {
     const [{ to = "" } = {}] = calls;
     const some = calls.filter(({ terms }) => terms?.cache === undefined);
-    if (services[to] === undefined || partsInTrouble.has(to) || some.length === 0) return [];
+    if (services[to] === undefined || faultyParts.has(to) || some.length === 0) return [];
     if (some.some(({ from }) => callsChangeData(from, to, scenario))) return [];
     // A cache answers every kind of work, and some transactions of a database change data.
     const { does } = services[to];

@@ -54,7 +54,7 @@ function gentlerJobs(scenario: Scenario, result: Result): SettingChange[] {
     const lasts = part.toMs - part.fromMs;
     const slower = inThreeDigits((part.rate * lasts) / (run.to - part.fromMs));
     const later = run.to - lasts;
-    // With the same traffic beside it, a later job only does its harm after the end of the run.
+    // With the same traffic beside it, a later job only has its impact after the end of the run.
     const isQuieterLater =
       peakRateOf(scenario, later, run.to - 1) <
       QUIETER * (peakRateOf(scenario, part.fromMs, part.toMs - 1) - (scenario.traffic.load ?? 1) * part.rate);

@@ -22,8 +22,8 @@ import {
 } from "./blocking-calls.ts";
 import { shorterTimeouts } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
+import { partsHit } from "./disturbed-parts.ts";
 import { isEssential, keepsMoney } from "./essential-work.ts";
-import { partsHit } from "./trouble.ts";
 
 /** After this many failed calls in a row, callers avoid a server for a while. */
 const AVOIDED = { failures: 3, restMs: 30_000 };
@@ -49,7 +49,7 @@ export function badServerChanges(scenario: Scenario, result: Result): SettingCha
   const isCampusLost = activeFaults(scenario).some(({ kind }) => takesCampuses(kind));
   return [
     ...(isCampusLost && spread.length > 0 ? [withoutBadServers(spread)] : []),
-    // A balancer needs no timeout, which could fail calls in another trouble.
+    // A balancer needs no timeout, which could fail calls in another disturbance.
     ...toLeastBusy(
       scenario,
       (fault) => areSomeBad(fault) && hasTrait(fault, "degrades servers") && (fault.failures ?? 0) === 0,

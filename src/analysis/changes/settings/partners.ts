@@ -17,7 +17,7 @@ import { onlyIf } from "../condition.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 import { blockingCalls, enoughFor, timeoutFor, whenFailing } from "./blocking-calls.ts";
 import type { SettingChange } from "./change.ts";
-import { partsHit, partsToSpare } from "./trouble.ts";
+import { partsHit, partsToSpare } from "./disturbed-parts.ts";
 
 /** A shorter timeout of slow partners that consumers of queues, or requests, call directly. Services have timeouts of their own. */
 export function partnerTimeouts(scenario: Scenario, result: Result): SettingChange[] {

@@ -15,7 +15,7 @@ import { onlyIf } from "../condition.ts";
 import { segmentOf } from "../suspects/suspects.ts";
 import type { SettingChange } from "./change.ts";
 
-/** A migration may hold a lock for this long without harm [ms]. */
+/** A migration may hold a lock for this long without an impact [ms]. */
 const LOCKED_MS = 1000;
 
 /** Restarts, new versions, rules and migrations, each in smaller steps. */

@@ -4,7 +4,7 @@ import type { Overrides } from "../../../result/override-path.ts";
 import type { Result } from "../../../result/result.ts";
 import { withWrittenServices } from "../../../result/service-key.ts";
 import { listText } from "../../../result/text/listed.ts";
-import { harmfulScaleDowns } from "../../../run/settling/scale-down.ts";
+import { prematureScaleDowns } from "../../../run/settling/scale-down.ts";
 import { busyCores, busyPlaces, estimateLoad } from "../../../scenario/flow/flow.ts";
 import { activeFaults } from "../../../scenario/names.ts";
 import { sizeParametersOf } from "../../../scenario/parameters/levers.ts";
@@ -15,7 +15,7 @@ import { mostServers, type ServiceSpec, serverCount, serviceOf } from "../../../
 import { duration, share } from "../../../scenario/units/unit.ts";
 import { lostServers, partsWithoutHeadroom, poolsToMatch } from "../lacking.ts";
 import type { SettingChange } from "./change.ts";
-import { partsHit } from "./trouble.ts";
+import { partsHit } from "./disturbed-parts.ts";
 
 /** Largest shares of servers that health checks may remove. The advice is the first share that covers the servers which faults take. */
 const OUT_MAX = [0.3, 0.5];
@@ -183,7 +183,7 @@ const SCALED_BY = { cores: "CPU use", threads: "thread use" } as const;
 
 /** Minimum numbers of servers where a rule stopped too many or started them too late, or a fault took some, and rules that measure something else. */
 function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
-  const stopping = harmfulScaleDowns(scenario, result).map(({ name }) => name);
+  const stopping = prematureScaleDowns(scenario, result).map(({ name }) => name);
   const stopped = [...partsScaled(scenario, result, "stops"), ...stopping];
   const started = partsScaled(scenario, result, "starts");
   const losing = Object.keys(scenario.services ?? {}).filter((name) => lostServers(scenario, name) > 0);
@@ -252,12 +252,12 @@ function serversAtPeak(
   return Math.ceil(needed / target);
 }
 
-/** Health checks that do not call a part that a fault has hit, or that is saturated: its trouble takes out servers that work. */
+/** Health checks that do not call a part that a fault has hit, or that is saturated: its problem takes out servers that work. */
 function independentChecks(scenario: Scenario, result: Result): SettingChange[] {
-  const troubled = new Set([...partsHit(scenario), ...partsWithoutHeadroom(result, "services")]);
+  const faultyOrSaturated = new Set([...partsHit(scenario), ...partsWithoutHeadroom(result, "services")]);
   return Object.entries(scenario.services ?? {}).flatMap(([name, { health }]): SettingChange[] => {
     const needs = health.needs === undefined ? undefined : serviceOf(health.needs);
-    if (needs === undefined || !troubled.has(needs)) return [];
+    if (needs === undefined || !faultyOrSaturated.has(needs)) return [];
     const key = `services.${name}.health`;
     return [
       { what: `health checks of ${name} that do not need ${needs}`, overrides: [`${key}.needs=null`] },

@@ -4,8 +4,8 @@ import type { Result } from "../../../result/result.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 import type { SettingChange } from "./change.ts";
+import { partsHit } from "./disturbed-parts.ts";
 import { longestQueue, queueChange } from "./queue-sizes.ts";
-import { partsHit } from "./trouble.ts";
 
 /** A longer queue is tried with at most this many times the places. */
 const LONGER = 10;

@@ -12,20 +12,20 @@ import type { SettingChange } from "./change.ts";
 
 type Round = TrafficCurve["rounds"][number];
 
-/** A rush is worth spreading if that lowers its peak at least to this share. */
+/** A spike is worth spreading if that lowers its peak at least to this share. */
 const FLATTER = 0.7;
-/** Nobody waits for a rush that takes more than this many times as long. */
+/** Nobody waits for a spike that takes more than this many times as long. */
 const LONGER_MAX = 10;
-/** Share of its capacity that each part may use while a spread rush lasts. */
+/** Share of its capacity that each part may use while a spread spike lasts. */
 const SAFE = 0.8;
 
 /** A waiting room for the spikes that saturated a component: all users come in, but at an even rate. Only a scenario's author knows whether they can wait. */
 export function waitingRooms(scenario: Scenario, result: Result): SettingChange[] {
-  const all = spreadRushes(scenario, result, true).filter(({ round }) => saturates(round, result));
-  return groups(all, ({ name }) => name).map(([name, rushes]) => ({
-    what: `a waiting room that spreads ${rushes.length === 1 ? "the spike" : `${rushes.length} spikes`} of “${name}” requests over ${listText([...new Set(rushes.map(({ lastsMs }) => durationText(lastsMs)))])}`,
-    overrides: rushes.flatMap(({ overrides }) => overrides),
-    condition: onlyIf("peopleWait", max(rushes, ({ waitMs }) => waitMs) ?? 0),
+  const all = spreadSpikes(scenario, result, true).filter(({ round }) => saturates(round, result));
+  return groups(all, ({ name }) => name).map(([name, spikes]) => ({
+    what: `a waiting room that spreads ${spikes.length === 1 ? "the spike" : `${spikes.length} spikes`} of “${name}” requests over ${listText([...new Set(spikes.map(({ lastsMs }) => durationText(lastsMs)))])}`,
+    overrides: spikes.flatMap(({ overrides }) => overrides),
+    condition: onlyIf("peopleWait", max(spikes, ({ waitMs }) => waitMs) ?? 0),
     isFeltByUsers: true,
   }));
 }
@@ -43,15 +43,15 @@ function saturates(round: Round, result: Result): boolean {
   );
 }
 
-/** A slower start of non-core requests that begin in a rush, such as the visits that an own newsletter causes. */
+/** A slower start of non-core requests that begin in a spike, such as the visits that an own newsletter causes. */
 export const slowerStarts = (scenario: Scenario, result: Result): SettingChange[] =>
-  spreadRushes(scenario, result, false).map(({ name, lastsMs, overrides }) => ({
+  spreadSpikes(scenario, result, false).map(({ name, lastsMs, overrides }) => ({
     what: `spreading the “${name}” requests over ${durationText(lastsMs)}`,
     condition: onlyIf("controlsTiming"),
     overrides,
   }));
 
-interface SpreadRush {
+interface SpreadSpike {
   readonly name: string;
   readonly round: Round;
   readonly lastsMs: number;
@@ -60,11 +60,11 @@ interface SpreadRush {
   readonly overrides: readonly string[];
 }
 
-/** Rushes of core or other requests at an even rate: the highest that all parts can answer, or else one that lasts until the end of the run. */
-function spreadRushes(scenario: Scenario, { clock }: Result, areCore: boolean): SpreadRush[] {
+/** Spikes of core or other requests at an even rate: the highest that all parts can answer, or else one that lasts until the end of the run. */
+function spreadSpikes(scenario: Scenario, { clock }: Result, areCore: boolean): SpreadSpike[] {
   const { traffic, run, requests = {} } = scenario;
   return curvesOf(traffic).flatMap(([name, { rounds }]) =>
-    rounds.flatMap((round, i): SpreadRush[] => {
+    rounds.flatMap((round, i): SpreadSpike[] => {
       const { at, frames } = round;
       if ((requests[name]?.core ?? true) !== areCore || at >= clock.toMs || at < clock.fromMs) return [];
       const users = usersIn(frames);
@@ -92,12 +92,12 @@ const toSeconds = (ms: number): number => 1000 * Math.ceil(ms / 1000);
 
 const peakOf = ({ frames }: Round): number => Math.max(...frames.map((frame) => frame.rate));
 
-/** The highest rate of a rush at which no part has more work than is safe, computed without a simulation. */
+/** The highest rate of a spike at which no part has more work than is safe, computed without a simulation. */
 function answerableRate(scenario: Scenario, name: string, place: number): number {
   const curve = Object.fromEntries(curvesOf(scenario.traffic))[name] as TrafficCurve;
   const own = curve.rounds[place] as Round;
   const peak = peakOf(own);
-  // The peak of a rush at another time would hide this one.
+  // The peak of a spike at another time would hide this one.
   const others = curve.rounds.filter(
     (round) => round !== own && round.at < endOfRound(own) && own.at < endOfRound(round),
   );
@@ -108,8 +108,8 @@ function answerableRate(scenario: Scenario, name: string, place: number): number
     return partsOfFlow(estimateLoad({ ...scenario, traffic })).map(utilisationOf);
   };
   const without = usedAt(0);
-  const withRush = usedAt(peak);
-  const shares = withRush.map((used, i) => {
+  const withSpike = usedAt(peak);
+  const shares = withSpike.map((used, i) => {
     const usual = without[i] ?? 0;
     return used > usual ? Math.max(0, SAFE - usual) / (used - usual) : Number.POSITIVE_INFINITY;
   });

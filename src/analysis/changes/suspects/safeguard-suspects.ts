@@ -16,7 +16,7 @@ import { COSTLY_ATTEMPTS } from "../settings/queues-and-retries.ts";
 import { slowReturnMs } from "./slow-return.ts";
 import { type Suspect, suspectOf } from "./suspects.ts";
 
-/** Safeguards that acted during the run, and may have made a fault's harm much larger: circuit breakers, health checks, and parts that return slowly. */
+/** Safeguards that acted during the run, and may have made a fault's impact much larger: circuit breakers, health checks, and parts that return slowly. */
 export const safeguardsUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
   [
     ...breakers(scenario, result),

@@ -11,7 +11,7 @@ import type { Result } from "../../../result/result.ts";
 import { serviceKey } from "../../../result/service-key.ts";
 import { timeOfDay } from "../../../result/text/clock-text.ts";
 import { listText } from "../../../result/text/listed.ts";
-import { harmfulScaleDowns } from "../../../run/settling/scale-down.ts";
+import { prematureScaleDowns } from "../../../run/settling/scale-down.ts";
 import { isRemembered } from "../../../scenario/failures/remembered-faults.ts";
 import { isActiveFault, isWithin } from "../../../scenario/names.ts";
 import { type SizeParameter, sizeParametersOf } from "../../../scenario/parameters/levers.ts";
@@ -20,7 +20,7 @@ import { queuesByName } from "../../../scenario/parts/queues.ts";
 import { usualMs } from "../../../scenario/patience.ts";
 import type { Fault, Scenario } from "../../../scenario/scenario.ts";
 import { serviceOf } from "../../../scenario/services/work.ts";
-import { faultNoun, namedFault } from "../../search/trouble-words.ts";
+import { faultNoun, namedFault } from "../../search/disturbance-words.ts";
 import {
   limitsExceededBy,
   partsWithoutHeadroom,
@@ -48,7 +48,7 @@ export interface Suspect {
   readonly isBurst?: boolean;
   /** Whether it is a change by an operator. */
   readonly isAction?: boolean;
-  /** Whether it multiplies the harm of a fault, as retries do, and caches that start empty. */
+  /** Whether it multiplies the impact of a fault, as retries do, and caches that start empty. */
   readonly isAmplifier?: boolean;
   readonly overrides: Overrides;
   /** Start of the fault, or the rule's first action. */
@@ -189,7 +189,7 @@ export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect
     const name = `the maximum of ${max} ${servers}`;
     return { ...suspectOf(name, [maxFor(AMPLE * max)]), sinceMs: sinceMs(part) };
   });
-  const stopping = harmfulScaleDowns(scenario, result).map(({ name: part }) => {
+  const stopping = prematureScaleDowns(scenario, result).map(({ name: part }) => {
     const name = `the autoscaler’s upcoming scale-down of ${part}`;
     return suspectOf(name, [`services.${part}.scaling=null`]);
   });

@@ -33,12 +33,12 @@ export function trafficUnderSuspicion(scenario: Scenario, result: Result): Suspe
     const pathsOf = ({ path }: TrafficPart) => `traffic.${name}.${path}`;
     const all = withoutTraffic(name, curve, parts);
     const isAside = requests[name]?.core === false && curves.length > 1 && all.length > 0;
-    // Bots and campaigns come for a while, beside the usual traffic. A round is a rush of people.
+    // Bots and campaigns come for a while, beside the usual traffic. A round is a spike of users.
     const isExtra =
       parts.length > 0 &&
       curve.closed === undefined &&
       !parts.some((part) => isUsual(part) || part.called !== undefined || isLongIn(clock)(part)) &&
-      harmsEarlierTraffic(result, name, Math.min(...parts.map((part) => part.fromMs)));
+      affectsEarlierTraffic(result, name, Math.min(...parts.map((part) => part.fromMs)));
     const bursts = usual === 0 ? [] : parts.filter((part) => !isUsual(part));
     return [
       ...(isAside || isExtra ? [{ ...suspectOf(`the “${name}” requests`, all), isBurst: !isAside }] : []),
@@ -66,17 +66,17 @@ export function trafficUnderSuspicion(scenario: Scenario, result: Result): Suspe
 }
 
 /** Whether requests or messages suffered of a kind that was there before these requests began. Requests are no cause of their own failure. */
-function harmsEarlierTraffic(result: Result, name: string, sinceMs: number): boolean {
+function affectsEarlierTraffic(result: Result, name: string, sinceMs: number): boolean {
   const { series, scale } = result;
   const beganBefore = (counts: readonly (number | null)[] = [], windowMs: number) =>
     counts.slice(0, Math.floor((sinceMs - series.fromMs) / windowMs)).some(Boolean);
   const slowSteps = slowAnswers(result).map(({ step }) => step);
-  const isHarmed = (step: Step) =>
+  const isAffected = (step: Step) =>
     unansweredRequests(result, step).value >= REPORTED_MIN * scale.k || slowSteps.includes(step);
   return (
     stepsOf(result).some(
       (step) =>
-        step !== name && isHarmed(step) && beganBefore(series.steps[step].offered, series.stepWindowMs),
+        step !== name && isAffected(step) && beganBefore(series.steps[step].offered, series.stepWindowMs),
     ) ||
     lateQueues(result).some(({ queue }) =>
       beganBefore(series.parts.queues?.[queue]?.publishedRps, series.partWindowMs),
@@ -116,7 +116,7 @@ function withRepeats(bursts: readonly TrafficPart[]): [TrafficPart, ...TrafficPa
   );
 }
 
-/** Non-core requests during a short time only, which could run at another time. A round is a rush of people. */
+/** Non-core requests during a short time only, which could run at another time. A round is a spike of users. */
 export function jobsIn(
   scenario: Scenario,
   { clock, totals }: Result,

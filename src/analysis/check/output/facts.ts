@@ -174,7 +174,7 @@ export function seenLines(judged: Judged, scenario: CheckedScenario): string[] {
 }
 
 /** Verdicts that end a build or warn, worst first: by level, then by how far the figure is beyond its limit. */
-export function troubles(
+export function errorsAndWarnings(
   report: CheckReport,
 ): { scenario: CheckedScenario; judged: Judged | JudgedFailure }[] {
   const rank = ({ level, verdict }: Judged | JudgedFailure) =>

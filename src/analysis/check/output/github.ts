@@ -11,7 +11,7 @@ import {
   type Judged,
   type JudgedFailure,
 } from "../check-report.ts";
-import { loadTexts, seenLines, troubles, worstTexts } from "./facts.ts";
+import { errorsAndWarnings, loadTexts, seenLines, worstTexts } from "./facts.ts";
 
 /** In each step, GitHub shows the first ten annotations of a level and silently drops the rest. */
 const SHOWN_MAX = 10;
@@ -33,7 +33,7 @@ export function checkAnnotations(
   report: CheckReport,
   { repositoryPath = (file) => file, allIn = "the log of this step" }: AnnotationOptions = {},
 ): string {
-  const all = troubles(report);
+  const all = errorsAndWarnings(report);
   const lines = (["error", "warning"] as const).flatMap((level) => {
     const ofLevel = all.filter(({ judged }) => judged.level === level);
     const more = ofLevel.length - SHOWN_MAX;

@@ -6,7 +6,7 @@ import type { TrialOutcome } from "../../search/outcome.ts";
 import { keyOf, shareKey } from "../../search/overrides.ts";
 import { type Trials, unlessRunLimit } from "../../search/trials.ts";
 import { isRegression } from "../drawbacks.ts";
-import { changesTrouble, degradesForGood, harmsQuietDay } from "../quiet-day.ts";
+import { changesDisturbance, degradesForGood, worsensQuietDay } from "../quiet-day.ts";
 import { failsAlone } from "../setting-fixes.ts";
 import { addedBurden, burdenOf, type Candidate, candidatesFor, isSize } from "./candidates.ts";
 import { bestFirst, changeOf, type Design, isAsGood, isCloser, isProgress, shortfallOf } from "./design.ts";
@@ -40,7 +40,7 @@ interface Situation {
 }
 
 /**
- * Searches for changes that together meet the budgets of these trials, or come closest. It takes the best harmless change, reads the symptoms
+ * Searches for changes that together meet the budgets of these trials, or come closest. It takes the best safe change, reads the symptoms
  * of the changed runs, and so on. Undefined if nothing helps.
  */
 export async function findDesign(trials: Trials, terms: LoopTerms): Promise<Design | undefined> {
@@ -56,7 +56,7 @@ const errorsOf = ({ outcomes }: Design): number =>
   sum(outcomes, (outcome) => outcome.affectedCount("unanswered"));
 
 class Loop {
-  /** The last design that was found harmless. It remains if the trials run out of runs. */
+  /** The last design that was found safe. It remains if the trials run out of runs. */
   best: Design | undefined;
   private readonly situations: Situation[] = [];
   private readonly trials: Trials;
@@ -137,11 +137,11 @@ class Loop {
       for (const change of alike) {
         const others = now.changes.filter(({ overrides }) => !shareKey(overrides, change.overrides));
         const next = this.mayGoOn() ? await this.run([...others, change]) : undefined;
-        if (next?.open === 0 && (await this.isHarmless(next))) return { best: next, tried };
+        if (next?.open === 0 && (await this.isSafe(next))) return { best: next, tried };
         if (next !== undefined) tried.push(next);
       }
       for (const best of bestFirst(tried))
-        if (isProgress(toBeat, best) && (await this.isHarmless(best))) return { best, tried };
+        if (isProgress(toBeat, best) && (await this.isSafe(best))) return { best, tried };
     }
     return { tried };
   }
@@ -167,7 +167,7 @@ class Loop {
   }
 
   /**
-   * Two steps, if no single one helps. A second change may make up for the harm of a first one, or remove the next bottleneck behind a larger
+   * Two steps, if no single one helps. A second change may make up for the drawback of a first one, or remove the next bottleneck behind a larger
    * size. Or the design's first change stands in the way, as a small pool does once its calls are fast.
    */
   private async detour(now: Design, tried: readonly Design[]): Promise<Design | undefined> {
@@ -189,7 +189,7 @@ class Loop {
     return undefined;
   }
 
-  private async isHarmless({ changes, outcomes }: Design): Promise<boolean> {
+  private async isSafe({ changes, outcomes }: Design): Promise<boolean> {
     const { refuses } = changeOf(changes);
     for (const [i, { trials, unchanged }] of this.situations.entries()) {
       const outcome = outcomes[i] as TrialOutcome;
@@ -198,9 +198,9 @@ class Loop {
     }
     const { trials, unchanged } = this.situations[0] as Situation;
     for (const change of changes) if (await failsAlone(trials, change, unchanged)) return false;
-    const lasting = combined(changes.filter(({ overrides }) => !changesTrouble(overrides))).overrides;
+    const lasting = combined(changes.filter(({ overrides }) => !changesDisturbance(overrides))).overrides;
     const scenario = trials.scenarioAt([]) as Scenario;
-    return lasting.length === 0 || !(await harmsQuietDay({ trials, scenario }, lasting, unchanged.trial.k));
+    return lasting.length === 0 || !(await worsensQuietDay({ trials, scenario }, lasting, unchanged.trial.k));
   }
 
   /** The design with the mildest value of each change that does as much, and without needless changes. */
@@ -208,7 +208,7 @@ class Loop {
     let best = grown;
     const replace = async (change: Candidate, by: readonly Candidate[]) => {
       const next = await this.run(best.changes.flatMap((one) => (one === change ? by : one)));
-      if (next === undefined || !isAsGood(next, grown) || !(await this.isHarmless(next))) return false;
+      if (next === undefined || !isAsGood(next, grown) || !(await this.isSafe(next))) return false;
       best = next;
       this.best = next;
       return true;

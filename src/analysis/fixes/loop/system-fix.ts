@@ -1,7 +1,7 @@
 import type { Change } from "../../changes/change.ts";
 import { SEEDS } from "../../search/base-run.ts";
 import type { Trials } from "../../search/trials.ts";
-import { changesTrouble } from "../quiet-day.ts";
+import { changesDisturbance } from "../quiet-day.ts";
 import { changeOf } from "./design.ts";
 import { findDesign, type LoopTerms } from "./loop.ts";
 
@@ -18,7 +18,7 @@ export async function systemFix(
   const design = await findDesign(trials, {
     ...terms,
     seeds,
-    allows: (change, made) => !changesTrouble(change.overrides) && allows(change, made),
+    allows: (change, made) => !changesDisturbance(change.overrides) && allows(change, made),
   });
   if (design === undefined) return undefined;
   const { overrides } = changeOf(design.changes);

@@ -3,9 +3,9 @@ import type { AnswerFinding } from "../../../findings/run/answer-text.ts";
 import { warningText } from "../../../findings/run/caveat.ts";
 import { durationText } from "../../../result/number-text.ts";
 import { SEEDS, SEEDS_MAX } from "../base-run.ts";
+import type { DisturbanceWords } from "../disturbance-words.ts";
 import { seedsToConfirm, type TrialOutcome } from "../outcome.ts";
 import { heldAt, testedAt } from "../trial-records.ts";
-import type { TroubleWords } from "../trouble-words.ts";
 import { findBoundary, twoDigits } from "./boundary.ts";
 
 /** The search ends when the two durations at the limit differ by at most this factor. */
@@ -17,13 +17,13 @@ const STEPS_MAX = 6;
 /** Shares of a limit that are tried, too: a goal for the time of a fault may be harder to meet in a short one. */
 const SHORTER = [1 / 2, 1 / 4, 1 / 8];
 
-/** A fault or rush whose duration is varied within the scenario's own run. */
+/** A fault or spike whose duration is varied within the scenario's own run. */
 interface Varied {
   /** The durations to begin with and to stay between [ms]. */
   readonly ownMs: number;
   readonly shortestMs: number;
   readonly longestMs: number;
-  /** Goals that chance decides even without the trouble. They limit its duration only if they are clearly missed. */
+  /** Goals that chance decides even without the disturbance. They limit its duration only if they are clearly missed. */
   readonly close: readonly string[];
   readonly hasRunsToSpare: boolean;
   readonly isValid?: (lastsMs: number) => boolean;
@@ -37,7 +37,7 @@ interface Lasting {
   readonly outcome: TrialOutcome;
 }
 
-/** How long a trouble may last until a goal is missed. Each duration was run with several seeds, exactly as it is printed. */
+/** How long a disturbance may last until a goal is missed. Each duration was run with several seeds, exactly as it is printed. */
 export interface LastingLimit extends Pick<Varied, "close" | "longestMs"> {
   /** The longest duration that meets the goals, and the next one, which does not. */
   readonly kept: Lasting | undefined;
@@ -56,7 +56,7 @@ export const unmetIn = (outcome: TrialOutcome, close: readonly string[]): string
   ...outcome.goalsThatAre("borderline").filter((goal) => !close.includes(goal)),
 ];
 
-/** The limit of a trouble. If chance decides goals at its shortest duration, more seeds may show that it decides them without the trouble, too. */
+/** The limit of a disturbance. If chance decides goals at its shortest duration, more seeds may show that it decides them without the disturbance, too. */
 export async function lastingLimit(varied: Varied): Promise<LastingLimit> {
   const limit = await searchLimit(varied);
   const { kept, missed } = limit;
@@ -147,7 +147,7 @@ const powers = (most: number): number[] =>
 
 /** The limit in words, then the goals that it says nothing about. */
 export function lastingFindings(
-  { one, lasts }: TroubleWords,
+  { one, lasts }: DisturbanceWords,
   limit: LastingLimit,
   given?: string,
 ): AnswerFinding[] {

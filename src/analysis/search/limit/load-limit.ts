@@ -34,7 +34,7 @@ export async function testedLimit(
 ): Promise<{ limit: LoadLimit; unclearBelow: string[]; unclear: string[] }> {
   const [tenth] = BESIDE;
   if (near.error !== undefined && near.high - near.low <= ROUGH * near.at) {
-    // Rounding an estimate by less than a thousandth does no harm.
+    // Rounding an estimate by less than a thousandth does not matter.
     const about = printedLoad(1.001 * near.at, "down");
     const safe = printedLoad(about / tenth, "down");
     const unsafe = printedLoad(about * tenth, "up");

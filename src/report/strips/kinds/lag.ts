@@ -3,7 +3,7 @@ import { budgetOf, figureOfGoal } from "../../../findings/first-screen/budget-wo
 import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
 import { partLabel } from "../../../findings/first-screen/words.ts";
 import { countIn, lasting } from "../../../findings/form/cells.ts";
-import { harmsOf } from "../../../findings/form/impact.ts";
+import { impactsOf } from "../../../findings/form/impact.ts";
 import { hasReplicaFault, hits, queueLagMetric, queueLagOf } from "../../../findings/form/reactions.ts";
 import { count } from "../../../findings/run/count-text.ts";
 import { observedDuring } from "../../../findings/run/impact-at-time.ts";
@@ -133,7 +133,7 @@ function replicaLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
 }
 
 function queueLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
-  const harms = harmsOf(result).filter(({ kind }) => kind === "late" || kind === "missing");
+  const impacts = impactsOf(result).filter(({ kind }) => kind === "late" || kind === "missing");
   return userFacingQueues(result).map((queue) => {
     const name = { name: partLabel(result, queue) };
     const isDelayedBy = (fault: FaultGroup) =>
@@ -143,7 +143,7 @@ function queueLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
       of: "queue" as const,
       faults: faults.filter((fault) => hits(result, fault, queue) || isDelayedBy(fault)),
       ...(caughtUp.value > 0 && { lastLate: withTimeText(result, caughtUp) }),
-      facts: harms
+      facts: impacts
         .filter(
           ({ kind, about }) => about?.includes(queue) && (kind === "missing" || !faults.some(isDelayedBy)),
         )

@@ -2,7 +2,7 @@ import { greatest, max, quantile, sort } from "d3-array";
 import { budgetOf, figureOfGoal, stepsOfGoal, usedOf } from "../../../findings/first-screen/budget-words.ts";
 import { requestNoun } from "../../../findings/first-screen/words.ts";
 import { lasting } from "../../../findings/form/cells.ts";
-import { harmsOf } from "../../../findings/form/impact.ts";
+import { impactsOf } from "../../../findings/form/impact.ts";
 import { answersMin } from "../../../result/measured/simulated-figure.ts";
 import type { Goal, Result, Step } from "../../../result/result.ts";
 import { usedSteps } from "../../../result/steps.ts";
@@ -53,7 +53,7 @@ const latencyGoals = (result: Result): Goal[] =>
 
 /** Whether the run has a latency budget, or very slow responses. */
 export const needsLatency = (result: Result): boolean =>
-  latencyGoals(result).length > 0 || harmsOf(result).some(({ kind }) => kind === "waited");
+  latencyGoals(result).length > 0 || impactsOf(result).some(({ kind }) => kind === "waited");
 
 export function latencyStrips(result: Result): EventStrip[] {
   const drawn = curvesOf(result)

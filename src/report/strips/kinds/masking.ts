@@ -40,7 +40,7 @@ const LANES_MAX = 3;
 
 interface SetFailure extends Reaction {
   readonly hit: readonly string[];
-  /** The sets that stayed in use, although the fault did harm. */
+  /** The sets that stayed in use, although the fault had an impact. */
   readonly unmasked: readonly string[];
 }
 
@@ -102,8 +102,8 @@ function failureOf(
 ): SetFailure | undefined {
   const after = maskingOf(result, fault)?.after;
   const broken = incidentsOf(result, fault).flatMap((incident) => brokenSets(result, sets, incident));
-  const isHarmful = broken.length > 0 && isNotable(result, { fault, after: undefined });
-  if (after === undefined && !isHarmful) return undefined;
+  const hasImpact = broken.length > 0 && isNotable(result, { fault, after: undefined });
+  if (after === undefined && !hasImpact) return undefined;
   const masked = new Set(
     masks.filter((mask) => overlaps(mask, spanOf(result, fault))).map(({ part }) => part),
   );
@@ -111,7 +111,7 @@ function failureOf(
     fault,
     after,
     hit: sets.filter((set) => broken.includes(set) || (masked.has(set) && hits(result, fault, set))),
-    unmasked: isHarmful ? broken.filter((set) => !masked.has(set)) : [],
+    unmasked: hasImpact ? broken.filter((set) => !masked.has(set)) : [],
   };
 }
 

@@ -36,11 +36,13 @@ export const faultsNear = (result: Result, faults: readonly FaultGroup[], databa
       part === database || ![result.services, result.partners, result.books].some((parts) => parts?.[part]),
   );
 
-/** A fault that hurt nobody needed no reaction. Older results have no harm, only the requests with a failed call. */
+/** A fault that hurt nobody needed no reaction. Older results have no `impact`, only the requests with a failed call. */
 export const isNotable = (result: Result, { fault, after }: Reaction): boolean =>
   after !== undefined ||
   estimatedImpact(result, fault) > 0 ||
-  incidentsOf(result, fault).some(({ harm, touched }) => harm === undefined && touched.requests > 0);
+  incidentsOf(result, fault).some(
+    ({ harm: impact, touched }) => impact === undefined && touched.requests > 0,
+  );
 
 /** The time of the slowest reaction, or a red "never". Undefined without faults. */
 export function slowestOf(

@@ -8,7 +8,7 @@ import {
 } from "../../../findings/first-screen/left-out.ts";
 import { peakOf } from "../../../findings/first-screen/peak.ts";
 import { countIn, lasting, percent, present } from "../../../findings/form/cells.ts";
-import { harmCount, isFew } from "../../../findings/form/impact.ts";
+import { impactCount, isFew } from "../../../findings/form/impact.ts";
 import { judgementOf } from "../../../findings/judgement.ts";
 import { rungOffText } from "../../../findings/moments/events.ts";
 import { momentsOf } from "../../../findings/moments/moments.ts";
@@ -143,7 +143,7 @@ function degradationLevel(result: Result, steps: readonly Step[], peak: number):
 
 /**
  * All requests, the most frequent first. The gala's shakes would hide its other requests, so it shows one kind: that which suffered most, or
- * the most frequent one if no harm stands out from chance.
+ * the most frequent one if no impact stands out from chance.
  */
 function shownSteps(result: Result): [Step, ...Step[]] {
   const { who } = judgementOf(result);
@@ -236,28 +236,28 @@ function enlargedLosses(all: readonly Column[], highest: number): Lane[] {
 const totalFor = (steps: readonly Step[], countOf: (step: Step) => SourcedNumber) =>
   steps.map(countOf).reduce(plus);
 
-/** The larger harm comes first. */
+/** The larger impact comes first. */
 function factsOf(result: Result, steps: readonly Step[], lacking: Sentence): [Fact, ...Fact[]] {
   const noun = kinds(result, steps);
   const offered = totalFor(steps, (step) => sumAt(result, "totals", step, "offered"));
   const reduced = totalFor(steps, (step) => degradedAnswers(result, step));
   const count = totalFor(steps, (step) => unansweredRequests(result, step));
   const isChance = isFew(result, count) && count.value < LOSS_SHARES.some * offered.value;
-  const isHarm = count.value > 0 && !isChance;
+  const isImpact = count.value > 0 && !isChance;
   const lost: Fact = {
-    value: isChance ? plainText(harmCount(result, count)) : countIn(result, count),
-    tone: isHarm ? "lost" : "served",
+    value: isChance ? plainText(impactCount(result, count)) : countIn(result, count),
+    tone: isImpact ? "lost" : "served",
     isErrorCount: true,
     what: msg`${noun} ended in an error`,
   };
   if (reduced.value <= 0)
     return [
-      isHarm
+      isImpact
         ? lost
         : {
             value: countIn(result, offered),
             tone: "served",
-            what: msg`${noun}, with ${isChance ? harmCount(result, count) : "no"} errors`,
+            what: msg`${noun}, with ${isChance ? impactCount(result, count) : "no"} errors`,
           },
     ];
   const degraded: Fact = {

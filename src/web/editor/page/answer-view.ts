@@ -87,7 +87,7 @@ function goals({ result, findings }: Answer, { chooseGoal }: AnswerActs): Templa
     ${met.length > MET_MAX ? html`<details><summary>Budgets that are met</summary>${met}</details>` : met}`;
 }
 
-/** Harm, causes and fixes, with buttons that try the changes. */
+/** Impact, causes and fixes, with buttons that try the changes. */
 function findings(answer: Answer, acts: AnswerActs): TemplateResult {
   const { form } = answer.findings;
   const main = brief(form);

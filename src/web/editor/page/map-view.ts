@@ -116,7 +116,7 @@ export class MapView {
   }
 
   /** Moves a zoomed map to the first part that is broken or loses requests. */
-  showTrouble(): void {
+  showProblem(): void {
     const button = this.buttonAt(this.svg.querySelector(".faulty") ?? this.svg.querySelector(".part.bad"));
     if (button !== undefined) this.viewport.reveal(handleOf(button));
   }

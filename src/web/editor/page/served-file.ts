@@ -14,7 +14,7 @@ interface FileListener {
   /** Files that the system extends or measures have changed. */
   readonly filesChanged: () => void;
   /** Called without a notice when the file and the page agree again. */
-  readonly tell: (trouble?: Notice) => void;
+  readonly tell: (notice?: Notice) => void;
 }
 
 class Unreachable extends Error {}

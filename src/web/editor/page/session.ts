@@ -172,12 +172,12 @@ export class Session {
     this.opened = { ...this.opened, isEdited, id: id ?? work.id };
     keepInTab({ ...work, id: this.id }, this.address);
     const isSafe = id !== undefined || file?.hasEdits === false;
-    const trouble = {
+    const notice = {
       text: "Your changes are not saved: this browser's storage is full or turned off. Save the file, or delete systems under “Open”.",
       actions: { "Save the file": () => this.saveFile() },
     };
     const isBeingSaved = file !== undefined && !this.notices.has("file");
-    this.notices.show("storage", isSafe || isBeingSaved ? undefined : trouble);
+    this.notices.show("storage", isSafe || isBeingSaved ? undefined : notice);
     return isSafe;
   }
 
@@ -227,8 +227,8 @@ export class Session {
         }
       },
       filesChanged: () => this.shownFile && page.useFiles(file.files),
-      tell: (trouble) => {
-        this.notices.show("file", trouble);
+      tell: (notice) => {
+        this.notices.show("file", notice);
         this.showFileName();
         this.keep();
       },

@@ -117,10 +117,10 @@ export class SystemPage implements EditingPage {
   showMoment(cause: "run" | "seek"): void {
     const { run, window } = this.simulation;
     this.drawMap();
-    if (cause === "run") this.map.showTrouble();
+    if (cause === "run") this.map.showProblem();
     else if (run !== undefined && this.valid !== undefined) {
       const atMs = run.figures.startMs(window);
-      // "Play" leaves the slider at the end, where a fault would have no time to do harm.
+      // "Play" leaves the slider at the end, where a fault would have no time to have an impact.
       const isAtEnd = atMs + run.figures.windowMs >= this.valid.scenario.run.to;
       this.perform({ nextFault: { atMs: isAtEnd ? undefined : atMs } });
     }

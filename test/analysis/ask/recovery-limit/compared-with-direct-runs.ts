@@ -1,14 +1,14 @@
+import { DisturbanceRuns } from "../../../../src/analysis/ask/recovery-limit/disturbance-runs.ts";
 import {
   type CheckedLimit,
   checkLimit,
   recoveryLimit,
 } from "../../../../src/analysis/ask/recovery-limit/recovery-limit.ts";
-import { TroubleRuns } from "../../../../src/analysis/ask/recovery-limit/trouble-runs.ts";
 import { inProcess } from "../../../../src/analysis/execute/in-process.ts";
 import { SEEDS_MAX, windowOf } from "../../../../src/analysis/search/base-run.ts";
+import { disturbancesOf } from "../../../../src/analysis/search/disturbance.ts";
 import { memoryStore } from "../../../../src/analysis/search/memory-store.ts";
 import { Trials } from "../../../../src/analysis/search/trials.ts";
-import { disturbancesOf } from "../../../../src/analysis/search/trouble.ts";
 import { seedsOf } from "../../../../src/result/seeds.ts";
 import type { Scenario } from "../../../../src/scenario/scenario.ts";
 import { recoversDirectly } from "./direct-run.ts";
@@ -30,7 +30,7 @@ export async function comparedWithDirectRuns(
   const trials = new Trials(setup, { version: "test", store: memoryStore(), executor: inProcess() });
   const [disturbance] = disturbancesOf(scenario, window.fromMs, window.toMs);
   if (disturbance === undefined) throw new Error("the scenario has no trouble");
-  const runs = new TroubleRuns(trials, disturbance, [], { left: 30 });
+  const runs = new DisturbanceRuns(trials, disturbance, [], { left: 30 });
   if (!(await runs.isWell())) return undefined;
   const limit = await checkLimit(runs, await recoveryLimit(runs));
   const how = { seed: "direct", k: window.k, afterMs: 2_400_000 + 1.5 * (limit.backAfterMs ?? 0) };

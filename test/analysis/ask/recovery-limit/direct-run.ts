@@ -1,5 +1,5 @@
-import type { Disturbance } from "../../../../src/analysis/search/trouble.ts";
-import { runOf } from "../../../../src/analysis/search/trouble.ts";
+import type { Disturbance } from "../../../../src/analysis/search/disturbance.ts";
+import { runOf } from "../../../../src/analysis/search/disturbance.ts";
 import type { Result } from "../../../../src/result/result.ts";
 import { coreStepsOf } from "../../../../src/result/steps.ts";
 import { run } from "../../../../src/run/run.ts";
@@ -17,10 +17,10 @@ const SIGMAS = 5;
 const FEWER = 0.02;
 
 /**
- * Whether a system recovers from a trouble, seen from outside: a whole run, without anything that ends it early, and the answers of each 10 s
- * in its last half hour compared with those before the trouble.
+ * Whether a system recovers from a disturbance, seen from outside: a whole run, without anything that ends it early, and the answers of each 10 s
+ * in its last half hour compared with those before the disturbance.
  *
- * @param afterMs how long the run continues after the trouble
+ * @param afterMs how long the run continues after the disturbance
  */
 export async function recoversDirectly(
   scenario: Scenario,
@@ -28,11 +28,15 @@ export async function recoversDirectly(
   lastsMs: number,
   { seed, k = 1, afterMs = 60 * MINUTE_MS }: { seed: string; k?: number; afterMs?: number },
 ): Promise<boolean> {
-  const { scenario: changed, fromMs, trouble } = runOf(scenario, disturbance, 1, lastsMs, STEADY_MS);
-  const toMs = Math.ceil((trouble.overMs + afterMs) / WINDOW_MS) * WINDOW_MS;
+  const {
+    scenario: changed,
+    fromMs,
+    disturbance: times,
+  } = runOf(scenario, disturbance, 1, lastsMs, STEADY_MS);
+  const toMs = Math.ceil((times.overMs + afterMs) / WINDOW_MS) * WINDOW_MS;
   const result = await run(changed, { seed, k, fromMs, toMs });
   return coreStepsOf(result).every((step) => {
-    const before = answersIn(result, step, fromMs, trouble.atMs);
+    const before = answersIn(result, step, fromMs, times.atMs);
     const usual = before.reduce((sum, count) => sum + count, 0) / before.length;
     const least = (1 - FEWER) * usual - SIGMAS * Math.sqrt(k * usual);
     // A rare kind of request has too few answers in 10 s, but not in half an hour.

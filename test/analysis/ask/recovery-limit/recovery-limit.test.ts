@@ -43,11 +43,11 @@ async function answer(
   let runs = 0;
   const executor: Executor = {
     execute: async (tasks, options = {}) => {
-      for (const [i, { scenario, seed, trouble, withResult }] of tasks.entries()) {
+      for (const [i, { scenario, seed, disturbance, withResult }] of tasks.entries()) {
         runs++;
         const night = scenario as Scenario;
         const [fault] = night.faults;
-        const { atMs, overMs } = trouble ?? { atMs: 0, overMs: 0 };
+        const { atMs, overMs } = disturbance ?? { atMs: 0, overMs: 0 };
         const isBack =
           [0, luckyMs].includes(overMs - atMs) || overMs - atMs <= recoversMs(Number(seed), night);
         const recovery = isBack
@@ -58,7 +58,7 @@ async function answer(
           ...runOf({ answered }),
           seed,
           ...(events && { events }),
-          ...(trouble && { recovery }),
+          ...(disturbance && { recovery }),
         };
         const result = withResult === true ? { result: encodeResult(sampleResult()) } : {};
         await options.onOutcome?.({ kind: "done", replication, ...result }, i);

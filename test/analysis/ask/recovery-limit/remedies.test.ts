@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
+import { DisturbanceRuns } from "../../../../src/analysis/ask/recovery-limit/disturbance-runs.ts";
 import { remediesFor } from "../../../../src/analysis/ask/recovery-limit/remedies.ts";
-import { TroubleRuns } from "../../../../src/analysis/ask/recovery-limit/trouble-runs.ts";
 import { inProcess } from "../../../../src/analysis/execute/in-process.ts";
 import { windowOf } from "../../../../src/analysis/search/base-run.ts";
+import { type Disturbance, disturbancesOf } from "../../../../src/analysis/search/disturbance.ts";
 import { memoryStore } from "../../../../src/analysis/search/memory-store.ts";
 import { Trials } from "../../../../src/analysis/search/trials.ts";
-import { type Disturbance, disturbancesOf } from "../../../../src/analysis/search/trouble.ts";
 import { scenarioOf } from "../../../system/laws/small-night.ts";
 
 const STORE = `version: 1
@@ -32,7 +32,7 @@ test("A feature that a remedy turns off stays off for as long as the fault lasts
     { version: "", store: memoryStore(), executor: inProcess() },
   );
   const [fault] = disturbancesOf(scenario, 0, scenario.run.to) as [Disturbance];
-  const runs = new TroubleRuns(trials, fault, [], { left: 3 });
+  const runs = new DisturbanceRuns(trials, fault, [], { left: 3 });
   const remedies = remediesFor(scenario, await runs.resultAfter(60_000), await trials.result());
   const action = remedies.find(({ overrides }) => overrides[0]?.startsWith("actions="));
   expect(await runs.recovers(1, 60_000)).toBe(false);

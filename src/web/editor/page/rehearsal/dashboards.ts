@@ -36,7 +36,7 @@ function curve(label: string, measured: readonly (number | null)[], print: Print
 /** Measured values of services and queues that teams watch. */
 const WATCHED: readonly {
   readonly family: "services" | "calls" | "queues" | "sets";
-  /** Whether only parts in trouble are shown, because there are many. */
+  /** Whether only parts with problems are shown, because there are many. */
   readonly isLong?: boolean;
   readonly metrics: readonly { name: string; label: string; print: Print; bad?: number }[];
 }[] = [

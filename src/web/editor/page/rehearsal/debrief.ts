@@ -12,7 +12,7 @@ export interface Effect extends Taken {
   readonly why: string | undefined;
 }
 
-/** The actions that would have helped most, at the first moment at which somebody could see trouble. */
+/** The actions that would have helped most, at the first moment at which somebody could see a problem. */
 export interface BestPlan {
   readonly taken: readonly Taken[];
   readonly unanswered: number;
@@ -80,7 +80,7 @@ function candidates(choices: readonly PossibleAction[]): (readonly PossibleActio
   return [...changes.map((change) => [change]), ...pairs];
 }
 
-/** When somebody sees trouble: some time after the first losses. */
+/** When somebody sees a problem: some time after the first losses. */
 function seenMs({ untouched, clock }: Evening): number {
   const [first] = windowsWithLosses(untouched);
   return clock.within((first?.toMs ?? clock.fromMs) + NOTICE_MS, 1000);

@@ -47,8 +47,8 @@ const BEGINS = { from: 0.15, to: 0.3 };
 /** How long it lasts, as a share of the run. */
 const LASTS = 0.5;
 /** A fault must cost at least this share of the requests. Otherwise there is nothing to rehearse. */
-const HARM_MIN = 0.02;
-/** Number of faults that are tried, until one does harm. */
+const IMPACT_MIN = 0.02;
+/** Number of faults that are tried, until one has an impact. */
 const TRIES = 12;
 
 /** Kinds of actions, by their settings. Without a restart, threads that wait already do not know a new timeout. */
@@ -90,9 +90,9 @@ export class Evening {
     this.result = result;
     const known = new Set(usual.map(({ path }) => path.join()));
     this.secrets = bars.filter(({ path }) => !known.has(path.join()));
-    const rushes = this.secrets.filter(({ path }) => path[0] !== "faults");
+    const spikes = this.secrets.filter(({ path }) => path[0] !== "faults");
     this.healthy = textWith(withoutFaults(text, files), files, (file) => {
-      for (const { path } of rushes.toReversed()) file.remove(path);
+      for (const { path } of spikes.toReversed()) file.remove(path);
     });
     this.simulate = simulate;
     this.system = systemOf(new EditedText(text, inheritedValue(text, files)), result);
@@ -103,9 +103,9 @@ export class Evening {
     const base = plan.hasSecret ? plan.text : withoutFaults(plan.text, plan.files);
     const text = textWith(base, plan.files, (file) => addCallEntries(file, shownSystem(file.value())));
     const first = await simulate(text);
-    // A rush belongs to the evening, unless nothing else breaks it.
-    const rushes = first.bars.filter(({ path }) => path[0] !== "faults");
-    const usual = rushes.length < first.bars.length || !plan.hasSecret ? rushes : [];
+    // A spike belongs to the evening, unless nothing else breaks it.
+    const spikes = first.bars.filter(({ path }) => path[0] !== "faults");
+    const usual = spikes.length < first.bars.length || !plan.hasSecret ? spikes : [];
     if (plan.hasSecret) return new Evening({ ...plan, text }, first, usual, simulate);
 
     const secrets = possibleSecrets(new Draft(text, plan.files), random);
@@ -122,7 +122,7 @@ export class Evening {
         // This fault does not fit the system.
         return undefined;
       });
-      if (played === undefined || lostShare(played.result) < lostShare(first.result) + HARM_MIN) continue;
+      if (played === undefined || lostShare(played.result) < lostShare(first.result) + IMPACT_MIN) continue;
       const evening = new Evening({ ...plan, text: broken }, played, usual, simulate);
       if (await evening.canBeHelped(atMs)) return evening;
       hopeless ??= evening;

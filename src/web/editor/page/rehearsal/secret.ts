@@ -13,7 +13,7 @@ import { clockOf, lengthText } from "../run-clock.ts";
 type Secret = (file: EditedText, time: Span) => void;
 
 /**
- * The failures of the catalogue and the rushes of requests, in a random order.
+ * The failures of the catalogue and the spikes of requests, in a random order.
  *
  * @param random returns a number from 0 to 1
  */
@@ -30,14 +30,14 @@ export function possibleSecrets({ scenario, file }: Draft, random: () => number)
         for (const fault of faultsAt(failure, at, length)) edited.add(["faults"], fault);
       },
   );
-  const rushes = file.keys("requests").flatMap((request) =>
+  const spikes = file.keys("requests").flatMap((request) =>
     BURST_FACTORS.map(
       (times): Secret =>
         (edited, time) =>
           burst(scenario, request, times, time)?.(edited),
     ),
   );
-  return shuffled([...failures, ...rushes]);
+  return shuffled([...failures, ...spikes]);
 }
 
 /** The text without its faults, and without the goals that name them. */

@@ -7,24 +7,24 @@ import { duration, rate } from "../../scenario/units/unit.ts";
 import { shorterTimeoutsIn } from "./settings/generous-timeouts.ts";
 import { segmentOf, withoutFaults } from "./suspects/suspects.ts";
 
-/** Factor on the duration of a harder trouble. */
+/** Factor on the duration of a harder disturbance. */
 export const LONGER = 1.5;
 
-interface HarderTrouble {
+interface HarderDisturbance {
   readonly overrides: Overrides;
   /** Factor on its duration. */
   readonly longer: number;
 }
 
 /**
- * Faults with one and a half times the duration and twice the delay. Without faults, rushes with one and a half times the duration.
+ * Faults with one and a half times the duration and twice the delay. Without faults, spikes with one and a half times the duration.
  * Undefined if neither has a duration.
  */
-export function harderTrouble(scenario: Scenario): HarderTrouble | undefined {
-  return scenario.faults.some(isActiveFault) ? harderFaults(scenario) : longerRushes(scenario);
+export function harderDisturbance(scenario: Scenario): HarderDisturbance | undefined {
+  return scenario.faults.some(isActiveFault) ? harderFaults(scenario) : longerSpikes(scenario);
 }
 
-function harderFaults(scenario: Scenario): HarderTrouble | undefined {
+function harderFaults(scenario: Scenario): HarderDisturbance | undefined {
   const overrides = scenario.faults.flatMap((fault, place) => {
     if (!isActiveFault(fault)) return [];
     const key = `faults.${segmentOf(scenario, place)}`;
@@ -63,7 +63,7 @@ export function slowdowns(
   });
 }
 
-function longerRushes({ traffic, run }: Scenario): HarderTrouble | undefined {
+function longerSpikes({ traffic, run }: Scenario): HarderDisturbance | undefined {
   const overrides = curvesOf(traffic).flatMap(([name, { rounds }]) =>
     rounds.flatMap(({ at, frames }, i) => {
       const isLongerPossible = endOfRound({ at, frames }) < run.to;

@@ -9,7 +9,7 @@ import { grayText } from "../../scenario/parts/fault-texts.ts";
 import { faultTarget, faultText, wordsOf } from "../../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { affectedShardCount, shardNoun } from "../../scenario/services/shards.ts";
-import type { Disturbance } from "./trouble.ts";
+import type { Disturbance } from "./disturbance.ts";
 
 interface FaultPhrases {
   /** A noun: "the slow service db". */
@@ -21,16 +21,16 @@ interface FaultPhrases {
 }
 
 /** Words for a disturbance. */
-export interface TroubleWords extends FaultPhrases {
+export interface DisturbanceWords extends FaultPhrases {
   /** Text that fits between "if" and a duration: "db stays slow for", "the spike lasts". */
   readonly lasts: string;
 }
 
 /** Faults get their time if the scenario has others that these words would fit. */
-export function troubleWords(
+export function disturbanceWords(
   { kind, faults, atMs, isOneOfSeveral }: Omit<Disturbance, "lastsMs">,
   scenario: Scenario,
-): TroubleWords {
+): DisturbanceWords {
   const [first] = faults;
   if (kind === "rush" || first === undefined) {
     const one = `the spike${isOneOfSeveral ? ` at ${timeOfDay(scenario.run.from, atMs)}` : ""}`;

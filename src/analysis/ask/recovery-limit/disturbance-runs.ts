@@ -8,10 +8,10 @@ import { queuesByName } from "../../../scenario/parts/queues.ts";
 import { coarsestScale } from "../../../scenario/scale/scale-notes.ts";
 import type { Action, Scenario } from "../../../scenario/scenario.ts";
 import type { Task } from "../../execute/task.ts";
+import { type Disturbance, disturbancesOf, ownRunWith, runOf } from "../../search/disturbance.ts";
+import { type DisturbanceWords, disturbanceWords } from "../../search/disturbance-words.ts";
 import { TrialOutcome } from "../../search/outcome.ts";
 import type { Trials } from "../../search/trials.ts";
-import { type Disturbance, disturbancesOf, ownRunWith, runOf } from "../../search/trouble.ts";
-import { type TroubleWords, troubleWords } from "../../search/trouble-words.ts";
 
 /** Target number of events of a run. Larger runs use a coarser scale, if it still allows a verdict. */
 const EVENTS = 1e6;
@@ -24,8 +24,8 @@ interface Changes {
   readonly k?: number;
 }
 
-/** Runs with one kind of fault or rush, at any load and of any duration. */
-export class TroubleRuns {
+/** Runs with one kind of fault or spike, at any load and of any duration. */
+export class DisturbanceRuns {
   readonly trials: Trials;
   readonly disturbance: Disturbance;
   /** Overrides that add the fault, or leave out the other faults. */
@@ -45,15 +45,15 @@ export class TroubleRuns {
     this.k = trials.setup.window.k;
   }
 
-  get words(): TroubleWords {
-    return troubleWords(this.disturbance, this.trials.scenarioAt([]) as Scenario);
+  get words(): DisturbanceWords {
+    return disturbanceWords(this.disturbance, this.trials.scenarioAt([]) as Scenario);
   }
 
   changed(overrides: Overrides = []): Scenario {
     return this.trials.scenarioAt([...this.overrides, ...overrides]) as Scenario;
   }
 
-  /** Whether the system is well without trouble. Its run decides the scale of the search. */
+  /** Whether the system is well without a disturbance. Its run decides the scale of the search. */
   async isWell(load = 1): Promise<boolean> {
     this.runs.left--;
     const [{ recovery, events }] = (await this.trials.runAll([this.task(load, 0, {})])) as [Replication];
@@ -99,7 +99,7 @@ export class TroubleRuns {
     this.trials.options.onFinding?.(`the system ${texts.join(", and ")} of ${this.words.one}`);
   }
 
-  /** The scenario's own run, with a trouble of another duration. */
+  /** The scenario's own run, with a disturbance of another duration. */
   async ownRun(lastsMs: number, seeds: number, load = 1): Promise<TrialOutcome> {
     const { window } = this.trials.setup;
     const own = this.changed();
@@ -121,7 +121,7 @@ export class TroubleRuns {
     return this.trials.resultOf(this.task(1, lastsMs, {}));
   }
 
-  /** The run of `checked` at today's load without any trouble. */
+  /** The run of `checked` at today's load without any disturbance. */
   quietResult(): Promise<Result> {
     const { k } = this.trials.setup.window;
     return this.trials.resultOf(this.task(1, 0, { seed: 1, k, steadyMs: steadyMs(this.changed()) }));
@@ -133,9 +133,9 @@ export class TroubleRuns {
       this.changed().actions.some((own) => own.set === set && own.at === at);
     const before = { ...changed, actions: changed.actions.filter(isOwn) };
     const { scenario, ...how } = runOf(before, this.disturbance, load, lastsMs, steadyMs);
-    // The actions of a remedy begin and end with the trouble.
+    // The actions of a remedy begin and end with the disturbance.
     for (const action of changed.actions.filter((one) => !isOwn(one)))
-      scenario.actions.push({ ...action, at: how.trouble.atMs, for: lastsMs });
+      scenario.actions.push({ ...action, at: how.disturbance.atMs, for: lastsMs });
     return { scenario, seed: this.trials.setup.seeds[seed] ?? "", k, ...how };
   }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { harderTrouble } from "../../../src/analysis/changes/harder-trouble.ts";
+import { harderDisturbance } from "../../../src/analysis/changes/harder-disturbance.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 
 test("A harder trouble makes a rush one and a half times as long, unless the run ends before.", () => {
@@ -11,8 +11,8 @@ run: {to: 60s}
 traffic: {buy: {rounds: [{name: sale, at: 10s, frames: [{after: 0s, rate: 9/s}, {after: ${end}, rate: 9/s}]}]}}
 requests: {buy: {does: [read: 1]}}
 `);
-  expect(harderTrouble(rushUntil("20s"))?.overrides).toEqual([
+  expect(harderDisturbance(rushUntil("20s"))?.overrides).toEqual([
     expect.stringMatching(/after: 30s, rate: 9\/s/),
   ]);
-  expect(harderTrouble(rushUntil("50s"))).toBeUndefined();
+  expect(harderDisturbance(rushUntil("50s"))).toBeUndefined();
 });

@@ -15,7 +15,7 @@ import type { ShakeGap } from "../red-packets/coming-shakes.ts";
 import type { Journey } from "../requests/journey.ts";
 import { Client, type ClientPolicy, RetryBudget } from "../traffic/client.ts";
 
-/** How long a handset, or a client in the data centre, waits for the answer to one attempt, by access type [ms]. */
+/** How long a user's device, or a client in the data centre, waits for the answer to one attempt, by access type [ms]. */
 function timeoutsMs({ wifi, cellular }: Scenario["client"]["timeout"]): number[] {
   return [...ACCESS_TYPES.map((_, type) => (type === WIFI ? wifi : cellular)), wifi];
 }
@@ -31,7 +31,7 @@ export function longestTimeoutsMs(params: WorldParams): number[] {
   return ACCESS_TYPES.map((_, type) => Math.max(...used.map((timeouts) => timeouts[type])));
 }
 
-/** How the handsets of a region handle missing answers, by step. They share a retry budget. */
+/** How the clients of a region handle missing answers, by step. They share a retry budget. */
 export function makeClients(params: WorldParams, region: string): Client[] {
   const { retryBudget, retryShare } = params.scenario.client;
   const budget =
@@ -47,18 +47,21 @@ export function makeClients(params: WorldParams, region: string): Client[] {
   );
 }
 
-/** How long the access server and the handset wait for a call's answer; undefined if sets do not get deadlines. */
+/** How long the access server and the client wait for a call's answer; undefined if sets do not get deadlines. */
 export function callUntil(
   params: WorldParams,
   requests: RequestTable,
 ): ((slot: RequestSlot, leaveMs: number) => number) | undefined {
   const { client, network } = params.scenario;
   if (client.deadlines.kind !== "travel") return undefined;
-  const handset = new Client(policyOf(params));
+  const waitingClient = new Client(policyOf(params));
   const timeouts = timeoutsByStep(params);
   return (slot, leaveMs) => {
     const timeoutMs = timeouts[requests.step(slot)]?.[accessOf(requests.airPath(slot))];
-    return Math.min(leaveMs + network.callTimeout, handset.workUntilMs(requests.attemptMs(slot) + timeoutMs));
+    return Math.min(
+      leaveMs + network.callTimeout,
+      waitingClient.workUntilMs(requests.attemptMs(slot) + timeoutMs),
+    );
   };
 }
 
@@ -101,7 +104,7 @@ export function makeOpenLater(
 }
 
 /**
- * Changes of the pause between two shakes, made by operators. A handset receives a change with its next answer, so the change applies one
+ * Changes of the pause between two shakes, made by operators. A client receives a change with its next answer, so the change applies one
  * old pause later.
  */
 export function shakeGaps(scenario: Scenario): ShakeGap[] {

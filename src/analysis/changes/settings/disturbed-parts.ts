@@ -31,14 +31,14 @@ const saturatedPeriods = ({ goals = [], clock }: Result): Span[] =>
     .flatMap(({ miss }) => miss?.periods ?? [])
     .flatMap(({ when = clock, full = [] }) => (full.length > 0 ? when : []));
 
-/** Losses during this share of a run without faults and rushes show that its everyday load is too high. */
+/** Losses during this share of a run without faults and spikes show that its everyday load is too high. */
 const EVERYDAY = 0.8;
 
 /**
  * The time in which the system had more to do or less to do it with: of the faults and rounds of traffic around the losses, or else around
  * the slow responses. Undefined if everyday load is too high.
  */
-export function troubleOfRun(scenario: Scenario, result: Result): Span | undefined {
+export function disturbedPeriodOf(scenario: Scenario, result: Result): Span | undefined {
   const { fromMs, toMs } = result.clock;
   const lost = windowsWithLosses(result);
   const slow = saturatedPeriods(result);

@@ -19,19 +19,19 @@ const LASTING_MS = 300 * SECOND_MS;
 /** A backlog is followed for this time at most [ms]. */
 const FOLLOWED_MS = 4 * 3600 * SECOND_MS;
 
-/** Faults that begin and end together, or a scenario's rush. */
+/** Faults that begin and end together, or a scenario's spike. */
 export interface Disturbance {
   readonly kind: "faults" | "rush";
   readonly faults: readonly Fault[];
   readonly atMs: number;
   readonly lastsMs: number;
-  /** Whether the period has another rush, at another time. */
+  /** Whether the period has another spike, at another time. */
   readonly isOneOfSeveral?: boolean;
   /** Whether the traffic of its start goes on, even if the end of the run is busier. */
   readonly isHeldAtStart?: boolean;
 }
 
-/** The faults within a period, or else its highest rush. Rounds that overlap are one rush. */
+/** The faults within a period, or else its highest spike. Rounds that overlap are one spike. */
 export function disturbancesOf(scenario: Scenario, fromMs: number, toMs: number): Disturbance[] {
   const span = { fromMs, toMs };
   // A rolling update has no duration of its own.
@@ -49,12 +49,12 @@ export function disturbancesOf(scenario: Scenario, fromMs: number, toMs: number)
   const rounds = curvesOf(scenario.traffic)
     .flatMap(([, { rounds }]) => rounds)
     .filter((round) => round.at >= fromMs && endOfRound(round) <= toMs);
-  const rushes = mergedSpans(rounds.map((round) => ({ fromMs: round.at, toMs: endOfRound(round) })));
-  const highest = greatest(rushes, (rush) => peakRateOf(scenario, rush.fromMs, rush.toMs));
+  const spikes = mergedSpans(rounds.map((round) => ({ fromMs: round.at, toMs: endOfRound(round) })));
+  const highest = greatest(spikes, (spike) => peakRateOf(scenario, spike.fromMs, spike.toMs));
   if (highest === undefined) return [];
   const atMs = highest.fromMs;
   const lastsMs = highest.toMs - highest.fromMs;
-  return [{ kind: "rush", faults: [], atMs, lastsMs, isOneOfSeveral: rushes.length > 1 }];
+  return [{ kind: "rush", faults: [], atMs, lastsMs, isOneOfSeveral: spikes.length > 1 }];
 }
 
 /** The moment whose traffic goes on: the start of the disturbance, or the end of the run if that is busier after a fault. */
@@ -65,7 +65,7 @@ function heldAtOf(scenario: Scenario, { kind, atMs, isHeldAtStart }: Disturbance
     : atMs;
 }
 
-/** First attempts a second at load 1: the steady traffic, or the peak of the rush. */
+/** First attempts a second at load 1: the steady traffic, or the peak of the spike. */
 export function ownRateOf(scenario: Scenario, disturbance: Disturbance): number {
   const { kind, atMs, lastsMs } = disturbance;
   return kind === "faults"
@@ -124,7 +124,7 @@ export function runOf(
     )
     .map(({ for: _, ...action }) => ({ ...action, at: Math.min(action.at, fromMs) }));
   changed.budgets = [];
-  return { scenario: changed, fromMs, toMs, trouble: { atMs, overMs, steadyMs } };
+  return { scenario: changed, fromMs, toMs, disturbance: { atMs, overMs, steadyMs } };
 }
 
 /** The scenario's own run, with a disturbance of another duration. */
@@ -154,7 +154,7 @@ const stretchedFaults = ({ faults }: Disturbance, atMs: number, lastsMs: number)
 const isPartOf = ({ atMs, lastsMs }: Disturbance, { at }: Round): boolean =>
   at >= atMs && at <= atMs + lastsMs;
 
-/** A round of a rush with another start, duration and height. */
+/** A round of a spike with another start, duration and height. */
 function stretchedRound(
   round: Round,
   disturbance: Disturbance,

@@ -10,7 +10,7 @@ import type { Impairment } from "../network/impairments.ts";
 import type { Steps } from "../network/step-function.ts";
 
 /** A period in which one direction of a line is cut or degraded. */
-export interface LineTrouble extends Span {
+export interface LineFault extends Span {
   readonly line: string;
   /** The region that sends in this direction. */
   readonly from: string;
@@ -21,8 +21,8 @@ export interface LineTrouble extends Span {
 type LineSpec = Scenario["lines"][number];
 
 /** All that happens to the lines, in the order in which it begins. @param gone by location: 1 while it is lost or isolated */
-export function lineTroublesOf(scenario: Scenario, gone: readonly Steps[], endMs: number): LineTrouble[] {
-  const ofFaults = activeFaults(scenario).flatMap((fault) => troublesOf(fault, scenario, endMs));
+export function lineFaultsOf(scenario: Scenario, gone: readonly Steps[], endMs: number): LineFault[] {
+  const ofFaults = activeFaults(scenario).flatMap((fault) => effectsOnLines(fault, scenario, endMs));
   const ofRegions = scenario.regions.flatMap(({ id }, region) =>
     gone[region]
       .periodsOf(1)
@@ -35,7 +35,7 @@ export function lineTroublesOf(scenario: Scenario, gone: readonly Steps[], endMs
   return sort([...ofFaults, ...ofRegions], ({ fromMs }) => fromMs);
 }
 
-function troublesOf(fault: Fault, scenario: Scenario, endMs: number): LineTrouble[] {
+function effectsOnLines(fault: Fault, scenario: Scenario, endMs: number): LineFault[] {
   if (hasTrait(fault, "partitions region"))
     return linesBetween(fault.between, scenario).flatMap(({ id: line }) =>
       sendersOf(fault.between, fault.direction).map((from) => ({ ...periodOfFault(fault), line, from })),
@@ -65,16 +65,16 @@ function flaps({ at, for: lasts, down, up }: Extract<Fault, { kind: "flapLine" }
 }
 
 /**
- * Schedules the troubles of a region's ends of lines. Each end breaks the direction in which it sends, and records what happens to the other.
+ * Schedules the faults of a region's ends of lines. Each end breaks the direction in which it sends, and records what happens to the other.
  *
  * @param disturb makes a change of the region's edge
  */
 export function breakLines(
-  troubles: readonly LineTrouble[],
+  faults: readonly LineFault[],
   { name, sim, ways }: { name: string; sim: Simulation; ways: readonly (WayTo | undefined)[] },
   disturb: (change: () => void) => void = (change) => change(),
 ): void {
-  for (const { line, from, impairment, fromMs, toMs } of troubles) {
+  for (const { line, from, impairment, fromMs, toMs } of faults) {
     const way = ways.find((way) => way?.names.includes(line));
     if (way === undefined) continue;
     const end = (from === name ? way.lines : way.back)[way.names.indexOf(line)];
