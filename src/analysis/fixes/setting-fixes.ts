@@ -10,9 +10,16 @@ import type { Trials } from "../search/trials.ts";
 import { drawbackOf, effectOf, isRegression, sellsLess } from "./drawbacks.ts";
 import type { TriedChanges } from "./tried-changes.ts";
 
-/** A free change that meets goals. */
+/** Two changes have the same effect if their numbers of unanswered requests differ by at most this factor. */
+export const SAME_EFFECT_RATIO_MAX = 1.25;
+
+/** A change that meets no goal is still worth reporting if less than this share of the unanswered requests remains. */
+const REMAINING_SHARE_MAX = 0.8;
+
+/** A change of a setting that helped in one run. It costs nothing. */
 export interface SettingFix {
   readonly change: SettingChange;
+  /** The goals that it meets. Empty if it only reduces the number of unanswered requests. */
   readonly goals: readonly string[];
   /** Number of requests that remain unanswered, and of core requests among them. */
   readonly lost: number;
@@ -21,97 +28,119 @@ export interface SettingFix {
   readonly isNarrow: boolean;
 }
 
-/** How a search judges changes, and where it records them. */
-interface Records {
-  readonly isKept: IsKept;
-  readonly tried: TriedChanges;
-}
+/** What the run of one change shows. */
+type Verdict =
+  | { readonly kind: "meetsGoals"; readonly goals: readonly string[] }
+  | { readonly kind: "reducesErrors" | "movesImpact" | "doesNotHelp" };
 
 /**
- * Changes that meet goals at some scale, most goals first, then in the given order. They are tried one after another until one meets all goals.
- * If that one has a condition, only changes without a condition are tried after it.
- * Changes without a condition that only spare some requests come last, without a goal.
+ * Runs changes of settings one after another, and returns those that help, the best first. `tried` records every change that was run.
+ *
+ * @param unchanged the run without changes, at the scale at which the changes are to be run
  */
 export async function settingFixes(
   trials: Trials,
-  all: readonly SettingChange[],
+  changes: readonly SettingChange[],
   goals: readonly string[],
-  as: TrialOutcome,
-  { isKept, tried }: Records,
+  unchanged: TrialOutcome,
+  { isKept, tried }: { readonly isKept: IsKept; readonly tried: TriedChanges },
 ): Promise<SettingFix[]> {
-  const keptIn = (outcome: TrialOutcome, refuses?: readonly string[]) =>
-    isRegression(as, outcome, refuses) ? [] : goals.filter((goal) => isKept(outcome, goal));
-  const missed = goals.filter((goal) => goal !== MOST_ANSWERED_GOAL);
-  const ways: SettingFix[] = [];
-  const isCured = () =>
-    ways.some((way) => way.goals.length > 0 && missed.every((goal) => way.goals.includes(goal)));
-  for (const change of all) {
-    if (
-      isCured() &&
-      (!isUnconditional(change) || ways.some((way) => way.goals.length > 0 && isUnconditional(way.change)))
-    )
-      continue;
-    if (!trials.isValid(change.overrides)) continue;
-    const outcome = await trials.runOne({ overrides: change.overrides, k: as.trial.k, seeds: 1 });
-    const kept = keptIn(outcome, change.refuses);
-    const isOnlyMoved = kept.length > 0 && (await failsAlone(trials, change, as));
-    // No count in the answer shows lower sales, so a reader would not know why such a change is in no fix.
-    const isWorsening =
-      kept.length === 0 && (goals.some((goal) => isKept(outcome, goal)) || sellsLess(as, outcome));
-    const drawback: Drawback | undefined = isOnlyMoved
-      ? { kind: "movesHarm" }
-      : isWorsening
-        ? drawbackOf(as, outcome, change.refuses)
-        : undefined;
-    tried.add({ change, k: as.trial.k, effect: effectOf(as, outcome, drawback) });
-    if (isOnlyMoved) continue;
-    const way = {
-      change,
-      goals: kept,
-      lost: outcome.affectedCount("unanswered"),
-      lostCore: outcome.lostCore,
-      isNarrow: kept.some((goal) => outcome.isClose(goal)),
-    };
-    const isSafe = isUnconditional(change) && !isRegression(as, outcome);
-    const isSparing = isSafe && way.lost < SPARED * as.affectedCount("unanswered") && !costsMore(as, outcome);
-    const milder = ways.find((other) => isMilder(other, way));
-    if (milder?.isNarrow && !way.isNarrow && kept.length === milder.goals.length)
-      ways[ways.indexOf(milder)] = way;
-    else if ((kept.length > 0 || isSparing) && milder === undefined) ways.push(way);
+  const scale = unchanged.trial.k;
+  const fixes: SettingFix[] = [];
+  for (const change of changes) {
+    if (isNeedless(change, fixes, goals) || !trials.isValid(change.overrides)) continue;
+    const outcome = await trials.runOne({ overrides: change.overrides, k: scale, seeds: 1 });
+    const metGoals = goals.filter((goal) => isKept(outcome, goal));
+    const verdict = await verdictOn(trials, change, metGoals, unchanged, outcome);
+
+    let drawback: Drawback | undefined;
+    if (verdict.kind === "movesImpact") drawback = { kind: "movesHarm" };
+    // A drawback explains why a promising change is not advised. Lower sales need one, too, because no count in the output shows them.
+    else if (metGoals.length > 0 || sellsLess(unchanged, outcome))
+      drawback = drawbackOf(unchanged, outcome, change.refuses);
+    tried.add({ change, k: scale, effect: effectOf(unchanged, outcome, drawback) });
+
+    if (verdict.kind === "meetsGoals") addUnlessRedundant(fixes, fixOf(change, outcome, verdict.goals));
+    if (verdict.kind === "reducesErrors") addUnlessRedundant(fixes, fixOf(change, outcome, []));
   }
-  // Changes that only reduce losses are sorted by these.
-  const lostBy = ({ goals: kept, lost }: SettingFix) =>
-    kept.some((goal) => goal !== MOST_ANSWERED_GOAL) ? 0 : lost;
-  const keptBy = ({ goals: kept }: SettingFix) => kept.filter((goal) => goal !== MOST_ANSWERED_GOAL).length;
-  return ways.sort((a, b) => keptBy(b) - keptBy(a) || lostBy(a) - lostBy(b));
+  return fixes.sort(compareFixes);
 }
 
-/** Whether a change only moves the impact to another time. */
-export async function failsAlone(trials: Trials, { jobAlone }: SettingChange, as: TrialOutcome) {
+/** Once a fix meets all goals, the search only looks for a fix without a condition, and only until it has one. */
+function isNeedless(change: SettingChange, fixes: readonly SettingFix[], goals: readonly string[]): boolean {
+  const fixesWithGoals = fixes.filter((fix) => fix.goals.length > 0);
+  const areAllMet = fixesWithGoals.some((fix) =>
+    budgetGoals(goals).every((goal) => fix.goals.includes(goal)),
+  );
+  if (!areAllMet) return false;
+  return !isUnconditional(change) || fixesWithGoals.some((fix) => isUnconditional(fix.change));
+}
+
+/** The goals that stand for budgets of the scenario, without the search's own aim to halve the impact. */
+const budgetGoals = (goals: readonly string[]): string[] =>
+  goals.filter((goal) => goal !== MOST_ANSWERED_GOAL);
+
+async function verdictOn(
+  trials: Trials,
+  change: SettingChange,
+  metGoals: readonly string[],
+  unchanged: TrialOutcome,
+  changed: TrialOutcome,
+): Promise<Verdict> {
+  if (metGoals.length > 0 && !isRegression(unchanged, changed, change.refuses)) {
+    if (await failsAlone(trials, change, unchanged)) return { kind: "movesImpact" };
+    return { kind: "meetsGoals", goals: metGoals };
+  }
+  const isSafe = isUnconditional(change) && !isRegression(unchanged, changed);
+  return { kind: isSafe && reducesErrors(unchanged, changed) ? "reducesErrors" : "doesNotHelp" };
+}
+
+/** Whether a change moves a job that misses a goal even without other traffic. Such a change only moves the impact to another time. */
+export async function failsAlone(trials: Trials, { jobAlone }: SettingChange, unchanged: TrialOutcome) {
   if (jobAlone === undefined) return false;
-  const outcome = await trials.runIfAffordable({ overrides: jobAlone, k: as.trial.k, seeds: 1 });
+  const outcome = await trials.runIfAffordable({ overrides: jobAlone, k: unchanged.trial.k, seeds: 1 });
   return outcome === undefined || outcome.goalsThatAre("missed").length > 0;
 }
 
-/** Beside a change with a condition, one without is worth telling if at most this share of the unanswered requests remains. */
-const SPARED = 0.8;
-
-/** Whether a change costs requests of some kinds more answers than all kinds together gain. */
-function costsMore(before: TrialOutcome, after: TrialOutcome): boolean {
-  const steps = Object.keys(after.replications[0]?.people?.unanswered ?? {});
-  const moreLost = (step?: string) =>
-    after.affectedCount("unanswered", step) - before.affectedCount("unanswered", step);
-  return sum(steps, (step) => Math.max(0, moreLost(step))) > -moreLost();
+/** Whether clearly fewer requests are unanswered, and this net gain is at least what other request types lose. */
+function reducesErrors(unchanged: TrialOutcome, changed: TrialOutcome): boolean {
+  const errorsBefore = unchanged.affectedCount("unanswered");
+  const errorsAfter = changed.affectedCount("unanswered");
+  const requestTypes = Object.keys(changed.replications[0]?.people?.unanswered ?? {});
+  const addedErrors = sum(requestTypes, (type) =>
+    Math.max(0, changed.affectedCount("unanswered", type) - unchanged.affectedCount("unanswered", type)),
+  );
+  return errorsAfter < REMAINING_SHARE_MAX * errorsBefore && addedErrors <= errorsBefore - errorsAfter;
 }
 
-/** Whether another value of the same settings changes less and has the same effect. */
-const isMilder = (one: SettingFix, other: SettingFix): boolean =>
-  overridesOf(one.change).every((set) => shareKey([set], overridesOf(other.change))) &&
-  other.goals.every((goal) => one.goals.includes(goal)) &&
-  one.lostCore <= SAME_EFFECT_RATIO_MAX * other.lostCore;
+const fixOf = (change: SettingChange, outcome: TrialOutcome, goals: readonly string[]): SettingFix => ({
+  change,
+  goals,
+  lost: outcome.affectedCount("unanswered"),
+  lostCore: outcome.lostCore,
+  isNarrow: goals.some((goal) => outcome.isClose(goal)),
+});
 
-/** Two changes have the same effect if their numbers of unanswered requests differ by at most this factor. */
-export const SAME_EFFECT_RATIO_MAX = 1.25;
+/** Of two values of a setting with the same effect, the earlier and milder one stays, unless only the later one meets its goals clearly. */
+function addUnlessRedundant(fixes: SettingFix[], fix: SettingFix): void {
+  const milderFix = fixes.find((earlier) => hasSameEffect(earlier, fix));
+  if (milderFix === undefined) fixes.push(fix);
+  else if (milderFix.isNarrow && !fix.isNarrow && fix.goals.length === milderFix.goals.length)
+    fixes[fixes.indexOf(milderFix)] = fix;
+}
+
+/** Whether an earlier fix changes only settings that a later fix changes, too, and does about as well. */
+const hasSameEffect = (earlier: SettingFix, later: SettingFix): boolean =>
+  overridesOf(earlier.change).every((override) => shareKey([override], overridesOf(later.change))) &&
+  later.goals.every((goal) => earlier.goals.includes(goal)) &&
+  earlier.lostCore <= SAME_EFFECT_RATIO_MAX * later.lostCore;
+
+/** Most budgets first. Fixes that meet no budget are sorted by the unanswered requests that remain. */
+function compareFixes(a: SettingFix, b: SettingFix): number {
+  const countOfA = budgetGoals(a.goals).length;
+  const countOfB = budgetGoals(b.goals).length;
+  return countOfA === 0 && countOfB === 0 ? a.lost - b.lost : countOfB - countOfA;
+}
 
 /** The overrides of a change, without those that a later override replaces. */
 export const overridesOf = (change: SettingChange): Overrides => combined([change]).overrides;
@@ -123,22 +152,26 @@ export const overridesIfLonger = (changes: readonly SettingChange[]): Overrides 
 /** Precision of the smallest sufficient number, as a share of the range. */
 const BRACKET_SHARE_MAX = 1 / 16;
 /** If the smallest number is not confirmed, one larger by this factor is tried. */
-const MORE = 1.2;
+const MARGIN_FACTOR = 1.2;
 
-/** Variants of a change to confirm, in this order: with the smallest number that is enough at this scale, with a slightly larger one, and as it was found. */
+/**
+ * Finds by bisection the smallest number, such as a count of spare servers, with which a change is enough. Returns the variants to confirm, in this
+ * order: with that number, with a slightly larger one, and the change as it was found.
+ */
 export async function leastFirst(
   change: SettingChange,
   isEnough: (overrides: Overrides) => Promise<boolean>,
 ): Promise<SettingChange[]> {
-  const { less } = change;
-  if (less === undefined) return [change];
-  let tooFew = less.from;
-  let enough = less.to;
-  while (enough - tooFew > Math.max(1, BRACKET_SHARE_MAX * (less.to - less.from))) {
-    const between = Math.floor((tooFew + enough) / 2);
-    if (await isEnough(overridesOf(less.at(between)))) enough = between;
-    else tooFew = between;
+  const range = change.less;
+  if (range === undefined) return [change];
+  const precision = Math.max(1, BRACKET_SHARE_MAX * (range.to - range.from));
+  let tooFew = range.from;
+  let enough = range.to;
+  while (enough - tooFew > precision) {
+    const middle = Math.floor((tooFew + enough) / 2);
+    if (await isEnough(overridesOf(range.at(middle)))) enough = middle;
+    else tooFew = middle;
   }
-  const more = Math.ceil(MORE * enough);
-  return [...(enough < less.to ? [less.at(enough)] : []), ...(more < less.to ? [less.at(more)] : []), change];
+  const smallerCounts = [enough, Math.ceil(MARGIN_FACTOR * enough)].filter((count) => count < range.to);
+  return [...smallerCounts.map((count) => range.at(count)), change];
 }
