@@ -1,4 +1,4 @@
-import { greatest, sum } from "d3-array";
+import { greatest, range, sum } from "d3-array";
 import { tQuantile } from "../../stats/student.ts";
 
 /** A measured value, and the quantities whose weighted sum explains it. */
@@ -12,100 +12,135 @@ export interface Point {
 /** The weight of each quantity. */
 type Weights = readonly number[];
 
+/** The normal equations of least squares, `matrix × weights = rightSide`. All sums are over the points, each divided by its variance. */
+interface Equations {
+  /** The sum of quantity i × quantity j. */
+  readonly matrix: (i: number, j: number) => number;
+  /** The sum of quantity i × value. */
+  readonly rightSide: readonly number[];
+  /** The sum of value × value. */
+  readonly squaredValues: number;
+}
+
+/** Weights that are not free to change, by the index of their quantity. */
+type FixedWeights = ReadonlyMap<number, number>;
+
 const CONFIDENCE = 0.99;
 /** The given variances are worth as much as those measured with this number of further points. */
-const KNOWN = 10;
-/** Number of times that the distance to the end of a range is halved. */
-const HALVINGS = 20;
-/** Keeps the equations solvable if two quantities always change together. */
-const TINY = 1e-9;
+const PRIOR_POINTS = 10;
+const BISECTIONS = 20;
+/** The diagonal is raised by this share, which keeps the equations solvable if two quantities always change together. */
+const RIDGE = 1e-9;
 
 /**
- * Weighted least squares with weights from 0 to `most`: for each quantity, the explanations with its lowest and with its highest weight
- * that explain the points with a confidence of 99 %. The other weights are then the best ones.
+ * Finds the range of each weight that explains the points with a confidence of 99 %, by least squares with weights from 0 to `maxWeights`.
+ * Starting from the best fit, it moves one weight down, and then up, until the error is too large. The other weights are fitted again at
+ * each step (a profile likelihood).
+ *
+ * @returns for each quantity, all weights at the lower and at the upper end of its range
  */
-export function explanations(points: readonly Point[], most: Weights): [least: Weights, most: Weights][] {
-  const count = most.length;
-  const degrees = KNOWN + Math.max(0, points.length - count);
-  const product = (a: (point: Point) => number, b: (point: Point) => number) =>
-    sum(points, (point) => (a(point) * b(point)) / point.variance);
-  const numbers = Array.from({ length: count }, (_, i) => i);
-  const nth = numbers.map((i) => (point: Point) => point.of[i] ?? 0);
-  const measured = ({ value }: Point) => value;
-  const squares = nth.map((a, i) => nth.map((b, j) => product(a, b) * (i === j ? 1 + TINY : 1)));
-  const wanted = nth.map((a) => product(a, measured));
-  const errorOf = (weights: Weights) =>
-    product(measured, measured) +
-    sum(numbers, (i) => {
-      const own = sum(numbers, (j) => (squares[i]?.[j] ?? 0) * (weights[j] ?? 0));
-      return (weights[i] ?? 0) * (own - 2 * (wanted[i] ?? 0));
-    });
+export function explanations(
+  points: readonly Point[],
+  maxWeights: Weights,
+): [least: Weights, most: Weights][] {
+  const equations = normalEquations(points, maxWeights.length);
+  const bestFit = boundedFit(equations, maxWeights, new Map());
+  const errorMax = acceptableError(squaredError(equations, bestFit), points.length - maxWeights.length);
 
-  /** The best weights if some are given. The weight that passes its bound furthest is set to this bound, until none does. */
-  const bestWeights = (given: ReadonlyMap<number, number>): Weights => {
-    const weights = solved(squares, wanted, given);
-    const passing = numbers.flatMap((i) => {
-      const weight = weights[i] ?? 0;
-      const bound = Math.min(Math.max(weight, 0), most[i] ?? 0);
-      const by = Math.abs(weight - bound) * Math.sqrt(squares[i]?.[i] ?? 0);
-      return given.has(i) || by === 0 ? [] : [{ i, bound, by }];
-    });
-    const worst = greatest(passing, ({ by }) => by);
-    return worst === undefined ? weights : bestWeights(new Map([...given, [worst.i, worst.bound]]));
+  return maxWeights.map((maxWeight, i) => {
+    const fitWith = (weight: number) => boundedFit(equations, maxWeights, new Map([[i, weight]]));
+    const isAcceptable = (weight: number) => squaredError(equations, fitWith(weight)) <= errorMax;
+    // At this weight, the quantity alone would explain far more than all values.
+    const excessiveWeight = 2 * Math.sqrt(equations.squaredValues / (equations.matrix(i, i) || 1));
+    const bestWeight = bestFit[i] ?? 0;
+    const lowestWeight = furthestAcceptable(bestWeight, 0, isAcceptable);
+    const highestWeight = furthestAcceptable(bestWeight, Math.min(maxWeight, excessiveWeight), isAcceptable);
+    return [fitWith(lowestWeight), fitWith(highestWeight)];
+  });
+}
+
+function normalEquations(points: readonly Point[], quantityCount: number): Equations {
+  const sumOver = (term: (point: Point) => number) => sum(points, (point) => term(point) / point.variance);
+  const quantity = (point: Point, i: number) => point.of[i] ?? 0;
+  const indices = range(quantityCount);
+  const cellAt = (i: number, j: number) => {
+    const cell = sumOver((point) => quantity(point, i) * quantity(point, j));
+    return i === j ? cell * (1 + RIDGE) : cell;
   };
-
-  const best = bestWeights(new Map());
-  // If the points are further from the curve than chance allows, they vary for other reasons, too.
-  const scale = Math.max(1, (KNOWN + errorOf(best)) / degrees);
-  const limit = errorOf(best) + scale * tQuantile((1 + CONFIDENCE) / 2, degrees) ** 2;
-  return numbers.map((i) => {
-    const at = (weight: number) => bestWeights(new Map([[i, weight]]));
-    const isExplained = (weight: number) => errorOf(at(weight)) <= limit;
-    // Far above this weight, the quantity alone would explain more than all values.
-    const beyond = Math.min(
-      most[i] ?? 0,
-      2 * Math.sqrt(product(measured, measured) / (squares[i]?.[i] || 1)),
-    );
-    return [
-      at(furthestValid(best[i] ?? 0, 0, isExplained)),
-      at(furthestValid(best[i] ?? 0, beyond, isExplained)),
-    ];
-  });
+  const cells = indices.map((i) => indices.map((j) => cellAt(i, j)));
+  return {
+    matrix: (i, j) => cells[i]?.[j] ?? 0,
+    rightSide: indices.map((i) => sumOver((point) => quantity(point, i) * point.value)),
+    squaredValues: sumOver(({ value }) => value * value),
+  };
 }
 
-/** The number closest to `to` that still holds; `from` does. */
-function furthestValid(from: number, to: number, holds: (at: number) => boolean): number {
-  if (holds(to)) return to;
-  let known = from;
-  let beyond = to;
-  for (let i = 0; i < HALVINGS; i++) {
-    const middle = (known + beyond) / 2;
-    if (holds(middle)) known = middle;
-    else beyond = middle;
-  }
-  return known;
+/** The sum of (value − weighted quantities)² / variance over all points, multiplied out so that it needs only the equations. */
+function squaredError({ matrix, rightSide, squaredValues }: Equations, weights: Weights): number {
+  const terms = weights.map((weight, i) => {
+    const leftSide = sum(weights, (otherWeight, j) => matrix(i, j) * otherWeight);
+    return weight * (leftSide - 2 * (rightSide[i] ?? 0));
+  });
+  return squaredValues + sum(terms);
 }
 
-/** Solves symmetric linear equations by elimination, in which some unknowns are given. */
-function solved(
-  squares: readonly (readonly number[])[],
-  wanted: readonly number[],
-  given: ReadonlyMap<number, number>,
-): Weights {
-  const free = wanted.map((_, i) => i).filter((i) => !given.has(i));
-  const rows = free.map((i) => {
-    const known = sum(given, ([j, weight]) => (squares[i]?.[j] ?? 0) * weight);
-    return [...free.map((j) => squares[i]?.[j] ?? 0), (wanted[i] ?? 0) - known];
+/** The largest error within the confidence interval. `sparePoints` is the number of points less the number of weights. */
+function acceptableError(bestError: number, sparePoints: number): number {
+  const degreesOfFreedom = PRIOR_POINTS + Math.max(0, sparePoints);
+  // If the points are further from the best fit than chance allows, they vary for other reasons, too.
+  const varianceFactor = Math.max(1, (PRIOR_POINTS + bestError) / degreesOfFreedom);
+  return bestError + varianceFactor * tQuantile((1 + CONFIDENCE) / 2, degreesOfFreedom) ** 2;
+}
+
+/** The best weights within their bounds. The weight that is furthest outside is fixed at its bound, until all are inside. */
+function boundedFit(equations: Equations, maxWeights: Weights, fixed: FixedWeights): Weights {
+  const weights = solve(equations, fixed);
+  const distances = weights.map((weight, index) => {
+    const bound = Math.min(Math.max(weight, 0), maxWeights[index] ?? 0);
+    // Scaled by the size of the quantity, so that different weights can be compared.
+    const excess = Math.abs(weight - bound) * Math.sqrt(equations.matrix(index, index));
+    return { index, bound, excess };
   });
-  rows.forEach((pivot, i) => {
+  const outside = distances.filter(({ index, excess }) => !fixed.has(index) && excess !== 0);
+  const furthest = greatest(outside, ({ excess }) => excess);
+  if (furthest === undefined) return weights;
+  return boundedFit(equations, maxWeights, new Map(fixed).set(furthest.index, furthest.bound));
+}
+
+/** Solves the equations for the weights that are not fixed. */
+function solve({ matrix, rightSide }: Equations, fixed: FixedWeights): Weights {
+  const indices = range(rightSide.length);
+  const freeIndices = indices.filter((i) => !fixed.has(i));
+  const rows = freeIndices.map((i) => {
+    const fixedTerms = sum(fixed, ([j, weight]) => matrix(i, j) * weight);
+    return [...freeIndices.map((j) => matrix(i, j)), (rightSide[i] ?? 0) - fixedTerms];
+  });
+  const freeWeights = gaussJordan(rows);
+  return indices.map((i) => fixed.get(i) ?? freeWeights[freeIndices.indexOf(i)] ?? 0);
+}
+
+/** Solves linear equations by elimination, which overwrites the rows. Each row has its coefficients, and then its right side. */
+function gaussJordan(rows: readonly number[][]): number[] {
+  for (const [i, pivotRow] of rows.entries()) {
     for (const row of rows) {
-      const factor = row === pivot ? 0 : (row[i] ?? 0) / (pivot[i] || 1);
-      if (factor !== 0)
-        for (let j = i; j < row.length; j++) row[j] = (row[j] ?? 0) - factor * (pivot[j] ?? 0);
+      if (row === pivotRow) continue;
+      const factor = (row[i] ?? 0) / (pivotRow[i] || 1);
+      if (factor === 0) continue;
+      for (let j = i; j < row.length; j++) row[j] = (row[j] ?? 0) - factor * (pivotRow[j] ?? 0);
     }
-  });
-  return wanted.map((_, i) => {
-    const row = rows[free.indexOf(i)] ?? [];
-    return given.get(i) ?? (row.at(-1) ?? 0) / (row[free.indexOf(i)] || 1);
-  });
+  }
+  return rows.map((row, i) => (row.at(-1) ?? 0) / (row[i] || 1));
+}
+
+/** The acceptable number that is closest to `target`, by bisection. `start` is acceptable. */
+function furthestAcceptable(start: number, target: number, isAcceptable: (value: number) => boolean): number {
+  if (isAcceptable(target)) return target;
+  let accepted = start;
+  let rejected = target;
+  for (let i = 0; i < BISECTIONS; i++) {
+    const middle = (accepted + rejected) / 2;
+    if (isAcceptable(middle)) accepted = middle;
+    else rejected = middle;
+  }
+  return accepted;
 }

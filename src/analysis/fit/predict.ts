@@ -13,7 +13,7 @@ import {
 import { MissingMeasurementError, type Play } from "./play.ts";
 import { countIn, type Latency, type Stretch } from "./stretches.ts";
 
-/** A figure of the peak, predicted and measured. */
+/** A metric of the peak, predicted and measured. */
 export interface PredictedFigure {
   readonly name: string;
   readonly unit: string;
@@ -45,126 +45,194 @@ export interface Forecast {
 
 /** A prediction is trusted if its error, as a share of the traffic, is at most this. */
 export const TRUSTED = 0.1;
-/** From these factors on, a latency counts as higher than in the quiet period: for the middle and for a high quantile. */
-const SLOWED = { middle: 1.2, slow: 1.5 };
-/** By chance, the latencies of n requests also differ by this value divided by the root of n. */
-const CHANCE = 1;
-/** A smaller share of lost requests may be chance. */
-const LOST = 0.01;
+/** A latency has risen if it exceeds that of the quiet period by these factors: for the median, and for a high quantile. */
+const RISE_FACTOR = { median: 1.2, tail: 1.5 };
+/** A smaller error rate may be chance. */
+const ERROR_RATE_MIN = 0.01;
 const SEEDS = 3;
-/**
- * Model and measurement count as equal within these differences: of the share of lost requests, of middle and high quantiles of latency as
- * a logarithm, and of CPU use, absolutely and as a share of it.
- */
-const SAME = { lost: 0.005, middle: 0.1, slow: 0.25, busy: 0.02, load: 0.1 };
+/** Model and measurement count as equal within these differences. Those of latencies are logarithms of ratios. */
+const TOLERANCE = { errorRate: 0.005, median: 0.1, tail: 0.25, cpu: 0.02, shareOfCpu: 0.1 };
 /** Higher CPU use does not grow with the load any more. */
-const FULL = 0.95;
+const CPU_SATURATED = 0.95;
 /** Factors by which the traffic is changed until the model matches the measurements. */
-const STEPS = [1.05, 1.1, 1.2, 1.4, 2];
-const HALVINGS = 2;
+const TRAFFIC_FACTORS = [1.05, 1.1, 1.2, 1.4, 2];
+const BISECTIONS = 2;
 
-/** Predicts the peak. The error is expressed as a change of traffic, because near a limit a little more traffic can double a latency. */
+/** What was measured on the real system. */
+interface Measurements {
+  readonly peak: Stretch;
+  readonly quiet: Stretch;
+  /** Returns a metric's value at low load. */
+  readonly atRest: AtRest;
+  readonly latencies: readonly Latency[];
+}
+
+/** Returns how much more saturated the model is in these runs than the real system: negative if less, 0 if they match. */
+type SaturationGap = (runs: readonly Result[]) => number;
+
+/**
+ * Simulates the peak and compares it with the measurements. The error is expressed as the change of traffic that would make both match,
+ * because near a limit a little more traffic can double a latency.
+ */
 export async function predict(
   scenario: Scenario,
   dashboard: Dashboard,
-  {
-    peak,
-    quiet: { rows: quiet },
-    atRest,
-    latencies,
-  }: { peak: Stretch; quiet: Stretch; atRest: AtRest; latencies: readonly Latency[] },
+  measurements: Measurements,
   play: Play,
 ): Promise<Forecast> {
-  const results = await play(scenario, peak, SEEDS);
-  const figureOf = (gauge: Gauge): PredictedFigure[] => {
-    const measured = measuredIn(peak.rows, gauge);
-    const predicted = simulatedOver(results, gauge, peak);
-    if (measured === undefined || predicted === undefined) return [];
-    const { name, unit } = gauge;
-    const each = results.flatMap((result) => simulatedOver([result], gauge, peak) ?? []);
-    const [least = predicted, most = predicted] = extent(each);
-    return [{ name, unit, predicted, least, most, measured, quiet: atRest(gauge) }];
-  };
-  const isSlowed = (gauge: Gauge, by: number) =>
-    figureOf(gauge).some(
-      ({ predicted, measured, quiet = measured }) => Math.max(predicted, measured) > by * quiet,
-    );
-  const isAlwaysTooFast = ({ predicted, measured, quiet = measured }: PredictedFigure) =>
-    Math.min(measured, quiet) > SLOWED.middle * predicted;
-  const middles = latencies.flatMap(({ middle }) =>
-    isSlowed(middle, SLOWED.middle) || figureOf(middle).some(isAlwaysTooFast) ? [middle] : [],
+  const { peak, latencies } = measurements;
+  const runs = await play(scenario, peak, SEEDS);
+  const compare = (gauges: readonly Gauge[]) =>
+    gauges.map((gauge) => figureOf(gauge, runs, measurements)).filter((figure) => figure !== undefined);
+  const errorGauges = dashboard.gauges.filter(isShareLost);
+  const latencyFigures = compare(latencies.flatMap(({ all }) => all));
+  const errorFigures = compare(errorGauges).filter(
+    ({ predicted, measured }) => Math.max(predicted, measured) > ERROR_RATE_MIN / 2,
   );
-  const slows = latencies.flatMap(({ slow }) =>
-    slow !== undefined && isSlowed(slow, SLOWED.slow) ? [slow] : [],
-  );
-  const compared = middles.length > 0 ? middles : slows;
-  const requests = sum([...new Set(compared.map(({ whose }) => whose))], (name) => countIn(quiet, name));
-  const sameLatency = (middles.length > 0 ? SAME.middle : SAME.slow) + CHANCE / Math.sqrt(requests || 1);
-  const lost = dashboard.gauges.filter(isShareLost);
-  const busy = dashboard.gauges.filter(({ what }) => what === "coresUtilisation");
-  return {
-    figures: [
-      ...latencies.flatMap(({ all }) => all.flatMap(figureOf)),
-      ...lost.flatMap(figureOf).filter(({ predicted, measured }) => Math.max(predicted, measured) > LOST / 2),
-      ...busy.flatMap(figureOf),
-    ],
-    verdict: await verdict(),
-    runs: results,
-  };
+  const cpuFigures = compare(dashboard.gauges.filter(({ what }) => what === "coresUtilisation"));
+  const figures = [...latencyFigures, ...errorFigures, ...cpuFigures];
 
-  async function verdict(): Promise<Verdict> {
-    // Far below saturation, only CPU use shows how much more load the servers take.
-    for (const { predicted, measured } of busy.flatMap(figureOf)) {
-      const traffic = measured / Math.max(predicted, SAME.busy);
-      const isFar =
-        Math.abs(predicted - measured) > Math.max(SAME.busy, SAME.load * measured) &&
-        Math.abs(traffic - 1) > TRUSTED;
-      if (isFar && Math.max(predicted, measured) < FULL) return { kind: "tested", traffic };
-    }
-    // Requests that also fail at low load are subtracted.
-    const always = mean(lost, (gauge) => atRest(gauge)) ?? 0;
-    const was = (mean(lost, (gauge) => measuredIn(peak.rows, gauge)) ?? 0) - always;
-    const lossIn = (results: readonly Result[]) =>
-      mean(lost, (gauge) => simulatedOver(results, gauge, peak)) ?? 0;
-    if (compared.length === 0 && Math.max(was, lossIn(results)) < LOST) {
-      if (latencies.some(({ all }) => all.flatMap(figureOf).length > 0)) return { kind: "untested" };
-      throw new MissingMeasurementError(
-        "no latency of the busiest period could be compared: export the latencies of the peak, too",
-      );
-    }
-    /**
-     * How much more saturated the model is than the real system: by the share of lost requests if there are any, otherwise by latencies.
-     */
-    const fullerIn = (results: readonly Result[]): number => {
-      const more = lossIn(results) - was;
-      if (Math.max(was, more) > LOST) return Math.abs(more) < SAME.lost ? 0 : more;
-      const weights = compared.map(({ whose }) => countIn(peak.rows, whose));
-      const longer =
-        sum(compared, (gauge, i) => (weights[i] ?? 0) * logLatencyRatio(results, gauge, peak)) /
-        (sum(weights) || 1);
-      return Math.abs(longer) < sameLatency ? 0 : longer;
-    };
-    const now = fullerIn(results);
-    // If the measurement lies between two seeds, the prediction counts as exact.
-    if (results.some((result) => fullerIn([result]) * now <= 0)) return { kind: "tested", traffic: 1 };
-    const at = async (load: number) => fullerIn(await play(withLoad(scenario, load), peak, 1));
-    let known = 1;
-    for (const step of STEPS) {
-      const next = now < 0 ? step : 1 / step;
-      if ((await at(next)) * now > 0) {
-        known = next;
-        continue;
-      }
-      let beyond = next;
-      for (let i = 0; i < HALVINGS; i++) {
-        const middle = Math.sqrt(known * beyond);
-        if ((await at(middle)) * now > 0) known = middle;
-        else beyond = middle;
-      }
-      return { kind: "tested", traffic: Math.sqrt(known * beyond) };
-    }
-    return { kind: now < 0 ? "limit missing" : "limit too low" };
+  // Far below saturation, only CPU use shows how much more load the servers take.
+  const wrongCpu = cpuFigures.find(isCpuMispredicted);
+  if (wrongCpu !== undefined)
+    return { figures, verdict: { kind: "tested", traffic: trafficByCpu(wrongCpu) }, runs };
+
+  const gapOf = saturationGap(runs, errorGauges, measurements);
+  if (gapOf !== "no sign of saturation") {
+    const runAt = (load: number) => play(withLoad(scenario, load), peak, 1);
+    return { figures, verdict: await findMatchingTraffic(runs, gapOf, runAt), runs };
   }
+  if (latencyFigures.length > 0) return { figures, verdict: { kind: "untested" }, runs };
+  throw new MissingMeasurementError(
+    "no latency of the busiest period could be compared: export the latencies of the peak, too",
+  );
+}
+
+/** A metric at the peak; undefined unless it was both measured and simulated. */
+function figureOf(
+  gauge: Gauge,
+  runs: readonly Result[],
+  { peak, atRest }: Measurements,
+): PredictedFigure | undefined {
+  const measured = measuredIn(peak.rows, gauge);
+  const predicted = simulatedOver(runs, gauge, peak);
+  if (measured === undefined || predicted === undefined) return undefined;
+  const [least = predicted, most = predicted] = extent(runs, (run) => simulatedOver([run], gauge, peak));
+  return { name: gauge.name, unit: gauge.unit, predicted, least, most, measured, quiet: atRest(gauge) };
+}
+
+/** The factor on the traffic at which the model would use as much CPU as was measured. */
+const trafficByCpu = ({ predicted, measured }: PredictedFigure): number =>
+  measured / Math.max(predicted, TOLERANCE.cpu);
+
+function isCpuMispredicted(cpu: PredictedFigure): boolean {
+  const { predicted, measured } = cpu;
+  const isBelowSaturation = Math.max(predicted, measured) < CPU_SATURATED;
+  const tolerance = Math.max(TOLERANCE.cpu, TOLERANCE.shareOfCpu * measured);
+  const isDifferent = Math.abs(predicted - measured) > tolerance;
+  return isBelowSaturation && isDifferent && Math.abs(trafficByCpu(cpu) - 1) > TRUSTED;
+}
+
+/** Compares model and real system by their error rates if either has errors, and otherwise by their latencies. */
+function saturationGap(
+  peakRuns: readonly Result[],
+  errorGauges: readonly Gauge[],
+  measurements: Measurements,
+): SaturationGap | "no sign of saturation" {
+  const { peak, atRest } = measurements;
+  // Requests that also fail at low load say nothing about saturation.
+  const errorRateAtRest = mean(errorGauges, (gauge) => atRest(gauge)) ?? 0;
+  const realErrorRate = (mean(errorGauges, (gauge) => measuredIn(peak.rows, gauge)) ?? 0) - errorRateAtRest;
+  const errorRateIn = (runs: readonly Result[]) =>
+    mean(errorGauges, (gauge) => simulatedOver(runs, gauge, peak)) ?? 0;
+  const { gauges, tolerance } = latenciesToCompare(peakRuns, measurements);
+  if (gauges.length === 0 && Math.max(realErrorRate, errorRateIn(peakRuns)) < ERROR_RATE_MIN)
+    return "no sign of saturation";
+
+  return (runs) => {
+    const errorGap = errorRateIn(runs) - realErrorRate;
+    if (Math.max(realErrorRate, errorGap) > ERROR_RATE_MIN) return zeroWithin(TOLERANCE.errorRate, errorGap);
+    return zeroWithin(tolerance, meanLogLatencyRatio(runs, gauges, peak));
+  };
+}
+
+const zeroWithin = (tolerance: number, gap: number): number => (Math.abs(gap) < tolerance ? 0 : gap);
+
+/** The latencies that show saturation at the peak: medians if any of them does, and otherwise high quantiles. */
+function latenciesToCompare(
+  runs: readonly Result[],
+  measurements: Measurements,
+): { gauges: Gauge[]; tolerance: number } {
+  const { latencies, quiet } = measurements;
+  const medians: Gauge[] = [];
+  const tails: Gauge[] = [];
+  for (const { middle, slow } of latencies) {
+    const median = figureOf(middle, runs, measurements);
+    if (median && (hasRisen(median, RISE_FACTOR.median) || isModelAlwaysTooFast(median)))
+      medians.push(middle);
+    if (slow === undefined) continue;
+    const tail = figureOf(slow, runs, measurements);
+    if (tail && hasRisen(tail, RISE_FACTOR.tail)) tails.push(slow);
+  }
+  if (medians.length > 0)
+    return { gauges: medians, tolerance: TOLERANCE.median + samplingError(medians, quiet) };
+  return { gauges: tails, tolerance: TOLERANCE.tail + samplingError(tails, quiet) };
+}
+
+const hasRisen = ({ predicted, measured, quiet = measured }: PredictedFigure, factor: number): boolean =>
+  Math.max(predicted, measured) > factor * quiet;
+
+const isModelAlwaysTooFast = ({ predicted, measured, quiet = measured }: PredictedFigure): boolean =>
+  Math.min(measured, quiet) > RISE_FACTOR.median * predicted;
+
+/** By chance, the latencies of n requests differ by about 1 / √n. */
+function samplingError(gauges: readonly Gauge[], quiet: Stretch): number {
+  const requestTypes = new Set(gauges.map(({ whose }) => whose));
+  const requestCount = sum(requestTypes, (type) => countIn(quiet.rows, type));
+  return 1 / Math.sqrt(requestCount || 1);
+}
+
+/** The logarithm of simulated over measured latency, weighted by the number of requests. */
+function meanLogLatencyRatio(runs: readonly Result[], gauges: readonly Gauge[], peak: Stretch): number {
+  const requestCount = ({ whose }: Gauge) => countIn(peak.rows, whose);
+  const weightedSum = sum(gauges, (gauge) => requestCount(gauge) * logLatencyRatio(runs, gauge, peak));
+  return weightedSum / (sum(gauges, requestCount) || 1);
+}
+
+/** Raises or lowers the traffic in steps until the gap changes its sign, and then bisects the last step. */
+async function findMatchingTraffic(
+  peakRuns: readonly Result[],
+  gapOf: SaturationGap,
+  runAt: (traffic: number) => Promise<Result[]>,
+): Promise<Verdict> {
+  const firstGap = gapOf(peakRuns);
+  // If the measurement lies between two seeds, the prediction counts as exact.
+  if (peakRuns.some((run) => gapOf([run]) * firstGap <= 0)) return { kind: "tested", traffic: 1 };
+
+  const needsMoreTraffic = firstGap < 0;
+  const hasSameSignAt = async (traffic: number) => gapOf(await runAt(traffic)) * firstGap > 0;
+  let beforeMatch = 1;
+  for (const factor of TRAFFIC_FACTORS) {
+    const traffic = needsMoreTraffic ? factor : 1 / factor;
+    if (!(await hasSameSignAt(traffic)))
+      return { kind: "tested", traffic: await bisect(beforeMatch, traffic, hasSameSignAt) };
+    beforeMatch = traffic;
+  }
+  return { kind: needsMoreTraffic ? "limit missing" : "limit too low" };
+}
+
+/** Estimates the factor at which a test turns from true to false, by geometric means. */
+async function bisect(
+  trueAt: number,
+  falseAt: number,
+  test: (factor: number) => Promise<boolean>,
+): Promise<number> {
+  for (let i = 0; i < BISECTIONS; i++) {
+    const middle = Math.sqrt(trueAt * falseAt);
+    if (await test(middle)) trueAt = middle;
+    else falseAt = middle;
+  }
+  return Math.sqrt(trueAt * falseAt);
 }
 
 const withLoad = (scenario: Scenario, load: number): Scenario => ({
