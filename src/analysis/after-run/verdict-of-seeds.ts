@@ -2,8 +2,8 @@ import { judgementOf } from "../../findings/judgement.ts";
 import { mayBeLuckyRun } from "../../findings/run/caveat.ts";
 import { isBeyondItsLimit } from "../../findings/run/slow-answers.ts";
 import type { Goal, Result } from "../../result/result.ts";
-import { missedByChanceIn } from "../search/doubts.ts";
 import { seedsForChance } from "../search/event-budget.ts";
+import { missedByChanceIn } from "../search/missed-by-chance.ts";
 import type { TrialOutcome } from "../search/outcome.ts";
 import { type SearchSetup, seedsFrom, trialsOf } from "../search/search-setup.ts";
 

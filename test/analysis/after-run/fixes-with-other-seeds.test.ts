@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { withUnluckySeed } from "../../../src/analysis/search/doubts.ts";
+import { withUnluckySeed } from "../../../src/analysis/search/fix-with-seeds.ts";
 import { seedsOf } from "../../../src/result/seeds.ts";
 import { run } from "../../../src/run/run.ts";
 import { explained, questioned } from "../../system/cases/ask.ts";
