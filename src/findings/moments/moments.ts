@@ -21,7 +21,7 @@ import type { Moment } from "./moment.ts";
 import { queueLags } from "./queue-lag.ts";
 import { saturationMoments } from "./saturation.ts";
 import { throttled } from "./throttled.ts";
-import { callsAgain, retries, surges } from "./traffic.ts";
+import { retries, serviceRetries, surges } from "./traffic.ts";
 
 /** The course of the run in order of time: faults, overloaded parts, retries, degraded features, masked sets, outages and recovery. */
 export const momentsOf = oncePer((result: Result): readonly Moment[] => {
@@ -47,7 +47,7 @@ export const momentsOf = oncePer((result: Result): readonly Moment[] => {
     ...(isAffected ? saturationMoments(result, reportedOutages) : []),
     ...queueLags(result, late),
     ...(reportedOutages.length > 0
-      ? [...retries(result, windows), ...callsAgain(result), ...stalls(result, outages)]
+      ? [...retries(result, windows), ...serviceRetries(result), ...stalls(result, outages)]
       : []),
     // A breaker may make an outage far longer than its fault.
     ...(faultMoments.length === 0

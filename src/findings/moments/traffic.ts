@@ -1,4 +1,5 @@
-import { greatest, groups } from "d3-array";
+/** The entries of a run's timeline ("moments") that are about load: surges of traffic, and retries. */
+import { greatest, pairs } from "d3-array";
 import { callEnds } from "../../result/component-id.ts";
 import {
   busyWindows,
@@ -20,6 +21,7 @@ import {
   type FormattedNumber,
   msg,
   plainText,
+  type Sentence,
   type SourcedNumber,
   sumAt,
   withText,
@@ -31,159 +33,222 @@ import { LEAD_MS } from "../run/outage.ts";
 import { endOfRound } from "../run/outlasted.ts";
 import { type Moment, moment, requests, sinceFault, startOf } from "./moment.ts";
 
-/** From this many attempts for each request on, retries are reported. */
-const RETRIES_MIN = 1.5;
-/** Reported retries are dated from this many attempts for each request on. */
-const RETRIES_BEGIN = 1.1;
 /** A surge is an increase by at least this factor within 10 s. */
 const SURGE_MIN = 1.5;
+/** A surge explains errors within this time. */
+const SURGE_MS = 60_000;
+/** Minimum number of attempts per request for retries to be reported. */
+const RETRIES_MIN = 1.5;
+/** Reported retries count as begun once there are this many attempts per request. */
+const RETRIES_BEGIN = 1.1;
 
-/** Steps whose traffic began or surged just before a period with errors. */
-export function surges(result: Result, periods: readonly Span[]): Moment[] {
+/** A sudden rise in the traffic of one request type (`step`), from one window of 10 s to the next. */
+interface Surge {
+  readonly step: Step;
+  readonly before: Window;
+  readonly after: Window;
+  /** All windows before `after`. */
+  readonly history: readonly Window[];
+}
+
+/** Timeline entries for request types whose traffic began or surged just before a period with errors. */
+export function surges(result: Result, errorPeriods: readonly Span[]): Moment[] {
   if (hasPackets(result)) return [];
-  const all = periods.flatMap(({ fromMs }) => surgesBefore(result, fromMs + LEAD_MS));
-  return groups(all, ({ atMs, text }) => `${atMs} ${plainText(text)}`).flatMap(([, same]) =>
-    same.slice(0, 1),
-  );
+  const moments = errorPeriods
+    .flatMap(({ fromMs }) => surgesBefore(result, fromMs + LEAD_MS))
+    .map((surge) => surgeMoment(result, surge));
+  // Several periods may follow the same surge.
+  const distinct = new Map<string, Moment>();
+  for (const entry of moments) {
+    const key = `${entry.atMs} ${plainText(entry.text)}`;
+    if (!distinct.has(key)) distinct.set(key, entry);
+  }
+  return [...distinct.values()];
 }
 
-function surgesBefore(result: Result, lostMs: number): Moment[] {
-  const all = stepsOf(result).flatMap((step) => {
-    // Clients that wait for their answers send more again when a stall ends, which is no spike.
-    const windows = hasClosedClients(result, step) ? [] : windowsOf(result, [step]);
-    const w = windows.findIndex(({ offered, atMs }, i) => {
-      const before = windows[i - 1]?.offered ?? offered;
-      const isNear = atMs <= lostMs && atMs > lostMs - SURGE_MS;
-      const isFirst = windows.slice(0, i).every((earlier) => earlier.offered === 0);
-      // After a long time without requests, even a few are no chance.
-      const more = isFirst ? i * offered : offered - before;
-      const isMany = more >= REPORTED_MIN * result.scale.k && isSignificant(offered, before, result.scale.k);
-      // Requests that follow others set in some time after the start.
-      const isAtStart = i <= 1 || windows.slice(0, i - 1).every((earlier) => earlier.offered === 0);
-      const hasOwnTraffic = ["background", "rounds", "measured"].some(
-        (key) => scenarioList(result, "traffic", step, key).length > 0,
-      );
-      const isRampingUp = isFollowing(result, step) && (hasOwnTraffic ? i <= 1 && before > 0 : isAtStart);
-      return !isRampingUp && isNear && isMany && offered >= SURGE_MIN * before;
-    });
-    const before = windows[w - 1];
-    const now = windows[w];
-    if (before === undefined || now === undefined) return [];
-    const many = requestNoun(result, step);
-    const hasBegun = windows.slice(0, w).some(({ offered }) => offered > 0);
-    // A rare kind of requests has empty windows without ever being away.
-    const isSurge =
-      hasBegun && windows.slice(0, w).every(({ offered }) => SURGE_MIN * offered <= now.offered);
-    const isNew = before.offered === 0 && !isSurge;
-    const spike = scenarioList(result, "traffic", step, "rounds").find(
-      ({ at }) => Number(at) >= before.atMs && Number(at) < now.toMs,
-    );
-    const name = textMember(spike ?? {}, "name");
-    const { offered } = result.series.steps[step];
-    const burst = burstIn(offered, now.span, result.scale.k);
-    const start = name === "" ? startOf(result, "stepWindowMs", burst[0]) : constant(Number(spike?.at));
-    const unnamed = isNew
-      ? msg`${many} ${hasBegun ? "begin to arrive again" : "begin to arrive"}`
-      : msg`${many} rise from ${rateIn(result, step, before.span)} to ${rateIn(result, step, burst)} a second`;
-    const text =
-      name === "" ? unnamed : msg`the spike ${name === "rush" ? [] : msg`“${{ name }}” `}of ${many} begins`;
-    const until = endOfSurge(result, step, [before.atMs, now.toMs]);
-    return [{ step, surge: { ...moment(result, start, "rush", text), until } }];
-  });
+function surgesBefore(result: Result, errorsMs: number): Surge[] {
+  const allSurges = stepsOf(result)
+    // Clients that wait for their responses send more again when a stall ends, which is no spike.
+    .filter((step) => !hasClosedClients(result, step))
+    .map((step) => firstSurgeBefore(result, step, errorsMs))
+    .filter((surge) => surge !== undefined);
   // Requests that follow others only repeat their surge.
-  const own = all.filter(({ step }) => !isFollowing(result, step));
-  return (own.length > 0 ? own : all).map(({ surge }) => surge);
+  const leadingSurges = allSurges.filter(({ step }) => !followsOtherRequests(result, step));
+  return leadingSurges.length > 0 ? leadingSurges : allSurges;
 }
 
-function rateIn(result: Result, step: Step, span: Spell): FormattedNumber {
-  const seconds = ((span[1] - span[0]) * result.series.stepWindowMs) / 1000;
-  return perSecond(dividedBy(sumAt(result, "series", "steps", step, "offered", span), constant(seconds)));
+function firstSurgeBefore(result: Result, step: Step, errorsMs: number): Surge | undefined {
+  const windows = windowsOf(result, [step]);
+  for (const [index, [before, after]] of pairs(windows).entries()) {
+    if (after.atMs > errorsMs || after.atMs <= errorsMs - SURGE_MS) continue;
+    const surge = { step, before, after, history: windows.slice(0, index + 1) };
+    if (isClearRise(surge, result.scale.k) && !isRampingUp(result, surge)) return surge;
+  }
+  return undefined;
 }
 
-/** The end of the rounds and bursts of a step that begin within a time; undefined if none does. */
-function endOfSurge(
-  result: Result,
-  step: string,
-  [fromMs, toMs]: readonly [number, number],
-): SourcedNumber | undefined {
-  const beginsThen = (ms: unknown) =>
-    Number(ms) >= fromMs && Number(ms) < toMs && Number(ms) > result.clock.fromMs;
-  const ends = [
-    ...scenarioList(result, "traffic", step, "rounds").flatMap(({ at }, place) =>
-      beginsThen(at) ? endOfRound(result, step, place) : [],
-    ),
-    ...scenarioList(result, "traffic", step, "background").flatMap(({ from, to }, place, all) =>
-      // A rate that another one follows at once may be a step upwards.
-      beginsThen(from) &&
-      !all.some((next) => next.from === to && Number(next.rate) >= Number(all[place]?.rate))
-        ? sumAt(result, "scenario", "resolved", "traffic", step, "background", place, "to")
-        : [],
-    ),
-  ];
-  return greatest(ends, ({ value }) => value);
+const hasTraffic = (windows: readonly Window[]): boolean => windows.some(({ offered }) => offered > 0);
+
+/** @param scale the number of real requests that one simulated request stands for */
+function isClearRise({ before, after, history }: Surge, scale: number): boolean {
+  if (after.offered < SURGE_MIN * before.offered) return false;
+  // After a long time without requests, even a few are no chance.
+  const increase = hasTraffic(history) ? after.offered - before.offered : history.length * after.offered;
+  return increase >= REPORTED_MIN * scale && isSignificant(after.offered, before.offered, scale);
 }
 
-const isFollowing = (result: Result, step: string): boolean =>
+/** Requests that follow others set in some time after the start of the run. That rise is no surge. */
+function isRampingUp(result: Result, { step, before, history }: Surge): boolean {
+  if (!followsOtherRequests(result, step)) return false;
+  const hasDirectTraffic = ["background", "rounds", "measured"].some(
+    (key) => scenarioList(result, "traffic", step, key).length > 0,
+  );
+  if (hasDirectTraffic) return history.length === 1 && before.offered > 0;
+  return !hasTraffic(history.slice(0, -1));
+}
+
+const followsOtherRequests = (result: Result, step: Step): boolean =>
   stepsOf(result).some((other) =>
     scenarioList(result, "requests", other, "then").some(({ request }) => request === step),
   );
 
-/** A surge explains losses within this time. */
-const SURGE_MS = 60_000;
-
-export function retries(result: Result, windows: readonly Window[]): Moment[] {
-  const ratio = ({ offered, attempts }: Window) => attempts / offered;
-  const busy = busyWindows(windows);
-  const first = busy.find((window) => ratio(window) >= RETRIES_MIN);
-  if (first === undefined) return [];
-  const most = greatest(busy, ratio) ?? first;
-  const highest = dividedBy(requests(result, most.span, "attempts"), requests(result, most.span, "offered"));
-  // After long pauses, requests are sent again when few new ones begin.
-  const mean = dividedBy(sumAt(result, "totals", "*", "attempts"), sumAt(result, "totals", "*", "offered"));
-  const load = mean.value > highest.value ? mean : highest;
-  const allowed = [["client"], ...stepsOf(result).map((step) => ["requests", step])].map((path) =>
-    Number(scenarioValue(result, ...path, "retries") ?? 0),
+/** A surge takes the name and the exact start of a spike (`rounds`) that the scenario has at that time. */
+function surgeMoment(result: Result, surge: Surge): Moment {
+  const { step, before, after } = surge;
+  const until = endOfSurge(result, surge);
+  const spike = scenarioList(result, "traffic", step, "rounds").find(
+    ({ at }) => Number(at) >= before.atMs && Number(at) < after.toMs,
   );
-  const triesMax = 1 + Math.max(...allowed);
-  // When few requests begin, the attempts of earlier ones exceed what each request may make, which would read as a fault.
-  const many =
-    !hasPackets(result) && triesMax > 1 && load.value > triesMax
-      ? msg`each request makes up to ${withText(constant(triesMax), String)} attempts`
-      : msg`up to ${withText(load, (value) => factorText(value, 2))} attempts per new request`;
-  // Retries may build up for minutes before they are many.
-  const calm = busy.findLastIndex((window) => window.atMs < first.atMs && ratio(window) < RETRIES_BEGIN);
-  const at = sinceFault(
-    result,
-    startOf(result, "stepWindowMs", (busy[calm + 1] ?? first).span[0]),
-    LOSS_WINDOW_MS,
-  );
-  return [moment(result, at, "retries", ["clients retry"], many)];
+  if (spike !== undefined && textMember(spike, "name") !== "") {
+    const text = spikeText(result, step, textMember(spike, "name"));
+    return { ...moment(result, constant(Number(spike.at)), "rush", text), until };
+  }
+  const burst = burstIn(result.series.steps[step].offered, after.span, result.scale.k);
+  const start = startOf(result, "stepWindowMs", burst[0]);
+  return { ...moment(result, start, "rush", riseText(result, surge, burst)), until };
 }
 
-/** The service whose retries put most load on another service, and may keep it down. */
-export function callsAgain(result: Result): Moment[] {
+function spikeText(result: Result, step: Step, name: string): Sentence {
+  // The name "rush" would only repeat the word "spike".
+  const quotedName = name === "rush" ? [] : msg`“${{ name }}” `;
+  return msg`the spike ${quotedName}of ${requestNoun(result, step)} begins`;
+}
+
+function riseText(result: Result, { step, before, after, history }: Surge, burst: Spell): Sentence {
+  const noun = requestNoun(result, step);
+  if (!hasTraffic(history)) return msg`${noun} ${"begin to arrive"}`;
+  // A rare request type has empty windows without having stopped, so a new peak counts as a rise.
+  const isNewPeak = history.every(({ offered }) => SURGE_MIN * offered <= after.offered);
+  if (before.offered === 0 && !isNewPeak) return msg`${noun} ${"begin to arrive again"}`;
+  return msg`${noun} rise from ${rateIn(result, step, before.span)} to ${rateIn(result, step, burst)} a second`;
+}
+
+function rateIn(result: Result, step: Step, span: Spell): FormattedNumber {
+  const [from, to] = span;
+  const seconds = ((to - from) * result.series.stepWindowMs) / 1000;
+  const offered = sumAt(result, "series", "steps", step, "offered", span);
+  return perSecond(dividedBy(offered, constant(seconds)));
+}
+
+/** The last end of the spikes and steady rates that the scenario starts during a surge; undefined if it starts none. */
+function endOfSurge(result: Result, { step, before, after }: Surge): SourcedNumber | undefined {
+  const isInSurge = (ms: number) => ms >= before.atMs && ms < after.toMs && ms > result.clock.fromMs;
+  const ends: SourcedNumber[] = [];
+  for (const [index, spike] of scenarioList(result, "traffic", step, "rounds").entries()) {
+    if (isInSurge(Number(spike.at))) ends.push(endOfRound(result, step, index));
+  }
+  const rates = scenarioList(result, "traffic", step, "background");
+  for (const [index, { from, to, rate }] of rates.entries()) {
+    // The load does not end where another rate takes over that is at least as high.
+    const isContinued = rates.some((next) => next.from === to && Number(next.rate) >= Number(rate));
+    if (!isInSurge(Number(from)) || isContinued) continue;
+    ends.push(sumAt(result, "scenario", "resolved", "traffic", step, "background", index, "to"));
+  }
+  return greatest(ends, ({ value }) => value);
+}
+
+const attemptsPerRequest = ({ offered, attempts }: Window): number => attempts / offered;
+
+const withFactorText = (factor: SourcedNumber) => withText(factor, (value) => factorText(value, 2));
+
+/** A timeline entry for when clients began to retry, if they retry much. */
+export function retries(result: Result, allWindows: readonly Window[]): Moment[] {
+  const windows = busyWindows(allWindows);
+  const firstReported = windows.findIndex((window) => attemptsPerRequest(window) >= RETRIES_MIN);
+  if (firstReported < 0) return [];
+  // Retries may build up for minutes before they are many.
+  const lastQuiet = windows
+    .slice(0, firstReported)
+    .findLastIndex((window) => attemptsPerRequest(window) < RETRIES_BEGIN);
+  const firstWindow = windows[lastQuiet + 1] as Window;
+  const start = startOf(result, "stepWindowMs", firstWindow.span[0]);
+  const worstWindow = greatest(windows, attemptsPerRequest) as Window;
+  const detail = clientAttemptsText(result, worstWindow);
+  return [moment(result, sinceFault(result, start, LOSS_WINDOW_MS), "retries", ["clients retry"], detail)];
+}
+
+function clientAttemptsText(result: Result, { span }: Window): Sentence {
+  const inWindow = dividedBy(requests(result, span, "attempts"), requests(result, span, "offered"));
+  const inRun = dividedBy(sumAt(result, "totals", "*", "attempts"), sumAt(result, "totals", "*", "offered"));
+  // After long pauses, retries fall into windows with few new requests, so the run's mean may be higher.
+  const attempts = inRun.value > inWindow.value ? inRun : inWindow;
+  const attemptsMax = 1 + clientRetriesMax(result);
+  // When few requests begin, the attempts of earlier ones push the ratio above the limit, which would read as a bug.
+  if (!hasPackets(result) && attemptsMax > 1 && attempts.value > attemptsMax)
+    return msg`each request makes up to ${withText(constant(attemptsMax), String)} attempts`;
+  return msg`up to ${withFactorText(attempts)} attempts per new request`;
+}
+
+function clientRetriesMax(result: Result): number {
+  const paths = [["client"], ...stepsOf(result).map((step) => ["requests", step])];
+  return Math.max(...paths.map((path) => Number(scenarioValue(result, ...path, "retries") ?? 0)));
+}
+
+/** A call from one service to another that is retried much. */
+interface RetriedCall {
+  readonly call: string;
+  readonly firstWindow: number;
+  /** The window with the most attempts per call, and the number of all its attempts. */
+  readonly worstWindow: number;
+  readonly attempts: number;
+}
+
+/** A timeline entry for the service whose retries put most load on another service, and may keep it down. */
+export function serviceRetries(result: Result): Moment[] {
   const { parts, partWindowMs } = result.series;
-  const [most] = Object.entries(parts.calls ?? {})
-    .flatMap(([call, { tries = [], callsRps = [] }]) => {
-      const [from = "", to = ""] = callEnds(call);
-      const retries = scenarioValue(result, "services", from, "calls", to, "retries");
-      // When few calls begin, the attempts of earlier ones exceed what each call may make.
-      const most = typeof retries === "number" ? retries + 1 : Number.POSITIVE_INFINITY;
-      const often = tries.flatMap((value, window) => {
-        const calls = ((callsRps[window] ?? 0) * partWindowMs) / 1000;
-        const isOften =
-          (value ?? 0) >= RETRIES_MIN && (value ?? 0) <= most && calls >= REPORTED_MIN * result.scale.k;
-        return isOften ? [{ call, window, tries: value ?? 0, asked: calls * (value ?? 0) }] : [];
-      });
-      const [worst] = often.toSorted((a, b) => b.tries - a.tries);
-      return worst === undefined ? [] : [{ ...worst, first: often[0]?.window ?? worst.window }];
-    })
-    .sort((a, b) => b.asked - a.asked);
-  if (most === undefined) return [];
-  const [from = "", to = ""] = callEnds(most.call);
-  const tries = sumAt(result, "series", "parts", "calls", most.call, "tries", most.window);
-  const many = msg`up to ${withText(tries, (value) => factorText(value, 2))} attempts per call on average`;
-  const text = msg`${{ name: from }} retries calls to ${{ name: to }}`;
-  const at = sinceFault(result, startOf(result, "partWindowMs", most.first), partWindowMs);
-  return [moment(result, at, "retries", text, many)];
+  const retriedCalls = Object.keys(parts.calls ?? {})
+    .map((call) => retriesOfCall(result, call))
+    .filter((retried) => retried !== undefined);
+  const heaviest = greatest(retriedCalls, ({ attempts }) => attempts);
+  if (heaviest === undefined) return [];
+  const { call, firstWindow, worstWindow } = heaviest;
+  const [caller = "", callee = ""] = callEnds(call);
+  const attemptsPerCall = sumAt(result, "series", "parts", "calls", call, "tries", worstWindow);
+  const text = msg`${{ name: caller }} retries calls to ${{ name: callee }}`;
+  const detail = msg`up to ${withFactorText(attemptsPerCall)} attempts per call on average`;
+  const at = sinceFault(result, startOf(result, "partWindowMs", firstWindow), partWindowMs);
+  return [moment(result, at, "retries", text, detail)];
+}
+
+/** Undefined if the call is never retried enough to be reported. */
+function retriesOfCall(result: Result, call: string): RetriedCall | undefined {
+  const { parts, partWindowMs } = result.series;
+  const { tries = [], callsRps = [] } = parts.calls?.[call] ?? {};
+  const [caller = "", callee = ""] = callEnds(call);
+  const retriesMax = scenarioValue(result, "services", caller, "calls", callee, "retries");
+  const attemptsMax = typeof retriesMax === "number" ? retriesMax + 1 : Number.POSITIVE_INFINITY;
+  const windows = tries
+    .map((attemptsPerCall, index) => ({
+      index,
+      attemptsPerCall: attemptsPerCall ?? 0,
+      calls: ((callsRps[index] ?? 0) * partWindowMs) / 1000,
+    }))
+    .filter(({ calls }) => calls >= REPORTED_MIN * result.scale.k)
+    // When few calls begin, the attempts of earlier ones push the ratio above the limit.
+    .filter(({ attemptsPerCall }) => attemptsPerCall >= RETRIES_MIN && attemptsPerCall <= attemptsMax);
+  const worst = greatest(windows, ({ attemptsPerCall }) => attemptsPerCall);
+  const [first] = windows;
+  if (first === undefined || worst === undefined) return undefined;
+  const attempts = worst.calls * worst.attemptsPerCall;
+  return { call, firstWindow: first.index, worstWindow: worst.index, attempts };
 }
