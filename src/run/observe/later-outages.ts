@@ -1,6 +1,11 @@
+/**
+ * A budget on recovery limits how long the system needs to get over one fault or spike. If it recovers, and a later fault causes another
+ * outage, that outage must not count against the budget. An outage without such a cause is a *relapse*, and does count.
+ */
 import { sort } from "d3-array";
 import { endMsOf } from "../../result/derived/end-of-fault.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
+import type { Incident } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { activeActions, activeFaults, hasNoEnd } from "../../scenario/names.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
@@ -8,15 +13,10 @@ import { reachTestOf } from "../fault-reach.ts";
 import { longestPeriodMs, STRETCH_S } from "../recovery/recovered.ts";
 import type { ObservedRun } from "./observed.ts";
 
-/** An outage that begins this soon after an event follows from it, and a calm time of this length ends an outage [ms]. */
+/** An outage that begins this soon after an event follows from it, and this long a time without errors ends an outage [ms]. */
 const GAP_MS = 1000 * STRETCH_S;
 
-/** The end of the faults with this name. Without such an end, the start of the recovery [ms]. */
-export function endOfDisturbance(scenario: Scenario, fault: string | undefined, fromMs: number): number {
-  const own = activeFaults(scenario).filter(({ name, kind }) => (name ?? kind) === fault);
-  return Math.max(fromMs, ...own.map(({ at, for: lastsMs = 0 }) => at + lastsMs));
-}
-
+/** The recovery that a budget measures. */
 interface Recovery {
   readonly budget: Extract<Budget, { figure: "recovery" | "allRight" | "moneyRight" }>;
   /** The start of the fault, or the end of the spike, from which the system recovers. */
@@ -26,42 +26,78 @@ interface Recovery {
 }
 
 /**
- * The bad periods of a recovery, without the outages of faults that began after the system had recovered. It has recovered if it was calm for
- * longer than it needs to fail again by itself. An outage that does not begin during such a fault is a relapse, and stays.
+ * The bad periods of a recovery, without the outages of faults that began after the system had recovered.
  *
- * @param bad in order, without overlaps
+ * @param badPeriods in order, without overlaps
  */
 export function withoutLaterOutages(
-  bad: readonly Span[],
-  { budget, fromMs, leadMs }: Recovery,
-  { world, result }: ObservedRun,
+  badPeriods: readonly Span[],
+  recovery: Recovery,
+  run: ObservedRun,
 ): readonly Span[] {
-  const { scenario } = world.params;
-  const overMs = endOfDisturbance(scenario, budget.fault, fromMs);
-  const calmMs = Math.max(GAP_MS, longestPeriodMs(scenario));
-  // A permanent fault may do its damage slowly, too, and an action is a nearer cause than a fault that has had no impact so far.
-  const hasOtherCause = (atMs: number) =>
-    (budget.fault !== undefined && hasNoEnd(scenario, budget.fault)) ||
-    activeActions(scenario).some(({ at }) => at - leadMs < atMs && atMs < at + GAP_MS);
-  // Work that had waited for longer than this, or that began this soon after the budget's own fault, shows that there was no recovery.
-  const nearMs = Math.min(leadMs, GAP_MS);
-  let left = bad;
-  for (const incident of sort(result.incidents ?? [], ({ atMs }) => atMs)) {
-    const { atMs } = incident;
-    const before = left.filter((span) => span.fromMs <= Math.max(overMs + nearMs, atMs - nearMs));
-    const after = left.slice(before.length);
-    const hasRecovered = Math.max(overMs, before.at(-1)?.toMs ?? 0) + calmMs <= atMs;
-    const onsetMs = after[0]?.fromMs;
-    if (!hasRecovered || onsetMs === undefined) continue;
-    const endMs = endMsOf(result, incident) ?? Number.POSITIVE_INFINITY;
-    // A rolling update stops its first old server only when a new server has started.
-    const isPrompt = onsetMs < atMs + GAP_MS + (hasTrait(incident, "restarts servers") ? calmMs : 0);
-    const isOfFault = isPrompt || (onsetMs < endMs + GAP_MS && !hasOtherCause(onsetMs));
-    if (!isOfFault || !reachTestOf(scenario, result)(incident, budget)) continue;
-    const relapse = after.findIndex(
-      (span, i) => i > 0 && span.fromMs >= Math.max(endMs, after[i - 1]?.toMs ?? 0) + GAP_MS,
-    );
-    left = relapse < 0 ? before : [...before, ...after.slice(relapse)];
-  }
-  return left;
+  const faults = sort(run.result.incidents ?? [], ({ atMs }) => atMs);
+  let periods = badPeriods;
+  for (const fault of faults) periods = withoutOutageOf(fault, periods, recovery, run);
+  return periods;
+}
+
+/** Removes the outage that one fault caused, if the system had recovered before that fault. */
+function withoutOutageOf(
+  fault: Incident,
+  periods: readonly Span[],
+  recovery: Recovery,
+  run: ObservedRun,
+): readonly Span[] {
+  const { scenario } = run.world.params;
+  const disturbanceEndMs = endOfDisturbance(scenario, recovery.budget.fault, recovery.fromMs);
+  // Work that began this soon after the budget's disturbance, or this long before the fault, belongs to the disturbance.
+  const marginMs = Math.min(recovery.leadMs, GAP_MS);
+  const splitMs = Math.max(disturbanceEndMs + marginMs, fault.atMs - marginMs);
+  const periodsBefore = periods.filter(({ fromMs }) => fromMs <= splitMs);
+  const periodsAfter = periods.slice(periodsBefore.length);
+
+  const healthySinceMs = Math.max(disturbanceEndMs, periodsBefore.at(-1)?.toMs ?? 0);
+  const hadRecovered = healthySinceMs + settlingMsOf(scenario) <= fault.atMs;
+  const [outage] = periodsAfter;
+  if (!hadRecovered || outage === undefined) return periods;
+
+  const faultEndMs = endMsOf(run.result, fault) ?? Number.POSITIVE_INFINITY;
+  const beginsAtOnce = outage.fromMs < fault.atMs + GAP_MS + startupDelayMs(fault, scenario);
+  const beginsDuringFault = outage.fromMs < faultEndMs + GAP_MS;
+  const followsFault = beginsAtOnce || (beginsDuringFault && !hasOtherCause(outage, recovery, scenario));
+  if (!followsFault) return periods;
+
+  const canAffect = reachTestOf(scenario, run.result);
+  if (!canAffect(fault, recovery.budget)) return periods;
+  return [...periodsBefore, ...afterFirstOutage(periodsAfter, faultEndMs)];
+}
+
+/** When the faults with this name end; `fromMs` for a spike, which has no `faultName`, and if that is later [ms]. */
+export function endOfDisturbance(scenario: Scenario, faultName: string | undefined, fromMs: number): number {
+  const faults = activeFaults(scenario).filter(({ name, kind }) => (name ?? kind) === faultName);
+  const endsMs = faults.map(({ at, for: lastsMs = 0 }) => at + lastsMs);
+  return Math.max(fromMs, ...endsMs);
+}
+
+/** A system has recovered once it has been healthy for longer than it needs to fail again by itself [ms]. */
+const settlingMsOf = (scenario: Scenario): number => Math.max(GAP_MS, longestPeriodMs(scenario));
+
+/** A rolling update stops its first old server only when a new server has started. Other faults act at once [ms]. */
+const startupDelayMs = (fault: Incident, scenario: Scenario): number =>
+  hasTrait(fault, "restarts servers") ? settlingMsOf(scenario) : 0;
+
+/** Whether something else explains an outage better than a fault that has had no impact so far. */
+function hasOtherCause(outage: Span, { budget, leadMs }: Recovery, scenario: Scenario): boolean {
+  // The budget's own fault may do its damage slowly, if it is permanent.
+  if (budget.fault !== undefined && hasNoEnd(scenario, budget.fault)) return true;
+  return activeActions(scenario).some(({ at }) => at - leadMs < outage.fromMs && outage.fromMs < at + GAP_MS);
+}
+
+/** Drops the periods of the first outage. That outage lasts until the first gap of `GAP_MS` after the end of its fault. */
+function afterFirstOutage(periods: readonly Span[], faultEndMs: number): readonly Span[] {
+  const relapseIndex = periods.findIndex((period, i) => {
+    const previous = periods[i - 1];
+    return previous !== undefined && period.fromMs >= Math.max(faultEndMs, previous.toMs) + GAP_MS;
+  });
+  return relapseIndex < 0 ? [] : periods.slice(relapseIndex);
 }

@@ -1,4 +1,9 @@
-/** Queues that hold messages when the run ends, and have no working broker or consumer, and no repair to come. */
+/**
+ * A queue has *stopped* if it holds messages when the run ends, has no working broker or consumer, and no repair is to come. Its messages
+ * will never be delivered, so they must miss a budget on their age, however young they are at the end of the run.
+ *
+ * A *book* is the record of one queue's messages in one set.
+ */
 
 import { greatest, sum } from "d3-array";
 import { queueBrokers } from "../../model/assembly/queue-brokers.ts";
@@ -8,6 +13,7 @@ import type { Steps } from "../../model/network/step-function.ts";
 import { UP } from "../../model/queues/broker-cluster.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
+import type { Span } from "../../result/span.ts";
 import { measuresOf } from "../../scenario/budgets/measures-of.ts";
 import { activeActions, activeFaults } from "../../scenario/names.ts";
 import { settingOfQueue } from "../../scenario/parts/actions.ts";
@@ -16,19 +22,90 @@ import type { Budget } from "../../scenario/scenario.ts";
 import { withLossAge } from "./lost-messages.ts";
 import { type BudgetMeasurements, slicesOf } from "./observed.ts";
 
-/** The books of the sets in which a queue has stopped permanently. Messages that a working consumer has taken may still be finished. */
+type AgeBudget = Extract<Budget, { figure: "queueAge" }>;
+/** The ages in one set, or in all sets together if `part` is "". */
+type Ages = BudgetMeasurements["parts"][number];
+type StoppedBook = ReturnType<typeof stoppedBooks>[number];
+
+/** The measured ages of a queue, in which the messages of a stopped queue count as too old. */
+export function withStoppedAge(
+  measured: BudgetMeasurements,
+  budget: AgeBudget,
+  world: WorldSnapshot,
+): BudgetMeasurements {
+  const ageMs = ageOfUndelivered(budget, measured.span, world);
+  if (ageMs === undefined) return measured;
+  const books = stoppedBooks(budget.queue, world).filter(({ set }) => budget.sets?.includes(set) ?? true);
+
+  const parts: Ages[] = [];
+  const stoppedParts: string[] = [];
+  for (const ages of measured.parts) {
+    const booksOfPart = books.filter(({ set }) => ages.part === "" || ages.part === set);
+    const oldestBook = greatest(booksOfPart, (book) => book.queue.oldestAgeMs);
+    // If the measured ages already miss the budget, they stay as they are.
+    if (oldestBook === undefined || missesBudget(ages, budget)) {
+      parts.push(ages);
+      continue;
+    }
+    parts.push(withAgeSincePublication(ages, oldestBook, { ageMs, span: measured.span, budget }, world));
+    stoppedParts.push(ages.part);
+  }
+  if (stoppedParts.length === 0) return measured;
+  return { ...measured, parts, stoppedParts, notes: { ...measured.notes, stoppedCountAsMs: ageMs } };
+}
+
+/** The age that a message counts as if it is never delivered [ms]; undefined if such messages do not count against the budget. */
+function ageOfUndelivered(budget: AgeBudget, span: Span, { params }: WorldSnapshot): number | undefined {
+  const { losses } = measuresOf(budget, params.scenario);
+  if (losses === undefined) return undefined;
+
+  const endsBeforeTraffic = budget.when !== undefined && span.toMs < params.toMs;
+  if (endsBeforeTraffic) return undefined;
+
+  const { ttl = NEVER } = queuesByName(params.scenario.queues).get(budget.queue) ?? {};
+  const expiresInTime = ttl < NEVER && ttl <= (budget.max ?? NEVER);
+  const hasOtherBudgetOnLoss = !losses.kinds.includes("lost");
+  if (expiresInTime && hasOtherBudgetOnLoss) return undefined;
+
+  const runMs = params.endMs - params.fromMs;
+  return Math.max(losses.asMs, runMs);
+}
+
+/** A budget may divide its period into time slices, and allow a number of them (`bad`) to exceed its limit. */
+function missesBudget(ages: Ages, { max = NEVER, slices }: AgeBudget): boolean {
+  const badSlices = ages.slices.filter((slice) => slice.kind === "level" && (slice.value ?? 0) > max);
+  return badSlices.length > (slices?.bad ?? 0);
+}
+
+/** Enters `ageMs` in each time slice that ends after the book's oldest message was published. */
+function withAgeSincePublication(
+  ages: Ages,
+  book: StoppedBook,
+  { ageMs, span, budget }: { ageMs: number; span: Span; budget: AgeBudget },
+  { params, nowMs }: WorldSnapshot,
+): Ages {
+  const publishedMs = nowMs - book.queue.oldestAgeMs;
+  const setName = params.scenario.sets.count === 1 ? "" : book.set;
+  const sliceSpans = slicesOf(span, budget.slices?.each);
+  const slices = ages.slices.map((slice, i) => {
+    const { fromMs, toMs } = sliceSpans[i] ?? span;
+    if (toMs <= publishedMs) return slice;
+    const atMs = Math.max(fromMs, publishedMs);
+    return withLossAge(slice, { kind: "level", value: ageMs, samples: 1, part: setName, atMs });
+  });
+  return { part: ages.part, slices };
+}
+
+/** The books of the sets in which a queue has stopped. Messages that a working consumer has taken may still be finished. */
 export function stoppedBooks(queue: string, world: WorldSnapshot) {
-  return world.idcs
-    .flatMap(({ cells }) => cells)
-    .flatMap(({ parts: { name: set }, books }) =>
-      books.flatMap((book) => {
-        const { untaken, hasUnsampled, stuckForMs } = book.queue;
-        const isHolding = book.name === queue && (untaken > 0 || hasUnsampled || stuckForMs === NEVER);
-        const isStopped =
-          isHolding && (hasLostBrokersOrSites(queue, set, world) || hasLostConsumers(queue, set, world));
-        return isStopped ? { ...book, set } : [];
-      }),
-    );
+  const sets = world.idcs.flatMap(({ cells }) => cells);
+  const allBooks = sets.flatMap(({ parts, books }) => books.map((book) => ({ ...book, set: parts.name })));
+  return allBooks.filter((book) => {
+    const { untaken, hasUnsampled, stuckForMs } = book.queue;
+    const holdsMessages = untaken > 0 || hasUnsampled || stuckForMs === NEVER;
+    if (book.name !== queue || !holdsMessages) return false;
+    return hasLostBrokersOrSites(queue, book.set, world) || hasLostConsumers(queue, book.set, world);
+  });
 }
 
 /** Simulated messages of a book whose records are not written, overdue or not. */
@@ -37,78 +114,40 @@ export const unwrittenIn = ({ claims, credits }: { claims: number; credits: numb
 
 /** Whether no broker serves the queue ever again, or none of the data centres of its consumers returns. */
 function hasLostBrokersOrSites(queue: string, set: string, { params, nowMs }: WorldSnapshot): boolean {
-  const index = params.plan.sets.findIndex(({ name }) => name === set);
-  const home = params.scenario.regions.length + (params.plan.sets[index]?.idc ?? 0);
-  const isNever = (steps: Steps, isWorking: (value: number) => boolean) =>
-    steps.values.every((value, i) => !isWorking(value) || (steps.fromMs[i + 1] ?? NEVER) <= nowMs);
-  const outages = queueBrokers(params, queue, index)?.outages;
-  return (
-    outages?.every((outage) => isNever(outage, (state) => state === UP)) === true ||
-    params.queuePlaces(queue, home).sites.every((site) => isNever(site, (place) => place !== NOWHERE))
-  );
+  const setIndex = params.plan.sets.findIndex(({ name }) => name === set);
+  const brokerStates = queueBrokers(params, queue, setIndex)?.outages;
+  const isUp = (state: number) => state === UP;
+  if (brokerStates?.every((states) => neverWorksAfter(nowMs, states, isUp))) return true;
+
+  // Places are numbered with the regions first, and then the data centres.
+  const placeOfSet = params.scenario.regions.length + (params.plan.sets[setIndex]?.idc ?? 0);
+  const consumerPlaces = params.queuePlaces(queue, placeOfSet).sites;
+  const isSomewhere = (place: number) => place !== NOWHERE;
+  return consumerPlaces.every((places) => neverWorksAfter(nowMs, places, isSomewhere));
 }
 
-/** Whether faults without an end have stopped as many consumers as the queue ever has. */
-function hasLostConsumers(
-  queue: string,
-  set: string,
-  { params: { scenario }, nowMs }: WorldSnapshot,
-): boolean {
+/** @param timeline a value that changes at given times */
+function neverWorksAfter(nowMs: number, timeline: Steps, isWorking: (value: number) => boolean): boolean {
+  return timeline.values.every((value, i) => {
+    const untilMs = timeline.fromMs[i + 1] ?? NEVER;
+    return !isWorking(value) || untilMs <= nowMs;
+  });
+}
+
+/** Whether permanent faults have stopped as many consumers as the queue ever has. */
+function hasLostConsumers(queue: string, set: string, { params, nowMs }: WorldSnapshot): boolean {
+  const { scenario } = params;
   const { consumers, spareConsumers = 0 } = queuesByName(scenario.queues).get(queue) as QueueSpec;
-  const resized = activeActions(scenario).flatMap((action) =>
-    action.set === settingOfQueue(queue) ? Number(action.to) : [],
-  );
-  const stopped = sum(activeFaults(scenario), (fault) => {
+  const resizes = activeActions(scenario).filter((action) => action.set === settingOfQueue(queue));
+  const consumersMax = Math.max(consumers + spareConsumers, ...resizes.map(({ to }) => Number(to)));
+
+  const stoppedConsumers = sum(activeFaults(scenario), (fault) => {
     if (!hasTrait(fault, "stops consumers") || fault.queue !== queue || fault.slower !== undefined) return 0;
     const isPermanent = fault.at <= nowMs && fault.for === undefined;
-    return isPermanent && (fault.sets === "all" || fault.sets.includes(set)) ? (fault.consumers ?? NEVER) : 0;
+    const hitsSet = fault.sets === "all" || fault.sets.includes(set);
+    if (!isPermanent || !hitsSet) return 0;
+    // Without a number, the fault stops all consumers.
+    return fault.consumers ?? Number.POSITIVE_INFINITY;
   });
-  return stopped >= Math.max(consumers + spareConsumers, ...resized);
-}
-
-/**
- * The ages of a queue, with the messages that it will never deliver as too old, in each slice since the oldest was published. A set whose
- * measured age is beyond the limit keeps that age. A period that ends before the traffic does is not affected, nor are messages that expire in time
- * if another budget limits their loss.
- */
-export function withStoppedAge(
-  ages: BudgetMeasurements,
-  budget: Extract<Budget, { figure: "queueAge" }>,
-  world: WorldSnapshot,
-): BudgetMeasurements {
-  const { queue, max = NEVER, when, slices, sets } = budget;
-  const { params, nowMs } = world;
-  const { ttl = NEVER } = queuesByName(params.scenario.queues).get(queue) ?? {};
-  const reachesEnd = when === undefined || ages.span.toMs >= params.toMs;
-  const { losses } = measuresOf(budget, params.scenario);
-  if (losses === undefined || !reachesEnd) return ages;
-  if (ttl < NEVER && ttl <= max && !losses.kinds.includes("lost")) return ages;
-  const stopped = stoppedBooks(queue, world).filter(({ set }) => sets?.includes(set) ?? true);
-  const value = Math.max(losses.asMs, params.endMs - params.fromMs);
-  const spans = slicesOf(ages.span, slices?.each);
-  const parts = ages.parts.map((measured) => {
-    const { part } = measured;
-    const own = stopped.filter(({ set }) => part === "" || part === set);
-    const oldest = greatest(own, (book) => book.queue.oldestAgeMs);
-    const beyond = measured.slices.filter((seen) => seen.kind === "level" && (seen.value ?? 0) > max);
-    if (oldest === undefined || beyond.length > (slices?.bad ?? 0)) return measured;
-    const atMs = nowMs - oldest.queue.oldestAgeMs;
-    const age = {
-      kind: "level" as const,
-      value,
-      samples: 1,
-      part: params.scenario.sets.count === 1 ? "" : oldest.set,
-    };
-    return {
-      part,
-      slices: measured.slices.map((seen, i) => {
-        const { fromMs, toMs } = spans[i] ?? ages.span;
-        return toMs > atMs ? withLossAge(seen, { ...age, atMs: Math.max(fromMs, atMs) }) : seen;
-      }),
-    };
-  });
-  const stoppedParts = parts.flatMap((seen, i) => (seen === ages.parts[i] ? [] : [seen.part]));
-  return stoppedParts.length === 0
-    ? ages
-    : { ...ages, parts, stoppedParts, notes: { ...ages.notes, stoppedCountAsMs: value } };
+  return stoppedConsumers >= consumersMax;
 }
