@@ -112,12 +112,12 @@ export async function findLimit(
     axis,
     tested,
     table,
-    peak: known?.guess?.window,
-    at: found.bracket?.at ?? (status === "none holds" ? span.low : span.last),
+    peakWindow: known?.guess?.window,
+    limit: found.bracket?.at ?? (status === "none holds" ? span.low : span.last),
     isFound: found.bracket !== undefined && found.bracket.high <= VAGUE * found.bracket.low,
     isProven: proven !== undefined,
-    answer,
-    first,
+    safeValue: answer,
+    firstMissedBudget: first,
   });
   const broken = found.bracket === undefined ? [] : brokenBefore(tested, found.bracket);
   const isGrowing = found.bracket !== undefined && isMissedOnlyLater(tested, table, found.bracket);

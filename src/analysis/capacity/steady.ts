@@ -3,10 +3,12 @@ import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { activeActions, activeFaults } from "../../scenario/names.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import type { Window } from "../execute/task.ts";
 import { peakOf } from "../experiment/peaks.ts";
 import { secondsText } from "../experiment/runs.ts";
 import { fitsWindows } from "../experiment/window-budgets.ts";
 import { SEEDS, windowOf } from "../search/base-run.ts";
+import type { SearchRuns } from "../search/limit/tested.ts";
 import { overridesOf } from "../search/overrides.ts";
 import { demandOf } from "./demand.ts";
 import { findLimit } from "./find-limit.ts";
@@ -15,67 +17,117 @@ import { FURTHER, loadsBetween, runsIn, TIMES_MAX, usualLoads } from "./load-ran
 import { peakWindow } from "./peak.ts";
 import { type SearchContext, trialsIn } from "./trying.ts";
 
-/** Whether every part of a run is like the others, and its goals mean the same in each. Scaling rules and retried calls have a memory. */
-function isSteady(scenario: Scenario, { trials }: SearchContext): boolean {
-  const whole = windowOf(scenario, trials.setup.window);
-  const peak = peakOf(scenario, whole);
-  const hasMemory = Object.values(scenario.services ?? {}).some(
-    ({ scaling, calls }) => scaling !== undefined || Object.values(calls).some((terms) => terms?.retries),
-  );
-  return (
-    activeFaults(scenario).length + activeActions(scenario).length === 0 &&
-    peak.perSecond > 0 &&
-    peak.fromMs <= whole.fromMs &&
-    peak.toMs >= whole.toMs &&
-    !hasMemory &&
-    scenario.budgets.every(
-      (budget) =>
-        budget.severity === "off" || (fitsWindows(budget) && !("slices" in budget && budget.slices)),
-    )
-  );
+/** A search that simulates only the start of each run. */
+interface ShortSearch {
+  readonly window: Window;
+  readonly todaysLoad: number;
+  /** The load at which the busiest component should be saturated. */
+  readonly saturatingLoad: number;
+  readonly lowestLoad: number;
+  readonly highestLoad: number;
 }
 
-/** The limit of a steady system, from the start of its run, and confirmed by one whole run. Undefined if that saves little, or fails. */
-export async function steadyLimit(searching: SearchContext): Promise<CapacityResult | undefined> {
-  const { trials, spareRuns, flags, plan } = searching;
+/**
+ * A shortcut to the largest load of a *steady* system, in which each period of a run is like any other. The limit is searched and proven
+ * with short runs, and then confirmed by one whole run.
+ *
+ * @returns undefined if the shortcut does not apply or does not succeed; the caller then searches with whole runs
+ */
+export async function steadyLimit(context: SearchContext): Promise<CapacityResult | undefined> {
+  const { trials, spareRuns, plan } = context;
   const scenario = architectureOf(trials.scenarioAt([]));
-  if (scenario === undefined || !spareRuns || !isSteady(scenario, searching)) return undefined;
-  const { own } = usualLoads(scenario, plan);
-  const whole = runsIn(loadsBetween(own / 2, TIMES_MAX * own), searching);
-  const today = whole.span.snap(own);
-  await whole.test([today], 1);
-  if (!whole.holds(today)) return undefined;
-  const full = await loadWhenFull(searching, whole, today);
-  const events = ((whole.replications(today)[0]?.events ?? 0) * full) / today;
-  const highest = FURTHER * ABOVE_FULL * full;
-  const overridesAt = (load: number) => overridesOf([LOAD], whole.span.texts(whole.span.snap(load)));
-  if (full > whole.span.last || events > EVENTS_MAX || !trials.isValid(overridesAt(highest)))
-    return undefined;
-  const window = peakWindow(trials.scenarioAt(overridesAt(full)) as Scenario, trials.setup.window);
+  // There are no spare runs if the command limits the number of runs.
+  if (scenario === undefined || !spareRuns || !isSteady(scenario, trials.setup.window)) return undefined;
+
+  const scenarioLoad = usualLoads(scenario, plan).own;
+  const wholeRuns = runsIn(loadsBetween(scenarioLoad / 2, TIMES_MAX * scenarioLoad), context);
+  const shortSearch = await planShortSearch(context, wholeRuns, scenarioLoad);
+  if (shortSearch === undefined) return undefined;
+
+  const result = await searchWithShortRuns(context, shortSearch);
+  if (!result?.proven) return undefined;
+
+  const provenLoad = result.proven.at;
+  await wholeRuns.test([provenLoad.number], 1);
+  if (!wholeRuns.holds(provenLoad.number)) return undefined;
+
+  const { fromMs = 0, toMs = 0 } = shortSearch.window;
+  const confirmedResult = { ...result, proven: { ...result.proven, firstMs: toMs - fromMs } };
+  // The busiest second of a short run is less busy, so the sizes that the system needs are read from the whole run.
+  const { needs = [] } = await trials.result(overridesOf([LOAD], [provenLoad.text]));
+  if (result.system)
+    confirmedResult.system = { ...result.system, needs, demand: demandOf(scenario, trials.setup.window) };
+  return confirmedResult;
+}
+
+/** Whether each period of a run is like the others, and each budget means the same in a short run. */
+function isSteady(scenario: Scenario, window: Window): boolean {
+  if (activeFaults(scenario).length > 0 || activeActions(scenario).length > 0) return false;
+
+  const wholeRun = windowOf(scenario, window);
+  const peak = peakOf(scenario, wholeRun);
+  const isAlwaysAtPeak = peak.perSecond > 0 && peak.fromMs <= wholeRun.fromMs && peak.toMs >= wholeRun.toMs;
+  if (!isAlwaysAtPeak) return false;
+
+  // With scaling rules or retries, a period depends on the periods before it.
+  const services = Object.values(scenario.services ?? {});
+  const hasScaling = services.some(({ scaling }) => scaling !== undefined);
+  const hasRetries = services.some(({ calls }) => Object.values(calls).some((call) => call?.retries));
+  if (hasScaling || hasRetries) return false;
+
+  const budgets = scenario.budgets.filter(({ severity }) => severity !== "off");
+  const hasSlices = budgets.some((budget) => "slices" in budget && budget.slices);
+  return !hasSlices && budgets.every(fitsWindows);
+}
+
+/** Chooses the loads and the length of the short runs, from one whole run at today's load. */
+async function planShortSearch(
+  context: SearchContext,
+  wholeRuns: SearchRuns,
+  scenarioLoad: number,
+): Promise<ShortSearch | undefined> {
+  const { trials } = context;
+  const { span } = wholeRuns;
+  const todaysLoad = span.snap(scenarioLoad);
+  await wholeRuns.test([todaysLoad], 1);
+  if (!wholeRuns.holds(todaysLoad)) return undefined;
+
+  const saturatingLoad = await loadWhenFull(context, wholeRuns, todaysLoad);
+  const todaysEvents = wholeRuns.replications(todaysLoad)[0]?.events ?? 0;
+  const eventsAtSaturation = (todaysEvents * saturatingLoad) / todaysLoad;
+  if (saturatingLoad > span.last || eventsAtSaturation > EVENTS_MAX) return undefined;
+
+  const overridesAt = (load: number) => overridesOf([LOAD], span.texts(span.snap(load)));
+  const highestLoad = FURTHER * ABOVE_FULL * saturatingLoad;
+  if (!trials.isValid(overridesAt(highestLoad))) return undefined;
+
+  const saturatedScenario = trials.scenarioAt(overridesAt(saturatingLoad)) as Scenario;
+  const window = peakWindow(saturatedScenario, trials.setup.window);
+  // `peakWindow` returns the whole window if a shorter one would save little.
   if (window === trials.setup.window) return undefined;
+  return { window, todaysLoad, saturatingLoad, lowestLoad: scenarioLoad / 2, highestLoad };
+}
 
-  const { fromMs = 0, toMs = 0 } = window;
-  const others = flags.filter((flag, i) => flag !== "--to" && flags[i - 1] !== "--to");
-  const short = {
-    ...searching,
-    trials: trialsIn(trials, window),
-    flags: [...others, "--to", secondsText(toMs)],
+/** Undefined if the limit is not near the saturating load. */
+async function searchWithShortRuns(
+  context: SearchContext,
+  { window, todaysLoad, saturatingLoad, lowestLoad, highestLoad }: ShortSearch,
+): Promise<CapacityResult | undefined> {
+  const shortContext = {
+    ...context,
+    trials: trialsIn(context.trials, window),
+    flags: flagsEndingAt(context.flags, window),
   };
-  const range = loadsBetween(own / 2, highest);
-  const tested = runsIn(range, short);
-  await tested.test([today], 1);
-  const guess = await aroundFull(short, tested, today, full);
-  const found = guess && (await findLimit(LOAD, range, short, SEEDS, { range, tested, guess }));
-  if (!found?.proven) return undefined;
+  const range = loadsBetween(lowestLoad, highestLoad);
+  const shortRuns = runsIn(range, shortContext);
+  await shortRuns.test([todaysLoad], 1);
+  const guess = await aroundFull(shortContext, shortRuns, todaysLoad, saturatingLoad);
+  if (guess === undefined) return undefined;
+  return findLimit(LOAD, range, shortContext, SEEDS, { range, tested: shortRuns, guess });
+}
 
-  const { proven, system } = found;
-  await whole.test([proven.at.number], 1);
-  if (!whole.holds(proven.at.number)) return undefined;
-  // The busiest second of a short run is less busy.
-  const { needs = [] } = await trials.result(overridesOf([LOAD], [proven.at.text]));
-  return {
-    ...found,
-    proven: { ...proven, firstMs: toMs - fromMs },
-    ...(system && { system: { ...system, needs, demand: demandOf(scenario, trials.setup.window) } }),
-  };
+/** The command's flags, with `--to` set to the end of a window. */
+function flagsEndingAt(flags: readonly string[], { toMs = 0 }: Window): string[] {
+  const otherFlags = flags.filter((flag, index) => flag !== "--to" && flags[index - 1] !== "--to");
+  return [...otherFlags, "--to", secondsText(toMs)];
 }

@@ -6,7 +6,8 @@ import type { Bottleneck, System, SystemPart } from "../../result/capacity/syste
 import type { Result } from "../../result/result.ts";
 import type { SweepResult } from "../../result/sweep/sweep-result.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
-import { architectureOf, byKind } from "../../scenario/by-kind.ts";
+import { withoutUndefined } from "../../result/without-undefined.ts";
+import { architectureOf } from "../../scenario/by-kind.ts";
 import { billOf } from "../../scenario/parameters/bill.ts";
 import { placesAt } from "../../scenario/parameters/places-at.ts";
 import { curvesOf } from "../../scenario/parts/traffic.ts";
@@ -14,7 +15,6 @@ import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import { answeredIn } from "../check/figures-of-runs.ts";
 import type { Window } from "../execute/task.ts";
 import { clusterShortageIn } from "../experiment/cluster-shortage.ts";
-import type { SearchAxis } from "../search/limit/span.ts";
 import type { SearchRuns } from "../search/limit/tested.ts";
 import { overridesOf } from "../search/overrides.ts";
 import { bottlenecksOfMiss } from "./bottleneck.ts";
@@ -22,228 +22,250 @@ import { componentLoads } from "./component-loads.ts";
 import { demandOf } from "./demand.ts";
 import { lostCampus } from "./failure-limits.ts";
 import { caveatAt, findingsOf } from "./findings.ts";
-import { lastFitting } from "./fitting-range.ts";
 import { labFindings } from "./lab-findings.ts";
 import { largerFor, MARGINS } from "./larger.ts";
-import { fullAt, type TestedLoad } from "./parts-full.ts";
+import { rankedComponents, unrankedComponents } from "./ranked-components.ts";
 import type { SystemFindings } from "./seen.ts";
 import { faultlessOverrides, type SearchContext, trialsIn, tryOnce } from "./trying.ts";
 
-/** The limit that a search found. */
-interface Limit {
+/** A search for a limit that has ended. */
+interface FinishedSearch {
+  /** The key that was varied: the load, a size, or any other number. */
   readonly axis: string;
   readonly tested: SearchRuns;
   readonly table: SweepResult;
-  /** A part of the run that has shown the same limit as the whole. */
-  readonly peak: Window | undefined;
-  /** The largest load that meets all goals; if there is none, an end of the range. */
-  readonly at: number;
-  /** Whether a limit was found, and whether a value near it passed a check. */
+  /** A shorter period of the run that has shown the same limit as the whole run. */
+  readonly peakWindow: Window | undefined;
+  /** The estimate of the limit; if there is none, an end of the range. */
+  readonly limit: number;
   readonly isFound: boolean;
+  /** Whether a value near the limit passed a check. */
   readonly isProven: boolean;
-  /** The tested value that the answer calls safe. */
-  readonly answer: number | undefined;
-  /** The budget that is missed first beyond the limit. */
-  readonly first: string | undefined;
+  /** The tested value that the report calls safe. */
+  readonly safeValue: number | undefined;
+  /** The id of the budget that is missed first beyond the limit. */
+  readonly firstMissedBudget: string | undefined;
 }
 
-/** Maximum number of runs, besides those for the limit. */
+/** What the runs of a search show. */
+interface Observations {
+  readonly findings: SystemFindings;
+  /** The whole result of one run at each tested value. A lab has none. */
+  readonly results: readonly Result[];
+}
+
+/** Maximum number of runs for `systemOf`: one for each attempt at a larger system, and one without a data centre. */
 export const RUNS_BESIDE = MARGINS.length + 1;
 
-/** Factors on a size up to which connections are counted: the first that the scenario accepts. */
-const ENLARGED = [100, 10, 2];
+/**
+ * Describes the system behind a limit, for the report: its traffic, its cost and the utilisations of its components. After a search
+ * for the load, it also names the bottlenecks, and makes a few more runs: with a larger system, and without a data centre.
+ *
+ * @returns undefined if a load cannot be told as a rate of requests
+ */
+export async function systemOf(context: SearchContext, search: FinishedSearch): Promise<System | undefined> {
+  const observations = await observationsOf(context, search);
+  if (observations === undefined) return undefined;
+  const { findings, results } = observations;
+  const { tested } = search;
+  const { window } = context.trials.setup;
+  const scenario = context.trials.scenarioAt([]);
+  const architecture = architectureOf(scenario);
+  const isLoadSearch = search.axis === LOAD;
 
-const figure = (value: number): number => roundFigure(value, "figure");
+  const clusterShortage = isLoadSearch ? clusterShortageAtFirstMiss(tested) : undefined;
+  // If the cluster lacks nodes or quota, no component is to blame.
+  const hasBottleneck = isLoadSearch && search.isFound && clusterShortage === undefined;
+  const bottlenecks = architecture && hasBottleneck ? await bottlenecksOf(context, search) : [];
+  const components = isLoadSearch
+    ? rankedComponents(context, findings, { ...search, hasBottleneck, bottlenecks })
+    : unrankedComponents(findings);
+  const plannedTraffic = plannedTrafficOf(context, findings.own);
+  const hasFaults = faultlessOverrides(scenario, window).length > 0;
 
-/** Finds the bottlenecks behind the goals. It needs a few more runs: with a larger layout if necessary, and without a data centre. */
-export async function systemOf(searching: SearchContext, limit: Limit): Promise<System | undefined> {
-  const { trials, command, plan } = searching;
-  const scenario = trials.scenarioAt([]);
-  const { axis, tested, table, at } = limit;
-  const { values, span } = tested;
-  const isOfLoad = axis === LOAD;
-  const results: Result[] = [];
-  const seen = await byKind<AnyScenario, Promise<SystemFindings | undefined>>(scenario, {
-    architecture: async (night) => {
-      // More clients that wait for their answers do not send as many more requests, so a load has no rate.
-      if (isOfLoad && curvesOf(night.traffic).some(([, { closed }]) => closed !== undefined))
-        return undefined;
-      for (const x of values) results.push(await trials.result(overridesOf([axis], span.texts(x))));
-      const last = values.findLastIndex((x) => x <= at);
-      return findingsOf(night, values, results as [Result, ...Result[]], last, isOfLoad);
-    },
-    lab: async (lab) => labFindings(lab, values, table),
-  });
-  if (seen === undefined) return undefined;
-  const { own, goals, needs, unlimited = [], tried, answered } = seen;
-  const planned = plan === undefined ? null : spikeAt(own, plan(own));
-  const firstMissed = isOfLoad ? values.find((x) => tested.breaks(x)) : undefined;
-  const shortage = clusterShortageIn(firstMissed === undefined ? [] : tested.replications(firstMissed));
-  const hasBottleneck = limit.isFound && shortage.clusterShortage === undefined;
-  const missing = isOfLoad && hasBottleneck && results.length > 0 && (await runThatMissed(searching, limit));
-  const bottlenecks = missing ? bottlenecksOfMiss(missing, limit.first ?? "") : [];
-  const parts = isOfLoad
-    ? partsByLoad(seen, { ...limit, isFound: hasBottleneck }, bottlenecks).map((part) =>
-        withMost(searching, seen, part),
-      )
-    : namesIn(tried).map((name) => ({ name, full: null, size: null }));
-  const wanted = (planned ?? own).load;
-  const night = architectureOf(scenario);
-  const runsLeft = searching.runsMax + tested.spareRuns - tested.runs;
-  const caveat =
-    night && limit.answer !== undefined
-      ? caveatAt(night, results[values.indexOf(limit.answer)], tested.replications(limit.answer))
-      : undefined;
-  const faultless = faultlessOverrides(scenario, trials.setup.window);
-  const hasFaults = faultless.length > 0;
-  const isHopeless = !isOfLoad && values.every((x) => tested.breaks(x));
-  // The order for a plan has its own sizes and failures.
-  const isOrdered = night !== undefined && planned !== null;
-  const atPeak = limit.peak ? { ...searching, trials: trialsIn(trials, limit.peak) } : searching;
-  return {
-    ...shortage,
-    ...(night?.doubts?.[0] !== undefined && { doubt: night.doubts[0] }),
-    own,
-    plan: planned,
-    goals,
-    needs,
-    parts,
-    ...(bottlenecks.length > 0 && { bottlenecks }),
-    command,
+  const system: System = {
+    clusterShortage,
+    doubt: architecture?.doubts?.[0],
+    own: findings.own,
+    plan: plannedTraffic,
+    goals: findings.goals,
+    needs: findings.needs,
+    parts: components,
+    bottlenecks: bottlenecks.length > 0 ? bottlenecks : undefined,
+    command: context.command,
     bill: billOf(scenario) ?? null,
-    ...(night && isOfLoad && { demand: demandOf(night, trials.setup.window) }),
-    ...(unlimited.length > 0 && { unlimited }),
-    ...(caveat !== undefined && { caveat }),
-    ...(hasFaults && { hasFaults }),
-    ...(night?.sets.count === 1 && { hasOneSet: true }),
-    ...(hasFaults &&
-      isHopeless &&
-      runsLeft > 0 &&
-      (await tryOnce(searching, faultless)).holds && { isMetWithoutFaults: true }),
-    ...(isOfLoad ? {} : variedIn(searching, scenario, axis, span)),
-    loads: tried.map((testedLoad, place) => ({
-      answered: figure(answered?.[place] ?? answeredIn(tested.replications(testedLoad.load))),
-      busy: parts.map(({ name }) =>
-        figureOr(testedLoad.utilisations?.get(name) ?? testedLoad.parts.get(name)?.busy),
-      ),
-    })),
-    ...(night && isOfLoad && { components: componentsAt(night, values, results, own.load, limit.answer) }),
-    larger:
-      isOfLoad && hasBottleneck && !(isOrdered && wanted > at)
-        ? await largerFor(atPeak, seen, parts, at, wanted, runsLeft - 1)
-        : null,
-    lost: night && isOfLoad && !isOrdered && runsLeft > 0 ? await lostCampus(searching, night) : null,
+    demand: architecture && isLoadSearch ? demandOf(architecture, window) : undefined,
+    unlimited: findings.unlimited?.length ? findings.unlimited : undefined,
+    caveat: architecture && caveatOf(architecture, search, results),
+    hasFaults: hasFaults ? true : undefined,
+    hasOneSet: architecture?.sets.count === 1 ? true : undefined,
+    isMetWithoutFaults: hasFaults && (await areFaultsToBlame(context, search)) ? true : undefined,
+    varied: variedCountOf(context, search),
+    loads: metricsByValue(findings, tested, components),
+    components: architecture && isLoadSearch ? utilisationsOf(architecture, search, observations) : undefined,
+    larger: null,
+    lost: null,
   };
+  if (hasBottleneck) system.larger = await largerSystemOf(context, search, findings, system);
+  // A capacity plan tests its own failures.
+  if (architecture && isLoadSearch && plannedTraffic === null && runsLeft(context, tested) > 0)
+    system.lost = await lostCampus(context, architecture);
+  return withoutUndefined(system);
 }
 
-/** @param results a result for each tested load */
-function componentsAt(
-  scenario: Scenario,
-  loads: readonly number[],
-  results: readonly Result[],
-  today: number,
-  answer = Number.NaN,
-): System["components"] {
-  const [atToday, atLimit] = [today, answer].map(
-    (load) => results[loads.findIndex((x) => isSameLoad(x, load))],
-  );
-  return {
-    ...(atToday && { today: componentLoads(scenario, atToday) }),
-    ...(atLimit && { limit: { load: answer, components: componentLoads(scenario, atLimit) } }),
-  };
-}
-
-/** The first run beyond the limit in which the first budget is missed. With another seed, another component may be the busiest. */
-async function runThatMissed(
+async function observationsOf(
   { trials }: SearchContext,
-  { axis, tested, at, first }: Limit,
-): Promise<Result | undefined> {
-  const judged = tested.binding.find(({ id }) => id === first);
-  if (judged === undefined) return undefined;
-  for (const x of tested.values.filter((value) => value > at)) {
-    const excessOf = (seed: number) => tested.ofSeed(judged, x, seed).plain;
-    const worst = greatest(range(tested.replications(x).length), excessOf) ?? 0;
-    const seed = tested.replications(x)[excessOf(0) > 0 ? 0 : worst]?.seed;
-    if (seed !== undefined && excessOf(worst) > 0)
-      return trials.on([], [seed]).result(overridesOf([axis], tested.span.texts(x)));
+  { axis, tested, table, limit }: FinishedSearch,
+): Promise<Observations | undefined> {
+  const scenario = trials.scenarioAt([]);
+  const { values, span } = tested;
+  if (scenario.kind === "lab") {
+    const findings = labFindings(scenario, values, table);
+    return findings && { findings, results: [] };
   }
-  return undefined;
+  // Twice as many clients that wait for their responses do not send twice as many requests.
+  const hasWaitingClients = curvesOf(scenario.traffic).some(([, curve]) => curve.closed !== undefined);
+  if (axis === LOAD && hasWaitingClients) return undefined;
+
+  const results: Result[] = [];
+  for (const value of values) results.push(await trials.result(overridesOf([axis], span.texts(value))));
+  const limitIndex = values.findLastIndex((value) => value <= limit);
+  const findings = findingsOf(scenario, values, results as [Result, ...Result[]], limitIndex, axis === LOAD);
+  return { findings, results };
 }
 
-/** A part whose size is limited by the connections that its servers open. */
-function withMost({ trials }: SearchContext, seen: SystemFindings, part: SystemPart): SystemPart {
-  const { size } = part;
-  if (size === null || !size.isCounted) return part;
-  const overridesFor = (count: number) => seen.resized(size.key, count);
-  const times = ENLARGED.find((factor) => trials.isValid(overridesFor(factor * size.count)));
-  if (times === undefined) return part;
-  const range = { low: size.count, high: times * size.count, step: 1, whole: true, text: String };
-  const { fits, bound } = lastFitting(range, (count) =>
-    architectureOf(trials.scenarioAt(overridesFor(count))),
-  );
-  return bound === undefined ? part : { ...part, size: { ...size, most: { count: fits, why: bound } } };
+function clusterShortageAtFirstMiss(tested: SearchRuns): string | undefined {
+  const load = tested.values.find((value) => tested.breaks(value));
+  return load === undefined ? undefined : clusterShortageIn(tested.replications(load)).clusterShortage;
 }
 
-const figureOr = (value: number | undefined): number | null => (value === undefined ? null : figure(value));
-
-const spikeAt = (own: System["own"], load: number): System["own"] => ({
-  load: figure(load),
-  perSecond: figure((own.perSecond * load) / own.load),
-});
-
-/** Today's number of the varied parts, and the cost of one more; empty if they cannot be counted. */
-function variedIn(
+/**
+ * The components behind the first missed budget, in the nearest run beyond the limit that misses it. The seed matters: in a run that
+ * meets the budget, another component may be the busiest.
+ */
+async function bottlenecksOf(
   { trials }: SearchContext,
-  scenario: AnyScenario,
-  axis: string,
-  span: SearchAxis,
-): Pick<System, "varied"> {
-  if (nounAt(axis) === undefined) return {};
-  const [of = "", id = "", ...rest] = axis.split(".");
-  // Elements of a list are found by their ids.
-  const own = placesAt(scenario, axis);
-  const places = own.length > 0 ? own : placesAt(scenario, [of, "*", ...rest].join("."), id);
-  const today = places.reduce((sum, { value }) => sum + value, 0);
-  const [low, high] = [span.low, span.last].map(
-    (x) => billOf(trials.scenarioAt(overridesOf([axis], span.texts(x))))?.total,
+  { tested, limit, firstMissedBudget }: FinishedSearch,
+): Promise<Bottleneck[]> {
+  const budget = tested.binding.find(({ id }) => id === firstMissedBudget);
+  if (budget === undefined) return [];
+  for (const load of tested.values.filter((value) => value > limit)) {
+    const runs = tested.replications(load);
+    const excessOfRun = (index: number) => tested.ofSeed(budget, load, index).plain;
+    const worstIndex = greatest(range(runs.length), excessOfRun) ?? 0;
+    // The result of the first seed is at hand, while another seed needs a new run.
+    const run = runs[excessOfRun(0) > 0 ? 0 : worstIndex];
+    if (run !== undefined && excessOfRun(worstIndex) > 0) {
+      const result = await trials.on([], [run.seed]).result(overridesOf([LOAD], tested.span.texts(load)));
+      return bottlenecksOfMiss(result, budget.id);
+    }
+  }
+  return [];
+}
+
+function plannedTrafficOf({ plan }: SearchContext, today: System["own"]): System["plan"] {
+  if (plan === undefined) return null;
+  const load = plan(today);
+  return { load: rounded(load), perSecond: rounded((today.perSecond * load) / today.load) };
+}
+
+/** An impact that the met budgets hide at the safe value. */
+function caveatOf(
+  scenario: Scenario,
+  { tested, safeValue }: FinishedSearch,
+  results: readonly Result[],
+): System["caveat"] {
+  if (safeValue === undefined) return undefined;
+  return caveatAt(scenario, results[tested.values.indexOf(safeValue)], tested.replications(safeValue));
+}
+
+/** Whether every tested value of a key misses a budget, but one run without the scenario's faults meets all. */
+async function areFaultsToBlame(context: SearchContext, { axis, tested }: FinishedSearch): Promise<boolean> {
+  const isAlwaysMissed = tested.values.every((value) => tested.breaks(value));
+  if (axis === LOAD || !isAlwaysMissed || runsLeft(context, tested) <= 0) return false;
+  const { trials } = context;
+  const runWithoutFaults = await tryOnce(
+    context,
+    faultlessOverrides(trials.scenarioAt([]), trials.setup.window),
   );
-  const each = low === undefined || high === undefined ? 0 : (high - low) / (span.last - span.low);
-  return today > 0 ? { varied: { today, each: each > 0 ? figure(each) : null } } : {};
+  return runWithoutFaults.holds;
 }
 
-const namesIn = (tried: readonly TestedLoad[]): string[] => [
-  ...new Set(tried.flatMap(({ parts, utilisations }) => [...parts.keys(), ...(utilisations?.keys() ?? [])])),
-];
-
-/** The parts with the loads at which they are full, in ascending order after the bottlenecks. The first determines the limit, unless it was full before. */
-function partsByLoad(
-  { tried, sizeOf }: SystemFindings,
-  { at, isFound, isProven }: Limit,
-  bottlenecks: readonly Bottleneck[],
-): SystemPart[] {
-  const rankOf = ({ name }: SystemPart) => (bottlenecks.some(({ part }) => part === name) ? 0 : 1);
-  const atLimit = tried.findLast(({ load }) => load <= at)?.parts;
-  const busyOf = (name = "") => atLimit?.get(name)?.busy;
-  const parts = namesIn(tried)
-    .map((name): SystemPart => {
-      const full = fullAt(name, tried, at);
-      return { name, full: full && { ...full, load: figure(full.load) }, size: sizeOf(name) };
-    })
-    .sort(
-      (a, b) =>
-        rankOf(a) - rankOf(b) ||
-        (a.full?.load ?? Number.POSITIVE_INFINITY) - (b.full?.load ?? Number.POSITIVE_INFINITY) ||
-        (busyOf(b.name) ?? 0) - (busyOf(a.name) ?? 0) ||
-        (a.name < b.name ? -1 : 1),
-    );
-  const [first] = parts;
-  const { busy = 1, utilisation = busy, when } = atLimit?.get(first?.name ?? "") ?? {};
-  if (first?.full && isFound && first.full.load >= figure(at))
-    first.full = {
-      load: figure(at),
-      how: isProven ? "proven" : "seen",
-      busy: figure(utilisation),
-    };
-  if (first?.full && when) first.full.when = when;
-  return parts;
+/** If the search varied a count, such as servers: today's count, and the cost of one more. */
+function variedCountOf({ trials }: SearchContext, { axis, tested }: FinishedSearch): System["varied"] {
+  if (nounAt(axis) === undefined) return undefined;
+  const today = countAt(trials.scenarioAt([]), axis);
+  const { span } = tested;
+  const costAt = (count: number) => billOf(trials.scenarioAt(overridesOf([axis], span.texts(count))))?.total;
+  const lowestCost = costAt(span.low);
+  const highestCost = costAt(span.last);
+  if (today <= 0) return undefined;
+  if (lowestCost === undefined || highestCost === undefined) return { today, each: null };
+  const unitCost = (highestCost - lowestCost) / (span.last - span.low);
+  return { today, each: unitCost > 0 ? rounded(unitCost) : null };
 }
+
+/** The number at a key of the scenario, summed over regions and data centres. */
+function countAt(scenario: AnyScenario, key: string): number {
+  let places = placesAt(scenario, key);
+  if (places.length === 0) {
+    // The key may name an element of a list by its id: "stations.web.servers".
+    const [list, id, ...rest] = key.split(".");
+    places = placesAt(scenario, [list, "*", ...rest].join("."), id);
+  }
+  return places.reduce((sum, { value }) => sum + value, 0);
+}
+
+/** For each tested value: the share of requests that got a response, and the peak utilisation of each component. */
+function metricsByValue(
+  findings: SystemFindings,
+  tested: SearchRuns,
+  components: readonly SystemPart[],
+): System["loads"] {
+  return findings.tried.map(({ load, utilisations, parts }, index) => {
+    const answered = findings.answered?.[index] ?? answeredIn(tested.replications(load));
+    const busy = components.map(({ name }) => {
+      const utilisation = utilisations?.get(name) ?? parts.get(name)?.busy;
+      return utilisation === undefined ? null : rounded(utilisation);
+    });
+    return { answered: rounded(answered), busy };
+  });
+}
+
+/** The utilisations at today's load and at the safe load, as far as these were tested. */
+function utilisationsOf(
+  scenario: Scenario,
+  { tested, safeValue }: FinishedSearch,
+  { findings, results }: Observations,
+): System["components"] {
+  const resultAt = (load: number) => results[tested.values.findIndex((value) => isSameLoad(value, load))];
+  const utilisations: System["components"] = {};
+  const todaysResult = resultAt(findings.own.load);
+  if (todaysResult) utilisations.today = componentLoads(scenario, todaysResult);
+  if (safeValue === undefined) return utilisations;
+  const safeResult = resultAt(safeValue);
+  if (safeResult) utilisations.limit = { load: safeValue, components: componentLoads(scenario, safeResult) };
+  return utilisations;
+}
+
+/** A system for the planned or current load, or else one that relieves the next bottleneck. */
+async function largerSystemOf(
+  context: SearchContext,
+  { tested, limit, peakWindow }: FinishedSearch,
+  findings: SystemFindings,
+  { plan, own, parts }: System,
+): Promise<System["larger"]> {
+  const { trials } = context;
+  const wantedLoad = (plan ?? own).load;
+  // A capacity plan finds its own sizes. Labs get no plan.
+  const hasCapacityPlan = plan !== null && trials.scenarioAt([]).kind === "architecture";
+  if (hasCapacityPlan && wantedLoad > limit) return null;
+  const peakContext = peakWindow ? { ...context, trials: trialsIn(trials, peakWindow) } : context;
+  // One run is kept for the loss of a data centre.
+  return largerFor(peakContext, findings, parts, limit, wantedLoad, runsLeft(context, tested) - 1);
+}
+
+const runsLeft = ({ runsMax }: SearchContext, tested: SearchRuns): number =>
+  runsMax + tested.spareRuns - tested.runs;
+
+const rounded = (value: number): number => roundFigure(value, "figure");

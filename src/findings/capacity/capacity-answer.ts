@@ -7,7 +7,8 @@ import {
   atText,
   coarseAnswer,
   type SearchAnswer,
-  valueTexts,
+  valueText,
+  valueWithUnit,
   withSearchDoubts,
   withUntestedSurvival,
 } from "./search-words.ts";
@@ -45,7 +46,8 @@ function withCaveat(result: CapacityResult, answer: SearchAnswer): SearchAnswer 
 function withGap(result: CapacityResult, answer: SearchAnswer): SearchAnswer {
   const { gap, limit, find, system } = result;
   if (gap === undefined || limit === null) return answer;
-  const [figure, missed] = valueTexts(result, gap);
+  const figure = valueText(result, gap);
+  const missed = valueWithUnit(result, gap);
   const met = find === "largest" ? limit.low : limit.high;
   const opening = system?.withoutFaults === undefined ? "No" : "Without the faults, no";
   return {

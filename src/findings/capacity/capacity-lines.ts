@@ -12,7 +12,7 @@ import { nextCommands } from "./next-commands.ts";
 import { optionsOf } from "./options.ts";
 import { hasTable, markOf, optionColumns, type TableCell } from "./options-table.ts";
 import { purchaseLines } from "./purchase-lines.ts";
-import { type Fact, valueTexts } from "./search-words.ts";
+import { type Fact, valueText } from "./search-words.ts";
 
 const COLUMNS = 80;
 /** The page has the other budgets. */
@@ -55,7 +55,7 @@ function curveLines(result: CapacityResult): string[] {
   const budgets = all.slice(0, BUDGETS_MAX);
   const row = (name: string, point: Point) => [
     name,
-    valueTexts(result, point)[0],
+    valueText(result, point),
     ...budgets.map((budget) => {
       const value = point.values[budget.id];
       if (value === undefined) return "no data";

@@ -8,7 +8,7 @@ import { capitalised, plainText, uncapitalised } from "../../result/text/message
 import { goalsText } from "../run/verdict-text.ts";
 import { isRefuted, loadsOf, loadText, placeOf, verdictAt } from "./loads.ts";
 import type { Options } from "./options.ts";
-import { isClusterFull, missedText, type SearchAnswer, valueTexts } from "./search-words.ts";
+import { isClusterFull, missedText, type SearchAnswer, valueText } from "./search-words.ts";
 
 /** The load that today's system handles, and the load that it has to handle. */
 export function loadAnswer(
@@ -21,7 +21,7 @@ export function loadAnswer(
   const rare = rareNeeds(needs);
   const most = (theLimit(result) ?? (status === "none holds" ? from : to)).number;
   const figure = loadText(result, most);
-  const need = `; ${plan === undefined ? "today’s peak is" : "the plan needs"} ${valueTexts(result, placeOf(wanted))[0]}`;
+  const need = `; ${plan === undefined ? "today’s peak is" : "the plan needs"} ${valueText(result, placeOf(wanted))}`;
   // Otherwise the advice becomes the headline, and names the wanted load.
   const isHeadline = advised === today || (advised === undefined && result.order === undefined);
   const verdict = verdictAt(result, wanted);

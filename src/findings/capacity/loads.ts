@@ -2,7 +2,7 @@ import { ambiguityOf } from "../../result/capacity/ambiguity.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
 import { theLimit } from "../../result/capacity/the-limit.ts";
-import { valueTexts } from "./search-words.ts";
+import { valueWithUnit } from "./search-words.ts";
 
 /** Tested loads have four digits, so a plan may differ from its own run by this factor. */
 const ROUNDED = 1.0005;
@@ -15,7 +15,7 @@ export const placeOf = (load: number): Place => ({ number: load, text: String(lo
 
 /** "225 requests/s" */
 export const loadText = (result: CapacityResult, load: number): string =>
-  valueTexts(result, placeOf(load))[1];
+  valueWithUnit(result, placeOf(load));
 
 /** Today's load, the planned one, and the one that the answer is about. All are undefined if the search varied another key. */
 export function loadsOf({

@@ -6,7 +6,7 @@ import type { Tone } from "../../result/text/report-table.ts";
 import { loadsOf, placeOf } from "./loads.ts";
 import { type Cell, cellOf, type Option, type Options } from "./options.ts";
 import { addedCostText, quotedText, VISIBLE_SHARE_MIN, visibleShareText } from "./order-table.ts";
-import { valueTexts } from "./search-words.ts";
+import { valueText } from "./search-words.ts";
 
 export interface TableCell {
   readonly text: string;
@@ -61,7 +61,7 @@ export function markOf(
 function headOf(result: CapacityResult, kind: (typeof CASES)[number]): Column["head"] {
   const { order, system, afterFailures } = result;
   const { plan, wanted } = loadsOf(result);
-  const rate = (load = 0) => `${valueTexts(result, placeOf(load))[0]}${system ? "/s" : " times"}`;
+  const rate = (load = 0) => `${valueText(result, placeOf(load))}${system ? "/s" : " times"}`;
   const failures = order?.failures.count ?? afterFailures?.length ?? 1;
   if (kind === "planned") return [plan === undefined ? "Today" : "Plan", rate(wanted)];
   if (kind === "failure") return ["Failure", failures > 1 ? `any of ${failures}` : "at peak"];

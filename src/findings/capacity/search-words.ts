@@ -76,25 +76,28 @@ export const rateText = (perSecond: number): string =>
 export const perSecondText = ({ own }: Pick<System, "own">, load: number): string =>
   rateText((own.perSecond * load) / own.load);
 
-/** A tested value without and with its unit: "38" and "38 access servers", "160,000" and "160,000 requests/s". */
-export function valueTexts(
-  { axis, system }: Pick<CapacityResult, "axis" | "system">,
-  { number, text }: Place,
-): [string, string] {
-  if (axis !== LOAD)
-    return nounAt(axis) === undefined
-      ? [text, text]
-      : [groupedText(text), partText(axis, text, system?.hasOneSet)];
-  if (system === undefined) return [factorText(number), `${factorText(number)} times the scenario’s traffic`];
-  const figure = perSecondText(system, number);
-  return [figure, `${figure} requests/s`];
+/** What a text needs to know to name a value of a search. */
+type Axis = Pick<CapacityResult, "axis" | "system">;
+
+/** A tested value without its unit: "38", "160,000". */
+export function valueText({ axis, system }: Axis, { number, text }: Place): string {
+  if (axis === LOAD) return system === undefined ? factorText(number) : perSecondText(system, number);
+  return nounAt(axis) === undefined ? text : groupedText(text);
+}
+
+/** A tested value with its unit: "38 access servers", "160,000 requests/s". */
+export function valueWithUnit(result: Axis, value: Place): string {
+  const { axis, system } = result;
+  if (axis === LOAD)
+    return `${valueText(result, value)} ${system === undefined ? "times the scenario’s traffic" : "requests/s"}`;
+  return nounAt(axis) === undefined ? value.text : partText(axis, value.text, system?.hasOneSet);
 }
 
 /** "at 140 requests/s", "with 3 servers of web", "with client.retries=2" */
-export function atText(result: Pick<CapacityResult, "axis" | "system">, place: Place): string {
+export function atText(result: Axis, place: Place): string {
   const { axis } = result;
   if (axis !== LOAD && nounAt(axis) === undefined) return `with ${axis}=${place.text}`;
-  return `${axis === LOAD ? "at" : "with"} ${valueTexts(result, place)[1]}`;
+  return `${axis === LOAD ? "at" : "with"} ${valueWithUnit(result, place)}`;
 }
 
 /** The numbers of all tested values. */
@@ -138,8 +141,9 @@ export function missAt(
 export function sureText(result: CapacityResult): string[] {
   const { limit, proven, axis, budgets } = result;
   if (limit === null) return [];
-  const [low] = valueTexts(result, limit.low);
-  const [high, most] = valueTexts(result, limit.high);
+  const low = valueText(result, limit.low);
+  const high = valueText(result, limit.high);
+  const most = valueWithUnit(result, limit.high);
   const count = budgets.filter(({ severity }) => severity === "error").length;
   const what = result.find === "smallest" ? "minimum" : "limit";
   const where =

@@ -1,6 +1,6 @@
 import { extent, ticks } from "d3-array";
 import { type Curves, curvesOf, isBeyond, type Point, pointAt } from "../../findings/capacity/curves.ts";
-import { atText, valueTexts } from "../../findings/capacity/search-words.ts";
+import { atText, valueText } from "../../findings/capacity/search-words.ts";
 import { goalsText } from "../../findings/run/verdict-text.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityBudget, CapacityResult } from "../../result/capacity/capacity-result.ts";
@@ -257,7 +257,7 @@ function withLabels(
   domain: Range,
   frame: Frame,
 ): LabelledFrame {
-  const texts = marks.map((mark) => `${mark.name} ${valueTexts(result, mark)[0]}`);
+  const texts = marks.map((mark) => `${mark.name} ${valueText(result, mark)}`);
   const places = placeLabels(
     marks.map(({ number }, i) => ({
       xPx: frame.width * shareOf(number, domain),

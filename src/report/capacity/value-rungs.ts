@@ -1,6 +1,6 @@
 import { greatest, sort } from "d3-array";
 import { isBeyond, type Point, testedPoints } from "../../findings/capacity/curves.ts";
-import { busyText, missAt, valueTexts } from "../../findings/capacity/search-words.ts";
+import { busyText, missAt, valueWithUnit } from "../../findings/capacity/search-words.ts";
 import { goalsText } from "../../findings/run/verdict-text.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { costText } from "../../result/schema/bill.ts";
@@ -40,7 +40,7 @@ export function valueRungs(result: CapacityResult): Markup {
         first === undefined ? "All budgets are met" : `${capitalised(missAt(result, place, first))}${more}`;
       const answered = system?.loads[place]?.answered;
       return {
-        strong: valueTexts(result, value)[1],
+        strong: valueWithUnit(result, value),
         text: costAt(result, value.number),
         size: isMeasured ? Math.min(1, most?.busy ?? 0) : Math.abs(value.number),
         style: first !== undefined ? "short" : value === good[0] ? "first" : "seen",
