@@ -76,7 +76,18 @@ const COUNTED: Partial<Record<string, readonly CountedImpact["kind"][]>> = {
   moneyRight: ["late", "missing"],
   allRight: ["late", "missing"],
   wrongRecords: ["missing", "twice", "lostWrites"],
-} satisfies Partial<Record<BudgetFigureName, readonly CountedImpact["kind"][]>>;
+  rto: [],
+  staleReads: [],
+  staleAge: [],
+  lag: [],
+  soldOut: [],
+  lapsed: [],
+  ledgerError: [],
+  count: [],
+  utilisation: [],
+  timeToMask: [],
+  blastRadius: [],
+} satisfies Record<BudgetFigureName, readonly CountedImpact["kind"][]>;
 
 /** Whether a goal counts an impact: by its metric, and by its requests, queue or item. */
 function isCounted(result: Result, goal: Goal, { kind, about = [] }: CountedImpact): boolean {

@@ -16,11 +16,12 @@ import type { MissPeriod } from "../../result/schema/miss.ts";
 import { overlapShare, type Span } from "../../result/span.ts";
 import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import { LogBinSum } from "../../stats/log-bins.ts";
+import type { ShareBudget } from "../observe/observe-requests.ts";
 import { observeLatency, observeRequests } from "../observe/observe-requests.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import type { LatencyBudget } from "../observe/unanswered.ts";
 import type { MissedLimit } from "./curve.ts";
-import { finestWindowMs, isOfLatency, requestBudgetOf, type ShareBudget } from "./request-budget.ts";
+import { finestWindowMs, isOfLatency, requestBudgetOf } from "./request-budget.ts";
 import { fullPartsIn, lostIn, MOST_OF_A_MISS, noConnectionIn } from "./request-parts.ts";
 
 type RequestBudget = ShareBudget | LatencyBudget;

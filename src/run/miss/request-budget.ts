@@ -4,9 +4,8 @@ import type { Figure } from "../../result/figures/figure.ts";
 import { hasCountedErrors } from "../../result/figures/latency-errors.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
+import type { ShareBudget } from "../observe/observe-requests.ts";
 import type { LatencyBudget } from "../observe/unanswered.ts";
-
-export type ShareBudget = Extract<Budget, { figure: "availability" | "refused" | "failed" }>;
 
 export const isOfLatency = (budget: Budget): budget is LatencyBudget =>
   budget.figure === "latency" || budget.figure === "meanLatency";
@@ -40,7 +39,28 @@ export function requestBudgetOf({
         ...(!hasCountedErrors([figure]) && { errors: "ignore", measures: undefined }),
       } as LatencyBudget;
     }
-    default:
+    case "goodput":
+    case "amplification":
+    case "rto":
+    case "rpo":
+    case "lostWrites":
+    case "staleReads":
+    case "staleAge":
+    case "lag":
+    case "queueAge":
+    case "lateCredits":
+    case "bookLag":
+    case "moneyRight":
+    case "lateRecords":
+    case "allRight":
+    case "wrongRecords":
+    case "soldOut":
+    case "lapsed":
+    case "ledgerError":
+    case "count":
+    case "utilisation":
+    case "timeToMask":
+    case "blastRadius":
       return undefined;
   }
 }

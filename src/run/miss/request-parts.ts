@@ -11,10 +11,11 @@ import { outageEffectsOf } from "../../scenario/flow/silence.ts";
 import type { ServiceWork } from "../../scenario/parts/services.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { namesOf } from "../../scenario/steps.ts";
+import type { ShareBudget } from "../observe/observe-requests.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import type { LatencyBudget } from "../observe/unanswered.ts";
 import { partsBehind, SETS } from "../parts-behind.ts";
-import { isOfLatency, type ShareBudget } from "./request-budget.ts";
+import { isOfLatency } from "./request-budget.ts";
 
 /** A share that is most of a miss. */
 export const MOST_OF_A_MISS = 0.8;
