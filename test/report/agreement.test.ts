@@ -1,6 +1,6 @@
 /** Statements of a page that must agree with the run, and with each other. */
 import { expect, test } from "vitest";
-import { calledBy } from "../../src/findings/compare/better-side.ts";
+import { calledBy } from "../../src/findings/compare/setting-text.ts";
 import { missLines } from "../../src/findings/form/miss-rows.ts";
 import { totalsOf } from "../../src/findings/form/totals.ts";
 import { first } from "../../src/report/first-screen/first.ts";

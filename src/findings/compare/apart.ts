@@ -1,6 +1,6 @@
 import { type ResolvedScenario, scenarioChanges } from "../../result/compare/scenario-changes.ts";
 import { listText } from "../../result/text/listed.ts";
-import { calledBy, settingsIn } from "./better-side.ts";
+import { calledBy, settingsIn } from "./setting-text.ts";
 
 type DescribedScenario = ResolvedScenario & { readonly description: string };
 

@@ -1,6 +1,5 @@
 import { groups, sort } from "d3-array";
 import type { Comparison } from "../../result/compare/comparison.ts";
-import { ABSENT } from "../../result/compare/scenario-changes.ts";
 import { countsUnanswered } from "../../result/figures/metric-notes.ts";
 import { withNotes } from "../../result/figures/metric-text.ts";
 import { inPlainWords } from "../../result/lab/lab-figures.ts";
@@ -8,7 +7,6 @@ import { percentText } from "../../result/number-text.ts";
 import type { Answer } from "../../result/schema/answer.ts";
 import { figureText } from "../../result/text/figure-text.ts";
 import { capitalised } from "../../result/text/message.ts";
-import { clip } from "../../result/text/terminal-text.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import {
   byNotice,
@@ -23,6 +21,9 @@ import {
   omitsLosses,
   onceEach,
 } from "./noticed.ts";
+import { calledBy } from "./setting-text.ts";
+
+export { settingText } from "./setting-text.ts";
 
 /** A share that moves this far belongs in the headline, even if more seeds have to confirm it. */
 const LARGE = 0.1;
@@ -34,45 +35,34 @@ export function surenessText({ confidence, figures }: Pick<Comparison, "confiden
   return `"Better" and "worse" are significant at ${percentText(confidence)} confidence, after a correction for testing ${figures.length} metrics at once. "Perhaps" is significant only without that correction.`;
 }
 
-/** The better side, and the goals that B misses: a gain is no good news while goals are missed. */
-export function comparisonAnswer({
-  figures,
-  changes,
-  pairs,
-  missed,
-  perhapsMissed,
-  uneven = [],
-}: Comparison): Answer {
-  const stateOf = (side: "a" | "b", id: string) =>
-    missed?.[side].includes(id) ? "missed" : perhapsMissed?.[side].includes(id) ? "perhaps" : "within";
-  const answer = betterSide(
-    sort(figures, ({ id }) => stateOf("a", id) === stateOf("b", id)),
-    changes,
-    pairs,
-    (id) =>
-      stateOf("a", id) === stateOf("b", id) &&
-      figures.some((one) => stateOf("a", one.id) !== stateOf("b", one.id)),
+/** The answer of a comparison of two scenarios, A and B: whether B is better, and which goals each side misses. */
+export function comparisonAnswer(comparison: Comparison): Answer {
+  const { figures: metrics, changes, pairs, missed, perhapsMissed, uneven = [] } = comparison;
+  const stateOf = (side: "a" | "b", id: string) => {
+    if (missed?.[side].includes(id)) return "missed";
+    return perhapsMissed?.[side].includes(id) ? "perhaps" : "within";
+  };
+  // A metric that changes the verdict of its goal comes first, and outweighs those that do not.
+  const isDecisive = (id: string) => stateOf("a", id) !== stateOf("b", id);
+  const isAnyDecisive = metrics.some(({ id }) => isDecisive(id));
+  const decisiveFirst = sort(metrics, ({ id }) => !isDecisive(id));
+  const answer = betterSide(decisiveFirst, changes, pairs, (id) => isAnyDecisive && !isDecisive(id));
+
+  const goalsAtRisk = (side: "a" | "b") => [...(missed?.[side] ?? []), ...(perhapsMissed?.[side] ?? [])];
+  const goals = new Set([...goalsAtRisk("b"), ...goalsAtRisk("a")]);
+  const goalSentences = groups(goals, (id) => MISSED_BY[stateOf("a", id)][stateOf("b", id)]).map(
+    ([template, ids]) => template.replace("*", () => goalsText(ids)),
   );
-  const goals = new Set(
-    [missed?.b, perhapsMissed?.b, missed?.a, perhapsMissed?.a].flatMap((ids) => ids ?? []),
+  const unevenSentences = uneven.map(
+    ({ side, worst, best }) =>
+      `The runs of ${side} differ widely: availability is ${percentText(best)} in the best run and ${percentText(worst)} in the worst.`,
   );
+  // A gain is no good news while B still has problems.
+  const hasProblems = goalsAtRisk("b").length > 0 || uneven.some(({ side }) => side === "B");
   return {
     ...answer,
-    tone:
-      answer.tone === "good" &&
-      (missed?.b.length || perhapsMissed?.b.length || uneven.some(({ side }) => side === "B"))
-        ? "warn"
-        : answer.tone,
-    details: [
-      ...answer.details,
-      ...uneven.map(
-        ({ side, worst, best }) =>
-          `The runs of ${side} differ widely: availability is ${percentText(best)} in the best run and ${percentText(worst)} in the worst.`,
-      ),
-      ...groups(goals, (id) => MISSED_BY[stateOf("a", id)][stateOf("b", id)]).map(([text, ids]) =>
-        text.replace("*", () => goalsText(ids)),
-      ),
-    ],
+    tone: answer.tone === "good" && hasProblems ? "warn" : answer.tone,
+    details: [...answer.details, ...unevenSentences, ...goalSentences],
   };
 }
 
@@ -91,10 +81,22 @@ const MISSED_BY = {
   within: { missed: "Only B misses *.", perhaps: "B may miss *.", within: "" },
 } as const;
 
+/** The metrics that moved noticeably from A to B. */
+interface Moves {
+  /** The metric for the headline. It is sure if any is. */
+  readonly main: MovedFigure;
+  /** The metrics that moved the other way, and are as certain as `main`. The most noticeable comes first. */
+  readonly opposite: readonly MovedFigure[];
+  /** Those whose move is significant, and those whose move may be chance. */
+  readonly sure: readonly MovedFigure[];
+  readonly unsure: readonly MovedFigure[];
+}
+
 /**
- * The better side, and the figures that show it.
+ * Whether B is better or worse than A. The metric that users notice most decides, unless an important one moved the other way.
  *
- * @param isMinor whether a figure decides no goal, while another figure does
+ * @param pairs the number of pairs of runs
+ * @param isMinor whether a metric decides no goal, while another metric does
  */
 export function betterSide(
   compared: readonly MovedFigure[],
@@ -102,97 +104,114 @@ export function betterSide(
   pairs: number,
   isMinor = (_id: string) => false,
 ): Answer {
-  // Another traffic changes the rate of answers by itself.
-  const isOtherTraffic = changes.some(({ path }) => path.startsWith("traffic."));
-  const figures = onceEach(compared)
-    .filter(({ id }) => !(isOtherTraffic && id.endsWith(".goodput")))
-    .map((figure) =>
-      omitsLosses(figure, compared)
-        ? { ...figure, text: withNotes(figure.text, ["errors are not counted"]) }
-        : figure,
-    );
-  const moved = figures.filter((figure) => isNoticeable(figure) && !isForAnswers(figure, compared));
-  const sure = moved.filter(isSureMove);
-  const perhaps = moved.filter(
-    (figure) =>
-      figure.move.startsWith("perhaps") ||
-      figure.move === "not judged" ||
-      (!isSureMove(figure) && movesManyAnswers(figure)),
-  );
-  const isSure = sure.length > 0;
-  // A latency that counts unanswered requests hides that requests are lost.
-  const isLeading = (figure: MovedFigure) => Number(isAskedFor(figure) && !countsUnanswered(figure));
-  const all = (isSure ? sure : perhaps).toSorted(
-    (figure, other) => isLeading(other) - isLeading(figure) || byNotice(figure, other),
-  );
-  const [first] = all;
-  if (first === undefined) return withoutDifference(compared, moved.length > 0 && pairs > 0);
-  const isAgainst = (figure: MovedFigure): boolean => directionOf(figure) !== directionOf(first);
-  const isWeighty = (figure: MovedFigure): boolean =>
-    isSeenByUsers(figure) &&
-    (figure.unit === "share" || (!isMinor(figure.id) && (movesFar(figure) || !movesFar(first))));
-  const against =
-    all.filter(isAgainst).find(isWeighty) ??
-    all.filter(isAgainst).find((figure) => movesFar(figure) || !movesFar(first));
-  // A more noticeable figure may have changed in the other direction, but without significance.
-  const unsure = isSure
-    ? perhaps
-        .toSorted(byNotice)
-        .find(
-          (figure) =>
-            (isAgainst(figure) || (movesManyAnswers(figure) && first.unit !== "share")) &&
-            byNotice(figure, first) < 0,
-        )
-    : undefined;
-  const side = `${sideText(changes)} ${isSure ? "is" : "may be"}`;
+  const moved = noticeableMoves(compared, changes);
+  const moves = classified(moved);
+  if (moves === undefined) return withoutDifference(compared, moved.length > 0 && pairs > 0);
+  const { main, opposite } = moves;
+  const isSure = isSureMove(main);
+  const subject = `${sideText(changes)} ${isSure ? "is" : "may be"}`;
   const doubts = isSure ? [] : [MORE_SEEDS];
-  if (against !== undefined && isWeighty(against))
+
+  const isComparable = (metric: MovedFigure) => movesFar(metric) || !movesFar(main);
+  const tradeOff = opposite
+    .filter(isSeenByUsers)
+    .find((metric) => metric.unit === "share" || (!isMinor(metric.id) && isComparable(metric)));
+  if (tradeOff !== undefined)
     return {
       tone: "warn",
-      headline: `${side} better in one way and worse in another.`,
-      details: [...[first, against].map((figure) => capitalised(movedText(figure))), ...doubts],
+      headline: `${subject} better in one way and worse in another.`,
+      details: [capitalised(movedText(main)), capitalised(movedText(tradeOff)), ...doubts],
     };
-  if (unsure?.unit === "share" && isAgainst(unsure) && Math.abs(unsure.b - unsure.a) >= LARGE)
+
+  const rival = unsureRival(moves);
+  const rivalSentences = rival === undefined ? [] : [`Perhaps ${movedText(rival)} ${MORE_SEEDS}`];
+  if (rival?.unit === "share" && isOpposite(rival, main) && isLargeMove(rival))
     return {
       tone: "warn",
-      headline: `${side} ${directionOf(first)} in one way and perhaps ${directionOf(unsure)} in another.`,
-      details: [capitalised(movedText(first)), `Perhaps ${movedText(unsure)} ${MORE_SEEDS}`],
+      headline: `${subject} ${directionOf(main)} in one way and perhaps ${directionOf(rival)} in another.`,
+      details: [capitalised(movedText(main)), ...rivalSentences],
     };
-  // A rare kind of requests hardly shows in the share of all requests.
-  const hardest =
-    first.unit === "share" && first.better === "more"
-      ? [...sure, ...perhaps].find(
-          ({ id, a, b }) =>
-            id.endsWith(".answered") && Math.abs(b - a) >= LARGE && (b - a) / (first.b - first.a) > 2,
-        )
-      : undefined;
+
+  const details: string[] = [];
+  const mostAffected = mostAffectedRequestType(moves);
+  if (mostAffected)
+    details.push(`${isSureMove(mostAffected) ? "Much" : "Perhaps much"} ${movedText(mostAffected)}`);
+  const exception = opposite.find(isComparable);
+  if (exception)
+    details.push(`${isSure ? "But another metric is" : "Another metric may be"} ${movedText(exception)}`);
+  const toneIfSure = directionOf(main) === "better" ? "good" : "bad";
   return {
-    tone: !isSure ? "warn" : directionOf(first) === "better" ? "good" : "bad",
-    headline: `${side} ${movedText(first)}`,
-    details: [
-      ...(hardest === undefined
-        ? []
-        : [`${isSureMove(hardest) ? "Much" : "Perhaps much"} ${movedText(hardest)}`]),
-      ...(against === undefined
-        ? []
-        : [`${isSure ? "But another metric is" : "Another metric may be"} ${movedText(against)}`]),
-      ...(unsure === undefined ? [] : [`Perhaps ${movedText(unsure)} ${MORE_SEEDS}`]),
-      ...doubts,
-    ],
+    tone: isSure ? toneIfSure : "warn",
+    headline: `${subject} ${movedText(main)}`,
+    details: [...details, ...rivalSentences, ...doubts],
   };
 }
 
+/** The metrics that moved enough to be noticed, and not only as a side effect of more or fewer responses. */
+function noticeableMoves(compared: readonly MovedFigure[], changes: Comparison["changes"]): MovedFigure[] {
+  // Other traffic changes the rate of responses by itself.
+  const hasOtherTraffic = changes.some(({ path }) => path.startsWith("traffic."));
+  return onceEach(compared)
+    .filter(({ id }) => !(hasOtherTraffic && id.endsWith(".goodput")))
+    .filter((metric) => isNoticeable(metric) && !isForAnswers(metric, compared))
+    .map((metric) =>
+      omitsLosses(metric, compared)
+        ? { ...metric, text: withNotes(metric.text, ["errors are not counted"]) }
+        : metric,
+    );
+}
+
+/** Undefined if all moves are well within chance. */
+function classified(moved: readonly MovedFigure[]): Moves | undefined {
+  const sure = moved.filter(isSureMove);
+  const unsure = moved
+    .filter((metric) => !isSureMove(metric))
+    .filter(
+      (metric) =>
+        metric.move.startsWith("perhaps") || metric.move === "not judged" || movesManyAnswers(metric),
+    );
+  // Metrics with a budget come first. But a latency that counts errors as slow would hide that requests fail.
+  const priorityOf = (metric: MovedFigure) => Number(isAskedFor(metric) && !countsUnanswered(metric));
+  const candidates = sure.length > 0 ? sure : unsure;
+  const ranked = candidates.toSorted((a, b) => priorityOf(b) - priorityOf(a) || byNotice(a, b));
+  const [main] = ranked;
+  if (main === undefined) return undefined;
+  return { main, opposite: ranked.filter((metric) => isOpposite(metric, main)), sure, unsure };
+}
+
+/** A metric that users notice more than the sure main one, and that would change the answer if more seeds confirmed it. */
+function unsureRival({ main, unsure }: Moves): MovedFigure | undefined {
+  if (!isSureMove(main)) return undefined;
+  return unsure
+    .toSorted(byNotice)
+    .filter((metric) => byNotice(metric, main) < 0)
+    .find((metric) => isOpposite(metric, main) || (movesManyAnswers(metric) && main.unit !== "share"));
+}
+
+/** The availability of a request type, if it moved over twice as far as the main share. A rare type hardly shows in the total. */
+function mostAffectedRequestType({ main, sure, unsure }: Moves): MovedFigure | undefined {
+  if (main.unit !== "share" || main.better !== "more") return undefined;
+  return [...sure, ...unsure]
+    .filter((metric) => metric.id.endsWith(".answered") && isLargeMove(metric))
+    .find(({ a, b }) => (b - a) / (main.b - main.a) > 2);
+}
+
+const isOpposite = (metric: MovedFigure, other: MovedFigure): boolean =>
+  directionOf(metric) !== directionOf(other);
+
+const isLargeMove = ({ a, b }: MovedFigure): boolean => Math.abs(b - a) >= LARGE;
+
 const isSureMove = ({ move }: MovedFigure): boolean => move === "better" || move === "worse";
 
-/** @param isOpen whether a figure moved noticeably, but within chance */
-function withoutDifference(compared: readonly MovedFigure[], isOpen: boolean): Answer {
+/** @param mayBeChance whether a metric moved noticeably, but within chance */
+function withoutDifference(compared: readonly MovedFigure[], mayBeChance: boolean): Answer {
   const isSame = compared.every(({ a, b }) => a === b);
   return {
     tone: "warn",
-    headline: isOpen
+    headline: mayBeChance
       ? "The differences may be chance."
       : `No difference was seen${isSame ? "" : " that users would notice"}.`,
-    details: isOpen ? ["More seeds (--seeds) may show a difference."] : [],
+    details: mayBeChance ? ["More seeds (--seeds) may show a difference."] : [],
   };
 }
 
@@ -202,47 +221,9 @@ function sideText(changes: Comparison["changes"]): string {
 }
 
 /** "better: the availability of buy requests went from 97 % to 100 %." */
-function movedText(figure: MovedFigure): string {
-  const { text, unit, a, b } = figure;
+function movedText(metric: MovedFigure): string {
+  const { text, unit, a, b } = metric;
   const valueText = (value: number, other: number) =>
-    `${figure.isUnrecovered && value > other ? "over " : ""}${figureText(value, unit, other)}`;
-  return `${directionOf(figure)}: the ${inPlainWords(text)} went from ${valueText(a, b)} to ${valueText(b, a)}.`;
-}
-
-/** The changes of settings, without the name and description. */
-export const settingsIn = (changes: Comparison["changes"]): Comparison["changes"] =>
-  changes.filter(({ path }) => path !== "name" && path !== "description");
-
-/** A name for a side by its only changed setting, "with 6 call retries"; null if several settings changed. */
-export function calledBy(changes: Comparison["changes"], side: "before" | "after"): string | null {
-  const [change, other] = settingsIn(changes);
-  return change === undefined || other !== undefined ? null : settingText(change.path, change[side]);
-}
-
-/** A setting in words: "with 6 call retries", "with call timeout 2s", "without hedging". */
-export function settingText(path: string, written: string): string {
-  const names = path.split(".");
-  const [group = "", last = ""] = names.length > 1 ? names.slice(-2) : ["", ...names];
-  if (group === "consumers" && last === "all") return settingText(names.slice(0, -1).join("."), written);
-  if (group === "servers") return `${settingText(group, written)} in ${clip(last, 40)}`;
-  const [family = "", part = ""] = names;
-  if (names.length === 5 && names[2] === "calls")
-    return `${settingText(last, written)} for calls from ${clip(part, 40)} to ${clip(group, 40)}`;
-  if (group === "scaling" && ["min", "max"].includes(last) && /^\d+$/.test(written))
-    return `with at ${last === "min" ? "least" : "most"} ${written} server${written === "1" ? "" : "s"} of ${clip(part, 40)}`;
-  if (path === "traffic.load" && written === ABSENT) return "with the traffic as written";
-  if (path === "traffic.load" && /^[\d.]+$/.test(written)) return `with ${written} times the traffic`;
-  if (names.length === 3 && last === "admit") return `with ${written} of ${clip(part, 40)} requests admitted`;
-  if (names.length === 3 && ["services", "partners", "queues", "requests"].includes(family))
-    return `${settingText(last, written)} of ${clip(part, 40)}`;
-  const name = last === "count" ? group : last;
-  const words = clip(name.replace(/([a-z])([A-Z])/g, "$1 $2").toLowerCase(), 40);
-  const value = clip(written.replace(/^"(.*)"$/, "$1"), 40);
-  if (/^faults\..*\.off$/.test(path)) return value === "true" ? "without the fault" : "with the fault";
-  if (/^faults\..*\.for$/.test(path)) return `with a fault that lasts ${value}`;
-  if (value === "true") return `with ${words}`;
-  if (value === "false" || value === ABSENT) return `without ${words}`;
-  if (/^[a-z]+$/i.test(value) && words !== name) return `with ${clip(name, 40)}: ${value}`;
-  if (!/^[\d.]+$/.test(value) || !words.endsWith("s")) return `with ${words} ${value}`;
-  return `with ${value} ${value === "1" ? words.replace(/ies$/, "y").replace(/s$/, "") : words}`;
+    `${metric.isUnrecovered && value > other ? "over " : ""}${figureText(value, unit, other)}`;
+  return `${directionOf(metric)}: the ${inPlainWords(text)} went from ${valueText(a, b)} to ${valueText(b, a)}.`;
 }

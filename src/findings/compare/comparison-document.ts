@@ -8,8 +8,9 @@ import { inPlainWords } from "../../result/lab/lab-figures.ts";
 import { changeIntervalText, changeText, figureText, relativeText } from "../../result/text/figure-text.ts";
 import type { Tone } from "../../result/text/report-table.ts";
 import { firstRows, type ReportDocument, type ReportTable } from "../../result/text/report-table.ts";
-import { comparisonAnswer, settingsIn, surenessText } from "./better-side.ts";
+import { comparisonAnswer, surenessText } from "./better-side.ts";
 import { byNotice, isAskedFor, isRedundant, movesFar, omitsLosses, onceEach } from "./noticed.ts";
+import { settingsIn } from "./setting-text.ts";
 
 const TONES: Readonly<Partial<Record<ComparedFigure["move"], Tone>>> = {
   better: "good",

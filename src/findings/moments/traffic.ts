@@ -92,7 +92,7 @@ const hasTraffic = (windows: readonly Window[]): boolean => windows.some(({ offe
 /** @param scale the number of real requests that one simulated request stands for */
 function isClearRise({ before, after, history }: Surge, scale: number): boolean {
   if (after.offered < SURGE_MIN * before.offered) return false;
-  // After a long time without requests, even a few are no chance.
+  // A first request is more telling the longer none came: 5 requests after 6 empty windows count as an increase of 30.
   const increase = hasTraffic(history) ? after.offered - before.offered : history.length * after.offered;
   return increase >= REPORTED_MIN * scale && isSignificant(after.offered, before.offered, scale);
 }
@@ -190,7 +190,7 @@ export function retries(result: Result, allWindows: readonly Window[]): Moment[]
 function clientAttemptsText(result: Result, { span }: Window): Sentence {
   const inWindow = dividedBy(requests(result, span, "attempts"), requests(result, span, "offered"));
   const inRun = dividedBy(sumAt(result, "totals", "*", "attempts"), sumAt(result, "totals", "*", "offered"));
-  // After long pauses, retries fall into windows with few new requests, so the run's mean may be higher.
+  // Take the run's mean if it is higher. Retries after a long pause may fall into quiet windows, which were left out.
   const attempts = inRun.value > inWindow.value ? inRun : inWindow;
   const attemptsMax = 1 + clientRetriesMax(result);
   // When few requests begin, the attempts of earlier ones push the ratio above the limit, which would read as a bug.

@@ -16,12 +16,13 @@ import {
 } from "../../result/text/message.ts";
 import { budgetOf } from "../first-screen/budget-words.ts";
 
-/** Reads the counts of a run by kind of requests. Undefined if an older result lacks them. */
+/** The counts of one run, whichever way they are stored. A member is undefined if an older result lacks that count. */
 export interface Account {
+  /** By request type: errors, all requests, and responses that took over 10 s. */
   readonly unanswered: (step: Step) => SourcedNumber;
   readonly asked: ((step: Step) => SourcedNumber) | undefined;
   readonly waited: ((step: Step) => SourcedNumber) | undefined;
-  /** Answers that took longer than the budget with this id allows. */
+  /** Responses that took longer than the budget with this id allows. */
   readonly tooSlow: (id: string) => SourcedNumber | undefined;
   /** Late and missing messages. */
   readonly late: SourcedNumber | undefined;
@@ -33,13 +34,15 @@ export interface Account {
   readonly twice?: SourcedNumber | undefined;
   /** Acknowledged writes that databases lost. */
   readonly lostWrites?: SourcedNumber | undefined;
-  /** Degraded answers; undefined for estimates, and unless a missed goal demands full ones. */
+  /** Degraded responses; undefined for estimates, and unless a missed goal demands full ones. */
   readonly degraded?: SourcedNumber | undefined;
   /** Units of items that users kept; undefined unless an item sold out in the run itself. */
   readonly kept?: SourcedNumber | undefined;
+  /** The scale, 1/k. */
   readonly k: number;
 }
 
+/** The counts of the main run, which the result is about. */
 export const ownAccount = (result: Result): Account => ({
   unanswered: (step) => unansweredRequests(result, step),
   asked: (step) => sumAt(result, "totals", step, "offered"),
@@ -70,103 +73,98 @@ const countsLostWrites = ({ staleness, search }: Result): boolean =>
 
 export type Path = readonly [list: "reruns" | "cures" | "search", ...Key[]];
 
+/**
+ * The counts of another run, which the result stores at a path.
+ *
+ * @param k the scale of that run, 1/k
+ * @param names the members that hold its counts by request type or queue
+ */
 export function accountAt(
   result: Result,
   path: Path,
   k: number,
   names = { unanswered: "unanswered", asked: "asked", waited: "waited", late: "late" },
 ): Account {
-  const counts = path.reduce<unknown>((within, key) => Reflect.get(within as object, String(key)), result);
-  const countsAt = (name: string): unknown => Reflect.get(counts as object, name);
-  const read = (name: string) => (step: Step) => sumAt(result, ...path, name, step);
-  const late = countsAt("late");
+  const record = path.reduce<unknown>((parent, key) => Reflect.get(parent as object, String(key)), result);
+  const member = (name: string): unknown => Reflect.get(record as object, name);
+  const has = (name: string) => member(name) !== undefined;
+  const count = (...keys: Key[]) => sumAt(result, ...path, ...keys);
+  const countIf = (isKnown: boolean, ...keys: Key[]) => (isKnown ? count(...keys) : undefined);
+  const countByKey = (name: string) => (key: string) => count(name, key);
+  // A count of 0 is not stored. So another member must show that a record is new enough to have the count at all.
   return {
-    unanswered: read(names.unanswered),
-    asked: countsAt(names.asked) === undefined ? undefined : read(names.asked),
-    waited: countsAt(names.waited) === undefined ? undefined : read(names.waited),
-    tooSlow: (id) =>
-      Object.hasOwn(countsAt("tooSlow") ?? {}, id) ? sumAt(result, ...path, "tooSlow", id) : undefined,
-    late:
-      late === undefined
-        ? undefined
-        : sumAt(result, ...path, "late", ...(typeof late === "object" ? ["*"] : [])),
-    lateIn:
-      typeof countsAt(names.late) === "object"
-        ? (queue) => sumAt(result, ...path, names.late, queue)
-        : undefined,
-    missing:
-      countsAt("missing") !== undefined || countsAt("messages") !== undefined || path.includes("others")
-        ? sumAt(result, ...path, "missing")
-        : undefined,
-    twice:
-      countsAt("twice") !== undefined || countsAt("messages") !== undefined
-        ? sumAt(result, ...path, "twice")
-        : undefined,
-    lostWrites:
-      countsLostWrites(result) && countsAt("asked") !== undefined
-        ? sumAt(result, ...path, "lostWrites")
-        : undefined,
-    degraded: sumAt(result, ...path, "degraded"),
-    kept: hasSoldOut(result) && countsAt("asked") !== undefined ? sumAt(result, ...path, "kept") : undefined,
+    unanswered: countByKey(names.unanswered),
+    asked: has(names.asked) ? countByKey(names.asked) : undefined,
+    waited: has(names.waited) ? countByKey(names.waited) : undefined,
+    tooSlow: (id) => countIf(Object.hasOwn(member("tooSlow") ?? {}, id), "tooSlow", id),
+    late: typeof member("late") === "object" ? count("late", "*") : countIf(has("late"), "late"),
+    lateIn: typeof member(names.late) === "object" ? countByKey(names.late) : undefined,
+    missing: countIf(has("missing") || has("messages") || path.includes("others"), "missing"),
+    twice: countIf(has("twice") || has("messages"), "twice"),
+    lostWrites: countIf(countsLostWrites(result) && has("asked"), "lostWrites"),
+    degraded: count("degraded"),
+    kept: countIf(hasSoldOut(result) && has("asked"), "kept"),
     k,
   };
 }
 
-export const accountOfFix = (result: Result, at: number): Account =>
-  accountAt(result, ["cures", at], result.scale.k, {
+export const accountOfFix = (result: Result, index: number): Account =>
+  accountAt(result, ["cures", index], result.scale.k, {
     unanswered: "unansweredBy",
     asked: "askedBy",
     waited: "waitedBy",
     late: "lateBy",
   });
 
-/** The counts of a rerun at the run's own scale, and those of the unchanged run at the rerun's scale. Undefined if the latter is missing. */
+/** The counts of a rerun at the scale of the main run, and those of the unchanged run at the rerun's scale. Undefined if the latter is missing. */
 export function rerunAndUnchangedCounts(
   result: Result,
-  at: number,
+  index: number,
 ): { after: Account; unchanged: Account } | undefined {
   const { reruns = [] } = result;
-  const { k = result.scale.k } = reruns[at] ?? {};
-  const account = accountAt(result, ["reruns", at], k);
-  if (k === result.scale.k) return { after: account, unchanged: ownAccount(result) };
-  const place = reruns.findIndex(
-    (other) =>
-      other.set.length === 0 && other.what === undefined && other.without.length === 0 && other.k === k,
+  const { k = result.scale.k } = reruns[index] ?? {};
+  const changed = accountAt(result, ["reruns", index], k);
+  if (k === result.scale.k) return { after: changed, unchanged: ownAccount(result) };
+  const unchangedIndex = reruns.findIndex(
+    (rerun) =>
+      rerun.set.length === 0 && rerun.what === undefined && rerun.without.length === 0 && rerun.k === k,
   );
-  if (place < 0) return undefined;
-  const unchanged = accountAt(result, ["reruns", place], k);
-  return { after: asAtOwnScale(result, unchanged, account), unchanged };
+  if (unchangedIndex < 0) return undefined;
+  const unchanged = accountAt(result, ["reruns", unchangedIndex], k);
+  return { after: estimatedAccount(ownAccount(result), unchanged, changed), unchanged };
 }
 
-export const sumOf = (count: (step: Step) => SourcedNumber, steps: readonly Step[]): SourcedNumber =>
+/** The sum of a count over request types. Its formula (`from`) leaves out the terms that are 0. */
+export const sumOf = (countOf: (step: Step) => SourcedNumber, steps: readonly Step[]): SourcedNumber =>
   steps
-    .map(count)
+    .map(countOf)
     .filter(({ value }) => value !== 0)
-    .reduce((total, one) => (total.from === "0" ? one : plus(total, one)), constant(0));
+    .reduce((total, count) => (total.from === "0" ? count : plus(total, count)), constant(0));
 
-/**
- * Counts of a run at a coarser scale, estimated for the run's own scale, so that all sentences have the same figure for the run itself: as many
- * times fewer as at the coarser scale, or as many more.
- */
-function asAtOwnScale(result: Result, was: Account, is: Account): Account {
-  const own = ownAccount(result);
-  const estimated = (ours: SourcedNumber, before: SourcedNumber, after: SourcedNumber) =>
-    after.value < before.value ? times(ours, dividedBy(after, before)) : plus(ours, minus(after, before));
-  const ofSteps = (name: "asked" | "waited") => {
-    const ours = own[name];
-    const before = was[name];
-    const after = is[name];
-    return ours && before && after && ((step: Step) => estimated(ours(step), before(step), after(step)));
+/** Applies the difference between two coarser runs to the main run, so that all sentences start from the same counts. */
+function estimatedAccount(main: Account, unchanged: Account, changed: Account): Account {
+  const byStep = (name: "asked" | "waited") => {
+    const inMain = main[name];
+    const before = unchanged[name];
+    const after = changed[name];
+    if (!inMain || !before || !after) return undefined;
+    return (step: Step) => estimated(inMain(step), before(step), after(step));
+  };
+  const total = (countOf: (account: Account) => SourcedNumber | undefined) => {
+    const [inMain, before, after] = [main, unchanged, changed].map(countOf);
+    return inMain && before && after ? estimated(inMain, before, after) : undefined;
   };
   return {
-    unanswered: (step) => estimated(own.unanswered(step), was.unanswered(step), is.unanswered(step)),
-    asked: ofSteps("asked"),
-    waited: ofSteps("waited"),
-    k: is.k,
-    tooSlow: (id) => {
-      const [ours, before, after] = [own, was, is].map(({ tooSlow }) => tooSlow(id));
-      return ours && before && after && estimated(ours, before, after);
-    },
-    late: own.late && was.late && is.late && estimated(own.late, was.late, is.late),
+    unanswered: (step) =>
+      estimated(main.unanswered(step), unchanged.unanswered(step), changed.unanswered(step)),
+    asked: byStep("asked"),
+    waited: byStep("waited"),
+    k: changed.k,
+    tooSlow: (id) => total(({ tooSlow }) => tooSlow(id)),
+    late: total(({ late }) => late),
   };
 }
+
+/** A decrease is applied as a factor, and an increase as a difference. */
+const estimated = (inMain: SourcedNumber, before: SourcedNumber, after: SourcedNumber): SourcedNumber =>
+  after.value < before.value ? times(inMain, dividedBy(after, before)) : plus(inMain, minus(after, before));

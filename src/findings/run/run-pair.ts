@@ -5,34 +5,38 @@ import type { Result, Step } from "../../result/result.ts";
 import { minus, type SourcedNumber } from "../../result/text/message.ts";
 import { type Account, sumOf } from "./accounts.ts";
 import { slowAnswers } from "./slow-answers.ts";
+
 /** A difference below this share of what a sentence is about is not worth a word. */
 export const WORTH_SAYING = 0.01;
-/** If a change is told by one kind of requests, other kinds are named that lose this share of its gain. */
+/** If a gain is reported for some request types, other types are named whose new errors are this share of that gain. */
 const UNDOING = 0.25;
-/** A sentence about another count also names lost requests or messages, if they grow by this share. */
-const HIDDEN = 0.1;
+/** A count that grows by this share is notable, even if that may be chance. */
+const NOTABLE_GROWTH = 0.1;
 
-/** A count in the run as it was, and in a run with one change. */
-export interface Change {
+/** A count in the unchanged run, and in a run with one change. */
+export interface Counts {
   readonly before: SourcedNumber;
   readonly after: SourcedNumber;
+}
+
+export interface Change extends Counts {
   /** Whether the change helped, made things worse, or neither beyond chance. */
   readonly effect: "better" | "worse" | "none";
 }
 
-/** A kind of requests of which more go unanswered, and not as many more are answered, or of which more answers are slow that were not before. */
+/** A request type that has more errors (`unanswered`) or more slow responses with a change. */
 export interface Worse extends Change {
   readonly step: Step;
   readonly how: "unanswered" | "slow";
   /** Whether most of these requests fail only with the change. */
   readonly isMost?: boolean;
-  /** The missed goal whose limit makes an answer slow; without one, the limit is 10 s. */
+  /** The missed goal whose limit makes a response slow; without one, the limit is 10 s. */
   readonly limit?: LatencyLimit;
 }
 
-type Counts = readonly [before: SourcedNumber, after: SourcedNumber];
+const growthOf = ({ before, after }: Counts): number => after.value - before.value;
 
-/** The counts of the run as it was, and of a run with one change. */
+/** The counts of the unchanged run, and of a run with one change. */
 export class RunPair {
   readonly before: Account;
   readonly after: Account;
@@ -42,80 +46,97 @@ export class RunPair {
     this.after = after;
   }
 
-  /** @param least the smallest difference that is an effect */
-  change([was, is]: Counts, isBetter: "more" | "fewer", least = WORTH_SAYING * was.value): Change {
-    const more = is.value - was.value;
-    const isClear = isSignificant(was.value, is.value, this.after.k) && Math.abs(more) >= least;
-    const effect = !isClear ? "none" : (isBetter === "more") === more > 0 ? "better" : "worse";
-    return { before: was, after: is, effect };
+  /** @param differenceMin the smallest difference that is an effect */
+  change(
+    counts: Counts,
+    better: "more" | "fewer",
+    differenceMin = WORTH_SAYING * counts.before.value,
+  ): Change {
+    const { before, after } = counts;
+    const growth = growthOf(counts);
+    const isClear =
+      isSignificant(before.value, after.value, this.after.k) && Math.abs(growth) >= differenceMin;
+    if (!isClear) return { before, after, effect: "none" };
+    const direction = growth > 0 ? "more" : "fewer";
+    return { before, after, effect: direction === better ? "better" : "worse" };
   }
 
-  lostOf(steps: readonly Step[]): Counts {
-    return [sumOf(this.before.unanswered, steps), sumOf(this.after.unanswered, steps)];
+  errorsOf(steps: readonly Step[]): Counts {
+    return { before: sumOf(this.before.unanswered, steps), after: sumOf(this.after.unanswered, steps) };
   }
 
   /** Undefined if an older result lacks the number of all requests. */
-  answeredOf(steps: readonly Step[]): Counts | undefined {
-    const was = this.before.asked;
-    const is = this.after.asked;
-    if (was === undefined || is === undefined) return undefined;
-    const [lostBefore, lostAfter] = this.lostOf(steps);
-    return [minus(sumOf(was, steps), lostBefore), minus(sumOf(is, steps), lostAfter)];
+  responsesOf(steps: readonly Step[]): Counts | undefined {
+    const { before, after } = this;
+    if (before.asked === undefined || after.asked === undefined) return undefined;
+    const errors = this.errorsOf(steps);
+    return {
+      before: minus(sumOf(before.asked, steps), errors.before),
+      after: minus(sumOf(after.asked, steps), errors.after),
+    };
   }
 
-  /** Whether a count has grown by enough for a word, even if that may be chance. */
-  isNotablyMore({ before, after }: Change): boolean {
-    return after.value - before.value >= Math.max(REPORTED_MIN * this.after.k, HIDDEN * before.value);
+  /** Whether a count has grown enough to be mentioned, even if that may be chance. */
+  isNotablyMore(counts: Counts): boolean {
+    return growthOf(counts) >= Math.max(REPORTED_MIN * this.after.k, NOTABLE_GROWTH * counts.before.value);
   }
 }
 
-/** What the main sentence about a change tells. */
-interface Told {
-  /** The difference between its two counts. */
+/** The main count that is reported about a change. It decides which drawbacks are large enough to be named. */
+interface Reported {
+  /** The difference between the two runs. */
   readonly gain: number;
-  readonly isOfOneKind: boolean;
-  /** Whether it counts something else than requests with or without an answer. */
+  /** Whether it covers only some request types. */
+  readonly isOfSomeTypes: boolean;
+  /** Whether it counts something else than errors or responses. */
   readonly isOfOtherCount: boolean;
-  /** Nobody should follow advice without knowing of its drawback, even if that may be chance. */
+  /** Whether the change is recommended. Users must then know of a drawback even if it may be chance. */
   readonly isAdvice: boolean;
 }
 
-/** How a kind of requests fares worse with a change; empty if it does not. */
-export function worseOf(
+/** How a request type fares worse with a change; undefined if it does not. */
+export const worseOf = (result: Result, runs: RunPair, step: Step, reported: Reported): Worse | undefined =>
+  moreErrors(runs, step, reported) ?? moreSlowResponses(result, runs, step, reported);
+
+function moreErrors(runs: RunPair, step: Step, reported: Reported): Worse | undefined {
+  const { gain, isOfSomeTypes, isOfOtherCount, isAdvice } = reported;
+  const errors = runs.change(runs.errorsOf([step]), "fewer", WORTH_SAYING * gain);
+  const newErrors = growthOf(errors);
+  const responses = runs.responsesOf([step]);
+  // As many new responses make up for the new errors.
+  if (responses !== undefined && growthOf(responses) >= newErrors) return undefined;
+
+  // Among many errors, an increase may be within chance, and still undo what another type gains.
+  const undoesGain = isOfSomeTypes && newErrors >= UNDOING * gain;
+  const wouldBeHidden = (isAdvice || isOfOtherCount) && runs.isNotablyMore(errors);
+  // Advice against slow responses may bring the first errors.
+  const areFirstErrors = isAdvice && isOfOtherCount && errors.before.value === 0 && newErrors > runs.after.k;
+  if (errors.effect !== "worse" && !undoesGain && !wouldBeHidden && !areFirstErrors) return undefined;
+  const mostFail = (run: keyof Counts) => responses !== undefined && errors[run].value > responses[run].value;
+  return { step, ...errors, how: "unanswered", isMost: mostFail("after") && !mostFail("before") };
+}
+
+function moreSlowResponses(
   result: Result,
   runs: RunPair,
   step: Step,
-  { gain, isOfOneKind, isOfOtherCount, isAdvice }: Told,
-): Worse[] {
-  const lost = runs.change(runs.lostOf([step]), "fewer", WORTH_SAYING * gain);
-  const moreLost = lost.after.value - lost.before.value;
-  const [was, is] = runs.answeredOf([step]) ?? [];
-  const isMoreAnswered = was !== undefined && is !== undefined && is.value - was.value >= moreLost;
-  // Among many unanswered requests, a loss may be within chance, and still undo what another kind gains.
-  const isUndoing = isOfOneKind && moreLost >= UNDOING * gain;
-  const isHidden = (isAdvice || isOfOtherCount) && runs.isNotablyMore(lost);
-  // Advice against slow answers may bring the first errors.
-  const isNew = isAdvice && isOfOtherCount && lost.before.value === 0 && moreLost > runs.after.k;
-  if ((lost.effect === "worse" || isUndoing || isHidden || isNew) && !isMoreAnswered)
-    return [
-      { step, ...lost, how: "unanswered", isMost: isFailing(lost.after, is) && !isFailing(lost.before, was) },
-    ];
+  { gain, isAdvice }: Reported,
+): Worse | undefined {
+  const limit = slowAnswers(result).find((slow) => slow.step === step);
+  if (limit === undefined && !isAdvice) return undefined;
+  const slowIn = ({ waited, tooSlow }: Account) => (limit === undefined ? waited?.(step) : tooSlow(limit.id));
+  const before = slowIn(runs.before);
+  const after = slowIn(runs.after);
+  if (before === undefined || after === undefined) return undefined;
+  const slow = runs.change({ before, after }, "fewer", WORTH_SAYING * gain);
 
-  const limit = slowAnswers(result).find((one) => one.step === step);
-  if (limit === undefined && !isAdvice) return [];
-  const [slowBefore, slowAfter] = [runs.before, runs.after].map(({ waited, tooSlow }) =>
-    limit === undefined ? waited?.(step) : tooSlow(limit.id),
-  );
-  if (slowBefore === undefined || slowAfter === undefined) return [];
-  const slow = runs.change([slowBefore, slowAfter], "fewer", WORTH_SAYING * gain);
-  // Clients that wait for their answers send more requests if the system is faster, so more slow answers can be a smaller share.
+  // Clients that wait for a response send more requests if the system is faster, so more slow responses can be a smaller share.
+  const responses = runs.responsesOf([step]);
   const isLargerShare =
-    was === undefined || is === undefined || slowAfter.value * was.value > slowBefore.value * is.value;
-  // A request that had no answer fares no worse with a late one.
-  const isSlower =
-    slow.effect === "worse" && isLargerShare && slowAfter.value - slowBefore.value > Math.max(0, -moreLost);
-  return isSlower ? [{ step, ...slow, how: "slow", ...(limit && { limit }) }] : [];
+    responses === undefined || after.value * responses.before.value > before.value * responses.after.value;
+  // A request that used to fail is no worse off with a slow response.
+  const savedErrors = Math.max(0, -growthOf(runs.errorsOf([step])));
+  if (slow.effect !== "worse" || !isLargerShare || growthOf(slow) <= savedErrors) return undefined;
+  const worse: Worse = { step, ...slow, how: "slow" };
+  return limit === undefined ? worse : { ...worse, limit };
 }
-
-const isFailing = (lost: SourcedNumber, answered: SourcedNumber | undefined): boolean =>
-  answered !== undefined && lost.value > answered.value;

@@ -1,4 +1,4 @@
-import { calledBy } from "../../findings/compare/better-side.ts";
+import { calledBy } from "../../findings/compare/setting-text.ts";
 import { scenarioChanges } from "../../result/compare/scenario-changes.ts";
 import { answersFound } from "../ask/answers-found.ts";
 import { html, type Markup, raw } from "../markup.ts";
