@@ -1,231 +1,259 @@
 import type { AnswerFinding } from "../../../findings/run/answer-text.ts";
 import { warningText } from "../../../findings/run/caveat.ts";
-import type { Tested } from "../../../findings/run/limit-text.ts";
+import type { LimitFinding, Tested } from "../../../findings/run/limit-text.ts";
 import { LOSS_SHARES } from "../../../result/derived/losses.ts";
 import { factorText, percentText } from "../../../result/number-text.ts";
-import { listText } from "../../../result/text/listed.ts";
 import { faultsUnderSuspicion } from "../../changes/suspects/suspects.ts";
 import { OWN_RUN } from "../../search/doubts.ts";
 import type { Bracket } from "../../search/limit/bracket.ts";
 import type { TrialOutcome } from "../../search/outcome.ts";
-import { testedAt } from "../../search/trial-records.ts";
+import { type Try, testedAt } from "../../search/trial-records.ts";
 import type { AnswerDetails, Experiment } from "../answer-details.ts";
-import { MOST, type Room, roomOf, type UncoveredImpact } from "./find-headroom.ts";
+import type { ConfirmedLimit } from "./confirm-limit.ts";
+import { findHeadroom, type LoadHeadroom } from "./find-headroom.ts";
+import { LOAD_MAX } from "./load-runs.ts";
+import { uncoveredText } from "./uncovered-impact.ts";
 
 /** A limit this close to the current load counts as equal. */
 const NEAR = 0.05;
-/** Two loads differ by more than this factor only if seeds disagreed between them. */
+/** The safe and the unsafe load differ by more than this factor only if seeds disagreed between them. */
 const WIDE = 1.25;
 
-/** How much the load can grow, with the scenario's faults, and without them if there are any. */
+/** Answers `hongbao ask room`: how much can the load grow? A scenario with faults is searched twice: with them, and without them. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
   const { fromMs, toMs } = trials.setup.window;
-  const faults = faultsUnderSuspicion(scenario, fromMs, toMs).flatMap(({ overrides }) => overrides);
-  const [as, without] = await Promise.all([
-    roomOf(trials, scenario, []),
-    faults.length === 0 ? undefined : roomOf(trials, scenario, faults),
+  const removeFaults = faultsUnderSuspicion(scenario, fromMs, toMs).flatMap(({ overrides }) => overrides);
+  const [asWritten, withoutFaults] = await Promise.all([
+    findHeadroom({ trials, scenario, overrides: [] }),
+    removeFaults.length === 0 ? undefined : findHeadroom({ trials, scenario, overrides: removeFaults }),
   ]);
-  const warnings = scenario.budgets.flatMap(({ id, severity }) => (severity === "warn" ? [id] : []));
-  const [unseen = [], unseenWithout = []] = [as, without].map((room) => room?.own.goalsThatAre("unseen"));
-  const loadText = loadWords(without === undefined ? [as] : [as, without]);
-  const withFaults = findingsOf(as, loadText);
-  const isSaid = (finding: AnswerFinding) =>
-    withFaults.some(
-      (other) =>
-        JSON.stringify(other) === JSON.stringify(finding) ||
-        (other.kind === "uncovered" &&
-          finding.kind === "uncovered" &&
-          other.tried === finding.tried &&
-          finding.all.every((impact) => other.all.includes(impact))),
-    );
+  const loadText = loadWords(withoutFaults ? [asWritten, withoutFaults] : [asWritten]);
+  const unseen = asWritten.current.goalsThatAre("unseen");
+  const unseenWithoutFaults = withoutFaults?.current.goalsThatAre("unseen") ?? [];
+  const onlyWarning = scenario.budgets.filter(({ severity }) => severity === "warn").map(({ id }) => id);
+
+  const mainFindings = findingsOf(asWritten, loadText);
+  const furtherFindings = withoutFaults ? findingsOf(withoutFaults, loadText, "without the faults") : [];
+  const tries: Try[] = [{ what: "unchanged", outcome: asWritten.current }];
+  if (withoutFaults) tries.push({ what: "without the faults", outcome: withoutFaults.current });
+  tries.push(...triedLoads(asWritten, loadText, ""));
+  if (withoutFaults) tries.push(...triedLoads(withoutFaults, loadText, ", without the faults"));
   return {
-    tone: toneOf(as),
+    tone: toneOf(asWritten),
     findings: [
-      ...withFaults,
-      // Threads that a fault has blocked for good may be why no load is safe. Without a missed goal, every answer has the caveats.
-      ...(toneOf(as) === "bad" || as.own.goalsMissedIn(0).length > 0 ? as.own.caveats : []).flatMap(
-        ({ kind, text }) =>
-          kind === "blocked" || kind === "missing"
-            ? [{ kind: "caveat", run: OWN_RUN, caveat: text } as const]
-            : [],
-      ),
-      ...(without === undefined
-        ? []
-        : findingsOf(without, loadText, "without the faults").filter((one) => !isSaid(one))),
-      { kind: "warning", all: warnings },
+      ...mainFindings,
+      ...currentRunCaveats(asWritten),
+      ...furtherFindings.filter((finding) => !mainFindings.some((earlier) => repeats(finding, earlier))),
+      { kind: "warning", all: onlyWarning },
       { kind: "unseen", all: unseen },
       {
         kind: "unseen",
         tried: " without the faults",
-        all: unseenWithout.filter((goal) => !unseen.includes(goal)),
+        all: unseenWithoutFaults.filter((budget) => !unseen.includes(budget)),
       },
     ],
-    tries: [
-      { what: "unchanged", outcome: as.own },
-      ...(without === undefined ? [] : [{ what: "without the faults", outcome: without.own }]),
-      ...triesOf(as, loadText, ""),
-      ...triesOf(without, loadText, ", without the faults"),
-    ],
-    more: { room: { as: roomData(as), without: without === undefined ? null : roomData(without) } },
+    tries,
+    more: {
+      room: { as: headroomData(asWritten), without: withoutFaults ? headroomData(withoutFaults) : null },
+    },
   };
 }
 
-const triesOf = (room: Room | undefined, loadText: LoadText, given: string): AnswerDetails["tries"] =>
-  (room?.shown ?? []).flatMap(({ load, outcome }) =>
-    load === 1 ? [] : [{ what: `${loadText(load)}${given}`, outcome }],
-  );
-
-/** The warning of the run at the highest load that meets the goals. */
-const caveatOf = (room: Room): string | undefined =>
-  hasUncoveredImpact(room)
-    ? undefined
-    : (outageOf(room) ??
-      warningText(
-        // The warnings of the current load have a finding of their own.
-        room.shown?.[0]?.outcome.caveats.filter(
-          ({ kind }) => room.beyond === "most" || !room.own.caveats.some((own) => own.kind === kind),
-        ),
-      ));
-
-/** The search leaves some goals out. The other goals may then be met only because requests fail. */
-function outageOf({ shown: [highest] = [], own }: Room): string | undefined {
-  if (highest === undefined) return undefined;
-  const shareOf = (outcome: TrialOutcome) =>
-    outcome.affectedCount("unanswered") / outcome.affectedCount("asked");
-  const { outcome } = highest;
-  const isMissed = outcome.goalsThatAre("missed").some((goal) => outcome.isOf("availability", goal));
-  return isMissed && shareOf(outcome) > Math.max(LOSS_SHARES.some, 2 * shareOf(own))
-    ? `${percentText(shareOf(outcome), 2)} of all requests were errors`
-    : undefined;
+function repeats(finding: AnswerFinding, earlier: AnswerFinding): boolean {
+  if (finding.kind === "uncovered" && earlier.kind === "uncovered")
+    return finding.tried === earlier.tried && finding.all.every((impact) => earlier.all.includes(impact));
+  return JSON.stringify(finding) === JSON.stringify(earlier);
 }
 
-function uncoveredText({ kind, of, areMost }: UncoveredImpact): string {
-  switch (kind) {
-    case "unanswered":
-      return `${areMost ? "most" : `over ${percentText(LOSS_SHARES.many)} of`} ${listText(of)} requests are errors`;
-    case "late":
-      return `messages in the queue${of.length > 1 ? "s" : ""} ${listText(of)} are late or lost`;
-    case "degraded":
-      return "most responses are degraded";
+/** The runs at the safe and the unsafe load, unless that is the current one. */
+function triedLoads(headroom: LoadHeadroom, loadText: LoadText, suffix: string): Try[] {
+  const runs: { load: number; outcome: TrialOutcome }[] = [];
+  if ("safe" in headroom) runs.push(headroom.safe);
+  if (headroom.kind === "limit") runs.push({ load: headroom.limit.unsafe, outcome: headroom.unsafeOutcome });
+  return runs
+    .filter(({ load }) => load !== 1)
+    .map(({ load, outcome }) => ({ what: `${loadText(load)}${suffix}`, outcome }));
+}
+
+function toneOf(headroom: LoadHeadroom): AnswerDetails["tone"] {
+  const { alwaysMissed, byChance, unsteady } = headroom;
+  if (alwaysMissed.length + unsteadyAndMissed(headroom).length > 0) return "bad";
+  if (byChance.length + unsteady.length > 0 || hasUncoveredImpact(headroom)) return "warn";
+  if (!("safe" in headroom)) return "bad";
+  if (headroom.kind === "limit" && isAtCurrentLoad(headroom.limit)) return "warn";
+  if (headroom.kind === "limit" && headroom.limit.at < 1) return "bad";
+  return safeLoadCaveat(headroom) ? "warn" : "good";
+}
+
+/**
+ * First the budgets that no load meets, then the limit of the others, then what that limit does not say.
+ *
+ * @param given a condition of all these runs, which begins the sentences: "without the faults"
+ */
+function findingsOf(headroom: LoadHeadroom, loadText: LoadText, given?: string): AnswerFinding[] {
+  const limits = missedAtAnyLoad(headroom).map((fails): LimitFinding => ({ kind: "limit", fails }));
+  const findings: AnswerFinding[] = [...limits, { kind: "byChance", all: headroom.byChance }];
+  if (headroom.kind === "met at highest load")
+    findings.push({ kind: "limit", holds: metAt(`even at ${LOAD_MAX} times the current load`, headroom) });
+  if (headroom.kind === "limit") {
+    findings.push(limitFinding(headroom, loadText, given === undefined));
+    if (headroom.tippingRuns !== undefined) findings.push({ kind: "tipping", runs: headroom.tippingRuns });
   }
+  findings.push(...impactFindings(headroom, loadText));
+  if (headroom.kind === "limit" && headroom.gap !== undefined)
+    findings.push({ kind: "limit", fails: { at: loadText(headroom.gap.load), missed: headroom.gap.missed } });
+  const missedNow = unsteadyAndMissed(headroom);
+  findings.push(
+    { kind: "needingLoad", all: headroom.needingLoad },
+    { kind: "noLimit", all: missedNow },
+    { kind: "close", all: headroom.unsteady.filter((budget) => !missedNow.includes(budget)) },
+  );
+  if (given === undefined) return findings;
+  return findings.map((finding) => (finding.kind === "limit" ? { ...finding, given } : finding));
 }
 
-const hasUncoveredImpact = ({ uncovered, uncoveredNow }: Room): boolean =>
-  uncoveredNow.length + (uncovered?.impacts.length ?? 0) > 0;
-
-function toneOf(room: Room): AnswerDetails["tone"] {
-  const { never, byChance, close, limit, beyond } = room;
-  if (never.length + missedNow(room).length > 0) return "bad";
-  if (byChance.length + close.length > 0 || hasUncoveredImpact(room)) return "warn";
-  if (caveatOf(room) && (limit?.at ?? 1) >= 1) return "warn";
-  if (limit === undefined) return beyond === "most" ? "good" : "bad";
-  return isAtOwn(limit) ? "warn" : limit.at >= 1 ? "good" : "bad";
+function metAt(at: string, { current, judged }: LoadHeadroom): NonNullable<LimitFinding["holds"]> {
+  const others = [...current.readings.keys()].filter((budget) => !judged.includes(budget));
+  return { at, met: judged, others };
 }
 
-/** Goals that are missed at any load, then the limit of the others. */
-function findingsOf(room: Room, loadText: LoadText, given?: string): AnswerFinding[] {
-  const { limit, first = [], unclear = [], why, gap, judged, own } = room;
-  const common = { kind: "limit", ...(given && { given }) } as const;
-  const others = [...own.readings.keys()].filter((goal) => !judged.includes(goal));
-  const held = (at: string) => ({ ...common, holds: { at, met: judged, others } });
-  const caveat = caveatOf(room);
-  const words = limit && limitWords(limit, loadText, gap !== undefined);
-  const missed = first.filter((goal) => !unclear.includes(goal));
-  const above = words &&
-    first.length > 0 && {
-      fails: { at: words.missed, missed, undecided: unclear, ...(why && { why }) },
-    };
-  return [
-    ...missedAnyway(room).map((fails) => ({ ...common, fails })),
-    { kind: "byChance", all: room.byChance },
-    ...(room.beyond === "most" ? [held(`even at ${MOST} times the current load`)] : []),
-    ...(words
-      ? [
-          {
-            ...held(words.met),
-            ...above,
-            hasNoHeadroom: given === undefined && missed.length > 0 && limit.unsafe <= 1,
-            estimate: words.estimate,
-            isWide: limit.unsafe > WIDE * limit.safe,
-            isAroundCurrent: first.length > 0 && limit.safe < 1 && limit.unsafe > 1,
-          },
-        ]
-      : []),
-    ...(room.tippingRuns === undefined ? [] : [{ kind: "tipping", runs: room.tippingRuns } as const]),
-    ...(caveat === undefined
-      ? []
-      : [{ kind: "caveat", run: `the run ${loadText(room.shown?.[0]?.load ?? MOST)}`, caveat } as const]),
-    { kind: "uncovered", all: room.uncoveredNow.map(uncoveredText), tried: "even at the current load" },
-    {
-      kind: "uncovered",
-      all: room.uncovered?.impacts.map(uncoveredText) ?? [],
-      tried: `${(room.uncovered?.load ?? 1) > 1 ? "" : "even "}${loadText(room.uncovered?.load ?? 1)}`,
-    },
-    ...(gap ? [{ ...common, fails: { at: loadText(gap.load), missed: gap.missed } }] : []),
-    { kind: "needingLoad", all: room.needingLoad },
-    { kind: "noLimit", all: missedNow(room) },
-    { kind: "close", all: room.close.filter((goal) => !missedNow(room).includes(goal)) },
+/** Names the safe and the unsafe load, which were both run. Budgets are never called met at the estimate between them: half of the runs there miss one. */
+function limitFinding(
+  headroom: LoadHeadroom & ConfirmedLimit,
+  loadText: LoadText,
+  isAsWritten: boolean,
+): LimitFinding {
+  const { limit, firstMissed, undecided, whyNoVerdict: why, gap } = headroom;
+  const { about, safe, unsafe } = limit;
+  const spansCurrentLoad = safe < 1 && unsafe > 1;
+  // "At 95 % and at 105 % of the current load" is easier to compare than "at 95 %, and with 5 % more".
+  const text = spansCurrentLoad && unsafe < 2 ? shareOfLoadText : loadText;
+  let estimate: string | undefined;
+  if (about !== undefined)
+    estimate = isAtCurrentLoad(limit) || about === 1 ? "at about the current load" : text(about, "about ");
+
+  const missed = firstMissed.filter((budget) => !undecided.includes(budget));
+  const finding = {
+    kind: "limit",
+    holds: metAt(text(safe, gap === undefined ? "up to " : ""), headroom),
+    hasNoHeadroom: isAsWritten && missed.length > 0 && unsafe <= 1,
+    estimate,
+    isWide: unsafe > WIDE * safe,
+    isAroundCurrent: firstMissed.length > 0 && spansCurrentLoad,
+  } as const;
+  if (firstMissed.length === 0) return finding;
+  const fails = { at: text(unsafe), missed, undecided };
+  return { ...finding, fails: why ? { ...fails, why } : fails };
+}
+
+/** What goes wrong at loads that meet the budgets. */
+function impactFindings(headroom: LoadHeadroom, loadText: LoadText): AnswerFinding[] {
+  const findings: AnswerFinding[] = [
+    { kind: "uncovered", all: headroom.uncoveredNow.map(uncoveredText), tried: "even at the current load" },
   ];
+  if (!("safe" in headroom)) return findings;
+  const { load, impacts } = headroom.safe.uncovered;
+  findings.push({
+    kind: "uncovered",
+    all: impacts.map(uncoveredText),
+    tried: `${load > 1 ? "" : "even "}${loadText(load)}`,
+  });
+  const caveat = hasUncoveredImpact(headroom) ? undefined : safeLoadCaveat(headroom);
+  if (caveat !== undefined)
+    findings.push({ kind: "caveat", run: `the run ${loadText(headroom.safe.load)}`, caveat });
+  return findings;
 }
 
-/** Goals that the current load misses, and that chance decides at lower loads. */
-const missedNow = ({ close, own }: Room): string[] => close.filter((goal) => own.stateOf(goal) === "missed");
+function hasUncoveredImpact(headroom: LoadHeadroom): boolean {
+  if (headroom.uncoveredNow.length > 0) return true;
+  return "safe" in headroom && headroom.safe.uncovered.impacts.length > 0;
+}
 
-/** Goals that a lower load does not meet. */
-function missedAnyway(room: Room): Tested[] {
-  const { never, ofRate, byChance, beyond, first = [], own, least = own } = room;
-  const atLeast = beyond === "least" ? first : [];
-  const metNow = atLeast.filter((goal) => own.stateOf(goal) === "kept");
-  const atAny = [...never, ...atLeast].filter((goal) => !ofRate.includes(goal) && !metNow.includes(goal));
-  // The search leaves out a whole budget if one of its kinds of requests has no limit.
-  const skipped = own
+/** The warning about the run at the safe load, if there is one. */
+function safeLoadCaveat({
+  kind,
+  safe,
+  current,
+}: Extract<LoadHeadroom, { safe: unknown }>): string | undefined {
+  const { outcome } = safe;
+  // If the search has left out a budget on availability, the others may be met only because requests fail.
+  const isAvailabilityMissed = outcome
     .goalsThatAre("missed")
-    .filter((goal) => ![never, byChance, room.close, room.judged].flat().includes(goal));
-  const now = "at the current load";
-  const atLowest = testedAt("even at an eighth of the current load", least, atAny);
-  // A low load may have too few requests for a verdict. Without a limit, no other sentence says that goals are missed.
-  const untold = own
-    .goalsThatAre("missed")
-    .filter((goal) => beyond === "least" && room.judged.includes(goal) && !atLowest.missed.includes(goal));
-  return [
-    atLowest,
-    testedAt("at an eighth of the current load, though not at the current load", least, metNow),
+    .some((budget) => outcome.isOf("availability", budget));
+  if (isAvailabilityMissed && errorRateOf(outcome) > Math.max(LOSS_SHARES.some, 2 * errorRateOf(current)))
+    return `${percentText(errorRateOf(outcome), 2)} of all requests were errors`;
+  if (kind === "met at highest load") return warningText(outcome.caveats);
+  // The warnings of the current load have a finding of their own.
+  return warningText(
+    outcome.caveats.filter((caveat) => !current.caveats.some((known) => known.kind === caveat.kind)),
+  );
+}
+
+const errorRateOf = (outcome: TrialOutcome): number =>
+  outcome.affectedCount("unanswered") / outcome.affectedCount("asked");
+
+/** Blocked threads or missing messages in the current run, which may be why no load is safe. If all is met, `../answer.ts` adds the caveats. */
+function currentRunCaveats(headroom: LoadHeadroom): AnswerFinding[] {
+  const { current } = headroom;
+  if (toneOf(headroom) !== "bad" && current.goalsMissedIn(0).length === 0) return [];
+  return current.caveats
+    .filter(({ kind }) => kind === "blocked" || kind === "missing")
+    .map(({ text }) => ({ kind: "caveat", run: OWN_RUN, caveat: text }));
+}
+
+/** Budgets that the current load misses, and that chance decides at lower loads. */
+const unsteadyAndMissed = ({ unsteady, current }: LoadHeadroom): string[] =>
+  unsteady.filter((budget) => current.stateOf(budget) === "missed");
+
+/** The budgets that are missed and have no safe load, grouped by the load at which a run showed that. */
+function missedAtAnyLoad(headroom: LoadHeadroom): Tested[] {
+  const { current, lowest = current, alwaysMissed, byChance, unsteady, judged } = headroom;
+  const hasNoSafeLoad = headroom.kind === "missed at lowest load";
+  const missedInSearch = hasNoSafeLoad ? headroom.firstMissed : [];
+  const missedNow = current.goalsThatAre("missed");
+  // A lower load makes a minimum throughput harder to meet, so that budget is reported at the current load.
+  const throughput = alwaysMissed.filter((budget) => current.isOf("goodput", budget));
+  const onlyAtLowest = missedInSearch.filter((budget) => current.stateOf(budget) === "kept");
+  const atBothLoads = [...alwaysMissed, ...missedInSearch].filter(
+    (budget) => !throughput.includes(budget) && !onlyAtLowest.includes(budget),
+  );
+  const evenAtLowest = testedAt("even at an eighth of the current load", lowest, atBothLoads);
+
+  // The search leaves out a whole budget if one of its regions or components has no limit.
+  const skipped = missedNow.filter(
+    (budget) => ![...alwaysMissed, ...byChance, ...unsteady, ...judged].includes(budget),
+  );
+  // The lowest load may have too few requests for a verdict. No other sentence would then name these budgets.
+  const unreported = hasNoSafeLoad
+    ? missedNow.filter((budget) => judged.includes(budget) && !evenAtLowest.missed.includes(budget))
+    : [];
+  const groups: Tested[] = [
+    evenAtLowest,
+    testedAt("at an eighth of the current load, though not at the current load", lowest, onlyAtLowest),
     {
-      ...testedAt(now, own, missedNow(room)),
-      missed: [...ofRate, ...missedNow(room), ...skipped, ...untold],
+      ...testedAt("at the current load", current, unsteadyAndMissed(headroom)),
+      missed: [...throughput, ...unsteadyAndMissed(headroom), ...skipped, ...unreported],
       undecided: byChance,
     },
-    ...(beyond === "least" && first.length + untold.length === 0 ? [testedAt(now, own)] : []),
-  ].filter(({ missed, undecided = [] }) => missed.length + undecided.length > 0);
+  ];
+  if (hasNoSafeLoad && missedInSearch.length + unreported.length === 0)
+    groups.push(testedAt("at the current load", current));
+  return groups.filter(({ missed, undecided = [] }) => missed.length + undecided.length > 0);
 }
 
 /** Whether the limit may be on either side of the current load. */
-const isAtOwn = ({ at, low, high }: Pick<Bracket, "at" | "low" | "high">): boolean =>
+const isAtCurrentLoad = ({ at, low, high }: Bracket): boolean =>
   low < 1 && high > 1 && Math.abs(at - 1) < NEAR;
-
-/** Two loads that were run. Goals are never called met at the estimate, because half of the runs there miss one. */
-function limitWords(limit: NonNullable<Room["limit"]>, loadText: LoadText, hasGap: boolean) {
-  const { about, safe, unsafe } = limit;
-  // The loads of one finding have one unit.
-  const text = safe < 1 && unsafe > 1 && unsafe < 2 ? shareOfLoadText : loadText;
-  return {
-    met: text(safe, hasGap ? "" : "up to "),
-    missed: text(unsafe),
-    estimate:
-      about === undefined
-        ? undefined
-        : isAtOwn(limit) || about === 1
-          ? "at about the current load"
-          : text(about, "about "),
-  };
-}
 
 /** "at 91 % of the current load", "with 17 % more load", "at 2.4 times the current load" */
 type LoadText = (load: number, before?: string) => string;
 
 /** Words for the loads of an answer. If any limit is twice the current load or more, all are factors, so that readers can compare them. */
-function loadWords(rooms: readonly Room[]): LoadText {
-  const areFactors = rooms.some(({ limit, beyond }) => beyond === "most" || (limit?.unsafe ?? 0) >= 2);
+function loadWords(headrooms: readonly LoadHeadroom[]): LoadText {
+  const areFactors = headrooms.some(
+    (headroom) =>
+      headroom.kind === "met at highest load" || (headroom.kind === "limit" && headroom.limit.unsafe >= 2),
+  );
   return (load, before = "") => {
     if (load === 1) return `${before || "at "}the current load`;
     if (load < 1) return shareOfLoadText(load, before);
@@ -238,10 +266,14 @@ function loadWords(rooms: readonly Room[]): LoadText {
 const shareOfLoadText = (load: number, before = ""): string =>
   `at ${before}${percentText(load, load < 1 ? 2 : 3)} of the current load`;
 
-const roomData = ({ limit, first = [], never }: Room) => ({
-  factor: limit?.at ?? null,
-  low: limit?.low ?? null,
-  high: limit?.high ?? null,
-  first: first[0] ?? null,
-  never: [...never],
-});
+function headroomData(headroom: LoadHeadroom) {
+  const limit = headroom.kind === "limit" ? headroom.limit : undefined;
+  const firstMissed = "firstMissed" in headroom ? headroom.firstMissed : [];
+  return {
+    factor: limit?.at ?? null,
+    low: limit?.low ?? null,
+    high: limit?.high ?? null,
+    first: firstMissed[0] ?? null,
+    never: [...headroom.alwaysMissed],
+  };
+}
