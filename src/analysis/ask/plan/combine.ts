@@ -3,45 +3,69 @@ import type { TrialOutcome } from "../../search/outcome.ts";
 import { effectOf, isAsGood } from "./effect.ts";
 import type { Rehearsal } from "./timing.ts";
 
-/** The switches to throw, and helpful switches that make things worse on top of them. */
 export interface Combination {
+  /** The switches to turn on, with their times. */
   readonly thrown: readonly Thrown[];
+  /** Switches that help alone, but make things worse on top of those. */
   readonly clashing: readonly Thrown[];
 }
 
 /**
- * Adds switches to the most helpful switch as long as each of them helps further.
+ * Begins with the most helpful switch, and adds each switch that helps further. If runs are cheap, a second pass tries every switch at the
+ * time of each disturbance, and adds it if that meets another budget.
  *
- * @param others switches that do not help alone. One of them may meet a goal once another switch deals with the other fault
+ * @param helpful the switches that help alone, each at its best time, the most helpful first
+ * @param others switches that do not help alone. One of them may meet a budget once another switch deals with the other fault
  */
 export async function combine(
   rehearsal: Rehearsal,
   helpful: readonly Thrown[],
   others: readonly Thrown[],
 ): Promise<Combination> {
-  const thrown: Thrown[] = helpful.slice(0, 1);
+  const chosen: Thrown[] = helpful.slice(0, 1);
+  let best = (await rehearsal.run(...chosen)) as TrialOutcome;
+
   const clashing: Thrown[] = [];
-  let before = (await rehearsal.run(...thrown)) as TrialOutcome;
-  const duringDisturbances =
-    rehearsal.isThorough && thrown.length > 0
-      ? [...helpful, ...others].flatMap((one) =>
-          rehearsal.disturbances.map((time) => ({ switch: one.switch, ...time })),
-        )
-      : [];
-  for (const next of [...helpful, ...duringDisturbances]) {
-    const isHelpful = helpful.includes(next);
-    // A setting can have only one value at a time.
-    const isTaken = thrown.some((one) => one.switch.set === next.switch.set);
-    const open = [...before.goalsThatAre("missed"), ...before.goalsThatAre("borderline")];
-    if (isTaken || (!isHelpful && open.length === 0)) continue;
-    const after = await rehearsal.run(...thrown, next);
-    if (after === undefined) continue;
-    const { does, spoiled } = effectOf(before, after);
-    const meetsGoal = open.some((goal) => after.stateOf(goal) === "kept");
-    if (does === "helps" && spoiled.length === 0 && (isHelpful || meetsGoal)) {
-      thrown.push(next);
-      before = after;
-    } else if (isHelpful && !isAsGood(before, after)) clashing.push(next);
+  for (const candidate of helpful) {
+    const outcome = await runWithAddition(rehearsal, chosen, candidate);
+    if (outcome === undefined) continue;
+    if (isPureGain(best, outcome)) {
+      chosen.push(candidate);
+      best = outcome;
+    } else if (!isAsGood(best, outcome)) clashing.push(candidate);
   }
-  return { thrown, clashing: clashing.filter((one) => !thrown.some((other) => other.switch === one.switch)) };
+
+  const hasSecondPass = rehearsal.isThorough && chosen.length > 0;
+  for (const candidate of hasSecondPass ? atEachDisturbance(rehearsal, [...helpful, ...others]) : []) {
+    const unmet = [...best.goalsThatAre("missed"), ...best.goalsThatAre("borderline")];
+    if (unmet.length === 0) break;
+    const outcome = await runWithAddition(rehearsal, chosen, candidate);
+    if (outcome === undefined) continue;
+    if (isPureGain(best, outcome) && unmet.some((budget) => outcome.stateOf(budget) === "kept")) {
+      chosen.push(candidate);
+      best = outcome;
+    }
+  }
+
+  const isChosen = (candidate: Thrown) => chosen.some((member) => member.switch === candidate.switch);
+  return { thrown: chosen, clashing: clashing.filter((candidate) => !isChosen(candidate)) };
 }
+
+/** Undefined if the switch cannot be added. */
+async function runWithAddition(
+  rehearsal: Rehearsal,
+  chosen: readonly Thrown[],
+  addition: Thrown,
+): Promise<TrialOutcome | undefined> {
+  // `set` is the key that a switch changes, which can have only one value at a time.
+  if (chosen.some((member) => member.switch.set === addition.switch.set)) return undefined;
+  return rehearsal.run(...chosen, addition);
+}
+
+function isPureGain(before: TrialOutcome, after: TrialOutcome): boolean {
+  const { does, spoiled } = effectOf(before, after);
+  return does === "helps" && spoiled.length === 0;
+}
+
+const atEachDisturbance = ({ disturbances }: Rehearsal, candidates: readonly Thrown[]): Thrown[] =>
+  candidates.flatMap((candidate) => disturbances.map((times) => ({ switch: candidate.switch, ...times })));

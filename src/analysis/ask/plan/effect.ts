@@ -5,11 +5,12 @@ import { brokenGoals, reducedImpacts, type TrialOutcome } from "../../search/out
 /** A switch is worth using if it reduces an impact by at least this share. */
 export const WORTH = 0.2;
 
-/** What a switch does to goals and users. */
+/** What a switch does to budgets and users. */
 export interface Effect {
   readonly does: "helps" | "harms" | "nothing";
-  /** Missed goals that it meets, and met goals that it breaks. */
+  /** Budgets that are met only with the switch. */
   readonly saved: readonly string[];
+  /** Budgets that are met only without it. */
   readonly spoiled: readonly string[];
 }
 
@@ -17,47 +18,62 @@ export const isHelp = (before: TrialOutcome, after: TrialOutcome): boolean =>
   effectOf(before, after).does === "helps";
 
 export const isAsGood = (before: TrialOutcome, after: TrialOutcome): boolean =>
-  before.goalsThatAre("kept").every((goal) => after.stateOf(goal) === "kept") &&
+  before.goalsThatAre("kept").every((budget) => after.stateOf(budget) === "kept") &&
   reducedImpacts(after, before).length === 0;
 
-/** The effect of a change on goals and users. Meeting goals by rejecting core requests or losing messages is a drawback. */
+/** Compares the runs with a switch to those without it. A serious drawback outweighs any benefit, and a benefit outweighs a small drawback. */
 export function effectOf(before: TrialOutcome, after: TrialOutcome): Effect {
-  const unmet = new Set([...before.goalsThatAre("missed"), ...before.missedInRun]);
-  const saved = [...unmet].filter((goal) => after.stateOf(goal) === "kept");
+  const unmet = [...new Set([...before.goalsThatAre("missed"), ...before.missedInRun])];
+  const saved = unmet.filter((budget) => after.stateOf(budget) === "kept");
   const spoiled = brokenGoals(before, after);
-  const less = reducedImpacts(before, after, WORTH);
-  const more = reducedImpacts(after, before);
-  // A required goal is worth any number of warnings.
-  const isRequired = (goal: string) => !before.isOnlyWarning(goal);
-  const { length: cost } = saved.some(isRequired) ? spoiled.filter(isRequired) : spoiled;
-  const isShedding = saved.length > 0 && cost === 0 && after.lostCore <= before.lostCore;
-  const worsens =
-    (more.includes("unanswered") && !isShedding) || cost > saved.length || after.losesMoreMessages(before);
-  // Faster messages are no help if only goals on requests are missed.
-  const isWanted = (impactKind: string) =>
-    impactKind !== "late" ||
-    unmet.size === 0 ||
-    [...unmet].some((goal) => !before.isOf("availability", goal) && !before.isOf("latency", goal));
-  const helps = saved.length > cost || less.some(isWanted) || savesOneKind(before, after);
-  const does = worsens ? "harms" : helps ? "helps" : more.length > 0 ? "harms" : "nothing";
-  return { does, saved, spoiled };
+  // A required budget is worth any number of budgets that only warn.
+  const isRequired = (budget: string) => !before.isOnlyWarning(budget);
+  const spoiledCount = saved.some(isRequired) ? spoiled.filter(isRequired).length : spoiled.length;
+
+  const increasedImpacts = reducedImpacts(after, before);
+  // More errors are acceptable if the switch saves a budget by refusing only requests that are not core.
+  const isLoadShedding = saved.length > 0 && spoiledCount === 0 && after.lostCore <= before.lostCore;
+  const addsErrors = increasedImpacts.includes("unanswered") && !isLoadShedding;
+  if (addsErrors || spoiledCount > saved.length || after.losesMoreMessages(before))
+    return { does: "harms", saved, spoiled };
+
+  if (
+    saved.length > spoiledCount ||
+    reducesRelevantImpact(before, after, unmet) ||
+    savesOneRequestType(before, after)
+  )
+    return { does: "helps", saved, spoiled };
+  return { does: increasedImpacts.length > 0 ? "harms" : "nothing", saved, spoiled };
 }
 
-/** Whether the run with the seed at this index loses far more requests than another trial's run, or misses more goals without losing far fewer. */
-export function faresWorse(one: TrialOutcome, other: TrialOutcome, run: number): boolean {
-  const [lost, otherLost] = [one, other].map(({ replications }) => {
-    const { people, lost: stoppedBy } = replications[run] ?? {};
-    return people && stoppedBy === undefined ? sum(Object.values(people.unanswered)) : undefined;
-  });
-  if (lost === undefined || otherLost === undefined) return false;
-  const isFarMore = (a: number, b: number) => a > (1 + WORTH) * b + REPORTED_MIN * one.trial.k;
-  const missesMore = one.clearlyMissedIn(run).length > other.goalsMissedIn(run).length;
-  return isFarMore(lost, otherLost) || (missesMore && !isFarMore(otherLost, lost));
+/** Fewer late messages do not count if all unmet budgets are about requests. */
+function reducesRelevantImpact(before: TrialOutcome, after: TrialOutcome, unmet: readonly string[]): boolean {
+  const isAboutRequests = (budget: string) =>
+    before.isOf("availability", budget) || before.isOf("latency", budget);
+  const areMessagesRelevant = unmet.length === 0 || !unmet.every(isAboutRequests);
+  return reducedImpacts(before, after, WORTH).some((impact) => impact !== "late" || areMessagesRelevant);
 }
 
-/** The fault that a switch is for may hit a rare kind of requests, whose losses hardly show among all. */
-const savesOneKind = (before: TrialOutcome, after: TrialOutcome): boolean =>
+/** Whether the errors of some request type are halved. A fault may hit a rare type, whose errors hardly show among all. */
+const savesOneRequestType = (before: TrialOutcome, after: TrialOutcome): boolean =>
   Object.entries(before.peopleBySeed[0]?.unanswered ?? {}).some(
-    ([step, lost]) =>
-      lost - after.affectedCount("unanswered", step) >= Math.max(REPORTED_MIN * before.trial.k, lost / 2),
+    ([type, errors]) =>
+      errors - after.affectedCount("unanswered", type) >= Math.max(REPORTED_MIN * before.trial.k, errors / 2),
   );
+
+/** Whether, with one seed, a trial has far more errors than another, or misses more budgets without having far fewer errors. */
+export function faresWorse(outcome: TrialOutcome, other: TrialOutcome, seedIndex: number): boolean {
+  const errors = errorsOfSeed(outcome, seedIndex);
+  const otherErrors = errorsOfSeed(other, seedIndex);
+  if (errors === undefined || otherErrors === undefined) return false;
+  const isFarMore = (a: number, b: number) => a > (1 + WORTH) * b + REPORTED_MIN * outcome.trial.k;
+  const missesMore = outcome.clearlyMissedIn(seedIndex).length > other.goalsMissedIn(seedIndex).length;
+  return isFarMore(errors, otherErrors) || (missesMore && !isFarMore(otherErrors, errors));
+}
+
+/** Undefined if that seed did not run, or its run was stopped early. */
+function errorsOfSeed({ replications }: TrialOutcome, seedIndex: number): number | undefined {
+  const { people: counts, lost: stoppedBy } = replications[seedIndex] ?? {};
+  if (counts === undefined || stoppedBy !== undefined) return undefined;
+  return sum(Object.values(counts.unanswered));
+}

@@ -21,7 +21,7 @@ import { type Combination, combine } from "./combine.ts";
 import { type PlanSearch, startSearch } from "./plan-search.ts";
 import { bestTime } from "./timing.ts";
 
-interface Plan extends Combination {
+export interface Plan extends Combination {
   /** The outcome without action. */
   readonly baseline: TrialOutcome;
   /** The start of the incident [ms]. Switches are turned on then, unless they help only later. */

@@ -13,15 +13,19 @@ import { disturbancesOf } from "../../search/disturbance.ts";
 import { reducedImpacts, type TrialOutcome } from "../../search/outcome.ts";
 import { effectOf, isAsGood, isHelp, WORTH } from "./effect.ts";
 
+/** When a switch is turned on (`atMs`), and off again (`backMs`; undefined if it stays on). */
+type Times = Omit<Thrown, "switch">;
+
 /** The times at which operators may act, in whole seconds [ms]. */
 export interface Moments {
-  /** The start of the first disturbance, and the time at which requests have been lost for some seconds. */
+  /** The start of the first disturbance. */
   readonly beginsMs: number;
+  /** The time at which requests have been failing for some seconds. */
   readonly lossesMs: number;
   /** The end of the last fault and of the last spike, if they are within the run. */
   readonly ends: readonly number[];
-  /** Each fault and the last spike, without an end if they outlast the run. */
-  readonly disturbances: readonly Omit<Thrown, "switch">[];
+  /** The start and end of each fault and of the last spike, without an end if they outlast the run. */
+  readonly disturbances: readonly Times[];
 }
 
 /** A switch may have to stay on for this long after a disturbance, until the backlog is gone [ms]. */
@@ -36,24 +40,34 @@ export function momentsOf(
   faults: readonly Suspect[],
   { fromMs, toMs }: Span,
 ): Moments {
-  const faultMs = beginOf(scenario, faults, fromMs);
-  const lossesMs = firstLossesMs(result) ?? faultMs;
-  // An action or the load may lose requests before any fault.
-  const actions = activeActions(scenario).flatMap(({ at }) => (at < lossesMs ? at : []));
-  const ends = faults.flatMap(({ incidents }) => incidents.map((i) => endOfFault(result, i)?.value ?? toMs));
-  const spike = lastSpike(scenario, result);
-  const spans = [
+  const firstFaultMs = beginOf(scenario, faults, fromMs);
+  const lossesMs = firstLossesMs(result) ?? firstFaultMs;
+  // If requests fail before any fault, the incident begins with the last action before that, or else with the run.
+  const earlierActionsMs = activeActions(scenario)
+    .map(({ at }) => at)
+    .filter((atMs) => atMs < lossesMs);
+  const beginsMs = lossesMs < firstFaultMs ? roundedUp(Math.max(fromMs, ...earlierActionsMs)) : firstFaultMs;
+
+  const faultEndsMs = faults.flatMap(({ incidents }) =>
+    incidents.map((i) => endOfFault(result, i)?.value ?? toMs),
+  );
+  const endsMs = [Math.max(0, ...faultEndsMs)];
+  const spans: Span[] = [
     ...disturbancesOf(scenario, fromMs, toMs).map(({ atMs, lastsMs }) => ({
       fromMs: atMs,
       toMs: atMs + lastsMs,
     })),
     ...faults.map((fault) => ({ fromMs: beginOf(scenario, [fault], fromMs), toMs })),
-    ...(spike ? [spike] : []),
   ];
+  const spike = lastSpike(scenario, result);
+  if (spike !== undefined) {
+    endsMs.push(spike.toMs);
+    spans.push(spike);
+  }
   return {
-    beginsMs: lossesMs < faultMs ? roundedUp(Math.max(fromMs, ...actions)) : faultMs,
+    beginsMs,
     lossesMs,
-    ends: [Math.max(0, ...ends), spike?.toMs ?? 0].map(roundedUp).filter((ms) => ms > 0 && ms < toMs),
+    ends: endsMs.map(roundedUp).filter((ms) => ms > 0 && ms < toMs),
     disturbances: spans.map((span) => ({
       atMs: roundedUp(Math.max(fromMs, span.fromMs)),
       backMs: roundedUp(span.toMs) < toMs ? roundedUp(span.toMs) : undefined,
@@ -64,7 +78,7 @@ export function momentsOf(
 /** A switch at a time, and its runs. */
 export interface TimedSwitch extends Thrown {
   readonly outcome: TrialOutcome;
-  /** Whether it did not help when it was set earlier. */
+  /** Whether it did not help when it was turned on earlier. */
   readonly isOnlyLater: boolean;
 }
 
@@ -74,69 +88,80 @@ export interface Rehearsal extends Moments {
   readonly unchanged: TrialOutcome;
   /** Whether runs are short enough to try each switch during each disturbance. */
   readonly isThorough: boolean;
-  /** Undefined if switches cannot be thrown at these times. */
-  run(...all: readonly Thrown[]): Promise<TrialOutcome | undefined>;
+  /** Undefined if switches cannot be turned on at these times. */
+  run(...switches: readonly Thrown[]): Promise<TrialOutcome | undefined>;
 }
 
-/** The best of the times at which a switch may be thrown, and thrown back; undefined if the scenario refuses the switch. */
-export async function bestTime(rehearsal: Rehearsal, one: Switch): Promise<TimedSwitch | undefined> {
+/**
+ * Finds the best times to turn a switch on and off. It begins with the start of the incident, and tries other times one by one, keeping
+ * the best so far. Undefined if the scenario refuses the switch.
+ */
+export async function bestTime(rehearsal: Rehearsal, candidate: Switch): Promise<TimedSwitch | undefined> {
   const { beginsMs, lossesMs, ends, disturbances, unchanged, isThorough } = rehearsal;
-  const first = await rehearsal.run({ switch: one, atMs: beginsMs });
-  if (first === undefined) return undefined;
-  let best: TimedSwitch = { switch: one, atMs: beginsMs, outcome: first, isOnlyLater: false };
-  const attempt = async (atMs: number, backMs?: number) => {
-    const outcome = await rehearsal.run({ switch: one, atMs, backMs });
-    const isOnlyLater =
-      outcome !== undefined && atMs === lossesMs && atMs > beginsMs && isHelp(first, outcome);
-    const next = outcome && { switch: one, atMs, backMs, outcome, isOnlyLater };
-    if (next && isBetter(rehearsal, best, next)) best = next;
+  const atStart = await rehearsal.run({ switch: candidate, atMs: beginsMs });
+  if (atStart === undefined) return undefined;
+  let best: TimedSwitch = { switch: candidate, atMs: beginsMs, outcome: atStart, isOnlyLater: false };
+  // A switch that stays on from the start and changes nothing will change nothing later either.
+  if (atStart.isSameAs(unchanged) && candidate.for === undefined) return best;
+
+  const betterOf = async (incumbent: TimedSwitch, { atMs, backMs }: Times): Promise<TimedSwitch> => {
+    const outcome = await rehearsal.run({ switch: candidate, atMs, backMs });
+    if (outcome === undefined) return incumbent;
+    const isOnlyLater = atMs === lossesMs && atMs > beginsMs && isHelp(atStart, outcome);
+    const challenger = { switch: candidate, atMs, backMs, outcome, isOnlyLater };
+    return isBetter(rehearsal, challenger, incumbent) ? challenger : incumbent;
   };
-  if (first.isSameAs(unchanged) && one.for === undefined) return best;
-  if (!isHelp(unchanged, first) && lossesMs > beginsMs) await attempt(lossesMs);
-  for (const backMs of ends) await attempt(best.atMs, backMs);
-  for (const { atMs, backMs } of disturbances) {
-    if (atMs > best.atMs && effectOf(unchanged, best.outcome).does !== "nothing")
-      await attempt(atMs, best.backMs);
-    if (isThorough) await attempt(atMs, backMs);
+  // Turn it on only once requests fail.
+  if (!isHelp(unchanged, atStart) && lossesMs > beginsMs) best = await betterOf(best, { atMs: lossesMs });
+  // Turn it off when the faults or the spike end.
+  for (const backMs of ends) best = await betterOf(best, { atMs: best.atMs, backMs });
+  // Turn it on for a later disturbance, or only for the duration of one.
+  for (const disturbance of disturbances) {
+    const hasEffect = effectOf(unchanged, best.outcome).does !== "nothing";
+    if (hasEffect && disturbance.atMs > best.atMs)
+      best = await betterOf(best, { atMs: disturbance.atMs, backMs: best.backMs });
+    if (isThorough) best = await betterOf(best, disturbance);
   }
+  // If it still stays on to the end, turn it off once the backlog is gone.
   if (isThorough && best.backMs === undefined && isHelp(unchanged, best.outcome))
-    for (const endMs of ends) await attempt(best.atMs, endMs + DRAIN_MS);
+    for (const endMs of ends) best = await betterOf(best, { atMs: best.atMs, backMs: endMs + DRAIN_MS });
   return best;
 }
 
-/** Of two times that help alike, that of a later disturbance is better, or that with fewer degraded answers. */
-function isBetter({ unchanged, disturbances }: Rehearsal, best: TimedSwitch, next: TimedSwitch): boolean {
-  const before = best.outcome;
-  const after = next.outcome;
-  const was = effectOf(unchanged, before);
-  const is = effectOf(unchanged, after);
-  const isAtDisturbance = disturbances.some(({ atMs }) => atMs === next.atMs);
-  // A warning against a switch is about its best time.
-  if (is.does !== "helps")
-    return (
-      was.does === "harms" &&
-      is.does === "harms" &&
-      isAtDisturbance &&
-      is.saved.length >= was.saved.length &&
-      isHelp(before, after)
-    );
-  if (was.does !== "helps" || isHelp(before, after)) return true;
-  const isForLater =
-    next.atMs > best.atMs &&
-    !disturbances.some(({ atMs, backMs = 0 }) => atMs === best.atMs && backMs > next.atMs);
-  const isMilder = after.totalOf("degraded") < (1 - WORTH) * before.totalOf("degraded");
-  return isAsGood(before, after) && (isForLater || isMilder || reducedImpacts(before, after).length > 0);
+/** Times that help more are better. Of two that help alike, the one with less impact wins, or the one that waits for a later disturbance. */
+function isBetter(
+  { unchanged, disturbances }: Rehearsal,
+  challenger: TimedSwitch,
+  incumbent: TimedSwitch,
+): boolean {
+  const before = incumbent.outcome;
+  const after = challenger.outcome;
+  const oldEffect = effectOf(unchanged, before);
+  const newEffect = effectOf(unchanged, after);
+  if (oldEffect.does === "harms" && newEffect.does === "harms") {
+    // To be fair, the advice against a switch describes the time at which it does the least damage.
+    const isAtDisturbance = disturbances.some(({ atMs }) => atMs === challenger.atMs);
+    return isAtDisturbance && newEffect.saved.length >= oldEffect.saved.length && isHelp(before, after);
+  }
+  if (newEffect.does !== "helps") return false;
+  if (oldEffect.does !== "helps" || isHelp(before, after)) return true;
+  if (!isAsGood(before, after)) return false;
+
+  const isSameDisturbance = disturbances.some(
+    ({ atMs, backMs = 0 }) => atMs === incumbent.atMs && backMs > challenger.atMs,
+  );
+  const isForLaterDisturbance = challenger.atMs > incumbent.atMs && !isSameDisturbance;
+  const degradesLess = after.totalOf("degraded") < (1 - WORTH) * before.totalOf("degraded");
+  return isForLaterDisturbance || degradesLess || reducedImpacts(before, after).length > 0;
 }
 
-/** The last spike that begins before the first losses, in whole seconds. */
+/** The last spike that begins before the first errors, in whole seconds. */
 function lastSpike(scenario: Scenario, result: Result): Span | undefined {
   const [outage] = mainOutagesOf(result);
+  const latestStartMs = outage ? outage.fromMs + LEAD_MS : result.clock.toMs;
   const spikes = curvesOf(scenario.traffic)
     .flatMap(([, curve]) => trafficPartsOf(curve))
-    .filter(
-      ({ fromMs }) =>
-        fromMs > result.clock.fromMs && fromMs <= (outage ? outage.fromMs + LEAD_MS : result.clock.toMs),
-    );
+    .filter(({ fromMs }) => fromMs > result.clock.fromMs && fromMs <= latestStartMs);
   const last = greatest(spikes, ({ fromMs }) => fromMs);
   return last && { fromMs: 1000 * Math.floor(last.fromMs / 1000), toMs: 1000 * Math.ceil(last.toMs / 1000) };
 }
