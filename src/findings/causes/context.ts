@@ -1,69 +1,76 @@
 import { greatest, min } from "d3-array";
 import type { Result } from "../../result/result.ts";
+import type { SourcedNumber } from "../../result/text/message.ts";
 import { comparisonOf, type Finding, type FindingOf } from "../run/finding.ts";
 import { endOfFault } from "../run/impact-at-time.ts";
 import { endBeforeOutage, endOfSpikes, isOutlasted } from "../run/outlasted.ts";
 import { isWithin, leavesLittle } from "./tried.ts";
 
-/** Adds what the runs show about causes that each explain the whole impact: that they need each other, and that the outage outlasts them. */
-export function withContext(result: Result, causes: readonly FindingOf<"cause">[]): FindingOf<"cause">[] {
+type Cause = FindingOf<"cause">;
+
+/**
+ * Adds what only all causes together show. A cause may be a member of a larger one (`whole`). If it accounts for nearly all errors, its
+ * outage may have begun only after it had ended (`afterMs`), or have gone on long after (`overMs`).
+ */
+export function withContext(result: Result, causes: readonly Cause[]): Cause[] {
   const decisive = causes
     .filter(({ without }) => without.effect === "better" && leavesLittle(without))
     .sort((a, b) => b.weight - a.weight);
-  // Without a kind of requests, only the other kinds are counted.
-  const isOfTraffic = ({ without }: FindingOf<"cause">) =>
-    without.set.every((set) => set.startsWith("traffic."));
-  const complete = smallestOf(decisive.filter((cause) => explainsAll(cause) || isOfTraffic(cause)));
-  const places = complete.flatMap(({ faults }) => faults);
-  const last = greatest(places, (place) => endOfFault(result, place)?.value ?? Number.POSITIVE_INFINITY);
-  const sinceMs = min(places, (place) => result.incidents?.[place]?.atMs) ?? 0;
-  const endOf = ({ faults, without }: FindingOf<"cause">) =>
-    last === undefined
-      ? endOfSpikes(result, without.set)
-      : faults.includes(last)
-        ? endOfFault(result, last)
-        : undefined;
+  // A run that leaves out a request type is compared by the other types only, so it never "explains all".
+  const triggers = smallestOf(
+    decisive.filter((cause) => explainsAll(cause) || onlyChanges(cause, /^traffic\./)),
+  );
   return causes.map((cause) => {
-    const whole = causes.find(
-      (other) =>
-        other.isList &&
-        other.goals.some((goal) => !cause.goals.includes(goal)) &&
-        other.weight > cause.weight &&
-        isWithin(cause.without, other.without),
-    );
-    // If a single part has a sentence, and meets a goal, that part is a cause of its own.
-    const parts = causes.filter((part) => whole !== undefined && isWithin(part.without, whole.without));
-    // "Another cause" needs its first cause.
-    const isNamedBesideRest = causes.some(
-      (other) => other.rest !== undefined && isWithin(cause.without, other.without),
-    );
-    if (whole && !isNamedBesideRest && (cause.goals.length === 0 || parts.length > 1))
-      return {
-        ...cause,
-        whole: whole.without,
-      };
-    if (!decisive.includes(cause)) return cause;
-    const { measure, set } = cause.without;
-    // A limit that is part of the cause has its impact with or without a recovery.
-    const isTemporary = set.every((change) => /^(faults|traffic)\./.test(change));
-    const end =
-      measure === "unanswered" && isTemporary && complete.includes(cause) ? endOf(cause) : undefined;
-    const overMs = end !== undefined && isOutlasted(result, sinceMs, end.value) && end;
-    const afterMs = measure === "unanswered" && endBeforeOutage(result, cause.faults);
-    return {
-      ...cause,
-      ...(afterMs && { afterMs }),
-      ...(overMs && { overMs }),
-    };
+    const whole = wholeOf(cause, causes);
+    if (whole !== undefined) return { ...cause, whole: whole.without };
+    if (!decisive.includes(cause) || cause.without.measure !== "unanswered") return cause;
+    const afterMs = endBeforeOutage(result, cause.faults);
+    const overMs = outlastedEnd(result, cause, triggers);
+    const timed = afterMs === undefined ? cause : { ...cause, afterMs };
+    return overMs === undefined ? timed : { ...timed, overMs };
   });
 }
 
-/** Whether hardly any impact is left without a cause, in all kinds of requests. */
+/** The larger cause below which a cause is listed: one that contains it, and explains more. Undefined if the cause stands alone. */
+function wholeOf(cause: Cause, causes: readonly Cause[]): Cause | undefined {
+  const containers = causes.filter((other) => isWithin(cause.without, other.without));
+  // A cause that names only the `rest` of its changes needs its main member to stand next to it.
+  if (containers.some(({ rest }) => rest !== undefined)) return undefined;
+  const whole = containers.find(
+    ({ isList, goals, weight }) =>
+      isList && weight > cause.weight && goals.some((goal) => !cause.goals.includes(goal)),
+  );
+  if (whole === undefined) return undefined;
+  // An only member that meets a goal by itself is a cause of its own.
+  const members = causes.filter((other) => isWithin(other.without, whole.without));
+  return cause.goals.length === 0 || members.length > 1 ? whole : undefined;
+}
+
+/**
+ * When the faults or spikes that triggered an outage were all over, if the system stayed down long after. Only the cause with the fault
+ * that ended last gets this time.
+ */
+function outlastedEnd(result: Result, cause: Cause, triggers: readonly Cause[]): SourcedNumber | undefined {
+  // Other settings, such as a limit, never end.
+  if (!triggers.includes(cause) || !onlyChanges(cause, /^(faults|traffic)\./)) return undefined;
+  const faults = triggers.flatMap((trigger) => trigger.faults);
+  const lastFault = greatest(faults, (fault) => endOfFault(result, fault)?.value ?? Number.POSITIVE_INFINITY);
+  if (lastFault !== undefined && !cause.faults.includes(lastFault)) return undefined;
+  const end =
+    lastFault === undefined ? endOfSpikes(result, cause.without.set) : endOfFault(result, lastFault);
+  const startMs = min(faults, (fault) => result.incidents?.[fault]?.atMs) ?? 0;
+  return end !== undefined && isOutlasted(result, startMs, end.value) ? end : undefined;
+}
+
+const onlyChanges = ({ without }: Cause, paths: RegExp): boolean =>
+  without.set.every((override) => paths.test(override));
+
+/** Whether hardly any impact is left without a cause, in all request types. */
 export function explainsAll(cause: Finding): boolean {
-  const run = comparisonOf(cause);
-  return run !== undefined && run.only === undefined && leavesLittle(run);
+  const comparison = comparisonOf(cause);
+  return comparison !== undefined && comparison.only === undefined && leavesLittle(comparison);
 }
 
 /** The causes that contain no other one of these causes. */
-export const smallestOf = (all: readonly FindingOf<"cause">[]): FindingOf<"cause">[] =>
-  all.filter((whole) => !all.some((part) => isWithin(part.without, whole.without)));
+export const smallestOf = (causes: readonly Cause[]): Cause[] =>
+  causes.filter((whole) => !causes.some((member) => isWithin(member.without, whole.without)));

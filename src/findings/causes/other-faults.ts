@@ -5,49 +5,57 @@ import type { FaultGroup } from "../first-screen/fault-groups.ts";
 import { ownAccount, rerunAndUnchangedCounts } from "../run/accounts.ts";
 import { hasRetries } from "../run/caveat.ts";
 import { gainWithOtherSeed, savedBy } from "../run/comparison.ts";
-import type { Finding } from "../run/finding.ts";
+import type { Finding, FindingOf } from "../run/finding.ts";
 import { estimatedImpact } from "../run/impact-at-time.ts";
 import { LEAD_MS, lastingOutageOf } from "../run/outage.ts";
 import { faultName } from "./fault-names.ts";
 import { ENOUGH, JOINT_SAVING_SHARE, stillMissed, type Tried } from "./tried.ts";
 
-/** Faults without which the impact is as large. Several may have an impact only together, so a single rerun has to leave out all of them. */
-export function harmless(
-  result: Result,
-  tried: readonly Tried[],
-  unblamed: readonly FaultGroup[],
-): Finding[] {
+/**
+ * The finding that some faults did not matter, because the impact is as large without them. Several faults may have an impact only together,
+ * so a single rerun has to leave out all of them.
+ */
+export function harmless(result: Result, tried: readonly Tried[], faults: readonly FaultGroup[]): Finding[] {
+  if (faults.length === 0) return [];
   const proof = tried.find(
-    (run) =>
-      run.comparison.effect === "none" &&
-      run.goals.length === 0 &&
-      unblamed.every((group) => run.groups.includes(group)),
+    ({ comparison, goals, groups: leftOutFaults }) =>
+      comparison.effect === "none" &&
+      goals.length === 0 &&
+      faults.every((fault) => leftOutFaults.includes(fault)),
   );
-  if (unblamed.length === 0 || proof === undefined || savesFewMessages(result, proof)) return [];
-  const { before, after } = proof.comparison;
-  const what = proof.leftOut ?? proof.rerun.what;
-  // Few losses are within chance even if all of them vanish.
-  const isSame = after.value >= (1 - ENOUGH) * before.value;
-  const missed = isSame && before.value > 0 ? [] : stillMissed(result, proof.rerun);
-  // Without lost requests, their count says nothing about a goal that is not met.
-  const isUnproven = before.value === 0 && result.goals?.some(({ isKept }) => isKept !== true) === true;
-  if ((!isSame || isUnproven) && missed.length === 0) return [];
-  if (missed.length === 0 && isSavedAtItsTime(result, unblamed, savedBy(proof.comparison))) return [];
+  if (proof === undefined || !isConclusive(result, proof, faults)) return [];
+  // The name of a rerun also covers changes that are no faults.
+  const name = proof.leftOut ?? proof.rerun.what;
+  const finding: FindingOf<"harmless"> = {
+    question: "why",
+    kind: "harmless",
+    weight: 0,
+    without: proof.comparison,
+    isDuringOutage: isDownBefore(result, min(faults, ({ atMs }) => atMs) ?? 0),
+    what: name === undefined ? proof.groups.map((fault) => faultName(result, fault)) : [[{ name }]],
+    faults: faults.flatMap(({ places }) => places),
+  };
   const otherSeed = gainWithOtherSeed(result, proof.at, proof.comparison);
-  if (!proof.rerun.others?.length && mayHaveTriggered(result, unblamed)) return [];
-  return [
-    {
-      question: "why",
-      kind: "harmless",
-      weight: 0,
-      without: proof.comparison,
-      ...(otherSeed && { otherSeed }),
-      isDuringOutage: isDownBefore(result, min(unblamed, ({ atMs }) => atMs) ?? 0),
-      // The words of a rerun also name changes that are no faults.
-      what: what === undefined ? proof.groups.map((group) => faultName(result, group)) : [[{ name: what }]],
-      faults: unblamed.flatMap(({ places }) => places),
-    },
-  ];
+  return [otherSeed === undefined ? finding : { ...finding, otherSeed }];
+}
+
+/** "No clear effect" may also mean too little evidence. The rerun must keep about the same impact, or else still miss a goal. */
+function isConclusive(result: Result, proof: Tried, faults: readonly FaultGroup[]): boolean {
+  const { rerun, comparison } = proof;
+  if (savesMostBadMessages(result, proof)) return false;
+  const hasOtherSeeds = Boolean(rerun.others?.length);
+  if (!hasOtherSeeds && mayHaveTriggered(result, faults)) return false;
+
+  const missesGoal = stillMissed(result, rerun).length > 0;
+  // A few errors are within chance even if all of them vanish.
+  const keepsImpact = comparison.after.value >= (1 - ENOUGH) * comparison.before.value;
+  if (!keepsImpact) return missesGoal;
+  if (comparison.before.value === 0) {
+    if (missesGoal) return true;
+    // Two counts of 0 say nothing about a goal that is not met.
+    if (result.goals?.some(({ isKept: isMet }) => isMet !== true)) return false;
+  }
+  return !savesErrorsOfFaults(result, faults, savedBy(comparison));
 }
 
 function isDownBefore(result: Result, atMs: number): boolean {
@@ -55,10 +63,10 @@ function isDownBefore(result: Result, atMs: number): boolean {
   return lost >= REPORTED_MIN * result.scale.k && lost > answered;
 }
 
-/** Whether a run ends most missing or repeated messages. These may be too few to prove a cause, but they acquit no fault either. */
-function savesFewMessages(result: Result, { at }: Tried): boolean {
+/** Whether a rerun ends most missing or repeated messages. These may be too few to prove a cause, but then no fault is cleared either. */
+function savesMostBadMessages(result: Result, { at: index }: Tried): boolean {
   const before = ownAccount(result);
-  const after = rerunAndUnchangedCounts(result, at)?.after;
+  const after = rerunAndUnchangedCounts(result, index)?.after;
   return (["missing", "twice"] as const).some(
     (impactKind) =>
       (after?.[impactKind]?.value ?? 0) + result.scale.k <
@@ -70,15 +78,14 @@ function savesFewMessages(result: Result, { at }: Tried): boolean {
 const TRIGGER_MS = 30_000;
 
 /** Whether a lasting outage with retries began just after one of these faults. A single run without it may have collapsed by chance. */
-function mayHaveTriggered(result: Result, groups: readonly FaultGroup[]): boolean {
-  const beganMs = hasRetries(result) ? lastingOutageOf(result)?.fromMs : undefined;
-  return groups.some(
-    ({ atMs }) => beganMs !== undefined && atMs <= beganMs + LEAD_MS && beganMs < atMs + TRIGGER_MS,
-  );
+function mayHaveTriggered(result: Result, faults: readonly FaultGroup[]): boolean {
+  const outage = hasRetries(result) ? lastingOutageOf(result) : undefined;
+  if (outage === undefined) return false;
+  return faults.some(({ atMs }) => atMs <= outage.fromMs + LEAD_MS && outage.fromMs < atMs + TRIGGER_MS);
 }
 
-/** A difference that chance could explain is no chance if about as many requests were lost at the time of the faults. */
-function isSavedAtItsTime(result: Result, groups: readonly FaultGroup[], saved: number): boolean {
-  const lost = sum(groups, (group) => estimatedImpact(result, group, "unanswered"));
-  return lost >= REPORTED_MIN * result.scale.k && 2 * saved >= lost;
+/** Whether a rerun saves at least half as many errors as occurred during the faults. Then even a small saving is no chance. */
+function savesErrorsOfFaults(result: Result, faults: readonly FaultGroup[], saved: number): boolean {
+  const errors = sum(faults, (fault) => estimatedImpact(result, fault, "unanswered"));
+  return errors >= REPORTED_MIN * result.scale.k && saved >= errors / 2;
 }

@@ -1,4 +1,7 @@
-/** Splits a group of changes into its main part, which is a cause of its own, and the rest, which accounts only for the remaining impact. */
+/**
+ * Splits a group of changes into its main part, which is a cause of its own, and the rest, which accounts only for the remaining impact.
+ * If a run without faults A and B saves 1,000 errors, and a run without A saves 800, then A is the main part, and B is blamed for 200.
+ */
 import { greatest } from "d3-array";
 import type { Result } from "../../result/result.ts";
 import type { FaultGroup } from "../first-screen/fault-groups.ts";
@@ -28,16 +31,13 @@ interface Evidence {
 }
 
 /** Undefined if the group has no clear main part, or the rest cannot be named. */
-export function splitOf(
-  result: Result,
-  group: Tried,
-  { chosen, tried, isAmbiguous }: Evidence,
-): Split | undefined {
+export function splitOf(result: Result, group: Tried, evidence: Evidence): Split | undefined {
+  const { chosen, tried, isAmbiguous } = evidence;
   const parts = chosen.filter(({ rerun }) => isWithin(rerun, group.rerun));
-  const main = greatest(parts, ({ at }) => savedLike(result, at, group.comparison));
+  const main = greatest(parts, ({ at: index }) => savedLike(result, index, group.comparison));
   if (main === undefined) return undefined;
   const otherParts = parts.filter((part) => part !== main);
-  // A part that meets a budget remains a cause of its own.
+  // A part that meets a budget remains a cause of its own, so it cannot go into the rest.
   if (otherParts.some(({ goals }) => goals.length > 0)) return undefined;
   // A part of two groups is no cause of its own, unless it meets a budget.
   const isShared = chosen.some((other) => other !== group && isWithin(main.rerun, other.rerun));
@@ -51,12 +51,15 @@ export function splitOf(
   const isRestSmaller = isSingle(main) && restWeight > 0 && restWeight < mainWeight;
   if (!isRestForBudgets && !isRestSmaller) return undefined;
 
-  const overrides = group.rerun.set.filter((override) => !main.rerun.set.includes(override));
-  const faults = group.groups.filter((fault) => !main.groups.includes(fault));
-  const what = overrides.every((override) => override.startsWith("faults."))
-    ? nameOfFaults(result, faults, isAmbiguous)
-    : nameOfSetting(overrides, isRestForBudgets ? tried : []);
-  return what && { rest: { what, main: main.comparison }, restWeight: Math.max(0, restWeight), otherParts };
+  const restOverrides = group.rerun.set.filter((override) => !main.rerun.set.includes(override));
+  const restFaults = group.groups.filter((fault) => !main.groups.includes(fault));
+  const isOnlyFaults = restOverrides.every((override) => override.startsWith("faults."));
+  if (!isOnlyFaults && !isRestForBudgets) return undefined;
+  const what = isOnlyFaults
+    ? nameOfFaults(result, restFaults, isAmbiguous)
+    : nameOfSetting(restOverrides, tried);
+  if (what === undefined) return undefined;
+  return { rest: { what, main: main.comparison }, restWeight: Math.max(0, restWeight), otherParts };
 }
 
 /** Several faults are named only if each is known to matter. */
@@ -73,6 +76,6 @@ function nameOfFaults(
 
 /** A change that is no fault has a name only if one of these reruns has left it out alone. */
 function nameOfSetting(overrides: readonly string[], reruns: readonly Tried[]): Rest["what"] | undefined {
-  const name = reruns.find((one) => isSingle(one) && one.rerun.set.join() === overrides.join())?.leftOut;
+  const name = reruns.find((run) => isSingle(run) && run.rerun.set.join() === overrides.join())?.leftOut;
   return name === undefined ? undefined : [{ name }];
 }

@@ -9,72 +9,88 @@ import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import type { Result } from "../../result/result.ts";
 import { budgetIdOf } from "../first-screen/budget-words.ts";
 import { rerunAndUnchangedCounts } from "../run/accounts.ts";
-import { savedBy } from "../run/comparison.ts";
+import { type Comparison, savedBy } from "../run/comparison.ts";
 import { areManyRequests } from "../run/count-text.ts";
-import { comparisonOf, type Finding } from "../run/finding.ts";
+import { comparisonOf, type Finding, type FindingOf } from "../run/finding.ts";
 import { slowAnswers } from "../run/slow-answers.ts";
 import { isOfMessages, JOINT_SAVING_SHARE, SIMILAR_SAVING_SHARE, type Tried } from "./tried.ts";
 
 /** Whether a goal is missed that no single cause accounts for. */
 export const goalsLeft = ({ goals = [] }: Result, causes: readonly Finding[]): boolean =>
   goals.some(
-    ({ id, isKept }) => isKept === false && !causes.some((one) => "goals" in one && one.goals.includes(id)),
+    ({ id, isKept: isMet }) => isMet === false && !causes.some((cause) => goalsOf(cause).includes(id)),
   );
 
-/** Without this finding, a reader takes the cause of a lesser impact for that of the requests in the first sentence. */
+const goalsOf = (cause: Finding): readonly string[] => ("goals" in cause ? cause.goals : []);
+
+const unexplained = (impact: FindingOf<"lossesUnexplained">["impact"]): Finding[] => [
+  { question: "why", kind: "lossesUnexplained", weight: 0, impact },
+];
+
+/**
+ * Warns if causes were found, but not for the run's errors or, if these are few, for its slow responses. A reader would otherwise take the
+ * cause of a lesser impact for that of the main one.
+ */
 export function lossesUnexplained(
   result: Result,
-  proven: readonly Finding[],
+  causes: readonly Finding[],
   tried: readonly Tried[],
 ): Finding[] {
-  const lost = unansweredRequests(result);
-  const found = { question: "why", kind: "lossesUnexplained", weight: 0 } as const;
-  if (proven.length === 0) return [];
-  if (areManyRequests(result, lost)) {
-    const runs = proven.flatMap((cause) => comparisonOf(cause) ?? []);
-    if (runs.every(isOfMessages)) return [{ ...found, impact: "unanswered" }];
-    const ofRequests = runs.map((run) =>
-      run.fewerLost ? { ...run.fewerLost, measure: "unanswered" as const } : run,
-    );
-    const saved = sum(ofRequests, (run) => (run.measure === "unanswered" ? savedBy(run) : 0));
-    const isCounted = saved > 0 && !runs.some(({ measure }) => measure === "answered");
-    // The rest may be the requests of a burst that was left out.
-    const isOpen =
-      goalsLeft(result, proven) || proven.every((cause) => "faults" in cause && cause.faults.length > 0);
-    return isCounted && isOpen && saved < JOINT_SAVING_SHARE * lost.value
-      ? [{ ...found, impact: "rest" }]
-      : [];
-  }
-  const [slow] = slowAnswers(result);
-  if (slow === undefined) return [];
-  const isHalvedBy = ({ at }: Tried) =>
-    (rerunAndUnchangedCounts(result, at)?.after.tooSlow(slow.id)?.value ?? slow.count.value) <
-    JOINT_SAVING_SHARE * slow.count.value;
-  const explainsSlow = (cause: Finding) =>
-    tried.some((run) => run.comparison === comparisonOf(cause) && isHalvedBy(run)) ||
-    comparisonOf(cause)?.measure === "slow" ||
-    ("goals" in cause && cause.goals.some((id) => budgetIdOf({ id }) === slow.id));
-  return proven.some(explainsSlow) ? [] : [{ ...found, impact: "slow" }];
+  if (causes.length === 0) return [];
+  const hasManyErrors = areManyRequests(result, unansweredRequests(result));
+  return hasManyErrors ? errorsUnexplained(result, causes) : slownessUnexplained(result, causes, tried);
 }
 
-/** Late and missing messages may be the first impact, while all causes that were found are those of another one. */
+function errorsUnexplained(result: Result, causes: readonly Finding[]): Finding[] {
+  const comparisons = causes.map(comparisonOf).filter((comparison) => comparison !== undefined);
+  if (comparisons.every(isOfMessages)) return unexplained("unanswered");
+  // If responses are counted, the runs send different numbers of requests, and their errors cannot be compared.
+  if (comparisons.some(({ measure }) => measure === "answered")) return [];
+  const saved = sum(comparisons, errorsSavedBy);
+  const leavesMostErrors = saved > 0 && saved < JOINT_SAVING_SHARE * unansweredRequests(result).value;
+  // If a spike is a cause, the other errors may be its own requests. They then count only if a goal is still missed.
+  const areAllFaults = causes.every((cause) => "faults" in cause && cause.faults.length > 0);
+  return leavesMostErrors && (areAllFaults || goalsLeft(result, causes)) ? unexplained("rest") : [];
+}
+
+function errorsSavedBy(comparison: Comparison): number {
+  const { fewerLost: errors, measure } = comparison;
+  if (errors !== undefined) return errors.before.value - errors.after.value;
+  return measure === "unanswered" ? savedBy(comparison) : 0;
+}
+
+function slownessUnexplained(result: Result, causes: readonly Finding[], tried: readonly Tried[]): Finding[] {
+  const [slow] = slowAnswers(result);
+  if (slow === undefined) return [];
+  const halvesSlowResponses = ({ at: index }: Tried) => {
+    const slowInRerun = rerunAndUnchangedCounts(result, index)?.after.tooSlow(slow.id);
+    return slowInRerun !== undefined && slowInRerun.value < JOINT_SAVING_SHARE * slow.count.value;
+  };
+  const isExplained =
+    rerunsOf(causes, tried).some(halvesSlowResponses) ||
+    causes.some((cause) => comparisonOf(cause)?.measure === "slow") ||
+    causes.flatMap(goalsOf).some((id) => budgetIdOf({ id }) === slow.id);
+  return isExplained ? [] : unexplained("slow");
+}
+
+/** Warns if late and missing messages are the largest impact, and all causes that were found are those of another impact. */
 export function latenessUnexplained(
   result: Result,
-  proven: readonly Finding[],
+  causes: readonly Finding[],
   tried: readonly Tried[],
 ): Finding[] {
   const late = lateMessageCount(result).value;
   const isLargestImpact = late > Math.max(REPORTED_MIN * result.scale.k, unansweredRequests(result).value);
-  const runs = tried.filter(({ comparison }) => proven.some((cause) => comparisonOf(cause) === comparison));
-  const isExplained = runs.some(
+  const reruns = rerunsOf(causes, tried);
+  if (!isLargestImpact || reruns.length === 0) return [];
+  if (isLatenessAllowed(result) || isLatenessWithinGoals(result)) return [];
+  const isExplained = reruns.some(
     ({ rerun, comparison }) =>
       comparison.measure === "missing" || sum(Object.values(rerun.late)) < SIMILAR_SAVING_SHARE * late,
   );
-  return isLargestImpact &&
-    runs.length > 0 &&
-    !isExplained &&
-    !isLatenessAllowed(result) &&
-    !isLatenessWithinGoals(result)
-    ? [{ question: "why", kind: "lossesUnexplained", weight: 0, impact: "late" }]
-    : [];
+  return isExplained ? [] : unexplained("late");
 }
+
+/** The reruns that prove these causes. */
+const rerunsOf = (causes: readonly Finding[], tried: readonly Tried[]): Tried[] =>
+  tried.filter(({ comparison }) => causes.some((cause) => comparisonOf(cause) === comparison));

@@ -1,8 +1,8 @@
-import { group } from "d3-array";
+import { group, sort } from "d3-array";
 import type { Result } from "../../result/result.ts";
 import { causes } from "../causes/causes.ts";
 import { goalsLeft } from "../causes/unexplained.ts";
-import { comparisonOf, type Finding, isMinorCause, type Question } from "./finding.ts";
+import { comparisonOf, type Finding, type FindingOf, isMinorCause, type Question } from "./finding.ts";
 import { remedies } from "./remedies.ts";
 
 /**
@@ -12,32 +12,45 @@ import { remedies } from "./remedies.ts";
  */
 export const findingsOf = (result: Result, questions: readonly Question[]): Finding[] =>
   questions.flatMap((question) =>
-    withPartsInPlace(SOURCES[question](result).sort((a, b) => rankOf(a) - rankOf(b) || b.weight - a.weight)),
+    withMembersInPlace(
+      SOURCES[question](result).sort((a, b) => rankOf(a) - rankOf(b) || b.weight - a.weight),
+    ),
   );
-
-/** Each part of a cause follows that cause. */
-function withPartsInPlace(all: readonly Finding[]): Finding[] {
-  const runs = new Set(all.map(comparisonOf));
-  const wholeOf = (part: Finding) => (part.kind === "cause" && runs.has(part.whole) ? part.whole : undefined);
-  const parts = group(all, wholeOf);
-  return (parts.get(undefined) ?? []).flatMap((one) => [
-    one,
-    ...((one.kind === "cause" && parts.get(one.without)) || []),
-  ]);
-}
 
 const SOURCES: Readonly<Record<Question, (result: Result) => Finding[]>> = {
   why: causes,
   help: remedies,
 };
 
-/** Main causes come before minor causes. A size weighs only what other causes leave, which may be less than a minor cause weighs. */
+/** Main causes come first, then minor causes, then other findings, and last the faults that did not matter. */
 function rankOf(finding: Finding): number {
-  if (finding.kind === "cause") return isMinorCause(finding) ? -2 : -3;
-  return finding.kind === "tooSmall" ? -3 : Number(finding.kind === "harmless");
+  switch (finding.kind) {
+    case "cause":
+      return isMinorCause(finding) ? 1 : 0;
+    // A size is a main cause, although its weight may be small: it counts only the impact that other causes leave.
+    case "tooSmall":
+      return 0;
+    case "harmless":
+      return 3;
+    default:
+      return 2;
+  }
 }
 
-/** A cause that decides no goal says little if it caused less than this share of the impact of the first one, or if another seed lacks its effect. */
+/** Moves each cause that is a member of a larger cause (`whole`) to directly behind that cause. */
+function withMembersInPlace(findings: readonly Finding[]): Finding[] {
+  const comparisons = new Set(findings.map(comparisonOf));
+  const wholeOf = (finding: Finding) =>
+    finding.kind === "cause" && comparisons.has(finding.whole) ? finding.whole : undefined;
+  const byWhole = group(findings, wholeOf);
+  const membersOf = (finding: Finding) =>
+    finding.kind === "cause" ? (byWhole.get(finding.without) ?? []) : [];
+  return findings
+    .filter((finding) => wholeOf(finding) === undefined)
+    .flatMap((finding) => [finding, ...membersOf(finding)]);
+}
+
+/** A cause is small if it caused less than this share of the impact of the first one. */
 const SMALL = 0.1;
 
 /** Maximum number of causes in a terminal. */
@@ -47,45 +60,51 @@ const CAUSES_MAX = 3;
 export const firstFindings = (result: Result, questions: readonly Question[]): Finding[] =>
   firstOf(result, findingsOf(result, questions));
 
-export function firstOf(result: Result, all: readonly Finding[]): Finding[] {
-  const on = (wanted: Question) => all.filter(({ question }) => question === wanted);
-  return [...firstCauses(result, on("why")), ...firstRemedies(on("help"))];
+export function firstOf(result: Result, findings: readonly Finding[]): Finding[] {
+  const about = (wanted: Question) => findings.filter(({ question }) => question === wanted);
+  return [...firstCauses(result, about("why")), ...firstFixes(about("help"))];
 }
 
-function firstCauses(result: Result, all: readonly Finding[]): Finding[] {
-  const [first, ...others] = all;
-  // What the first cause leaves may still miss a goal.
-  const left = first && (goalsLeft(result, all) ? comparisonOf(first)?.after.value : undefined);
-  // A small cause may be why an outage does not end.
-  const isOutlasted = first?.kind === "cause" && first.overMs !== undefined && first.faults.length === 0;
-  const small = isOutlasted ? 0 : SMALL * Math.min(first?.weight ?? 0, left || Number.POSITIVE_INFINITY);
-  const isMinor = (finding: Finding) =>
-    finding.kind === "harmless" ||
-    (finding.kind === "cause" &&
-      finding.goals.length === 0 &&
-      finding.recoveredMs === undefined &&
-      (finding.weight < small || finding.without.doubt !== undefined));
-  // The parts of a cause must not hide another cause.
-  const isPart = (finding: Finding) => Number(finding.kind === "cause" && finding.whole !== undefined);
-  const next = others.filter((finding) => !isMinor(finding)).sort((a, b) => isPart(a) - isPart(b));
-  const shown = [first, ...next].slice(0, CAUSES_MAX);
-  return all.filter((finding) => shown.includes(finding));
+/** The first cause, and further ones that decide a goal, prevent the recovery, or are large and confirmed by other seeds. */
+function firstCauses(result: Result, findings: readonly Finding[]): Finding[] {
+  const [first, ...others] = findings;
+  if (first === undefined) return [];
+  const weightMin = notableWeight(result, first, findings);
+  const isNotable = (finding: Finding) => {
+    if (finding.kind !== "cause") return finding.kind !== "harmless";
+    if (finding.goals.length > 0 || finding.recoveredMs !== undefined) return true;
+    return finding.weight >= weightMin && finding.without.doubt === undefined;
+  };
+  // The members of one cause must not crowd out another cause.
+  const isMember = (finding: Finding) => finding.kind === "cause" && finding.whole !== undefined;
+  const shown = [first, ...sort(others.filter(isNotable), isMember)].slice(0, CAUSES_MAX);
+  return findings.filter((finding) => shown.includes(finding));
 }
 
-/** The first remedy, the first one without a condition, one that meets more goals than these, one for lost messages, and one for a goal that is left. What is no remedy, such as a standby, stays. */
-function firstRemedies(all: readonly Finding[]): Finding[] {
-  const remedies = all.filter((finding) => finding.kind === "remedy");
-  const first = [remedies[0], remedies.find(({ cure }) => cure.condition === undefined)];
-  const most = Math.max(...first.map((remedy) => remedy?.goals.length ?? 0));
-  const better = remedies.filter(({ goals }) => goals.length > most);
-  const shown = [
-    ...first,
-    better.find(
-      ({ cure, goals }) => cure.condition === undefined && goals.length >= (better[0]?.goals.length ?? 0),
-    ) ?? better[0],
-    remedies.find(({ changed }) => changed.measure === "missing"),
-  ];
-  const met = shown.flatMap((remedy) => remedy?.goals ?? []);
-  shown.push(remedies.find(({ goals }) => goals.some((goal) => !met.includes(goal))));
-  return all.filter((finding) => finding.kind !== "remedy" || shown.includes(finding));
+/** The weight below which a cause is small next to the first cause. */
+function notableWeight(result: Result, first: Finding, findings: readonly Finding[]): number {
+  // If an outage outlasts its spike, even a small cause may be why it does not end.
+  const isOutlastedSpike = first.kind === "cause" && first.overMs !== undefined && first.faults.length === 0;
+  if (isOutlastedSpike) return 0;
+  // If the impact that the first cause leaves still misses a goal, other causes are measured against that rest.
+  const rest = comparisonOf(first)?.after.value;
+  return SMALL * (rest && goalsLeft(result, findings) ? Math.min(first.weight, rest) : first.weight);
+}
+
+/** The first fix, and further ones that each offer something new. Other findings, such as the need for a standby, all stay. */
+function firstFixes(findings: readonly Finding[]): Finding[] {
+  const fixes = findings.filter((finding) => finding.kind === "remedy");
+  const isUnconditional = ({ cure }: FindingOf<"remedy">) => cure.condition === undefined;
+  const shown = [fixes[0], fixes.find(isUnconditional)];
+
+  // A fix that meets more goals than these two, if possible without a condition.
+  const goalCountMax = Math.max(...shown.map((fix) => fix?.goals.length ?? 0));
+  const stronger = fixes.filter(({ goals }) => goals.length > goalCountMax);
+  const goalCountMin = stronger[0]?.goals.length ?? 0;
+  shown.push(stronger.find((fix) => isUnconditional(fix) && fix.goals.length >= goalCountMin) ?? stronger[0]);
+  // A fix for missing messages, and one for a goal that no other shown fix meets.
+  shown.push(fixes.find(({ changed }) => changed.measure === "missing"));
+  const metGoals = shown.flatMap((fix) => fix?.goals ?? []);
+  shown.push(fixes.find(({ goals }) => goals.some((goal) => !metGoals.includes(goal))));
+  return findings.filter((finding) => finding.kind !== "remedy" || shown.includes(finding));
 }

@@ -40,64 +40,87 @@ const SHARE_MIN = 0.05;
 const isFew = ({ scale: { k } }: Result, kind: string, count: number): boolean =>
   (k > 1 || kind === "slow") && count < REPORTED_MIN * k;
 
-/** What was observed during the faults of a run. */
+/** One count of a fault period: one kind of impact on one request type or queue (`of`, which is empty if the result names none). */
+interface Entry extends FaultPeriod {
+  readonly kind: Observation["kind"];
+  readonly of: string;
+  readonly count: SourcedNumber;
+  readonly before: SourcedNumber;
+}
+
+/** What was observed during the faults of a run, in order of time. Request types are added up, but each late queue is listed apart. */
 export const observationsOf = oncePer((result: Result): readonly Observation[] => {
-  const all = faultGroupsOf(result);
-  const periods = result.faultPeriods ?? olderFaultPeriods(result);
-  const entries = periods.flatMap((period, p) =>
-    period.counts.map((one, c) => {
-      const read = (member: "count" | "before") =>
-        result.faultPeriods ? sumAt(result, "faultPeriods", p, "counts", c, member) : constant(one[member]);
-      return { ...period, kind: one.kind, of: one.of ?? "", count: read("count"), before: read("before") };
-    }),
-  );
-  const ranked = sort(
-    entries,
+  const entries = sort(
+    entriesOf(result),
     ({ fromMs }) => fromMs,
     ({ kind }) => OBSERVED_KINDS.indexOf(kind),
     ({ count }) => -count.value,
   );
-  return groups(ranked, ({ fromMs, kind, of }) => [fromMs, kind, kind === "late" && of].join()).flatMap(
-    ([, parts]) => {
-      const [{ kind, of, fromMs, mostOverMs }] = parts as [(typeof parts)[number]];
-      const toMs = max(parts, (part) => part.toMs) ?? fromMs;
-      const count = parts.map((part) => part.count).reduce(plus);
-      const before = parts.map((part) => part.before).reduce(plus);
-      const faults = all.filter(({ places }) =>
-        parts.some((part) => part.incidents.some((at) => places.includes(at))),
-      );
-      const isMuchOfRun =
-        kind === "unanswered" && count.value >= SHARE_MIN * unansweredRequests(result).value;
-      if ((isFew(result, kind, count.value) && !isMuchOfRun) || faults.length === 0) return [];
-      const isOngoing = (fault: FaultGroup) =>
-        !faults.includes(fault) &&
-        fault.atMs < fromMs &&
-        fromMs < (fault.untilMs ?? Number.POSITIVE_INFINITY);
-      return {
-        kind,
-        faults,
-        fromMs,
-        toMs,
-        count,
-        parts,
-        ongoing: all.flatMap((fault, i) => (isOngoing(fault) ? i + 1 : [])),
-        of: of !== "" && parts.every((part) => part.of === of) ? of : undefined,
-        ...(kind === "slow" && { mostOverMs }),
-        ...((before.value * (toMs - fromMs)) / LOSS_WINDOW_MS >= SHARE_MIN * count.value && { before }),
-      };
-    },
-  );
+  return groups(entries, ({ fromMs, kind, of }) => [fromMs, kind, kind === "late" ? of : ""].join())
+    .map(([, sameKind]) => observationOf(result, sameKind))
+    .filter((observation) => observation.faults.length > 0 && isNotable(result, observation));
 });
+
+function entriesOf(result: Result): Entry[] {
+  const periods = result.faultPeriods ?? olderFaultPeriods(result);
+  return periods.flatMap((period, periodIndex) =>
+    period.counts.map((observed, index) => {
+      // Older results do not store these counts, so they have no path to cite.
+      const read = (member: "count" | "before") =>
+        result.faultPeriods
+          ? sumAt(result, "faultPeriods", periodIndex, "counts", index, member)
+          : constant(observed[member]);
+      const { kind, of } = observed;
+      return { ...period, kind, of: of ?? "", count: read("count"), before: read("before") };
+    }),
+  );
+}
+
+/** Adds up entries that have the same start and kind. */
+function observationOf(result: Result, entries: readonly Entry[]): Observation {
+  const { kind, of, fromMs, mostOverMs } = entries[0] as Entry;
+  const toMs = max(entries, (entry) => entry.toMs) ?? fromMs;
+  const count = entries.map((entry) => entry.count).reduce(plus);
+  const allFaults = faultGroupsOf(result);
+  const incidents = entries.flatMap((entry) => entry.incidents);
+  const faults = allFaults.filter(({ places }) => places.some((place) => incidents.includes(place)));
+  const ongoing = allFaults
+    .filter((fault) => !faults.includes(fault))
+    .filter(({ atMs, untilMs }) => atMs < fromMs && (untilMs === null || fromMs < untilMs))
+    .map((fault) => allFaults.indexOf(fault) + 1);
+  const hasOneSubject = of !== "" && entries.every((entry) => entry.of === of);
+  let observation: Observation = {
+    kind,
+    faults,
+    fromMs,
+    toMs,
+    count,
+    parts: entries,
+    ongoing,
+    of: hasOneSubject ? of : undefined,
+  };
+  if (kind === "slow") observation = { ...observation, mostOverMs };
+
+  const before = entries.map((entry) => entry.before).reduce(plus);
+  const countAtEarlierRate = (before.value * (toMs - fromMs)) / LOSS_WINDOW_MS;
+  return countAtEarlierRate >= SHARE_MIN * count.value ? { ...observation, before } : observation;
+}
+
+/** Even a few errors are notable if the run has few others. */
+function isNotable(result: Result, { kind, count }: Observation): boolean {
+  if (!isFew(result, kind, count.value)) return true;
+  return kind === "unanswered" && count.value >= SHARE_MIN * unansweredRequests(result).value;
+}
 
 /** The requests still succeeded, with current data. */
 const isMild = ({ kind }: Observation): boolean => kind === "slow" || kind === "degraded";
 
 /** For places with little room: mild observations only of faults with no worse ones. */
 export function mainObservationsOf(result: Result): Observation[] {
-  const all = observationsOf(result);
-  return all.filter(
-    (one) => !isMild(one) || all.every((other) => other.fromMs !== one.fromMs || isMild(other)),
-  );
+  const observations = observationsOf(result);
+  const hasSevereAt = (fromMs: number) =>
+    observations.some((other) => other.fromMs === fromMs && !isMild(other));
+  return observations.filter((observation) => !isMild(observation) || !hasSevereAt(observation.fromMs));
 }
 
 export const observedDuring = (result: Result, { places }: FaultGroup): Observation[] =>
@@ -105,14 +128,11 @@ export const observedDuring = (result: Result, { places }: FaultGroup): Observat
 
 /** The run's estimate of the requests or messages that a fault affected. Faults of one group count the same ones. */
 export function estimatedImpact(result: Result, fault: FaultGroup, kind?: FaultImpact["kind"]): number {
-  const impacts = incidentsOf(result, fault).flatMap(({ harm: impact = [], unanswered = [] }) =>
-    [impact, unanswered].flat(),
-  );
-  return (
-    max(impacts, (impact) =>
-      impact.kind === (kind ?? impact.kind) && !isFew(result, impact.kind, impact.count) ? impact.count : 0,
-    ) ?? 0
-  );
+  const impacts = incidentsOf(result, fault)
+    .flatMap(({ harm: impact = [], unanswered = [] }) => [impact, unanswered].flat())
+    .filter((impact) => kind === undefined || impact.kind === kind)
+    .filter((impact) => !isFew(result, impact.kind, impact.count));
+  return max(impacts, ({ count }) => count) ?? 0;
 }
 
 /** When the fault at this index ended, or a rolling update had replaced all servers; undefined if that was not within the run. */

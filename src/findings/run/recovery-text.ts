@@ -57,26 +57,24 @@ export type RecoveryFinding =
   /** A fault that the scenario lacks. */
   | { readonly kind: "assumedFault"; readonly isInstead: boolean };
 
+type FindingOf<Kind> = Extract<RecoveryFinding, { kind: Kind }>;
+
 export function recoveryText(finding: RecoveryFinding): string {
   switch (finding.kind) {
     case "recovery":
       return durationsText(finding);
-    case "overload": {
-      const well =
-        finding.wellAt === null
-          ? ""
-          : ` At ${percentText(finding.wellAt, 2)} of that load, ${finding.part?.isQueue ? "the queue keeps up" : "at least 95 % of requests get a complete response"}.`;
-      const { usualShare } = finding;
-      const part = `${finding.part?.isQueue ? "the queue " : ""}${finding.part?.name ?? "the system"}`;
-      const load = `sustained load of ${countText(finding.rps, 2)} requests a second`;
-      return usualShare === undefined
-        ? `A ${load} would overload ${part}, even without ${finding.disturbance}.${well}`
-        : `At a ${load}, retries could overload ${part} at any time, even without ${finding.disturbance}. Without retries, ${part} is ${percentText(usualShare, 2)} busy.${well}`;
+    case "overload":
+      return overloadText(finding);
+    case "staysDown": {
+      const problem = finding.hasDisturbance
+        ? "The system does not recover in the scenario’s own run"
+        : "Requests fail even without a fault";
+      return `${problem}. In a run that is ${durationText(finding.forMs)} longer, requests still fail at the end. The questions \`why\` and \`cure\` find the cause and a fix.`;
     }
-    case "staysDown":
-      return `${finding.hasDisturbance ? "The system does not recover in the scenario’s own run" : "Requests fail even without a fault"}. In a run that is ${durationText(finding.forMs)} longer, requests still fail at the end. The questions \`why\` and \`cure\` find the cause and a fix.`;
-    case "heldTraffic":
-      return `Recovery was tested at a steady ${countText(finding.rps, 2)} requests a second. The scenario itself has between ${finding.between.map((rps) => countText(rps, 2)).join(" and ")} requests a second.`;
+    case "heldTraffic": {
+      const range = finding.between.map((rps) => countText(rps, 2)).join(" and ");
+      return `Recovery was tested at a steady ${countText(finding.rps, 2)} requests a second. The scenario itself has between ${range} requests a second.`;
+    }
     case "ownLength":
       return `In the scenario, ${finding.lasts} ${durationText(finding.lastsMs)}${finding.size === undefined ? "" : ` (${finding.size})`}.`;
     case "fixedBurst":
@@ -88,50 +86,87 @@ export function recoveryText(finding: RecoveryFinding): string {
   }
 }
 
+function overloadText({
+  disturbance,
+  rps,
+  part,
+  usualShare,
+  wellAt: safeShare,
+}: FindingOf<"overload">): string {
+  const component = part?.isQueue ? `the queue ${part.name}` : (part?.name ?? "the system");
+  const load = `sustained load of ${countText(rps, 2)} requests a second`;
+  const overload =
+    usualShare === undefined
+      ? `A ${load} would overload ${component}, even without ${disturbance}.`
+      : `At a ${load}, retries could overload ${component} at any time, even without ${disturbance}. Without retries, ${component} is ${percentText(usualShare, 2)} busy.`;
+  if (safeShare === null) return overload;
+  const health = part?.isQueue ? "the queue keeps up" : "at least 95 % of requests get a complete response";
+  return `${overload} At ${percentText(safeShare, 2)} of that load, ${health}.`;
+}
+
 /** A recovery that takes longer is no good news [ms]. */
 const SOON_MS = 120_000;
 
-/** "The system recovers if db stays slow for 8 s, but not if that lasts 12 s." */
-function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>): string {
-  const { lasts, faults, tried, change, afterMs, lostMessages } = finding;
-  const list = faults === undefined ? "" : `: ${listText(faults, faults.length, "or")}`;
-  const those = (state: boolean | null) =>
-    listText(
-      tried.flatMap(({ lastsMs, isBack }) => (isBack === state ? [durationText(lastsMs, 2)] : [])),
-      tried.length,
-      "or",
-    );
-  const back = those(true);
-  const down = those(false);
-  const unsure = those(null);
-  const recovers =
-    change === undefined
-      ? "The system recovers"
-      : `${finding.set === undefined ? `With ${change}` : `Fix: ${change}. With this fix`}, the system recovers`;
-  const even =
-    down + unsure === "" && (change !== undefined || (afterMs ?? 0) <= SOON_MS) && !lostMessages
-      ? "even "
-      : "";
-  const longest = even !== "" && change === undefined ? " (the longest duration tested)" : "";
-  const sentences = [
-    back === ""
-      ? ""
-      : `${recovers} ${even}if ${lasts} ${back}${longest}${down === "" ? list : `, but not if that lasts ${down}`}.`,
-    back === "" && down !== "" ? `The system does not recover if ${lasts} ${down}${list}.` : "",
-    unsure === ""
-      ? ""
-      : `If ${back + down === "" ? lasts : "that lasts"} ${unsure}, the system may or may not recover, depending on the seed.`,
-    finding.isWide
-      ? "The recovery limit lies in between, and varies with the seed. A rare run may not recover even from the shorter duration, and some runs may recover from the longer one."
-      : "",
-    // A queue that throws its backlog away recovers soon.
-    afterMs === undefined || (lostMessages && afterMs <= SOON_MS)
-      ? ""
-      : `In these runs, recovery took up to ${durationText(afterMs, 2)}.`,
-    lostMessages && back !== ""
-      ? `However, with a duration of ${back}, about ${roundedCountText(lostMessages)} messages were lost or in the dead-letter queue.`
-      : "",
-    finding.condition === undefined ? "" : `This assumes that ${finding.condition}.`,
-  ];
-  return sentences.filter((sentence) => sentence !== "").join(" ");
+/** The tested durations by their outcome, each as a text such as "8 s or 12 s". Undefined if no duration has that outcome. */
+interface Durations {
+  readonly recovered: string | undefined;
+  readonly stayedDown: string | undefined;
+  readonly varied: string | undefined;
 }
+
+/** "The system recovers if db stays slow for 8 s, but not if that lasts 12 s." Sentences with its caveats follow. */
+function durationsText(finding: FindingOf<"recovery">): string {
+  const { lasts, tried, isWide, afterMs: recoveryMs, lostMessages, condition } = finding;
+  const durations = {
+    recovered: durationsWith(tried, true),
+    stayedDown: durationsWith(tried, false),
+    varied: durationsWith(tried, null),
+  };
+  const { recovered, stayedDown, varied } = durations;
+  const sentences: string[] = [];
+  if (recovered) sentences.push(recoversText(finding, durations));
+  else if (stayedDown)
+    sentences.push(`The system does not recover if ${lasts} ${stayedDown}${faultsText(finding)}.`);
+  if (varied) {
+    const subject = sentences.length === 0 ? lasts : "that lasts";
+    sentences.push(`If ${subject} ${varied}, the system may or may not recover, depending on the seed.`);
+  }
+  if (isWide)
+    sentences.push(
+      "The recovery limit lies in between, and varies with the seed. A rare run may not recover even from the shorter duration, and some runs may recover from the longer one.",
+    );
+  // A quick recovery is not worth reporting if a queue reached it by dropping its backlog.
+  if (recoveryMs !== undefined && (recoveryMs > SOON_MS || !lostMessages))
+    sentences.push(`In these runs, recovery took up to ${durationText(recoveryMs, 2)}.`);
+  if (recovered && lostMessages)
+    sentences.push(
+      `However, with a duration of ${recovered}, about ${roundedCountText(lostMessages)} messages were lost or in the dead-letter queue.`,
+    );
+  if (condition !== undefined) sentences.push(`This assumes that ${condition}.`);
+  return sentences.join(" ");
+}
+
+function durationsWith(tried: FindingOf<"recovery">["tried"], outcome: boolean | null): string | undefined {
+  const texts = tried
+    .filter(({ isBack }) => isBack === outcome)
+    .map(({ lastsMs }) => durationText(lastsMs, 2));
+  return texts.length === 0 ? undefined : listText(texts, tried.length, "or");
+}
+
+function recoversText(finding: FindingOf<"recovery">, { recovered, stayedDown, varied }: Durations): string {
+  const { lasts, change, afterMs: recoveryMs = 0, lostMessages } = finding;
+  const recovers = `${subjectText(finding)} recovers`;
+  if (stayedDown) return `${recovers} if ${lasts} ${recovered}, but not if that lasts ${stayedDown}.`;
+  const isGoodNews = !varied && !lostMessages && (change !== undefined || recoveryMs <= SOON_MS);
+  if (!isGoodNews) return `${recovers} if ${lasts} ${recovered}${faultsText(finding)}.`;
+  const remark = change === undefined ? " (the longest duration tested)" : "";
+  return `${recovers} even if ${lasts} ${recovered}${remark}${faultsText(finding)}.`;
+}
+
+function subjectText({ change, set: overrides }: FindingOf<"recovery">): string {
+  if (change === undefined) return "The system";
+  return overrides === undefined ? `With ${change}, the system` : `Fix: ${change}. With this fix, the system`;
+}
+
+const faultsText = ({ faults }: FindingOf<"recovery">): string =>
+  faults === undefined ? "" : `: ${listText(faults, faults.length, "or")}`;

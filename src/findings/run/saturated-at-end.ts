@@ -5,7 +5,12 @@ import { UTILISATION_CROWDED } from "../../result/parts/headroom.ts";
 import { FULL, partLoads } from "../../result/parts/part-loads.ts";
 import { consumerSkew } from "../../result/parts/queue-utilisation.ts";
 import { LAST_WINDOWS, stuckQueues } from "../../result/parts/stuck-queues.ts";
-import { consumerRows, metricsOfRow, type Values } from "../../result/parts/utilisation.ts";
+import {
+  consumerRows,
+  metricsOfRow,
+  type UtilisationRow,
+  type Values,
+} from "../../result/parts/utilisation.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
@@ -14,85 +19,93 @@ import { partLabel } from "../first-screen/words.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
 import { hasClosedClients } from "./closed-clients.ts";
 
-/** A service, pool, item or queue that is saturated or nearly so when the traffic ends. Goals may be met only because its queue had no time to grow. */
-function saturatedPartsText(result: Result): Sentence | undefined {
-  // Clients that wait for their answers keep a service busy, but cannot overload it.
+/** A service or a queue that is busier has long backlogs now and then. */
+const NEARLY_FULL = 0.9;
+
+/**
+ * Warns of a component that is saturated or nearly so when the traffic ends: "web was saturated, so a longer run may miss budgets". Budgets
+ * may be met only because its backlog had no time to grow.
+ */
+export function saturatedAtEndText(result: Result): Sentence | undefined {
+  // Clients that wait for their responses keep a service busy, but cannot overload it.
   if (stepsOf(result).some((step) => hasClosedClients(result, step))) return undefined;
   // Blocked threads have a sentence of their own.
   if (blockedThreadsText(result)) return undefined;
-  const last = lastPartWindow(result);
-  const loads = partLoads(result).filter((load) => !isOnlyCatchingUp(result, load));
-  const recentOf = (load?: (typeof loads)[number]) => lastWindowsOf(load?.full, last);
-  const saturated = loads.filter(({ full }) => (full[last] ?? 0) > FULL);
-  const busy =
-    saturated.find(({ kind }) => ["services", "items"].includes(kind.family)) ??
-    loads.find(
-      (load) =>
-        load.kind.family === "services" &&
-        isCrowded(recentOf(load)) &&
-        (mean(recentOf(load)) ?? 0) > NEARLY_FULL,
-    );
-  const pool = saturated.find(({ kind }) => kind.family === "calls");
-  const [queue] = stuckQueues(result);
-  // A part that is nearly full all the time is full in single windows by chance.
-  const isNearly = (mean(recentOf(busy)) ?? 0) < FULL && isCrowded(recentOf(busy));
-  const found = isNearly && queue ? undefined : busy;
-  // A service at its rate limit may have idle threads and cores.
-  if (found?.kind.metric === "limitUtilisation" && !queue)
-    return msg`${{ name: found.name }} was ${isNearly ? "close to" : "at"} its admission limit`;
-  const what =
-    (found && queue
-      ? msg`${{ name: found.name }} and the consumers of ${{ name: queue }} were`
-      : undefined) ??
-    (found && msg`${{ name: found.name }} was${isNearly ? " nearly" : ""}`) ??
-    (queue && msg`the consumers of ${{ name: queue }} were`) ??
-    (pool && msg`the pool from ${{ name: partLabel(result, pool.name) }} was`) ??
-    busyConsumers(result, last);
-  return what ? msg`${what} saturated` : undefined;
-}
-
-/** "web was saturated, so a longer run may miss budgets" */
-export function saturatedAtEndText(result: Result): Sentence | undefined {
-  const what = saturatedPartsText(result);
-  return (
-    what && msg`${what}, so a longer run may ${result.goals?.length ? "miss budgets" : "have worse results"}`
-  );
+  const saturation = saturationText(result);
+  if (saturation === undefined) return undefined;
+  return msg`${saturation}, so a longer run may ${result.goals?.length ? "miss budgets" : "have worse results"}`;
 }
 
 /** Beside other missed goals, nothing else would warn of a queue whose messages are not late yet. */
 export function growingQueueText(result: Result): Sentence | undefined {
   const name = stuckQueues(result).find((queue) => !result.books?.[queue]?.late);
-  return name === undefined
-    ? undefined
-    : msg`the consumers of ${{ name }} were saturated, so a longer run may have worse results`;
+  if (name === undefined) return undefined;
+  return msg`the consumers of ${{ name }} were saturated, so a longer run may have worse results`;
 }
 
-/** A service or a queue that is busier has long backlogs now and then. */
-const NEARLY_FULL = 0.9;
+/** Names what is saturated. Stuck queues and services come first, then connection pools, then consumers that only just keep up. */
+function saturationText(result: Result): Sentence | undefined {
+  const loads = partLoads(result).filter((load) => !isOnlyCatchingUp(result, load));
+  const saturatedLoads = loads.filter(({ full }) => (full[lastPartWindow(result)] ?? 0) > FULL);
+  const service =
+    saturatedLoads.find(({ kind }) => kind.family === "services" || kind.family === "items") ??
+    loads.find((load) => load.kind.family === "services" && isAlwaysBusy(lastWindowsOf(result, load.full)));
+  const isNearly = service !== undefined && isOnlyNearlyFull(lastWindowsOf(result, service.full));
 
-/** Consumers that are nearly always busy: "the consumers of events were nearly". The owner of a hot partition may be busy while the others are idle. */
-function busyConsumers(result: Result, last: number): Sentence | undefined {
-  const queues = Object.keys(hasPackets(result) ? {} : (result.books ?? {}));
-  for (const row of queues.flatMap((queue) => consumerRows(result, queue))) {
-    const { name } = row;
-    const series = metricsOfRow(result, row);
-    const recent = (metric: string) => lastWindowsOf(series[metric], last);
-    // A consumer that is always busy with batches that are not full can take more.
-    const batch = Number(scenarioValue(result, "queues", name, "batch", "size"));
-    if (batch > 1 && ((series.ready ?? series.depth)?.[last] ?? 0) < batch) continue;
-    const busy = mean(lastWindowsOf(row.busy, last)) ?? 0;
-    const ofOwner = (consumerSkew(result, name) ?? 0) * busy;
-    if (scenarioValue(result, "queues", name, "largest") !== undefined && ofOwner > NEARLY_FULL)
-      return msg`the hot partition of ${{ name }} was${ofOwner < FULL ? " nearly" : ""}`;
-    // Consumers that work off a backlog are busier than new messages keep them.
-    const needed = busy * Math.min(1, sum(recent("publishedRps")) / sum(recent("doneRps")));
-    if (needed > NEARLY_FULL && isCrowded(lastWindowsOf(row.busy, last)))
-      return msg`the consumers of ${{ name }} were${needed < FULL ? " nearly" : ""}`;
+  const [queue] = stuckQueues(result);
+  if (queue !== undefined) {
+    const alsoService = service === undefined || isNearly ? [] : msg`${{ name: service.name }} and `;
+    return msg`${alsoService}the consumers of ${{ name: queue }} were saturated`;
   }
+  // A service at its rate limit may have idle threads and cores.
+  if (service?.kind.metric === "limitUtilisation")
+    return msg`${{ name: service.name }} was ${isNearly ? "close to" : "at"} its admission limit`;
+  if (service !== undefined) return msg`${{ name: service.name }} was ${saturatedWords(isNearly)}`;
+  const pool = saturatedLoads.find(({ kind }) => kind.family === "calls");
+  if (pool !== undefined) return msg`the pool from ${{ name: partLabel(result, pool.name) }} was saturated`;
+  if (hasPackets(result)) return undefined;
+  return Object.keys(result.books ?? {})
+    .flatMap((name) => consumerRows(result, name))
+    .map((consumers) => busyConsumersText(result, consumers))
+    .find((text) => text !== undefined);
+}
+
+/** Names consumers that are nearly always busy; undefined if they have headroom. */
+function busyConsumersText(result: Result, consumers: UtilisationRow): Sentence | undefined {
+  const { name } = consumers;
+  const { ready, depth, publishedRps, doneRps } = metricsOfRow(result, consumers);
+  // A consumer that is always busy with batches that are not full can take more.
+  const batchSize = Number(scenarioValue(result, "queues", name, "batch", "size"));
+  const waiting = (ready ?? depth)?.[lastPartWindow(result)] ?? 0;
+  if (batchSize > 1 && waiting < batchSize) return undefined;
+
+  const utilisations = lastWindowsOf(result, consumers.busy);
+  const utilisation = mean(utilisations) ?? 0;
+  // The owner of a hot partition may be busy while the other consumers are idle.
+  const hasHotPartition = scenarioValue(result, "queues", name, "largest") !== undefined;
+  const ownerUtilisation = (consumerSkew(result, name) ?? 0) * utilisation;
+  if (hasHotPartition && ownerUtilisation > NEARLY_FULL)
+    return msg`the hot partition of ${{ name }} was ${saturatedWords(ownerUtilisation < FULL)}`;
+
+  // Count only the work on new messages, and not that on a backlog.
+  const newShare = sum(lastWindowsOf(result, publishedRps)) / sum(lastWindowsOf(result, doneRps));
+  const steadyUtilisation = utilisation * Math.min(1, newShare);
+  if (steadyUtilisation > NEARLY_FULL && isCrowded(utilisations))
+    return msg`the consumers of ${{ name }} were ${saturatedWords(steadyUtilisation < FULL)}`;
   return undefined;
 }
 
-const lastWindowsOf = (values: Values | undefined, last: number): Values =>
-  values?.slice(0, last + 1).slice(-LAST_WINDOWS) ?? [];
+const saturatedWords = (isNearly: boolean): string => (isNearly ? "nearly saturated" : "saturated");
 
-const isCrowded = (shares: Values): boolean => shares.every((share) => (share ?? 0) > UTILISATION_CROWDED);
+const lastWindowsOf = (result: Result, values: Values | undefined): Values =>
+  values?.slice(0, lastPartWindow(result) + 1).slice(-LAST_WINDOWS) ?? [];
+
+const isCrowded = (utilisations: Values): boolean =>
+  utilisations.every((share) => (share ?? 0) > UTILISATION_CROWDED);
+
+const isAlwaysBusy = (utilisations: Values): boolean =>
+  isCrowded(utilisations) && (mean(utilisations) ?? 0) > NEARLY_FULL;
+
+/** A component that is nearly full all the time is full in single windows by chance. */
+const isOnlyNearlyFull = (utilisations: Values): boolean =>
+  isCrowded(utilisations) && (mean(utilisations) ?? 0) < FULL;

@@ -8,64 +8,70 @@ import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { loadLabel, partLabel, shardWord } from "../first-screen/words.ts";
 
+/** What was too small, by the override that enlarged it: "too few servers of rows". Undefined if the override sets no size. */
+export function shortageText(result: Result, override: string): string | undefined {
+  const path = pathOf(override);
+  const enlarged = sizeAt(path);
+  if (enlarged === undefined) return undefined;
+  const { size, name: component } = enlarged;
+  if (/\.(consumers|partitions)$/.test(path) && hasIdleConsumers(result, component))
+    return `too few partitions of ${partLabel(result, component)}`;
+
+  // "Too few servers" is vague. The bottleneck that this size relieves may tell which shard or resource ran out.
+  const bottleneck = bottlenecks(result).find(
+    ({ load }) => load.kind.larger.includes(size) && (component === "" || load.name === component),
+  );
+  const shards = bottleneck && fullShards(result, bottleneck.load);
+  if (shards !== undefined) {
+    const shard = shardWord(result, component);
+    const saturated = shards.full === 1 ? `a saturated ${shard}` : `${shards.full} saturated ${shard}s`;
+    return `${saturated} of ${partLabel(result, component)}`;
+  }
+  const labelOf = (name: string) =>
+    bottleneck?.load.busiest ? loadLabel(result, bottleneck.load) : partLabel(result, name);
+  const lack = lackOf(result, component, bottleneck) ?? size.blamed;
+  if (lack !== undefined) return withName(lack, component, labelOf);
+  const hasOneSet = !hasPackets(result) && scenarioValue(result, "sets", "count") === 1;
+  const sizeText = withName(wordsOfSize(size, hasOneSet).what, component, labelOf);
+  return `${size.isCounted ? "too few" : "not enough"} ${sizeText}`;
+}
+
+/** The words for the resource that a bottleneck lacks; undefined unless that resource alone is clearly to blame. */
+function lackOf(
+  result: Result,
+  component: string,
+  bottleneck: ReturnType<typeof bottlenecks>[number] | undefined,
+): string | undefined {
+  // A component that refuses a burst may be idle on average.
+  if (bottleneck === undefined || bottleneck.full.value < UTILISATION_BUSY) return undefined;
+  // More cores are no use without more threads.
+  const setting = (key: string) => Number(scenarioValue(result, "services", component, key));
+  const lacksThreadsToo =
+    bottleneck.load.metric === "coresUtilisation" && setting("threads") <= setting("cores");
+  return lacksThreadsToo ? undefined : bottleneck.load.kind.blamed;
+}
+
 /** Whether a queue has more consumers than partitions, so that further consumers would have nothing to read. */
 function hasIdleConsumers(result: Result, queue: string): boolean {
   const setting = (...keys: string[]) => scenarioValue(result, "queues", queue, ...keys);
   return Number(setting("consumers", "all") ?? setting("consumers")) > Number(setting("partitions"));
 }
 
-/**
- * Whether a size is one that a fault or burst runs into where a reader would not look: the quota of a partner, a rate limiter, the length of
- * a queue, or any size of a standby.
- */
-export function isHiddenLimit(result: Result, key: string): boolean {
-  if (/^(partners\..+\.(limit|connections)|services\..+\.overload\.rate|queues\..+\.depthMax)$/.test(key))
-    return true;
-  const [, name] = key.split(".");
-  return (result.incidents ?? []).some(({ part }) =>
-    Object.keys(result.services ?? {}).some((from) => {
-      const standby = scenarioValue(
-        result,
-        "services",
-        from,
-        "calls",
-        withoutPlace(part),
-        "whenFailed",
-        "call",
-      );
-      return typeof standby === "string" && ownerOf(standby) === name;
-    }),
+/** The quota of an external service, a rate limiter, and the length of a queue. */
+const HIDDEN_LIMITS =
+  /^(partners\..+\.(limit|connections)|services\..+\.overload\.rate|queues\..+\.depthMax)$/;
+
+/** Whether the size at a path is one that readers would not suspect: one of `HIDDEN_LIMITS`, or any size of a standby. */
+export function isHiddenLimit(result: Result, path: string): boolean {
+  if (HIDDEN_LIMITS.test(path)) return true;
+  const [, component] = path.split(".");
+  return (result.incidents ?? []).some(({ part: faulty }) =>
+    standbysOf(result, withoutPlace(faulty)).some((standby) => ownerOf(standby) === component),
   );
 }
 
-/** What was too small, by the override that enlarged it: "too few servers of rows", "a saturated shard of store". */
-export function shortageText(result: Result, override: string): string | undefined {
-  const path = pathOf(override);
-  const more = sizeAt(path);
-  if (more === undefined) return undefined;
-  const { size, name } = more;
-  if (/\.(consumers|partitions)$/.test(path) && hasIdleConsumers(result, name))
-    return `too few partitions of ${partLabel(result, name)}`;
-  const { what } = wordsOfSize(size, !hasPackets(result) && scenarioValue(result, "sets", "count") === 1);
-  // "Too few servers" is vague: the saturated part says what the servers lack.
-  const bottleneck = bottlenecks(result).find(
-    ({ load }) => load.kind.larger.includes(size) && (name === "" || load.name === name),
-  );
-  const withPart = (words: string) =>
-    withName(words, name, (part) =>
-      bottleneck?.load.busiest ? loadLabel(result, bottleneck.load) : partLabel(result, part),
-    );
-  const shards = bottleneck && fullShards(result, bottleneck.load);
-  if (shards !== undefined) {
-    const unit = shardWord(result, name);
-    const full = shards.full === 1 ? `a saturated ${unit}` : `${shards.full} saturated ${unit}s`;
-    return `${full} of ${partLabel(result, name)}`;
-  }
-  // A part that rejects a burst may be idle on average. More cores are no use without more threads.
-  const setting = (key: string) => Number(scenarioValue(result, "services", name, key));
-  const lacksBoth = bottleneck?.load.metric === "coresUtilisation" && setting("threads") <= setting("cores");
-  const isBlamed = bottleneck !== undefined && bottleneck.full.value >= UTILISATION_BUSY && !lacksBoth;
-  const blamed = (isBlamed ? bottleneck.load.kind.blamed : undefined) ?? size.blamed;
-  if (blamed !== undefined) return withPart(blamed);
-  return `${size.isCounted ? "too few" : "not enough"} ${withPart(what)}`;
-}
+/** What services call instead if their call to a component fails. */
+const standbysOf = (result: Result, callee: string): string[] =>
+  Object.keys(result.services ?? {})
+    .map((caller) => scenarioValue(result, "services", caller, "calls", callee, "whenFailed", "call"))
+    .filter((standby) => typeof standby === "string");
