@@ -1,6 +1,6 @@
 import type { Figure } from "../../result/figures/figure.ts";
 import type { Budget } from "../../scenario/scenario.ts";
-import { usersOf } from "../observe/observe-requests.ts";
+import { usersOf } from "../observe/budget-users.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { stepName, stepNumbers } from "../observe/request-outcomes.ts";
 import { coversPart } from "./doubt.ts";

@@ -1,4 +1,5 @@
-import { greatest, groups, mean, range, rollups, sort, sum } from "d3-array";
+/** Finds the components behind a missed budget on requests: those that were saturated, and those whose calls failed. See README.md. */
+import { greatest, groups, mean, range, sort, sum } from "d3-array";
 import { callEnds, placeIn, splitCall } from "../../result/component-id.ts";
 import { blockingCallees, callerOf } from "../../result/parts/bottlenecks.ts";
 import { UTILISATION_CROWDED } from "../../result/parts/headroom.ts";
@@ -7,6 +8,7 @@ import { refusingParts } from "../../result/parts/refused-connections.ts";
 import type { Result, Step } from "../../result/result.ts";
 import type { FullParts, MissPeriod } from "../../result/schema/miss.ts";
 import type { Span } from "../../result/span.ts";
+import { withoutUndefined } from "../../result/without-undefined.ts";
 import { outageEffectsOf } from "../../scenario/flow/silence.ts";
 import type { ServiceWork } from "../../scenario/parts/services.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -23,188 +25,276 @@ export const MOST_OF_A_MISS = 0.8;
 const NOTABLE = 0.01;
 /** A call is named only if it failed at least this often for each bad request. Some failures come after the period. */
 const FAILURES_MIN = 1 / 3;
-const FULL_MAX = 2;
+/** Maximum number of saturated components that are named. */
+const SATURATED_MAX = 2;
 
-/** The windows of parts in a period, each with the share of the period that lies in it. */
-function windowsIn(
-  { series }: Result,
-  { fromMs, toMs }: Span,
-): { at: number; weight: number; isWhole: boolean }[] {
-  const [from = 0, to = 0] = [fromMs, toMs].map((ms) => (ms - series.fromMs) / series.partWindowMs);
-  return range(Math.floor(from), Math.ceil(to)).map((at) => ({
-    at,
-    weight: (Math.min(to, at + 1) - Math.max(from, at)) / (to - from),
-    isWhole: from <= at && at + 1 <= to,
-  }));
+type RequestBudget = ShareBudget | LatencyBudget;
+
+/** A component's resource, such as its cores, in the period of a miss. */
+interface ResourceLoad {
+  readonly load: PartLoad;
+  readonly region: string | undefined;
+  readonly isSaturated: boolean;
+  /** The mean utilisation, and the mean share of refused requests. */
+  readonly busy: number;
+  readonly refused: number;
 }
-
-/** The mean of a series over a period, without the windows that have no value. */
-function meanIn(windows: ReturnType<typeof windowsIn>, values: readonly (number | null)[] = []): number {
-  const known = windows.filter(({ at }) => (values[at] ?? null) !== null);
-  return sum(known, ({ at, weight }) => weight * (values[at] ?? 0)) / (sum(known, (one) => one.weight) || 1);
-}
-
-function stepsOf(budget: ShareBudget | LatencyBudget, scenario: Scenario): readonly Step[] {
-  if (isOfLatency(budget)) return [budget.step];
-  return budget.steps === "won" || budget.steps === "packets" ? [] : namesOf(budget.steps, scenario);
-}
-
-/** Returns how a budget's requests depend on a service or partner. Nothing is known of the gala's own steps, so they depend on all. */
-function dependenceOf(budget: ShareBudget | LatencyBudget, scenario: Scenario) {
-  const works = stepsOf(budget, scenario).map((step) => scenario.requests?.[step]?.does);
-  const effectOf = outageEffectsOf(scenario);
-  return (part: string): { isCalled: boolean; isNeeded: boolean } => {
-    if (works.length === 0 || works.includes(undefined)) return { isCalled: true, isNeeded: true };
-    const effects = works
-      .map((does) => effectOf(part)(does as readonly ServiceWork[]))
-      .filter(({ needed }) => needed > 0);
-    return { isCalled: effects.length > 0, isNeeded: effects.some(({ fails }) => fails) };
-  };
-}
-
-/** The services and partners that a part of a series belongs to: both ends of a call. */
-const calledIn = ({ kind: { family }, name }: Pick<PartLoad, "kind" | "name">): string[] =>
-  ["services", "partners", "calls"].includes(family) ? splitCall(name) : [];
 
 /**
- * The parts on the way of a budget's requests that were saturated in half of a period; for a latency without any, the busiest part, if it was
- * crowded. Parts that wait for no other part come first.
+ * The components on the path of a budget's requests that were saturated in half of a period. If there is none, a latency budget gets the
+ * busiest kind of component, if that was nearly saturated. Components that wait for no other component come first.
  *
  * @param regions the regions of the users; the access servers and carriers of other regions do not serve them
  */
 export function fullPartsIn(
-  budget: ShareBudget | LatencyBudget,
+  budget: RequestBudget,
   period: Span,
   regions: readonly string[] | undefined,
-  { world, result }: ObservedRun,
+  run: ObservedRun,
 ): FullParts[] {
-  const { scenario } = world.params;
-  const windows = windowsIn(result, period);
-  const dependsOn = dependenceOf(budget, scenario);
-  const behind = partsBehind(budget, scenario);
-  const needsSets = behind === "all" || behind.has(SETS);
-  const placeOf = new Map(result.topology.nodes.map((node) => [node.id, node.in]));
-  const loads = partLoads(result).flatMap((load) => {
-    const { kind, part } = load;
-    const isAtEdge = kind.family === "clusters" || kind.family === "carriers";
-    const place = isAtEdge ? placeOf.get(part) : placeIn(part);
-    const region = scenario.regions.find(({ id }) => id === place)?.id;
-    const isOnTheWay =
-      kind.mayLag === undefined &&
-      (needsSets || !["sets", "items"].includes(kind.family)) &&
-      calledIn(load).every((name) => dependsOn(name).isCalled) &&
-      !(isAtEdge && regions?.includes(region ?? "") === false);
-    if (!isOnTheWay) return [];
-    const busy = meanIn(windows, load.full);
-    const refused = meanIn(windows, load.lost);
-    const saturated = sum(windows, ({ at, weight }) => (wasSaturated(load, at) ? weight : 0));
-    // A part that refuses far more than it is busy is not full: a pool, for example, whose database is gone.
-    return { load, region, isFull: 2 * saturated >= 1 && 2 * busy >= refused, busy, refused };
-  });
-  // A part that is only busy makes requests wait, but loses none.
-  const busiest = isOfLatency(budget) ? greatest(loads, ({ busy }) => busy) : undefined;
-  const isNamed = loads.some(({ isFull }) => isFull)
-    ? (one: (typeof loads)[number]) => one.isFull
-    : (one: (typeof loads)[number]) =>
-        one.load.kind === busiest?.load.kind && one.busy >= UTILISATION_CROWDED;
-  const span = [windows[0]?.at ?? 0, (windows.at(-1)?.at ?? 0) + 1] as const;
-  const isAlone = ({ kind }: PartLoad) => !["clusters", "carriers", "sets"].includes(kind.family);
-  const keyOf = ({ load, region }: (typeof loads)[number]) =>
-    JSON.stringify([load.kind.family, load.metric, isAlone(load) && load.name, region]);
-  const found = groups(loads, keyOf).flatMap(([, alike]): FullParts | [] => {
-    const full = alike.filter(isNamed);
-    const [first] = full;
-    if (first === undefined) return [];
-    const { load, region } = first;
-    const waitsFor = blockingCallees(result, callerOf(load.kind, load.name), span, region).at(-1)?.to;
-    return {
-      family: load.kind.family,
-      metric: load.metric,
-      parts: full.map((one) => one.load.part),
-      of: alike.length,
-      ...(region !== undefined && { region }),
-      busy: mean(full, ({ busy }) => busy) ?? 0,
-      refused: mean(full, ({ refused }) => refused) ?? 0,
-      ...(waitsFor !== undefined && { waitsFor }),
-    };
-  });
-  // A part that refuses requests counts as saturated in all of its resources, of which the busiest is the scarce one.
-  const fullest = sort(found, ({ busy, refused }) => -busy - refused).filter(
-    (one, _, all) =>
-      all.find((other) => other.family === one.family && other.parts[0] === one.parts[0]) === one,
-  );
+  const windows = windowsIn(run.result, period);
+  const loads = loadsOnPath(budget, regions, windows, run);
+  const namedLoads = loadsToName(loads, budget);
+
+  const rows: FullParts[] = [];
+  for (const [, group] of groups(loads, groupKeyOf)) {
+    const [first, ...others] = group.filter((load) => namedLoads.includes(load));
+    if (first !== undefined) rows.push(rowOf([first, ...others], group.length, windows, run.result));
+  }
   const isWaiting = ({ family, waitsFor }: FullParts) => family === "calls" || waitsFor !== undefined;
-  return sort(fullest, (one) => Number(isWaiting(one))).slice(0, FULL_MAX);
+  return sort(scarcestResources(rows), (row) => Number(isWaiting(row))).slice(0, SATURATED_MAX);
 }
 
-/** The part on the way of a budget's requests that refused the largest share of connections in a period. */
+/** The loads of the components that a budget's requests use and wait for. */
+function loadsOnPath(
+  budget: RequestBudget,
+  userRegions: readonly string[] | undefined,
+  windows: readonly Window[],
+  { world, result }: ObservedRun,
+): ResourceLoad[] {
+  const { scenario } = world.params;
+  const dependenceOn = dependenceOf(budget, scenario);
+  const usedComponents = partsBehind(budget, scenario);
+  const usesSets = usedComponents === "all" || usedComponents.has(SETS);
+  const placeById = new Map(result.topology.nodes.map((node) => [node.id, node.in]));
+
+  const loads: ResourceLoad[] = [];
+  for (const load of partLoads(result)) {
+    const { family, mayLag } = load.kind;
+    const isBackgroundWork = mayLag !== undefined;
+    const isOfUnusedSet = !usesSets && (family === "sets" || family === "items");
+    if (isBackgroundWork || isOfUnusedSet) continue;
+    if (!servicesOf(load).every((name) => dependenceOn(name).isCalled)) continue;
+
+    const isAtEdge = family === "clusters" || family === "carriers";
+    const place = isAtEdge ? placeById.get(load.part) : placeIn(load.part);
+    const region = scenario.regions.find(({ id }) => id === place)?.id;
+    const servesOtherUsers = isAtEdge && userRegions !== undefined && !userRegions.includes(region ?? "");
+    if (!servesOtherUsers) loads.push(resourceLoadIn(windows, load, region));
+  }
+  return loads;
+}
+
+/** The services and external services that a load belongs to. A call has one at each end. */
+const servicesOf = ({ kind: { family }, name }: PartLoad): string[] =>
+  ["services", "partners", "calls"].includes(family) ? splitCall(name) : [];
+
+function resourceLoadIn(
+  windows: readonly Window[],
+  load: PartLoad,
+  region: string | undefined,
+): ResourceLoad {
+  const busy = meanIn(windows, load.full);
+  const refused = meanIn(windows, load.lost);
+  const saturatedShare = sum(windows, ({ index, weight }) => (wasSaturated(load, index) ? weight : 0));
+  // A component that refuses far more than it is busy is not saturated: a pool, for example, whose database is gone.
+  const isSaturated = 2 * saturatedShare >= 1 && 2 * busy >= refused;
+  return { load, region, isSaturated, busy, refused };
+}
+
+function loadsToName(loads: readonly ResourceLoad[], budget: RequestBudget): ResourceLoad[] {
+  const saturated = loads.filter(({ isSaturated }) => isSaturated);
+  // A component that is only busy makes requests wait, but loses none.
+  if (saturated.length > 0 || !isOfLatency(budget)) return saturated;
+  const busiestKind = greatest(loads, ({ busy }) => busy)?.load.kind;
+  return loads.filter(({ load, busy }) => load.kind === busiestKind && busy >= UTILISATION_CROWDED);
+}
+
+/** The access servers, carriers or sets of a region share a row. Any other component has its own. */
+function groupKeyOf({ load, region }: ResourceLoad): string {
+  const { family } = load.kind;
+  const sharesRow = ["clusters", "carriers", "sets"].includes(family);
+  return JSON.stringify([family, load.metric, sharesRow ? null : load.name, region]);
+}
+
+/** @param groupSize the number of similar components, saturated or not */
+function rowOf(
+  loads: readonly [ResourceLoad, ...ResourceLoad[]],
+  groupSize: number,
+  windows: readonly Window[],
+  result: Result,
+): FullParts {
+  const [{ load, region }] = loads;
+  const fromWindow = windows[0]?.index ?? 0;
+  const toWindow = (windows.at(-1)?.index ?? 0) + 1;
+  const callees = blockingCallees(result, callerOf(load.kind, load.name), [fromWindow, toWindow], region);
+  return withoutUndefined({
+    family: load.kind.family,
+    metric: load.metric,
+    parts: loads.map((resource) => resource.load.part),
+    of: groupSize,
+    region,
+    busy: mean(loads, ({ busy }) => busy) ?? 0,
+    refused: mean(loads, ({ refused }) => refused) ?? 0,
+    waitsFor: callees.at(-1)?.to,
+  });
+}
+
+/** A component that refuses requests counts as saturated in all of its resources. This keeps the busiest, which is the scarce one. */
+function scarcestResources(rows: readonly FullParts[]): FullParts[] {
+  const busiestFirst = sort(rows, ({ busy, refused }) => -busy - refused);
+  const isSameComponent = (a: FullParts, b: FullParts) => a.family === b.family && a.parts[0] === b.parts[0];
+  return busiestFirst.filter((row) => busiestFirst.find((other) => isSameComponent(other, row)) === row);
+}
+
+/** The component on the path of a budget's requests that refused the largest share of connections in a period. */
 export function noConnectionIn(
-  budget: ShareBudget | LatencyBudget,
+  budget: RequestBudget,
   period: Span,
   { world, result }: ObservedRun,
 ): MissPeriod["noConnection"] {
   const windows = windowsIn(result, period);
-  const dependsOn = dependenceOf(budget, world.params.scenario);
-  const refusing = refusingParts(result).flatMap(({ part, name, shares }) => {
-    const share = meanIn(windows, shares);
-    return share > NOTABLE && dependsOn(name).isCalled ? { part, share } : [];
-  });
+  const dependenceOn = dependenceOf(budget, world.params.scenario);
+  const refusing = refusingParts(result)
+    .filter(({ name }) => dependenceOn(name).isCalled)
+    .map(({ part, shares }) => ({ part, share: meanIn(windows, shares) }))
+    .filter(({ share }) => share > NOTABLE);
   return greatest(refusing, ({ share }) => share);
 }
 
 /**
  * Where a budget's requests were lost in a period: at the deepest call that failed, or else for the main reason.
  *
- * @param count the bad requests of the period, in real-world units
+ * @param badRequests those of the period, in real-world units
  */
 export function lostIn(
   budget: ShareBudget,
   period: Span,
-  count: number,
-  full: readonly FullParts[],
-  { world, result }: ObservedRun,
+  badRequests: number,
+  saturated: readonly FullParts[],
+  run: ObservedRun,
 ): MissPeriod["lost"] {
-  const { scenario } = world.params;
-  const windows = windowsIn(result, period);
-  const dependsOn = dependenceOf(budget, scenario);
-  const whole = windows.filter(({ isWhole }) => isWhole);
-  const counts = "answers" in budget && budget.answers === "full" ? "isCalled" : "isNeeded";
-  const calls = Object.entries(result.series.parts.calls ?? {}).flatMap(([name, { failShare, callsRps }]) => {
-    const [from = "", to = ""] = callEnds(name);
-    // Calls outside the period dilute its first and last window. But calls that time out may fail only in the last.
-    const share = Math.max(meanIn(whole, failShare), meanIn(windows, failShare));
-    const failedRps = sum(windows, ({ at }) => (failShare?.[at] ?? 0) * (callsRps?.[at] ?? 0));
-    return share > NOTABLE && dependsOn(from).isCalled && dependsOn(to)[counts]
-      ? { name, from, to, share, failures: (failedRps * result.series.partWindowMs) / 1000 }
-      : [];
-  });
-  const failing = calls.filter(
-    ({ to }) => sum(calls, (call) => (call.to === to ? call.failures : 0)) >= FAILURES_MIN * count,
-  );
-  const deepest = greatest(
-    failing.filter(({ to }) => failing.every(({ from }) => from !== to)),
-    ({ share }) => share,
-  );
-  if (deepest !== undefined) return { by: "call", name: deepest.name, share: deepest.share };
+  const call = deepestFailingCall(failedCallsIn(budget, period, run), badRequests);
+  if (call !== undefined) return { by: "call", name: call.name, share: call.share };
 
-  const ends = (["refused", "failed"] as const).filter((how) =>
-    [how, "availability"].includes(budget.figure),
-  );
-  const reasons = rollups(
-    stepsOf(budget, scenario).flatMap((step) =>
-      ends.flatMap((how) =>
-        Object.entries(result.totals[step][how]).map(([why, lost]) => ({ name: `${how}.${why}`, lost })),
-      ),
-    ),
-    (some) => sum(some, ({ lost }) => lost),
-    ({ name }) => name,
-  );
-  const all = sum(reasons, ([, lost]) => lost);
-  const [name = "", most = 0] = greatest(reasons, ([, lost]) => lost) ?? [];
-  // Only the whole run has reasons, so they describe only a period whose bad requests are about the same as the run's losses.
-  const isOfPeriod = count >= MOST_OF_A_MISS * all && all >= MOST_OF_A_MISS * count;
-  const isTold = name.startsWith("refused.") && full.some(({ refused }) => refused > NOTABLE);
-  return isOfPeriod && 2 * most > all && !isTold && name !== "failed.service"
-    ? { by: "reason", name, share: most / all }
-    : undefined;
+  const errorsByReason = errorsByReasonOf(budget, run);
+  const errors = sum(errorsByReason, ([, count]) => count);
+  const [reason = "", errorsOfReason = 0] = greatest(errorsByReason, ([, count]) => count) ?? [];
+  if (2 * errorsOfReason <= errors) return undefined;
+  // Reasons are counted only for the whole run. They describe a period only if that has about the same errors as the run.
+  const describesPeriod = badRequests >= MOST_OF_A_MISS * errors && errors >= MOST_OF_A_MISS * badRequests;
+  const repeatsSaturatedRow =
+    reason.startsWith("refused.") && saturated.some(({ refused }) => refused > NOTABLE);
+  if (!describesPeriod || repeatsSaturatedRow || reason === "failed.service") return undefined;
+  return { by: "reason", name: reason, share: errorsOfReason / errors };
+}
+
+interface FailedCall {
+  readonly name: string;
+  readonly caller: string;
+  readonly callee: string;
+  /** The share of the calls that failed, and their number. */
+  readonly share: number;
+  readonly failures: number;
+}
+
+/** The calls that failed notably in a period, and whose failure counts against the budget. */
+function failedCallsIn(budget: ShareBudget, period: Span, { world, result }: ObservedRun): FailedCall[] {
+  const windows = windowsIn(result, period);
+  const wholeWindows = windows.filter(({ isWhole }) => isWhole);
+  const dependenceOn = dependenceOf(budget, world.params.scenario);
+  const needsFullResponse = "answers" in budget && budget.answers === "full";
+
+  const calls: FailedCall[] = [];
+  for (const [name, { failShare, callsRps }] of Object.entries(result.series.parts.calls ?? {})) {
+    // Calls outside the period dilute its first and last window. But calls that time out may fail only in the last.
+    const share = Math.max(meanIn(wholeWindows, failShare), meanIn(windows, failShare));
+    const [caller = "", callee = ""] = callEnds(name);
+    if (share <= NOTABLE || !dependenceOn(caller).isCalled) continue;
+    // An optional call that fails only degrades the response.
+    const { isCalled, isNeeded } = dependenceOn(callee);
+    if (!(needsFullResponse ? isCalled : isNeeded)) continue;
+    const failedRps = sum(windows, ({ index }) => (failShare?.[index] ?? 0) * (callsRps?.[index] ?? 0));
+    calls.push({ name, caller, callee, share, failures: (failedRps * result.series.partWindowMs) / 1000 });
+  }
+  return calls;
+}
+
+/** Among the calls whose callee failed often enough, the worst one whose callee makes no such call itself. */
+function deepestFailingCall(calls: readonly FailedCall[], badRequests: number): FailedCall | undefined {
+  const failuresAt = (callee: string) => sum(calls, (call) => (call.callee === callee ? call.failures : 0));
+  const failing = calls.filter(({ callee }) => failuresAt(callee) >= FAILURES_MIN * badRequests);
+  const deepest = failing.filter(({ callee }) => failing.every(({ caller }) => caller !== callee));
+  return greatest(deepest, ({ share }) => share);
+}
+
+/** The errors of the whole run that count against a budget, by reasons such as "failed.timeout". */
+function errorsByReasonOf(
+  budget: ShareBudget,
+  { world, result }: ObservedRun,
+): [reason: string, count: number][] {
+  const endings = budget.figure === "availability" ? (["refused", "failed"] as const) : [budget.figure];
+  const counts = new Map<string, number>();
+  for (const step of stepsOf(budget, world.params.scenario))
+    for (const ending of endings)
+      for (const [cause, count] of Object.entries(result.totals[step][ending])) {
+        const reason = `${ending}.${cause}`;
+        counts.set(reason, (counts.get(reason) ?? 0) + (count ?? 0));
+      }
+  return [...counts];
+}
+
+/** A time window of the components' series that overlaps a period. */
+interface Window {
+  readonly index: number;
+  /** The share of the period that lies in the window. */
+  readonly weight: number;
+  readonly isWhole: boolean;
+}
+
+function windowsIn({ series }: Result, { fromMs, toMs }: Span): Window[] {
+  const from = (fromMs - series.fromMs) / series.partWindowMs;
+  const to = (toMs - series.fromMs) / series.partWindowMs;
+  return range(Math.floor(from), Math.ceil(to)).map((index) => ({
+    index,
+    weight: (Math.min(to, index + 1) - Math.max(from, index)) / (to - from),
+    isWhole: from <= index && index + 1 <= to,
+  }));
+}
+
+/** The mean of a series over a period, without the windows that have no value. */
+function meanIn(windows: readonly Window[], values: readonly (number | null)[] = []): number {
+  const windowsWithValue = windows.filter(({ index }) => (values[index] ?? null) !== null);
+  const totalWeight = sum(windowsWithValue, ({ weight }) => weight);
+  return sum(windowsWithValue, ({ index, weight }) => weight * (values[index] ?? 0)) / (totalWeight || 1);
+}
+
+function stepsOf(budget: RequestBudget, scenario: Scenario): readonly Step[] {
+  if (isOfLatency(budget)) return [budget.step];
+  return budget.steps === "won" || budget.steps === "packets" ? [] : namesOf(budget.steps, scenario);
+}
+
+/** Returns whether a budget's requests call a service, and whether they fail without it. */
+function dependenceOf(budget: RequestBudget, scenario: Scenario) {
+  const works = stepsOf(budget, scenario).map((step) => scenario.requests?.[step]?.does);
+  const effectOf = outageEffectsOf(scenario);
+  // The calls of the gala's built-in request types are not listed, so these may depend on any service.
+  const isUnknown = works.length === 0 || works.includes(undefined);
+  return (service: string): { isCalled: boolean; isNeeded: boolean } => {
+    if (isUnknown) return { isCalled: true, isNeeded: true };
+    const effects = works
+      .map((work) => effectOf(service)(work as readonly ServiceWork[]))
+      .filter(({ needed }) => needed > 0);
+    return { isCalled: effects.length > 0, isNeeded: effects.some(({ fails }) => fails) };
+  };
 }

@@ -6,7 +6,7 @@ import type { Figure } from "../../result/figures/figure.ts";
 import { consumerRows, highestByWindow } from "../../result/parts/utilisation.ts";
 import { countsRequests } from "../../scenario/budgets/counts-requests.ts";
 import { firstRoles, instancesOf } from "../../scenario/databases/instances.ts";
-import { hasPartitions, queuesByName } from "../../scenario/parts/queues.ts";
+import { hasPartitions, type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { serviceOf } from "../../scenario/services/work.ts";
 import { coversPart } from "../left-open/doubt.ts";
@@ -45,66 +45,121 @@ export const backlogsBehind = (budget: Budget, figure: Figure, run: ObservedRun)
   ...commitBacklogs(budget, run),
 ];
 
+/** The series of one set's instance of a queue, by metric. */
+type QueueInstance = Readonly<Record<string, Series>>;
+
 /** The instances of a queue in all sets are one backlog, whose age is that of the oldest message. */
 function queueBacklogs(budget: Budget, { world, result }: ObservedRun): Backlog[] {
   const queue = limitedQueue(budget);
-  const instances = Object.entries(result.series.parts.queues ?? {}).flatMap(([id, metrics]) =>
-    isMemberNamed(id, queue) ? [metrics] : [],
-  );
+  const instances = Object.entries(result.series.parts.queues ?? {})
+    .filter(([id]) => isMemberNamed(id, queue))
+    .map(([, metrics]) => metrics);
   const spec = queuesByName(world.params.scenario.queues).get(queue);
   if (spec === undefined || instances.length === 0) return [];
-  const { calls, order, readBy, largest } = spec;
-  const blocksOthers = order === "user" && (hasPartitions(queue, spec) || largest !== undefined);
-  const combined = (combine: (values: number[]) => number | undefined, ...names: string[]) => {
-    const all = instances.flatMap((metrics) => names.map((name) => metrics[name] ?? []));
-    return range(max(all, ({ length }) => length) ?? 0).map(
-      (i) => combine(all.map((series) => series[i] ?? 0)) ?? 0,
-    );
-  };
-  const utilisation = highestByWindow(consumerRows(result, queue));
-  const arrivalsRps = combined(sum, "publishedRps");
-  const isUnderControl = (fromWindow: number, toWindow: number, growth: number) => {
-    const inRange = (values: Series = []) => values.slice(fromWindow, toWindow).map(Number);
-    const processed = sum(inRange(combined(sum, "doneRps", "creditedRps")));
-    const isBlocked = growth >= BLOCKED.growth && processed < BLOCKED.processed * sum(inRange(arrivalsRps));
-    // An idle consumer cannot help if messages wait for each other, or for the owner of their partition.
-    const canAnyConsumerHelp = !blocksOthers && readBy !== "owner";
-    const hasIdleConsumers = inRange(utilisation).every((share) => share < UTILISATION_BUSY);
-    const ageMaxMs = canAnyConsumerHelp && budget.figure === "queueAge" ? (budget.max ?? 0) : 0;
-    // If consumers keep up, the age varies only because the oldest message may be waiting for a retry.
-    return (
-      (canAnyConsumerHelp && hasIdleConsumers && !isBlocked) ||
-      instances
-        .map(({ depth, oldestAgeMs }) => ({ depths: inRange(depth), ages: inRange(oldestAgeMs) }))
-        .every((backlog) => isDraining(backlog) || emptiesInTime(backlog, ageMaxMs))
-    );
+
+  const consumers: Consumers = {
+    utilisation: highestByWindow(consumerRows(result, queue)),
+    canAnyHelp: canAnyConsumerHelp(queue, spec),
   };
   return [
     {
       kind: "queue",
       id: queue,
-      components: calls === undefined ? [queue] : [queue, serviceOf(calls)],
-      agesMs: combined(max, "oldestAgeMs"),
-      peakAgesMs: combined(max, "oldestAgeMs", "peakAgeMs"),
-      arrivalsRps,
-      isUnderControl,
+      components: spec.calls === undefined ? [queue] : [queue, serviceOf(spec.calls)],
+      agesMs: combinedSeries(instances, max, ["oldestAgeMs"]),
+      peakAgesMs: combinedSeries(instances, max, ["oldestAgeMs", "peakAgeMs"]),
+      arrivalsRps: combinedSeries(instances, sum, ["publishedRps"]),
+      isUnderControl: (fromWindow, toWindow, growth) => {
+        const period = { fromWindow, toWindow };
+        return (
+          keepsUp(consumers, instances, period, growth) ||
+          areAllEmptying(instances, period, budget, consumers)
+        );
+      },
     },
   ];
+}
+
+/** Combines some metrics of all instances, window by window. */
+function combinedSeries(
+  instances: readonly QueueInstance[],
+  combine: (values: number[]) => number | undefined,
+  metrics: readonly string[],
+): number[] {
+  const allSeries = instances.flatMap((instance) => metrics.map((metric) => instance[metric] ?? []));
+  const windowCount = max(allSeries, ({ length }) => length) ?? 0;
+  return range(windowCount).map((window) => combine(allSeries.map((series) => series[window] ?? 0)) ?? 0);
+}
+
+interface Consumers {
+  readonly utilisation: Series;
+  readonly canAnyHelp: boolean;
+}
+
+/** An idle consumer cannot help if messages wait for each other, or for the owner of their partition. */
+function canAnyConsumerHelp(queue: string, spec: QueueSpec): boolean {
+  const messagesBlockOthers =
+    spec.order === "user" && (hasPartitions(queue, spec) || spec.largest !== undefined);
+  return !messagesBlockOthers && spec.readBy !== "owner";
+}
+
+interface Period {
+  readonly fromWindow: number;
+  readonly toWindow: number;
+}
+
+const valuesIn = ({ fromWindow, toWindow }: Period, series: Series = []): number[] =>
+  series.slice(fromWindow, toWindow).map(Number);
+
+/** Whether consumers have spare capacity. Then the age varies only because the oldest message may be waiting for a retry. */
+function keepsUp(
+  consumers: Consumers,
+  instances: readonly QueueInstance[],
+  period: Period,
+  growth: number,
+): boolean {
+  const totalOf = (metrics: readonly string[]) =>
+    sum(valuesIn(period, combinedSeries(instances, sum, metrics)));
+  const processed = totalOf(["doneRps", "creditedRps"]);
+  const isBlocked = growth >= BLOCKED.growth && processed < BLOCKED.processed * totalOf(["publishedRps"]);
+  const hasIdleConsumers = valuesIn(period, consumers.utilisation).every((share) => share < UTILISATION_BUSY);
+  return consumers.canAnyHelp && hasIdleConsumers && !isBlocked;
+}
+
+/** Whether each instance is draining, or will be empty before a message gets older than the budget allows. */
+function areAllEmptying(
+  instances: readonly QueueInstance[],
+  period: Period,
+  budget: Budget,
+  consumers: Consumers,
+): boolean {
+  const ageMaxMs = consumers.canAnyHelp && budget.figure === "queueAge" ? (budget.max ?? 0) : 0;
+  return instances.every(({ depth, oldestAgeMs }) => {
+    const backlog = { depths: valuesIn(period, depth), ages: valuesIn(period, oldestAgeMs) };
+    return isDraining(backlog) || emptiesInTime(backlog, ageMaxMs);
+  });
 }
 
 /** Each replica is a backlog of its own, so that a delayed replica hides no other. */
 function replicaBacklogs(budget: Budget, figure: Figure, run: ObservedRun): Backlog[] {
   const { replicas = {}, databases, sets } = run.result.series.parts;
-  return Object.entries(replicas).flatMap(([id, { lagMaxMs = [], lagMs = lagMaxMs }]): Backlog[] => {
+  const backlogs: Backlog[] = [];
+  for (const [id, { lagMaxMs = [], lagMs = lagMaxMs }] of Object.entries(replicas)) {
+    // The database or set of the replica.
     const owner = withoutMemberName(id);
-    if (
-      !hasLimitedReplication(owner, run.world.params.scenario) ||
-      !dependsOnReplica(budget, figure, id, run)
-    )
-      return [];
+    if (!hasLimitedReplication(owner, run.world.params.scenario)) continue;
+    if (!dependsOnReplica(budget, figure, id, run)) continue;
     const arrivalsRps = sets?.[owner]?.commitsRps ?? databases?.[owner]?.writesRps ?? [];
-    return [{ kind: "replica", id, components: [owner], agesMs: lagMs, peakAgesMs: lagMaxMs, arrivalsRps }];
-  });
+    backlogs.push({
+      kind: "replica",
+      id,
+      components: [owner],
+      agesMs: lagMs,
+      peakAgesMs: lagMaxMs,
+      arrivalsRps,
+    });
+  }
+  return backlogs;
 }
 
 /** Only `applyRate` and lines limit the throughput of replication. Any other lag is a delay, which does not add up. */
