@@ -19,8 +19,8 @@ export const sumIn = (counts: readonly number[], spell: Spell): number => sum(co
 
 /** A range without the windows at its ends whose count is zero. It must have another window. */
 export function trimmed(counts: readonly number[], [from, to]: Spell): Spell {
-  const own = counts.slice(from, to);
-  return [from + own.findIndex(Boolean), from + own.findLastIndex(Boolean) + 1];
+  const countsInRange = counts.slice(from, to);
+  return [from + countsInRange.findIndex(Boolean), from + countsInRange.findLastIndex(Boolean) + 1];
 }
 
 /** A range without the windows at its ends that have clearly less than half of its highest count, or none. @param k the scale, 1/k */
@@ -70,40 +70,52 @@ interface Segment {
 export function spellsOf(errors: readonly number[], requests: readonly number[], windowMs: number): Spell[] {
   const errorsMin = Math.min(REPORTED_MIN, NOTABLE_SHARE * sum(errors));
   if (errorsMin === 0) return [];
-  const lengthMs = ({ from, to }: Segment) => (to - from) * windowMs;
-  const mergeCost = (a: Segment, b: Segment): number => {
-    const [mild, severe] = rateOf(a) < rateOf(b) ? [a, b] : [b, a];
-    const evidence = logLikelihood(a) + logLikelihood(b) - logLikelihood(merged(a, b));
-    const ratioMin = lengthMs(severe) < SHORT_PEAK.ms ? SHORT_PEAK.ratioMin : RATE_RATIO_MIN;
-    const areDistinct =
-      evidence >= EVIDENCE_MIN &&
-      severe.errors >= errorsMin &&
-      rateOf(severe) >= ratioMin * rateOf(mild) &&
-      lengthMs(mild) >= LOSS_WINDOW_MS;
-    return areDistinct ? Number.POSITIVE_INFINITY : evidence;
-  };
-  const windows = requests.flatMap((count, w) =>
-    count > 0 ? { from: w, to: w + 1, errors: errors[w] ?? 0, requests: count } : [],
-  );
-  const segments = mergeNeighbours(windows, mergeCost);
-  const edgeWindows = Math.floor(EDGE_MS / windowMs);
-  const isNotable = (segment: Segment, i: number): boolean => {
-    const edgeAt = (neighbour?: Segment) =>
-      neighbour && rateOf(neighbour) > rateOf(segment) ? edgeWindows : 0;
-    const innerErrors = sumIn(errors, [
-      segment.from + edgeAt(segments[i - 1]),
-      segment.to - edgeAt(segments[i + 1]),
-    ]);
-    return innerErrors >= errorsMin || (innerErrors >= FREQUENT_MIN && rateOf(segment) >= LOSS_SHARES.some);
-  };
-  const spells = segments.filter(isNotable).map((one) => {
-    const [from, to] = trimmed(errors, [one.from, one.to]);
-    return { ...one, from, to };
+  const windows = requests
+    .map((count, w) => ({ from: w, to: w + 1, errors: errors[w] ?? 0, requests: count }))
+    .filter((window) => window.requests > 0);
+  const segments = mergeNeighbours(windows, (a, b) => mergeCost(a, b, errorsMin, windowMs));
+
+  const notable = segments.filter((segment, i) => {
+    const innerErrors = sumIn(errors, withoutEdges(segment, segments[i - 1], segments[i + 1], windowMs));
+    const isOutage = innerErrors >= FREQUENT_MIN && rateOf(segment) >= LOSS_SHARES.some;
+    return innerErrors >= errorsMin || isOutage;
   });
+  const spells = notable.map((segment) => {
+    const [from, to] = trimmed(errors, [segment.from, segment.to]);
+    return { ...segment, from, to };
+  });
+
+  // Last, spells are joined if only a usual pause lies between them.
   const isFlawless = requests.map((count, w) => count > 0 && !errors[w]);
   const pauseCost = (a: Segment, b: Segment) =>
     isUsualPause(isFlawless, a, b) ? 0 : Number.POSITIVE_INFINITY;
   return mergeNeighbours(spells, pauseCost).map(({ from, to }) => [from, to]);
+}
+
+/** The evidence that two neighbours have different error rates; Infinity if they differ so clearly that they must stay apart. */
+function mergeCost(a: Segment, b: Segment, errorsMin: number, windowMs: number): number {
+  const lengthMs = ({ from, to }: Segment) => (to - from) * windowMs;
+  const [mild, severe] = rateOf(a) < rateOf(b) ? [a, b] : [b, a];
+  const evidence = logLikelihood(a) + logLikelihood(b) - logLikelihood(merged(a, b));
+  const ratioMin = lengthMs(severe) < SHORT_PEAK.ms ? SHORT_PEAK.ratioMin : RATE_RATIO_MIN;
+  const areDistinct =
+    evidence >= EVIDENCE_MIN &&
+    severe.errors >= errorsMin &&
+    rateOf(severe) >= ratioMin * rateOf(mild) &&
+    lengthMs(mild) >= LOSS_WINDOW_MS;
+  return areDistinct ? Number.POSITIVE_INFINITY : evidence;
+}
+
+/** A segment's windows, without `EDGE_MS` beside each neighbour that has a higher error rate. */
+function withoutEdges(
+  segment: Segment,
+  previous: Segment | undefined,
+  next: Segment | undefined,
+  windowMs: number,
+): Spell {
+  const edgeWindowsAt = (neighbour: Segment | undefined) =>
+    neighbour !== undefined && rateOf(neighbour) > rateOf(segment) ? Math.floor(EDGE_MS / windowMs) : 0;
+  return [segment.from + edgeWindowsAt(previous), segment.to - edgeWindowsAt(next)];
 }
 
 /** A pause ends a spell only if it is this many times as long as the pauses among its errors. */
@@ -116,10 +128,12 @@ const PAUSE_RATIO_MIN = 6;
  */
 function isUsualPause(isFlawless: readonly boolean[], a: Segment, b: Segment): boolean {
   const pauses = [a, b].flatMap(({ from, to }) => spellsWhere(isFlawless.slice(from, to)));
-  // A stray error may have caused the longest pause of each spell.
-  const [, , usual = 0] = pauses.map(([from, to]) => to - from).sort((x, y) => y - x);
+  const longestFirst = pauses.map(([from, to]) => to - from).sort((x, y) => y - x);
+  // The two longest pauses are skipped, because a stray error may have caused one in each spell.
+  const usualPause = longestFirst[2] ?? 0;
   const ratio = rateOf(a) / rateOf(b);
-  return Math.max(ratio, 1 / ratio) < RATE_RATIO_MIN && b.from - a.to < PAUSE_RATIO_MIN * usual;
+  const haveSimilarRates = Math.max(ratio, 1 / ratio) < RATE_RATIO_MIN;
+  return haveSimilarRates && b.from - a.to < PAUSE_RATIO_MIN * usualPause;
 }
 
 /** Merges two segments if each is the other's cheaper neighbour, until all costs are infinite. This nearest-neighbour chain takes linear time. */

@@ -1,3 +1,7 @@
+/**
+ * Finds the simulated metric that a column of a user's measurements names, such as "shake p99" or "utilisation of set-07". A name has two
+ * halves: its *subject* (a request type or a component), and the words for the metric.
+ */
 import { isSelfOrPlaced, withoutPlace } from "../component-id.ts";
 import { unitOf } from "../csv/header.ts";
 import { attemptSeries } from "../derived/attempt-series.ts";
@@ -43,7 +47,8 @@ interface Windows {
   readonly windowMs: number;
 }
 
-const ANY = { min: 0, max: Number.POSITIVE_INFINITY };
+/** The `stretchMs` of a figure that has a value for a period of any length. */
+const ANY_LENGTH = { min: 0, max: Number.POSITIVE_INFINITY };
 
 type CountName = Exclude<keyof NonNullable<Result["series"]["steps"][Step]>, "inFlight">;
 
@@ -117,11 +122,12 @@ export const VOCABULARY =
  */
 export function simulatedFigure(result: Result, name: string): SimulatedFigure | undefined {
   const words = name.trim().replace(/\s+/g, " ");
-  const [, before = "", after = ""] = /^(.+) of (.+)$/i.exec(words) ?? [];
-  if (after !== "") return figureOf(result, after, before, words);
-  for (const split of [...words.matchAll(/[ _]|$/g)].map(({ index }) => index)) {
-    const found = figureOf(result, words.slice(0, split), words.slice(split + 1), words);
-    if (found !== undefined) return found;
+  const [, metric, subject] = /^(.+) of (.+)$/i.exec(words) ?? [];
+  if (metric !== undefined && subject !== undefined) return figureOf(result, subject, metric, words);
+  // The subject comes first, and may end at any space or underscore, or with the name.
+  for (const { index } of words.matchAll(/[ _]|$/g)) {
+    const figure = figureOf(result, words.slice(0, index), words.slice(index + 1), words);
+    if (figure !== undefined) return figure;
   }
   return figureOf(result, "", words, words);
 }
@@ -163,133 +169,161 @@ function figureLike(result: Result, name: string): string | undefined {
   ]);
 }
 
-function figureOf(result: Result, whose: string, what: string, name: string): SimulatedFigure | undefined {
-  const all = stepsOf(result);
-  const small = whose.toLowerCase();
-  const step = all.find((word) => word === small || `${word}s` === small);
+/** @param subject "" for all requests together */
+function figureOf(
+  result: Result,
+  subject: string,
+  metric: string,
+  name: string,
+): SimulatedFigure | undefined {
+  const steps = stepsOf(result);
+  const lowerSubject = subject.toLowerCase();
+  const step = steps.find((word) => word === lowerSubject || `${word}s` === lowerSubject);
   if (step !== undefined)
-    return countFigure(result, [step], what || "rate", name) ?? latencyFigure(result, step, what, name);
-  if (whose !== "") return partFigure(result, whose, what, name);
-  const [only, another] = all;
-  return (
-    countFigure(result, all, what, name) ??
-    (only !== undefined && another === undefined ? latencyFigure(result, only, what, name) : undefined)
-  );
+    return countFigure(result, [step], metric || "rate", name) ?? latencyFigure(result, step, metric, name);
+  if (subject !== "") return partFigure(result, subject, metric, name);
+
+  const count = countFigure(result, steps, metric, name);
+  // Latencies exist only for each request type.
+  if (count !== undefined || steps.length !== 1) return count;
+  return latencyFigure(result, steps[0] as Step, metric, name);
 }
 
-/** Requests per second, by the window in which they began or ended. */
+/** Requests per second, by the window in which they began or ended; or the number of requests in flight. */
 function countFigure(
   { series }: Result,
   steps: readonly Step[],
-  what: string,
+  metric: string,
   name: string,
 ): SimulatedFigure | undefined {
-  const word = what.toLowerCase();
-  const isOfAttempts = word === FAILED_ATTEMPTS;
-  const kinds = isOfAttempts ? [] : COUNTS[word];
+  const word = metric.toLowerCase();
   const windows = { fromMs: series.fromMs, windowMs: series.stepWindowMs };
   const stepSeries = steps.flatMap((step) => series.steps[step] ?? []);
-  const [only, another] = stepSeries;
   const whose = steps.length === 1 ? (steps[0] ?? "") : "";
-  const path = (kind?: string) =>
-    another === undefined && kinds?.[1] === undefined ? `steps.${steps[0]}.${kind ?? kinds?.[0]}` : null;
-  if (word === "inflight" && only !== undefined && another === undefined)
+
+  if (word === "inflight") {
+    const [onlySeries] = stepSeries;
+    if (onlySeries === undefined || stepSeries.length > 1) return undefined;
+    const path = `steps.${steps[0]}.inFlight`;
     return levelFigure(
-      { name, whose, what: "inFlight", path: path("inFlight"), unit: "requests", windows },
-      only.inFlight,
+      { name, whose, what: "inFlight", path, unit: "requests", windows },
+      onlySeries.inFlight,
     );
-  if (kinds === undefined) return undefined;
-  const total = (counted: readonly CountName[], fromMs: number, toMs: number) => {
-    let sum = 0;
-    eachWindow(windows, fromMs, toMs, (w, part) => {
-      for (const counts of stepSeries) for (const kind of counted) sum += part * (counts[kind][w] ?? 0);
-    });
-    return sum;
+  }
+
+  const counterOf =
+    (countNames: readonly CountName[]): Counter =>
+    (fromMs, toMs) => {
+      let total = 0;
+      eachWindow(windows, fromMs, toMs, (window, overlap) => {
+        for (const counts of stepSeries)
+          for (const countName of countNames) total += overlap * (counts[countName][window] ?? 0);
+      });
+      return total;
+    };
+  const offered = counterOf(["offered"]);
+
+  if (word === FAILED_ATTEMPTS) {
+    // Each retry follows a failed attempt, and so does a failed request. The retries are the attempts minus the offered requests.
+    const attemptsAndErrors = counterOf(["attempts", "refused", "failed"]);
+    const failedAttempts: Counter = (fromMs, toMs) => attemptsAndErrors(fromMs, toMs) - offered(fromMs, toMs);
+    const description = { name, whose, what: "failedAttempts", windows, path: null };
+    return rateFigure(description, failedAttempts, counterOf(["attempts"]));
+  }
+
+  const countNames = COUNTS[word];
+  if (countNames === undefined) return undefined;
+  const isOneSeries = stepSeries.length <= 1 && countNames.length === 1;
+  const path = isOneSeries ? `steps.${steps[0]}.${countNames[0]}` : null;
+  return rateFigure(
+    { name, whose, what: countNames.join("+"), windows, path },
+    counterOf(countNames),
+    offered,
+  );
+}
+
+/** Returns a number of requests in a period. */
+type Counter = (fromMs: number, toMs: number) => number;
+
+/** A count per second, and as a share of another count. */
+function rateFigure(
+  description: Pick<SimulatedFigure, "name" | "whose" | "what" | "windows" | "path">,
+  countIn: Counter,
+  wholeIn: Counter,
+): SimulatedFigure {
+  const common = { ...description, stretchMs: ANY_LENGTH };
+  const shareIn = (fromMs: number, toMs: number) => {
+    const whole = wholeIn(fromMs, toMs);
+    return whole === 0 ? null : countIn(fromMs, toMs) / whole;
   };
-  const common = {
-    name,
-    whose,
-    what: isOfAttempts ? "failedAttempts" : kinds.join("+"),
-    windows,
-    stretchMs: ANY,
-  };
-  const counted = (fromMs: number, toMs: number) =>
-    isOfAttempts
-      ? // Each retry follows a failed attempt, and so does a failed request.
-        total(["attempts", "refused", "failed"], fromMs, toMs) - total(["offered"], fromMs, toMs)
-      : total(kinds, fromMs, toMs);
   return {
     ...common,
-    path: isOfAttempts ? null : path(),
     unit: "1/s",
-    over: (fromMs, toMs) => (1000 * counted(fromMs, toMs)) / (toMs - fromMs),
-    share: {
-      ...common,
-      path: null,
-      unit: "0..1",
-      over: (fromMs, toMs) => {
-        const whole = total([isOfAttempts ? "attempts" : "offered"], fromMs, toMs);
-        return whole === 0 ? null : counted(fromMs, toMs) / whole;
-      },
-    },
+    over: (fromMs, toMs) => (1000 * countIn(fromMs, toMs)) / (toMs - fromMs),
+    share: { ...common, path: null, unit: "0..1", over: shareIn },
   };
 }
 
 type Values = readonly (number | null)[];
 
-/** Latency at the client, or inside the service if the name has "service", by the start of requests. */
+/** Latency at the client, or inside the service if the name has "service", by the start of requests; or the rate of the timed responses. */
 function latencyFigure(
   { series, scale }: Result,
   step: Step,
-  what: string,
+  metric: string,
   name: string,
 ): SimulatedFigure | undefined {
   const windows = { fromMs: series.fromMs, windowMs: series.partWindowMs };
-  const [, said = "client", word = ""] = /^(?:(client|service) ?)?(.*)$/i.exec(what) ?? [];
-  const side = said.toLowerCase();
-  const metrics = series.latency[step] ?? {};
-  const { answered } = metrics;
-  const path = (metric: string) => `latency.${step}.${metric}`;
-  if (what.toLowerCase() === "answered" && answered !== undefined) {
+  const latencySeries = series.latency[step] ?? {};
+  const { answered } = latencySeries;
+  const describe = (what: string) => ({ name, whose: step, what, path: `latency.${step}.${what}`, windows });
+  if (metric.toLowerCase() === "answered" && answered !== undefined) {
     const rates = answered.map((count) => (count === null ? null : (1000 * count) / windows.windowMs));
-    const answeredAt = { name, whose: step, what: "answered", path: path("answered"), unit: "1/s", windows };
-    return levelFigure(answeredAt, rates);
+    return levelFigure({ ...describe("answered"), unit: "1/s" }, rates);
   }
-  const metric = LATENCIES[word.toLowerCase()] ?? word;
-  const quantile = SHARES.find(([of]) => of === metric)?.[1];
-  const values = metrics[`${side}${metric}`];
+
+  const { clock, statistic } = parseLatency(metric);
+  const quantile = SHARES.find(([quantileName]) => quantileName === statistic)?.[1];
+  const isMean = statistic === "MeanMs";
+  const values = latencySeries[`${clock}${statistic}`];
   // Results of earlier versions have fewer quantiles, and no means.
-  if (values === undefined || (quantile === undefined && metric !== "MeanMs")) return undefined;
-  const least = answersMin(quantile === undefined ? "P50Ms" : metric) * scale.k;
-  const kept = SHARES.map(([of, share]) => [share, metrics[`${side}${of}`] ?? []] as const);
-  const knownIn = (w: number) =>
-    kept.flatMap(([share, values]): [number, number][] => {
-      const value = values[w] ?? null;
-      return value === null ? [] : [[share, value]];
-    });
+  if (values === undefined || (quantile === undefined && !isMean)) return undefined;
+  const responsesMin = answersMin(isMean ? "P50Ms" : statistic) * scale.k;
   return {
-    name,
-    whose: step,
-    what: `${side}${metric}`,
-    path: path(`${side}${metric}`),
+    ...describe(`${clock}${statistic}`),
     unit: "ms",
-    windows,
-    stretchMs: { ...ANY, min: windows.windowMs },
+    stretchMs: { ...ANY_LENGTH, min: windows.windowMs },
     over(fromMs, toMs) {
-      const touched: KnownQuantiles[] = [];
-      let answers = 0;
+      const quantilesByWindow: KnownQuantiles[] = [];
+      let responses = 0;
       let totalMs = 0;
-      eachWindow(windows, fromMs, toMs, (w, part) => {
-        const own = part * (answered?.[w] ?? 1);
-        answers += own;
-        totalMs += own * (values[w] ?? 0);
-        touched.push({ answers: own, known: knownIn(w) });
+      eachWindow(windows, fromMs, toMs, (window, overlap) => {
+        // Results of earlier versions have no counts, so their windows weigh the same.
+        const weight = overlap * (answered?.[window] ?? 1);
+        responses += weight;
+        totalMs += weight * (values[window] ?? 0);
+        quantilesByWindow.push({ answers: weight, known: quantilesIn(latencySeries, clock, window) });
       });
-      // Results of earlier versions have no counts.
-      if (answered !== undefined && answers < least) return null;
-      return quantile === undefined ? totalMs / answers : mergedQuantile(touched, quantile);
+      if (answered !== undefined && responses < responsesMin) return null;
+      return quantile === undefined ? totalMs / responses : mergedQuantile(quantilesByWindow, quantile);
     },
   };
+}
+
+/** "service p99" has the clock "service" and the statistic "P99Ms". */
+function parseLatency(metric: string): { clock: string; statistic: string } {
+  const [, clock = "client", word = ""] = /^(?:(client|service) ?)?(.*)$/i.exec(metric) ?? [];
+  return { clock: clock.toLowerCase(), statistic: LATENCIES[word.toLowerCase()] ?? word };
+}
+
+/** The quantiles that a result has for one window. */
+function quantilesIn(latencySeries: Readonly<Record<string, Values>>, clock: string, window: number) {
+  const quantiles: [quantile: number, valueMs: number][] = [];
+  for (const [statistic, quantile] of SHARES) {
+    const valueMs = latencySeries[`${clock}${statistic}`]?.[window] ?? null;
+    if (valueMs !== null) quantiles.push([quantile, valueMs]);
+  }
+  return quantiles;
 }
 
 /** Families whose parts have generated names. Error messages do not list them. */
@@ -306,29 +340,38 @@ const USED: Readonly<Record<string, string>> = {
 /** An HTTP status: "503", "status 503". */
 const STATUS = /^(?:status )?(\d{3})$/;
 
-/** The tables of a family of parts: figures of one part, or the mean over all. */
-function partFigure(result: Result, whose: string, what: string, name: string): SimulatedFigure | undefined {
+/** A metric of one component, or its mean over a whole family of components, such as "sets". */
+function partFigure(
+  result: Result,
+  subject: string,
+  metricWords: string,
+  name: string,
+): SimulatedFigure | undefined {
   const { series } = result;
-  const words = what.toLowerCase().replace("utilization", "utilisation");
-  const small = USED[words] ?? words.replace(STATUS, "status$1rps");
+  const lowerSubject = subject.toLowerCase();
+  const words = metricWords.toLowerCase().replace("utilization", "utilisation");
+  const lowerMetric = USED[words] ?? words.replace(STATUS, "status$1rps");
   const windows = { fromMs: series.fromMs, windowMs: series.partWindowMs };
   const attempts = attemptSeries(result);
-  const families = { ...series.parts, ...(attempts === undefined ? {} : { attempts }) };
-  for (const [family, parts] of Object.entries(families)) {
-    const own = whose.toLowerCase();
-    const isWhole = family === (FAMILIES[own] ?? own);
+  const families = attempts === undefined ? series.parts : { ...series.parts, attempts };
+  for (const [family, components] of Object.entries(families)) {
+    const isWholeFamily = family === (FAMILIES[lowerSubject] ?? lowerSubject);
     // A service has servers in each region: "shop" means "shop:east" and "shop:west".
-    const named = Object.keys(parts).filter((part) => isSelfOrPlaced(part.toLowerCase(), own));
-    const chosen = isWhole ? Object.values(parts) : named.map((part) => parts[part] ?? {});
-    const metric = Object.keys(chosen[0] ?? {}).find((word) => word.toLowerCase() === small);
-    if (metric === undefined) continue;
-    const all = chosen.flatMap((metrics) => (metrics[metric] === undefined ? [] : [metrics[metric]]));
-    const path = isWhole || named.length > 1 ? null : `parts.${family}.${named[0]}.${metric}`;
-    const figure = levelFigure(
-      { name, whose, what: metric, path, unit: unitOf(metric), windows },
-      withoutDiluted(result, metric, all.length > 1 ? meanOf(all) : (all[0] ?? [])),
+    const ids = Object.keys(components).filter(
+      (id) => isWholeFamily || isSelfOrPlaced(id.toLowerCase(), lowerSubject),
     );
-    return metric === "coresUtilisation" ? { ...figure, cores: coresOf(result, own) } : figure;
+    const tables = ids.map((id) => components[id] ?? {});
+    const metric = Object.keys(tables[0] ?? {}).find((key) => key.toLowerCase() === lowerMetric);
+    if (metric === undefined) continue;
+
+    const allValues = tables.map((table) => table[metric]).filter((values) => values !== undefined);
+    const values = allValues.length > 1 ? meanOf(allValues) : (allValues[0] ?? []);
+    const path = isWholeFamily || ids.length > 1 ? null : `parts.${family}.${ids[0]}.${metric}`;
+    const figure = levelFigure(
+      { name, whose: subject, what: metric, path, unit: unitOf(metric), windows },
+      withoutDiluted(result, metric, values),
+    );
+    return metric === "coresUtilisation" ? { ...figure, cores: coresOf(result, lowerSubject) } : figure;
   }
   return undefined;
 }
@@ -346,16 +389,16 @@ function withoutDiluted(result: Result, metric: string, values: Values): Values 
 /** Number of cores of all servers of a service; undefined if it has an autoscaler. */
 function coresOf(result: Result, name: string): number | undefined {
   const services = Object.keys(scenarioValue(result, "services") ?? {});
-  const service = services.find((one) => one.toLowerCase() === name) ?? name;
+  const service = services.find((id) => id.toLowerCase() === name) ?? name;
   const cores = scenarioValue(result, "services", service, "cores");
   const { count, isDefault, scaling } = serversOf(result, service);
   return typeof cores !== "number" || isDefault || scaling !== undefined ? undefined : cores * count;
 }
 
-function meanOf(all: readonly Values[]): Values {
-  return (all[0] ?? []).map((_, w) => {
-    const there = all.flatMap((values) => values[w] ?? []);
-    return there.length === 0 ? null : there.reduce((sum, value) => sum + value, 0) / there.length;
+function meanOf(allValues: readonly Values[]): Values {
+  return (allValues[0] ?? []).map((_, window) => {
+    const present = allValues.flatMap((values) => values[window] ?? []);
+    return present.length === 0 ? null : present.reduce((sum, value) => sum + value, 0) / present.length;
   });
 }
 
@@ -368,25 +411,27 @@ function levelFigure(
   const { windowMs } = windows;
   return {
     ...described,
-    stretchMs: unit === "count" ? { min: windowMs, max: windowMs } : ANY,
+    stretchMs: unit === "count" ? { min: windowMs, max: windowMs } : ANY_LENGTH,
     over(fromMs, toMs) {
-      let sum = 0;
-      let parts = 0;
-      eachWindow(windows, fromMs, toMs, (w, part) => {
-        const value = values[w] ?? null;
-        if (value !== null) [sum, parts] = [sum + part * value, parts + part];
+      let total = 0;
+      let weight = 0;
+      eachWindow(windows, fromMs, toMs, (window, overlap) => {
+        const value = values[window] ?? null;
+        if (value === null) return;
+        total += overlap * value;
+        weight += overlap;
       });
-      return parts === 0 ? null : sum / parts;
+      return weight === 0 ? null : total / weight;
     },
   };
 }
 
-/** The windows that overlap a period, each with the length of the overlap. */
+/** The windows that overlap a period, each with the share of its length that lies in the period. */
 function eachWindow(
   { fromMs: start, windowMs }: Windows,
   fromMs: number,
   toMs: number,
-  visit: (window: number, part: number) => void,
+  visit: (window: number, overlap: number) => void,
 ): void {
   for (let w = Math.max(0, Math.floor((fromMs - start) / windowMs)); start + w * windowMs < toMs; w++) {
     const from = start + w * windowMs;
