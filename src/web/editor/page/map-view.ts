@@ -52,6 +52,10 @@ const DIRECTIONS: Readonly<Record<string, readonly [x: number, y: number]>> = {
 const isButton = (spot: DrawnSpot): spot is Button =>
   spot.item !== undefined && !("link" in spot.item && spot.item.link.kind === "place");
 
+/** The id of an item at which an arrow can begin: a component that the file defines. */
+const callerIdOf = (item: MapItem | undefined): string | undefined =>
+  item !== undefined && "part" in item && item.part.settings !== undefined ? item.part.id : undefined;
+
 /** The box of a part, the title of a frame, or the middle of an arrow without a label. */
 function handleOf({ item, box, points = [] }: Button): Box {
   if (box === undefined) return { ...(points[points.length >> 1] as Point), width: 0, height: 0 };
@@ -211,49 +215,53 @@ export class MapView {
   private press(down: PointerEvent): void {
     if (down.button !== 0 || !down.isPrimary) return;
     const from = this.buttonAt(down.target)?.item;
-    const connects =
-      from !== undefined &&
-      "part" in from &&
-      from.part.settings !== undefined &&
-      down.pointerType !== "touch";
-    const begin = this.viewport.pointAt(down);
+    const callerId = down.pointerType === "touch" ? undefined : callerIdOf(from);
+    const start = this.viewport.pointAt(down);
     const pressed = new AbortController();
     let isDrag = false;
     const move = (event: PointerEvent): void => {
       isDrag ||= Math.hypot(event.clientX - down.clientX, event.clientY - down.clientY) > CLICK_PX;
-      if (!isDrag) return;
-      const { x, y } = this.viewport.pointAt(event);
-      if (connects) {
-        this.newLink = `M${begin.x},${begin.y}L${x},${y}`;
-        this.render();
-      } else this.viewport.panBy(begin.x - x, begin.y - y);
+      if (isDrag) this.drag(start, this.viewport.pointAt(event), callerId !== undefined);
     };
     const end = (up: PointerEvent): void => {
       pressed.abort();
       this.newLink = undefined;
       this.tabStop = from?.key ?? this.tabStop;
       this.render();
-      if (up.type === "pointercancel") return;
-      const to = this.buttonAt(up.target)?.item;
-      // A hand that slips within a part still clicks it, unless it has moved the map.
-      const isSlip = from !== undefined && to?.key === from.key && (connects || !this.viewport.isZoomed);
-      if (!isDrag || isSlip) this.acts.choose(from && idOf(from), false);
-      else if (
-        connects &&
-        to !== undefined &&
-        "part" in to &&
-        to.shape !== "frame" &&
-        to.part.id !== from.part.id
-      )
-        this.acts.connect(
-          from.part.id,
-          to.part.kind === "replica" ? mapId("databases", to.part.name) : to.part.id,
-        );
+      if (up.type !== "pointercancel") this.release(from, this.buttonAt(up.target)?.item, isDrag, callerId);
     };
     const { signal } = pressed;
     addEventListener("pointermove", move, { signal });
     addEventListener("pointercancel", end, { signal });
     addEventListener("pointerup", end, { signal });
+  }
+
+  private drag(start: Point, { x, y }: Point, drawsArrow: boolean): void {
+    if (drawsArrow) {
+      this.newLink = `M${start.x},${start.y}L${x},${y}`;
+      this.render();
+    } else this.viewport.panBy(start.x - x, start.y - y);
+  }
+
+  /** Ends a click or a drag. @param callerId the component at which an arrow begins, if the drag draws one */
+  private release(
+    from: MapItem | undefined,
+    to: MapItem | undefined,
+    isDrag: boolean,
+    callerId?: string,
+  ): void {
+    const hasMovedMap = callerId === undefined && this.viewport.isZoomed;
+    // A hand that slips within an item still clicks it, unless it has moved the map.
+    const isSlip = from !== undefined && to?.key === from.key && !hasMovedMap;
+    if (!isDrag || isSlip) {
+      this.acts.choose(from && idOf(from), false);
+      return;
+    }
+    if (callerId === undefined || to === undefined || !("part" in to)) return;
+    const { id, kind, name } = to.part;
+    if (to.shape === "frame" || id === callerId) return;
+    // An arrow to a replica calls its database.
+    this.acts.connect(callerId, kind === "replica" ? mapId("databases", name) : id);
   }
 
   private key(event: KeyboardEvent): void {
