@@ -17,7 +17,7 @@ import { FixList, type FixSearch, type Found } from "./fix-list.ts";
 import { fullRanking, type Ranking, shortRanking } from "./rank.ts";
 import { withSafetyMargin } from "./safety-margin.ts";
 import type { Settings } from "./setting-ranges.ts";
-import { standbyAdvice } from "./standby.ts";
+import { standbyAdvice, standbyEvidence } from "./standby.ts";
 import { inOtherDisturbances, withManyRuns } from "./stress-tests.ts";
 import { triedRecord } from "./tried-changes.ts";
 
@@ -46,21 +46,22 @@ export async function quickFixes(
 ): Promise<Cures> {
   const search = await quickSearch(trials, scenario);
   const { list } = search;
-  const standbysFor = await standbyAdvice(search);
+  const evidence = await standbyEvidence(search);
   await trySingleChanges(search);
   await completeFixes(search, seeds);
   const isStuck = list.found.length === 0;
   const isComplete = !list.isOutOfRuns;
   await addUnconditional(search);
   const cures = await stressed(search, shortRanking(search));
-  return report(search, [...cures, ...(isStuck ? await standbysFor(list.left, isComplete) : [])]);
+  if (isStuck) cures.push(...(await standbyAdvice(search, evidence, isComplete)));
+  return report(search, cures);
 }
 
 /** The search of `hongbao ask cure`: it tunes each change to the smallest value that is enough, and tries more combinations. */
 export async function cure(trials: Trials, scenario: Scenario): Promise<Cures> {
   const search = await fullSearch(trials, scenario);
   const { list } = search;
-  const standbysFor = await standbyAdvice(search);
+  const evidence = await standbyEvidence(search);
   const values = await tuneChanges(search);
   const hasNoFix = list.found.length === 0;
   await addUnconditional(search);
@@ -69,7 +70,7 @@ export async function cure(trials: Trials, scenario: Scenario): Promise<Cures> {
     list.isOutageLeft &&
     cures.every(({ cure }) => 2 * cure.unanswered > list.own.affectedCount("unanswered"));
   if (hasNoFix || staysDown)
-    cures.push(...(await standbysFor(list.left, !list.isOutOfRuns, hasNoFix ? [] : list.left)));
+    cures.push(...(await standbyAdvice(search, evidence, !list.isOutOfRuns, hasNoFix ? [] : list.left)));
   if (list.left.length > 0 && cures.length > 0) await trySizesAlone(search, cures);
   return { ...report(search, cures), values };
 }

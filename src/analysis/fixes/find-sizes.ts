@@ -1,14 +1,15 @@
 import { isClearlyMore } from "../../result/derived/significance.ts";
-import type { Overrides } from "../../result/override-path.ts";
-import { pathOf } from "../../result/override-path.ts";
-import type { Drawback } from "../../result/schema/trials.ts";
+import { type Overrides, pathOf } from "../../result/override-path.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import { type Change, editsOf, isUnconditional, type SizeEdit } from "../changes/change.ts";
 import { limitsExceededBy, poolsToMatch } from "../changes/lacking.ts";
+import { missingTimeouts } from "../changes/settings/blocking-calls.ts";
 import { partsHit } from "../changes/settings/disturbed-parts.ts";
 import { SEEDS, SEEDS_AT_LIMIT, SEEDS_MAX } from "../search/base-run.ts";
 import { type IsKept, MOST_ANSWERED_GOAL, mainImpactKind } from "../search/halved-impact.ts";
 import type { TrialOutcome } from "../search/outcome.ts";
 import { effectOf, isRegression } from "./drawbacks.ts";
+import { type Effort, type FittedSizes, Sizing } from "./fit-sizes.ts";
 import { type FixList, type FixSearch, type Found, unchangedAt } from "./fix-list.ts";
 import { worsensQuietDay } from "./quiet-day.ts";
 import { leavesOverload, NEARLY_PAID } from "./rank.ts";
@@ -16,15 +17,12 @@ import { SAME_EFFECT_RATIO_MAX } from "./setting-fixes.ts";
 import { sizeCandidates } from "./size-candidates.ts";
 import {
   advisedAmount,
-  type Closeness,
   isUnpaid,
-  type Least,
   type Lever,
   MORE,
   MOST,
+  mayWorsenIfLarger,
   type ResizeFix,
-  resizeFixes,
-  Sizing,
   sizeChange,
   sizeCost,
   sizeEdit,
@@ -32,302 +30,317 @@ import {
   sizeOverrides,
 } from "./sizing.ts";
 
-/** Precision of the search for the smallest sufficient size at the scenario's own scale. */
-const QUICK = { around: [1.1, 1.5, 2.5], close: 1.2, seeds: SEEDS };
-const THOROUGH = { around: [1.05, 1.3, 2, 4, 8, MOST], close: 1.06, seeds: SEEDS_AT_LIMIT };
+const QUICK: Effort = { multiples: [1.1, 1.5, 2.5], precision: 1.2, seeds: SEEDS };
+const THOROUGH: Effort = { multiples: [1.05, 1.3, 2, 4, 8, MOST], precision: 1.06, seeds: SEEDS_AT_LIMIT };
 
-/** Sizes that are enlarged together by a factor. A last resort, and more cores, are tried only if other fixes leave something to wish for. */
-interface Round {
+/** Sizes that are tried together, enlarged by a factor. Last resorts and more cores are tried only if the other fixes are not good enough. */
+interface Stage {
   readonly kind: "usual" | "lastResort" | "cores";
-  readonly levers: readonly Lever[];
+  readonly sizes: readonly Lever[];
   readonly factor: number;
 }
 
-/** How sizes that help at scale 1/k are fitted at the scenario's own scale. */
-interface Fitting {
-  /** The factor by which alternatives are priced. */
-  estimate(way: ResizeFix, k: number): Promise<number>;
-  /** The smallest sizes that are enough. They were found with `triedFactor`. */
-  least(way: ResizeFix, triedFactor: number, k: number): Promise<Least | undefined>;
-  equivalents(advised: ResizeFix, others: readonly ResizeFix[], k: number): Promise<ResizeFix[]>;
+interface SizeSearch extends FixSearch {
+  readonly sizing: Sizing;
+  readonly isThorough: boolean;
+  /** The scale 1/k at which sizes are tried, before they are fitted at the scenario's own scale. */
+  readonly k: number;
 }
 
-type SizeSearch = FixSearch & { readonly size: Sizing; readonly fitting: Fitting };
-
-/** Adds larger sizes of saturated parts, roughly fitted. */
+/** The quick search for larger sizes. It enlarges the saturated components in stages, and adds the cheapest sizes that help, roughly fitted. */
 export async function trySizes(search: FixSearch): Promise<void> {
   const { trials, scenario, list, coarse } = search;
-  const size = new Sizing(trials, scenario, list.own, list.isKept);
-  const { lacked, pools, crowded, lastResorts } = sizeCandidates(scenario, list.result);
-  const rounds: Round[] = [
-    { kind: "usual", levers: [...lacked, ...pools], factor: MORE },
-    { kind: "usual", levers: [...lacked, ...crowded], factor: MOST },
-    { kind: "lastResort", levers: notYetAdvised(list, lastResorts), factor: MORE },
+  const sizing = new Sizing(trials, scenario, list.own, list.isKept);
+  const { saturated, pools, nearlySaturated, lastResorts } = sizeCandidates(scenario, list.result);
+  const stages: Stage[] = [
+    { kind: "usual", sizes: [...saturated, ...pools], factor: MORE },
+    { kind: "usual", sizes: [...saturated, ...nearlySaturated], factor: MOST },
+    { kind: "lastResort", sizes: notYetAdvised(list, lastResorts), factor: MORE },
   ];
   await unchangedAt(search, coarse);
-  await addRounds({ ...search, size, fitting: roughFitting(search, size) }, rounds, coarse);
+  await tryStages({ ...search, sizing, isThorough: false, k: coarse }, stages, []);
 }
 
-/** Adds larger sizes of saturated parts, then of others. Goals that a coarse scale leaves are searched again at the scenario's own scale. */
+/** The thorough search also tries components that are not saturated. Goals that a coarse scale leaves are searched again at the scenario's own scale. */
 export async function tuneSizes(search: FixSearch): Promise<void> {
   const { trials, scenario, list, coarse } = search;
-  const size = new Sizing(trials, scenario, list.own, list.isKept);
-  const { lacked, pools, crowded, used, lastResorts, ofBadServers, cores } = sizeCandidates(
+  const sizing = new Sizing(trials, scenario, list.own, list.isKept);
+  const { saturated, pools, nearlySaturated, used, lastResorts, ofBadServers, cores } = sizeCandidates(
     scenario,
     list.result,
   );
-  const last = notYetAdvised(list, [...lastResorts, ...ofBadServers]);
-  const rounds: Round[] = [
-    { kind: "usual", levers: [...lacked, ...pools], factor: MORE },
-    { kind: "usual", levers: [...lacked, ...crowded], factor: MOST },
-    { kind: "usual", levers: used, factor: MOST },
-    { kind: "lastResort", levers: last, factor: MORE },
-    { kind: "cores", levers: cores, factor: MORE },
+  const stages: Stage[] = [
+    { kind: "usual", sizes: [...saturated, ...pools], factor: MORE },
+    { kind: "usual", sizes: [...saturated, ...nearlySaturated], factor: MOST },
+    { kind: "usual", sizes: used, factor: MOST },
+    { kind: "lastResort", sizes: notYetAdvised(list, [...lastResorts, ...ofBadServers]), factor: MORE },
+    { kind: "cores", sizes: cores, factor: MORE },
   ];
   for (const k of new Set([coarse, list.own.trial.k])) {
     await unchangedAt(search, k);
-    const hopeless = k === coarse ? [] : await size.lostWithPlenty(list.open);
-    await addRounds({ ...search, size, fitting: closeFitting(search, size) }, rounds, k, hopeless);
+    const hopelessGoals = k === coarse ? [] : await sizing.hopelessGoals(list.open);
+    await tryStages({ ...search, sizing, isThorough: true, k }, stages, hopelessGoals);
   }
 }
 
 /** Runs each size alone that was only tried together with others. A reader would otherwise take a size that helps for useless. */
-export async function trySizesAlone({ trials, list }: FixSearch, cures: readonly Found[]): Promise<void> {
+export async function trySizesAlone({ trials, list }: FixSearch, fixes: readonly Found[]): Promise<void> {
+  if (!trials.hasRunsToSpare) return;
   const { k } = list.own.trial;
-  for (const { change, effect } of list.tried.beside(cures.map((one) => one.change))) {
-    if (effect !== undefined || !trials.hasRunsToSpare) continue;
+  for (const { change, effect } of list.tried.beside(fixes.map((fix) => fix.change))) {
+    if (effect !== undefined) continue;
     const outcome = await trials.runIfAffordable({ overrides: change.overrides, k, seeds: 1 });
     if (outcome !== undefined) list.tried.add({ change, k, effect: effectOf(list.own, outcome) });
   }
 }
 
-/** The rate limit of a standby is among the settings, too. */
-const notYetAdvised = ({ found }: FixList, levers: readonly Lever[]): Lever[] =>
-  levers.filter(
-    ({ key }) => !found.some(({ change }) => change.overrides.every((set) => pathOf(set) === key)),
-  );
+/** Drops sizes that the search for settings has already advised, such as the rate limit of a standby. */
+function notYetAdvised({ found: fixes }: FixList, sizes: readonly Lever[]): Lever[] {
+  const changesOnly = (fix: Found, key: string) =>
+    fix.change.overrides.every((override) => pathOf(override) === key);
+  return sizes.filter(({ key }) => !fixes.some((fix) => changesOnly(fix, key)));
+}
 
-/** In a longer queue, messages only wait longer. */
-export const isWaiting = ({ levers }: Pick<ResizeFix, "levers">): boolean =>
-  levers.some(({ key }) => key.endsWith(".depthMax"));
+/** Whether a fix lengthens a message queue, in which messages then only wait longer. */
+export const lengthensQueue = ({ levers: sizes }: Pick<ResizeFix, "levers">): boolean =>
+  sizes.some(({ key }) => key.endsWith(".depthMax"));
 
-/** Without a goal, the smallest size would be one that still loses half as much. */
-const meetsNoGoal = ({ goals }: ResizeFix): boolean => goals.every((goal) => goal === MOST_ANSWERED_GOAL);
-
-const roughFitting = (search: FixSearch, size: Sizing): Fitting => ({
-  estimate: async ({ factor }) => factor,
-  least: async (way, _, k) => {
-    const hasPrice = isWaiting(way) || (search.list.missed.length > 0 && !isUnpaid(way));
-    const least =
-      (hasPrice && meetsNoGoal(way) ? await size.unfitted(way) : undefined) ??
-      (await leastInTime(search, way, k, QUICK)) ??
-      (await size.least(way, k, QUICK));
-    return least && size.trimmed(least, QUICK);
-  },
-  equivalents: async () => [],
-});
-
-const closeFitting = (search: FixSearch, size: Sizing): Fitting => ({
-  estimate: (way, k) => size.guess(way, k),
-  least: async (way, factor, k) => {
-    const least =
-      (meetsNoGoal(way) ? await size.unfitted({ ...way, factor }) : undefined) ??
-      (await leastInTime(search, way, k, THOROUGH)) ??
-      (await size.least(way, k, THOROUGH)) ??
-      (await size.leastForSome(way, k, THOROUGH)) ??
-      (await size.unfitted(way));
-    return least && size.trimmed(least, THOROUGH);
-  },
-  equivalents: async (advised, others, k) =>
-    size.timeouts.length > 0 ? [] : equivalentSizes(search, advised, others, k),
-});
-
-async function addRounds(
+/** In each stage, finds the groups of sizes that meet open goals, and adds the cheapest of those with the same effect. */
+async function tryStages(
   search: SizeSearch,
-  rounds: readonly Round[],
-  k: number,
-  hopeless: readonly string[] = [],
+  stages: readonly Stage[],
+  hopelessGoals: readonly string[],
 ): Promise<void> {
-  const { list, size } = search;
-  for (const { kind, levers, factor } of rounds) {
-    // Larger pools before a saturated database only move the overload, so its cores are worth trying.
-    const complete = list.found.filter(({ cure }) => list.areAll(cure.goals) && cure.condition === undefined);
-    const movesImpact = (one: Found) => one.hasDrawback === true || leavesOverload(one);
-    const isOnlyMoved = kind === "lastResort" && list.found.some(movesImpact) && complete.every(movesImpact);
-    const open = () => [...new Set([...(isOnlyMoved ? list.missed : []), ...list.open])];
-    const goals = open().filter((goal) => !hopeless.includes(goal));
+  const { list, sizing, k } = search;
+  for (const stage of stages) {
+    // If the fixes so far only move the problem, the last resorts are tried for all missed goals again.
+    const reopenedGoals = stage.kind === "lastResort" && doFixesOnlyMoveImpact(list) ? list.missed : [];
+    const openGoals = () => [...new Set([...reopenedGoals, ...list.open])];
+    const goals = openGoals().filter((goal) => !hopelessGoals.includes(goal));
     if (goals.length === 0) continue;
-    // A higher rate limit of a partner is worth knowing beside a waiting room.
-    const isWanted = isOnlyMoved || list.left.length > 0 || list.found.every((one) => one.isFeltByUsers);
-    if ((kind === "lastResort" && !isWanted) || (kind === "cores" && list.left.length === 0)) break;
-    list.maybe = await resizeFixes(size, levers, factor, goals, k);
-    for (const lever of levers.filter((one) => size.isPossible(one, factor))) {
-      const alone = list.maybe.find((way) => way.levers.every((one) => one === lever));
-      const effect = alone && {
-        meets: list.missed.filter((goal) => alone.goals.includes(goal)),
-        helps: true,
-      };
-      list.tried.add({ change: triedSizes(search, [lever], factor), k, ...(effect && { effect }) });
-    }
-    for (const ways of alternatives(list.maybe)) {
-      if (ways.some((way) => way.goals.some((goal) => open().includes(goal))))
-        await addCheapest(search, ways, k);
-      list.maybe = list.maybe.filter((way) => !ways.includes(way));
+    if (!isWorthTrying(stage, list)) break;
+
+    // Groups stay in `list.maybe` until they are fitted, so that they can be reported if the runs are used up.
+    list.maybe = await sizing.helpfulGroups(stage.sizes, stage.factor, goals, k);
+    recordTriedSizes(search, stage, list.maybe);
+    for (const alternatives of groupAlternatives(list.maybe)) {
+      const isStillNeeded = alternatives.some((fix) => fix.goals.some((goal) => openGoals().includes(goal)));
+      if (isStillNeeded) await addCheapest(search, alternatives, stage.factor);
+      list.maybe = list.maybe.filter((fix) => !alternatives.includes(fix));
     }
   }
 }
 
-/** Sizes as the list of tried changes has them. A connection limit may be why more servers did not help. */
-function triedSizes({ scenario, size }: SizeSearch, levers: readonly Lever[], factor: number): Change {
-  const edits = levers.map((lever): SizeEdit => {
-    const wanted = sizeOf(lever, factor);
-    const edit = sizeEdit(scenario, lever, wanted);
-    const exceeded = limitsExceededBy(scenario, lever, wanted.to);
+function isWorthTrying({ kind }: Stage, list: FixList): boolean {
+  if (kind === "usual" || list.left.length > 0) return true;
+  if (kind === "cores") return false;
+  // If users feel all fixes so far, as they feel a waiting room, a last resort such as a higher rate limit is worth knowing.
+  return doFixesOnlyMoveImpact(list) || list.found.every((fix) => fix.isFeltByUsers);
+}
+
+/** Whether some fix moves the impact elsewhere, as larger pools before a saturated database do, and no complete fix avoids that. */
+function doFixesOnlyMoveImpact({ found: fixes, areAll }: FixList): boolean {
+  const movesImpact = (fix: Found) => fix.hasDrawback === true || leavesOverload(fix);
+  const completeFixes = fixes.filter(({ cure }) => areAll(cure.goals) && cure.condition === undefined);
+  return fixes.some(movesImpact) && completeFixes.every(movesImpact);
+}
+
+/** Lists each size of a stage among the tried changes, with its effect if it helps alone. */
+function recordTriedSizes(
+  { scenario, list, sizing, k }: SizeSearch,
+  { sizes, factor }: Stage,
+  fixes: readonly ResizeFix[],
+): void {
+  for (const size of sizes.filter((candidate) => sizing.isPossible(candidate, factor))) {
+    const change = triedChange(scenario, [size], factor);
+    const fixAlone = fixes.find(({ levers }) => levers.every((member) => member === size));
+    if (fixAlone === undefined) list.tried.add({ change, k });
+    else {
+      const meets = list.missed.filter((goal) => fixAlone.goals.includes(goal));
+      list.tried.add({ change, k, effect: { meets, helps: true } });
+    }
+  }
+}
+
+/** Sizes as the list of tried changes has them. It mentions connection limits, which may be why more servers did not help. */
+function triedChange(scenario: Scenario, sizes: readonly Lever[], factor: number): Change {
+  const edits = sizes.map((size): SizeEdit => {
+    const record = sizeOf(size, factor);
+    const edit = sizeEdit(scenario, size, record);
+    const exceeded = limitsExceededBy(scenario, size, record.to);
     if (exceeded.length === 0) return edit;
-    return {
-      ...edit,
-      pools: poolsToMatch(scenario, lever, wanted.to).length > 0 ? "smaller" : { exceeded },
-    };
+    const hasSmallerPools = poolsToMatch(scenario, size, record.to).length > 0;
+    return { ...edit, pools: hasSmallerPools ? "smaller" : { exceeded } };
   });
-  return { ...sizeChange(scenario, { levers, factor }), what: [...size.timeouts.flatMap(editsOf), ...edits] };
+  const timeouts = missingTimeouts(scenario).flatMap(editsOf);
+  return { ...sizeChange(scenario, { levers: sizes, factor }), what: [...timeouts, ...edits] };
 }
 
-/** Groups of sizes that meet the same goals, most goals first. Goals of an earlier group are skipped. */
-function alternatives(ways: readonly ResizeFix[]): ResizeFix[][] {
-  const most = [...ways].sort((a, b) => b.goals.length - a.goals.length);
-  const saved = new Set<string>();
-  const found: ResizeFix[][] = [];
-  for (const { goals } of most) {
-    if (goals.every((goal) => saved.has(goal))) continue;
-    found.push(ways.filter((way) => goals.every((goal) => way.goals.includes(goal))));
-    for (const goal of goals) saved.add(goal);
+/** Groups the fixes that meet the same goals, most goals first. A group is left out if earlier groups meet all its goals. */
+function groupAlternatives(fixes: readonly ResizeFix[]): ResizeFix[][] {
+  const coveredGoals = new Set<string>();
+  const groups: ResizeFix[][] = [];
+  for (const { goals } of fixes.toSorted((a, b) => b.goals.length - a.goals.length)) {
+    if (goals.every((goal) => coveredGoals.has(goal))) continue;
+    groups.push(fixes.filter((fix) => goals.every((goal) => fix.goals.includes(goal))));
+    for (const goal of goals) coveredGoals.add(goal);
   }
-  return found;
+  return groups;
 }
 
-/** Adds the cheapest of several sizes with the same effect that is confirmed with other seeds at the scenario's own scale. */
-async function addCheapest(search: SizeSearch, ways: readonly ResizeFix[], k: number): Promise<void> {
-  const { scenario, list, size, fitting } = search;
-  const measured = await Promise.all(
-    ways.map(async (way) => ({ ...way, factor: await fitting.estimate(way, k) })),
-  );
-  const triedFactor = ways[0]?.factor ?? MORE;
-  const hasPrices = measured.every((way) => isUnpaid(way) || sizeCost(scenario, way) !== undefined);
-  const priceOf = (way: ResizeFix) =>
-    hasPrices && !isUnpaid(way) ? (sizeCost(scenario, way) ?? 0) : way.factor;
-  // Pools and limits are free, servers are not.
-  const ranked = [...measured].sort(
-    (a, b) =>
-      Number(isUnpaid(b)) - Number(isUnpaid(a)) ||
-      Number(isWaiting(a)) - Number(isWaiting(b)) ||
-      priceOf(a) - priceOf(b),
-  );
-  // Nobody buys servers that meet no goal and leave many requests unanswered.
-  const isWorthBuying = (outcome: TrialOutcome) =>
-    list.missed.length === 0 ||
-    list.missed.some((goal) => outcome.stateOf(goal) === "kept") ||
-    outcome.affectedCount("unanswered") <= NEARLY_PAID * list.own.affectedCount("unanswered");
-  for (const [place, untrimmed] of ranked.entries()) {
-    const least = await fitting.least(untrimmed, triedFactor, k);
-    if (least === undefined) continue;
-    const { levers, factor, tooFew, outcome } = least;
-    const way = { ...untrimmed, levers, factor };
-    if (!isUnpaid(way) && !isWorthBuying(outcome)) continue;
-    const candidates = untrimmed.levers.map((lever) => triedSizes(search, [lever], triedFactor));
-    const reject = (drawback?: Drawback) =>
-      list.reject(outcome, triedSizes(search, levers, factor), candidates, drawback);
-    if (
-      levers.some((lever) => size.mayWorsen(lever)) &&
-      (await worsensQuietDay(search, outcome.trial.overrides, k))
-    ) {
-      reject({ kind: "harmsQuietDay" });
+/** Fits alternatives with the same effect, the cheapest first, and adds those without a drawback. It stops at the first one without a condition. */
+async function addCheapest(
+  search: SizeSearch,
+  alternatives: readonly ResizeFix[],
+  triedFactor: number,
+): Promise<void> {
+  const { scenario, list, k } = search;
+  const ranked = await cheapestFirst(search, alternatives);
+  for (const [place, candidate] of ranked.entries()) {
+    const fitted = search.isThorough
+      ? await fitThoroughly(search, candidate, triedFactor)
+      : await fitQuickly(search, candidate);
+    if (fitted === undefined) continue;
+    const { levers: sizes, factor, tooFew, outcome } = fitted;
+    const fix = { ...candidate, levers: sizes, factor };
+    if (!isUnpaid(fix) && !isWorthBuying(list, outcome)) continue;
+
+    const asTried = triedChange(scenario, sizes, factor);
+    const singleSizes = candidate.levers.map((size) => triedChange(scenario, [size], triedFactor));
+    const mayWorsen = sizes.some((size) => mayWorsenIfLarger(scenario, size));
+    if (mayWorsen && (await worsensQuietDay(search, outcome.trial.overrides, k))) {
+      list.reject(outcome, asTried, singleSizes, { kind: "harmsQuietDay" });
       continue;
     }
-    const others = await fitting.equivalents(way, ranked.slice(place + 1), k);
-    const change = sizeChange(scenario, way, tooFew);
-    if (isUnconditional(change)) await addFewerServers(search, way);
-    if (!list.add(outcome, change, { way, others })) reject();
-    else if (isUnconditional(change)) return;
+
+    const others = await equivalentFixes(search, fix, ranked.slice(place + 1));
+    const change = sizeChange(scenario, fix, tooFew);
+    if (isUnconditional(change)) await addFewerServers(search, fix);
+    const isAdded = list.add(outcome, change, { way: fix, others });
+    if (!isAdded) list.reject(outcome, asTried, singleSizes);
+    if (isAdded && isUnconditional(change)) return;
   }
 }
 
-/** The smallest sizes that have nearly all messages in time, if no goal limits late messages. Half of them would be a poor aim. */
-async function leastInTime(
-  { trials, scenario, list }: FixSearch,
-  way: ResizeFix,
-  k: number,
-  closeness: Closeness,
-) {
-  if (list.missed.length > 0 || mainImpactKind(list.own) !== "late") return undefined;
-  const isKept: IsKept = (outcome, goal) =>
-    list.isKept(outcome, goal) &&
-    outcome.affectedCount("late") <= NEARLY_PAID * list.own.affectedCount("late");
-  return new Sizing(trials, scenario, list.own, isKept).least(way, k, closeness);
-}
-
-/** The sizes that do as much as the advised one at scale 1/k, and no other drawback. */
-async function equivalentSizes(
-  { trials, scenario, list }: FixSearch,
-  advised: ResizeFix,
-  ways: readonly ResizeFix[],
-  k: number,
+/** Free sizes come first, and longer queues after others. The price decides the rest, or the factor if prices are missing. */
+async function cheapestFirst(
+  { scenario, sizing, isThorough, k }: SizeSearch,
+  alternatives: readonly ResizeFix[],
 ): Promise<ResizeFix[]> {
+  const withEstimate = async (fix: ResizeFix) => ({ ...fix, factor: await sizing.estimate(fix, k) });
+  const fixes = isThorough ? await Promise.all(alternatives.map(withEstimate)) : alternatives;
+  const hasPrices = fixes.every((fix) => isUnpaid(fix) || sizeCost(scenario, fix) !== undefined);
+  const priceOf = (fix: ResizeFix) =>
+    hasPrices && !isUnpaid(fix) ? (sizeCost(scenario, fix) ?? 0) : fix.factor;
+  return fixes.toSorted(
+    (a, b) =>
+      Number(isUnpaid(b)) - Number(isUnpaid(a)) ||
+      Number(lengthensQueue(a)) - Number(lengthensQueue(b)) ||
+      priceOf(a) - priceOf(b),
+  );
+}
+
+/** Nobody buys servers that meet no missed goal and leave many errors. */
+function isWorthBuying({ missed, own: unchanged }: FixList, outcome: TrialOutcome): boolean {
+  const meetsGoal = missed.some((goal) => outcome.stateOf(goal) === "kept");
+  return missed.length === 0 || meetsGoal || avoidsNearlyAllErrors(unchanged, outcome);
+}
+
+const avoidsNearlyAllErrors = (unchanged: TrialOutcome, changed: TrialOutcome): boolean =>
+  changed.affectedCount("unanswered") <= NEARLY_PAID * unchanged.affectedCount("unanswered");
+
+/** Such a fix is better left as large as it was found: its smallest sufficient size would still leave half of the impact. */
+const onlyHalvesImpact = ({ goals }: ResizeFix): boolean =>
+  goals.every((goal) => goal === MOST_ANSWERED_GOAL);
+
+async function fitQuickly(search: SizeSearch, fix: ResizeFix): Promise<FittedSizes | undefined> {
+  const { list, sizing, k } = search;
+  const isCostly = lengthensQueue(fix) || (list.missed.length > 0 && !isUnpaid(fix));
+  let fitted = isCostly && onlyHalvesImpact(fix) ? await sizing.unfitted(fix) : undefined;
+  fitted ??= await fitToLateMessages(search, fix, QUICK);
+  fitted ??= await sizing.smallest(fix, k, QUICK);
+  return fitted === undefined ? undefined : sizing.trimmed(fitted, QUICK);
+}
+
+async function fitThoroughly(
+  search: SizeSearch,
+  fix: ResizeFix,
+  triedFactor: number,
+): Promise<FittedSizes | undefined> {
+  const { sizing, k } = search;
+  let fitted = onlyHalvesImpact(fix) ? await sizing.unfitted({ ...fix, factor: triedFactor }) : undefined;
+  fitted ??= await fitToLateMessages(search, fix, THOROUGH);
+  fitted ??= await sizing.smallest(fix, k, THOROUGH);
+  fitted ??= await sizing.smallestForSomeGoals(fix, k, THOROUGH);
+  fitted ??= await sizing.unfitted(fix);
+  return fitted === undefined ? undefined : sizing.trimmed(fitted, THOROUGH);
+}
+
+/** If messages are late, but no goal is missed: the smallest sizes with which nearly all messages are in time. Half of them would be a poor aim. */
+async function fitToLateMessages({ trials, scenario, list, k }: SizeSearch, fix: ResizeFix, effort: Effort) {
+  const unchanged = list.own;
+  if (list.missed.length > 0 || mainImpactKind(unchanged) !== "late") return undefined;
+  const lateMax = NEARLY_PAID * unchanged.affectedCount("late");
+  const isMet: IsKept = (outcome, goal) =>
+    list.isKept(outcome, goal) && outcome.affectedCount("late") <= lateMax;
+  return new Sizing(trials, scenario, unchanged, isMet).smallest(fix, k, effort);
+}
+
+/** The alternatives that do as much as the advised fix, without a drawback. Only the thorough search names them, and only for a fix without new timeouts. */
+async function equivalentFixes(
+  { trials, scenario, list, isThorough, k }: SizeSearch,
+  advisedFix: ResizeFix,
+  alternatives: readonly ResizeFix[],
+): Promise<ResizeFix[]> {
+  if (!isThorough || missingTimeouts(scenario).length > 0) return [];
   const run = (overrides: Overrides, seeds = 1) => trials.runIfAffordable({ overrides, k, seeds });
-  const before = await run([]);
-  const best =
-    ways.length === 0 ? undefined : await run(sizeOverrides(scenario, advised.levers, advised.factor));
-  if (before === undefined || best === undefined) return [];
-  const isAlike = (after: TrialOutcome) =>
-    best.goalsThatAre("kept").every((goal) => after.stateOf(goal) === "kept") &&
-    !isClearlyMore(
-      after.affectedCount("unanswered"),
-      SAME_EFFECT_RATIO_MAX * best.affectedCount("unanswered"),
-      k,
-    );
-  const found: ResizeFix[] = [];
-  for (const way of ways) {
-    const after = await run(sizeOverrides(scenario, way.levers, way.factor));
-    if (after === undefined || !isAlike(after) || isRegression(before, after)) continue;
-    // The size was fitted to the first seed, so it is held to as many seeds as the advised one.
-    const seeds = list.own.isQuick && trials.hasRunsToSpare ? SEEDS_MAX : list.own.seedsAtLimit;
-    const confirmed = await run(after.trial.overrides, seeds);
-    // The sentence about such a size has no room for a warning.
-    if (confirmed === undefined || !confirmed.hasOnlyCaveatsOf(best)) continue;
-    if (advised.goals.every((goal) => list.isKept(confirmed, goal) && !confirmed.isClose(goal)))
-      found.push({ ...way, condition: sizeChange(scenario, way).condition });
+  const unchanged = await run([]);
+  if (alternatives.length === 0) return [];
+  const advised = await run(sizeOverrides(scenario, advisedFix.levers, advisedFix.factor));
+  if (unchanged === undefined || advised === undefined) return [];
+
+  const errorsMax = SAME_EFFECT_RATIO_MAX * advised.affectedCount("unanswered");
+  const isAsGood = (outcome: TrialOutcome) =>
+    advised.goalsThatAre("kept").every((goal) => outcome.stateOf(goal) === "kept") &&
+    !isClearlyMore(outcome.affectedCount("unanswered"), errorsMax, k);
+  // An alternative was fitted to the first seed, so it must pass as many seeds as the advised fix.
+  const seeds = list.own.isQuick && trials.hasRunsToSpare ? SEEDS_MAX : list.own.seedsAtLimit;
+  const equivalents: ResizeFix[] = [];
+  for (const fix of alternatives) {
+    const firstRun = await run(sizeOverrides(scenario, fix.levers, fix.factor));
+    if (firstRun === undefined || !isAsGood(firstRun) || isRegression(unchanged, firstRun)) continue;
+    const allRuns = await run(firstRun.trial.overrides, seeds);
+    // The output names an equivalent in a few words, and cannot add a warning of its own.
+    if (allRuns === undefined || !allRuns.hasOnlyCaveatsOf(advised)) continue;
+    const meetsGoals = advisedFix.goals.every((goal) => list.isKept(allRuns, goal) && !allRuns.isClose(goal));
+    if (meetsGoals) equivalents.push({ ...fix, condition: sizeChange(scenario, fix).condition });
   }
-  return found;
+  return equivalents;
 }
 
 /**
- * Adds the fewest servers that answer nearly all requests, if a goal needs at least twice as many servers as there are, of which a fault hits
- * some. Many servers only lower the share of requests that reach the failed ones.
+ * If a fault hits some servers of a service, a goal may need very many more, only to lower the share of requests that reach the failed ones. So beside
+ * a fix that at least doubles such servers, this adds the fewest servers that avoid nearly all errors.
  */
-async function addFewerServers(
-  { trials, scenario, list }: FixSearch,
-  { levers, goals, factor }: ResizeFix,
-): Promise<void> {
-  const { own } = list;
-  const [lever, ...others] = levers;
-  if (lever === undefined || others.length > 0 || !lever.key.endsWith(".servers")) return;
-  const { count, name = "" } = lever;
-  if (advisedAmount(lever, factor) < 2 * count || !partsHit(scenario).has(name)) return;
-  if (mainImpactKind(own) !== "unanswered") return;
-  const halfOf = (more: number) => Math.floor(more / 2);
+async function addFewerServers({ trials, scenario, list }: FixSearch, fix: ResizeFix): Promise<void> {
+  const unchanged = list.own;
+  const [servers, ...otherSizes] = fix.levers;
+  if (servers === undefined || otherSizes.length > 0 || !servers.key.endsWith(".servers")) return;
+  const { count, name = "" } = servers;
+  const advisedCount = advisedAmount(servers, fix.factor);
+  if (advisedCount < 2 * count || !partsHit(scenario).has(name) || mainImpactKind(unchanged) !== "unanswered")
+    return;
+
   let fewest: { readonly factor: number; readonly outcome: TrialOutcome } | undefined;
-  for (let more = halfOf(advisedAmount(lever, factor) - count); more > 0; more = halfOf(more)) {
-    // Sizes are rounded up.
-    const less = (count + more - 0.5) / count;
-    const overrides = sizeOverrides(scenario, [lever], less);
-    const outcome = await trials.runIfAffordable({ overrides, k: own.trial.k, seeds: SEEDS });
-    if (
-      outcome === undefined ||
-      outcome.affectedCount("unanswered") > NEARLY_PAID * own.affectedCount("unanswered")
-    )
-      break;
-    fewest = { factor: less, outcome };
+  for (let added = Math.floor((advisedCount - count) / 2); added > 0; added = Math.floor(added / 2)) {
+    // Half a server less, because sizes are rounded up.
+    const factor = (count + added - 0.5) / count;
+    const overrides = sizeOverrides(scenario, [servers], factor);
+    const outcome = await trials.runIfAffordable({ overrides, k: unchanged.trial.k, seeds: SEEDS });
+    if (outcome === undefined || !avoidsNearlyAllErrors(unchanged, outcome)) break;
+    fewest = { factor, outcome };
   }
   if (fewest === undefined) return;
-  const way = { levers, goals, factor: fewest.factor };
-  list.add(fewest.outcome, sizeChange(scenario, way), { way });
+  const smallerFix = { levers: fix.levers, goals: fix.goals, factor: fewest.factor };
+  list.add(fewest.outcome, sizeChange(scenario, smallerFix), { way: smallerFix });
 }

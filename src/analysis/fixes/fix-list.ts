@@ -7,8 +7,10 @@ import { LOSS_SHARES } from "../../result/derived/losses.ts";
 import type { Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import type { Cure } from "../../result/schema/fixes.ts";
+import type { People } from "../../result/schema/people.ts";
 import type { KindOfChange } from "../../result/schema/trials.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
+import { withoutUndefined } from "../../result/without-undefined.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type Change, changeRecord, type Description } from "../changes/change.ts";
 import { type IsKept, keptOrSpared, MOST_ANSWERED_GOAL, mainImpactKind } from "../search/halved-impact.ts";
@@ -20,27 +22,28 @@ import type { SettingFix } from "./setting-fixes.ts";
 import type { ResizeFix } from "./sizing.ts";
 import { TriedChanges } from "./tried-changes.ts";
 
-/** A change that meets goals, or answers most of the unanswered requests. */
+/** A fix: a change that meets goals, or answers most of the unanswered requests. */
 export interface Found {
   readonly change: Change;
-  /** Its record in a result. */
+  /** Its record in a stored result. */
   readonly cure: Cure;
   readonly outcome: TrialOutcome;
   /** Its place in the order in which changes are tried. */
   readonly place: number;
   readonly isFeltByUsers?: boolean;
-  /** Whether it misses a goal that was met, or loses most requests of a kind that fared better. */
+  /** Whether it misses a goal that was met, or loses most requests of a type that fared better. */
   readonly hasDrawback?: boolean;
   /** Its overrides in a disturbance that lasts longer, if they differ. */
   readonly overridesIfLonger?: Overrides;
   /** For a setting that was fitted with few seeds: its larger values, the smallest first. */
   readonly larger?: readonly Change[];
-  /** For sizes: the factor, and other sizes with the same effect, most expensive last. */
+  /** For a fix that enlarges sizes: these sizes and their factor. */
   readonly way?: ResizeFix;
+  /** Other sizes with the same effect, most expensive last. */
   readonly others?: readonly ResizeFix[];
 }
 
-/** What all searches for cures use. */
+/** What all searches for fixes use. */
 export interface FixSearch {
   readonly trials: Trials;
   readonly scenario: Scenario;
@@ -51,16 +54,21 @@ export interface FixSearch {
 
 type Details = Partial<Omit<Found, "change" | "cure" | "outcome">>;
 
-/** The cures that searches have found, and the goals that still need one. A search that runs out of runs keeps what it has found. */
+/**
+ * The fixes that searches have found, and the goals that still need one. A search that runs out of runs keeps what it has found.
+ *
+ * Besides the missed goals of the scenario, searches aim to halve the impact. That aim is listed like a goal, as `MOST_ANSWERED_GOAL`.
+ */
 export class FixList {
   readonly found: Found[] = [];
+  /** The runs without changes, at the scenario's own scale, and the goals that they miss. */
   readonly own: TrialOutcome;
   readonly missed: readonly string[];
-  /** Goals that no change meets without a condition, and without missing another goal. */
+  /** Goals without a clean fix so far: one that has no condition, and breaks no other goal. */
   open: readonly string[] = [];
-  /** Goals that no change meets at all. */
+  /** Goals without any fix so far. */
   unmet: readonly string[] = [];
-  /** Changes without a condition that meet no goal, but spare some requests, best first. */
+  /** Changes without a condition that meet no goal, but reduce the errors, best first. */
   readonly sparing: SettingFix[] = [];
   /** Larger sizes that help at a coarse scale, but were not confirmed. */
   maybe: readonly ResizeFix[] = [];
@@ -74,12 +82,12 @@ export class FixList {
   /** The run without changes, by scale. */
   private readonly unchanged = new Map<number, TrialOutcome>();
 
-  constructor(own: TrialOutcome, result: Result) {
-    this.own = own;
+  constructor(unchanged: TrialOutcome, result: Result) {
+    this.own = unchanged;
     this.result = result;
-    this.missed = own.goalsThatAre("missed");
+    this.missed = unchanged.goalsThatAre("missed");
     if (this.missed.length > 0) this.aimAtLosses();
-    this.compareWith(own);
+    this.compareWith(unchanged);
   }
 
   /** Begins with the missed goals, and with the aim to halve the impact. */
@@ -88,12 +96,12 @@ export class FixList {
     this.unmet = this.open;
   }
 
-  /** Whether no change meets some goal on availability. */
+  /** Whether a missed goal on availability has no fix so far. */
   get isOutageLeft(): boolean {
     return this.left.some((goal) => this.own.isOf("availability", goal));
   }
 
-  /** Missed goals of the scenario that no change meets so far. */
+  /** Missed goals of the scenario without any fix so far: `unmet` without the aim to halve the impact. */
   get left(): string[] {
     return this.missed.filter((goal) => this.unmet.includes(goal));
   }
@@ -101,15 +109,11 @@ export class FixList {
   /** Whether these goals include all missed goals. */
   readonly areAll = (goals: readonly string[]): boolean => this.missed.every((goal) => goals.includes(goal));
 
-  /** Whether fewer unanswered requests are worth telling without a met goal. They are not if only goals of other kinds are missed. */
+  /** Whether fewer errors are worth reporting by themselves. They are not if errors are rare, and only latency or utilisation is missed. */
   get isAboutLosses(): boolean {
-    const { own, missed } = this;
-    const isOutage = own.affectedCount("unanswered") > LOSS_SHARES.many * own.affectedCount("asked");
-    return (
-      isOutage ||
-      missed.length === 0 ||
-      missed.some((goal) => !own.isOf("latency", goal) && !own.isOf("utilisation", goal))
-    );
+    const { own: unchanged, missed } = this;
+    if (hasManyErrors(unchanged) || missed.length === 0) return true;
+    return missed.some((goal) => !unchanged.isOf("latency", goal) && !unchanged.isOf("utilisation", goal));
   }
 
   /** Lets changes be judged at the scale of this run without changes. */
@@ -124,156 +128,176 @@ export class FixList {
    */
   reject(
     outcome: TrialOutcome,
-    how: Description,
+    description: Description,
     candidates: readonly Change[] = [],
-    drawback = drawbackOf(this.own, outcome, how.refuses),
+    drawback = drawbackOf(this.own, outcome, description.refuses),
   ): void {
     if (drawback === undefined) return;
     const { overrides, k } = outcome.trial;
-    const attempt = { change: { ...how, overrides }, k, effect: effectOf(this.own, outcome, drawback) };
-    for (const candidate of candidates.length > 0 ? candidates : [attempt.change])
-      this.tried.add(attempt, candidate);
+    const attempt = {
+      change: { ...description, overrides },
+      k,
+      effect: effectOf(this.own, outcome, drawback),
+    };
+    if (candidates.length === 0) this.tried.add(attempt);
+    for (const candidate of candidates) this.tried.add(attempt, candidate);
   }
 
-  /** Adds the cure of another search with a new outcome. It keeps the warning that it fits only this disturbance. */
-  addAgain(outcome: TrialOutcome, { change, cure }: Found, details?: Details): boolean {
-    return this.add(outcome, { ...change, fitsOnlyThis: cure.fitsOnlyThis }, details);
+  /** Adds the fix of another search with a new outcome. It keeps the warning that it fits only this disturbance. */
+  addAgain(outcome: TrialOutcome, { change, cure: record }: Found, details?: Details): boolean {
+    return this.add(outcome, { ...change, fitsOnlyThis: record.fitsOnlyThis }, details);
   }
 
-  /** Adds a change unless it answers fewer requests or breaks another goal. */
+  /** Adds a change as a fix, unless it is known, makes something worse, or only seems to help. Returns whether it was added. */
   add(
     outcome: TrialOutcome,
-    how: Description & Pick<Cure, "fitsOnlyThis">,
-    { place = Number.MAX_SAFE_INTEGER, ...more }: Details = {},
+    description: Description & Pick<Cure, "fitsOnlyThis">,
+    { place = Number.MAX_SAFE_INTEGER, ...details }: Details = {},
   ): boolean {
-    const { own, missed, found } = this;
-    const change = { ...how, overrides: outcome.trial.overrides };
-    const isKnown = found.some((one) => keyOf(one.change.overrides) === keyOf(change.overrides));
-    if (isKnown || isRegression(own, outcome, how.refuses)) return false;
-    const goals = missed.filter((goal) => outcome.stateOf(goal) === "kept");
-    if (this.gainsByAnsweringLess(outcome, goals)) return false;
-    // A backlog that still grows has only put its late messages off until after the run.
-    const isOnlyLate = mainImpactKind(own) === "late" && own.totalOf("missing") === 0;
-    if (goals.length === 0 && isOnlyLate && outcome.unsettled !== undefined) return false;
-    const cure = fixRecord(this.result, own, outcome, { ...how, goals });
-    const breaksGoal = cure.missed?.some((goal) => own.stateOf(goal) === "kept") === true;
-    const { worse = [] } = compareFix({ ...this.result, cures: [cure] }, 0) ?? {};
-    found.push({
-      ...more,
-      change,
-      cure,
-      outcome,
-      place,
-      hasDrawback: breaksGoal || worse.some(({ isMost }) => isMost),
-    });
-    // A change that ends slow answers leaves the unanswered requests of another fault to another change.
-    const isOutageLeft =
-      2 * outcome.affectedCount("unanswered") > own.affectedCount("unanswered") &&
-      missed.some((goal) => own.isOf("availability", goal) && !goals.includes(goal));
-    const without = (goals: readonly string[]) =>
-      goals.filter((goal) => !this.isKept(outcome, goal) || (goal === MOST_ANSWERED_GOAL && isOutageLeft));
-    this.unmet = without(this.unmet);
-    if (how.condition !== undefined || breaksGoal) return true;
-    this.open = without(this.open);
-    // A change that meets all goals ends the search.
-    if (missed.every((goal) => !this.open.includes(goal))) this.open = [];
+    const unchanged = this.own;
+    const change = { ...description, overrides: outcome.trial.overrides };
+    const isKnown = this.found.some((fix) => keyOf(fix.change.overrides) === keyOf(change.overrides));
+    if (isKnown || isRegression(unchanged, outcome, description.refuses)) return false;
+    const goals = this.missed.filter((goal) => outcome.stateOf(goal) === "kept");
+    if (onlySeemsToHelp(unchanged, outcome, goals)) return false;
+
+    const record = fixRecord(this.result, unchanged, outcome, { ...description, goals });
+    const breaksGoal = record.missed?.some((goal) => unchanged.stateOf(goal) === "kept") === true;
+    const { worse = [] } = compareFix({ ...this.result, cures: [record] }, 0) ?? {};
+    const hasDrawback = breaksGoal || worse.some(({ isMost }) => isMost);
+    this.found.push({ ...details, change, cure: record, outcome, place, hasDrawback });
+
+    this.unmet = this.goalsLeftBy(outcome, this.unmet);
+    const isClean = description.condition === undefined && !breaksGoal;
+    if (isClean) {
+      const openGoals = this.goalsLeftBy(outcome, this.open);
+      // Once all missed goals have a clean fix, the search ends, even if the impact is not halved.
+      this.open = this.missed.some((goal) => openGoals.includes(goal)) ? openGoals : [];
+    }
     return true;
   }
 
-  /** Refused requests publish no late messages. In an outage, slow answers that fail instead meet a goal on latency. */
-  private gainsByAnsweringLess(outcome: TrialOutcome, goals: readonly string[]): boolean {
-    const { own } = this;
-    const added = (impactKind: "unanswered" | "late") =>
-      outcome.affectedCount(impactKind) - own.affectedCount(impactKind);
-    // Nobody cares how fast the few answers of a lasting outage are.
-    const lost = outcome.affectedCount("unanswered");
-    const slow = sum(Object.values(own.peopleBySeed[0]?.tooSlow ?? {}));
-    const isStillDown =
-      lost > LOSS_SHARES.many * outcome.affectedCount("asked") &&
-      2 * lost > own.affectedCount("unanswered") &&
-      slow < TENTH * lost;
-    if (isStillDown && goals.length > 0 && goals.every((goal) => own.isOf("latency", goal))) return true;
-    if (added("unanswered") <= 0) return false;
-    // An unanswered request is worse than a late message.
-    const savedMessages = own.totalOf("missing") - outcome.totalOf("missing");
-    const isCostly =
-      added("unanswered") >= Math.max(REPORTED_MIN * own.trial.k, savedMessages, TENTH * -added("late"));
-    if (goals.length === 0 && (isCostly || added("unanswered") > -added("late"))) return true;
-    const isOutage =
-      own.affectedCount("unanswered") > LOSS_SHARES.many * own.affectedCount("asked") ||
-      this.missed.some((goal) => own.isOf("availability", goal));
-    return (
-      isOutage &&
-      added("unanswered") >= REPORTED_MIN * own.trial.k &&
-      goals.every((goal) => own.isOf("latency", goal))
+  /** Those of these goals that still need another fix after this one. */
+  private goalsLeftBy(outcome: TrialOutcome, goals: readonly string[]): string[] {
+    const unchanged = this.own;
+    // Halving the slow responses counts as halving the impact. But the errors of an outage then still need a fix.
+    const leavesOutage =
+      leavesMostErrors(unchanged, outcome) &&
+      this.missed.some((goal) => unchanged.isOf("availability", goal) && outcome.stateOf(goal) !== "kept");
+    return goals.filter(
+      (goal) => !this.isKept(outcome, goal) || (goal === MOST_ANSWERED_GOAL && leavesOutage),
     );
   }
 }
 
-/** A change as a result records it, with the counts of the run that the printed command reproduces. */
+const hasManyErrors = (outcome: TrialOutcome): boolean =>
+  outcome.affectedCount("unanswered") > LOSS_SHARES.many * outcome.affectedCount("asked");
+
+const leavesMostErrors = (unchanged: TrialOutcome, changed: TrialOutcome): boolean =>
+  2 * changed.affectedCount("unanswered") > unchanged.affectedCount("unanswered");
+
+/** A request that fails is not slow, and publishes no late message. So a change may look good only because requests fail, or the run ends. */
+function onlySeemsToHelp(
+  unchanged: TrialOutcome,
+  changed: TrialOutcome,
+  metGoals: readonly string[],
+): boolean {
+  if (metGoals.some((goal) => !unchanged.isOf("latency", goal))) return false;
+  const errors = changed.affectedCount("unanswered");
+  const addedErrors = errors - unchanged.affectedCount("unanswered");
+  const clearCount = REPORTED_MIN * unchanged.trial.k;
+
+  // In an outage, a change that meets only goals on latency, or none, may not add errors.
+  const isOutage =
+    hasManyErrors(unchanged) ||
+    unchanged.goalsThatAre("missed").some((goal) => unchanged.isOf("availability", goal));
+  if (isOutage && addedErrors >= clearCount) return true;
+
+  if (metGoals.length > 0) {
+    // If the outage goes on, and slow responses were a small part of it, a better latency is no gain.
+    const slowCount = sum(Object.values(unchanged.peopleBySeed[0]?.tooSlow ?? {}));
+    return hasManyErrors(changed) && leavesMostErrors(unchanged, changed) && slowCount < TENTH * errors;
+  }
+
+  // No goal is met, so the gain is fewer late or lost messages. An error weighs more than a late message.
+  const lessLate = unchanged.affectedCount("late") - changed.affectedCount("late");
+  const lessLost = unchanged.totalOf("missing") - changed.totalOf("missing");
+  if (addedErrors > Math.max(0, lessLate)) return true;
+  if (addedErrors >= Math.max(clearCount, lessLost, TENTH * lessLate)) return true;
+  // A backlog that still grows has only put its late messages off until after the run.
+  const wasOnlyLate = mainImpactKind(unchanged) === "late" && unchanged.totalOf("missing") === 0;
+  return wasOnlyLate && changed.unsettled !== undefined;
+}
+
+/** A fix as a result stores it. Its counts are those of the first seed, which the printed command reproduces. */
 export function fixRecord(
   result: Result,
-  own: TrialOutcome,
+  unchanged: TrialOutcome,
   outcome: TrialOutcome,
-  how: Description & Pick<Cure, "goals" | "fitsOnlyThis">,
+  fix: Description & Pick<Cure, "goals" | "fitsOnlyThis">,
 ): Cure {
-  const {
-    asked = {},
-    unanswered = {},
-    waited = {},
-    late = {},
-    missing = 0,
-    twice = 0,
-    tooSlow,
-    lostUntilMs,
-  } = outcome.replications[0]?.people ?? {};
-  const byStep = (counts: Readonly<Record<string, number>>) =>
-    Object.fromEntries(stepsOf(result).map((step) => [step, Math.round(counts[step] ?? 0)]));
-  const { unsettled } = outcome;
-  const unansweredBy = byStep(unanswered);
-  const unsure = own
+  const { unsettled, replications, missedInRun } = outcome;
+  // Missed goals that the first seed now meets, but all seeds together leave undecided. They are unconfirmed if another seed misses them.
+  const undecidedGoals = unchanged
     .goalsThatAre("missed")
     .filter((goal) => outcome.stateOf(goal) === "borderline" && outcome.isKeptInRun(goal));
-  const unconfirmedGoals = unsure.filter((goal) =>
-    outcome.replications.some((_, run) => outcome.goalsMissedIn(run).includes(goal)),
+  const unconfirmedGoals = undecidedGoals.filter((goal) =>
+    replications.some((_, run) => outcome.goalsMissedIn(run).includes(goal)),
   );
   const closeGoals = [
-    ...how.goals.filter((goal) => outcome.isClose(goal)),
-    ...unsure.filter((goal) => !unconfirmedGoals.includes(goal)),
+    ...fix.goals.filter((goal) => outcome.isClose(goal)),
+    ...undecidedGoals.filter((goal) => !unconfirmedGoals.includes(goal)),
   ];
-  const others = outcome.beside(own).filter(({ seed }) => seed !== outcome.replications[0]?.seed);
-  // A queue that grows in a single run may have nothing to do with a goal.
-  const isOnlyGrowing = unsettled !== undefined && others.length === 0;
+  const otherSeeds = outcome.beside(unchanged).filter(({ seed }) => seed !== replications[0]?.seed);
+  // A growing queue makes goals count as missed. A single run is too little evidence for that.
+  const isOnlyGrowing = unsettled !== undefined && otherSeeds.length === 0;
   const probablyMissed = outcome
     .goalsThatAre("missed")
-    .filter((goal) => !isOnlyGrowing && !outcome.missedInRun.includes(goal));
-  const cure: Cure = {
-    ...(probablyMissed.length > 0 && { probablyMissed }),
-    ...(others.length > 0 && { others }),
-    ...(unconfirmedGoals.length > 0 && { unconfirmedGoals }),
-    ...changeRecord(how),
-    ...(how.fitsOnlyThis && { fitsOnlyThis: true }),
-    goals: how.goals,
+    .filter((goal) => !isOnlyGrowing && !missedInRun.includes(goal));
+  const claimsGoals = fix.goals.length + undecidedGoals.length > 0;
+
+  return withoutUndefined({
+    probablyMissed: unlessEmpty(probablyMissed),
+    others: unlessEmpty(otherSeeds),
+    unconfirmedGoals: unlessEmpty(unconfirmedGoals),
+    ...changeRecord(fix),
+    fitsOnlyThis: fix.fitsOnlyThis ? true : undefined,
+    goals: fix.goals,
     set: [...outcome.trial.overrides],
     closeGoals,
-    missed: outcome.missedInRun,
-    ...(unsettled !== undefined && { unsettled }),
+    missed: missedInRun,
+    unsettled,
+    ...impactCounts(result, unchanged, outcome),
+    caveat: claimsGoals ? warningText(outcome.caveats) : undefined,
+  });
+}
+
+const unlessEmpty = <Item>(items: Item[]): Item[] | undefined => (items.length > 0 ? items : undefined);
+
+/** The requests and messages that are affected with a fix. Messages are counted only if they are affected with the fix or without it. */
+function impactCounts(result: Result, unchanged: TrialOutcome, outcome: TrialOutcome) {
+  const counts: Partial<People> = outcome.replications[0]?.people ?? {};
+  const { late = {}, missing = 0, twice = 0 } = counts;
+  const byRequestType = (countsByType: Readonly<Record<string, number>> = {}) =>
+    Object.fromEntries(stepsOf(result).map((type) => [type, Math.round(countsByType[type] ?? 0)]));
+  const unansweredBy = byRequestType(counts.unanswered);
+  const degraded = outcome.totalOf("degraded");
+  const hasDuplicates = unchanged.totalOf("twice") + twice > 0;
+  const hasLateMessages = unchanged.affectedCount("late") + outcome.affectedCount("late") > 0;
+  const hasSeveralQueues = Object.keys(result.books ?? {}).length > 1 && !hasPackets(result);
+  return {
     unanswered: sum(Object.values(unansweredBy)),
-    askedBy: byStep(asked),
+    askedBy: byRequestType(counts.asked),
     unansweredBy,
-    waitedBy: byStep(waited),
-    ...(tooSlow && { tooSlow }),
-    ...(lostUntilMs !== undefined && { lostUntilMs }),
-    ...(own.totalOf("twice") + twice > 0 && { twice }),
-    ...(outcome.totalOf("degraded") > 0 && { degraded: outcome.totalOf("degraded") }),
-    ...(own.affectedCount("late") + outcome.affectedCount("late") > 0 && {
-      late: Math.round(sum(Object.values(late))),
-      ...(Object.keys(result.books ?? {}).length > 1 && !hasPackets(result) && { lateBy: late }),
-      missing,
-    }),
+    waitedBy: byRequestType(counts.waited),
+    tooSlow: counts.tooSlow,
+    lostUntilMs: counts.lostUntilMs,
+    twice: hasDuplicates ? twice : undefined,
+    degraded: degraded > 0 ? degraded : undefined,
+    late: hasLateMessages ? Math.round(sum(Object.values(late))) : undefined,
+    lateBy: hasLateMessages && hasSeveralQueues ? late : undefined,
+    missing: hasLateMessages ? missing : undefined,
   };
-  const caveat = warningText(outcome.caveats);
-  return caveat === undefined || how.goals.length + unsure.length === 0 ? cure : { ...cure, caveat };
 }
 
 /** Runs the scenario without changes at scale 1/k, so that changes can be judged at that scale. */

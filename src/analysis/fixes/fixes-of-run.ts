@@ -9,21 +9,28 @@ import type { Executor } from "../execute/executor.ts";
 import { missedIn } from "../search/budgets.ts";
 import { limitForFixes, seedsForChance } from "../search/event-budget.ts";
 import { memoryStore } from "../search/memory-store.ts";
+import type { TrialOutcome } from "../search/outcome.ts";
 import { type SearchSetup, seedsFrom, trialsOf } from "../search/search-setup.ts";
 import { Trials } from "../search/trials.ts";
 import { wentWrong } from "../search/went-wrong.ts";
 import { drawbackOf, effectOf } from "./drawbacks.ts";
 import { type Cures, quickFixes } from "./find-fixes.ts";
-import { FixList, type Found as FoundFix } from "./fix-list.ts";
-import { type ResizeFix, sizeChange } from "./sizing.ts";
+import { FixList, type Found } from "./fix-list.ts";
+import { sizeChange } from "./sizing.ts";
 import { triedRecord } from "./tried-changes.ts";
 
-/** For runs with more events, fixes are searched on the minutes in which their losses begin, and this many are confirmed on the whole run. */
-const LONG = { events: 5e6, confirmed: 2 };
+/** In a run with more events, fixes are searched only in the minutes in which the errors begin. */
+const LONG_RUN_EVENTS = 5e6;
+/** Number of these fixes that are then confirmed on the whole run. */
+const CONFIRMED_MAX = 2;
+/** Factor on a size that was not enough with other seeds. */
+const HEADROOM = 1.25;
 
-type Searched = Pick<Cures, "cures" | "tried" | "untried">;
+/** The fixes ("cures") that a search has found, the other changes that it has tried, and the kinds that it had no runs for. */
+type Findings = Pick<Cures, "cures" | "tried" | "untried">;
 
-interface Found {
+/** What the search for fixes adds to the result of a run. */
+interface FixReport {
   readonly cures: Cure[];
   /** Fixes that enlarge a single size, in the format of `--advise`. */
   readonly tries: Tried[];
@@ -33,150 +40,187 @@ interface Found {
 }
 
 /**
- * Searches for changes that meet the run's missed goals.
+ * Searches for changes that meet the missed goals of a finished run.
  *
- * @param isThorough whether to search without an event budget
+ * @param isThorough whether to search without a limit on events
  */
 export async function fixesOfRun(
-  own: Result,
-  { isThorough = false, ...given }: SearchSetup & { readonly isThorough?: boolean },
-): Promise<Found> {
-  const scenario = given.read([]);
-  const missed = missedIn(own, scenario);
-  const nothing = { cures: [], tries: [], members: {}, search: {} };
-  if (missed.length === 0 && !wentWrong(own)) return nothing;
-  if (own.events > CURED_EVENTS && !isThorough) return { ...nothing, search: { fixes: "tooLong" } };
-  let runs = 0;
-  const executor: Executor = {
-    ...given.executor,
-    execute: (tasks, options) => {
-      runs += tasks.length;
-      return given.executor.execute(tasks, options);
-    },
+  run: Result,
+  { isThorough = false, ...givenSetup }: SearchSetup & { readonly isThorough?: boolean },
+): Promise<FixReport> {
+  const scenario = givenSetup.read([]);
+  const missedGoals = missedIn(run, scenario);
+  const emptyReport = { cures: [], tries: [], members: {}, search: {} };
+  if (missedGoals.length === 0 && !wentWrong(run)) return emptyReport;
+  if (run.events > CURED_EVENTS && !isThorough) return { ...emptyReport, search: { fixes: "tooLong" } };
+
+  const counter = countingRuns(givenSetup.executor);
+  const setup = { ...givenSetup, executor: counter.executor };
+  const trials = trialsOf(run, setup, isThorough ? {} : limitForFixes(run));
+  const isLong = run.events > LONG_RUN_EVENTS && !isThorough;
+  let findings: Findings;
+  if (isLong) findings = await fixesOfLongRun(run, setup, scenario);
+  else {
+    const unconfirmed = await quickFixes(trials, scenario, seedsFrom(run, setup, 1 + seedsForChance(run)));
+    findings = await withConfirmedSizes(run, setup, scenario, unconfirmed);
+  }
+
+  const { cures: fixes, tried, untried } = findings;
+  const records = fixes.map(({ cure }) => cure);
+  const end = isLong || untried.length > 0 ? "limited" : trials.end;
+  return {
+    cures: records,
+    tries: fixes.map((fix) => sizeAdvice(fix, missedGoals.length)).filter((advice) => advice !== undefined),
+    members: resultMembers(records, tried, counter.runs),
+    search: { fixes: end, tried: [...tried], untried: [...untried] },
   };
-  const asked = { ...given, executor };
-  const trials = trialsOf(own, asked, isThorough ? {} : limitForFixes(own));
-  const isLong = own.events > LONG.events && !isThorough;
-  const { cures, tried, untried } = isLong
-    ? await fixesOfLongRun(own, asked, scenario)
-    : await confirmedSizes(
-        own,
-        asked,
-        scenario,
-        await quickFixes(trials, scenario, seedsFrom(own, asked, 1 + seedsForChance(own))),
-      );
-  const tries = cures.flatMap(({ cure: { goals, unanswered, more }, outcome }): Tried[] => {
-    const [{ what, from, to, isCounted } = {}, ...others] = more;
-    if (what === undefined || from === undefined || to === undefined || others.length > 0) return [];
-    return [
-      {
-        what,
-        from,
-        to,
-        countable: isCounted === true,
-        lost: unanswered,
-        missed: missed.length - goals.length,
-        isEnough: missed.length === goals.length,
-        late: Math.round(outcome.affectedCount("late")),
-      },
-    ];
-  });
-  const records = cures.map(({ cure }) => cure);
-  const members = {
-    ...(records.length > 0 ? { cures: records } : runs > 0 ? { runsWithoutCure: runs } : {}),
-    ...(tried.length > 0 &&
-      records.every(({ standby }) => standby) && { changesTried: tried.map(triedText) }),
+}
+
+/** Wraps an executor, and counts the runs that it is given. */
+function countingRuns(executor: Executor): { readonly executor: Executor; readonly runs: number } {
+  const execute: Executor["execute"] = (tasks, options) => {
+    counter.runs += tasks.length;
+    return executor.execute(tasks, options);
   };
-  const fixes = isLong || untried.length > 0 ? "limited" : trials.end;
-  return { cures: records, tries, members, search: { fixes, tried: [...tried], untried: [...untried] } };
+  const counter = { executor: { ...executor, execute }, runs: 0 };
+  return counter;
+}
+
+/** A fix in the format of `--advise`. Undefined unless it enlarges exactly one size. */
+function sizeAdvice({ cure: record, outcome }: Found, missedCount: number): Tried | undefined {
+  const [size, ...otherSizes] = record.more;
+  if (size === undefined || otherSizes.length > 0) return undefined;
+  return {
+    what: size.what,
+    from: size.from,
+    to: size.to,
+    countable: size.isCounted,
+    lost: record.unanswered,
+    missed: missedCount - record.goals.length,
+    isEnough: missedCount === record.goals.length,
+    late: Math.round(outcome.affectedCount("late")),
+  };
+}
+
+function resultMembers(records: Cure[], tried: readonly TriedChange[], runs: number): FixReport["members"] {
+  const members: { -readonly [Key in keyof FixReport["members"]]: Result[Key] } = {};
+  if (records.length > 0) members.cures = records;
+  else if (runs > 0) members.runsWithoutCure = runs;
+  // A standby is only advice: no run has shown that it helps.
+  const hasProvenFix = records.some(({ standby }) => !standby);
+  if (!hasProvenFix && tried.length > 0) members.changesTried = tried.map(triedText);
+  return members;
+}
+
+/** What is needed to confirm the sizes of a run with other seeds. */
+interface SeedCheck {
+  readonly run: Result;
+  readonly scenario: Scenario;
+  readonly unchanged: TrialOutcome;
+  /** Trials with the run's own seed. */
+  readonly trials: Trials;
+  readonly runWithOtherSeeds: (overrides: Overrides) => Promise<TrialOutcome>;
 }
 
 /**
- * Tries larger sizes with other seeds, because a smaller size than necessary would be a false promise. One that is not enough is tried with more
- * headroom, or else left out. A large run affords no other seed, which the evidence of its fixes shows.
+ * Runs the fixes that enlarge sizes with other seeds, because too small a size would be a false promise. A fix that fails moves to the list of
+ * tried changes. A large run affords no other seed, which the evidence of its fixes shows.
  */
-async function confirmedSizes(
-  own: Result,
-  asked: SearchSetup,
+async function withConfirmedSizes(
+  run: Result,
+  setup: SearchSetup,
   scenario: Scenario,
-  { own: unchanged, cures, tried, untried }: Cures,
-): Promise<Searched> {
-  const { k } = own.scale;
-  const seeds = seedsFrom(own, asked, Math.min(unchanged.seedsAtLimit, 1 + seedsForChance(own)));
-  if (seeds.length === 1) return { cures, tried, untried };
-  const others = trialsOf(own, asked, {}, seeds.slice(1));
-  const isEnough = async (set: Overrides, goals: readonly string[], isLast = false) => {
-    const outcome = await others.runOne({ overrides: set, k, seeds: seeds.length - 1 });
-    return goals.every(
-      (goal) => outcome.stateOf(goal) !== "missed" && (isLast || outcome.stateOf(goal) !== "borderline"),
-    );
-  };
-  const trials = trialsOf(own, asked, {});
-  const withHeadroom = async (found: FoundFix, fitted: ResizeFix): Promise<FoundFix | undefined> => {
-    const list = new FixList(unchanged, own);
-    const levers = fitted.levers.map((lever) => ({
-      ...lever,
-      factorMax: HEADROOM * (lever.factorMax ?? fitted.factor),
-    }));
-    const way = { ...fitted, levers, factor: HEADROOM * fitted.factor };
-    const change = sizeChange(scenario, way, fitted.factor);
-    if (!(await isEnough(change.overrides, found.cure.goals, true))) return undefined;
-    const outcome = await trials.runOne({ overrides: change.overrides, k, seeds: 1 });
-    list.addAgain(outcome, { ...found, change }, { ...found, way });
-    return list.found[0];
-  };
-  const confirmed: FoundFix[] = [];
+  findings: Cures,
+): Promise<Findings> {
+  const { own: unchanged, cures: fixes, tried, untried } = findings;
+  const { k } = run.scale;
+  const otherSeeds = seedsFrom(run, setup, Math.min(unchanged.seedsAtLimit, 1 + seedsForChance(run))).slice(
+    1,
+  );
+  if (otherSeeds.length === 0) return findings;
+  const otherTrials = trialsOf(run, setup, {}, otherSeeds);
+  const runWithOtherSeeds = (overrides: Overrides) =>
+    otherTrials.runOne({ overrides, k, seeds: otherSeeds.length });
+  const trials = trialsOf(run, setup, {});
+
+  const confirmed: Found[] = [];
   const refuted: TriedChange[] = [];
-  for (const one of cures) {
-    const { change, cure, way, outcome } = one;
-    const isSafe = cure.more.length === 0 || (await isEnough(cure.set, cure.goals, way === undefined));
-    const safe = isSafe ? one : way && (await withHeadroom(one, way));
-    if (safe !== undefined) confirmed.push(safe);
-    else
-      refuted.push(
-        triedRecord(trials, {
-          change,
-          k,
-          effect: effectOf(unchanged, outcome, { kind: "failsWithOtherSeeds" }),
-        }),
-      );
+  for (const fix of fixes) {
+    const safeFix = await confirmedFix({ run, scenario, unchanged, trials, runWithOtherSeeds }, fix);
+    if (safeFix === undefined) {
+      const effect = effectOf(unchanged, fix.outcome, { kind: "failsWithOtherSeeds" });
+      refuted.push(triedRecord(trials, { change: fix.change, k, effect }));
+    } else confirmed.push(safeFix);
   }
   return { cures: confirmed, tried: [...refuted, ...tried], untried };
 }
 
-/** Factor on a size that was not enough with other seeds. */
-const HEADROOM = 1.25;
+/**
+ * The fix as it is, if other seeds meet its goals, or else with more headroom. An undecided goal is accepted only if there is no larger size to try.
+ * Undefined if the goals are missed.
+ */
+async function confirmedFix(check: SeedCheck, fix: Found): Promise<Found | undefined> {
+  const { cure: record, way: resize } = fix;
+  if (record.more.length === 0) return fix;
+  const statesWith = async (overrides: Overrides) => {
+    const outcome = await check.runWithOtherSeeds(overrides);
+    return record.goals.map((goal) => outcome.stateOf(goal));
+  };
+  const states = await statesWith(record.set);
+  if (resize === undefined) return states.includes("missed") ? undefined : fix;
+  if (!states.includes("missed") && !states.includes("borderline")) return fix;
 
-/** Searches on the minutes in which the losses begin, and confirms the best fixes on the whole run. */
-async function fixesOfLongRun(own: Result, asked: SearchSetup, scenario: Scenario): Promise<Searched> {
-  const { k } = own.scale;
-  const onset = onsetOfLosses(scenario, own);
-  const window = { ...onset, k, hasShortWarmUp: onset.fromMs > own.clock.fromMs };
-  const start = new Trials(
-    { overrides: [], read: asked.read, seeds: [own.seed], window },
-    { version: "", store: asked.store ?? memoryStore(), executor: asked.executor, signal: asked.signal },
-  );
-  const begins = await start.result();
-  const { cures, untried, ...atOnset } = await quickFixes(
-    trialsOf(begins, { ...asked, window }, limitForFixes(begins)),
-    scenario,
-  );
+  const sizes = resize.levers.map((size) => ({
+    ...size,
+    factorMax: HEADROOM * (size.factorMax ?? resize.factor),
+  }));
+  const largerResize = { ...resize, levers: sizes, factor: HEADROOM * resize.factor };
+  const change = sizeChange(check.scenario, largerResize, resize.factor);
+  if ((await statesWith(change.overrides)).includes("missed")) return undefined;
+
+  // An empty list checks the larger sizes for drawbacks, and writes their record.
+  const outcome = await check.trials.runOne({ overrides: change.overrides, k: check.run.scale.k, seeds: 1 });
+  const list = new FixList(check.unchanged, check.run);
+  list.addAgain(outcome, { ...fix, change }, { ...fix, way: largerResize });
+  return list.found[0];
+}
+
+/** Searches in the minutes in which the errors begin, and confirms the best fixes on the whole run. */
+async function fixesOfLongRun(run: Result, setup: SearchSetup, scenario: Scenario): Promise<Findings> {
+  const atOnset = await fixesAtOnset(run, setup, scenario);
+  const { untried } = atOnset;
   // A run of some minutes says nothing about the goals and counts of the whole run.
   const tried = atOnset.tried.map(({ evidence, ...change }): TriedChange => ({ ...change, meets: [] }));
-  const standbys = cures.filter(({ cure }) => cure.standby !== undefined);
+  const standbys = atOnset.cures.filter(({ cure }) => cure.standby !== undefined);
   if (standbys.length > 0) return { cures: standbys, tried, untried };
-  const trials = trialsOf(own, asked, {});
+
+  const { k } = run.scale;
+  const trials = trialsOf(run, setup, {});
   const unchanged = await trials.runOne({ overrides: [], k, seeds: 1 });
-  const list = new FixList(unchanged, own);
+  const list = new FixList(unchanged, run);
   list.aimAtLosses();
-  for (const found of cures.slice(0, LONG.confirmed)) {
+  for (const fix of atOnset.cures.slice(0, CONFIRMED_MAX)) {
     if (list.open.length === 0) break;
-    const { change, place } = found;
+    const { change, place } = fix;
     const outcome = await trials.runOne({ overrides: change.overrides, k, seeds: 1 });
-    if (list.open.some((goal) => list.isKept(outcome, goal)) && list.addAgain(outcome, found, { place }))
-      continue;
+    const meetsOpenGoal = list.open.some((goal) => list.isKept(outcome, goal));
+    const isAdded = meetsOpenGoal && list.addAgain(outcome, fix, { place });
+    if (isAdded) continue;
     const effect = effectOf(unchanged, outcome, drawbackOf(unchanged, outcome, change.refuses));
     tried.push(triedRecord(trials, { change, k, effect }));
   }
   return { cures: list.found, tried, untried };
+}
+
+/** Simulates only the minutes in which the errors begin, and searches for fixes of that short run. */
+async function fixesAtOnset(run: Result, setup: SearchSetup, scenario: Scenario): Promise<Findings> {
+  const { read, store = memoryStore(), executor, signal } = setup;
+  const onset = onsetOfLosses(scenario, run);
+  const window = { ...onset, k: run.scale.k, hasShortWarmUp: onset.fromMs > run.clock.fromMs };
+  const onsetTrials = new Trials(
+    { overrides: [], read, seeds: [run.seed], window },
+    { version: "", store, executor, signal },
+  );
+  const shortRun = await onsetTrials.result();
+  return quickFixes(trialsOf(shortRun, { ...setup, window }, limitForFixes(shortRun)), scenario);
 }

@@ -1,6 +1,6 @@
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Description } from "../changes/change.ts";
-import type { Range } from "./setting-ranges.ts";
+import type { Range } from "./good-range.ts";
 import { conditionOf } from "./sizing.ts";
 
 /** Files have "2s" where sentences have "2 s". */

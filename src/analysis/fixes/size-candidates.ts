@@ -14,106 +14,173 @@ import { regionOfServers } from "../../scenario/places/new-servers.ts";
 import { lostPlaces, survivingServers } from "../../scenario/places/surviving.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { serverCount } from "../../scenario/services/work.ts";
-import { limitsExceededBy, shieldedParts, undersizedParameters } from "../changes/lacking.ts";
-import { partsHit } from "../changes/settings/disturbed-parts.ts";
-import { advisableSizes, amountOf, type Lever, lastResorts, MORE, MOST } from "./sizing.ts";
+import { limitsExceededBy, onlyBuffers, shieldedParts, undersizedParameters } from "../changes/lacking.ts";
+import {
+  areAllSetsHit,
+  partsBeyondHelp,
+  partsHit,
+  partsSlowed,
+} from "../changes/settings/disturbed-parts.ts";
+import { amountOf, type Lever, MORE, MOST } from "./sizing.ts";
 
-/** Networks, access servers and databases that are less busy at their peak are not enlarged. */
-const USED = 0.2;
+/** Networks, access servers and databases with a lower peak utilisation are not enlarged. */
+const UTILISATION_MIN = 0.2;
+/** Sizes that operators cannot set: parts of a machine, and the limits of external services. */
+const FIXED_SIZE =
+  /^((?:services|databases)\..+\.cores|sets\.storage\.(commits|reads)|partners\..+\.limit|bank\..+)$/;
+/** Factors to try on a pool, if the connection limit of its database does not allow `MOST`. */
+const POOL_FACTORS = [8, MORE, 3, 2.5, 2, 1.5, 1.25];
 
 /** The sizes that may help a run, in groups from the most likely to the least likely. */
-export function sizeCandidates(scenario: Scenario, result: Result) {
-  const isOffered = advisableSizes(scenario, result);
-  const saturated = [...new Set(undersizedParameters(scenario, result).flat())];
-  const lacked = saturated.filter(isOffered);
-  const rooms = headroomByPart(result);
-  const tight = [...rooms.filter(hasLittleHeadroom), ...shieldedParts(scenario, result)];
-  const nearlyLacked = [...new Set(undersizedParameters(scenario, result, tight).flat())].filter(
-    (lever) => !saturated.some(({ key }) => key === lever.key),
+type SizeCandidates = {
+  /** The sizes of saturated components. */
+  readonly saturated: Lever[];
+  /** The nearly full pools of saturated services. More servers may help only because each brings a pool, which is free. */
+  readonly pools: Lever[];
+  readonly nearlySaturated: Lever[];
+  /** The sizes of all components with a notable load. */
+  readonly used: Lever[];
+  /** Sizes that are usually not advised: see `lastResortTest`. */
+  readonly lastResorts: Lever[];
+  /** The servers of services in which a fault degrades some servers. Among more servers, a bad one gets fewer calls. */
+  readonly ofBadServers: Lever[];
+  /** The cores of services that a fault hits. Cores that share a queue ride out a slowdown that overloads as many single servers. */
+  readonly cores: Lever[];
+};
+
+export function sizeCandidates(scenario: Scenario, result: Result): SizeCandidates {
+  const isAdvisable = advisableTest(scenario, result);
+  const isLastResort = lastResortTest(scenario, result);
+  const headrooms = headroomByPart(result);
+  const tightComponents = [...headrooms.filter(hasLittleHeadroom), ...shieldedParts(scenario, result)];
+  const saturatedSizes = [...new Set(undersizedParameters(scenario, result).flat())];
+  const tightSizes = [...new Set(undersizedParameters(scenario, result, tightComponents).flat())].filter(
+    (size) => !hasKey(saturatedSizes, size.key),
   );
-  const crowded = nearlyLacked.filter(isOffered);
-  // A loop of restarts lets the part behind it rest now and then. Among more servers, a bad one gets fewer calls.
-  const near = [...saturated, ...nearlyLacked];
-  const isOfBadServer = ({ key }: SizeParameter) =>
-    activeFaults(scenario).some(
-      (fault) =>
-        hasTrait(fault, "degrades servers") && fault.servers && key === `services.${fault.service}.servers`,
-    ) && near.every((other) => other.key !== key);
-  const isLastResort = lastResorts(scenario, result);
-  const lastResortsIn = (levers: readonly SizeParameter[]) =>
-    levers
-      .filter(isLastResort)
-      // Machines have whole cores.
-      .map((lever) => ({
-        ...lever,
-        isCounted: lever.key.endsWith(".limit") ? lever.isCounted : Number.isInteger(lever.count),
-      }));
-  // A queue for several cores rides out a slowdown that overloads as many single servers.
-  const cores = near
-    .filter(
-      (lever) =>
-        lever.key.endsWith(".cores") && partsHit(scenario).has(lever.name ?? "") && !isLastResort(lever),
-    )
-    .map((lever) => ({ ...lever, isCounted: Number.isInteger(lever.count) }));
-  // More databases also mean more queues, and would seem to help for that reason.
-  const isUsed = (lever: SizeParameter) =>
-    (lever.name !== undefined && !lever.key.startsWith("lines.")) ||
-    rooms.some(({ load, full }) => enlarges({ ...lever, name: undefined }, load) && full.value >= USED);
-  // More servers may help only because each of them brings a pool, which costs nothing.
-  const pools = crowded.filter(
-    ({ key }) => key.endsWith(".pool") && lacked.some(({ name }) => key.startsWith(`services.${name}.`)),
+  // A nearly saturated component counts as busy, too: a loop of restarts in front of it lets it rest now and then.
+  const busySizes = [...saturatedSizes, ...tightSizes];
+
+  const saturated = saturatedSizes.filter(isAdvisable);
+  const nearlySaturated = tightSizes.filter(isAdvisable);
+  const pools = nearlySaturated.filter(
+    ({ key }) => key.endsWith(".pool") && saturated.some(({ name }) => key.startsWith(`services.${name}.`)),
   );
-  // More consumers may use up the connections to a slow partner, which had enough before.
-  const isWorthTrying = (lever: SizeParameter) =>
-    isOffered(lever) ? isUsed(lever) : lever.key.endsWith(".connections") && isLastResort(lever);
-  const fitted = (levers: readonly SizeParameter[]) =>
-    levers.map((lever) => withinLimits(scenario, withMaxKept(scenario, whereNeeded(scenario, lever, rooms))));
+  const used = sizeParametersOf(scenario, headrooms).filter((size) => {
+    if (isAdvisable(size)) return hasNotableLoad(size, headrooms);
+    // More consumers may use up the connections to a slow external service, which had enough before.
+    return size.key.endsWith(".connections") && isLastResort(size);
+  });
+  const ofBadServers = sizeParametersOf(scenario).filter(
+    (size) => hasDegradedServers(scenario, size) && !hasKey(busySizes, size.key) && isLastResort(size),
+  );
+  const cores = busySizes.filter(
+    (size) => size.key.endsWith(".cores") && partsHit(scenario).has(size.name ?? "") && !isLastResort(size),
+  );
+
+  const withLimits = (sizes: readonly SizeParameter[]) =>
+    sizes.map((size) =>
+      withFactorMax(scenario, keepingScalingMax(scenario, inNeedyRegions(scenario, size, headrooms))),
+    );
   return {
-    lacked: fitted(lacked),
-    pools: fitted(pools),
-    crowded: fitted(crowded),
-    used: fitted(sizeParametersOf(scenario, rooms).filter(isWorthTrying)),
-    lastResorts: fitted(lastResortsIn(near)),
-    ofBadServers: fitted(lastResortsIn(sizeParametersOf(scenario).filter(isOfBadServer))),
-    cores: fitted(cores),
+    saturated: withLimits(saturated),
+    pools: withLimits(pools),
+    nearlySaturated: withLimits(nearlySaturated),
+    used: withLimits(used),
+    lastResorts: withLimits(busySizes.filter(isLastResort).map(inWholeUnits)),
+    ofBadServers: withLimits(ofBadServers.map(inWholeUnits)),
+    cores: withLimits(cores.map(inWholeUnits)),
   };
 }
 
-/** Factors on a pool, if the connection limit of its database allows no more. */
-const SMALLER = [8, MORE, 3, 2.5, 2, 1.5, 1.25];
+const hasKey = (sizes: readonly SizeParameter[], key: string): boolean =>
+  sizes.some((size) => size.key === key);
 
-/** A pool grows only as far as its database takes connections, and cores only as far as threads can use them. */
-function withinLimits(scenario: Scenario, lever: SizeParameter): Lever {
-  const threads = Number(scenario.services?.[lever.name ?? ""]?.threads);
-  if (lever.key.endsWith(".cores") && threads > lever.count && threads < MOST * lever.count)
-    return { ...lever, factorMax: threads / lever.count };
-  const fits = (factor: number) => limitsExceededBy(scenario, lever, amountOf(lever, factor)).length === 0;
-  const factorMax = !lever.key.endsWith(".pool") || fits(MOST) ? undefined : SMALLER.find(fits);
-  return factorMax === undefined ? lever : { ...lever, factorMax };
+/** Tells whether more of a size may be advised. More of a component that is slow or fails as a whole would fail, too. */
+function advisableTest(scenario: Scenario, result: Result): (size: SizeParameter) => boolean {
+  const failingComponents = partsBeyondHelp(scenario, result);
+  return (size) =>
+    !FIXED_SIZE.test(size.key) &&
+    !failingComponents.has(size.name ?? "") &&
+    !onlyBuffers(scenario, size, ["threads", "overload.rate", "overload.limit"]) &&
+    !(size.key.startsWith("sets.") && areAllSetsHit(scenario));
+}
+
+/**
+ * Tells whether a size is tried for goals that nothing else meets: the servers of a slowed service, the connections to a slowed external service,
+ * rate limits, and the cores of a single machine, such as a database.
+ */
+function lastResortTest(scenario: Scenario, result: Result): (size: SizeParameter) => boolean {
+  const slowedComponents = partsSlowed(scenario, result);
+  return ({ key, name = "" }) => {
+    if (key === `services.${name}.servers` || key === `partners.${name}.connections`)
+      return slowedComponents.has(name);
+    if (key === `services.${name}.cores`) return (scenario.services?.[name]?.servers ?? 1) === 1;
+    return key === `partners.${name}.limit` || key === `databases.${name}.cores`;
+  };
+}
+
+/** Idle built-in components are left out: more databases also mean more queues, and would seem to help for that reason. */
+function hasNotableLoad(size: SizeParameter, headrooms: readonly Headroom[]): boolean {
+  const isUserDefined = size.name !== undefined && !size.key.startsWith("lines.");
+  if (isUserDefined) return true;
+  return headrooms.some(
+    ({ load, full: peak }) => enlarges({ ...size, name: undefined }, load) && peak.value >= UTILISATION_MIN,
+  );
+}
+
+const hasDegradedServers = (scenario: Scenario, { key }: SizeParameter): boolean =>
+  activeFaults(scenario).some(
+    (fault) =>
+      hasTrait(fault, "degrades servers") && fault.servers && key === `services.${fault.service}.servers`,
+  );
+
+/** A machine with whole cores gets whole cores. A rate limit stays as it is. */
+const inWholeUnits = (size: SizeParameter): SizeParameter =>
+  size.key.endsWith(".limit") ? size : { ...size, isCounted: Number.isInteger(size.count) };
+
+/** Cores grow only as far as threads can use them, and a pool only as far as its database takes connections. */
+function withFactorMax(scenario: Scenario, size: SizeParameter): Lever {
+  if (size.key.endsWith(".cores")) {
+    const threads = Number(scenario.services?.[size.name ?? ""]?.threads);
+    const isLimitedByThreads = threads > size.count && threads < MOST * size.count;
+    return isLimitedByThreads ? { ...size, factorMax: threads / size.count } : size;
+  }
+  const fits = (factor: number) => limitsExceededBy(scenario, size, amountOf(size, factor)).length === 0;
+  if (!size.key.endsWith(".pool") || fits(MOST)) return size;
+  const factorMax = POOL_FACTORS.find(fits);
+  return factorMax === undefined ? size : { ...size, factorMax };
 }
 
 /** A scaling rule whose maximum is enough for the peak keeps it. A higher one would need smaller pools, or cost more. */
-function withMaxKept(scenario: Scenario, lever: SizeParameter): SizeParameter {
-  const { name = "", key } = lever;
+function keepingScalingMax(scenario: Scenario, size: SizeParameter): SizeParameter {
+  const { name = "", key } = size;
   const service = scenario.services?.[name];
-  if (key !== `services.${name}.servers` || service?.scaling === undefined) return lever;
+  if (key !== `services.${name}.servers` || service?.scaling === undefined) return size;
   const load = estimateLoad(scenario).services.get(name);
-  if (load === undefined) return lever;
-  const most = survivingServers(scenario, service, service.scaling.max);
-  return {
-    ...lever,
-    keepsMax: (utilisationOf(load) * serverCount(service, scenario)) / most < service.scaling.target,
-  };
+  if (load === undefined) return size;
+  const serversMax = survivingServers(scenario, service, service.scaling.max);
+  const utilisationAtMax = (utilisationOf(load) * serverCount(service, scenario)) / serversMax;
+  return { ...size, keepsMax: utilisationAtMax < service.scaling.target };
 }
 
 /** Servers are added only in the regions that lack them, or else in all, and in no place that a fault takes. */
-function whereNeeded(scenario: Scenario, lever: SizeParameter, rooms: readonly Headroom[]): SizeParameter {
-  if (!isServers(lever)) return lever;
-  const lost = lostPlaces(scenario);
-  const lacking = rooms
-    .filter((room) => enlarges(lever, room.load) && hasLittleHeadroom(room))
+function inNeedyRegions(
+  scenario: Scenario,
+  size: SizeParameter,
+  headrooms: readonly Headroom[],
+): SizeParameter {
+  if (!isServers(size)) return size;
+  const faultyPlaces = lostPlaces(scenario);
+  const tightRegionIds = headrooms
+    .filter((headroom) => enlarges(size, headroom.load) && hasLittleHeadroom(headroom))
     .map(({ load }) => regionOfServers(scenario, load));
-  const needy = scenario.regions.filter(({ id }) => lacking.includes(id) && !lost.includes(id));
-  const others = needy.length === 0 ? [] : scenario.regions.filter((region) => !needy.includes(region));
-  return outside(scenario, lever, [...lost, ...others.flatMap(({ id, campuses }) => [id, ...campuses])]);
+  const needyRegions = scenario.regions.filter(
+    ({ id }) => tightRegionIds.includes(id) && !faultyPlaces.includes(id),
+  );
+  const otherRegions =
+    needyRegions.length === 0 ? [] : scenario.regions.filter((region) => !needyRegions.includes(region));
+  return outside(scenario, size, [
+    ...faultyPlaces,
+    ...otherRegions.flatMap(({ id, campuses }) => [id, ...campuses]),
+  ]);
 }

@@ -1,4 +1,5 @@
 import { hasTrait } from "../../result/fault-traits.ts";
+import type { Cure } from "../../result/schema/fixes.ts";
 import { listText } from "../../result/text/listed.ts";
 import type { Fault } from "../../scenario/scenario.ts";
 import { whollyHit } from "../changes/settings/disturbed-parts.ts";
@@ -7,60 +8,98 @@ import { withoutFaults } from "../changes/suspects/suspects.ts";
 import { reducedImpacts, type TrialOutcome } from "../search/outcome.ts";
 import type { FixSearch, Found } from "./fix-list.ts";
 
+/** A component that fails as a whole, and has no standby. */
+interface FailedComponent {
+  readonly name: string;
+  readonly faults: readonly Fault[];
+  /** Whether all these faults stop its servers, rather than slow it down, for example. */
+  readonly isDown: boolean;
+  /** For a component that is down: the run with only its faults, if that was affordable. */
+  readonly outcomeAlone?: TrialOutcome | undefined;
+}
+
+/** What is known about standbys before the search for other fixes. */
+interface StandbyEvidence {
+  readonly components: readonly FailedComponent[];
+  /** The run without faults. Undefined if no component has failed, or the run was not affordable. */
+  readonly faultless: TrialOutcome | undefined;
+}
+
+/** Makes the runs that `standbyAdvice` needs most. To be called first, because the search for other fixes may use up all runs. */
+export async function standbyEvidence(search: FixSearch): Promise<StandbyEvidence> {
+  const { scenario, list } = search;
+  const failed = [...whollyHit(scenario, list.result)].filter(
+    ([name]) => standbysOf(scenario, name).length === 0,
+  );
+  if (failed.length === 0) return { components: [], faultless: undefined };
+  const faultless = await runWithOnly(search, []);
+  const components: FailedComponent[] = [];
+  for (const [name, faults] of failed) {
+    const isDown = faults.every((fault) => hasTrait(fault, "stops servers"));
+    const outcomeAlone = isDown ? await runWithOnly(search, faults) : undefined;
+    components.push({ name, faults, isDown, outcomeAlone });
+  }
+  return { components, faultless };
+}
+
 /**
- * Prepares the advice for parts that fail as a whole. It runs the scenario without faults at once, while there are runs left. The returned
- * function names the parts whose faults alone miss goals that are met without faults. It also takes the goals that other fixes leave missed.
+ * The advice to add a standby, for goals that no other change meets: one fix, or none. It names each component whose faults alone miss a goal that
+ * is met without faults.
+ *
+ * @param isSearchComplete whether all other changes were tried
+ * @param stillMissed the goals that the other fixes leave missed
  */
 export async function standbyAdvice(
   search: FixSearch,
-): Promise<(goals: readonly string[], isComplete: boolean, missed?: string[]) => Promise<Found[]>> {
+  evidence: StandbyEvidence,
+  isSearchComplete: boolean,
+  stillMissed: string[] = [],
+): Promise<Found[]> {
   const { scenario, list } = search;
-  const hit = [...whollyHit(scenario, list.result)].filter(
-    ([part]) => standbysOf(scenario, part).length === 0,
+  const unchanged = list.own;
+  const goals = list.left.filter((goal) => evidence.faultless?.stateOf(goal) === "kept");
+  if (goals.length === 0) return [];
+
+  const culprits: FailedComponent[] = [];
+  for (const component of evidence.components) {
+    // An untried change may still help a component that runs. One that is down needs a standby in any case.
+    if (!isSearchComplete && !component.isDown) continue;
+    const outcome = component.outcomeAlone ?? (await runWithOnly(search, component.faults));
+    if (goals.some((goal) => outcome?.stateOf(goal) === "missed")) culprits.push(component);
+  }
+  if (culprits.length === 0) return [];
+
+  // At best, standbys undo the faults of these components. That is useless if the other faults have the same impact.
+  const otherFaults = scenario.faults.filter(
+    (fault) => !culprits.some(({ faults }) => faults.includes(fault)),
   );
-  const faultless = hit.length === 0 ? undefined : await withOnly(search, []);
-  // Without a complete search, something may still help a part that runs. One that is down needs a standby anyway.
-  const down = hit.filter(([, faults]) => faults.every((fault) => hasTrait(fault, "stops servers")));
-  const early = new Map<string, TrialOutcome | undefined>();
-  for (const [part, faults] of down) early.set(part, await withOnly(search, faults));
-  return async (goals, isComplete, missed = []) => {
-    const ofFaults = goals.filter((goal) => faultless?.stateOf(goal) === "kept");
-    const parts: string[] = [];
-    for (const [part, faults] of ofFaults.length === 0 ? [] : isComplete ? hit : down) {
-      const alone = early.get(part) ?? (await withOnly(search, faults));
-      if (ofFaults.some((goal) => alone?.stateOf(goal) === "missed")) parts.push(part);
-    }
-    const { own } = list;
-    if (parts.length === 0) return [];
-    // At best, a standby undoes these faults. Another fault may have the same impact.
-    const undone = hit.flatMap(([part, faults]) => (parts.includes(part) ? faults : []));
-    const best = await withOnly(
-      search,
-      scenario.faults.filter((fault) => !undone.includes(fault)),
-    );
-    if (
-      best &&
-      ofFaults.every((goal) => best.stateOf(goal) === "missed") &&
-      reducedImpacts(own, best).length === 0
-    )
-      return [];
-    const cure = {
-      goals: [],
-      set: [],
-      unanswered: own.affectedCount("unanswered"),
-      more: [],
-      standby: listText(parts),
-      ...(missed.length > 0 && { missed }),
-    };
-    return [{ change: { what: [], overrides: [] }, cure, outcome: own, place: 0 }];
+  const bestCase = await runWithOnly(search, otherFaults);
+  const isUseless =
+    bestCase !== undefined &&
+    goals.every((goal) => bestCase.stateOf(goal) === "missed") &&
+    reducedImpacts(unchanged, bestCase).length === 0;
+  if (isUseless) return [];
+
+  const standby = listText(culprits.map(({ name }) => name));
+  const record: Cure = {
+    goals: [],
+    set: [],
+    unanswered: unchanged.affectedCount("unanswered"),
+    more: [],
+    standby,
   };
+  if (stillMissed.length > 0) record.missed = stillMissed;
+  return [{ change: { what: [], overrides: [] }, cure: record, outcome: unchanged, place: 0 }];
 }
 
 /** The run without all other faults; undefined if no more runs are allowed. */
-function withOnly(
+function runWithOnly(
   { trials, scenario, list }: FixSearch,
-  kept: readonly Fault[],
+  faults: readonly Fault[],
 ): Promise<TrialOutcome | undefined> {
-  const overrides = withoutFaults(scenario, kept);
-  return trials.runIfAffordable({ overrides, k: list.own.trial.k, seeds: 1 });
+  return trials.runIfAffordable({
+    overrides: withoutFaults(scenario, faults),
+    k: list.own.trial.k,
+    seeds: 1,
+  });
 }

@@ -18,7 +18,7 @@ async function runOf(overrides: readonly string[]) {
 /** The change that doubles the saturated sizes of the shop whose keys begin like this. */
 async function doubled(prefix: string, overrides: readonly string[]) {
   const { scenario, result } = await runOf(overrides);
-  const levers = sizeCandidates(scenario, result).lacked.filter(({ key }) => key.startsWith(prefix));
+  const levers = sizeCandidates(scenario, result).saturated.filter(({ key }) => key.startsWith(prefix));
   return sizeChange(scenario, { levers, factor: 2 });
 }
 
@@ -113,7 +113,7 @@ test.each([
     `services.web.scaling={by: cores, target: 60%, min: {a: 1, b: 3}, max: ${maximum}, every: 30s}`,
   ]);
   const expected = [`${SERVERS}=${minimum}`, `services.web.scaling.min=${minimum}`];
-  const levers = sizeCandidates(scenario, result).lacked.filter(({ key }) => key === SERVERS);
+  const levers = sizeCandidates(scenario, result).saturated.filter(({ key }) => key === SERVERS);
   expect(sizeChange(scenario, { levers, factor: 2 }).overrides).toEqual(expected);
 
   const service = scenario.services?.web;

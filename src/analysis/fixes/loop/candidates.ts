@@ -12,7 +12,7 @@ import { switchesThrown } from "../../changes/switches.ts";
 import { haveSameKeys, keyOf, shareKey } from "../../search/overrides.ts";
 import type { Trials } from "../../search/trials.ts";
 import { safeSettings, withPrice } from "../find-settings.ts";
-import { isWaiting } from "../find-sizes.ts";
+import { lengthensQueue } from "../find-sizes.ts";
 import { safeFactor } from "../safe-size.ts";
 import { sizeCandidates } from "../size-candidates.ts";
 import { isUnpaid, type Lever, MORE, sizeChange } from "../sizing.ts";
@@ -56,8 +56,8 @@ export async function candidatesFor(trials: Trials, made: readonly Candidate[]):
   const earlier = settingsFor(trials, await trials.result(), isStillWanted);
   // A component that was saturated at first may still be so for moments.
   const levers = [result, await trials.result()].flatMap((run) => {
-    const { lacked, crowded, lastResorts } = sizeCandidates(written, run);
-    return [...lacked, ...(run === result ? [...crowded, ...lastResorts] : [])];
+    const { saturated, nearlySaturated, lastResorts } = sizeCandidates(written, run);
+    return [...saturated, ...(run === result ? [...nearlySaturated, ...lastResorts] : [])];
   });
   const sizes = levers.map((lever) => enlarged(written, [lever], MORE));
   return [...current, ...earlier, ...secondServers(written, result), ...sizes];
@@ -97,7 +97,7 @@ export function enlarged(scenario: Scenario, levers: readonly Lever[], factor: n
   return {
     ...sizeChange(scenario, { levers, factor }),
     isPurchase: !isUnpaid({ levers }),
-    isFeltByUsers: isWaiting({ levers }),
+    isFeltByUsers: lengthensQueue({ levers }),
     milder,
   };
 }
