@@ -64,6 +64,7 @@ import type { CalleeBreakers } from "../overload/callee-breakers.ts";
 import type { CalleeLevels } from "../overload/callee-levels.ts";
 import type { Journey } from "../requests/journey.ts";
 import { ENDING_OK, ENDING_STOPPED } from "../services/link.ts";
+import { CallRetries, SetsTried } from "./call-tries.ts";
 
 /** Parts and settings of a region's calls to sets. */
 interface SetCallsOptions {
@@ -81,7 +82,7 @@ interface SetCallsOptions {
   ownSets: readonly number[];
   /** Whether these sets are in this region. A missing answer over a line does not prove that a set has failed. */
   setsAreHere: boolean;
-  /** Whether a probe of a masked set is separate from the order, because at scale 1/k it represents one user, not k. */
+  /** Whether probes are calls of their own: see `probesSeparately`. */
   probesApart: boolean;
   journey: Journey;
   /** Creates the deadlines, with functions that check whether a call is open and that handle its timeout. */
@@ -113,7 +114,7 @@ interface SetCallsOptions {
 export interface OwnVisits {
   /** By place of the program: whether the visit that begins there writes to the database. */
   readonly changes: Uint8Array;
-  /** Whether any request may use another set than that of its data. If not, masks are useless. */
+  /** Whether any request type is free to choose its set. If none is, no set is masked, because its requests have nowhere else to go. */
   readonly isAnyFree: boolean;
   /** Whether the requests of a step use cells. `CellCalls` reports their successes, and counts what services do for them. */
   usesCells(step: StepNumber): boolean;
@@ -132,12 +133,23 @@ export type VisitReply = "failed" | "soldOut" | "lapsed";
 /** By step: outcome for the user if the set's answer is STATUS_OK. */
 const OUTCOME_WHEN_OK = [OUTCOME_WON, OUTCOME_SENT, OUTCOME_GRANTED, OUTCOME_OPENED, OUTCOME_SHARED];
 
-/** A call that is known in advance may be made early by this share of its timeout. */
+/** A call that leaves within this share of its timeout is sent ahead of time, which saves an event. */
 const AHEAD_SHARE = 0.01;
 
+/** The router's index of a set in which this region creates no orders. */
+const NOT_ROUTED = -1;
+
 /**
- * Calls of a region's access layer to the sets, each with a timeout. A new order may try several sets. All other calls go to the
- * set in the order's number and can be repeated safely.
+ * The calls of a region's access layer to the sets. An _order_ is the record that a request creates, and it stays in its set. So there
+ * are two kinds of calls:
+ *
+ * - `create`: any set can take a new order. The router chooses one, and another if the call fails.
+ * - `call`: only one set has an existing order. The call is safe to repeat, so it is retried there after a timeout.
+ *
+ * A call ends in `answered`, `overdue` or `expired`. Its outcome goes to the router, which _masks_ a set that fails: such a set gets no new
+ * orders, except for _probes_ that test it. Unless it makes another call, the request then ends in `answer`, `refuse`, `tellLater` or `fail`.
+ *
+ * `set` is the number of a set among those of all regions. `routerIndex` counts only the sets where this region creates orders.
  */
 export class SetCalls {
   /** Requests that were told to come back later after a failed call to a masked set. */
@@ -155,14 +167,15 @@ export class SetCalls {
   private readonly router: Router;
   private readonly access: AccessLayer;
   private readonly regionLost: Steps;
-  private readonly ownSets: readonly number[];
-  private readonly ownIndex: Int16Array;
+  private readonly routedSets: readonly number[];
+  /** By set: its index for the router, or `NOT_ROUTED`. The inverse of `routedSets`. */
+  private readonly routerIndexOf: Int16Array;
   private readonly setsAreHere: boolean;
   private readonly probesApart: boolean;
   private readonly journey: Journey;
   private readonly deadlines: CallDeadlines;
   private readonly post: (slot: RequestSlot, tag: number, set: SetIndex, leaveMs: number) => void;
-  /** Sets that have failed for new orders in progress, and retried calls. */
+  /** For the requests in progress: the sets that a new order has tried, and the retries of a call about an existing order. */
   readonly tried: SetsTried;
   readonly again: CallRetries;
   private readonly slowMs: number;
@@ -173,23 +186,23 @@ export class SetCalls {
   private readonly rungs: AccessRungs;
   private readonly levels: CalleeLevels | undefined;
   private readonly breakers: CalleeBreakers | undefined;
-  private readonly own: OwnVisits | undefined;
+  private readonly customRequests: OwnVisits | undefined;
   private readonly callHandler: number;
 
   constructor(options: SetCallsOptions) {
     this.sim = options.sim;
-    this.callHandler = this.sim.register((slot) => this.make(slot, this.sim.now), "call a set");
+    this.callHandler = this.sim.register((slot) => this.send(slot, this.sim.now), "call a set");
     this.requests = options.requests;
     this.router = options.router;
     this.access = options.access;
     this.regionLost = options.regionLost;
-    this.ownSets = options.ownSets;
-    this.ownIndex = new Int16Array(1 + Math.max(-1, ...options.ownSets)).fill(-1);
-    options.ownSets.forEach((set, index) => {
-      this.ownIndex[set] = index;
+    this.routedSets = options.ownSets;
+    this.routerIndexOf = new Int16Array(1 + Math.max(-1, ...options.ownSets)).fill(NOT_ROUTED);
+    options.ownSets.forEach((set, routerIndex) => {
+      this.routerIndexOf[set] = routerIndex;
     });
-    this.replied = new Float64Array(this.ownIndex.length);
-    this.timedOut = new Float64Array(this.ownIndex.length);
+    this.replied = new Float64Array(this.routerIndexOf.length);
+    this.timedOut = new Float64Array(this.routerIndexOf.length);
     this.writes = options.writes;
     this.attempts = new Float64Array(options.sets);
     this.sharedFailed = new Float64Array(options.sets);
@@ -208,57 +221,57 @@ export class SetCalls {
     this.rungs = options.rungs;
     this.levels = options.levels;
     this.breakers = options.breakers;
-    this.own = options.own;
+    this.customRequests = options.own;
   }
 
-  /** Creates a new order for a request's user, now. */
+  /** Sends a request's new order to the set that the router chooses. */
   create(slot: RequestSlot, nowMs: number): void {
     const { requests, router } = this;
     this.journey.catchUp();
-    // A call that creates nothing does not test a masked set's database.
-    const index = requests.isLuckless(slot)
-      ? router.chooseAfter([], requests.ringKey(slot))
-      : router.choose(requests.ringKey(slot), nowMs);
-    if (index >= 0 && this.probesSeparately(this.ownSets[index])) {
-      this.probe(slot, index, nowMs);
-      this.createIn(router.chooseAfter([index], requests.ringKey(slot)), slot, nowMs);
-    } else this.createIn(index, slot, nowMs);
+    const ringKey = requests.ringKey(slot);
+    // A shake that has won nothing writes nothing, so it cannot test a masked set. `chooseAfter` never chooses a probe.
+    let routerIndex = requests.isLuckless(slot)
+      ? router.chooseAfter([], ringKey)
+      : router.choose(ringKey, nowMs);
+    if (routerIndex >= 0 && this.probesSeparately(this.routedSets[routerIndex])) {
+      this.probe(slot, routerIndex, nowMs);
+      routerIndex = router.chooseAfter([routerIndex], ringKey);
+    }
+    this.createIn(routerIndex, slot, nowMs);
   }
 
-  /** Tests whether a masked set can create orders, with a call that no user waits for. */
-  private probe(slot: RequestSlot, index: number, nowMs: number): void {
+  /** Tests whether a masked set can create orders, with a copy of the request that no user waits for. */
+  private probe(slot: RequestSlot, routerIndex: number, nowMs: number): void {
     const { requests } = this;
     const probe = requests.takeNext(requests.step(slot), slot);
     requests.setProbe(probe);
     if (requests.step(slot) < FIRST_OWN) requests.setNewPacket(probe, 0, 1);
     else {
-      requests.setPlace(probe, (this.own as OwnVisits).placeOfProbe(requests.place(slot)));
+      requests.setPlace(probe, (this.customRequests as OwnVisits).placeOfProbe(requests.place(slot)));
       requests.setCall(probe, requests.call(slot));
       requests.attempt(probe, requests.attemptMs(slot));
     }
-    requests.setSet(probe, this.ownSets[index]);
-    this.make(probe, nowMs);
+    requests.setSet(probe, this.routedSets[routerIndex]);
+    this.send(probe, nowMs);
   }
 
-  private createIn(index: number, slot: RequestSlot, nowMs: number): void {
-    const set = this.ownSets[index];
+  /** Sends a new order to a set. The request fails if the router has found none. */
+  private createIn(routerIndex: number, slot: RequestSlot, nowMs: number): void {
+    const set = this.routedSets[routerIndex];
     if (set === undefined) {
       this.tried.forget(slot);
       this.fail(slot, nowMs, FAILED_STORAGE);
       return;
     }
     this.requests.setSet(slot, set);
-    // A masked set gets only its probe, which must be sent.
-    if (this.router.isMasked(index) || !this.keepsBack(slot, set)) this.make(slot, nowMs);
-    else if (!this.triesOther(slot, nowMs)) this.refuse(slot, nowMs, nowMs, REFUSED_EARLY);
+    // A call to a masked set is a probe, which is sent even if the set is likely to refuse it.
+    if (this.router.isMasked(routerIndex) || !this.expectsRefusal(slot, set)) this.send(slot, nowMs);
+    else if (!this.triesOtherSet(slot, nowMs)) this.refuse(slot, nowMs, nowMs, REFUSED_EARLY);
   }
 
-  /**
-   * Calls the set of the request's order. If the call leaves within a few milliseconds, it is made now. Otherwise it is made when
-   * it leaves, because its timeout starts then.
-   */
+  /** Calls the set of an existing order at `leaveMs`, unless that set is likely to refuse the call, or its circuit breaker is open. */
   call(slot: RequestSlot, set: SetIndex, leaveMs: number): void {
-    if (this.keepsBack(slot, set)) {
+    if (this.expectsRefusal(slot, set)) {
       this.refuse(slot, this.sim.now, leaveMs, REFUSED_EARLY);
       return;
     }
@@ -268,43 +281,21 @@ export class SetCalls {
       return;
     }
     this.requests.setSet(slot, set);
+    // The timeout starts when a call is sent, so a call that leaves much later must wait for its time.
     if (leaveMs > this.sim.now + AHEAD_SHARE * this.deadlines.lengthMs)
       this.sim.post(leaveMs, this.callHandler, slot);
-    else this.make(slot, leaveMs);
+    else this.send(slot, leaveMs);
   }
 
-  private count(calls: Float64Array, slot: RequestSlot): void {
-    const set = this.requests.set(slot);
-    if (set < calls.length) calls[set]++;
-  }
-
-  /** Records the end of a call that writes. A response such as "sold out" is neither a write nor a failure. */
-  private recordWrite(
-    writes: readonly WriteCalls[],
-    slot: RequestSlot,
-    status: SetStatus,
-    flags: number,
-  ): void {
-    const { requests } = this;
-    const step = requests.step(slot);
-    if (step === GRAB || step === SHARE || requests.isLuckless(slot)) return;
-    if (step >= FIRST_OWN && this.own?.changes[requests.place(slot)] === 0) return;
-    const { triedMs, succeededMs, failedMs } = writes[requests.set(slot)];
-    if (status === STATUS_UNAVAILABLE || status === STATUS_LATER || status === STATUS_SET_BUSY)
-      failedMs.push(this.calledMs[slot]);
-    else if (status === STATUS_OK && (flags & REPLY_WROTE_NOTHING) === 0) {
-      triedMs.push(this.calledMs[slot]);
-      succeededMs.push(this.sim.now);
-    }
-  }
-
-  private keepsBack(slot: RequestSlot, set: SetIndex): boolean {
+  /** Whether the admission level in the set's last response excludes this request. */
+  private expectsRefusal(slot: RequestSlot, set: SetIndex): boolean {
     const { levels, requests, sim } = this;
     if (levels === undefined) return false;
     return levels.keepsBack(set, requests.step(slot), requests.order(slot), requests.member(slot), sim.now);
   }
 
-  private make(slot: RequestSlot, leaveMs: number): void {
+  /** Sends the call to the request's set, and starts its timeout. The tag tells its response from those of earlier calls. */
+  private send(slot: RequestSlot, leaveMs: number): void {
     const tag = this.requests.renew(slot);
     this.deadlines.set(slot, tag);
     if (slot >= this.calledMs.length) this.calledMs = enlarge(this.calledMs, 2 * slot);
@@ -312,7 +303,11 @@ export class SetCalls {
     this.post(slot, tag, this.requests.set(slot), leaveMs);
   }
 
-  /** Handles a set's answer. The call may have timed out before. */
+  /**
+   * Handles a set's response, unless the call has timed out before.
+   *
+   * @param value the number of the order, if the call has created one
+   */
   answered(
     nowMs: number,
     slot: RequestSlot,
@@ -328,35 +323,22 @@ export class SetCalls {
     this.journey.catchUp();
     // This ends the call, even if the answer is lost on its way to the client.
     requests.renew(slot);
-    const step = requests.step(slot);
-    this.count(this.replied, slot);
+    this.countForSet(this.replied, slot);
     if (this.writes !== undefined) this.recordWrite(this.writes, slot, status, flags);
-    this.report(slot, status !== STATUS_UNAVAILABLE && status !== STATUS_LATER, nowMs, flags);
+    const isDatabaseUp = status !== STATUS_UNAVAILABLE && status !== STATUS_LATER;
+    this.reportHealth(slot, isDatabaseUp, nowMs, flags);
     this.tellBreaker(slot, status !== STATUS_UNAVAILABLE, nowMs);
     if (requests.isProbe(slot)) {
       requests.free(slot);
       return;
     }
+    const step = requests.step(slot);
     switch (status) {
       case STATUS_OK:
-        this.tried.forget(slot);
-        if (step >= FIRST_OWN) {
-          this.again.forget(slot);
-          // A service's call ends here. A user's request may go on.
-          if (requests.isOfService(slot)) this.countForFaults(slot, END_ANSWERED, nowMs);
-          this.own?.visited(slot, nowMs, degraded, value, waitOf(flags));
-          return;
-        }
-        if (step === SHAKE || step === SEND) requests.setOrder(slot, value);
-        this.answer(slot, nowMs, degraded, OUTCOME_WHEN_OK[step]);
+        this.succeed(slot, nowMs, degraded, value, flags);
         return;
       case STATUS_NONE_LEFT:
-        this.answer(
-          slot,
-          nowMs,
-          degraded,
-          step === SHAKE ? OUTCOME_NO_LUCK : step < FIRST_OWN ? OUTCOME_EMPTY : OUTCOME_SOLD_OUT,
-        );
+        this.answer(slot, nowMs, degraded, outcomeWhenNoneLeft(step));
         return;
       case STATUS_NOT_THERE:
         if (step < FIRST_OWN) this.answer(slot, nowMs, degraded, OUTCOME_GONE);
@@ -373,11 +355,33 @@ export class SetCalls {
         this.tellLater(slot, nowMs, nowMs);
         return;
       case STATUS_SET_BUSY:
-        if (!this.triesOther(slot, nowMs)) this.refuse(slot, nowMs, nowMs, REFUSED_BY_SET);
+        if (!this.triesOtherSet(slot, nowMs)) this.refuse(slot, nowMs, nowMs, REFUSED_BY_SET);
         return;
       default:
         this.callFailed(slot, nowMs, FAILED_STORAGE);
     }
+  }
+
+  /** Continues after a set has done the work. A request of the gala ends here, while a custom request may have more to do. */
+  private succeed(
+    slot: RequestSlot,
+    nowMs: number,
+    degraded: boolean,
+    order: OrderNumber,
+    flags: number,
+  ): void {
+    const { requests } = this;
+    const step = requests.step(slot);
+    this.tried.forget(slot);
+    if (step < FIRST_OWN) {
+      if (step === SHAKE || step === SEND) requests.setOrder(slot, order);
+      this.answer(slot, nowMs, degraded, OUTCOME_WHEN_OK[step]);
+      return;
+    }
+    this.again.forget(slot);
+    // A service's call ends here. A user's request is counted later, when it ends.
+    if (requests.isOfService(slot)) this.countForFaults(slot, END_ANSWERED, nowMs);
+    this.customRequests?.visited(slot, nowMs, degraded, order, waitOf(flags));
   }
 
   /** Handles a call that has timed out, or that the set reports as too late. */
@@ -385,12 +389,13 @@ export class SetCalls {
     const nowMs = this.deadlines.nowMs;
     this.journey.catchUp();
     this.requests.renew(slot);
-    this.count(this.timedOut, slot);
+    this.countForSet(this.timedOut, slot);
     if (this.writes !== undefined) this.recordWrite(this.writes, slot, STATUS_UNAVAILABLE, 0);
-    if (this.setsAreHere) this.report(slot, false, nowMs);
+    // If the set is in another region, the line may be at fault.
+    if (this.setsAreHere) this.reportHealth(slot, false, nowMs);
     this.tellBreaker(slot, false, nowMs);
     if (this.requests.isProbe(slot)) this.requests.free(slot);
-    else if (!this.callsAgain(slot, nowMs)) this.callFailed(slot, nowMs, FAILED_CALL);
+    else if (!this.retries(slot, nowMs)) this.callFailed(slot, nowMs, FAILED_CALL);
   }
 
   /** Handles a call whose user's deadline had passed before it reached the set. This says nothing about the set's health. */
@@ -407,49 +412,86 @@ export class SetCalls {
     }
   }
 
-  /** Repeats a call to an order's set, a limited number of times. */
-  private callsAgain(slot: RequestSlot, nowMs: number): boolean {
-    if (this.creates(slot) || this.livesInMasked(slot)) return false;
+  /** Retries a call about an existing order, unless its set is known to fail or no retry is left. Returns whether it has retried. */
+  private retries(slot: RequestSlot, nowMs: number): boolean {
+    if (this.isNewOrder(slot) || this.isOrderInMaskedSet(slot)) return false;
     if (this.breakers?.isClosed(this.requests.set(slot)) === false) return false;
-    const before = this.again.has(slot);
+    const wasRetried = this.again.has(slot);
     if (!this.again.take(slot)) return false;
-    if (!before) this.countForFaults(slot, FIRST_CALL_FAILED, nowMs);
-    this.make(slot, nowMs);
+    if (!wasRetried) this.countForFaults(slot, FIRST_CALL_FAILED, nowMs);
+    this.send(slot, nowMs);
     return true;
   }
 
   /** Handles a failed call: a new order tries another set, an order in a masked set must wait, and other requests fail. */
   private callFailed(slot: RequestSlot, nowMs: number, why: FailureReason): void {
     this.countFirstFailure(slot, nowMs);
-    if (this.triesOther(slot, nowMs)) return;
-    if (this.livesInMasked(slot)) {
+    if (this.triesOtherSet(slot, nowMs)) return;
+    if (this.isOrderInMaskedSet(slot)) {
       this.toldLater++;
       this.tellLater(slot, nowMs, nowMs);
     } else this.fail(slot, nowMs, why);
   }
 
-  private livesInMasked(slot: RequestSlot): boolean {
-    if (this.creates(slot)) return false;
-    const index = this.ownIndex[this.requests.set(slot)] ?? -1;
-    return index >= 0 && this.router.isMasked(index);
+  /** Sends a new order to another set after a failure, a limited number of times. Returns whether there was one. */
+  private triesOtherSet(slot: RequestSlot, nowMs: number): boolean {
+    const next = this.nextSet(slot);
+    if (next === undefined) return false;
+    this.createIn(this.routerIndexOf[next], slot, nowMs);
+    return true;
+  }
+
+  /** The set that a new order tries first, perhaps as a probe; undefined if all are masked. */
+  firstSet(slot: RequestSlot): number | undefined {
+    return this.routedSets[this.router.choose(this.requests.ringKey(slot), this.sim.now)];
+  }
+
+  /**
+   * Whether a masked set gets a copy of a new order as its probe, while the order itself goes to another set. At scale 1/k a request stands
+   * for k users, and a real probe puts only one of them at risk.
+   */
+  probesSeparately(set: SetIndex): boolean {
+    return this.probesApart && this.router.isMasked(this.routerIndexOf[set]);
+  }
+
+  /** The set for a new order whose copy is sent as a probe; undefined if all sets are masked. */
+  setBesideProbe(slot: RequestSlot): number | undefined {
+    return this.routedSets[this.router.chooseAfter([], this.requests.ringKey(slot))];
+  }
+
+  /** The set that a new order tries after a failure; undefined if it has no try or no set left. */
+  nextSet(slot: RequestSlot): number | undefined {
+    const { requests, tried } = this;
+    if (!this.isNewOrder(slot) || requests.isLuckless(slot)) return undefined;
+    const failed = tried.next(slot, this.routerIndexOf[requests.set(slot)]);
+    if (failed === undefined) return undefined;
+    const next = this.router.chooseAfter(failed, requests.ringKey(slot));
+    if (next < 0) tried.forget(slot);
+    return this.routedSets[next];
+  }
+
+  private isOrderInMaskedSet(slot: RequestSlot): boolean {
+    if (this.isNewOrder(slot)) return false;
+    const routerIndex = this.routerIndexOf[this.requests.set(slot)] ?? NOT_ROUTED;
+    return routerIndex !== NOT_ROUTED && this.router.isMasked(routerIndex);
   }
 
   /** Whether any set can do the work, because the user has no order yet. */
-  private creates(slot: RequestSlot): boolean {
+  private isNewOrder(slot: RequestSlot): boolean {
     const step = this.requests.step(slot);
     return step === SHAKE || step === SEND || (step >= FIRST_OWN && this.requests.order(slot) < 0);
   }
 
-  /** Sends the request's answer. */
+  /** Ends a request with a response. A service that has made the call gets here only if the set could not do the work, as when an item is sold out. */
   answer(slot: RequestSlot, nowMs: number, degraded: boolean, outcome: AnswerOutcome): void {
     this.again.forget(slot);
     this.countForFaults(slot, END_ANSWERED, nowMs);
     if (this.requests.isOfService(slot)) {
-      this.own?.refused(slot, outcome === OUTCOME_SOLD_OUT ? "soldOut" : "failed");
+      this.customRequests?.refused(slot, outcome === OUTCOME_SOLD_OUT ? "soldOut" : "failed");
       return;
     }
-    const plain = this.rungs.degrades && this.requests.step(slot) === SHAKE;
-    this.journey.responses.answer(slot, nowMs, nowMs, degraded || plain, outcome);
+    const isDegradedByAccess = this.rungs.degrades && this.requests.step(slot) === SHAKE;
+    this.journey.responses.answer(slot, nowMs, nowMs, degraded || isDegradedByAccess, outcome);
   }
 
   private refuse(slot: RequestSlot, nowMs: number, leaveMs: number, by: Refuser): void {
@@ -474,10 +516,10 @@ export class SetCalls {
     this.journey.responses.fail(slot, nowMs, nowMs, why);
   }
 
-  /** Whether a service made the call. If so, it continues without an answer. */
+  /** If a service has made the call, tells it that the work was not done, and returns true. The service then responds to the user. */
   private endsVisit(slot: RequestSlot, reply: VisitReply = "failed"): boolean {
     if (!this.requests.isOfService(slot)) return false;
-    this.own?.refused(slot, reply);
+    this.customRequests?.refused(slot, reply);
     return true;
   }
 
@@ -491,7 +533,8 @@ export class SetCalls {
     const { requests } = this;
     // A user who returns was counted before.
     if (this.blasts.length === 0 || requests.isBack(slot)) return;
-    if (requests.isOfService(slot) && this.own?.usesCells(requests.step(slot))) return;
+    // A request that uses cells is counted as a whole, not for each call of its services.
+    if (requests.isOfService(slot) && this.customRequests?.usesCells(requests.step(slot))) return;
     const home = this.homeOf(slot, requests.ringKey(slot));
     for (const blast of this.blasts) blast.count(home, how, nowMs);
   }
@@ -505,34 +548,41 @@ export class SetCalls {
     if (ending !== ENDING_OK && ending !== ENDING_STOPPED) this.sharedFailed[this.homeOf(slot, ringKey)]++;
   }
 
-  /** The set of a request's order. A new order belongs to the set at its place on the ring, even if it is created elsewhere. */
+  /** The set for which a request is counted: that of its order. A new order counts for the user's usual set, even if it is created elsewhere. */
   private homeOf(slot: RequestSlot, ringKey: number): SetIndex {
-    return this.creates(slot)
-      ? this.ownSets[this.router.ring.lookup(ringKey)]
+    return this.isNewOrder(slot)
+      ? this.routedSets[this.router.ring.lookup(ringKey)]
       : setOfOrder(this.requests.order(slot));
   }
 
-  /**
-   * Reports a call to its set's health, if the set belongs to this region. Grabs do not count, because the cache may answer them.
-   * Own requests that do not write count apart from those that do.
-   */
-  private report(slot: RequestSlot, ok: boolean, nowMs: number, flags = 0): void {
-    const { requests, own } = this;
+  /** Tells the router how a call has ended, if that says something about the health of its set. */
+  private reportHealth(slot: RequestSlot, ok: boolean, nowMs: number, flags = 0): void {
+    const { requests, customRequests } = this;
+    if (this.mayBypassDatabase(slot) || this.hasCallerCrashed(slot)) return;
     const step = requests.step(slot);
-    if (step === GRAB || step === SHARE || requests.isLuckless(slot) || this.hasCallerCrashed(slot)) return;
     const isSlow = nowMs - this.calledMs[slot] > this.slowMs;
-    if (own?.usesCells(step) && !requests.isProbe(slot) && (ok || requests.isOfService(slot))) {
-      if (isSlow) own.wasSlow(slot);
-      return;
-    }
-    this.tellRouter(
-      requests.set(slot),
-      ok,
-      isSlow,
-      nowMs,
-      step < FIRST_OWN || (own?.changes[requests.place(slot)] !== 0 && (flags & REPLY_WROTE_NOTHING) === 0),
-      own?.usesCells(step) ? own.choosesSet(step) : this.creates(slot),
-    );
+    let isNew: boolean;
+    if (customRequests?.usesCells(step)) {
+      // `CellCalls` reports such a request as a whole. Only probes and the access layer's failed calls are reported here.
+      if (!requests.isProbe(slot) && (ok || requests.isOfService(slot))) {
+        if (isSlow) customRequests.wasSlow(slot);
+        return;
+      }
+      isNew = customRequests.choosesSet(step);
+    } else isNew = this.isNewOrder(slot);
+    const isWrite = step < FIRST_OWN || (!this.isReadOnlyVisit(slot) && (flags & REPLY_WROTE_NOTHING) === 0);
+    this.tellRouter(requests.set(slot), ok, isSlow, nowMs, isWrite, isNew);
+  }
+
+  /** Whether a request of the gala can succeed while the set's database is down. A cache may answer a grab, for example. */
+  private mayBypassDatabase(slot: RequestSlot): boolean {
+    const step = this.requests.step(slot);
+    return step === GRAB || step === SHARE || this.requests.isLuckless(slot);
+  }
+
+  /** Whether the work that a custom request asks of the set has no write. */
+  private isReadOnlyVisit(slot: RequestSlot): boolean {
+    return this.customRequests?.changes[this.requests.place(slot)] === 0;
   }
 
   /** Whether the server that made a call has gone down since, so that it never learns the outcome. */
@@ -541,10 +591,11 @@ export class SetCalls {
     // A separate probe has no server, and its failure cannot mask a set.
     if (!access.hasOutages || requests.isProbe(slot)) return false;
     if (!requests.isOfService(slot)) return access.crashMs(slot, requests.enteredMs(slot)) <= sim.now;
+    // For a service, only the loss of the whole region counts.
     return regionLost.at(sim.now) === 1 || regionLost.sinceMs(sim.now) > this.calledMs[slot];
   }
 
-  /** See `Router.report`. The router knows only the sets where this region creates orders. */
+  /** See `Health.report`. The router knows only the sets where this region creates orders. */
   tellRouter(
     set: SetIndex,
     ok: boolean,
@@ -553,118 +604,45 @@ export class SetCalls {
     proves: boolean,
     isNew: boolean,
   ): void {
-    const index = this.ownIndex[set] ?? -1;
-    if (index >= 0 && this.own?.isAnyFree !== false)
-      this.router.report(index, ok, isSlow, nowMs, proves, isNew);
+    const routerIndex = this.routerIndexOf[set] ?? NOT_ROUTED;
+    if (routerIndex !== NOT_ROUTED && this.customRequests?.isAnyFree !== false)
+      this.router.report(routerIndex, ok, isSlow, nowMs, proves, isNew);
   }
 
   /** Reports a call to its set's breaker. New orders do not count, because they can use other sets. */
   private tellBreaker(slot: RequestSlot, ok: boolean, nowMs: number): void {
     if (this.breakers === undefined) return;
     const { requests } = this;
-    if (this.creates(slot)) return;
+    if (this.isNewOrder(slot)) return;
     this.breakers.report(requests.set(slot), ok, this.calledMs[slot], nowMs);
   }
 
-  /** Sends a new order to another set after a failure, a limited number of times. */
-  private triesOther(slot: RequestSlot, nowMs: number): boolean {
-    const next = this.nextSet(slot);
-    if (next !== undefined) this.createIn(this.ownIndex[next], slot, nowMs);
-    return next !== undefined;
+  private countForSet(calls: Float64Array, slot: RequestSlot): void {
+    const set = this.requests.set(slot);
+    if (set < calls.length) calls[set]++;
   }
 
-  /** The set that a new order tries first, perhaps as a probe; undefined if all are masked. */
-  firstSet(slot: RequestSlot): number | undefined {
-    return this.ownSets[this.router.choose(this.requests.ringKey(slot), this.sim.now)];
-  }
-
-  /** Whether a new order's first set gets a separate probe. At scale 1/k, only one of the k users that a request represents is the probe. */
-  probesSeparately(set: SetIndex): boolean {
-    return this.probesApart && this.router.isMasked(this.ownIndex[set]);
-  }
-
-  /** The set for the other users of a request that sends a separate probe; undefined if all sets are masked. */
-  setBesideProbe(slot: RequestSlot): number | undefined {
-    return this.ownSets[this.router.chooseAfter([], this.requests.ringKey(slot))];
-  }
-
-  /** The set that a new order tries after a failure; undefined if it has no try or no set left. */
-  nextSet(slot: RequestSlot): number | undefined {
-    const { requests, tried } = this;
-    if (!this.creates(slot) || requests.isLuckless(slot)) return undefined;
-    const failed = tried.next(slot, this.ownIndex[requests.set(slot)]);
-    if (failed === undefined) return undefined;
-    const next = this.router.chooseAfter(failed, requests.ringKey(slot));
-    if (next < 0) tried.forget(slot);
-    return this.ownSets[next];
-  }
-}
-
-/** By request: sets that have failed for its new order. Few orders need an entry. */
-class SetsTried {
-  /** Maximum number of sets that one order has tried. */
-  most = 1;
-
-  private readonly triesMax: number;
-  private readonly failed = new Map<number, number[]>();
-
-  /** @param triesMax sets that a new order may try */
-  constructor(triesMax: number) {
-    this.triesMax = triesMax;
-  }
-
-  has(slot: RequestSlot): boolean {
-    return this.failed.has(slot);
-  }
-
-  /** Adds a failed set. Returns all failed sets, or undefined if the order may not try another one; then its entry is deleted. */
-  next(slot: RequestSlot, set: SetIndex): readonly number[] | undefined {
-    const failed = this.failed.get(slot) ?? [];
-    failed.push(set);
-    if (failed.length >= this.triesMax) {
-      this.failed.delete(slot);
-      return undefined;
+  /** Records the end of a call that writes. A response such as "sold out" is neither a write nor a failure. */
+  private recordWrite(
+    writes: readonly WriteCalls[],
+    slot: RequestSlot,
+    status: SetStatus,
+    flags: number,
+  ): void {
+    const { requests } = this;
+    if (this.mayBypassDatabase(slot)) return;
+    if (requests.step(slot) >= FIRST_OWN && this.isReadOnlyVisit(slot)) return;
+    const { triedMs, succeededMs, failedMs } = writes[requests.set(slot)];
+    if (status === STATUS_UNAVAILABLE || status === STATUS_LATER || status === STATUS_SET_BUSY)
+      failedMs.push(this.calledMs[slot]);
+    else if (status === STATUS_OK && (flags & REPLY_WROTE_NOTHING) === 0) {
+      triedMs.push(this.calledMs[slot]);
+      succeededMs.push(this.sim.now);
     }
-    this.failed.set(slot, failed);
-    this.most = Math.max(this.most, failed.length + 1);
-    return failed;
-  }
-
-  /** Deletes the entry of an order that is created or given up. */
-  forget(slot: RequestSlot): void {
-    if (this.failed.size > 0) this.failed.delete(slot);
   }
 }
 
-/** By request: number of retried calls. Few requests need an entry. */
-class CallRetries {
-  /** Maximum number of tries for one call. */
-  most = 1;
-
-  private readonly retriesMax: number;
-  private readonly made = new Map<number, number>();
-
-  /** @param retriesMax maximum number of retries for a call */
-  constructor(retriesMax: number) {
-    this.retriesMax = retriesMax;
-  }
-
-  /** Whether a call of the request has been retried. */
-  has(slot: RequestSlot): boolean {
-    return this.made.has(slot);
-  }
-
-  /** Counts a retry; false if none is left. If true, the retry must be made. */
-  take(slot: RequestSlot): boolean {
-    const made = this.made.get(slot) ?? 0;
-    if (made >= this.retriesMax) return false;
-    this.made.set(slot, made + 1);
-    this.most = Math.max(this.most, made + 2);
-    return true;
-  }
-
-  /** Deletes the entry of a request that has ended. */
-  forget(slot: RequestSlot): void {
-    if (this.made.size > 0) this.made.delete(slot);
-  }
+function outcomeWhenNoneLeft(step: StepNumber): AnswerOutcome {
+  if (step === SHAKE) return OUTCOME_NO_LUCK;
+  return step < FIRST_OWN ? OUTCOME_EMPTY : OUTCOME_SOLD_OUT;
 }
