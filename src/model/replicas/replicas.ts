@@ -3,6 +3,7 @@ import { NEVER } from "../base/never.ts";
 import { exposureMs } from "./exposure.ts";
 import { type FailoverDelays, Leader } from "./leader.ts";
 import { ReplicaLogs, type ReplicaLogsOptions } from "./replica-logs.ts";
+import { Sides } from "./sides.ts";
 import type { UnsampledCopies } from "./unsampled-copies.ts";
 import { APART, MISSED } from "./write-log.ts";
 
@@ -29,25 +30,27 @@ interface ReplicasOptions extends ReplicaLogsOptions {
 }
 
 /**
- * The replicas of a group, with crashes, lost disks, divisions, and the election of a leader.
+ * What faults do to the N replicas of a group: which replicas serve, which is the primary, and which acknowledged writes are lost.
+ * `ReplicaLogs` knows when each write, or _version_, arrives at each replica.
  *
- * A replica that lost its disk does not answer until it is rebuilt from N - W + 1 others with intact disks. At least one of these has each
- * acknowledged write. With W = 1, all others are enough.
+ * A fault (`crash`, `loseDisk`, `divide`) halts replicas, and its end (`restart`, `heal`) lets them catch up until they are _in step_, which
+ * means up to date. After each change, `reviewLeader` checks whether the primary may go on. If not, `elect` chooses the replica with the
+ * longest log, and the writes that this replica lacks are lost. A group that is not `ordered` has no primary.
  *
- * An election that no fault begins has an event, so that its time does not depend on who asks for the primary.
+ * At scale 1/k, the log has only one in k writes. `UnsampledCopies` estimates what the others would change.
  */
 export class Replicas extends ReplicaLogs {
-  /** By replica: the factor on its legs. */
+  /** By replica: the factor by which faults slow its _legs_, the steps of a read or write. */
   readonly slowness: Float64Array;
   /** The primary, which orders the writes, and its changes. */
   readonly leader: Leader;
   readonly sides: Sides;
-  /** The longest exposure of a write in any failure so far [ms]. */
+  /** The longest time for which a write was acknowledged, but only on replicas that failed afterwards [ms]: see `exposureMs`. */
   exposedMs = -0;
   /** By replica: its region; empty if all are in one. */
   regions: readonly number[] = [];
 
-  private readonly write: number;
+  private readonly writeQuorum: number;
   private readonly mayCommitAlone: boolean;
   private readonly needsMajority: boolean;
   private readonly slowdowns: ReplicasOptions["slowdowns"];
@@ -62,15 +65,16 @@ export class Replicas extends ReplicaLogs {
   private readonly receivesUntilMs: Float64Array;
   /** Number of causes outside the group for which it gets no writes. */
   private suspensions = 0;
-  /** When the last fault began or ended, and the last such time before which a write could be committed [ms]. */
+  /** When a fault last began or ended [ms]. */
   private lastFaultMs = -NEVER;
+  /** The latest time, up to `lastFaultMs`, at which the group could commit a write [ms]. */
   private couldCommitUntilMs = -NEVER;
   /** By replica that is away or catching up: when it was last up to date [ms]. */
   private readonly upToDateUntilMs: Float64Array;
 
   constructor(options: ReplicasOptions) {
     super(options);
-    this.write = options.write;
+    this.writeQuorum = options.write;
     this.mayCommitAlone = options.mayCommitAlone;
     this.leader = new Leader(options.failover);
     this.needsMajority = options.failover?.isDecidedOutside !== true;
@@ -104,7 +108,7 @@ export class Replicas extends ReplicaLogs {
     let ready = 0;
     for (let i = 0; i < this.count; i++)
       if (ordered ? this.inStep(i, nowMs) : this.servesTo(i, side, nowMs)) ready++;
-    return ready >= this.write;
+    return ready >= this.writeQuorum;
   }
 
   /** Begins a period in which the group gets no writes. Such periods may overlap. */
@@ -139,29 +143,28 @@ export class Replicas extends ReplicaLogs {
     // A cut-off replica catches up after the division.
     if (this.sides.isApart(replica)) return;
     if (this.wiped[replica] === 0) this.catchUp(replica, nowMs);
-    this.moreInReach(nowMs);
+    this.afterReturn(nowMs);
   }
 
   /** Divides the group, or moves its division: the named replicas reach only each other. */
   divide(cutOff: readonly number[], nowMs: number, hasCallers: boolean): void {
     this.beforeFault(nowMs);
     const { sides } = this;
-    const apart = this.apart;
+    const apartBefore = this.apart;
     sides.divide(cutOff, nowMs, this.needsMajority || hasCallers);
-    for (const i of this.apart) if (this.isUp(i) && !apart.includes(i)) this.halt(i, nowMs);
-    this.rejoin(
-      apart.filter((i) => !sides.isApart(i)),
-      nowMs,
-    );
+    for (const i of this.apart) if (this.isUp(i) && !apartBefore.includes(i)) this.halt(i, nowMs);
+    const returned = apartBefore.filter((i) => !sides.isApart(i));
+    this.rejoin(returned, nowMs);
   }
 
+  /** The replicas that a division cuts off from the main side. */
   private get apart(): number[] {
     return range(this.count).filter((i) => this.sides.isApart(i));
   }
 
   private rejoin(replicas: readonly number[], nowMs: number): void {
     for (const i of replicas) if (this.isUp(i) && this.wiped[i] === 0) this.catchUp(i, nowMs);
-    this.moreInReach(nowMs);
+    this.afterReturn(nowMs);
   }
 
   /** Ends the division. Replicas of the stopped side catch up, and writes that only they have are sent to the others. */
@@ -175,11 +178,26 @@ export class Replicas extends ReplicaLogs {
     this.rejoin(apart, nowMs);
   }
 
-  /** Rebuilds waiting replicas and elects a leader, if enough replicas can be reached now. */
-  private moreInReach(nowMs: number): void {
-    for (let i = 0; i < this.count; i++)
-      if (this.wiped[i] === 1 && this.isUp(i) && this.inStepMs[i] === NEVER) this.rebuild(i, nowMs);
+  /** Replicas have returned. Perhaps enough can now be reached to rebuild a lost disk, or to elect a primary. */
+  private afterReturn(nowMs: number): void {
+    for (let i = 0; i < this.count; i++) {
+      const awaitsRebuild = this.wiped[i] === 1 && this.isUp(i) && this.inStepMs[i] === NEVER;
+      if (awaitsRebuild) this.rebuild(i, nowMs);
+    }
     this.reviewLeader(nowMs);
+  }
+
+  /**
+   * Begins to refill a lost disk, if N - W + 1 other replicas can be reached. Each acknowledged write is on W disks, so one of them has it.
+   * With W = 1, all others are enough.
+   */
+  private rebuild(replica: number, nowMs: number): void {
+    const { count, writeQuorum } = this;
+    const sourcesMin = Math.max(1, Math.min(count - writeQuorum + 1, count - 1));
+    if (this.sides.isApart(replica) || this.countReachable(nowMs) < sourcesMin) return;
+    this.catchUp(replica, nowMs);
+    // The rebuilt replica may be the voter that an election lacks.
+    this.scheduleElection(this.inStepMs[replica]);
   }
 
   protected override halt(replica: number, nowMs: number): void {
@@ -188,8 +206,8 @@ export class Replicas extends ReplicaLogs {
   }
 
   /**
-   * A replica has missed no write if nothing could be committed since it was up to date. The log cannot tell: at a coarse scale, it lacks
-   * most writes.
+   * A returning replica is up to date at once if the group could commit nothing while it was away. It is not enough that the log has no new
+   * write, because at a coarse scale the log lacks most writes.
    */
   protected override catchUp(replica: number, nowMs: number): void {
     super.catchUp(replica, nowMs);
@@ -197,24 +215,23 @@ export class Replicas extends ReplicaLogs {
       this.markInStep(replica, nowMs);
   }
 
-  /** Stops a replica, if it is up, and deletes its disk. */
+  /** Stops a replica, if it is up, and deletes its disk. Writes that no other replica holds are lost. */
   loseDisk(replica: number, nowMs: number): void {
     this.beforeFault(nowMs);
     if (this.isUp(replica)) this.crash(replica, nowMs);
     this.receivesUntilMs[replica] = NEVER;
     this.wiped[replica] = 1;
     const { log, count } = this;
+    const others = range(count).filter((i) => i !== replica);
     for (let version = log.tail; version < log.head; version++) {
-      const at = log.at(version) * count + replica;
       if (this.isLost(version)) continue;
-      if (log.arrivalMs[at] !== APART) log.arrivalMs[at] = MISSED;
-      let held = false;
-      for (let i = 0; i < count; i++) held ||= i !== replica && this.holds(version, i, nowMs);
-      if (!held) this.lose(version, nowMs);
+      const copy = log.at(version) * count + replica;
+      if (log.arrivalMs[copy] !== APART) log.arrivalMs[copy] = MISSED;
+      if (!others.some((i) => this.holds(version, i, nowMs))) this.lose(version, nowMs);
     }
     if (range(count).every((i) => this.isEmpty(i, nowMs))) this.lost.addAll(nowMs);
-    // Without a primary, the caller has sent each write to all replicas.
-    if (this.ordered) this.noteExposure(range(count).filter((i) => i !== replica));
+    // Without a primary no write is exposed, because the caller has sent each to all replicas.
+    if (this.ordered) this.noteExposure(others);
   }
 
   /** The primary if it serves callers on a side at `nowMs`, otherwise -1. Without a leader it first tries to elect one. */
@@ -224,9 +241,32 @@ export class Replicas extends ReplicaLogs {
     return leader.servesAt(nowMs) && this.sides.sideOf[leader.replica] === side ? leader.replica : -1;
   }
 
-  /** These replicas neither send nor receive, but nobody suspects them. An empty list ends the pause. */
+  /**
+   * A random replica to read from on a side. Up-to-date replicas are preferred to those that catch up. Returns -1 if none serves.
+   *
+   * @param draw uniform between 0 and 1
+   */
+  pick(nowMs: number, draw: number, side: number): number {
+    const { sideOf } = this.sides;
+    let candidates = 0;
+    for (let i = 0; i < this.count; i++) if (sideOf[i] === side && this.inStep(i, nowMs)) candidates++;
+    const isAnyInStep = candidates > 0;
+    if (!isAnyInStep) for (let i = 0; i < this.count; i++) if (this.servesTo(i, side, nowMs)) candidates++;
+    let toSkip = Math.floor(draw * candidates);
+    for (let i = 0; i < this.count; i++) {
+      const isCandidate = isAnyInStep
+        ? sideOf[i] === side && this.inStep(i, nowMs)
+        : this.servesTo(i, side, nowMs);
+      if (!isCandidate) continue;
+      if (toSkip === 0) return i;
+      toSkip--;
+    }
+    return -1;
+  }
+
+  /** Pauses replicas: they neither send nor receive, but no failover begins. An empty list ends the pause. */
   pause(replicas: readonly number[], nowMs: number): void {
-    if (this.paused.length > 0) this.notePeakLags(this.keepers, nowMs);
+    if (this.paused.length > 0) this.notePeakLags(this.survivors, nowMs);
     else if (replicas.length > 0) {
       this.pausedMs = nowMs;
       this.unsampled?.draw();
@@ -234,11 +274,12 @@ export class Replicas extends ReplicaLogs {
     this.paused = replicas;
   }
 
+  /** Age of the oldest acknowledged write that a replica lacks [ms]. */
   override lagMs(replica: number, nowMs: number): number {
     if (this.leader.replica < 0) this.electIfDue(nowMs);
-    return this.stoppedMs(replica, nowMs) === NEVER
+    return this.stalledSinceMs(replica, nowMs) === NEVER
       ? super.lagMs(replica, nowMs)
-      : this.stalledLagMs(replica, this.keepers, nowMs);
+      : this.stalledLagMs(replica, this.survivors, nowMs);
   }
 
   takePeakLagMs(replica: number): number {
@@ -247,41 +288,47 @@ export class Replicas extends ReplicaLogs {
     return peakMs;
   }
 
-  private notePeakLags(keepers: readonly number[], nowMs: number): void {
+  /** Records the lags of stalled replicas just before the stall ends. The regular samples would miss this peak. */
+  private notePeakLags(survivors: readonly number[], nowMs: number): void {
     for (let i = 0; i < this.count; i++)
-      if (this.stoppedMs(i, nowMs) < NEVER)
-        this.peakLagMs[i] = Math.max(this.peakLagMs[i], this.stalledLagMs(i, keepers, nowMs));
+      if (this.stalledSinceMs(i, nowMs) < NEVER)
+        this.peakLagMs[i] = Math.max(this.peakLagMs[i], this.stalledLagMs(i, survivors, nowMs));
   }
 
-  /** Since when a failover or a pause has held the writes that were on their way to a replica [ms]; `NEVER` if they flow. */
-  private stoppedMs(replica: number, nowMs: number): number {
+  /** When a failover or a pause stopped the flow of writes to a replica [ms]; `NEVER` if it is not stalled. */
+  private stalledSinceMs(replica: number, nowMs: number): number {
     const { leader, paused } = this;
     if (!leader.servesAt(nowMs)) return leader.failedMs;
-    return paused.includes(replica) || (this.ordered && paused.includes(leader.replica))
-      ? this.pausedMs
-      : NEVER;
+    const isPrimaryPaused = this.ordered && paused.includes(leader.replica);
+    return isPrimaryPaused || paused.includes(replica) ? this.pausedMs : NEVER;
   }
 
-  /** The replicas whose writes are expected to survive. */
-  private get keepers(): number[] {
+  /** The replicas whose writes will survive: the primary, or all that may become it, or all in a group without a primary. */
+  private get survivors(): number[] {
     if (!this.ordered) return range(this.count);
     return this.leader.replica < 0 ? this.successors : [this.leader.replica];
   }
 
-  /** The lag of a replica whose writes are held. A write that none of `keepers` has is about to be lost, and stops ageing. */
-  private stalledLagMs(replica: number, keepers: readonly number[], nowMs: number): number {
+  /**
+   * The lag of a stalled replica: the age of the oldest write that it lacks [ms]. If no survivor has that write either, it will be lost and
+   * not delivered, so its age counts only until the stall began.
+   */
+  private stalledLagMs(replica: number, survivors: readonly number[], nowMs: number): number {
     const { log } = this;
-    const stoppedMs = this.stoppedMs(replica, nowMs);
-    const untilMs = this.leader.servesAt(nowMs) ? stoppedMs : Math.min(nowMs, this.receivesUntilMs[replica]);
-    const unsampledMs = nowMs - (this.unsampled?.oldestMs(this, replica, keepers, stoppedMs) ?? NEVER);
+    const stalledSinceMs = this.stalledSinceMs(replica, nowMs);
+    const isOnlyPaused = this.leader.servesAt(nowMs);
+    const receivedUntilMs = isOnlyPaused ? stalledSinceMs : Math.min(nowMs, this.receivesUntilMs[replica]);
+    const unsampledLagMs =
+      nowMs - (this.unsampled?.oldestMs(this, replica, survivors, stalledSinceMs) ?? NEVER);
     for (let version = log.tail; version < log.head; version++) {
       const acknowledgedMs = log.acknowledgedMs[log.at(version)];
-      if (acknowledgedMs > stoppedMs) continue;
-      if (this.arrivalMs(version, replica) <= untilMs && this.isVisible(version, replica, nowMs)) continue;
-      const isKept = keepers.some((i) => this.hasReceived(version, i, nowMs));
-      return Math.max(unsampledMs, (isKept ? nowMs : stoppedMs) - acknowledgedMs);
+      if (acknowledgedMs > stalledSinceMs) continue;
+      const hasArrived = this.arrivalMs(version, replica) <= receivedUntilMs;
+      if (hasArrived && this.isVisible(version, replica, nowMs)) continue;
+      const willSurvive = survivors.some((i) => this.hasReceived(version, i, nowMs));
+      return Math.max(unsampledLagMs, (willSurvive ? nowMs : stalledSinceMs) - acknowledgedMs);
     }
-    return Math.max(unsampledMs, 0);
+    return Math.max(unsampledLagMs, 0);
   }
 
   /** Ends the run. A primary that is still away counts as gone, with the writes that only it has. */
@@ -292,20 +339,21 @@ export class Replicas extends ReplicaLogs {
     if (successors.length > 0) this.keepOnly(successors, nowMs);
   }
 
+  /** All replicas except the primary that failed last. */
   private get successors(): number[] {
     return range(this.count).filter((i) => i !== this.leader.previous);
   }
 
-  /** Call it before a fault begins or ends. */
+  /** Brings the state up to `nowMs`. To be called before a fault begins or ends. */
   private beforeFault(nowMs: number): void {
-    // Faults at the very end of a detection come before the election.
+    // If the detection ends exactly now, the fault takes effect before the election.
     if (this.leader.isSuspected && this.leader.detectedMs < nowMs) this.endDetection();
     // Only a fault stops commits, so a group that cannot commit now could not since the last fault.
     if (nowMs > this.lastFaultMs && this.canCommit(nowMs)) this.couldCommitUntilMs = nowMs;
     this.lastFaultMs = nowMs;
   }
 
-  /** @param atMs may be ahead of the clock, but a fault can still come before it */
+  /** Holds the election once the failure is detected. If `atMs` is in the future, the present counts, because another fault may come first. */
   private electIfDue(atMs: number): void {
     const { leader } = this;
     const nowMs = Math.min(atMs, this.clock.now);
@@ -314,6 +362,7 @@ export class Replicas extends ReplicaLogs {
     if (leader.replica < 0) this.elect(nowMs);
   }
 
+  /** With an event of its own, the time of an election does not depend on when a request next asks for the primary. */
   private scheduleElection(atMs: number): void {
     this.clock.callAt(Math.max(atMs, this.clock.now), () => this.electIfDue(atMs));
   }
@@ -323,23 +372,26 @@ export class Replicas extends ReplicaLogs {
     this.elect(this.leader.detectedMs);
   }
 
-  /** Follows a change of the replicas that run and reach each other. */
+  /** Keeps, drops or replaces the primary after a change of the replicas that run and reach each other. */
   private reviewLeader(nowMs: number): void {
     const { leader } = this;
     if (!this.ordered) return;
-    if (leader.isSuspected && this.mayLead(leader.previous, nowMs)) {
+    const isBackInTime = leader.isSuspected && this.mayLead(leader.previous, nowMs);
+    if (isBackInTime) {
       this.notePeakLags([leader.previous], nowMs);
       leader.resume(nowMs);
     }
-    if (leader.replica >= 0 && !this.mayLead(leader.replica, nowMs)) {
-      leader.lose(nowMs);
-      this.scheduleElection(leader.detectedMs);
-      this.unsampled?.draw();
-      // An empty disk is rebuilt from several replicas.
-      for (let i = 0; i < this.count; i++) this.receivesUntilMs[i] = this.isEmpty(i, nowMs) ? NEVER : nowMs;
-    }
+    if (leader.replica >= 0 && !this.mayLead(leader.replica, nowMs)) this.loseLeader(nowMs);
     if (leader.needsVotesAt(nowMs) && !this.hasEnoughVoters(nowMs)) leader.cancelElection();
     if (leader.replica < 0 && !leader.isSuspected) this.elect(nowMs);
+  }
+
+  private loseLeader(nowMs: number): void {
+    this.leader.lose(nowMs);
+    this.scheduleElection(this.leader.detectedMs);
+    this.unsampled?.draw();
+    // The primary sends nothing more. Only an empty disk still receives writes, because it is rebuilt from several replicas.
+    for (let i = 0; i < this.count; i++) this.receivesUntilMs[i] = this.isEmpty(i, nowMs) ? NEVER : nowMs;
   }
 
   private mayLead(replica: number, nowMs: number): boolean {
@@ -357,30 +409,33 @@ export class Replicas extends ReplicaLogs {
     return this.countReachable(nowMs) > (this.needsMajority ? this.count / 2 : 0);
   }
 
-  /**
-   * Elects the replica with the longest log, if there are enough voters. Of equal logs, an up-to-date replica wins, then the replica that got
-   * the newest write first. Writes that it lacks are lost.
-   */
+  /** Elects a primary, if there are enough voters. The writes that it lacks are lost. */
   private elect(nowMs: number): void {
     if (!this.hasEnoughVoters(nowMs)) return;
     const { leader, regions } = this;
     const voters = range(this.count).filter((i) => this.servesTo(i, this.sides.main, nowMs));
-    let longest = -1;
-    let best = -1;
-    for (const i of voters) {
-      const length = this.lengthAt(i, nowMs);
-      if (length < longest || (length === longest && !this.isBetter(i, best, nowMs))) continue;
-      longest = length;
-      best = i;
-    }
-    this.loseUnlessOn([best], nowMs);
-    this.notePeakLags([best], nowMs);
-    this.markInStep(best, nowMs);
-    // At another moment, another voter would have had the longest log.
+    const winner = voters.reduce((best, voter) => (this.isBetter(voter, best, nowMs) ? voter : best));
+    this.loseUnlessOn([winner], nowMs);
+    this.notePeakLags([winner], nowMs);
+    this.markInStep(winner, nowMs);
+    // A write was safe as soon as any voter had it, because that voter would have won an election then.
     this.noteExposure(voters);
-    for (let i = 0; i < this.count; i++)
-      if (i === best || regions[best] !== regions[leader.previous]) this.releaseCopies(i, nowMs);
-    leader.elect(best, nowMs, this.appliers?.applyUntil(best, NEVER) ?? nowMs);
+    // A primary in another region sends the writes that were waiting for the old primary's line.
+    const hasMovedRegion = regions[winner] !== regions[leader.previous];
+    for (let i = 0; i < this.count; i++) if (i === winner || hasMovedRegion) this.releaseCopies(i, nowMs);
+    const appliedMs = this.appliers?.applyUntil(winner, NEVER) ?? nowMs;
+    leader.elect(winner, nowMs, appliedMs);
+  }
+
+  /** The longer log wins an election. Of equal logs, an up-to-date replica wins, and then the replica that got the newest write first. */
+  private isBetter(replica: number, rival: number, nowMs: number): boolean {
+    const lead = this.logLength(replica, nowMs) - this.logLength(rival, nowMs);
+    if (lead !== 0) return lead > 0;
+    if (this.hasUnsampledLead(replica, rival)) return true;
+    if (this.hasUnsampledLead(rival, replica)) return false;
+    const isInStep = this.inStep(replica, nowMs);
+    if (isInStep !== this.inStep(rival, nowMs)) return isInStep;
+    return this.lastArrivalMs[replica] < this.lastArrivalMs[rival];
   }
 
   private hasReceived(version: number, replica: number, nowMs: number): boolean {
@@ -389,36 +444,28 @@ export class Replicas extends ReplicaLogs {
   }
 
   /** Number of stored versions that a replica has at `nowMs`. */
-  private lengthAt(replica: number, nowMs: number): number {
+  private logLength(replica: number, nowMs: number): number {
     let length = 0;
     for (let version = this.log.tail; version < this.log.head; version++)
       if (this.hasReceived(version, replica, nowMs)) length++;
     return length;
   }
 
-  /** Whether the first replica is the failed primary, and has a write that is not simulated, which the second lacks. */
-  private hasUnsampledLead(replica: number, over: number): boolean {
+  /** Whether the failed primary has a longer log than its rival, if the writes that are not simulated count too. False for other replicas. */
+  private hasUnsampledLead(replica: number, rival: number): boolean {
     const { unsampled, leader } = this;
     if (unsampled === undefined || replica !== leader.previous || this.wiped[replica] === 1) return false;
-    return unsampled.oldestMs(this, over, [replica], leader.failedMs) < NEVER;
+    return unsampled.oldestMs(this, rival, [replica], leader.failedMs) < NEVER;
   }
 
-  private isBetter(replica: number, than: number, nowMs: number): boolean {
-    if (this.hasUnsampledLead(replica, than)) return true;
-    if (this.hasUnsampledLead(than, replica)) return false;
-    const inStep = this.inStep(replica, nowMs);
-    if (inStep !== this.inStep(than, nowMs)) return inStep;
-    return this.lastArrivalMs[replica] < this.lastArrivalMs[than];
-  }
-
-  /** All other replicas are gone permanently. */
+  /** Counts the writes that are lost if all replicas except `survivors` are gone permanently. */
   keepOnly(survivors: readonly number[], nowMs: number): void {
     this.beforeFault(nowMs);
     this.loseUnlessOn(survivors, nowMs);
     this.noteExposure(survivors);
   }
 
-  /** The log's ring keeps its newest entries after they are trimmed, so the last writes count even if they are rare. */
+  /** Updates `exposedMs` from the last writes. They can be read even if they are old: trimming the log does not erase its newest entries. */
   private noteExposure(survivors: readonly number[]): void {
     const { log } = this;
     const exposedMs = exposureMs(
@@ -434,89 +481,11 @@ export class Replicas extends ReplicaLogs {
   private loseUnlessOn(replicas: readonly number[], nowMs: number): void {
     const { log, leader } = this;
     const failedMs = leader.servesAt(nowMs) ? nowMs : leader.failedMs;
-    for (let version = log.tail; version < log.head; version++)
-      if (
-        log.acknowledgedMs[log.at(version)] <= failedMs &&
-        !replicas.some((i) => this.hasReceived(version, i, nowMs))
-      )
+    for (let version = log.tail; version < log.head; version++) {
+      const wasAcknowledged = log.acknowledgedMs[log.at(version)] <= failedMs;
+      if (wasAcknowledged && !replicas.some((i) => this.hasReceived(version, i, nowMs)))
         this.lose(version, failedMs);
-    if (replicas.every((i) => this.isEmpty(i, nowMs))) this.lost.addAll(failedMs);
-  }
-
-  private rebuild(replica: number, nowMs: number): void {
-    const { count, write } = this;
-    const sourcesMin = Math.max(1, Math.min(count - write + 1, count - 1));
-    if (this.sides.isApart(replica) || this.countReachable(nowMs) < sourcesMin) return;
-    this.catchUp(replica, nowMs);
-    this.scheduleElection(this.inStepMs[replica]);
-  }
-
-  /**
-   * A replica to read from on a side: any up-to-date one, otherwise any that is up and not empty, otherwise -1.
-   *
-   * @param u uniform draw
-   */
-  pick(nowMs: number, u: number, side: number): number {
-    const { sideOf } = this.sides;
-    let ready = 0;
-    for (let i = 0; i < this.count; i++) if (sideOf[i] === side && this.inStep(i, nowMs)) ready++;
-    const mustBeInStep = ready > 0;
-    if (!mustBeInStep) for (let i = 0; i < this.count; i++) if (this.servesTo(i, side, nowMs)) ready++;
-    let skip = Math.floor(u * ready);
-    for (let i = 0; i < this.count; i++) {
-      if (mustBeInStep ? !(sideOf[i] === side && this.inStep(i, nowMs)) : !this.servesTo(i, side, nowMs))
-        continue;
-      if (skip-- === 0) return i;
     }
-    return -1;
-  }
-}
-
-/**
- * The two sides of a divided replica group. Replicas and callers reach only their own side. Side 1 is cut off; without a division
- * all are on side 0.
- *
- * The _main_ side, with more than half of the replicas, continues. The other side stops, and misses new writes. Of two halves, none
- * has a majority: both stop if the copies must elect a leader, and otherwise side 0 continues.
- */
-class Sides {
-  /** By replica: its side. */
-  readonly sideOf: Uint8Array;
-  /** Start of the division [ms]; NaN without one. */
-  dividedMs = Number.NaN;
-  /** The side that continues. */
-  main = 0;
-  /** Whether more than half of the replicas are on the main side. */
-  hasMajority = true;
-
-  constructor(count: number) {
-    this.sideOf = new Uint8Array(count);
-  }
-
-  get areDivided(): boolean {
-    return !Number.isNaN(this.dividedMs);
-  }
-
-  /** Whether a replica is not on the main side. */
-  isApart(replica: number): boolean {
-    return this.sideOf[replica] !== this.main;
-  }
-
-  /** @param mayTakeOver false if a separate system chooses the leader, and no caller reaches the replicas that are cut off */
-  divide(cutOff: readonly number[], nowMs: number, mayTakeOver: boolean): void {
-    this.sideOf.fill(0);
-    for (const replica of cutOff) this.sideOf[replica] = 1;
-    const size = new Set(cutOff).size;
-    const half = this.sideOf.length / 2;
-    this.main = size > half && mayTakeOver ? 1 : 0;
-    this.hasMajority = size !== half;
-    if (!this.areDivided) this.dividedMs = nowMs;
-  }
-
-  heal(): void {
-    this.sideOf.fill(0);
-    this.main = 0;
-    this.hasMajority = true;
-    this.dividedMs = Number.NaN;
+    if (replicas.every((i) => this.isEmpty(i, nowMs))) this.lost.addAll(failedMs);
   }
 }
