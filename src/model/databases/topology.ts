@@ -66,8 +66,9 @@ export class Topology {
   readonly spec: DatabaseSpec;
   readonly instances: readonly Instance[];
   readonly locations: readonly number[];
-  /** By instance: 1 while it is lost or starts; and 1 while it answers nothing, for that or any other reason. */
+  /** By instance: 1 while it is lost or starts. */
   readonly down: readonly Steps[];
+  /** By instance: 1 while it answers nothing, because it is down or for any other reason. */
   readonly silent: readonly Steps[];
   /** By instance: 1 while it answers, and its region reaches it. */
   readonly usable: readonly Steps[];
@@ -160,8 +161,8 @@ export class Topology {
   }
 
   /**
-   * A primary that has lost the lead for the time of a failover is replaced by the fit replica that has received most, among those that the
-   * rules allow.
+   * The terms of all primaries of the run. A primary that has been unfit for the time `failover` is replaced by the fit replica that has
+   * received most writes, unless the rules of `promotion` forbid it.
    *
    * @param keepsLead by instance: 1 while it is fit, or may still restart
    */
@@ -177,51 +178,71 @@ export class Topology {
       isOutOfSync: false,
     };
     if (failover === undefined) return [term];
-    const all = range(this.instances.length);
-    const fit = this.fit;
-    // A replica that has returned may be allowed once it has caught up.
+    const instances = range(this.instances.length);
+    const { fit } = this;
+    // A failover is tried when it becomes due, and again whenever an instance changes: a replica that has returned may now be allowed.
     const dueMs = keepsLead.flatMap(({ fromMs }) => Array.from(fromMs, (ms) => ms + failover));
-    const ended: Term[] = [];
-    let receivedMs = all.map(() => -NEVER);
+    const triesMs = Float64Array.from([...dueMs, ...turnsOf(fit)]).sort();
+    const endedTerms: Term[] = [];
+    // By instance: it has the writes that were made until this time.
+    let receivedMs = instances.map(() => -NEVER);
     // The writes until this time may have been acknowledged in earlier terms.
     let inheritedMs = -NEVER;
-    for (const atMs of Float64Array.from([...dueMs, ...turnsOf(fit)]).sort()) {
-      const old = { ...term, toMs: atMs };
-      const failedMs = fit[old.primary].sinceMs(atMs);
-      const candidates = all.filter((i) => fit[i].at(atMs) === 1);
-      const lead = keepsLead[old.primary];
+    for (const atMs of triesMs) {
+      const lead = keepsLead[term.primary];
       const isDue = lead.at(atMs) === 0 && atMs >= lead.sinceMs(atMs) + failover;
-      if (!isDue || candidates.length === 0 || candidates.includes(old.primary)) continue;
-      receivedMs = all.map((i) => Math.max(receivedMs[i], lastSentMs(this.logPath(old, old.primary, i))));
-      const heardMs = this.lastHeardMs(old, receivedMs);
+      const candidates = instances.filter((i) => fit[i].at(atMs) === 1);
+      if (!isDue || candidates.length === 0 || candidates.includes(term.primary)) continue;
+
+      const oldTerm = { ...term, toMs: atMs };
+      const failedMs = fit[oldTerm.primary].sinceMs(atMs);
+      receivedMs = receivedMs.map((ms, i) =>
+        Math.max(ms, lastSentMs(this.logPath(oldTerm, oldTerm.primary, i))),
+      );
+      const heardMs = this.lastHeardMs(oldTerm, receivedMs);
       const acknowledgedMs = Math.max(heardMs, inheritedMs);
-      const inSync = this.wasAlone(old, heardMs, failedMs)
+      // The synchronous replicas that are sure to have every acknowledged write.
+      const inSync = this.wasAlone(oldTerm, heardMs, failedMs)
         ? []
-        : candidates.filter((i) => old.roles[i]?.sync && receivedMs[i] >= acknowledgedMs);
+        : candidates.filter((i) => oldTerm.roles[i]?.sync && receivedMs[i] >= acknowledgedMs);
       const allowed = promotion?.candidates === "sync" ? inSync : candidates;
       const primary = greatest(allowed, (i) => receivedMs[i]);
-      if (
-        primary === undefined ||
-        (inSync.length === 0 && this.lacksTooMuch(old, receivedMs[primary], failedMs, allowed))
-      ) {
-        if (this.refusals.at(-1)?.failedMs !== failedMs)
-          this.refusals.push({ atMs, failedMs, rule: primary === undefined ? "candidates" : "lagMax" });
+      if (primary === undefined) {
+        this.refuse({ atMs, failedMs, rule: "candidates" });
         continue;
       }
-      receivedMs = receivedMs.map((ms) => Math.min(ms, receivedMs[primary]));
-      inheritedMs = Math.min(acknowledgedMs, receivedMs[primary]);
-      const heirs = all.filter(
-        (i) =>
-          i !== old.primary &&
-          this.silent[i].at(atMs) === 0 &&
-          this.reaches(primary, this.locations[i], atMs),
-      );
-      const roles = old.roles.with(old.primary, old.roles[primary]).with(primary, undefined);
-      ended.push(old);
-      const isOutOfSync = inSync.length === 0 && roles.some((role) => role?.sync);
-      term = { fromMs: atMs, toMs: NEVER, primary, roles, failedMs, heirs, isOutOfSync };
+      if (inSync.length === 0 && this.lacksTooMuch(oldTerm, receivedMs[primary], failedMs, allowed)) {
+        this.refuse({ atMs, failedMs, rule: "lagMax" });
+        continue;
+      }
+
+      // Writes that the new primary lacks are gone, even on the instances that had them.
+      const keptUntilMs = receivedMs[primary];
+      receivedMs = receivedMs.map((ms) => Math.min(ms, keptUntilMs));
+      inheritedMs = Math.min(acknowledgedMs, keptUntilMs);
+      endedTerms.push(oldTerm);
+      term = this.termAfter(oldTerm, primary, failedMs, inSync.length > 0);
     }
-    return [...ended, term];
+    return [...endedTerms, term];
+  }
+
+  /** Records the first refusal after each failure of a primary. */
+  private refuse(refusal: Refusal): void {
+    if (this.refusals.at(-1)?.failedMs !== refusal.failedMs) this.refusals.push(refusal);
+  }
+
+  /** The term of a promoted replica. The old primary takes the role that this replica had. */
+  private termAfter(oldTerm: Term, primary: number, failedMs: number, isAnyInSync: boolean): Term {
+    const fromMs = oldTerm.toMs;
+    const heirs = range(this.instances.length).filter(
+      (i) =>
+        i !== oldTerm.primary &&
+        this.silent[i].at(fromMs) === 0 &&
+        this.reaches(primary, this.locations[i], fromMs),
+    );
+    const roles = oldTerm.roles.with(oldTerm.primary, oldTerm.roles[primary]).with(primary, undefined);
+    const isOutOfSync = !isAnyInSync && roles.some((role) => role?.sync);
+    return { fromMs, toMs: NEVER, primary, roles, failedMs, heirs, isOutOfSync };
   }
 
   /**

@@ -5,8 +5,8 @@ import type { Action, Scenario } from "../../scenario/scenario.ts";
 import type { IdcDistrict } from "../assembly/idc-district.ts";
 import type { RegionEdge } from "../assembly/region-edge.ts";
 import { preferLine } from "../places/route-ends.ts";
-import type { CallSpec } from "../services/compile.ts";
 import type { ServiceLink } from "../services/link.ts";
+import type { CallSpec } from "../services/plans.ts";
 import { followActions } from "./actions-in-force.ts";
 
 /** An operator's action that changes one setting. */

@@ -44,59 +44,71 @@ export interface WatchedFault {
   counts: readonly BlastCounts[];
 }
 
-/** Prepares the counts for each fault. */
+/** A fault, what it breaks, and the names of the affected components. */
+interface Hit extends Pick<WatchedFault, "atMs" | "parts"> {
+  fault: Fault;
+  scope: FaultScope;
+}
+
+/** Describes each fault, and prepares the counts of the requests that it may affect. */
 export function makeIncidents(scenario: Scenario, plan: SitePlan, endMs: number): WatchedFault[] {
-  const hits = activeFaults(scenario).map((fault) => {
-    const broken = blastRadiusOf(fault, scenario, plan);
-    return { fault, broken, atMs: fault.at, parts: partsOf(broken, plan) };
+  const hits = activeFaults(scenario).map((fault): Hit => {
+    const scope = blastRadiusOf(fault, scenario, plan);
+    return { fault, scope, atMs: fault.at, parts: partsOf(scope, plan) };
   });
-  return hits.map(({ fault, broken, parts }): WatchedFault => {
-    const untilMs = fault.for === undefined ? undefined : fault.at + fault.for;
-    const counted = fault.at < endMs && (broken.sets.length > 0 || broken.between !== undefined);
-    const lastMs = Math.min(endMs, (untilMs ?? endMs) + AFTERMATH_MS);
-    const countedUntilMs = (part: string) => Math.min(lastMs, nextFaultMs(hits, fault.at, part));
-    const allUntilMs = Math.max(
-      ...Array.from(broken.lines === undefined ? parts : [broken.lines.route], countedUntilMs),
-    );
-    const cells = broken.service === undefined ? [] : setsHitBy(fault, scenario);
-    const named = "sets" in fault && fault.sets !== "all" ? fault.sets : cells;
-    const isHit = Uint8Array.from(plan.sets, ({ index, name }) =>
-      Number(broken.sets.includes(index) || named.includes(name)),
-    );
-    return {
+  return hits.map((hit) => {
+    const { fault, scope, atMs, parts } = hit;
+    const cells = scope.service === undefined ? [] : setsHitBy(fault, scenario);
+    const incident: WatchedFault = {
       fault: scenario.faults.indexOf(fault),
       kind: fault.kind,
       part: faultTarget(fault).part,
       text: incidentText(fault, scenario),
       name: fault.name ?? "",
       kindText: incidentText({ ...fault, name: undefined }, scenario),
-      atMs: fault.at,
-      ...(untilMs === undefined ? {} : { untilMs }),
-      ...broken,
+      atMs,
+      ...scope,
       cells,
-      ...(isHit.includes(1) && { setFault: { fromMs: fault.at, untilMs: untilMs ?? endMs, isHit } }),
       parts,
-      counts: !counted
-        ? []
-        : scenario.regions.map((_, region) => {
-            const regions = scenario.regions.map((_, other) =>
-              isAcross(broken.between, region, other) ? 1 : 0,
-            );
-            return new BlastCounts({
-              fromMs: fault.at,
-              untilMs: allUntilMs,
-              districts: Uint8Array.from([
-                ...regions,
-                ...plan.idcs.map(({ id }) => (broken.shut === id ? 1 : 0)),
-              ]),
-              setsUntilMs: Float64Array.from(plan.sets, ({ index, name, region: home }) => {
-                if (regions[home] === 1) return allUntilMs;
-                const isBroken = broken.sets.includes(index) && (broken.askers?.includes(region) ?? true);
-                return isBroken ? countedUntilMs(name) : 0;
-              }),
-            });
-          }),
+      counts: countsOf(hit, hits, scenario, plan, endMs),
     };
+    if (fault.for !== undefined) incident.untilMs = atMs + fault.for;
+    const namedSets = "sets" in fault && fault.sets !== "all" ? fault.sets : cells;
+    const isHit = Uint8Array.from(plan.sets, ({ index, name }) =>
+      Number(scope.sets.includes(index) || namedSets.includes(name)),
+    );
+    if (isHit.includes(1)) incident.setFault = { fromMs: atMs, untilMs: incident.untilMs ?? endMs, isHit };
+    return incident;
+  });
+}
+
+/** The counts of a fault for each region. They last until `AFTERMATH_MS` after its end, or until the next fault of the same component. */
+function countsOf(
+  { fault, scope, parts }: Hit,
+  hits: readonly Hit[],
+  scenario: Scenario,
+  plan: SitePlan,
+  endMs: number,
+): BlastCounts[] {
+  const affectsSetOrLine = scope.sets.length > 0 || scope.between !== undefined;
+  if (fault.at >= endMs || !affectsSetOrLine) return [];
+  const lastMs = fault.for === undefined ? endMs : Math.min(endMs, fault.at + fault.for + AFTERMATH_MS);
+  const countedUntilMs = (part: string) => Math.min(lastMs, nextFaultMs(hits, fault.at, part));
+  const countedParts = scope.lines === undefined ? [...parts] : [scope.lines.route];
+  const untilMs = Math.max(...countedParts.map(countedUntilMs));
+  const isShut = plan.idcs.map(({ id }) => scope.shut === id);
+  return scenario.regions.map((_, region) => {
+    const isBeyondLine = scenario.regions.map((_, other) => isAcross(scope.between, region, other));
+    const isRegionAffected = scope.askers?.includes(region) ?? true;
+    return new BlastCounts({
+      fromMs: fault.at,
+      untilMs,
+      districts: Uint8Array.from([...isBeyondLine, ...isShut], Number),
+      setsUntilMs: Float64Array.from(plan.sets, (set) => {
+        if (isBeyondLine[set.region]) return untilMs;
+        return isRegionAffected && scope.sets.includes(set.index) ? countedUntilMs(set.name) : 0;
+      }),
+    });
   });
 }
 

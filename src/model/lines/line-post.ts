@@ -315,7 +315,13 @@ export class LinePost {
     return true;
   }
 
-  /** @param sender the region that has the connection: this one, or the one before it on a detour */
+  /**
+   * Sends a message over a line to the region `hop`. If the line loses it, it is gone, or with TCP it is held and sent again. The fields of
+   * the message (`f0` to `f6`, see `base/mail.ts`) are single arguments, so that nothing is allocated.
+   *
+   * @param index the line's number among those to `hop`, or `NO_LINE`
+   * @param sender the region that has the connection: this one, or the one before it on a detour
+   */
   private over(
     index: number,
     hop: number,
@@ -336,8 +342,10 @@ export class LinePost {
     const to = toRegion(arg);
     const line = index === NO_LINE ? undefined : (this.ways[hop] as WayTo).lines[index];
     if (line === undefined && use !== USE_PROBES) this.unsent[to] = this.unsent[to] + 1;
+    // Probes and calls between services carry their size in `f2`. Other messages have a fixed size.
     const hasSize = use === USE_PROBES || kind >= MAIL_SERVICE_CALL;
-    const bytes = hasSize ? f2 : kind < MAIL_HANDSHAKE ? this.serviceBytes : HEADER_BYTES;
+    const fixedBytes = kind < MAIL_HANDSHAKE ? this.serviceBytes : HEADER_BYTES;
+    const bytes = hasSize ? f2 : fixedBytes;
     let atEdgeMs = line === undefined ? NEVER : this.transmit(line, use, leaveMs, stepOf(arg), bytes);
     const isTcp = this.resends !== undefined && use !== USE_PROBES;
     if (isTcp) {
@@ -356,6 +364,7 @@ export class LinePost {
       return;
     }
     const { directory } = this;
+    // A call on its last line may go straight to its set, whose number is `f2`.
     const isStraight = directory.callsGoStraight && kind === MAIL_CALL && hop === to;
     // The hop from that region's edge to the campus is counted here, because the message bypasses the edge.
     if (isStraight) this.chain.hop(stepOf(arg));

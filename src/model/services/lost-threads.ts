@@ -20,45 +20,68 @@ export interface LostThreads {
   }[];
 }
 
-/** The blocked threads of each service. A call without an answer also blocks the callers of its caller. */
+/** By task: the call without an answer for which it waits. */
+type Waits = Map<number, LostThreads["blocked"][number]>;
+
+/** The blocked threads of each service, then the blocked connections of each pool. */
 export function lostThreads(services: Services, nowMs: number): LostThreads[] {
-  const { tasks, servers, graph, links, calls } = services;
-  const blocked = new Map<number, LostThreads["blocked"][number]>();
-  const connected = new Map<number, LostThreads["blocked"][number]>();
+  const { tasks, servers, graph, links } = services;
+  const { withThread, withConnection } = blockedTasks(services, nowMs);
+  const serversOf = (service: number) =>
+    services.groupsOf(service).flatMap((group) => servers.members[group]);
+  const lost: LostThreads[] = [];
+  for (const [service, { name, threads }] of graph.services.entries()) {
+    const blocked = waitsOf(withThread, (task) => graph.serviceOf[tasks.kind[task]] === service);
+    if (blocked.length === 0 || threads === UNLIMITED) continue;
+    const allThreads = sum(serversOf(service), (server) => servers.threads[server] * servers.weight[server]);
+    lost.push({ service: name, what: "threads", all: Math.round(allThreads), blocked });
+  }
+  for (const [link, { plan }] of links.entries()) {
+    const blocked = waitsOf(withConnection, (task) => tasks.link[task] === link);
+    if (blocked.length === 0) continue;
+    const callee = graph.services[plan.to];
+    const poolsPerServer = plan.poolToEachServer ? serversOf(plan.to).length : callee.servers.length;
+    const all = Math.round(plan.pool * poolsPerServer * servers.weightOf(serversOf(plan.from)));
+    lost.push({
+      service: graph.services[plan.from].name,
+      what: `connections to ${callee.name}`,
+      all,
+      blocked,
+    });
+  }
+  return lost;
+}
+
+const waitsOf = (waits: Waits, isWanted: (task: number) => boolean): LostThreads["blocked"] =>
+  [...waits].filter(([task]) => isWanted(task)).map(([, wait]) => wait);
+
+/**
+ * The tasks that hold a thread or a connection while they wait for a call that gets no answer. Such a call blocks its caller, the caller of
+ * that caller, and so on, up to the first that has timed out or holds no thread.
+ */
+function blockedTasks(
+  { tasks, links, calls }: Services,
+  nowMs: number,
+): { withThread: Waits; withConnection: Waits } {
+  const withThread: Waits = new Map();
+  const withConnection: Waits = new Map();
   for (let task = 0; task < tasks.used; task++) {
-    const isSilent = calls.partners.isOfPartner(tasks.kind[task])
+    const getsNoAnswer = calls.partners.isOfPartner(tasks.kind[task])
       ? tasks.status[task] === ENDING_TIMED_OUT
       : (tasks.flags[task] & TASK_SILENT) !== 0;
-    if (tasks.caller[task] < 0 || !isSilent) continue;
+    if (tasks.caller[task] < 0 || !getsNoAnswer) continue;
     const fromMs = tasks.calledMs[task];
     const call = links[tasks.link[task]].name;
     let untilMs = fromMs + calls.partners.timeoutMs(task);
-    for (let waiting = task; tasks.caller[waiting] >= 0; waiting = tasks.caller[waiting]) {
-      untilMs = Math.min(untilMs, tasks.dueMs[waiting]);
-      const caller = tasks.caller[waiting];
+    for (let awaited = task; tasks.caller[awaited] >= 0; awaited = tasks.caller[awaited]) {
+      untilMs = Math.min(untilMs, tasks.dueMs[awaited]);
+      const caller = tasks.caller[awaited];
       if (untilMs <= nowMs || (tasks.flags[caller] & TASK_HOLDS) === 0) break;
-      if ((tasks.flags[waiting] & TASK_CONNECTED) !== 0) connected.set(waiting, { call, fromMs, untilMs });
-      if (untilMs > (blocked.get(caller)?.untilMs ?? 0)) blocked.set(caller, { call, fromMs, untilMs });
+      if ((tasks.flags[awaited] & TASK_CONNECTED) !== 0)
+        withConnection.set(awaited, { call, fromMs, untilMs });
+      // A task with parallel calls is blocked until the last of them ends.
+      if (untilMs > (withThread.get(caller)?.untilMs ?? 0)) withThread.set(caller, { call, fromMs, untilMs });
     }
   }
-  const serversOf = (service: number) =>
-    services.groupsOf(service).flatMap((group) => servers.members[group]);
-  const ofThreads = graph.services.flatMap(({ name, threads }, service) => {
-    const found = [...blocked].filter(([task]) => graph.serviceOf[tasks.kind[task]] === service);
-    if (found.length === 0 || threads === UNLIMITED) return [];
-    const all = Math.round(
-      sum(serversOf(service), (server) => servers.threads[server] * servers.weight[server]),
-    );
-    return [{ service: name, what: "threads", all, blocked: found.map(([, wait]) => wait) }];
-  });
-  const ofPools = links.flatMap(({ plan: { from, to, pool, poolToEachServer } }, link) => {
-    const found = [...connected].filter(([task]) => tasks.link[task] === link);
-    if (found.length === 0) return [];
-    const { name, servers: shards } = graph.services[to];
-    const each = pool * (poolToEachServer ? serversOf(to).length : shards.length);
-    const what = `connections to ${name}`;
-    const all = Math.round(each * servers.weightOf(serversOf(from)));
-    return [{ service: graph.services[from].name, what, all, blocked: found.map(([, wait]) => wait) }];
-  });
-  return [...ofThreads, ...ofPools];
+  return { withThread, withConnection };
 }

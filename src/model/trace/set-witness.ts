@@ -43,7 +43,10 @@ const VERBS: Readonly<Record<number, string>> = {
   [REQUEST_VERB_PUBLISH]: "publishes messages",
 };
 
-/** Records the work of an IDC's sets: logic servers, the packet's queue, the database, reads, and the credit. */
+/**
+ * Traces the work of a data centre's sets: logic servers, the packet's queue, the database, reads, and the credit. These components do not
+ * know which request they work for. So each way into a set notes the request's trace, its `Draft`, as `served` while the work is done.
+ */
 export function watchSets(world: World, idc: IdcDistrict, book: TraceRecorder, draftOf: DraftOf): void {
   const { door } = idc;
   const district = world.edges.length + world.idcs.indexOf(idc);
@@ -60,33 +63,26 @@ export function watchSets(world: World, idc: IdcDistrict, book: TraceRecorder, d
     const inbox = world.federation.inbox(district);
     const from = fromRegion(inbox.arg[slot]);
     const draft = draftOf(from, inbox.get(slot, M_SLOT), inbox.get(slot, M_TAG));
-    if (draft !== undefined) addTraceSpan(draft, idc.sim.now, `to ${idc.idc.id}`, "data centre network");
-    if (draft !== undefined && door.lost)
+    if (draft === undefined) return serve(undefined, go);
+    addTraceSpan(draft, idc.sim.now, `to ${idc.idc.id}`, "data centre network");
+    if (door.lost)
       addTraceEvent(draft, idc.sim.now, idc.idc.id, "the data centre is down: there is no response");
     serve(draft, go);
-    if (draft !== undefined && !door.lost && door.service.status === STATUS_PENDING)
-      pending.set(door.service.call, draft);
+    if (!door.lost && door.service.status === STATUS_PENDING) pending.set(door.service.call, draft);
   });
   around(door, "reply", (go, from, caller, tag, set) => {
     const draft = draftOf(from, caller, tag);
-    const { doneMs } = door.service;
-    const name = world.plan.sets[set]?.name;
-    if (draft !== undefined) {
-      const down = idc.cells.some((cell) => cell.parts.index === set && cell.databaseFaults.isDown);
-      if ((door.service.status === STATUS_UNAVAILABLE || door.service.status === STATUS_LATER) && down)
-        addTraceEvent(draft, doneMs, `${name} database`, "is down");
-      draft.atMs = Math.max(draft.atMs, doneMs);
-    }
+    if (draft !== undefined) traceReply(draft, idc, set);
     go();
   });
   if (door.own !== undefined)
     around(door.own, "perform", (go, visit, cell, verb) => {
       const draft = draftOf(visit.from, visit.caller, visit.tag);
-      const does = VERBS[verb];
-      if (draft !== undefined && does !== undefined && !visit.isQueued)
-        addTraceEvent(draft, visit.doneMs, cell.parts.name, does);
+      if (draft === undefined) return serve(undefined, go);
+      const text = VERBS[verb];
+      if (text !== undefined && !visit.isQueued) addTraceEvent(draft, visit.doneMs, cell.parts.name, text);
       serve(draft, go);
-      if (draft !== undefined) draft.atMs = Math.max(draft.atMs, visit.doneMs);
+      draft.atMs = Math.max(draft.atMs, visit.doneMs);
     });
   for (const cell of idc.cells) {
     for (const watch of [watchLogic, watchDatabase, watchPacket, watchReads]) watch(cell, () => served);
@@ -95,18 +91,22 @@ export function watchSets(world: World, idc: IdcDistrict, book: TraceRecorder, d
       const call = callNumber(cell, ticket);
       const draft = pending.get(call);
       pending.delete(call);
-      if (draft !== undefined) {
-        const { doneAtMs } = cell.parts.engine;
-        addTraceSpan(
-          draft,
-          doneAtMs,
-          `${cell.parts.name} database`,
-          `${OUTCOME_WORDS.get(outcome)}, after waiting for other transactions`,
-        );
-      }
+      const { engine, name } = cell.parts;
+      const text = `${OUTCOME_WORDS.get(outcome)}, after waiting for other transactions`;
+      if (draft !== undefined) addTraceSpan(draft, engine.doneAtMs, `${name} database`, text);
       serve(draft, go);
     });
   }
+}
+
+/** Moves a trace on to the set's reply, and says if the database is down. */
+function traceReply(draft: Draft, { door, cells }: IdcDistrict, set: number): void {
+  const { status, doneMs } = door.service;
+  const cell = cells.find(({ parts }) => parts.index === set);
+  const hasFailed = status === STATUS_UNAVAILABLE || status === STATUS_LATER;
+  if (hasFailed && cell?.databaseFaults.isDown)
+    addTraceEvent(draft, doneMs, `${cell.parts.name} database`, "is down");
+  draft.atMs = Math.max(draft.atMs, doneMs);
 }
 
 /** The request that a set serves now; undefined if it is not traced. */
@@ -119,14 +119,7 @@ function watchLogic(cell: SetCell, served: ServedRequest): void {
     const admission = go();
     const draft = served();
     if (draft === undefined) return admission;
-    const wait = msText(waitMs);
-    const outcome =
-      admission === STATUS_OK
-        ? `waits ${wait} for a server, is served`
-        : admission === STATUS_TOO_LATE
-          ? `skips the call: after a wait of ${wait}, the caller will have timed out`
-          : `refuses the call: overload control, at a wait of ${wait}`;
-    addTraceSpan(draft, cell.readyMs, `${name} logic`, outcome);
+    addTraceSpan(draft, cell.readyMs, `${name} logic`, admissionText(admission, msText(waitMs)));
     return admission;
   });
   around(grays, "fails", (go) => {
@@ -136,6 +129,13 @@ function watchLogic(cell: SetCell, served: ServedRequest): void {
       addTraceEvent(draft, cell.readyMs, name, "fails without a visible reason (a gray failure)");
     return fails;
   });
+}
+
+function admissionText(status: number, wait: string): string {
+  if (status === STATUS_OK) return `waits ${wait} for a server, is served`;
+  if (status === STATUS_TOO_LATE)
+    return `skips the call: after a wait of ${wait}, the caller will have timed out`;
+  return `refuses the call: overload control, at a wait of ${wait}`;
 }
 
 function watchDatabase(cell: SetCell, served: ServedRequest): void {
@@ -180,7 +180,7 @@ function watchReads(cell: SetCell, served: ServedRequest): void {
   const readFrom = (source: ReadSource): ReadSource => {
     const draft = served();
     if (draft === undefined) return source;
-    const old = reads.stale ? ", which lacks the latest write" : "";
+    const staleText = reads.stale ? ", which lacks the latest write" : "";
     if (source === READ_SOURCE.none)
       addTraceEvent(draft, draft.atMs, `${name} reads`, "no response: the details are left out");
     else
@@ -188,10 +188,11 @@ function watchReads(cell: SetCell, served: ServedRequest): void {
         draft,
         reads.doneAtMs,
         `${name} reads`,
-        `reads the details from ${SOURCE_WORDS[source]}${old}`,
+        `reads the details from ${SOURCE_WORDS[source]}${staleText}`,
       );
     return source;
   };
+  // `read` calls `readCaches`, and must be traced only once.
   let isPartOfRead = false;
   around(reads, "readCaches", (go) => (isPartOfRead ? go() : readFrom(go())));
   around(reads, "read", (go) => {
@@ -223,9 +224,9 @@ function watchWallet(cell: SetCell, book: TraceRecorder, served: ServedRequest):
   });
   around(centre, "credit", (go, claim, atMs, repaired) => {
     const openedMs = centre.openedAtMs(claim);
-    const first = go();
+    const isFirstCredit = go();
     const draft = claims.get(claim);
-    if (!first || draft === undefined) return first;
+    if (!isFirstCredit || draft === undefined) return isFirstCredit;
     claims.delete(claim);
     draft.owed--;
     draft.hops.push({
@@ -235,6 +236,6 @@ function watchWallet(cell: SetCell, book: TraceRecorder, served: ServedRequest):
       what: `the amount is in the wallet${repaired === true ? ", found missing by the reconciliation" : ""}`,
     });
     book.close(draft);
-    return first;
+    return isFirstCredit;
   });
 }

@@ -1,6 +1,6 @@
 import { openStream } from "../../../src/kernel/random.ts";
 import { Simulation } from "../../../src/kernel/simulation.ts";
-import { serversAtScale } from "../../../src/model/assembly/services.ts";
+import { serversAtScale } from "../../../src/model/assembly/simulated-servers.ts";
 import { CallContext } from "../../../src/model/services/call-context.ts";
 import { compileServices } from "../../../src/model/services/compile.ts";
 import { ENDING_OK } from "../../../src/model/services/link.ts";

@@ -202,6 +202,7 @@ export class AttemptRecorder {
       });
   }
 
+  /** Counts each call between services twice, as real metrics do: at the server that answers it, and at its caller. */
   private watchServices({ name: region, users, sim }: RegionEdge): void {
     const { services } = users;
     if (services === undefined) return;
@@ -212,6 +213,7 @@ export class AttemptRecorder {
     );
     this.servers.push(servers);
     const groups = new Map<number, Call>();
+    /** Without a server, it counts the end that the caller sees. */
     const countCall = (
       link: number,
       server: Process | undefined,
@@ -220,9 +222,10 @@ export class AttemptRecorder {
     ): void => {
       const [status, cause] = (server === undefined ? CALLER_ENDINGS : SERVICE_ENDINGS)[ending] ?? [0, ""];
       const { from, to } = calls.links[link].plan;
-      // All callers that are no services have the same name, so they share the number of the access layer's link.
-      const named = from < 0 ? to : link;
-      const key = ((named + 1) * SERVERS + (server?.number ?? -1)) * ENDINGS + ending;
+      // All callers that are no services have the same name, so they share the access layer's link, which has the callee's number.
+      const countedLink = from < 0 ? to : link;
+      // One number for the link, the server and the ending.
+      const key = ((countedLink + 1) * SERVERS + (server?.number ?? -1)) * ENDINGS + ending;
       let group = groups.get(key);
       if (group === undefined) {
         const names = { from: nameOf(from), to: nameOf(to), server: server?.name ?? null };

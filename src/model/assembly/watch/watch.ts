@@ -25,8 +25,9 @@ import type { SetCell } from "../../sets/set-cell.ts";
 import { totalsOfLanes } from "../access-lanes.ts";
 import type { IdcDistrict } from "../idc-district.ts";
 import { RegionEdge } from "../region-edge.ts";
-import { BACKLOGS, watchServices } from "../services.ts";
+import { BACKLOGS } from "../services.ts";
 import { type Load, loadOf, partnerLoad } from "./loads.ts";
+import { watchServices } from "./service-series.ts";
 
 /** Utilisation of a part without a limit. Programs that read the series expect its column. */
 const NEVER_FULL: Load = () => 0;

@@ -44,11 +44,15 @@ interface Place {
   length?: number;
 }
 
-/** Compiles the requests that a scenario defines; undefined if it defines none. */
+const END: Place = { verb: REQUEST_VERB_END, which: 0, share: 1 };
+
+/**
+ * Compiles the request types that a scenario defines; undefined if it defines none. Their steps become one list of _places_, like the
+ * instructions of a program. After them come the _visits_ of services: steps in a row that a set does for a service.
+ */
 export function compileRequests(scenario: Scenario): Program | undefined {
   const { requests: specs, items = {}, services = {} } = scenario;
   if (specs === undefined) return undefined;
-  const names = Object.keys(specs);
   const lookup = {
     items: Object.keys(items),
     called: kindsCalled(scenario),
@@ -56,18 +60,12 @@ export function compileRequests(scenario: Scenario): Program | undefined {
     rungs: scenario.ladder.rungs.map(({ gives }): string => gives),
   };
   const places: Place[] = [];
+  // By place: the number of its request type.
   const requestOf: number[] = [];
-  const followers = new Map(names.map((name) => [name, specs[name].then.map(({ request }) => request)]));
-  const typesAfter = (next: readonly { request: string }[]) =>
-    traverseCalls(
-      next.map(({ request }) => request),
-      followers,
-    ).met;
-  let branches = 0;
+  const followUps = followUpsOf(specs);
   const requests = Object.entries(specs).map(([name, spec], number): CustomRequest => {
     const start = places.length;
-    places.push(...spec.does.flatMap((work) => placesOf(work, lookup)));
-    places.push({ verb: REQUEST_VERB_END, which: 0, share: 1 });
+    places.push(...spec.does.flatMap((work) => placesOf(work, lookup)), END);
     while (requestOf.length < places.length) requestOf.push(number);
     const { usesCell, usesSet, commits } = reachOf(spec.does, scenario);
     return {
@@ -80,25 +78,14 @@ export function compileRequests(scenario: Scenario): Program | undefined {
       isNew: spec.home === "new",
       unrecognised: spec.unrecognised,
       // biome-ignore lint/suspicious/noThenProperty: the word of the file language
-      then: spec.then.map(({ request, share, after }, i) => ({
-        request: names.indexOf(request),
-        share,
-        after: compileDistribution(after),
-        branch: disjoint(typesAfter(spec.then.slice(0, i)), typesAfter([{ request }])) ? 0 : ++branches,
-      })),
+      then: followUps[number],
     };
   });
   const visits = new Map<object, number>();
-  for (const { work } of kindsOfWork(services).values())
-    for (const visit of [work, ...work.flatMap(({ does = [] }) => [does as ServiceWork[]])].flatMap(
-      splitIntoVisits,
-    )) {
-      const [first] = visit as [ServiceWork];
-      if (!isOfSet(first)) continue;
-      visits.set(first, places.length);
-      places.push(...visit.map(asOfRequest).flatMap((work) => placesOf(work, lookup)));
-      places.push({ verb: REQUEST_VERB_END, which: 0, share: 1 });
-    }
+  for (const visit of visitsOf(services)) {
+    visits.set(visit[0], places.length);
+    places.push(...visit.map(asOfRequest).flatMap((work) => placesOf(work, lookup)), END);
+  }
   while (requestOf.length < places.length) requestOf.push(NONE);
   return {
     visits,
@@ -118,6 +105,38 @@ export function compileRequests(scenario: Scenario): Program | undefined {
     request: Int16Array.from(requestOf),
     requests,
   };
+}
+
+/**
+ * By request type: the requests that may follow it. A follow-up gets a new branch number if it can lead to the same request type as an
+ * earlier follow-up in its list, so that the two can be told apart. Otherwise its branch is 0.
+ */
+function followUpsOf(specs: NonNullable<Scenario["requests"]>): CustomRequest["then"][] {
+  const names = Object.keys(specs);
+  const followers = new Map(names.map((name) => [name, specs[name].then.map(({ request }) => request)]));
+  const reachedFrom = (types: string[]) => traverseCalls(types, followers).met;
+  let branches = 0;
+  return Object.values(specs).map((spec) =>
+    spec.then.map(({ request, share, after }, i) => {
+      const earlierTypes = spec.then.slice(0, i).map((earlier) => earlier.request);
+      const needsBranch = !disjoint(reachedFrom(earlierTypes), reachedFrom([request]));
+      if (needsBranch) branches++;
+      return {
+        request: names.indexOf(request),
+        share,
+        after: compileDistribution(after),
+        branch: needsBranch ? branches : 0,
+      };
+    }),
+  );
+}
+
+/** The visits to sets in the work of all services, including its optional parts. */
+function visitsOf(services: NonNullable<Scenario["services"]>) {
+  return [...kindsOfWork(services).values()]
+    .flatMap(({ work }) => [work, ...work.map(({ does = [] }) => does as ServiceWork[])])
+    .flatMap(splitIntoVisits)
+    .filter(([first]) => isOfSet(first));
 }
 
 const ROW_CHANGES = [REQUEST_VERB_WRITE_ROW, REQUEST_VERB_TAKE, REQUEST_VERB_KEEP];

@@ -1,0 +1,238 @@
+import type { ServerCounts } from "../../scenario/parts/access.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { isInCells } from "../../scenario/services/shards.ts";
+import { type LinkPlan, type ScalingTerms, type ServicePlan, UNLIMITED } from "./graph.ts";
+
+export type ServiceSpec = NonNullable<Scenario["services"]>[string];
+export type CallSpec = ServiceSpec["calls"][string];
+export type PartnerSpec = NonNullable<Scenario["partners"]>[string];
+type CallTerms = Omit<LinkPlan, "from" | "to">;
+
+/** A service's servers at the run's scale. */
+export interface ServersAtScale extends Pick<ServicePlan, "servers" | "size" | "threadsSize" | "singles"> {
+  /** Whether each server has fewer cores instead of slower ones (`scenario/scale/divided.ts`). */
+  readonly isDivided?: boolean;
+  /** 1 by default. */
+  readonly gaugeFactor?: number;
+}
+
+/** A service at the run's scale: with its real servers if it is light, or else with fewer cores or fewer servers. */
+export function scaledPlan(
+  real: Omit<ServicePlan, keyof ServersAtScale | "coreSpeed">,
+  { isDivided, gaugeFactor = 1, ...atScale }: ServersAtScale,
+  isDatabase: boolean,
+): ServicePlan {
+  if (gaugeFactor > 1) return { ...real, ...atScale, gaugeFactor, coreSpeed: 1 };
+  const withSlowerCores = { ...real, ...atScale, gaugeFactor, coreSpeed: atScale.size };
+  if (isDatabase) return shrunk(withSlowerCores, atScale.size);
+  return isDivided ? shrunk(withSlowerCores, atScale.threadsSize) : withSlowerCores;
+}
+
+/** Parts of a core are multiples of this, so that their sums are exact. */
+const CORE_GRAIN = 2 ** -10;
+
+/**
+ * A database's machine and a divided server get fewer cores and waiting places, and their work takes its real time. Cores become slower only
+ * if less than one is left, or if they have a CPU limit.
+ */
+function shrunk(plan: ServicePlan, threadsSize: number): ServicePlan {
+  const { size, cores, cpuLimit, takeTurns, queueMax } = plan;
+  if (size === 1 || cpuLimit < cores) return plan;
+  const smaller = { ...plan, threadsSize, queueMax: Math.ceil(queueMax * size) };
+  if (cores === UNLIMITED) return { ...smaller, coreSpeed: 1 };
+  if (!takeTurns) return plan;
+  const coresLeft = Math.max(1, CORE_GRAIN * Math.round((cores * size) / CORE_GRAIN));
+  return { ...smaller, cores: coresLeft, cpuLimit: coresLeft, coreSpeed: Math.min(1, cores * size) };
+}
+
+/** A caller does not choose among the servers of another region, so its pools to each of them work as one. */
+export function withPoolAfar(plan: CallTerms, servers: number | undefined): CallTerms {
+  if (servers === undefined || !plan.poolToEachServer) return plan;
+  return {
+    ...plan,
+    poolToEachServer: false,
+    pool: plan.pool * servers,
+    poolMin: plan.poolMin * servers,
+    mergedPools: servers,
+  };
+}
+
+/** The region's part of a scaling rule. */
+export function scalingOf(
+  {
+    by,
+    target,
+    request,
+    min,
+    max,
+    add,
+    every,
+    calm,
+    up,
+    down,
+    replaceAfter,
+  }: NonNullable<ServiceSpec["scaling"]>,
+  serversFor: ServicePlan["serversFor"],
+): ScalingTerms {
+  const inRegion = (servers: ServerCounts) => serversFor(servers)[0];
+  const ceilingsOf = ({ policies = [], select = "max" }: typeof down = {}) => ({
+    select,
+    policies: policies.map(({ servers = 0, share = 0, per }) => ({
+      servers: servers && inRegion(servers),
+      share,
+      perMs: per,
+    })),
+  });
+  return {
+    by,
+    target,
+    request,
+    min: inRegion(min),
+    max: inRegion(max),
+    add: add && inRegion(add),
+    everyMs: every,
+    calmMs: calm,
+    replaceMs: replaceAfter ?? Number.POSITIVE_INFINITY,
+    waitMs: up?.wait ?? 0,
+    hasBehavior: (up ?? down) !== undefined,
+    up: ceilingsOf(up),
+    down: ceilingsOf(down),
+  };
+}
+
+/** The settings of a service that do not depend on the scale. */
+export function planOf(
+  name: string,
+  spec: ServiceSpec,
+): Omit<ServicePlan, keyof ServersAtScale | "serversFor" | "coreSpeed"> {
+  const {
+    threads,
+    threadsPerPeer = 0,
+    maxConnections,
+    cores,
+    crowding = 0,
+    queue,
+    whenFull,
+    choose,
+    start,
+    made,
+    largest,
+  } = spec;
+  // With 2.5 cores, 3 cores or all of the node can work at the same time, for 250 ms together in each 100 ms.
+  const wholeCores = cores === undefined ? UNLIMITED : Math.max(Math.ceil(cores), spec.nodeCores ?? 0);
+  return {
+    name,
+    largest,
+    isInCells: isInCells(spec),
+    threads: threads === "none" ? UNLIMITED : threads,
+    threadsPerPeer,
+    maxConnections,
+    maxSkew: spec.pod?.maxSkew,
+    cores: wholeCores,
+    cpuLimit: cores ?? wholeCores,
+    // One core without threads is an event loop.
+    takeTurns: cores !== undefined && !(threads === "none" && wholeCores === 1),
+    crowding: Math.log1p(crowding) / Math.LN2,
+    queueMax: queue,
+    drops: whenFull === "drop",
+    choose,
+    routing: spec.routing,
+    madeShare: made,
+    start: {
+      takesMs: start.takes,
+      spreadMs: start.spread ?? 0,
+      slower: start.slower,
+      coldMs: start.for,
+      isOrdered: start.ordered === true,
+    },
+  };
+}
+
+/** A partner's servers, threads and cores are unknown, so they are unlimited here. */
+export function planOfPartner(
+  [name, { made }]: readonly [string, Pick<PartnerSpec, "made">],
+  partner: number,
+): ServicePlan {
+  const unlimited = {
+    threads: UNLIMITED,
+    threadsPerPeer: 0,
+    cores: UNLIMITED,
+    cpuLimit: UNLIMITED,
+    takeTurns: false,
+    crowding: 0,
+    queueMax: UNLIMITED,
+    drops: false,
+    choose: "inTurn",
+  } as const;
+  return {
+    name,
+    servers: [0],
+    size: 1,
+    gaugeFactor: 1,
+    coreSpeed: 1,
+    threadsSize: 1,
+    serversFor: () => [0],
+    ...unlimited,
+    madeShare: made,
+    start: { takesMs: 0, spreadMs: 0, slower: 1, coldMs: 0, isOrdered: false },
+    partner,
+  };
+}
+
+/** The terms of the calls to a service. Without `terms` they have no timeout, retry or pool. */
+export function linkPlan(terms?: CallSpec): CallTerms {
+  return {
+    madeShare: terms?.made ?? 1,
+    timeoutMs: terms?.timeout ?? Number.POSITIVE_INFINITY,
+    retries: terms?.retries ?? 0,
+    pauseMs: terms?.retryPause ?? 0,
+    backOff: terms?.backOff,
+    retryShare: terms?.retryBudget,
+    pool: terms?.pool ?? Number.POSITIVE_INFINITY,
+    poolMin: terms?.poolMin ?? Number.POSITIVE_INFINITY,
+    poolToEachServer: terms?.poolTo === "server",
+    poolWaits: terms?.whenFull === "wait",
+    poolTimeoutMs: terms?.poolTimeout ?? Number.POSITIVE_INFINITY,
+    breaker: terms?.breaker,
+    hedgeMs: terms?.hedge ?? Number.POSITIVE_INFINITY,
+    cache: terms?.cache && {
+      hitShare: terms.cache.hit,
+      entries: terms.cache.entries,
+      lostByErrors: terms.cache.lostByErrors,
+      isInServers: terms.cache.location === "server",
+    },
+    bytes: terms?.bytes,
+    networkMs: terms?.network ?? 0,
+    cancels: terms?.cancel ?? false,
+    isOptional: terms?.whenFailed === "goOn",
+  };
+}
+
+/**
+ * How a balancer finds the failed servers of a service; undefined if it never does.
+ *
+ * @param check the kind of work and the link of a health check, if answering it is work
+ */
+export function healthOf(
+  { health }: ServiceSpec,
+  check: { kind: number; link: number } | undefined,
+): ServicePlan["health"] {
+  const hasChecks = health.answeredBy !== "nobody";
+  if (!hasChecks && health.passive === undefined && health.nodeMonitorGracePeriod === undefined)
+    return undefined;
+  return {
+    everyMs: hasChecks ? health.every : Number.POSITIVE_INFINITY,
+    timeoutMs: health.timeout,
+    failures: health.failures,
+    successes: health.successes,
+    outMax: health.outMax,
+    restarts: health.restart,
+    asksAll: health.whenMore === "askAll",
+    failedCalls: health.passive?.failures ?? Number.POSITIVE_INFINITY,
+    restMs: health.passive?.rest ?? 0,
+    hearsTimeouts: health.passive?.timeouts ?? true,
+    nodeGraceMs: health.nodeMonitorGracePeriod,
+    kind: check?.kind,
+    link: check?.link,
+  };
+}
