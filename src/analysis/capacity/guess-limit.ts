@@ -13,115 +13,133 @@ import { replicationsAtPoints, type SearchContext, trialsIn } from "./trying.ts"
 
 /** Two loads on both sides of the limit, which cheap runs have found and whole runs have confirmed. */
 export interface Guess {
-  /** It has the margin that a proof needs. */
+  /** It meets all budgets, with the margin that a proof needs. */
   readonly good: number;
+  /** It misses a budget. */
   readonly bad: number;
-  /** The part of the run that was enough to find it. */
+  /** The period of the run that was enough to find them. */
   readonly window: Window;
 }
 
-/** With fewer events in a run, a search can afford many seeds on both sides of the limit. Beyond the maximum, it tries no load. */
+/** With fewer events in a run, a search can afford many seeds on both sides of the limit, and needs no guess from the peak. */
 const EVENTS_MIN = 500_000;
+/** A search tries no load whose run would have more events. */
 export const EVENTS_MAX = 30e6;
-/** The limit is searched up to this multiple of the load at which a component should be saturated. */
-const REACH = 1.5;
+
+/** Factors on the saturating load: at the first, a check is soon decided; at the second, a budget is clearly missed. */
+const BELOW_SATURATION = 0.92;
+export const ABOVE_SATURATION = 1.06;
+/** Factors on a limit that runs of the peak have found, for a quick check and for a clear miss. */
+const BELOW_LIMIT = 0.94;
+const ABOVE_LIMIT = 1.03;
+/** If the limit is below this multiple of the starting load, each per cent of it matters, and the saturating load is too rough a guess. */
+const HEADROOM_MIN = 1.25;
+/** Runs of the peak search up to this multiple of the saturating load. */
+const PEAK_SEARCH_FACTOR_MAX = 1.5;
 /** Precision of the limit, as a share of it. */
 const BRACKET_SHARE_MAX = 0.03;
-/** Factor on the limit at which a check is soon decided. */
-const BELOW = 0.94;
-/** Factor on the limit at which a budget is clearly missed. */
-const ABOVE = 1.03;
-/** A single run is enough to show a miss by this logarithm. */
-const CLEAR_LOG_DISTANCE = Math.log(2);
+/** A single run is enough to show a miss if a metric is twice its limit. Excesses are compared as logarithms. */
+const CLEAR_MISS_LOG = Math.log(2);
 
-/** The load at which the busiest part of the run at a tested load would be full; infinite if no part has a limit. */
+/**
+ * Brackets the limit with few runs. The first guess is the load at which the busiest component saturates. If that is wrong and runs are
+ * long, the limit is searched with one seed, and with only the peak of the traffic.
+ *
+ * @param startLoad a tested load
+ * @returns undefined if the command limits the number of runs, or if whole runs confirm no guess
+ */
+export async function guessLimit(
+  context: SearchContext,
+  tested: SearchRuns,
+  startLoad: number,
+): Promise<Guess | undefined> {
+  const { span } = tested;
+  if (!context.spareRuns || span.grain !== undefined || !tested.holds(startLoad)) return undefined;
+  const saturatingLoad = await loadWhenFull(context, tested, startLoad);
+  const startEvents = tested.replications(startLoad)[0]?.events ?? 0;
+  const eventsAtSaturation = (startEvents * saturatingLoad) / startLoad;
+  if (saturatingLoad > span.last || eventsAtSaturation > EVENTS_MAX) return undefined;
+
+  const guess = await guessAtSaturation(context, tested, startLoad, saturatingLoad);
+  if (guess !== undefined || eventsAtSaturation < EVENTS_MIN) return guess;
+  return guessFromPeak(context, tested, startLoad, saturatingLoad);
+}
+
+/** The load that would saturate the busiest component of the run at a tested load; infinite if no component has a limit. */
 export async function loadWhenFull(
   { trials }: SearchContext,
   { span }: SearchRuns,
   load: number,
 ): Promise<number> {
   const result = await trials.result(overridesOf([LOAD], span.texts(load)));
-  const parts = busyByLoad([result], 0).flatMap((byName) => [...byName.values()]);
-  return load / Math.max(0, ...parts.map(({ busy }) => busy));
+  const components = busyByLoad([result], 0).flatMap((byName) => [...byName.values()]);
+  return load / Math.max(0, ...components.map(({ busy }) => busy));
 }
 
-/** Factor on the saturating load at which a check is soon decided. */
-const BELOW_FULL = 0.92;
-/** Factor on the saturating load at which a budget is clearly missed. */
-export const ABOVE_FULL = 1.06;
-/** Below this multiple of the first load, each per cent of the limit matters. */
-const NEAR = 1.25;
-
-/** Two loads on both sides of the load at which a part is full, without a run at that edge, where chance decides. Undefined if goals have another limit. */
-export async function aroundFull(
+/** Tests a load on each side of the saturating load, but not that load itself, where chance decides. Undefined if the limit is elsewhere. */
+export async function guessAtSaturation(
   { trials }: SearchContext,
   tested: SearchRuns,
-  from: number,
-  full: number,
+  startLoad: number,
+  saturatingLoad: number,
 ): Promise<Guess | undefined> {
   const { span } = tested;
-  const good = span.snap(BELOW_FULL * full);
-  const bad = span.snap(ABOVE_FULL * full);
-  if (
-    good < NEAR * from ||
-    ABOVE_FULL * full > span.last ||
-    !trials.isValid(overridesOf([LOAD], span.texts(bad)))
-  )
-    return undefined;
+  const good = span.snap(BELOW_SATURATION * saturatingLoad);
+  const bad = span.snap(ABOVE_SATURATION * saturatingLoad);
+  if (good < HEADROOM_MIN * startLoad || ABOVE_SATURATION * saturatingLoad > span.last) return undefined;
+  if (!trials.isValid(overridesOf([LOAD], span.texts(bad)))) return undefined;
   await tested.test([good], 1);
   if (!tested.holds(good)) return undefined;
   await tested.test([bad], 1);
   return tested.breaks(bad) ? { good, bad, window: trials.setup.window } : undefined;
 }
 
-/**
- * Brackets the limit cheaply: from the utilisation, or else, for long runs, with one seed and the peak alone. Undefined if the command limits
- * the number of runs, and if whole runs disagree.
- *
- * @param from a tested load
- */
-export async function guessLimit(
-  searching: SearchContext,
-  tested: SearchRuns,
-  from: number,
+/** Searches the limit with single runs of the peak, and confirms it with whole runs. */
+async function guessFromPeak(
+  context: SearchContext,
+  wholeRuns: SearchRuns,
+  startLoad: number,
+  saturatingLoad: number,
 ): Promise<Guess | undefined> {
-  const { trials, limits, runsMax, spareRuns } = searching;
-  const { span } = tested;
-  if (!spareRuns || span.grain !== undefined || !tested.holds(from)) return undefined;
-  const full = await loadWhenFull(searching, tested, from);
-  const events = ((tested.replications(from)[0]?.events ?? 0) * full) / from;
-  if (full > span.last || events > EVENTS_MAX) return undefined;
-  const direct = await aroundFull(searching, tested, from, full);
-  if (direct !== undefined || events < EVENTS_MIN) return direct;
+  const { trials, limits, runsMax } = context;
+  const { span } = wholeRuns;
   const overridesAt = (load: number) => overridesOf([LOAD], span.texts(span.snap(load)));
-  const scenario =
-    trials.isValid(overridesAt(ABOVE * REACH * full)) && architectureOf(trials.scenarioAt(overridesAt(full)));
-  if (!scenario) return undefined;
+  if (!trials.isValid(overridesAt(ABOVE_LIMIT * PEAK_SEARCH_FACTOR_MAX * saturatingLoad))) return undefined;
+  const scenario = architectureOf(trials.scenarioAt(overridesAt(saturatingLoad)));
+  if (scenario === undefined) return undefined;
 
   const window = peakWindow(scenario, trials.setup.window);
-  const atPeak = { ...searching, trials: trialsIn(trials, window) };
-  const isWhole = window === trials.setup.window;
-  const near = new SearchAxis({
-    low: from,
-    high: span.snap(REACH * full),
+  const isWholeRun = window === trials.setup.window;
+  const peakContext = { ...context, trials: trialsIn(trials, window) };
+  const peakAxis = new SearchAxis({
+    low: startLoad,
+    high: span.snap(PEAK_SEARCH_FACTOR_MAX * saturatingLoad),
     step: undefined,
     whole: false,
-    text: (x) => span.text(x),
+    text: (load) => span.text(load),
   });
-  const cheap = new SearchRuns(near, limits, runsMax, (wanted) =>
-    replicationsAtPoints(atPeak, [LOAD], wanted, isWhole),
+  const peakRuns = new SearchRuns(peakAxis, limits, runsMax, (points) =>
+    replicationsAtPoints(peakContext, [LOAD], points, isWholeRun),
   );
-  const pair = await searchNear(cheap, full, { seeds: 1, close: BRACKET_SHARE_MAX });
-  if (isWhole) await tested.test(cheap.values, 1);
-  if (typeof pair === "string" || !cheap.breaks(pair.bad)) return undefined;
+  const neighbours = await searchNear(peakRuns, saturatingLoad, { seeds: 1, close: BRACKET_SHARE_MAX });
+  // If the peak is the whole run, these runs are stored, and the main search gets them for free.
+  if (isWholeRun) await wholeRuns.test(peakRuns.values, 1);
+  if (typeof neighbours === "string" || !peakRuns.breaks(neighbours.bad)) return undefined;
 
-  const { at } = bracketOf(cheap, pair.good, pair.bad);
-  const testedNear = (load: number) =>
-    tested.values.find((x) => span.areClose(x, load, BRACKET_SHARE_MAX / 2)) ?? span.snap(load);
-  const good = Math.max(from, testedNear(BELOW * at));
-  const bad = testedNear(ABOVE * at);
+  const limit = bracketOf(peakRuns, neighbours.good, neighbours.bad).at;
+  const good = Math.max(startLoad, preferTested(wholeRuns, BELOW_LIMIT * limit));
+  const bad = preferTested(wholeRuns, ABOVE_LIMIT * limit);
+  return (await isLimitBetween(wholeRuns, good, bad)) ? { good, bad, window } : undefined;
+}
+
+/** A tested load that is close to a load, which saves a run, or else the load itself. */
+const preferTested = ({ values, span }: SearchRuns, load: number): number =>
+  values.find((testedLoad) => span.areClose(testedLoad, load, BRACKET_SHARE_MAX / 2)) ?? span.snap(load);
+
+/** Runs both loads with one seed, and a narrow miss with more. */
+async function isLimitBetween(tested: SearchRuns, good: number, bad: number): Promise<boolean> {
   await tested.test([good, bad], 1);
-  const misses = tested.broken(bad).map((goal) => tested.reading(goal, bad).excess.log);
-  if (misses.length > 0 && Math.max(...misses) < CLEAR_LOG_DISTANCE) await tested.test([bad], SEEDS);
-  return tested.holds(good) && tested.breaks(bad) ? { good, bad, window } : undefined;
+  const excesses = tested.broken(bad).map((budget) => tested.reading(budget, bad).excess.log);
+  if (excesses.length > 0 && Math.max(...excesses) < CLEAR_MISS_LOG) await tested.test([bad], SEEDS);
+  return tested.holds(good) && tested.breaks(bad);
 }

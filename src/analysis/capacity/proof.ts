@@ -9,168 +9,205 @@ import type { SearchRuns, SearchSpace } from "../search/limit/tested.ts";
 
 /** Usual number of seeds to prove a value. */
 export const PROOF_SEEDS = 10;
-/** Maximum number of values to prove. */
+/** Maximum number of values to try, without spare runs. */
 export const TRIES = 2;
-/** With spare runs, further values are tried with most seeds. Each lies this share of its value beyond the last. */
-const FURTHER = [0.08, 0.16, 0.32];
+/** With spare runs, further values are tried. Each lies this share of the last value farther from the limit. */
+const SPARE_STEPS = [0.08, 0.16, 0.32];
 /** Longest of the first steps if there are spare runs, as a share of the limit. */
 const STEP_MAX = 0.08;
-/**
- * Factor by which steps are made longer than computed, because a slightly too short step wastes a try. The first step is less certain.
- */
-export const LONGER = 1.4;
-const FIRST_LONGER = 2;
-/** Where a figure leaps, the next try is this many times as far away as the neighbours of the limit are from each other. */
-const LEAP_STEPS = 2;
-/** Minimum distance between two tries, as a share of the limit. */
-const APART = 0.005;
+/** Shortest step, as a share of the limit. */
+const STEP_MIN = 0.005;
+/** Factors by which steps are made longer than computed, because a slightly too short step wastes a try. The first is less certain. */
+export const STEP_MARGIN = 1.4;
+const FIRST_STEP_MARGIN = 2;
+/** Length of a step where a metric leaps, in widths of the bracket. */
+const LEAP_STEP_WIDTHS = 2;
+
+/** A value that passed a check with this many seeds. */
+export interface Proven {
+  readonly x: number;
+  readonly seeds: number;
+}
+
+/** How far a value is from passing a check. An excess is the logarithm of the factor by which a confidence interval exceeds its limit. */
+interface Shortfall {
+  readonly worstExcess: number;
+  readonly failingBudgets: readonly { id: string; excess: number }[];
+}
+
+/** A value judged by a check. */
+export interface Proof extends Shortfall {
+  readonly passes: boolean;
+  readonly seeds: number;
+}
 
 /**
- * Looks for a value near the limit at which all budgets pass as in a check. The first try is the last good value, which has some seeds
- * already, or is further away if the limit's error asks for it. If a try fails, the next one is further away: by the excess of its confidence
- * interval, divided by the slope of the first failing budget.
+ * Looks for a value near the limit that passes a check. At the limit itself, a metric is too close to its budget for that. So each try
+ * that does not pass is followed by a step away from the limit, towards the end of the range that meets all budgets.
  *
- * @param isLeap whether a figure leaps at the limit, so that a few seeds prove nothing
+ * @param isLeap whether a metric leaps at the limit, so that a few seeds prove nothing
+ * @returns undefined if no value passed, or the runs ran out
  */
 export async function prove(
   tested: SearchRuns,
-  { good, bad, at, error, first, seeds }: Bracket,
-  isLeap = error === undefined,
-): Promise<{ x: number; seeds: number } | undefined> {
+  bracket: Bracket,
+  isLeap = bracket.error === undefined,
+): Promise<Proven | undefined> {
   const { span } = tested;
-  const way = Math.sign(good - bad);
-  const farthest = way < 0 ? span.low : span.last;
-  const steepness = steepnessOf(tested, first, good, bad);
-  // The slope of a figure that leaps tells nothing.
-  const stepFor = (beyond: number) => {
-    if (isLeap) return LEAP_STEPS * Math.abs(good - bad);
-    const step = (LONGER * Math.max(0, beyond)) / steepness;
-    return Number.isFinite(steepness) && !Number.isNaN(step) ? step : STEP_MAX * Math.abs(at);
-  };
-  const atGood = shortfallAt(tested, good, mostSeeds(tested, good));
-  if (tested.binding.length === 0 || isTooShort(tested, good, atGood)) {
+  const { good, bad, at: limit } = bracket;
+  if (tested.binding.length === 0 || areRunsTooShort(tested, good)) {
     // Runs that are too short for a proof may still show a collapse.
-    if (tested.replications(good).some(mayHideCollapse) && mostSeeds(tested, good) > PROOF_SEEDS)
+    if (tested.replications(good).some(mayHideCollapse) && hasRunsToSpare(tested, good))
       await tested.test([good], SEEDS_MAX);
     return undefined;
   }
-  // A flat or noisy figure asks for a step to the end of the range. Further tries make that unnecessary.
-  const longest = mostSeeds(tested, good) > PROOF_SEEDS ? STEP_MAX * Math.abs(at) : Number.POSITIVE_INFINITY;
-  let x = good;
-  let unproven = good;
-  if (error !== undefined && atGood.short.length > 0) {
-    const near = at + way * Math.min(longest, FIRST_LONGER * error * Math.sqrt(seeds) * reachOf(tested));
-    // The last good value has been simulated already.
-    if ((near - good) * way > 0) x = span.towards(near, farthest);
-  }
-  for (let attempt = 0; attempt < TRIES + (tested.spareRuns > 0 ? FURTHER.length : 0); attempt++) {
-    const least =
-      attempt >= TRIES ? SEEDS_MAX : isLeap || (attempt > 0 && tested.spareRuns > 0) ? PROOF_SEEDS : 0;
-    // If a nearer value is proven, this value needs no whole check.
-    const look = await checkAt(tested, x, least, true);
-    const nearer = look?.passes ? await provenBetween(tested, x, unproven) : undefined;
-    if (nearer !== undefined) return nearer;
-    const proof = look?.passes ? await checkAt(tested, x, least) : look;
+
+  const direction = Math.sign(good - bad);
+  const goodEnd = direction < 0 ? span.low : span.last;
+  const slope = slopeOf(tested, bracket);
+  // A flat or noisy metric asks for a step to the end of the range. With spare runs, several shorter steps are better.
+  const stepMax = hasRunsToSpare(tested, good) ? STEP_MAX * Math.abs(limit) : Number.POSITIVE_INFINITY;
+  const stepMin = Math.max(STEP_MIN * Math.abs(limit), span.grain ?? 0);
+  const triesMax = tested.spareRuns > 0 ? TRIES + SPARE_STEPS.length : TRIES;
+
+  let value = firstValueToTry(tested, bracket, stepMax, goodEnd);
+  let unprovenValue = good;
+  for (let attempt = 0; attempt < triesMax; attempt++) {
+    const seedsMin = seedsMinOf(tested, attempt, isLeap);
+    let proof = await checkAt(tested, value, seedsMin, true);
+    if (proof?.passes) {
+      // That was only a first look. If a value nearer to the limit passes, this one needs no whole check.
+      const nearerValue = await provenMiddle(tested, value, unprovenValue);
+      if (nearerValue !== undefined) return nearerValue;
+      proof = await checkAt(tested, value, seedsMin);
+    }
     if (proof === undefined) return undefined;
-    if (proof.passes) return { x, seeds: proof.seeds };
-    unproven = x;
-    if (x === farthest || isTooShort(tested, x, shortfallAt(tested, x, mostSeeds(tested, x))))
-      return undefined;
-    const further = FURTHER[attempt + 1 - TRIES];
-    const step = further === undefined ? Math.min(longest, stepFor(proof.bound)) : further * Math.abs(x);
-    const apart = Math.max(step, APART * Math.abs(at), span.grain ?? 0);
-    x = span.towards(x + way * Math.min(apart, Math.abs(farthest - x)), farthest);
+    if (proof.passes) return { x: value, seeds: proof.seeds };
+    if (value === goodEnd || areRunsTooShort(tested, value)) return undefined;
+
+    const spareStep = SPARE_STEPS[attempt + 1 - TRIES];
+    const neededStep = isLeap
+      ? LEAP_STEP_WIDTHS * Math.abs(good - bad)
+      : stepToRemove(proof.worstExcess, slope, limit);
+    const step = spareStep === undefined ? Math.min(stepMax, neededStep) : spareStep * Math.abs(value);
+    const stepInRange = Math.min(Math.max(step, stepMin), Math.abs(goodEnd - value));
+    unprovenValue = value;
+    value = span.towards(value + direction * stepInRange, goodEnd);
   }
   return undefined;
 }
 
-/** A step may go much further than necessary. Spare runs try half of it. */
-async function provenBetween(tested: SearchRuns, passing: number, unproven: number) {
-  const x = tested.span.middle(passing, unproven);
-  // If the middle does not pass, the runs must still be enough for the check of the farther value.
-  const isWorthTrying =
-    !tested.span.areClose(passing, unproven, STEP_MAX / 2) && tested.affords([x, passing], SEEDS_MAX);
-  const proof = isWorthTrying ? await checkAt(tested, x, SEEDS_MAX) : undefined;
-  return proof?.passes ? { x, seeds: proof.seeds } : undefined;
-}
-
-/** Whether runs are too short to prove a budget even without any loss, which no other value can improve. */
-function isTooShort(tested: SearchRuns, x: number, { short }: Shortfall): boolean {
-  // Copies of a single run make its chance look like a trend.
-  if (tested.replications(x).length === 1) return false;
-  return short.some(({ id }) => {
-    const budget = tested.binding.find((judged) => judged.id === id);
-    return budget !== undefined && tested.reading(budget, x).excess.log === Number.NEGATIVE_INFINITY;
-  });
+/** The good value of the bracket, which has some seeds already, unless the scatter between seeds demands more distance from the limit. */
+function firstValueToTry(tested: SearchRuns, bracket: Bracket, stepMax: number, goodEnd: number): number {
+  const { good, bad, at: limit, error, seeds } = bracket;
+  if (error === undefined || expectedShortfall(tested, good).failingBudgets.length === 0) return good;
+  const direction = Math.sign(good - bad);
+  // The standard error of the limit times the root of its seeds is the standard deviation of a single run.
+  const step = FIRST_STEP_MARGIN * error * Math.sqrt(seeds) * intervalHalfWidth(tested);
+  const value = limit + direction * Math.min(stepMax, step);
+  return (value - good) * direction > 0 ? tested.span.towards(value, goodEnd) : good;
 }
 
 /** Half width of a check's confidence interval with `PROOF_SEEDS` seeds, in standard deviations of a run. */
-function reachOf({ binding }: SearchRuns): number {
-  const alphas = binding.map(({ limit }) => alphaOf(limit.confidence, LOOKS.length + 1));
+function intervalHalfWidth({ binding: requiredBudgets }: SearchRuns): number {
+  const alphas = requiredBudgets.map(({ limit }) => alphaOf(limit.confidence, LOOKS.length + 1));
   return tQuantile(1 - Math.min(...alphas), PROOF_SEEDS - 1) / Math.sqrt(PROOF_SEEDS);
 }
 
-/** A value judged by a check. */
-interface Proof extends Shortfall {
-  readonly passes: boolean;
-  /** Number of seeds. */
-  readonly seeds: number;
+/** Later tries may not pass early, with only a few seeds. */
+function seedsMinOf({ spareRuns }: SearchRuns, attempt: number, isLeap: boolean): number {
+  if (attempt >= TRIES) return SEEDS_MAX;
+  return isLeap || (attempt > 0 && spareRuns > 0) ? PROOF_SEEDS : 0;
 }
 
-interface Shortfall {
-  /** How far the interval of the worst budget exceeds its limit, as a logarithm. */
-  readonly bound: number;
-  /** The budgets that do not pass, each with this distance. */
-  readonly short: readonly { id: string; bound: number }[];
+/** The slope of the first missed budget's excess across the bracket; NaN if that budget is unknown. */
+function slopeOf(tested: SearchRuns, { first, good, bad }: Bracket): number {
+  const budget = tested.binding.find(({ id }) => id === first);
+  if (budget === undefined) return Number.NaN;
+  const rise = tested.reading(budget, bad).excess.log - tested.reading(budget, good).excess.log;
+  return rise / Math.abs(bad - good);
+}
+
+/** The step that should remove an excess, or the longest step if the slope does not tell. */
+function stepToRemove(excess: number, slope: number, limit: number): number {
+  const step = (STEP_MARGIN * Math.max(0, excess)) / slope;
+  return Number.isFinite(slope) && !Number.isNaN(step) ? step : STEP_MAX * Math.abs(limit);
+}
+
+/** A step may go much farther than necessary, so spare runs try half of it. */
+async function provenMiddle(
+  tested: SearchRuns,
+  passingValue: number,
+  unprovenValue: number,
+): Promise<Proven | undefined> {
+  if (tested.span.areClose(passingValue, unprovenValue, STEP_MAX / 2)) return undefined;
+  const middle = tested.span.middle(passingValue, unprovenValue);
+  // If the middle does not pass, the runs must still be enough for the whole check of the farther value.
+  if (!tested.affords([middle, passingValue], SEEDS_MAX)) return undefined;
+  const proof = await checkAt(tested, middle, SEEDS_MAX);
+  return proof?.passes ? { x: middle, seeds: proof.seeds } : undefined;
+}
+
+/** Whether a budget cannot pass although its metric is perfect, as with no errors in too few requests. No other value would help then. */
+function areRunsTooShort(tested: SearchRuns, value: number): boolean {
+  // The forecast of a check copies the runs at hand, and a single run may be perfect by chance.
+  if (tested.replications(value).length === 1) return false;
+  return expectedShortfall(tested, value).failingBudgets.some(({ id }) => {
+    const budget = tested.binding.find((requiredBudget) => requiredBudget.id === id);
+    return budget !== undefined && tested.reading(budget, value).excess.log === Number.NEGATIVE_INFINITY;
+  });
 }
 
 /**
  * Runs a check at a value; undefined if too few runs are left.
  *
- * @param least if above 0, a pass needs all seeds that the search can afford, and at least this many
+ * @param seedsMin if above 0, a pass needs all seeds that the search can afford, and at least this many
  * @param isProvisional whether the first look that passes is enough
  */
 export async function checkAt(
   tested: SearchRuns<SearchSpace>,
-  x: number,
-  least = 0,
+  value: number,
+  seedsMin = 0,
   isProvisional = false,
 ): Promise<Proof | undefined> {
-  const most = mostSeeds(tested, x);
-  if (least > most) return undefined;
+  const seedsMax = affordableSeeds(tested, value);
+  if (seedsMin > seedsMax) return undefined;
   const runsOf = async (seeds: number) => {
-    if (seeds > SEEDS_MAX || !tested.affords([x], seeds)) return undefined;
-    await tested.test([x], seeds);
-    return tested.replications(x);
+    if (seeds > SEEDS_MAX || !tested.affords([value], seeds)) return undefined;
+    await tested.test([value], seeds);
+    return tested.replications(value);
   };
-  const found = await check(tested.limits, runsOf, {
-    seedsMax: most,
-    seedsMin: least > 0 ? most : 0,
+  const judgement = await check(tested.limits, runsOf, {
+    seedsMax,
+    seedsMin: seedsMin > 0 ? seedsMax : 0,
     isProvisional,
   });
-  if (found === undefined) return undefined;
-  const seeds = found.runs.length;
-  return { ...shortfallAt(tested, x, Math.max(seeds, PROOF_SEEDS)), passes: found.state === "met", seeds };
+  if (judgement === undefined) return undefined;
+  const seeds = judgement.runs.length;
+  const shortfall = expectedShortfall(tested, value, Math.max(seeds, PROOF_SEEDS));
+  return { ...shortfall, passes: judgement.state === "met", seeds };
 }
 
-/** As many seeds as in a check, if the command sets no limit on runs, and enough runs are left. */
-const mostSeeds = (tested: SearchRuns<SearchSpace>, x: number): number =>
-  tested.spareRuns > 0 && tested.affords([x], SEEDS_MAX) ? SEEDS_MAX : PROOF_SEEDS;
+/** Whether the command sets no limit on runs, and a value can get as many seeds as in `hongbao check`. */
+const hasRunsToSpare = (tested: SearchRuns<SearchSpace>, value: number): boolean =>
+  tested.spareRuns > 0 && tested.affords([value], SEEDS_MAX);
 
-/** How far a value would be from passing a check with this many runs like its own. That only tells where to try next. */
-function shortfallAt(tested: SearchRuns<SearchSpace>, x: number, seeds: number): Shortfall {
-  const all = forecast(tested.limits, tested.replications(x), seeds).map((verdict) => ({
+const affordableSeeds = (tested: SearchRuns<SearchSpace>, value: number): number =>
+  hasRunsToSpare(tested, value) ? SEEDS_MAX : PROOF_SEEDS;
+
+/** Forecasts a check with this many runs like those at hand. That only tells where to try next. */
+function expectedShortfall(
+  tested: SearchRuns<SearchSpace>,
+  value: number,
+  seeds = affordableSeeds(tested, value),
+): Shortfall {
+  const budgets = forecast(tested.limits, tested.replications(value), seeds).map((verdict) => ({
     id: verdict.id,
-    bound: excessOfBounds(verdict).log,
+    excess: excessOfBounds(verdict).log,
     passes: verdict.verdict === "pass",
   }));
-  return { bound: Math.max(...all.map(({ bound }) => bound)), short: all.filter(({ passes }) => !passes) };
-}
-
-/** Slope of the first budget's excess over the axis. */
-function steepnessOf(tested: SearchRuns, first: string | undefined, good: number, bad: number): number {
-  const budget = tested.binding.find(({ id }) => id === first);
-  if (budget === undefined) return Number.NaN;
-  const rise = tested.reading(budget, bad).excess.log - tested.reading(budget, good).excess.log;
-  return rise / Math.abs(bad - good);
+  return {
+    worstExcess: Math.max(...budgets.map(({ excess }) => excess)),
+    failingBudgets: budgets.filter(({ passes }) => !passes),
+  };
 }

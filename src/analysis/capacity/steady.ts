@@ -12,8 +12,8 @@ import type { SearchRuns } from "../search/limit/tested.ts";
 import { overridesOf } from "../search/overrides.ts";
 import { demandOf } from "./demand.ts";
 import { findLimit } from "./find-limit.ts";
-import { ABOVE_FULL, aroundFull, EVENTS_MAX, loadWhenFull } from "./guess-limit.ts";
-import { FURTHER, loadsBetween, runsIn, TIMES_MAX, usualLoads } from "./load-range.ts";
+import { ABOVE_SATURATION, EVENTS_MAX, guessAtSaturation, loadWhenFull } from "./guess-limit.ts";
+import { BEYOND_MISS, loadsBetween, runsIn, TIMES_MAX, usualLoads } from "./load-range.ts";
 import { peakWindow } from "./peak.ts";
 import { type SearchContext, trialsIn } from "./trying.ts";
 
@@ -98,7 +98,7 @@ async function planShortSearch(
   if (saturatingLoad > span.last || eventsAtSaturation > EVENTS_MAX) return undefined;
 
   const overridesAt = (load: number) => overridesOf([LOAD], span.texts(span.snap(load)));
-  const highestLoad = FURTHER * ABOVE_FULL * saturatingLoad;
+  const highestLoad = BEYOND_MISS * ABOVE_SATURATION * saturatingLoad;
   if (!trials.isValid(overridesAt(highestLoad))) return undefined;
 
   const saturatedScenario = trials.scenarioAt(overridesAt(saturatingLoad)) as Scenario;
@@ -121,7 +121,7 @@ async function searchWithShortRuns(
   const range = loadsBetween(lowestLoad, highestLoad);
   const shortRuns = runsIn(range, shortContext);
   await shortRuns.test([todaysLoad], 1);
-  const guess = await aroundFull(shortContext, shortRuns, todaysLoad, saturatingLoad);
+  const guess = await guessAtSaturation(shortContext, shortRuns, todaysLoad, saturatingLoad);
   if (guess === undefined) return undefined;
   return findLimit(LOAD, range, shortContext, SEEDS, { range, tested: shortRuns, guess });
 }

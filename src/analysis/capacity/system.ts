@@ -169,7 +169,7 @@ function plannedTrafficOf({ plan }: SearchContext, today: System["own"]): System
   return { load: rounded(load), perSecond: rounded((today.perSecond * load) / today.load) };
 }
 
-/** An impact that the met budgets hide at the safe value. */
+/** The warning that a check would give at the safe value, although all budgets are met. */
 function caveatOf(
   scenario: Scenario,
   { tested, safeValue }: FinishedSearch,

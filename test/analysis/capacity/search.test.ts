@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { brokenBefore } from "../../../src/analysis/capacity/find-limit.ts";
+import { warningsBeforeLimit } from "../../../src/analysis/capacity/budget-order.ts";
 import { prove } from "../../../src/analysis/capacity/proof.ts";
-import { breaksBetween, furtherLimits, search } from "../../../src/analysis/capacity/search.ts";
+import { breaksBetween, search, unexpectedValues } from "../../../src/analysis/capacity/search.ts";
 import { bracketOf } from "../../../src/analysis/search/limit/bracket.ts";
 import { capacityAnswer } from "../../../src/findings/capacity/capacity-answer.ts";
 import { openStream } from "../../../src/kernel/random.ts";
@@ -196,9 +196,9 @@ test("If a value before the limit misses a goal, too, the first such value is a 
   );
   await tested.test([1.1, 1.3, 1.78, 1.82], 3);
   const bracket = bracketOf(tested, 1.78, 1.82);
-  expect(furtherLimits(tested, bracket).gap).toBeUndefined();
+  expect(unexpectedValues(tested, bracket).gap).toBeUndefined();
   await tested.test([1.2, 1.4], 3);
-  expect(furtherLimits(tested, bracket).gap).toBe(1.2);
+  expect(unexpectedValues(tested, bracket).gap).toBe(1.2);
 });
 
 test("If runs are so short that even one without losses proves nothing, no run is made to prove a value.", async () => {
@@ -243,7 +243,7 @@ test("a warning without data beyond the limit is neither the first budget to fai
     runOf({ good: ratio(x < 2 ? 1000 : 890, 1000), seldom: ratio(x < 2 ? 99 : 1, x < 2 ? 100 : 1) }),
   );
   await tested.test([1, 2], 5);
-  expect(brokenBefore(tested, bracketOf(tested, 1, 2))).toEqual([]);
+  expect(warningsBeforeLimit(tested, bracketOf(tested, 1, 2))).toEqual([]);
   expect(breaksBetween(tested, "seldom", 1, 2)).toBeUndefined();
 });
 

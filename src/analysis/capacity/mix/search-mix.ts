@@ -1,7 +1,7 @@
 import { isExcessKnown, type Judged } from "../../experiment/excess.ts";
 import { LIMIT_SEEDS } from "../../search/limit/search.ts";
 import type { SearchRuns } from "../../search/limit/tested.ts";
-import { checkAt, LONGER, TRIES } from "../proof.ts";
+import { checkAt, STEP_MARGIN, TRIES } from "../proof.ts";
 import type { Grid } from "./grid.ts";
 import { cheapestOf, costAt, nextMix, openMixes, TOLERANCE } from "./next-mix.ts";
 
@@ -224,7 +224,7 @@ async function prove(tested: SearchRuns<Grid>, best: number): Promise<FoundMix["
     const proof = await checkAt(tested, x);
     if (proof === undefined) return undefined;
     if (proof.passes) return { x, seeds: proof.seeds };
-    x = enlargedMix(tested, x, proof.short);
+    x = enlargedMix(tested, x, proof.failingBudgets);
   }
   return undefined;
 }
@@ -233,17 +233,17 @@ async function prove(tested: SearchRuns<Grid>, best: number): Promise<FoundMix["
 function enlargedMix(
   tested: SearchRuns<Grid>,
   x: number,
-  short: readonly { id: string; bound: number }[],
+  short: readonly { id: string; excess: number }[],
 ): number {
   const grid = tested.span;
   const steps = grid.axes.map((_, axis) => {
     const less = grid.beside(x, axis, -1);
-    const needs = short.flatMap(({ id, bound }) => {
+    const needs = short.flatMap(({ id, excess }) => {
       const budget = tested.binding.find((judged) => judged.id === id);
       if (budget === undefined || less === undefined || tested.reading(budget, less).excess.plain <= 0)
         return [];
       const gain = tested.reading(budget, less).excess.log - tested.reading(budget, x).excess.log;
-      const count = Math.ceil((LONGER * Math.max(0, bound)) / gain);
+      const count = Math.ceil((STEP_MARGIN * Math.max(0, excess)) / gain);
       return count > 0 && Number.isFinite(count) ? [count] : [];
     });
     return Math.max(0, ...needs);
