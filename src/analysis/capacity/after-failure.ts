@@ -21,22 +21,25 @@ import type { FailureCase } from "./failure-cases.ts";
 /** How a system fares after a failure. */
 export interface AfterFailure {
   readonly state: GoalsState;
-  /** The goals that are not met, and the reason in words. */
+  /** The ids of the budgets that are not met, and the reason in words. */
   readonly goals: readonly string[];
   readonly why: string | undefined;
   readonly seeds: number;
-  /** A run in which the part stays broken. */
+  /** A run in which the component is not repaired. */
   readonly survival: Survival;
-  /** Required goals that are about another fault or another time, or have too few samples. */
+  /** Required budgets without a verdict: they are about another fault or another time, or have too few samples. */
   readonly unjudged: readonly string[];
-  /** The run that repeats it. */
+  /** The command that repeats the run. */
   command(): string;
 }
 
 /** A failure that the file does not require gets all seeds of the gate only if its run has fewer events. */
 const EVENTS_MAX = 500_000;
 
-/** Puts a system at one load and size through the experiments of the gate. */
+/**
+ * Judges whether a system, at one load and size, survives failures. There are two tests: `screen` is a short run, which can only refute
+ * that, and `confirm` runs the failure gate, as `hongbao check` does.
+ */
 export class FailureJudge {
   readonly trials: Trials;
   private readonly scenario: Scenario;
@@ -44,83 +47,74 @@ export class FailureJudge {
   private readonly seeds: readonly string[];
   private readonly commandOf: (flags: readonly string[]) => string;
 
-  /** @param search the command of the search */
-  constructor(trials: Trials<Window>, search: string) {
+  constructor(trials: Trials<Window>, searchCommand: string) {
     this.scenario = trials.scenarioAt([]) as Scenario;
     this.trials = trials.in(windowOf(this.scenario, trials.setup.window));
     this.planner = new ExperimentPlanner(this.trials);
     this.seeds = seedsOf(trials.setup.seeds[0] ?? this.scenario.run.seed, SHIFTS_MS.length);
-    this.commandOf = (flags) => aboutFile(search, "run", commandText(flags));
+    this.commandOf = (flags) => aboutFile(searchCommand, "run", commandText(flags));
   }
 
   plan({ failure }: FailureCase): LastingPlan {
     return this.planner.plan(failure, this.seeds[0] ?? "");
   }
 
-  /** The run of a failure that has not been made. */
-  commandOfPlan(one: FailureCase): string {
-    const [first] = this.plan(one).experiments as [LastingExperiment];
-    return this.commandOf(plannedFlags(this.trials, first));
+  /** The command for the run of a failure, if that run has not been made. */
+  commandOfPlan(failure: FailureCase): string {
+    const [firstExperiment] = this.plan(failure).experiments as [LastingExperiment];
+    return this.commandOf(plannedFlags(this.trials, firstExperiment));
   }
 
-  /** A short run without a repair. It can refute that a failure is survived, but only `confirm` can show it. @throws Stopped */
-  async screen(one: FailureCase): Promise<AfterFailure> {
-    const found = await survival(this.trials, this.plan(one), "screen");
+  /** A short run without a repair. @throws Stopped */
+  async screen(failure: FailureCase): Promise<AfterFailure> {
+    const shortRun = await survival(this.trials, this.plan(failure), "screen");
     this.stopIfAborted();
-    return this.resultOf(found);
+    return this.outcomeOf(shortRun);
   }
 
   /**
-   * Screens several failures. Their first runs are made side by side.
+   * Screens several failures. Their runs are started side by side.
    *
-   * @param shouldPass whether all experiments are likely to be needed. Otherwise the first miss of a failure may decide it.
+   * @param shouldPass whether to start all experiments of each failure. Otherwise only the first is started, because a miss ends the test.
    * @throws Stopped
    */
-  async screenAll(cases: readonly FailureCase[], shouldPass: boolean): Promise<AfterFailure[]> {
-    const plans = cases.map((one) => this.plan(one));
-    await prepare(
-      this.trials,
-      shouldPass ? plans : plans.map((plan) => ({ ...plan, experiments: plan.experiments.slice(0, 1) })),
-    );
-    const found: AfterFailure[] = [];
-    for (const one of cases) found.push(await this.screen(one));
-    return found;
+  async screenAll(failures: readonly FailureCase[], shouldPass: boolean): Promise<AfterFailure[]> {
+    const plans = failures.map((failure) => this.plan(failure));
+    const firstExperiments = plans.map((plan) => ({ ...plan, experiments: plan.experiments.slice(0, 1) }));
+    await prepare(this.trials, shouldPass ? plans : firstExperiments);
+    const outcomes: AfterFailure[] = [];
+    for (const failure of failures) outcomes.push(await this.screen(failure));
+    return outcomes;
   }
 
   /**
-   * The failure's rows of the gate.
+   * Screens a failure, and then runs its rows of the gate. The first row that does not pass decides.
    *
    * @param isBrief whether one seed is enough, unless the file requires the failure
    * @throws Stopped
    */
-  async confirm(one: FailureCase, isBrief = false): Promise<AfterFailure> {
-    const screened = await this.screen(one);
+  async confirm(failure: FailureCase, isBrief = false): Promise<AfterFailure> {
+    const screened = await this.screen(failure);
     if (screened.state === "missed" || screened.survival.isMissing) return screened;
+
     const run = await this.trials.storedRun(screened.survival.experiment.broken);
-    const isLong = typeof run !== "string" && run.replication.events >= EVENTS_MAX;
-    const gate = await this.gate(one.rows, one.isRequired || !(isLong || isBrief) ? SHIFTS_MS.length : 1);
-    const row = gate.rows.find((some) => gate.verdictOf(some).verdict !== "pass") ?? gate.rows[0];
-    if (row === undefined) return screened;
-    const { verdict, misses, why, outcome, replay, runs } = gate.verdictOf(row);
-    const found = { ...this.resultOf(row.survivals.at(-1) ?? screened.survival), seeds: runs };
-    if (verdict === "pass") return { ...found, state: "met", goals: [], why: undefined };
-    const seen = row.seen.at(-1);
-    const isOfLasting = seen?.lasting !== undefined && found.state !== "met";
-    if (isOfLasting) return found;
-    const isUntested = verdict === "no data" || seen?.untested !== undefined;
-    const goals = seen ? judgedGoals(misses > 0 ? seen.missed : seen.undecided) : [];
-    const omitted = seen?.omitted.length
-      ? ` (the scenario does not set ${listText(seen.omitted)}; untested as a fix)`
-      : "";
+    const isLongRun = typeof run !== "string" && run.replication.events >= EVENTS_MAX;
+    const isOneSeedEnough = !failure.isRequired && (isLongRun || isBrief);
+    const gate = await this.gate(failure.rows, isOneSeedEnough ? 1 : SHIFTS_MS.length);
+    const decidingRow = gate.rows.find((row) => gate.verdictOf(row).verdict !== "pass") ?? gate.rows[0];
+    if (decidingRow === undefined) return screened;
+
+    const verdict = gate.verdictOf(decidingRow);
+    const runWithoutRepair = decidingRow.survivals.at(-1) ?? screened.survival;
+    const outcome = { ...this.outcomeOf(runWithoutRepair), seeds: verdict.runs };
+    if (verdict.verdict === "pass") return { ...outcome, state: "met", goals: [], why: undefined };
+    // The gate runs a failure with and without a repair. If the run without one is to blame, its outcome already says why.
+    const lastSeed = decidingRow.seen.at(-1);
+    if (lastSeed?.lasting !== undefined && outcome.state !== "met") return outcome;
     return {
-      ...found,
-      state: misses > 0 ? "missed" : isUntested ? "untested" : "undecided",
-      goals,
-      why:
-        why === null || (misses > 0 && goals.length === 0)
-          ? `the failure gate does not pass${outcome === null ? "" : `: ${FAILURE_OUTCOMES[outcome].meaning}`}${omitted}`
-          : why,
-      command: () => replay ?? found.command(),
+      ...outcome,
+      ...whyGateFails(verdict, lastSeed),
+      command: () => verdict.replay ?? outcome.command(),
     };
   }
 
@@ -135,9 +129,9 @@ export class FailureJudge {
   async gateAtChosenScale(rows: readonly RequiredFailure[]): Promise<Gate> {
     const gate = new Gate(rows, this.commandOf);
     for (const seed of this.seeds) await this.addSeed(gate, this.trials, seed);
-    const close = closeRows(gate, []);
-    if (close.length === 0) return gate;
-    gate.reopen(close);
+    const rowsToRepeat = closeRows(gate, []);
+    if (rowsToRepeat.length === 0) return gate;
+    gate.reopen(rowsToRepeat);
     const { window } = this.trials.setup;
     await this.addSeedsWhilePassing(gate, this.trials.in({ ...window, k: repeatedAt(window.k) }));
     return gate;
@@ -159,26 +153,45 @@ export class FailureJudge {
     if (this.trials.end === "interrupted") throw new Stopped();
   }
 
-  private resultOf(found: Survival): AfterFailure {
-    const { state, goals, why, judged, isMissing } = found;
-    const required = this.scenario.budgets.filter(
-      (budget) => budget.severity === "error" && isJudged(budget),
-    );
+  private outcomeOf(run: Survival): AfterFailure {
+    const { state, goals, why, judged, isMissing } = run;
+    const requiredIds = this.scenario.budgets
+      .filter((budget) => budget.severity === "error" && isJudged(budget))
+      .map(({ id }) => id);
     return {
       state,
       goals,
       why,
       seeds: 1,
-      survival: found,
-      unjudged: required.flatMap(({ id }) => (isMissing || judged.includes(id) ? [] : id)),
-      command: () => this.commandOf(found.flags()),
+      survival: run,
+      unjudged: isMissing ? [] : requiredIds.filter((id) => !judged.includes(id)),
+      command: () => this.commandOf(run.flags()),
     };
   }
+}
+
+/** Translates the verdict on a row of the gate that does not pass. */
+function whyGateFails(
+  { verdict, misses, why, outcome }: ReturnType<Gate["verdictOf"]>,
+  lastSeed: Gate["rows"][number]["seen"][number] | undefined,
+): Pick<AfterFailure, "state" | "goals" | "why"> {
+  const meaning = outcome === null ? "" : `: ${FAILURE_OUTCOMES[outcome].meaning}`;
+  const omittedKeys = lastSeed?.omitted ?? [];
+  const hint =
+    omittedKeys.length > 0 ? ` (the scenario does not set ${listText(omittedKeys)}; untested as a fix)` : "";
+  const generalReason = `the failure gate does not pass${meaning}${hint}`;
+  if (misses > 0) {
+    const goals = lastSeed ? judgedGoals(lastSeed.missed) : [];
+    return { state: "missed", goals, why: goals.length > 0 && why !== null ? why : generalReason };
+  }
+  const isUntested = verdict === "no data" || lastSeed?.untested !== undefined;
+  const goals = lastSeed ? judgedGoals(lastSeed.undecided) : [];
+  return { state: isUntested ? "untested" : "undecided", goals, why: why ?? generalReason };
 }
 
 /** Whether a screened failure may still be survived: a longer run may decide what a short one leaves open. */
 export const isPromising = ({ state }: AfterFailure): boolean => state !== "missed" && state !== "overloaded";
 
-/** The goals that are not met, without those that were added for core request types. The reader has never seen these, and `why` covers them. */
+/** The file's own budgets that are not met. The gate adds budgets for core request types, which the user has never seen; `why` covers those. */
 export const writtenGoals = ({ goals, survival: { experiment } }: AfterFailure): string[] =>
   goals.filter((id) => !experiment.goals.some(({ goal, addedFor }) => goal.id === id && addedFor));

@@ -1,6 +1,8 @@
-import { groups, sort, sum } from "d3-array";
+import { greatest, groups, max, sort, sum } from "d3-array";
 import { allFailures, type Failure, failuresNamed } from "../../scenario/failures/catalogue.ts";
 import { type RequiredFailure, requiredFailures } from "../../scenario/failures/required.ts";
+import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
+import { shardLoads } from "../../scenario/flow/shard-loads.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { lostServers } from "../experiment/lost-servers.ts";
 
@@ -62,3 +64,36 @@ const caseOf = (failure: Failure, required?: readonly RequiredFailure[]): Failur
   isRequired: required !== undefined,
   rows: required ?? [{ failure, rule: "survive", path: [] }],
 });
+
+/** The failure that leaves the least headroom, among those that the system may survive. */
+export const hardestCase = (scenario: Scenario): FailureCase | undefined =>
+  greatest(
+    failureCases(scenario).filter(({ failure, campus }) => failure.hasSpare || campus !== undefined),
+    (failureCase) => -shareOfLimitLeft(scenario, failureCase),
+  );
+
+/**
+ * Guesses without a run which share of the limit a failure leaves. If it takes one of four servers of the busiest service, that is 0.75.
+ * The share is above 1 if the servers that are left are still less busy than another component.
+ */
+export function shareOfLimitLeft(scenario: Scenario, { failure, campus = "" }: FailureCase): number {
+  const flow = estimateLoad(scenario);
+  // The loss of a data centre takes its share of the region's access servers.
+  const dataCentres = scenario.regions.find((region) => region.campuses.includes(campus))?.campuses ?? [];
+  const accessServers = { utilisation: utilisationOf(flow.access), servers: dataCentres.length, lost: 1 };
+  const shards = lostServers(scenario, failure).flatMap(({ service, region, servers, lost, shard }) =>
+    shardLoads(scenario, flow, service, region).map((shardLoad, index) => ({
+      utilisation: utilisationOf(shardLoad),
+      servers: shard?.servers ?? servers,
+      lost: shard === undefined || shard.index === index ? lost : 0,
+    })),
+  );
+  const components = [accessServers, ...shards];
+  const peakBefore = max(components, ({ utilisation }) => utilisation) ?? 0;
+  const weakenedComponents = components.filter(({ servers, lost }) => lost > 0 && lost < servers);
+  const peakAfter = max(
+    weakenedComponents,
+    ({ utilisation, servers, lost }) => (utilisation * servers) / (servers - lost),
+  );
+  return peakAfter ? peakBefore / peakAfter : 1;
+}

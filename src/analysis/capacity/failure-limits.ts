@@ -1,129 +1,122 @@
-import { greatest, max } from "d3-array";
+import { greatest } from "d3-array";
 import type { FailureLimit } from "../../result/capacity/failure-limit.ts";
 import type { System } from "../../result/capacity/system.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
-import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
-import { shardLoads } from "../../scenario/flow/shard-loads.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Window } from "../execute/task.ts";
-import { lostServers } from "../experiment/lost-servers.ts";
 import { overloadIn } from "../experiment/survival.ts";
 import { findBoundary } from "../search/limit/boundary.ts";
 import { RunLimitError, Trials, unlessRunLimit } from "../search/trials.ts";
 import { type AfterFailure, FailureJudge, isPromising } from "./after-failure.ts";
-import { campusCase, type FailureCase, failureCases } from "./failure-cases.ts";
+import {
+  campusCase,
+  type FailureCase,
+  failureCases,
+  hardestCase,
+  shareOfLimitLeft,
+} from "./failure-cases.ts";
 import { atLoad, faultlessOverrides, type SearchContext } from "./trying.ts";
 
 /** The most runs for the limit after a failure, for each of its rows of the gate. */
-const RUNS_EACH = 80;
-/** The limit is known to this factor. Closer to it, chance decides. */
+const RUNS_PER_ROW = 80;
+/** The limit is searched to this factor. Closer to it, chance decides. */
 const BRACKET_RATIO_MAX = 1.12;
 
+/** The end of the search for the largest load at which a failure is survived. */
+type SurvivedLoad =
+  | { readonly kind: "found"; readonly load: number }
+  | { readonly kind: "none" }
+  | { readonly kind: "too few runs" };
+
 /**
- * The limit after each failure that must be survived. If the scenario names none, the limit after the usual failure that takes most.
+ * The largest load after each failure that must be survived. If the scenario names none, that after the hardest of the usual failures.
  *
  * @param limit the largest load that is tried, apart from today's
- * @param runsLeft for all failures together
+ * @param runsMax for all failures together
  */
 export async function failureLimits(
-  searching: SearchContext,
-  limit: number,
-  runsLeft: number,
-): Promise<FailureLimit[]> {
-  const scenario = searching.trials.scenarioAt(atLoad(limit)) as Scenario;
-  const hardest = hardestCase(scenario);
-  const found: FailureLimit[] = [];
-  let left = runsLeft;
-  for (const one of failureCases(scenario).filter(({ isRequired, id }) => isRequired || id === hardest?.id)) {
-    const after = await (one.isRequired || one.campus === undefined
-      ? limitAfter(searching, one, limit, Math.min(RUNS_EACH * one.rows.length, left))
-      : limitAfterAnyCampus(searching, one, limit, left));
-    left -= after.runs;
-    found.push(after);
-  }
-  return found;
-}
-
-/** The lowest limit after the loss of a campus. The other campuses are tried at the limit of the first, and one that does not pass takes its place. */
-async function limitAfterAnyCampus(
-  searching: SearchContext,
-  first: FailureCase,
+  context: SearchContext,
   limit: number,
   runsMax: number,
-  others = failureCases(searching.trials.scenarioAt([]) as Scenario).filter(({ id }) => id !== first.id),
-): Promise<FailureLimit> {
-  const found = await limitAfter(searching, first, limit, Math.min(RUNS_EACH, runsMax));
-  if (found.met === null) return found;
-  const { setup, options } = searching.trials;
-  const trials = new Trials(setup, { ...options, runsMax: runsMax - found.runs }).on(atLoad(found.met.load));
-  const worst = await worstNotPassed(new FailureJudge(trials, searching.command), others);
-  const runs = found.runs + trials.runs;
-  // Stored runs are free, but must not let a search that is continued go further.
-  if (trials.end === "limited" || runs > runsMax)
-    return { ...found, met: null, unknown: "too few runs", runs };
-  if (worst === undefined) return { ...found, runs };
-  const rest = others.filter((one) => one !== worst);
-  const lower = await limitAfterAnyCampus(searching, worst, found.met.load, runsMax - runs, rest);
-  return { ...lower, runs: runs + lower.runs };
+): Promise<FailureLimit[]> {
+  const scenario = context.trials.scenarioAt(atLoad(limit)) as Scenario;
+  const hardestFailure = hardestCase(scenario);
+  const failures = failureCases(scenario).filter(
+    ({ isRequired, id }) => isRequired || id === hardestFailure?.id,
+  );
+  const limits: FailureLimit[] = [];
+  let runsLeft = runsMax;
+  for (const failure of failures) {
+    const standsForAllDataCentres = !failure.isRequired && failure.campus !== undefined;
+    const failureLimit = standsForAllDataCentres
+      ? await limitAfterAnyDataCentre(context, failure, limit, runsLeft)
+      : await limitAfter(context, failure, limit, Math.min(RUNS_PER_ROW * failure.rows.length, runsLeft));
+    runsLeft -= failureLimit.runs;
+    limits.push(failureLimit);
+  }
+  return limits;
 }
 
-/** The failure whose short run misses by most, or else the first that does not pass the gate with one seed. Only the gate judges lost writes. */
-async function worstNotPassed(
+/**
+ * The lowest limit after the loss of a data centre. It searches the limit after one loss, and tries the other losses at that load. If one
+ * of them is not survived there, the search is repeated for that one.
+ */
+async function limitAfterAnyDataCentre(
+  context: SearchContext,
+  loss: FailureCase,
+  limit: number,
+  runsMax: number,
+  otherLosses = failureCases(context.trials.scenarioAt([]) as Scenario).filter(({ id }) => id !== loss.id),
+): Promise<FailureLimit> {
+  const failureLimit = await limitAfter(context, loss, limit, Math.min(RUNS_PER_ROW, runsMax));
+  if (failureLimit.met === null) return failureLimit;
+
+  const { load } = failureLimit.met;
+  const { setup, options } = context.trials;
+  const trials = new Trials(setup, { ...options, runsMax: runsMax - failureLimit.runs }).on(atLoad(load));
+  const worseLoss = await worstNotSurvived(new FailureJudge(trials, context.command), otherLosses);
+  const runs = failureLimit.runs + trials.runs;
+  // Stored runs count, too. Otherwise a repeated command would get further, and give another result.
+  if (trials.end === "limited" || runs > runsMax)
+    return { ...failureLimit, met: null, unknown: "too few runs", runs };
+  if (worseLoss === undefined) return { ...failureLimit, runs };
+
+  const remainingLosses = otherLosses.filter((otherLoss) => otherLoss !== worseLoss);
+  const lowerLimit = await limitAfterAnyDataCentre(context, worseLoss, load, runsMax - runs, remainingLosses);
+  return { ...lowerLimit, runs: runs + lowerLimit.runs };
+}
+
+/** The failure whose short run misses by most. If none misses, the first that does not pass the gate, which also judges lost writes. */
+async function worstNotSurvived(
   judge: FailureJudge,
-  cases: readonly FailureCase[],
+  failures: readonly FailureCase[],
 ): Promise<FailureCase | undefined> {
-  const screened = await judge.screenAll(cases, true);
-  const worst = greatest(
-    screened.filter((one) => !isPromising(one)),
-    ({ survival }) => survival.loss,
-  );
-  if (worst !== undefined) return cases[screened.indexOf(worst)];
-  for (const one of cases) if ((await judge.confirm(one, true)).state !== "met") return one;
+  const shortRuns = await judge.screenAll(failures, true);
+  const misses = shortRuns.filter((shortRun) => !isPromising(shortRun));
+  const worstMiss = greatest(misses, ({ survival }) => survival.loss);
+  if (worstMiss !== undefined) return failures[shortRuns.indexOf(worstMiss)];
+  for (const failure of failures) {
+    const { state } = await judge.confirm(failure, true);
+    if (state !== "met") return failure;
+  }
   return undefined;
 }
 
-/** The failure that leaves the least headroom, among those that the system may survive. */
-export const hardestCase = (scenario: Scenario): FailureCase | undefined =>
-  greatest(
-    failureCases(scenario).filter(({ failure, campus }) => failure.hasSpare || campus !== undefined),
-    (one) => -shareLeft(scenario, one),
-  );
-
-/** A guess of the share of the limit that a failure leaves, from the servers that it takes and their utilisation. It may be above 1. */
-function shareLeft(scenario: Scenario, { failure, campus = "" }: FailureCase): number {
-  const flow = estimateLoad(scenario);
-  const campuses = scenario.regions.find((region) => region.campuses.includes(campus))?.campuses ?? [];
-  const parts = [
-    { busy: utilisationOf(flow.access), servers: campuses.length, lost: 1 },
-    ...lostServers(scenario, failure).flatMap(({ service, region, servers, lost, shard }) =>
-      shardLoads(scenario, flow, service, region).map((part, index) => ({
-        busy: utilisationOf(part),
-        servers: shard?.servers ?? servers,
-        lost: (shard?.index ?? index) === index ? lost : 0,
-      })),
-    ),
-  ];
-  const after = max(parts, ({ busy, servers, lost }) =>
-    lost > 0 && lost < servers ? (busy * servers) / (servers - lost) : 0,
-  );
-  return after ? (max(parts, ({ busy }) => busy) ?? 0) / after : 1;
-}
-
 async function limitAfter(
-  searching: SearchContext,
-  one: FailureCase,
+  context: SearchContext,
+  failure: FailureCase,
   limit: number,
   runsMax: number,
 ): Promise<FailureLimit> {
-  const { id, label, isRequired } = one;
-  const { trials, command } = searching;
-  const scenario = trials.scenarioAt([]) as Scenario;
-  const today = scenario.traffic.load ?? 1;
-  const loads = new TriedLoads(new Trials(trials.setup, { ...trials.options, runsMax }), command, one);
-  const { experiments, untested } = loads.judgeAt(limit).plan(one);
-  const about = { id, label, isRequired, today, withinMs: experiments[0]?.timing.withinMs ?? 0 };
+  const { id, label, isRequired } = failure;
+  const { trials, command } = context;
+  const today = (trials.scenarioAt([]) as Scenario).traffic.load ?? 1;
+  const loads = new TriedLoads(new Trials(trials.setup, { ...trials.options, runsMax }), command, failure);
+  const { experiments, untested: whyUntested } = loads.judgeAt(limit).plan(failure);
+  const description = { id, label, isRequired, today, withinMs: experiments[0]?.timing.withinMs ?? 0 };
+
   const untried = {
-    ...about,
+    ...description,
     unjudged: [],
     met: null,
     missed: null,
@@ -131,121 +124,150 @@ async function limitAfter(
     command: loads.commandAt(limit),
   };
   if (experiments.some(({ tooLarge }) => tooLarge)) return { ...untried, unknown: "too large to simulate" };
-  if (untested !== undefined) return { ...untried, unknown: "not possible in this run", why: untested };
+  if (whyUntested !== undefined) return { ...untried, unknown: "not possible in this run", why: whyUntested };
 
-  const guess = limit * Math.min(1, shareLeft(trials.scenarioAt(atLoad(limit)) as Scenario, one));
-  let load = await largestLoad(loads, guess, limit, today).catch(unlessRunLimit);
-  if (load && limit < today && loads.missedAt === undefined) {
-    // The failure replaces the file's own faults. Only if these have set the limit can a higher load be survived.
-    const hasFaults = faultlessOverrides(scenario, trials.setup.window).length > 0;
-    const holds = await loads.holds(today, hasFaults ? "confirm" : "screen").catch(unlessRunLimit);
-    if (holds && hasFaults) load = today;
-  }
-  const { missedAt } = loads;
-  const shown = loads.found.get(load ?? missedAt ?? Math.min(...loads.found.keys()));
-  const tried = {
-    ...about,
-    unjudged: [...(shown?.unjudged ?? [])],
-    missed: missedAt === undefined ? null : { load: missedAt },
+  const survived = await survivedLoad(context, loads, limit, today);
+  const { lowestMiss, outcomes } = loads;
+  const shownLoad = survived.kind === "found" ? survived.load : (lowestMiss ?? Math.min(...outcomes.keys()));
+  const outcome = outcomes.get(shownLoad);
+  const record: FailureLimit = {
+    ...description,
+    unjudged: [...(outcome?.unjudged ?? [])],
+    missed: lowestMiss === undefined ? null : { load: lowestMiss },
     runs: loads.trials.runs,
-    command: shown?.command() ?? loads.commandAt(missedAt ?? limit),
+    command: outcome?.command() ?? loads.commandAt(lowestMiss ?? limit),
+    met: null,
   };
-  if (load === undefined) return { ...tried, met: null, unknown: "too few runs" };
-  if (load === null || shown === undefined)
-    return {
-      ...tried,
-      met: null,
-      ...(missedAt === undefined && { unknown: "too few requests" }),
-      ...(shown?.why !== undefined && { why: shown.why }),
-    };
-  const run = await loads.trials.storedRun(shown.survival.experiment.broken);
-  const avoidedAfterMs = typeof run === "string" ? null : (run.result.incidents?.[0]?.avoidedAfterMs ?? null);
-  return { ...tried, met: { load, seeds: shown.seeds, avoidedAfterMs } };
+  if (survived.kind === "too few runs") return { ...record, unknown: "too few runs" };
+  if (survived.kind === "none" || outcome === undefined) {
+    if (lowestMiss === undefined) record.unknown = "too few requests";
+    if (outcome?.why !== undefined) record.why = outcome.why;
+    return record;
+  }
+  const run = await loads.trials.storedRun(outcome.survival.experiment.broken);
+  const incident = typeof run === "string" ? undefined : run.result.incidents?.[0];
+  return {
+    ...record,
+    met: { load: survived.load, seeds: outcome.seeds, avoidedAfterMs: incident?.avoidedAfterMs ?? null },
+  };
 }
 
-/** Bisects with short runs, then lowers the load until the gate confirms it; null if not even half of today's load is survived. */
-async function largestLoad(
+/** Searches up to the limit without the failure, and then tries today's load if that is higher. */
+async function survivedLoad(
+  { trials }: SearchContext,
+  loads: TriedLoads,
+  limit: number,
+  today: number,
+): Promise<SurvivedLoad> {
+  const shareLeft = shareOfLimitLeft(trials.scenarioAt(atLoad(limit)) as Scenario, loads.failure);
+  const survived = await searchUpToLimit(loads, limit * Math.min(1, shareLeft), limit, today).catch(
+    unlessRunLimit,
+  );
+  if (survived === undefined) return { kind: "too few runs" };
+  if (survived.kind !== "found" || today <= limit || loads.lowestMiss !== undefined) return survived;
+
+  // The failure replaces the file's own faults. If these have set the limit, today's load may be survived although it is above the limit.
+  // Without faults it cannot be, and a short run only looks for a miss to report.
+  const hasFaults = faultlessOverrides(trials.scenarioAt([]), trials.setup.window).length > 0;
+  const passesToday = await loads.passes(today, hasFaults ? "confirm" : "screen").catch(unlessRunLimit);
+  return passesToday && hasFaults ? { kind: "found", load: today } : survived;
+}
+
+/**
+ * Bisects with short runs, and then lowers the load in growing steps until the gate confirms it. Loads are factors on a guess. The lowest
+ * is half of the guess or of today's load.
+ *
+ * @throws RunLimitError
+ */
+async function searchUpToLimit(
   loads: TriedLoads,
   guess: number,
   limit: number,
   today: number,
-): Promise<number | null> {
+): Promise<SurvivedLoad> {
   const loadAt = (factor: number) => Math.min(limit, Number((factor * guess).toPrecision(4)));
-  const mayHold = (factor: number) => loads.holds(loadAt(factor), "screen");
-  const least = Math.min(today, guess) / 2 / guess;
-  const most = limit / guess;
-  const { holds } = await findBoundary(await mayHold(1), mayHold, {
-    up: [BRACKET_RATIO_MAX, BRACKET_RATIO_MAX ** 2, most].filter((factor) => factor > 1 && factor <= most),
-    down: [0.92, 0.75, 0.4, least].filter((factor) => factor >= least),
+  const passesShortRun = (factor: number) => loads.passes(loadAt(factor), "screen");
+  const factorMin = Math.min(today, guess) / 2 / guess;
+  const factorMax = limit / guess;
+  const boundary = await findBoundary(await passesShortRun(1), passesShortRun, {
+    up: [BRACKET_RATIO_MAX, BRACKET_RATIO_MAX ** 2, factorMax].filter(
+      (factor) => factor > 1 && factor <= factorMax,
+    ),
+    down: [0.92, 0.75, 0.4, factorMin].filter((factor) => factor >= factorMin),
     close: BRACKET_RATIO_MAX,
   });
-  if (holds === null) return null;
-  for (
-    let factor = holds, step = Math.sqrt(BRACKET_RATIO_MAX);
-    ;
-    factor = Math.max(least, factor / step), step *= step
-  ) {
+  if (boundary.holds === null) return { kind: "none" };
+
+  let factor = boundary.holds;
+  for (let step = Math.sqrt(BRACKET_RATIO_MAX); ; step *= step) {
+    const load = loadAt(factor);
     // Whether today's traffic survives matters more than the last few per cent.
-    const isTodayOpen = loadAt(factor) < today && today < (loads.missedAt ?? limit);
-    if (isTodayOpen && (await loads.holds(today, "confirm"))) return today;
-    if (await loads.holds(loadAt(factor), "confirm")) return loadAt(factor);
-    if (factor <= least) return null;
-    // An outcome that misses no goal, such as lost data, is often the same at any load.
-    const { state, goals = [] } = loads.found.get(loadAt(factor)) ?? {};
-    if (state === "missed" && goals.length === 0 && !(await loads.holds(loadAt(least), "confirm")))
-      return null;
+    const isTodayUndecided = load < today && today < (loads.lowestMiss ?? limit);
+    if (isTodayUndecided && (await loads.passes(today, "confirm"))) return { kind: "found", load: today };
+    if (await loads.passes(load, "confirm")) return { kind: "found", load };
+    if (factor <= factorMin) return { kind: "none" };
+    // If the gate fails without a missed budget, such as for lost data, it often does so at any load. The lowest load shows that at once.
+    const outcome = loads.outcomes.get(load);
+    const failsWithoutMissedBudget = outcome?.state === "missed" && outcome.goals.length === 0;
+    if (failsWithoutMissedBudget && !(await loads.passes(loadAt(factorMin), "confirm")))
+      return { kind: "none" };
+    factor = Math.max(factorMin, factor / step);
   }
 }
 
-/** What a failure has shown at several loads. */
+/** Runs one failure at several loads, and remembers the outcomes. */
 class TriedLoads {
   readonly trials: Trials<Window>;
-  readonly found = new Map<number, AfterFailure>();
-  /** The smallest load that has missed a goal, or overloads a part. */
-  missedAt: number | undefined;
-  private readonly search: string;
-  private readonly one: FailureCase;
+  readonly failure: FailureCase;
+  readonly outcomes = new Map<number, AfterFailure>();
+  /** The lowest load that has missed a budget, or overloads a component. */
+  lowestMiss: number | undefined;
+  private readonly searchCommand: string;
 
-  constructor(trials: Trials<Window>, search: string, one: FailureCase) {
+  constructor(trials: Trials<Window>, searchCommand: string, failure: FailureCase) {
     this.trials = trials;
-    this.search = search;
-    this.one = one;
+    this.searchCommand = searchCommand;
+    this.failure = failure;
   }
 
   judgeAt(load: number): FailureJudge {
-    return new FailureJudge(this.trials.on(atLoad(load)), this.search);
+    return new FailureJudge(this.trials.on(atLoad(load)), this.searchCommand);
   }
 
   commandAt(load: number): string {
-    return this.judgeAt(load).commandOfPlan(this.one);
+    return this.judgeAt(load).commandOfPlan(this.failure);
   }
 
-  /** @throws RunLimitError */
-  async holds(load: number, step: "screen" | "confirm"): Promise<boolean> {
+  /**
+   * @param test "screen" is a short run, which passes unless it shows a miss. "confirm" is the gate.
+   * @throws RunLimitError
+   */
+  async passes(load: number, test: "screen" | "confirm"): Promise<boolean> {
     const judge = this.judgeAt(load);
-    if (!judge.plan(this.one).experiments.some(overloadIn)) {
-      // Stored runs are free, but must not let a search that is continued go further.
+    const isOverloaded = judge.plan(this.failure).experiments.some(overloadIn);
+    if (!isOverloaded) {
+      // Stored runs count, too. Otherwise a repeated command would get further, and give another result.
       if (this.trials.runs >= (this.trials.options.runsMax ?? Number.POSITIVE_INFINITY))
         throw new RunLimitError();
-      const found = await judge[step](this.one);
+      const outcome = await judge[test](this.failure);
       if (this.trials.end === "limited") throw new RunLimitError();
-      this.found.set(load, found);
-      if (isPromising(found)) return step === "screen" || found.state === "met";
+      this.outcomes.set(load, outcome);
+      if (isPromising(outcome)) return test === "screen" || outcome.state === "met";
     }
-    this.missedAt = Math.min(load, this.missedAt ?? load);
+    this.lowestMiss = Math.min(load, this.lowestMiss ?? load);
     return false;
   }
 }
 
-/** One run of the scenario's own load after the loss of its largest campus. */
+/** One run of the scenario's own load after the loss of its largest data centre; null if there is no such run. */
 export async function lostCampus(
   { trials, command }: SearchContext,
   scenario: Scenario,
 ): Promise<System["lost"]> {
-  const one = campusCase(scenario);
-  if (one?.campus === undefined) return null;
-  const { state, survival } = await new FailureJudge(trials, command).screen(one);
+  const loss = campusCase(scenario);
+  if (loss?.campus === undefined) return null;
+  const { state, survival } = await new FailureJudge(trials, command).screen(loss);
   if (survival.isMissing) return null;
   const answered = roundFigure(survival.answered, "figure");
-  return { campus: one.campus, load: scenario.traffic.load ?? 1, holds: state === "met", answered };
+  return { campus: loss.campus, load: scenario.traffic.load ?? 1, holds: state === "met", answered };
 }

@@ -10,71 +10,119 @@ import { isRefuted, loadsOf, loadText, placeOf, verdictAt } from "./loads.ts";
 import type { Options } from "./options.ts";
 import { isClusterFull, missedText, type SearchAnswer, valueText } from "./search-words.ts";
 
-/** The load that today's system handles, and the load that it has to handle. */
-export function loadAnswer(
+/** What a search found out about the largest load. */
+type Outcome =
+  | "every load misses"
+  | "limit unknown"
+  | "plan contradicts limit"
+  // The scenario sets no cores or threads for a service, so no load can saturate it.
+  | "unlimited components"
+  // The budgets are met only with sizes that the scenario leaves open, and that hardly any machine has.
+  | "unlikely assumptions"
+  | "no limit in range"
+  | "limit found";
+
+interface Wording {
+  readonly tone: SearchAnswer["tone"];
+  readonly finding: string;
+  readonly detail?: string;
+}
+
+/** The headline and details of a search for the load: which load today's system handles, and which load it has to handle. */
+export function loadAnswer(result: CapacityResult, options: Options): SearchAnswer {
+  const outcome = outcomeOf(result);
+  if (outcome === "plan contradicts limit") return notEnoughAnswer(result, options);
+
+  const { status, to, system } = result;
+  const { tone, finding, detail } = wordingOf(outcome, result, options);
+  const isWithoutFaults = system?.withoutFaults !== undefined;
+  const statement = isWithoutFaults ? `Without the faults, ${uncapitalised(finding)}` : finding;
+  const mayHaveHigherLimit = status === "all hold" && outcome !== "unlimited components";
+  return {
+    tone: isWithoutFaults && tone === "good" ? "warn" : tone,
+    figure: loadText(result, namedLoad(result)),
+    headline: `${statement}${wantedLoadClause(result, options)}`,
+    details: detail === undefined ? faultsText(result) : [detail, ...faultsText(result)],
+    hints: mayHaveHigherLimit ? [`To test higher loads: --vary traffic.load=${to.text}..HIGHEST`] : [],
+  };
+}
+
+function outcomeOf(result: CapacityResult): Outcome {
+  const { status, limit, system } = result;
+  if (status === "none holds") return "every load misses";
+  if (status !== "all hold" && limit === null) return "limit unknown";
+  if (isRefuted(result, namedLoad(result))) return "plan contradicts limit";
+  if (status === "all hold" && system?.unlimited?.length) return "unlimited components";
+  if (rareNeeds(system?.needs ?? []).length > 0) return "unlikely assumptions";
+  return status === "all hold" ? "no limit in range" : "limit found";
+}
+
+/** The limit, or else the end of the range that the headline names. */
+function namedLoad(result: CapacityResult): number {
+  const end = result.status === "none holds" ? result.from : result.to;
+  return (theLimit(result) ?? end).number;
+}
+
+function wordingOf(
+  outcome: Exclude<Outcome, "plan contradicts limit">,
   result: CapacityResult,
   { all: [today], advised, isGateOpen }: Options,
-): SearchAnswer {
-  const { status, limit, proven, to, from, system } = result;
-  const { plan, wanted = 1 } = loadsOf(result);
-  const { needs = [], unlimited = [], withoutFaults } = system ?? {};
-  const rare = rareNeeds(needs);
-  const most = (theLimit(result) ?? (status === "none holds" ? from : to)).number;
-  const figure = loadText(result, most);
-  const need = `; ${plan === undefined ? "today’s peak is" : "the plan needs"} ${valueText(result, placeOf(wanted))}`;
-  // Otherwise the advice becomes the headline, and names the wanted load.
-  const isHeadline = advised === today || (advised === undefined && result.order === undefined);
-  const verdict = verdictAt(result, wanted);
+): Wording {
+  const { needs = [], unlimited = [] } = result.system ?? {};
+  const load = loadText(result, namedLoad(result));
+  const verdict = verdictAt(result, wantedLoad(result));
   const isEnough = verdict === "met" && advised === today && !isGateOpen;
-  const answer = (tone: SearchAnswer["tone"], finding: string, ...details: string[]): SearchAnswer => ({
-    tone: withoutFaults && tone === "good" ? "warn" : tone,
-    figure,
-    headline: `${withoutFaults ? `Without the faults, ${uncapitalised(finding)}` : finding}${isHeadline ? need : ""}`,
-    details: [...details, ...faultsText(result)],
-    hints:
-      status === "all hold" && unlimited.length === 0
-        ? [`To test higher loads: --vary traffic.load=${to.text}..HIGHEST`]
-        : [],
-  });
-  if (status === "none holds")
-    return isClusterFull(result)
-      ? answer("bad", `The cluster is full even at ${figure}`)
-      : answer("bad", `A budget is missed even at ${figure}`, `${missedText(result)} at every tested load.`);
-  if (status !== "all hold" && limit === null)
-    return answer(
-      "warn",
-      "The limit is not known",
-      hasIncompleteRun(result)
+  switch (outcome) {
+    case "every load misses":
+      if (isClusterFull(result)) return { tone: "bad", finding: `The cluster is full even at ${load}` };
+      return {
+        tone: "bad",
+        finding: `A budget is missed even at ${load}`,
+        detail: `${missedText(result)} at every tested load.`,
+      };
+    case "limit unknown": {
+      const detail = hasIncompleteRun(result)
         ? "Some runs gave no usable metrics."
-        : "At one end of the tested range, there are too few requests to evaluate a budget.",
-    );
-  if (isRefuted(result, most)) {
-    const isOpen = today.cells[0]?.verdict === "undecided";
-    const headline = `Today’s system ${isOpen ? "may not be" : "is not"} enough for the planned ${loadText(result, wanted)}`;
-    return { tone: isOpen ? "warn" : "bad", figure: "not enough", headline, details: [] };
+        : "At one end of the tested range, there are too few requests to evaluate a budget.";
+      return { tone: "warn", finding: "The limit is not known", detail };
+    }
+    case "unlimited components": {
+      const detail = `The scenario limits ${listText(unlimited.map(limitsText), 3)}.`;
+      return { tone: "warn", finding: `No limit found up to ${load}`, detail };
+    }
+    case "unlikely assumptions": {
+      const detail = `${capitalised(plainText(needsSentence(rareNeeds(needs), "would")))}.`;
+      return { tone: "warn", finding: `It is undecided whether the budgets are met at ${load}`, detail };
+    }
+    case "no limit in range":
+      // "Enough" needs a passed check. The end of a range gets none, but a capacity plan checks today's system itself.
+      if (isEnough && result.order)
+        return { tone: "good", finding: `Today’s system is enough: no limit found up to ${load}` };
+      return { tone: isEnough ? "good" : "warn", finding: `No limit found up to ${load}` };
+    case "limit found": {
+      const handles = result.proven ? "handles" : "may handle";
+      if (isEnough) return { tone: "good", finding: `Today’s system is enough: it ${handles} ${load}` };
+      return { tone: verdict === "missed" ? "bad" : "warn", finding: `Today’s system ${handles} ${load}` };
+    }
   }
-  if (status === "all hold" && unlimited.length > 0)
-    return answer(
-      "warn",
-      `No limit found up to ${figure}`,
-      `The scenario limits ${listText(unlimited.map(limitsText), 3)}.`,
-    );
-  if (rare.length > 0)
-    return answer(
-      "warn",
-      `It is undecided whether the budgets are met at ${figure}`,
-      `${capitalised(plainText(needsSentence(rare, "would")))}.`,
-    );
-  // The end of a range gets no check. Only a plan has a check of its own.
-  if (status === "all hold")
-    return answer(
-      isEnough ? "good" : "warn",
-      `${isEnough && result.order ? "Today’s system is enough: no" : "No"} limit found up to ${figure}`,
-    );
-  const handles = proven ? "handles" : "may handle";
-  return isEnough
-    ? answer("good", `Today’s system is enough: it ${handles} ${figure}`)
-    : answer(verdict === "missed" ? "bad" : "warn", `Today’s system ${handles} ${figure}`);
+}
+
+/** The search passed the planned load, but the capacity plan, which is stricter, did not. So the limit is not named. */
+function notEnoughAnswer(result: CapacityResult, { all: [today] }: Options): SearchAnswer {
+  const isUndecided = today.cells[0]?.verdict === "undecided";
+  const headline = `Today’s system ${isUndecided ? "may not be" : "is not"} enough for the planned ${loadText(result, wantedLoad(result))}`;
+  return { tone: isUndecided ? "warn" : "bad", figure: "not enough", headline, details: [] };
+}
+
+/** The planned load, or else today's. */
+const wantedLoad = (result: CapacityResult): number => loadsOf(result).wanted ?? 1;
+
+/** "; the plan needs 500". It is left out if the report begins with advice, because that names the wanted load already. */
+function wantedLoadClause(result: CapacityResult, { all: [today], advised }: Options): string {
+  const hasAdvice = advised === undefined ? result.order !== undefined : advised !== today;
+  if (hasAdvice) return "";
+  const subject = loadsOf(result).plan === undefined ? "today’s peak is" : "the plan needs";
+  return `; ${subject} ${valueText(result, placeOf(wantedLoad(result)))}`;
 }
 
 /** "neither cores nor threads of web", "no threads of web" */
@@ -85,13 +133,10 @@ const limitsText = ({ name, limits }: NonNullable<System["unlimited"]>[number]):
 export function faultsText(result: CapacityResult): string[] {
   const { withoutFaults, lowestWithFaults } = result.system ?? {};
   if (withoutFaults === undefined) return [];
-  const subject =
-    withoutFaults.length === 0
-      ? "a budget is"
-      : `${goalsText(withoutFaults)} ${withoutFaults.length > 1 ? "are" : "is"}`;
-  const at =
+  const loads =
     lowestWithFaults === undefined ? "at every tested load" : `even at ${loadText(result, lowestWithFaults)}`;
-  return [`With the faults, ${subject} missed ${at}.`];
+  const budgets = withoutFaults.length === 0 ? "a budget" : goalsText(withoutFaults);
+  return [`With the faults, ${budgets} ${withoutFaults.length > 1 ? "are" : "is"} missed ${loads}.`];
 }
 
 const hasIncompleteRun = ({ tested }: CapacityResult): boolean =>

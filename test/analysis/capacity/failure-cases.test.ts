@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { type FailureCase, failureCases } from "../../../src/analysis/capacity/failure-cases.ts";
-import { hardestCase } from "../../../src/analysis/capacity/failure-limits.ts";
+import { type FailureCase, failureCases, hardestCase } from "../../../src/analysis/capacity/failure-cases.ts";
 import { peakWindow } from "../../../src/analysis/capacity/peak.ts";
 import { withRequired } from "../../../src/analysis/experiment/budgets.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";

@@ -1,3 +1,4 @@
+import { greatest } from "d3-array";
 import {
   MIX_FORMAT,
   MIX_VERSION,
@@ -5,8 +6,10 @@ import {
   type TriedMix,
 } from "../../../result/capacity/mix-result.ts";
 import { neededScale } from "../../../result/figures/busy-components.ts";
+import type { Overrides } from "../../../result/override-path.ts";
 import type { Result } from "../../../result/result.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
+import { withoutUndefined } from "../../../result/without-undefined.ts";
 import { architectureOf } from "../../../scenario/by-kind.ts";
 import { demandText } from "../../../scenario/notes/notes-on-connections.ts";
 import { isExcessKnown } from "../../experiment/excess.ts";
@@ -19,7 +22,7 @@ import { unlessTooCoarse } from "../too-coarse.ts";
 import { overloads, replicationsAtPoints, type SearchContext, tableOf } from "../trying.ts";
 import type { Grid } from "./grid.ts";
 import { costAt } from "./next-mix.ts";
-import { holdsAt, searchMix } from "./search-mix.ts";
+import { type FoundMix, holdsAt, searchMix } from "./search-mix.ts";
 
 export interface PricedMixes {
   readonly grid: Grid;
@@ -28,125 +31,160 @@ export interface PricedMixes {
   readonly unit: string;
 }
 
-/** Searches for the cheapest mix, and returns the answer as a document. */
+/**
+ * Searches for the cheapest mix of several sizes that meets all budgets, and returns the result that the command stores. Here a mix is
+ * its number in the grid. The result lists the tested mixes, cheapest first, and refers to them by their indexes in that list.
+ */
 export async function findMix(
   { grid, costs, unit }: PricedMixes,
-  searching: SearchContext,
+  context: SearchContext,
 ): Promise<MixResult> {
-  const axes = grid.axes.map(({ path }) => path);
-  const { limits, runsMax, trials } = searching;
-  const isArchitecture = architectureOf(trials.scenarioAt([])) !== undefined;
-  const tested = new SearchRuns(grid, limits, runsMax, (wanted) =>
-    replicationsAtPoints(searching, axes, wanted),
+  const { limits, runsMax, trials } = context;
+  const keys = keysOf(grid);
+  const tested = new SearchRuns(grid, limits, runsMax, (points) =>
+    replicationsAtPoints(context, keys, points),
   );
-  const found = await searchMix(tested, costs, (x) => {
-    const scenario = architectureOf(trials.scenarioAt(overridesOf(axes, grid.texts(x))));
-    const demand = scenario && excessDemand(scenario);
-    return demand && demandText(demand);
-  });
-  const all = tested.values.sort((a, b) => costAt(costs, a) - costAt(costs, b) || a - b);
-  const placeOf = (x: number | undefined) => (x === undefined || !all.includes(x) ? null : all.indexOf(x));
-  const cheapest = placeOf(found.cheapest);
-  const proven = placeOf(found.proven?.x);
-  const results: Result[] = [];
-  if (isArchitecture)
-    for (const x of all) results.push(await trials.result(overridesOf(axes, grid.texts(x))));
-  const [first] = results;
-  const result: MixResult = {
+  const found = await searchMix(tested, costs, (mix) => excessConnectionsText(context, grid, mix));
+
+  const mixes = tested.values.sort((a, b) => costAt(costs, a) - costAt(costs, b) || a - b);
+  const indexOf = (mix: number | undefined) =>
+    mix !== undefined && mixes.includes(mix) ? mixes.indexOf(mix) : null;
+  const provenIndex = indexOf(found.proven?.x);
+  const runResults = await runResultsOf(context, grid, mixes);
+  const result = withoutUndefined<MixResult>({
     format: MIX_FORMAT,
     version: MIX_VERSION,
     unit,
     axes: grid.axes.map(({ path, texts }) => ({ path, from: texts[0] ?? "", to: texts.at(-1) ?? "" })),
     status: found.status,
-    cheapest,
+    cheapest: indexOf(found.cheapest),
     atLeast: found.atLeast === undefined ? null : roundFigure(found.atLeast, "figure"),
-    proven: proven === null || found.proven === undefined ? null : { mix: proven, seeds: found.proven.seeds },
-    fewer: grid.axes.flatMap((_, axis) => {
-      const mix = placeOf(found.cheapest === undefined ? undefined : grid.beside(found.cheapest, axis, -1));
-      return mix === null ? [] : [{ axis, mix }];
-    }),
+    proven: found.proven && provenIndex !== null ? { mix: provenIndex, seeds: found.proven.seeds } : null,
+    fewer: found.cheapest === undefined ? [] : smallerNeighbours(grid, mixes, found.cheapest),
     budgets: tested.budgets,
-    ...(first && { goals: goalsOf(first) }),
-    mixes: all.map((x, i) => ({
-      ...triedOf(tested, x, costAt(costs, x)),
-      parts: partsOf(grid, costs, x),
-      ...fullestOf(results[i]),
-    })),
+    goals: runResults[0] && goalsOf(runResults[0]),
+    mixes: mixes.map((mix, index) => mixRecord(tested, costs, mix, runResults[index])),
     runs: tested.runs,
-    notes: [
-      ...found.notes,
-      ...(found.status === "found"
-        ? notesOnSmallestValues(grid, found.cheapest, (set) => trials.isValid([set]))
-        : []),
-      ...grid.coarse.map(
-        ({ path, step }) => `${path} was tested in steps of ${step}: for finer steps, give a narrower range`,
-      ),
-      ...(found.status === "none holds"
-        ? overloads(tested, [grid.top]).map(({ at, text }) => `even with the largest mix (${at}), ${text}`)
-        : []),
-    ],
-    tested: await tableOf(searching, axes, tested, all),
-  };
-  const answer = proven ?? cheapest;
-  // A cheaper mix in which a light component was busy might have been enough.
-  const deciding = answer === null ? all : all.slice(0, answer + 1);
-  const busy = neededScale(deciding.flatMap((x) => tested.replications(x)));
-  if (answer === null && busy === undefined) return result;
-  const scenario = trials.scenarioAt(overridesOf(axes, grid.texts(deciding.at(-1) ?? grid.top)));
-  return unlessTooCoarse(result, scenario, trials.setup, busy);
+    notes: notesOf(context, tested, found),
+    tested: await tableOf(context, keys, tested, mixes),
+  });
+
+  // A run in which a light component was busy has wrong metrics. That matters for cheaper mixes, too: they might have been enough.
+  const advisedIndex = provenIndex ?? result.cheapest;
+  const decidingMixes = advisedIndex === null ? mixes : mixes.slice(0, advisedIndex + 1);
+  const busyLightComponents = neededScale(decidingMixes.flatMap((mix) => tested.replications(mix)));
+  if (advisedIndex === null && busyLightComponents === undefined) return result;
+  const scenario = trials.scenarioAt(overridesOfMix(grid, decidingMixes.at(-1) ?? grid.top));
+  return unlessTooCoarse(result, scenario, trials.setup, busyLightComponents);
 }
 
-function fullestOf(result: Result | undefined): Pick<TriedMix, "fullest"> {
-  const parts = result === undefined ? [] : [...utilisationByComponent(result, () => true)];
-  const [most] = parts.sort(([, a], [, b]) => b.busy - a.busy);
-  return most === undefined
-    ? {}
-    : { fullest: { name: most[0], busy: roundFigure(most[1].utilisation, "figure") } };
+const keysOf = ({ axes }: Grid): string[] => axes.map(({ path }) => path);
+
+const overridesOfMix = (grid: Grid, mix: number): Overrides => overridesOf(keysOf(grid), grid.texts(mix));
+
+/** Says which service gets more connections from a mix than it accepts; undefined if none does. */
+function excessConnectionsText({ trials }: SearchContext, grid: Grid, mix: number): string | undefined {
+  const scenario = architectureOf(trials.scenarioAt(overridesOfMix(grid, mix)));
+  const demand = scenario && excessDemand(scenario);
+  return demand && demandText(demand);
+}
+
+/** The whole result of one run of each mix. A lab has none. */
+async function runResultsOf(
+  { trials }: SearchContext,
+  grid: Grid,
+  mixes: readonly number[],
+): Promise<Result[]> {
+  if (architectureOf(trials.scenarioAt([])) === undefined) return [];
+  const results: Result[] = [];
+  for (const mix of mixes) results.push(await trials.result(overridesOfMix(grid, mix)));
+  return results;
+}
+
+/** The tested mixes that have one step less than the cheapest on one axis. */
+function smallerNeighbours(grid: Grid, mixes: readonly number[], cheapest: number): MixResult["fewer"] {
+  const neighbours: MixResult["fewer"] = [];
+  for (const axis of grid.axes.keys()) {
+    const mix = grid.beside(cheapest, axis, -1);
+    if (mix !== undefined && mixes.includes(mix)) neighbours.push({ axis, mix: mixes.indexOf(mix) });
+  }
+  return neighbours;
+}
+
+function mixRecord(
+  tested: SearchRuns<Grid>,
+  costs: Float64Array,
+  mix: number,
+  runResult: Result | undefined,
+): TriedMix {
+  const missedBudgets = tested.judged
+    .map((budget) => ({ id: budget.id, excess: tested.reading(budget, mix).excess }))
+    .filter(({ excess }) => isExcessKnown(excess) && excess.plain > 0)
+    // Two infinite excesses are equal, but their difference is not 0.
+    .sort((a, b) => (a.excess.log === b.excess.log ? 0 : b.excess.log - a.excess.log));
+  return withoutUndefined<TriedMix>({
+    values: tested.span.texts(mix),
+    cost: roundFigure(costAt(costs, mix), "figure"),
+    seeds: tested.replications(mix).length,
+    verdict: verdictOf(tested, mix),
+    broken: missedBudgets.map(({ id }) => id),
+    parts: costsByAxis(tested.span, costs, mix),
+    fullest: runResult && busiestComponent(runResult),
+  });
+}
+
+function verdictOf(tested: SearchRuns<Grid>, mix: number): TriedMix["verdict"] {
+  if (holdsAt(tested, mix)) return "holds";
+  return tested.breaks(mix) ? "breaks" : "no data";
 }
 
 /** The share of each axis in a mix's cost. If two axes multiply, such as sets and servers in a set, the second gets only the rest. */
-function partsOf(grid: Grid, costs: Float64Array, x: number): number[] {
-  const places = grid.placesOf(x);
-  let left = costAt(costs, x);
+function costsByAxis(grid: Grid, costs: Float64Array, mix: number): number[] {
+  const indexes = grid.placesOf(mix);
+  let costLeft = costAt(costs, mix);
   return grid.axes.map(({ values }, axis) => {
     const low = values[0] ?? 0;
     const high = values.at(-1) ?? 0;
-    const costOf = (at: number) => costAt(costs, grid.at(places.with(axis, at)));
-    const each = high === low ? 0 : (costOf(values.length - 1) - costOf(0)) / (high - low);
-    const cost = Math.min(left, each * (values[places[axis] ?? 0] ?? 0));
-    left -= cost;
+    const costWith = (index: number) => costAt(costs, grid.at(indexes.with(axis, index)));
+    const unitCost = high === low ? 0 : (costWith(values.length - 1) - costWith(0)) / (high - low);
+    const count = values[indexes[axis] ?? 0] ?? 0;
+    const cost = Math.min(costLeft, unitCost * count);
+    costLeft -= cost;
     return roundFigure(cost, "figure");
   });
 }
 
-function triedOf(tested: SearchRuns<Grid>, x: number, cost: number): TriedMix {
-  const readings = tested.judged.map((judged) => ({
-    id: judged.id,
-    excess: tested.reading(judged, x).excess,
-  }));
-  return {
-    values: tested.span.texts(x),
-    cost: roundFigure(cost, "figure"),
-    seeds: tested.replications(x).length,
-    verdict: holdsAt(tested, x) ? "holds" : tested.breaks(x) ? "breaks" : "no data",
-    broken: readings
-      .filter(({ excess }) => isExcessKnown(excess) && excess.plain > 0)
-      .sort((a, b) => (a.excess.log === b.excess.log ? 0 : b.excess.log - a.excess.log))
-      .map(({ id }) => id),
-  };
+function busiestComponent(result: Result): TriedMix["fullest"] {
+  const busiest = greatest(
+    utilisationByComponent(result, () => true),
+    ([, { busy }]) => busy,
+  );
+  if (busiest === undefined) return undefined;
+  const [name, { utilisation }] = busiest;
+  return { name, busy: roundFigure(utilisation, "figure") };
 }
 
-/** A note for each part whose smallest allowed value is in the answer: a smaller value may be enough. */
-function notesOnSmallestValues(
-  grid: Grid,
-  cheapest: number | undefined,
-  canBe: (set: string) => boolean,
-): string[] {
-  if (cheapest === undefined) return [];
-  const places = grid.placesOf(cheapest);
-  return grid.axes.flatMap(({ path, texts }, axis) =>
-    places[axis] === 0 && (texts[0] !== "1" || canBe(`${path}=0`))
-      ? [`${path} is at the low end of its range, ${texts[0]}: a smaller value may be enough`]
-      : [],
-  );
+function notesOf({ trials }: SearchContext, tested: SearchRuns<Grid>, found: FoundMix): string[] {
+  const grid = tested.span;
+  const notes = [...found.notes];
+  if (found.status === "found" && found.cheapest !== undefined) {
+    const indexes = grid.placesOf(found.cheapest);
+    for (const [
+      axis,
+      {
+        path,
+        texts: [lowest],
+      },
+    ] of grid.axes.entries()) {
+      const couldBeSmaller = indexes[axis] === 0 && (lowest !== "1" || trials.isValid([`${path}=0`]));
+      if (couldBeSmaller)
+        notes.push(`${path} is at the low end of its range, ${lowest}: a smaller value may be enough`);
+    }
+  }
+  for (const { path, step } of grid.coarse)
+    notes.push(`${path} was tested in steps of ${step}: for finer steps, give a narrower range`);
+  if (found.status === "none holds")
+    for (const { at, text } of overloads(tested, [grid.top]))
+      notes.push(`even with the largest mix (${at}), ${text}`);
+  return notes;
 }
