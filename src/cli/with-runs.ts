@@ -53,7 +53,7 @@ export async function withRuns<Found>(
 }
 
 /** Execution of a search. */
-interface SearchRunsContext extends RunsContext {
+export interface SearchRunsContext extends RunsContext {
   /** Takes what the search knows so far, which is printed if the search takes long or is interrupted. */
   onFinding: (finding: string, isFinal?: boolean) => void;
 }

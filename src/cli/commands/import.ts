@@ -47,56 +47,77 @@ export const importCommand: Command = {
   execute,
 };
 
+/** An import has two files. It rewrites the measured one each time. The user's file extends that, and is written only once. */
+interface ImportTargets {
+  /** The path of both files without their endings. */
+  readonly stem: string;
+  readonly measuredFile: string;
+  readonly userFile: string;
+}
+
 async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const { terminal, inputOf } = context;
-  const given = positional(args, "name");
-  const files = listOption(args, "files");
-  const path = outputFile(given, "scenario").replace(/(?:\.measured)?\.ya?ml$/i, "");
-  const name = basename(path);
-  const measured = `${path}.measured.yaml`;
-  const own = `${path}.yaml`;
-  if (statSync(given, { throwIfNoEntry: false })?.isFile() && !/\.ya?ml$/i.test(given))
-    throw new InputError(
-      `import: found the file ${given}, expected a name first: hongbao import shop ${given}`,
-    );
-  const input = [own, measured].find((output) => context.files.isInput(output));
-  if (input !== undefined)
-    throw new InputError(
-      `import: ${input} is an input, and the scenario would have the same file name. Choose a name other than ${given}`,
-    );
+  const { stem, measuredFile, userFile } = targetsOf(positional(args, "name"), context);
   const { readFiles } = await import("../../import/read-files.ts");
-  const { importSystem, OWN_MARK } = await import("../../import/import-system.ts");
+  const { importSystem } = await import("../../import/import-system.ts");
   const { ownFileText } = await import("../../import/own-file.ts");
-  const earlier = existsSync(measured) ? await readText(measured) : undefined;
-  if (earlier !== undefined && !earlier.includes(OWN_MARK))
-    throw new InputError(
-      `${measured} was not written by hongbao import, so it is not overwritten: rename it`,
-    );
+  const earlier = await earlierImport(measuredFile);
+
+  const name = basename(stem);
+  const files = listOption(args, "files");
   const isInMs = flag(args, "milliseconds");
-  const command = `hongbao import ${commandText([...[path, ...files].map(portablePath), ...(isInMs ? ["--milliseconds"] : [])])}`;
+  const words = [stem, ...files].map(portablePath);
+  if (isInMs) words.push("--milliseconds");
+  const command = `hongbao import ${commandText(words)}`;
   const imported = await importSystem(readFiles(files), { name, command, earlier, isInMs });
-  const isNew = !existsSync(own);
-  await writeUserFiles(
-    [
-      ...(imported.text === earlier ? [] : [{ path: measured, text: imported.text }]),
-      ...(isNew ? [{ path: own, text: ownFileText(name, imported) }] : []),
-    ],
-    // The user's own file may no longer fit the system, which is reported below.
-    readsScenario(isNew ? own : measured),
-  );
+
+  const hasChanged = imported.text !== earlier;
+  const isNew = !existsSync(userFile);
+  const outputs = [];
+  if (hasChanged) outputs.push({ path: measuredFile, text: imported.text });
+  if (isNew) outputs.push({ path: userFile, text: ownFileText(name, imported) });
+  // An existing user's file may no longer fit the system. That must not keep the measured file from being written.
+  await writeUserFiles(outputs, readsScenario(isNew ? userFile : measuredFile));
   for (const line of imported.summary) await terminal.stdout.write(`${line}\n`);
   for (const note of imported.notes) await terminal.stderr.write(`Note: ${note}\n`);
-  await checkOwn(own);
-  const wrote =
-    imported.text === earlier ? `${measured} is unchanged` : `Wrote ${measured}${isNew ? ` and ${own}` : ""}`;
-  const next =
-    imported.main === undefined ? hongbao("import", "--help") : `${hongbao("check")} ${fileWord(own)}`;
-  await terminal.stdout.write(`${wrote}. Next: ${next}\n`);
-  return EXIT.ok;
 
-  /** Reports what no longer fits in the user's file, such as a service that is gone. */
-  async function checkOwn(file: string): Promise<void> {
-    const { scenarioReader } = await import("../files/scenario-reader.ts");
-    (await scenarioReader(inputOf(file)))([]);
-  }
+  // Reading the user's file reports what no longer fits, such as a service that is gone.
+  const { scenarioReader } = await import("../files/scenario-reader.ts");
+  (await scenarioReader(inputOf(userFile)))([]);
+
+  const writtenFiles = outputs.map(({ path }) => path).join(" and ");
+  const outcome = hasChanged ? `Wrote ${writtenFiles}` : `${measuredFile} is unchanged`;
+  const nextCommand =
+    imported.main === undefined ? hongbao("import", "--help") : `${hongbao("check")} ${fileWord(userFile)}`;
+  await terminal.stdout.write(`${outcome}. Next: ${nextCommand}\n`);
+  return EXIT.ok;
+}
+
+/** @throws InputError if the name is that of an input */
+function targetsOf(name: string, { files }: Context): ImportTargets {
+  const stem = outputFile(name, "scenario").replace(/(?:\.measured)?\.ya?ml$/i, "");
+  const measuredFile = `${stem}.measured.yaml`;
+  const userFile = `${stem}.yaml`;
+  const isDataFile = statSync(name, { throwIfNoEntry: false })?.isFile() && !/\.ya?ml$/i.test(name);
+  if (isDataFile)
+    throw new InputError(
+      `import: found the file ${name}, expected a name first: hongbao import shop ${name}`,
+    );
+  const input = [userFile, measuredFile].find((output) => files.isInput(output));
+  if (input !== undefined)
+    throw new InputError(
+      `import: ${input} is an input, and the scenario would have the same file name. Choose a name other than ${name}`,
+    );
+  return { stem, measuredFile, userFile };
+}
+
+/** The text that an earlier import wrote, if any. @throws InputError if someone else wrote the file */
+async function earlierImport(measuredFile: string): Promise<string | undefined> {
+  if (!existsSync(measuredFile)) return undefined;
+  const { OWN_MARK } = await import("../../import/import-system.ts");
+  const text = await readText(measuredFile);
+  if (text.includes(OWN_MARK)) return text;
+  throw new InputError(
+    `${measuredFile} was not written by hongbao import, so it is not overwritten: rename it`,
+  );
 }

@@ -44,40 +44,56 @@ export const openCommand: Command = {
   execute,
 };
 
+/** The page needs a server only to edit a file, or for --port. Otherwise the browser opens it as a file. */
 async function execute(args: Arguments, { terminal }: Context): Promise<ExitCode> {
-  const { pageFile, pageFor } = await import("../../web/editor/server/page-file.ts");
-  const name = textOption(args, "file");
+  const fileName = textOption(args, "file");
   const portText = textOption(args, "port");
   const port = portText === undefined ? undefined : countOption("port", portText, PORT_MAX);
-  const opens = !flag(args, "no-browser") && hasBrowser(terminal);
+  const opensBrowser = !flag(args, "no-browser") && hasBrowser(terminal);
   for (const option of ["rehearse", "alerts"])
-    if (name === undefined && args[option])
+    if (fileName === undefined && args[option])
       throw new InputError(`--${option} needs a scenario file: hongbao open FILE --${option}`);
-  if (name === undefined && port === undefined) {
-    const page = pageFile();
-    await terminal.stdout.write(`${pathToFileURL(page).href}\n`);
-    if (opens) await terminal.open(page);
-    return EXIT.ok;
-  }
-  const file = name === undefined ? undefined : await scenarioFile(name);
+  if (fileName !== undefined || port !== undefined)
+    return serve({ fileName, port, opensBrowser }, args, terminal);
+
+  const { pageFile } = await import("../../web/editor/server/page-file.ts");
+  const page = pageFile();
+  await terminal.stdout.write(`${pathToFileURL(page).href}\n`);
+  if (opensBrowser) await terminal.open(page);
+  return EXIT.ok;
+}
+
+interface Serving {
+  readonly fileName: string | undefined;
+  readonly port: number | undefined;
+  readonly opensBrowser: boolean;
+}
+
+/** Serves the page until Ctrl-C. */
+async function serve(serving: Serving, args: Arguments, terminal: Terminal): Promise<ExitCode> {
+  const { pageFor } = await import("../../web/editor/server/page-file.ts");
   const { servePage } = await import("../../web/editor/server/serve-page.ts");
   const { USUAL_PORT } = await import("../../web/editor/server/listen.ts");
   const { redirectTo } = await import("../../web/editor/server/redirect.ts");
   const { rehearsedAlerts } = await import("../rehearsed-alerts.ts");
-  const alertsIn = name === undefined ? undefined : await rehearsedAlerts(args, name);
+  const { fileName, port, opensBrowser } = serving;
+  const file = fileName === undefined ? undefined : await scenarioFile(fileName);
+  const alertsIn = fileName === undefined ? undefined : await rehearsedAlerts(args, fileName);
   const server = await servePage(pageFor(file), file, { port, alertsIn, onVisit: () => redirect?.remove() });
   const interrupted = new Promise<void>((resolve) => void terminal.onInterrupt(resolve));
   const address: string = `${server.address}${flag(args, "rehearse") ? "#rehearse" : ""}`;
-  const redirect = opens ? redirectTo(address, terminal.env.HOME) : undefined;
-  const lines = [
-    address,
-    opens && "If no page opens, copy this address into your browser.",
-    server.port !== (port ?? USUAL_PORT) &&
+  // The browser opens a temporary file that leads to the address. The first visit removes it.
+  const redirect = opensBrowser ? redirectTo(address, terminal.env.HOME) : undefined;
+
+  const lines = [address];
+  if (opensBrowser) lines.push("If no page opens, copy this address into your browser.");
+  if (server.port !== (port ?? USUAL_PORT))
+    lines.push(
       `Port ${USUAL_PORT} is in use. The browser stores your work by port: to find it next time, add --port ${server.port}.`,
-    `${whereWorkGoes(name)}. Press Ctrl-C to stop.`,
-  ];
+    );
+  lines.push(`${whereWorkGoes(fileName)}. Press Ctrl-C to stop.`);
   try {
-    await terminal.stdout.write(`${lines.filter(Boolean).join("\n")}\n`);
+    await terminal.stdout.write(`${lines.join("\n")}\n`);
     if (redirect !== undefined) await terminal.open(redirect.file);
     await interrupted;
   } finally {

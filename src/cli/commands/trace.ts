@@ -76,12 +76,54 @@ export const traceCommand: Command = {
   execute,
 };
 
-async function execute(args: Arguments, { terminal, engine, files, inputOf }: Context): Promise<ExitCode> {
+async function execute(args: Arguments, context: Context): Promise<ExitCode> {
+  const { terminal, files } = context;
   const file = positional(args, "file");
   const count = countOption("count", textOption(args, "count") ?? "1");
   const givenOptions = runOptions(args);
+  const scenario = await loadArchitecture(file, args, context);
 
-  const scenario = byKind<Loaded, LoadedScenario>(await engine.load(inputOf(file), listOption(args, "set")), {
+  const { accepts } = await import("../../run/trace/wanted.ts");
+  const { step, stepNumber, ended } = await requestTypeOptions(args, scenario);
+  const options = singleRunOptions(givenOptions, args, scenario);
+  const atMs = atOption(args, scenario, options.fromMs ?? scenario.fromMs);
+  const places = await placesOf(listOption(args, "where"), scenario);
+  const [perfettoFile] = listOption(args, "perfetto").map((path) => outputFile(path, "trace.json"));
+  if (perfettoFile !== undefined) await files.prepare({ files: [perfettoFile] });
+  const chosenK = givenOptions.k === undefined ? scenario.chosenK?.(options, []) : undefined;
+  if (chosenK !== undefined && chosenK > 1) await terminal.stderr.write(`${file}: ${chosenText(chosenK)}\n`);
+
+  const filter = { step: stepNumber, fromMs: atMs, count, accepts: accepts(places, ended) };
+  const { timeOfDay } = await import("../../result/text/clock-text.ts");
+  const { trace, isInterrupted } = await withProgress(args, terminal, async ({ progress, shouldStop }) => ({
+    trace: await scenario.trace.run(filter, {
+      ...options,
+      shouldStop,
+      progressEveryMs: 1000,
+      onProgress: ({ simulatedMs, share, events }) =>
+        progress?.update({ clock: timeOfDay(scenario.start, simulatedMs), share, events }),
+    }),
+    isInterrupted: shouldStop(),
+  }));
+
+  // A story is the way of one request.
+  const { storiesText } = await import("../../run/trace/story-text.ts");
+  await terminal.stdout.write(storiesText(trace.stories, scenario.start));
+  if (perfettoFile !== undefined) await writePerfetto(perfettoFile, trace, scenario, context);
+  if (trace.stories.length < count) {
+    const period = `${timeOfDay(scenario.start, atMs)} to ${timeOfDay(scenario.start, trace.untilMs)}`;
+    await terminal.stderr.write(missingStoriesText(trace, step, count, period));
+  }
+  if (isInterrupted) return EXIT.interrupted;
+  return trace.stories.length === 0 ? EXIT.undecided : EXIT.ok;
+}
+
+async function loadArchitecture(
+  file: string,
+  args: Arguments,
+  { engine, inputOf }: Context,
+): Promise<LoadedScenario> {
+  return byKind<Loaded, LoadedScenario>(await engine.load(inputOf(file), listOption(args, "set")), {
     architecture: (architecture) => architecture,
     lab: () => {
       throw new InputError(
@@ -89,52 +131,39 @@ async function execute(args: Arguments, { terminal, engine, files, inputOf }: Co
       );
     },
   });
-  const { accepts, endings } = await import("../../run/trace/wanted.ts");
-  const steps = await scenario.trace.steps();
-  const [first = ""] = steps.keys();
-  const step = knownWord("--step", textOption(args, "step") ?? (steps.has("grab") ? "grab" : first), [
-    ...steps.keys(),
-  ]);
-  const stepNumber = steps.get(step) ?? 0;
+}
+
+/** `--step`, and `--ended`, whose valid words depend on the request type. */
+async function requestTypeOptions(args: Arguments, scenario: LoadedScenario) {
+  const { endings } = await import("../../run/trace/wanted.ts");
+  const numberByStep = await scenario.trace.steps();
+  const steps = [...numberByStep.keys()];
+  const defaultStep = numberByStep.has("grab") ? "grab" : (steps[0] ?? "");
+  const step = knownWord("--step", textOption(args, "step") ?? defaultStep, steps);
+  const stepNumber = numberByStep.get(step) ?? 0;
   const ended = textOption(args, "ended");
   if (ended !== undefined) knownWord(`--ended of a ${step}`, ended, endings(stepNumber));
-  const options = singleRunOptions(givenOptions, args, scenario);
-  const { fromMs = scenario.fromMs } = options;
-  const at = textOption(args, "at");
-  const atMs = at === undefined ? fromMs : timeOption("at", at, scenario);
-  if (atMs < fromMs) throw new InputError(`--at ${at} is before the start of the run`);
-  const where = await placesOf(listOption(args, "where"), scenario);
-  const [out] = listOption(args, "perfetto").map((path) => outputFile(path, "trace.json"));
-  if (out !== undefined) await files.prepare({ files: [out] });
-  const chosenK = givenOptions.k === undefined ? scenario.chosenK?.(options, []) : undefined;
-  if (chosenK !== undefined && chosenK > 1) await terminal.stderr.write(`${file}: ${chosenText(chosenK)}\n`);
+  return { step, stepNumber, ended };
+}
 
-  const wanted = { step: stepNumber, fromMs: atMs, count, accepts: accepts(where, ended) };
-  const { timeOfDay } = await import("../../result/text/clock-text.ts");
-  const [traced, interrupted] = await withProgress(args, terminal, async ({ progress, shouldStop }) => {
-    const found = await scenario.trace.run(wanted, {
-      ...options,
-      shouldStop,
-      progressEveryMs: 1000,
-      onProgress: ({ simulatedMs, share, events }) =>
-        progress?.update({ clock: timeOfDay(scenario.start, simulatedMs), share, events }),
-    });
-    return [found, shouldStop()] as const;
-  });
-  const { storiesText } = await import("../../run/trace/story-text.ts");
-  await terminal.stdout.write(storiesText(traced.stories, scenario.start));
-  if (out !== undefined) {
-    const { perfettoJson } = await import("../../run/trace/perfetto.ts");
-    const text = perfettoJson(traced.stories, scenario.start);
-    await writeFiles(dirname(out), [{ name: basename(out), text: () => text }]);
-    await terminal.stderr.write(`Wrote ${out}\n`);
-  }
-  if (traced.stories.length < count) {
-    const span = [atMs, traced.untilMs].map((ms) => timeOfDay(scenario.start, ms)).join(" to ");
-    await terminal.stderr.write(missingStoriesText(traced, step, count, span));
-  }
-  if (interrupted) return EXIT.interrupted;
-  return traced.stories.length === 0 ? EXIT.undecided : EXIT.ok;
+function atOption(args: Arguments, scenario: LoadedScenario, runFromMs: number): number {
+  const text = textOption(args, "at");
+  if (text === undefined) return runFromMs;
+  const atMs = timeOption("at", text, scenario);
+  if (atMs < runFromMs) throw new InputError(`--at ${text} is before the start of the run`);
+  return atMs;
+}
+
+async function writePerfetto(
+  file: string,
+  { stories }: TraceResult,
+  { start }: LoadedScenario,
+  { terminal }: Context,
+): Promise<void> {
+  const { perfettoJson } = await import("../../run/trace/perfetto.ts");
+  const text = perfettoJson(stories, start);
+  await writeFiles(dirname(file), [{ name: basename(file), text: () => text }]);
+  await terminal.stderr.write(`Wrote ${file}\n`);
 }
 
 /** The message if fewer requests were found than --count asks for. */
@@ -142,10 +171,10 @@ function missingStoriesText(
   { stories, ended }: TraceResult,
   step: string,
   count: number,
-  span: string,
+  period: string,
 ): string {
   const endings = Object.entries(ended).map(([how, requests]) => `${requests} ${how}`);
-  return `Found ${stories.length} of ${count} matching requests. The ${step} requests from ${span} ended like this: ${endings.join(", ")}\n`;
+  return `Found ${stories.length} of ${count} matching requests. The ${step} requests from ${period} ended like this: ${endings.join(", ")}\n`;
 }
 
 /** The values of `--where`, each a known place and one of its names. */

@@ -19,98 +19,130 @@ const ALSO_TIME = "fromMs";
 const OWN_KEYS = ["step", "part"];
 
 /**
- * The columns of a measurement by the names of figures. If a column holds words, as `step` does in hongbao's own
- * tables, each word becomes part of the name: "grab" beside p99 is "grab p99".
+ * Turns a table of measurements into one series for each metric, named as the simulation names it. It works in three steps:
+ *
+ * 1. Each column with numbers gets the name of its metric, such as "browse p99".
+ * 2. Columns that are *parts* of one metric, such as those of several servers or status codes, are combined.
+ * 3. If a column says what each row is about (its *subject*), each subject gets its own series: "grab" beside p99 is "grab p99".
  *
  * @param mappings the values of `--measured-as`
- * @param steps names of the scenario's requests
+ * @param steps names of the scenario's request types
  */
 export function measuredColumns(
   table: TimedTable,
   mappings: readonly string[],
   steps: readonly string[],
 ): MeasuredColumn[] {
-  const stepIn = (text: string) => bestMatch([text], steps).owners[0];
-  // A series is named by the label that differs. If that is a zone, its other labels have the request type.
-  const isUnnamed = !table.header?.cells.some(stepIn);
-  const withLabels = (column: TableColumn): TableColumn => {
+  // A series is headed by the label that differs between series. If that is a zone, only its full name has the request type.
+  const needsFullNames = !table.header?.cells.some((cell) => stepIn(cell, steps));
+  const withFullName = (column: TableColumn): TableColumn => {
     const name = table.series?.get(column.index)?.name ?? "";
-    return isUnnamed && stepIn(name) !== undefined ? { ...column, name, plainName: name } : column;
+    return needsFullNames && stepIn(name, steps) !== undefined
+      ? { ...column, name, plainName: name }
+      : column;
   };
   const columns = tableColumns(table)
     .filter(({ index, plainName }) => index !== table.timeColumn.index && plainName !== ALSO_TIME)
-    .map((column) => ({ ...column, ...figureNamed(withLabels(column), steps) }));
-  const isEmpty = ({ index }: TableColumn) => table.rows.every(({ cells }) => cells[index] === "");
-  const holdsWords = (column: TableColumn) =>
-    !isEmpty(column) &&
-    table.rows.every(({ cells }) => cells[column.index] === "" || isWord(cells[column.index]));
-  const moments = [...new Set(table.atMs)];
-  // Several rows of the same moment are distinguished by a word. Only some of hongbao's own tables have such a
-  // column.
-  const isKey = (column: TableColumn) =>
-    holdsWords(column) &&
-    table.rows[0]?.cells[column.index] !== "" &&
-    (moments.length < table.rows.length || OWN_KEYS.includes(column.name));
-  const keys = columns.filter(isKey);
+    .map((column) => ({ ...column, ...figureNamed(withFullName(column), steps) }));
+  const numberColumns = columns.filter((column) => column.name !== "" && !holdsWords(column, table));
+  const nameOf = columnNamer(mappings, numberColumns, steps);
+  const parts = numberColumns.map((column) => ({ column: withFullName(column), named: nameOf(column) }));
+
+  const subjects = splitBySubject(table, subjectColumnOf(columns, table, steps));
+  return groupedByMetric(parts, steps).flatMap((partsOfMetric) =>
+    subjects.map((subject) => measuredColumnOf(partsOfMetric, subject, table, steps)),
+  );
+}
+
+const stepIn = (text: string, steps: readonly string[]): string | undefined =>
+  bestMatch([text], steps).owners[0];
+
+const isEmpty = ({ index }: TableColumn, { rows }: TimedTable): boolean =>
+  rows.every(({ cells }) => cells[index] === "");
+
+const holdsWords = (column: TableColumn, table: TimedTable): boolean =>
+  !isEmpty(column, table) &&
+  table.rows.every(({ cells }) => cells[column.index] === "" || isWord(cells[column.index]));
+
+/** The column of words that tells the rows of one moment apart, if any. One that names request types is preferred. */
+function subjectColumnOf(
+  columns: readonly TableColumn[],
+  table: TimedTable,
+  steps: readonly string[],
+): TableColumn | undefined {
+  const { rows, atMs } = table;
+  const hasRepeatedTimes = new Set(atMs).size < rows.length;
+  const candidates = columns
+    .filter((column) => holdsWords(column, table) && rows[0]?.cells[column.index] !== "")
+    .filter((column) => hasRepeatedTimes || OWN_KEYS.includes(column.name));
   const namesSteps = ({ index }: TableColumn) =>
-    table.rows.some(({ cells }) => stepIn(cells[index] ?? "") !== undefined);
-  const words = keys.find(namesSteps) ?? keys[0];
-  const figures = columns.filter((column) => column.name !== "" && !holdsWords(column));
-  const nameOf = namesSaid(mappings, figures, steps);
-  const bySubject = group(range(table.rows.length), (row) =>
-    words === undefined ? "" : (table.rows[row]?.cells[words.index] ?? ""),
-  );
-  /** The name of a figure in a table with several rows for each time: the request or part of the row, then the column's figure. */
-  const nameIn = (subject: string, figure: string) => {
-    const step = subject === "" ? undefined : stepIn(subject);
-    if (step === undefined || isFigureWord(figure)) return `${step ?? subject} ${figure}`.trim();
-    return `${step} ${figureIn(figure, steps).word || (isGenericName(figure) ? "" : figure)}`.trim();
+    rows.some(({ cells }) => stepIn(cells[index] ?? "", steps) !== undefined);
+  return candidates.find(namesSteps) ?? candidates[0];
+}
+
+/** The rows about one request type or component. A table without a column of subjects has one, with the name "". */
+interface Subject {
+  readonly name: string;
+  readonly table: TimedTable;
+}
+
+function splitBySubject(table: TimedTable, subjectColumn: TableColumn | undefined): Subject[] {
+  const subjectOf = (row: number) =>
+    subjectColumn === undefined ? "" : (table.rows[row]?.cells[subjectColumn.index] ?? "");
+  return [...group(range(table.rows.length), subjectOf)].map(([name, rowNumbers]) => {
+    const rows = rowNumbers.flatMap((row) => table.rows[row] ?? []);
+    const atMs = rowNumbers.map((row) => table.atMs[row] ?? 0);
+    return { name, table: { ...table, rows, atMs } };
+  });
+}
+
+/** What the parts of a metric measure together for one subject, or the problem that keeps them from being read. */
+function measuredColumnOf(
+  parts: readonly Part[],
+  subject: Subject,
+  wholeTable: TimedTable,
+  steps: readonly string[],
+): MeasuredColumn {
+  const { column, named } = parts[0] as Part;
+  const andMore = parts.length === 1 ? "" : ` and ${parts.length - 1} more`;
+  const names = {
+    column: `${subject.name} ${column.name}${andMore}`.trim(),
+    name: metricNameOf(subject.name, named.plainName, steps),
+    fullName: named.fullName,
   };
-  return inParts(
-    figures.map((column) => ({ column: withLabels(column), named: nameOf(column) })),
-    steps,
-  ).flatMap((parts) =>
-    [...bySubject].flatMap(([subject, rows]) => {
-      const own = { ...table, rows: rows.flatMap((row) => table.rows[row] ?? []) };
-      return columnsOf(parts, subject, { ...own, atMs: rows.map((row) => table.atMs[row] ?? 0) });
-    }),
-  );
+  const withProblem = (problem: string) => ({ ...names, unit: undefined, readings: [], problem });
+  const columns = parts.map((part) => part.column);
+  if (columns.every((partColumn) => isEmpty(partColumn, wholeTable)))
+    return withProblem("there is no value in it");
 
-  /** What the parts of a figure measure together, or each by itself if nothing can be computed from them. */
-  function columnsOf(parts: readonly Part[], subject: string, rows: TimedTable): MeasuredColumn[] {
-    const [first] = parts;
-    if (first === undefined) return [];
-    const more = parts.length === 1 ? "" : ` and ${parts.length - 1} more`;
-    const { plainName, fullName } = first.named;
-    const common = {
-      column: `${subject} ${first.column.name}${more}`.trim(),
-      name: nameIn(subject, plainName),
-      fullName,
-    };
-    const unreadColumn = (problem: string) => [{ ...common, unit: undefined, readings: [], problem }];
-    if (parts.every(({ column }) => isEmpty(column))) return unreadColumn("there is no value in it");
-    const series: MeasuredName[] = [];
-    const columns = parts.map(({ column }) => column);
-    for (const ofServer of seriesInRows(rows, columns))
-      for (const part of parts) {
-        const read = readOf(part, ofServer);
-        if ("problems" in read) return unreadColumn(read.problems.map(formatProblem).join("; "));
-        if (read.over.length > 0) series.push({ ...read, name: part.column.name });
-      }
-    const together = combined(series, common.name);
-    return typeof together === "string" ? unreadColumn(together) : [{ ...common, ...together }];
-  }
+  const allSeries: NamedSeries[] = [];
+  for (const rowsOfServer of seriesInRows(subject.table, columns))
+    for (const part of parts) {
+      const series = seriesOf(part, rowsOfServer, wholeTable);
+      if ("problems" in series) return withProblem(series.problems.map(formatProblem).join("; "));
+      if (series.over.length > 0) allSeries.push({ ...series, name: part.column.name });
+    }
+  const total = combined(allSeries, names.name);
+  return typeof total === "string" ? withProblem(total) : { ...names, ...total };
+}
 
-  function readOf({ column, named }: Part, rows: TimedTable) {
-    const { plainName, fullName: _, ...unit } = named;
-    // Prometheus returns values in base units.
-    const base = table.from === "Prometheus" ? baseUnit(plainName, table, column) : undefined;
-    const read = seriesOver(rows, { ...column, ...unit, unit: unit.unit ?? base }, ({ measure }) =>
-      isCountOfErrors(measure, plainName),
-    );
-    if ("problems" in read || !isCountOfErrors(read.measure, plainName)) return read;
-    return { ...read, over: withZeros(read.over, rows) };
-  }
+/** The request type or component of the rows, followed by the column's metric. */
+function metricNameOf(subject: string, metric: string, steps: readonly string[]): string {
+  const step = subject === "" ? undefined : stepIn(subject, steps);
+  if (step === undefined || isFigureWord(metric)) return `${step ?? subject} ${metric}`.trim();
+  const knownWord = figureIn(metric, steps).word;
+  if (knownWord) return `${step} ${knownWord}`.trim();
+  return isGenericName(metric) ? step : `${step} ${metric}`.trim();
+}
+
+function seriesOf({ column, named }: Part, rows: TimedTable, wholeTable: TimedTable) {
+  const { plainName, fullName: _, ...unitOfName } = named;
+  // Prometheus returns values in base units.
+  const defaultUnit = wholeTable.from === "Prometheus" ? baseUnit(plainName, wholeTable, column) : undefined;
+  const columnWithUnit = { ...column, ...unitOfName, unit: unitOfName.unit ?? defaultUnit };
+  const series = seriesOver(rows, columnWithUnit, ({ measure }) => isCountOfErrors(measure, plainName));
+  if ("problems" in series || !isCountOfErrors(series.measure, plainName)) return series;
+  return { ...series, over: withZeros(series.over, rows) };
 }
 
 /** A column, and the figure that it has. */
@@ -119,7 +151,7 @@ interface Part {
   readonly named: ColumnName;
 }
 
-interface MeasuredName extends Pick<SeriesOver, "measure" | "over"> {
+interface NamedSeries extends Pick<SeriesOver, "measure" | "over"> {
   readonly name: string;
 }
 
@@ -131,8 +163,10 @@ function isCountOfErrors(measure: string | undefined, name: string): boolean {
 /** Adds a 0 for each row of the table that has no value. */
 function withZeros(over: readonly PeriodValue[], { atMs, isBefore }: TimedTable): PeriodValue[] {
   const moments = atMs.filter((at, i) => at !== atMs[i - 1]);
-  const begun = new Map(over.map((value) => [value.from, value]));
-  return rowPeriods(moments, isBefore).map((period) => begun.get(period.from) ?? { ...period, value: 0 });
+  const valueByStart = new Map(over.map((value) => [value.from, value]));
+  return rowPeriods(moments, isBefore).map(
+    (period) => valueByStart.get(period.from) ?? { ...period, value: 0 },
+  );
 }
 
 /**
@@ -140,7 +174,7 @@ function withZeros(over: readonly PeriodValue[], { atMs, isBefore }: TimedTable)
  * Series of several Prometheus servers count once.
  */
 function combined(
-  series: readonly MeasuredName[],
+  series: readonly NamedSeries[],
   name: string,
 ): Pick<MeasuredColumn, "unit" | "readings"> | string {
   const unit = series[0]?.measure;
@@ -166,20 +200,20 @@ function combined(
 
 const sumOf = (values: readonly number[]) => sum(values);
 
-function singleOrUndefined<T>(found: readonly T[]): T | undefined {
-  return found.length === 1 ? found[0] : undefined;
+function singleOrUndefined<T>(items: readonly T[]): T | undefined {
+  return items.length === 1 ? items[0] : undefined;
 }
 
 /** Groups the columns that are parts of one figure, such as those of several servers or status codes. */
-function inParts(all: readonly Part[], steps: readonly string[]): Part[][] {
-  return [...group(all, ({ named }) => named.plainName)].flatMap(([name, same]) => {
-    const names = same.map(({ column }) => column.name);
+function groupedByMetric(parts: readonly Part[], steps: readonly string[]): Part[][] {
+  return [...group(parts, ({ named }) => named.plainName)].flatMap(([name, sameName]) => {
+    const names = sameName.map(({ column }) => column.name);
     const subject =
       singleOrUndefined(steps.filter((step) => containsWord(name, step))) ??
       / of (.+)$/.exec(name)?.[1] ??
       name;
-    const isOfSeveral = same.every(({ named }) => named.isOfAll) || arePartsOfRequest(names, subject);
-    return isOfSeveral ? [same] : same.map((part) => [part]);
+    const isOfSeveral = sameName.every(({ named }) => named.isOfAll) || arePartsOfRequest(names, subject);
+    return isOfSeveral ? [sameName] : sameName.map((part) => [part]);
   });
 }
 
@@ -191,9 +225,9 @@ function figureNamed(
   { name, plainName, unit }: TableColumn,
   steps: readonly string[],
 ): Pick<TableColumn, "plainName" | "unit"> {
-  const spoken = steps.filter((candidate) => containsWord(plainName, candidate));
+  const namedSteps = steps.filter((candidate) => containsWord(plainName, candidate));
   const { word, unit: unitOfName } = figureIn(name, steps);
-  const [step] = spoken;
+  const [step] = namedSteps;
   const labels = labelsOf(name);
   if (step === undefined) {
     const service = SERVICE_LABELS.map((label) => labels.get(label)).find((part) => part !== undefined);
@@ -204,7 +238,7 @@ function figureNamed(
       unit: unit ?? unitOfName,
     };
   }
-  if (spoken.length > 1 || / of /i.test(plainName)) return { plainName, unit };
+  if (namedSteps.length > 1 || / of /i.test(plainName)) return { plainName, unit };
   // The metric's name in a Prometheus response.
   const figure = splitUnit(labels.get("figure") ?? "");
   if (isFigureWord(figure.plainName))
@@ -245,7 +279,7 @@ type ColumnName = Pick<TableColumn, "plainName" | "unit" | "exponent"> & {
 };
 
 /** The name of each column: from `--measured-as`, otherwise from the file. */
-function namesSaid(
+function columnNamer(
   mappings: readonly string[],
   columns: readonly TableColumn[],
   steps: readonly string[],
@@ -278,6 +312,6 @@ function namesSaid(
   };
 }
 
-function withColumnsUnit(said: ColumnName, { unit, exponent }: TableColumn): ColumnName {
-  return said.unit === undefined ? { ...said, unit, exponent } : said;
+function withColumnsUnit(name: ColumnName, { unit, exponent }: TableColumn): ColumnName {
+  return name.unit === undefined ? { ...name, unit, exponent } : name;
 }

@@ -84,7 +84,7 @@ export class ProgressLine {
 }
 
 /** Progress line and interruption of a long command. */
-interface LongWorkContext {
+export interface LongWorkContext {
   /** Undefined with `--quiet`. */
   progress: ProgressLine | undefined;
   /** Aborted by Ctrl-C. */

@@ -1,0 +1,154 @@
+import { findLimit } from "../../analysis/capacity/find-limit.ts";
+import { findLoad } from "../../analysis/capacity/find-load.ts";
+import { inputDoubt } from "../../analysis/capacity/input-doubt.ts";
+import type { PricedMixes } from "../../analysis/capacity/mix/find-mix.ts";
+import { findMix } from "../../analysis/capacity/mix/find-mix.ts";
+import { atMostWork, inWholeWorkRange } from "../../analysis/capacity/most-work.ts";
+import { withOrder } from "../../analysis/capacity/order/with-order.ts";
+import { runAtLimit } from "../../analysis/capacity/run-at-limit.ts";
+import type { SearchContext } from "../../analysis/capacity/trying.ts";
+import { buildVersion } from "../../analysis/execute/build-version.ts";
+import { withRequired } from "../../analysis/experiment/budgets.ts";
+import { searchLimitsOf } from "../../analysis/experiment/left-to-gate.ts";
+import { Trials } from "../../analysis/search/trials.ts";
+import { ambiguityOf } from "../../result/capacity/ambiguity.ts";
+import { LOAD } from "../../result/capacity/axis.ts";
+import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
+import type { MixResult } from "../../result/capacity/mix-result.ts";
+import { architectureOf } from "../../scenario/by-kind.ts";
+import { notesOnScale } from "../../scenario/scale/scale-notes.ts";
+import { type Arguments, type Context, flag } from "../command.ts";
+import { EXIT, type ExitCode } from "../exit-code.ts";
+import type { FolderStore } from "../files/run-store.ts";
+import { ScenarioWriter } from "../files/scenario-writer.ts";
+import { type Delivery, deliverCapacity, deliverMix } from "../sweep/deliver-search.ts";
+import { SoFarFile } from "../sweep/so-far-file.ts";
+import type { SearchRunsContext } from "../with-runs.ts";
+import { overridesAt, type Ranges } from "./ranges.ts";
+import type { CapacitySearch } from "./read-search.ts";
+import { SPARE_RUNS } from "./run-limits.ts";
+
+/** Searches for the limit of one range, or for the cheapest mix of several, and delivers the result. */
+export async function findCapacity(
+  search: CapacitySearch,
+  store: FolderStore,
+  args: Arguments,
+  context: Context,
+  { executor, signal, endProgress, onFinding, beginStages }: SearchRunsContext,
+): Promise<ExitCode> {
+  const { file, folder, setup, mixes } = search;
+  const { terminal } = context;
+  const soFar = new SoFarFile(folder, terminal, flag(args, "quiet") ? undefined : endProgress);
+  await soFar.remove();
+  const searching: SearchContext = {
+    trials: new Trials(setup, {
+      version: buildVersion(),
+      store,
+      executor,
+      signal,
+      onFinding,
+      onStages: (names) => beginStages(names.map((name) => ({ name }))),
+      onSoFar: soFar.update,
+      onRun: soFar.update,
+    }),
+    limits: searchLimitsOf(withRequired(search.lowest, search.addedBudgets)),
+    runsMax: search.runsMax,
+    spareRuns: search.hasSpareRuns ? SPARE_RUNS : 0,
+    flags: search.flags,
+    command: search.command,
+    plan: search.plan,
+  };
+  const running =
+    mixes === undefined ? limitOfRange(search, searching) : cheapestMix(search.ranges, mixes, searching);
+  const outcome = await running.catch(async (error) => {
+    endProgress();
+    await soFar.interrupted();
+    throw error;
+  });
+  endProgress();
+  const scenarios = new ScenarioWriter(
+    { kind: "capacity", file, overrides: setup.overrides, folder },
+    context,
+  );
+  await outcome.deliver({ folder, asJson: flag(args, "json"), terminal, scenarios });
+  await soFar.remove();
+  return outcome.exitCode;
+}
+
+interface SearchOutcome {
+  readonly exitCode: ExitCode;
+  deliver(delivery: Delivery): Promise<void>;
+}
+
+// If a scenario gives a range of CPU times (`workRange`), both searches run at the most work. Then they test their result in the whole range.
+
+async function cheapestMix(
+  ranges: Ranges,
+  mixes: PricedMixes,
+  searching: SearchContext,
+): Promise<SearchOutcome> {
+  const { trials } = searching;
+  const searched = { ...(await findMix(mixes, atMostWork(searching))), ...inputDoubt(trials.scenarioAt([])) };
+  const bestMix = searched.mixes.at(searched.proven?.mix ?? searched.cheapest ?? -1);
+  const result =
+    bestMix === undefined
+      ? searched
+      : await inWholeWorkRange(searched, searching, [overridesAt(ranges, bestMix.values)]);
+  const lowestValues = ranges.map(({ ends: [low] }) => low);
+  const notes = [...result.notes, ...scaleNotesAt(ranges, lowestValues, searching)];
+  const delivered = { ...withSurvivalNote(result, ranges, searching), notes };
+  return { exitCode: exitOf(result), deliver: (delivery) => deliverMix(delivered, delivery) };
+}
+
+async function limitOfRange(
+  { ranges, isOpenEnded }: CapacitySearch,
+  searching: SearchContext,
+): Promise<SearchOutcome> {
+  const [{ path, range, ends }] = ranges;
+  const { trials } = searching;
+  const doubt = inputDoubt(trials.scenarioAt([]));
+  // A range between whole numbers includes fractions if the scenario accepts them: 1..3 times the load does, 1..3 servers do not.
+  const hasFractions =
+    range.step === undefined && trials.isValid(overridesAt(ranges, [String(range.low + 0.5)]));
+  const searchedRange = hasFractions ? { ...range, whole: false } : range;
+  const searchLimit = async (limitSearch: SearchContext) => {
+    const searched =
+      path === LOAD
+        ? await findLoad(isOpenEnded ? undefined : searchedRange, atMostWork(limitSearch))
+        : await findLimit(path, searchedRange, atMostWork(limitSearch));
+    const bestValues = searched.proven === null ? [searched.to, searched.from] : [searched.proven.at];
+    const bestOverrides = bestValues.map(({ text }) => overridesAt(ranges, [text]));
+    return inWholeWorkRange({ ...searched, ...doubt }, limitSearch, bestOverrides);
+  };
+  // This adds the capacity plan (`order`), if a load is planned.
+  const result = await withOrder(searchLimit, searching);
+  const scaleNotes = scaleNotesAt(ranges, [result.limit?.at.text ?? ends[0]], searching);
+  const notes = [
+    ...result.notes,
+    ...scaleNotes.map((note) => (result.order ? `at today's limit, ${note}` : note)),
+  ];
+  const run = await runAtLimit(result, atMostWork(searching));
+  const delivered = { ...withSurvivalNote(result, ranges, searching), notes };
+  return { exitCode: exitOf(result), deliver: (delivery) => deliverCapacity(delivered, run, delivery) };
+}
+
+const scaleNotesAt = (ranges: Ranges, values: readonly string[], { trials }: SearchContext) =>
+  notesOnScale(trials.scenarioAt(overridesAt(ranges, values)), trials.setup.window.k);
+
+/** Only a search for the load tests the failures that the scenario must survive. Any other search says that it does not. */
+function withSurvivalNote<Found>(result: Found, ranges: Ranges, { trials }: SearchContext): Found {
+  const failuresToSurvive = architectureOf(trials.scenarioAt([]))?.failures?.survive ?? [];
+  if (ranges[0].path === LOAD || failuresToSurvive.length === 0) return result;
+  return { ...result, isSurvivalUntested: true };
+}
+
+/** The search is undecided if its input is ambiguous, if the range contains no limit, or if no run near the limit gave a proof. */
+function exitOf(
+  result: CapacityResult | (MixResult & { system?: undefined; isLeast?: undefined }),
+): ExitCode {
+  const { status, proven, system, isLeast, workRangeDoubt } = result;
+  if (ambiguityOf(result) !== undefined) return EXIT.undecided;
+  if ((status === "none holds" && workRangeDoubt === undefined) || system?.withoutFaults !== undefined)
+    return EXIT.budgetFailed;
+  return (status === "found" || isLeast === true) && proven !== null ? EXIT.ok : EXIT.undecided;
+}

@@ -1,0 +1,142 @@
+import { join } from "node:path";
+import { runsBeside } from "../../analysis/capacity/find-load.ts";
+import { overridesForPlan } from "../../analysis/capacity/load-range.ts";
+import type { PricedMixes } from "../../analysis/capacity/mix/find-mix.ts";
+import { RUNS_MIN } from "../../analysis/capacity/search.ts";
+import type { Window } from "../../analysis/execute/task.ts";
+import { goalsForQueues, withRequired } from "../../analysis/experiment/budgets.ts";
+import type { ExperimentSetup } from "../../analysis/search/base-run.ts";
+import { LOAD } from "../../result/capacity/axis.ts";
+import { mergeOverrides } from "../../result/override-path.ts";
+import { seedsOf } from "../../result/seeds.ts";
+import { commandText, hongbao } from "../../result/text/command-text.ts";
+import { architectureOf } from "../../scenario/by-kind.ts";
+import type { ScenarioSource } from "../../scenario/load.ts";
+import { isScaleOpen } from "../../scenario/scale/chosen-scale.ts";
+import { finestScaleOfSearch } from "../../scenario/scale/scale-notes.ts";
+import type { AnyScenario, Budget } from "../../scenario/scenario.ts";
+import { type Arguments, type Context, countOption, listOption, positional, textOption } from "../command.ts";
+import { scenarioReader } from "../files/scenario-reader.ts";
+import { nameOf } from "../files/standard-input.ts";
+import type { ExecutionPlace } from "../options/open-executor.ts";
+import { whereOption } from "../options/open-executor.ts";
+import { windowOptions } from "../options/window-options.ts";
+import { fileWord } from "../repeat-command.ts";
+import { searchedWindow } from "../sweep/searched-window.ts";
+import { endsOf, type Plan, planOption, pricedMixes, type Ranges, rangesOf } from "./ranges.ts";
+import { MIX_RUNS, RUNS } from "./run-limits.ts";
+
+/** What the command line of `hongbao capacity` says, checked against the scenario. */
+export interface CapacitySearch {
+  readonly file: string;
+  readonly folder: string;
+  readonly where: ExecutionPlace;
+  readonly scenario: AnyScenario;
+  readonly source: ScenarioSource;
+  /** The scenario at the low end of every range. */
+  readonly lowest: AnyScenario;
+  readonly ranges: Ranges;
+  /** Whether the search may leave its range, because the command names none. */
+  readonly isOpenEnded: boolean;
+  /** For several ranges: all their combinations, with prices. */
+  readonly mixes: PricedMixes | undefined;
+  /** The load for which to make a capacity plan, after the search for today's limit. */
+  readonly plan: Plan;
+  /** Budgets for varied queues that no budget of the file covers. */
+  readonly addedBudgets: readonly Budget[];
+  /** The period and scale of the runs. */
+  readonly period: ReturnType<typeof searchedWindow>;
+  readonly setup: ExperimentSetup<Window>;
+  readonly usualRuns: number;
+  readonly runsMax: number;
+  readonly hasSpareRuns: boolean;
+  /** The options that apply to all runs, and the command of this search without its ranges. */
+  readonly flags: readonly string[];
+  readonly command: string;
+}
+
+/** @throws InputError for a wrong option or file */
+export async function readSearch(args: Arguments, { terminal, inputOf }: Context): Promise<CapacitySearch> {
+  const file = positional(args, "file");
+  const input = inputOf(file);
+  const read = await scenarioReader(input);
+  const { scenario, source } = read(listOption(args, "set"));
+  const { ranges, overrides, plan, planFlags } = rangesAndPlan(args, scenario, (all) => read(all).scenario);
+  const folder = textOption(args, "out") ?? join("reports", `${nameOf(file)}-capacity`);
+  const where = whereOption(args, terminal.env);
+  const architecture = architectureOf(scenario);
+  const variedKeys = ranges.map(({ path }) => path);
+  const addedBudgets = architecture === undefined ? [] : goalsForQueues(architecture, variedKeys);
+
+  const ends = await endsOf(file, input, overrides, ranges);
+  const [lowest] = ends;
+  const period = searchedWindow(file, args, scenario, ends);
+  const { window } = period;
+  const isMix = ranges.length > 1;
+  const usualRuns = usualRunsOf(ranges, scenario, window);
+  const runsText = textOption(args, "runs");
+  const runsMax = countOption("runs", runsText ?? String(usualRuns), 10_000, RUNS_MIN);
+
+  const mayChooseScale =
+    architecture !== undefined &&
+    textOption(args, "scale") === undefined &&
+    isScaleOpen(architecture, source.tree);
+  const setup: ExperimentSetup<Window> = {
+    overrides,
+    read: (all) => withRequired(read(all).scenario, addedBudgets),
+    window,
+    seeds: seedsOf(textOption(args, "seed") ?? lowest.run.seed, runsMax),
+    statedFlags: windowOptions(args, scenario).flags,
+    isScaleOpen: mayChooseScale,
+    finestK: mayChooseScale ? finestScaleOfSearch(architecture, window) : undefined,
+  };
+  const flags = [...overrides.flatMap((override) => ["--set", override]), ...period.flags];
+  return {
+    file,
+    folder,
+    where,
+    scenario,
+    source,
+    lowest,
+    ranges,
+    isOpenEnded: listOption(args, "vary").length === 0,
+    mixes: isMix ? pricedMixes(file, ranges, setup) : undefined,
+    plan,
+    addedBudgets,
+    period,
+    setup,
+    usualRuns,
+    runsMax,
+    hasSpareRuns: runsText === undefined && architecture !== undefined && !isMix,
+    flags,
+    command: `${hongbao("capacity")} ${fileWord(file)} ${commandText([...flags, ...planFlags])}`.trimEnd(),
+  };
+}
+
+/**
+ * A planned load has two uses. A search that varies the load ends with a capacity plan for it. A search that varies something else, such as
+ * the number of servers, runs at that load.
+ */
+function rangesAndPlan(
+  args: Arguments,
+  scenario: AnyScenario,
+  read: ExperimentSetup["read"],
+): { ranges: Ranges; overrides: readonly string[]; plan: Plan; planFlags: string[] } {
+  const overrides = listOption(args, "set");
+  const planText = textOption(args, "plan");
+  // A load on the command line replaces the file's plan, which would multiply it.
+  const ignoresPlan = planText === undefined && overrides.some((override) => override.startsWith(`${LOAD}=`));
+  const plan = ignoresPlan ? undefined : planOption(planText, scenario);
+  const ranges = rangesOf(args, (more) => read([...overrides, ...more]), plan);
+
+  const variesLoad = ranges.some(({ path }) => path === LOAD);
+  if (plan === undefined || variesLoad)
+    return { ranges, overrides, plan, planFlags: planText === undefined ? [] : ["--plan", planText] };
+  const atPlannedLoad = mergeOverrides(overrides, overridesForPlan(scenario, plan));
+  return { ranges, overrides: atPlannedLoad, plan: undefined, planFlags: [] };
+}
+
+function usualRunsOf(ranges: Ranges, scenario: AnyScenario, window: Window): number {
+  if (ranges.length > 1) return MIX_RUNS;
+  return ranges[0].path === LOAD ? RUNS + runsBeside(scenario, window) : RUNS;
+}
