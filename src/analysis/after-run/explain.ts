@@ -1,6 +1,7 @@
 import { verdictOf } from "../../findings/form/verdict.ts";
 import { isTooCoarse } from "../../findings/judgement.ts";
 import type { Result } from "../../result/result.ts";
+import type { Rerun } from "../../result/schema/reruns.ts";
 import type { Search } from "../../result/schema/trials.ts";
 import { causesOfRun } from "../causes/causes-of-run.ts";
 import { fixesOfRun } from "../fixes/fixes-of-run.ts";
@@ -35,57 +36,100 @@ export interface Wanted {
  * more than another. After an abort, it returns what is known by then, marked as interrupted.
  */
 export async function explain(simulated: Result, setup: SearchSetup, wanted: Wanted): Promise<Result> {
-  const { hasCauses, fixes, onStep } = wanted;
-  const shared = { store: memoryStore(), log: new RunLog(), ...setup };
-  // The run of another scenario, which `--beside` has added, is no trial of this one.
-  const { reruns: beside = [] } = simulated;
-  let known = simulated;
-  await step("verdict", hasCauses, () => withVerdictOfSeeds(simulated, shared));
-  const judged = known;
+  const { hasCauses } = wanted;
+  const explanation = new Explanation(simulated, setup, wanted.onStep);
+  if (hasCauses) await explanation.step("verdict", () => withVerdictOfSeeds(simulated, explanation.shared));
+
+  // Both searches start from the run and its verdict, and not from each other's results.
+  const judged = explanation.known;
   const isLarge = !hasFewEvents(judged) || judged.scale.origin === "chosen";
   if (wanted.skipsIfMet && isLarge && verdictOf(judged) === "met")
     return wentWrong(judged) ? withSearch(judged, { causes: "tooLong" }) : judged;
-  await step("causes", hasCauses, async () => {
-    known = await withDecidingDefaults(known, setup);
-    const { reruns, end } = await causesOfRun(judged, shared);
-    const found = reruns.length === 0 ? known : { ...known, reruns: [...reruns, ...beside] };
-    return withSearch(found, end && { causes: end });
-  });
-  // A fix for errors that only come from the scale would be a needless purchase.
-  const hasFixes = fixes === "all" || (fixes === "some" && !isTooCoarse(simulated));
-  await step("fixes", hasFixes, async () => {
-    const isThorough = fixes === "all";
-    const { members, tries, search } = await fixesOfRun(judged, { ...shared, isThorough });
-    return withSearch({ ...known, ...members, ...(isThorough && { advice: { tries } }) }, search);
-  });
-  await step("seeds", hasCauses, () => withOtherSeeds(known, shared));
-  const refuted = refutedFixes(known, known.cures ?? []);
-  return refuted.length === 0
-    ? known
-    : withSearch(known, { tried: [...refuted, ...(known.search?.tried ?? [])] });
+  if (hasCauses) await explanation.step("causes", () => explanation.withCauses(judged));
 
-  async function step(name: Step, isWanted: boolean, find: () => Promise<Result>): Promise<void> {
-    if (!isWanted) return;
-    if (!setup.signal?.aborted) await onStep?.(name, known);
-    const found = setup.signal?.aborted ? undefined : await find().catch(unlessStopped);
-    const isSearch = (name === "causes" || name === "fixes") && wentWrong(known);
-    known =
-      found === undefined || setup.signal?.aborted
-        ? withSearch(known, { isInterrupted: true, ...(isSearch && { [name]: "interrupted" }) })
-        : withEvidence(found);
+  const isThorough = wanted.fixes === "all";
+  // A fix for errors that only come from the scale would be a needless purchase.
+  const hasFixes = isThorough || (wanted.fixes === "some" && !isTooCoarse(simulated));
+  if (hasFixes) await explanation.step("fixes", () => explanation.withFixes(judged, isThorough));
+  if (hasCauses) await explanation.step("seeds", () => withOtherSeeds(explanation.known, explanation.shared));
+  return withRefutedFixes(explanation.known);
+}
+
+/** An explanation in progress. */
+class Explanation {
+  /** The run, with all that is known so far. An abort leaves this as the result. */
+  known: Result;
+  /** With this setup, all steps share their runs, and log them. */
+  readonly shared: SearchSetup & { readonly log: RunLog };
+  private readonly setup: SearchSetup;
+  private readonly onStep: Wanted["onStep"];
+  /** The runs of another scenario, which `--beside` has added. They are no trials of this scenario. */
+  private readonly besideRuns: readonly Rerun[];
+
+  constructor(simulated: Result, setup: SearchSetup, onStep: Wanted["onStep"]) {
+    this.known = simulated;
+    this.shared = { store: memoryStore(), log: new RunLog(), ...setup };
+    this.setup = setup;
+    this.onStep = onStep;
+    this.besideRuns = simulated.reruns ?? [];
   }
 
-  function withEvidence(result: Result): Result {
-    if (shared.log.isEmpty) return result;
-    const trials = trialsOf(result, shared, {});
-    const reruns = result.reruns?.map((one) => (beside.includes(one) ? one : trials.withEvidence(one)));
-    const cures = result.cures?.map((one) => (one.standby ? one : trials.withEvidence(one)));
-    return withSearch({ ...result, ...(reruns && { reruns }), ...(cures && { cures }) }, trials.unchanged);
+  /** Takes over the result of a step, unless an abort comes before its end. */
+  async step(name: Step, run: () => Promise<Result>): Promise<void> {
+    const { signal } = this.setup;
+    const { onStep } = this;
+    if (!signal?.aborted) await onStep?.(name, this.known);
+    const result = signal?.aborted ? undefined : await run().catch(unlessStopped);
+    if (result === undefined || signal?.aborted) this.known = asInterrupted(this.known, name);
+    else this.known = this.withEvidence(result);
+  }
+
+  async withCauses(judged: Result): Promise<Result> {
+    // The deciding defaults stay known even if the search for causes is aborted.
+    this.known = await withDecidingDefaults(this.known, this.setup);
+    const { reruns, end } = await causesOfRun(judged, this.shared);
+    const result =
+      reruns.length === 0 ? this.known : { ...this.known, reruns: [...reruns, ...this.besideRuns] };
+    return end ? withSearch(result, { causes: end }) : result;
+  }
+
+  async withFixes(judged: Result, isThorough: boolean): Promise<Result> {
+    const { members, tries, search } = await fixesOfRun(judged, { ...this.shared, isThorough });
+    const result: Result = { ...this.known, ...members };
+    if (isThorough) result.advice = { tries };
+    return withSearch(result, search);
+  }
+
+  /** Gives each cause (`reruns`) and fix (`cures`) the evidence from all seeds that any step has run with it. */
+  private withEvidence(result: Result): Result {
+    if (this.shared.log.isEmpty) return result;
+    const trials = trialsOf(result, this.shared, {});
+    const { reruns, cures } = result;
+    const updated = { ...result };
+    if (reruns)
+      updated.reruns = reruns.map((run) => (this.besideRuns.includes(run) ? run : trials.withEvidence(run)));
+    if (cures) updated.cures = cures.map((fix) => (fix.standby ? fix : trials.withEvidence(fix)));
+    return withSearch(updated, trials.unchanged);
   }
 }
 
-const withSearch = (result: Result, more: Search = {}): Result =>
-  Object.keys(more).length === 0 ? result : { ...result, search: { ...result.search, ...more } };
+function asInterrupted(result: Result, step: Step): Result {
+  const search: Search = { isInterrupted: true };
+  // If nothing went wrong in the run, no search for causes or fixes is missing.
+  if ((step === "causes" || step === "fixes") && wentWrong(result)) search[step] = "interrupted";
+  return withSearch(result, search);
+}
+
+/** Lists the fixes that other seeds have refuted first among the changes that were tried in vain. */
+function withRefutedFixes(result: Result): Result {
+  const refuted = refutedFixes(result, result.cures ?? []);
+  if (refuted.length === 0) return result;
+  return withSearch(result, { tried: [...refuted, ...(result.search?.tried ?? [])] });
+}
+
+/** Adds members to the record of how the searches went. */
+const withSearch = (result: Result, members: Search = {}): Result =>
+  Object.keys(members).length === 0 ? result : { ...result, search: { ...result.search, ...members } };
 
 function unlessStopped(error: unknown): undefined {
   if (!(error instanceof Stopped)) throw error;

@@ -137,7 +137,7 @@ async function confirmFix(repetition: Repetition, fix: Cure, seeds: number): Pro
 const hasNarrowGoal = ({ closeGoals = [] }: Cure): boolean => closeGoals.length > 0;
 
 function isFixInDoubt({ hasCollapsed }: Repetition, fix: Cure, secondRun: TrialOutcome | undefined): boolean {
-  // A fix that only just prevents a collapse has a flawless run, or else the whole collapse.
+  // One good run says little after a collapse: a fix that is barely enough looks flawless with one seed, and collapses with the next.
   if (hasCollapsed || fix.fitsOnlyThis || hasNarrowGoal(fix)) return true;
   return secondRun !== undefined && (secondRun.doubts.length > 0 || secondRun.mayBeLucky);
 }
