@@ -1,4 +1,4 @@
-/** Chooses the seeds of a search, and says whether they meet its goals. `survival.ts` does so for a part that stays broken. */
+/** Chooses the seeds of a search, and says whether they meet its goals. `survival.ts` does so for a component that stays broken. */
 
 import type { GOAL_STATES } from "../../result/ask/failures.ts";
 import type { Replication } from "../../result/figures/figure.ts";
@@ -19,25 +19,30 @@ export interface Judgement {
   readonly runs: readonly Replication[];
 }
 
-/** The goals that have to be met, each with the parts that a run has of it. */
+/** The goals that have to be met, one for each component or region that a budget covers. */
 export const requiredIn = (limits: readonly Limit[], [first]: readonly Replication[]): Judged[] =>
   first === undefined ? [] : judgedBudgetsOf(limits, first).filter(({ limit }) => limit.severity === "error");
 
 /** Judges by the estimates of the runs so far, without intervals. That steers a search, and proves nothing. */
 export function screen(required: readonly Judged[], runs: readonly Replication[]): Judgement {
-  const open = required
+  const unmet = required
     .map((goal) => ({ ...goal, excess: excessOf(goal, runs) }))
     .filter(({ excess }) => !(excess.plain <= 0));
-  if (open.length === 0) return { state: "met", goals: [], runs };
-  const all = open.map((goal) => ({ ...goal, figures: budgetFigures(runs, goal.id) }));
-  const missed = all.filter(({ figures, limit }) => figures.some((figure) => isMissed(figure, limit)));
-  if (missed.length > 0) return { state: "missed", goals: missed.map(({ id }) => id), runs };
-  if (runs.some(({ complete }) => !complete) || all.some(({ figures }) => unsettledIn(figures)))
+  if (unmet.length === 0) return { state: "met", goals: [], runs };
+  const missed = unmet.filter((goal) => isMissedInAnyRun(goal, runs));
+  if (missed.length > 0) return { state: "missed", goals: idsOf(missed), runs };
+  const isStillGrowing = unmet.some(({ id }) => unsettledIn(budgetFigures(runs, id)));
+  if (isStillGrowing || runs.some(({ complete }) => !complete))
     return { state: "overloaded", goals: [], runs };
-  const beyond = all.filter(({ excess }) => isExcessKnown(excess));
-  const [state, goals] = beyond.length > 0 ? (["undecided", beyond] as const) : (["untested", all] as const);
-  return { state, goals: goals.map(({ id }) => id), runs };
+  const beyondLimit = unmet.filter(({ excess }) => isExcessKnown(excess));
+  if (beyondLimit.length > 0) return { state: "undecided", goals: idsOf(beyondLimit), runs };
+  return { state: "untested", goals: idsOf(unmet), runs };
 }
+
+const isMissedInAnyRun = ({ id, limit }: Judged, runs: readonly Replication[]): boolean =>
+  budgetFigures(runs, id).some((figure) => isMissed(figure, limit));
+
+const idsOf = (goals: readonly { id: string }[]): string[] => goals.map(({ id }) => id);
 
 /** The verdicts on the required goals if a check had this many runs like these. A forecast may end a search, but never prove it. */
 export function forecast(limits: readonly Limit[], runs: readonly Replication[], seeds: number): Verdict[] {
@@ -50,14 +55,14 @@ const isRequired = ({ severity }: Verdict): boolean => severity === "error";
 export const hasRetries = ({ isRetrying, mayRetry }: Replication): boolean => Boolean(isRetrying || mayRetry);
 const isOpen = ({ verdict }: Verdict): boolean => verdict !== "pass";
 
-/** A miss ends a check after any of these numbers of seeds, which come before its first look. */
+/** A *look* is a number of seeds after which a check tries to decide. These numbers come before the first look, and can only show a miss. */
 const EARLY = [1, 2];
 const USUAL_SEEDS = Math.max(...LOOKS);
 
 interface CheckTerms {
   /** The check gives up once this many runs like those so far would not pass. By default 20, or 40 for short runs: a search makes many checks. */
   readonly seedsMax?: number;
-  /** A pass needs this many seeds even if `hongbao check` takes fewer: where a figure leaps, a few may miss that it does. */
+  /** A pass needs this many seeds even if `hongbao check` takes fewer. A few seeds may all fail to show that a metric sometimes leaps. */
   readonly seedsMin?: number;
   /** Whether the first look that passes is enough. It never is with retries, which may bring a system down with a few seeds only. */
   readonly isProvisional?: boolean;
@@ -66,7 +71,8 @@ interface CheckTerms {
 }
 
 /**
- * Goals are met if `hongbao check` passes them, with its own seeds and its own statistics.
+ * Goals are met if `hongbao check` passes them, with its own seeds and its own statistics. Seeds are added look by look. Unlike that command,
+ * this function gives up as soon as a pass is out of reach.
  *
  * @param runsOf returns at least the first runs of this number; undefined if they are not allowed
  * @returns undefined if the runs that a verdict needs are not allowed
@@ -74,35 +80,49 @@ interface CheckTerms {
 export async function check(
   limits: readonly Limit[],
   runsOf: (seeds: number) => Promise<readonly Replication[] | undefined>,
-  { seedsMax, seedsMin = 0, isProvisional = false, shortEvents = SHORT_EVENTS }: CheckTerms = {},
+  terms: CheckTerms = {},
 ): Promise<Judgement | undefined> {
+  const { seedsMin = 0, shortEvents = SHORT_EVENTS } = terms;
   const decision = new Decision(limits);
   for (const seeds of [...EARLY, ...LOOKS, FURTHER_LOOK]) {
     const runs = await runsOf(seeds);
     if (runs === undefined) return undefined;
     const required = requiredIn(limits, runs);
-    const seen = screen(required, runs);
-    if (seen.state === "missed" || seen.state === "overloaded") return seen;
+    const screened = screen(required, runs);
+    if (screened.state === "missed" || screened.state === "overloaded") return screened;
     if (EARLY.includes(seeds)) continue;
-    if (seen.state === "undecided") return seen;
+    if (screened.state === "undecided") return screened;
+
     decision.see(runs.slice(0, seeds));
+    // A decision keeps an early pass. Until there are `seedsMin` seeds, a new decision judges them afresh.
     const verdicts = seeds <= seedsMin ? forecast(limits, runs, seeds) : decision.all.filter(isRequired);
     const open = verdicts.filter(isOpen);
-    const isShort = runs.some(({ events }) => events < shortEvents);
     if (open.length === 0) {
-      const isFinal =
-        seeds >= USUAL_SEEDS ||
-        !isShort ||
-        (isProvisional && !runs.some(hasRetries)) ||
-        !verdicts.some(({ max }) => needsAllSeeds(runs, max));
-      if (isFinal && seeds >= seedsMin) return { ...seen, state: required.length > 0 ? "met" : "untested" };
-      continue;
+      if (!isFinalPass(seeds, runs, verdicts, terms)) continue;
+      return { ...screened, state: required.length > 0 ? "met" : "untested" };
     }
-    const most = seedsMax ?? ((runs[0]?.events ?? 0) < shortEvents ? FURTHER_LOOK : USUAL_SEEDS);
-    if (seeds >= most || decision.wanted === undefined || forecast(limits, runs, most).some(isOpen))
-      return { state: stateOf(open, required, runs), goals: open.map(({ id }) => id), runs };
+
+    const isFirstRunShort = (runs[0]?.events ?? 0) < shortEvents;
+    const seedsMax = terms.seedsMax ?? (isFirstRunShort ? FURTHER_LOOK : USUAL_SEEDS);
+    const mayStillPass =
+      seeds < seedsMax && decision.wanted !== undefined && !forecast(limits, runs, seedsMax).some(isOpen);
+    if (!mayStillPass) return { state: stateOf(open, required, runs), goals: idsOf(open), runs };
   }
   return undefined;
+}
+
+/** Whether a pass with this many seeds ends the check. Short runs are cheap, so they go on if a rare bad seed could still miss a goal. */
+function isFinalPass(
+  seeds: number,
+  runs: readonly Replication[],
+  verdicts: readonly Verdict[],
+  { seedsMin = 0, isProvisional = false, shortEvents = SHORT_EVENTS }: CheckTerms,
+): boolean {
+  if (seeds < seedsMin) return false;
+  const hasShortRun = runs.some(({ events }) => events < shortEvents);
+  if (seeds >= USUAL_SEEDS || !hasShortRun) return true;
+  if (isProvisional && !runs.some(hasRetries)) return true;
+  return !verdicts.some(({ max }) => needsAllSeeds(runs, max));
 }
 
 /** The state of goals that a check leaves open. */
@@ -111,8 +131,7 @@ function stateOf(
   required: readonly Judged[],
   runs: readonly Replication[],
 ): GoalsState {
-  const goals = required.filter(({ id }) => open.some((verdict) => verdict.id === id));
-  if (goals.some(({ id, limit }) => budgetFigures(runs, id).some((figure) => isMissed(figure, limit))))
-    return "missed";
+  const openGoals = required.filter(({ id }) => open.some((verdict) => verdict.id === id));
+  if (openGoals.some((goal) => isMissedInAnyRun(goal, runs))) return "missed";
   return open.every(({ verdict }) => verdict === "no data") ? "untested" : "undecided";
 }
