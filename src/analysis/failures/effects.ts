@@ -70,7 +70,10 @@ const BAR_MIN = 0.005;
 export const stepsWithTraffic = (result: Result): Step[] =>
   stepsOf(result).filter((step) => result.totals[step].offered > 0);
 
-/** What a failure changed: the difference between its run and the run without faults. */
+/**
+ * What a failure changed: the difference between its run and the baseline, which is the same run without faults. Differences that chance
+ * explains count as none. The schema of `FailureRow` describes each member.
+ */
 export function effectsOf(
   experiment: FailureExperiment,
   runs: BrokenRuns,
@@ -79,71 +82,125 @@ export function effectsOf(
 ): Effects {
   const { timing, broken } = experiment;
   const { result } = runs.repaired;
-  const { result: usual } = baseline;
-  const { during, settled, after, whole } = windowsOf(timing);
-  const steps = stepsWithTraffic(usual);
-  const lostInRun = (run: FinishedRun, span: Span, step: string, answers: "any" | "full" = "any") => {
-    const counter = counterId(answers, step);
-    const now = outcomesIn(run, counter, span);
-    const before = outcomesIn(baseline, counter, span);
-    const unsent = isOfClosedClients(broken.scenario, step) ? unsentShare(now, before) : 0;
-    // During the failure, fewer requests may only mean slower answers.
-    return Math.max(moreLost(now, before), unsent === 1 || span.fromMs >= during.toMs ? unsent : 0);
-  };
-  const lostIn = (span: Span, step: string) => lostInRun(runs.repaired, span, step);
-  const more = (countOf: (of: Result) => number) =>
-    beyondChance(countOf(result), countOf(usual), result.scale.k);
-  const bars = range(whole.fromMs, whole.toMs - ENDING_MS, BAR_MS).map((ms) => ({
-    fromMs: ms,
-    toMs: ms + BAR_MS,
-  }));
-  const lost = bars.map((bar) => max(steps, (step) => lostIn(bar, step)) ?? 0);
-  const assumed = (result.needs ?? []).filter(isOfPromotion).map(({ key }) => key);
-  const tooQuiet = tooQuietFor(result.goals ?? [], usual.goals ?? []);
-  const losses = steps.map((step) => ({
-    step,
-    during: lostIn(during, step),
-    settled: lastingErrorRate(runs, step, timing, (run, span) => lostInRun(run, span, step)),
-    after: lostIn(after, step),
-    degraded: Math.max(0, lostInRun(runs.repaired, during, step, "full") - lostIn(during, step)),
-    slowP99Ms: slowP99Ms(result, usual, step, during),
-  }));
-  // With little traffic, chance may explain each bar of errors that last until the repair.
-  const lastingMs = losses.some((loss) => loss.settled > 0) ? timing.forMs : 0;
-  const endMs = lossesEndMs(lost);
+  const { during, settled } = windowsOf(timing);
+  const steps = stepsWithTraffic(baseline.result);
+  const stepEffects = steps.map((step) => effectsOnStep(experiment, runs, baseline, step));
+  const strip = stripOf(experiment, runs.repaired, baseline, steps);
+  const increaseOf = increaseBetween(baseline.result, result);
+
+  // With little traffic, each bar has so few errors that chance may explain them. Errors that last until the repair end no earlier than that.
+  const earliestEndMs = stepEffects.some((step) => step.settled > 0) ? timing.forMs : 0;
+  const endMs = lossesEndMs(strip.lost);
+  const goals = result.goals ?? [];
+  const baselineGoals = baseline.result.goals;
+  const tooQuiet = tooQuietFor(goals, baselineGoals ?? []);
+  const assumedRules = (result.needs ?? []).filter(isOfPromotion).map(({ key }) => key);
+  const assumptions = mergedAssumptions([
+    assumptionsOfFailure(goals, baselineGoals ?? []),
+    { assumes: assumedRemoteData(partsInUse(broken.scenario)) },
+  ]);
   return {
-    ...withNeeds(losses, experiment, runs, baseline, reach),
+    ...withNeeds(stepEffects, experiment, runs, baseline, reach),
     ...(retriesOutlast(result, steps, timing) && { retriesOutlast: true }),
-    lostRequests: more((of) => unansweredRequests(of).value),
-    strip: { lost, overdue: bars.map((bar) => more((of) => overdueAt(of, bar.fromMs))) },
-    lossesEndMs: endMs === null ? null : Math.max(endMs, lastingMs),
-    reactions: reactionsOf(result, usual, during),
-    data: {
-      lost: more((of) => lostWritesOf(of) + inBooks(of, lostRecords)),
-      missing: more((of) => inBooks(of, (book) => Math.max(0, book.missing - lostRecords(book)))),
-      late: more((of) => inBooks(of, ({ late }) => late)),
-      stale: more(({ series }) => sum(series.parts.staleness?.all?.oldReads ?? [])),
-    },
-    ...(assumed.length > 0 && { assumed }),
-    ...mergedAssumptions([
-      assumptionsOfFailure(result.goals ?? [], usual.goals ?? []),
-      { assumes: assumedRemoteData(partsInUse(broken.scenario)) },
-    ]),
-    ...observationsOf(result, usual, settled),
-    rtoMs:
-      max(
-        [...Object.values(result.databases ?? {}), ...Object.values(result.setDatabases ?? {})],
-        ({ rtoMs }) => rtoMs ?? undefined,
-      ) ?? null,
-    lostWrites: more(lostWritesOf),
+    lostRequests: increaseOf((run) => unansweredRequests(run).value),
+    strip,
+    lossesEndMs: endMs === null ? null : Math.max(endMs, earliestEndMs),
+    reactions: reactionsOf(result, baseline.result, during),
+    data: effectsOnData(result, baseline.result),
+    ...(assumedRules.length > 0 && { assumed: assumedRules }),
+    ...assumptions,
+    ...observationsOf(result, baseline.result, settled),
+    rtoMs: longestTimeWithoutWritesMs(result),
+    lostWrites: increaseOf(lostWritesOf),
     ...effectsOnGoals(experiment, result),
-    missed: goalsThat(isMissed, result.goals ?? [], usual.goals),
-    undecided: goalsThat(isUndecided, result.goals ?? [], usual.goals),
+    missed: goalsThat(isMissed, goals, baselineGoals),
+    undecided: goalsThat(isUndecided, goals, baselineGoals),
     ...(judgedGoals(tooQuiet).length > 0 && { tooQuiet }),
   };
 }
 
-/** Whether enough requests load the part while its spare is judged. Health checks may use a part that no request does. */
+/** Returns a function that says by how much the failure has raised a count. */
+function increaseBetween(baseline: Result, result: Result) {
+  return (countOf: (run: Result) => number) =>
+    beyondChance(countOf(result), countOf(baseline), result.scale.k);
+}
+
+/** The error rates of a request type in each window, and how degraded or slow its responses were. */
+function effectsOnStep(experiment: FailureExperiment, runs: BrokenRuns, baseline: FinishedRun, step: Step) {
+  const { repaired } = runs;
+  const { during, after } = windowsOf(experiment.timing);
+  const errorRate = addedErrorRate(experiment, baseline, step, "any");
+  const errorOrDegradedRate = addedErrorRate(experiment, baseline, step, "full");
+  return {
+    step,
+    during: errorRate(repaired, during),
+    settled: lastingErrorRate(runs, step, experiment.timing, errorRate),
+    after: errorRate(repaired, after),
+    degraded: Math.max(0, errorOrDegradedRate(repaired, during) - errorRate(repaired, during)),
+    slowP99Ms: slowP99Ms(repaired.result, baseline.result, step, during),
+  };
+}
+
+/**
+ * Returns a function that gives the error rate of a request type in a period of a run, beyond that of the baseline.
+ *
+ * @param goodResponses with "full", a degraded response counts as an error, too
+ */
+function addedErrorRate(
+  { timing, broken }: FailureExperiment,
+  baseline: FinishedRun,
+  step: Step,
+  goodResponses: "any" | "full",
+) {
+  const counter = counterId(goodResponses, step);
+  const repairMs = windowsOf(timing).during.toMs;
+  return (run: FinishedRun, span: Span): number => {
+    const counts = outcomesIn(run, counter, span);
+    const baselineCounts = outcomesIn(baseline, counter, span);
+    // A blocked closed-loop client sends no more requests, and these count as errors. During the failure, fewer requests may only mean
+    // slower responses, so they count only if none is sent at all.
+    const unsent = isOfClosedClients(broken.scenario, step) ? unsentShare(counts, baselineCounts) : 0;
+    const countsUnsent = unsent === 1 || span.fromMs >= repairMs;
+    return Math.max(moreLost(counts, baselineCounts), countsUnsent ? unsent : 0);
+  };
+}
+
+/** The bars of the failure's chart: the highest error rate of any request type, and the number of overdue messages. */
+function stripOf(
+  experiment: FailureExperiment,
+  run: FinishedRun,
+  baseline: FinishedRun,
+  steps: readonly Step[],
+): Effects["strip"] {
+  const { whole } = windowsOf(experiment.timing);
+  const bars = range(whole.fromMs, whole.toMs - ENDING_MS, BAR_MS).map((fromMs) => ({
+    fromMs,
+    toMs: fromMs + BAR_MS,
+  }));
+  const errorRates = steps.map((step) => addedErrorRate(experiment, baseline, step, "any"));
+  const increaseOf = increaseBetween(baseline.result, run.result);
+  return {
+    lost: bars.map((bar) => max(errorRates, (errorRate) => errorRate(run, bar)) ?? 0),
+    overdue: bars.map((bar) => increaseOf((result) => overdueAt(result, bar.fromMs))),
+  };
+}
+
+function effectsOnData(result: Result, baseline: Result): Effects["data"] {
+  const increaseOf = increaseBetween(baseline, result);
+  return {
+    lost: increaseOf((run) => lostWritesOf(run) + inBooks(run, lostRecords)),
+    missing: increaseOf((run) => inBooks(run, (book) => Math.max(0, book.missing - lostRecords(book)))),
+    late: increaseOf((run) => inBooks(run, ({ late }) => late)),
+    stale: increaseOf(({ series }) => sum(series.parts.staleness?.all?.oldReads ?? [])),
+  };
+}
+
+function longestTimeWithoutWritesMs({ databases = {}, setDatabases = {} }: Result): number | null {
+  const allDatabases = [...Object.values(databases), ...Object.values(setDatabases)];
+  return max(allDatabases, ({ rtoMs }) => rtoMs ?? undefined) ?? null;
+}
+
+/** Whether enough requests load the component while its spare is judged. Health checks may use a component that no request does. */
 export function hasRequests(
   { failure, timing }: FailureExperiment,
   baseline: FinishedRun,
@@ -160,7 +217,8 @@ export function lossesEndMs(lost: readonly number[]): number | null {
   const isBad = (bar: number) => (lost[bar] ?? 0) >= BAR_MIN;
   const last = lost.findLastIndex((_, bar) => isBad(bar) && (bar === 0 || isBad(bar - 1)));
   if (last === lost.length - 1) return null;
-  return BAR_MS * (1 + (last >= 0 ? last : lost.findIndex((_, bar) => isBad(bar))));
+  const endingBar = last >= 0 ? last : lost.findIndex((_, bar) => isBad(bar));
+  return BAR_MS * (1 + endingBar);
 }
 
 const windowAt = ({ series }: Result, ms: number): number =>
@@ -174,30 +232,32 @@ const overdueAt = (result: Result, ms: number): number =>
 
 const lostWritesOf = ({ staleness }: Result): number => staleness.lostWrites ?? 0;
 
-/** Answers are much slower if a quantile is twice as long as usual and this much longer, in a window with enough answers for it. */
+/** Responses are much slower if a quantile takes twice as long as in the baseline, plus `byMs`, in a window with enough responses for it. */
 const SLOWER = [
-  { metric: "clientP50Ms", answers: 5, byMs: 100 },
-  { metric: "clientP99Ms", answers: 150, byMs: 500 },
+  { metric: "clientP50Ms", responsesMin: 5, byMs: 100 },
+  { metric: "clientP99Ms", responsesMin: 150, byMs: 500 },
 ];
 
-function slowP99Ms(result: Result, usual: Result, step: Step, { fromMs, toMs }: Span): number | null {
-  const worst = (of: Result, metric: string, answers: number) => {
-    const latency = of.series.latency[step];
-    return max(range(windowAt(of, fromMs), windowAt(of, toMs)), (window) =>
-      (latency.answered?.[window] ?? 0) >= answers * of.scale.k
-        ? (latency[metric]?.[window] ?? undefined)
-        : undefined,
+/** The p99 latency of the worst window; null unless responses are much slower than in the baseline. */
+function slowP99Ms(result: Result, baseline: Result, step: Step, { fromMs, toMs }: Span): number | null {
+  const worstMs = (run: Result, metric: string, responsesMin: number) => {
+    const latency = run.series.latency[step];
+    const windows = range(windowAt(run, fromMs), windowAt(run, toMs));
+    const busyWindows = windows.filter(
+      (window) => (latency.answered?.[window] ?? 0) >= responsesMin * run.scale.k,
     );
+    return max(busyWindows, (window) => latency[metric]?.[window] ?? undefined);
   };
-  const isSlower = SLOWER.some(
-    ({ metric, answers, byMs }) =>
-      (worst(result, metric, answers) ?? 0) >
-      2 * (worst(usual, metric, answers) ?? Number.POSITIVE_INFINITY) + byMs,
-  );
-  return isSlower ? (worst(result, "clientP99Ms", 1) ?? null) : null;
+  const isSlower = SLOWER.some(({ metric, responsesMin, byMs }) => {
+    const usualMs = worstMs(baseline, metric, responsesMin);
+    return usualMs !== undefined && (worstMs(result, metric, responsesMin) ?? 0) > 2 * usualMs + byMs;
+  });
+  return isSlower ? (worstMs(result, "clientP99Ms", 1) ?? null) : null;
 }
 
-const REACTION_OF: Readonly<Partial<Record<TimelineEvent["kind"], Effects["reactions"][number]["kind"]>>> = {
+type Reaction = Effects["reactions"][number];
+
+const REACTION_OF: Readonly<Partial<Record<TimelineEvent["kind"], Reaction["kind"]>>> = {
   mask: "masked",
   switch: "rerouted",
   failover: "failover",
@@ -207,19 +267,21 @@ const REACTION_OF: Readonly<Partial<Record<TimelineEvent["kind"], Effects["react
 };
 
 /** The first reaction of each kind during the failure, unless the baseline has it, too. */
-function reactionsOf(result: Result, usual: Result, { fromMs, toMs }: Span): Effects["reactions"] {
+function reactionsOf(result: Result, baseline: Result, { fromMs, toMs }: Span): Reaction[] {
   const keyOf = ({ kind, part, rung }: TimelineEvent) => `${kind} ${part} ${rung}`;
-  const anyway = new Set(usual.timeline.filter(({ atMs }) => atMs < toMs).map(keyOf));
-  const all = result.timeline.flatMap((event): Effects["reactions"][number] | [] => {
+  const baselineKeys = new Set(baseline.timeline.filter(({ atMs }) => atMs < toMs).map(keyOf));
+  const reactions: Reaction[] = [];
+  for (const event of result.timeline) {
     const kind = REACTION_OF[event.kind];
+    // A failover counts when it is complete.
     const atMs = kind === "failover" ? (event.untilMs ?? event.atMs) : event.atMs;
-    const isReaction = event.state !== "back" && event.to !== null && !anyway.has(keyOf(event));
-    if (kind === undefined || !isReaction || atMs < fromMs || atMs >= toMs) return [];
-    const of = Object.hasOwn(result.series.parts.sets ?? {}, event.part) ? "set" : "server";
-    return { kind, ...(kind === "masked" && { of }), afterMs: Math.round(atMs - fromMs) };
-  });
-  return groups(
-    all.sort((a, b) => a.afterMs - b.afterMs),
-    ({ kind, of }) => `${kind} ${of}`,
-  ).flatMap(([, same]) => same.slice(0, 1));
+    const isReaction = event.state !== "back" && event.to !== null && !baselineKeys.has(keyOf(event));
+    if (kind === undefined || !isReaction || atMs < fromMs || atMs >= toMs) continue;
+    const afterMs = Math.round(atMs - fromMs);
+    const isOfSet = Object.hasOwn(result.series.parts.sets ?? {}, event.part);
+    if (kind === "masked") reactions.push({ kind, of: isOfSet ? "set" : "server", afterMs });
+    else reactions.push({ kind, afterMs });
+  }
+  reactions.sort((a, b) => a.afterMs - b.afterMs);
+  return groups(reactions, ({ kind, of }) => `${kind} ${of}`).flatMap(([, ofKind]) => ofKind.slice(0, 1));
 }

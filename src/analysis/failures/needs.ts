@@ -4,6 +4,7 @@ import { type FailureRow, NOTABLE_LOSS } from "../../result/ask/failures.ts";
 import type { RequestsBySet } from "../../result/schema/fault-hit.ts";
 import type { Span } from "../../result/span.ts";
 import { customStep } from "../../result/steps.ts";
+import type { Failure } from "../../scenario/failures/catalogue.ts";
 import { isAmong, type Reach } from "../../scenario/failures/reach.ts";
 import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import type { FailureExperiment } from "../experiment/failure.ts";
@@ -15,74 +16,120 @@ import { hasCascade, overloadedServices } from "./cascade.ts";
 import { type BrokenRuns, lastingErrorRate } from "./lasting-errors.ts";
 
 type StepRow = FailureRow["steps"][number];
+type MeasuredStep = Omit<StepRow, "expected" | "isBystander">;
 type ErrorGroup = keyof Pick<RequestsBySet, "unmaskedErrors" | "otherErrors">;
 
-/** Adds to each request type how it depends on the component. The run has counted that for sets. For other components, the file says it. */
+/**
+ * Tells the errors that a failure must cause from those that it need not. Each request type gets the share of its requests that needs the
+ * component (`expected`). For most components, the file says that.
+ *
+ * If sets fail, the run counts three groups of requests instead: *bound* ones need a failed set, *movable* ones could use another set, and
+ * *other* ones belong to other sets.
+ *
+ * @param reach the components that each request type uses, and those that it needs
+ */
 export function withNeeds(
-  steps: readonly Omit<StepRow, "expected" | "isBystander">[],
+  steps: readonly MeasuredStep[],
   experiment: FailureExperiment,
   runs: BrokenRuns,
   baseline: FinishedRun,
   reach: ReadonlyMap<string, Reach>,
 ): Pick<FailureRow, "steps" | "hasSpare" | "lostOutside" | "overloaded"> {
-  const { failure, timing } = experiment;
+  const { failure } = experiment;
   const { result } = runs.repaired;
-  const { during } = windowsOf(timing);
-  const isDataCentre = failure.group === "campus" && failure.isOfSets === true;
   const isNeededBy = (step: string) => isAmong(failure, reach.get(step)?.needs);
-  // All faults of a failure hit the same sets.
-  const recorded = failure.isOfSets ? result.incidents?.[0]?.requestsBySet : undefined;
-  const counted = recorded?.filter(({ step }) => isNeededBy(step)) ?? [];
-  const errorShare = (run: FinishedRun, span: Span, step: string, groups: readonly ErrorGroup[]) => {
-    const counter = counterId("any", step);
-    const counts = run.result.incidents?.[0]?.requestsBySet?.find((one) => one.step === step);
-    const seconds = [span.fromMs, span.toMs].map((ms) => (ms - during.fromMs) / STEP_WINDOW_MS);
-    const lost = sum(groups, (group) => sum(counts?.[group].slice(...seconds) ?? [])) / result.scale.k;
-    return moreLost({ ...outcomesIn(run, counter, span), lost }, outcomesIn(baseline, counter, span));
-  };
-  const lastingShare = (step: string, ...groups: ErrorGroup[]) =>
-    lastingErrorRate(runs, customStep(step), timing, (run, span) => errorShare(run, span, step, groups));
-  const outsideShare = (step: string) => errorShare(runs.repaired, during, step, ["otherErrors"]);
+  // All faults of a failure hit the same sets, so the first incident has all counts.
+  const allCounts = failure.isOfSets ? (result.incidents?.[0]?.requestsBySet ?? []) : [];
+  const setCounts = allCounts.filter(({ step }) => isNeededBy(step));
+  const rates = groupErrorRates(experiment, runs, baseline);
 
-  const needsOf = ({ step, settled: lost }: (typeof steps)[number]) => {
-    const counts = counted.find((one) => one.step === step);
-    if (counts === undefined)
-      return isDataCentre
-        ? { expected: 0, avoidable: lost }
-        : { expected: isNeededBy(step) ? failure.share : 0 };
-    // Closed clients that all wait send nothing, so they lose every request without an error.
-    const isAllAvoidable = failure.hasSpare || (counts.bound === 0 && lost === 1);
-    return {
-      expected: failure.share * shareOf(counts, "bound"),
-      avoidable: isAllAvoidable ? lost : lastingShare(step, "unmaskedErrors", "otherErrors"),
-      outside: outsideShare(step),
-    };
-  };
+  const rows = steps.map((row) => {
+    const counts = setCounts.find(({ step }) => step === row.step);
+    const needs = counts
+      ? needsByCounts(failure, row, counts, rates)
+      : needsByFile(failure, row, isNeededBy(row.step));
+    return { ...row, ...needs, isBystander: !isAmong(failure, reach.get(row.step)?.uses) };
+  });
+  const canMove = isOfDataCentre(failure) || setCounts.some(({ movable }) => movable > 0);
+  const hasSpare = failure.hasSpare || (canMove && setCounts.every(({ bound }) => bound === 0));
 
-  const lostOutside =
-    max(
-      counted.filter(({ other }) => other > 0),
-      (counts) =>
-        (isDataCentre ? lastingShare(counts.step, "otherErrors") : outsideShare(counts.step)) /
-        shareOf(counts, "other"),
-    ) ?? 0;
-  const hasSpread = lostOutside > 0 && (!isDataCentre || hasCascade(experiment, result, baseline.result));
-  const canMove = isDataCentre || counted.some(({ movable }) => movable > 0);
-  const failing = steps.filter((step) => step.settled >= NOTABLE_LOSS);
-  const isUsed = (service: string) => failing.some(({ step }) => reach.get(step)?.uses.has(service));
-  const overloaded =
-    failing.length > 0 ? overloadedServices(experiment, result, baseline.result, isUsed) : [];
+  // A data centre also holds shared servers. Errors in other sets that only come from their loss have not spread.
+  const otherSetsRate = errorRateOfOtherSets(failure, setCounts, rates);
+  const hasSpread =
+    otherSetsRate > 0 && (!isOfDataCentre(failure) || hasCascade(experiment, result, baseline.result));
+  const findings = { steps: rows, hasSpare, lostOutside: hasSpread ? Math.min(1, otherSetsRate) : 0 };
+
+  const failingSteps = steps.filter((step) => step.settled >= NOTABLE_LOSS);
+  if (failingSteps.length === 0) return findings;
+  const isUsed = (service: string) => failingSteps.some(({ step }) => reach.get(step)?.uses.has(service));
+  const overloaded = overloadedServices(experiment, result, baseline.result, isUsed);
+  return overloaded.length === 0 ? findings : { ...findings, overloaded };
+}
+
+const isOfDataCentre = ({ group, isOfSets }: Failure): boolean => group === "campus" && isOfSets === true;
+
+type Needs = Pick<StepRow, "expected" | "avoidable" | "outside">;
+
+function needsByFile(failure: Failure, row: MeasuredStep, isNeeded: boolean): Needs {
+  if (isOfDataCentre(failure)) return { expected: 0, avoidable: row.settled };
+  return { expected: isNeeded ? failure.share : 0 };
+}
+
+function needsByCounts(
+  failure: Failure,
+  row: MeasuredStep,
+  counts: RequestsBySet,
+  rates: GroupErrorRates,
+): Needs {
+  const { step, settled: lastingRate } = row;
+  // Closed-loop clients that all wait send no requests. Their error rate is then 100 %, but no group has counted an error.
+  const isAllAvoidable = failure.hasSpare || (counts.bound === 0 && lastingRate === 1);
   return {
-    steps: steps.map((row) => ({
-      ...row,
-      ...needsOf(row),
-      isBystander: !isAmong(failure, reach.get(row.step)?.uses),
-    })),
-    hasSpare: failure.hasSpare || (canMove && counted.every(({ bound }) => bound === 0)),
-    lostOutside: hasSpread ? Math.min(1, lostOutside) : 0,
-    ...(overloaded.length > 0 && { overloaded }),
+    expected: failure.share * shareOf(counts, "bound"),
+    avoidable: isAllAvoidable ? lastingRate : rates.lasting(step, ["unmaskedErrors", "otherErrors"]),
+    outside: rates.duringFailure(step, ["otherErrors"]),
   };
+}
+
+/** The error rate among the requests of other sets, for the worst request type. After the loss of a data centre, only lasting errors count. */
+function errorRateOfOtherSets(
+  failure: Failure,
+  setCounts: readonly RequestsBySet[],
+  rates: GroupErrorRates,
+): number {
+  const rateOf = isOfDataCentre(failure) ? rates.lasting : rates.duringFailure;
+  const withOtherSets = setCounts.filter(({ other }) => other > 0);
+  return max(withOtherSets, (counts) => rateOf(counts.step, ["otherErrors"]) / shareOf(counts, "other")) ?? 0;
 }
 
 const shareOf = (counts: RequestsBySet, group: "bound" | "other"): number =>
   counts[group] / (counts.bound + counts.movable + counts.other);
+
+/** The errors of some groups beyond the baseline's, as a share of all requests of their type. */
+type GroupErrorRates = Record<
+  "duringFailure" | "lasting",
+  (step: string, groups: readonly ErrorGroup[]) => number
+>;
+
+function groupErrorRates(
+  { timing }: FailureExperiment,
+  runs: BrokenRuns,
+  baseline: FinishedRun,
+): GroupErrorRates {
+  const { during } = windowsOf(timing);
+  const secondOfFailure = (ms: number) => (ms - during.fromMs) / STEP_WINDOW_MS;
+  const rateIn = (run: FinishedRun, span: Span, step: string, groups: readonly ErrorGroup[]) => {
+    const counts = run.result.incidents?.[0]?.requestsBySet?.find((counts) => counts.step === step);
+    const errorsOf = (group: ErrorGroup) =>
+      sum(counts?.[group].slice(secondOfFailure(span.fromMs), secondOfFailure(span.toMs)) ?? []);
+    const simulatedErrors = sum(groups, errorsOf) / runs.repaired.result.scale.k;
+    const counter = counterId("any", step);
+    const { all } = outcomesIn(run, counter, span);
+    return moreLost({ all, lost: simulatedErrors }, outcomesIn(baseline, counter, span));
+  };
+  return {
+    duringFailure: (step, groups) => rateIn(runs.repaired, during, step, groups),
+    lasting: (step, groups) =>
+      lastingErrorRate(runs, customStep(step), timing, (run, span) => rateIn(run, span, step, groups)),
+  };
+}

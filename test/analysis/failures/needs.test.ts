@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { Gate } from "../../../src/analysis/failures/gate.ts";
-import { repairedSurvey } from "../../../src/analysis/failures/survey.ts";
+import { repairedSurvey } from "../../../src/analysis/failures/repaired-survey.ts";
 import { isContained, isSurvived, worstLoss } from "../../../src/analysis/failures/verdict.ts";
 import type { FailureRow } from "../../../src/result/ask/failures.ts";
 import { allFailures, failuresNamed } from "../../../src/scenario/failures/catalogue.ts";
