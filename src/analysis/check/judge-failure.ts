@@ -8,7 +8,7 @@ type Risk = NonNullable<GateVerdict["risk"]>;
 /** A run with a failure, as the gate sees it. */
 export interface GateRun extends Pick<GateVerdict, "omitted" | "reactions"> {
   readonly outcome: FailureVerdict;
-  /** A milder outcome under which a file may accept it, too: a set has a spare for new orders, but none for its data. */
+  /** A milder outcome under which a file may accept the run, too. */
   readonly acceptedAs?: FailureVerdict;
   /** The share that `upTo` limits. */
   readonly loss: number;

@@ -31,8 +31,8 @@ export interface Look extends EstimateOptions {
 const WORST_FIRST: readonly VerdictWord[] = ["fail", "undecided", "no data", "pass"];
 
 /**
- * Judges a figure of a budget by all replications together. If the budget covers several parts or slices, the worst of them decides.
- * With a maximum and a minimum, the worse verdict counts.
+ * Judges a metric of a budget by all replications together. If the budget covers several components or slices of time, the worst of them decides.
+ * A budget has one or two *sides*, its maximum and its minimum, and the worse side gives the verdict.
  */
 export function judge(
   { budget, index }: PlacedBudget,
@@ -40,20 +40,11 @@ export function judge(
   replications: readonly Replication[],
   look: Look,
 ): Verdict {
-  const { max, min } = budget;
+  const { max = null, min = null } = budget;
   const figures = budgetFigures(replications, id);
   const [figure] = figures as [Figure, ...Figure[]];
-  const limits = [...(max === undefined ? [] : [{ max }]), ...(min === undefined ? [] : [{ min }])];
-  const sides = limits.map((limit) => sideOf(limit, figures, replications, look));
-  const [side] = sides.sort(
-    (a, b) =>
-      WORST_FIRST.indexOf(a.verdict) - WORST_FIRST.indexOf(b.verdict) || (a.margin ?? 0) - (b.margin ?? 0),
-  ) as [Side];
+  const side = worseSide(budget, figures, replications, look);
   const { better, estimate, margin, verdict } = side;
-  const runsWithOutage = verdict === "pass" ? outageCount(figures, budget) : 0;
-  const outages: Remark[] = runsWithOutage > 0 ? [{ kind: "outages", runs: runsWithOutage }] : [];
-  const facts = [...outages, ...side.reasons, ...side.remarks, ...remarksOnErrors(side, budget, figures)];
-  const errors = side.remarks.find((remark) => remark.kind === "errorsAsSlow");
   return {
     id,
     budget: index,
@@ -63,15 +54,12 @@ export function judge(
     unit: figure.unit,
     severity: budget.severity === "warn" ? "warn" : "error",
     verdict,
-    why: whyText(facts, figures, look.alpha),
-    ...(runsWithOutage > 0 && { runsWithOutage }),
-    ...(hasReason(side, "chance") && { isDecidedByChance: true as const }),
-    ...(errors?.isDeciding && { decidingErrors: { share: errors.share, isSliced: errors.isSliced } }),
+    ...reasonsOf(side, budget, figures, look),
     estimate: estimate?.value ?? null,
     low: finite(estimate?.low),
     high: finite(estimate?.high),
-    max: max ?? null,
-    min: min ?? null,
+    max,
+    min,
     margin,
     confidence: budget.confidence,
     samples: estimate?.samples ?? samplesOf(figures),
@@ -80,7 +68,7 @@ export function judge(
     slices: {
       judged: estimate?.slicesJudged ?? 0,
       all: estimate?.slices ?? figure.parts[0]?.slices.length ?? 0,
-      bad: badSlices(figures, max ?? null, min ?? null),
+      bad: badSlices(figures, max, min),
       allowed: figure.badSlices,
     },
     fromMs: figure.fromMs,
@@ -88,6 +76,37 @@ export function judge(
     ...(figures.some(({ hasStoppedQueue }) => hasStoppedQueue) && { hasStoppedQueue: true as const }),
     worst: worstOf(replications, id, better),
   };
+}
+
+/** The side with the worse verdict, or else with the smaller margin. */
+function worseSide(
+  { max, min }: Limit,
+  figures: readonly Figure[],
+  replications: readonly Replication[],
+  look: Look,
+): Side {
+  const sides: Side[] = [];
+  if (max !== undefined) sides.push(sideOf({ max }, figures, replications, look));
+  if (min !== undefined) sides.push(sideOf({ min }, figures, replications, look));
+  const rankOf = ({ verdict }: Side) => WORST_FIRST.indexOf(verdict);
+  sides.sort((a, b) => rankOf(a) - rankOf(b) || (a.margin ?? 0) - (b.margin ?? 0));
+  return sides[0] as Side;
+}
+
+type Reasons = Pick<Verdict, "why" | "runsWithOutage" | "isDecidedByChance" | "decidingErrors">;
+
+/** What explains or qualifies a verdict: as a sentence (`why`), and as data. */
+function reasonsOf(side: Side, budget: Limit, figures: readonly Figure[], { alpha }: Look): Reasons {
+  const runsWithOutage = side.verdict === "pass" ? outageCount(figures, budget) : 0;
+  const facts = [...side.reasons, ...side.remarks, ...remarksOnErrors(side, budget, figures)];
+  if (runsWithOutage > 0) facts.unshift({ kind: "outages", runs: runsWithOutage });
+
+  const reasons: Reasons = { why: whyText(facts, figures, alpha) };
+  if (runsWithOutage > 0) reasons.runsWithOutage = runsWithOutage;
+  if (hasReason(side, "chance")) reasons.isDecidedByChance = true;
+  const errors = side.remarks.find((remark) => remark.kind === "errorsAsSlow");
+  if (errors?.isDeciding) reasons.decidingErrors = { share: errors.share, isSliced: errors.isSliced };
+  return reasons;
 }
 
 /** Number of runs that miss a limit because of an outage, and not by sampling noise. */
@@ -131,14 +150,15 @@ function sideOf(
   };
 }
 
+/** How far a value is inside its nearer limit, as a share of that limit; negative beyond it. For a limit of 0, it is the distance itself. */
 export function marginOf(value: number, max: number | null, min: number | null): number {
-  const excessShare = (limit: number, by: number) => (limit === 0 ? by : by / Math.abs(limit));
-  const ofMax = max === null ? Number.POSITIVE_INFINITY : excessShare(max, max - value);
-  const ofMin = min === null ? Number.POSITIVE_INFINITY : excessShare(min, value - min);
+  const shareOf = (limit: number, distance: number) => (limit === 0 ? distance : distance / Math.abs(limit));
+  const ofMax = max === null ? Number.POSITIVE_INFINITY : shareOf(max, max - value);
+  const ofMin = min === null ? Number.POSITIVE_INFINITY : shareOf(min, value - min);
   return Math.min(ofMax, ofMin);
 }
 
-/** Number of slices in which the estimate of any part is beyond the limit. */
+/** Number of slices in which the estimate of any component is beyond the limit. */
 function badSlices(figures: readonly Figure[], max: number | null, min: number | null): number {
   const samplesMin = figures[0]?.samplesMin ?? 1;
   const bad = mergedSlicesOf(figures).filter(
@@ -148,7 +168,7 @@ function badSlices(figures: readonly Figure[], max: number | null, min: number |
   return new Set(bad.map(({ slice }) => countedSlice(slice, figures[0]?.overlap))).size;
 }
 
-/** Number of simulated samples in the part and slice with the most samples. */
+/** Number of simulated samples in the component and slice with the most samples. */
 export function samplesOf(figures: readonly Figure[]): number {
   return greatest(mergedSlicesOf(figures), ({ samples }) => samples) ?? 0;
 }
@@ -158,7 +178,7 @@ export function finite(x: number | undefined): number | null {
   return x !== undefined && Number.isFinite(x) ? x : null;
 }
 
-/** The worst replication with its worst part and slice. It helps to find the cause, but does not decide the verdict. */
+/** The worst replication with its worst component and slice. It helps to find the cause, but does not decide the verdict. */
 export function worstOf(
   replications: readonly Replication[],
   id: string,
@@ -167,10 +187,11 @@ export function worstOf(
   let worst: Verdict["worst"] = null;
   for (const { seed, budgets } of replications) {
     const figure = budgets.find((budget) => budget.id === id);
-    const own = figure === undefined ? undefined : worstIn({ ...figure, better }, mergedSlicesOf([figure]));
-    if (own === undefined) continue;
+    if (figure === undefined) continue;
+    const worstOfRun = worstIn({ ...figure, better }, mergedSlicesOf([figure]));
+    if (worstOfRun === undefined) continue;
     const sign = better === "less" ? 1 : -1;
-    if (worst === null || sign * own.value > sign * worst.value) worst = { seed, ...own };
+    if (worst === null || sign * worstOfRun.value > sign * worst.value) worst = { seed, ...worstOfRun };
   }
   return worst;
 }

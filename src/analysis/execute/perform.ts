@@ -2,7 +2,7 @@ import { caveatsOf, hasRetries, hasRetriesByUsers, mayRetryUnderStress } from ".
 import { peopleOf } from "../../result/derived/people-of.ts";
 import { encodeResult } from "../../result/encode.ts";
 import { type BusyComponents, busyComponentsOf } from "../../result/figures/busy-components.ts";
-import type { Caveat, Figure } from "../../result/figures/figure.ts";
+import type { Caveat, Figure, Replication } from "../../result/figures/figure.ts";
 import { standardFigures } from "../../result/figures/standard-figures.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
 import { hasServiceAbove, UTILISATION_BUSY } from "../../result/parts/part-loads.ts";
@@ -26,77 +26,77 @@ interface Watch extends Pick<ObserveOptions, "look" | "onLossLimit" | "onRepeat"
 }
 
 /** Executes a task in this thread. The outcome depends only on the task. */
-export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}): Promise<TaskOutcome> {
+export async function perform(task: Task, listeners: Watch = {}): Promise<TaskOutcome> {
   const { scenario, withResult, disturbance, ...settings } = task;
-  const isRead = Boolean(withResult);
-  let recovery = disturbance && new RecoveryWatch(disturbance);
-  let lost: string | undefined;
+  const { watch, ending } = watchOf(task, listeners);
+  // Assumptions and misses are only of use to a reader of the result.
+  const isResultRead = Boolean(withResult);
+  const options = { ...settings, withAssumptions: isResultRead, withMisses: isResultRead };
+  try {
+    const run = await byKind<AnyScenario, Promise<RunData>>(scenario, {
+      architecture: (architecture) => runOf(architecture, options, watch),
+      lab: (lab) => runOfLab(lab, settings, watch),
+    });
+    const replication = replicationOf(task.seed, run, ending);
+    const isResultWanted = withResult === "ifMissed" ? run.hasMiss : withResult;
+    if (!isResultWanted) return { kind: "done", replication };
+    return { kind: "done", replication, result: run.encode() };
+  } catch (error) {
+    if (isInterrupted(error)) return { kind: "skipped" };
+    if (error instanceof ScenarioFault) return { kind: "failed", message: error.message, blame: "scenario" };
+    return { kind: "failed", message: error instanceof Error ? error.message : String(error) };
+  }
+}
+
+/** The two reasons for which a run may end early. They are filled in while it runs. */
+interface Ending {
+  /** The goal whose limit on losses (`Task.until`) was reached. */
+  lostGoal: string | undefined;
+  /** Follows the recovery, if the task has a disturbance. */
+  recovery: RecoveryWatch | undefined;
+}
+
+/** The hooks of a run, and the record that they fill in. */
+function watchOf({ disturbance }: Task, { onProgress, shouldStop }: Watch): { watch: Watch; ending: Ending } {
+  const newRecoveryWatch = () => (disturbance ? new RecoveryWatch(disturbance) : undefined);
+  const ending: Ending = { lostGoal: undefined, recovery: newRecoveryWatch() };
   const watch: Watch = {
     onLossLimit: ({ goal }) => {
-      lost = goal;
+      ending.lostGoal = goal;
     },
     onRepeat: () => {
-      recovery = disturbance && new RecoveryWatch(disturbance);
-      lost = undefined;
+      ending.recovery = newRecoveryWatch();
+      ending.lostGoal = undefined;
     },
-    ...(disturbance === undefined ? {} : { look: (world) => recovery?.look(world) }),
-    ...(onProgress === undefined ? {} : { onProgress }),
     shouldStop: () => {
       if (shouldStop?.() === true) throw new Interrupted();
       return false;
     },
   };
-  try {
-    const {
-      result,
-      budgets,
-      figures,
-      people,
-      needs,
-      tooCoarse,
-      isRetrying,
-      mayRetry,
-      isBusy,
-      hasUserRetries,
-      caveats = [],
-      hasMiss,
-      encode,
-    } = await byKind<AnyScenario, Promise<RunData>>(scenario, {
-      architecture: (architecture) =>
-        runOf(architecture, { ...settings, withAssumptions: isRead, withMisses: isRead }, watch),
-      lab: (lab) => runOfLab(lab, settings, watch),
-    });
-    const { events, complete, incompleteBecause } = result;
-    const replication = {
-      seed: task.seed,
-      events,
-      complete,
-      incompleteBecause,
-      budgets,
-      figures,
-      ...(lost === undefined ? {} : { lost }),
-      ...(recovery === undefined
-        ? {}
-        : { recovery: recovery.found ?? { how: "neither" as const, afterMs: null } }),
-      ...(people === undefined ? {} : { people }),
-      ...(needs === undefined ? {} : { needs }),
-      ...(tooCoarse === undefined ? {} : { tooCoarse }),
-      ...(isRetrying === true && { isRetrying }),
-      ...(mayRetry === true && { mayRetry }),
-      ...(isBusy === true && { isBusy }),
-      ...(hasUserRetries === true && { hasUserRetries }),
-      ...(caveats.length > 0 && { caveats }),
-    };
-    const isWanted = withResult === "ifMissed" ? hasMiss : withResult;
-    return { kind: "done", replication, ...(isWanted ? { result: encode() } : {}) };
-  } catch (error) {
-    if (isInterrupted(error)) return { kind: "skipped" };
-    const message = error instanceof Error ? error.message : String(error);
-    return { kind: "failed", message, ...(error instanceof ScenarioFault ? { blame: "scenario" } : {}) };
-  }
+  if (disturbance !== undefined) watch.look = (world) => ending.recovery?.look(world);
+  if (onProgress !== undefined) watch.onProgress = onProgress;
+  return { watch, ending };
 }
 
-/** The data of a run of either kind. */
+/** The summary of a run that is stored and sent between threads. Members that are false or empty are left out. */
+function replicationOf(seed: string, run: RunData, { lostGoal, recovery }: Ending): Replication {
+  const { budgets, figures, people, needs, tooCoarse, caveats = [] } = run;
+  const { events, complete, incompleteBecause } = run.result;
+  const replication: Replication = { seed, events, complete, incompleteBecause, budgets, figures };
+  if (lostGoal !== undefined) replication.lost = lostGoal;
+  if (recovery !== undefined) replication.recovery = recovery.found ?? { how: "neither", afterMs: null };
+  if (people !== undefined) replication.people = people;
+  if (needs !== undefined) replication.needs = needs;
+  if (tooCoarse !== undefined) replication.tooCoarse = tooCoarse;
+  if (run.isRetrying) replication.isRetrying = true;
+  if (run.mayRetry) replication.mayRetry = true;
+  if (run.isBusy) replication.isBusy = true;
+  if (run.hasUserRetries) replication.hasUserRetries = true;
+  if (caveats.length > 0) replication.caveats = caveats;
+  return replication;
+}
+
+/** The data of a run of an architecture or of a lab. Labs lack the optional members. */
 interface RunData {
   result: { events: number; complete: boolean; incompleteBecause: string[] };
   budgets: Figure[];
@@ -138,6 +138,6 @@ async function runOf(scenario: Scenario, settings: ObserveOptions, watch: Watch)
 }
 
 async function runOfLab(scenario: LabScenario, { seed }: RunSettings, watch: Watch): Promise<RunData> {
-  const ran = await runLabObserved(scenario, { seed, ...watch });
-  return { ...ran, encode: () => documentText(ran.result) };
+  const run = await runLabObserved(scenario, { seed, ...watch });
+  return { ...run, encode: () => documentText(run.result) };
 }
