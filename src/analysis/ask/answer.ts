@@ -4,103 +4,139 @@ import { ASKED_FORMAT, ASKED_VERSION, type AskResult } from "../../result/ask/as
 import { engineVersion } from "../../result/engine-version.ts";
 import type { Result } from "../../result/result.ts";
 import { seedsOf } from "../../result/seeds.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import { scenarioHash } from "../../scenario/write/canonical.ts";
 import { addedGoals } from "../experiment/budgets.ts";
 import { doubtsAboutOwnRun, unluckyRuns } from "../search/doubts.ts";
 import { trialRecord } from "../search/trial-records.ts";
+import type { Trials } from "../search/trials.ts";
 import type { AnswerDetails, Experiment } from "./answer-details.ts";
 import { closeGoalsOf } from "./close-budgets.ts";
 import { QUESTIONS } from "./questions.ts";
 
-/** Answers a question about a scenario, as one document. */
-export async function answer(question: keyof typeof QUESTIONS, asked: Experiment): Promise<AskResult> {
-  // A lucky run has no impact to explain, and every fix would seem useless in it.
-  const isAboutRun = "isAboutRun" in QUESTIONS[question];
-  const { unlucky, count } = isAboutRun ? await otherSeedsOf(asked) : {};
-  const experiment = unlucky === undefined ? asked : withSeed(asked, unlucky);
-  const { trials, scenario, commandOf } = experiment;
-  const { answer } = await QUESTIONS[question].load();
-  const about = {
-    format: ASKED_FORMAT,
-    version: ASKED_VERSION,
-    engine: { name: "hongbao", version: engineVersion() },
-    scenario: { name: scenario.name, description: scenario.description, sha256: scenarioHash(scenario) },
-    question,
-  } as const;
-  const tableOf = ({ tone, heading = { headline: "", told: [] }, more }: AnswerDetails): AskResult => ({
-    ...about,
-    tone,
-    ...heading,
-    ...more,
-    tries: [],
-    runs: trials.runs,
-    events: trials.events,
-  });
-  const details = await answer(experiment, async (first) =>
-    asked.onPreliminary?.({ ...tableOf(first), search: { isRunning: true } }),
+type QuestionName = keyof typeof QUESTIONS;
+type OtherSeeds = Awaited<ReturnType<typeof closeGoalsOf>>;
+
+/** Answers a question about a scenario: runs the question's search, adds what all answers have in common, and puts the findings into words. */
+export async function answer(question: QuestionName, asked: Experiment): Promise<AskResult> {
+  // If the user's seed meets a budget only by luck, its run has no impact to explain or fix. The question then uses an unlucky seed.
+  const otherSeeds = "isAboutRun" in QUESTIONS[question] ? await tryOtherSeeds(asked) : {};
+  const experiment = otherSeeds.unlucky === undefined ? asked : withSeed(asked, otherSeeds.unlucky);
+  const { answer: search } = await QUESTIONS[question].load();
+  const header = headerOf(question, experiment.scenario);
+  const details = await search(experiment, async (preliminary) =>
+    asked.onPreliminary?.({
+      ...tableAnswer(header, preliminary, experiment.trials),
+      search: { isRunning: true },
+    }),
   );
-  const { tone, findings, heading, explained, tries, more } = details;
-  if (heading !== undefined) return tableOf(details);
-  const isOfCore = Object.values(scenario.requests ?? {}).some(({ core }) => !core);
-  const assumed = (question === "alerts" ? [] : addedGoals(scenario)).map(
-    ({ id, min = 0 }): AnswerFinding => ({ kind: "assumedGoal", goal: id, min, isOfCore }),
-  );
-  const found: AnswerFinding[] = [
-    ...(unlucky && tries.length > 0 ? [{ kind: "unlucky", ...unlucky } as const] : []),
-    ...(count ? [count, ...findings.filter(({ kind }) => kind !== "undecided")] : findings),
-  ];
-  const doubts = tone === "bad" || question === "alerts" ? [] : await doubtsAboutOwnRun(trials, found);
+  if (details.heading !== undefined) return tableAnswer(header, details, experiment.trials);
+  return sentenceAnswer(header, details, experiment, otherSeeds);
+}
+
+async function tryOtherSeeds({ trials, scenario }: Experiment): Promise<OtherSeeds> {
+  const unlucky = await unluckyRuns(trials);
+  return unlucky === undefined ? closeGoalsOf(trials, scenario) : { unlucky };
+}
+
+type Header = Pick<AskResult, "format" | "version" | "engine" | "scenario" | "question">;
+
+const headerOf = (question: QuestionName, scenario: Scenario): Header => ({
+  format: ASKED_FORMAT,
+  version: ASKED_VERSION,
+  engine: { name: "hongbao", version: engineVersion() },
+  scenario: { name: scenario.name, description: scenario.description, sha256: scenarioHash(scenario) },
+  question,
+});
+
+/** An answer that is a table with a heading, such as that on failures. */
+function tableAnswer(header: Header, details: AnswerDetails, { runs, events }: Trials): AskResult {
+  const { tone, heading = { headline: "", told: [] }, more: data } = details;
+  return { ...header, tone, ...heading, ...data, tries: [], runs, events };
+}
+
+/** An answer that is a list of sentences, the first of which is its headline. */
+async function sentenceAnswer(
+  header: Header,
+  details: AnswerDetails,
+  experiment: Experiment,
+  otherSeeds: OtherSeeds,
+): Promise<AskResult> {
+  const { question } = header;
+  const { trials, scenario, commandOf, notes } = experiment;
+  const { tone, explained: explainedRun, tries, more: data } = details;
+  const usesBudgets = question !== "alerts";
+  const addedBudgets = usesBudgets ? addedBudgetFindings(scenario) : [];
+  const findings = withOtherSeeds(details, otherSeeds);
+  const doubts = usesBudgets && tone !== "bad" ? await doubtsAboutOwnRun(trials, findings) : [];
   // A search keeps what it has found when it is interrupted.
-  const cut = trials.end === "interrupted" && { search: { ...more?.search, isInterrupted: true as const } };
-  const worded = explained
-    ? askedForm({ ...explained, ...cut, notes: asked.notes }, question === "why" ? "why" : "help", [
-        ...found,
-        ...assumed,
-      ])
-    : {
-        findings: [
-          ...(cut ? [{ kind: "incomplete" } as const] : []),
-          ...withDoubts(found, doubts, tone),
-          ...assumed,
-        ].flatMap(answerRecords),
-      };
-  const isAffected = tone === "good" && explained !== undefined && tries.length > 1;
-  const [headline = "", ...told] = (worded.findings ?? []).map(({ text }) => text);
+  const isInterrupted = trials.end === "interrupted";
+  const interruption = isInterrupted ? { search: { ...data?.search, isInterrupted } } : {};
+
+  let wording: Pick<AskResult, "form" | "findings">;
+  if (explainedRun !== undefined) {
+    const run = { ...explainedRun, ...interruption, notes };
+    wording = askedForm(run, question === "why" ? "why" : "help", [...findings, ...addedBudgets]);
+  } else {
+    const allFindings = [...withDoubts(findings, doubts, tone), ...addedBudgets];
+    if (isInterrupted) allFindings.unshift({ kind: "incomplete" });
+    wording = { findings: allFindings.flatMap(answerRecords) };
+  }
+  const [headline = "", ...told] = (wording.findings ?? []).map(({ text }) => text);
+
+  const dependsOnSeed = otherSeeds.unlucky !== undefined || otherSeeds.count !== undefined;
+  // `why` and `cure` try changes in a run that meets its budgets only if users had an impact nevertheless.
+  const hasImpactWithinBudgets = tone === "good" && explainedRun !== undefined && tries.length > 1;
+  const needsWarning = doubts.length > 0 || dependsOnSeed || hasImpactWithinBudgets || isInterrupted;
   return {
-    ...about,
-    tone: doubts.length === 0 && !unlucky && !count && !isAffected && !cut ? tone : "warn",
+    ...header,
+    tone: needsWarning ? "warn" : tone,
     headline,
     told,
-    ...worded,
-    ...more,
-    ...cut,
+    ...wording,
+    ...data,
+    ...interruption,
     tries: tries.map((attempt) => trials.withEvidence(trialRecord(attempt, commandOf))),
     runs: trials.runs,
     events: trials.events,
   };
 }
 
-/** The findings of an answer in sentences, with the doubts about the scenario's own run. */
+/** Names the budget on availability that questions add to a scenario without one. */
+function addedBudgetFindings(scenario: Scenario): AnswerFinding[] {
+  const isOfCore = Object.values(scenario.requests ?? {}).some(({ core }) => !core);
+  return addedGoals(scenario).map(({ id, min = 0 }) => ({ kind: "assumedGoal", goal: id, min, isOfCore }));
+}
+
+/** Puts what other seeds have shown before a question's findings. */
+function withOtherSeeds(
+  { findings, tries }: AnswerDetails,
+  { unlucky, count: countOfMisses }: OtherSeeds,
+): readonly AnswerFinding[] {
+  if (unlucky !== undefined && tries.length > 0) return [{ kind: "unlucky", ...unlucky }, ...findings];
+  // A count of many runs replaces the remark that three runs are too few to tell.
+  if (countOfMisses !== undefined)
+    return [countOfMisses, ...findings.filter(({ kind }) => kind !== "undecided")];
+  return findings;
+}
+
+/** Adds the doubts about the scenario's own run to the findings. They come last, unless most other seeds miss a budget. */
 function withDoubts(
-  found: readonly AnswerFinding[],
+  findings: readonly AnswerFinding[],
   doubts: readonly AnswerFinding[],
   tone: AskResult["tone"],
 ): AnswerFinding[] {
-  const missed = doubts.find((doubt) => doubt.kind === "otherSeeds");
-  const isQuiet = found.flatMap(answerRecords).length === 0;
-  if (missed === undefined)
-    return [...(isQuiet ? [{ kind: "noneMissed", isClear: tone === "good" } as const] : found), ...doubts];
-  const others = found.filter(({ kind }) => kind !== "noneMissed" && kind !== "undecided");
-  // Whatever the question, its answer says little if the run was lucky.
-  return 2 * missed.runs > missed.of ? [...doubts, ...others] : [...others, ...doubts];
+  const misses = doubts.find((doubt) => doubt.kind === "otherSeeds");
+  if (misses !== undefined) {
+    const stillTrue = findings.filter(({ kind }) => kind !== "noneMissed" && kind !== "undecided");
+    return 2 * misses.runs > misses.of ? [...doubts, ...stillTrue] : [...stillTrue, ...doubts];
+  }
+  const hasSentences = findings.flatMap(answerRecords).length > 0;
+  if (hasSentences) return [...findings, ...doubts];
+  return [{ kind: "noneMissed", isClear: tone === "good" }, ...doubts];
 }
 
-async function otherSeedsOf({ trials, scenario }: Experiment): ReturnType<typeof closeGoalsOf> {
-  const unlucky = await unluckyRuns(trials);
-  return unlucky === undefined ? closeGoalsOf(trials, scenario) : { unlucky };
-}
-
-/** The experiment with a first seed that misses these goals, from which its other seeds derive as with `--seed`. */
+/** The experiment with a first seed that misses these budgets, from which its other seeds derive as with `--seed`. */
 const withSeed = (asked: Experiment, { seed, goals }: NonNullable<Result["missedByChance"]>): Experiment => ({
   ...asked,
   trials: asked.trials.on([], seedsOf(seed, asked.trials.setup.seeds.length), goals),

@@ -9,7 +9,7 @@ import { plainText } from "../../result/text/message.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { changeText } from "../changes/change.ts";
 import { conditionText } from "../changes/condition.ts";
-import { cure, quickFixes } from "../fixes/find-fixes.ts";
+import { type Cures, cure, quickFixes } from "../fixes/find-fixes.ts";
 import type { Found } from "../fixes/fix-list.ts";
 import { hasSmallerSize, isRepeatOf } from "../fixes/rank.ts";
 import { riskyFindings } from "../fixes/setting-ranges.ts";
@@ -18,133 +18,181 @@ import { advisedAmount, type ResizeFix, sizeEdits } from "../fixes/sizing.ts";
 import { isProven, refutedFixes } from "../fixes/tried-changes.ts";
 import { undecidedIn } from "../search/doubts.ts";
 import { keyOf, shareKey } from "../search/overrides.ts";
+import type { Try } from "../search/trial-records.ts";
 import { unlessRunLimit } from "../search/trials.ts";
 import { wentWrong } from "../search/went-wrong.ts";
 import type { AnswerDetails, Experiment } from "./answer-details.ts";
 
-/** Changes that meet missed goals, cheapest first, in the words of the run's report. */
+/**
+ * Answers `hongbao ask cure`: which fixes meet the missed budgets? The fixes go into the run's result (`explained`), so that they get the
+ * same words as in its report. The findings add what that report lacks. A fix's record is its member `cure`, in which `goals` are the
+ * budgets that it meets.
+ */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
-  const { own, result, cures: all, values, left, maybe, ...done } = await cure(trials, scenario);
-  const { ranges: tuned = [], risky = [] } = values ?? {};
-  const cures = all.filter(
-    (found, at) =>
-      !all.some((other) => hasSmallerSize(other, found)) &&
-      !all.slice(0, at).some((earlier) => isRepeatOf(earlier, found) && isProven(result, earlier.cure)),
+  const search = await cure(trials, scenario);
+  const { own: unchanged, result } = search;
+  const missed = unchanged.goalsThatAre("missed");
+  const fixes = withoutRepeats(search.cures, result);
+  const provenFixes = fixes.filter((fix) => isProven(result, fix.cure));
+  const refuted = refutedFixes(
+    result,
+    search.cures.map((fix) => fix.cure),
   );
-  const missed = own.goalsThatAre("missed");
-  const shown = cures.filter((found) => isProven(result, found.cure));
-  const perhaps = [
-    ...maybe.flatMap(({ goals }) => goals),
-    ...shown.flatMap(({ cure, outcome }) => [
-      ...cure.goals,
-      ...(cure.unconfirmedGoals ?? []),
-      ...outcome.goalsThatAre("borderline"),
-      ...missed.filter((goal) => !cure.missed?.includes(goal) && cure.evidence?.goals[goal]?.unsettled),
-    ]),
-  ];
-  const never = missed.filter((goal) => !perhaps.includes(goal) && !own.isUnprovable(goal));
-  const amountsOf = ({ levers, factor }: ResizeFix) =>
-    keyOf(levers.map((lever) => `${lever.key}=${advisedAmount(lever, factor)}`));
-  const isUntold = (other: ResizeFix) => !cures.some(({ way }) => way && amountsOf(way) === amountsOf(other));
-  const tried = [
-    ...refutedFixes(
-      result,
-      all.map(({ cure }) => cure),
-    ),
-    ...done.tried,
-  ];
-  const untried = done.untried.map((kind) => UNTRIED[kind]);
-  const findings: AnswerFinding[] = [
-    ...shown.map((found) =>
-      alikeOf(scenario, result, { ...found, others: (found.others ?? []).filter(isUntold) }),
-    ),
-    ...maybe.map(({ goals, ...way }) => {
-      const at = `in a single run with ${moreText(scenario, way)}`;
-      return {
-        kind: "limit",
-        fails: { at, missed: [], met: missed.filter((goal) => goals.includes(goal)) },
-      } as const;
-    }),
-    { kind: "unmet", all: shown.length === 0 ? [] : never },
-    // A retry that is advised for a part's errors must not be advised against as well.
-    ...riskyFindings(
-      risky.filter(({ set }) => !shown.some(({ cure }) => shareKey(cure.set, [set]))),
-      left,
-    ),
-    { kind: "unprovable", all: left.filter((goal) => own.isUnprovable(goal)) },
-    ...undecidedIn(own),
-    { kind: "unseen", all: own.goalsThatAre("unseen") },
-    { kind: "tried", all: values && left.length > 0 ? [UNTRIED.values] : [] },
-  ];
-  const hasImpactWithinGoals =
-    missed.length + cures.length === 0 && own.isShort && trials.hasRunsToSpare && wentWrong(result);
-  const ofImpact = hasImpactWithinGoals
-    ? await quickFixes(trials, scenario).catch(unlessRunLimit)
-    : undefined;
-  const fixesOfImpact = (ofImpact?.cures ?? []).filter((found) => isProven(result, found.cure));
-  const search: Search = {
-    ...((missed.length > 0 || hasImpactWithinGoals) && { fixes: trials.end }),
+  const findings = findingsOf(scenario, search, fixes, provenFixes);
+
+  // A run may meet all budgets although users had errors. If runs are cheap, a quick search then looks for fixes of that impact.
+  const searchesImpact =
+    missed.length + fixes.length === 0 && unchanged.isShort && trials.hasRunsToSpare && wentWrong(result);
+  const impactSearch = searchesImpact ? await quickFixes(trials, scenario).catch(unlessRunLimit) : undefined;
+  const impactFixes = (impactSearch?.cures ?? []).filter((fix) => isProven(result, fix.cure));
+
+  const ending = missed.length > 0 || searchesImpact ? { fixes: trials.end } : {};
+  const searchRecord: Search = {
+    ...ending,
     ...trials.unchanged,
-    tried: [...tried, ...(ofImpact?.tried ?? [])],
-    untried: [...done.untried],
+    tried: [...refuted, ...search.tried, ...(impactSearch?.tried ?? [])],
+    untried: [...search.untried],
   };
   return {
-    explained: { ...result, cures: [...cures, ...fixesOfImpact].map(({ cure }) => cure), search },
+    explained: { ...result, cures: [...fixes, ...impactFixes].map((fix) => fix.cure), search: searchRecord },
     tone: missed.length === 0 ? "good" : "plain",
     findings,
-    tries: [{ what: "unchanged", outcome: own }, ...[...shown, ...fixesOfImpact].map(tryOf)],
-    more: {
-      search,
-      ...(untried.length === 0 ? {} : { untried: [...untried] }),
-      ...(tuned.length === 0 ? {} : { settings: rangesData(tuned) }),
-      cures: cures.filter(({ cure: { goals } }) => goals.length > 0).map((found) => dataOf(scenario, found)),
-    },
+    tries: [{ what: "unchanged", outcome: unchanged }, ...provenFixes.map(tryOf), ...impactFixes.map(tryOf)],
+    more: { search: searchRecord, ...fixesData(scenario, search, fixes) },
   };
 }
 
-/** What a change would do, and other sizes that do as much. */
-export function remedyOf(
+/** Leaves out a fix if a smaller size does the same, or if it repeats an earlier fix that is proven. */
+const withoutRepeats = (fixes: readonly Found[], result: Result): Found[] =>
+  fixes.filter((fix, index) => {
+    if (fixes.some((other) => hasSmallerSize(other, fix))) return false;
+    return !fixes
+      .slice(0, index)
+      .some((earlier) => isRepeatOf(earlier, fix) && isProven(result, earlier.cure));
+  });
+
+function findingsOf(
   scenario: Scenario,
-  result: Result,
-  found: Pick<Found, "cure" | "others">,
+  search: Cures,
+  fixes: readonly Found[],
+  provenFixes: readonly Found[],
 ): AnswerFinding[] {
-  const own = remedyFindings(result, found.cure);
-  return own.length === 0 ? [] : [...own, alikeOf(scenario, result, found)];
+  const {
+    own: unchanged,
+    result,
+    values: settingSearch,
+    left: unfixedBudgets,
+    maybe: unconfirmedSizes,
+  } = search;
+  const findings: AnswerFinding[] = [];
+  for (const { cure, others: otherSizes = [] } of provenFixes) {
+    const newSizes = otherSizes.filter((resize) => !isAmongFixes(resize, fixes));
+    findings.push(alternativesFinding(scenario, result, cure, newSizes));
+  }
+  for (const resize of unconfirmedSizes) {
+    const met = unchanged.goalsThatAre("missed").filter((budget) => resize.goals.includes(budget));
+    findings.push({
+      kind: "limit",
+      fails: { at: `in a single run with ${resizeText(scenario, resize)}`, missed: [], met },
+    });
+  }
+  if (provenFixes.length > 0) findings.push({ kind: "unmet", all: hopelessBudgets(search, provenFixes) });
+  // The answer must not warn against a setting, such as more retries, that one of its fixes changes.
+  const riskyValues = (settingSearch?.risky ?? []).filter(
+    ({ set: override }) => !provenFixes.some(({ cure }) => shareKey(cure.set, [override])),
+  );
+  findings.push(
+    ...riskyFindings(riskyValues, unfixedBudgets),
+    { kind: "unprovable", all: unfixedBudgets.filter((budget) => unchanged.isUnprovable(budget)) },
+    ...undecidedIn(unchanged),
+    { kind: "unseen", all: unchanged.goalsThatAre("unseen") },
+  );
+  if (settingSearch && unfixedBudgets.length > 0) findings.push({ kind: "tried", all: [UNTRIED.values] });
+  return findings;
 }
 
-function alikeOf(
+/** The missed budgets that no fix meets even perhaps: with some seeds, in a single run, or in a run without a verdict. */
+function hopelessBudgets(
+  { own: unchanged, maybe: unconfirmedSizes }: Cures,
+  fixes: readonly Found[],
+): string[] {
+  const mayMeet = ({ cure, outcome }: Found, budget: string) =>
+    cure.goals.includes(budget) ||
+    cure.unconfirmedGoals?.includes(budget) ||
+    outcome.stateOf(budget) === "borderline" ||
+    (!cure.missed?.includes(budget) && cure.evidence?.goals[budget]?.unsettled);
+  return unchanged
+    .goalsThatAre("missed")
+    .filter((budget) => !fixes.some((fix) => mayMeet(fix, budget)))
+    .filter((budget) => !unconfirmedSizes.some(({ goals }) => goals.includes(budget)))
+    .filter((budget) => !unchanged.isUnprovable(budget));
+}
+
+function isAmongFixes(resize: ResizeFix, fixes: readonly Found[]): boolean {
+  const sizesKey = ({ levers, factor }: ResizeFix) =>
+    keyOf(levers.map((lever) => `${lever.key}=${advisedAmount(lever, factor)}`));
+  return fixes.some(
+    ({ way: fixResize }) => fixResize !== undefined && sizesKey(fixResize) === sizesKey(resize),
+  );
+}
+
+/** What a fix would do, and other sizes that do as much. */
+export function fixFindings(
   scenario: Scenario,
   result: Result,
-  { cure, others = [] }: Pick<Found, "cure" | "others">,
-): AnswerFinding {
-  const all = (cure.goals.length === 0 ? [] : others).map(
-    (way) =>
-      `about ${moreText(scenario, way)}${minimumText(result, way)}${way.condition === undefined ? "" : ` (if ${conditionText(way.condition)})`}`,
-  );
-  return { kind: "alike", all, tried: goalsText(cure.goals) };
+  { cure, others: otherSizes = [] }: Found,
+): AnswerFinding[] {
+  const effects = remedyFindings(result, cure);
+  return effects.length === 0 ? [] : [...effects, alternativesFinding(scenario, result, cure, otherSizes)];
 }
 
-/** A scaling rule would stop the added servers again. */
-const minimumText = (result: Result, { levers }: ResizeFix): string =>
+/** "Also worth trying for budget core: about 12 servers of web instead of 8." */
+function alternativesFinding(
+  scenario: Scenario,
+  result: Result,
+  { goals: metBudgets }: Found["cure"],
+  resizes: readonly ResizeFix[],
+): AnswerFinding {
+  const textOf = (resize: ResizeFix) => {
+    // An autoscaler would stop the added servers again, unless they are its minimum.
+    const minimum = addsAutoscaledServers(resize, result) ? " (as the autoscaler’s minimum)" : "";
+    const condition = resize.condition === undefined ? "" : ` (if ${conditionText(resize.condition)})`;
+    return `about ${resizeText(scenario, resize)}${minimum}${condition}`;
+  };
+  return {
+    kind: "alike",
+    all: metBudgets.length === 0 ? [] : resizes.map(textOf),
+    tried: goalsText(metBudgets),
+  };
+}
+
+const addsAutoscaledServers = ({ levers }: ResizeFix, result: Result): boolean =>
   levers.some(
     ({ key, name = "" }) => key.endsWith(".servers") && scenarioValue(result, "services", name, "scaling"),
-  )
-    ? " (as the autoscaler’s minimum)"
-    : "";
+  );
 
-export const tryOf = ({ change, outcome }: Found): AnswerDetails["tries"][number] => ({
-  what: changeText(change),
-  outcome,
-});
+const resizeText = (scenario: Scenario, resize: ResizeFix): string =>
+  plainText(sizesText(sizeEdits(scenario, resize).map(({ size }) => size)));
 
-function dataOf(scenario: Scenario, { cure: { goals, set, cost }, way }: Found) {
-  const more = (way ? sizeEdits(scenario, way) : []).map(({ key, size: { from, to } }) => ({
-    key,
-    from,
-    to,
-  }));
-  return { goals, set, more, cost: cost ?? null };
+export const tryOf = ({ change, outcome }: Found): Try => ({ what: changeText(change), outcome });
+
+type AnswerData = NonNullable<AnswerDetails["more"]>;
+
+/** The members of the answer that programs read, in their released format. */
+function fixesData(
+  scenario: Scenario,
+  { untried, values: settingSearch }: Cures,
+  fixes: readonly Found[],
+): AnswerData {
+  const data: AnswerData = {};
+  if (untried.length > 0) data.untried = untried.map((kind) => UNTRIED[kind]);
+  if (settingSearch && settingSearch.ranges.length > 0) data.settings = rangesData(settingSearch.ranges);
+  data.cures = fixes
+    .filter(({ cure }) => cure.goals.length > 0)
+    .map(({ cure: { goals, set, cost }, way: resize }) => {
+      const edits = resize ? sizeEdits(scenario, resize) : [];
+      const more = edits.map(({ key, size }) => ({ key, from: size.from, to: size.to }));
+      return { goals, set, more, cost: cost ?? null };
+    });
+  return data;
 }
-
-const moreText = (scenario: Scenario, way: Pick<ResizeFix, "levers" | "factor">): string =>
-  plainText(sizesText(sizeEdits(scenario, way).map(({ size }) => size)));

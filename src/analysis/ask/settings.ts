@@ -1,108 +1,151 @@
 import type { AnswerFinding } from "../../findings/run/answer-text.ts";
 import { triedText } from "../../findings/trial-text.ts";
 import { pathOf } from "../../result/override-path.ts";
+import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { drawbackOf, effectOf } from "../fixes/drawbacks.ts";
 import { quickFixes } from "../fixes/find-fixes.ts";
 import { type Found, fixRecord } from "../fixes/fix-list.ts";
 import { worsensQuietDay } from "../fixes/quiet-day.ts";
-import { isRetry, riskyFindings, settings } from "../fixes/setting-ranges.ts";
+import { isRetry, type Range, riskyFindings, type Settings, settings } from "../fixes/setting-ranges.ts";
 import { amountText, betterValueText, rangesData, tunedChange } from "../fixes/setting-words.ts";
 import { inOtherDisturbances, withManyRuns } from "../fixes/stress-tests.ts";
 import { heldAt } from "../search/trial-records.ts";
 import type { Trials } from "../search/trials.ts";
 import type { AnswerDetails, Experiment } from "./answer-details.ts";
-import { remedyOf, tryOf } from "./cure.ts";
+import { fixFindings, tryOf } from "./cure.ts";
 
-/** Settings that would meet missed goals, then the ranges in which the others meet all goals. */
+/**
+ * Answers `hongbao ask settings`. The search varies each timeout, retry, pool and circuit breaker alone. The answer first advises values
+ * that meet missed budgets, and then gives the range in which each other setting may be changed safely.
+ */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
-  const { own, screen, ranges, risky, free } = await settings(trials, scenario);
+  const search = await settings(trials, scenario);
+  const { own: unchanged, screen, ranges, risky } = search;
   const result = await trials.result();
-  const missed = own.goalsThatAre("missed");
-  const search = { trials, scenario };
-  const better: Found[] = [];
-  const rejected: string[] = [];
-  for (const range of ranges) {
-    if (range.better === undefined) continue;
-    const { outcome, overrides } = range.better;
-    const isWorsening = await worsensQuietDay(search, overrides, screen.k);
-    const drawback = isWorsening ? ({ kind: "harmsQuietDay" } as const) : drawbackOf(own, outcome);
-    const goals = missed.filter((goal) => outcome.stateOf(goal) === "kept");
-    if (drawback === undefined) {
-      const change = { ...tunedChange(scenario, range), overrides };
-      const cure = trials.withEvidence(fixRecord(result, own, outcome, { ...change, goals }));
-      const found = { change, cure, outcome, place: Number(range.isSwitchedOff === true) };
-      better.push(await inOtherDisturbances(search, own, await withManyRuns(search, own, found)));
-    } else rejected.push(triedText({ what: betterValueText(range), ...effectOf(own, outcome, drawback) }));
-  }
-  const unmetBy = (cures: readonly Found[], goals: readonly string[] = missed) =>
-    goals.filter((goal) => !cures.some(({ cure }) => cure.goals.includes(goal)));
+  const missed = unchanged.goalsThatAre("missed");
+  const { fixes: valueFixes, rejected } = await testBetterValues(trials, scenario, search, result);
   // A value with a condition, or one that switches a safeguard off, is a last resort.
-  const plain = better.filter(({ cure, place }) => cure.condition === undefined && place === 0);
-  const combined = await settingCures(trials, scenario, unmetBy(plain));
-  const cures = [...new Set([...combined, ...plain, ...better])].sort(
+  const preferredFixes = valueFixes.filter(({ cure, place }) => cure.condition === undefined && place === 0);
+  const combinedFixes = await fixesOfSeveralSettings(trials, scenario, unmetBy(preferredFixes, missed));
+  const fixes = [...new Set([...combinedFixes, ...preferredFixes, ...valueFixes])].sort(
     (a, b) => b.cure.goals.length - a.cure.goals.length,
   );
-  const left = unmetBy(cures);
-  const isMetByLuck = (goal: string) => cures.some(({ cure }) => cure.unconfirmedGoals?.includes(goal));
-  const close = own.marginalGoals;
-  const advised = cures.flatMap(({ cure }) => cure.set.map(pathOf));
-  const good = ranges.filter(({ isGood, dial }) => isGood && !advised.includes(dial.path));
+
+  const stillMissed = unmetBy(fixes, missed);
   const findings: AnswerFinding[] = [
-    ...cures.flatMap((found) => remedyOf(scenario, result, found)),
-    {
-      kind: "unmet",
-      all: left.filter((goal) => !isMetByLuck(goal)),
-      tried: risky.some(({ goals }) => goals.some((goal) => left.includes(goal)))
-        ? "advisable setting"
-        : "single setting",
-    },
-    ...riskyFindings(risky, left),
+    ...fixes.flatMap((fix) => fixFindings(scenario, result, fix)),
+    unmetFinding(stillMissed, fixes, risky),
+    ...riskyFindings(risky, stillMissed),
     { kind: "tried", all: rejected },
-    ...good.map((range): AnswerFinding => {
-      const { path, text } = range.dial;
-      const amount = amountText(range);
-      if (amount === text)
-        return {
-          kind: isRetry(range.dial) && text !== "0" ? "neededRetries" : "noLeeway",
-          all: [`${path} (now ${text})`],
-        };
-      const holds = `if ${path} is ${amount} (now ${text})`;
-      const ends = [range.from, range.to].flatMap((end) => end?.outcome ?? []);
-      // Goals that are left out end a range, too, so the others would seem to end there. So do repeated messages.
-      return missed.length + close.length === 0 && !ends.some((end) => end.totalOf("twice") > 0)
-        ? { kind: "limit", holds: heldAt(holds, [own, ...ends], screen.unjudged) }
-        : { kind: "noWorse", setting: path, range: amount, now: text };
-    }),
-    {
-      kind: missed.length > 0 ? "noFix" : "idle",
-      // Without a goal that could be judged, nothing is known of any effect.
-      all:
-        screen.goals.length === 0
-          ? []
-          : free.map(({ path }) => path).filter((path) => !advised.includes(path)),
-    },
-    { kind: "eachAlone", all: good.length > 1 ? good.map(({ dial }) => dial.path) : [] },
-    { kind: "unjudged", all: unmetBy(cures, screen.unjudged) },
-    { kind: "close", all: unmetBy(cures, close) },
+    ...otherSettingFindings(search, fixes),
+    { kind: "unjudged", all: unmetBy(fixes, screen.unjudged) },
+    { kind: "close", all: unmetBy(fixes, unchanged.marginalGoals) },
   ];
+  const toneIfMissed = fixes.length > 0 ? "warn" : "bad";
   return {
-    tone: missed.length === 0 ? "good" : cures.length > 0 ? "warn" : "bad",
+    tone: missed.length === 0 ? "good" : toneIfMissed,
     findings,
-    tries: [{ what: "unchanged", outcome: own }, ...cures.map(tryOf)],
+    tries: [{ what: "unchanged", outcome: unchanged }, ...fixes.map(tryOf)],
     more: { settings: rangesData(ranges) },
   };
 }
 
-/** Changes of settings that meet a goal which no single value meets, such as calls that fail at once when the pool is full. */
-async function settingCures(
+/** A fix's record is its member `cure`, in which `goals` are the missed budgets that it meets. */
+const unmetBy = (fixes: readonly Found[], budgets: readonly string[]): string[] =>
+  budgets.filter((budget) => !fixes.some(({ cure }) => cure.goals.includes(budget)));
+
+/** Tests the better value of each setting that has one. It becomes a fix, or is rejected with a sentence on its drawback. */
+async function testBetterValues(
   trials: Trials,
   scenario: Scenario,
-  goals: readonly string[],
+  { own: unchanged, screen, ranges }: Settings,
+  result: Result,
+): Promise<{ fixes: Found[]; rejected: string[] }> {
+  const experiment = { trials, scenario };
+  const fixes: Found[] = [];
+  const rejected: string[] = [];
+  for (const range of ranges) {
+    if (range.better === undefined) continue;
+    const { outcome, overrides } = range.better;
+    const isWorseWithoutFaults = await worsensQuietDay(experiment, overrides, screen.k);
+    const drawback = isWorseWithoutFaults
+      ? ({ kind: "harmsQuietDay" } as const)
+      : drawbackOf(unchanged, outcome);
+    if (drawback !== undefined) {
+      rejected.push(triedText({ what: betterValueText(range), ...effectOf(unchanged, outcome, drawback) }));
+      continue;
+    }
+    const change = { ...tunedChange(scenario, range), overrides };
+    const nowMet = unchanged.goalsThatAre("missed").filter((budget) => outcome.stateOf(budget) === "kept");
+    const cure = trials.withEvidence(fixRecord(result, unchanged, outcome, { ...change, goals: nowMet }));
+    const place = range.isSwitchedOff ? 1 : 0;
+    const confirmedFix = await withManyRuns(experiment, unchanged, { change, cure, outcome, place });
+    fixes.push(await inOtherDisturbances(experiment, unchanged, confirmedFix));
+  }
+  return { fixes, rejected };
+}
+
+/** Changes of settings that meet a budget which no single value meets, such as calls that fail at once when the pool is full. */
+async function fixesOfSeveralSettings(
+  trials: Trials,
+  scenario: Scenario,
+  budgets: readonly string[],
 ): Promise<readonly Found[]> {
-  if (goals.length === 0) return [];
-  const { cures } = await quickFixes(trials, scenario);
-  const isSetting = ({ cure }: Found) =>
-    cure.more.length === 0 && cure.condition === undefined && cure.standby === undefined;
-  return cures.filter((found) => isSetting(found) && found.cure.goals.some((goal) => goals.includes(goal)));
+  if (budgets.length === 0) return [];
+  const { cures: fixes } = await quickFixes(trials, scenario);
+  return fixes.filter(({ cure: { more: addedCapacity, condition, standby, goals } }) => {
+    const changesOnlySettings =
+      addedCapacity.length === 0 && condition === undefined && standby === undefined;
+    return changesOnlySettings && goals.some((budget) => budgets.includes(budget));
+  });
+}
+
+function unmetFinding(
+  stillMissed: readonly string[],
+  fixes: readonly Found[],
+  risky: Settings["risky"],
+): AnswerFinding {
+  const isMetWithSomeSeeds = (budget: string) =>
+    fixes.some(({ cure }) => cure.unconfirmedGoals?.includes(budget));
+  const isMetByRiskyValue = risky.some(({ goals }) => goals.some((budget) => stillMissed.includes(budget)));
+  return {
+    kind: "unmet",
+    all: stillMissed.filter((budget) => !isMetWithSomeSeeds(budget)),
+    tried: isMetByRiskyValue ? "advisable setting" : "single setting",
+  };
+}
+
+/** The settings that no fix changes: the safe range of each, and then those that decide no budget at any value. */
+function otherSettingFindings(search: Settings, fixes: readonly Found[]): AnswerFinding[] {
+  const { own: unchanged, screen, ranges, free: indecisive } = search;
+  const changedKeys = fixes.flatMap(({ cure }) => cure.set.map(pathOf));
+  const safeRanges = ranges.filter(({ isGood, dial }) => isGood && !changedKeys.includes(dial.path));
+  const findings = safeRanges.map((range) => rangeFinding(range, search));
+  // Without a budget that could be judged, nothing is known of any effect.
+  if (screen.goals.length > 0) {
+    const keys = indecisive.map(({ path }) => path).filter((path) => !changedKeys.includes(path));
+    findings.push({ kind: unchanged.goalsThatAre("missed").length > 0 ? "noFix" : "idle", all: keys });
+  }
+  if (safeRanges.length > 1)
+    findings.push({ kind: "eachAlone", all: safeRanges.map(({ dial }) => dial.path) });
+  return findings;
+}
+
+function rangeFinding(range: Range, { own: unchanged, screen }: Settings): AnswerFinding {
+  const { path, text: currentText } = range.dial;
+  const rangeText = amountText(range);
+  const hasOnlyCurrentValue = rangeText === currentText;
+  if (hasOnlyCurrentValue) {
+    const kind = isRetry(range.dial) && currentText !== "0" ? "neededRetries" : "noLeeway";
+    return { kind, all: [`${path} (now ${currentText})`] };
+  }
+  // A range also ends where a missed or undecided budget gets worse, or messages are repeated. "Budgets are met in this range" would
+  // then suggest that they are missed outside it, so the sentence says only "no worse".
+  const outcomesAtEnds = [range.from?.outcome, range.to?.outcome].filter((outcome) => outcome !== undefined);
+  const hasUnmetBudgets = unchanged.goalsThatAre("missed").length + unchanged.marginalGoals.length > 0;
+  if (hasUnmetBudgets || outcomesAtEnds.some((outcome) => outcome.totalOf("twice") > 0))
+    return { kind: "noWorse", setting: path, range: rangeText, now: currentText };
+  const condition = `if ${path} is ${rangeText} (now ${currentText})`;
+  return { kind: "limit", holds: heldAt(condition, [unchanged, ...outcomesAtEnds], screen.unjudged) };
 }

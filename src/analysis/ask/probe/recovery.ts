@@ -15,12 +15,12 @@ import type { Scenario } from "../../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../../scenario/steps.ts";
 import { findBoundary } from "../../search/limit/boundary.ts";
 
-/** A window is good if at least this share of its core requests is answered. */
+/** A period is good if at least this share of its core requests is answered. */
 const GOOD_SHARE = 0.99;
-/** Length of a period in which responses are counted [s]. */
-const STRETCH_S = 5;
+/** Length of a period in which responses are counted [ms]. */
+const PERIOD_MS = 5000;
 /** The system has recovered after this number of good periods in a row, which have to last until the traffic ends. */
-const STRETCHES = 3;
+const GOOD_PERIODS = 3;
 /** Minimum time after the trigger [ms]. */
 const LEFT_MIN_MS = 30_000;
 /** Loads to try until the outcome changes, as factors on the scenario's own. */
@@ -28,7 +28,7 @@ const LOADS = { up: [2, 4, 8], down: [1 / 2, 1 / 4, 1 / 8, 1 / 16] };
 /** The search ends when the two loads at the limit differ by at most this factor. */
 const BRACKET_RATIO_MAX = 1.1;
 
-/** The trigger to probe, or what the scenario lacks. */
+/** The *trigger* to probe, which is the last fault or spike to end; or, as text, what the scenario lacks. */
 export function probedTrigger(scenario: Scenario, fromMs: number, toMs: number): Trigger | string {
   const trigger = lastTrigger(scenario, fromMs, toMs);
   if (trigger === undefined) return "a fault or spike that ends within the run, before the traffic does";
@@ -40,27 +40,27 @@ export function probedTrigger(scenario: Scenario, fromMs: number, toMs: number):
  * Finds whether requests are answered again after a trigger, how long that takes, and from which load on they are not. It runs the scenario's own
  * load, then doubles or halves it until the outcome changes, then bisects.
  *
- * @param first the result at the scenario's own load
+ * @param firstResult the result at the scenario's own load
  * @param runAt runs another scenario
  */
 export async function probeRecovery(
   scenario: Scenario,
   trigger: Trigger,
-  first: Result,
+  firstResult: Result,
   runAt: (scenario: Scenario) => Promise<Result>,
   onTry: (tried: RecoveryTry) => void = () => {},
 ): Promise<RecoveryProbe> {
-  const untilMs = first.clock.toMs;
+  const untilMs = firstResult.clock.toMs;
   const tries: RecoveryTry[] = [];
-  const note = (factor: number, result: Result): boolean => {
+  const record = (factor: number, result: Result): boolean => {
     const tried = { factor, afterMs: recoveredAfterMs(result, trigger.overMs) };
     tries.push(tried);
     onTry(tried);
     return tried.afterMs !== null;
   };
-  const comesBack = async (factor: number) =>
-    note(factor, await runAt(withLoad(scenario, factor, trigger.varied)));
-  const { holds, fails } = await findBoundary(note(1, first), comesBack, {
+  const recoversAt = async (factor: number) =>
+    record(factor, await runAt(withLoad(scenario, factor, trigger.varied)));
+  const { holds, fails } = await findBoundary(record(1, firstResult), recoversAt, {
     ...LOADS,
     close: BRACKET_RATIO_MAX,
   });
@@ -78,42 +78,50 @@ export async function probeRecovery(
   };
 }
 
-/** Time from overMs to the end of the last bad stretch within the traffic [ms]; null if the traffic ends with one. */
+/** Time from `overMs` to the end of the last period with too many errors [ms]; null if too few good periods follow it before the traffic ends. */
 export function recoveredAfterMs(result: Result, overMs: number): number | null {
-  const { series, clock } = result;
-  const { fromMs, stepWindowMs, steps } = series;
-  const perStretch = (STRETCH_S * 1000) / stepWindowMs;
-  const first = Math.round((overMs - fromMs) / stepWindowMs);
-  const stretches = Math.floor((clock.toMs - overMs) / (STRETCH_S * 1000));
-  let lastBad = -1;
-  for (let stretch = 0; stretch < stretches; stretch++) {
-    let good = 0;
-    let ended = 0;
-    for (const { full, degraded, refused, failed } of coreStepsOf(result).map((step) => steps[step])) {
-      for (let i = first + stretch * perStretch; i < first + (stretch + 1) * perStretch; i++) {
-        const answered = (full[i] ?? 0) + (degraded[i] ?? 0);
-        good += answered;
-        ended += answered + (refused[i] ?? 0) + (failed[i] ?? 0);
-      }
-    }
-    if (isBad(good, ended, GOOD_SHARE)) lastBad = stretch;
+  const { fromMs, stepWindowMs } = result.series;
+  const windowsPerPeriod = PERIOD_MS / stepWindowMs;
+  const firstWindow = Math.round((overMs - fromMs) / stepWindowMs);
+  const periodCount = Math.floor((result.clock.toMs - overMs) / PERIOD_MS);
+  let periodsUntilRecovery = 0;
+  for (let period = 0; period < periodCount; period++) {
+    const fromWindow = firstWindow + period * windowsPerPeriod;
+    const toWindow = firstWindow + (period + 1) * windowsPerPeriod;
+    if (hasTooManyErrors(result, fromWindow, toWindow)) periodsUntilRecovery = period + 1;
   }
-  if (lastBad >= stretches - STRETCHES) return null;
-  return (lastBad + 1) * STRETCH_S * 1000;
+  const goodPeriods = periodCount - periodsUntilRecovery;
+  return goodPeriods < GOOD_PERIODS ? null : periodsUntilRecovery * PERIOD_MS;
 }
 
-/** The last fault to end between fromMs and toMs, or else the last round. */
+/** Judges the core requests that ended in these windows of the result's time series. */
+function hasTooManyErrors(result: Result, fromWindow: number, toWindow: number): boolean {
+  let successes = 0;
+  let requests = 0;
+  for (const requestType of coreStepsOf(result)) {
+    const { full, degraded, refused, failed } = result.series.steps[requestType];
+    for (let i = fromWindow; i < toWindow; i++) {
+      const responses = (full[i] ?? 0) + (degraded[i] ?? 0);
+      successes += responses;
+      requests += responses + (refused[i] ?? 0) + (failed[i] ?? 0);
+    }
+  }
+  return isBad(successes, requests, GOOD_SHARE);
+}
+
+/** The last fault to end between fromMs and toMs, or else the last spike. */
 export function lastTrigger(scenario: Scenario, fromMs: number, toMs: number): Trigger | undefined {
-  const faults = activeFaults(scenario).flatMap(({ name, kind, at, for: lasts }) =>
-    lasts === undefined ? [] : [{ name: name ?? kind, overMs: at + lasts, varied: "traffic" as const }],
-  );
-  const all = curvesOf(scenario.traffic).flatMap(([, curve]) => curve.rounds);
-  const rounds = all.map(({ name, at, frames }) => ({
-    name,
-    overMs: endOfRound({ at, frames }),
-    varied: "background" as const,
-  }));
-  return latestTrigger(faults, fromMs, toMs) ?? latestTrigger(rounds, fromMs, toMs);
+  const faults: Trigger[] = [];
+  for (const { name, kind, at, for: lastsMs } of activeFaults(scenario))
+    if (lastsMs !== undefined) faults.push({ name: name ?? kind, overMs: at + lastsMs, varied: "traffic" });
+  const spikes = curvesOf(scenario.traffic)
+    .flatMap(([, curve]) => curve.rounds)
+    .map(({ name, at, frames }) => ({
+      name,
+      overMs: endOfRound({ at, frames }),
+      varied: "background" as const,
+    }));
+  return latestTrigger(faults, fromMs, toMs) ?? latestTrigger(spikes, fromMs, toMs);
 }
 
 function latestTrigger(triggers: readonly Trigger[], fromMs: number, toMs: number): Trigger | undefined {
