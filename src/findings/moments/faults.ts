@@ -23,62 +23,65 @@ import {
   withText,
 } from "../../result/text/message.ts";
 import { roundedCountText } from "../../result/text/people-text.ts";
-import { faultGroupsOf, groupStatement, incidentsOf } from "../first-screen/fault-groups.ts";
+import { type FaultGroup, faultGroupsOf, groupStatement, incidentsOf } from "../first-screen/fault-groups.ts";
 import { approximateCountIn, countIn } from "../form/cells.ts";
 import { singularOrPlural } from "../run/count-text.ts";
 import { endOfFault } from "../run/impact-at-time.ts";
 import { eventAt, type Moment, moment } from "./moment.ts";
 
-/** A moment for each group of faults. */
-export function faults(result: Result): Moment[] {
+/** A timeline entry for each group of faults. `result.incidents` has a record of each fault, with its impact. */
+export const faults = (result: Result): Moment[] => [
+  ...faultGroupsOf(result).map((group) => groupMoment(result, group)),
+  ...faultsWithoutIncident(result),
+];
+
+function groupMoment(result: Result, group: FaultGroup): Moment {
+  const { places: indexes } = group;
+  const incidents = incidentsOf(result, group);
+  // Rolling updates that begin together may end at different times.
+  const last =
+    greatest(indexes, (index) => endOfFault(result, index)?.value ?? Number.POSITIVE_INFINITY) ?? 0;
+  const { what, size } = groupStatement(result, group);
+  const nameInBudget = incidents
+    .map((incident) => ownFaultName(result, incident))
+    .find((name) => scenarioList(result, "budgets").some(({ fault }) => fault === name));
+
+  let text = msg`${{ name: what }}${durationOf(result, last)}`;
+  if (size) text = msg`${text}: ${{ name: size }}`;
+  if (nameInBudget) text = msg`${text} (fault “${{ name: nameInBudget }}”)`;
+  if (incidents.some((incident) => hasSpareServer(result, incident)))
+    text = msg`${text}; a second server starts first`;
+
+  const at = sumAt(result, "incidents", last, "atMs");
+  const components = [...new Set(incidents.map(({ part }) => part))].join(", ");
+  const entry = moment(result, at, "fault", text, joined(impactTexts(result, indexes)), components);
+  return { ...entry, incidents: indexes, until: endOfFault(result, last) };
+}
+
+/** Older results have faults only as events of the timeline. */
+function faultsWithoutIncident(result: Result): Moment[] {
   const { incidents = [], timeline } = result;
-  const moments = faultGroupsOf(result).map((group): Moment => {
-    const { places } = group;
-    const own = incidentsOf(result, group);
-    // Rolling updates that begin together may end at different times.
-    const last =
-      greatest(places, (place) => endOfFault(result, place)?.value ?? Number.POSITIVE_INFINITY) ?? 0;
-    const { what, size } = groupStatement(result, group);
-    const name = own
-      .map((incident) => ownFaultName(result, incident))
-      .find((called) => scenarioList(result, "budgets").some(({ fault }) => fault === called));
-    const spare = own.some((incident) => hasSpareServer(result, incident))
-      ? "; a second server starts first"
-      : "";
-    const text = msg`${{ name: what }}${durationOf(result, last)}${size ? msg`: ${{ name: size }}` : []}${name ? msg` (fault “${{ name }}”)` : []}${spare}`;
-    const parts = [...new Set(own.map(({ part }) => part))].join(", ");
-    return {
-      ...moment(
-        result,
-        sumAt(result, "incidents", last, "atMs"),
-        "fault",
-        text,
-        joined(impactTexts(result, places)),
-        parts,
-      ),
-      incidents: places,
-      until: endOfFault(result, last),
-    };
-  });
-  // Older results have no incidents.
-  const others = timeline.flatMap(({ kind, atMs, part, text }, i) => {
-    const isKnown = incidents.some(
-      (incident) => incident.part === part && Math.abs(incident.atMs - atMs) < 1,
+  const moments: Moment[] = [];
+  for (const [index, { kind, atMs, part, text }] of timeline.entries()) {
+    if (kind !== "fault") continue;
+    if (incidents.some((incident) => incident.part === part && Math.abs(incident.atMs - atMs) < 1)) continue;
+    moments.push(
+      moment(result, eventAt(result, index), "fault", msg`${{ name: part }}: ${{ name: text }}`, [], part),
     );
-    const what = msg`${{ name: part }}: ${{ name: text }}`;
-    return kind !== "fault" || isKnown ? [] : [moment(result, eventAt(result, i), "fault", what, [], part)];
-  });
-  return [...moments, ...others];
+  }
+  return moments;
 }
 
 /** " for 30 s", " until the end of the run"; empty for a restart that takes no time. */
-function durationOf(result: Result, place: number): Sentence {
-  const incident = result.incidents?.[place] as Incident;
+function durationOf(result: Result, index: number): Sentence {
+  const incident = result.incidents?.[index] as Incident;
   const { updatedAfterMs, untilMs } = incident;
-  const time = (name: string) => sumAt(result, "incidents", place, name);
-  if (updatedAfterMs === null) return [", not finished when the run ends"];
-  if (updatedAfterMs === 0) return [];
-  if (updatedAfterMs !== undefined) return msg` for ${withText(time("updatedAfterMs"), durationText)}`;
+  const time = (name: string) => sumAt(result, "incidents", index, name);
+  const isRollingUpdate = updatedAfterMs !== undefined;
+  if (isRollingUpdate) {
+    if (updatedAfterMs === null) return [", not finished when the run ends"];
+    return updatedAfterMs === 0 ? [] : msg` for ${withText(time("updatedAfterMs"), durationText)}`;
+  }
   if (untilMs === null || untilMs > result.clock.endedMs)
     return [`${hasTrait(incident, "stops replica") ? " and stays down" : ""} until the end of the run`];
   return msg` for ${withText(minus(time("untilMs"), time("atMs")), durationText)}`;
@@ -95,64 +98,75 @@ export function partsText({ series }: Result, parts: readonly string[]): Sentenc
   return msg`${withText(constant(parts.length), countText)} ${kind?.many ?? "components"}`;
 }
 
-/** Figures of what happened to the messages of a queue after a fault. */
-const FATES: readonly (readonly [count: string, what: string])[] = [
-  ["lost", "messages were lost"],
-  ["expired", "of them expired"],
-  ["unconfirmed", "publications were not confirmed"],
-  ["writtenTwice", "messages were processed twice"],
-  ["duplicatesStopped", "duplicates were discarded"],
-  ["redelivered", "messages were redelivered"],
-  ["byReconciliation", "messages were recovered by reconciliation"],
-];
+/** What can happen to the messages of a queue after a fault, by the count in `books`. */
+const FATES = {
+  lost: "messages were lost",
+  expired: "of them expired",
+  unconfirmed: "publications were not confirmed",
+  writtenTwice: "messages were processed twice",
+  duplicatesStopped: "duplicates were discarded",
+  redelivered: "messages were redelivered",
+  byReconciliation: "messages were recovered by reconciliation",
+};
 
 /** What a fault did to the messages of its queue. Empty for several faults, whose effects cannot be separated. */
-function fatesOf(result: Result, queue: string): Sentence[] {
-  const book = result.books?.[queue];
-  if (book === undefined || result.incidents?.filter(({ part }) => part === queue).length !== 1) return [];
-  return FATES.flatMap(([count, what]) => {
-    const figure = sumAt(result, "books", queue, count);
-    return figure.value === 0 ? [] : [msg`${countIn(result, figure, roundedCountText)} ${what}`];
-  });
+function fatesOf(result: Result, indexes: readonly number[]): Sentence[] {
+  const { incidents = [], books } = result;
+  const queue = incidents.find((_, index) => indexes.includes(index))?.part;
+  if (indexes.length !== 1 || queue === undefined || books?.[queue] === undefined) return [];
+  if (incidents.filter(({ part }) => part === queue).length !== 1) return [];
+  return Object.entries(FATES)
+    .map(([member, words]) => ({ count: sumAt(result, "books", queue, member), words }))
+    .filter(({ count }) => count.value !== 0)
+    .map(({ count, words }) => msg`${countIn(result, count, roundedCountText)} ${words}`);
 }
 
 /** The total impact of the incidents at these indexes. */
-function impactTexts(result: Result, places: readonly number[]): Sentence[] {
-  const { k } = result.scale;
-  // Simultaneous faults of one part count the same requests.
-  const counted = groups(places, (place) => result.incidents?.[place]?.part).flatMap(
-    ([, [first]]) => first ?? [],
-  );
-  const sum = (...path: Key[]) => counted.map((i) => sumAt(result, "incidents", i, ...path)).reduce(plus);
-  const countedText = (count: SourcedNumber, words: string): Sentence[] =>
-    count.value > 0 ? [msg`${approximateCountIn(result, count)} ${words}`] : [];
-  const needed = sum("blast", "inside", "requests");
-  const answered = dividedBy(sum("blast", "inside", "answered"), needed);
-  const share = answered.value === 1 ? "all" : msg`${withText(answered, percentText)} of`;
-  const requests = sum("touched", "requests");
-  // A service may call a database several times for one request, and a client may try several times.
-  const noun =
-    Object.keys(result.services ?? {}).length > 0 ? "calls" : hasPackets(result) ? "requests" : "attempts";
-  // The count covers the whole set, also if only its database failed.
-  const isOfSets = places.some((place) => result.incidents?.[place]?.blast?.theory);
-  const needs = isOfSets ? "any component of an affected set" : "this component";
+function impactTexts(result: Result, indexes: readonly number[]): Sentence[] {
+  const countedText = (words: string, ...path: Key[]): Sentence[] => {
+    const count = totalOf(result, indexes, ...path);
+    return count.value > 0 ? [msg`${approximateCountIn(result, count)} ${words}`] : [];
+  };
   return [
-    ...(needed.value / k >= REPORTED_MIN
-      ? [msg`${share} ${countIn(result, needed, countText)} ${noun} that needed ${needs} succeeded`]
-      : requests.value > 0
-        ? [
-            msg`calls of ${countIn(result, requests, countText)} ${singularOrPlural(requests, ["requests"])} failed`,
-          ]
-        : []),
-    ...countedText(sum("blast", "inside", "later"), "requests were told to try later"),
-    ...countedText(
-      sum("touched", "attemptsWithoutAccess"),
-      "attempts were sent to access servers that were down",
-    ),
-    ...countedText(sum("touched", "messagesLost"), "messages were lost on its links"),
-    ...(places.length === 1 ? fatesOf(result, result.incidents?.[places[0] as number]?.part ?? "") : []),
+    ...successTexts(result, indexes),
+    ...countedText("requests were told to try later", "blast", "inside", "later"),
+    ...countedText("attempts were sent to access servers that were down", "touched", "attemptsWithoutAccess"),
+    ...countedText("messages were lost on its links", "touched", "messagesLost"),
+    ...fatesOf(result, indexes),
   ];
 }
+
+/** The share of the requests that needed a faulty component and still succeeded. If these are too few for a share, the number that failed. */
+function successTexts(result: Result, indexes: readonly number[]): Sentence[] {
+  const dependent = totalOf(result, indexes, "blast", "inside", "requests");
+  if (dependent.value / result.scale.k < REPORTED_MIN) {
+    const failed = totalOf(result, indexes, "touched", "requests");
+    if (failed.value === 0) return [];
+    return [
+      msg`calls of ${countIn(result, failed, countText)} ${singularOrPlural(failed, ["requests"])} failed`,
+    ];
+  }
+  const successRate = dividedBy(totalOf(result, indexes, "blast", "inside", "answered"), dependent);
+  const share = successRate.value === 1 ? "all" : msg`${withText(successRate, percentText)} of`;
+  // The count covers the whole set, also if only its database failed.
+  const isOfSets = indexes.some((index) => result.incidents?.[index]?.blast?.theory);
+  const component = isOfSets ? "any component of an affected set" : "this component";
+  return [
+    msg`${share} ${countIn(result, dependent, countText)} ${countedNoun(result)} that needed ${component} succeeded`,
+  ];
+}
+
+/** A service may call a database several times for one request, and a client may try several times. */
+function countedNoun(result: Result): string {
+  if (Object.keys(result.services ?? {}).length > 0) return "calls";
+  return hasPackets(result) ? "requests" : "attempts";
+}
+
+/** Adds up a count of some incidents. Simultaneous faults of one component count the same requests, so only the first is taken. */
+const totalOf = (result: Result, indexes: readonly number[], ...path: Key[]): SourcedNumber =>
+  groups(indexes, (index) => result.incidents?.[index]?.part)
+    .map(([, [first = 0]]) => sumAt(result, "incidents", first, ...path))
+    .reduce(plus);
 
 /** By default, the update of an only server starts a second one before it stops the first one. Not every platform does. */
 function hasSpareServer(result: Result, incident: Incident): boolean {

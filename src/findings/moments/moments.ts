@@ -4,24 +4,25 @@ import { outagesOf } from "../../result/derived/outages.ts";
 import { oncePer } from "../../result/once-per.ts";
 import type { Result } from "../../result/result.ts";
 import { answeredWithout } from "./answered-without.ts";
+import { refusedConnections } from "./connections.ts";
 import { ends } from "./ending.ts";
 import {
-  byHand,
+  degradations,
   failedChecks,
-  givenUp,
+  latePayments,
   masks,
-  money,
+  operatorActions,
   overloads,
-  refusedConnections,
-  scaled,
+  scalings,
 } from "./events.ts";
 import { faults } from "./faults.ts";
 import { errorStarts, stalls } from "./losses.ts";
 import type { Moment } from "./moment.ts";
 import { queueLags } from "./queue-lag.ts";
+import { retries, serviceRetries } from "./retries.ts";
 import { saturationMoments } from "./saturation.ts";
+import { surges } from "./surges.ts";
 import { throttled } from "./throttled.ts";
-import { retries, serviceRetries, surges } from "./traffic.ts";
 
 /** The course of the run in order of time: faults, overloaded parts, retries, degraded features, masked sets, outages and recovery. */
 export const momentsOf = oncePer((result: Result): readonly Moment[] => {
@@ -34,10 +35,10 @@ export const momentsOf = oncePer((result: Result): readonly Moment[] => {
     reportedOutages.length + late.length > 0 || result.goals?.some(({ isKept }) => isKept === false) === true;
   const earlier = [
     ...faultMoments,
-    ...byHand(result),
+    ...operatorActions(result),
     ...(isAffected
       ? [
-          ...scaled(result, reportedOutages),
+          ...scalings(result, reportedOutages),
           ...surges(result, reportedOutages),
           ...refusedConnections(result),
           ...failedChecks(result),
@@ -55,10 +56,10 @@ export const momentsOf = oncePer((result: Result): readonly Moment[] => {
       : reportedOutages.length > 0
         ? overloads(result, ["breaker"])
         : []),
-    ...givenUp(result),
+    ...degradations(result),
     ...masks(result),
     ...answeredWithout(result),
-    ...money(result),
+    ...latePayments(result),
   ];
   return [...earlier, ...ends(result, outages), ...errorStarts(result, reportedOutages, earlier)].sort(
     (a, b) => a.atMs - b.atMs,

@@ -33,39 +33,46 @@ interface Overload {
   readonly spell: Spell;
   /** The resource that was saturated first. */
   readonly load: PartLoad;
-  /** The number of the component's parts that were saturated, and of all its parts. */
-  readonly parts: number;
-  readonly of: number;
+  /** How many of the component's instances, such as shards or regions, were saturated, and how many it has. */
+  readonly saturatedCount: number;
+  readonly instanceCount: number;
 }
 
 /**
- * The overloads that no fault of their component explains. For each period with errors, and for the time after the last, these are the first
- * overload in each family, and the first of the main bottleneck.
+ * Timeline entries for the overloads that no fault of their component explains. For each period with errors, and for the time after the last,
+ * these are the first overload in each family of components, and the first of the main bottleneck.
  */
-export function saturationMoments(result: Result, periods: readonly Span[]): Moment[] {
+export function saturationMoments(result: Result, errorPeriods: readonly Span[]): Moment[] {
   const bottlenecks = saturatedBottlenecks(result).map(({ load }) => load.name);
-  // Every caller of a saturated part may run out of connections to it: only bottlenecks count.
-  const loads = partLoads(result).filter(
-    ({ kind, name, late }) => late === undefined && (kind.family !== "calls" || bottlenecks.includes(name)),
-  );
-  const all = sort(overloadsOf(result, loads, periods), ({ spell }) => spell[0]);
+  const loads = partLoads(result)
+    .filter(({ late }) => late === undefined)
+    // Every caller of a saturated component may run out of connections to it, so a pool counts only as a bottleneck.
+    .filter(({ kind, name }) => kind.family !== "calls" || bottlenecks.includes(name));
+  const overloads = sort(overloadsOf(result, loads, errorPeriods), ({ spell }) => spell[0]);
   // A short pause does not end an outage.
-  const ends = mergedSpans(
-    periods.map(({ fromMs, toMs }) => ({ fromMs: fromMs - LOSS_WINDOW_MS, toMs })),
-  ).map(({ toMs }) => toMs);
-  const byPeriod = groups(all, ({ spell }) => ends.find((endMs) => spanOf(result, spell).fromMs < endMs));
-  return byPeriod.flatMap(([, some]) => {
-    const main = some.find(({ load }) => load.name === bottlenecks[0]);
-    const isFirst = (one: Overload) =>
-      one === some.find(({ load }) => load.kind.family === one.load.kind.family);
-    // A caller's entry says that it waits for connections. A later entry on its pool would date the cause after its effect.
-    const isAfterCaller = ({ load, spell }: Overload) =>
-      load.kind.family === "calls" &&
-      some.some((other) => other.spell[0] < spell[0] && other.load.name === callEnds(load.name)[0]);
-    return some
-      .filter((one) => (one === main || isFirst(one)) && !isAfterCaller(one))
-      .map((one) => momentOf(result, one, some));
-  });
+  const outages = mergedSpans(
+    errorPeriods.map(({ fromMs, toMs }) => ({ fromMs: fromMs - LOSS_WINDOW_MS, toMs })),
+  );
+  const byOutage = groups(overloads, ({ spell }) =>
+    outages.findIndex(({ toMs }) => spanOf(result, spell).fromMs < toMs),
+  );
+  return byOutage.flatMap(([, inOutage]) =>
+    firstOverloads(inOutage, bottlenecks[0]).map((overload) => momentOf(result, overload, inOutage)),
+  );
+}
+
+/** @param overloads in order of time */
+function firstOverloads(overloads: readonly Overload[], mainBottleneck: string | undefined): Overload[] {
+  const main = overloads.find(({ load }) => load.name === mainBottleneck);
+  const isFirstOfFamily = (overload: Overload) =>
+    overload === overloads.find(({ load }) => load.kind.family === overload.load.kind.family);
+  // A caller's entry says that it waits for connections. A later entry on its pool would date the cause after its effect.
+  const isPoolAfterCaller = ({ load, spell }: Overload) =>
+    load.kind.family === "calls" &&
+    overloads.some((other) => other.spell[0] < spell[0] && other.load.name === callEnds(load.name)[0]);
+  return overloads.filter(
+    (overload) => (overload === main || isFirstOfFamily(overload)) && !isPoolAfterCaller(overload),
+  );
 }
 
 const componentOf = ({ kind: { family }, name }: PartLoad): string =>
@@ -79,28 +86,37 @@ const spanOf = (result: Result, [from, to]: Spell): Span => ({
   toMs: startOf(result, "partWindowMs", to).value,
 });
 
-function overloadsOf(result: Result, loads: readonly PartLoad[], periods: readonly Span[]): Overload[] {
-  const scarce = new Set(
-    headroomByPart(result).flatMap((room) =>
-      hasNoHeadroom(room) || room.full.value >= UTILISATION_QUEUEING ? room.load.part : [],
-    ),
+function overloadsOf(result: Result, loads: readonly PartLoad[], errorPeriods: readonly Span[]): Overload[] {
+  const withoutHeadroom = new Set(
+    headroomByPart(result)
+      .filter((headroom) => hasNoHeadroom(headroom) || headroom.full.value >= UTILISATION_QUEUEING)
+      .map(({ load }) => load.part),
   );
-  const hasErrors = (w: number) =>
-    periods.some((period) => overlapShare(period, spanOf(result, [w, w + 1])) > 0);
-  // A part with few requests can be busy for a whole window, or refuse a request, and yet have headroom.
-  const isOverloaded = (load: PartLoad, w: number) =>
-    wasSaturated(load, w) && (hasErrors(w) || ((load.full[w] ?? 0) > FULL && scarce.has(load.part)));
-  const countOf = (some: readonly PartLoad[]) => new Set(some.map(({ part }) => part)).size;
-  return groups(loads, componentOf).flatMap(([, own]) => {
-    const byWindow = range(own[0]?.full.length ?? 0).map((w) =>
-      own.filter((load) => isOverloaded(load, w) && !isOfFault(result, load, w)),
+  const hasErrors = (window: number) =>
+    errorPeriods.some((period) => overlapShare(period, spanOf(result, [window, window + 1])) > 0);
+  const isOverloaded = (load: PartLoad, window: number) => {
+    if (!wasSaturated(load, window) || isOfFault(result, load, window)) return false;
+    // A component with few requests can be busy for a whole window, or refuse a request, and yet have headroom.
+    return hasErrors(window) || ((load.full[window] ?? 0) > FULL && withoutHeadroom.has(load.part));
+  };
+  return groups(loads, componentOf).flatMap(([, resources]) => {
+    const windows = range(resources[0]?.full.length ?? 0);
+    const overloadedByWindow = windows.map((window) =>
+      resources.filter((load) => isOverloaded(load, window)),
     );
-    return spellsWhere(byWindow.map(({ length }) => length > 0)).flatMap((spell) => {
-      const load = greatest(byWindow[spell[0]] ?? [], ({ full }) => full[spell[0]] ?? 0);
-      return load ? { spell, load, parts: countOf(byWindow.slice(...spell).flat()), of: countOf(own) } : [];
+    return spellsWhere(overloadedByWindow.map(({ length }) => length > 0)).map((spell) => {
+      const [from, to] = spell;
+      return {
+        spell,
+        load: greatest(overloadedByWindow[from] ?? [], ({ full }) => full[from] ?? 0) as PartLoad,
+        saturatedCount: countInstances(overloadedByWindow.slice(from, to).flat()),
+        instanceCount: countInstances(resources),
+      };
     });
   });
 }
+
+const countInstances = (loads: readonly PartLoad[]): number => new Set(loads.map(({ part }) => part)).size;
 
 /** A fault explains a saturation in its aftermath only if the part has not calmed down in between. */
 function isOfFault(result: Result, load: PartLoad, window: number): boolean {
@@ -130,65 +146,71 @@ export function isStruck(
   );
 }
 
-/** @param all the overloads of the same period */
-function momentOf(result: Result, overload: Overload, all: readonly Overload[]): Moment {
+/** @param inOutage all overloads of the same outage */
+function momentOf(result: Result, overload: Overload, inOutage: readonly Overload[]): Moment {
   const { load, spell } = overload;
-  const { kind, metric } = load;
-  const busy = max(load.full.slice(...spell), Number) ?? 0;
-  const isRefusing = kind.lost !== undefined && (load.full[spell[0]] ?? 0) <= FULL;
-  const { how = "saturated", howOfMany = how } = (isRefusing && kind.lost) || kind;
-  const { name, isPlural } = subjectOf(result, overload);
-  const stateText = (adverb = "") =>
-    msg`${{ name }} ${isPlural ? `are ${adverb}${howOfMany}` : `is ${adverb}${how}`}`;
+  const [from, to] = spell;
+  const onlyRefuses = load.kind.lost !== undefined && (load.full[from] ?? 0) <= FULL;
   // The overload began earlier, when a fault still explained it.
-  const outlastsFault = wasSaturated(load, spell[0] - 1) && isOfFault(result, load, spell[0] - 1);
+  const outlastsFault = wasSaturated(load, from - 1) && isOfFault(result, load, from - 1);
   const waits = waitText(result, overload);
-  const usage = usageText({ family: kind.family, metric, busy, refused: 0 }, busy < FULL);
-  const own = all.filter((other) => componentOf(other.load) === componentOf(load));
+  const text = msg`${stateText(result, overload, onlyRefuses, outlastsFault ? "still " : "")}${waits}`;
+  const busy = max(load.full.slice(from, to), Number) ?? 0;
+  const usage = usageText({ family: load.kind.family, metric: load.metric, busy, refused: 0 }, busy < FULL);
+  const detail = waits.length > 0 ? [] : [{ name: usage }];
+  const spans = inOutage
+    .filter((other) => componentOf(other.load) === componentOf(load))
+    .map((other) => spanOf(result, other.spell));
   return {
-    ...moment(
-      result,
-      beginOf(result, overload, isRefusing),
-      "overload",
-      msg`${stateText(outlastsFault ? "still " : "")}${waits}`,
-      waits.length > 0 ? [] : [{ name: usage }],
-      partOf(load),
-    ),
-    full: { text: stateText(), spans: own.map((one) => spanOf(result, one.spell)) },
+    ...moment(result, beginOf(result, overload, onlyRefuses), "overload", text, detail, partOf(load)),
+    full: { text: stateText(result, overload, onlyRefuses), spans },
   };
 }
 
+/** "shop is saturated" */
+function stateText(result: Result, overload: Overload, onlyRefuses: boolean, adverb = ""): Sentence {
+  const { kind } = overload.load;
+  const words = onlyRefuses && kind.lost ? kind.lost : kind;
+  const { how: singular = "saturated", howOfMany: plural = singular } = words;
+  const { name, isPlural } = subjectOf(result, overload);
+  return msg`${{ name }} ${isPlural ? `are ${adverb}${plural}` : `is ${adverb}${singular}`}`;
+}
+
 /** The start of an overload's first window, or the first refusal in that window if only refusals show the overload. */
-function beginOf(result: Result, { load, spell: [first] }: Overload, isRefusing: boolean): SourcedNumber {
+function beginOf(result: Result, { load, spell: [window] }: Overload, onlyRefuses: boolean): SourcedNumber {
   const { partWindowMs, stepWindowMs } = result.series;
-  const start = sinceFault(result, startOf(result, "partWindowMs", first), partWindowMs);
-  if (!isRefusing && !load.kind.isLevel) return start;
-  const each = partWindowMs / stepWindowMs;
-  const refusal = range(first * each, (first + 1) * each).find(
-    (w) => requests(result, [w, w + 1], "refused").value > 0,
+  const start = sinceFault(result, startOf(result, "partWindowMs", window), partWindowMs);
+  if (!onlyRefuses && !load.kind.isLevel) return start;
+  // Requests are counted in shorter windows than components.
+  const shortWindows = partWindowMs / stepWindowMs;
+  const from = window * shortWindows;
+  const to = (window + 1) * shortWindows;
+  const firstRefusal = range(from, to).find(
+    (short) => requests(result, [short, short + 1], "refused").value > 0,
   );
-  // A level is measured at the end of its window.
-  const at = startOf(result, "stepWindowMs", refusal ?? (isRefusing ? first : first + 1) * each);
+  // A level, unlike a rate, is measured at the end of its window.
+  const at = startOf(result, "stepWindowMs", firstRefusal ?? (onlyRefuses ? from : to));
   return at.value > start.value ? at : start;
 }
 
 /** "shop", "the queue mails", "1 of 8 shards of rows", "all access servers" */
-function subjectOf(result: Result, { load, parts, of }: Overload): { name: string; isPlural: boolean } {
+function subjectOf(result: Result, overload: Overload): { name: string; isPlural: boolean } {
+  const { load, saturatedCount, instanceCount } = overload;
   const { kind, name } = load;
-  if (POOLED.includes(kind.family) && parts > 1) {
+  const areAll = saturatedCount === instanceCount;
+  const fraction = `${saturatedCount} of ${instanceCount}`;
+  if (POOLED.includes(kind.family) && saturatedCount > 1) {
     // Only the gala's readers know of clusters and sets.
-    if (!hasPackets(result) && kind.family === "clusters" && parts === of)
+    if (!hasPackets(result) && kind.family === "clusters" && areAll)
       return { name: "all access servers", isPlural: true };
-    const many = !hasPackets(result) && kind.family === "sets" ? "databases" : kind.many;
-    return { name: `${parts < of ? `${parts} of ${of}` : "all"} ${many}`, isPlural: true };
+    const noun = !hasPackets(result) && kind.family === "sets" ? "databases" : kind.many;
+    return { name: `${areAll ? "all" : fraction} ${noun}`, isPlural: true };
   }
   if (kind.family === "services" || kind.family === "partners") {
-    if (parts < of && shardsIn(result, name) === of)
-      return { name: `${parts} of ${of} ${shardWord(result, name)}s of ${name}`, isPlural: parts > 1 };
-    return {
-      name: parts === 1 && (of > 1 || load.busiest) ? loadLabel(result, load) : name,
-      isPlural: false,
-    };
+    if (!areAll && shardsIn(result, name) === instanceCount)
+      return { name: `${fraction} ${shardWord(result, name)}s of ${name}`, isPlural: saturatedCount > 1 };
+    const isInOnePlace = saturatedCount === 1 && (instanceCount > 1 || load.busiest !== undefined);
+    return { name: isInOnePlace ? loadLabel(result, load) : name, isPlural: false };
   }
   if (kind.family === "sets")
     return { name: databaseWords(result, name).replace(/^database$/, "the database"), isPlural: false };
@@ -197,16 +219,15 @@ function subjectOf(result: Result, { load, parts, of }: Overload): { name: strin
 
 /** What most threads wait for in an overload: ": threads are waiting for diary, which waits for insurer". */
 function waitText(result: Result, { load: { kind, name, part }, spell: [from, to] }: Overload): Sentence {
-  const region = scenarioList(result, "regions").some(({ id }) => id === placeIn(part))
-    ? placeIn(part)
-    : undefined;
+  const isInRegion = scenarioList(result, "regions").some(({ id }) => id === placeIn(part));
+  const region = isInRegion ? placeIn(part) : undefined;
   // Threads that are blocked only later are no reason for busy cores.
   const span: Spell = [from, kind.metric === "coresUtilisation" ? from + 1 : to];
-  const waited = blockingCallees(result, callerOf(kind, name), span, region);
-  if (waited.length === 0) return [];
-  const names = waited.map(
-    (callee) => `${isPoolFull(result, callee, span) ? "a connection to " : ""}${callee.to}`,
+  const chain = blockingCallees(result, callerOf(kind, name), span, region);
+  if (chain.length === 0) return [];
+  const names = chain.map((call) =>
+    isPoolFull(result, call, span) ? `a connection to ${call.to}` : call.to,
   );
-  const what = kind.family === "clusters" ? "workers" : "threads";
-  return msg`: ${what} are waiting for ${{ name: names.join(", which waits for ") }}`;
+  const noun = kind.family === "clusters" ? "workers" : "threads";
+  return msg`: ${noun} are waiting for ${{ name: names.join(", which waits for ") }}`;
 }
