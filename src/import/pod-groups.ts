@@ -23,77 +23,86 @@ export interface PodGroup {
 
 /** The pods in manifests, by the object that starts them. `kubectl get pods` lists pods without that object. */
 export function podGroupsIn(manifests: readonly Manifest[]): PodGroup[] {
-  const nodes = manifests.filter(({ kind }) => kind === "Node").length;
-  // A Rollout of Argo may take the template of a Deployment, whose own pods it replaces.
-  const isReplaced = ({ name, namespace }: Manifest) =>
-    manifests.some(
-      (other) =>
-        other.kind === "Rollout" && other.namespace === namespace && templateName(other.spec) === name,
-    );
-  const known = new Set(
+  const declared = declaredGroups(manifests);
+  const podsByOwner = group(manifests.filter(isRunningPod), (pod) => keyOf(pod, ownerName(pod)));
+  const groups = declared.map((podGroup) => {
+    const pods = podsByOwner.get(keyOf(podGroup, podGroup.name));
+    return { ...podGroup, listed: pods?.length };
+  });
+  const declaredKeys = new Set(declared.map((podGroup) => keyOf(podGroup, podGroup.name)));
+  for (const [key, pods] of podsByOwner) {
+    const [first] = pods;
+    if (first === undefined || declaredKeys.has(key)) continue;
+    groups.push({
+      ...placeOf(first),
+      name: ownerName(first),
+      labels: first.labels,
+      pod: first.spec,
+      replicas: pods.length,
+      listed: pods.length,
+    });
+  }
+  return groups;
+}
+
+const keyOf = ({ namespace, space }: Manifest | PodGroup, name: string): string =>
+  `${namespace ?? space ?? ""}/${name}`;
+
+/** A group for each object with a pod template, unless another object in the files stands for the same pods. */
+function declaredGroups(manifests: readonly Manifest[]): PodGroup[] {
+  const controllers = new Set(
     manifests
-      .filter((one) => one.kind === "Rollout" || podSpecOf(one) !== undefined)
+      .filter((manifest) => manifest.kind === "Rollout" || podSpecOf(manifest) !== undefined)
       .map(({ kind, name }) => `${kind}/${name}`),
   );
-  const declared = manifests.flatMap((manifest): PodGroup[] => {
-    const { kind, name } = manifest;
-    if (kind === "Deployment" && isReplaced(manifest)) return [];
-    // The ReplicaSets of a Deployment start its pods. A Deployment that an operator owns counts by itself.
-    const owner =
-      kind.startsWith("Replica") || known.has(`${manifest.owner?.kind}/${manifest.owner?.name}`)
-        ? manifest.owner
-        : undefined;
-    if (owner !== undefined && (known.has(`${owner.kind}/${owner.name}`) || manifest.spec.replicas === 0))
-      return [];
-    const template = kind === "Rollout" ? templateName(manifest.spec) : undefined;
-    const source = manifests.find(
-      (other) =>
-        template !== undefined &&
-        other.name === template &&
-        other.namespace === manifest.namespace &&
-        podSpecOf(other) !== undefined,
-    );
-    const from = source ?? manifest;
-    const pod = podSpecOf(from);
-    if (pod === undefined) return [];
-    const labels = wordsIn(partAt(from.spec, "template", "metadata").labels);
-    const replicas =
-      kind === "DaemonSet"
-        ? (numberIn(manifest.status.desiredNumberScheduled) ?? (nodes || undefined))
-        : numberIn(manifest.spec.replicas);
-    return [
-      {
-        ...placeOf(manifest),
-        name: owner?.name ?? name,
-        labels,
-        pod,
-        spec: manifest.spec,
-        replicas,
-        listed: undefined,
-      },
-    ];
-  });
-  const pods = manifests.filter(isRunningPod);
-  const byOwner = group(pods, (pod) => `${pod.namespace ?? pod.space ?? ""}/${ownerName(pod)}`);
-  const keyOf = ({ namespace, space, name }: PodGroup) => `${namespace ?? space ?? ""}/${name}`;
-  const counted = declared.map((one) => ({ ...one, listed: byOwner.get(keyOf(one))?.length }));
-  const isDeclared = new Set(declared.map(keyOf));
-  const others = [...byOwner].flatMap(([key, own]): PodGroup[] => {
-    const [first] = own;
-    if (first === undefined || isDeclared.has(key)) return [];
-    const { labels, spec: pod } = first;
-    return [
-      {
-        ...placeOf(first),
-        name: ownerName(first),
-        labels,
-        pod,
-        replicas: own.length,
-        listed: own.length,
-      },
-    ];
-  });
-  return [...counted, ...others];
+  const groups: PodGroup[] = [];
+  for (const manifest of manifests) {
+    const { kind, name, owner, spec } = manifest;
+    const isOwnerInFiles = owner !== undefined && controllers.has(`${owner.kind}/${owner.name}`);
+    if (isOwnerInFiles || isReplacedByRollout(manifest, manifests)) continue;
+    // A ReplicaSet stands for its Deployment, if it has pods. A Deployment that an operator owns counts by itself.
+    const standsForOwner = owner !== undefined && kind.startsWith("Replica");
+    if (standsForOwner && spec.replicas === 0) continue;
+    const source = templateSource(manifest, manifests);
+    const pod = podSpecOf(source);
+    if (pod === undefined) continue;
+    groups.push({
+      ...placeOf(manifest),
+      name: standsForOwner ? owner.name : name,
+      labels: wordsIn(partAt(source.spec, "template", "metadata").labels),
+      pod,
+      spec,
+      replicas: replicasOf(manifest, manifests),
+      listed: undefined,
+    });
+  }
+  return groups;
+}
+
+/** A Rollout of Argo may take the template of a Deployment, and then replaces that Deployment's pods. */
+function isReplacedByRollout({ kind, name, namespace }: Manifest, manifests: readonly Manifest[]): boolean {
+  if (kind !== "Deployment") return false;
+  return manifests.some(
+    (other) => other.kind === "Rollout" && other.namespace === namespace && templateName(other.spec) === name,
+  );
+}
+
+/** The manifest with the pod template: the one to which a Rollout refers, or else the manifest itself. */
+function templateSource(manifest: Manifest, manifests: readonly Manifest[]): Manifest {
+  if (manifest.kind !== "Rollout") return manifest;
+  const name = templateName(manifest.spec);
+  const source = manifests.find(
+    (other) =>
+      other.name === name && other.namespace === manifest.namespace && podSpecOf(other) !== undefined,
+  );
+  return source ?? manifest;
+}
+
+function replicasOf({ kind, spec, status }: Manifest, manifests: readonly Manifest[]): number | undefined {
+  if (kind !== "DaemonSet") return numberIn(spec.replicas);
+  // A DaemonSet has a pod on each node.
+  const nodes = manifests.filter((manifest) => manifest.kind === "Node").length;
+  return numberIn(status.desiredNumberScheduled) ?? (nodes || undefined);
 }
 
 /** The name of the Deployment, StatefulSet or DaemonSet of a pod. */

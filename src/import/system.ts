@@ -1,18 +1,17 @@
-import { group, sum } from "d3-array";
-import { InputError } from "../scenario/input-error.ts";
+import { group } from "d3-array";
 import type { Cluster } from "../scenario/parts/cluster.ts";
 import { isAutoscaler, targetOf } from "./autoscalers.ts";
 import type { Traffic } from "./calls.ts";
 import { clusterOf, isQuotaOf } from "./cluster.ts";
+import { cpuUsageOf } from "./cpu-usage.ts";
 import { leftOutTexts } from "./fields.ts";
 import { listed } from "./listed.ts";
-import { mainContainer } from "./main-container.ts";
 import { type Manifest, podSpecOf } from "./manifests.ts";
 import { type MeasuredService, measuredServices } from "./measured-services.ts";
 import { type CallLimits, callLimitsIn, isHostOf, joinedLimits, serviceOfHost } from "./mesh.ts";
 import { nearestPod, type PodUse, workloadNames, workloadOfPod } from "./processors.ts";
 import { unreadLimits } from "./unread-limits.ts";
-import { type Workload, workloadsIn } from "./workloads.ts";
+import { mayBeSameNamespace, type Workload, workloadsIn } from "./workloads.ts";
 
 /** A service, with all that the files say about it. */
 export interface SystemService {
@@ -50,198 +49,158 @@ export function systemOf(
   const workloads = workloadsIn(manifests, pods);
   const { services: measured, cut } =
     traffic === undefined ? { services: [], cut: [] } : measuredServices(traffic);
-  const { limits, leftOut } = callLimitsIn(manifests);
-  const workloadOf = workloadsByService(measured, workloads, { namespaces: traffic?.namespaces, pods });
-  const called = workloads.filter(({ isCalled }) => isCalled);
-  const found = measured.length > 0 ? measured.map(({ name }) => name) : called.map(({ name }) => name);
-  const isFound = new Set(measured.flatMap(({ name }) => workloadOf.get(name) ?? []));
-  const leadsTo = (host: string, { name, workload }: Pick<SystemService, "name" | "workload">) =>
-    [name, ...(workload?.aliases ?? [])].some((alias) =>
-      isHostOf(host, alias, traffic?.namespaces.get(name) ?? workload?.namespace),
-    );
-  const services = found.map((name): SystemService => {
-    const workload = workloadOf.get(name) ?? workloads.find((workload) => workload.name === name);
+  const namespaces = traffic?.namespaces ?? new Map<string, string>();
+  const istio = callLimitsIn(manifests);
+  const workloadByService = workloadsByService(measured, workloads, namespaces, pods);
+
+  // Metrics say which services there are. Without metrics, they are the workloads that a Service leads to.
+  const hasMetrics = measured.length > 0;
+  const callable = workloads.filter(({ isCalled }) => isCalled);
+  const services = (hasMetrics ? measured : callable).map(({ name }): SystemService => {
+    const workload = workloadByService.get(name) ?? workloads.find((other) => other.name === name);
+    const limits = istio.limits.filter(({ host }) => leadsTo(host, { name, workload }, namespaces));
     return {
       name,
       workload,
       usedCores: undefined,
       measured: measured.find((service) => service.name === name),
-      limits: joinedLimits(limits.filter(({ host }) => leadsTo(host, { name, workload }))),
+      limits: joinedLimits(limits),
     };
   });
-  const { used, left } = usedCores(services, pods, traffic?.namespaces);
-  const isUsed = (host: string) => services.some((service) => leadsTo(host, service));
-  const hasIstio = limits.length > 0 || traffic?.isOfIstio === true;
-  const calledServices = new Set(measured.flatMap(({ calls }) => calls.map(({ to }) => to)));
-  const hasCalledService = (host: string) =>
-    services.some((service) => leadsTo(host, service) && calledServices.has(service.name));
+  const { coresByService, unmatchedPods } = cpuUsageOf(services, pods, namespaces);
+
   const modelled = services.flatMap(({ workload }) => workload ?? []);
-  const others = workloads.filter((workload) => !modelled.includes(workload));
+  const notModelled = workloads.filter((workload) => !modelled.includes(workload));
+  const measuredWorkloads = new Set(workloadByService.values());
+  const unmeasured = workloads.filter((workload) => !measuredWorkloads.has(workload));
+  const hasIstio = istio.limits.length > 0 || traffic?.isOfIstio === true;
+  const minor = otherKinds(manifests.filter((manifest) => !isInfluential(manifest)));
   return {
-    cluster: clusterOf(manifests, modelled, others),
-    services: services.map((service) => ({ ...service, usedCores: used.get(service.name) })),
-    withoutPods:
-      pods.length === 0
-        ? []
-        : services
-            .filter(({ name, measured: own }) => own?.isUnseen === false && !used.has(name))
-            .map(({ name, workload }) => ({ name, workload, nearest: nearestPod(name, left) }))
-            // The pods of a known Deployment have its name, so they were not saved.
-            .filter(({ workload, nearest }) => workload === undefined || nearest !== undefined),
-    unmeasured:
-      measured.length === 0
-        ? []
-        : called.filter((workload) => !isFound.has(workload)).map(({ name }) => name),
+    cluster: clusterOf(manifests, modelled, notModelled),
+    services: services.map((service) => ({ ...service, usedCores: coresByService.get(service.name) })),
+    withoutPods: pods.length === 0 ? [] : servicesWithoutPods(services, coresByService, unmatchedPods),
+    unmeasured: hasMetrics ? unmeasured.filter(({ isCalled }) => isCalled).map(({ name }) => name) : [],
     unused: [
-      ...(traffic?.outside ?? []).map(
-        (name) => `${name}: no metrics show calls to it, so it is outside the system`,
-      ),
-      ...cut.map(
-        ({ from, to }) =>
-          `calls of ${from} to ${to} would form a cycle, so they are modelled as requests from outside`,
-      ),
-      ...workloads
-        .filter(
-          (workload) =>
-            !workload.isCalled && !isFound.has(workload) && !traffic?.outside.includes(workload.name),
-        )
-        .map(({ name }) => `${name}: no Service leads to it`),
+      ...unusedCalls(traffic?.outside ?? [], cut, unmeasured),
       ...workloads.flatMap(({ idle }) => idle.map((name) => `${name}: Istio sends no requests to it`)),
-      ...limits.flatMap(({ host, unused }) => unused.map((what) => `${serviceOfHost(host)}: ${what}`)),
-      ...services.flatMap((service) => service.limits?.unused ?? []),
-      ...limits
-        .filter(({ host }) => !isUsed(host))
-        .map(({ host }) => `${host}: no service here has this name`),
-      ...limits
-        .filter(
-          ({ host, timeoutMs, retries, pool }) =>
-            isUsed(host) && !hasCalledService(host) && (timeoutMs ?? retries ?? pool) !== undefined,
-        )
-        .map(
-          ({ host }) => `timeout, retries and pool of ${serviceOfHost(host)}: no metrics show its callers`,
-        ),
-      ...leftOutTexts([...services.flatMap(({ workload }) => workload?.leftOut ?? []), ...leftOut]),
+      ...unusedIstioSettings(istio.limits, services, namespaces),
+      ...leftOutTexts([...modelled.flatMap(({ leftOut }) => leftOut), ...istio.leftOut]),
       ...unreadLimits(manifests, modelled),
-      ...otherKinds(manifests.filter((one) => isInfluential(one) && !isQuotaOf(one, modelled))),
-      ...idleAutoscalers(manifests, workloads).map(
-        (name) => `autoscaler of ${name}: no servers here have this name`,
+      ...otherKinds(
+        manifests.filter((manifest) => isInfluential(manifest) && !isQuotaOf(manifest, modelled)),
       ),
-      ...(left.length > 0
-        ? [`CPU usage of ${listed(workloadNames(left))}: no service here has pods of this name`]
-        : []),
+      ...unusedAutoscalers(manifests, workloads),
+      ...unusedCpuUsage(unmatchedPods),
     ],
-    minor: [
-      ...(hasIstio ? [DEFAULT_RETRIES] : []),
-      ...otherKinds(manifests.filter((one) => !isInfluential(one))),
-    ],
+    minor: hasIstio ? [DEFAULT_RETRIES, ...minor] : minor,
   };
 }
 
 const DEFAULT_RETRIES =
   "Istio's 2 default retries, which apply only to connection errors, unavailable and cancelled, and 503 before Istio 1.24";
 
-/**
- * The workload of each measured service: by its name, or by a label that no other workload shares. Of several namespaces, the one counts
- * whose processor use was saved.
- */
+/** The namespace of each service, if the metrics name it. */
+type Namespaces = ReadonlyMap<string, string>;
+
+/** The workload of each measured service: the one with its name, or else the only one with such an alias. */
 function workloadsByService(
   measured: readonly MeasuredService[],
   workloads: readonly Workload[],
-  {
-    namespaces,
-    pods,
-  }: { readonly namespaces: ReadonlyMap<string, string> | undefined; readonly pods: readonly PodUse[] },
+  namespaces: Namespaces,
+  pods: readonly PodUse[],
 ): ReadonlyMap<string, Workload> {
-  const hasPods = ({ namespace, deployments }: Workload) =>
+  const hasMeasuredPods = ({ namespace, deployments }: Workload) =>
     pods.some((pod) => pod.namespace === namespace && workloadOfPod(pod.pod, deployments) !== undefined);
-  return new Map(
-    measured.flatMap(({ name }): [string, Workload][] => {
-      const word = name.toLowerCase();
-      const space = namespaces?.get(name);
-      const fitting = workloads.filter(
-        ({ aliases, namespace = space }) =>
-          (space ?? namespace) === namespace && aliases.some((alias) => alias.toLowerCase() === word),
-      );
-      const exact = workloads.find((workload) => workload.name === name);
-      const likely = fitting.length > 1 ? fitting.filter(hasPods) : fitting;
-      const found = exact ?? (likely.length === 1 ? likely[0] : undefined);
-      return found === undefined ? [] : [[name, found]];
-    }),
+  const byService = new Map<string, Workload>();
+  for (const { name } of measured) {
+    const withAlias = workloads
+      .filter(({ namespace }) => mayBeSameNamespace(namespace, namespaces.get(name)))
+      .filter(({ aliases }) => aliases.some((alias) => alias.toLowerCase() === name.toLowerCase()));
+    // If several namespaces have the alias, the one whose CPU usage was saved is meant.
+    const candidates = withAlias.length > 1 ? withAlias.filter(hasMeasuredPods) : withAlias;
+    const onlyCandidate = candidates.length === 1 ? candidates[0] : undefined;
+    const workload = workloads.find((other) => other.name === name) ?? onlyCandidate;
+    if (workload !== undefined) byService.set(name, workload);
+  }
+  return byService;
+}
+
+/** Whether a host in Istio's manifests means a service. */
+function leadsTo(
+  host: string,
+  { name, workload }: Pick<SystemService, "name" | "workload">,
+  namespaces: Namespaces,
+): boolean {
+  const namespace = namespaces.get(name) ?? workload?.namespace;
+  const aliases = [name, ...(workload?.aliases ?? [])];
+  return aliases.some((alias) => isHostOf(host, alias, namespace));
+}
+
+function servicesWithoutPods(
+  services: readonly SystemService[],
+  coresByService: ReadonlyMap<string, number>,
+  unmatchedPods: readonly PodUse[],
+): System["withoutPods"] {
+  return (
+    services
+      .filter(({ name, measured }) => measured?.isUnseen === false && !coresByService.has(name))
+      .map(({ name, workload }) => ({ name, workload, nearest: nearestPod(name, unmatchedPods) }))
+      // If a known Deployment has no pod with a similar name, its pods were just not saved.
+      .filter(({ workload, nearest }) => workload === undefined || nearest !== undefined)
   );
 }
 
-/** The cores that the pods of each service use, and the pods that belong to none. */
-function usedCores(
+/** Notes on what is outside the model's graph of calls. */
+function unusedCalls(
+  outside: readonly string[],
+  cycleCalls: readonly { readonly from: string; readonly to: string }[],
+  unmeasured: readonly Workload[],
+): string[] {
+  const unreachable = unmeasured.filter(({ name, isCalled }) => !isCalled && !outside.includes(name));
+  return [
+    ...outside.map((name) => `${name}: no metrics show calls to it, so it is outside the system`),
+    ...cycleCalls.map(
+      ({ from, to }) =>
+        `calls of ${from} to ${to} would form a cycle, so they are modelled as requests from outside`,
+    ),
+    ...unreachable.map(({ name }) => `${name}: no Service leads to it`),
+  ];
+}
+
+function unusedIstioSettings(
+  limits: readonly CallLimits[],
   services: readonly SystemService[],
-  pods: readonly PodUse[],
-  namespaces: ReadonlyMap<string, string> | undefined,
-): { used: ReadonlyMap<string, number>; left: readonly PodUse[] } {
-  const owners = services.flatMap((service) => {
-    const space = namespaces?.get(service.name) ?? service.workload?.namespace;
-    const suffix = `_${space}`;
-    const plain = service.name.endsWith(suffix) ? service.name.slice(0, -suffix.length) : service.name;
-    return (service.workload?.deployments ?? [plain]).map((deployment) => ({
-      deployment,
-      space,
-      name: service.name,
-      container: service.workload?.containers.get(deployment),
-    }));
-  });
-  const ownerOf = ({ pod, namespace }: PodUse) => {
-    const near = owners.filter(
-      ({ space }) => space === undefined || namespace === undefined || space === namespace,
-    );
-    const deployment = workloadOfPod(
-      pod,
-      near.map((owner) => owner.deployment),
-    );
-    return near.find((owner) => owner.deployment === deployment);
-  };
-  const owned = pods.map((pod) => {
-    const owner = ownerOf(pod);
-    return { pod, name: owner?.name, cores: coresForRequests(pod, owner) };
-  });
-  const byOwner = group(owned, ({ name }) => name);
-  const left = pods.filter((_, i) => owned[i]?.name === undefined);
-  const used = [...byOwner].flatMap(([name, own]): [string, number][] => {
-    if (name === undefined) return [];
-    const clusters = [...new Set(own.map(({ pod }) => pod.cluster))];
-    if (clusters.length > 1)
-      throw new InputError(
-        `${name} runs in the clusters ${clusters.join(" and ")}: save the metrics of one cluster, with {cluster="${clusters[0]}"}`,
-      );
-    const spaces = [...new Set(own.map(({ pod }) => pod.namespace))];
-    if (spaces.length > 1)
-      throw new InputError(
-        `${name} runs in the namespaces ${spaces.join(" and ")}, and the call metrics name no namespace: save the CPU usage of one namespace, with {namespace="${spaces[0]}"}`,
-      );
-    return [[name, sum(own, ({ cores }) => cores)]];
-  });
-  return { used: new Map(used), left };
+  namespaces: Namespaces,
+): string[] {
+  const servicesAt = (host: string) => services.filter((service) => leadsTo(host, service, namespaces));
+  const calledNames = new Set(services.flatMap(({ measured }) => measured?.calls ?? []).map(({ to }) => to));
+  const withoutService = limits.filter(({ host }) => servicesAt(host).length === 0);
+  const withoutCallers = limits
+    .filter((limit) => !withoutService.includes(limit))
+    .filter(({ timeoutMs, retries, pool }) => (timeoutMs ?? retries ?? pool) !== undefined)
+    .filter(({ host }) => !servicesAt(host).some(({ name }) => calledNames.has(name)));
+  return [
+    ...limits.flatMap(({ host, unused }) => unused.map((what) => `${serviceOfHost(host)}: ${what}`)),
+    ...services.flatMap((service) => service.limits?.unused ?? []),
+    ...withoutService.map(({ host }) => `${host}: no service here has this name`),
+    ...withoutCallers.map(
+      ({ host }) => `timeout, retries and pool of ${serviceOfHost(host)}: no metrics show its callers`,
+    ),
+  ];
 }
 
-/** The cores that a pod uses to answer requests. */
-function coresForRequests({ cores, containers }: PodUse, owner: Owner | undefined): number {
-  const main = mainContainer([...containers.keys()], {
-    names: owner === undefined ? [] : [owner.container ?? owner.deployment],
-    coresOf: (container) => containers.get(container) ?? 0,
-  });
-  return containers.get(main ?? "") ?? cores;
-}
-
-/** A Deployment of a service. */
-interface Owner {
-  readonly deployment: string;
-  /** The container that answers requests. */
-  readonly container: string | undefined;
-}
-
-function idleAutoscalers(manifests: readonly Manifest[], workloads: readonly Workload[]): string[] {
-  const known = new Set(workloads.flatMap(({ deployments }) => deployments));
+function unusedAutoscalers(manifests: readonly Manifest[], workloads: readonly Workload[]): string[] {
+  const deployments = new Set(workloads.flatMap((workload) => workload.deployments));
   return manifests
     .filter(isAutoscaler)
     .map(targetOf)
-    .filter((target) => !known.has(target));
+    .filter((target) => !deployments.has(target))
+    .map((target) => `autoscaler of ${target}: no servers here have this name`);
+}
+
+function unusedCpuUsage(pods: readonly PodUse[]): string[] {
+  if (pods.length === 0) return [];
+  return [`CPU usage of ${listed(workloadNames(pods))}: no service here has pods of this name`];
 }
 
 /** Kinds of manifests that the model uses. */

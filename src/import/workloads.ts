@@ -4,7 +4,7 @@ import { SERVERS_MAX } from "../scenario/checks/service-sizes.ts";
 import type { Pod } from "../scenario/parts/cluster.ts";
 import type { RunningPods } from "../scenario/services/cluster-limits.ts";
 import { autoscalingOf, type Scaling } from "./autoscalers.ts";
-import { containersOf } from "./containers.ts";
+import { type Containers, containersOf } from "./containers.ts";
 import type { LeftOut } from "./fields.ts";
 import { type Manifest, type Part, partsIn, wordsIn } from "./manifests.ts";
 import { isRouted } from "./mesh.ts";
@@ -68,126 +68,111 @@ export interface Workload {
   readonly file: string;
 }
 
-/** The services that Kubernetes runs. */
+/** The services that Kubernetes runs. Each group of pods is read by itself, and the groups behind one Service are then joined. */
 export function workloadsIn(manifests: readonly Manifest[], pods: readonly PodUse[] = []): Workload[] {
-  const found = new Map<string, Workload>();
   const groups = podGroupsIn(manifests);
-  const podsOf = group(pods, ({ pod }) =>
-    workloadOfPod(
-      pod,
-      groups.map(({ name }) => name),
-    ),
-  );
-  for (const own of groups) {
-    const { name, namespace } = own;
-    const used = (podsOf.get(name) ?? []).filter(
-      (pod) => (pod.namespace ?? namespace) === (namespace ?? pod.namespace),
-    );
-    const workload = workloadOf(own, groups, manifests, used);
-    const key = `${workload.space ?? ""}/${workload.name}`;
-    const before = found.get(key);
-    found.set(key, before === undefined ? workload : joinVersions(before, workload));
+  const groupNames = groups.map(({ name }) => name);
+  const podsByGroup = group(pods, ({ pod }) => workloadOfPod(pod, groupNames));
+  const byService = new Map<string, Workload>();
+  for (const podGroup of groups) {
+    const namedPods = podsByGroup.get(podGroup.name) ?? [];
+    const measuredPods = namedPods.filter((pod) => mayBeSameNamespace(pod.namespace, podGroup.namespace));
+    const version = workloadOf(podGroup, groups, manifests, measuredPods);
+    const key = `${version.space ?? ""}/${version.name}`;
+    const earlier = byService.get(key);
+    byService.set(key, earlier === undefined ? version : joinVersions(earlier, version));
   }
   // A service that is in use has a server, even if its manifest has `replicas: 0`.
-  const all = [...found.values()].map((workload): Workload => {
+  const workloads = [...byService.values()].map((workload): Workload => {
     const { servers, cores, scaling } = workload;
     return { ...workload, ...withScaling(Math.max(1, servers), scaling, cores) };
   });
-  const isShared = (name: string) => all.filter((other) => other.name === name).length > 1;
-  return all.map((workload) =>
-    isShared(workload.name) && workload.space !== undefined
-      ? { ...workload, name: `${workload.name}_${workload.space}` }
-      : workload,
-  );
+  return workloads.map((workload) => {
+    const { name, space } = workload;
+    const isNameShared = workloads.some((other) => other !== workload && other.name === name);
+    return isNameShared && space !== undefined ? { ...workload, name: `${name}_${space}` } : workload;
+  });
 }
 
-/** The servers and the autoscaler of a service, whose figures have to fit together. */
+/** An unknown namespace matches any other. */
+export const mayBeSameNamespace = (a: string | undefined, b: string | undefined): boolean =>
+  a === undefined || b === undefined || a === b;
+
+/** Keeps the number of servers within the autoscaler's range, and the autoscaler's request within the cores of a server. */
 function withScaling(
   servers: number,
   scaling: Scaling | undefined,
   cores: number | undefined,
 ): Pick<Workload, "servers" | "scaling"> {
   if (scaling === undefined) return { servers: Math.min(SERVERS_MAX, servers), scaling };
-  const { target, request } = scaling;
-  const [min, max] = [scaling.min, scaling.max].map((count) => Math.min(SERVERS_MAX, count)) as [
-    number,
-    number,
-  ];
+  const min = Math.min(SERVERS_MAX, scaling.min);
+  const max = Math.min(SERVERS_MAX, scaling.max);
   // The requests of all containers together may be more than the limit of the one that answers requests.
-  const most = Math.min(request, cores ?? request);
+  const request = Math.min(scaling.request, cores ?? scaling.request);
+  // The target is a share of the request, and must stand for the same cores as before.
+  const target = Number(((scaling.target * scaling.request) / request).toPrecision(12));
   return {
     servers: Math.min(max, Math.max(min, servers)),
-    scaling: {
-      ...scaling,
-      min,
-      max,
-      request: most,
-      target: Number(((target * request) / most).toPrecision(12)),
-    },
+    scaling: { ...scaling, min, max, request, target },
   };
 }
 
 /** All names of the services that Kubernetes lets others call. */
 export const callableNames = (manifests: readonly Manifest[]): ReadonlySet<string> =>
-  new Set(workloadsIn(manifests).flatMap(({ isCalled, aliases }) => (isCalled ? aliases : [])));
+  new Set(
+    workloadsIn(manifests)
+      .filter(({ isCalled }) => isCalled)
+      .flatMap(({ aliases }) => aliases),
+  );
 
 const appsOf = ({ labels }: PodGroup): string[] =>
   ["app", "app.kubernetes.io/name", "k8s-app"].flatMap((label) => labels[label] ?? []);
 
-/** @param pods its measured pods */
+/** Reads one group of pods as a service with a single version. */
 function workloadOf(
-  own: PodGroup,
+  podGroup: PodGroup,
   groups: readonly PodGroup[],
   manifests: readonly Manifest[],
-  pods: readonly PodUse[],
+  measuredPods: readonly PodUse[],
 ): Workload {
-  const { name, namespace, labels, file, pod, replicas, space = namespace } = own;
-  const near = manifests.filter(
-    (other) => (other.namespace ?? other.space ?? space) === (space ?? other.namespace ?? other.space),
-  );
-  const leading = near.filter(({ kind, spec }) => kind === "Service" && selects(spec, labels));
-  const names = leading.map((service) => service.name);
-  const aliases = [name, ...names, ...appsOf(own)];
-  const containers = containersOf(pod, { names: aliases, pods, defaults: containerDefaults(near) });
-  const { main, limit, unclear } = containers;
+  const { name, namespace, labels, file, pod, replicas, space = namespace } = podGroup;
+  const inNamespace = manifests.filter((other) => mayBeSameNamespace(other.namespace ?? other.space, space));
+  const services = inNamespace.filter(({ kind, spec }) => kind === "Service" && selects(spec, labels));
+  const serviceName = serviceNameOf(podGroup, services, groups);
+  const aliases = [name, ...services.map((service) => service.name), ...appsOf(podGroup)];
+  const isIdle = !isRouted(manifests, { name: serviceName, namespace }, labels);
+
+  const defaults = containerDefaults(inNamespace);
+  const containers = containersOf(pod, { names: aliases, pods: measuredPods, defaults });
+  const { main, limit } = containers;
   const tolerations = partsIn(pod.tolerations);
   const cores = limit ?? coresOfNode(manifests, tolerations);
-  const { scaling, isTarget, heldAt, unused, leftOut } = autoscalingOf(name, near, containers, limit);
+  const autoscaling = autoscalingOf(name, inNamespace, containers, limit);
+  const { scaling } = autoscaling;
   const probes = probesOf(pod, main, name);
-  const rollout = rolloutOf(own);
-  const spread = zoneSpreadOf(own);
-  // A Service that also leads to other applications, as for scraping metrics, would join them.
-  const isOfApp = ({ spec }: Manifest) =>
-    groups.every((other) => !selects(spec, other.labels) || isDeepStrictEqual(appsOf(other), appsOf(own)));
-  const ownName = names.includes(name) ? name : (leading.find(isOfApp)?.name ?? names[0] ?? name);
-  const isIdle = !isRouted(manifests, { name: ownName, namespace }, labels);
-  // After a new release, the pods of both releases were measured, each for a part of the time.
-  const measured = Math.round(sum(pods, ({ share }) => share)) || undefined;
-  const running = measured ?? own.listed;
-  // An autoscaler changes the number of servers, so the manifest does not say how many run.
-  const counted = heldAt ?? (isTarget ? (running ?? replicas) : (replicas ?? running));
-  const servers = Math.max(1, counted ?? scaling?.min ?? 1);
-  const isMeasured = servers !== (replicas ?? 1) && counted !== undefined && heldAt === undefined;
-  const reserved = { namespace: space, ...containers.reserved } as Pod;
+  const rollout = rolloutOf(podGroup);
+  const spread = zoneSpreadOf(podGroup);
+
+  const { servers, running, countedBy, notes } = serverCountOf(podGroup, autoscaling, measuredPods);
   const count = replicas === 0 ? 0 : withScaling(servers, scaling, cores).servers;
+  const reserved = { namespace: space, ...containers.reserved } as Pod;
+  const version: Version = {
+    ...reserved,
+    cores: cores ?? 0,
+    count,
+    busyCores: 0,
+    group: podGroup,
+    tolerations,
+    running: running ?? count,
+    isIdle,
+  };
   return {
-    name: ownName,
+    name: serviceName,
     namespace,
     space,
     cores,
     pod: { ...reserved, maxSkew: spread.maxSkew } as Pod,
-    versions: [
-      {
-        ...reserved,
-        cores: cores ?? 0,
-        count,
-        busyCores: 0,
-        group: own,
-        tolerations,
-        running: running ?? count,
-        isIdle,
-      },
-    ],
+    versions: [version],
     scaling,
     file,
     aliases,
@@ -195,28 +180,64 @@ function workloadOf(
     containers: new Map(main === undefined ? [] : [[name, main]]),
     sidecars: containers.others,
     servers: isIdle || replicas === 0 ? 0 : servers,
-    countedBy: isMeasured ? (measured === undefined ? "listed" : "measured") : undefined,
+    countedBy,
     idle: isIdle ? [name] : [],
-    whyUnlimited:
-      limit !== undefined
-        ? undefined
-        : unclear === undefined
-          ? `none in ${file}`
-          : `"${unclear}" in ${file} is not a CPU quantity`,
-    unused: [
-      ...unused.map((what) => `the autoscaler of ${name} ${what}`),
-      ...(!isTarget && replicas && measured !== undefined && measured !== replicas
-        ? [
-            `${file} has replicas: ${replicas} for ${name}, which the model uses, but ${measured} ${measured === 1 ? "pod was" : "pods were"} measured`,
-          ]
-        : []),
-    ],
+    whyUnlimited: whyUnlimited(containers, file),
+    unused: [...autoscaling.unused.map((what) => `the autoscaler of ${name} ${what}`), ...notes],
     ...probes,
     isStatefulSet: rollout.isStatefulSet,
     isOrdered: rollout.isOrdered,
-    leftOut: [...leftOut, ...probes.leftOut, ...rollout.leftOut, ...spread.leftOut],
-    isCalled: leading.length > 0,
+    leftOut: [...autoscaling.leftOut, ...probes.leftOut, ...rollout.leftOut, ...spread.leftOut],
+    isCalled: services.length > 0,
   };
+}
+
+/** The name of the best of the Services that lead to the pods; without a Service, that of the pods' group. */
+function serviceNameOf(
+  podGroup: PodGroup,
+  services: readonly Manifest[],
+  groups: readonly PodGroup[],
+): string {
+  if (services.some(({ name }) => name === podGroup.name)) return podGroup.name;
+  // A Service that also leads to other applications, as for scraping metrics, would join them into one service.
+  const isOfSameApp = (other: PodGroup) => isDeepStrictEqual(appsOf(other), appsOf(podGroup));
+  const ofThisApp = services.find(({ spec }) =>
+    groups.filter(({ labels }) => selects(spec, labels)).every(isOfSameApp),
+  );
+  return (ofThisApp ?? services[0] ?? podGroup).name;
+}
+
+interface ServerCount extends Pick<Workload, "servers" | "countedBy"> {
+  /** The pods that were measured or listed; undefined if there are none. */
+  readonly running: number | undefined;
+  readonly notes: readonly string[];
+}
+
+/** The manifest gives the number of servers. With an autoscaler, which changes that number, the running pods count instead. */
+function serverCountOf(
+  { name, file, replicas, listed }: PodGroup,
+  { scaling, isTarget: isAutoscaled, heldAt }: ReturnType<typeof autoscalingOf>,
+  measuredPods: readonly PodUse[],
+): ServerCount {
+  // After a new release, the pods of both releases were measured, each for a part of the time.
+  const measured = Math.round(sum(measuredPods, ({ share }) => share)) || undefined;
+  const running = measured ?? listed;
+  const knownCount = isAutoscaled ? (running ?? replicas) : (replicas ?? running);
+  const servers = Math.max(1, heldAt ?? knownCount ?? scaling?.min ?? 1);
+  const isFromPods = heldAt === undefined && knownCount !== undefined && servers !== (replicas ?? 1);
+  const source = measured === undefined ? "listed" : "measured";
+
+  const notes: string[] = [];
+  if (!isAutoscaled && replicas && measured !== undefined && measured !== replicas)
+    notes.push(
+      `${file} has replicas: ${replicas} for ${name}, which the model uses, but ${measured} ${measured === 1 ? "pod was" : "pods were"} measured`,
+    );
+  return { servers, running, countedBy: isFromPods ? source : undefined, notes };
+}
+
+function whyUnlimited({ limit, unclear }: Containers, file: string): string | undefined {
+  if (limit !== undefined) return undefined;
+  return unclear === undefined ? `none in ${file}` : `"${unclear}" in ${file} is not a CPU quantity`;
 }
 
 /** What containers get that set no CPU limit or request. */
@@ -257,25 +278,25 @@ function joinVersions(a: Workload, b: Workload): Workload {
   };
 }
 
-/** A service has the probe, the autoscaler and the zone spread of its first version. */
+/** The settings in which a further version differs. They are left out, as a service has those of its first version. */
 function differences(first: Workload, other: Workload): LeftOut[] {
-  const rulesOf = ({ scaling }: Workload) => scaling && { ...scaling, min: 0, max: 0 };
-  const pairs = {
-    readinessProbe: [first.probe ?? {}, other.probe ?? {}],
-    "autoscaling target and behavior": [rulesOf(first), rulesOf(other)],
-    topologySpreadConstraints: [first.pod.maxSkew ?? "none", other.pod.maxSkew],
-  };
-  return Object.entries(pairs).flatMap(([path, [a, b]]) =>
-    a && b && !isDeepStrictEqual(a, b) ? [{ path, owner: other.deployments.join() }] : [],
-  );
+  const paths: string[] = [];
+  if (!isDeepStrictEqual(first.probe ?? {}, other.probe ?? {})) paths.push("readinessProbe");
+  if (first.scaling && other.scaling && !haveSameRules(first.scaling, other.scaling))
+    paths.push("autoscaling target and behavior");
+  if (first.pod.maxSkew !== 0 && other.pod.maxSkew && other.pod.maxSkew !== first.pod.maxSkew)
+    paths.push("topologySpreadConstraints");
+  return paths.map((path) => ({ path, owner: other.deployments.join() }));
 }
 
-/** A version without an autoscaler keeps its servers, such as a canary beside the stable version. */
+/** Whether two autoscalers differ at most in their ranges. */
+const haveSameRules = (a: Scaling, b: Scaling): boolean =>
+  isDeepStrictEqual({ ...a, min: 0, max: 0 }, { ...b, min: 0, max: 0 });
+
+/** The ranges of the versions add up. A version without an autoscaler keeps its servers, such as a canary beside the stable version. */
 function joinedScaling(a: Workload, b: Workload): Scaling | undefined {
   const scaling = a.scaling ?? b.scaling;
   if (scaling === undefined) return undefined;
-  const limits = ({ servers, scaling: own }: Workload) => own ?? { min: servers, max: servers };
-  const one = limits(a);
-  const other = limits(b);
-  return { ...scaling, min: one.min + other.min, max: one.max + other.max };
+  const bound = (version: Workload, end: "min" | "max") => version.scaling?.[end] ?? version.servers;
+  return { ...scaling, min: bound(a, "min") + bound(b, "min"), max: bound(a, "max") + bound(b, "max") };
 }
