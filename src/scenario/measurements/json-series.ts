@@ -1,17 +1,16 @@
 import type { PrometheusSeries, Sample } from "./prometheus.ts";
+import { type Labels, nameSeries } from "./series-names.ts";
 import { isTime } from "./times.ts";
-import { unitWord } from "./unit-word.ts";
 
 type Scalar = string | number | boolean | null;
 type Json = Scalar | readonly Json[] | JsonObject;
 interface JsonObject {
   readonly [name: string]: Json;
 }
-type Words = Readonly<Record<string, string>>;
 
-/** Numbers at successive moments, and the words that label them. */
+/** Numbers at successive moments, with their labels. */
 interface Column {
-  readonly words: Words;
+  readonly labels: Labels;
   readonly cells: readonly Json[];
 }
 
@@ -26,74 +25,6 @@ const isMoment = (json: Json | undefined) =>
 /** A single number may be anything, but a single date is a time. */
 const areMoments = (cells: readonly Json[]) =>
   (cells.length > 1 || typeof cells[0] === "string") && cells.every(isMoment);
-
-/**
- * Finds series in the JSON of any monitoring service: numbers next to times, in pairs, in objects, or in lists of equal length. Words
- * around them become their labels.
- */
-function seriesInJson(json: Json): PrometheusSeries[] {
-  const found = new Map<string, { metric: Words; values: Sample[] }>();
-  const add = (at: Json | undefined, value: Json | undefined, metric: Words) => {
-    const key = JSON.stringify(metric);
-    const series = found.get(key) ?? { metric, values: [] };
-    found.set(key, series);
-    series.values.push([at as number, value === null || value === undefined ? "" : String(value)]);
-  };
-
-  /** @param at time of the enclosing object */
-  const visit = (whole: Json, around: Words, at?: Json): void => {
-    if (found.size > SERIES_MAX) return;
-    const node = withNames(whole);
-    if (isList(node)) {
-      const timeIndex = timeInPairs(node);
-      if (timeIndex === undefined) for (const item of node) visit(item, around, at);
-      else
-        for (const sample of node as readonly Json[][]) add(sample[timeIndex], sample[1 - timeIndex], around);
-    }
-    if (!isObject(node)) return;
-    const columns = columnsIn(node);
-    if (columns !== undefined) {
-      addColumns(columns, { ...around, ...wordsBeside(node) });
-      return;
-    }
-    const fields = fieldsIn(node);
-    const moments = [...fields].filter(([, value]) => isMoment(value));
-    const [, time = at] = moments.find(([name]) => !END.test(name)) ?? [];
-    const words = { ...around, ...wordsIn(node) };
-    const parts = Object.values(node).filter((part) => isSeries(part, time !== undefined));
-    for (const part of parts) visit(part, words, time);
-    if (time === undefined || parts.length > 0) return;
-    for (const [name, value] of fields)
-      if (isNumber(value) && !isMoment(value)) add(time, value, { ...words, figure: name });
-  };
-  const addColumns = (columns: readonly Column[], around: Words) => {
-    const times = columns.find(({ cells }) => areMoments(cells));
-    const others = columns.filter(({ cells }) => !areMoments(cells));
-    const isOfNumbers = ({ cells }: Column) => cells.every((cell) => cell === null || isNumber(cell));
-    const labels = others.filter((column) => !isOfNumbers(column));
-    for (const [i, at] of (times?.cells ?? []).entries()) {
-      const rowLabels = Object.fromEntries(
-        labels.map(({ words, cells }) => [words.figure, String(cells[i])]),
-      );
-      for (const { words, cells } of others.filter(isOfNumbers))
-        add(at, cells[i], { ...around, ...words, ...rowLabels });
-    }
-  };
-  if (!isDeeper(json, DEPTH_MAX)) visit(json, {});
-  const all = [...found.values()];
-  return all.length > SERIES_MAX ? all : nameSeries(all);
-}
-
-/** Levels of JSON that are searched. No service answers with more. */
-const DEPTH_MAX = 40;
-
-function isDeeper(json: Json, levels: number): boolean {
-  if (typeof json !== "object" || json === null) return false;
-  return levels === 0 || Object.values(json).some((value) => isDeeper(value as Json, levels - 1));
-}
-
-/** Maximum number of series. A larger answer holds something else, such as single events. */
-export const SERIES_MAX = 1000;
 
 /** The series in a text that is JSON, or JSON in each line; undefined for other texts. */
 export function seriesInText(text: string): PrometheusSeries[] | undefined {
@@ -113,8 +44,92 @@ export function seriesInText(text: string): PrometheusSeries[] | undefined {
   }
 }
 
+/** The series found so far, by the JSON of their labels. */
+type SeriesByLabels = Map<string, { metric: Labels; values: Sample[] }>;
+
+/**
+ * Finds series in the JSON of any monitoring service: numbers next to times, in pairs, in objects, or in lists of equal length. The strings
+ * around them become their labels, and the name of the numbers' field becomes the label `figure`.
+ */
+function seriesInJson(json: Json): PrometheusSeries[] {
+  const series: SeriesByLabels = new Map();
+  if (!isDeeper(json, DEPTH_MAX)) collect(series, json, {});
+  const all = [...series.values()];
+  return all.length > SERIES_MAX ? all : nameSeries(all);
+}
+
+/** Adds the samples in a value to `series`. The labels and the time are those of the enclosing objects. */
+function collect(series: SeriesByLabels, json: Json, outerLabels: Labels, outerTime?: Json): void {
+  if (series.size > SERIES_MAX) return;
+  const node = fieldListAsObject(json);
+  if (isList(node)) collectList(series, node, outerLabels, outerTime);
+  if (!isObject(node)) return;
+  const columns = columnsIn(node);
+  if (columns === undefined) collectObject(series, node, outerLabels, outerTime);
+  else collectColumns(series, columns, { ...outerLabels, ...labelsOutsideLists(node) });
+}
+
+function collectList(series: SeriesByLabels, list: readonly Json[], labels: Labels, outerTime?: Json): void {
+  const timeIndex = timeInPairs(list);
+  if (timeIndex === undefined) {
+    for (const item of list) collect(series, item, labels, outerTime);
+    return;
+  }
+  for (const pair of list as Table) addSample(series, labels, pair[timeIndex], pair[1 - timeIndex]);
+}
+
+/** An object either encloses series, or it is a point in time, with a sample in each numeric field. */
+function collectObject(
+  series: SeriesByLabels,
+  node: JsonObject,
+  outerLabels: Labels,
+  outerTime?: Json,
+): void {
+  const fields = [...fieldsIn(node)];
+  const [, time = outerTime] = fields.find(([name, value]) => isMoment(value) && !END.test(name)) ?? [];
+  const labels = { ...outerLabels, ...labelsIn(node) };
+  const innerSeries = Object.values(node).filter((member) => holdsSeries(member, time !== undefined));
+  for (const member of innerSeries) collect(series, member, labels, time);
+  if (time === undefined || innerSeries.length > 0) return;
+  for (const [name, value] of fields)
+    if (isNumber(value) && !isMoment(value)) addSample(series, { ...labels, figure: name }, time, value);
+}
+
+/** Each column of numbers is a series. Columns of text label the rows. */
+function collectColumns(series: SeriesByLabels, columns: readonly Column[], outerLabels: Labels): void {
+  const times = columns.find(({ cells }) => areMoments(cells))?.cells ?? [];
+  const others = columns.filter(({ cells }) => !areMoments(cells));
+  const numberColumns = others.filter(({ cells }) => cells.every((cell) => cell === null || isNumber(cell)));
+  const textColumns = others.filter((column) => !numberColumns.includes(column));
+  for (const [row, time] of times.entries()) {
+    const rowLabels = Object.fromEntries(
+      textColumns.map(({ labels, cells }) => [labels.figure, String(cells[row])]),
+    );
+    for (const { labels, cells } of numberColumns)
+      addSample(series, { ...outerLabels, ...labels, ...rowLabels }, time, cells[row]);
+  }
+}
+
+function addSample(series: SeriesByLabels, labels: Labels, time?: Json, value?: Json): void {
+  const key = JSON.stringify(labels);
+  const entry = series.get(key) ?? { metric: labels, values: [] };
+  entry.values.push([time as number, String(value ?? "")]);
+  series.set(key, entry);
+}
+
+/** Levels of JSON that are searched. No service answers with more. */
+const DEPTH_MAX = 40;
+
+function isDeeper(json: Json, levels: number): boolean {
+  if (typeof json !== "object" || json === null) return false;
+  return levels === 0 || Object.values(json).some((value) => isDeeper(value as Json, levels - 1));
+}
+
+/** Maximum number of series. A larger answer holds something else, such as single events. */
+export const SERIES_MAX = 1000;
+
 /** Turns a list of fields into an object: [{"field": "count", "value": "17"}]. */
-function withNames(node: Json): Json {
+function fieldListAsObject(node: Json): Json {
   if (!isList(node) || !node.every((item) => isObject(item) && "field" in item && "value" in item))
     return node;
   return Object.fromEntries((node as readonly JsonObject[]).map(({ field, value = null }) => [field, value]));
@@ -132,76 +147,97 @@ function timeInPairs(list: readonly Json[]): 0 | 1 | undefined {
   );
 }
 
-/** Whether a part of an object holds a series: a list with times or, if the object has a time, a list with numbers. */
-function isSeries(part: Json, isTimed: boolean): boolean {
-  const has = (json: Json, test: (value: Json) => boolean): boolean =>
-    test(json) ||
-    (typeof json === "object" && json !== null && Object.values(json).some((inner) => has(inner, test)));
-  const isSample = (value: Json) => isMoment(value) || (isTimed && typeof value === "number");
-  return has(part, (inner) => isList(inner) && has(inner, isSample));
+/** Whether a member of an object holds a series: a list with times or, if the object has a time, a list with numbers. */
+function holdsSeries(member: Json, hasTime: boolean): boolean {
+  const isSample = (value: Json) => isMoment(value) || (hasTime && typeof value === "number");
+  return contains(member, (inner) => isList(inner) && contains(inner, isSample));
+}
+
+/** Whether a value matches, or any value inside it. */
+function contains(json: Json, matches: (value: Json) => boolean): boolean {
+  if (matches(json)) return true;
+  if (typeof json !== "object" || json === null) return false;
+  return Object.values(json).some((inner) => contains(inner, matches));
 }
 
 /** Scalars of an object and of objects inside it, by their paths. */
-function fieldsIn(node: JsonObject, before = ""): Map<string, Scalar> {
+function fieldsIn(node: JsonObject, prefix = ""): Map<string, Scalar> {
   return new Map(
     Object.entries(node).flatMap(([name, value]): [string, Scalar][] => {
-      if (isObject(value)) return [...fieldsIn(value, `${before}${name}.`)];
-      return isList(value) ? [] : [[before + name, value]];
+      if (isObject(value)) return [...fieldsIn(value, `${prefix}${name}.`)];
+      return isList(value) ? [] : [[prefix + name, value]];
     }),
   );
 }
 
 /** Strings of an object by their paths, without those of its series. */
-function wordsIn(node: Json, before = ""): Words {
-  if (typeof node === "string" && !isMoment(node) && !isNumber(node) && node.length < 200)
-    return { [before]: node };
-  if (typeof node !== "object" || node === null || (before !== "" && isSeries(node, false))) return {};
-  const all = Object.entries(node).map(([name, value]) =>
-    wordsIn(value as Json, before === "" ? name : `${before}.${name}`),
+function labelsIn(node: Json, path = ""): Labels {
+  const isLabel = typeof node === "string" && !isMoment(node) && !isNumber(node) && node.length < 200;
+  if (isLabel) return { [path]: node };
+  if (typeof node !== "object" || node === null) return {};
+  if (path !== "" && holdsSeries(node, false)) return {};
+  const ofMembers = Object.entries(node).map(([name, value]) =>
+    labelsIn(value as Json, path === "" ? name : `${path}.${name}`),
   );
-  return Object.assign({}, ...all) as Words;
+  return Object.assign({}, ...ofMembers) as Labels;
 }
 
-/** Strings of an object outside its lists, which hold the names of columns. A unit may be a list, too. */
-function wordsBeside(node: JsonObject): Words {
+/** Strings of an object outside its lists, which hold the names of columns. A unit may be a list, too, and is kept. */
+function labelsOutsideLists(node: JsonObject): Labels {
+  const isInList = (path: string) => /\.\d+(?:\.|$)/.test(path);
   return Object.fromEntries(
-    Object.entries(wordsIn(node)).filter(([name]) => name.startsWith("unit.") || !/\.\d+(?:\.|$)/.test(name)),
+    Object.entries(labelsIn(node)).filter(([path]) => path.startsWith("unit.") || !isInList(path)),
   );
 }
 
-/** Columns of equal length, one of them with times: lists below their names, or a list of lists next to a list of names. */
+/** Columns of equal length, one of them with times: a list of lists next to a list of names, or lists below their names. */
 function columnsIn(node: JsonObject): Column[] | undefined {
   const lists = listsIn(node);
-  const plain = lists
-    .filter(([, cells]) => cells.every((cell) => typeof cell !== "object" || cell === null))
-    .map(([figure, cells]): Column => ({ words: { figure }, cells }));
-  const times = plain.find(({ cells }) => areMoments(cells));
-  const table = lists.map(([, cells]) => cells).find(isTable);
-  if (table !== undefined)
-    for (const columns of [table, transposed(table)]) {
-      const heads = lists.find(
-        ([, names]) => names !== table && names.length === columns.length && !areMoments(names),
-      )?.[1];
-      const named = columns.map((cells, i): Column => ({ words: wordsOfHead(heads?.[i]), cells }));
-      const isTimed = named.some(({ cells }) => areMoments(cells));
-      if (heads !== undefined && isTimed) return named;
-      if (heads !== undefined && times?.cells.length === columns[0]?.length)
-        return [times as Column, ...named];
-    }
-  const sameLength = plain.filter(({ cells }) => cells.length === times?.cells.length);
+  const flatColumns = lists
+    .filter(({ cells }) => cells.every((cell) => typeof cell !== "object" || cell === null))
+    .map(({ name, cells }): Column => ({ labels: { figure: name }, cells }));
+  const times = flatColumns.find(({ cells }) => areMoments(cells));
+  const ofTable = columnsOfTable(
+    lists.map(({ cells }) => cells),
+    times,
+  );
+  if (ofTable !== undefined) return ofTable;
+  const sameLength = flatColumns.filter(({ cells }) => cells.length === times?.cells.length);
   return sameLength.length > 1 ? sameLength : undefined;
 }
 
-/** Lists of an object and of the objects directly inside it, by name. Pandas writes a list as an object: {"0": 17, "1": 18}. */
-function listsIn(node: JsonObject): [string, readonly Json[]][] {
-  const members = Object.entries(node).flatMap((member) => [
-    member,
-    ...(isObject(member[1]) ? Object.entries(member[1]) : []),
-  ]);
-  return members.flatMap(([name, value]): [string, readonly Json[]][] => {
+/** The columns of a list of lists, if another list has their heads. The times are one of the columns, or else `times`. */
+function columnsOfTable(
+  lists: readonly (readonly Json[])[],
+  times: Column | undefined,
+): Column[] | undefined {
+  const table = lists.find(isTable);
+  if (table === undefined) return undefined;
+  // The inner lists may be columns or rows.
+  for (const byColumn of [table, transposed(table)]) {
+    const heads = lists.find(
+      (list) => list !== table && list.length === byColumn.length && !areMoments(list),
+    );
+    if (heads === undefined) continue;
+    const columns = byColumn.map((cells, i): Column => ({ labels: labelsOfHead(heads[i]), cells }));
+    if (columns.some(({ cells }) => areMoments(cells))) return columns;
+    if (times !== undefined && times.cells.length === byColumn[0]?.length) return [times, ...columns];
+  }
+  return undefined;
+}
+
+/** Lists of an object and of the objects directly inside it. */
+function listsIn(node: JsonObject): { name: string; cells: readonly Json[] }[] {
+  const members = Object.entries(node).flatMap(([name, value]): [string, Json][] =>
+    isObject(value) ? [[name, value], ...Object.entries(value)] : [[name, value]],
+  );
+  const lists = [];
+  for (const [name, value] of members) {
+    // Pandas writes a list as an object: {"0": 17, "1": 18}.
     const cells = isObject(value) && "0" in value && "1" in value ? Object.values(value) : value;
-    return isList(cells) && cells.length > 0 ? [[name, cells]] : [];
-  });
+    if (isList(cells) && cells.length > 0) lists.push({ name, cells });
+  }
+  return lists;
 }
 
 type Table = readonly (readonly Json[])[];
@@ -216,65 +252,8 @@ function transposed(table: Table): Table {
 }
 
 /** Labels of a column from its head: a name, or an object with a name. */
-function wordsOfHead(head: Json | undefined): Words {
+function labelsOfHead(head: Json | undefined): Labels {
   if (!isObject(head)) return { figure: String(head) };
-  return { ...wordsIn(head), ...(typeof head.name === "string" ? { figure: head.name } : {}) };
-}
-
-/** Names of figures that count everything in a period. */
-const SUMS = /(?:^|[._ ])(?:sum|total)$|count_?$/i;
-/** Labels that may name the metric, if all series share their value. */
-const TITLE =
-  /(?<!unit\.\d)(?:^|\.)(?:label|metric|metric_?name|display_?name|target|title|name|localizedvalue)$/i;
-
-/** Datadog states a unit at the end of its query, or as a list: [{"name": "hit"}, {"name": "second"}]. */
-function datadogUnit({
-  expression = "",
-  "unit.0.name": counted = "hit",
-  "unit.1.name": per,
-}: Words): string | undefined {
-  // A formula may have any unit.
-  const [, modifier] = /^\w+:[^()]+\.as_(rate|count)\(\)$/.exec(expression) ?? [];
-  if (!/^(?:hit|request|response|event|operation|query|message|error)$/.test(counted)) return undefined;
-  if (modifier !== undefined) return modifier === "rate" ? "/s" : "requests";
-  return per === undefined || expression.includes("as_count") ? undefined : unitWord(`/${per}`)?.unit;
-}
-
-/** Names the series by the labels that differ between them, after a common name, and adds the units in the labels. */
-function nameSeries(all: readonly PrometheusSeries[]): PrometheusSeries[] {
-  const isEverywhere = (label: string) => all.every(({ metric }) => metric?.[label] !== undefined);
-  const rank = (label: string) => (isEverywhere(label) ? 2 : 0) + (TITLE.test(label) ? 1 : 0);
-  const labels = [...new Set(all.flatMap(({ metric = {} }) => Object.keys(metric)))].sort(
-    (a, b) => rank(b) - rank(a),
-  );
-  const groups = labels.map((label) => {
-    const numbers = new Map<string | undefined, number>();
-    return all
-      .map(({ metric }) => {
-        const value = metric?.[label];
-        if (!numbers.has(value)) numbers.set(value, numbers.size);
-        return numbers.get(value);
-      })
-      .join();
-  });
-  const same = all.map(() => 0).join();
-  const isForAll = (i: number) => groups[i] === same;
-  const differing = labels.filter((_, i) => !isForAll(i) && groups.indexOf(groups[i] as string) === i);
-  const title = labels.find((label, i) => isForAll(i) && (TITLE.test(label) || label === "figure"));
-  const units = labels.filter((label) => /(?:^|\.)unit$/i.test(label));
-  return all.map(({ metric = {}, values = [] }): PrometheusSeries => {
-    const unit = units.map((label) => unitWord(metric[label] ?? "")?.unit).find((word) => word !== undefined);
-    const isCount = unit === undefined || unit === "each";
-    const seriesLabels = differing.map((label) => [label, metric[label] ?? ""]);
-    return {
-      metric: Object.fromEntries(
-        title === undefined ? seriesLabels : [["__name__", metric[title] ?? ""], ...seriesLabels],
-      ),
-      values,
-      unit:
-        datadogUnit(metric) ?? (isCount ? (SUMS.test(metric.figure ?? "") ? "requests" : undefined) : unit),
-      statistic:
-        unit === "each" ? /^(?:average|minimum|maximum)$/i.exec(metric.figure ?? "")?.[0] : undefined,
-    };
-  });
+  if (typeof head.name !== "string") return labelsIn(head);
+  return { ...labelsIn(head), figure: head.name };
 }

@@ -1,14 +1,12 @@
 import { z } from "zod";
 import { listText } from "../../result/text/listed.ts";
 import { nearest } from "../../result/text/nearest.ts";
+import { type CountedTraffic, countedTraffic, isLog, trafficInLog } from "../measurements/log-traffic.ts";
 import {
-  type CountedTraffic,
-  countedTraffic,
-  isLog,
   type MeasuredRate,
+  type Traffic,
   type TrafficUnit,
   trafficIn,
-  trafficInLog,
 } from "../measurements/measured-traffic.ts";
 import { mergeRates } from "../measurements/merge-rates.ts";
 import { type DataText, overlapsRun, type RequestLog, readMeasured } from "../measurements/read-requests.ts";
@@ -76,92 +74,133 @@ export function withTraffic(
   name: string,
   context: TrafficContext,
 ): ReadTraffic | undefined {
-  const { clock, regions, others, isShared, takenRows, takenColumns } = context;
+  const { clock, regions, others, takenRows } = context;
   const options = optionsOf(node, clock);
   if (options === undefined) return undefined;
-  const table = measuredIn(source, options, clock, { words: [name, ...others].sort(), takenRows });
-  if (!("zone" in table)) return table;
-  if (("rows" in table ? table.rows.length : table.count) === 0) return { member: "file", problem: NO_VALUE };
+  const data = measuredIn(source, options, clock, { words: [name, ...others].sort(), takenRows });
+  if (!("zone" in data)) return data;
+  const rowCount = "requests" in data ? data.count : data.rows.length;
+  if (rowCount === 0) return { member: "file", problem: NO_VALUE };
   const columns = columnsOf(node, options.column, regions);
-  const unknown = columns.flatMap(({ region = "", at }) =>
-    region === "" || regions.includes(region) ? [] : [unknownRegion(region, at, regions)],
-  );
-  if (unknown.length > 0) return { problems: unknown };
-  const { times = 1, unit, rows } = options;
+  const problems = unknownRegions(columns, regions);
+  if (problems.length > 0) return { problems };
+
+  const notes = [...(data.notes ?? []), ...omittedRegionNotes(source.file, name, columns, regions)];
+  const doubts = [...(data.doubts ?? [])];
   const items: SourceNode[] = [];
-  const notes = [...(table.notes ?? [])];
-  const omitted = regions.filter((id) => columns.every(({ region = id }) => region !== id));
-  if (omitted.length > 0)
-    notes.push(
-      `${source.file}: "column" omits ${listText(omitted)}, so ${name} gets no traffic there from this file`,
-    );
-  const taken: string[] = [];
-  const doubts = [...(table.doubts ?? [])];
-  const period =
-    "requests" in table ? { from: table.fromMs, to: table.toMs + 1000 } : { from: clock.lengthMs, to: 0 };
+  const traffics: Traffic[] = [];
   let rowShare = 1;
-  for (const { region, column, at } of columns) {
-    // With `times`, the scenario takes a share of the traffic, so other requests can use the rest.
-    const isOwn = !isShared || options.times !== undefined;
-    const wanted = {
-      column,
-      name,
-      unit,
-      others,
-      isShared: !isOwn,
-      isChosen: rows !== undefined,
-      takenRows,
-      takenColumns,
-    };
-    const traffic = "requests" in table ? trafficInLog(table, wanted) : trafficIn(table, wanted);
+  for (const column of columns) {
+    const traffic = trafficOfColumn(data, column.name, name, options, context);
     if (!("rates" in traffic)) return traffic;
-    const { rates } = traffic;
+    traffics.push(traffic);
     notes.push(...traffic.notes);
-    if (traffic.allOf !== undefined && options.times === undefined) taken.push(traffic.allOf);
     doubts.push(...traffic.doubts);
-    if (!isTotalLabel(rows ?? "")) rowShare = (table.selectedShare ?? 1) * (traffic.rowShare ?? 1);
-    period.from = Math.min(period.from, rates[0]?.from ?? period.from);
-    period.to = Math.max(period.to, rates.at(-1)?.to ?? period.to);
-    const within = withinRun(rates, clock);
-    if (within.length === 0 && traffic.doubts.length === 0) {
-      if (rates.length === 0 && !("requests" in table))
-        return { member: options.column === undefined ? "file" : "column", problem: NO_VALUE };
-      const [from = 0, to = 0] =
-        "requests" in table ? [table.fromMs, table.toMs] : [rates[0]?.from, rates.at(-1)?.to];
-      const isFileInRun =
-        (options.at !== undefined && rows !== undefined) || (rowShare < 1 && overlapsRun(table, clock));
-      const problem = outsideRun(from, to, clock);
-      if (isFileInRun)
-        doubts.push(
-          'none of its rows is within the run: change "rows", or "at", which is the time of the first row of the whole file',
-        );
-      else if ("timeColumn" in table && MINUTES.test(table.timeColumn.name))
-        doubts.push(`its times are read as minutes, so ${problem.why}; expected ${problem.expected}`);
-      else return { member: "file", problem };
+    rowShare = rowShareOf(data, traffic, options);
+    const rates = withinRun(traffic.rates, clock);
+    if (rates.length === 0 && traffic.doubts.length === 0) {
+      const reason = whyNoTraffic(data, traffic, options, clock);
+      if ("member" in reason) return reason;
+      doubts.push(reason.doubt);
     }
-    if (within.length === 0) within.push({ from: 0, to: clock.lengthMs, rate: 0 });
-    for (const { from, to, rate } of mergeRates(within)) {
-      const stretch = {
-        from: `${plainDecimal(from)}ms`,
-        to: `${plainDecimal(to)}ms`,
-        rate: `${plainDecimal(rate * times)}/s`,
-      };
-      items.push(locatedAt(region === undefined ? stretch : { region, ...stretch }, at));
-    }
+    if (rates.length === 0) rates.push({ from: 0, to: clock.lengthMs, rate: 0 });
+    for (const rate of mergeRates(rates)) items.push(rateNode(rate, options.times ?? 1, column));
   }
-  const measured: SourceNode = { kind: "list", items, at: node.at };
-  const allOf = taken.length === 0 ? undefined : [rows, ...taken].join(" ").trim();
   return {
-    node: replaced(node, measured),
+    node: withMeasured(node, { kind: "list", items, at: node.at }),
     notes,
-    zone: table.zone,
-    allOf,
+    zone: data.zone,
+    allOf: wholeTrafficName(traffics, options),
     doubts,
-    use: { file: source.file, name, rows, rowShare, ...period },
+    use: { file: source.file, name, rows: options.rows, rowShare, ...periodOf(data, traffics, clock) },
   };
 }
 
-type FileTraffic = TimedTable | RequestLog<CountedTraffic> | TableError | WrongMember;
+/** The contents of a file: a table of rates or counts, or a log of single requests. */
+type TrafficData = TimedTable | RequestLog<CountedTraffic>;
+
+function trafficOfColumn(
+  data: TrafficData,
+  column: string | undefined,
+  name: string,
+  { unit, rows, times }: TrafficOptions,
+  { others, isShared, takenRows, takenColumns }: TrafficContext,
+): Traffic | TableError | WrongMember {
+  const selection = {
+    column,
+    name,
+    unit,
+    others,
+    // With `times`, the scenario takes a share of the traffic, so other requests can use the rest.
+    isShared: isShared && times === undefined,
+    isChosen: rows !== undefined,
+    takenRows,
+    takenColumns,
+  };
+  return "requests" in data ? trafficInLog(data, selection) : trafficIn(data, selection);
+}
+
+/** The share of the file's rows that the traffic accounts for. Rows of totals account for all. */
+function rowShareOf(data: TrafficData, traffic: Traffic, { rows = "" }: TrafficOptions): number {
+  if (isTotalLabel(rows)) return 1;
+  return (data.selectedShare ?? 1) * (traffic.rowShare ?? 1);
+}
+
+/** No traffic within the run is an error. It is only a doubt if other rows may be within the run, or if the times are minutes. */
+function whyNoTraffic(
+  data: TrafficData,
+  traffic: Traffic,
+  options: TrafficOptions,
+  clock: Clock,
+): { readonly doubt: string } | WrongMember {
+  const { rates } = traffic;
+  if (rates.length === 0 && !("requests" in data))
+    return { member: options.column === undefined ? "file" : "column", problem: NO_VALUE };
+  const problem =
+    "requests" in data
+      ? outsideRun(data.fromMs, data.toMs, clock)
+      : outsideRun(rates[0]?.from ?? 0, rates.at(-1)?.to ?? 0, clock);
+  const isSelectionMoved = options.at !== undefined && options.rows !== undefined;
+  const isPartOfFile = rowShareOf(data, traffic, options) < 1;
+  if (isSelectionMoved || (isPartOfFile && overlapsRun(data, clock)))
+    return {
+      doubt:
+        'none of its rows is within the run: change "rows", or "at", which is the time of the first row of the whole file',
+    };
+  if ("timeColumn" in data && MINUTES.test(data.timeColumn.name))
+    return { doubt: `its times are read as minutes, so ${problem.why}; expected ${problem.expected}` };
+  return { member: "file", problem };
+}
+
+/** A rate as a scenario would write it, multiplied by `times`. */
+function rateNode({ from, to, rate }: MeasuredRate, times: number, { region, at }: RegionColumn): SourceNode {
+  const written = {
+    from: `${plainDecimal(from)}ms`,
+    to: `${plainDecimal(to)}ms`,
+    rate: `${plainDecimal(rate * times)}/s`,
+  };
+  return locatedAt(region === undefined ? written : { region, ...written }, at);
+}
+
+/** Names the rows and columns that were read in full without having the request type's name; undefined if there are none. */
+function wholeTrafficName(traffics: readonly Traffic[], { rows, times }: TrafficOptions): string | undefined {
+  const names = traffics.map(({ allOf }) => allOf).filter((allOf) => allOf !== undefined);
+  if (times !== undefined || names.length === 0) return undefined;
+  return [rows, ...names].join(" ").trim();
+}
+
+/** The period for which the file has data. */
+function periodOf(data: TrafficData, traffics: readonly Traffic[], { lengthMs }: Clock): Period {
+  // A table starts with an empty period, which its rates widen.
+  const period = "requests" in data ? { from: data.fromMs, to: data.toMs + 1000 } : { from: lengthMs, to: 0 };
+  for (const { rates } of traffics) {
+    period.from = Math.min(period.from, rates[0]?.from ?? period.from);
+    period.to = Math.max(period.to, rates.at(-1)?.to ?? period.to);
+  }
+  return period;
+}
+
+type FileTraffic = TrafficData | TableError | WrongMember;
 
 /** Cache of the data read from each file, because several requests may use the same file. */
 const cache = new WeakMap<DataText, Map<string, FileTraffic>>();
@@ -172,11 +211,11 @@ function measuredIn(
   clock: Clock,
   types: RequestTypes,
 ): FileTraffic {
-  const how = { clock, options, ...types, isOfRun: true };
-  const key = JSON.stringify(how);
+  const settings = { clock, options, ...types, isOfRun: true };
+  const key = JSON.stringify(settings);
   const ofFile = cache.get(source) ?? new Map<string, FileTraffic>();
   const isLogOf = (table: TimedTable) => isLog(table, options);
-  const measured = ofFile.get(key) ?? readMeasured(source, how, isLogOf, countedTraffic(clock));
+  const measured = ofFile.get(key) ?? readMeasured(source, settings, isLogOf, countedTraffic(clock));
   cache.set(source, ofFile.set(key, measured));
   return measured;
 }
@@ -213,33 +252,60 @@ function optionsOf(node: LocatedMap, clock: Clock): TrafficOptions | undefined {
   return parsed.success ? parsed.data : undefined;
 }
 
-/** The column of all traffic, or of each region, each with its position in the scenario file. */
+/** A column to read, with its position in the scenario file. */
+interface RegionColumn {
+  /** Absent if the column has the traffic of all regions. */
+  readonly region?: string;
+  /** Undefined if the scenario names no column. */
+  readonly name: string | undefined;
+  readonly at: Place;
+}
+
+/** The column of all traffic, or of each region. */
 function columnsOf(
   node: LocatedMap,
   column: TrafficOptions["column"],
   regions: readonly string[],
-): { region?: string; column: string | undefined; at: Place }[] {
-  const place = node.members.get("column")?.value ?? node;
-  if (typeof column !== "object") return [{ column, at: place.at }];
-  return Object.entries(column).flatMap(([region, name]) => {
-    const at = place.kind === "map" ? place.members.get(region)?.keyAt : undefined;
+): RegionColumn[] {
+  const columnNode = node.members.get("column")?.value ?? node;
+  if (typeof column !== "object") return [{ name: column, at: columnNode.at }];
+  const columns: RegionColumn[] = [];
+  for (const [region, name] of Object.entries(column)) {
+    const keyAt = columnNode.kind === "map" ? columnNode.members.get(region)?.keyAt : undefined;
     // A file that replaces the regions still inherits the columns of the former regions.
-    const isInherited = at?.line !== undefined && at.file !== place.at.file;
-    if (isInherited && !regions.includes(region)) return [];
-    return { region, column: name, at: at ?? place.at };
-  });
+    const isInherited = keyAt?.line !== undefined && keyAt.file !== columnNode.at.file;
+    if (isInherited && !regions.includes(region)) continue;
+    columns.push({ region, name, at: keyAt ?? columnNode.at });
+  }
+  return columns;
 }
 
-function unknownRegion(region: string, at: Place, regions: readonly string[]): Problem {
-  const suggestion = nearest(region, regions);
-  return {
-    kind: "bad-reference",
-    ...at,
-    path: "",
-    found: quoted(region),
-    expected: `the id of a region: ${regions.join(", ")}`,
-    suggestion,
-  };
+function unknownRegions(columns: readonly RegionColumn[], regions: readonly string[]): Problem[] {
+  const problems: Problem[] = [];
+  for (const { region, at } of columns) {
+    if (!region || regions.includes(region)) continue;
+    problems.push({
+      kind: "bad-reference",
+      ...at,
+      path: "",
+      found: quoted(region),
+      expected: `the id of a region: ${regions.join(", ")}`,
+      suggestion: nearest(region, regions),
+    });
+  }
+  return problems;
+}
+
+function omittedRegionNotes(
+  file: string,
+  name: string,
+  columns: readonly RegionColumn[],
+  regions: readonly string[],
+): string[] {
+  const hasColumn = (id: string) => columns.some(({ region }) => region === undefined || region === id);
+  const omitted = regions.filter((id) => !hasColumn(id));
+  if (omitted.length === 0) return [];
+  return [`${file}: "column" omits ${listText(omitted)}, so ${name} gets no traffic there from this file`];
 }
 
 /** The traffic within the run. */
@@ -259,7 +325,7 @@ function outsideRun(from: number, to: number, { originMs, lengthMs }: Clock): Wr
 }
 
 /** Replaces the keys for the file by the traffic that was read from it. */
-function replaced(node: LocatedMap, measured: SourceNode): SourceNode {
+function withMeasured(node: LocatedMap, measured: SourceNode): SourceNode {
   const fileKeys = Object.keys(measuredMembers());
   const others = [...node.members].filter(([member]) => !fileKeys.includes(member));
   return { ...node, members: new Map([...others, ["measured", { keyAt: node.at, value: measured }]]) };
