@@ -40,45 +40,32 @@ export function measuredServices(traffic: Traffic): {
   cut: readonly MeasuredCalls[];
 } {
   const { calls, period } = traffic;
-  const waited = calls.filter(({ from, isMessage }) => from !== undefined && !isMessage);
-  const cut = closingCalls(waited);
+  const awaited = calls.filter(({ from, isMessage }) => from !== undefined && !isMessage);
+  const cut = closingCalls(awaited);
+  // Only these calls stay calls in the model. All others become requests from outside.
+  const internal = new Set(awaited.filter((call) => !cut.includes(call)));
   const byCallee = group(calls, ({ to }) => to);
-  const made = new Set(waited.filter((call) => !cut.includes(call)));
-  const byCaller = group(made, ({ from }) => from);
-  const requestsOf = (name: string) => sum(byCallee.get(name) ?? [], ({ count }) => count);
-  const peaks = new Map<string, number>();
-  /** The rate of a service at the peak, as a multiple of its mean. As in the scenario, calls grow with the requests of their caller. */
-  const peakOf = (name = ""): number => {
-    const countOf = (call: MeasuredCalls) =>
-      made.has(call) ? call.count * peakOf(call.from) : call.peakCount;
-    const peak = peaks.get(name) ?? sum(byCallee.get(name) ?? [], countOf) / requestsOf(name);
-    peaks.set(name, peak);
-    return peak;
-  };
+  const byCaller = group(internal, ({ from }) => from);
+  const peakFactorOf = peakFactors(byCallee, internal);
+  const seconds = secondsOf(period);
   const services = [...byCallee].map(([name, incoming]): MeasuredService => {
-    const requests = requestsOf(name);
-    const timed = incoming.filter(({ tookMs }) => tookMs !== undefined);
-    const latencyMs =
-      timed.length === 0
-        ? undefined
-        : sum(timed, ({ tookMs = 0, count }) => tookMs * count) / sum(timed, ({ count }) => count);
+    const requests = countOf(incoming);
+    const entering = incoming.filter((call) => !internal.has(call));
     const outgoing = byCaller.get(name) ?? [];
-    // A caller waits at least as long as the called service takes.
-    const waits = sum(outgoing, ({ waitMs, tookMs = 0, count }) => ((waitMs ?? tookMs) * count) / requests);
-    const entering = incoming.filter((call) => !made.has(call));
+    const latencyMs = meanLatencyMs(incoming);
     return {
       name,
       requests,
       latencyMs,
-      rate: requests / secondsOf(period),
+      rate: requests / seconds,
       atPeak: {
-        rate: (peakOf(name) * requests) / secondsOf(period),
-        entering: sum(entering, ({ peakCount }) => peakCount) / secondsOf(period),
+        rate: (peakFactorOf(name) * requests) / seconds,
+        entering: sum(entering, ({ peakCount }) => peakCount) / seconds,
       },
-      entering: sum(entering, ({ count }) => count),
-      messages: sum(entering, ({ count, isMessage }) => (isMessage ? count : 0)),
+      entering: countOf(entering),
+      messages: countOf(entering.filter(({ isMessage }) => isMessage)),
       isAssumed: incoming.some((call) => call.isAssumed),
-      ownMs: latencyMs === undefined ? undefined : latencyMs - waits,
+      ownMs: latencyMs === undefined ? undefined : latencyMs - waitPerRequestMs(outgoing, requests),
       calls: outgoing.map(({ to, count, waitMs, tookMs }) => ({
         to,
         count,
@@ -92,22 +79,56 @@ export function measuredServices(traffic: Traffic): {
   return { services: services.sort((a, b) => b.rate - a.rate || (a.name < b.name ? -1 : 1)), cut };
 }
 
+const countOf = (calls: readonly MeasuredCalls[]): number => sum(calls, ({ count }) => count);
+
+function meanLatencyMs(calls: readonly MeasuredCalls[]): number | undefined {
+  const timed = calls.filter(({ tookMs }) => tookMs !== undefined);
+  if (timed.length === 0) return undefined;
+  return sum(timed, ({ tookMs = 0, count }) => tookMs * count) / countOf(timed);
+}
+
+/** If a caller's wait was not measured, it is at least the time that the called service takes. */
+function waitPerRequestMs(calls: readonly MeasuredCalls[], requests: number): number {
+  return sum(calls, ({ waitMs, tookMs = 0, count }) => ((waitMs ?? tookMs) * count) / requests);
+}
+
+/**
+ * Returns the function that gives a service's rate at the peak, as a multiple of its mean. Requests from outside have their measured peak.
+ * Internal calls grow with the requests of their caller, as they do in the scenario.
+ */
+function peakFactors(
+  byCallee: ReadonlyMap<string, readonly MeasuredCalls[]>,
+  internal: ReadonlySet<MeasuredCalls>,
+): (service: string) => number {
+  const factors = new Map<string, number>();
+  const countAtPeak = (call: MeasuredCalls): number =>
+    internal.has(call) ? call.count * factorOf(call.from ?? "") : call.peakCount;
+  const factorOf = (service: string): number => {
+    const incoming = byCallee.get(service) ?? [];
+    const factor = factors.get(service) ?? sum(incoming, countAtPeak) / countOf(incoming);
+    factors.set(service, factor);
+    return factor;
+  };
+  return factorOf;
+}
+
 /** The rarest calls without which no service calls itself, directly or through others. */
 function closingCalls(calls: readonly MeasuredCalls[]): MeasuredCalls[] {
-  const next = new Map<string, string[]>();
+  const callees = new Map<string, string[]>();
   const leadsTo = (from: string, to: string): boolean => {
     const seen = new Set([from]);
     for (const name of seen) {
       if (name === to) return true;
-      for (const called of next.get(name) ?? []) seen.add(called);
+      for (const called of callees.get(name) ?? []) seen.add(called);
     }
     return false;
   };
-  return [...calls]
-    .sort((a, b) => b.count - a.count)
-    .filter(({ from = "", to }) => {
-      if (leadsTo(to, from)) return true;
-      next.set(from, [...(next.get(from) ?? []), to]);
-      return false;
-    });
+  const closing: MeasuredCalls[] = [];
+  // The most frequent calls are added first, so a cycle is closed by its rarest call.
+  for (const call of [...calls].sort((a, b) => b.count - a.count)) {
+    const { from = "", to } = call;
+    if (leadsTo(to, from)) closing.push(call);
+    else callees.set(from, [...(callees.get(from) ?? []), to]);
+  }
+  return closing;
 }

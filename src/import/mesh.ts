@@ -39,55 +39,60 @@ const oldestFirst = (manifests: readonly Manifest[]): Manifest[] =>
 
 /** Timeouts, retries and pools of the calls to each service, from VirtualService and DestinationRule, the oldest rule first. */
 export function callLimitsIn(manifests: readonly Manifest[]): { limits: CallLimits[]; leftOut: LeftOut[] } {
-  const read = oldestFirst(manifests).flatMap((manifest) => {
+  const limits: CallLimits[] = [];
+  const leftOut: LeftOut[] = [];
+  for (const manifest of oldestFirst(manifests)) {
     const { kind, name, namespace, spec } = manifest;
-    if (kind !== "VirtualService" && kind !== "DestinationRule") return [];
+    if (kind !== "VirtualService" && kind !== "DestinationRule") continue;
     const fields = new Fields(spec);
-    const written =
+    const ofHosts =
       kind === "VirtualService" ? routesOf(fields, manifest) : [poolOf(fields, manifest, manifests)];
-    const limits = written.map((one) => ({ ...one, host: fullHost(one.host, namespace) }));
-    return [{ limits, leftOut: fields.leftOut(`${kind} ${name}`) }];
-  });
-  return { limits: read.flatMap(({ limits }) => limits), leftOut: read.flatMap(({ leftOut }) => leftOut) };
+    for (const ofHost of ofHosts) limits.push({ ...ofHost, host: fullHost(ofHost.host, namespace) });
+    leftOut.push(...fields.leftOut(`${kind} ${name}`));
+  }
+  return { limits, leftOut };
 }
 
-/** What Istio does with calls to a service that these rules are for. It names the rules that an older one overrules. */
+/** Joins the settings for one service. Of each kind of rule only the first counts, and `unused` names the others. */
 export function joinedLimits(all: readonly CallLimits[]): CallLimits | undefined {
-  const firstOf = (kind: string) => all.find(({ rule }) => rule?.kind === kind)?.rule;
-  const overruled = all.filter(({ rule }) => rule !== undefined && rule !== firstOf(rule.kind));
-  const used = all.filter((one) => !overruled.includes(one));
-  const unused = overruled.flatMap(({ rule }) =>
-    rule === undefined
-      ? []
-      : `${rule.kind} ${rule.name}: Istio follows only ${firstOf(rule.kind)?.name} for this host`,
-  );
-  return used[0] && { ...Object.assign({}, ...used), host: used[0].host, unused };
+  const followed: CallLimits[] = [];
+  const unused: string[] = [];
+  for (const limits of all) {
+    const { rule } = limits;
+    const firstRule = all.find((other) => other.rule?.kind === rule?.kind)?.rule;
+    if (rule === undefined || rule === firstRule) followed.push(limits);
+    else unused.push(`${rule.kind} ${rule.name}: Istio follows only ${firstRule?.name} for this host`);
+  }
+  const [first] = followed;
+  if (first === undefined) return undefined;
+  return { ...Object.assign({}, ...followed), host: first.host, unused };
 }
 
+/** The timeout and retries of a VirtualService for each host: those of the route for all requests, or else of the last route. */
 function routesOf(spec: Fields, { kind, name, file }: Manifest): CallLimits[] {
-  const routes = spec
-    .skip("hosts")
-    .parts("http")
-    .flatMap((route) =>
-      route
-        .skip("name", "headers", "rewrite", "corsPolicy")
-        .parts("route")
-        .map((to) => {
-          // All servers of a service get the same load, so other weights are left out.
-          to.skip("headers").oneOf("weight", 0, 100);
-          return { route, host: to.part("destination").skip("subset", "port").text("host") ?? "" };
-        }),
-    );
-  const byHost = group(routes, ({ host }) => host);
-  byHost.delete("");
+  const routes = spec.skip("hosts").parts("http");
+  const destinations = routes.flatMap((route) => hostsOf(route).map((host) => ({ route, host })));
+  const byHost = group(destinations, ({ host }) => host);
+  // A VirtualService that only lists gateways does not apply to calls between services.
   const isForCalls =
     spec.read("gateways", (all) => (Array.isArray(all) ? all.includes("mesh") : undefined)) ?? true;
-  return [...byHost].map(([host, own]): CallLimits => {
-    const all = own.map(({ route }) => route);
-    const usual =
-      all.find((route) => route.read("match", matchesAll) ?? !route.has("match")) ?? (all.at(-1) as Fields);
-    return { host, file, ...(isForCalls ? { rule: { kind, name }, ...limitsOf(usual) } : { unused: [] }) };
+  return [...byHost].map(([host, ofHost]): CallLimits => {
+    const hostRoutes = ofHost.map(({ route }) => route);
+    const forAllRequests = hostRoutes.find((route) => route.read("match", matchesAll) ?? !route.has("match"));
+    if (!isForCalls) return { host, file, unused: [] };
+    return { host, file, rule: { kind, name }, ...limitsOf(forAllRequests ?? (hostRoutes.at(-1) as Fields)) };
   });
+}
+
+function hostsOf(route: Fields): string[] {
+  const hosts: string[] = [];
+  for (const target of route.skip("name", "headers", "rewrite", "corsPolicy").parts("route")) {
+    // All servers of a service get the same load, so other weights are left out.
+    target.skip("headers").oneOf("weight", 0, 100);
+    const host = target.part("destination").skip("subset", "port").text("host");
+    if (host) hosts.push(host);
+  }
+  return hosts;
 }
 
 /** True if every request meets one of a route's conditions. */
@@ -100,36 +105,35 @@ const matchesAll = (match: unknown): true | undefined =>
 /** The model tries every failed call again, so it takes only retries that follow errors of the server. Istio's default has none of them. */
 const SERVER_ERRORS = /(?:^|,)\s*(?:5xx|gateway-error|5\d\d)/;
 
+/** The timeout of one attempt of a route, and the retries that the model can follow. */
 function limitsOf(route: Fields): Omit<CallLimits, "host" | "file"> {
+  // "0s" turns the timeout off, and so is not left out.
   route.oneOf("timeout", "0s");
-  const whole = route.read("timeout", durationIn);
+  const totalMs = route.read("timeout", durationIn);
   const policy = route.part("retries");
   const attempts = policy.number("attempts");
   // Without attempts, Istio drops the whole policy.
-  if (!attempts) return { ...(whole === undefined ? {} : { timeoutMs: whole }), unused: [] };
+  if (!attempts) return totalMs === undefined ? { unused: [] } : { timeoutMs: totalMs, unused: [] };
   const retryOn = policy.text("retryOn") ?? "connection errors, unavailable and cancelled";
   // The model's timeout covers one try. So does perTryTimeout, even the first, whatever retryOn says.
-  const timeoutMs = min([whole, policy.read("perTryTimeout", durationIn)], (ms) => ms);
+  const timeoutMs = min([totalMs, policy.read("perTryTimeout", durationIn)], (ms) => ms);
   const timeout = timeoutMs === undefined ? {} : { timeoutMs };
   if (!SERVER_ERRORS.test(retryOn))
     return { ...timeout, unused: [`${attempts} retries, which apply only to ${retryOn}`] };
+
   // The model also retries after a timeout. Envoy does so only until the timeout of all tries has passed.
-  const inTime = whole === undefined ? attempts : Math.ceil(whole / (timeoutMs ?? whole)) - 1;
-  const retries = Math.min(attempts, inTime);
-  const isCutShort = whole !== undefined && (retries + 1) * (timeoutMs ?? 0) > whole;
-  return {
-    ...timeout,
-    ...(retries === 0 ? {} : { retries: Math.min(RETRIES_MAX, retries) }),
-    unused: [
-      ...(retries < attempts
-        ? [
-            `${attempts - retries} of ${attempts} retries, which fit into the timeout of ${whole} ms only after quick errors`,
-          ]
-        : []),
-      ...(isCutShort ? [`the timeout of ${whole} ms for all attempts together`] : []),
-      ...(retryOn.includes("5xx") ? [] : [`the restriction of retries to ${retryOn}`]),
-    ],
-  };
+  const retriesInTime = totalMs === undefined ? attempts : Math.ceil(totalMs / (timeoutMs ?? totalMs)) - 1;
+  const retries = Math.min(attempts, retriesInTime);
+  const isLastTryCutShort = totalMs !== undefined && (retries + 1) * (timeoutMs ?? 0) > totalMs;
+  const unused: string[] = [];
+  if (retries < attempts)
+    unused.push(
+      `${attempts - retries} of ${attempts} retries, which fit into the timeout of ${totalMs} ms only after quick errors`,
+    );
+  if (isLastTryCutShort) unused.push(`the timeout of ${totalMs} ms for all attempts together`);
+  if (!retryOn.includes("5xx")) unused.push(`the restriction of retries to ${retryOn}`);
+  if (retries === 0) return { ...timeout, unused };
+  return { ...timeout, retries: Math.min(RETRIES_MAX, retries), unused };
 }
 
 /** More retries than anyone waits for. */
@@ -151,6 +155,7 @@ const protocolsOf = (host: string, manifests: readonly Manifest[]): string[] =>
     .filter(({ name }) => !MONITORING.test(String(name)))
     .map((port) => String(port.appProtocol ?? port.name));
 
+/** The limit of a DestinationRule on concurrent calls: that on requests or, for HTTP/1, that on connections. */
 function poolOf(
   spec: Fields,
   { kind, name, namespace, file }: Manifest,
@@ -159,41 +164,41 @@ function poolOf(
   const host = spec.text("host") ?? "";
   // `isRouted` reads these.
   for (const subset of spec.parts("subsets")) subset.skip("name", "labels");
-  const pool = spec.part("trafficPolicy").skip("tls").part("connectionPool");
-  pool.part("tcp").skip("tcpKeepalive");
-  const limitIn = (part: string, key: string): number => {
-    const limit = pool.part(part).read(key, (value) => (typeof value === "number" ? value : undefined));
-    return limit !== undefined && limit > 0 && limit < UNLIMITED ? limit : Number.POSITIVE_INFINITY;
-  };
-  const written = limitIn("tcp", "maxConnections");
-  const requests = limitIn("http", "http2MaxRequests");
+  const settings = spec.part("trafficPolicy").skip("tls").part("connectionPool");
+  const http = settings.part("http");
+  const maxConnections = limitIn(settings.part("tcp").skip("tcpKeepalive"), "maxConnections");
+  const maxRequests = limitIn(http, "http2MaxRequests");
+
   const protocols = protocolsOf(fullHost(host, namespace), manifests);
-  const [hasHttp1, hasHttp2] = [HTTP1, HTTP2].map((kind) => protocols.some((one) => kind.test(one)));
-  const isHttp2 =
-    pool.part("http").oneOf("h2UpgradePolicy", "UPGRADE") !== undefined || (hasHttp2 && !hasHttp1);
-  const connections = isHttp2 ? Number.POSITIVE_INFINITY : written;
-  // In the model, all further calls wait, or none. Neither is exact, so the field stays among those left out.
-  const waiting = Number(pool.part("http").peek("http1MaxPendingRequests"));
-  const isQueueShort = waiting > 0 && waiting <= connections;
-  const most = Math.min(connections, requests);
+  const hasHttp1 = protocols.some((protocol) => HTTP1.test(protocol));
+  const hasHttp2 = protocols.some((protocol) => HTTP2.test(protocol));
+  const isUpgraded = http.oneOf("h2UpgradePolicy", "UPGRADE") !== undefined;
+  const usesHttp2 = isUpgraded || (hasHttp2 && !hasHttp1);
+  const callsOnConnections = usesHttp2 ? Number.POSITIVE_INFINITY : maxConnections;
+  const unused: string[] = [];
+  if (callsOnConnections !== maxConnections)
+    unused.push("maxConnections, because one connection of HTTP/2 carries many calls");
+  if (hasHttp2 && callsOnConnections < maxRequests)
+    unused.push(
+      "its port for HTTP/2, where maxConnections does not limit calls; the model calls the one for HTTP/1",
+    );
+
+  let limits: CallLimits = { host, file, unused };
+  if (spec.has("trafficPolicy")) limits = { ...limits, rule: { kind, name } };
+  const pool = Math.min(callsOnConnections, maxRequests);
+  if (pool === Number.POSITIVE_INFINITY) return limits;
+  // In the model, all further calls wait, or none. Neither is exact, so this field stays among those left out.
+  const maxWaiting = Number(http.peek("http1MaxPendingRequests"));
+  const isQueueShort = maxWaiting > 0 && maxWaiting <= callsOnConnections;
   // Calls wait for a connection, unless Istio lets only a few wait, or limits the number of all calls.
-  const whenFull = connections <= requests && !isQueueShort ? "wait" : "fail";
-  return {
-    host,
-    file,
-    ...(spec.has("trafficPolicy") && { rule: { kind, name } }),
-    ...(most === Number.POSITIVE_INFINITY ? {} : { pool: most, whenFull }),
-    unused: [
-      ...(connections === written
-        ? []
-        : ["maxConnections, because one connection of HTTP/2 carries many calls"]),
-      ...(hasHttp2 && connections < requests
-        ? [
-            "its port for HTTP/2, where maxConnections does not limit calls; the model calls the one for HTTP/1",
-          ]
-        : []),
-    ],
-  };
+  const whenFull = callsOnConnections <= maxRequests && !isQueueShort ? "wait" : "fail";
+  return { ...limits, pool, whenFull };
+}
+
+/** The number in a field; Infinity if it sets no limit. */
+function limitIn(fields: Fields, key: string): number {
+  const limit = fields.read(key, (value) => (typeof value === "number" ? value : undefined));
+  return limit !== undefined && limit > 0 && limit < UNLIMITED ? limit : Number.POSITIVE_INFINITY;
 }
 
 /** The VirtualServices, without those whose hosts all have an older one. Only a gateway joins the routes of several. */
@@ -219,26 +224,24 @@ export function isRouted(
   service: Pick<Manifest, "name" | "namespace">,
   labels: Readonly<Record<string, string>>,
 ): boolean {
-  const isOf = (host: unknown, namespace: string | undefined) =>
+  const isThisService = (host: unknown, namespace: string | undefined) =>
     isHostOf(fullHost(String(host), namespace), service.name, service.namespace);
-  const goals = followedRoutes(manifests).flatMap(({ spec, namespace }) =>
+  const destinations = followedRoutes(manifests).flatMap(({ spec, namespace }) =>
     partsIn(spec.http)
       .flatMap(({ route }) => partsIn(route))
       .filter(({ weight }) => weight !== 0)
       .map((to) => partAt(to, "destination"))
-      .filter(({ host }) => isOf(host, namespace)),
+      .filter(({ host }) => isThisService(host, namespace)),
   );
   const rules = manifests.filter(
-    ({ kind, spec, namespace }) => kind === "DestinationRule" && isOf(spec.host, namespace),
+    ({ kind, spec, namespace }) => kind === "DestinationRule" && isThisService(spec.host, namespace),
   );
   const subsets = rules.flatMap(({ spec }) => partsIn(spec.subsets));
-  return (
-    goals.length === 0 ||
-    goals.some(({ subset }) => {
-      if (subset === undefined) return true;
-      const chosen = subsets.find(({ name }) => name === subset);
-      const wanted = chosen === undefined ? { version: String(subset) } : wordsIn(chosen.labels);
-      return Object.entries(wanted).every(([label, word]) => labels[label] === word);
-    })
-  );
+  if (destinations.length === 0) return true;
+  return destinations.some(({ subset }) => {
+    if (subset === undefined) return true;
+    const definition = subsets.find(({ name }) => name === subset);
+    const wanted = definition === undefined ? { version: String(subset) } : wordsIn(definition.labels);
+    return Object.entries(wanted).every(([label, word]) => labels[label] === word);
+  });
 }

@@ -1,7 +1,7 @@
 import { group } from "d3-array";
 import type { Cluster } from "../scenario/parts/cluster.ts";
 import { isAutoscaler, targetOf } from "./autoscalers.ts";
-import type { Traffic } from "./calls.ts";
+import type { MeasuredCalls, Traffic } from "./calls.ts";
 import { clusterOf, isQuotaOf } from "./cluster.ts";
 import { cpuUsageOf } from "./cpu-usage.ts";
 import { leftOutTexts } from "./fields.ts";
@@ -153,7 +153,7 @@ function servicesWithoutPods(
 /** Notes on what is outside the model's graph of calls. */
 function unusedCalls(
   outside: readonly string[],
-  cycleCalls: readonly { readonly from: string; readonly to: string }[],
+  cycleCalls: readonly MeasuredCalls[],
   unmeasured: readonly Workload[],
 ): string[] {
   const unreachable = unmeasured.filter(({ name, isCalled }) => !isCalled && !outside.includes(name));
