@@ -1,7 +1,7 @@
 import { printZone } from "../units/zone.ts";
 import { parseDate } from "./parse-date.ts";
 import { tableOfLines } from "./skipped-lines.ts";
-import type { DataTable } from "./table.ts";
+import type { DataTable, TableRow } from "./table.ts";
 
 /** How a load generator writes its table, which has a row for each request. Names are in lower case, but for `columns`. */
 interface LoadTest {
@@ -102,9 +102,9 @@ export function originalNames(names: readonly string[]): readonly string[] {
 /** The load generator that writes these columns, if any. */
 export function loadTest(names: readonly string[]): LoadTest | undefined {
   // `selectMetric` may have added a unit.
-  const small = names.map((name) => name.toLowerCase().replace(/ \[ms\]$/, ""));
+  const lowerCase = names.map((name) => name.toLowerCase().replace(/ \[ms\]$/, ""));
   return [JMETER, HEY, OHA, VEGETA, K6, AB].find(({ columns }) =>
-    columns.slice(0, 3).every((name) => small.includes(name.toLowerCase())),
+    columns.slice(0, 3).every((name) => lowerCase.includes(name.toLowerCase())),
   );
 }
 
@@ -209,34 +209,41 @@ export function selectMetric(
   if (header === undefined || loadTest(names) !== K6) return { table, word };
   const metricIndex = names.indexOf("metric_name");
   const rowsOf = (name: string | undefined) => rows.filter(({ cells }) => cells[metricIndex] === name);
-  const isNamed = word === "http_reqs" || rowsOf(word).length > 0;
-  const defaults = ofFirstPart ? [ofFirstPart] : ["http_req_duration", "http_reqs", "grpc_req_duration"];
-  const wanted = word === "http_reqs" ? defaults : [word, ...defaults];
-  const hasOneMetric = !isPart && new Set(rows.map(({ cells }) => cells[metricIndex])).size === 1;
-  const chosen = wanted.map(rowsOf).find((matching) => matching.length > 0) ?? (hasOneMetric ? rows : []);
-  const metric = chosen[0]?.cells[metricIndex];
-  const isTime = K6_TIMES.test(metric ?? "");
-  const cells = names.map((name) => (isTime && name === "metric_value" ? `${name} [ms]` : name));
+  const selected = rowsOfMetric(rowsOf, word, ofFirstPart);
+  // A whole file with a single metric has been filtered already, so any metric will do.
+  const isFiltered = !isPart && new Set(rows.map(({ cells }) => cells[metricIndex])).size === 1;
+  const chosenRows = selected.length === 0 && isFiltered ? rows : selected;
+  const metric = chosenRows[0]?.cells[metricIndex];
+  const isDuration = K6_TIMES.test(metric ?? "");
+  const cells = names.map((name) => (isDuration && name === "metric_value" ? `${name} [ms]` : name));
+
   const valueIndex = names.indexOf("metric_value");
-  const users = rowsOf("vus").reduce((most, row) => Math.max(most, Number(row.cells[valueIndex])), 0);
+  const mostUsers = rowsOf("vus").reduce((most, row) => Math.max(most, Number(row.cells[valueIndex])), 0);
+  // Only an executor with a rate of its own drops iterations, so the test had no fixed number of users.
   const isDropping = rowsOf("dropped_iterations").length > 0;
-  const droppedNotes = isDropping
-    ? [
-        `${file}: k6 dropped iterations, as it had too few virtual users: more requests were planned than sent`,
-      ]
-    : [];
+  const users = isDropping ? undefined : mostUsers || undefined;
+  const allNotes = [...notes];
+  if (isDropping)
+    allNotes.push(
+      `${file}: k6 dropped iterations, as it had too few virtual users: more requests were planned than sent`,
+    );
+  const isMetricName = word === "http_reqs" || rowsOf(word).length > 0;
   return {
-    table: {
-      ...table,
-      rows: chosen,
-      metric,
-      header: { ...header, cells },
-      // Only an executor with a rate of its own drops iterations.
-      users: isDropping ? undefined : users || undefined,
-      notes: [...notes, ...droppedNotes],
-    },
-    word: isNamed ? undefined : word,
+    table: { ...table, rows: chosenRows, metric, header: { ...header, cells }, users, notes: allNotes },
+    word: isMetricName ? undefined : word,
   };
+}
+
+/** The rows of the metric that `word` names, or else of the first usual metric that the table has. */
+function rowsOfMetric(
+  rowsOf: (metric: string | undefined) => TableRow[],
+  word: string | undefined,
+  ofFirstPart: string | undefined,
+): TableRow[] {
+  const usual = ofFirstPart ? [ofFirstPart] : ["http_req_duration", "http_reqs", "grpc_req_duration"];
+  // The rows of durations count the same requests as those of `http_reqs`, and say more.
+  const metrics = word === "http_reqs" ? usual : [word, ...usual];
+  return metrics.map(rowsOf).find((rows) => rows.length > 0) ?? [];
 }
 
 /** Whether a row sums up other rows, as JMeter writes for each Transaction Controller. */
@@ -262,11 +269,11 @@ export class SubResults {
     const thread = names.indexOf("threadname");
     const sampleOf = (cells: readonly string[], name = cells[label]) =>
       `${name}\n${cells[time]}\n${cells[thread]}`.normalize("NFKC");
-    const firsts = new Set(
-      rows.flatMap(({ cells }) => (cells[label]?.endsWith("-0") ? sampleOf(cells) : [])),
+    const firstSubResults = new Set(
+      rows.filter(({ cells }) => cells[label]?.endsWith("-0")).map(({ cells }) => sampleOf(cells)),
     );
     const isParent = (cells: readonly string[]) =>
-      firsts.size > 0 && firsts.has(sampleOf(cells, `${cells[label]}-0`));
+      firstSubResults.size > 0 && firstSubResults.has(sampleOf(cells, `${cells[label]}-0`));
     for (const { cells } of rows) if (isParent(cells)) this.parentLabels.add(cells[label] ?? "");
     return {
       isParent,

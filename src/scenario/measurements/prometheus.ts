@@ -53,21 +53,21 @@ export function prometheusTable(
   const refuse = (why: string, expected = EXPECTED) => tableError(file, 1, { why, expected });
   const answers = answersIn(text);
   if (answers.length === 0) return undefined;
-  const read = answers.map((answer) => seriesOf(answer, file, quantile, hasUnit));
-  const wrong = read.find((part) => "why" in part);
-  if (wrong !== undefined) return refuse(wrong.why, wrong.expected);
-  const parts = read.filter((part) => "series" in part);
-  const series = parts.flatMap((part) => part.series);
-  const notes = [...new Set(parts.flatMap((part) => part.notes))];
-  if (parts.some(({ isMoment }) => isMoment))
-    return parts.length === 1
-      ? { ...momentTable(series, file), notes, isMoment: true }
-      : refuse("it contains several responses, and some are to instant queries");
+  const results = answers.map((answer) => seriesOf(answer, file, quantile, hasUnit));
+  const refusal = results.find((result) => "why" in result);
+  if (refusal !== undefined) return refuse(refusal.why, refusal.expected);
+  const accepted = results.filter((result) => "series" in result);
+  const series = accepted.flatMap((result) => result.series);
+  const notes = [...new Set(accepted.flatMap((result) => result.notes))];
+  if (accepted.some(({ isMoment }) => isMoment)) {
+    if (accepted.length > 1) return refuse("it contains several responses, and some are to instant queries");
+    return { ...momentTable(series, file), notes, isMoment: true };
+  }
   const labels = series.map(({ metric = {} }) => JSON.stringify(Object.entries(metric).sort()));
-  const again = labels.findIndex((label, i) => labels.indexOf(label) < i);
-  if (again >= 0)
+  const repeated = series.find((_, i) => labels.indexOf(labels[i] as string) < i);
+  if (repeated !== undefined)
     return refuse(
-      `several responses contain the series ${seriesText(series[again]?.metric)}`,
+      `several responses contain the series ${seriesText(repeated.metric)}`,
       'the name of a metric before each response: {"rate": ..., "p99": ...}',
     );
   return { ...seriesTable(series, file), notes, isMoment: false };
@@ -76,14 +76,17 @@ export function prometheusTable(
 /** The answers in a text: in its lines, in a list, or after names, as in {"p99": {"status": "success", ...}}. */
 function answersIn(text: string): Answer[] {
   const whole = tryParseJson(text) as object | undefined;
-  const all =
-    whole === undefined ? text.split("\n").flatMap((line) => (tryParseJson(line) as object) ?? []) : [whole];
-  return all.flatMap((item) => {
-    if (isAnswer(item)) return [item];
-    return Object.entries(item).flatMap(([figure, answer]) =>
-      isAnswer(answer) ? [Array.isArray(item) ? answer : { ...answer, figure }] : [],
-    );
-  });
+  if (whole !== undefined) return answersInJson(whole);
+  const lines = text.split("\n").flatMap((line) => (tryParseJson(line) as object) ?? []);
+  return lines.flatMap(answersInJson);
+}
+
+function answersInJson(json: object): Answer[] {
+  if (isAnswer(json)) return [json];
+  if (Array.isArray(json)) return json.filter(isAnswer);
+  return Object.entries(json)
+    .filter(([, member]) => isAnswer(member))
+    .map(([figure, answer]) => ({ ...answer, figure }));
 }
 
 function isAnswer(json: unknown): json is Answer {
@@ -92,7 +95,16 @@ function isAnswer(json: unknown): json is Answer {
   return data?.resultType !== undefined || resultType !== undefined || typeof error === "string";
 }
 
-type Wrong = { readonly why: string; readonly expected?: string };
+interface Refusal {
+  readonly why: string;
+  readonly expected?: string;
+}
+
+interface AnswerSeries {
+  readonly series: readonly PrometheusSeries[];
+  readonly notes: readonly string[];
+  readonly isMoment: boolean;
+}
 
 /** The series in an answer. A counter becomes its rate, and a histogram becomes a quantile or the number of requests. */
 function seriesOf(
@@ -100,36 +112,19 @@ function seriesOf(
   file: string,
   quantile: number | undefined,
   hasUnit: boolean,
-): { series: readonly PrometheusSeries[]; notes: string[]; isMoment: boolean } | Wrong {
-  const { resultType, result } = answer.data ?? answer;
-  if (typeof answer.error === "string") return { why: `Prometheus returned an error: ${answer.error}` };
-  if (!["matrix", "vector"].includes(resultType ?? "") || !Array.isArray(result))
-    return { why: `it contains a ${resultType}, not values over time` };
-  const { figure } = answer;
-  const series = (result as readonly PrometheusSeries[]).map((entry) =>
-    figure === undefined ? entry : { ...entry, metric: { ...entry.metric, figure } },
-  );
-  if (series.length === 0 && resultType === "matrix")
-    return { why: "the query found nothing", expected: NOT_EMPTY };
-  if (series.some((entry) => entry.histograms ?? entry.histogram))
-    return { why: "it contains native histograms", expected: NO_HISTOGRAMS };
+): AnswerSeries | Refusal {
+  const written = writtenSeries(answer);
+  if ("why" in written) return written;
   const notes = (answer.warnings ?? []).map(
     (warning) => `${file}: Prometheus warned: ${quoted(String(warning))}`,
   );
-  if (resultType === "vector") return { series, notes, isMoment: true };
-  const kinds = series.map(({ metric = {}, values = [] }) => {
-    const isValue = metric.__name__ === undefined || metric.quantile !== undefined;
-    return isValue
-      ? "value"
-      : kindOfSeries(
-          metric.__name__ ?? "",
-          values.map(([, value]) => Number(value)),
-          hasUnit,
-        );
-  });
-  const nameOf = (kind: SeriesKind) => series[kinds.indexOf(kind)]?.metric?.__name__;
-  const counter = nameOf("counter");
-  const unclear = nameOf("unclear");
+  const { resultType } = answer.data ?? answer;
+  if (resultType === "vector") return { series: written, notes, isMoment: true };
+
+  const kinds = written.map((series) => kindOf(series, hasUnit));
+  const firstNameOf = (kind: SeriesKind) => written[kinds.indexOf(kind)]?.metric?.__name__;
+  const counter = firstNameOf("counter");
+  const unclear = firstNameOf("unclear");
   if (counter !== undefined && /[._]sum$/.test(counter))
     return {
       why: `${counter} is a sum of durations`,
@@ -140,21 +135,44 @@ function seriesOf(
       why: `${unclear} never changes, so it may be a counter or a rate`,
       expected: `"unit" next to "file" for a rate, or the query rate(${unclear}[4m])`,
     };
-  const rates = series.map((entry, i) =>
-    kinds[i] === "counter"
-      ? {
-          ...entry,
-          isOfCounter: true,
-          unit: entry.metric?.le === undefined ? unitOfRate(entry) : undefined,
-          values: ratesOf(entry.values ?? []),
-        }
-      : entry,
-  );
+  const rates = written.map((series, i) => (kinds[i] === "counter" ? asRate(series) : series));
   if (counter !== undefined) notes.push(`${file}: ${counter} is a counter: its rate is used`);
-  const isHistogram = series.every(({ metric }) => metric?.le !== undefined);
+
+  const isHistogram = written.every(({ metric }) => metric?.le !== undefined);
+  if (!isHistogram) return { series: rates, notes, isMoment: false };
   const computed = quantile === undefined ? "the number of requests" : `p${+(100 * quantile).toFixed(3)}`;
-  if (isHistogram) notes.push(`${file}: it contains histograms: ${computed} is computed from their buckets`);
-  return { series: isHistogram ? fromBuckets(rates, quantile) : rates, notes, isMoment: false };
+  notes.push(`${file}: it contains histograms: ${computed} is computed from their buckets`);
+  return { series: fromBuckets(rates, quantile), notes, isMoment: false };
+}
+
+/** The series as they stand in an answer. The name before the answer becomes the label `figure`. */
+function writtenSeries(answer: Answer): readonly PrometheusSeries[] | Refusal {
+  const { error, figure } = answer;
+  const { resultType, result } = answer.data ?? answer;
+  if (typeof error === "string") return { why: `Prometheus returned an error: ${error}` };
+  if (!["matrix", "vector"].includes(resultType ?? "") || !Array.isArray(result))
+    return { why: `it contains a ${resultType}, not values over time` };
+  const all = (result as readonly PrometheusSeries[]).map((series) =>
+    figure === undefined ? series : { ...series, metric: { ...series.metric, figure } },
+  );
+  if (all.length === 0 && resultType === "matrix")
+    return { why: "the query found nothing", expected: NOT_EMPTY };
+  if (all.some((series) => series.histograms ?? series.histogram))
+    return { why: "it contains native histograms", expected: NO_HISTOGRAMS };
+  return all;
+}
+
+function kindOf({ metric = {}, values = [] }: PrometheusSeries, hasUnit: boolean): SeriesKind {
+  // Functions such as rate() drop the name, so a series without a name is no raw counter.
+  if (metric.__name__ === undefined || metric.quantile !== undefined) return "value";
+  const numbers = values.map(([, value]) => Number(value));
+  return kindOfSeries(metric.__name__ ?? "", numbers, hasUnit);
+}
+
+function asRate(counter: PrometheusSeries): PrometheusSeries {
+  const isBucket = counter.metric?.le !== undefined;
+  const unit = isBucket ? undefined : unitOfRate(counter);
+  return { ...counter, isOfCounter: true, unit, values: ratesOf(counter.values ?? []) };
 }
 
 const EXPECTED = "a table, or the JSON response to a Prometheus range query (/api/v1/query_range)";
@@ -176,11 +194,11 @@ function ratesOf(values: readonly Sample[]): Sample[] {
   const step = min(pairs(values), ([[before], [at]]) => Number(at) - Number(before)) ?? 0;
   return pairs(values).flatMap(([[before, last], [at, value]]): Sample[] => {
     const lengthS = Number(at) - Number(before);
-    const grown = Number(value) - (Number(value) < Number(last) ? 0 : Number(last));
-    const many = Math.min(STEPS_MAX, Math.max(1, Math.round(lengthS / step)));
-    return range(many).map((i) => [
-      i === many - 1 ? at : Number(before) + ((i + 1) * lengthS) / many,
-      String(grown / lengthS),
+    const increase = Number(value) - (Number(value) < Number(last) ? 0 : Number(last));
+    const points = Math.min(STEPS_MAX, Math.max(1, Math.round(lengthS / step)));
+    return range(points).map((i) => [
+      i === points - 1 ? at : Number(before) + ((i + 1) * lengthS) / points,
+      String(increase / lengthS),
     ]);
   });
 }
@@ -190,50 +208,63 @@ const STEPS_MAX = 10;
 
 /** Merges buckets into histograms. Those of several servers are added up, as a quantile of all needs them together. */
 function fromBuckets(buckets: readonly PrometheusSeries[], quantile: number | undefined): PrometheusSeries[] {
-  const ofAll = ({ metric = {} }: PrometheusSeries) =>
+  const histogramLabels = ({ metric = {} }: PrometheusSeries) =>
     Object.fromEntries(
       Object.entries(metric).filter(([label]) => label !== "le" && !INSTANCE_LABELS.test(label)),
     );
-  const histograms = group(buckets, (bucket) => JSON.stringify(ofAll(bucket)));
+  const histograms = group(buckets, (bucket) => JSON.stringify(histogramLabels(bucket)));
   return [...histograms.values()].map((histogram): PrometheusSeries => {
-    const ends = [...group(histogram, ({ metric: { le = "" } = {} }) => le)].map(([le, same]) => ({
-      le: le === "+Inf" ? Number.POSITIVE_INFINITY : Number(le),
-      counts: rollups(
-        same.flatMap(({ values = [] }) => values),
-        (samples) => sum(samples, ([, count]) => Number(count)),
-        ([at]) => at,
-      ),
-    }));
-    const byUpperEnd = sort(ends, ({ le }) => le).map(({ le, counts }) => ({ le, counts: new Map(counts) }));
-    const moments = [...new Set(byUpperEnd.flatMap(({ counts }) => [...counts.keys()]))];
-    const values = moments.map((at): Sample => {
-      const counts = byUpperEnd.map((bucket) => [bucket.le, bucket.counts.get(at) ?? Number.NaN] as const);
-      return [at, String(quantile === undefined ? counts.at(-1)?.[1] : quantileOf(counts, quantile))];
+    const ascending = summedBuckets(histogram);
+    const moments = new Set(ascending.flatMap(({ counts }) => [...counts.keys()]));
+    const values = [...moments].map((at): Sample => {
+      const bucketsNow = ascending.map(({ le, counts }) => ({ le, count: counts.get(at) ?? Number.NaN }));
+      const value = quantile === undefined ? bucketsNow.at(-1)?.count : quantileOf(bucketsNow, quantile);
+      return [at, String(value)];
     });
-    return { metric: ofAll(histogram[0] ?? {}), values };
+    return { metric: histogramLabels(histogram[0] ?? {}), values };
   });
 }
 
+/** The buckets of a histogram in the order of their upper ends (`le`), each with the sum of all servers at each moment. */
+function summedBuckets(histogram: readonly PrometheusSeries[]) {
+  const byUpperEnd = group(histogram, ({ metric: { le = "" } = {} }) => le);
+  const buckets = [...byUpperEnd].map(([le, ofServers]) => ({
+    le: le === "+Inf" ? Number.POSITIVE_INFINITY : Number(le),
+    counts: new Map(
+      rollups(
+        ofServers.flatMap(({ values = [] }) => values),
+        (samples) => sum(samples, ([, count]) => Number(count)),
+        ([at]) => at,
+      ),
+    ),
+  }));
+  return sort(buckets, ({ le }) => le);
+}
+
 /** A quantile as histogram_quantile() computes it: values are spread evenly in a bucket, and none exceeds the last finite end. */
-function quantileOf(upTo: readonly (readonly [le: number, count: number])[], quantile: number): number {
-  const rank = quantile * (upTo.at(-1)?.[1] ?? 0);
-  const i = upTo.findIndex(([, count]) => count >= rank);
-  const [from, below] = upTo[i - 1] ?? [0, 0];
-  const [to, count] = upTo[i] ?? [Number.NaN, 0];
-  return to === Number.POSITIVE_INFINITY ? from : from + ((to - from) * (rank - below)) / (count - below);
+function quantileOf(buckets: readonly { le: number; count: number }[], quantile: number): number {
+  const rank = quantile * (buckets.at(-1)?.count ?? 0);
+  const i = buckets.findIndex(({ count }) => count >= rank);
+  const lower = buckets[i - 1] ?? { le: 0, count: 0 };
+  const upper = buckets[i] ?? { le: Number.NaN, count: 0 };
+  if (upper.le === Number.POSITIVE_INFINITY) return lower.le;
+  return lower.le + ((upper.le - lower.le) * (rank - lower.count)) / (upper.count - lower.count);
 }
 
 /** A column for each series, and a row for each moment. */
 export function seriesTable(series: readonly PrometheusSeries[], file: string): DataTable {
   const moments = [...new Set(series.flatMap(({ values = [] }) => values.map(([seconds]) => seconds)))];
-  const found = series.map(({ values = [] }) => new Map(values));
+  const valuesByTime = series.map(({ values = [] }) => new Map(values));
   const names = namesOf(series).map((name, i) =>
     series[i]?.unit === undefined ? name : `${name} [${series[i].unit}]`,
   );
   const rows = moments
     .sort((a, b) => Number(a) - Number(b))
     .map(
-      (at): TableRow => ({ line: 1, cells: [String(at), ...found.map((values) => values.get(at) ?? "")] }),
+      (at): TableRow => ({
+        line: 1,
+        cells: [String(at), ...valuesByTime.map((values) => values.get(at) ?? "")],
+      }),
     );
   const described = new Map(
     series.map(({ metric, statistic, isOfCounter }, i) => [
@@ -257,16 +288,16 @@ function namesOf(series: readonly PrometheusSeries[]): string[] {
   const labels = [...new Set(series.flatMap(({ metric = {} }) => Object.keys(metric)))];
   const differing = labels.filter((label) => new Set(series.map(({ metric }) => metric?.[label])).size > 1);
   const [only = "__name__", another] = series.length === 1 ? labels : differing;
-  // "p99", "500" and "10.0.0.7:9100" do not name a request, and "browse" does not name a figure.
-  const isBare = ({ metric = {} }: PrometheusSeries) =>
+  // One label may say too little: "p99", "500" and "10.0.0.7:9100" name no request type, and "browse" does not say that it is a latency.
+  const isUnclearAlone = ({ metric = {} }: PrometheusSeries) =>
     only === "figure" ||
     INSTANCE_LABELS.test(only) ||
     REPLICA_LABELS.test(only) ||
     (only === "job" && !new Map(withoutScraper(new Map(Object.entries(metric)))).has(only)) ||
     /^\d/.test(metric[only] ?? "") ||
     figureIn(seriesText({ __name__: metric.__name__ ?? "" }), []).kind !== "requests";
-  const isWhole = another !== undefined || (labels.length > 1 && series.some(isBare));
-  return series.map(({ metric = {} }) => (isWhole ? seriesText(metric) : (metric[only] ?? "value")));
+  const needsAllLabels = another !== undefined || (labels.length > 1 && series.some(isUnclearAlone));
+  return series.map(({ metric = {} }) => (needsAllLabels ? seriesText(metric) : (metric[only] ?? "value")));
 }
 
 function seriesText(metric: PrometheusSeries["metric"] = {}): string {

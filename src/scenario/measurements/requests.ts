@@ -4,18 +4,18 @@ import { rowSelector } from "./read-export.ts";
 import { bestMatch, containsWord, isNarrower, type NameMatch } from "./request-names.ts";
 import type { TimedTable } from "./timed-table.ts";
 
-/** Whether series are parts of one kind of request: they share its name in a label, and differ only in servers or outcomes. */
+/** Whether series are parts of one request type: they share its name in a label, and differ only in servers or outcomes. */
 export function arePartsOfRequest(names: readonly string[], word: string): boolean {
   const labels = names.map(labelsOf);
   const isAlike = (label: string) => new Set(labels.map((series) => series.get(label))).size === 1;
   const naming = [...(labels[0] ?? [])].filter(([, value]) => containsWord(value, word));
-  // Labels of the figure do not tell parts of the requests apart, so they have to be equal, too.
-  const figures = labels.flatMap((series) =>
+  // Series with different buckets or metrics cannot be added up, so these labels have to be equal, too.
+  const metricLabels = labels.flatMap((series) =>
     [...series.keys()].filter((label) => label === "le" || FIGURE_LABELS.test(label)),
   );
   // A server's name often begins with that of its service: shop-1 and shop-2.
-  const shared = naming.map(([label]) => label).filter((label) => !INSTANCE_LABELS.test(label));
-  return naming.length > 0 && [...shared, ...figures].every(isAlike);
+  const typeLabels = naming.map(([label]) => label).filter((label) => !INSTANCE_LABELS.test(label));
+  return naming.length > 0 && [...typeLabels, ...metricLabels].every(isAlike);
 }
 
 /** Whether a name is generic, and does not name a request: "value", "count(*)", "http requests". */
@@ -45,46 +45,59 @@ interface RowMatch extends NameMatch {
 }
 
 /** Maximum number of texts whose matches are cached: a log has few paths and many rows, or a key in each path. */
-const KINDS_MAX = 10_000;
+const CACHED_MAX = 10_000;
 
 /** Returns the function that finds the request type of a row, by the columns that name requests. No other row has a say in it. */
 export function rowMatcher(
   table: TimedTable,
   { words, takenRows = [] }: RequestTypes,
 ): (cells: readonly string[]) => RowMatch {
-  const names = (table.header?.cells ?? []).map((name) => name.toLowerCase());
-  const labels = table.from === "log" ? ["path"] : (loadTest(names)?.labels ?? names);
-  const labelColumns = names.flatMap((name, i) =>
-    labels.includes(name) && i !== table.timeColumn.index ? [i] : [],
-  );
-  // "/orders/17" and "/orders/18" name the same words, unless one has a digit.
-  const hasDigit = words.some((word) => /\d/.test(word));
+  const matchByName = nameMatcher(labelColumnsOf(table), words);
+  const selections = takenRows.map((rows) => ({
+    isSelected: rowSelector(table, rows),
+    // A narrower selection takes its rows away from a type: `rows: POST /orders` takes them from `orders`.
+    widerTypes: words.filter((word) => isNarrower(rows, word)),
+  }));
+  return (cells) => {
+    let match = matchByName(cells);
+    for (const { isSelected, widerTypes } of selections) {
+      if (!isSelected(cells)) continue;
+      const owners = match.owners.filter((word) => !widerTypes.includes(word));
+      match = { ...match, isFree: false, owners };
+    }
+    return match;
+  };
+}
+
+/** Indices of the columns that may name a request: the path in a log, the labels of a load generator, or else all but the time. */
+function labelColumnsOf({ header, from, timeColumn }: TimedTable): number[] {
+  const names = (header?.cells ?? []).map((name) => name.toLowerCase());
+  const labels = from === "log" ? ["path"] : (loadTest(names)?.labels ?? names);
+  return [...names.keys()].filter((i) => i !== timeColumn.index && labels.includes(names[i] as string));
+}
+
+/** Returns the function that matches the labels of a row with the names of the request types. It caches its results. */
+function nameMatcher(
+  labelColumns: readonly number[],
+  words: readonly string[],
+): (cells: readonly string[]) => RowMatch {
+  // "/orders/17" and "/orders/18" match the same request types, unless the name of a type has a digit.
+  const digitsMatter = words.some((word) => /\d/.test(word));
   const cache = new Map<string, RowMatch>();
-  const byName = (cells: readonly string[]): RowMatch => {
+  return (cells) => {
     const label =
       labelColumns.length === 1
         ? (cells[labelColumns[0] ?? 0] ?? "")
         : labelColumns.map((i) => cells[i]).join("\n");
-    const kind = hasDigit ? label : label.replace(/\d+/g, "0");
-    const cached = cache.get(kind);
+    const key = digitsMatter ? label : label.replace(/\d+/g, "0");
+    const cached = cache.get(key);
     if (cached !== undefined) return cached;
-    if (cache.size >= KINDS_MAX) cache.clear();
+    if (cache.size >= CACHED_MAX) cache.clear();
     const texts = labelColumns.map((i) => cells[i] ?? "");
     const best = bestMatch(texts, words);
     const mentioned = words.filter((word) => texts.some((text) => containsWord(text, word)));
     const match = { ...best, mentioned, isFree: best.owners.length === 0 };
-    cache.set(kind, match);
-    return match;
-  };
-  const selections = takenRows.map((rows) => ({
-    isSelected: rowSelector(table, rows),
-    narrowed: words.filter((word) => isNarrower(rows, word)),
-  }));
-  return (cells) => {
-    let match = byName(cells);
-    for (const { isSelected, narrowed } of selections)
-      if (isSelected(cells))
-        match = { ...match, isFree: false, owners: match.owners.filter((word) => !narrowed.includes(word)) };
+    cache.set(key, match);
     return match;
   };
 }
@@ -97,13 +110,13 @@ export interface Counting<Counts> {
   readonly adding: (table: TimedTable) => (to: Counts, atMs: number, cells: readonly string[]) => void;
 }
 
-/** The counts of some rows, and the best rank among them. */
+/** The counts of some rows, and the rank of their best match with a name. A lower rank is better. */
 interface Tally<Counts> {
   rank: number;
   counts: Counts;
 }
 
-/** The rows of a request type. Secondary rows repeat the requests of other rows. */
+/** The rows of a request type. Secondary rows repeat the requests of other rows, as a transaction repeats its steps. */
 interface Tallies<Counts> {
   rows: number;
   readonly primary: Tally<Counts>;
@@ -138,31 +151,39 @@ export class CountedRequests<Counts> {
   }
 
   add(table: TimedTable): void {
-    const add = this.counting.adding(table);
-    const isSum = isTransaction(table.header?.cells ?? []);
+    const addRequest = this.counting.adding(table);
+    const isTransactionRow = isTransaction(table.header?.cells ?? []);
     const { isParent, isSubResult } = this.subResults.in(table);
     const matchOf = rowMatcher(table, this.types);
-    const count = (to: Tallies<Counts>, row: number, rank: number, isSecondary: boolean) => {
-      to.rows++;
-      const tally = isSecondary ? to.secondary : to.primary;
-      // Secondary rows may repeat each other, too, so only the best count.
-      if (isSecondary && rank > tally.rank) return;
-      if (isSecondary && rank < tally.rank) tally.counts = this.counting.none();
-      tally.rank = Math.min(tally.rank, rank);
-      add(tally.counts, table.atMs[row] ?? 0, table.rows[row]?.cells ?? []);
+    const count = (tallies: Tallies<Counts>, row: number, rank: number, isSecondary: boolean) => {
+      const counts = this.admit(tallies, rank, isSecondary);
+      if (counts !== undefined) addRequest(counts, table.atMs[row] ?? 0, table.rows[row]?.cells ?? []);
     };
     for (const [row, { cells }] of table.rows.entries()) {
-      const isOfTransaction = isSum(cells);
+      const isOfTransaction = isTransactionRow(cells);
       const isOfParent = !isOfTransaction && isParent(cells);
       if (isOfTransaction) this.transactions++;
       if (isOfParent) this.parents++;
+
       const { owners, rank, mentioned, isFree } = matchOf(cells);
       for (const word of mentioned) this.mentioned.add(word);
       for (const word of owners)
         count(this.named.get(word) as Tallies<Counts>, row, rank, isOfTransaction || isSubResult(cells));
-      if (isFree) count(this.free, row, 0, isOfTransaction || isOfParent);
-      count(this.whole, row, 0, isOfTransaction || isOfParent);
+      const sumsUpOtherRows = isOfTransaction || isOfParent;
+      if (isFree) count(this.free, row, 0, sumsUpOtherRows);
+      count(this.whole, row, 0, sumsUpOtherRows);
     }
+  }
+
+  /** Registers a row, and returns the counts to which its request must be added; undefined if the request does not count. */
+  private admit(tallies: Tallies<Counts>, rank: number, isSecondary: boolean): Counts | undefined {
+    tallies.rows++;
+    const tally = isSecondary ? tallies.secondary : tallies.primary;
+    // Secondary rows may repeat each other, too, so only those with the best rank count.
+    if (isSecondary && rank > tally.rank) return undefined;
+    if (isSecondary && rank < tally.rank) tally.counts = this.counting.none();
+    tally.rank = Math.min(tally.rank, rank);
+    return tally.counts;
   }
 
   /** Numbers of the rows that the count of all requests excludes, because they sum up others. */
@@ -174,7 +195,7 @@ export class CountedRequests<Counts> {
   /** Counts of the requests that belong to a name, or of all requests without one; undefined if there are none. */
   called(word?: string): Counts | undefined {
     const tallies = word === undefined ? this.whole : this.named.get(word);
-    return tallies && countsOf(tallies);
+    return tallies === undefined ? undefined : countsOf(tallies);
   }
 
   /** Whether a label is just this name, and not a path or a text that contains it. */

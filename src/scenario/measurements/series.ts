@@ -2,7 +2,7 @@ import { quoted } from "../read/located.ts";
 import type { TableColumn } from "./column.ts";
 import { isRunningTotal } from "./counter.ts";
 import { readQuantities } from "./quantities.ts";
-import { type PeriodValue, rowPeriods } from "./spans.ts";
+import { type Period, type PeriodValue, rowPeriods } from "./spans.ts";
 import { type DataTable, type TableError, type TableRow, wrongCell } from "./table.ts";
 import { unitMeasure } from "./unit-word.ts";
 import { spreadReports } from "./worker-reports.ts";
@@ -36,30 +36,42 @@ export function seriesOver(
   column: TableColumn,
   isSparse: (series: ColumnValues) => boolean = () => false,
 ): SeriesOver | TableError {
-  const isPresent = (_: unknown, i: number) => !isMissing(table.rows[i]?.cells[column.index] ?? "");
-  const own = { ...table, rows: table.rows.filter(isPresent), atMs: table.atMs.filter(isPresent) };
-  const read = seriesIn(own, column);
+  const hasValue = table.rows.map(({ cells }) => !isMissing(cells[column.index] ?? ""));
+  const rows = table.rows.filter((_, i) => hasValue[i]);
+  const filled = { ...table, rows, atMs: table.atMs.filter((_, i) => hasValue[i]) };
+  const read = valuesIn(filled, column);
   if ("problems" in read) return read;
-  const { rows } = own;
   if (read.isOfTotal) {
-    const increases = increasesOver(own, read.values);
+    const increases = increasesOver(filled, read.values);
     const spread = spreadReports(column.name, increases);
     return { ...read, rows, over: spread ?? increases, isOfWorkers: spread !== undefined };
   }
-  // A row without any value is a gap of this series, not a row of another one.
-  const isOwn = (_: unknown, i: number) => isPresent(_, i) || isGap(table.rows[i], table.timeColumn.index);
-  const isAny = own.atMs.length < 2 || isSparse(read);
-  const moments = withoutRepeated(isAny ? (table.allAtMs ?? table.atMs) : table.atMs.filter(isOwn));
-  const periods = moments.length < 2 ? [] : rowPeriods(moments, table.isBefore, read.measure === "each");
-  const byMoment =
-    moments.length === own.atMs.length
-      ? undefined
-      : new Map(periods.map((period, i) => [moments[i], period]));
-  const over = read.values.flatMap((value, i): PeriodValue[] => {
-    const period = byMoment === undefined ? periods[i] : byMoment.get(own.atMs[i]);
-    return value === undefined || period === undefined ? [] : [{ ...period, value }];
-  });
-  return { ...read, rows, over };
+  const lastsOneRow = filled.atMs.length < 2 || isSparse(read);
+  // A row without any number is a gap in this series, so it also ends the period of the value before it.
+  const boundsMs = lastsOneRow
+    ? (table.allAtMs ?? table.atMs)
+    : table.atMs.filter((_, i) => hasValue[i] || isGap(table.rows[i], table.timeColumn.index));
+  return { ...read, rows, over: withPeriods(read, filled, withoutRepeated(boundsMs)) };
+}
+
+/** Gives each value the period between its time and the neighbouring one in `boundsMs`. */
+function withPeriods(
+  { values, measure }: ColumnValues,
+  { atMs, isBefore }: TimedRows,
+  boundsMs: readonly number[],
+): PeriodValue[] {
+  if (boundsMs.length < 2) return [];
+  let periods: readonly (Period | undefined)[] = rowPeriods(boundsMs, isBefore, measure === "each");
+  if (boundsMs.length !== atMs.length) {
+    const byTime = new Map(periods.map((period, i) => [boundsMs[i], period]));
+    periods = atMs.map((at) => byTime.get(at));
+  }
+  const over: PeriodValue[] = [];
+  for (const [i, value] of values.entries()) {
+    const period = periods[i];
+    if (value !== undefined && period !== undefined) over.push({ ...period, value });
+  }
+  return over;
 }
 
 interface TimedRows extends DataTable {
@@ -90,46 +102,53 @@ export function isMissing(cell: string): boolean {
   return /^(?:|-|nan|null|none|undefined|#?n\/?a)$/i.test(cell);
 }
 
-/** The numbers of a column, converted from the unit of each cell. Any other text is a problem. */
-function seriesIn(table: DataTable, column: TableColumn): ColumnValues | TableError {
-  const { index } = column;
-  const rows = table.rows.filter(({ cells }) => !isMissing(cells[index] ?? ""));
-  const read = readQuantities({ ...table, rows }, column);
+/** The values of a column that has a value in each row. A running total becomes its increases. */
+function valuesIn(table: TimedRows, column: TableColumn): ColumnValues | TableError {
+  const read = numbersIn(table, column);
   if ("problems" in read) return read;
-  const refused = (row: TableRow, text: string, expected: string): TableError =>
-    wrongCell(table, row, index, { found: quoted(text), expected });
-  const first = read.quantities.find(({ unit }) => unit !== undefined);
-  const measure = first?.unit === undefined ? undefined : unitMeasure(first.unit).measure;
-  const numbers = new Map<TableRow, number>();
-  for (const { row, text, number, unit } of read.quantities) {
-    if (number === undefined) return refused(row, text, "a number");
-    const value = Number(number);
-    const cellMeasure = unitMeasure(unit ?? first?.unit ?? "");
-    if (first !== undefined && unit === undefined && value !== 0)
-      return refused(row, text, `a unit after the number, as in ${quoted(first.text)}`);
-    if (measure !== undefined && cellMeasure.measure !== measure)
-      return refused(row, text, `a value that measures the same as ${quoted(first?.text ?? "")}`);
-    numbers.set(row, (value * cellMeasure.times) / cellMeasure.per);
-  }
+  const { measure, numbers, textWithUnit } = read;
   const values = table.rows.map((row) => numbers.get(row));
   const isRate = measure === "1/s";
-  const hasRateInCells = isRate && /\D$/.test(first?.text ?? "");
-  return !hasRateInCells && isRunningTotal(column, [...numbers.values()], isRate)
-    ? { measure: "each", values: increasesOf(table, values), isOfTotal: true }
-    : { measure, values };
+  // Cells such as "12/s" are rates, even if they never fall.
+  const hasRateInCells = isRate && /\D$/.test(textWithUnit);
+  if (hasRateInCells || !isRunningTotal(column, [...numbers.values()], isRate)) return { measure, values };
+  return { measure: "each", values: increasesOf(table, values), isOfTotal: true };
+}
+
+/** The number in each row, converted from its unit. All cells must measure the same as the first that has a unit. */
+function numbersIn(
+  table: DataTable,
+  column: TableColumn,
+): { measure: string | undefined; numbers: Map<TableRow, number>; textWithUnit: string } | TableError {
+  const read = readQuantities(table, column);
+  if ("problems" in read) return read;
+  const { unit: firstUnit, text: textWithUnit = "" } =
+    read.quantities.find(({ unit }) => unit !== undefined) ?? {};
+  const measure = firstUnit === undefined ? undefined : unitMeasure(firstUnit).measure;
+  const refuse = (row: TableRow, text: string, expected: string): TableError =>
+    wrongCell(table, row, column.index, { found: quoted(text), expected });
+  const numbers = new Map<TableRow, number>();
+  for (const { row, text, number, unit } of read.quantities) {
+    if (number === undefined) return refuse(row, text, "a number");
+    const value = Number(number);
+    const lacksUnit = firstUnit !== undefined && unit === undefined && value !== 0;
+    if (lacksUnit) return refuse(row, text, `a unit after the number, as in ${quoted(textWithUnit)}`);
+    const cellUnit = unitMeasure(unit ?? firstUnit ?? "");
+    if (measure !== undefined && cellUnit.measure !== measure)
+      return refuse(row, text, `a value that measures the same as ${quoted(textWithUnit)}`);
+    numbers.set(row, (value * cellUnit.times) / cellUnit.per);
+  }
+  return { measure, numbers, textWithUnit };
 }
 
 /** Increases of a running total over the period of each row. After a restart it counts from 0. */
-function increasesOf(
-  table: DataTable & { readonly isBefore?: boolean },
-  values: ColumnValues["values"],
-): ColumnValues["values"] {
+function increasesOf({ isBefore }: TimedRows, totals: ColumnValues["values"]): ColumnValues["values"] {
+  const increases: (number | undefined)[] = [];
   let previous: number | undefined;
-  const grown = values.map((value) => {
-    const increase =
-      value === undefined || previous === undefined ? undefined : value - (value < previous ? 0 : previous);
-    previous = value ?? previous;
-    return increase;
-  });
-  return table.isBefore ? grown : [...grown.slice(1), undefined];
+  for (const total of totals) {
+    if (total === undefined || previous === undefined) increases.push(undefined);
+    else increases.push(total < previous ? total : total - previous);
+    previous = total ?? previous;
+  }
+  return isBefore ? increases : [...increases.slice(1), undefined];
 }

@@ -67,7 +67,7 @@ export interface TableOptions {
 /** The name of a column of times that is its unit, too. */
 export const MINUTES = /^mins?$/i;
 
-/** Reads measured figures over time from any supported source. */
+/** Reads a table from any supported source, finds its column of times, and sorts the rows by time. `at` then moves all times. */
 export function readTimed(
   text: string,
   file: string,
@@ -82,48 +82,42 @@ export function readTimed(
       expected: "the response to a range query (/api/v1/query_range)",
     });
   const table = withoutRowNumbers(withDays(read));
-  const columns = tableColumns(table);
-  if (columns.length === 0) return noTimesError("it has only comments");
-  const timeColumn =
-    options.time === undefined ? timesIn(table, columns) : findColumn(options.time, columns, "time");
+  const timeColumn = timeColumnOf(table, options.time);
   if (!("index" in timeColumn)) return timeColumn;
-  const { index, name, unit = MINUTES.test(name) ? "min" : undefined } = timeColumn;
-  const rows = withoutPeriodEnds(
-    table.rows.filter(({ cells }) => cells[index] !== ""),
-    index,
-  );
-  const isBefore = (options.covers ?? (hasEnds(table) ? "before" : "after")) === "before";
-  const times = readTimes(
-    rows.map(({ cells }) => cells[index] ?? ""),
-    clock,
-    {
-      unit,
-      aheadMs: options.zone === undefined ? undefined : parseZone(options.zone),
-      isShifted: options.at !== undefined,
-      firstMs: options.firstMs,
-      isBefore,
-    },
-  );
+  const { index } = timeColumn;
+  const rowsWithTime = table.rows.filter(({ cells }) => cells[index] !== "");
+  const rows = withoutPeriodEnds(rowsWithTime, index);
+  const isBefore = options.covers === undefined ? hasEnds(table) : options.covers === "before";
+
+  const texts = rows.map(({ cells }) => cells[index] ?? "");
+  const times = readTimes(texts, clock, {
+    unit: timeColumn.unit ?? (MINUTES.test(timeColumn.name) ? "min" : undefined),
+    aheadMs: options.zone === undefined ? undefined : parseZone(options.zone),
+    isShifted: options.at !== undefined,
+    firstMs: options.firstMs,
+    isBefore,
+  });
   if ("found" in times) {
-    const { text, ...wrong } = times;
-    const row = rows.find(({ cells }) => cells[index] === text) as TableRow;
-    return wrongCell(table, row, index, wrong);
+    const { text: wrongText, ...problem } = times;
+    const row = rows.find(({ cells }) => cells[index] === wrongText) as TableRow;
+    return wrongCell(table, row, index, problem);
   }
+
   const atMs = startTimes({ ...table, rows }, times.atMs, options);
-  const inOrder = inOrderOf(atMs, rows);
-  const shiftMs = options.at === undefined ? 0 : options.at - (options.firstMs ?? inOrder.atMs[0] ?? 0);
+  const sorted = sortedByTime(atMs, rows);
+  const shiftMs = options.at === undefined ? 0 : options.at - (options.firstMs ?? sorted.atMs[0] ?? 0);
   return {
     ...table,
-    rows: inOrder.rows,
-    atMs: shiftMs === 0 ? inOrder.atMs : inOrder.atMs.map((at) => at + shiftMs),
+    rows: sorted.rows,
+    atMs: shiftMs === 0 ? sorted.atMs : sorted.atMs.map((at) => at + shiftMs),
     timeColumn,
     zone: shiftMs === 0 ? times.zone : "none",
     aheadMs: times.aheadMs,
     isBefore,
-    writtenFirstMs: inOrder.atMs[0],
+    writtenFirstMs: sorted.atMs[0],
     selectedShare: rows.length / (rows.length + (table.unselected ?? 0)),
     doubts: times.doubts,
-    notes: [...(table.notes ?? []), ...withoutTime(table, index), ...startNotes(table, options)],
+    notes: [...(table.notes ?? []), ...untimedRowNotes(table, index), ...startNotes(table, options)],
   };
 }
 
@@ -142,10 +136,7 @@ function withoutPeriodEnds(rows: readonly TableRow[], index: number): readonly T
   // Summer time gives a file two zones.
   const arePeriods = ends.size > 2 || (ends.size === 2 && [...ends].some((end) => starts.has(end)));
   if (!arePeriods || ends.size < starts.size) return rows;
-  return rows.map((row) => ({
-    ...row,
-    cells: row.cells.map((cell, i) => (i === index ? cell.replace(PERIOD, "$1") : cell)),
-  }));
+  return rows.map((row) => withCell(row, index, (row.cells[index] ?? "").replace(PERIOD, "$1")));
 }
 
 /** Whether rows have the time at which they end, as in answers of Prometheus and in the output of sadf. */
@@ -154,14 +145,14 @@ function hasEnds({ from, header }: ExportedTable): boolean {
 }
 
 /** Sorts the rows by time. Most files are in this order already. */
-function inOrderOf(atMs: readonly number[], rows: readonly TableRow[]): Pick<TimedTable, "atMs" | "rows"> {
+function sortedByTime(atMs: readonly number[], rows: readonly TableRow[]): Pick<TimedTable, "atMs" | "rows"> {
   if (atMs.every((at, i) => i === 0 || at >= (atMs[i - 1] ?? 0))) return { atMs, rows };
   const order = atMs.map((_, i) => i).sort((a, b) => (atMs[a] ?? 0) - (atMs[b] ?? 0));
   return { atMs: order.map((i) => atMs[i] ?? 0), rows: order.map((i) => rows[i] as TableRow) };
 }
 
 /** Notes rows that have numbers but no time, because they are skipped. */
-function withoutTime({ rows, file }: DataTable, index: number): string[] {
+function untimedRowNotes({ rows, file }: DataTable, index: number): string[] {
   const untimed = rows.filter(({ cells }) => cells[index] === "" && cells.some((cell) => /\d/.test(cell)));
   const [first] = untimed;
   if (first === undefined) return [];
@@ -181,31 +172,40 @@ const FROM_START = /^(?:time|t|after|offset|elapsed|secs?|seconds?|mins?|minutes
 /** Names of durations. */
 const TOOK = /latenc|duration|response[ _-]?time|\bp\d\d/i;
 
-/**
- * The column with times and a name such as "timestamp"; else the first with dates or times of day, preferably several; else the first
- * that may count from the start.
- */
-function timesIn(table: DataTable, columns: readonly TableColumn[]): TableColumn | WrongMember {
-  const test = loadTest(columns.map(({ name }) => name));
-  const ofTest = columns.find(({ name }) => name.toLowerCase() === test?.time);
-  if (ofTest !== undefined) return ofTest;
-  const times = columns.filter(({ index }) => isTime(firstCell(table, index)));
-  const varying = times.filter(({ index }) => {
-    const cell = firstCell(table, index);
-    return table.rows.some(({ cells }) => cells[index] !== "" && cells[index] !== cell);
-  });
-  const candidates = varying.length > 0 ? varying : times;
+/** The column of times: the one that the user names, else that of a known load generator, else one with times, else a guess. */
+function timeColumnOf(table: DataTable, writtenName: string | undefined): TableColumn | WrongMember {
+  const columns = tableColumns(table);
+  if (columns.length === 0) return noTimesError("it has only comments");
+  if (writtenName !== undefined) return findColumn(writtenName, columns, "time");
+  const generator = loadTest(columns.map(({ name }) => name));
+  const ofGenerator = columns.find(({ name }) => name.toLowerCase() === generator?.time);
+  if (ofGenerator !== undefined) return ofGenerator;
+
+  const candidates = columnsWithTimes(table, columns);
+  for (const pattern of TIMES) {
+    const named = candidates.find(({ plainName }) => pattern.test(plainName));
+    if (named !== undefined) return named;
+  }
+  // A date is surely a time, but a large number may be a Unix time or a measurement.
   const isNumber = ({ index }: TableColumn) => PLAIN_NUMBER.test(firstCell(table, index));
-  const named = TIMES.map((names) => candidates.find(({ plainName }) => names.test(plainName)));
-  const found =
-    named.find((column) => column !== undefined) ?? candidates.find((column) => !isNumber(column));
-  if (found !== undefined) return found;
-  // A large number may be a time or not.
+  const withDates = candidates.find((column) => !isNumber(column));
+  if (withDates !== undefined) return withDates;
+
   const first = columns.find(({ index }) => firstCell(table, index) !== "") ?? (columns[0] as TableColumn);
   const fromStart = columns.find((column) => FROM_START.test(column.plainName) && isNumber(column));
-  const column = fromStart ?? (isNumber(first) ? first : (candidates[0] ?? first));
-  if (table.rows.length === 0 || !TOOK.test(column.name)) return column;
-  return noTimesError(`no column has times, and ${quoted(column.name)} contains durations`);
+  const guess = fromStart ?? (isNumber(first) ? first : (candidates[0] ?? first));
+  if (table.rows.length === 0 || !TOOK.test(guess.name)) return guess;
+  return noTimesError(`no column has times, and ${quoted(guess.name)} contains durations`);
+}
+
+/** The columns that begin with a time. Those with the same time in all rows count only if there are no others. */
+function columnsWithTimes(table: DataTable, columns: readonly TableColumn[]): TableColumn[] {
+  const withTimes = columns.filter(({ index }) => isTime(firstCell(table, index)));
+  const varying = withTimes.filter(({ index }) => {
+    const first = firstCell(table, index);
+    return table.rows.some(({ cells }) => cells[index] !== "" && cells[index] !== first);
+  });
+  return varying.length > 0 ? varying : withTimes;
 }
 
 export const noTimesError = (why: string): WrongMember => wrongFile("a table with a column of times", why);
@@ -225,11 +225,8 @@ function withoutRowNumbers(table: ExportedTable): ExportedTable {
     );
   const numbering = header?.cells.findIndex(isNumbering) ?? -1;
   if (header === undefined || numbering < 0 || header.cells.length < 2) return table;
-  const without = (row: TableRow): TableRow => ({
-    ...row,
-    cells: row.cells.map((cell, i) => (i === numbering ? "" : cell)),
-  });
-  return { ...table, header: without(header), rows: rows.map(without) };
+  const emptied = (row: TableRow) => withCell(row, numbering, "");
+  return { ...table, header: emptied(header), rows: rows.map(emptied) };
 }
 
 function firstCell({ rows }: DataTable, index: number): string {
@@ -248,14 +245,18 @@ function withDays(table: ExportedTable): ExportedTable {
   if (day < 0 || time < 0 || header === undefined) return table;
   const days = rows.flatMap(({ cells }) => cells[day] || []);
   if (new Set(days).size === rows.length) return table;
-  let last = "";
-  const joined = rows.map((row): TableRow => {
-    last = row.cells[day] || last;
+  const joined: TableRow[] = [];
+  let date = "";
+  for (const row of rows) {
+    date = row.cells[day] || date;
     const timeOfDay = row.cells[time] ?? "";
-    const whole = timeOfDay === "" ? "" : `${last} ${timeOfDay}`;
-    return { ...row, cells: row.cells.map((cell, i) => (i === day ? whole : i === time ? "" : cell)) };
-  });
-  // The column of times is empty now. Without its name, it is not searched for values.
-  const cells = header.cells.map((name, i) => (i === time ? "" : name));
-  return { ...table, header: { ...header, cells }, rows: joined };
+    const dateTime = timeOfDay === "" ? "" : `${date} ${timeOfDay}`;
+    joined.push(withCell(withCell(row, time, ""), day, dateTime));
+  }
+  // The column with times of day is empty now. Without its name, it is not searched for values.
+  return { ...table, header: withCell(header, time, ""), rows: joined };
+}
+
+function withCell(row: TableRow, index: number, text: string): TableRow {
+  return { ...row, cells: row.cells.map((cell, i) => (i === index ? text : cell)) };
 }

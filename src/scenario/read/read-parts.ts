@@ -1,6 +1,6 @@
 import { Gunzip, gzipSync } from "fflate";
 import type { Problem } from "../problem.ts";
-import { decodeTable, type decodeText } from "./decode-text.ts";
+import { decodeTable } from "./decode-text.ts";
 
 /** Some whole lines of a file, each ending with LF. */
 export interface TextPart {
@@ -27,6 +27,10 @@ export function* piecesOf(bytes: Buffer, partBytes: number): Generator<Buffer> {
   else for (let at = 0; at < bytes.length; at += partBytes) yield bytes.subarray(at, at + partBytes);
 }
 
+/** Why a file cannot be read. */
+type Refusal = Pick<Problem, "why" | "expected" | "line" | "column">;
+
+const NOT_TEXT = { why: "is not text: it contains a NUL byte", expected: "a table, or a log" };
 const LONG_LINE = {
   why: `has a line of more than ${LINE_MAX / 1e6} MB`,
   expected: "a shorter export, or a log with a request in each line",
@@ -43,58 +47,79 @@ export function* textParts(
   chunks: Iterable<Buffer>,
   partBytes: number,
   encoding?: string,
-): Generator<TextPart, Pick<Problem, "why" | "expected" | "line" | "column"> | undefined> {
-  let left = "";
+): Generator<TextPart, Refusal | undefined> {
+  const pending: PendingText = { rows: "", lines: 0, unfinishedRow: "" };
   let linesBefore = 0;
-  /** Whole rows that are too few for a part. */
-  let rows = "";
-  let lines = 0;
-  // The last part includes the rest, so that a short text is a single part.
-  let ready: TextPart | undefined;
-  let decode: ((bytes: Buffer) => ReturnType<typeof decodeText>) | undefined;
+  // Each part is held back until the next is complete. So the last part can take the rest, and a short text is a single part.
+  let heldPart: TextPart | undefined;
+  let decode: Decoder | undefined;
   let isLegacy = false;
   try {
     for (const bytes of wholeLines(unpacked(chunks, partBytes), partBytes)) {
-      if (bytes === "too long" || left.length > LINE_MAX) return LONG_LINE;
-      decode ??=
-        bytes.length >= partBytes && isWide(bytes)
-          ? wideDecoder(bytes)
-          : (table: Buffer) => decodeTable(table, encoding);
+      if (bytes === "too long" || pending.unfinishedRow.length > LINE_MAX) return LONG_LINE;
+      decode ??= decoderFor(bytes, partBytes, encoding);
       const decoded = decode(bytes);
-      isLegacy ||= "isLegacy" in decoded && decoded.isLegacy === true;
       if ("why" in decoded) return { ...decoded, line: decoded.line + linesBefore };
-      if (!/[\r\n\0]/.test(decoded.text)) {
-        left += decoded.text;
-        continue;
-      }
-      const raw = left + decoded.text;
-      // The next chunk may begin with the line feed of this carriage return.
-      const cut = raw.endsWith("\r") ? "\r" : "";
-      const text = asLines(raw.slice(0, raw.length - cut.length));
-      if (text.includes("\0"))
-        return { why: "is not text: it contains a NUL byte", expected: "a table, or a log" };
-      const end = endOfRows(text);
-      left = text.slice(end) + cut;
-      rows += text.slice(0, end);
-      for (let at = text.indexOf("\n"); at >= 0 && at < end; at = text.indexOf("\n", at + 1)) lines++;
-      if (lines < LINES_MIN && rows.length < PART_BYTES) continue;
-      if (ready !== undefined) yield ready;
-      ready = { text: rows, linesBefore, isLegacy };
-      [rows, lines, linesBefore] = ["", 0, linesBefore + lines];
+      if (decoded.isLegacy) isLegacy = true;
+      if (decoded.text.includes("\0")) return NOT_TEXT;
+      append(pending, decoded.text);
+      if (pending.lines < LINES_MIN && pending.rows.length < PART_BYTES) continue;
+
+      if (heldPart !== undefined) yield heldPart;
+      heldPart = { text: pending.rows, linesBefore, isLegacy };
+      linesBefore += pending.lines;
+      pending.rows = "";
+      pending.lines = 0;
     }
   } catch (error) {
-    if (!(error instanceof Error && "code" in error)) throw error;
-    // Errors of the gzip library have a number as code, errors of the disk a word.
-    return typeof error.code === "number"
-      ? { why: "cannot be unpacked: it is cut off or damaged", expected: "a whole file, compressed by gzip" }
-      : {
-          why: `cannot be read to its end (${error.code})`,
-          expected: "a file that does not change while it is read",
-        };
+    return refusalOf(error);
   }
-  const text = `${ready?.text ?? ""}${rows}${asLines(left)}`;
-  if (text !== "") yield { text, linesBefore: ready?.linesBefore ?? 0, isLegacy };
+  const text = `${heldPart?.text ?? ""}${pending.rows}${asLines(pending.unfinishedRow)}`;
+  if (text !== "") yield { text, linesBefore: heldPart?.linesBefore ?? 0, isLegacy };
   return undefined;
+}
+
+/** Text that has been read, but is in no part yet. */
+interface PendingText {
+  /** Whole rows, and their number of lines. */
+  rows: string;
+  lines: number;
+  unfinishedRow: string;
+}
+
+function append(pending: PendingText, chunk: string): void {
+  pending.unfinishedRow += chunk;
+  if (!/[\r\n]/.test(chunk)) return;
+  const raw = pending.unfinishedRow;
+  // A last carriage return has to wait, because the next chunk may begin with its line feed.
+  const carriageReturn = raw.endsWith("\r") ? "\r" : "";
+  const text = asLines(raw.slice(0, raw.length - carriageReturn.length));
+  const end = endOfRows(text);
+  pending.unfinishedRow = text.slice(end) + carriageReturn;
+  pending.rows += text.slice(0, end);
+  for (let at = text.indexOf("\n"); at >= 0 && at < end; at = text.indexOf("\n", at + 1)) pending.lines++;
+}
+
+type Decoder = (bytes: Buffer) => ReturnType<typeof decodeTable>;
+
+/** UTF-16 in several chunks needs a decoder that remembers an incomplete character. */
+function decoderFor(firstBytes: Buffer, partBytes: number, encoding: string | undefined): Decoder {
+  if (firstBytes.length >= partBytes && isWide(firstBytes)) return wideDecoder(firstBytes);
+  return (bytes) => decodeTable(bytes, encoding);
+}
+
+/** Errors of the gzip library have a number as code, errors of the disk a word. Any other error is thrown again. */
+function refusalOf(error: unknown): Refusal {
+  if (!(error instanceof Error && "code" in error)) throw error;
+  if (typeof error.code === "number")
+    return {
+      why: "cannot be unpacked: it is cut off or damaged",
+      expected: "a whole file, compressed by gzip",
+    };
+  return {
+    why: `cannot be read to its end (${error.code})`,
+    expected: "a file that does not change while it is read",
+  };
 }
 
 /** Converts all line ends to LF. */
@@ -102,10 +127,11 @@ export function asLines(text: string): string {
   return text.replace(/\r\n?/g, "\n");
 }
 
+/** Unpacks the chunks if the first begins like a gzip file. Other chunks pass unchanged. */
 function* unpacked(chunks: Iterable<Buffer>, partBytes: number): Generator<Buffer> {
   let gunzip: Gunzip | undefined;
   const ready: Uint8Array[] = [];
-  const taken = () =>
+  const takeUnpacked = () =>
     ready
       .splice(0)
       .flatMap(({ buffer, byteOffset, length }) => [
@@ -126,15 +152,17 @@ function* unpacked(chunks: Iterable<Buffer>, partBytes: number): Generator<Buffe
       };
     }
     size += chunk.length;
-    if (gunzip === undefined) yield chunk;
+    if (gunzip === undefined) {
+      yield chunk;
+      continue;
+    }
     // Small steps, because text may be a thousand times as long as its compressed form.
-    else
-      for (let at = 0; at < chunk.length; at += PACKED_CHUNK) {
-        const bytes = Buffer.concat([tail, chunk.subarray(at, at + PACKED_CHUNK)]);
-        tail = bytes.subarray(-TAIL_BYTES);
-        gunzip.push(bytes.subarray(0, -TAIL_BYTES));
-        yield* taken();
-      }
+    for (let at = 0; at < chunk.length; at += PACKED_CHUNK) {
+      const bytes = Buffer.concat([tail, chunk.subarray(at, at + PACKED_CHUNK)]);
+      tail = bytes.subarray(-TAIL_BYTES);
+      gunzip.push(bytes.subarray(0, -TAIL_BYTES));
+      yield* takeUnpacked();
+    }
   }
   if (gunzip === undefined) return;
   const stray = strayBytes(tail, member.length);
@@ -142,7 +170,7 @@ function* unpacked(chunks: Iterable<Buffer>, partBytes: number): Generator<Buffe
   // The library does not check the trailer. It finds an appended member at the end of the file only if the file is whole.
   gunzip.push(gzipSync(new Uint8Array(0), { mtime: 0 }), true);
   if (member.at !== size - stray) throw Object.assign(new Error("unexpected EOF"), { code: 0 });
-  yield* taken();
+  yield* takeUnpacked();
 }
 
 const PACKED_CHUNK = 64_000;
@@ -187,20 +215,24 @@ function isWide([a, b]: Buffer): boolean {
 }
 
 /** Decodes UTF-16 chunks, which may end within a surrogate pair. */
-function wideDecoder([a]: Buffer): (bytes: Buffer) => { text: string } {
+function wideDecoder([a]: Buffer): Decoder {
   const isBig = a === 0xfe || a === 0;
   const decoder = new TextDecoder("utf-16le");
   return (bytes) => ({
     text: decoder.decode(isBig ? Buffer.from(bytes).swap16() : bytes, { stream: true }),
+    isLegacy: false,
   });
 }
 
 /** Index of the last row's end. A line break within quotes does not end a row. */
 function endOfRows(text: string): number {
-  let isOpen = false;
-  let last = -1;
-  for (let at = text.indexOf('"'); at >= 0; at = text.indexOf('"', at + 1)) [isOpen, last] = [!isOpen, at];
-  const end = text.lastIndexOf("\n", isOpen ? last : text.length) + 1;
+  let isInQuotes = false;
+  let lastQuote = -1;
+  for (let at = text.indexOf('"'); at >= 0; at = text.indexOf('"', at + 1)) {
+    isInQuotes = !isInQuotes;
+    lastQuote = at;
+  }
+  const end = text.lastIndexOf("\n", isInQuotes ? lastQuote : text.length) + 1;
   // A log may have an unclosed quote. Then all line breaks count.
   return end < text.length / 2 ? text.lastIndexOf("\n") + 1 : end;
 }
