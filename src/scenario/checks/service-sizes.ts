@@ -9,99 +9,96 @@ import { badReference, contradiction, type Finding, type KeyPath } from "./findi
 /** Maximum number of servers of a service. */
 export const SERVERS_MAX = 100_000;
 
-/** The servers of a service, and the limits of its scaling rule, which have to fit them. */
+const LIMITS = ["min", "max"] as const;
+type Scaling = NonNullable<ServiceSpec["scaling"]>;
+
+/** Checks the servers of a service, and the limits of its scaling rule. Later checks run only if the values that they use are valid. */
 export function checkSizes(name: string, service: ServiceSpec, scenario: Scenario): Finding[] {
   const { servers, scaling } = service;
   const at = ["services", name];
-  const ofLimits = (["min", "max"] as const).flatMap((end) =>
-    typeof scaling?.[end] === "object"
-      ? checkServersOf(name, { ...service, servers: scaling[end] }, scenario, [...at, "scaling", end])
-      : [],
-  );
-  // A minimum by place is also the default of `servers`.
+  // A minimum by place is also the default of `servers`, and its problems are reported only once.
   const isDefault = typeof servers === "object" && JSON.stringify(servers) === JSON.stringify(scaling?.min);
   const ofServers = isDefault ? [] : checkServersOf(name, service, scenario, [...at, "servers"]);
+  if (scaling === undefined) return ofServers;
+
+  const limitsByPlace = LIMITS.filter((limit) => typeof scaling[limit] === "object");
+  const ofLimits = limitsByPlace.flatMap((limit) =>
+    checkServersOf(name, { ...service, servers: scaling[limit] }, scenario, [...at, "scaling", limit]),
+  );
   if (ofLimits.length > 0) return [...ofServers, ...ofLimits];
-  const findings = [...ofServers, ...checkScaling(name, service, scenario)];
-  return findings.length > 0 ? findings : checkLimitsByPlace(name, service, scenario);
+  const findings = [...ofServers, ...checkScaling(name, service, scaling, scenario)];
+  if (findings.length > 0 || limitsByPlace.length === 0) return findings;
+
+  return scenario.regions.flatMap((_, region) => {
+    const ofPlaces = LIMITS.flatMap((limit) => checkLimitPlaces(name, service, limit, region, scenario));
+    return ofPlaces.length > 0 ? ofPlaces : checkLimitOrder(name, service, region, scenario);
+  });
 }
 
 /** A limit by place needs a number wherever the service has servers, and nowhere else. */
-function checkLimitsByPlace(name: string, service: ServiceSpec, scenario: Scenario): Finding[] {
-  const { scaling } = service;
-  if (scaling === undefined || (typeof scaling.min === "number" && typeof scaling.max === "number"))
-    return [];
-  const path = (end: string) => ["services", name, "scaling", end];
+function checkLimitPlaces(
+  name: string,
+  service: ServiceSpec,
+  limit: "min" | "max",
+  region: number,
+  scenario: Scenario,
+): Finding[] {
+  const { id, campuses = [] } = scenario.regions[region] ?? {};
   const uses = [["services", name, "servers"], ["regions"]];
-  return scenario.regions.flatMap(({ id, campuses }, region) => {
-    const count = (servers?: ServerCounts) => sum(serversPerShard(scenario, region, service, servers));
-    const named = namedCampuses(scenario, region, service).map(([campus]) => campus);
-    const own = named.length > 0 ? named : campuses;
-    const misplaced = (["min", "max"] as const).flatMap((end) => {
-      const here = count(scaling[end]);
-      if (count() === 0 && here > 0)
-        return contradiction(
-          path(end),
-          `no number for ${id}, or servers of ${name} there to begin with`,
-          uses,
-          `${here} in ${id}`,
-        );
-      if (count() > 0 && here === 0)
-        return contradiction(
-          path(end),
-          `at least 1 in ${id}, where ${name} has servers`,
-          uses,
-          `none for ${id}`,
-        );
-      const listed = campusesIn(scenario, region, scaling[end]).map(([campus]) => campus);
-      return listed.length === 0 ||
-        (listed.length === own.length && own.every((campus) => listed.includes(campus)))
-        ? []
-        : contradiction(
-            path(end),
-            `a number for ${id}, or one for each data centre with servers of ${name}: ${own.join(", ")}`,
-            uses,
-            listed.join(", "),
-          );
-    });
-    if (misplaced.length > 0) return misplaced;
-    const maxima = new Map(campusesIn(scenario, region, scaling.max));
-    const places = [
-      { place: id, min: count(scaling.min), max: count(scaling.max) },
-      ...campusesIn(scenario, region, scaling.min).map(([place, min]) => ({
-        place,
-        min,
-        max: maxima.get(place) ?? min,
-      })),
-    ];
-    return places
-      .filter(({ min, max }) => max < min)
-      .slice(0, 1)
-      .map(({ place, min, max }) =>
-        contradiction(
-          path("max"),
-          `at least \`min\`, which is ${min} there`,
-          [path("min")],
-          `${max} in ${place}`,
-        ),
-      );
-  });
+  const refuse = (expected: string, found: string) => [
+    contradiction(["services", name, "scaling", limit], expected, uses, found),
+  ];
+  const counts = service.scaling?.[limit];
+  const hasServers = sum(serversPerShard(scenario, region, service)) > 0;
+  const count = sum(serversPerShard(scenario, region, service, counts));
+  if (!hasServers && count > 0)
+    return refuse(`no number for ${id}, or servers of ${name} there to begin with`, `${count} in ${id}`);
+  if (hasServers && count === 0)
+    return refuse(`at least 1 in ${id}, where ${name} has servers`, `none for ${id}`);
+
+  const named = namedCampuses(scenario, region, service).map(([campus]) => campus);
+  const withServers = named.length > 0 ? named : campuses;
+  const withLimit = campusesIn(scenario, region, counts).map(([campus]) => campus);
+  const areSame =
+    withLimit.length === withServers.length && withServers.every((campus) => withLimit.includes(campus));
+  if (withLimit.length === 0 || areSame) return [];
+  return refuse(
+    `a number for ${id}, or one for each data centre with servers of ${name}: ${withServers.join(", ")}`,
+    withLimit.join(", "),
+  );
+}
+
+/** Reports the first place whose maximum is below its minimum: the region, or one of its data centres. */
+function checkLimitOrder(name: string, service: ServiceSpec, region: number, scenario: Scenario): Finding[] {
+  const { min: minima, max: maxima } = service.scaling ?? {};
+  const total = (counts: ServerCounts | undefined) => sum(serversPerShard(scenario, region, service, counts));
+  const places = [{ id: scenario.regions[region]?.id, min: total(minima), max: total(maxima) }];
+  const maxByCampus = new Map(campusesIn(scenario, region, maxima));
+  for (const [id, min] of campusesIn(scenario, region, minima))
+    places.push({ id, min, max: maxByCampus.get(id) ?? min });
+  const place = places.find(({ min, max }) => max < min);
+  if (place === undefined) return [];
+  const path = ["services", name, "scaling"];
+  const expected = `at least \`min\`, which is ${place.min} there`;
+  return [contradiction([...path, "max"], expected, [[...path, "min"]], `${place.max} in ${place.id}`)];
 }
 
 /** Every shard needs a server in every region that runs the service. */
 function checkServersOf(name: string, service: ServiceSpec, scenario: Scenario, path: KeyPath): Finding[] {
   const { servers } = service;
-  // `checkCells` counts the servers of cells.
+  // `checkCells` counts the servers in sets.
   const shards = service.shards === "sets" ? 0 : service.shards;
   const { regions } = scenario;
   if (servers === undefined) return [];
   const ids = regions.map(({ id }) => id);
   const uses = [["services", name, "shards"], ["regions"]];
-  const each = shards === 1 ? "one" : "one for each shard";
+  const perShard = shards === 1 ? "one" : "one for each shard";
   if (typeof servers === "number") {
     const least = shards * regions.length;
     if (servers > SERVERS_MAX) return [contradiction(path, `at most ${SERVERS_MAX} servers`)];
-    return servers >= least ? [] : [contradiction(path, `at least ${least}: ${each} in each region`, uses)];
+    return servers >= least
+      ? []
+      : [contradiction(path, `at least ${least}: ${perShard} in each region`, uses)];
   }
   const places = [...ids, ...idcIds(scenario)];
   const unknown = Object.keys(servers).filter((id) => !places.includes(id));
@@ -113,19 +110,23 @@ function checkServersOf(name: string, service: ServiceSpec, scenario: Scenario, 
   if (sum(named) === 0) return [contradiction(path, "servers in a region or a data centre", uses, "none")];
   if (sum(named) > SERVERS_MAX) return [contradiction(path, `at most ${SERVERS_MAX} servers`)];
   return ids.flatMap((id, region) => {
-    const here = named[region] ?? 0;
+    const count = named[region] ?? 0;
     if (Object.hasOwn(servers, id) && namedCampuses(scenario, region, service).length > 0)
       return [contradiction([...path, id], `servers either for ${id} or for its data centres`, uses, "both")];
-    return here === 0 || here >= shards
+    return count === 0 || count >= shards
       ? []
-      : [contradiction(path, `no servers in a region, or at least ${each}`, uses, `${here} in ${id}`)];
+      : [contradiction(path, `no servers in a region, or at least ${perShard}`, uses, `${count} in ${id}`)];
   });
 }
 
 /** Autoscaling needs a utilisation to measure, and a service without shards, so that no data has to move. */
-function checkScaling(name: string, service: ServiceSpec, { regions }: Scenario): Finding[] {
-  const { scaling, shards, threads, cores } = service;
-  if (scaling === undefined) return [];
+function checkScaling(
+  name: string,
+  service: ServiceSpec,
+  scaling: Scaling,
+  { regions }: Scenario,
+): Finding[] {
+  const { shards, threads, cores } = service;
   const path = ["services", name, "scaling"];
   const uses = (key: string): KeyPath[] => [["services", name, key]];
   if (shards !== 1)

@@ -14,8 +14,10 @@ export const accessToDatabase =
 
 export const accessToItem =
   (item: string): DataAccess =>
-  ({ read, write, take, keep }) =>
-    [write, take, keep].includes(item) ? "writes" : read === item ? "reads" : undefined;
+  ({ read, write, take, keep }) => {
+    if ([write, take, keep].includes(item)) return "writes";
+    return read === item ? "reads" : undefined;
+  };
 
 /** What a user may have written so far. */
 interface Writes {
@@ -36,6 +38,8 @@ interface Reread extends Pick<Writes, "queue"> {
  * The reads that can follow a write of their user, in the same request or in one that leads to it. In a named database only these
  * reads can be stale, because a file does not say which users share a row.
  *
+ * Walks through each request in the order of its operations, into calls and consumers, and tracks whether the user may have written.
+ *
  * @param firstRequests the requests with which users begin
  */
 export function readsAfterWrites(
@@ -44,48 +48,72 @@ export function readsAfterWrites(
   firstRequests: readonly string[] = Object.keys(scenario.requests ?? {}),
 ): Reread[] {
   const { requests = {}, services = {} } = scenario;
-  const kinds = kindsOfWork(services);
-  const queues = queuesByName(scenario.queues);
-  const found: Reread[] = [];
-  const outcomes = new Map<string, Writes>();
-  const keyOf = (name: string, { hasWritten, queue }: Writes) => `${name} ${hasWritten} ${queue}`;
-
-  function afterWork(kind: string, work: readonly WorkStep[], before: Writes, request?: string): Writes {
-    const key = keyOf(`${request} ${kind}`, before);
-    const known = outcomes.get(key);
-    if (known !== undefined) return known;
-    // Calls may form a cycle.
-    outcomes.set(key, before);
-    let writes = before;
-    for (const single of operationsOf(work).flatMap(({ operation }) => singleCalls(operation)))
-      writes = afterOperation(single, writes, request);
-    outcomes.set(key, writes);
-    return writes;
-  }
-
-  function afterOperation(operation: Operation, before: Writes, request?: string): Writes {
-    const { publish } = operation;
-    if (publish === undefined) return afterAccess(operation, before, request);
-    // The consumer's reads follow the user's writes. Only a start without any shows whether the consumer writes, too.
-    afterAccess(operation, before);
-    return afterAccess(operation, NO_WRITES).hasWritten ? { hasWritten: true, queue: publish } : before;
-  }
-
-  function afterAccess(operation: Operation, before: Writes, request?: string): Writes {
-    const call = operation.call ?? queues.get(operation.publish ?? "")?.calls ?? "";
-    const access = accessOf({ ...operation, call });
-    if (access === undefined) return afterWork(call, kinds.get(call)?.work ?? [], before, request);
-    if (access === "writes") return { ...before, hasWritten: true };
-    if (before.hasWritten) found.push({ operation, request, queue: before.queue });
-    return before;
-  }
-
+  const walk: Walk = {
+    accessOf,
+    kinds: kindsOfWork(services),
+    queues: queuesByName(scenario.queues),
+    writesAfter: new Map(),
+    rereads: [],
+  };
   const visits = new Map(firstRequests.map((name) => [keyOf(name, NO_WRITES), { name, before: NO_WRITES }]));
   // The loop also visits the requests that it adds.
   for (const { name, before } of visits.values()) {
-    const after = afterWork(`/${name}`, requests[name]?.does ?? [], before, name);
-    for (const { request } of requests[name]?.then ?? [])
-      visits.set(keyOf(request, after), { name: request, before: after });
+    const { does = [], then: followers = [] } = requests[name] ?? {};
+    const after = followWork(walk, `/${name}`, does, before, name);
+    for (const { request } of followers) visits.set(keyOf(request, after), { name: request, before: after });
   }
-  return found;
+  return walk.rereads;
+}
+
+interface Walk {
+  readonly accessOf: DataAccess;
+  readonly kinds: ReturnType<typeof kindsOfWork>;
+  readonly queues: ReturnType<typeof queuesByName>;
+  /** The results of `followWork`, so that no work is followed twice from the same state. */
+  readonly writesAfter: Map<string, Writes>;
+  /** The reads found so far. */
+  readonly rereads: Reread[];
+}
+
+const keyOf = (name: string, { hasWritten, queue }: Writes): string => `${name} ${hasWritten} ${queue}`;
+
+/** Collects the rereads in some work, and returns what the user may have written after it. */
+function followWork(
+  walk: Walk,
+  kind: string,
+  work: readonly WorkStep[],
+  before: Writes,
+  request?: string,
+): Writes {
+  const key = keyOf(`${request} ${kind}`, before);
+  const known = walk.writesAfter.get(key);
+  if (known !== undefined) return known;
+  // If calls form a cycle, this entry ends it.
+  walk.writesAfter.set(key, before);
+  let writes = before;
+  for (const operation of operationsOf(work).flatMap((step) => singleCalls(step.operation))) {
+    const isMessage = operation.publish !== undefined;
+    writes = isMessage
+      ? followMessage(walk, operation, writes)
+      : followAccess(walk, operation, writes, request);
+  }
+  walk.writesAfter.set(key, writes);
+  return writes;
+}
+
+/** A message's consumer is followed twice: after the user's writes to find its rereads, and without them to see whether it writes. */
+function followMessage(walk: Walk, operation: Operation, before: Writes): Writes {
+  followAccess(walk, operation, before);
+  const doesConsumerWrite = followAccess(walk, operation, NO_WRITES).hasWritten;
+  return doesConsumerWrite ? { hasWritten: true, queue: operation.publish } : before;
+}
+
+/** An operation reads or writes the data itself, or else the work that it calls may do so. */
+function followAccess(walk: Walk, operation: Operation, before: Writes, request?: string): Writes {
+  const call = operation.call ?? walk.queues.get(operation.publish ?? "")?.calls ?? "";
+  const access = walk.accessOf({ ...operation, call });
+  if (access === undefined) return followWork(walk, call, walk.kinds.get(call)?.work ?? [], before, request);
+  if (access === "writes") return { ...before, hasWritten: true };
+  if (before.hasWritten) walk.rereads.push({ operation, request, queue: before.queue });
+  return before;
 }

@@ -31,20 +31,21 @@ export function canReach(
 ): (fault: Fault) => boolean {
   const components = componentsOf(measured, scenario);
   const unused = hasBacklog ? [] : unusedNetworks(measured, components, scenario);
-  const linked =
-    components === undefined || isAllCoupled
-      ? undefined
-      : traverseCalls(components, influencesIn(scenario)).met;
+  const dependsOnAll = components === undefined || isAllCoupled;
+  const causes = dependsOnAll ? new Set() : traverseCalls(components, influencesIn(scenario)).met;
   return (fault) => {
     const component = componentOfFault(fault);
-    return component === undefined ? !unused.includes(networkOf(fault)) : (linked?.has(component) ?? true);
+    if (component === undefined) return !unused.includes(networkOf(fault));
+    return dependsOnAll || causes.has(component);
   };
 }
 
 type Network = "carrier" | "line" | "other";
 
-const networkOf = (fault: Fault): Network =>
-  "carrier" in fault ? "carrier" : faultTarget(fault).to === "line" ? "line" : "other";
+function networkOf(fault: Fault): Network {
+  if ("carrier" in fault) return "carrier";
+  return faultTarget(fault).to === "line" ? "line" : "other";
+}
 
 /** Any request may use any network. Replication and messages never use a carrier, and the messages of some queues use no line. */
 function unusedNetworks(
@@ -88,9 +89,8 @@ function componentsOf(budget: Measured, scenario: Scenario): string[] | undefine
   if ("steps" in budget && budget.steps !== undefined) {
     const { steps } = budget;
     if (typeof steps !== "string") return steps.map(requestName);
-    return reportedSteps(scenario).flatMap(({ name, core }) =>
-      core || steps !== "core" ? requestName(name) : [],
-    );
+    const covered = reportedSteps(scenario).filter(({ core }) => core || steps !== "core");
+    return covered.map(({ name }) => requestName(name));
   }
   // For these metrics, `of` is a kind of component, and no name.
   if (!("of" in budget) || budget.figure === "utilisation" || budget.figure === "blastRadius")
@@ -111,44 +111,73 @@ function componentOfFault(fault: Fault): string | undefined {
   return to === "set" ? SETS : undefined;
 }
 
+/** A direct effect of one request type or component on another. */
+interface Influence {
+  readonly cause: string;
+  readonly affected: string;
+}
+
 /** For each request type and component, the others that can affect it directly. */
 function influencesIn(scenario: Scenario): CallGraph {
-  const { requests = {}, services = {}, ladder } = scenario;
-  const influences: [affected: string, cause: string][] = [];
-  // A caller waits for its callee, and the callee gets the caller's retries and bursts.
-  const link = (caller: string, callees: Iterable<string>) => {
-    for (const callee of callees) influences.push([caller, callee], [callee, caller]);
-  };
-  const queues = queuesByName(scenario.queues);
-  // A degradation rule can turn off a feature of any request.
-  const watched = ladder.rungs.flatMap(({ watches }) => {
-    if (watches === undefined) return [];
-    return queues.has(watches) ? consumersName(watches) : watches === "sets" ? SETS : watches;
-  });
-  for (const [step, { uses }] of reachOfSteps(scenario)) {
-    const { does = [], then: later = [] } = requests[step] ?? {};
+  return rollup(
+    [...requestInfluences(scenario), ...serviceInfluences(scenario), ...queueInfluences(scenario)],
+    (influences) => influences.map(({ cause }) => cause),
+    ({ affected }) => affected,
+  );
+}
+
+/** Calls have effects both ways: a caller waits for its callee, and the callee gets the caller's retries and bursts. */
+const callInfluences = (caller: string, callees: readonly string[]): Influence[] =>
+  callees.flatMap((callee) => [
+    { cause: callee, affected: caller },
+    { cause: caller, affected: callee },
+  ]);
+
+function requestInfluences(scenario: Scenario): Influence[] {
+  const watched = watchedComponents(scenario);
+  return [...reachOfSteps(scenario)].flatMap(([type, { uses }]) => {
+    const name = requestName(type);
+    const { does = [], then: followers = [] } = scenario.requests?.[type] ?? {};
     const hasWorkInSet = operationsOf(does).some(
       ({ operation }) => (operation.logic ?? operation.wait) !== undefined,
     );
-    link(requestName(step), [...uses, ...(hasWorkInSet ? [SETS] : [])]);
-    for (const name of watched) influences.push([requestName(step), name]);
-    for (const { request } of later) influences.push([requestName(request), requestName(step)]);
-  }
-  for (const [name, service] of Object.entries(services)) {
-    const used = listsOf(service).flatMap((work) =>
-      dependenciesOf(work, service).map(({ to }) => serviceOf(to)),
-    );
-    link(name, [...used, ...callsOfService(service), ...(isInCells(service) ? [SETS] : [])]);
-  }
-  for (const [name, { calls, depthMax }] of queues) {
+    return [
+      ...callInfluences(name, hasWorkInSet ? [...uses, SETS] : [...uses]),
+      // A degradation rule can turn off a feature of any request.
+      ...watched.map((component) => ({ cause: component, affected: name })),
+      ...followers.map(({ request }) => ({ cause: name, affected: requestName(request) })),
+    ];
+  });
+}
+
+/** The components that degradation rules watch. */
+function watchedComponents({ ladder, queues }: Scenario): string[] {
+  const queueNames = queuesByName(queues);
+  return ladder.rungs
+    .flatMap(({ watches }) => watches ?? [])
+    .map((name) => {
+      if (queueNames.has(name)) return consumersName(name);
+      return name === "sets" ? SETS : name;
+    });
+}
+
+function serviceInfluences({ services = {} }: Scenario): Influence[] {
+  return Object.entries(services).flatMap(([name, service]) => {
+    const dependencies = listsOf(service).flatMap((work) => dependenciesOf(work, service));
+    const callees = [...dependencies.map(({ to }) => serviceOf(to)), ...callsOfService(service)];
+    if (isInCells(service)) callees.push(SETS);
+    return callInfluences(name, callees);
+  });
+}
+
+function queueInfluences({ queues }: Scenario): Influence[] {
+  const influences: Influence[] = [];
+  for (const [name, { calls, depthMax }] of queuesByName(queues)) {
     const consumers = consumersName(name);
-    link(consumers, calls === undefined ? [] : [serviceOf(calls)]);
-    influences.push([consumers, queueName(name)]);
-    if (depthMax !== undefined) influences.push([queueName(name), consumers]);
+    if (calls !== undefined) influences.push(...callInfluences(consumers, [serviceOf(calls)]));
+    influences.push({ cause: queueName(name), affected: consumers });
+    // Slow consumers reach the publishers only if the queue can fill up.
+    if (depthMax !== undefined) influences.push({ cause: consumers, affected: queueName(name) });
   }
-  return rollup(
-    influences,
-    (all) => all.map(([, cause]) => cause),
-    ([affected]) => affected,
-  );
+  return influences;
 }

@@ -6,10 +6,9 @@ import type { ReadSource } from "../parts/services.ts";
 import { campusesOfQueue } from "../places/locations.ts";
 import { hostOf } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
-import { callsOfKinds, serviceOf } from "../services/work.ts";
+import { callsOfKinds, type ServiceSpec, serviceOf } from "../services/work.ts";
 import { traverseCalls } from "./call-graph.ts";
 import { instanceShares } from "./instance-shares.ts";
-
 import { callsOf, type WorkStep } from "./operations.ts";
 
 interface WorkLoad {
@@ -27,59 +26,93 @@ interface Callers {
 }
 
 /**
- * By kind of work: the share of its calls that the servers of each region get, while all parts work. Calls begin where users and consumers
+ * By kind of work: the share of its calls that the servers of each region get, while all components work. Calls begin where users and consumers
  * are. They stay in a region until they need a service that has no servers there. For a query, the shares are by instance of its database.
  */
 export function regionShares(scenario: Scenario, flow: Callers): ReadonlyMap<string, readonly number[]> {
   const { regions, services = {} } = scenario;
+  const rates: RatesByKind = new Map();
   const users = regions.map((region) => region.users);
-  const calledRps = new Map<string, number[]>();
-  const call = (kind: string, rateRps: number, from: readonly number[], caller = "", source?: ReadSource) => {
-    const service = services[serviceOf(kind)];
-    if (service === undefined) return;
-    const byRegion = calledRps.get(kind) ?? regions.map(() => 0);
-    const database = scenario.databases?.[serviceOf(kind)];
-    from.forEach((share, region) => {
-      const hosts =
-        database === undefined
-          ? [[hostOf(scenario, region, service), 1] as const]
-          : instanceShares(scenario, database, region, services[caller], source);
-      for (const [host, part] of hosts) byRegion[host] = (byRegion[host] ?? 0) + part * share * rateRps;
-    });
-    calledRps.set(kind, byRegion);
-  };
-  const callAll = ({ work, rateRps, service }: WorkLoad, from: readonly number[]) => {
-    for (const { to, times, hit, from: source } of callsOf(work)) {
-      const { made = 1 } = services[service]?.calls[serviceOf(to)] ?? {};
-      call(to, rateRps * times * made * (1 - cachedShare(scenario, service, to, hit)), from, service, source);
-    }
-  };
-  for (const load of flow.access.loads) callAll(load, users);
-  for (const [name, queue] of queuesByName(scenario.queues))
-    call(queue.calls ?? "", flow.queues.get(name)?.loads[0]?.rateRps ?? 0, consumersShares(scenario, queue));
-  const loads = new Map(
-    [...flow.services.values()].flatMap((part) => part.loads.map((load) => [load.kind, load] as const)),
-  );
-  const shares = new Map<string, readonly number[]>();
-  for (const kind of traverseCalls(loads.keys(), callsOfKinds(services)).calledFirst.toReversed()) {
-    const load = loads.get(kind);
-    const byRegion = calledRps.get(kind) ?? [];
+  for (const load of flow.access.loads) addCallsOf(rates, load, users, scenario);
+  for (const [name, queue] of queuesByName(scenario.queues)) {
+    if (queue.calls === undefined) continue;
+    const rateRps = flow.queues.get(name)?.loads[0]?.rateRps ?? 0;
+    addCalls(rates, { kind: queue.calls, rateRps, origins: consumersShares(scenario, queue) }, scenario);
+  }
+
+  const loads = [...flow.services.values()].flatMap((service) => service.loads);
+  const loadByKind = new Map(loads.map((load) => [load.kind, load]));
+  // Callers come first, so all calls to a kind of work have been added before its shares are computed.
+  const callersFirst = traverseCalls(loadByKind.keys(), callsOfKinds(services)).calledFirst.toReversed();
+  const sharesByKind = new Map<string, readonly number[]>();
+  for (const kind of callersFirst) {
+    const load = loadByKind.get(kind);
+    const byRegion = rates.get(kind) ?? [];
     const totalRps = sum(byRegion);
     if (load === undefined || totalRps === 0) continue;
-    const own = byRegion.map((rps) => rps / totalRps);
-    shares.set(kind, own);
-    callAll(load, own);
+    const shares = byRegion.map((rps) => rps / totalRps);
+    sharesByKind.set(kind, shares);
+    addCallsOf(rates, load, shares, scenario);
   }
-  return shares;
+  return sharesByKind;
+}
+
+/** By kind of work: the rate of calls that each region, or each instance of a database, gets [1/s]. */
+type RatesByKind = Map<string, number[]>;
+
+interface Calls {
+  readonly kind: string;
+  readonly rateRps: number;
+  /** By region: the share of the calls that begins there. */
+  readonly origins: readonly number[];
+  /** The calling service, and the instances from which it reads a database. */
+  readonly caller?: ServiceSpec | undefined;
+  readonly source?: ReadSource | undefined;
+}
+
+/** Adds all calls that a kind of work makes, without those that a cache answers. */
+function addCallsOf(
+  rates: RatesByKind,
+  { work, rateRps, service }: WorkLoad,
+  origins: readonly number[],
+  scenario: Scenario,
+): void {
+  const caller = scenario.services?.[service];
+  for (const { to, times, hit, from: source } of callsOf(work)) {
+    const { made: madeShare = 1 } = caller?.calls[serviceOf(to)] ?? {};
+    const missShare = 1 - cachedShare(scenario, service, to, hit);
+    const callsRps = rateRps * times * madeShare * missShare;
+    addCalls(rates, { kind: to, rateRps: callsRps, origins, caller, source }, scenario);
+  }
+}
+
+function addCalls(
+  rates: RatesByKind,
+  { kind, rateRps, origins, caller, source }: Calls,
+  scenario: Scenario,
+): void {
+  const callee = scenario.services?.[serviceOf(kind)];
+  if (callee === undefined) return;
+  const database = scenario.databases?.[serviceOf(kind)];
+  const byHost = rates.get(kind) ?? scenario.regions.map(() => 0);
+  for (const [region, originShare] of origins.entries()) {
+    const hosts =
+      database === undefined
+        ? [[hostOf(scenario, region, callee), 1] as const]
+        : instanceShares(scenario, database, region, caller, source);
+    for (const [host, hostShare] of hosts)
+      byHost[host] = (byHost[host] ?? 0) + hostShare * originShare * rateRps;
+  }
+  rates.set(kind, byHost);
 }
 
 /** By region: the share of a queue's messages that is consumed there. */
 function consumersShares(scenario: Scenario, queue: QueueSpec): number[] {
   const { regions } = scenario;
-  const [campus = ""] = campusesOfQueue(scenario, queue);
-  return regions.map(({ id, campuses }) =>
-    queue.isShared
-      ? Number(campuses.includes(campus))
-      : sum(regions, (region) => ((region.orders ?? region.id) === id ? region.users : 0)),
-  );
+  if (queue.isShared) {
+    const [campus = ""] = campusesOfQueue(scenario, queue);
+    return regions.map(({ campuses }) => Number(campuses.includes(campus)));
+  }
+  // Each set has its own queue, so messages are consumed in the region that takes their users' orders.
+  return regions.map(({ id }) => sum(regions, (from) => ((from.orders ?? from.id) === id ? from.users : 0)));
 }

@@ -39,31 +39,57 @@ export function withHints(
     ];
   }
   const values = recordOf(plainValue(checked.tree));
-  const said = new Set<string>();
-  const problems = checked.problems.flatMap((problem) => {
-    const hinted = withHint(problem, file, checked.tree, values);
-    const edits = JSON.stringify(hinted.edits);
-    if (hinted.edits !== undefined && said.has(edits)) return [];
-    said.add(edits);
-    return hinted;
-  });
+  const problems = withoutRepeatedEdits(
+    checked.problems.map((problem) => withHint(problem, file, checked.tree, values)),
+  );
   const edits = problems.flatMap((problem) => problem.edits ?? []);
   if (edits.length === 0 || problems.every((problem) => problem.edits !== undefined)) return problems;
-  const left = new Set(check(edits.reduce(withEdit, file)).problems.map(identityOf));
-  return problems.filter((problem) => problem.edits !== undefined || left.has(identityOf(problem)));
+  // The edited file is checked again, to see which of the other problems remain.
+  const remaining = new Set(check(edits.reduce(withEdit, file)).problems.map(identityOf));
+  return problems.filter((problem) => problem.edits !== undefined || remaining.has(identityOf(problem)));
+}
+
+/** Of several problems with the same edits, only the first is reported. */
+function withoutRepeatedEdits(problems: readonly Problem[]): Problem[] {
+  const edits = problems.map((problem) => JSON.stringify(problem.edits));
+  return problems.filter(
+    (problem, i) => problem.edits === undefined || edits.indexOf(edits[i] as string) === i,
+  );
 }
 
 const identityOf = ({ file, line, column, path, kind, found }: Problem): string =>
   JSON.stringify([file, line, column, path, kind === "missing-key" ? found : ""]);
 
+const HINTED_KINDS: readonly Problem["kind"][] = ["unknown-key", "missing-key", "bad-value", "bad-reference"];
+
+/** Explains a problem by the first row of `OTHER_WORDS` that matches it and has an edit or a note. */
 function withHint(problem: Problem, file: SourceNode, tree: SourceNode, values: Written["file"]): Problem {
   const { kind, suggestion, found } = problem;
+  const problemPath = pathOf(problem.path, tree);
+  if (problemPath === undefined || !HINTED_KINDS.includes(kind)) return problem;
+  // A problem with a key has the path of the map, and the key in quotes as `found`.
   const isOfKey = kind === "unknown-key" || kind === "missing-key";
-  const above = pathOf(problem.path, tree);
-  if (above === undefined || !(isOfKey || kind === "bad-value" || kind === "bad-reference")) return problem;
-  const path = isOfKey ? [...above, found.slice(1, -1)] : above;
+  const path = isOfKey ? [...problemPath, found.slice(1, -1)] : problemPath;
+  const written = writtenAt(path, file, values);
+  const word = wordOf(isOfKey ? path.at(-1) : written.value);
+  // An edit needs the wrong text in a file, and not in a default or an override.
+  const isEditable = written.has(kind === "missing-key" ? written.here : path) && problem.line !== undefined;
+  const rows = OTHER_WORDS.filter((row) => isForKind(row, kind) && row.at.test(problemPath.join(".")));
+  for (const row of rows) {
+    if (row.words !== undefined && !hasWord(row, word)) continue;
+    const edited = isEditable ? withTranslation(problem, row, written, file) : undefined;
+    if (edited !== undefined) return edited;
+    // A typing slip keeps its suggestion.
+    if (row.note === undefined || suggestion !== undefined) continue;
+    const reference = row.place === undefined ? "" : `. See "hongbao keys ${row.place}"`;
+    return { ...problem, why: `${row.note}${reference}` };
+  }
+  return problem;
+}
+
+function writtenAt(path: Path, file: SourceNode, values: Written["file"]): Written {
   const here = path.slice(0, -1);
-  const written: Written = {
+  return {
     path,
     here,
     value: valueAt(values, ...path),
@@ -72,25 +98,24 @@ function withHint(problem: Problem, file: SourceNode, tree: SourceNode, values: 
     file: values,
     has: (at) => nodeAt(file, at) !== undefined,
   };
-  const word = wordOf(isOfKey ? path.at(-1) : written.value);
-  for (const row of OTHER_WORDS) {
-    if (!fits(row, kind) || !row.at.test(above.join(".")) || (row.words && !hasWord(row, word))) continue;
-    // An edit needs the wrong text in a file, and not in a default or an override.
-    const isInFile = written.has(kind === "missing-key" ? here : path) && problem.line !== undefined;
-    const hint = isInFile ? row.translate?.(written) : undefined;
-    const hinted = hint && explained(problem, { ...hint, note: hint.note ?? row.note }, file, here);
-    if (hinted !== undefined) return hinted;
-    // A typing slip keeps its suggestion.
-    if (row.note === undefined || suggestion !== undefined) continue;
-    const more = row.place === undefined ? "" : `. See "hongbao keys ${row.place}"`;
-    return { ...problem, why: `${row.note}${more}` };
-  }
-  return problem;
 }
 
-function fits({ as }: OtherWord, kind: Problem["kind"]): boolean {
+function isForKind({ as }: OtherWord, kind: Problem["kind"]): boolean {
   if (as === "term") return kind === "unknown-key" || kind === "bad-value";
-  return as === (kind === "unknown-key" ? "key" : kind === "missing-key" ? "missing" : "value");
+  if (kind === "unknown-key") return as === "key";
+  return as === (kind === "missing-key" ? "missing" : "value");
+}
+
+/** A problem with what a row says to write instead; undefined if the row cannot translate what is written. */
+function withTranslation(
+  problem: Problem,
+  row: OtherWord,
+  written: Written,
+  file: SourceNode,
+): Problem | undefined {
+  const hint = row.translate?.(written);
+  if (hint === undefined) return undefined;
+  return explained(problem, { ...hint, note: hint.note ?? row.note }, file, written.here);
 }
 
 /** A problem with the text of a hint; undefined if the text would be too long. */
@@ -113,11 +138,16 @@ function pathOf(text: string, tree: SourceNode): Path | undefined {
   const path: (string | number)[] = [];
   for (const name of text === "" ? [] : text.split(".")) {
     const node = nodeAt(tree, path);
-    const items = node?.kind === "list" ? node.items : undefined;
-    const named = (items ?? []).flatMap((item, i) => (wordAt(item, "id") === name ? i : []));
-    const key = items === undefined ? name : (named[0] ?? Number(name));
-    if (named.length > 1 || childOf(node, key) === undefined) return undefined;
+    const key = node?.kind === "list" ? indexNamed(name, node.items) : name;
+    if (key === undefined || childOf(node, key) === undefined) return undefined;
     path.push(key);
   }
   return path;
+}
+
+/** The index of the element with this id, or else the name as a number; undefined if several elements have the id. */
+function indexNamed(name: string, items: readonly SourceNode[]): number | undefined {
+  const [item, another] = items.filter((candidate) => wordAt(candidate, "id") === name);
+  if (another !== undefined) return undefined;
+  return item === undefined ? Number(name) : items.indexOf(item);
 }

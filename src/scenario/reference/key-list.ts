@@ -86,60 +86,82 @@ export function sharedKeys<K extends Key>(keys: readonly K[], depth: number): K[
   return [...alike.values()].flatMap((same) => (same.length === kinds.size ? same : []));
 }
 
-/** @param above the key's part in the default of the map above it */
-function keysOf(schema: Schema, path: readonly string[], above?: unknown): Key[] {
-  const preset = above ?? defaultOf(schema);
-  const keyWith = (leaf: LeafRecord) =>
-    keyOf(path, leaf, preset, schema._zod.optin === undefined && path.at(-1) !== NAMED);
+/**
+ * The keys that a schema describes, at a path and below it.
+ *
+ * @param inheritedDefault the key's part in the default of the map above it
+ */
+function keysOf(schema: Schema, path: readonly string[], inheritedDefault?: unknown): Key[] {
+  const preset = inheritedDefault ?? defaultOf(schema);
+  const isRequired = schema._zod.optin === undefined && path.at(-1) !== NAMED;
   const leaf = leafOf(schema);
-  if (leaf !== undefined) return [keyWith(leaf)];
+  if (leaf !== undefined) return [keyOf(path, leaf, preset, isRequired)];
+  const below = keysBelow(schema, path, preset);
+  const collection = collectionLeaf(schema, path, preset);
+  return collection === undefined ? below : [keyOf(path, collection, preset, isRequired), ...below];
+}
+
+/** Describes a list or a pair as a value; undefined for other schemas, and for a list of maps without a default. */
+function collectionLeaf(schema: Schema, path: readonly string[], preset: unknown): LeafRecord | undefined {
+  const { def } = unwrapped(schema)._zod;
+  if (def.type === "tuple") return pairLeaf(def as z.core.$ZodTupleDef);
+  if (def.type !== "array") return undefined;
+  const item = leafOf((def as z.core.$ZodArrayDef).element);
+  if (item !== undefined)
+    return { ...item, unit: `list of ${typeOf(item)}`, limits: "", example: [item.example] };
+  if (!Array.isArray(preset) || preset.length === 0) return undefined;
+  return plainLeaf("list", listDescription(path), preset.slice(0, 1));
+}
+
+/** All tuples are pairs of names. */
+function pairLeaf({ items }: z.core.$ZodTupleDef): LeafRecord | undefined {
+  const [first, second] = items.map(leafOf);
+  if (first === undefined || second === undefined) return undefined;
+  return {
+    ...first,
+    unit: `pair of ${first.to && targetNoun(first.to)} ids`,
+    description: `First: ${first.description}. Second: ${second.description}`,
+    example: first.to === "campus" ? ["sz-1", "sz-2"] : ["sz", "sh"],
+  };
+}
+
+/** The keys inside a map, inside the maps of a list, or inside each shape of a choice. */
+function keysBelow(schema: Schema, path: readonly string[], preset: unknown): Key[] {
   const { def } = unwrapped(schema)._zod;
   switch (def.type) {
     case "array": {
       const { element } = def as z.core.$ZodArrayDef;
-      const item = leafOf(element);
-      if (item !== undefined)
-        return [keyWith({ ...item, unit: `list of ${typeOf(item)}`, limits: "", example: [item.example] })];
-      const members = keysOf(element, [...path, ELEMENT]);
-      if (!Array.isArray(preset) || preset.length === 0) return members;
-      return [keyWith(plainLeaf("list", listDescription(path), preset.slice(0, 1))), ...members];
+      return leafOf(element) === undefined ? keysOf(element, [...path, ELEMENT]) : [];
     }
-    case "tuple": {
-      // All tuples are pairs of names.
-      const [first, second] = (def as z.core.$ZodTupleDef).items.map(leafOf);
-      if (first === undefined || second === undefined) return [];
-      const description = `First: ${first.description}. Second: ${second.description}`;
-      const example = first.to === "campus" ? ["sz-1", "sz-2"] : ["sz", "sh"];
-      return [
-        keyWith({
-          ...first,
-          unit: `pair of ${first.to && targetNoun(first.to)} ids`,
-          description,
-          example,
-        }),
-      ];
-    }
-    case "union": {
-      const { options } = def as z.core.$ZodUnionDef;
-      const discriminator = discriminatorOf(schema);
-      if (discriminator === undefined) return options.flatMap((option) => keysOf(option, path));
-      const usual =
-        (isJsonRecord(preset) ? preset[discriminator] : undefined) ??
-        (preset === undefined && path.at(-1) !== ELEMENT ? undefined : fallbackOf(schema));
-      return options.flatMap((option) =>
-        keysOfKind(option, path, discriminator, usual, path.at(-1) === ELEMENT),
-      );
-    }
+    case "union":
+      return keysOfChoice(schema, def as z.core.$ZodUnionDef, path, preset);
     case "object": {
       const { shape, catchall } = def as z.core.$ZodObjectDef;
       const members = Object.entries(shape).flatMap(([key, member]) =>
-        keysOf(member, [...path, key], isJsonRecord(preset) ? preset[key] : undefined),
+        keysOf(member, [...path, key], memberOf(preset, key)),
       );
       return catchall === undefined ? members : [...members, ...keysOf(catchall, [...path, NAMED])];
     }
     default:
       return [];
   }
+}
+
+const memberOf = (preset: unknown, key: string): unknown => (isJsonRecord(preset) ? preset[key] : undefined);
+
+function keysOfChoice(
+  schema: Schema,
+  { options }: z.core.$ZodUnionDef,
+  path: readonly string[],
+  preset: unknown,
+): Key[] {
+  const discriminator = discriminatorOf(schema);
+  if (discriminator === undefined) return options.flatMap((option) => keysOf(option, path));
+  const isInList = path.at(-1) === ELEMENT;
+  // A choice that is absent by default has no default kind.
+  const fallback = preset !== undefined || isInList ? fallbackOf(schema) : undefined;
+  const defaultKind = memberOf(preset, discriminator) ?? fallback;
+  return options.flatMap((option) => keysOfKind(option, path, discriminator, defaultKind, isInList));
 }
 
 /** What the lists with a default contain. */
@@ -160,8 +182,8 @@ function keysOfKind(
   option: Schema,
   path: readonly string[],
   discriminator: string,
-  usual: unknown,
-  isNeeded: boolean,
+  defaultKind: unknown,
+  isRequired: boolean,
 ): Key[] {
   const word = (unwrapped(option)._zod.def as z.core.$ZodObjectDef).shape[discriminator] as Schema;
   const kind = String(exampleOf(word)).replaceAll(/\.a(?=\.|$)/g, `.${NAMED}`);
@@ -169,29 +191,22 @@ function keysOfKind(
   const effects: Readonly<Record<string, string>> = FAULT_EFFECTS;
   const leaf = { ...(leafOf(word) ?? plainLeaf(kind, effects[kind] ?? "", kind)), example: kind };
   return [
-    keyOf([...at, discriminator], leaf, usual, isNeeded),
+    keyOf([...at, discriminator], leaf, defaultKind, isRequired),
     ...keysOf(option, at).filter((key) => !isKindKey(key) || key.path.length > at.length + 1),
   ];
 }
 
-function keyOf(path: readonly string[], leaf: LeafRecord, preset: unknown, isNeeded: boolean): Key {
+function keyOf(path: readonly string[], leaf: LeafRecord, preset: unknown, isRequired: boolean): Key {
   const type = [typeOf(leaf), leaf.limits ?? ""].filter((text) => text !== "").join(", ");
-  const example =
-    leaf.unit === "flag"
-      ? preset !== true
-      : withSample(
-          typicalValue(path, leaf) ?? leaf.example,
-          SAMPLES[leaf.to ?? ""] ??
-            SAMPLES[path.at(-1) ?? ""] ??
-            (leaf.expected === "a text" ? "some text" : "main"),
-        );
-  return {
-    path,
-    leaf,
-    type,
-    example: valueText(example),
-    ...defaultsOf(path, leaf, preset, isNeeded),
-  };
+  // The example of a flag is the opposite of its default.
+  const example = leaf.unit === "flag" ? preset !== true : exampleValue(path, leaf);
+  return { path, leaf, type, example: valueText(example), ...defaultsOf(path, leaf, preset, isRequired) };
+}
+
+function exampleValue(path: readonly string[], leaf: LeafRecord): unknown {
+  const anyName = leaf.expected === "a text" ? "some text" : "main";
+  const sample = SAMPLES[leaf.to ?? ""] ?? SAMPLES[path.at(-1) ?? ""] ?? anyName;
+  return withSample(typicalValue(path, leaf) ?? leaf.example, sample);
 }
 
 function plainLeaf(unit: string, description: string, example: unknown): LeafRecord {

@@ -72,38 +72,37 @@ export function pooledQueue(
   const { run, partners, bank, queues } = scenario;
   // The built-in wallet queue calls the built-in bank without naming it.
   const calls = name === "wallet" && isBuiltInBank(BANK, scenario) ? BANK : spec.calls;
+  const callsService = Object.hasOwn(scenario.services ?? {}, serviceOf(calls ?? ""));
   const { timeout } = partners?.[spec.calls ?? ""] ?? bank;
-  const load = flow.queues.get(name)?.loads[0];
+  const usualMessageMs = flow.queues.get(name)?.loads[0]?.heldMs ?? meanMs(spec.serviceTime);
+
   const count = queueCount(spec, scenario);
+  const { quietest, busiest, busiestShare } = count === 1 ? SINGLE_INSTANCE : spreadOverSets(scenario);
   const ratePerMs = messagesRps(scenario, flow, name) / 1000 / count;
   const rateDuring = (fromMs: number, forMs: number): number => {
     const steady = withSteadyTraffic(scenario, { fromMs, toMs: fromMs + forMs });
-    // A period without traffic can only have the messages that a busier one has left.
+    // A period without traffic may still hold the backlog of a busier one, so the peak rate stands in.
     return messagesRps(steady, estimateLoad(steady), name) / 1000 / count || ratePerMs;
   };
-  const quietest = count === 1 ? 1 : skewOfSets(scenario).quietest;
-  const busiest = count === 1 ? 1 : crowdingOfSets(scenario);
-  const rateWhereHit = (fault: Fault, forMs: number): number =>
-    rateDuring(fault.at, forMs) * ("sets" in fault && fault.sets !== "all" ? quietest : 1);
-  const usualMessageMs = load?.heldMs ?? meanMs(spec.serviceTime);
-  const messageMsDuring = (fault: Fault): number => {
-    if (hasTrait(fault, "degrades partner")) return callMsDuring(fault, usualMessageMs, timeout);
-    return fault.kind === "stopConsumers" ? usualMessageMs * (fault.slower ?? 1) : usualMessageMs;
+  const rateWhereHit = (fault: Fault, forMs: number): number => {
+    const isOfSomeSets = "sets" in fault && fault.sets !== "all";
+    return rateDuring(fault.at, forMs) * (isOfSomeSets ? quietest : 1);
   };
+  const runMs = run.to - run.begin;
+  const messagesInRun = () => rateDuring(run.begin, runMs) * runMs;
+
   const faults = activeFaults(scenario)
     .filter((fault) => fault.at < run.to && mayCauseBacklog(fault, name, { ...spec, calls }))
     .map((fault) => ({ ...fault, forMs: fault.for ?? run.to - fault.at }));
-  const hasAction = activeActions(scenario).some(({ set }) =>
-    [`queues.${name}.`, `partners.${calls}.`].some((key) => set.startsWith(key)),
-  );
-  const isBusy = (busiest * ratePerMs * usualMessageMs) / spec.consumers >= BUSY_MIN;
-  const callsService = Object.hasOwn(scenario.services ?? {}, serviceOf(calls ?? ""));
-  const messagesInRun = () => rateDuring(run.begin, run.to - run.begin) * (run.to - run.begin);
+  const slowdowns = faults
+    .map((fault) => ({ ...fault, messageMs: messageMsDuring(fault, usualMessageMs, timeout) }))
+    .filter(({ messageMs }) => messageMs > usualMessageMs);
+  const busiestUtilisation = (busiest * ratePerMs * usualMessageMs) / spec.consumers;
   return {
     spec,
     isBuiltIn: isBuiltIn(name, spec),
     count,
-    busiestShare: count === 1 ? 1 : busiestSetShare(scenario),
+    busiestShare,
     callsService,
     mayCallFaultyService: callsService && activeFaults(scenario).length > 0,
     timeoutMs: timeout,
@@ -114,25 +113,51 @@ export function pooledQueue(
     skew: busiest,
     messagesInRun,
     allowedMessages: () => allowedMessages(scenario, name, count * messagesInRun()),
-    hasBudgetOnAllRecords: scenario.budgets.some(
-      (budget) => (budget.figure === "allRight" || budget.figure === "wrongRecords") && budget.of === name,
-    ),
+    hasBudgetOnAllRecords: hasBudgetOnAllRecords(scenario, name),
     repairsDeadLetters: isBuiltIn(name, spec) && queues.reconciliation.enabled,
     usualMessageMs,
     faults,
-    slowdowns: faults
-      .map((fault) => ({ ...fault, messageMs: messageMsDuring(fault) }))
-      .filter(({ messageMs }) => messageMs > usualMessageMs),
+    slowdowns,
     consumersAfterActions: valuesByHand(scenario, settingOfQueue(name)),
-    mayHaveBacklog: isBusy || faults.length > 0 || hasAction,
+    mayHaveBacklog: busiestUtilisation >= BUSY_MIN || faults.length > 0 || hasAction(scenario, name, calls),
   };
 }
 
-const allowedMessages = ({ budgets }: Scenario, queue: string, messages: number): number[] =>
-  budgets.flatMap((budget) => {
-    if (budget.figure === "count" && budget.of.startsWith(`books.${queue}.`)) return budget.max ?? [];
-    return budget.figure === "lateRecords" && budget.of === queue ? (budget.max ?? 1) * messages : [];
-  });
+const SINGLE_INSTANCE = { quietest: 1, busiest: 1, busiestShare: 1 };
+
+/** The lowest and highest rate in a set, as multiples of the mean, and the share of messages in the busiest set. */
+const spreadOverSets = (scenario: Scenario) => ({
+  quietest: skewOfSets(scenario).quietest,
+  busiest: crowdingOfSets(scenario),
+  busiestShare: busiestSetShare(scenario),
+});
+
+function messageMsDuring(fault: Fault, usualMs: number, timeoutMs: number): number {
+  if (hasTrait(fault, "degrades partner")) return callMsDuring(fault, usualMs, timeoutMs);
+  return fault.kind === "stopConsumers" ? usualMs * (fault.slower ?? 1) : usualMs;
+}
+
+/** Whether an action changes a setting of the queue, or of the external service that its consumers call. */
+function hasAction(scenario: Scenario, queue: string, callee: string | undefined): boolean {
+  return activeActions(scenario).some(
+    ({ set: key }) => key.startsWith(`queues.${queue}.`) || key.startsWith(`partners.${callee}.`),
+  );
+}
+
+const hasBudgetOnAllRecords = ({ budgets }: Scenario, queue: string): boolean =>
+  budgets.some(
+    (budget) => (budget.figure === "allRight" || budget.figure === "wrongRecords") && budget.of === queue,
+  );
+
+function allowedMessages({ budgets }: Scenario, queue: string, messages: number): number[] {
+  const allowed: number[] = [];
+  for (const budget of budgets) {
+    const isCount = budget.figure === "count" && budget.of.startsWith(`books.${queue}.`);
+    if (isCount && budget.max !== undefined) allowed.push(budget.max);
+    if (budget.figure === "lateRecords" && budget.of === queue) allowed.push((budget.max ?? 1) * messages);
+  }
+  return allowed;
+}
 
 const messagesRps = (scenario: Scenario, flow: LoadEstimate, name: string): number =>
   flow.queues.get(name)?.loads[0]?.rateRps ?? builtInRps(scenario, flow, name);

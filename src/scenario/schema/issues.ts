@@ -33,40 +33,40 @@ export function problemsOf(issues: readonly z.core.$ZodIssue[], root: SourceNode
   );
 }
 
-function problemOf(issue: z.core.$ZodIssue, root: SourceNode, schema: Schema): Problem {
+/** Turns an issue of Zod into a problem. If one of our own checks raised the issue, its complaint has the first say. */
+function problemOf(issue: z.core.$ZodIssue, root: SourceNode, rootSchema: Schema): Problem {
   const { path } = issue;
   const complaint = issue.code === "custom" ? complaintOf(issue.params) : undefined;
-  if (complaint?.kind === "unknown-key") {
-    const { expected, suggestion } = complaint;
-    return unknownKeyProblem(path, root, expected, suggestion);
-  }
-  const node = nodeAt(root, path);
+  if (complaint?.kind === "unknown-key")
+    return unknownKeyProblem(path, root, complaint.expected, complaint.suggestion);
+
+  const schema = schemaAt(rootSchema, root, path);
   const choices = complaint?.choices ?? choicesOf(issue);
   const expected =
     choices === undefined
-      ? (complaint?.expected ?? expectedBy(issue, schemaAt(schema, root, path)))
+      ? (complaint?.expected ?? expectedBy(issue, schema))
       : choiceText(listedValues(choices, root));
-  if (node === undefined && path.length > 0) {
+  const node = nodeAt(root, path);
+  const isMissing = node === undefined && path.length > 0;
+  if (isMissing) {
+    // A complaint or a list of kinds says exactly what is missing. Otherwise the key's own description says more than Zod.
     const isExact = complaint !== undefined || optionsOf(issue) !== undefined;
-    const leaf = isExact ? undefined : leafOf(schemaAt(schema, root, path));
-    return missingKey(path, root, leaf?.expected ?? expected);
+    return missingKey(path, root, isExact ? expected : (leafOf(schema)?.expected ?? expected));
   }
-  const kind = complaint?.kind ?? "bad-value";
-  const found = complaint?.found ?? foundText(node);
-  const odd = node?.kind === "scalar" && typeof node.value === "string" ? whyOdd(node.value) : undefined;
+
+  const oddText = node?.kind === "scalar" && typeof node.value === "string" ? whyOdd(node.value) : undefined;
   const suggestion =
     complaint?.suggestion ??
     suggestedBy(issue, node) ??
-    forEachKey(issue, node, schemaAt(schema, root, path)) ??
-    odd?.suggestion;
-  const why = odd?.why ?? complaint?.why;
+    suggestedMap(issue, node, schema) ??
+    oddText?.suggestion;
   return {
-    kind,
+    kind: complaint?.kind ?? "bad-value",
     ...placeOf(root, path),
     path: pathText(root, path),
-    found,
+    found: complaint?.found ?? foundText(node),
     expected,
-    why,
+    why: oddText?.why ?? complaint?.why,
     suggestion,
   };
 }
@@ -166,8 +166,8 @@ function suggestedBy(issue: z.core.$ZodIssue, node: SourceNode | undefined): str
   return typeof node.value === "string" ? nearest(node.value, choicesOf(issue) ?? []) : undefined;
 }
 
-/** `timeout: 5s` stands for `{wifi: 5s, cellular: 5s}` if all keys of a small map accept the value. */
-function forEachKey(
+/** Suggests `{wifi: 5s, cellular: 5s}` for `timeout: 5s`, if all keys of a small map accept the value. */
+function suggestedMap(
   issue: z.core.$ZodIssue,
   node: SourceNode | undefined,
   schema: Schema | undefined,

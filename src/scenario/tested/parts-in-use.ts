@@ -49,71 +49,85 @@ export interface PartsInUse {
 
 /** The request types that are sent in the run: by their own traffic, or after another request. */
 export function requestsSent({ requests = {}, traffic, run }: Scenario): string[] {
-  const first = curvesOf(traffic).flatMap(([name, curve]) =>
-    name in requests && (curve.closed !== undefined || peakRpsIn([curve], 0, run.to) > 0) ? name : [],
-  );
-  const followers = Object.entries(requests).map(
-    ([name, { then }]) => [name, then.flatMap(({ request, share }) => (share > 0 ? request : []))] as const,
-  );
-  return [...traverseCalls(first, new Map(followers)).met];
+  const withTraffic = curvesOf(traffic)
+    .filter(([name]) => name in requests)
+    .filter(([, curve]) => curve.closed !== undefined || peakRpsIn([curve], 0, run.to) > 0)
+    .map(([name]) => name);
+  const followers = new Map<string, string[]>();
+  for (const [name, { then }] of Object.entries(requests))
+    followers.set(
+      name,
+      then.filter(({ share }) => share > 0).map(({ request }) => request),
+    );
+  return [...traverseCalls(withTraffic, followers).met];
 }
 
-/** @param firstRequests by default all request types, even those without traffic */
+/**
+ * Follows the calls and messages of some request types to all work that they cause, and notes what that work uses.
+ *
+ * @param firstRequests by default all request types, even those without traffic
+ */
 export function partsInUse(
   scenario: Scenario,
   firstRequests = Object.keys(scenario.requests ?? {}),
 ): PartsInUse {
-  const { requests = {}, services = {}, chain, regions, access } = scenario;
+  const { requests = {}, services = {}, regions, access } = scenario;
+  const requestWork = firstRequests.flatMap((name): readonly WorkStep[] => requests[name]?.does ?? []);
+  const kinds = kindsReachedBy(requestWork, scenario);
+  const workByKind = kindsOfWork(services);
+  const serviceWork = [...kinds].flatMap((kind) => workByKind.get(kind)?.work ?? []);
+  const operations = operationsOf([...requestWork, ...serviceWork]).map(({ operation }) => operation);
+
+  // The built-in red packet requests read, write and work in sets, and use the built-in queues.
   const hasPackets = !hasOnlyCustomRequests(scenario);
-  const specs = queuesByName(scenario.queues);
-  const ofRequests = firstRequests.flatMap((name): readonly WorkStep[] => requests[name]?.does ?? []);
-  const byConsumers = (work: readonly WorkStep[]) =>
-    operationsOf(work).flatMap(({ operation }) => specs.get(operation.publish ?? "")?.calls ?? []);
-  const works = kindsOfWork(services);
-  const calls = callsOfKinds(services);
-  const kinds = traverseCalls(
-    [
-      ...callsOf(ofRequests).map(({ to }) => to),
-      ...byConsumers(ofRequests),
-      ...Object.values(chain.calls ?? {}).flatMap((call) => call ?? []),
-    ],
-    new Map(
-      Array.from(works, ([kind, { service, work }]) => [
-        kind,
-        [...(calls.get(kind) ?? []), ...byConsumers(work), ...[services[service]?.health.needs ?? []].flat()],
-      ]),
-    ),
-  ).met;
-  const operations = operationsOf([
-    ...ofRequests,
-    ...[...kinds].flatMap((kind) => works.get(kind)?.work ?? []),
-  ]).map(({ operation }) => operation);
   const reads = hasPackets || operations.some(({ read }) => read !== undefined);
   const writes =
     hasPackets || operations.some(({ write, take, keep }) => (write ?? take ?? keep) !== undefined);
   const usesLogicServers =
     hasPackets ||
-    operationsOf(ofRequests).some(({ operation: { call, publish } }) => (call ?? publish) === undefined);
+    operationsOf(requestWork).some(({ operation: { call, publish } }) => (call ?? publish) === undefined);
   const worksInSets = reads || writes || usesLogicServers;
-  const published = operations.flatMap(({ publish }) => publish ?? []);
-  const builtIn = [...specs].flatMap(([name, spec]) => (hasPackets && isBuiltIn(name, spec) ? name : []));
+
+  const queues = queuesByName(scenario.queues);
+  const builtInQueues = [...queues].filter(([name, queue]) => hasPackets && isBuiltIn(name, queue));
+  const publishedTo = operations.flatMap(({ publish }) => publish ?? []);
+  const usesQueueInSets = publishedTo.some((name) => queues.get(name)?.in === undefined);
+  const canUsersMove = access.elsewhere !== NO_LIMIT;
   return {
     scenario,
     hasPackets,
     firstRequests,
     kinds,
     called: new Set([...kinds].map(serviceOf)),
-    queues: new Set([...builtIn, ...published]),
+    queues: new Set([...builtInQueues.map(([name]) => name), ...publishedTo]),
     operations,
     worksInSets,
     usesLogicServers,
-    visitsSets: worksInSets || published.some((queue) => specs.get(queue)?.in === undefined),
+    visitsSets: worksInSets || usesQueueInSets,
     reads,
     writes,
-    entered: regions.flatMap(({ users }, region) =>
-      users > 0 || access.elsewhere !== NO_LIMIT ? region : [],
-    ),
+    entered: [...regions.keys()].filter((region) => canUsersMove || (regions[region]?.users ?? 0) > 0),
   };
+}
+
+/** The kinds of work that requests reach: by calls, through the consumers of their messages, and through health checks. */
+function kindsReachedBy(requestWork: readonly WorkStep[], scenario: Scenario): ReadonlySet<string> {
+  const { services = {}, chain } = scenario;
+  const queues = queuesByName(scenario.queues);
+  const calledByConsumers = (work: readonly WorkStep[]) =>
+    operationsOf(work).flatMap(({ operation }) => queues.get(operation.publish ?? "")?.calls ?? []);
+  const calls = callsOfKinds(services);
+  const reachedFrom = new Map<string, string[]>();
+  for (const [kind, { service, work }] of kindsOfWork(services)) {
+    const checked = [services[service]?.health.needs ?? []].flat();
+    reachedFrom.set(kind, [...(calls.get(kind) ?? []), ...calledByConsumers(work), ...checked]);
+  }
+  const firstKinds = [
+    ...callsOf(requestWork).map(({ to }) => to),
+    ...calledByConsumers(requestWork),
+    ...Object.values(chain.calls ?? {}).flatMap((call) => call ?? []),
+  ];
+  return traverseCalls(firstKinds, reachedFrom).met;
 }
 
 /** Whether the rows of an item are used. They are spread over the sets of all regions. */
@@ -123,18 +137,21 @@ const usesItems = ({ operations }: PartsInUse): boolean =>
   );
 
 const servicesInUse = ({ scenario, called }: PartsInUse): ServiceSpec[] =>
-  Object.entries(scenario.services ?? {}).flatMap(([name, service]) =>
-    called.has(name) && !isOfDatabase(service) ? [service] : [],
-  );
+  Object.entries(scenario.services ?? {})
+    .filter(([name, service]) => called.has(name) && !isOfDatabase(service))
+    .map(([, service]) => service);
 
 /** The instances of each database that is called. */
 const instancesInUse = ({ scenario, called }: PartsInUse) =>
-  Object.entries(scenario.databases ?? {}).flatMap(([name, database]) =>
-    called.has(name) ? [instancesOf(scenario, database)] : [],
-  );
+  Object.entries(scenario.databases ?? {})
+    .filter(([name]) => called.has(name))
+    .map(([, database]) => instancesOf(scenario, database));
 
 const queuesInUse = ({ scenario, queues }: PartsInUse): QueueSpec[] =>
-  [...queuesByName(scenario.queues)].flatMap(([name, queue]) => (queues.has(name) ? [queue] : []));
+  [...queuesByName(scenario.queues)].filter(([name]) => queues.has(name)).map(([, queue]) => queue);
+
+const sharedQueuesInUse = (use: PartsInUse): QueueSpec[] =>
+  queuesInUse(use).filter(({ isShared }) => isShared);
 
 /** The regions in which calls begin or are served. */
 function regionsAtWork(use: PartsInUse): ReadonlySet<number> {
@@ -173,7 +190,7 @@ export function regionsServing(name: string, use: PartsInUse): ReadonlySet<numbe
   return served.get(name) ?? new Set();
 }
 
-/** The campuses whose sets are visited. */
+/** The data centres whose sets are visited. */
 export function homesInUse(use: PartsInUse): string[] {
   const { scenario } = use;
   if (!use.visitsSets) return [];
@@ -183,12 +200,13 @@ export function homesInUse(use: PartsInUse): string[] {
   );
 }
 
+/** The region whose sets take the orders of a region's users. */
 function ordersOf(scenario: Scenario, region: number): number {
   const orders = scenario.regions[region]?.orders;
   return orders === undefined ? region : regionOfPlace(scenario, orders);
 }
 
-/** The campuses with sets, servers of services, caches or queues that are called; and those with replicas. */
+/** The data centres with sets, servers of services, caches or queues that are called; and those with replicas. */
 export function campusesInUse(use: PartsInUse): { called: string[]; replicas: string[] } {
   const { scenario } = use;
   const homes = homesInUse(use);
@@ -204,7 +222,7 @@ export function campusesInUse(use: PartsInUse): { called: string[]; replicas: st
         .flat()
         .map(({ campus }) => campus),
       ...ofServices.filter((campus) => regions.has(regionOfCampus(scenario, campus))),
-      ...queuesInUse(use).flatMap((queue) => (queue.isShared ? campusesOfQueue(scenario, queue) : [])),
+      ...sharedQueuesInUse(use).flatMap((queue) => campusesOfQueue(scenario, queue)),
     ],
     replicas: use.reads || use.writes ? homes.flatMap((home) => campusesOfReplicas(scenario, home)) : [],
   };
@@ -220,16 +238,13 @@ export function crossingsInUse(use: PartsInUse): Record<"calls" | "copies" | "me
     new Set(campuses.map((campus) => regionOfCampus(scenario, campus)));
   const regions = [...regionsAtWork(use)];
   const homes = homesInUse(use);
-  const calls = regions.flatMap((region) =>
-    cross(
-      [region],
-      new Set([
-        ...(use.hasPackets || usesItems(use) ? regionsOf(homes) : []),
-        ...(use.visitsSets ? [ordersOf(scenario, region)] : []),
-        ...servicesInUse(use).flatMap((service) => hostsAfar(scenario, region, service)),
-      ]),
-    ),
-  );
+  const calls = regions.flatMap((region) => {
+    const callees = use.hasPackets || usesItems(use) ? regionsOf(homes) : new Set<number>();
+    if (use.visitsSets) callees.add(ordersOf(scenario, region));
+    for (const service of servicesInUse(use))
+      for (const host of hostsAfar(scenario, region, service)) callees.add(host);
+    return cross([region], callees);
+  });
   // The log of a named database takes a line's bandwidth as calls do.
   for (const instances of instancesInUse(use)) {
     const hosts = instances.map(({ region }) => region);
@@ -239,10 +254,8 @@ export function crossingsInUse(use: PartsInUse): Record<"calls" | "copies" | "me
     regionsOf([home, ...campusesOfReplicas(scenario, home)]),
   );
   const copies = replicated.flatMap((group) => cross(group, group));
-  const messages = queuesInUse(use).flatMap((queue) =>
-    queue.isShared
-      ? cross([...regions, ...regionsOf(homes)], regionsOf(campusesOfQueue(scenario, queue)))
-      : [],
+  const messages = sharedQueuesInUse(use).flatMap((queue) =>
+    cross([...regions, ...regionsOf(homes)], regionsOf(campusesOfQueue(scenario, queue))),
   );
   return {
     calls: withDetours(calls, scenario),

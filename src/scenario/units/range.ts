@@ -44,30 +44,38 @@ export function parseRange(text: string, unit?: Unit<number>): Range | { why: st
   const [, from = "", to = "", stepText] = match;
   const notation = times === null ? notationOf(from, to, stepText, unit) : timesOfDay(from);
   if (notation === undefined) return { why: `${from} and ${to} are not two quantities of the same unit` };
-  const { read, readStep = read, write } = notation;
-  const low = read(from);
-  const high = read(to);
+  const low = notation.read(from);
+  const high = notation.read(to);
   if (!(low < high)) return { why: `${from} is not below ${to}` };
-  const step = stepText === undefined ? undefined : readStep(stepText);
-  const isFractional =
-    step !== undefined && !Number.isInteger(step) && unit !== undefined && isValid(stepText, unit);
-  const whole = notation.whole && !isFractional;
-  if (step !== undefined && !(step > 0))
-    return { why: `${stepText} is not a step above zero, in the unit of ${from}` };
-  if (step !== undefined && whole && !Number.isInteger(step))
-    return { why: `${stepText} is not a whole number, as the ends are` };
+  const grid = gridOf(stepText, from, notation, unit);
+  if ("why" in grid) return grid;
+
+  const { step, whole } = grid;
   const digits = step === undefined && !whole ? digitsBetween(low, high) : DIGITS_MAX;
   const isEnd = (value: number, end: number) => Math.abs(value - end) <= ROUNDING_ERROR * high;
-  return {
-    low,
-    high,
-    step,
-    whole,
-    text: (value) => {
-      if (isEnd(value, low)) return from;
-      return isEnd(value, high) ? to : asCount(write(Number(value.toPrecision(digits))), unit);
-    },
+  const textOf = (value: number): string => {
+    if (isEnd(value, low)) return from;
+    if (isEnd(value, high)) return to;
+    const rounded = Number(value.toPrecision(digits));
+    return asCount(notation.write(rounded), unit);
   };
+  return { low, high, step, whole, text: textOf };
+}
+
+/** Reads the step of a range. Whole ends need a whole step, unless the key is known to take fractions, as in "1..2:0.5". */
+function gridOf(
+  stepText: string | undefined,
+  from: string,
+  { read, readStep = read, whole: hasWholeEnds }: Notation,
+  keyUnit: Unit<number> | undefined,
+): Pick<Range, "step" | "whole"> | { why: string } {
+  if (stepText === undefined) return { step: undefined, whole: hasWholeEnds };
+  const step = readStep(stepText);
+  if (!(step > 0)) return { why: `${stepText} is not a step above zero, in the unit of ${from}` };
+  if (Number.isInteger(step)) return { step, whole: hasWholeEnds };
+  const keyTakesStep = keyUnit !== undefined && isValid(stepText, keyUnit);
+  if (hasWholeEnds && !keyTakesStep) return { why: `${stepText} is not a whole number, as the ends are` };
+  return { step, whole: false };
 }
 
 /** Relative error that a sum of steps may have at the end of a range. */
@@ -88,7 +96,7 @@ const TIME = String.raw`\d{1,2}:\d\d(?::\d\d(?:\.\d+)?)?`;
 const TIMES = new RegExp(String.raw`^(${TIME})\.\.(${TIME})(?::(.+))?$`);
 
 const numberOf = (value: number | NotAQuantity): number => (isQuantity(value) ? value : Number.NaN);
-const isValid = (text: string | undefined, unit: Unit<number>): boolean => isQuantity(unit.parse(text ?? ""));
+const isValid = (text: string, unit: Unit<number>): boolean => isQuantity(unit.parse(text));
 
 /** Rounds a number such as 2.74805k, if its key takes only whole numbers. */
 function asCount(text: string, unit: Unit<number> | undefined): string {
@@ -108,6 +116,7 @@ function timesOfDay(from: string): Notation {
   };
 }
 
+/** If ends and step have the same suffix, values keep it. Otherwise their unit converts them; undefined if they have none in common. */
 function notationOf(
   from: string,
   to: string,
@@ -117,9 +126,14 @@ function notationOf(
   const low = QUANTITY.exec(from);
   const high = QUANTITY.exec(to);
   if (low === null || high === null) return undefined;
-  const unit = keyUnit && isValid(from, keyUnit) && isValid(to, keyUnit) ? keyUnit : unitOfBoth(from, to);
-  const needsUnit = unit !== undefined && QUANTITY.exec(step ?? from)?.[2] !== low[2];
-  if (low[2] === high[2] && !needsUnit) return sameSuffix(low[2] ?? "", !/\./.test(`${low[1]}${high[1]}`));
+  const [, lowNumber, suffix = ""] = low;
+  const [, highNumber, highSuffix] = high;
+  const fitsKey = keyUnit !== undefined && isValid(from, keyUnit) && isValid(to, keyUnit);
+  const unit = fitsKey ? keyUnit : unitOfBoth(from, to);
+  const stepSuffix = step === undefined ? suffix : QUANTITY.exec(step)?.[2];
+  const mustConvertStep = unit !== undefined && stepSuffix !== suffix;
+  const hasWholeEnds = !`${lowNumber}${highNumber}`.includes(".");
+  if (suffix === highSuffix && !mustConvertStep) return sameSuffix(suffix, hasWholeEnds);
   if (unit === undefined) return undefined;
   const read = (text: string) => numberOf(unit.parse(text));
   // A scale is read as the k of 1/k, but 1/319 is less than 1/35.
