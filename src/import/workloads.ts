@@ -284,7 +284,7 @@ function differences(first: Workload, other: Workload): LeftOut[] {
   if (!isDeepStrictEqual(first.probe ?? {}, other.probe ?? {})) paths.push("readinessProbe");
   if (first.scaling && other.scaling && !haveSameRules(first.scaling, other.scaling))
     paths.push("autoscaling target and behavior");
-  if (first.pod.maxSkew !== 0 && other.pod.maxSkew && other.pod.maxSkew !== first.pod.maxSkew)
+  if (other.pod.maxSkew !== undefined && other.pod.maxSkew !== first.pod.maxSkew)
     paths.push("topologySpreadConstraints");
   return paths.map((path) => ({ path, owner: other.deployments.join() }));
 }

@@ -30,3 +30,21 @@ test("an affinity is named as not used even without nodes", async () => {
   const { stdout } = await importedShop({ podFields: "affinity: {podAntiAffinity: {}}" });
   expect(stdout).toContain("affinity");
 });
+
+test.each([
+  ["minDomains: 1", "minDomains: 3", true],
+  ["minDomains: 3", "minDomains: 1", true],
+  ["minDomains: 3", "minDomains: 3", false],
+])(
+  "beside a spread with %s, that of a canary with %s is named as not used: %s",
+  async (first, second, isNamed) => {
+    const spread = (domains: string) =>
+      `topologySpreadConstraints: [{${HARD}, ${OF_ZONES}, ${OWN}, ${domains}}]`;
+    const canary = `kind: Deployment
+metadata: {name: web-canary, namespace: default}
+spec: {template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web}], ${spread(second)}}}}
+`;
+    const { stdout } = await importedShop({ podFields: spread(first), rest: canary });
+    expect(stdout.includes("topologySpreadConstraints of web-canary")).toBe(isNamed);
+  },
+);
