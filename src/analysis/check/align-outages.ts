@@ -10,7 +10,7 @@ export interface AlignedRun {
   readonly outage?: number | undefined;
 }
 
-/** A slice, and the index of a part. */
+/** A slice of time, and the index of a *part*: one of the components or regions that a budget covers. */
 interface Place {
   readonly slice: number;
   readonly part: number;
@@ -22,73 +22,94 @@ interface RankedSlice extends Place, SliceValue {
   readonly rank: number;
 }
 
+/** A slice and part that may be moved. `column` is its index in the table of all such places. */
+interface MovablePlace extends Place {
+  readonly column: number;
+}
+
+type Badness = (slice: { value: number }) => number;
+
 /**
- * Reorders the slices of each run, so that an outage counts the same whether its time and its part are fixed or random. Runs without an outage
- * are unchanged.
+ * Reorders the slices of each run, so that an outage counts the same whether its time and its part are fixed or random.
+ *
+ * Runs are merged slice by slice. If each of 20 runs has an outage in another minute, each merged minute would hold only a twentieth of one. So
+ * each run's outages move to the slices that are worst in all runs together. Runs without an outage are unchanged.
  *
  * @param figures the same figure, one of each run
  * @param byClock the slices of these figures, merged by their times
  */
 export function alignOutages(figures: readonly Figure[], byClock: readonly Shown[]): AlignedRun[] {
   const [first] = figures as [Figure, ...Figure[]];
-  const { badSlices, overlap, better } = first;
-  const badness = ({ value }: { value: number }) => (better === "less" ? value : -value);
-  const slicesInAll =
-    least(figures.flatMap(({ parts }) => first.parts.map((_, p) => parts[p]?.slices.length ?? 0))) ?? 0;
-  // The overlapping slice may repeat an outage, which must not count twice.
-  const isMovable = ({ slice }: Shown) =>
-    slice < slicesInAll && (badSlices === 0 || slice !== overlap?.slice);
-  const names = first.parts.map(({ part }) => part);
-  const places = sort(judgeable(byClock, first).filter(isMovable), (shown) => -badness(shown)).map(
-    ({ slice, part }, column) => ({ slice, part: names.indexOf(part), column }),
-  );
-  const values = findOutages(
-    places.map((place) => figures.map(({ parts }) => observationAt(parts, place))),
-    first,
-  );
-  const worstFirst = groups(places, ({ slice }) => slice).map(([, parts]) => parts);
-  const targets = worstFirst.map(([worstPart]) => worstPart as Place);
+  const badness: Badness = ({ value }) => (first.better === "less" ? value : -value);
+  const places = movablePlaces(figures, byClock, badness);
+  const observations = places.map((place) => figures.map(({ parts }) => observationAt(parts, place)));
+  const valuesByColumn = findOutages(observations, first);
+  const placesBySlice = groups(places, ({ slice }) => slice).map(([, ofSlice]) => ofSlice);
+  const targets = placesBySlice.map(([worstPlace]) => worstPlace as Place);
+
   return figures.map(({ parts }, run) => {
-    const own = worstFirst.map((ofSlice, rank) => {
-      const all = ofSlice.map(({ slice, part, column }) => ({
+    const slices = placesBySlice.map((ofSlice, rank) => {
+      const candidates = ofSlice.map(({ slice, part, column }) => ({
         slice,
         part,
         rank,
-        ...(values[column]?.[run] as SliceValue),
+        ...(valuesByColumn[column]?.[run] as SliceValue),
       }));
-      return (greatest(
-        all.filter(({ isOutage }, i) => isOutage || i === 0),
-        badness,
-      ) ?? all[0]) as RankedSlice;
+      return worstPartOf(candidates, badness);
     });
-    if (!own.some(({ isOutage }) => isOutage)) return { parts };
-    const ordered = withOutagesAhead(own, badness);
-    const deciding = ordered.slice(0, badSlices + 1);
+    if (!slices.some(({ isOutage }) => isOutage)) return { parts };
+    const ordered = withOutagesAhead(slices, badness);
+    // The budget allows `badSlices` bad slices, so the mildest of one more decides.
+    const worstSlices = ordered.slice(0, first.badSlices + 1);
+    const hasOutage = worstSlices.some(({ isOutage }) => isOutage);
     return {
       parts: movedParts(parts, ordered, targets),
-      outage: deciding.some(({ isOutage }) => isOutage) ? least(deciding, badness)?.value : undefined,
+      outage: hasOutage ? least(worstSlices, badness)?.value : undefined,
     };
   });
+}
+
+/** The places that all runs have, and that have enough samples; the worst in all runs together first. */
+function movablePlaces(
+  figures: readonly Figure[],
+  byClock: readonly Shown[],
+  badness: Badness,
+): MovablePlace[] {
+  const [first] = figures as [Figure, ...Figure[]];
+  const { badSlices, overlap } = first;
+  const sliceCounts = figures.flatMap(({ parts }) =>
+    first.parts.map((_, part) => parts[part]?.slices.length ?? 0),
+  );
+  const commonSlices = least(sliceCounts) ?? 0;
+  // The overlapping slice may repeat an outage, which must not count twice.
+  const isMovable = ({ slice }: Shown) =>
+    slice < commonSlices && (badSlices === 0 || slice !== overlap?.slice);
+  const worstFirst = sort(judgeable(byClock, first).filter(isMovable), (merged) => -badness(merged));
+  const partNames = first.parts.map(({ part }) => part);
+  return worstFirst.map(({ slice, part }, column) => ({ slice, part: partNames.indexOf(part), column }));
+}
+
+/** Of the parts of one slice: the first, which is worst in all runs together, unless another has a worse outage. */
+function worstPartOf(parts: readonly RankedSlice[], badness: Badness): RankedSlice {
+  const candidates = parts.filter(({ isOutage }, i) => isOutage || i === 0);
+  return (greatest(candidates, badness) ?? parts[0]) as RankedSlice;
 }
 
 const observationAt = (parts: Figure["parts"], { part, slice }: Place) =>
   parts[part]?.slices[slice] as Observation;
 
 /** Moves each outage ahead of the milder slices. These keep their order, so a fault at a fixed time still counts as the next bad slice. */
-function withOutagesAhead(
-  slices: readonly RankedSlice[],
-  badness: (slice: RankedSlice) => number,
-): RankedSlice[] {
+function withOutagesAhead(slices: readonly RankedSlice[], badness: Badness): RankedSlice[] {
   const outages = sort(
     slices.filter(({ isOutage }) => isOutage),
     (outage) => -badness(outage),
   );
   const ordered: RankedSlice[] = [];
   for (const usual of slices.filter(({ isOutage }) => !isOutage)) {
-    const ahead = outages.findLastIndex(
+    const lastAhead = outages.findLastIndex(
       (outage) => outage.rank < usual.rank || !(badness(outage) <= badness(usual)),
     );
-    ordered.push(...outages.splice(0, ahead + 1), usual);
+    ordered.push(...outages.splice(0, lastAhead + 1), usual);
   }
   return [...ordered, ...outages];
 }
@@ -103,7 +124,10 @@ function movedParts(
     const moved = [...slices];
     targets.forEach((to, i) => {
       const from = sources[i] as Place;
-      const part = p === to.part ? from.part : p === from.part ? to.part : p;
+      // The source's part and the target's part swap their places.
+      let part = p;
+      if (p === to.part) part = from.part;
+      else if (p === from.part) part = to.part;
       moved[to.slice] = observationAt(parts, { part, slice: from.slice });
     });
     return { part: name, slices: moved };

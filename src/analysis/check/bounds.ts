@@ -136,3 +136,10 @@ export function wilson(part: number, whole: number, z: number): Bounds {
 export function union(a: Bounds, b: Bounds | undefined): Bounds {
   return b === undefined ? a : { low: Math.min(a.low, b.low), high: Math.max(a.high, b.high) };
 }
+
+/**
+ * Assumed size of a cluster of failures until the runs show it, because a failed set, line or queue causes many failures. Otherwise a
+ * few runs without failures would pass a figure that breaks in every tenth run. It is smaller if all runs show that the system is idle
+ * between most requests.
+ */
+export const TOGETHER = 20;

@@ -30,7 +30,7 @@ export interface EstimateOptions {
 /**
  * Merges the replications of a figure and bounds it.
  *
- * A budget may cover many parts and slices, and allow b bad slices. The figure is then the value of the worst part in the (b + 1)-th
+ * A budget may cover many parts (components or regions) and slices of time, and allow b bad slices. The figure is then the value of the worst part in the (b + 1)-th
  * worst slice. Many parts and slices make a wrong verdict more likely, so alpha is divided:
  * - A verdict is a wrong fail if any part in any slice looks too bad by chance, for any limit of the check. So this bound gets
  *   alpha / (parts x slices x limits).
@@ -49,27 +49,35 @@ export function estimateOf(
   if (figure === undefined) return undefined;
   const mergedSlices = mergedSlicesOf(figures);
   const judged = judgeable(mergedSlices, figure);
-  const slices = new Set(mergedSlices.map(({ slice }) => slice)).size;
-  const value = decisive(judged, figure);
-  if (value === undefined) return undefined;
-  const toFail = boundsOf(judged, alpha / (judged.length * limits), figures.length, forecastSeeds);
-  const toPass = boundsOf(judged, alpha / (figure.badSlices + 1), figures.length, forecastSeeds);
-  const more = figure.better === "more";
-  const good = decisive(judged, figure, (i) => (more ? toFail[i]?.high : toFail[i]?.low) ?? Number.NaN);
-  const bad = decisive(judged, figure, (i) => (more ? toPass[i]?.low : toPass[i]?.high) ?? Number.NaN);
-  if (good === undefined || bad === undefined) return undefined;
-  const worst = judged[value.at] as MergedSlice;
+  const deciding = decisive(judged, figure);
+  if (deciding === undefined) return undefined;
+
+  // A fail needs even the optimistic bound beyond the limit. A pass needs even the pessimistic bound within it.
+  const isMoreBetter = figure.better === "more";
+  const decidingBound = (end: keyof Bounds, boundAlpha: number) => {
+    const bounds = boundsOf(judged, boundAlpha, figures.length, forecastSeeds);
+    return decisive(judged, figure, (i) => bounds[i]?.[end] ?? Number.NaN)?.value;
+  };
+  const optimistic = decidingBound(isMoreBetter ? "high" : "low", alpha / (judged.length * limits));
+  const pessimistic = decidingBound(isMoreBetter ? "low" : "high", alpha / (figure.badSlices + 1));
+  if (optimistic === undefined || pessimistic === undefined) return undefined;
+
+  const { samples, part, slice } = judged[deciding.at] as MergedSlice;
   return {
-    value: value.value,
-    low: more ? bad.value : good.value,
-    high: more ? good.value : bad.value,
-    samples: worst.samples,
-    slicesJudged: new Set(judged.map(({ slice }) => slice)).size,
-    slices,
-    part: worst.part,
-    slice: worst.slice,
+    value: deciding.value,
+    low: isMoreBetter ? pessimistic : optimistic,
+    high: isMoreBetter ? optimistic : pessimistic,
+    samples,
+    slicesJudged: countSlices(judged),
+    slices: countSlices(mergedSlices),
+    part,
+    slice,
   };
 }
+
+/** A slice counts once, however many parts it has. */
+const countSlices = (mergedSlices: readonly MergedSlice[]): number =>
+  new Set(mergedSlices.map(({ slice }) => slice)).size;
 
 function boundsOf(
   mergedSlices: readonly MergedSlice[],
@@ -80,6 +88,7 @@ function boundsOf(
   // With one replication the scatter is unknown.
   if (replications < 2)
     return mergedSlices.map(() => ({ low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY }));
+  // The interval of a forecast narrows with the square root of the seeds. With 1e9 degrees of freedom, t is the normal distribution.
   const shrink = Math.sqrt(replications / forecastSeeds);
   const reach = {
     t: shrink * tQuantile(1 - alpha, forecastSeeds - 1),
@@ -114,17 +123,20 @@ export function jackknifed(figures: readonly Figure[]): Jackknifed | undefined {
   const mergedSlices = judgeable(mergedSlicesOf(figures), figure);
   const worst = decisive(mergedSlices, figure);
   if (worst === undefined) return undefined;
-  const left = mergedSlices.map((merged) => merged.without());
-  const counts = mergedSlices[worst.at] as MergedSlice;
-  const alone = alignedRunsOf(figures).map(({ parts }) => valueOfRun({ ...figure, parts }, counts));
+  const valuesWithoutRun = mergedSlices.map((merged) => merged.without());
+  const decidingSlice = mergedSlices[worst.at] as MergedSlice;
+  const singleRuns = alignedRunsOf(figures).map(({ parts }) =>
+    valueOfRun({ ...figure, parts }, decidingSlice),
+  );
   return {
     value: worst.value,
     without: figures.map(
-      (_, run) => decisive(mergedSlices, figure, (i) => left[i]?.[run] ?? Number.NaN)?.value ?? Number.NaN,
+      (_, run) =>
+        decisive(mergedSlices, figure, (i) => valuesWithoutRun[i]?.[run] ?? Number.NaN)?.value ?? Number.NaN,
     ),
-    each: alone.map(({ value }) => value),
-    samples: counts.samples,
-    trials: alone.map(({ trials }) => trials),
+    each: singleRuns.map(({ value }) => value),
+    samples: decidingSlice.samples,
+    trials: singleRuns.map(({ trials }) => trials),
   };
 }
 
@@ -134,6 +146,6 @@ function valueOfRun(figure: Figure, { part, slice }: MergedSlice): { value: numb
     (merged) => merged.part === part && merged.slice === slice,
   )?.value;
   const observation = figure.parts.find((observation) => observation.part === part)?.slices[slice];
-  const counted = observation?.kind === "ratio" && observation.whole === observation.samples;
-  return { value: value ?? Number.NaN, trials: counted ? observation.whole : 0 };
+  const isCounted = observation?.kind === "ratio" && observation.whole === observation.samples;
+  return { value: value ?? Number.NaN, trials: isCounted ? observation.whole : 0 };
 }

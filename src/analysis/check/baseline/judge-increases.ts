@@ -24,7 +24,7 @@ import { openText } from "../settle.ts";
 import { whyText } from "../why-text.ts";
 import { exactIncrease, type Increase, increaseOf } from "./increase.ts";
 
-/** A limit on how much a figure may change. */
+/** The limits on how much a metric may change. A decrease is judged as an increase with the opposite sign. */
 const KINDS = [
   { key: "maxIncrease", text: "increase", sign: 1, relative: true },
   { key: "maxIncreaseBy", text: "increase", sign: 1, relative: false },
@@ -33,7 +33,7 @@ const KINDS = [
 ] as const;
 type Kind = (typeof KINDS)[number];
 
-/** A budget's figure before and now, for each seed. */
+/** A budget's metric before and now, for each seed. */
 interface Pair {
   before: BaselineFigure;
   now: BaselineFigure;
@@ -52,7 +52,7 @@ export interface Earlier {
   /** The runs themselves, if they are available. */
   replications: readonly Replication[];
   /**
-   * Both sides of a budget's figure, or the reason why there is nothing to judge; undefined if there are too few samples now.
+   * Both sides of a budget's metric, or the reason why there is nothing to judge; undefined if there are too few samples now.
    */
   pairOf(budget: Limit, figure: Figure): Pair | string | undefined;
 }
@@ -62,7 +62,15 @@ interface IncreaseLimit {
   index: number;
   kind: Kind;
   max: number;
+  /** The metric in each present run. */
   figures: readonly [Figure, ...Figure[]];
+}
+
+/** What is compared, and the probability with which each bound may be wrong. */
+interface Comparison {
+  replications: readonly Replication[];
+  earlier: Earlier;
+  alpha: number;
 }
 
 /** Whether a budget limits change. */
@@ -71,8 +79,8 @@ export function hasIncrease(limit: Limit): boolean {
 }
 
 /**
- * Judges how much figures have changed, by each budget's maxIncrease and similar limits, over pairs of runs with the
- * same seed. There is one look, and all limits share the risk of a wrong verdict.
+ * Judges how much metrics have changed, by each budget's maxIncrease and similar limits, over pairs of runs with the
+ * same seed. No seeds are added, and all limits share the risk of a wrong verdict.
  *
  * @param replications the present runs
  */
@@ -81,54 +89,63 @@ export function judgeIncreases(
   replications: readonly Replication[],
   earlier: Earlier,
 ): Verdict[] {
-  const figures = [...figuresByKey(replications)].flatMap(([key, [first, ...others]]) =>
-    first !== undefined && key.startsWith("budgets/") ? [[first, ...others] as const] : [],
-  );
-  const limits = budgets.flatMap((budget, index): IncreaseLimit[] => {
-    if (!hasIncrease(budget)) return [];
-    const own = figures.filter(([{ id }]) => budgetIdOf({ id }) === budget.id);
-    return own.flatMap((runs) =>
-      KINDS.flatMap((kind): IncreaseLimit[] => {
-        const max = budget[kind.key];
-        return max === undefined ? [] : [{ budget, index, kind, max, figures: runs }];
-      }),
-    );
+  const limits = increaseLimitsOf(budgets, replications);
+  return limits.map((limit) => {
+    const alpha = alphaOf(limit.budget.confidence, 1, limits.length);
+    return verdictOnChange(limit, { replications, earlier, alpha });
   });
-  return limits.map((limit) =>
-    verdictOnChange(limit, replications, earlier, alphaOf(limit.budget.confidence, 1, limits.length)),
-  );
+}
+
+/** One limit for each metric of a budget, and for each kind of change that the budget limits. */
+function increaseLimitsOf(budgets: readonly Limit[], replications: readonly Replication[]): IncreaseLimit[] {
+  const metrics: IncreaseLimit["figures"][] = [];
+  for (const [key, [first, ...others]] of figuresByKey(replications)) {
+    if (first !== undefined && key.startsWith("budgets/")) metrics.push([first, ...others]);
+  }
+  const limits: IncreaseLimit[] = [];
+  for (const [index, budget] of budgets.entries()) {
+    if (!hasIncrease(budget)) continue;
+    for (const figures of metrics.filter(([figure]) => budgetIdOf(figure) === budget.id)) {
+      for (const kind of KINDS) {
+        const max = budget[kind.key];
+        if (max !== undefined) limits.push({ budget, index, kind, max, figures });
+      }
+    }
+  }
+  return limits;
 }
 
 /**
- * Errors count with a fixed time, which hides a change of the responses. So if the value includes that time, the responses alone must meet the
- * limit, too. A decrease, like a minimum, concerns only responses.
+ * In a latency, each error counts with a fixed time, which can hide a change of the real responses. So there are two verdicts, with errors and
+ * without them. An increase must not fail with errors. Where they may hide a change, it must pass without them, too.
  */
-function verdictOnChange(
-  limit: IncreaseLimit,
-  replications: readonly Replication[],
-  earlier: Earlier,
-  alpha: number,
-): Verdict {
+function verdictOnChange(limit: IncreaseLimit, comparison: Comparison): Verdict {
   const { budget, kind, figures } = limit;
   const [figure, ...others] = figures;
-  const pair = earlier.pairOf(budget, figure);
-  const whole = verdictOf(limit, pair, replications, earlier, alpha);
-  if (typeof pair !== "object" || pair.isExact) return whole;
+  const pair = comparison.earlier.pairOf(budget, figure);
+  const withErrors = verdictOf(limit, pair, comparison);
+  if (typeof pair !== "object" || pair.isExact) return withErrors;
+
   const hasErrors = pair.before.responses !== undefined || pair.now.responses !== undefined;
-  const ofResponses = { ...limit, figures: [withoutErrors(figure), ...others.map(withoutErrors)] as const };
-  const responses = hasErrors
-    ? verdictOf(ofResponses, responsesOf(pair), replications, earlier, alpha)
-    : whole;
-  if (kind.sign < 0) return responses;
-  if (whole.verdict === "fail")
-    return responses.verdict === "pass" && hasCountedErrors(figures)
-      ? { ...whole, why: whole.why ?? MISSED_BY_ERRORS }
-      : whole;
-  const unknown = whyUnmeasured(figures);
-  const isHidden = hasErrors && (unknown !== undefined || figure.take === "mean");
-  if (isHidden && responses.verdict === "fail") return { ...responses, why: responses.why ?? HIDDEN };
-  if (unknown !== undefined) return verdictOf(limit, unknown, replications, earlier, alpha);
-  return isHidden && responses.verdict === "undecided" ? responses : whole;
+  const limitOnResponses = {
+    ...limit,
+    figures: [withoutErrors(figure), ...others.map(withoutErrors)] as const,
+  };
+  const ofResponses = hasErrors ? verdictOf(limitOnResponses, responsesOf(pair), comparison) : withErrors;
+  // A decrease, like a minimum, concerns only responses.
+  if (kind.sign < 0) return ofResponses;
+  if (withErrors.verdict === "fail") {
+    const isDueToErrors = ofResponses.verdict === "pass" && hasCountedErrors(figures);
+    return isDueToErrors ? { ...withErrors, why: withErrors.why ?? MISSED_BY_ERRORS } : withErrors;
+  }
+
+  const whyUnknown = whyUnmeasured(figures);
+  const mayErrorsHideChange = hasErrors && (whyUnknown !== undefined || figure.take === "mean");
+  if (mayErrorsHideChange && ofResponses.verdict === "fail")
+    return { ...ofResponses, why: ofResponses.why ?? HIDDEN };
+  if (whyUnknown !== undefined) return verdictOf(limit, whyUnknown, comparison);
+  if (mayErrorsHideChange && ofResponses.verdict === "undecided") return ofResponses;
+  return withErrors;
 }
 
 const HIDDEN = "this is the increase without errors or lost messages, whose fixed time would hide it";
@@ -138,7 +155,7 @@ function responsesOf({ before, now, isExact }: Pair): Pair | undefined {
   return { before: { ...before, ...before.responses }, now: { ...now, ...now.responses }, isExact };
 }
 
-/** Why a value only stands in for a time that has no end, and so cannot show an increase; undefined if it was measured. */
+/** Why the value cannot show an increase: it is a placeholder for a time that never ended. Undefined if it was measured. */
 function whyUnmeasured(figures: IncreaseLimit["figures"]): string | undefined {
   const [figure] = figures;
   const { take, badSlices } = figure;
@@ -149,7 +166,8 @@ function whyUnmeasured(figures: IncreaseLimit["figures"]): string | undefined {
   if (figures.some(({ isCutByDrain }) => isCutByDrain))
     return "a backlog outlasts the run, so the increase is unknown. Lengthen run.drain";
   const slices = judgeable(mergedSlicesOf(figures), figure);
-  const { samples = 0, unanswered = 0, value = 0 } = slices[decisive(slices, figure)?.at ?? -1] ?? {};
+  const decidingSlice = slices[decisive(slices, figure)?.at ?? -1];
+  const { samples = 0, unanswered = 0, value = 0 } = decidingSlice ?? {};
   if (figures.some(({ lostCountAsMs: ms }) => ms !== undefined && (badSlices === 0 || value >= ms)))
     return "lost messages count with a fixed age, so the increase is unknown. Limit them with a budget on lateRecords";
   const isOfErrors = take === "mean" ? unanswered === samples : unanswered > (1 - take) * samples;
@@ -158,96 +176,107 @@ function whyUnmeasured(figures: IncreaseLimit["figures"]): string | undefined {
     : undefined;
 }
 
-function verdictOf(
-  limit: IncreaseLimit,
-  pair: Pair | string | undefined,
-  replications: readonly Replication[],
-  earlier: Earlier,
-  alpha: number,
-): Verdict {
+/** @param pair both sides of the metric; or why there is nothing to judge; or undefined if there are too few samples */
+function verdictOf(limit: IncreaseLimit, pair: Pair | string | undefined, comparison: Comparison): Verdict {
   const { budget, index, kind, max, figures } = limit;
+  const { replications, earlier, alpha } = comparison;
   const [figure] = figures;
-  const found = typeof pair === "object" ? changeOf(pair, kind, alpha) : undefined;
-  const all = [...earlier.replications, ...replications];
-  const unsettled = unsettledIn(figures);
-  const seen = decideByInterval({ max }, figure, found, all);
-  // A queue that grows forever may have grown as fast before. Its figure misses a maximum, but its change may be allowed.
-  const longRun = withholdUnproven(seen, figures, false);
-  const isOpen =
-    longRun.verdict === "undecided" && unsettled === undefined && all.every(({ complete }) => complete);
+  const increase = typeof pair === "object" ? changeOf(pair, kind, alpha) : undefined;
+  const { verdict, why } = decide(limit, increase, comparison);
+  const relative = kind.relative ? "relative " : "";
+  const asShare = kind.relative ? `, as a share of ${earlier.whole}` : "";
+  const hasFiniteIncrease = increase !== undefined && Number.isFinite(increase.value);
   return {
     id: figure.id,
     budget: index,
-    text: `${kind.relative ? "relative " : ""}${kind.text} in ${inPlainWords(metricText(figure))} ${earlier.since}`,
-    caseName: `${kind.text} of ${figure.caseName ?? figure.text} ${earlier.since}${kind.relative ? `, as a share of ${earlier.whole}` : ""}`,
+    text: `${relative}${kind.text} in ${inPlainWords(metricText(figure))} ${earlier.since}`,
+    caseName: `${kind.text} of ${figure.caseName ?? figure.text} ${earlier.since}${asShare}`,
     change: kind.text,
     unit: kind.relative ? "share" : figure.unit,
     severity: budget.severity === "warn" ? "warn" : "error",
-    verdict: longRun.verdict,
-    why:
-      isOpen && found !== undefined
-        ? reasonForNoVerdict(found, limit, earlier, alpha)
-        : whyText(longRun.reasons, figures, alpha),
-    ...(typeof pair === "string" && longRun.verdict === "no data" ? { why: pair } : {}),
-    ...(longRun.verdict === "pass" && kind.sign > 0 && { why: ignoredErrorsNote(figures) }),
-    ...(found?.value === Number.POSITIVE_INFINITY && { isFromZero: true as const }),
-    estimate: finite(found?.value),
-    low: finite(found?.low),
-    high: finite(found?.high),
+    verdict,
+    why: verdict === "no data" && typeof pair === "string" ? pair : why,
+    ...(increase?.value === Number.POSITIVE_INFINITY && { isFromZero: true as const }),
+    estimate: finite(increase?.value),
+    low: finite(increase?.low),
+    high: finite(increase?.high),
     max,
     min: null,
-    margin: found === undefined || !Number.isFinite(found.value) ? null : marginOf(found.value, max, null),
+    margin: hasFiniteIncrease ? marginOf(increase.value, max, null) : null,
     confidence: budget.confidence,
     samples: typeof pair === "object" ? pair.now.samples : samplesOf(figures),
     samplesMin: figure.samplesMin,
     replications: replications.length,
     slices: {
-      judged: found === undefined ? 0 : 1,
+      judged: increase === undefined ? 0 : 1,
       all: 1,
-      bad: (found?.value ?? 0) > max ? 1 : 0,
+      bad: (increase?.value ?? 0) > max ? 1 : 0,
       allowed: 0,
     },
     fromMs: figure.fromMs,
     toMs: figure.toMs,
-    worst: worstOf(found, replications, figure),
+    worst: worstOf(increase, replications, figure),
   };
 }
 
-function changeOf({ before, now, isExact }: Pair, { sign, relative }: Kind, alpha: number): Increase {
-  const exact = exactIncrease(before, now, relative);
-  const increase = isExact
-    ? exact
-    : before.each.length < REPLICATIONS_MIN
-      ? { ...exact, low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY }
-      : increaseOf(before, now, relative, alpha);
+/** Compares the interval of an increase with its limit. */
+function decide(
+  limit: IncreaseLimit,
+  increase: Increase | undefined,
+  { replications, earlier, alpha }: Comparison,
+): Pick<Verdict, "verdict" | "why"> {
+  const { kind, max, figures } = limit;
+  const allRuns = [...earlier.replications, ...replications];
+  const byInterval = decideByInterval({ max }, figures[0], increase, allRuns);
+  // A queue that grows forever misses a maximum. But it may have grown as fast before, so its change does not fail for that reason.
+  const { verdict, reasons } = withholdUnproven(byInterval, figures, false);
+  if (verdict === "pass" && kind.sign > 0) return { verdict, why: ignoredErrorsNote(figures) };
+  const areRunsSound = unsettledIn(figures) === undefined && allRuns.every(({ complete }) => complete);
+  if (verdict === "undecided" && areRunsSound && increase !== undefined)
+    return { verdict, why: reasonForNoVerdict(increase, limit, earlier, alpha) };
+  return { verdict, why: whyText(reasons, figures, alpha) };
+}
+
+/** The change in the direction that its kind limits. */
+function changeOf(pair: Pair, { sign, relative }: Kind, alpha: number): Increase {
+  const increase = boundedIncrease(pair, relative, alpha);
   if (sign > 0) return increase;
   const { value, low, high, each } = increase;
-  return { value: 0 - value, low: 0 - high, high: 0 - low, each: each.map((own) => 0 - own) };
+  // `0 - x` avoids -0.
+  return { value: 0 - value, low: 0 - high, high: 0 - low, each: each.map((ofSeed) => 0 - ofSeed) };
+}
+
+function boundedIncrease({ before, now, isExact }: Pair, isRelative: boolean, alpha: number): Increase {
+  const exact = exactIncrease(before, now, isRelative);
+  if (isExact) return exact;
+  if (before.each.length < REPLICATIONS_MIN)
+    return { ...exact, low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY };
+  return increaseOf(before, now, isRelative, alpha);
 }
 
 /** Why the budget neither passes nor fails, and what would help. */
 function reasonForNoVerdict(
-  found: Increase,
+  increase: Increase,
   { kind, max }: IncreaseLimit,
   { ofSeeds, whole }: Earlier,
   alpha: number,
 ): string {
-  const seeds = found.each.length;
+  const seeds = increase.each.length;
   if (seeds < REPLICATIONS_MIN)
     return `a verdict needs at least ${REPLICATIONS_MIN} pairs of runs, but there ${seeds === 1 ? "is" : "are"} only ${seeds}`;
-  if (kind.relative && !Number.isFinite(found.high - found.low))
+  if (kind.relative && !Number.isFinite(increase.high - increase.low))
     return `the metric is 0 in ${whole}, so a change in percent is undefined: use \`max\` instead`;
-  return openText({ ...found, limit: max, seeds, alpha }, ofSeeds);
+  return openText({ ...increase, limit: max, seeds, alpha }, ofSeeds);
 }
 
 /** The seed with the largest increase. */
 function worstOf(
-  found: Increase | undefined,
+  increase: Increase | undefined,
   replications: readonly Replication[],
   { fromMs, toMs }: Figure,
 ): Verdict["worst"] {
   let worst: Verdict["worst"] = null;
-  for (const [i, value] of (found?.each ?? []).entries()) {
+  for (const [i, value] of (increase?.each ?? []).entries()) {
     const seed = replications[i]?.seed;
     if (seed === undefined || !Number.isFinite(value) || (worst !== null && worst.value >= value)) continue;
     worst = { seed, value, fromMs, toMs, part: "" };

@@ -33,59 +33,73 @@ import { BYTES_MAX, bytes, codeFence, markdownCode, markdownSafe } from "./safe-
 
 /** A check as GitHub's Markdown. If it is longer than `bytesMax`, it loses what passes, then its last lines. */
 export function checkMarkdown(report: CheckReport, bytesMax = BYTES_MAX, title?: string): string {
-  const several = report.scenarios.length > 1 ? [countsText(report)] : [];
-  const linesOf = (hasGood: boolean) => [
-    ...(title === undefined ? [] : [`# ${markdownSafe(title)}`, ""]),
-    ...paragraphs([...several, ...leftOutText(report)]),
-    ...report.scenarios.flatMap((scenario) => scenarioLines(scenario, hasGood)),
+  const titleLines = title === undefined ? [] : [`# ${markdownSafe(title)}`, ""];
+  const counts = report.scenarios.length > 1 ? [countsText(report)] : [];
+  const linesOf = (showsPasses: boolean) => [
+    ...titleLines,
+    ...paragraphs([...counts, ...leftOutText(report)]),
+    ...report.scenarios.flatMap((scenario) => scenarioLines(scenario, showsPasses)),
   ];
-  const all = linesOf(true).join("\n");
-  return bytes(all) <= bytesMax ? all : withinBytes(linesOf(false), bytesMax);
+  const fullText = linesOf(true).join("\n");
+  return bytes(fullText) <= bytesMax ? fullText : withinBytes(linesOf(false), bytesMax);
 }
 
-function scenarioLines(scenario: CheckedScenario, hasGood: boolean): string[] {
+function scenarioLines(scenario: CheckedScenario, showsPasses: boolean): string[] {
   const { file, name, failures } = scenario;
   const verdicts = worstFirst(scenario.verdicts);
   const commands = commandsAfterCheck(scenario).flatMap(({ label, command }) => {
     const fence = codeFence(command, 3);
     return [...paragraphs([`${label}:`]), `${fence}sh`, plainLine(command), fence, ""];
   });
-  const error = errorText(scenario);
+  const met = verdicts.filter(({ verdict }) => verdict === "pass");
+  const notMet = verdicts.filter(({ verdict }) => verdict !== "pass");
+  const notes = [...notesOf(scenario), errorText(scenario)].filter((note) => note !== undefined);
+  const gate = failures === undefined ? [] : gateLines(failures, showsPasses);
   return [
     `## ${headingOf(scenario)} in ${markdownCode(file)}`,
     "",
     ...paragraphs([`${name} (${runText(scenario)})`, ...loadTexts(scenario)]),
-    ...verdicts.flatMap((judged) => (judged.verdict === "pass" ? [] : budgetLines(judged, scenario))),
-    ...metLines(
-      verdicts.filter(({ verdict }) => verdict === "pass"),
-      hasGood,
-    ),
-    ...paragraphs([...notesOf(scenario), ...(error === undefined ? [] : [error])]),
-    ...(failures === undefined ? [] : gateLines(failures, hasGood)),
+    ...notMet.flatMap((judged) => budgetLines(judged, scenario)),
+    ...metLines(met, showsPasses),
+    ...paragraphs(notes),
+    ...gate,
     ...commands,
   ];
 }
 
-/** The sign is that of the worst verdict, also of the gate, so that no tick stands above a failure. */
+/** The heading names the worst verdict, also of the gate, so that no tick stands above a failure. */
 function headingOf(scenario: CheckedScenario): string {
-  const { verdicts, error, interrupted, failures } = scenario;
-  const all = allVerdicts(scenario);
-  const count = (...words: string[]) => verdicts.filter(({ verdict }) => words.includes(verdict)).length;
-  const missed = count("fail");
-  const open = count("undecided", "no data");
-  const missedText = `${someJudgedText(missed, verdicts)} missed`;
-  if (verdicts.some((judged) => judged.verdict === "fail" && !onlyWarns(judged)))
-    return `${VERDICT_STYLES.fail.sign} ${missedText}`;
+  const { verdicts, failures } = scenario;
+  const { fail, undecided, pass } = VERDICT_STYLES;
+  const misses = verdicts.filter(({ verdict }) => verdict === "fail");
+  const missedText = `${someJudgedText(misses.length, verdicts)} missed`;
+  if (misses.some((miss) => !onlyWarns(miss))) return `${fail.sign} ${missedText}`;
   if (failures?.verdicts.some(({ verdict }) => verdict === "fail"))
-    return `${VERDICT_STYLES.fail.sign} The failure gate fails`;
-  if (open > 0) return `${VERDICT_STYLES.undecided.sign} ${someJudgedText(open, verdicts)} undecided`;
-  const isOpen = all.some(({ verdict }) => verdict !== "pass" && verdict !== "fail");
-  if (error !== null || interrupted || all.length === 0 || isOpen)
-    return `${VERDICT_STYLES.undecided.sign} No verdict`;
-  if (missed > 0) return `! ${missedText} (only a warning)`;
-  const gate = `The failure gate passes${notJudgedText(failures ? [failures] : [])}`;
-  if (verdicts.length === 0) return `${VERDICT_STYLES.pass.sign} ${gate}`;
-  return `${VERDICT_STYLES.pass.sign} Every ${judgedNoun(verdicts)} is met${partialPeriodText(scenario)}${failures?.notJudged ? `. ${gate}` : ""}`;
+    return `${fail.sign} The failure gate fails`;
+
+  const openCount = verdicts.filter(isOpen).length;
+  if (openCount > 0) return `${undecided.sign} ${someJudgedText(openCount, verdicts)} undecided`;
+  if (lacksVerdict(scenario)) return `${undecided.sign} No verdict`;
+  if (misses.length > 0) return `! ${missedText} (only a warning)`;
+  return `${pass.sign} ${passText(scenario)}`;
+}
+
+const isOpen = ({ verdict }: Pick<Judged, "verdict">): boolean =>
+  verdict === "undecided" || verdict === "no data";
+
+function lacksVerdict(scenario: CheckedScenario): boolean {
+  if (scenario.error !== null || scenario.interrupted) return true;
+  const withGate = allVerdicts(scenario);
+  return withGate.length === 0 || withGate.some(isOpen);
+}
+
+/** The gate is mentioned if it is all that was checked, or if it leaves budgets unjudged. */
+function passText(scenario: CheckedScenario): string {
+  const { verdicts, failures } = scenario;
+  const gateText = `The failure gate passes${notJudgedText(failures ? [failures] : [])}`;
+  if (verdicts.length === 0) return gateText;
+  const budgetsText = `Every ${judgedNoun(verdicts)} is met${partialPeriodText(scenario)}`;
+  return failures?.notJudged ? `${budgetsText}. ${gateText}` : budgetsText;
 }
 
 const STATE_PREDICATES = {
@@ -96,24 +110,27 @@ const STATE_PREDICATES = {
 };
 
 function budgetLines(judged: Judged, scenario: CheckedScenario): string[] {
-  const { id, verdict, seen } = judged;
-  const same = sameRowsText(judged, scenario);
-  const observed = observedText(judged, scenario);
-  const rows =
-    observed === undefined
-      ? []
-      : [...paragraphs([`${observed}:`]), ...(seen?.rows ?? []).map((row) => `- ${rowItem(row)}`), ""];
   return [
-    `### ${markdownSafe(`Budget “${id}” ${STATE_PREDICATES[verdict]}`)}`,
+    `### ${markdownSafe(`Budget “${judged.id}” ${STATE_PREDICATES[judged.verdict]}`)}`,
     "",
     ...paragraphs([[verdictSentence(judged), ...shownDetails(judged, scenario)].join(" ")]),
-    ...(same === undefined ? rows : paragraphs([same])),
+    ...observationLines(judged, scenario),
     ...paragraphs(defaultLines(judged)),
   ];
 }
 
-function gateLines({ verdicts, notes }: JudgedGate, hasGood: boolean): string[] {
-  const shown = verdicts.filter((judged) => hasGood || gateState(judged).tone !== "good");
+/** What was observed when the budget was missed, or a reference to a budget with the same observations. */
+function observationLines(judged: Judged, scenario: CheckedScenario): string[] {
+  const reference = sameRowsText(judged, scenario);
+  if (reference !== undefined) return paragraphs([reference]);
+  const heading = observedText(judged, scenario);
+  if (heading === undefined) return [];
+  const items = (judged.seen?.rows ?? []).map((row) => `- ${rowItem(row)}`);
+  return [...paragraphs([`${heading}:`]), ...items, ""];
+}
+
+function gateLines({ verdicts, notes }: JudgedGate, showsPasses: boolean): string[] {
+  const shown = verdicts.filter((judged) => showsPasses || gateState(judged).tone !== "good");
   const tables = failuresByRule(shown).flatMap((rule) => {
     const rows = rule.verdicts.map((judged) => {
       const { sign, word } = gateState(judged);
@@ -141,10 +158,10 @@ function rowItem({ kind, what, detail }: MissRow): string {
 }
 
 /** The budgets that are met, folded. */
-function metLines(met: readonly Judged[], hasGood: boolean): string[] {
+function metLines(met: readonly Judged[], showsPasses: boolean): string[] {
   if (met.length === 0) return [];
   const summary = `${VERDICT_STYLES.pass.sign} ${met.length} ${judgedNoun(met, met.length)} met`;
-  if (!hasGood) return paragraphs([`${summary}. Their table is too long for this page.`]);
+  if (!showsPasses) return paragraphs([`${summary}. Their table is too long for this page.`]);
   const rows = met.map((judged) => {
     const { name, estimate, needs } = budgetWords(judged);
     return [name, estimate, needs, inPlainWords(judged.text)];
