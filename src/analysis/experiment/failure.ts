@@ -21,6 +21,7 @@ import { budgetsInWindows } from "./window-budgets.ts";
 export interface FailureExperiment {
   readonly failure: Failure;
   readonly timing: Timing;
+  /** The overrides that turn the file into the run `broken`. */
   readonly set: Overrides;
   readonly broken: PlannedRun;
   readonly baseline: PlannedRun;
@@ -30,7 +31,7 @@ export interface FailureExperiment {
   readonly finestK: number;
   /** The light components whose load has made its scale finer. */
   readonly busy?: readonly string[];
-  /** Why it is not simulated, although its faults act on a part. */
+  /** Why it is not simulated, although its faults act on a component. */
   readonly tooLarge: string | undefined;
 }
 
@@ -58,40 +59,53 @@ interface ExperimentTerms {
   readonly isRepaired: boolean;
 }
 
-/** A failure in place of the file's faults. */
+/** Plans the two runs of a failure: one with the failure in place of the file's faults, and a baseline without any. */
 export function experimentOf(
   runs: Runs,
   failure: Failure,
   timing: Timing,
   { seed, budgets, isRepaired }: ExperimentTerms,
 ): FailureExperiment {
-  const { window } = runs.setup;
-  const written = runs.scenarioAt([]) as Scenario;
   const { atMs, forMs } = timing;
+  const fromMs = startOfRunMs(runs.scenarioAt([]) as Scenario, atMs);
   const { toMs } = windowsOf(timing)[isRepaired ? "whole" : "during"];
-  const isScaling = Object.values(written.services ?? {}).some(({ scaling }) => scaling !== undefined);
-  const fromMs = Math.max(atMs % PART_WINDOW_MS, atMs - (isScaling ? SCALING_MS : PART_WINDOW_MS));
-  const calm = [...withoutWrittenFaults(runs), ...lastingUntil(runs, toMs)];
+  const withoutFaults = [...withoutWrittenFaults(runs), ...lastingUntil(runs, toMs)];
   const faults = faultsAt(failure, secondsText(atMs), isRepaired ? secondsText(forMs) : undefined);
-  const set = mergeOverrides(calm, [`faults=${flowText(faults)}`]);
-  const scenario = runs.scenarioAt(set) as Scenario;
+  const overrides = mergeOverrides(withoutFaults, [`faults=${flowText(faults)}`]);
+  const scenario = runs.scenarioAt(overrides) as Scenario;
+
+  // The failure may need a finer scale 1/k than the rest of the scenario. That is affordable if it is not much finer, or if the run stays small.
+  const { window } = runs.setup;
   const k = Math.min(window.k, coarsestScale(scenario));
-  const use = partsInUse(scenario);
-  const gaps = scenario.faults.map((fault) => gapOfFault(fault, use));
-  const usualK = Math.min(window.k, coarsestScale(runs.scenarioAt(calm) as Scenario));
+  const usualK = Math.min(window.k, coarsestScale(runs.scenarioAt(withoutFaults) as Scenario));
   const requests = (requestsInBusiestSecond(scenario) * (toMs - fromMs)) / 1000;
   const finestK = Math.min(usualK / SLOWDOWN_MAX, requests / REQUESTS_MAX, runs.setup.finestK ?? usualK);
+
   const run = { seed, k, fromMs, toMs, hasShortWarmUp: true, withResult: true };
   return {
     failure,
     timing,
-    set,
+    set: overrides,
     broken: { ...run, scenario: { ...scenario, budgets: withoutBrokenReplicas(budgets, scenario) } },
     baseline: { ...run, scenario: { ...scenario, budgets, faults: [] } },
-    unused: gaps.includes(undefined) ? undefined : gaps[0]?.why,
+    unused: whyUnused(scenario),
     finestK,
     tooLarge: k < finestK ? tooLargeText(`it needs the finer scale ${scale.print(k)}`, k) : undefined,
   };
+}
+
+/** A run begins a whole number of windows before its failure, so that the failure begins with a window. */
+function startOfRunMs({ services = {} }: Scenario, failureMs: number): number {
+  const hasAutoscaling = Object.values(services).some(({ scaling }) => scaling !== undefined);
+  const leadMs = hasAutoscaling ? SCALING_MS : PART_WINDOW_MS;
+  return Math.max(failureMs % PART_WINDOW_MS, failureMs - leadMs);
+}
+
+/** Why the faults act on nothing; undefined if any of them acts on a component in use. */
+function whyUnused(scenario: Scenario): string | undefined {
+  const componentsInUse = partsInUse(scenario);
+  const gaps = scenario.faults.map((fault) => gapOfFault(fault, componentsInUse));
+  return gaps.includes(undefined) ? undefined : gaps[0]?.why;
 }
 
 const tooLargeText = (need: string, k: number): string =>
@@ -116,13 +130,14 @@ export function atNeededScale<Experiment extends FailureExperiment>(
 /** The lag of a replica that the experiment itself breaks would only measure the length of the failure. */
 function withoutBrokenReplicas(budgets: Budget[], scenario: Scenario): Budget[] {
   if (!budgets.some(({ figure }) => figure === "lag")) return budgets;
-  const broken = replicasHitBy(scenario.faults, scenario);
+  const brokenReplicas = replicasHitBy(scenario.faults, scenario);
   return budgets.map((budget) => {
     if (budget.figure !== "lag") return budget;
-    const names = broken.flatMap(({ of, name }) => ((budget.of ?? of) === of ? name : []));
-    return names.length === 0
-      ? budget
-      : { ...budget, except: [...new Set([...(budget.except ?? []), ...names])] };
+    const coveredReplicas = brokenReplicas
+      .filter(({ of }) => (budget.of ?? of) === of)
+      .map(({ name }) => name);
+    if (coveredReplicas.length === 0) return budget;
+    return { ...budget, except: [...new Set([...(budget.except ?? []), ...coveredReplicas])] };
   });
 }
 
@@ -132,17 +147,16 @@ export function setWithGoals(
   { set, broken }: FailureExperiment,
   goals: readonly Budget[],
 ): Overrides {
-  const budgets = goals.map((goal) => {
-    const { from = 0, to = 0 } = ("when" in goal && goal.when) || {};
-    return {
-      ...writtenBudget(goal),
-      ...(to > 0 && { when: { from: secondsText(from), to: secondsText(to) } }),
-    };
-  });
-  const overrides = mergeOverrides(set, [
-    ...(broken.scenario.published ? ["published=null"] : []),
-    `budgets=${flowText(budgets)}`,
-  ]);
-  const complete = withBegin(runs, broken, overrides);
-  return runs.isValid(complete) ? keepingSystem(runs, complete) : set;
+  const additions = [`budgets=${flowText(goals.map(writtenWithPeriod))}`];
+  if (broken.scenario.published) additions.unshift("published=null");
+  const overrides = withBegin(runs, broken, mergeOverrides(set, additions));
+  return runs.isValid(overrides) ? keepingSystem(runs, overrides) : set;
+}
+
+/** A goal as a file would state it, with its period in seconds. */
+function writtenWithPeriod(goal: Budget) {
+  const period = "when" in goal ? goal.when : undefined;
+  const { from = 0, to = 0 } = period ?? {};
+  const written = writtenBudget(goal);
+  return to > 0 ? { ...written, when: { from: secondsText(from), to: secondsText(to) } } : written;
 }

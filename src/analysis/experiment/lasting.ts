@@ -1,4 +1,4 @@
-/** The experiments in which a part stays broken: their goals, starts and lengths. */
+/** The experiments in which a component stays broken: their goals, starts and lengths. */
 import { NOTABLE_LOSS } from "../../result/ask/failures.ts";
 import { samplesForQuantile } from "../../result/figures/figure.ts";
 import type { Span } from "../../result/span.ts";
@@ -42,6 +42,9 @@ export interface LastingGoal {
   readonly addedFor: string | undefined;
 }
 
+/** A goal before it has a window of a run. */
+type UnplacedGoal = Pick<LastingGoal, "goal" | "addedFor">;
+
 export interface LastingExperiment extends FailureExperiment {
   readonly goals: readonly LastingGoal[];
   /** The period in which goals count. */
@@ -65,7 +68,7 @@ export class ExperimentPlanner {
   private readonly runs: Runs;
   private readonly scenario: Scenario;
   private readonly peaks: Peaks;
-  private readonly goals: readonly Pick<LastingGoal, "goal" | "addedFor">[];
+  private readonly goals: readonly UnplacedGoal[];
 
   constructor(runs: Runs) {
     this.runs = runs;
@@ -74,68 +77,46 @@ export class ExperimentPlanner {
     this.goals = lastingGoals(this.scenario);
   }
 
-  /** Breaks a part for good at each peak of its traffic, and in the period of each goal. For `isBrief`, see `Peaks`. */
+  /** Breaks a component for good at each peak of its traffic, and in the period of each goal. For `isBrief`, see `Peaks`. */
   plan(failure: Failure, seed: string, shiftMs = 0, isBrief = false): LastingPlan {
     const { scenario, runs } = this;
     const { withinMs } = timingOf(failure, 0, scenario.failures?.within);
-    const found = this.peaks.of(failure).ofAllTraffic(failure, withinMs, isBrief);
-    const { starts } = found;
+    const peakStarts = this.peaks.of(failure).ofAllTraffic(failure, withinMs, isBrief);
+    const { starts } = peakStarts;
     for (const { goal } of this.goals) {
-      const own = periodOf(goal, scenario);
-      const period = own && overlap(own, runs.setup.window);
+      const goalPeriod = periodOf(goal, scenario);
+      const period = goalPeriod ? overlap(goalPeriod, runs.setup.window) : undefined;
       if (period === undefined) continue;
-      const isCovered = starts.some(
-        (ms) => period.fromMs <= ms + withinMs && ms + withinMs + JUDGED_MS <= period.toMs,
-      );
-      const judgedMs = Math.max(
-        period.fromMs,
-        Math.min(busiestMs(scenario, period), period.toMs - JUDGED_MS),
-      );
-      if (!isCovered) starts.push(Math.max(0, 1000 * Math.floor((judgedMs - withinMs) / 1000)));
+      const isJudgedInPeriod = (startMs: number) =>
+        period.fromMs <= startMs + withinMs && startMs + withinMs + JUDGED_MS <= period.toMs;
+      if (!starts.some(isJudgedInPeriod)) starts.push(startForPeriodMs(scenario, period, withinMs));
     }
     return {
       experiments: [...new Set(starts)].map((ms) =>
         this.experiment(failure, seed, ms + shiftMs, withinMs, 0),
       ),
-      untested: tooEarlyText(found),
+      untested: tooEarlyText(peakStarts),
       isBrief,
     };
   }
 
+  /** @param length an index of `LENGTHS_MS` */
   private experiment(
     failure: Failure,
     seed: string,
     atMs: number,
     withinMs: number,
-    look: number,
+    length: number,
   ): LastingExperiment {
     const { scenario, runs } = this;
-    const forMs = withinMs + (LENGTHS_MS[look] ?? 0);
+    const forMs = withinMs + (LENGTHS_MS[length] ?? 0);
     const judged = { fromMs: atMs + withinMs, toMs: atMs + forMs };
-    const peak = { fromMs: judged.fromMs, toMs: judged.fromMs + JUDGED_MS };
     // A failure may begin before the file's run, but the period of a budget may not.
     const early = overlap({ fromMs: atMs, toMs: judged.fromMs }, { ...judged, fromMs: scenario.run.begin });
-    const goals = this.goals.flatMap(({ goal, addedFor }): LastingGoal[] => {
-      if (!isTimed(goal)) return [{ goal, addedFor, figureId: `lasting:${goal.id}`, isOfPeak: false }];
-      return [judged, peak].flatMap((window) => {
-        const period = overlap(window, periodOf(goal, scenario) ?? window);
-        if (period === undefined) return [];
-        const isOfPeak = window === peak;
-        const inPeriod = { ...goal, when: { from: period.fromMs, to: period.toMs } } as Budget;
-        return {
-          goal: inPeriod,
-          addedFor,
-          isOfPeak,
-          figureId: `${isOfPeak ? "peak" : "lasting"}:${goal.id}`,
-        };
-      });
-    });
+    const goals = this.goals.flatMap((goal) => goalsInWindows(goal, judged, scenario));
     const budgets = [
       ...goals.map(({ goal, figureId }) => ({ ...withTrend(goal), id: figureId })),
-      ...reportedSteps(scenario).map(({ name }) => counterOf("any", name, judged)),
-      ...reportedSteps(scenario).flatMap(({ name }) =>
-        early ? { ...counterOf("any", name, early), id: earlyCounterId(name) } : [],
-      ),
+      ...errorCounters(scenario, judged, early),
     ];
     const experiment = experimentOf(
       runs,
@@ -143,19 +124,53 @@ export class ExperimentPlanner {
       { atMs, forMs, withinMs },
       { seed, budgets, isRepaired: false },
     );
-    const nextMs = LENGTHS_MS[look + 1] ?? Number.POSITIVE_INFINITY;
-    const isLongest = !(
-      (requestsInBusiestSecond(scenario) * nextMs) / 1000 / experiment.broken.k <=
-      REQUESTS_MAX
-    );
-    return {
-      ...experiment,
-      goals,
-      judged,
-      early,
-      longer: () => (isLongest ? undefined : this.experiment(failure, seed, atMs, withinMs, look + 1)),
-    };
+
+    const nextLengthMs = LENGTHS_MS[length + 1] ?? Number.POSITIVE_INFINITY;
+    const nextRequests = (requestsInBusiestSecond(scenario) * nextLengthMs) / 1000 / experiment.broken.k;
+    const canLengthen = nextRequests <= REQUESTS_MAX;
+    const longer = () =>
+      canLengthen ? this.experiment(failure, seed, atMs, withinMs, length + 1) : undefined;
+    return { ...experiment, goals, judged, early, longer };
   }
+}
+
+/** The whole second at which a failure has to begin, so that goals are judged in the busiest time of a period. */
+function startForPeriodMs(scenario: Scenario, period: Span, withinMs: number): number {
+  const latestMs = period.toMs - JUDGED_MS;
+  const judgedFromMs = Math.max(period.fromMs, Math.min(busiestMs(scenario, period), latestMs));
+  return Math.max(0, 1000 * Math.floor((judgedFromMs - withinMs) / 1000));
+}
+
+/** A goal that can have a period is judged twice: in the whole judged time, and in its first half minute. Both are cut to the goal's own period. */
+function goalsInWindows({ goal, addedFor }: UnplacedGoal, judged: Span, scenario: Scenario): LastingGoal[] {
+  if (!isTimed(goal)) return [{ goal, addedFor, figureId: `lasting:${goal.id}`, isOfPeak: false }];
+  const peak = { fromMs: judged.fromMs, toMs: judged.fromMs + JUDGED_MS };
+  const goals: LastingGoal[] = [];
+  for (const window of [judged, peak]) {
+    const period = overlap(window, periodOf(goal, scenario) ?? window);
+    if (period === undefined) continue;
+    const isOfPeak = window === peak;
+    const inPeriod = { ...goal, when: { from: period.fromMs, to: period.toMs } } as Budget;
+    goals.push({
+      goal: inPeriod,
+      addedFor,
+      isOfPeak,
+      figureId: `${isOfPeak ? "peak" : "lasting"}:${goal.id}`,
+    });
+  }
+  return goals;
+}
+
+/** Budgets that only count the errors of each request type. */
+function errorCounters(scenario: Scenario, judged: Span, early: Span | undefined): Budget[] {
+  const requestTypes = reportedSteps(scenario).map(({ name }) => name);
+  const counters = requestTypes.map((type) => counterOf("any", type, judged));
+  if (early === undefined) return counters;
+  const earlyCounters = requestTypes.map((type) => ({
+    ...counterOf("any", type, early),
+    id: earlyCounterId(type),
+  }));
+  return [...counters, ...earlyCounters];
 }
 
 function overlap(a: Span, b: Span): Span | undefined {
@@ -171,7 +186,7 @@ function periodOf(goal: Budget, scenario: Scenario): Span | undefined {
   return span.toMs < scenario.run.to ? span : { ...span, toMs: Number.POSITIVE_INFINITY };
 }
 
-/** A run says what it has left open only about a budget that it meets. */
+/** A run reports a growing queue only for a budget that it meets. So a budget on a share of late records is measured with a limit of 100 %. */
 const withTrend = (goal: Budget): Budget =>
   isByTrend(goal) && goal.figure !== "bookLag" ? { ...goal, max: 1 } : goal;
 
@@ -182,7 +197,7 @@ function withFewerSamples(goal: Budget): Budget {
 }
 
 /** The goals of the repaired run, those with a period or a trend, and one for each core request that has none. */
-function lastingGoals(scenario: Scenario): Pick<LastingGoal, "goal" | "addedFor">[] {
+function lastingGoals(scenario: Scenario): UnplacedGoal[] {
   const further = withGoals(scenario).budgets.filter((goal) => {
     if (goal.severity !== "error" || namesFault(goal)) return false;
     const when = "when" in goal ? goal.when : undefined;
@@ -190,19 +205,12 @@ function lastingGoals(scenario: Scenario): Pick<LastingGoal, "goal" | "addedFor"
     const isOwnPeriod = when !== undefined && (when.phase !== undefined || scenario.faults.length === 0);
     return isByTrend(goal) || (isTimed(goal) && isOwnPeriod);
   });
-  const written = [...goalsOf(scenario), ...further];
-  const ofCore = coreWithoutGoal(scenario).flatMap((step) => {
-    const goal = { id: "core", figure: "availability", steps: [step], min: share.print(1 - NOTABLE_LOSS) };
-    return budgetsSchema
-      .parse([goal])
-      .map((one) => ({ goal: { ...one, id: `core-${step}` }, addedFor: step }));
+  const fileGoals = [...goalsOf(scenario), ...further];
+  const coreGoals = coreWithoutGoal(scenario).flatMap((step) => {
+    const isIdTaken = fileGoals.some(({ id }) => id === `core-${step}`);
+    const id = isIdTaken ? `core-${step}-2` : `core-${step}`;
+    const written = { id: "core", figure: "availability", steps: [step], min: share.print(1 - NOTABLE_LOSS) };
+    return budgetsSchema.parse([written]).map((goal) => ({ goal: { ...goal, id }, addedFor: step }));
   });
-  return [
-    ...written.map((goal) => ({ goal: withFewerSamples(goal), addedFor: undefined })),
-    ...ofCore.map((core) =>
-      written.some(({ id }) => id === core.goal.id)
-        ? { ...core, goal: { ...core.goal, id: `${core.goal.id}-2` } }
-        : core,
-    ),
-  ];
+  return [...fileGoals.map((goal) => ({ goal: withFewerSamples(goal), addedFor: undefined })), ...coreGoals];
 }

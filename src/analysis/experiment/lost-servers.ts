@@ -24,44 +24,40 @@ interface ServerLoss {
 }
 
 /** Placing servers builds the whole system, and a search asks for the same places at each load. */
-const known = remember<ReturnType<typeof serverPlaces>>(16);
+const cachedPlaces = remember<ReturnType<typeof serverPlaces>>(16);
 
-/** The places of the servers in a run that loses a campus. */
+/** The places of the servers in a run that loses a data centre. */
 function placesOf(scenario: Scenario, failure: Failure) {
   const { run, regions, sets, services } = scenario;
   const withFailure = { ...scenario, faults: faultsSchema.parse(faultsAt(failure, "0s")) };
   const k = Math.min(run.scale, coarsestScale(withFailure));
-  return known(JSON.stringify([k, regions, sets.count, sets.in, services]), () =>
+  return cachedPlaces(JSON.stringify([k, regions, sets.count, sets.in, services]), () =>
     serverPlaces(withFailure, k),
   );
 }
 
-/** What the loss of a server or a campus takes, for each service and region. Other failures take nothing. */
+/** What the loss of a server or a data centre takes, for each service and region. Other failures take nothing. */
 export function lostServers(scenario: Scenario, failure: Failure): ServerLoss[] {
-  const {
-    group,
-    part,
-    mode,
-    faults: [fault],
-  } = failure;
   const services = Object.entries(scenario.services ?? {}).filter(([, spec]) => !isOfDatabase(spec));
-  const places = group === "campus" && services.length > 0 ? placesOf(scenario, failure) : undefined;
+  const places = failure.group === "campus" && services.length > 0 ? placesOf(scenario, failure) : undefined;
   return services.flatMap(([service, spec]) =>
-    scenario.regions.map(({ id: region, campuses }, index) => {
+    scenario.regions.map(({ id: region, campuses }, index): ServerLoss => {
       const byShard = serversPerShard(scenario, index, spec);
       const servers = sum(byShard);
-      const lostHere = (): number => {
-        if (!TOTAL_MODES.includes(mode) || servers === 0) return 0;
-        if (group === "server")
-          return fault?.service === service && (fault.region ?? region) === region ? 1 : 0;
-        const placed = places?.get(service);
-        const there = campuses.includes(part) ? (placed?.get(part) ?? 0) : 0;
-        return there && Math.round((servers * there) / sum(campuses, (campus) => placed?.get(campus)));
-      };
-      const loss = { service, region, servers, lost: lostHere() };
-      return group === "server" && loss.lost > 0
-        ? { ...loss, shard: shardOf(scenario, failure, byShard) }
-        : loss;
+      const noLoss = { service, region, servers, lost: 0 };
+      if (!TOTAL_MODES.includes(failure.mode) || servers === 0) return noLoss;
+      if (failure.group === "server") {
+        const [fault] = failure.faults;
+        const isHit = fault?.service === service && (fault.region ?? region) === region;
+        return isHit ? { ...noLoss, lost: 1, shard: shardOf(scenario, failure, byShard) } : noLoss;
+      }
+
+      // The places are those of a run at some scale, so only their proportions count.
+      const byDataCentre = places?.get(service);
+      const placedThere = campuses.includes(failure.part) ? (byDataCentre?.get(failure.part) ?? 0) : 0;
+      if (placedThere === 0) return noLoss;
+      const placedInRegion = sum(campuses, (dataCentre) => byDataCentre?.get(dataCentre));
+      return { ...noLoss, lost: Math.round((servers * placedThere) / placedInRegion) };
     }),
   );
 }
@@ -69,13 +65,12 @@ export function lostServers(scenario: Scenario, failure: Failure): ServerLoss[] 
 /** The shard or set that a failure names, or else the first with servers in the region. */
 function shardOf(scenario: Scenario, { faults: [fault] }: Failure, byShard: readonly number[]) {
   const sets = setNames(scenario);
-  const shards = byShard.flatMap((servers, i) =>
-    servers > 0 ? { servers, isNamed: fault?.cell ? fault.cell === sets[i] : fault?.shard === i + 1 } : [],
-  );
-  const index = Math.max(
-    0,
-    shards.findIndex(({ isNamed }) => isNamed),
-  );
+  const isNamed = (i: number) => (fault?.cell ? fault.cell === sets[i] : fault?.shard === i + 1);
+  const shards = byShard
+    .map((servers, i) => ({ servers, isNamed: isNamed(i) }))
+    .filter(({ servers }) => servers > 0);
+  const namedIndex = shards.findIndex((shard) => shard.isNamed);
+  const index = Math.max(0, namedIndex);
   return { index, servers: shards[index]?.servers ?? 0 };
 }
 
@@ -83,10 +78,10 @@ function shardOf(scenario: Scenario, { faults: [fault] }: Failure, byShard: read
 export function overloadAfter(scenario: Scenario, failure: Failure, span: Span): string | undefined {
   const losses = lostServers(scenario, failure);
   const services = Object.entries(scenario.services ?? {}).map(([name, spec]) => {
-    const own = losses.filter(({ service }) => service === name);
-    const isReduced = own.some(({ servers, lost }) => lost > 0 && lost < servers);
+    const regions = losses.filter(({ service }) => service === name);
+    const isReduced = regions.some(({ servers, lost }) => lost > 0 && lost < servers);
     if (!isReduced || spec.scaling !== undefined) return [name, spec] as const;
-    const servers = Object.fromEntries(own.map(({ region, servers, lost }) => [region, servers - lost]));
+    const servers = Object.fromEntries(regions.map(({ region, servers, lost }) => [region, servers - lost]));
     return [name, { ...spec, servers }] as const;
   });
   return overloadMessage(withoutPartsGivenUp({ ...scenario, services: Object.fromEntries(services) }), span);

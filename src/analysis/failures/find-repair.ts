@@ -1,4 +1,7 @@
-/** The loop of fixes proposes changes against failures. Only a survey of the changed system says whether they are repairs. */
+/**
+ * Searches for changes that *repair* failures, so that they are no weak points any more. The loop of fixes (`../fixes/loop`) proposes the
+ * changes, and a new survey of the changed system tests them.
+ */
 
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import { type FailureRow, type FailureSurvey, isWeakPoint, judgedGoals } from "../../result/ask/failures.ts";
@@ -18,7 +21,7 @@ import { systemFix } from "../fixes/loop/system-fix.ts";
 import { SEEDS } from "../search/base-run.ts";
 import { keyOf, shareKey } from "../search/overrides.ts";
 import { Stopped, type Trials, unlessRunLimit } from "../search/trials.ts";
-import { situationOf, trialsIn } from "./situation.ts";
+import { type Situation, situationOf, trialsIn } from "./situation.ts";
 import { type SurveyOptions, surveyFailures } from "./survey.ts";
 import { ranked } from "./verdict.ts";
 
@@ -66,38 +69,49 @@ export async function findRepair(
   return repair.changes.length === 0 ? undefined : repair;
 }
 
-/** Whether a row is no weak point, and leaves no new doubt. */
-function isRepaired(before: FailureRow, after: FailureRow, { budgets }: Scenario): boolean {
-  const { state = "met", goals = [], why } = after.lasting ?? {};
-  // Data that stays down leaves these budgets undecided with any change. The run with a repair has judged them.
-  const isOnWrites = (id: string) =>
-    budgets.some((one) => one.id === budgetIdOf({ id }) && isOnLostWrites(one));
-  const isOpen = state === "overloaded" || (state === "undecided" && !goals.every(isOnWrites));
-  const isLessTested =
-    (after.untested !== undefined && before.untested === undefined) ||
-    (state === "untested" && why !== before.untested);
-  // A run may lose none of the exposed writes by luck.
+/** A failure is repaired if its row is no weak point any more, and the change has not merely turned a miss into a doubt. */
+function isRepaired(before: FailureRow, after: FailureRow, scenario: Scenario): boolean {
+  if (isWeakPoint(after) || isOpenWithoutRepair(after, scenario) || isLessTested(before, after)) return false;
+  // A database that acknowledges writes before a replica has them (`exposed`) may have lost none only by luck.
   const mayLoseWrites = after.exposed?.some(
     (name) => before.lostWrites > 0 || !before.exposed?.includes(name),
   );
+  if (mayLoseWrites) return false;
   // A data centre without a spare gets no longer run that could decide its budgets.
-  const mayStillMiss =
-    after.group === "campus" &&
-    after.lasting === undefined &&
-    judgedGoals(after.undecided).some((id) => judgedGoals(before.missed).includes(id));
-  return !(isWeakPoint(after) || isOpen || mayStillMiss || isLessTested || mayLoseWrites);
+  const lacksLongerRun = after.group === "campus" && after.lasting === undefined;
+  const missedBefore = judgedGoals(before.missed);
+  return !(lacksLongerRun && judgedGoals(after.undecided).some((id) => missedBefore.includes(id)));
 }
 
-/** Adds changes. Where a candidate for the unchanged file has the same effect, it takes their place, because its words name the file's values. */
+/** Whether the run in which the component stays broken is overloaded or undecided. */
+function isOpenWithoutRepair({ lasting }: FailureRow, { budgets }: Scenario): boolean {
+  if (lasting?.state === "overloaded") return true;
+  // While a database stays down, no change can decide a budget on its lost writes. The run with a repair has judged that budget.
+  const isOnWrites = (id: string) =>
+    budgets.some((budget) => budget.id === budgetIdOf({ id }) && isOnLostWrites(budget));
+  return lasting?.state === "undecided" && !lasting.goals.every(isOnWrites);
+}
+
+function isLessTested(before: FailureRow, { untested, lasting }: FailureRow): boolean {
+  if (untested !== undefined && before.untested === undefined) return true;
+  return lasting?.state === "untested" && lasting.why !== before.untested;
+}
+
+/**
+ * Adds changes. If an added change sets a key again, its words would name the value of the earlier change. So a candidate for the unchanged file
+ * with the same effect takes its place.
+ */
 function withAdded(
   { change, changes }: Repair,
   added: readonly Change[],
-  ofFile: readonly Change[],
+  candidatesOfFile: readonly Change[],
 ): Change[] {
   const effectOf = ({ overrides }: Change) => keyOf(mergeOverrides(change.overrides, overrides));
-  const isAgain = (one: Change) => shareKey(one.overrides, change.overrides);
-  const reworded = (one: Change) => ofFile.find((other) => effectOf(other) === effectOf(one)) ?? one;
-  return [...changes, ...added.map((one) => (isAgain(one) ? reworded(one) : one))];
+  const reworded = added.map((addition) => {
+    if (!shareKey(addition.overrides, change.overrides)) return addition;
+    return candidatesOfFile.find((candidate) => effectOf(candidate) === effectOf(addition)) ?? addition;
+  });
+  return [...changes, ...reworded];
 }
 
 /**
@@ -105,7 +119,8 @@ function withAdded(
  * smaller backlogs, before its clients are asked to retry less.
  */
 async function firstCandidatesIn(trials: Trials, { verdict }: FailureRow): Promise<Change[]> {
-  const result = trials.isValid([]) && (await trials.result().catch(unlessRunLimit));
+  if (!trials.isValid([])) return [];
+  const result = await trials.result().catch(unlessRunLimit);
   if (!result) return [];
   const scenario = trials.scenarioAt([]) as Scenario;
   const backlogs = verdict === "stays down" ? boundedBacklogs(scenario, result) : [];
@@ -127,8 +142,8 @@ interface Retest extends Pick<Repair, "rows" | "open"> {
   readonly state: "repaired" | "refuted" | "incomplete";
 }
 
-const repairsAllOf = (one: Repair, other: Repair): boolean =>
-  other.repaired.every((id) => one.repaired.includes(id));
+const repairsAllOf = (repair: Repair, other: Repair): boolean =>
+  other.repaired.every((id) => repair.repaired.includes(id));
 
 const catalogueOf = (trials: Trials): Map<string, Failure> =>
   new Map(allFailures(trials.scenarioAt([]) as Scenario).map((failure) => [failure.id, failure]));
@@ -149,38 +164,58 @@ export class RepairSearch {
     this.catalogue = catalogueOf(trials);
   }
 
-  /** Tests changes on these failures, and adds further changes where they repair more of them. */
+  /**
+   * Tests changes on these failures, and adds further changes in rounds. Each round works on the worst failure that is still open, and builds on
+   * the round before, even if that repaired nothing yet. The result is the round that repaired most.
+   */
   async complete(ids: readonly string[], changes: readonly Change[], runsMax: number): Promise<Repair> {
     const { trials, survey, options } = this;
     const lastRun = trials.runs + runsMax;
     let best = await this.test(ids, changes);
-    let now = best;
-    let earlier: readonly Change[] = [];
-    let ofFile: readonly Change[] = [];
-    for (let round = 0; now.open !== undefined && round < ROUNDS && trials.runs < lastRun; round++) {
+    let current = best;
+    let addedBeforeBest: readonly Change[] = [];
+    let candidatesOfFile: readonly Change[] = [];
+    for (let round = 0; round < ROUNDS && trials.runs < lastRun; round++) {
+      const { open: openRow } = current;
+      if (openRow === undefined) break;
       // A change can alter a failure's faults and times, so each round starts from the changed system.
-      const changed = trials.on(now.change.overrides);
-      const failure = catalogueOf(changed).get(now.open.id) as Failure;
-      const situation = await situationOf(changed, failure, now.open, survey, options.shiftMs);
-      const added = await systemFix(trialsIn(changed, situation), {
-        ...options,
-        runsMax: lastRun - trials.runs,
-        known: await firstCandidatesIn(trialsIn(changed, situation), now.open),
-        allows: (change, made) => isWorthTrying(change, failure) && options.allows?.(change, made) !== false,
-        // Only a further round could complete a design that still misses a budget.
-        isWanted: ({ distance }) => distance === 0 || trials.runs < lastRun,
-      });
-      if (trials.end === "interrupted") throw new Stopped();
+      const changed = trials.on(current.change.overrides);
+      const failure = catalogueOf(changed).get(openRow.id) as Failure;
+      const situation = await situationOf(changed, failure, openRow, survey, options.shiftMs);
+      const added = await this.propose(changed, situation, failure, openRow, lastRun);
       if (added === undefined) break;
-      if (now.changes.length === 0) ofFile = await candidatesFor(trialsIn(trials, situation), []);
-      const next = await this.test(ids, withAdded(now, added, ofFile));
+      if (current.changes.length === 0)
+        candidatesOfFile = await candidatesFor(trialsIn(trials, situation), []);
+
+      const next = await this.test(ids, withAdded(current, added, candidatesOfFile));
       if (next.repaired.length > best.repaired.length && repairsAllOf(next, best)) {
         best = next;
-        earlier = now.changes.slice(changes.length);
+        addedBeforeBest = current.changes.slice(changes.length);
       }
-      now = next;
+      current = next;
     }
-    return this.withoutNeedless(ids, best, earlier);
+    return this.withoutNeedless(ids, best, addedBeforeBest);
+  }
+
+  /** Asks the loop of fixes for changes against one failure; undefined if it finds none. */
+  private async propose(
+    changed: Trials,
+    situation: Situation,
+    failure: Failure,
+    row: FailureRow,
+    lastRun: number,
+  ) {
+    const { trials, options } = this;
+    const changes = await systemFix(trialsIn(changed, situation), {
+      ...options,
+      runsMax: lastRun - trials.runs,
+      known: await firstCandidatesIn(trialsIn(changed, situation), row),
+      allows: (change, made) => isWorthTrying(change, failure) && options.allows?.(change, made) !== false,
+      // Changes that still miss a budget (`distance` above 0) are of use only if runs are left for another round.
+      isWanted: ({ distance }) => distance === 0 || trials.runs < lastRun,
+    });
+    if (trials.end === "interrupted") throw new Stopped();
+    return changes;
   }
 
   /** Drops those of the earlier changes that a later round has made needless. */
@@ -193,8 +228,8 @@ export class RepairSearch {
     for (const change of earlier) {
       const others = best.changes.filter((other) => other !== change);
       if (others.some(({ overrides }) => shareKey(overrides, change.overrides))) continue;
-      const less = await this.test(ids, others);
-      if (repairsAllOf(less, best)) best = less;
+      const withoutChange = await this.test(ids, others);
+      if (repairsAllOf(withoutChange, best)) best = withoutChange;
     }
     return best;
   }
@@ -204,61 +239,72 @@ export class RepairSearch {
     const change = stacked(changes);
     if (!this.trials.isValid(change.overrides))
       return { change, changes, rows: [], repaired: [], unrepaired: ids, refuted: ids, open: undefined };
-    const known = this.retests.get(keyOf(change.overrides)) ?? new Map<string, Retest>();
-    this.retests.set(keyOf(change.overrides), known);
-    const missing = ids.filter((id) => !known.has(id));
-    for (const [id, retest] of await this.retest(missing, change.overrides)) known.set(id, retest);
-    const retests = ids.map((id) => known.get(id) as Retest);
-    const rows = new Map(retests.flatMap((one) => one.rows).map(({ equalTo: _, ...row }) => [row.id, row]));
+    const cached = this.retests.get(keyOf(change.overrides)) ?? new Map<string, Retest>();
+    this.retests.set(keyOf(change.overrides), cached);
+    const missing = ids.filter((id) => !cached.has(id));
+    for (const [id, retest] of await this.retest(missing, change.overrides)) cached.set(id, retest);
+    const retests = ids.map((id) => cached.get(id) as Retest);
+    const rows = new Map(
+      retests.flatMap((retest) => retest.rows).map(({ equalTo: _, ...row }) => [row.id, row]),
+    );
     return {
       change: withPrice(this.trials, change),
       changes,
       rows: ranked([...rows.values()]),
-      repaired: ids.filter((id) => known.get(id)?.state === "repaired"),
-      unrepaired: ids.filter((id) => known.get(id)?.state !== "repaired"),
-      refuted: ids.filter((id) => known.get(id)?.state === "refuted"),
+      repaired: ids.filter((id) => cached.get(id)?.state === "repaired"),
+      unrepaired: ids.filter((id) => cached.get(id)?.state !== "repaired"),
+      refuted: ids.filter((id) => cached.get(id)?.state === "refuted"),
       open: retests.find(({ open }) => open)?.open,
     };
   }
 
-  private async retest(ids: readonly string[], overrides: Overrides): Promise<[string, Retest][]> {
+  private async retest(ids: readonly string[], overrides: Overrides): Promise<Map<string, Retest>> {
     const { survey, options } = this;
-    if (ids.length === 0) return [];
+    if (ids.length === 0) return new Map();
     const changed = this.trials.on(overrides);
     const scenario = changed.scenarioAt([]) as Scenario;
-    const all = allFailures(scenario);
-    const successors = new Map(ids.map((id) => [id, this.successorsOf(id, all)]));
-    const failures = [...new Set([...successors.values()].flat())];
-    const after =
+    const changedCatalogue = allFailures(scenario);
+    const successorsById = new Map(ids.map((id) => [id, this.successorsOf(id, changedCatalogue)]));
+    const failures = [...new Set([...successorsById.values()].flat())];
+    const newSurvey =
       overrides.length === 0
         ? survey
         : await surveyFailures(changed, { ...options, seed: survey.seed, failures });
     if (changed.end === "interrupted") throw new Stopped();
-    // No row shows a budget that the change misses even without a failure.
-    const isSafe = after.missedAnyway.every((id) => survey.missedAnyway.includes(id));
-    return [...successors].map(([id, own]) => {
+
+    // A change that misses a budget even without a failure repairs nothing. No row would show that miss.
+    const isSafe = newSurvey.missedAnyway.every((id) => survey.missedAnyway.includes(id));
+    const retests = new Map<string, Retest>();
+    for (const [id, successors] of successorsById) {
       const before = survey.rows.find((row) => row.id === id) as FailureRow;
-      const rows = after.rows.filter((row) => own.some((failure) => failure.id === row.id));
+      const rows = newSurvey.rows.filter((row) => successors.some((failure) => failure.id === row.id));
       const open = rows.find((row) => !isRepaired(before, row, scenario));
-      const hasAllRows = own.length > 0 && rows.length === own.length;
-      if (hasAllRows && isSafe && !open) return [id, { rows, open, state: "repaired" }];
-      const hasAllRuns = hasAllRows && !rows.some(({ lacksRun }) => lacksRun);
-      return [id, { rows, open, state: hasAllRuns ? "refuted" : "incomplete" }];
-    });
+      retests.set(id, { rows, open, state: retestState(successors, rows, isSafe && open === undefined) });
+    }
+    return retests;
   }
 
   /**
    * A failure in a changed system, and the same failure of other components: those that it stood for, if the change has made them differ, and
    * the servers or replicas that the change has added or renamed.
    */
-  private successorsOf(id: string, all: readonly Failure[]): Failure[] {
+  private successorsOf(id: string, changedCatalogue: readonly Failure[]): Failure[] {
     const { group, owner, mode, like } = this.catalogue.get(id) as Failure;
-    const same = all.filter((one) => one.group === group && one.mode === mode);
-    return firstOfLike([
-      ...all.filter((one) => one.id === id),
-      ...same.filter(
-        (one) => like.includes(one.part) || (one.owner === owner && !this.catalogue.has(one.id)),
-      ),
-    ]);
+    const isNew = (failure: Failure) => failure.owner === owner && !this.catalogue.has(failure.id);
+    const related = changedCatalogue
+      .filter((failure) => failure.group === group && failure.mode === mode)
+      .filter((failure) => like.includes(failure.part) || isNew(failure));
+    return firstOfLike([...changedCatalogue.filter((failure) => failure.id === id), ...related]);
   }
+}
+
+function retestState(
+  failures: readonly Failure[],
+  rows: readonly FailureRow[],
+  areRowsGood: boolean,
+): Retest["state"] {
+  const hasAllRows = failures.length > 0 && rows.length === failures.length;
+  if (!hasAllRows) return "incomplete";
+  if (areRowsGood) return "repaired";
+  return rows.some(({ lacksRun }) => lacksRun) ? "incomplete" : "refuted";
 }

@@ -20,7 +20,7 @@ import type { Trials } from "../search/trials.ts";
 import { EXCESS_MAX } from "./verdict.ts";
 
 /** A failure with its budgets, and the scale and period of its run. */
-interface Situation {
+export interface Situation {
   readonly overrides: Overrides;
   readonly window: Required<Window>;
 }
