@@ -18,79 +18,95 @@ interface OtherThreads {
 }
 
 /**
- * Executes tasks in this thread, whose code is already optimized. Other threads help only after this one has simulated so many events that
- * the help pays for optimizing the same code again.
- *
- * While this thread simulates, each step of storing or reading a run has to wait for a pause, which adds up to a second between two runs of a
- * search. So once work runs side by side, one more thread simulates in its place.
+ * Executes tasks in this thread, whose code is already optimized ("warm"). Other threads help only after this one has simulated so many events
+ * that the help pays for optimizing the same code again.
  */
-export function warmFirst(
-  here: Executor,
-  { count, open, afterEvents = OPTIMIZING_EVENTS }: OtherThreads,
-): Executor {
-  const waiting: WaitingTask[] = [];
-  /** The tasks of each list that yields to other work. Only the other threads take them. */
-  const yielding = new Set<WaitingTask[]>();
-  let pool: Promise<Executor> | undefined;
-  let substitute: Promise<Executor> | undefined;
-  let isSideBySide = false;
-  let isBusy = false;
-  let running = 0;
-  let events = 0;
-
-  const begin = (): void => {
-    if (!isBusy && waiting.length > 0) {
-      isBusy = true;
-      void workHere();
-    }
-    while (events >= afterEvents && running < count) {
-      const task = [waiting, ...yielding].find(({ length }) => length > 0)?.shift();
-      if (task === undefined) break;
-      running++;
-      void workElsewhere(task);
-    }
+export function warmFirst(here: Executor, otherThreads: OtherThreads): Executor {
+  const scheduler = new Scheduler(here, otherThreads);
+  return {
+    execute: (tasks, options = {}) => scheduler.execute(tasks, options),
+    close: () => scheduler.close(),
   };
-  const workHere = async (): Promise<void> => {
-    for (let task = waiting.shift(); task !== undefined; task = waiting.shift()) {
-      const before = events;
-      if (isSideBySide && events >= afterEvents) substitute ??= open();
-      await task.perform(substitute ? await substitute : here, (progress) => {
-        events = before + progress.events;
-        begin();
+}
+
+/** Hands out waiting tasks to this thread and to the others. */
+class Scheduler {
+  private readonly here: Executor;
+  private readonly otherThreads: OtherThreads;
+  private readonly waiting: WaitingTask[] = [];
+  /** The tasks of each list that yields to other work (`yieldsTo`). Until that work ends, only the other threads take them. */
+  private readonly yielding = new Set<WaitingTask[]>();
+  private pool: Promise<Executor> | undefined;
+  /** A thread that simulates in place of this one. */
+  private substitute: Promise<Executor> | undefined;
+  private hasWorkSideBySide = false;
+  private isBusyHere = false;
+  private tasksElsewhere = 0;
+  private eventsHere = 0;
+
+  constructor(here: Executor, otherThreads: OtherThreads) {
+    this.here = here;
+    this.otherThreads = otherThreads;
+  }
+
+  async execute(tasks: readonly Task[], options: ExecuteOptions): Promise<TaskOutcome[]> {
+    const queue = options.yieldsTo ? [] : this.waiting;
+    const outcomes = new TaskList(tasks, options).begin(queue);
+    if (options.yieldsTo) {
+      this.hasWorkSideBySide = true;
+      this.yielding.add(queue);
+      void Promise.allSettled([options.yieldsTo]).then(() => {
+        this.yielding.delete(queue);
+        this.waiting.push(...queue);
+        this.startTasks();
       });
     }
-    isBusy = false;
-  };
-  const workElsewhere = async (task: WaitingTask): Promise<void> => {
-    pool ??= open();
-    await task.perform(await pool, () => {});
-    running--;
-    begin();
-  };
+    this.startTasks();
+    return outcomes;
+  }
 
-  return {
-    execute: async (tasks, options = {}) => {
-      const list = new TaskList(tasks, options);
-      const queue = options.yieldsTo ? [] : waiting;
-      const done = list.begin(queue);
-      if (options.yieldsTo) {
-        isSideBySide = true;
-        yielding.add(queue);
-        void Promise.allSettled([options.yieldsTo]).then(() => {
-          yielding.delete(queue);
-          waiting.push(...queue);
-          begin();
-        });
-      }
-      begin();
-      return done;
-    },
-    close: async () => {
-      await here.close();
-      await (await pool)?.close();
-      await (await substitute)?.close();
-    },
-  };
+  async close(): Promise<void> {
+    await this.here.close();
+    await (await this.pool)?.close();
+    await (await this.substitute)?.close();
+  }
+
+  private get isHelpWorthwhile(): boolean {
+    return this.eventsHere >= (this.otherThreads.afterEvents ?? OPTIMIZING_EVENTS);
+  }
+
+  private startTasks(): void {
+    if (!this.isBusyHere && this.waiting.length > 0) void this.workHere();
+    while (this.isHelpWorthwhile && this.tasksElsewhere < this.otherThreads.count) {
+      const task = [this.waiting, ...this.yielding].find((queue) => queue.length > 0)?.shift();
+      if (task === undefined) return;
+      void this.workElsewhere(task);
+    }
+  }
+
+  private async workHere(): Promise<void> {
+    this.isBusyHere = true;
+    for (let task = this.waiting.shift(); task !== undefined; task = this.waiting.shift()) {
+      const eventsBefore = this.eventsHere;
+      // While this thread simulates, storing or reading a run has to wait for a pause, for up to a second between two runs of a search. So
+      // once work runs side by side, one more thread simulates in its place.
+      if (this.hasWorkSideBySide && this.isHelpWorthwhile) this.substitute ??= this.otherThreads.open();
+      const executor = this.substitute ? await this.substitute : this.here;
+      await task.perform(executor, (progress) => {
+        this.eventsHere = eventsBefore + progress.events;
+        this.startTasks();
+      });
+    }
+    this.isBusyHere = false;
+  }
+
+  private async workElsewhere(task: WaitingTask): Promise<void> {
+    this.tasksElsewhere++;
+    this.pool ??= this.otherThreads.open();
+    await task.perform(await this.pool, () => {});
+    this.tasksElsewhere--;
+    this.startTasks();
+  }
 }
 
 /** A list of tasks whose outcomes arrive from several threads. */
@@ -109,27 +125,27 @@ class TaskList {
 
   /** Adds the tasks to those that wait for a thread. Returns their outcomes when all are done. */
   async begin(waiting: WaitingTask[]): Promise<TaskOutcome[]> {
-    const { forget } = this.options;
-    const outcomes = await Promise.allSettled(
-      this.tasks.map(
-        (task, i) =>
-          new Promise<TaskOutcome[]>((resolve, reject) => {
-            waiting.push({
-              perform: async (executor, onProgress) => {
-                try {
-                  const outcome = await this.outcomeOf(task, i, executor, onProgress);
-                  resolve(forget === true ? [] : [outcome]);
-                } catch (error) {
-                  reject(error);
-                }
-              },
-            });
-          }),
-      ),
-    );
-    return outcomes.flatMap((outcome) => {
+    // All tasks end before an error is thrown.
+    const settled = await Promise.allSettled(this.tasks.map((task, i) => this.enqueue(task, i, waiting)));
+    return settled.flatMap((outcome) => {
       if (outcome.status === "rejected") throw outcome.reason;
       return outcome.value;
+    });
+  }
+
+  /** Resolves to the task's outcome once a thread has performed it, or to no outcome with the option `forget`. */
+  private enqueue(task: Task, i: number, waiting: WaitingTask[]): Promise<TaskOutcome[]> {
+    return new Promise((resolve, reject) => {
+      waiting.push({
+        perform: async (executor, onProgress) => {
+          try {
+            const outcome = await this.outcomeOf(task, i, executor, onProgress);
+            resolve(this.options.forget === true ? [] : [outcome]);
+          } catch (error) {
+            reject(error);
+          }
+        },
+      });
     });
   }
 

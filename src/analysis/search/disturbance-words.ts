@@ -26,48 +26,49 @@ export interface DisturbanceWords extends FaultPhrases {
   readonly lasts: string;
 }
 
-/** Faults get their time if the scenario has others that these words would fit. */
+/** Names a spike, or faults that begin and end together. The name includes the time if it would fit another disturbance of the scenario, too. */
 export function disturbanceWords(
   { kind, faults, atMs, isOneOfSeveral }: Omit<Disturbance, "lastsMs">,
   scenario: Scenario,
 ): DisturbanceWords {
   const [first] = faults;
   if (kind === "rush" || first === undefined) {
-    const one = `the spike${isOneOfSeveral ? ` at ${timeOfDay(scenario.run.from, atMs)}` : ""}`;
-    return { one, happens: `${one} lasts`, lasts: `${one} lasts` };
+    const spike = isOneOfSeveral ? `the spike${timeText(scenario, atMs)}` : "the spike";
+    return { one: spike, happens: `${spike} lasts`, lasts: `${spike} lasts` };
   }
-  const isOne = faults.every((fault) => faultNoun(fault, scenario).one === faultNoun(first, scenario).one);
-  const words: FaultPhrases = isOne
-    ? namedFault(first, scenario, faults)
-    : { one: `the ${faults.length} faults`, happens: "the faults last" };
-  const isRepeated = activeFaults(scenario).some(
-    (other) =>
-      other.at !== first.at &&
-      (!isOne || namedFault(other, scenario).one === namedFault(first, scenario).one),
+
+  const faultsAtOtherTimes = activeFaults(scenario).filter((other) => other.at !== first.at);
+  const areAlike = faults.every((fault) => faultNoun(fault, scenario).one === faultNoun(first, scenario).one);
+  if (!areAlike) {
+    const time = faultsAtOtherTimes.length > 0 ? timeText(scenario, first.at) : "";
+    const noun = `the ${faults.length} faults${time}`;
+    return { one: noun, happens: "the faults last", lasts: `${noun} last` };
+  }
+
+  const isAmbiguous = faultsAtOtherTimes.some(
+    (other) => namedFault(other, scenario).one === namedFault(first, scenario).one,
   );
-  const isOwn = scenario.faults.includes(first);
-  const at = (isOwn || !isOne) && isRepeated ? ` at ${timeOfDay(scenario.run.from, first.at)}` : "";
-  const one = `${words.one}${at}`;
-  // A restart or a crash is no state that could last, and "late for 5 s" would read as a delay.
+  const time = isAmbiguous && scenario.faults.includes(first) ? timeText(scenario, first.at) : "";
+  const { one, happens, stays = happens } = namedFault(first, scenario, faults);
+  const noun = `${one}${time}`;
+  // "db stays slow for 5 s" needs a state that lasts. A restart or a crash is none, and "late for 5 s" would read as a delay.
   const isState =
     faults.length === 1 &&
     first.name === undefined &&
     !hasTrait(first, "restarts servers", "stops replica", "degrades calls");
-  return {
-    one,
-    happens: words.happens,
-    lasts: isState ? `${words.stays ?? words.happens}${at} for` : `${one} ${isOne ? "lasts" : "last"}`,
-  };
+  return { one: noun, happens, lasts: isState ? `${stays}${time} for` : `${noun} lasts` };
 }
 
-/** Words for a fault, or for several alike, with the parts that they hit: "the loss of servers (stock)", "the fault “failover” (db)". */
+const timeText = ({ run }: Scenario, atMs: number): string => ` at ${timeOfDay(run.from, atMs)}`;
+
+/** Words for a fault, or for several alike, with the components that they hit: "the loss of servers (stock)", "the fault “failover” (db)". */
 export function namedFault(first: Fault, scenario: Scenario, all: readonly Fault[] = [first]): FaultPhrases {
   const isNamed = first.name !== undefined && all.every(({ name }) => name === first.name);
-  const words = { ...faultNoun(first, scenario), ...(isNamed && { one: `the fault “${first.name}”` }) };
-  const parts = [...new Set(all.map((fault) => faultTarget(fault).part))].filter(
-    (part) => !mentions(words.one, part),
-  );
-  return parts.length === 0 ? words : { ...words, one: `${words.one} (${listText(parts)})` };
+  const words = faultNoun(first, scenario);
+  const noun = isNamed ? `the fault “${first.name}”` : words.one;
+  const components = new Set(all.map((fault) => faultTarget(fault).part));
+  const unmentioned = [...components].filter((component) => !mentions(noun, component));
+  return { ...words, one: unmentioned.length === 0 ? noun : `${noun} (${listText(unmentioned)})` };
 }
 
 /** How slow a single slow service is: "3 times slower than normal". Undefined for other faults. */
@@ -77,6 +78,7 @@ export function slowdownText([fault, ...others]: readonly Fault[]): string | und
   return fault.slower === undefined && fault.delay === undefined ? undefined : grayText(fault);
 }
 
+/** Words for one fault by its kind, without the name that the file may give it. */
 export function faultNoun(fault: Fault, { services }: Scenario): FaultPhrases {
   const { part } = faultTarget(fault);
   const incident = { kind: fault.kind, text: faultText(fault), words: wordsOf(fault) };
@@ -84,16 +86,19 @@ export function faultNoun(fault: Fault, { services }: Scenario): FaultPhrases {
   if (!hasTrait(fault, "degrades servers", "degrades partner"))
     return { one: `the ${words.one}`, happens: words.happens.replace("*", () => part) };
   // Services and partners have names of their own, which need no article.
-  const hit = hasTrait(fault, "degrades servers") ? (fault.servers ?? affectedShardCount(fault)) : undefined;
-  if (!hasTrait(fault, "degrades servers") || hit === undefined)
+  const hitCount = hasTrait(fault, "degrades servers")
+    ? (fault.servers ?? affectedShardCount(fault))
+    : undefined;
+  if (!hasTrait(fault, "degrades servers") || hitCount === undefined)
     return { one: `the ${words.one} ${part}`, ...grayPhrases(fault, part) };
   const unit = fault.servers !== undefined ? "server" : shardNoun(services?.[fault.service]);
   const { one, many } = faultWords(incident, fault, unit);
-  return hit === 1
+  return hitCount === 1
     ? { one: `the ${one} of ${part}`, ...grayPhrases(fault, `a ${unit} of ${part}`) }
     : { one: `the ${many} of ${part}`, ...grayPhrases(fault, `more than one ${unit} of ${part}`) };
 }
 
+/** Words for a gray failure, in which a component is up, but slow, silent or failing. */
 function grayPhrases(
   fault: Extract<Fault, WithTrait<"degrades servers" | "degrades partner">>,
   subject: string,

@@ -31,21 +31,23 @@ export interface Disturbance {
   readonly isHeldAtStart?: boolean;
 }
 
-/** The faults within a period, or else its highest spike. Rounds that overlap are one spike. */
+/** The faults within a period, grouped by their start and duration. Without any, its highest spike. */
 export function disturbancesOf(scenario: Scenario, fromMs: number, toMs: number): Disturbance[] {
-  const span = { fromMs, toMs };
   // A rolling update has no duration of its own.
-  const lasting = activeFaults(scenario).filter(
-    (fault) => !hasTrait(fault, "restarts servers") || fault.batches !== undefined,
-  );
-  const faults = lasting.filter(({ at, for: lasts }) =>
-    isWithin(at, lasts === undefined ? undefined : at + lasts, span),
-  );
-  const lastsOf = (fault: Fault) => fault.for ?? toMs - fault.at;
-  if (faults.length > 0)
-    return groups(faults, ({ at }) => at, lastsOf).flatMap(([atMs, alike]) =>
-      alike.map(([lastsMs, faults]) => ({ kind: "faults", faults, atMs, lastsMs }) as const),
+  const faults = activeFaults(scenario)
+    .filter((fault) => !hasTrait(fault, "restarts servers") || fault.batches !== undefined)
+    .filter(({ at, for: lasts }) =>
+      isWithin(at, lasts === undefined ? undefined : at + lasts, { fromMs, toMs }),
     );
+  if (faults.length === 0) return highestSpike(scenario, fromMs, toMs);
+  const durationOf = (fault: Fault) => fault.for ?? toMs - fault.at;
+  return groups(faults, ({ at }) => at, durationOf).flatMap(([atMs, byDuration]) =>
+    byDuration.map(([lastsMs, faults]) => ({ kind: "faults", faults, atMs, lastsMs }) as const),
+  );
+}
+
+/** Empty if the period has no spike. Those of the file (`rounds`) that overlap count as one. */
+function highestSpike(scenario: Scenario, fromMs: number, toMs: number): Disturbance[] {
   const rounds = curvesOf(scenario.traffic)
     .flatMap(([, { rounds }]) => rounds)
     .filter((round) => round.at >= fromMs && endOfRound(round) <= toMs);
@@ -74,8 +76,10 @@ export function ownRateOf(scenario: Scenario, disturbance: Disturbance): number 
 }
 
 /**
- * A run with a disturbance of some duration. Traffic stays as it was at one moment.
+ * A run that shows whether the system recovers from a disturbance of some duration: a quiet time, the disturbance, and hours to recover. All
+ * other traffic stays as it was at one moment of the scenario.
  *
+ * @param load multiplies all traffic during faults, or else the height of the spike
  * @param steadyMs how long the system must stay well afterwards
  */
 export function runOf(
@@ -85,46 +89,68 @@ export function runOf(
   lastsMs: number,
   steadyMs = searchSteadyMs(scenario),
 ) {
-  const { kind } = disturbance;
-  const scales = Object.values(scenario.services ?? {}).some(({ scaling }) => scaling !== undefined);
-  const quietMs = scales ? SCALING_MS : QUIET_MS;
+  const hasAutoscaling = Object.values(scenario.services ?? {}).some(({ scaling }) => scaling !== undefined);
+  const quietMs = hasAutoscaling ? SCALING_MS : QUIET_MS;
   // A run cannot begin before its scenario, so an early fault is moved.
   const fromMs = Math.max(WARM_UP_MS, Math.floor((disturbance.atMs - quietMs) / GRID_MS) * GRID_MS);
   const atMs = fromMs + quietMs;
   const overMs = Math.ceil(atMs + lastsMs);
   const toMs = overMs + steadyMs + FOLLOWED_MS;
+
   const changed = structuredClone(scenario);
   const { traffic } = changed;
+  const isOfFaults = disturbance.kind === "faults";
   const heldMs = heldAtOf(scenario, disturbance);
-  traffic.load = (traffic.load ?? 1) * (kind === "faults" ? load : 1);
+  traffic.load = (traffic.load ?? 1) * (isOfFaults ? load : 1);
   for (const [, curve] of curvesOf(traffic)) {
-    const always = { from: 0, to: toMs };
-    const isNow = ({ from, to }: { from: number; to: number }) => from <= heldMs && heldMs < to;
-    const faultsInForce = <Of extends { from: number; to: number }>(all: readonly Of[]): Of[] =>
-      all.filter(isNow).map((fault) => ({ ...fault, ...always }));
-    curve.background = faultsInForce(curve.background);
-    if (curve.measured !== undefined) curve.measured = faultsInForce(curve.measured);
-    curve.rounds = curve.rounds.flatMap((round): Round[] => {
-      if (kind === "faults") {
-        const rate = rateIn(round, heldMs) as Round["frames"][number]["rate"];
-        const frames = [0, toMs].map((after) => ({ after, rate, approach: "linear" as const }));
-        return rate > 0 ? [{ ...round, at: 0, frames }] : [];
-      }
-      return lastsMs > 0 && isPartOf(disturbance, round)
-        ? [stretchedRound(round, disturbance, atMs, lastsMs, load)]
-        : [];
-    });
+    curve.background = heldPeriods(curve.background, heldMs, toMs);
+    if (curve.measured !== undefined) curve.measured = heldPeriods(curve.measured, heldMs, toMs);
+    if (isOfFaults) curve.rounds = heldRounds(curve.rounds, heldMs, toMs);
+    else {
+      const ofSpike = curve.rounds.filter((round) => lastsMs > 0 && isPartOf(disturbance, round));
+      curve.rounds = ofSpike.map((round) => stretchedRound(round, disturbance, atMs, lastsMs, load));
+    }
   }
   changed.faults = stretchedFaults(disturbance, atMs, lastsMs);
-  // Earlier actions of operators stay in force, unless they end soon.
-  changed.actions = changed.actions
-    .filter(
-      ({ at, for: lasts = Number.POSITIVE_INFINITY }) =>
-        at <= disturbance.atMs && at + lasts > scenario.run.to + LASTING_MS,
-    )
-    .map(({ for: _, ...action }) => ({ ...action, at: Math.min(action.at, fromMs) }));
+  changed.actions = actionsInForce(changed, disturbance.atMs, fromMs);
   changed.budgets = [];
   return { scenario: changed, fromMs, toMs, disturbance: { atMs, overMs, steadyMs } };
+}
+
+/** The periods of traffic that include the moment `heldMs`, each extended to the whole run. */
+function heldPeriods<Period extends { from: number; to: number }>(
+  periods: readonly Period[],
+  heldMs: number,
+  toMs: number,
+): Period[] {
+  return periods
+    .filter(({ from, to }) => from <= heldMs && heldMs < to)
+    .map((period) => ({ ...period, from: 0, to: toMs }));
+}
+
+/** The spikes that are under way at the moment `heldMs`, each with its rate of that moment for the whole run. */
+function heldRounds(rounds: readonly Round[], heldMs: number, toMs: number): Round[] {
+  const held: Round[] = [];
+  for (const round of rounds) {
+    const rate = rateIn(round, heldMs) as Round["frames"][number]["rate"];
+    const frames = [0, toMs].map((after) => ({ after, rate, approach: "linear" as const }));
+    if (rate > 0) held.push({ ...round, at: 0, frames });
+  }
+  return held;
+}
+
+/** Actions that operators took before the disturbance stay in force for the whole run, unless they end soon. */
+function actionsInForce(
+  { actions, run }: Scenario,
+  disturbedMs: number,
+  fromMs: number,
+): Scenario["actions"] {
+  return actions
+    .filter(
+      ({ at, for: lasts = Number.POSITIVE_INFINITY }) =>
+        at <= disturbedMs && at + lasts > run.to + LASTING_MS,
+    )
+    .map(({ for: _, ...action }) => ({ ...action, at: Math.min(action.at, fromMs) }));
 }
 
 /** The scenario's own run, with a disturbance of another duration. */
@@ -132,12 +158,12 @@ export function ownRunWith(scenario: Scenario, disturbance: Disturbance, lastsMs
   const { kind, atMs, faults } = disturbance;
   if (kind === "faults") {
     const others = scenario.faults.filter((fault) => !faults.includes(fault));
-    // Budgets may refer to the faults.
-    const own =
+    // Faults without a duration are turned off, not removed, because budgets may refer to them.
+    const varied =
       lastsMs === 0
         ? faults.map((fault) => ({ ...fault, off: true }))
         : stretchedFaults(disturbance, atMs, lastsMs);
-    return { ...scenario, faults: [...others, ...own] };
+    return { ...scenario, faults: [...others, ...varied] };
   }
   const changed = structuredClone(scenario);
   for (const [, curve] of curvesOf(changed.traffic))
