@@ -19,6 +19,7 @@ export interface Judgement {
   readonly tone: Tone;
   /** Why there is no verdict. */
   readonly doubt?: Doubt;
+  /** The run's errors. */
   readonly who: Impact;
   /** How requests or messages suffered; absent if hardly any did. */
   readonly impactKind?: ImpactKind;
@@ -38,38 +39,44 @@ interface Doubt {
 /** Other impact: degraded or slow answers, or late messages, of which a goal allows fewer. */
 type ImpactKind = "unanswered" | "other";
 
-export function judgementOf(result: Result): Judgement {
-  const who = impactOf(result);
-  const worst = worstMinute(result);
-  const impactKind = impactKindOf(result, who);
-  const found = { who, ...(worst && { worst }), ...(impactKind && { impactKind }) };
-  const without = (doubt: Doubt): Judgement => ({ ...found, doubt, tone: doubt.tone });
+/** What a run shows, before it is judged. */
+type Observed = Pick<Judgement, "who" | "worst" | "impactKind">;
 
-  const nothing = missingVerdict(result);
-  if (nothing !== undefined) return without(nothing);
+/** A run gets no verdict if it is invalid, if its scale is too coarse, or if it is too short to tell. Otherwise its goals and errors decide. */
+export function judgementOf(result: Result): Judgement {
+  const observed = observedIn(result);
+  const withDoubt = (doubt: Doubt): Judgement => ({ ...observed, doubt, tone: doubt.tone });
+
+  const invalid = missingVerdict(result);
+  if (invalid !== undefined) return withDoubt(invalid);
   const neededK = decidingScale(result);
   if (neededK !== undefined) {
-    if (hasCollapsed(result)) return { ...found, tone: "bad" };
-    return without({
-      tone: "warn",
-      why: msg`scale ${withText(sumAt(result, "scale", "k"), (k) => `1/${k}`)} is too coarse; use ${{ name: `--scale 1/${neededK}` }}`,
-      neededK,
-    });
+    if (hasCollapsed(result)) return { ...observed, tone: "bad" };
+    const scale = withText(sumAt(result, "scale", "k"), (k) => `1/${k}`);
+    const why = msg`scale ${scale} is too coarse; use ${{ name: `--scale 1/${neededK}` }}`;
+    return withDoubt({ tone: "warn", why, neededK });
   }
-  const tone = toneOf(result, found);
-  const undecided = isMuch(found) ? undefined : openIn(result, tone);
-  if (undecided !== undefined)
-    return without({ tone: "warn", why: undecided, isOfGoal: Boolean(result.goals?.length) });
+  const tone = toneOf(result, observed);
+  const why = hasManyErrors(observed) ? undefined : whyUndecided(result, tone);
+  if (why !== undefined) return withDoubt({ tone: "warn", why, isOfGoal: Boolean(result.goals?.length) });
   // Unprocessed work at the end turns a good result into a warning.
-  const isOwed = tone === "good" && (undeliveredText(result) !== undefined || hasLateWithoutGoal(result));
-  return { ...found, tone: isOwed ? "warn" : tone };
+  const leavesWork = tone === "good" && (undeliveredText(result) !== undefined || hasLateWithoutGoal(result));
+  return { ...observed, tone: leavesWork ? "warn" : tone };
+}
+
+function observedIn(result: Result): Observed {
+  const errors = impactOf(result);
+  const worst = worstMinute(result);
+  const impactKind = impactKindOf(result, errors);
+  const observed = worst === undefined ? { who: errors } : { who: errors, worst };
+  return impactKind === undefined ? observed : { ...observed, impactKind };
 }
 
 /** Whether the errors and delays of a run may only come from its scale. They are then not described as events. */
 export const isTooCoarse = (result: Result): boolean => judgementOf(result).doubt?.neededK !== undefined;
 
-/** Whether the loss is large enough to report as a share instead of a count. */
-const isMuch = ({ impactKind, who }: Pick<Judgement, "impactKind" | "who">): boolean =>
+/** Whether the errors are so many that they are reported as a share instead of a count. */
+const hasManyErrors = ({ impactKind, who }: Pick<Judgement, "impactKind" | "who">): boolean =>
   impactKind === "unanswered" && who.share.value >= LOSS_SHARES.many;
 
 function missingVerdict(result: Result): Doubt | undefined {
@@ -91,16 +98,14 @@ function missingVerdict(result: Result): Doubt | undefined {
 }
 
 /** What a longer run, or a more complete file, might change about the verdict. */
-function openIn(result: Result, tone: Tone): Sentence | undefined {
+function whyUndecided(result: Result, tone: Tone): Sentence | undefined {
   const { goals = [], needs = [] } = result;
-  const [unsettled] = goals.some(({ isKept }) => isKept === false)
-    ? []
-    : goals.flatMap((goal) => goal.unsettled ?? []);
+  if (goals.some(({ isKept: isMet }) => isMet === false)) return undefined;
+  const [unsettled] = goals.flatMap((goal) => goal.unsettled ?? []);
   if (unsettled !== undefined) return [{ name: unsettled }];
   const rare = rareNeeds(needs);
-  return tone === "good" && goals.length === 0 && rare.length > 0
-    ? msg`${needsTold(result, rare, "would")}. ${keysSentence(rare)}`
-    : undefined;
+  if (tone !== "good" || goals.length > 0 || rare.length === 0) return undefined;
+  return msg`${needsTold(result, rare, "would")}. ${keysSentence(rare)}`;
 }
 
 /** The coarsest scale 1/k that allows a verdict, if the result's own is too coarse. */
@@ -108,12 +113,12 @@ function decidingScale({ scale: { k, decisive } }: Result): number | undefined {
   return decisive !== undefined && k > decisive ? decisive : undefined;
 }
 
-/** Shares of losses, late and missing messages from which on a failure cannot be chance. */
+/** Minimum shares of errors, late and missing messages for a failure that cannot be chance. */
 const COLLAPSED = 0.9;
 const LATE = 0.5;
 const MISSING = 0.1;
 
-/** A failure so large that even a coarse scale proves it: of nearly all requests of a core step, or of a queue that never caught up. */
+/** A failure so large that even a coarse scale proves it: of nearly all requests of a core request type, or of a queue that never caught up. */
 function hasCollapsed(result: Result): boolean {
   const isLost = coreStepsOf(result).some((step) => {
     const { value: lost } = unansweredRequests(result, step);
@@ -128,42 +133,49 @@ function hasCollapsed(result: Result): boolean {
   );
 }
 
-function impactKindOf(result: Result, { lost, share }: Impact): ImpactKind | undefined {
-  const isSlow = missedGoal(result, "latency") !== undefined;
-  // Unanswered requests also count as too late, and weigh more than slow ones.
-  const isExcused = hasAvailabilityGoal(result) && !isSlow;
-  const unmet = missedGoal(result, "availability");
-  const isReduced = unmet !== undefined && wereMostDegraded(result, unmet, share.value);
-  const isSome = (unmet !== undefined && !isReduced) || (!isExcused && share.value >= LOSS_SHARES.some);
-  if (lost.value / result.scale.k >= REPORTED_MIN && (isSome || share.value >= LOSS_SHARES.many))
-    return "unanswered";
-  const isLate =
-    (lateQueues(result).length > 0 || hasLateCredits(result)) &&
-    LATENESS.some((figure) => missedGoal(result, figure) !== undefined);
-  return isReduced || isSlow || isLate ? "other" : undefined;
+/** Errors are the impact if they miss a goal, if no goal excuses them, or if they are too many for any excuse. */
+function impactKindOf(result: Result, { lost: errors, share: errorRate }: Impact): ImpactKind | undefined {
+  const missesLatency = missedGoal(result, "latency") !== undefined;
+  const missedAvailability = missedGoal(result, "availability");
+  const isMostlyDegraded =
+    missedAvailability !== undefined && wereMostDegraded(result, missedAvailability, errorRate.value);
+  const doErrorsMissGoal = missedAvailability !== undefined && !isMostlyDegraded;
+  // A latency goal counts errors as too slow, so a goal on availability does not excuse them if that one is missed.
+  const isExcused = hasAvailabilityGoal(result) && !missesLatency;
+  const errorRateMin = isExcused ? LOSS_SHARES.many : LOSS_SHARES.some;
+  const areBeyondChance = errors.value / result.scale.k >= REPORTED_MIN;
+  if (areBeyondChance && (doErrorsMissGoal || errorRate.value >= errorRateMin)) return "unanswered";
+
+  const hasLateMessages = lateQueues(result).length > 0 || hasLateCredits(result);
+  const missesLateness =
+    hasLateMessages && LATENESS.some((metric) => missedGoal(result, metric) !== undefined);
+  return isMostlyDegraded || missesLatency || missesLateness ? "other" : undefined;
 }
 
-/** Whether a goal for full answers was missed mainly because of degraded ones. */
-const wereMostDegraded = (result: Result, goal: Goal, lost: number): boolean =>
-  budgetOf(result, goal)?.answers === "full" && 1 - (goal.value ?? 0) > 2 * lost;
+/** Whether a goal for complete responses was missed more by degraded responses than by errors. */
+const wereMostDegraded = (result: Result, goal: Goal, errorRate: number): boolean =>
+  budgetOf(result, goal)?.answers === "full" && 1 - (goal.value ?? 0) > 2 * errorRate;
 
+/** The metrics that limit late messages. */
 const LATENESS = ["lateCredits", "moneyRight", "lateRecords", "allRight"];
 
-/** Judged by the scenario's goals. Losses count, too, if no goal covers them, or if they are too large for any goal to excuse. */
-function toneOf(result: Result, found: Pick<Judgement, "who" | "impactKind" | "worst">): Tone {
+/** Judged by the scenario's goals. Errors count, too, if no goal covers them, or if they are too many for any goal to excuse. */
+function toneOf(result: Result, observed: Observed): Tone {
   const { goals = [] } = result;
-  const { who, impactKind, worst } = found;
-  const isUncovered = impactKind === "unanswered" && !hasAvailabilityGoal(result);
-  const isMissed = goals.some(({ isKept, severity }) => isKept === false && severity === "error");
-  if (isMissed || isUncovered || isMuch(found) || isWorse(worst, LOSS_SHARES.most)) return "bad";
-  if (goals.length > 0)
-    return isWorse(worst, LOSS_SHARES.some) ||
-      result.missedByChance !== undefined ||
-      goals.some(({ isKept, alone }) => isKept !== true || alone !== undefined)
-      ? "warn"
-      : "good";
-  if (isWorse(worst, LOSS_SHARES.some)) return "bad";
-  return isWorse(worst, LOSS_SHARES.few) || who.share.value > LOSS_SHARES.some ? "warn" : "good";
+  const { who: errors, impactKind, worst } = observed;
+  const hasUncoveredErrors = impactKind === "unanswered" && !hasAvailabilityGoal(result);
+  const missesGoal = goals.some(({ isKept: isMet, severity }) => isMet === false && severity === "error");
+  if (missesGoal || hasUncoveredErrors || hasManyErrors(observed) || isWorse(worst, LOSS_SHARES.most))
+    return "bad";
+  const hasBadMinute = isWorse(worst, LOSS_SHARES.some);
+  if (goals.length > 0) {
+    const areSurelyMet =
+      result.missedByChance === undefined &&
+      goals.every(({ isKept: isMet, alone }) => isMet === true && alone === undefined);
+    return areSurelyMet && !hasBadMinute ? "good" : "warn";
+  }
+  if (hasBadMinute) return "bad";
+  return isWorse(worst, LOSS_SHARES.few) || errors.share.value > LOSS_SHARES.some ? "warn" : "good";
 }
 
 /** Whether more than a share of requests were lost in the worst minute. */
@@ -178,7 +190,7 @@ function missedGoal(result: Result, figure: string): Goal | undefined {
 
 const hasAvailabilityGoal = (result: Result): boolean => goalsOn(result, "availability").length > 0;
 
-/** A budget that reproduces a failure is no goal. */
+/** Leaves out budgets with a reversed limit, such as a maximum availability. They reproduce a failure, and promise nothing. */
 const goalsOn = (result: Result, figure: string): Goal[] =>
   (result.goals ?? []).filter(
     (goal) => figureOfGoal(result, goal) === figure && !hasReversedLimit(result, goal),

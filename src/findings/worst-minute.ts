@@ -1,3 +1,4 @@
+import { greatest } from "d3-array";
 import { errorCountsOf, errorsIn } from "../result/derived/error-rate.ts";
 import { REPORTED_MIN } from "../result/derived/loss-windows.ts";
 import type { Spell } from "../result/derived/spells.ts";
@@ -10,33 +11,21 @@ import { timesOf } from "./moments/moment.ts";
 
 const MINUTE_MS = 60_000;
 
-/** The worst minute of any step. */
+/** The worst minute of any request type (`step`). */
 export interface WorstMinute {
   readonly step: Step;
+  /** The share of its requests that got a response. */
   readonly answered: SourcedNumber;
   readonly at: SourcedNumber;
   readonly until: SourcedNumber;
 }
 
 /**
- * The minute with the smallest share of answered requests, over all steps; a shorter run is one minute. Undefined if no minute has enough losses
- * to report.
+ * The minute with the highest error rate of any request type; a shorter run is one minute. Undefined if no minute has enough errors to report.
  */
 export function worstMinute(result: Result): WorstMinute | undefined {
-  const { series, scale } = result;
-  let worst: { step: Step; rate: number; span: Spell } | undefined;
-  for (const step of stepsOf(result)) {
-    const { requests, errors } = errorCountsOf(result, step);
-    const length = Math.min(requests.length, Math.max(1, Math.round(MINUTE_MS / series.stepWindowMs)));
-    let all = 0;
-    let bad = 0;
-    for (let w = 0; w < requests.length; w++) {
-      all += (requests[w] ?? 0) - (requests[w - length] ?? 0);
-      bad += (errors[w] ?? 0) - (errors[w - length] ?? 0);
-      if (w >= length - 1 && bad / scale.k >= REPORTED_MIN && bad / all > (worst?.rate ?? 0))
-        worst = { step, rate: bad / all, span: [w + 1 - length, w + 1] };
-    }
-  }
+  const minutes = stepsOf(result).flatMap((step) => minutesWithErrors(result, step));
+  const worst = greatest(minutes, ({ errorRate }) => errorRate);
   if (worst === undefined) return undefined;
   const { step, span } = worst;
   return {
@@ -44,6 +33,24 @@ export function worstMinute(result: Result): WorstMinute | undefined {
     answered: minus(constant(1), errorsIn(result, [step], span).rate),
     ...timesOf(result, span),
   };
+}
+
+/** Slides a minute over the time windows of a request type, and keeps each position that has enough errors to report. */
+function minutesWithErrors(result: Result, step: Step) {
+  const { requests, errors } = errorCountsOf(result, step);
+  const windowsPerMinute = Math.max(1, Math.round(MINUTE_MS / result.series.stepWindowMs));
+  const length = Math.min(requests.length, windowsPerMinute);
+  const minutes: { step: Step; errorRate: number; span: Spell }[] = [];
+  let requestCount = 0;
+  let errorCount = 0;
+  for (let last = 0; last < requests.length; last++) {
+    requestCount += (requests[last] ?? 0) - (requests[last - length] ?? 0);
+    errorCount += (errors[last] ?? 0) - (errors[last - length] ?? 0);
+    const first = last + 1 - length;
+    if (first < 0 || errorCount / result.scale.k < REPORTED_MIN) continue;
+    minutes.push({ step, errorRate: errorCount / requestCount, span: [first, last + 1] });
+  }
+  return minutes;
 }
 
 /** "3.3 % of “grab” requests were errors" */

@@ -53,54 +53,79 @@ const STATES = { down: "no response from", saturated: "saturated:" };
 /** "no response from account in north; saturated: db in b" */
 export const observedText = ({ observed = [] }: FailureRow): string =>
   Object.entries(STATES)
-    .flatMap(([state, words]) => {
-      const names = observed.flatMap((one) => (one.state === state ? one.name : []));
-      return names.length === 0 ? [] : `${words} ${listText(names, 3)}`;
-    })
+    .map(([state, words]) => ({
+      words,
+      names: observed.filter((component) => component.state === state).map(({ name }) => name),
+    }))
+    .filter(({ names }) => names.length > 0)
+    .map(({ words, names }) => `${words} ${listText(names, 3)}`)
     .join("; ");
 
 const RECOVERIES = { back: "complete", down: "none", unknown: "undecided" };
 
-/** The details of a failure, without those that have nothing to report. @param start the start of the scenario's clock */
+/**
+ * The details of a failure, without those that have nothing to report.
+ *
+ * @param start the start of the scenario's clock
+ */
 export function failureFacts(row: FailureRow, start: string): [label: string, value: string][] {
-  const { steps, data, recovery, lasting, peakRun } = row;
+  const { data, lasting: withoutRepair } = row;
   const { heading, meaning } = FAILURE_OUTCOMES[row.verdict];
-  const count = (value: number) => value > 0 && failureCountText(value);
-  const rate = (share: number) => share > 0 && errorRateText(share);
-  const rates = steps.flatMap(({ step, during, isBystander }) =>
-    during > 0 ? `${step} ${rate(during)}${isBystander ? " (does not use the component)" : ""}` : [],
-  );
-  const slowest = greatest(steps, ({ slowP99Ms }) => slowP99Ms ?? 0);
-  const facts = {
+  const otherComponents = row.like.filter((component) => component !== row.part);
+  // A fact that is empty or undefined has nothing to report.
+  const facts: Record<string, string | undefined> = {
     Outcome: `${heading}: ${row.unused ?? meaning}`,
     Period: `${roundedSecondsText(row.forMs)} from ${timeOfDay(start, row.atMs)}; budgets apply after ${roundedSecondsText(row.withinMs)}`,
     "Missed budgets": missedWrittenBudgets(row).join(", "),
     "Undecided budgets": judgedGoals(row.undecided).join(", "),
-    "Errors counted":
-      peakRun && peakRun.atMs !== row.atMs && `for a start at ${timeOfDay(start, peakRun.atMs)}, the peak`,
-    "All errors": row.lostRequests > 0 && errorsText(row),
-    "Error rate": rates.join(", "),
-    "Lasting errors": rate(lastingRate(row)),
-    "Errors in other sets": rate(row.lostOutside),
-    "p99 latency": slowest?.slowP99Ms && `${slowest.step} ${durationText(slowest.slowP99Ms, 2)}`,
-    "Degraded responses": rate(degradedShare(row)),
-    "No writes (RTO)": writeOutageMs(row) > 0 && rtoText(row),
-    "Lost writes": count(row.lostWrites),
-    "Lost messages": count(data.lost - row.lostWrites),
-    "Waiting messages": count(data.missing),
-    "Late messages": count(data.late),
-    "Stale reads": count(data.stale),
+    "Errors counted": otherStartText(row, start),
+    "All errors": row.lostRequests > 0 ? errorsText(row) : "",
+    "Error rate": errorRatesText(row),
+    "Lasting errors": rateIfAny(lastingRate(row)),
+    "Errors in other sets": rateIfAny(row.lostOutside),
+    "p99 latency": slowestText(row),
+    "Degraded responses": rateIfAny(degradedShare(row)),
+    "No writes (RTO)": writeOutageMs(row) > 0 ? rtoText(row) : "",
+    "Lost writes": countIfAny(row.lostWrites),
+    "Lost messages": countIfAny(data.lost - row.lostWrites),
+    "Waiting messages": countIfAny(data.missing),
+    "Late messages": countIfAny(data.late),
+    "Stale reads": countIfAny(data.stale),
     Observed: observedText(row),
     Mitigation: reactionsText(row.reactions),
-    Recovery:
-      recovery && `${RECOVERIES[recovery.how]} ${roundedSecondsText(recovery.afterMs)} after the repair`,
-    "Without a repair": lasting?.state !== "untested" && lasting?.why,
+    Recovery: recoveryText(row),
+    "Without a repair": withoutRepair?.state === "untested" ? "" : withoutRepair?.why,
     "Not fully tested": row.untested,
     "Assumes that": row.assumes?.map(({ text }) => text).join("; "),
-    "Also stands for": listText(
-      row.like.filter((part) => part !== row.part),
-      5,
-    ),
+    "Also stands for": listText(otherComponents, 5),
   };
-  return Object.entries(facts).flatMap(([label, value]) => (value ? [[label, value]] : []));
+  return Object.entries(facts).filter((fact): fact is [string, string] => Boolean(fact[1]));
 }
+
+const countIfAny = (count: number): string => (count > 0 ? failureCountText(count) : "");
+
+const rateIfAny = (share: number): string => (share > 0 ? errorRateText(share) : "");
+
+/** The errors may come from another run, in which the failure starts at the peak of the traffic. */
+function otherStartText({ peakRun, atMs }: FailureRow, start: string): string {
+  if (peakRun === undefined || peakRun.atMs === atMs) return "";
+  return `for a start at ${timeOfDay(start, peakRun.atMs)}, the peak`;
+}
+
+/** The error rate of each request type (`step`) during the failure. */
+const errorRatesText = ({ steps }: FailureRow): string =>
+  steps
+    .filter(({ during: rate }) => rate > 0)
+    .map(
+      ({ step, during: rate, isBystander }) =>
+        `${step} ${errorRateText(rate)}${isBystander ? " (does not use the component)" : ""}`,
+    )
+    .join(", ");
+
+function slowestText({ steps }: FailureRow): string {
+  const slowest = greatest(steps, ({ slowP99Ms }) => slowP99Ms ?? 0);
+  return slowest?.slowP99Ms ? `${slowest.step} ${durationText(slowest.slowP99Ms, 2)}` : "";
+}
+
+const recoveryText = ({ recovery }: FailureRow): string =>
+  recovery ? `${RECOVERIES[recovery.how]} ${roundedSecondsText(recovery.afterMs)} after the repair` : "";

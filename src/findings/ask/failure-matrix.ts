@@ -36,22 +36,44 @@ const USUAL_MODES = ["down", "hangs", "slow"];
 /** Whether the name of a component, such as "gift.north.set-01", has that of a set. */
 export const namesSet = (part: string): boolean => part.split(".").some((name) => /^set-\d+$/.test(name));
 
-/** A failure's row and column. They follow from its id, because a failure that was not run has nothing else. */
-export function positionOf(id: string, { rows }: FailureSurvey) {
-  const [group = "", part = "", written = ""] = segmentsOf(id);
-  const [first = ""] = part.split(".");
-  const isAllRegions =
-    group === "region" && rows.some((row) => row.group === group && row.part === part && row.like.length > 1);
-  const owner = namesSet(first) ? "Set" : isAllRegions ? "" : first;
-  const mode = written === "lossy" ? "slow" : written;
-  const isInSets =
-    group === "shard" &&
-    rows.some(({ like }) => like.some((one) => one.startsWith(`${first}.`) && namesSet(one)));
-  // The other modes of databases and queues act on the whole component.
-  const isWhole = ["database", "queue"].includes(group) && !USUAL_MODES.includes(mode);
-  const pattern = isWhole ? "$" : isInSets ? "$: one set" : (NAMES.get(group) ?? "$");
+/** A failure's row (`name`) and column (`mode`). They follow from its id, because a failure that was not run has nothing else. */
+export function positionOf(id: string, survey: FailureSurvey) {
+  const [group = "", component = "", writtenMode = ""] = segmentsOf(id);
+  const mode = writtenMode === "lossy" ? "slow" : writtenMode;
+  const owner = ownerLabel(survey, group, component);
+  const name = rowTemplate(survey, group, component, mode)
+    .replace("$", () => owner)
+    .trim();
   const section = SECTIONS.findIndex((names) => group in names);
-  return { id, group, owner, mode, section, name: pattern.replace("$", () => owner).trim() };
+  return { id, group, owner, mode, section, name };
+}
+
+/** "gift" for "gift.north.set-01". */
+const ownerOf = (component: string): string => component.split(".")[0] ?? "";
+
+/** Empty for a region that stands for several. `like` lists the components that a failure stands for. */
+function ownerLabel({ rows: failures }: FailureSurvey, group: string, component: string): string {
+  const owner = ownerOf(component);
+  if (namesSet(owner)) return "Set";
+  const standsForOtherRegions =
+    group === "region" &&
+    failures.some(
+      (failure) => failure.group === group && failure.part === component && failure.like.length > 1,
+    );
+  return standsForOtherRegions ? "" : owner;
+}
+
+function rowTemplate(
+  { rows: failures }: FailureSurvey,
+  group: string,
+  component: string,
+  mode: string,
+): string {
+  // The other modes of databases and queues act on the whole component.
+  if ((group === "database" || group === "queue") && !USUAL_MODES.includes(mode)) return "$";
+  const isSetOfOwner = (other: string) => other.startsWith(`${ownerOf(component)}.`) && namesSet(other);
+  if (group === "shard" && failures.some(({ like }) => like.some(isSetOfOwner))) return "$: one set";
+  return NAMES.get(group) ?? "$";
 }
 
 /** How much attention a failure deserves, the most first. */
@@ -99,62 +121,86 @@ export interface MatrixCell {
   readonly metric?: CellMetric;
 }
 
+interface MatrixRow {
+  /** "Data centre ×6" */
+  readonly name: string;
+  /** The number of components that it merges. */
+  readonly count: number;
+  readonly section: number;
+  /** Whether it has a weak point, or may have one. */
+  readonly needsAttention: boolean;
+  /** A cell for each mode; undefined if the row has no such failure. */
+  readonly cells: readonly (MatrixCell | undefined)[];
+}
+
 export interface FailureMatrix {
   readonly modes: readonly string[];
-  readonly rows: readonly {
-    /** "Data centre ×6" */
-    readonly name: string;
-    /** The number of components that it merges. */
-    readonly count: number;
-    readonly section: number;
-    /** Whether it has a weak point, or may have one. */
-    readonly needsAttention: boolean;
-    readonly cells: readonly (MatrixCell | undefined)[];
-  }[];
+  readonly rows: readonly MatrixRow[];
+}
+
+/** A failure at its place in the matrix. */
+interface Entry extends ReturnType<typeof positionOf> {
+  /** Undefined if the failure was not run. */
+  readonly outcome: FailureRow | undefined;
+  readonly isPending: boolean;
+  /** Whether another failure has the same effect. */
+  readonly isDuplicate: boolean;
 }
 
 export function failureMatrix(survey: FailureSurvey): FailureMatrix {
-  const byId = new Map(survey.rows.map((row) => [row.id, row]));
-  const all = sort(
-    [...survey.rows, ...survey.notRun].map(({ id, sameAs }) => ({
-      ...positionOf(id, survey),
-      sameAs,
-      row: byId.get(id),
-    })),
+  const entries = sort(
+    entriesOf(survey),
     ({ section }) => section,
+    // The first section has places, which are sorted by kind instead of name.
     ({ section, owner }) => (section === 0 ? "" : owner.toLowerCase()),
     ({ group }) => [...NAMES.keys()].indexOf(group),
     ({ id }) => id,
   );
-  const used = all.map(({ mode }) => mode);
-  const modes = [...new Set([...USUAL_MODES, ...used])].filter((mode) => used.includes(mode));
-  const isOpen = ({ row }: (typeof all)[number]) => row === undefined || doubtOf(row) !== undefined;
-  const pending = new Set(survey.notRun.flatMap(({ id, isPending }) => (isPending ? id : [])));
-  const cellOf = (some: typeof all): MatrixCell | undefined => {
-    if (some.length === 0) return undefined;
-    const failures = worstFirst(some.flatMap(({ row }) => row ?? []));
-    const marks = `${some.some(isOpen) ? " ?" : ""}${failures.some(({ assumes }) => assumes) ? " *" : ""}`;
-    if (failures[0] === undefined)
-      return { failures, text: some.some(({ id }) => pending.has(id)) ? "pending" : "not run" };
-    const worst = shownOf(failures[0]);
-    return { ...worst, failures, text: worst.text + marks };
-  };
-  // A row is left out if other rows have all of its failures.
-  const shown = groups(all, ({ name }) => name).filter(([, some]) => some.some(({ sameAs }) => !sameAs));
-  const rows = shown.map(([name, some]) => {
-    // "one server ×6" would read as the number of servers, but counts their sets or regions.
-    const { size } = new Set(
-      some.flatMap(({ group, row }) =>
-        ["server", "consumer", "broker"].includes(group) ? [] : (row?.like ?? []),
-      ),
-    );
-    return {
-      name: size > 1 ? `${name} ×${size}` : name,
-      count: size,
-      section: some[0]?.section ?? 0,
-      needsAttention: some.some((one) => isOpen(one) || (one.row && isWeakPoint(one.row))),
-      cells: modes.map((mode) => cellOf(some.filter((one) => one.mode === mode))),
-    };
-  });
+  const usedModes = entries.map(({ mode }) => mode);
+  const modes = [...new Set([...USUAL_MODES, ...usedModes])].filter((mode) => usedModes.includes(mode));
+  const rows = groups(entries, ({ name }) => name)
+    .filter(([, inRow]) => !inRow.every(({ isDuplicate }) => isDuplicate))
+    .map(([name, inRow]) => matrixRow(name, inRow, modes));
   return { modes, rows };
+}
+
+function entriesOf(survey: FailureSurvey): Entry[] {
+  const outcomes = new Map(survey.rows.map((outcome) => [outcome.id, outcome]));
+  const pending = new Set(survey.notRun.filter(({ isPending }) => isPending).map(({ id }) => id));
+  return [...survey.rows, ...survey.notRun].map(({ id, sameAs }) => ({
+    ...positionOf(id, survey),
+    outcome: outcomes.get(id),
+    isPending: pending.has(id),
+    isDuplicate: Boolean(sameAs),
+  }));
+}
+
+const isInDoubt = ({ outcome }: Entry): boolean => outcome === undefined || doubtOf(outcome) !== undefined;
+
+function matrixRow(name: string, entries: readonly Entry[], modes: readonly string[]): MatrixRow {
+  // Single machines are not counted: "one server ×6" would read as six servers, but mean six sets or regions.
+  const counted = entries.filter(({ group }) => !["server", "consumer", "broker"].includes(group));
+  const count = new Set(counted.flatMap(({ outcome }) => outcome?.like ?? [])).size;
+  const hasWeakPoint = entries.some(({ outcome }) => outcome !== undefined && isWeakPoint(outcome));
+  return {
+    name: count > 1 ? `${name} ×${count}` : name,
+    count,
+    section: entries[0]?.section ?? 0,
+    needsAttention: hasWeakPoint || entries.some(isInDoubt),
+    cells: modes.map((mode) => matrixCell(entries.filter((entry) => entry.mode === mode))),
+  };
+}
+
+function matrixCell(entries: readonly Entry[]): MatrixCell | undefined {
+  if (entries.length === 0) return undefined;
+  const failures = worstFirst(
+    entries.map(({ outcome }) => outcome).filter((outcome) => outcome !== undefined),
+  );
+  const [worst] = failures;
+  if (worst === undefined)
+    return { failures, text: entries.some(({ isPending }) => isPending) ? "pending" : "not run" };
+  const shown = shownOf(worst);
+  const doubtMark = entries.some(isInDoubt) ? " ?" : "";
+  const assumptionMark = failures.some(({ assumes }) => assumes) ? " *" : "";
+  return { ...shown, failures, text: shown.text + doubtMark + assumptionMark };
 }

@@ -53,11 +53,11 @@ function weakPointsOf(survey: FailureSurvey): WeakPoint[] {
 }
 
 export const weakPointViews = (survey: FailureSurvey): WeakPointView[] =>
-  weakPointsOf(survey).map((point, i) => {
+  weakPointsOf(survey).map((point, index) => {
     const { failures, change } = point;
     const rows = worstFirst(survey.rows.filter(({ id }) => failures.includes(id)));
     return {
-      tag: tagAt(i),
+      tag: tagAt(index),
       failures,
       title: titleOf(failures, survey),
       finding: findingOf(rows),
@@ -69,13 +69,18 @@ export const weakPointViews = (survey: FailureSurvey): WeakPointView[] =>
 
 /** Failures by their rows of the matrix, with their components unless these are all of the row. */
 function titleOf(failures: readonly string[], survey: FailureSurvey): string {
-  const all = survey.rows.map(({ id, like }) => ({ ...positionOf(id, survey), like }));
-  const partsOf = (some: typeof all) => sort(new Set(some.flatMap(({ like }) => like)));
-  const titles = groups(all, ({ name }) => name).flatMap(([name, inRow]) => {
-    const own = inRow.filter(({ id }) => failures.includes(id));
-    const parts = partsOf(own).length < partsOf(inRow).length ? ` (${listText(partsOf(own))})` : "";
-    return own.length === 0 ? [] : `${name} ${sort(new Set(own.map(({ mode }) => mode))).join("/")}${parts}`;
-  });
+  const positions = survey.rows.map(({ id, like }) => ({ ...positionOf(id, survey), components: like }));
+  const componentsOf = (entries: typeof positions) =>
+    sort(new Set(entries.flatMap(({ components }) => components)));
+  const titles: string[] = [];
+  for (const [name, inRow] of groups(positions, ({ name }) => name)) {
+    const weak = inRow.filter(({ id }) => failures.includes(id));
+    if (weak.length === 0) continue;
+    const title = `${name} ${sort(new Set(weak.map(({ mode }) => mode))).join("/")}`;
+    const components = componentsOf(weak);
+    const isWholeRow = components.length === componentsOf(inRow).length;
+    titles.push(isWholeRow ? title : `${title} (${listText(components)})`);
+  }
   return titles.join("; ");
 }
 
@@ -83,34 +88,36 @@ function findingOf(rows: readonly FailureRow[]): string {
   const [worst] = rows;
   if (worst === undefined) return "";
   const missesBudget = rows.flatMap(missedWrittenBudgets).length > 0;
-  const outcome = !missesBudget && FAILURE_OUTCOMES[worst.verdict].heading;
-  return capitalised([outcome, rows.map(observedText).find(Boolean)].filter(Boolean).join("; "));
+  const outcomes = missesBudget ? [] : [FAILURE_OUTCOMES[worst.verdict].heading];
+  const observations = rows.map(observedText).filter((text) => text !== "");
+  return capitalised([...outcomes, ...observations.slice(0, 1)].join("; "));
 }
 
 function priceText({ cost, unpriced = [], changesDesign }: TestedChange): string {
-  const rest = listText([...unpriced, ...(changesDesign ? ["design work"] : [])]);
-  if (cost === undefined) return rest ? `${rest} (not priced)` : "not priced";
-  return `+${costText(cost.amount, cost.unit)}${rest && ` plus ${rest}`}`;
+  const extras = changesDesign ? [...unpriced, "design work"] : unpriced;
+  if (cost === undefined) return extras.length === 0 ? "not priced" : `${listText(extras)} (not priced)`;
+  const price = `+${costText(cost.amount, cost.unit)}`;
+  return extras.length === 0 ? price : `${price} plus ${listText(extras)}`;
 }
 
 const conditionTexts = (conditions: readonly { text: string }[]): string[] =>
   conditions.length === 0 ? [] : [`Only if ${conditions.map(({ text }) => text).join(", and ")}.`];
 
 /** A line for each reason, with the ids of the failures that have it. */
-export const reasonTexts = <One extends { id: string }>(
-  failures: readonly One[],
-  reasonOf: (failure: One) => string | undefined,
+export const reasonTexts = <Failure extends { id: string }>(
+  failures: readonly Failure[],
+  reasonOf: (failure: Failure) => string | undefined,
 ): string[] =>
-  rollups(failures, (some) => some.map(({ id }) => id), reasonOf).flatMap(([reason, ids]) =>
-    reason === undefined ? [] : `${reason}: ${listText(ids, 5)}.`,
-  );
+  rollups(failures, (alike) => alike.map(({ id }) => id), reasonOf)
+    .filter(([reason]) => reason !== undefined)
+    .map(([reason, ids]) => `${reason}: ${listText(ids, 5)}.`);
 
 function warningsOf({ change, end, isLeftOut }: WeakPoint): string[] {
   if (change === undefined) return end === undefined ? [] : [`No change found${ENDS[end]}.`];
   const { assumes = [] } = mergedAssumptions(change.rows);
-  // A change that is left out has the data in another region among its own conditions.
-  const others = assumes.filter(({ key }) => !(isLeftOut && key === "access.elsewhere"));
-  return [...conditionTexts([...change.conditions, ...others]), ...reasonTexts(change.rows, doubtOf)];
+  // A change is left out of the joint test if it needs the data in another region. Its conditions already say so.
+  const assumptions = assumes.filter(({ key }) => !(isLeftOut && key === "access.elsewhere"));
+  return [...conditionTexts([...change.conditions, ...assumptions]), ...reasonTexts(change.rows, doubtOf)];
 }
 
 export interface TogetherView {
@@ -119,47 +126,69 @@ export interface TogetherView {
   readonly command?: string;
 }
 
+/** The test of the changes for all weak points at once. */
+type JointTest = NonNullable<NonNullable<FailureSurvey["fixes"]>["together"]>;
+
+/** The joint test in words; undefined if there is no change to combine. */
+export function togetherView(survey: FailureSurvey): TogetherView | undefined {
+  const points = weakPointsOf(survey).map((point, index) => ({ ...point, tag: tagAt(index) }));
+  const combined = points.filter((point) => whyLeftOut(point) === undefined);
+  if (survey.fixes === undefined || combined.length === 0) return undefined;
+  const tags = combined.map(({ tag }) => tag);
+  const title = `With ${tags.length === 1 ? "change" : "changes"} ${listText(tags, tags.length)}`;
+  const { together: test, end } = survey.fixes;
+  if (test === undefined)
+    return { title, text: [`Not tested as a whole${ENDS[end]}.`, ...leftOutTexts(points)].join(" ") };
+  const sentences = [
+    fixedText(test, combined),
+    `In the file's own run, ${budgetStatesText(test)}.`,
+    `Cost: ${priceText(test)}.`,
+    ...leftOutTexts(points),
+    ...newWarnings(test, combined),
+  ];
+  return { title, text: sentences.join(" "), command: test.command };
+}
+
+/** "4 of 5 failures fixed, but not database:db:slow." */
+function fixedText({ unrepaired }: JointTest, points: readonly WeakPoint[]): string {
+  const count = points.flatMap(({ failures }) => failures).length;
+  const fixed = `${count - unrepaired.length} of ${count} ${count === 1 ? "failure" : "failures"} fixed`;
+  return unrepaired.length === 0 ? `${fixed}.` : `${fixed}, but not ${listText(unrepaired, 5)}.`;
+}
+
+function budgetStatesText({ budgets: { missed, missedBefore, undecided } }: JointTest): string {
+  const clauses = Object.entries({
+    "newly missed": missed.filter((id) => !missedBefore.includes(id)),
+    "still missed": missed.filter((id) => missedBefore.includes(id)),
+    undecided,
+  })
+    .filter(([, ids]) => ids.length > 0)
+    .map(([state, ids]) => `${budgetsAreText(ids)} ${state}`);
+  return clauses.length === 0 ? "no budget is missed" : clauses.join(", and ");
+}
+
+/** The conditions and doubts of the joint test that no single change has. */
+function newWarnings(test: JointTest, points: readonly WeakPoint[]): string[] {
+  const knownConditions = points.flatMap(({ change }) => change?.conditions ?? []).map(({ text }) => text);
+  const singleTests = points.flatMap(({ change }) => change?.rows ?? []);
+  const hasNewDoubt = (row: FailureRow) =>
+    !singleTests.some((other) => other.id === row.id && doubtOf(other) === doubtOf(row));
+  return [
+    ...conditionTexts(test.conditions.filter(({ text }) => !knownConditions.includes(text))),
+    ...reasonTexts(test.rows.filter(hasNewDoubt), doubtOf),
+  ];
+}
+
+/** Undefined if the weak point is in the joint test. */
 function whyLeftOut({ change, isLeftOut }: WeakPoint): string | undefined {
   if (change === undefined) return "no change was found";
-  return isLeftOut && "the change assumes a copy of the data in another region";
+  return isLeftOut ? "the change assumes a copy of the data in another region" : undefined;
 }
 
 const leftOutTexts = (points: readonly (WeakPoint & { tag: string })[]): string[] =>
-  rollups(points, (some) => some.map(({ tag }) => tag), whyLeftOut).flatMap(([reason, tags]) =>
-    reason === undefined
-      ? []
-      : `${listText(tags, tags.length)} ${tags.length === 1 ? "is" : "are"} left out, because ${reason}.`,
-  );
-
-/** The test of all changes at once; undefined if there is no change to combine. */
-export function togetherView(survey: FailureSurvey): TogetherView | undefined {
-  const { fixes } = survey;
-  const all = weakPointsOf(survey).map((point, i) => ({ ...point, tag: tagAt(i) }));
-  const points = all.filter(({ change, isLeftOut }) => change && !isLeftOut);
-  if (fixes === undefined || points.length === 0) return undefined;
-  const tags = points.map(({ tag }) => tag);
-  const title = `With change${tags.length === 1 ? "" : "s"} ${listText(tags, tags.length)}`;
-  const { together, end } = fixes;
-  if (together === undefined)
-    return { title, text: [`Not tested as a whole${ENDS[end]}.`, ...leftOutTexts(all)].join(" ") };
-  const { unrepaired, budgets, conditions, command } = together;
-  const count = points.flatMap(({ failures }) => failures).length;
-  const states = Object.entries({
-    "newly missed": budgets.missed.filter((id) => !budgets.missedBefore.includes(id)),
-    "still missed": budgets.missed.filter((id) => budgets.missedBefore.includes(id)),
-    undecided: budgets.undecided,
-  }).flatMap(([state, ids]) => (ids.length === 0 ? [] : `${budgetsAreText(ids)} ${state}`));
-  const known = points.flatMap(({ change }) => change?.conditions ?? []).map(({ text }) => text);
-  const rowsAlone = points.flatMap(({ change }) => change?.rows ?? []);
-  const isNewDoubt = (row: FailureRow) =>
-    !rowsAlone.some((other) => other.id === row.id && doubtOf(other) === doubtOf(row));
-  const sentences = [
-    `${count - unrepaired.length} of ${count} ${count === 1 ? "failure" : "failures"} fixed${unrepaired.length === 0 ? "" : `, but not ${listText(unrepaired, 5)}`}.`,
-    `In the file's own run, ${states.join(", and ") || "no budget is missed"}.`,
-    `Cost: ${priceText(together)}.`,
-    ...leftOutTexts(all),
-    ...conditionTexts(conditions.filter(({ text }) => !known.includes(text))),
-    ...reasonTexts(together.rows.filter(isNewDoubt), doubtOf),
-  ];
-  return { title, text: sentences.join(" "), command };
-}
+  rollups(points, (alike) => alike.map(({ tag }) => tag), whyLeftOut)
+    .filter(([reason]) => reason !== undefined)
+    .map(
+      ([reason, tags]) =>
+        `${listText(tags, tags.length)} ${tags.length === 1 ? "is" : "are"} left out, because ${reason}.`,
+    );

@@ -16,8 +16,8 @@ import { hasPackets } from "../../result/steps.ts";
 import type { Sentence } from "../../result/text/message.ts";
 import { typeName } from "../../result/text/type-name.ts";
 
-/** The scenario's own word for a step, part or group of users, or "". */
-function ownWord(result: Result, name: string): string {
+/** The word that the scenario's `words` has for a request type, component or group of users, or "". */
+function wordInScenario(result: Result, name: string): string {
   const word = scenarioValue(result, "words", name);
   if (typeof word === "string") return word;
   return isJsonRecord(word) ? textMember(word, "many") : "";
@@ -25,31 +25,35 @@ function ownWord(result: Result, name: string): string {
 
 /** The noun that replaces "NAME requests", if a request type has one. */
 export function ownRequestNoun(result: Result, step: Step): Sentence | undefined {
-  const own = ownWord(result, step);
-  if (own !== "") return [{ name: own }];
+  const word = wordInScenario(result, step);
+  if (word !== "") return [{ name: word }];
   return hasPackets(result) && step === "shake" ? ["shakes"] : undefined;
 }
 
-/** Noun for a step's requests: "shakes", "payments". */
+/** Noun for the requests of a type: "shakes", "payments". */
 export function requestNoun(result: Result, step: Step): Sentence {
   return ownRequestNoun(result, step) ?? [{ name: typeName(step) }, " requests"];
 }
 
-/** Names of part families: in the gala, and in other systems. */
-const FAMILIES: Readonly<Record<string, readonly [string, string]>> = {
-  clusters: ["access servers", "access servers"],
-  carriers: ["carrier networks", "users' network"],
-  sets: ["sets", "sets"],
-  lines: ["lines between regions", "lines between regions"],
-  bank: ["bank", "bank"],
+/** Names of the families of components. */
+const FAMILIES: Readonly<Record<string, string>> = {
+  clusters: "access servers",
+  carriers: "carrier networks",
+  sets: "sets",
+  lines: "lines between regions",
+  bank: "bank",
 };
 
 /** A system with a single set is not divided into sets. Its users know only the database that `read` and `write` use. */
 const isUndivided = (result: Result): boolean =>
   !hasPackets(result) && scenarioValue(result, "sets", "count") === 1;
 
-export const familyWord = (result: Result, family: string): string | undefined =>
-  family === "sets" && isUndivided(result) ? "database" : FAMILIES[family]?.[hasPackets(result) ? 0 : 1];
+export function familyWord(result: Result, family: string): string | undefined {
+  if (family === "sets" && isUndivided(result)) return "database";
+  // Only the gala, which has red packets, speaks of carriers.
+  if (family === "carriers" && !hasPackets(result)) return "users' network";
+  return FAMILIES[family];
+}
 
 /** "replica 1 of set-00" for "set-00/1". A system that is not divided into sets has "database" instead of "set-00". */
 export function databaseWords(result: Result, name: string): string {
@@ -67,17 +71,19 @@ export function regionOfOnlySet(result: Result, set: string): string | undefined
   const sets = Object.keys(result.series.parts.sets ?? {});
   if (sets.length < 2 || !sets.includes(set)) return undefined;
   const placeOf = (part: string) => result.topology.nodes.find(({ id }) => id === part)?.in ?? "";
-  const region = placeOf(placeOf(set));
-  const isAlone = sets.every((other) => other === set || placeOf(placeOf(other)) !== region);
+  // A set is in a data centre, which is in a region.
+  const regionOf = (part: string) => placeOf(placeOf(part));
+  const region = regionOf(set);
+  const isAlone = sets.every((other) => other === set || regionOf(other) !== region);
   return isAlone ? regionName(result, region) : undefined;
 }
 
+const regionWithId = (result: Result, id: string) =>
+  scenarioList(result, "regions").find((region) => textMember(region, "id") === id);
+
 /** A region's name, or else its id. */
 export const regionName = (result: Result, id: string): string =>
-  textMember(
-    scenarioList(result, "regions").find((region) => textMember(region, "id") === id) ?? {},
-    "name",
-  ) || id;
+  textMember(regionWithId(result, id) ?? {}, "name") || id;
 
 /** "data centre b". Other places, such as regions, keep their names. */
 export function placeName(result: Result, id: string): string {
@@ -95,8 +101,8 @@ export function carrierLabel(
 ): string | undefined {
   const node = result.topology.nodes.find(({ id, kind }) => id === part && kind === "carrier");
   const [region = "", id = ""] = segmentsOf(part);
-  if (node === undefined || ownWord(result, part) !== "") return undefined;
-  return `${marked(ownWord(result, id) || node.name)} in ${regionName(result, region)}`;
+  if (node === undefined || wordInScenario(result, part) !== "") return undefined;
+  return `${marked(wordInScenario(result, id) || node.name)} in ${regionName(result, region)}`;
 }
 
 /** A row of the table of utilisation: "mails in set-02", "backup from North to South". */
@@ -111,29 +117,57 @@ export const loadLabel = (result: Result, load: PartLoad): string =>
     ? `${partLabel(result, load.name)} in data centre ${load.busiest.dataCentre}`
     : rowLabel(result, load);
 
-/** A part's own word or its name: "Mobile in Shanghai" for a part of a region, "web to store" for calls. */
-export function partLabel(result: Result, part: string): string {
-  const word = ownWord(result, part);
+/** The label of a component: the scenario's word for it, or else words that follow from the form of its id. */
+export function partLabel(result: Result, id: string): string {
+  const word = wordInScenario(result, id);
   if (word !== "") return word;
-  const carrier = carrierLabel(result, part);
-  if (carrier !== undefined) return carrier;
-  const ends = placedCallEnds(part);
-  if (ends.length > 1) return ends.map((end) => partLabel(result, end)).join(" to ");
-  const nameOf = (id: string) => regionName(result, id);
-  const line = parseDirection(part);
-  if (line !== undefined)
-    return `${partLabel(result, line.name)} from ${nameOf(line.from)} to ${nameOf(line.to)}`;
-  const service = withoutPlace(part);
-  const within = placeIn(part);
-  if (within !== undefined && result.databases?.[service] !== undefined)
-    return `${partLabel(result, service)} in ${placeName(result, within)}`;
-  if (scenarioList(result, "regions").some((one) => textMember(one, "id") === within))
-    return `${partLabel(result, service)} in ${nameOf(within ?? "")}`;
-  const [, set, copy] = /^(set-\d+)\/(\d+)$/.exec(part) ?? [];
-  if (set !== undefined && !hasPackets(result)) return `no. ${copy} of ${databaseWords(result, set)}`;
-  const place = ownerOf(part);
-  const region = scenarioList(result, "regions").find((entry) => textMember(entry, "id") === place);
-  if (region === undefined || !hasOwner(part)) return databaseWords(result, part);
-  const member = withoutOwner(part);
-  return `${ownWord(result, member) || member} in ${nameOf(place)}`;
+  return (
+    carrierLabel(result, id) ??
+    callLabel(result, id) ??
+    lineLabel(result, id) ??
+    placedLabel(result, id) ??
+    replicaLabel(result, id) ??
+    regionMemberLabel(result, id) ??
+    databaseWords(result, id)
+  );
+}
+
+/** "web to store" */
+function callLabel(result: Result, id: string): string | undefined {
+  const ends = placedCallEnds(id);
+  return ends.length > 1 ? ends.map((end) => partLabel(result, end)).join(" to ") : undefined;
+}
+
+/** "backup from North to South" */
+function lineLabel(result: Result, id: string): string | undefined {
+  const line = parseDirection(id);
+  if (line === undefined) return undefined;
+  return `${partLabel(result, line.name)} from ${regionName(result, line.from)} to ${regionName(result, line.to)}`;
+}
+
+/** "store in East" for "store:east", and "db in data centre b" for "db:b". */
+function placedLabel(result: Result, id: string): string | undefined {
+  const place = placeIn(id);
+  if (place === undefined) return undefined;
+  const name = withoutPlace(id);
+  if (result.databases?.[name] !== undefined)
+    return `${partLabel(result, name)} in ${placeName(result, place)}`;
+  return regionWithId(result, place)
+    ? `${partLabel(result, name)} in ${regionName(result, place)}`
+    : undefined;
+}
+
+/** "no. 1 of set-00" for "set-00/1". */
+function replicaLabel(result: Result, id: string): string | undefined {
+  const [, set, replica] = /^(set-\d+)\/(\d+)$/.exec(id) ?? [];
+  if (set === undefined || hasPackets(result)) return undefined;
+  return `no. ${replica} of ${databaseWords(result, set)}`;
+}
+
+/** A component whose id begins with that of its region: "access in Shanghai". */
+function regionMemberLabel(result: Result, id: string): string | undefined {
+  const region = ownerOf(id);
+  if (!hasOwner(id) || regionWithId(result, region) === undefined) return undefined;
+  const member = withoutOwner(id);
+  return `${wordInScenario(result, member) || member} in ${regionName(result, region)}`;
 }

@@ -1,11 +1,11 @@
 import { sort } from "d3-array";
 import type { Result } from "../../result/result.ts";
-import type { Column, Explanation, Note, StoredExplanation } from "../../result/schema/form.ts";
+import type { Column, Explanation, Note, Row, StoredExplanation } from "../../result/schema/form.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
 import { capitalised, plainText } from "../../result/text/message.ts";
 import { cellText, type ReportCell } from "../../result/text/report-table.ts";
 import type { FindingOf } from "../run/finding.ts";
-import { asSentence, present } from "./cells.ts";
+import { asSentence } from "./cells.ts";
 import { formOf } from "./form.ts";
 import { mergedNotes, noteLabel, noteText } from "./note-codes.ts";
 import { isFact } from "./tables.ts";
@@ -18,7 +18,7 @@ export type FindingRecord = NonNullable<Result["findings"]>[number];
 
 const ORDER: readonly FindingRecord["question"][] = ["what", "why", "help", "sure", "when"];
 
-/** Programs know these notes by the kinds that they had as sentences. */
+/** These notes keep the question and kind that they had in earlier releases, because programs rely on them. */
 const KNOWN_AS: Readonly<Record<string, Pick<FindingRecord, "question" | "kind">>> = {
   chance: { question: "sure", kind: "otherSeeds" },
   assumed: { question: "what", kind: "assumes" },
@@ -38,23 +38,23 @@ export function findingRecords(result: Result): FindingRecord[] {
   return sort([...recordsOf(form), ...moments], ({ question }) => ORDER.indexOf(question));
 }
 
-/** A text for each line and note. That of a cause or a change has its facts, its cells and its notes. */
+/** A record for each line and note. That of a cause or a fix also has the facts, cells and notes of its column in the table "What if". */
 export function recordsOf(form: Explanation): FindingRecord[] {
-  const lines = form.lines
+  const lineRecords = form.lines
     .filter((line) => !isFact(line))
-    .map(({ question, kind, label, text, column: id }) => {
-      const column = form.columns.find((one) => one.id === id);
-      const own = `${label}: ${asFullSentence(text)}`;
-      return column
-        ? { question, kind, text: `${own} ${columnText(form, column)}`, set: column.set }
-        : { question, kind, text: own };
+    .map(({ question, kind, label, text, column: columnId }) => {
+      const sentence = `${label}: ${asFullSentence(text)}`;
+      const column = form.columns.find(({ id }) => id === columnId);
+      if (column === undefined) return { question, kind, text: sentence };
+      return { question, kind, text: `${sentence} ${columnText(form, column)}`, set: column.set };
     });
-  return [...lines, ...form.notes.filter(({ columns }) => columns.length === 0).map(noteRecord)];
+  const notesOnRun = form.notes.filter(({ columns }) => columns.length === 0);
+  return [...lineRecords, ...notesOnRun.map(noteRecord)];
 }
 
-export const noteRecord = (one: Note): FindingRecord => ({
-  ...(KNOWN_AS[one.code] ?? { question: "sure", kind: one.code }),
-  text: `${noteLabel(one)} ${asFullSentence(noteText(one))}`,
+export const noteRecord = (note: Note): FindingRecord => ({
+  ...(KNOWN_AS[note.code] ?? { question: "sure", kind: note.code }),
+  text: `${noteLabel(note)} ${asFullSentence(noteText(note))}`,
 });
 
 const asFullSentence = (text: ReportCell): string => cellText(text).replace(/\.?$/, ".");
@@ -64,27 +64,34 @@ function columnText(
   { lines, columns, rows, notes }: Omit<Explanation, "verdict" | "tone">,
   column: Column,
 ): string {
-  const changes = rows.flatMap((row) => {
-    const was = row.cells[0];
-    const is = row.cells[columns.indexOf(column)];
-    if (was === undefined || is === undefined || (isSubRow(row) && !is.isMore)) return [];
-    if (row.kind === "seeds") return [];
-    if (row.kind === "goal")
-      return is.state === "met" && was.state === "met"
-        ? []
-        : `${row.label} ${is.state === "unknown" ? "has" : "is"} ${verdictInRuns(is)}`;
-    const label = isSubRow(row) ? `errors ${row.label}` : row.label;
-    return is.value === undefined || is.value + (was.value ?? 0) === 0
-      ? []
-      : `${label}: ${plainText(asSentence(is.text).filter((part) => part !== MORE_MARK))} instead of ${cellText(was.text)}`;
-  });
-  const facts = lines.filter((line) => line.column === column.id && isFact(line) && line.goals === undefined);
-  return present([
-    ...facts.map(({ label, text }) => `${capitalised(label)}: ${asFullSentence(text)}`),
-    changes.length > 0 &&
-      `${["remedy", "rejected"].includes(column.kind) ? "With" : "Without"} it, ${changes.join("; ")}.`,
-    ...notes.map((one) => one.columns.includes(column.id) && noteRecord(one).text),
-  ]).join(" ");
+  // Facts about goals are left out, because the cells say the same.
+  const sentences = lines
+    .filter((line) => line.column === column.id && isFact(line) && line.goals === undefined)
+    .map(({ label, text }) => `${capitalised(label)}: ${asFullSentence(text)}`);
+  const differences = rows
+    .map((row) => differenceText(row, columns.indexOf(column)))
+    .filter((text) => text !== undefined);
+  const isFix = column.kind === "remedy" || column.kind === "rejected";
+  if (differences.length > 0) sentences.push(`${isFix ? "With" : "Without"} it, ${differences.join("; ")}.`);
+  const columnNotes = notes.filter((note) => note.columns.includes(column.id));
+  return [...sentences, ...columnNotes.map((note) => noteRecord(note).text)].join(" ");
+}
+
+/** A cell against that of the unchanged run, which is the row's first. Undefined if it is not worth reporting. */
+function differenceText(row: Row, columnIndex: number): string | undefined {
+  const before = row.cells[0];
+  const after = row.cells[columnIndex];
+  if (before === undefined || after === undefined || row.kind === "seeds") return undefined;
+  if (row.kind === "goal") {
+    if (before.state === "met" && after.state === "met") return undefined;
+    return `${row.label} ${after.state === "unknown" ? "has" : "is"} ${verdictInRuns(after)}`;
+  }
+  // The errors of a single request type are reported only if they rise.
+  if (isSubRow(row) && !after.isMore) return undefined;
+  if (after.value === undefined || after.value + (before.value ?? 0) === 0) return undefined;
+  const label = isSubRow(row) ? `errors ${row.label}` : row.label;
+  const afterText = plainText(asSentence(after.text).filter((piece) => piece !== MORE_MARK));
+  return `${label}: ${afterText} instead of ${cellText(before.text)}`;
 }
 
 /** The column of a single change as a text, for questions whose answers are sentences. */

@@ -6,8 +6,9 @@ import type { ReportCell } from "../../result/text/report-table.ts";
 import { stillMissed } from "../causes/tried.ts";
 import type { Comparison, Measure } from "../run/comparison.ts";
 import { kinds } from "../run/count-text.ts";
+import type { FindingOf } from "../run/finding.ts";
 import { drawbackText } from "../trial-text.ts";
-import { budgetsText, present } from "./cells.ts";
+import { budgetsText } from "./cells.ts";
 import type { Trial, TrialOf } from "./trials.ts";
 import { goalCell } from "./what-if.ts";
 
@@ -25,26 +26,23 @@ export const FACT_LABELS = {
   drawback: "drawback",
 } as const satisfies Partial<Record<Line["kind"], string>>;
 
-type Fact = readonly [kind: keyof typeof FACT_LABELS, text: ReportCell, goals?: string[]];
+interface Fact {
+  readonly kind: keyof typeof FACT_LABELS;
+  readonly text: ReportCell;
+  /** Ids of the budgets that it names. Present only in facts that the table "What if" shows, too. */
+  readonly goals?: string[];
+}
 
-/** The line that names a cause or a change, and a line for each fact about it. */
+/** The line that names a cause or a fix, and a line for each fact about it. A *trial* is the runs that tested this cause or fix. */
 export function trialLines(result: Result, trial: Trial): Line[] {
   const { id: column, kind, isDetail } = trial.column;
   const common = { question: trial.kind === "rerun" ? "why" : "help", column, isDetail } as const;
-  const facts = trial.isContext
-    ? []
-    : trial.kind === "rerun"
-      ? causeFacts(result, trial)
-      : changeFacts(result, trial);
+  const heading = { ...common, kind: kind as Line["kind"], label: trial.label, text: nameOf(trial) };
+  if (trial.isContext) return [heading];
+  const facts = trial.kind === "rerun" ? causeFacts(result, trial) : fixFacts(result, trial);
   return [
-    { ...common, kind: kind as Line["kind"], label: trial.label, text: nameOf(trial) },
-    ...facts.map(([kind, text, goals]) => ({
-      ...common,
-      kind,
-      label: FACT_LABELS[kind],
-      text,
-      ...(goals && { goals }),
-    })),
+    heading,
+    ...facts.map(({ kind, ...content }) => ({ ...common, kind, label: FACT_LABELS[kind], ...content })),
   ];
 }
 
@@ -53,8 +51,10 @@ function nameOf(trial: Trial): ReportCell {
   const { finding } = trial;
   if (finding.kind === "harmless") return joined(finding.what, " and ");
   if (finding.kind !== "cause") return finding.what;
-  const { what, happened = what, called, shortage, rest } = finding;
-  return msg`${rest?.what ?? happened}${called === undefined ? [] : msg` (“${{ name: called }}”)`}${shortage === undefined ? [] : msg`, and ${shortage.what}`}`;
+  const { what, happened, called: faultName, shortage, rest } = finding;
+  const quotedName = faultName === undefined ? [] : msg` (“${{ name: faultName }}”)`;
+  const alsoShortage = shortage === undefined ? [] : msg`, and ${shortage.what}`;
+  return msg`${rest?.what ?? happened ?? what}${quotedName}${alsoShortage}`;
 }
 
 const IMPACT_NOUNS: Readonly<Record<Measure, string>> = {
@@ -72,68 +72,84 @@ const impactText = (result: Result, { measure, only }: Comparison): Sentence =>
   msg`${IMPACT_NOUNS[measure]}${measure === "unanswered" && only ? msg` in ${kinds(result, only)}` : []}`;
 
 /** A cause explains the missed budgets that are met without it, or else only an impact. */
-const explained = (result: Result, goals: readonly string[], comparison: Comparison): Fact => [
-  "explains",
-  goals.length > 0 ? `the missed ${budgetsText(goals)}` : impactText(result, comparison),
-  [...goals],
-];
+const explained = (result: Result, goals: readonly string[], comparison: Comparison): Fact => ({
+  kind: "explains",
+  text: goals.length > 0 ? `the missed ${budgetsText(goals)}` : impactText(result, comparison),
+  goals: [...goals],
+});
 
-/** A suspect may have other effects than the one that it was tested for. */
-function clearedText(result: Result, rerun: TrialOf<"rerun">["record"], comparison: Comparison): ReportCell {
-  const missed = stillMissed(result, rerun);
-  return missed.length > 0
-    ? `a run without it misses ${budgetsText(missed)}, too`
-    : msg`has no clear effect on ${impactText(result, comparison)} in this run`;
-}
+const remark = (text: ReportCell): Fact => ({ kind: "role", text });
 
-function causeFacts(result: Result, { finding, record }: TrialOf<"rerun">): Fact[] {
+function causeFacts(result: Result, { finding, record: rerun }: TrialOf<"rerun">): Fact[] {
   if (finding.kind === "tooSmall")
-    return [explained(result, finding.goals, finding.enlarged), ["change", finding.more]];
-  if (finding.kind === "harmless")
-    return present<Fact>([
-      [
-        "role",
-        finding.otherSeed
-          ? "is a cause only with another seed"
-          : clearedText(result, record, finding.without),
-      ],
-      finding.isDuringOutage && ["role", "came during an outage, so it might still affect a healthy system"],
-    ]);
-  const { shortage, overMs, afterMs, recoveredMs } = finding;
+    return [explained(result, finding.goals, finding.enlarged), { kind: "change", text: finding.more }];
+  if (finding.kind === "harmless") {
+    const cleared = remark(clearedText(result, rerun, finding));
+    if (!finding.isDuringOutage) return [cleared];
+    return [cleared, remark("came during an outage, so it might still affect a healthy system")];
+  }
+  const { shortage, isAmbiguous, isEachEnough, overMs, afterMs, recoveredMs } = finding;
   const time = (ms: SourcedNumber) => withTimeText(result, ms);
-  return present<Fact>([
-    explained(result, finding.goals, finding.without),
-    shortage && ["change", shortage.more],
-    finding.isAmbiguous && ["role", "these were only removed together, so the cause may be any of them"],
-    finding.isEachEnough && ["role", "each of these is enough to cause the impact"],
-    recoveredMs && ["role", msg`prevents the recovery: without it, the outage ends by ${time(recoveredMs)}`],
-    overMs && ["ended", msg`at ${time(overMs)}, but the system did not recover`],
-    afterMs && ["ended", msg`at ${time(afterMs)}, before the outage began`],
-  ]);
+  const facts = [explained(result, finding.goals, finding.without)];
+  if (shortage) facts.push({ kind: "change", text: shortage.more });
+  if (isAmbiguous) facts.push(remark("these were only removed together, so the cause may be any of them"));
+  if (isEachEnough) facts.push(remark("each of these is enough to cause the impact"));
+  if (recoveredMs)
+    facts.push(remark(msg`prevents the recovery: without it, the outage ends by ${time(recoveredMs)}`));
+  if (overMs) facts.push({ kind: "ended", text: msg`at ${time(overMs)}, but the system did not recover` });
+  if (afterMs) facts.push({ kind: "ended", text: msg`at ${time(afterMs)}, before the outage began` });
+  return facts;
 }
 
-function changeFacts(result: Result, trial: TrialOf<"cure" | "rejected">): Fact[] {
-  const { condition } = trial.record;
-  const conditions =
-    (trial.kind === "cure" && trial.record.conditions?.map(({ text }) => text)) || present([condition]);
-  const cells = (result.goals ?? []).map((goal) => ({
-    id: goal.id,
-    wasMet: goal.isKept,
-    ...goalCell(result, trial, goal),
-  }));
-  const missed = cells.flatMap(({ id, state, seeds }) => (state === "missed" && !seeds?.met ? id : []));
-  const unsure = cells.flatMap(({ id, state }) =>
-    state === "met" || state === "unknown" || missed.includes(id) ? [] : id,
-  );
-  const met = cells.flatMap(({ id, state, wasMet }) => (state === "met" && !wasMet ? id : []));
-  const changed = trial.finding?.changed;
-  return present<Fact>([
-    met.length > 0
-      ? ["meets", budgetsText(met), met]
-      : changed?.effect === "better" && ["reduces", impactText(result, changed), []],
-    trial.kind === "rejected" && trial.record.drawback && ["drawback", drawbackText(trial.record.drawback)],
-    ...conditions.map((text): Fact => ["condition", text]),
-    missed.length > 0 && ["misses", budgetsText(missed), missed],
-    unsure.length > 0 && ["undecided", budgetsText(unsure), unsure],
-  ]);
+/** Says only what the rerun showed, because a fault may have other effects than the one that it was tested for. */
+function clearedText(
+  result: Result,
+  rerun: TrialOf<"rerun">["record"],
+  finding: FindingOf<"harmless">,
+): ReportCell {
+  if (finding.otherSeed) return "is a cause only with another seed";
+  const missed = stillMissed(result, rerun);
+  if (missed.length > 0) return `a run without it misses ${budgetsText(missed)}, too`;
+  return msg`has no clear effect on ${impactText(result, finding.without)} in this run`;
+}
+
+type FixTrial = TrialOf<"cure" | "rejected">;
+
+/** What a fix gains, what it costs or needs, and which budgets it leaves. */
+function fixFacts(result: Result, trial: FixTrial): Fact[] {
+  const { gained, missed, undecided } = budgetsByOutcome(result, trial);
+  const comparison = trial.finding?.changed;
+  const facts: Fact[] = [];
+  if (gained.length > 0) facts.push(budgetFact("meets", gained));
+  else if (comparison?.effect === "better")
+    facts.push({ kind: "reduces", text: impactText(result, comparison), goals: [] });
+  if (trial.kind === "rejected" && trial.record.drawback)
+    facts.push({ kind: "drawback", text: drawbackText(trial.record.drawback) });
+  for (const text of conditionsOf(trial)) facts.push({ kind: "condition", text });
+  if (missed.length > 0) facts.push(budgetFact("misses", missed));
+  if (undecided.length > 0) facts.push(budgetFact("undecided", undecided));
+  return facts;
+}
+
+const budgetFact = (kind: Fact["kind"], goals: string[]): Fact => ({ kind, text: budgetsText(goals), goals });
+
+/** Ids of the budgets that are met only with a fix, that no seed meets with it, and that lie in between. */
+function budgetsByOutcome(result: Result, trial: FixTrial) {
+  const gained: string[] = [];
+  const missed: string[] = [];
+  const undecided: string[] = [];
+  for (const goal of result.goals ?? []) {
+    const { state, seeds } = goalCell(result, trial, goal);
+    if (state === "unknown") continue;
+    if (state === "missed" && !seeds?.met) missed.push(goal.id);
+    else if (state !== "met") undecided.push(goal.id);
+    else if (!goal.isKept) gained.push(goal.id);
+  }
+  return { gained, missed, undecided };
+}
+
+/** A record has a list of conditions, or else at most one. */
+function conditionsOf({ kind, record }: FixTrial): string[] {
+  if (kind === "cure" && record.conditions) return record.conditions.map(({ text }) => text);
+  return record.condition === undefined ? [] : [record.condition];
 }

@@ -26,43 +26,42 @@ import {
   unevenServersText,
   whyTimeoutText,
 } from "../run/side-effect-text.ts";
-import { countIn, present } from "./cells.ts";
+import { countIn } from "./cells.ts";
 import { ONLY_ANSWERS } from "./counting-notes.ts";
 import { note } from "./note-codes.ts";
 import { chanceNote } from "./run-notes.ts";
 import type { Trial, TrialOf } from "./trials.ts";
 import { goalCell } from "./what-if.ts";
 
-/** What the column of a trial does not show. */
-export const trialNotes = (result: Result, trial: Trial): Note[] =>
-  [
+/** The notes below the table "What if" on one column: what its cells do not show. A *trial* is the runs that tested one cause or fix. */
+export function trialNotes(result: Result, trial: Trial): Note[] {
+  const notes = [
     ...(result.goals ?? []).flatMap((goal) => seedNotes(trial, goal)),
     ...variationNotes(result, trial),
-    ...(trial.kind === "cure" ? [...doubtsOnFix(result, trial), ...limitsOfFix(result, trial.record)] : []),
-    ...(trial.kind === "rerun"
-      ? keptRequestText(trial.record.set).map((text) => note("includes", text))
-      : []),
-  ].map((one) => ({ ...one, columns: [trial.column.id] }));
+  ];
+  if (trial.kind === "cure") notes.push(...doubtsOnFix(result, trial), ...limitsOfFix(result, trial.record));
+  if (trial.kind === "rerun") notes.push(...notesOf("includes", keptRequestText(trial.record.set)));
+  return notes.map((trialNote) => ({ ...trialNote, columns: [trial.column.id] }));
+}
+
+const notesOf = (code: Parameters<typeof note>[0], texts: readonly Note["text"][]): Note[] =>
+  texts.map((text) => note(code, text));
 
 /** Why a cell does not say "met" or "MISSED" for all seeds. */
 function seedNotes({ evidence, kind }: Trial, { id }: Goal): Note[] {
-  const found = evidence?.goals[id];
-  if (found === undefined || kind === "rejected") return [];
-  const { met, missed, undecided, narrowlyMissed = 0, missedWith, unsettled, state } = found;
-  const of = met + missed + undecided;
-  return present([
-    state !== "missed" &&
-      missedWith !== undefined &&
-      chanceNote({ goals: [id], runs: missed, of, seed: missedWith }),
-    state === "undecided" && unsettled !== undefined && note("unsettled", unsettled, [id]),
-    missed === 0 &&
-      narrowlyMissed > 0 &&
-      note(
-        "close",
-        `slightly beyond its limit in ${narrowlyMissed} of ${of} runs, but too close to it for a verdict`,
-        [id],
-      ),
-  ]);
+  const verdicts = evidence?.goals[id];
+  if (verdicts === undefined || kind === "rejected") return [];
+  const { met, missed, undecided, narrowlyMissed = 0, missedWith: missingSeed, unsettled, state } = verdicts;
+  const runCount = met + missed + undecided;
+  const notes: Note[] = [];
+  if (state !== "missed" && missingSeed !== undefined)
+    notes.push(chanceNote({ goals: [id], runs: missed, of: runCount, seed: missingSeed }));
+  if (state === "undecided" && unsettled !== undefined) notes.push(note("unsettled", unsettled, [id]));
+  if (missed === 0 && narrowlyMissed > 0) {
+    const text = `slightly beyond its limit in ${narrowlyMissed} of ${runCount} runs, but too close to it for a verdict`;
+    notes.push(note("close", text, [id]));
+  }
+  return notes;
 }
 
 const COUNTED: Readonly<Record<Measure, string>> = {
@@ -77,74 +76,77 @@ const COUNTED: Readonly<Record<Measure, string>> = {
 
 /** The counts with a seed for which the change has another effect. */
 function variationNotes(result: Result, { finding }: Trial): Note[] {
-  const comparison = finding && comparisonOf(finding);
-  const other = comparison?.doubt ?? (finding && "otherSeed" in finding ? finding.otherSeed : undefined);
-  if (comparison === undefined || other === undefined) return [];
-  const { measure, only } = comparison;
-  const which = only !== undefined && measure === "unanswered" ? [{ name: ` (${only.join(", ")})` }] : [];
-  return [
-    note(
-      "varies",
-      msg`another seed gives ${countIn(result, other.after)} ${COUNTED[measure]}${which}, compared with ${countIn(result, other.before)} without this change`,
-    ),
-  ];
+  if (finding === undefined) return [];
+  const comparison = comparisonOf(finding);
+  const otherSeed = comparison?.doubt ?? ("otherSeed" in finding ? finding.otherSeed : undefined);
+  if (comparison === undefined || otherSeed === undefined) return [];
+  const { measure, only: steps } = comparison;
+  const requestTypes =
+    steps !== undefined && measure === "unanswered" ? [{ name: ` (${steps.join(", ")})` }] : [];
+  const text = msg`another seed gives ${countIn(result, otherSeed.after)} ${COUNTED[measure]}${requestTypes}, compared with ${countIn(result, otherSeed.before)} without this change`;
+  return [note("varies", text)];
 }
 
 /** Caveats that are rows of the table. */
 const IN_TABLE: readonly Caveat["kind"][] = ["unanswered", "degraded", "missing", "duplicates"];
 
+/** Reasons why a fix may be less good than its column looks. */
 function doubtsOnFix(result: Result, trial: TrialOf<"cure">): Note[] {
-  const {
-    evidence,
-    backfires,
-    usuallyUnanswered: usual,
-    lostUntilMs = 0,
-    unanswered,
-    alsoUnchanged,
-  } = trial.record;
-  const met = (result.goals ?? []).filter((goal) => goalCell(result, trial, goal).state !== "missed");
-  const caveats = met.length > 0 || !result.goals ? (evidence?.caveats ?? []) : [];
+  const fix = trial.record;
+  const { alsoUnchanged, usuallyUnanswered: typicalErrors, backfires, unsettled } = fix;
   const counted = (value: number) => countIn(result, constant(value));
-  const isStillDown =
-    lostUntilMs >= result.clock.toMs &&
-    unanswered > TENTH * unansweredRequests(result).value &&
-    hasLastingOutage(result);
-  return present([
-    ...(evidence === undefined ? olderDoubts(trial.record) : []),
-    ...caveats.map(({ kind, text }) => !IN_TABLE.includes(kind) && note(kind, text)),
-    ...met.map(
-      (goal) => ignoresLosses(result, trial.record, goal) && note("counting", ONLY_ANSWERS, [goal.id]),
-    ),
-    alsoUnchanged && note("seeds", "the unchanged system also misses it with some seeds", alsoUnchanged),
-    usual !== undefined &&
-      note("lucky", msg`the first seed was lucky: a typical one has ${counted(usual)} errors`),
-    isStillDown && note("unrecovered", "requests are still failing at the end of the run"),
-    backfires &&
-      note(
-        "backfires",
-        msg`${counted(backfires.after)} errors if ${{ name: backfires.when }}, compared with ${counted(backfires.before)} without this change`,
-      ),
-    // A scenario without goals has no cell that would be undecided.
-    !result.goals && trial.record.unsettled !== undefined && note("unsettled", trial.record.unsettled),
-  ]);
+  const notes = [...(fix.evidence === undefined ? olderDoubts(fix) : []), ...doubtsOnVerdicts(result, trial)];
+  if (alsoUnchanged)
+    notes.push(note("seeds", "the unchanged system also misses it with some seeds", alsoUnchanged));
+  if (typicalErrors !== undefined)
+    notes.push(
+      note("lucky", msg`the first seed was lucky: a typical one has ${counted(typicalErrors)} errors`),
+    );
+  if (isStillDown(result, fix))
+    notes.push(note("unrecovered", "requests are still failing at the end of the run"));
+  if (backfires) {
+    const text = msg`${counted(backfires.after)} errors if ${{ name: backfires.when }}, compared with ${counted(backfires.before)} without this change`;
+    notes.push(note("backfires", text));
+  }
+  // A scenario without goals has no cell that would be undecided.
+  if (!result.goals && unsettled !== undefined) notes.push(note("unsettled", unsettled));
+  return notes;
 }
 
-/** Older results have their doubts by fix, not by goal. */
-const olderDoubts = ({ missedByChance, mostlyMissed: mostly, unsettled, caveat }: Cure): Note[] =>
-  present([
-    missedByChance && chanceNote(missedByChance),
-    mostly &&
-      note(
-        "chance",
-        `met in only ${mostly.met ?? "a few"} of ${mostly.of} runs with different seeds`,
-        mostly.goals,
-      ),
-    unsettled !== undefined && note("unsettled", unsettled),
-    caveat !== undefined && note("harm", caveat),
-  ]);
+/** What the goals that a fix does not miss leave out. If it misses all goals, nobody is misled. */
+function doubtsOnVerdicts(result: Result, trial: TrialOf<"cure">): Note[] {
+  const fix = trial.record;
+  const notMissed = (result.goals ?? []).filter((goal) => goalCell(result, trial, goal).state !== "missed");
+  if (result.goals && notMissed.length === 0) return [];
+  const caveats = (fix.evidence?.caveats ?? []).filter(({ kind }) => !IN_TABLE.includes(kind));
+  const blindGoals = notMissed.filter((goal) => ignoresErrors(result, fix, goal));
+  return [
+    ...caveats.map(({ kind, text }) => note(kind, text)),
+    ...blindGoals.map(({ id }) => note("counting", ONLY_ANSWERS, [id])),
+  ];
+}
 
-/** Whether a goal on latency leaves out the many requests that a fix still loses. */
-function ignoresLosses(result: Result, { unansweredBy = {}, askedBy = {} }: Cure, goal: Goal): boolean {
+/** Whether the run's lasting outage also lasts to the end with a fix, and keeps over a tenth of its errors. */
+const isStillDown = (result: Result, { lostUntilMs: lastErrorMs = 0, unanswered: errors }: Cure): boolean =>
+  lastErrorMs >= result.clock.toMs &&
+  errors > TENTH * unansweredRequests(result).value &&
+  hasLastingOutage(result);
+
+/** Older results have their doubts by fix, not by goal. */
+function olderDoubts({ missedByChance, mostlyMissed, unsettled, caveat }: Cure): Note[] {
+  const notes: Note[] = [];
+  if (missedByChance) notes.push(chanceNote(missedByChance));
+  if (mostlyMissed) {
+    const { met = "a few", of: runCount, goals } = mostlyMissed;
+    notes.push(note("chance", `met in only ${met} of ${runCount} runs with different seeds`, goals));
+  }
+  if (unsettled !== undefined) notes.push(note("unsettled", unsettled));
+  if (caveat !== undefined) notes.push(note("harm", caveat));
+  return notes;
+}
+
+/** Whether a goal on latency leaves out the many errors that remain with a fix. */
+function ignoresErrors(result: Result, { unansweredBy = {}, askedBy = {} }: Cure, goal: Goal): boolean {
   const { step } = budgetOf(result, goal) ?? {};
   if (goal.figure !== "latency" || typeof step !== "string" || countsUnanswered(goal)) return false;
   return (
@@ -159,34 +161,38 @@ const GENEROUS = 1.25;
 const SIDE_EFFECTS = [smallerStockText, doneTwiceText, partnerLoadText, unevenServersText, admittedText];
 
 /** The price of a fix, its risks beyond the run, and what its name leaves out. */
-function limitsOfFix(result: Result, cure: Cure): Note[] {
-  const { set, cost, more, isUntuned, fitsOnlyThis, backfires } = cure;
-  const sets = (path: string) => overridesAt(set, path).length > 0;
-  const isGenerous =
-    isUntuned || more.some(({ to, tooFew, isCounted }) => to > GENEROUS * (tooFew + Number(isCounted)));
-  const isEnough = [cure.missed, cure.closeGoals, cure.unconfirmedGoals, cure.unsettled].every(
-    (doubts) => !doubts?.length,
+function limitsOfFix(result: Result, fix: Cure): Note[] {
+  const { set: overrides, cost, fitsOnlyThis, backfires } = fix;
+  const changes = (path: string) => overridesAt(overrides, path).length > 0;
+  const sideEffects = SIDE_EFFECTS.flatMap((textsOf) => textsOf(result, overrides));
+  const notes = [
+    ...notesOf("side-effect", sideEffects),
+    ...notesOf("includes", [...smallerPoolsText(result, overrides), ...regionsText(result, overrides)]),
+    ...notesOf("why", whyTimeoutText(result, overrides)),
+  ];
+  if (changes("services.*.scaling.max") && changes("services.*.servers"))
+    notes.push(note("includes", "this also changes the autoscaler's maximum"));
+  // A fix that shortens or removes the fault itself needs no warning about longer faults.
+  const changesFault = ["faults.*.for", "faults.*.off", "actions.*.for", "actions.*.off"].some(changes);
+  if (fitsOnlyThis && !backfires && !changesFault)
+    notes.push(note("fitted", "helps less if the fault or spike is longer or stronger"));
+  if (mayBeOversized(fix)) notes.push(note("untuned", "a smaller change may be enough"));
+  if (cost !== undefined && result.costs)
+    notes.push(note("cost", `costs ${costText(cost, result.costs.unit)} more`));
+  // The bill counts only the maximum of a scaling rule, so it misses the cost of these changes.
+  if (cost === undefined && ["services.*.scaling.min", "services.*.scaling.target"].some(changes))
+    notes.push(note("cost", "the added servers also cost money in quiet hours"));
+  return notes;
+}
+
+/** Whether a fix surely meets all goals, and the search did not narrow down its sizes. */
+function mayBeOversized(fix: Cure): boolean {
+  const { more: sizes, isUntuned, goals, missed, closeGoals, unconfirmedGoals, unsettled } = fix;
+  const hasDoubts = [missed, closeGoals, unconfirmedGoals, unsettled].some((doubts) => doubts?.length);
+  if (goals.length === 0 || hasDoubts) return false;
+  return (
+    isUntuned || sizes.some(({ to, tooFew, isCounted }) => to > GENEROUS * (isCounted ? tooFew + 1 : tooFew))
   );
-  // The change may be to shorten the disturbance, or to leave it out.
-  const isOfDisturbance = ["faults.*.for", "faults.*.off", "actions.*.for", "actions.*.off"].some(sets);
-  return present([
-    ...SIDE_EFFECTS.flatMap((textOf) => textOf(result, set)).map((text) => note("side-effect", text)),
-    ...[...smallerPoolsText(result, set), ...regionsText(result, set)].map((text) => note("includes", text)),
-    ...whyTimeoutText(result, set).map((text) => note("why", text)),
-    sets("services.*.scaling.max") &&
-      sets("services.*.servers") &&
-      note("includes", "this also changes the autoscaler's maximum"),
-    fitsOnlyThis &&
-      !backfires &&
-      !isOfDisturbance &&
-      note("fitted", "helps less if the fault or spike is longer or stronger"),
-    isGenerous && isEnough && cure.goals.length > 0 && note("untuned", "a smaller change may be enough"),
-    cost !== undefined && result.costs && note("cost", `costs ${costText(cost, result.costs.unit)} more`),
-    // The bill counts the maximum of a scaling rule.
-    cost === undefined &&
-      ["services.*.scaling.min", "services.*.scaling.target"].some(sets) &&
-      note("cost", "the added servers also cost money in quiet hours"),
-  ]);
 }
 
 /** More CPU as a fix also raises the request, and may then do more than no limit. */

@@ -13,7 +13,7 @@ import { typeName } from "../../result/text/type-name.ts";
 import { isMetByDefinition } from "../causes/tried.ts";
 import { budgetOf } from "../first-screen/budget-words.ts";
 import { type Account, ownAccount, sumOf } from "../run/accounts.ts";
-import { countIn, present } from "./cells.ts";
+import { countIn } from "./cells.ts";
 import { slowLabel, WAITED_LABEL } from "./impact.ts";
 import type { Trial } from "./trials.ts";
 import { type GoalState, STATE_WORDS, stateOf } from "./verdict.ts";
@@ -21,25 +21,29 @@ import { type GoalState, STATE_WORDS, stateOf } from "./verdict.ts";
 /** A terminal shows the rows that differ. If they are more, it keeps only the goals that change, the totals, and the counts that rise. */
 const ROWS_MAX = 14;
 
-/** Every goal and every count of every run, so that no rule has to choose one. A row of zeros is left out. */
+/**
+ * The rows of the table "What if". Its first column is the run itself, and each further column is a *trial*: the runs without a cause, or with
+ * a fix. It has every goal and every count that is not 0 in all columns. Rows that tell nothing new are marked as details.
+ */
 export function rowsOf(result: Result, trials: readonly Trial[]): Row[] {
   if (trials.length === 0) return [];
   const rows = [...goalRows(result, trials), ...countRows(result, trials), ...seedRows(result, trials)];
-  const shownCells = ({ cells }: Row) => cells.filter((_, i) => !trials[i - 1]?.column.isDetail);
+  const shownCells = ({ cells }: Row) => cells.filter((_, column) => !trials[column - 1]?.column.isDetail);
   const differs = (row: Row) =>
     !isRunsRow(row) && new Set(shownCells(row).map(({ text }) => cellText(text))).size > 1;
   // An indented row needs the row above it.
-  const headOf = (row: Row) => rows.slice(0, rows.indexOf(row) + 1).findLast((other) => !isSubRow(other));
-  const different = new Set(rows.filter(differs).flatMap((row) => [row, headOf(row)]));
-  const isShort = different.size <= ROWS_MAX;
-  const isNews = (row: Row): boolean => {
-    const head = headOf(row);
-    if (head !== row && head?.kind === "goal") return isNews(head);
-    if (!different.has(row)) return false;
-    if (row.kind === "goal") return differs(row) || (isShort && row.cells[0]?.state !== "met");
-    return isShort || row.about === undefined || shownCells(row).some(({ isMore }) => isMore);
+  const parentOf = (row: Row) => rows.slice(0, rows.indexOf(row) + 1).findLast((other) => !isSubRow(other));
+  const candidates = new Set(rows.filter(differs).flatMap((row) => [row, parentOf(row)]));
+  const hasRoomForAll = candidates.size <= ROWS_MAX;
+  const isShown = (row: Row): boolean => {
+    const parent = parentOf(row);
+    if (parent !== row && parent?.kind === "goal") return isShown(parent);
+    if (!candidates.has(row)) return false;
+    if (row.kind === "goal") return differs(row) || (hasRoomForAll && row.cells[0]?.state !== "met");
+    const isTotal = row.about === undefined;
+    return hasRoomForAll || isTotal || shownCells(row).some(({ isMore }) => isMore);
   };
-  return rows.map((row) => ({ ...row, isDetail: !isNews(row) }));
+  return rows.map((row) => ({ ...row, isDetail: !isShown(row) }));
 }
 
 /** Whether a row says how many runs gave the verdicts of a budget. */
@@ -73,41 +77,39 @@ function metricLabel(result: Result, goal: Goal): string {
 }
 
 const goalRows = (result: Result, trials: readonly Trial[]): Row[] =>
-  (result.goals ?? []).flatMap((goal) => {
-    const { id: about } = goal;
-    const values = trials.map((trial) =>
-      isMoot(result, trial, goal) ? null : (trial.evidence?.goals[about]?.value ?? null),
+  (result.goals ?? []).flatMap((goal) => rowsOfGoal(result, trials, goal));
+
+/** A goal's verdicts and, as far as they are known, the number of runs behind them and the values of its metric. */
+function rowsOfGoal(result: Result, trials: readonly Trial[], goal: Goal): Row[] {
+  const { id: about } = goal;
+  const verdicts = [unchangedGoalCell(result, goal), ...trials.map((trial) => goalCell(result, trial, goal))];
+  const rows: Row[] = [{ kind: "goal", about, label: `budget “${about}”`, cells: verdicts }];
+  if (verdicts.some(({ seeds }) => seeds)) {
+    const cells = verdicts.map((cell) => ({
+      text: `${runsText(cell) ?? "-"}${isMixed(cell) ? " miss" : ""}`,
+    }));
+    rows.push({ kind: "seeds", about, label: "runs with this verdict", cells });
+  }
+  const values = trials.map((trial) =>
+    isMoot(result, trial, goal) ? null : (trial.evidence?.goals[about]?.value ?? null),
+  );
+  if (values.some((value) => value !== null)) {
+    const label = `${metricLabel(result, goal)}, must be ${needsText(goal)}`;
+    const cells = [goal.value, ...values].map((value) =>
+      value === null ? { text: "-" } : { text: goalFigure(goal, value), value },
     );
-    const cells = [ownGoalCell(result, goal), ...trials.map((trial) => goalCell(result, trial, goal))];
-    return present<Row>([
-      { kind: "goal", about, label: `budget “${about}”`, cells },
-      cells.some(({ seeds }) => seeds) && {
-        kind: "seeds",
-        about,
-        label: "runs with this verdict",
-        cells: cells.map((cell) => ({ text: `${runsText(cell) ?? "-"}${isMixed(cell) ? " miss" : ""}` })),
-      },
-      values.some((value) => value !== null) && {
-        kind: "figure",
-        about,
-        label: `${metricLabel(result, goal)}, must be ${needsText(goal)}`,
-        cells: [goal.value, ...values].map((value) => ({
-          text: goalFigure(goal, value),
-          ...(value !== null && { value }),
-        })),
-      },
-    ]);
-  });
+    rows.push({ kind: "figure", about, label, cells });
+  }
+  return rows;
+}
 
 /** Without goals, no other cell says how many seeds were tried. */
 function seedRows({ goals, search }: Result, trials: readonly Trial[]): Row[] {
-  const all = [search?.unchanged, ...trials.map(({ evidence }) => evidence)];
-  const cells = all.map((evidence) =>
+  if (goals?.length || search === undefined) return [];
+  const cells = [search.unchanged, ...trials.map(({ evidence }) => evidence)].map((evidence) =>
     evidence ? { text: String(evidence.seeds), value: evidence.seeds } : { text: "-" },
   );
-  return goals?.length || search === undefined
-    ? []
-    : [{ kind: "seeds", label: "runs (different seeds)", cells }];
+  return [{ kind: "seeds", label: "runs (different seeds)", cells }];
 }
 
 export const goalFigure = ({ unit, min, max }: Goal, value: number | null): string =>
@@ -125,16 +127,20 @@ const isMetDespiteDoubts = (result: Result, goal: Goal): boolean =>
  * The worst verdict of any seed, and how many seeds gave each verdict. Once a goal is missed, its narrow misses count, too. The metric below the
  * cell is that of the first seed, so a goal that only other seeds miss is undecided.
  */
-function seedsCell(result: Result, goal: Goal, found: GoalEvidence, isMissed: boolean): Cell {
-  const narrow = isMissed ? (found.narrowlyMissed ?? 0) : 0;
-  const seeds = { met: found.met, missed: found.missed + narrow, undecided: found.undecided - narrow };
-  const isOpen = isMetDespiteDoubts(result, goal) ? found.state !== "met" : seeds.undecided > 0;
-  const ifMissed = found.state === "met" ? "undecided" : "missed";
-  const state = seeds.missed > 0 ? ifMissed : isOpen ? "undecided" : "met";
-  return { ...stateCell(state), seeds };
+function seedsCell(result: Result, goal: Goal, verdicts: GoalEvidence, isMissed: boolean): Cell {
+  const narrowMisses = isMissed ? (verdicts.narrowlyMissed ?? 0) : 0;
+  const seeds = {
+    met: verdicts.met,
+    missed: verdicts.missed + narrowMisses,
+    undecided: verdicts.undecided - narrowMisses,
+  };
+  const isMetByFirstSeed = verdicts.state === "met";
+  if (seeds.missed > 0) return { ...stateCell(isMetByFirstSeed ? "undecided" : "missed"), seeds };
+  const isMet = isMetDespiteDoubts(result, goal) ? isMetByFirstSeed : seeds.undecided <= 0;
+  return { ...stateCell(isMet ? "met" : "undecided"), seeds };
 }
 
-function ownGoalCell(result: Result, goal: Goal): Cell {
+function unchangedGoalCell(result: Result, goal: Goal): Cell {
   const seeds = result.search?.unchanged?.goals[goal.id];
   if (seeds === undefined || goal.value === null) return stateCell(stateOf(result, goal));
   // Many narrow misses may have decided a goal that each seed leaves undecided.
@@ -160,16 +166,17 @@ export function goalCell(result: Result, trial: Trial, goal: Goal): Cell {
 function olderState(trial: Trial, { id, isKept }: Goal): GoalState {
   if (trial.kind === "rejected") return "unknown";
   const { missed, closeGoals, others = [] } = trial.record;
-  const has = (...lists: (readonly string[] | undefined)[]) => lists.some((list) => list?.includes(id));
-  if (has(closeGoals)) return "undecided";
-  if (has(missed)) return "missed";
-  if (has(...others.map((other) => other.missed))) return "undecided";
-  if (trial.kind === "rerun") return has(trial.record.onEdge) ? "undecided" : "met";
+  const isIn = (...lists: (readonly string[] | undefined)[]) => lists.some((list) => list?.includes(id));
+  if (isIn(closeGoals)) return "undecided";
+  if (isIn(missed)) return "missed";
+  if (isIn(...others.map((other) => other.missed))) return "undecided";
+  if (trial.kind === "rerun") return isIn(trial.record.onEdge) ? "undecided" : "met";
   const { goals, unconfirmedGoals, probablyMissed, missedByChance } = trial.record;
-  if (has(unconfirmedGoals, probablyMissed, missedByChance?.goals)) return "undecided";
-  return isKept || has(goals) ? "met" : "unknown";
+  if (isIn(unconfirmedGoals, probablyMissed, missedByChance?.goals)) return "undecided";
+  return isKept || isIn(goals) ? "met" : "unknown";
 }
 
+/** The heading of a row of counts, and how to read its count from a run. */
 interface Measure extends Pick<Row, "kind" | "about" | "label"> {
   readonly countOf: (account: Account) => SourcedNumber | undefined;
 }
@@ -181,27 +188,35 @@ const NEUTRAL = { kinds: ["sent", "kept"], apart: 1.05 };
 export const MORE_MARK = "▲ ";
 
 function countRows(result: Result, trials: readonly Trial[]): Row[] {
-  const own = { ...ownAccount(result), degraded: sumAt(result, "totals", "*", "answered", "degraded") };
-  const accounts = [own, ...trials.map(({ account }) => account)];
-  return [...ofRequests(result), ...ofMessages(result)].flatMap(({ countOf, ...row }) => {
-    const isImpact = !NEUTRAL.kinds.includes(row.kind);
-    const was = countOf(own)?.value ?? 0;
-    const cells = accounts.map((account): Cell => {
-      const count = countOf(account);
-      if (count === undefined) return { text: "-" };
-      const { value } = count;
-      const isMore = isImpact && (was === 0 ? value > 0 : isClearlyMore(value, was, account.k));
-      // A rough count has the mark already.
-      const mark = account.k === own.k || isRoughCount(value, account.k) ? "" : ROUGH_MARK;
-      const text = msg`${isMore ? MORE_MARK : ""}${mark}${countIn({ scale: account }, count)}`;
-      return { text, value, isMore };
+  const unchanged = { ...ownAccount(result), degraded: sumAt(result, "totals", "*", "answered", "degraded") };
+  const accounts = [unchanged, ...trials.map(({ account }) => account)];
+  return [...requestMeasures(result), ...messageMeasures(result)]
+    .map((measure) => {
+      const { countOf: _, ...heading } = measure;
+      return { ...heading, cells: accounts.map((account) => countCell(measure, account, unchanged)) };
+    })
+    .filter(({ kind, cells }) => {
+      const [least = 0, most = 0] = extent(cells, ({ value }) => value);
+      return isImpact(kind) ? most > 0 : most > NEUTRAL.apart * least;
     });
-    const [least = 0, most = 0] = extent(cells, ({ value }) => value);
-    return most > (isImpact ? 0 : NEUTRAL.apart * least) ? { ...row, cells } : [];
-  });
 }
 
-function ofRequests(result: Result): Measure[] {
+const isImpact = (kind: Row["kind"]): boolean => !NEUTRAL.kinds.includes(kind);
+
+function countCell({ kind, countOf }: Measure, account: Account, unchanged: Account): Cell {
+  const count = countOf(account);
+  if (count === undefined) return { text: "-" };
+  const { value } = count;
+  const before = countOf(unchanged)?.value ?? 0;
+  const hasRisen = before === 0 ? value > 0 : isClearlyMore(value, before, account.k);
+  const isMore = isImpact(kind) && hasRisen;
+  // A count from a run at another scale is an estimate. It is marked as rough, unless `countIn` does that anyway.
+  const needsMark = account.k !== unchanged.k && !isRoughCount(value, account.k);
+  const text = msg`${isMore ? MORE_MARK : ""}${needsMark ? ROUGH_MARK : ""}${countIn({ scale: account }, count)}`;
+  return { text, value, isMore };
+}
+
+function requestMeasures(result: Result): Measure[] {
   const steps = usedSteps(result);
   // Several goals may have the same limit.
   const limits = groups(
@@ -242,7 +257,7 @@ function ofRequests(result: Result): Measure[] {
   ];
 }
 
-function ofMessages(result: Result): Measure[] {
+function messageMeasures(result: Result): Measure[] {
   const inQueue = (about: string, name: string): Measure => ({
     kind: "lateOrMissing",
     about,
