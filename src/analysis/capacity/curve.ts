@@ -17,24 +17,13 @@ import { NEARLY, utilisationByComponent } from "./parts-full.ts";
 import { atLoad, faultlessOverrides, type SearchContext } from "./trying.ts";
 
 const RUNS = 3;
-/** The load grows by this factor until a budget is missed. The remaining runs bisect the last step. */
+/** The load grows by this factor until a budget is missed. */
 const STEP = 1.3;
 
-/** Sizes, and the load that they are for. */
+/** Sizes in the form of `--set`, and the load that they are for. */
 interface Purchase {
   readonly sets: Overrides;
   readonly load: number;
-}
-
-/** Adds the curve of the purchase that a search without a plan recommends. Its runs count towards `--runs`. */
-export async function withCurve(found: CapacityResult, searching: SearchContext): Promise<CapacityResult> {
-  const { trials, runsMax, spareRuns } = searching;
-  const { system, tooCoarse } = found;
-  const isNeeded = system !== undefined && system.own.load > (theLimit(found)?.number ?? 0);
-  if (!isNeeded || tooCoarse || !system.larger?.holds) return found;
-  if (!spareRuns && trials.runs + RUNS >= runsMax) return found;
-  const curve = await curveOf(searching, system.larger, system.withoutFaults !== undefined);
-  return curve ? { ...found, curve } : found;
 }
 
 interface Run {
@@ -42,79 +31,119 @@ interface Run {
   readonly result: Result;
 }
 
-/** Runs a purchase at higher loads; undefined for a lab, and if the scenario accepts no higher load. */
+/** Adds the curve of the purchase that a search without a plan recommends. Its runs count towards `--runs`. */
+export async function withCurve(result: CapacityResult, context: SearchContext): Promise<CapacityResult> {
+  const { trials, runsMax, spareRuns } = context;
+  const { system, tooCoarse } = result;
+  const needsPurchase = system !== undefined && system.own.load > (theLimit(result)?.number ?? 0);
+  if (!needsPurchase || tooCoarse || !system.larger?.holds) return result;
+  if (!spareRuns && trials.runs + RUNS >= runsMax) return result;
+  const curve = await curveOf(context, system.larger, system.withoutFaults !== undefined);
+  return curve ? { ...result, curve } : result;
+}
+
+/**
+ * Runs a purchase at a few higher loads, to show how far it reaches and which component saturates next.
+ *
+ * @returns undefined for a lab, and if the scenario accepts no higher load
+ */
 export async function curveOf(
-  today: SearchContext,
-  { sets, load: start }: Purchase,
+  context: SearchContext,
+  purchase: Purchase,
   isFaultless: boolean,
 ): Promise<Curve | undefined> {
-  const { trials } = today;
+  const { trials } = context;
   const scenario = architectureOf(trials.scenarioAt([]));
   if (scenario === undefined) return undefined;
   const faultless = isFaultless ? faultlessOverrides(scenario, trials.setup.window) : [];
-  const searching = { ...today, trials: trials.on(mergeOverrides(faultless, sets)) };
-  const points: Curve["points"] = [];
-  const first = await runAt(searching, start);
-  let met = first;
-  const missed: Run[] = [];
-  while (points.length < RUNS) {
-    const next = missed[0] ? Math.sqrt(met.point.load * missed[0].point.load) : STEP * met.point.load;
-    const load = Number(next.toPrecision(4));
-    if (!searching.trials.isValid(atLoad(load))) break;
-    const run = await runAt(searching, load);
+  const purchaseContext = { ...context, trials: trials.on(mergeOverrides(faultless, purchase.sets)) };
+  const startRun = await runAt(purchaseContext, purchase.load);
+  const runs = await runsAbove(purchaseContext, purchase.load);
+  const lastRun = runs.at(-1);
+  if (lastRun === undefined) return undefined;
+
+  // Each miss has a lower load than the one before, so this puts the lowest first.
+  const misses = runs.filter(({ point }) => point.verdict !== "met").reverse();
+  const [lowestMiss] = misses;
+  const busiest = busiestComponent(lowestMiss ? misses : [lastRun], startRun);
+  const curve: Curve = {
+    points: sort(
+      runs.map(({ point }) => point),
+      ({ load }) => load,
+    ),
+    busiest,
+  };
+  const otherBottlenecks = lowestMiss && busiest ? bottlenecksBesides(busiest.part, lowestMiss) : [];
+  if (otherBottlenecks.length > 0) curve.alsoFull = otherBottlenecks;
+  return curve;
+}
+
+/** Raises the load until a budget is missed, and then bisects the last step. */
+async function runsAbove(context: SearchContext, startLoad: number): Promise<Run[]> {
+  const runs: Run[] = [];
+  let metLoad = startLoad;
+  let missedLoad: number | undefined;
+  while (runs.length < RUNS) {
+    const exactLoad = missedLoad === undefined ? STEP * metLoad : Math.sqrt(metLoad * missedLoad);
+    const load = Number(exactLoad.toPrecision(4));
+    if (!context.trials.isValid(atLoad(load))) break;
+    const run = await runAt(context, load);
     // The metrics of a run are wrong if a light component was busy.
     if (run.result.scale.busy !== undefined) break;
-    points.push(run.point);
-    if (run.point.verdict === "met") met = run;
-    else missed.unshift(run);
+    runs.push(run);
+    if (run.point.verdict === "met") metLoad = load;
+    else missedLoad = load;
   }
-  if (points.length === 0) return undefined;
-  const busiest = busiestIn(missed.length > 0 ? missed : [met], first);
-  const alsoFull = missed[0] && busiest ? othersFull(missed[0], busiest.part) : [];
-  return { points: sort(points, ({ load }) => load), busiest, ...(alsoFull.length > 0 && { alsoFull }) };
+  return runs;
 }
 
 async function runAt({ trials, limits }: SearchContext, load: number): Promise<Run> {
   const { window, seeds } = trials.setup;
   const scenario = trials.scenarioAt(atLoad(load)) as Scenario;
-  const k = coarsestScale(scenario);
-  const seed = seeds[0] ?? scenario.run.seed;
-  const task = { scenario, seed, ...window, ...(k < windowOf(scenario, window).k && { k }) };
+  const task = { scenario, seed: seeds[0] ?? scenario.run.seed, ...window };
+  const neededK = coarsestScale(scenario);
+  if (neededK < windowOf(scenario, window).k) task.k = neededK;
   const result = await trials.resultOf(task);
   const runs = await trials.runAll([task]);
   const { state, goals } = screen(requiredIn(limits, runs), runs);
   const values = budgetValues(runs);
-  // One seed may have too few samples of a goal.
+  // "Untested" counts as met, because one seed may have too few samples for a budget.
   if (state !== "met" && state !== "untested")
     return { point: { load, verdict: state, goals, values }, result };
   const verdict = hasHiddenOverload(scenario, result) ? "overloaded" : "met";
   return { point: { load, verdict, goals: [], values }, result };
 }
 
-/** The full components behind those missed budgets that `part` does not explain. */
-function othersFull({ point, result }: Run, part: string): string[] {
-  const others = point.goals
+/** The nearly saturated components behind those missed budgets of a run that one component does not explain. */
+function bottlenecksBesides(component: string, { point, result }: Run): string[] {
+  const names = point.goals
     .map((goal) => bottlenecksOfMiss(result, goal))
-    .filter((ofGoal) => ofGoal.every((one) => one.part !== part))
-    .flat();
-  return [...new Set(others.flatMap((one) => (one.busy >= NEARLY ? one.part : [])))];
+    .filter((bottlenecks) => bottlenecks.every(({ part }) => part !== component))
+    .flat()
+    .filter(({ busy }) => busy >= NEARLY)
+    .map(({ part }) => part);
+  return [...new Set(names)];
 }
 
 /**
- * The component behind the first run's missed budget, or else the busiest over these runs. A fault may saturate a component at any load, so those
- * that only more load saturates come first.
+ * The component behind a missed budget of the first run, or else the busiest over all these runs. A fault may saturate a component at any
+ * load, so components that were not yet saturated in `startRun` come first.
  */
-function busiestIn(runs: readonly Run[], start: Run): Curve["busiest"] {
-  const [before, ...all] = [start, ...runs].map(({ result }) => utilisationByComponent(result, () => true));
-  const isNewlySaturated = (part: string) =>
-    before?.get(part)?.busy !== 1 && all.some((parts) => parts.get(part)?.busy === 1);
-  const [{ point, result }] = runs as [Run];
-  const ofMiss = point.goals.flatMap((goal) => bottlenecksOfMiss(result, goal)).map(({ part }) => part);
-  const [busiest] = sort(
-    all[0] ?? [],
-    ([part]) => (ofMiss.includes(part) ? 0 : 1),
-    ([part]) => (isNewlySaturated(part) ? 0 : 1),
-    ([part]) => -sum(all, (parts) => parts.get(part)?.busy),
+function busiestComponent(runs: readonly Run[], startRun: Run): Curve["busiest"] {
+  const [atStart, ...byRun] = [startRun, ...runs].map(({ result }) =>
+    utilisationByComponent(result, () => true),
   );
-  return busiest ? { part: busiest[0], busy: roundFigure(busiest[1].utilisation, "share") } : null;
+  const isNewlySaturated = (name: string) =>
+    atStart?.get(name)?.busy !== 1 && byRun.some((components) => components.get(name)?.busy === 1);
+  const [{ point, result }] = runs as [Run];
+  const bottlenecks = point.goals.flatMap((goal) => bottlenecksOfMiss(result, goal)).map(({ part }) => part);
+  const [busiest] = sort(
+    byRun[0] ?? [],
+    ([name]) => (bottlenecks.includes(name) ? 0 : 1),
+    ([name]) => (isNewlySaturated(name) ? 0 : 1),
+    ([name]) => -sum(byRun, (components) => components.get(name)?.busy),
+  );
+  if (busiest === undefined) return null;
+  const [name, { utilisation }] = busiest;
+  return { part: name, busy: roundFigure(utilisation, "share") };
 }

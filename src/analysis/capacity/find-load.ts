@@ -27,100 +27,114 @@ export function runsBeside(scenario: AnyScenario, window: Window): number {
 }
 
 /**
- * Searches for the largest load. If faults break a goal at any load, it searches again without them.
+ * Searches for the largest load. If the scenario's faults make every load miss a budget, it searches again without them.
  *
- * @param range the loads to search; without it, loads from today's on, until a goal is missed
+ * @param range the loads to search; without it, loads from today's on, until a budget is missed
  */
-export async function findLoad(range: Range | undefined, searching: SearchContext): Promise<CapacityResult> {
-  const { trials, flags, command, runsMax } = searching;
-  const architecture = architectureOf(trials.scenarioAt([]));
-  const overrides = faultlessOverrides(trials.scenarioAt([]), trials.setup.window);
-  const isFaulty = overrides.length > 0;
-  const whole = await searchLoads(
+export async function findLoad(range: Range | undefined, context: SearchContext): Promise<CapacityResult> {
+  const { trials, flags, command, runsMax } = context;
+  const faultless = faultlessOverrides(trials.scenarioAt([]), trials.setup.window);
+  if (faultless.length === 0) return searchLoads(range, context, false);
+
+  // Some runs are kept for the second search.
+  const withFaults = await searchLoads(
     range,
-    isFaulty ? { ...searching, runsMax: Math.max(RUNS_MIN, runsMax - 2 * SEEDS) } : searching,
-    isFaulty,
+    { ...context, runsMax: Math.max(RUNS_MIN, runsMax - 2 * SEEDS) },
+    true,
   );
-  const runsLeft = runsMax - whole.runs;
-  if (whole.status !== "none holds" || !isFaulty || runsLeft < RUNS_MIN) return whole;
-  const found = await searchLoads(
-    range,
-    {
-      ...searching,
-      runsMax: Math.max(RUNS_MIN, runsLeft - 1),
-      trials: new Trials(
-        { ...trials.setup, overrides: mergeOverrides(trials.setup.overrides, overrides) },
-        trials.options,
-      ),
-      flags: [...flags, ...overrides.flatMap((set) => ["--set", set])],
-      command: changedCommand(command, overrides),
-    },
-    false,
-  );
-  const isAnswer = found.limit !== null || found.status === "all hold";
-  if (!isAnswer) return whole;
-  if (found.system === undefined) {
-    const most = factorText((found.proven?.at ?? found.limit?.low ?? found.to).number);
-    return {
-      ...whole,
-      notes: [
-        `without its faults, all budgets are met up to about ${most} times its traffic`,
-        ...whole.notes,
-      ],
-    };
+  const runsLeft = runsMax - withFaults.runs;
+  if (withFaults.status !== "none holds" || runsLeft < RUNS_MIN) return withFaults;
+
+  const faultlessSetup = { ...trials.setup, overrides: mergeOverrides(trials.setup.overrides, faultless) };
+  const faultlessContext = {
+    ...context,
+    runsMax: Math.max(RUNS_MIN, runsLeft - 1),
+    trials: new Trials(faultlessSetup, trials.options),
+    flags: [...flags, ...faultless.flatMap((override) => ["--set", override])],
+    command: changedCommand(command, faultless),
+  };
+  return mergedResult(context, withFaults, await searchLoads(range, faultlessContext, false));
+}
+
+/** Reports the limit without the faults, if there is one, together with the budgets that are missed with them. */
+async function mergedResult(
+  context: SearchContext,
+  withFaults: CapacityResult,
+  withoutFaults: CapacityResult,
+): Promise<CapacityResult> {
+  const { limit, status, proven, to, system } = withoutFaults;
+  if (limit === null && status !== "all hold") return withFaults;
+  // Only `system` could record that the faults were left out, so without it the limit becomes a note.
+  if (system === undefined) {
+    const factor = factorText((proven?.at ?? limit?.low ?? to).number);
+    const note = `without its faults, all budgets are met up to about ${factor} times its traffic`;
+    return { ...withFaults, notes: [note, ...withFaults.notes] };
   }
-  const missed = brokenThroughout(whole).map(({ id }) => id);
-  const { larger } = found.system;
-  const drawback = larger && architecture && (await drawbackWithFaults(searching, architecture, larger.sets));
+
+  const missedBudgets = brokenThroughout(withFaults).map(({ id }) => id);
+  const markedSystem = { ...system, withoutFaults: missedBudgets, lowestWithFaults: withFaults.values?.[0] };
+  const { larger } = system;
+  const drawback = larger && (await drawbackWithFaults(context, larger.sets));
+  if (!drawback) return { ...withoutFaults, system: markedSystem };
+  const note = `with the faults, ${larger.sets.join(" and ")} does not help (${drawback})`;
   return {
-    ...found,
-    notes: [
-      ...(drawback ? [`with the faults, ${larger.sets.join(" and ")} does not help (${drawback})`] : []),
-      ...found.notes,
-    ],
-    system: {
-      ...found.system,
-      withoutFaults: missed,
-      lowestWithFaults: whole.values?.[0],
-      larger: drawback ? null : larger,
-    },
+    ...withoutFaults,
+    notes: [note, ...withoutFaults.notes],
+    system: { ...markedSystem, larger: null },
   };
 }
 
-/** A layout that was sized without the faults may fare worse with them: more consumers send a backlog to their partner faster. */
+/** Sizes that were found without the faults may fare worse with them: more consumers send a backlog to their external service faster. */
 async function drawbackWithFaults(
   { trials, spareRuns }: SearchContext,
-  scenario: Scenario,
-  overrides: Overrides,
+  sizes: Overrides,
 ): Promise<string | undefined> {
-  if (!trials.isValid(overrides)) return undefined;
+  const scenario = architectureOf(trials.scenarioAt([]));
+  if (scenario === undefined || !trials.isValid(sizes)) return undefined;
   const { k } = windowOf(scenario, trials.setup.window);
-  const [before, after] = await trials.run(
-    [[], overrides].map((overrides) => ({ overrides, k, seeds: spareRuns ? SEEDS : 1 })),
-  );
+  const seeds = spareRuns ? SEEDS : 1;
+  const [before, after] = await trials.run([
+    { overrides: [], k, seeds },
+    { overrides: sizes, k, seeds },
+  ]);
   if (before === undefined || after === undefined) return undefined;
   const drawback = drawbackOf(before, after);
   return drawback && effectOfTriedText(effectOf(before, after, drawback));
 }
 
+/** The largest load, and then the largest load after a failure. */
 async function searchLoads(
   range: Range | undefined,
-  searching: SearchContext,
-  isFaulty: boolean,
+  context: SearchContext,
+  hasFaults: boolean,
 ): Promise<CapacityResult> {
-  const inWholeRuns = async () => {
-    const known = await (range ? givenRange(range, searching) : rangeAroundLimit(searching, isFaulty));
-    return findLimit(LOAD, known.range, searching, range && !isFaulty ? undefined : SEEDS, known);
-  };
-  const found = (range ? undefined : await steadyLimit(searching)) ?? (await inWholeRuns());
-  const { trials, spareRuns, runsMax } = searching;
-  const scenario = architectureOf(trials.scenarioAt([]));
-  // With a plan, the order has the failures.
-  if (scenario === undefined || found.system?.plan || found.tooCoarse !== undefined) return found;
-  const isEndless = found.status === "all hold" && scenario.failures?.survive.length;
-  const limit = isEndless ? found.to : found.find === "largest" ? theLimit(found) : undefined;
-  if (limit === undefined) return found;
+  const result = await largestLoad(range, context, hasFaults);
+  const { trials, spareRuns, runsMax } = context;
+  const limit = limitForFailures(result, architectureOf(trials.scenarioAt([])));
+  if (limit === undefined) return result;
   const runsLeft = spareRuns ? Number.POSITIVE_INFINITY : runsMax - trials.runs - 1;
-  const afterFailures = await failureLimits(searching, limit.number, runsLeft);
-  return afterFailures.length === 0 ? found : { ...found, afterFailures };
+  const afterFailures = await failureLimits(context, limit, runsLeft);
+  return afterFailures.length === 0 ? result : { ...result, afterFailures };
+}
+
+async function largestLoad(
+  range: Range | undefined,
+  context: SearchContext,
+  hasFaults: boolean,
+): Promise<CapacityResult> {
+  if (range)
+    return findLimit(LOAD, range, context, hasFaults ? SEEDS : undefined, await givenRange(range, context));
+  const steadyResult = await steadyLimit(context);
+  if (steadyResult !== undefined) return steadyResult;
+  const loadRange = await rangeAroundLimit(context, hasFaults);
+  return findLimit(LOAD, loadRange.range, context, SEEDS, loadRange);
+}
+
+/** The load up to which failures are tested; undefined if they are not tested. */
+function limitForFailures(result: CapacityResult, scenario: Scenario | undefined): number | undefined {
+  // A capacity plan tests its own failures.
+  if (scenario === undefined || result.system?.plan || result.tooCoarse !== undefined) return undefined;
+  // If the range has no limit, only failures that must be survived are worth the runs.
+  if (result.status === "all hold" && scenario.failures?.survive.length) return result.to.number;
+  return result.find === "largest" ? theLimit(result)?.number : undefined;
 }

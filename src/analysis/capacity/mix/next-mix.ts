@@ -4,71 +4,89 @@ import type { Grid } from "./grid.ts";
 /** Mixes whose costs differ by less than this share count as equal. */
 export const TOLERANCE = 0.01;
 
-/** The cheapest mix that meets all budgets. */
-export function cheapestOf(costs: Float64Array, good: readonly number[]): number | undefined {
-  return least(good, (x) => costAt(costs, x));
+export function cheapestOf(costs: Float64Array, mixes: readonly number[]): number | undefined {
+  return least(mixes, (mix) => costAt(costs, mix));
 }
 
-export function costAt(costs: Float64Array, x: number): number {
-  return costs[x] ?? Number.POSITIVE_INFINITY;
+export function costAt(costs: Float64Array, mix: number): number {
+  return costs[mix] ?? Number.POSITIVE_INFINITY;
 }
 
-/** Undecided mixes that cost less than `below`: no failing mix has values that are all at least as large. */
-export function openMixes(grid: Grid, costs: Float64Array, below: number, bad: readonly number[]): number[] {
-  const isBad = new Uint8Array(grid.size);
-  for (const x of bad) isBad[x] = 1;
-  // A mix fails if a mix with a larger value fails.
-  forEachAxis(
-    grid,
-    (x, stride) => {
-      if (isBad[x + stride] === 1) isBad[x] = 1;
-    },
-    "down",
-  );
-  const open: number[] = [];
-  for (let x = 0; x < grid.size; x++) if (isBad[x] === 0 && costAt(costs, x) < below) open.push(x);
-  return open;
+/** The undecided mixes below a cost. A bad mix misses a budget, and so rules out every mix that has no larger value. */
+export function openMixes(
+  grid: Grid,
+  costs: Float64Array,
+  costMax: number,
+  badMixes: readonly number[],
+): number[] {
+  const isRuledOut = new Uint8Array(grid.size);
+  for (const mix of badMixes) isRuledOut[mix] = 1;
+  forEachNeighbour(grid, "larger", (mix, largerMix) => {
+    if (isRuledOut[largerMix] === 1) isRuledOut[mix] = 1;
+  });
+  const mixes: number[] = [];
+  for (let mix = 0; mix < grid.size; mix++)
+    if (isRuledOut[mix] === 0 && costAt(costs, mix) < costMax) mixes.push(mix);
+  return mixes;
 }
 
 /**
- * The mix whose run decides most mixes. If it passes, all mixes that cost as much are excluded; if it fails, all mixes without a larger
- * value. It returns the mix that leaves the fewest undecided mixes in the worse case, like a binary search in several dimensions.
+ * The mix to test next, as in a binary search in several dimensions. If a mix passes, that decides all mixes that cost at least as much.
+ * If it fails, that decides all mixes without a larger value. The best mix decides most in the worse of these two cases.
  */
-export function nextMix(grid: Grid, costs: Float64Array, open: readonly number[]): number | undefined {
-  const within = new Float64Array(grid.size);
-  for (const x of open) within[x] = 1;
-  forEachAxis(
-    grid,
-    (x, stride) => {
-      within[x] = (within[x] ?? 0) + (within[x - stride] ?? 0);
-    },
-    "up",
-  );
-  const byCost = [...open].sort((a, b) => costAt(costs, a) - costAt(costs, b) || a - b);
-  let best: { x: number; worse: number; better: number } | undefined;
-  let cheaper = 0;
-  for (const [i, x] of byCost.entries()) {
-    if (costAt(costs, x) > costAt(costs, byCost[cheaper] ?? x)) cheaper = i;
-    const ifGood = byCost.length - cheaper;
-    const ifBad = within[x] ?? 0;
-    const worse = Math.min(ifGood, ifBad);
-    const better = Math.max(ifGood, ifBad);
-    if (best === undefined || worse > best.worse || (worse === best.worse && better > best.better))
-      best = { x, worse, better };
+export function nextMix(
+  grid: Grid,
+  costs: Float64Array,
+  undecidedMixes: readonly number[],
+): number | undefined {
+  const countsUpTo = countsWithoutLargerValue(grid, undecidedMixes);
+  const mixesByCost = undecidedMixes.toSorted((a, b) => costAt(costs, a) - costAt(costs, b) || a - b);
+  let best: { mix: number; decidedMin: number; decidedMax: number } | undefined;
+  let cheaperCount = 0;
+  let previousCost: number | undefined;
+  for (const [index, mix] of mixesByCost.entries()) {
+    const cost = costAt(costs, mix);
+    if (cost !== previousCost) cheaperCount = index;
+    previousCost = cost;
+    const decidedByPass = mixesByCost.length - cheaperCount;
+    const decidedByFailure = countsUpTo[mix] ?? 0;
+    const decidedMin = Math.min(decidedByPass, decidedByFailure);
+    const decidedMax = Math.max(decidedByPass, decidedByFailure);
+    if (
+      best === undefined ||
+      decidedMin > best.decidedMin ||
+      (decidedMin === best.decidedMin && decidedMax > best.decidedMax)
+    )
+      best = { mix, decidedMin, decidedMax };
   }
-  return best?.x;
+  return best?.mix;
 }
 
-/** Visits each mix once for each axis, with the distance to its neighbour on that axis: the smaller one (up) or the larger one (down). */
-function forEachAxis(grid: Grid, visit: (x: number, stride: number) => void, direction: "up" | "down"): void {
+/** For each mix of the grid, how many of some mixes have no larger value. These are prefix sums along every axis. */
+function countsWithoutLargerValue(grid: Grid, mixes: readonly number[]): Float64Array {
+  const counts = new Float64Array(grid.size);
+  for (const mix of mixes) counts[mix] = 1;
+  forEachNeighbour(grid, "smaller", (mix, smallerMix) => {
+    counts[mix] = (counts[mix] ?? 0) + (counts[smallerMix] ?? 0);
+  });
+  return counts;
+}
+
+/** Axis by axis, visits each mix with its smaller or larger neighbour. The neighbour is visited first, so that a value can spread along the axis. */
+function forEachNeighbour(
+  grid: Grid,
+  side: "smaller" | "larger",
+  visit: (mix: number, neighbour: number) => void,
+): void {
+  // The numbers of two neighbours on the axis differ by this much.
   let stride = 1;
   for (const { values } of grid.axes) {
-    const { length } = values;
     for (let i = 0; i < grid.size; i++) {
-      const x = direction === "up" ? i : grid.size - 1 - i;
-      const at = Math.floor(x / stride) % length;
-      if (direction === "up" ? at > 0 : at < length - 1) visit(x, stride);
+      const mix = side === "smaller" ? i : grid.size - 1 - i;
+      const index = Math.floor(mix / stride) % values.length;
+      if (side === "smaller" && index > 0) visit(mix, mix - stride);
+      if (side === "larger" && index < values.length - 1) visit(mix, mix + stride);
     }
-    stride *= length;
+    stride *= values.length;
   }
 }

@@ -1,6 +1,8 @@
 import { mean } from "d3-array";
 import type { OrderItem } from "../../../result/capacity/order.ts";
+import type { SizeWords } from "../../../result/parts/kinds.ts";
 import { timeOfDay } from "../../../result/text/clock-text.ts";
+import { withoutUndefined } from "../../../result/without-undefined.ts";
 import { setCount } from "../../../scenario/names.ts";
 import { eachValue } from "../../../scenario/parameters/assumptions.ts";
 import { type ServerCounts, totalOf } from "../../../scenario/parts/access.ts";
@@ -16,61 +18,75 @@ export type ItemRow = Omit<OrderItem, "total" | "cost">;
 /** Significant digits of an amount that follows from another. */
 const DIGITS = 4;
 
-/** The row of the servers in one place. The place is left out if the system has no other. */
+/**
+ * The row of the servers in one place. The place is left out if the system has no other.
+ *
+ * @param place the id of a region or a data centre
+ */
 export function serversRow(
   { regions }: Scenario,
   place: string | undefined,
   row: Omit<ItemRow, "region" | "campus">,
 ): ItemRow {
-  const region = regions.find(({ id, campuses }) => id === place || campuses.includes(place ?? ""));
-  return {
-    ...row,
-    ...(region && regions.length > 1 && { region: region.name }),
-    ...(region && place !== undefined && place !== region.id && { campus: place }),
-  };
+  if (place === undefined) return row;
+  const region = regions.find(({ id, campuses }) => id === place || campuses.includes(place));
+  const placedRow: ItemRow = { ...row };
+  if (region && regions.length > 1) placedRow.region = region.name;
+  if (region && place !== region.id) placedRow.campus = place;
+  return placedRow;
 }
 
 /** The rows of a key that the purchase of a size changes: the size's own key, or a key that grows with it. */
 export function rowsAt(key: string, size: Size, today: Scenario, bought: Scenario): ItemRow[] {
-  const before = valueAt(today, key);
-  const after = valueAt(bought, key);
-  const words = size.wordsAtStart;
-  if (words !== undefined && key !== size.key) {
-    const counts =
-      typeof after.value === "number" ? [[undefined, after.value] as const] : Object.entries(after.value);
-    return counts.map(([place, to]) => {
-      const from = typeof before.value === "number" ? before.value : (before.value[place ?? ""] ?? 0);
-      return serversRow(today, place, { key, ...words, from, to, isImplied: true });
-    });
-  }
-  const from = totalOf(before.value);
-  const to = totalOf(after.value);
+  if (size.wordsAtStart !== undefined && key !== size.key)
+    return startServerRows(key, size.wordsAtStart, today, bought);
   const { copies, label } = scopeOf(key, size, bought);
   if (copies === 0) return [];
-  const print = (amount: number) => after.unit?.print(amount) ?? String(amount);
-  const factors = key.startsWith("carriers.") ? bought.regions.map(({ capacity = 1 }) => capacity) : [1];
-  const added = Number((copies * (mean(factors) ?? 1) * (to - from)).toPrecision(DIGITS));
-  const scaled = factors.some((factor) => factor !== 1) ? ", times its capacity factor" : "";
-  return [
-    {
-      key,
-      what: size.what,
-      one: size.one,
-      from,
-      to,
-      ...(label !== undefined && { label: label + scaled }),
-      ...(copies !== 1 && { copies }),
-      ...(size.unit === 0 && { texts: [print(from), print(to)], addedText: print(added) }),
-    },
-  ];
+
+  const { value, unit } = valueAt(bought, key);
+  const from = totalOf(valueAt(today, key).value);
+  const to = totalOf(value);
+  // A region may scale the links of its carriers by a factor.
+  const regionFactors = key.startsWith("carriers.")
+    ? bought.regions.map(({ capacity = 1 }) => capacity)
+    : [1];
+  const isScaled = regionFactors.some((factor) => factor !== 1);
+  const row = withoutUndefined<ItemRow>({
+    key,
+    what: size.what,
+    one: size.one,
+    from,
+    to,
+    label: label !== undefined && isScaled ? `${label}, times its capacity factor` : label,
+    copies: copies === 1 ? undefined : copies,
+  });
+  const isCount = size.unit !== 0;
+  if (isCount) return [row];
+
+  const withUnit = (amount: number) => unit?.print(amount) ?? String(amount);
+  const addedInAll = Number((copies * (mean(regionFactors) ?? 1) * (to - from)).toPrecision(DIGITS));
+  return [{ ...row, texts: [withUnit(from), withUnit(to)], addedText: withUnit(addedInAll) }];
 }
 
+/** The servers with qualifier a service starts. They rise with the minimum of its scaling rule, and are no purchase of their own. */
+function startServerRows(key: string, words: SizeWords, today: Scenario, bought: Scenario): ItemRow[] {
+  const before = valueAt(today, key).value;
+  const after = valueAt(bought, key).value;
+  const rowIn = (place: string | undefined, to: number) => {
+    const from = typeof before === "number" ? before : (before[place ?? ""] ?? 0);
+    return serversRow(today, place, { key, ...words, from, to, isImplied: true });
+  };
+  if (typeof after === "number") return [rowIn(undefined, after)];
+  return Object.entries(after).map(([place, servers]) => rowIn(place, servers));
+}
+
+/** The value of a key, with its unit; 0 if the scenario lacks the key. */
 function valueAt(scenario: Scenario, key: string) {
-  const found: { value: ServerCounts; unit?: ReturnType<typeof unitNamed> } = { value: 0 };
+  const setting: { value: ServerCounts; unit?: ReturnType<typeof unitNamed> } = { value: 0 };
   eachValue(scenario, (path, value, { unit }) => {
-    if (path === key) Object.assign(found, { value, unit: unitNamed(unit) });
+    if (path === key) Object.assign(setting, { value, unit: unitNamed(unit) });
   });
-  return found;
+  return setting;
 }
 
 /** The number of components that each get the value of a key, and the row's words if those of the size leave a doubt. */
@@ -78,14 +94,15 @@ function scopeOf(key: string, size: Size, scenario: Scenario): { copies: number;
   const [section, name = "", member = "", direction = ""] = key.split(".");
   switch (section) {
     case "carriers": {
+      // The key is "carriers.entries.NAME.uplink" for a carrier's own link, and "carriers.uplink" for that of all other carriers.
       if (name === "entries")
         return { copies: scenario.regions.length, label: `${direction} of carrier ${member} per region` };
       const { entries } = scenario.carriers;
-      const sharing = entries.filter((entry) => entry[name as "uplink" | "downlink"] === undefined);
-      const which = sharing.length < entries.length ? " without its own" : "";
+      const sharingCarriers = entries.filter((entry) => entry[name as "uplink" | "downlink"] === undefined);
+      const qualifier = sharingCarriers.length < entries.length ? " without its own" : "";
       return {
-        copies: scenario.regions.length * sharing.length,
-        label: `${name} of each carrier${which} per region`,
+        copies: scenario.regions.length * sharingCarriers.length,
+        label: `${name} of each carrier${qualifier} per region`,
       };
     }
     case "lines":
