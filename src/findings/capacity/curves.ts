@@ -28,71 +28,86 @@ export interface Curves {
 export const isBeyond = (budget: CapacityBudget, value: number | undefined): boolean =>
   value !== undefined && shareUsed(budget)(value) > 1;
 
+/** The data for the charts of a search: each budget's metric over the tested values, for today's system and for the purchase. */
 export function curvesOf(result: CapacityResult): Curves {
-  const { order, system, curve, first } = result;
-  const { all, purchase } = optionsOf(result) ?? {};
-  const pointOf = (option: Option | undefined): Point[] => {
-    const { values, seeds = 1 } = option?.cells[0] ?? {};
-    return values ? [{ ...placeOf((order ?? system?.larger)?.load ?? 0), seeds, values }] : [];
-  };
-  const tested = testedPoints(result);
-  const hasSameFaults = !order?.withoutFaults === !system?.withoutFaults;
-  const planned = pointOf(all?.[0]).filter(({ number }) => hasSameFaults && !pointAt(tested, number));
-  const today = sort([...tested, ...planned], ({ number }) => number);
-  const further = (purchase && curve?.points) ?? [];
-  const bought = [
-    ...pointOf(purchase),
-    ...further.map(({ load, values }) => ({ ...placeOf(load), seeds: 1, values })),
-  ];
-  const valuesOf = ({ id }: CapacityBudget) =>
+  const options = optionsOf(result);
+  const purchase = options?.purchase;
+  const today = todaysPoints(result, options?.all[0]);
+  const bought = purchase ? purchasePoints(result, purchase) : [];
+
+  const metricsOf = ({ id }: CapacityBudget) =>
     [...today, ...bought].flatMap(({ values }) => values[id] ?? []);
-  const measured = result.budgets.filter((budget) => valuesOf(budget).length > 0);
-  const isZero = (budget: CapacityBudget) =>
-    !isBeyond(budget, 0) && valuesOf(budget).every((value) => value === 0);
-  return {
-    today,
-    bought,
-    letter: purchase?.letter,
-    marks: marksOf(result),
-    budgets: sort(
-      measured.filter((budget) => !isZero(budget)),
-      ({ id, severity }) => (id === first ? 0 : severity === "error" ? 1 : 2),
-      (budget) => -(max(valuesOf(budget), shareUsed(budget)) ?? 0),
-    ),
-    alwaysZero: measured.filter(isZero).map(({ id }) => id),
-  };
+  const isAlwaysZero = (budget: CapacityBudget) =>
+    !isBeyond(budget, 0) && metricsOf(budget).every((metric) => metric === 0);
+  const measuredBudgets = result.budgets.filter((budget) => metricsOf(budget).length > 0);
+  const budgets = sort(
+    measuredBudgets.filter((budget) => !isAlwaysZero(budget)),
+    ({ id }) => (id === result.first ? 0 : 1),
+    ({ severity }) => (severity === "error" ? 0 : 1),
+    (budget) => -(max(metricsOf(budget), shareUsed(budget)) ?? 0),
+  );
+  const alwaysZero = measuredBudgets.filter(isAlwaysZero).map(({ id }) => id);
+  return { today, bought, letter: purchase?.letter, marks: marksOf(result), budgets, alwaysZero };
 }
 
-export const pointAt = (points: readonly Point[], at: number): Point | undefined =>
-  points.find(({ number }) => number === at) ?? points.find(({ number }) => isSameLoad(number, at));
+/** The points of the search for the limit, and the plan's run of today's system, if it is comparable and at a new load. */
+function todaysPoints(result: CapacityResult, today: Option | undefined): Point[] {
+  const { order, system } = result;
+  const points = testedPoints(result);
+  const hasSameFaults = (order?.withoutFaults === undefined) === (system?.withoutFaults === undefined);
+  const plannedPoint = today && pointOfOption(result, today);
+  if (plannedPoint && hasSameFaults && !pointAt(points, plannedPoint.number)) points.push(plannedPoint);
+  return sort(points, ({ number }) => number);
+}
+
+/** The purchase at the load that it is for, and at higher loads. */
+function purchasePoints(result: CapacityResult, purchase: Option): Point[] {
+  const firstPoint = pointOfOption(result, purchase);
+  const higherPoints = (result.curve?.points ?? []).map(({ load, values }) => ({
+    ...placeOf(load),
+    seeds: 1,
+    values,
+  }));
+  return firstPoint ? [firstPoint, ...higherPoints] : higherPoints;
+}
+
+/** An option's first cell has its metrics at the load that the options are compared at. */
+function pointOfOption({ order, system }: CapacityResult, { cells }: Option): Point | undefined {
+  const { values, seeds = 1 } = cells[0] ?? {};
+  const load = order?.load ?? system?.larger?.load ?? 0;
+  return values && { ...placeOf(load), seeds, values };
+}
+
+export const pointAt = (points: readonly Point[], value: number): Point | undefined =>
+  points.find(({ number }) => number === value) ?? points.find(({ number }) => isSameLoad(number, value));
 
 export function testedPoints(result: CapacityResult): Point[] {
-  const { plan, points, figures } = result.tested;
-  return points.map((point, i) => ({
-    number: numbersOf(result)[i] ?? 0,
-    text: plan.points[i]?.values[0] ?? "",
-    seeds: point.runs.length,
-    values: Object.fromEntries(
-      figures.flatMap(({ id, budgeted }, at) => {
-        const figure = point.figures[at];
-        return budgeted && figure ? [[id, figure.estimate]] : [];
-      }),
-    ),
-  }));
+  const { plan, points, figures: metrics } = result.tested;
+  return points.map((point, pointIndex) => {
+    const values: [string, number][] = [];
+    for (const [index, { id, budgeted }] of metrics.entries()) {
+      const metric = point.figures[index];
+      if (budgeted && metric) values.push([id, metric.estimate]);
+    }
+    return {
+      number: numbersOf(result)[pointIndex] ?? 0,
+      text: plan.points[pointIndex]?.values[0] ?? "",
+      seeds: point.runs.length,
+      values: Object.fromEntries(values),
+    };
+  });
 }
 
+/** The named values on the axis of the charts. */
 function marksOf(result: CapacityResult): Curves["marks"] {
   const { today, plan } = loadsOf(result);
   const limit = shownLimit(result);
-  const first = result.budgets.find(({ id }) => id === result.first);
-  const places = [
-    ["Today", today && placeOf(today)],
-    ["Limit", limit],
-    ["Missed", limit && !isClusterFull(result) && (result.missed ?? first?.between?.[1])],
-    ["Plan", plan && placeOf(plan)],
-  ] as const;
-  return sort(
-    places.flatMap(([name, place]) => (place ? [{ name, ...place }] : [])),
-    ({ number }) => number,
-  );
+  const firstBudget = result.budgets.find(({ id }) => id === result.first);
+  const firstMiss = result.missed ?? firstBudget?.between?.[1];
+  const marks: Curves["marks"][number][] = [];
+  if (today) marks.push({ name: "Today", ...placeOf(today) });
+  if (limit) marks.push({ name: "Limit", ...limit });
+  if (limit && firstMiss && !isClusterFull(result)) marks.push({ name: "Missed", ...firstMiss });
+  if (plan) marks.push({ name: "Plan", ...placeOf(plan) });
+  return sort(marks, ({ number }) => number);
 }

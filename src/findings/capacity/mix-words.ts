@@ -24,18 +24,23 @@ export function mixText({ axes }: MixResult, { values }: TriedMix): string {
 
 /** The result of a mix: "meets all budgets, but costs more; sets 80 % busy", or its missed budgets. */
 export function fateText(result: MixResult, mix: TriedMix): string {
-  const { verdict, fullest } = mix;
-  const busiest = fullest?.busy ? `; ${fullest.name} ${useText(fullest.busy)}` : "";
-  if (verdict === "holds")
-    return `${mix === cheapestOf(result) ? "the cheapest that meets all budgets" : "meets all budgets, but costs more"}${busiest}`;
+  const { verdict, fullest: busiest } = mix;
   if (verdict === "no data") return "too few requests to evaluate a budget";
-  const [first, ...others] = errorsOf(result, mix);
-  if (first === undefined) return "misses a budget";
-  return `${missAt(result, result.mixes.indexOf(mix), first)}${others.length > 0 ? `. Also missed: ${goalsText(others)}` : ""}`;
+  if (verdict === "holds") {
+    const text =
+      mix === cheapestOf(result)
+        ? "the cheapest that meets all budgets"
+        : "meets all budgets, but costs more";
+    return busiest?.busy ? `${text}; ${busiest.name} ${useText(busiest.busy)}` : text;
+  }
+  const [worstBudget, ...otherBudgets] = missedBudgets(result, mix);
+  if (worstBudget === undefined) return "misses a budget";
+  const miss = missAt(result, result.mixes.indexOf(mix), worstBudget);
+  return otherBudgets.length > 0 ? `${miss}. Also missed: ${goalsText(otherBudgets)}` : miss;
 }
 
 /** Missed budgets that are required. */
-function errorsOf({ budgets }: MixResult, { broken }: TriedMix): string[] {
+function missedBudgets({ budgets }: MixResult, { broken }: TriedMix): string[] {
   return broken.filter((id) => budgets.some((budget) => budget.id === id && budget.severity === "error"));
 }
 
@@ -43,8 +48,8 @@ function cheapestOf({ cheapest, mixes }: MixResult): TriedMix | undefined {
   return cheapest === null ? undefined : mixes[cheapest];
 }
 
-/** The search does not look for mixes that are cheaper by less than this factor. */
-const NEARLY = 0.989;
+/** The search ignores savings below 1 %. So a cheaper mix is only said to be possible below this factor on the cost. */
+const COST_FACTOR_MIN = 0.989;
 
 export function mixAnswer(result: MixResult): SearchAnswer {
   if (result.tooCoarse !== undefined) return coarseAnswer(result.tooCoarse, "capacity plan");
@@ -52,65 +57,69 @@ export function mixAnswer(result: MixResult): SearchAnswer {
 }
 
 function cheapestAnswer(result: MixResult): SearchAnswer {
-  const { status, mixes, unit, proven } = result;
+  const { status, unit, proven, atLeast } = result;
   const cheapest = cheapestOf(result);
-  const dearest = mixes.at(-1);
-  if (cheapest === undefined || status === "none holds" || status === "no data") {
-    const why =
-      dearest === undefined
-        ? []
-        : [`${capitalised(mixText(result, dearest))}: ${fateText(result, dearest)}.`];
-    const reason =
-      dearest?.verdict === "breaks"
-        ? "no tested mix meets all budgets"
-        : "even with the largest mix, there are too few requests to evaluate a budget";
-    const headline =
-      status === "no data"
-        ? `Undecided: ${reason}`
-        : "No mix in these ranges meets all budgets, not even the largest";
-    return { tone: status === "no data" ? "warn" : "bad", headline, figure: "", details: why };
-  }
+  if (cheapest === undefined || status === "none holds" || status === "no data") return noMixAnswer(result);
+
   const figure = costText(cheapest.cost, unit);
   const headline = `${figure} is enough: ${mixText(result, cheapest)}`;
-  if (status === "all hold")
-    return {
-      tone: "warn",
-      headline,
-      figure,
-      details: ["Every mix in these ranges meets all budgets, so a smaller mix may, too."],
-    };
-  const sure = proven === null ? undefined : mixes[proven.mix];
-  const seeds = proven?.seeds ?? 0;
+  if (status === "all hold") {
+    const details = ["Every mix in these ranges meets all budgets, so a smaller mix may, too."];
+    return { tone: "warn", headline, figure, details };
+  }
+  const more = [proofSentence(result, cheapest), boundSentence(result, cheapest)];
+  if ((atLeast ?? 0) < COST_FACTOR_MIN * cheapest.cost) more.push("A cheaper mix than this one may exist.");
   return {
-    tone: sure === undefined ? "warn" : "good",
+    tone: proven === null ? "warn" : "good",
     headline,
     figure,
     details: fewerSentences(result, cheapest),
-    more: [
-      sure === undefined
-        ? "This result is only an estimate. To confirm it, allow more runs (--runs)."
-        : sure === cheapest
-          ? `This mix met all budgets in ${seeds} runs with different seeds.`
-          : `This result is only an estimate. A larger mix was confirmed in ${seeds} runs with different seeds: ${mixText(result, sure)}, for ${costText(sure.cost, unit)}.`,
-      boundSentence(result, cheapest),
-      ...((result.atLeast ?? 0) < NEARLY * cheapest.cost ? ["A cheaper mix than this one may exist."] : []),
-    ],
+    more,
   };
+}
+
+/** If no mix is known to be enough, the most expensive one shows why. */
+function noMixAnswer(result: MixResult): SearchAnswer {
+  const dearest = result.mixes.at(-1);
+  const details = dearest ? [`${capitalised(mixText(result, dearest))}: ${fateText(result, dearest)}.`] : [];
+  if (result.status !== "no data")
+    return {
+      tone: "bad",
+      headline: "No mix in these ranges meets all budgets, not even the largest",
+      figure: "",
+      details,
+    };
+  const reason =
+    dearest?.verdict === "breaks"
+      ? "no tested mix meets all budgets"
+      : "even with the largest mix, there are too few requests to evaluate a budget";
+  return { tone: "warn", headline: `Undecided: ${reason}`, figure: "", details };
+}
+
+function proofSentence(result: MixResult, cheapest: TriedMix): string {
+  const { proven, mixes, unit } = result;
+  const provenMix = proven && mixes[proven.mix];
+  if (!provenMix) return "This result is only an estimate. To confirm it, allow more runs (--runs).";
+  const runs = `${proven.seeds} runs with different seeds`;
+  if (provenMix === cheapest) return `This mix met all budgets in ${runs}.`;
+  return `This result is only an estimate. A larger mix was confirmed in ${runs}: ${mixText(result, provenMix)}, for ${costText(provenMix.cost, unit)}.`;
 }
 
 /** "With one fewer access server, budget “fast” is missed: p99 latency is 2.4 s; it must be at most 2 s." */
 function fewerSentences(result: MixResult, cheapest: TriedMix): string[] {
-  return result.fewer.flatMap(({ axis, mix }) => {
-    const less = result.mixes[mix];
-    const path = result.axes[axis]?.path ?? "";
-    const value = less?.values[axis] ?? "";
-    const [first] = less === undefined ? [] : errorsOf(result, less);
-    if (less === undefined || first === undefined) return [];
-    const thing = nounAt(path);
-    const isOne = thing !== undefined && Number(cheapest.values[axis]) - Number(value) === 1;
-    const what = isOne ? `one fewer ${thing.one}` : `only ${partText(path, value)}`;
-    return [`With ${what}, ${missAt(result, mix, first)}.`];
-  });
+  const sentences: string[] = [];
+  for (const { axis, mix: mixIndex } of result.fewer) {
+    const smallerMix = result.mixes[mixIndex];
+    const [worstBudget] = smallerMix ? missedBudgets(result, smallerMix) : [];
+    if (smallerMix === undefined || worstBudget === undefined) continue;
+    const key = result.axes[axis]?.path ?? "";
+    const value = smallerMix.values[axis] ?? "";
+    const noun = nounAt(key);
+    const isOneFewer = Number(cheapest.values[axis]) - Number(value) === 1;
+    const change = noun && isOneFewer ? `one fewer ${noun.one}` : `only ${partText(key, value)}`;
+    sentences.push(`With ${change}, ${missAt(result, mixIndex, worstBudget)}.`);
+  }
+  return sentences;
 }
 
 function boundSentence({ atLeast, unit, mixes, runs }: MixResult, { cost }: TriedMix): string {
@@ -126,18 +135,13 @@ const SHOWN_MAX = 16;
 
 /** The result of a search for the cheapest mix for a terminal, with the answer first. */
 export function mixLines(result: MixResult): string[] {
-  const { headline, details, more = [], but, hints = [] } = mixAnswer(result);
+  const { headline, details, more: certainty = [], but: warning, hints = [] } = mixAnswer(result);
   if (result.tooCoarse !== undefined) return [`${headline}.`, ...details, ...hints];
   const { notes, tested } = result;
   const flags = tested.plan.flags.length === 0 ? "" : `, ${tested.plan.flags.join(" ")}`;
-  const sentences = [
-    `${headline}.`,
-    ...details,
-    ...(but === undefined ? [] : [but]),
-    ...more,
-    ...hints,
-    ...notes.map((note) => `Note: ${note}.`),
-  ];
+  const sentences = [`${headline}.`, ...details];
+  if (warning !== undefined) sentences.push(warning);
+  sentences.push(...certainty, ...hints, ...notes.map((note) => `Note: ${note}.`));
   return [
     ...sentences.flatMap((sentence) => wrapped(sentence)),
     "",
@@ -148,7 +152,7 @@ export function mixLines(result: MixResult): string[] {
 
 /** The verdict on a mix in a few words. */
 function resultText(result: MixResult, mix: TriedMix): string {
-  const missed = errorsOf(result, mix);
+  const missed = missedBudgets(result, mix);
   return mix.verdict === "breaks" && missed.length > 0
     ? `misses ${goalsText(missed)}`
     : fateText(result, mix);

@@ -120,12 +120,12 @@ export function missedText(result: CapacityResult): string {
 /** A missed budget with its metric at a tested value: "budget “fast” is missed: p99 latency is 2.4 s; it must be at most 2 s". */
 export function missAt(
   { budgets, tested }: Pick<MixResult, "budgets" | "tested">,
-  place: number,
+  pointIndex: number,
   id: string,
 ): string {
   const budget = budgets.find((budget) => budget.id === id);
-  const at = tested.figures.findIndex((figure) => figure.budgeted && figure.id === id);
-  const estimate = tested.points[place]?.figures[at]?.estimate;
+  const metricIndex = tested.figures.findIndex((figure) => figure.budgeted && figure.id === id);
+  const estimate = tested.points[pointIndex]?.figures[metricIndex]?.estimate;
   const name = goalsText([id]);
   if (budget === undefined) return `${name} is missed`;
   const { text, max, min } = budget;
@@ -139,36 +139,56 @@ export function missAt(
 
 /** How well the limit is known, in sentences without their full stops. */
 export function sureText(result: CapacityResult): string[] {
-  const { limit, proven, axis, budgets } = result;
+  const { limit, proven, missed, axis, find } = result;
   if (limit === null) return [];
-  const low = valueText(result, limit.low);
-  const high = valueText(result, limit.high);
-  const most = valueWithUnit(result, limit.high);
-  const count = budgets.filter(({ severity }) => severity === "error").length;
-  const what = result.find === "smallest" ? "minimum" : "limit";
-  const where =
-    low === high
-      ? `is ${nounAt(axis) === undefined ? "about " : ""}${most}`
-      : `lies between ${low} and ${most}`;
-  if (proven === null)
+  if (proven === null) {
+    const subject = axis === LOAD ? "The limit" : `${intervalText(result, limit)}. That`;
     return [
-      `${axis === LOAD ? "The limit" : `The ${what} ${where}. That`} is only an estimate: the runs could not confirm any value near it. Longer runs may do so`,
+      `${subject} is only an estimate: the runs could not confirm any value near it. Longer runs may do so`,
     ];
-  const passed = `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the budget was" : count === 2 ? "both budgets were" : `all ${count} budgets were`} met in ${simulationsText(proven)}${isGateOpen(result, proven.at.number) ? ", but that does not include the failure gate" : ""}`;
-  if (result.missed && isClusterFull(result))
-    return [
-      passed,
-      `${capitalised(atText(result, result.missed))}, the cluster is full, so there is no verdict`,
-    ];
-  // A second limit would compete with the proven one.
-  if (axis === LOAD || (result.find === "smallest" && nounAt(axis) !== undefined)) return [passed];
-  if (low === high && limit.at.number === proven.at.number && result.find === "smallest") return [passed];
-  const nearest = result.find === "smallest" ? limit.high : limit.low;
-  const isApart = Math.abs(nearest.number / proven.at.number - 1) > APART;
-  return [
-    `The ${what} ${where}${isApart ? ". Results that close to it vary from run to run, so the value above keeps a safety margin" : ""}`,
-    passed,
-  ];
+  }
+  const proof = proofText(result, proven);
+  if (missed && isClusterFull(result))
+    return [proof, `${capitalised(atText(result, missed))}, the cluster is full, so there is no verdict`];
+
+  // For a load or a smallest count, only the proven value is named. Readers would take the estimate for a second limit.
+  const isMinimum = find === "smallest";
+  if (axis === LOAD || (isMinimum && nounAt(axis) !== undefined)) return [proof];
+  const isEstimateProven = isSingleValue(result, limit) && limit.at.number === proven.at.number;
+  if (isMinimum && isEstimateProven) return [proof];
+
+  const safeEnd = isMinimum ? limit.high : limit.low;
+  const hasMargin = Math.abs(safeEnd.number / proven.at.number - 1) > UNEXPLAINED_MARGIN_MAX;
+  const reason = hasMargin
+    ? ". Results that close to it vary from run to run, so the value above keeps a safety margin"
+    : "";
+  return [`${intervalText(result, limit)}${reason}`, proof];
+}
+
+type Limit = NonNullable<CapacityResult["limit"]>;
+type Proven = NonNullable<CapacityResult["proven"]>;
+
+/** Whether both ends of a limit's interval are printed alike. */
+const isSingleValue = (result: Axis, { low, high }: Limit): boolean =>
+  valueText(result, low) === valueText(result, high);
+
+/** "The minimum lies between 3 and 5 servers of web", "The limit is about 2s" */
+function intervalText(result: CapacityResult, limit: Limit): string {
+  const subject = result.find === "smallest" ? "The minimum" : "The limit";
+  const high = valueWithUnit(result, limit.high);
+  if (!isSingleValue(result, limit))
+    return `${subject} lies between ${valueText(result, limit.low)} and ${high}`;
+  return nounAt(result.axis) === undefined ? `${subject} is about ${high}` : `${subject} is ${high}`;
+}
+
+/** "At 140 requests/s, both budgets were met in 10 runs" */
+function proofText(result: CapacityResult, proven: Proven): string {
+  const count = result.budgets.filter(({ severity }) => severity === "error").length;
+  const subject = { 1: "the budget was", 2: "both budgets were" }[count] ?? `all ${count} budgets were`;
+  const exception = isGateOpen(result, proven.at.number)
+    ? ", but that does not include the failure gate"
+    : "";
+  return `${capitalised(atText(result, proven.at))}, ${subject} met in ${simulationsText(proven)}${exception}`;
 }
 
 /** Whether a failure that must be survived has not passed the gate at a proven value. */
@@ -176,25 +196,27 @@ const isGateOpen = ({ afterFailures = [], isSurvivalUntested }: CapacityResult, 
   isSurvivalUntested === true ||
   afterFailures.some(({ isRequired, met }) => isRequired && (met?.load ?? 0) < proven);
 
-const simulationsText = ({ seeds, firstMs }: NonNullable<CapacityResult["proven"]>): string =>
+const simulationsText = ({ seeds, firstMs }: Proven): string =>
   firstMs === undefined
     ? `${seeds} runs`
     : `one whole run, and in ${seeds} runs of its first ${durationText(firstMs)} (different seeds)`;
 
-/** A proven value that is further from the limit needs a reason. */
-const APART = 0.02;
+/** If the proven value is farther from the limit than this share, the report says why. */
+const UNEXPLAINED_MARGIN_MAX = 0.02;
 
 /** "97 %", "saturated" */
-export const busyText = (busy: number | null): string =>
-  busy === null ? "-" : busy >= 1 ? "saturated" : percentText(busy, 2);
+export function busyText(busy: number | null): string {
+  if (busy === null) return "-";
+  return busy >= 1 ? "saturated" : percentText(busy, 2);
+}
 
 /** "97 % busy", "saturated" */
 export const useText = (busy: number): string => (busy >= 1 ? "saturated" : `${busyText(busy)} busy`);
 
 /** Withholds the answer for ambiguous input. If the verdict differs within `workRange`, limits the answer to the end that was searched. */
-export function withSearchDoubts(found: CapacityResult | MixResult, answer: SearchAnswer): SearchAnswer {
-  const { workRangeDoubt } = found;
-  const ambiguity = ambiguityOf(found);
+export function withSearchDoubts(result: CapacityResult | MixResult, answer: SearchAnswer): SearchAnswer {
+  const { workRangeDoubt } = result;
+  const ambiguity = ambiguityOf(result);
   if (ambiguity !== undefined)
     return {
       tone: "warn",

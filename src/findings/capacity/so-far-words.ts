@@ -15,51 +15,63 @@ type Purchase = NonNullable<PlanSoFar["purchase"]>;
 const planText = ({ demand, growth }: PlanSoFar): string =>
   demand === null ? `${factorText(growth)} times today’s traffic` : `${rateText(peakOf(demand))} requests/s`;
 
-/** How today's system fares at the planned traffic, and the purchase so far. Only a checked purchase has a price. */
+/** The top of the page that is shown while a plan is still searched: how today's system fares at the planned traffic, and the purchase so far. */
 export function soFarAnswer(plan: PlanSoFar): SearchAnswer {
   const { today, purchase, isWithoutFaults, missesGate } = plan;
-  const { verdict, goals } = today.cell;
-  const budgets = goals.length > 0 ? goalsText(goals) : "a budget";
-  const finding = {
-    met: today.isChecked
-      ? "today’s system meets its budgets"
-      : "in a first run, today’s system meets its budgets",
-    undecided: `it is undecided whether today’s system meets ${budgets}`,
-    overloaded: "today’s system is overloaded",
-    missed: `today’s system misses ${budgets}`,
-  }[verdict];
+  const { verdict } = today.cell;
   const figure = planText(plan);
-  const shown = purchase ?? today;
-  const bought = purchase?.items.length ? purchase : undefined;
+  const finding = `${todaysVerdictText(today)} at the planned ${figure}`;
+  const neededPurchase = purchase?.items.length ? purchase : undefined;
   const risks = missedPeakTexts(plan.demand).map((clause) => `${capitalised(clause)}.`);
   return {
     tone: verdict === "missed" || verdict === "overloaded" ? "bad" : "warn",
     figure,
-    headline: capitalised(
-      `${isWithoutFaults ? "without the faults, " : ""}${finding} at the planned ${figure}`,
-    ),
-    purchase: bought && purchaseText(plan, bought),
-    purchases: bought && purchaseTable(purchaseHead(bought), bought, unitOf(plan, bought)),
-    details: [
-      ...(isDegraded(shown.cell)
-        ? [
-            `${shown.items.length > 0 ? "With that purchase, " : ""}${visibleShareText(shown.cell.degraded ?? 0)} of responses are degraded.`,
-          ]
-        : []),
-      ...(isWithoutFaults ? ["No tested purchase meets the budgets with the scenario’s faults."] : []),
-    ],
+    headline: capitalised(isWithoutFaults ? `without the faults, ${finding}` : finding),
+    purchase: neededPurchase && purchaseText(plan, neededPurchase),
+    purchases:
+      neededPurchase &&
+      purchaseTable(purchaseHead(neededPurchase), neededPurchase, unitOf(plan, neededPurchase)),
+    details: detailsOf(plan),
     but: missesGate ? "With this option, the failure gate does not pass." : undefined,
     risks: risks.length > 0 ? { label: "Risks", texts: risks } : undefined,
   };
 }
 
+function todaysVerdictText({ cell: { verdict, goals }, isChecked }: PlanSoFar["today"]): string {
+  const budgets = goals.length > 0 ? goalsText(goals) : "a budget";
+  switch (verdict) {
+    case "met":
+      return `${isChecked ? "" : "in a first run, "}today’s system meets its budgets`;
+    case "undecided":
+      return `it is undecided whether today’s system meets ${budgets}`;
+    case "overloaded":
+      return "today’s system is overloaded";
+    case "missed":
+      return `today’s system misses ${budgets}`;
+  }
+}
+
+function detailsOf({ today, purchase, isWithoutFaults }: PlanSoFar): string[] {
+  const { cell, items } = purchase ?? today;
+  const details: string[] = [];
+  if (isDegraded(cell)) {
+    const degradation = `${visibleShareText(cell.degraded ?? 0)} of responses are degraded.`;
+    details.push(items.length > 0 ? `With that purchase, ${degradation}` : degradation);
+  }
+  if (isWithoutFaults) details.push("No tested purchase meets the budgets with the scenario’s faults.");
+  return details;
+}
+
 function purchaseText(plan: PlanSoFar, purchase: Purchase): string {
-  const { isChecked, isRecommended } = purchase;
-  const added = addText(priceOf(purchase), unitOf(plan, purchase));
-  if (!isChecked) return `A first guess, which is not checked and has no headroom: ${added}.`;
+  const { isChecked, isRecommended, purpose } = purchase;
+  const addition = addText(priceOf(purchase), unitOf(plan, purchase));
+  if (!isChecked) return `A first guess, which is not checked and has no headroom: ${addition}.`;
   const doubt = doubtText(purchase);
-  if (!isRecommended) return `Just enough, without headroom: ${added}.${doubt}`;
-  return `${plan.today.cell.verdict === "met" ? `For the option “${PURPOSE_NAMES[purchase.purpose]}”` : "Recommended"}: ${added}.${doubt}`;
+  if (!isRecommended) return `Just enough, without headroom: ${addition}.${doubt}`;
+  // If today's system is enough, the purchase may turn out to be only an offer.
+  const label =
+    plan.today.cell.verdict === "met" ? `For the option “${PURPOSE_NAMES[purpose]}”` : "Recommended";
+  return `${label}: ${addition}.${doubt}`;
 }
 
 function doubtText({ cell, isUnconfirmed }: Purchase): string {
@@ -67,6 +79,7 @@ function doubtText({ cell, isUnconfirmed }: Purchase): string {
   return isUnconfirmed ? " This is not confirmed yet." : "";
 }
 
+/** The unit of prices. A purchase that is not checked gets none, and so shows no price. */
 const unitOf = ({ bill }: PlanSoFar, { isChecked }: Purchase): string | undefined =>
   isChecked ? bill?.unit : undefined;
 
@@ -87,28 +100,24 @@ const TO_COME: Readonly<Record<Stage, string>> = {
 
 /** What later stages have found, and what is still to come. */
 export function soFarFacts(plan: PlanSoFar): Fact[] {
-  const { limitPerSecond, demand, today, others = [], stagesLeft } = plan;
-  // Only a plan counts a queue without a budget, so it may refute the limit.
-  const isRefuted = today.cell.verdict !== "met" && (limitPerSecond ?? 0) >= (demand ? peakOf(demand) : 0);
-  const facts: Fact[] = [
-    {
-      label: "Limit",
-      texts:
-        limitPerSecond && !isRefuted
-          ? [`Today’s system handles ${rateText(limitPerSecond)} requests/s.`]
-          : [],
-    },
-    ...others.map((option) => ({
-      label: capitalised(PURPOSE_NAMES[option.purpose]),
-      texts:
-        option.items.length > 0
-          ? [
-              `${capitalised(addText(priceOf(option), plan.bill?.unit))}:`,
-              ...changeTexts(option.items).map(capitalised),
-            ]
-          : ["Nothing has to be bought."],
-    })),
-    { label: "Still to come", texts: stagesLeft.map((stage) => `${capitalised(TO_COME[stage])}.`) },
-  ];
-  return facts.filter(({ texts }) => texts.length > 0);
+  const { limitPerSecond, demand, today, bill, others = [], stagesLeft } = plan;
+  const facts: Fact[] = [];
+  // The limit is not shown if it covers the planned traffic, but the plan finds today's system too small. That can happen because only
+  // a plan counts a growing queue without a budget.
+  const plannedPeak = demand ? peakOf(demand) : 0;
+  if (limitPerSecond && (today.cell.verdict === "met" || limitPerSecond < plannedPeak))
+    facts.push({ label: "Limit", texts: [`Today’s system handles ${rateText(limitPerSecond)} requests/s.`] });
+  for (const option of others)
+    facts.push({ label: capitalised(PURPOSE_NAMES[option.purpose]), texts: optionTexts(option, bill?.unit) });
+  if (stagesLeft.length > 0)
+    facts.push({
+      label: "Still to come",
+      texts: stagesLeft.map((stage) => `${capitalised(TO_COME[stage])}.`),
+    });
+  return facts;
+}
+
+function optionTexts(option: Pick<Purchase, "items">, unit: string | undefined): string[] {
+  if (option.items.length === 0) return ["Nothing has to be bought."];
+  return [`${capitalised(addText(priceOf(option), unit))}:`, ...changeTexts(option.items).map(capitalised)];
 }
