@@ -328,7 +328,8 @@ function upToFirstMiss({ values }: SearchRuns, bracket: Bracket | undefined): nu
     : values.filter((value) => value <= bad);
 }
 
-const isArchitecture = ({ trials }: SearchContext): boolean => trials.scenarioAt([]).kind === "architecture";
+const isArchitecture = ({ trials }: SearchContext): boolean =>
+  architectureOf(trials.scenarioAt([])) !== undefined;
 
 /** Whether a key counts components of an architecture, such as servers. */
 const isSize = (axis: string, context: SearchContext): boolean =>

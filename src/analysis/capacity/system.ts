@@ -7,7 +7,7 @@ import type { Result } from "../../result/result.ts";
 import type { SweepResult } from "../../result/sweep/sweep-result.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
 import { withoutUndefined } from "../../result/without-undefined.ts";
-import { architectureOf } from "../../scenario/by-kind.ts";
+import { architectureOf, byKind } from "../../scenario/by-kind.ts";
 import { billOf } from "../../scenario/parameters/bill.ts";
 import { placesAt } from "../../scenario/parameters/places-at.ts";
 import { curvesOf } from "../../scenario/parts/traffic.ts";
@@ -113,16 +113,21 @@ export async function systemOf(context: SearchContext, search: FinishedSearch): 
   return withoutUndefined(system);
 }
 
-async function observationsOf(
+const observationsOf = (context: SearchContext, search: FinishedSearch) =>
+  byKind<AnyScenario, Promise<Observations | undefined>>(context.trials.scenarioAt([]), {
+    architecture: (scenario) => observeArchitecture(scenario, context, search),
+    lab: async (lab) => {
+      const findings = labFindings(lab, search.tested.values, search.table);
+      return findings && { findings, results: [] };
+    },
+  });
+
+async function observeArchitecture(
+  scenario: Scenario,
   { trials }: SearchContext,
-  { axis, tested, table, limit }: FinishedSearch,
+  { axis, tested, limit }: FinishedSearch,
 ): Promise<Observations | undefined> {
-  const scenario = trials.scenarioAt([]);
   const { values, span } = tested;
-  if (scenario.kind === "lab") {
-    const findings = labFindings(scenario, values, table);
-    return findings && { findings, results: [] };
-  }
   // Twice as many clients that wait for their responses do not send twice as many requests.
   const hasWaitingClients = curvesOf(scenario.traffic).some(([, curve]) => curve.closed !== undefined);
   if (axis === LOAD && hasWaitingClients) return undefined;
@@ -258,7 +263,7 @@ async function largerSystemOf(
   const { trials } = context;
   const wantedLoad = (plan ?? own).load;
   // A capacity plan finds its own sizes. Labs get no plan.
-  const hasCapacityPlan = plan !== null && trials.scenarioAt([]).kind === "architecture";
+  const hasCapacityPlan = plan !== null && architectureOf(trials.scenarioAt([])) !== undefined;
   if (hasCapacityPlan && wantedLoad > limit) return null;
   const peakContext = peakWindow ? { ...context, trials: trialsIn(trials, peakWindow) } : context;
   // One run is kept for the loss of a data centre.
