@@ -1,3 +1,4 @@
+/** The ranges of values that `hongbao capacity` searches, and the load for which it plans. */
 import { usualRange } from "../../analysis/capacity/load-range.ts";
 import type { PricedMixes } from "../../analysis/capacity/mix/find-mix.ts";
 import { costsOf, Grid } from "../../analysis/capacity/mix/grid.ts";
@@ -10,7 +11,6 @@ import { LOAD } from "../../result/capacity/axis.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { ScenarioInput } from "../../scenario/load.ts";
 import { billOf } from "../../scenario/parameters/bill.ts";
-
 import { PLAN_EXPECTED, plannedLoad } from "../../scenario/parts/plan.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import { type Arguments, listOption } from "../command.ts";

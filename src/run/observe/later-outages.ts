@@ -50,7 +50,8 @@ function withoutOutageOf(
 ): readonly Span[] {
   const { scenario } = run.world.params;
   const disturbanceEndMs = endOfDisturbance(scenario, recovery.budget.fault, recovery.fromMs);
-  // Work that began this soon after the budget's disturbance, or this long before the fault, belongs to the disturbance.
+  // Requests count at their start, so the outage of a fault may seem to begin a little before the fault. Only periods within this margin
+  // are attributed to the fault, and never those right after the budget's own disturbance.
   const marginMs = Math.min(recovery.leadMs, GAP_MS);
   const splitMs = Math.max(disturbanceEndMs + marginMs, fault.atMs - marginMs);
   const periodsBefore = periods.filter(({ fromMs }) => fromMs <= splitMs);
@@ -72,7 +73,7 @@ function withoutOutageOf(
   return [...periodsBefore, ...afterFirstOutage(periodsAfter, faultEndMs)];
 }
 
-/** When the faults with this name end; `fromMs` for a spike, which has no `faultName`, and if that is later [ms]. */
+/** When the last fault with this name ends, but at least `fromMs` [ms]. A spike has no `faultName`, and ends at `fromMs`. */
 export function endOfDisturbance(scenario: Scenario, faultName: string | undefined, fromMs: number): number {
   const faults = activeFaults(scenario).filter(({ name, kind }) => (name ?? kind) === faultName);
   const endsMs = faults.map(({ at, for: lastsMs = 0 }) => at + lastsMs);
