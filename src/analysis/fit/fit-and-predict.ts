@@ -1,7 +1,7 @@
-import { max, min } from "d3-array";
+import { extent, max, min } from "d3-array";
 import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { figuresAtRest } from "./at-rest.ts";
+import { type AtRest, figuresAtRest } from "./at-rest.ts";
 import { type Crowding, crowdingOf } from "./crowding.ts";
 import { type Dashboard, type Gauge, isShareLost, measuredIn, simulatedOver } from "./dashboard.ts";
 import { type Learned, learn } from "./learn.ts";
@@ -51,151 +51,222 @@ export interface Fit {
 
 /** Minimum ratio of the peak's load to that of the quiet period. With less, a prediction proves nothing. */
 const PEAK_FACTOR_MIN = 1.3;
-/** Limits for a quiet period: shares of lost requests and of CPU use, and the ratio of its highest to its lowest latency. */
-const QUIET = { lost: 0.01, busy: 0.8, varies: 1.6 };
+/** Limits for a quiet period: its error rate, its CPU use, and the ratio of its highest to its lowest latency. */
+const QUIET_MAX = { errorRate: 0.01, cpu: 0.8, latencyRatio: 1.6 };
+/** With fewer requests in a row, their latency varies by chance. */
+const REQUESTS_PER_ROW_MIN = 100;
 /** If the undetermined times change a latency by more than this factor, there is no prediction. */
-const WIDE = 1.5;
+const UNCERTAINTY_MAX = 1.5;
 
 export const isTrusted = ({ verdict }: Forecast): boolean =>
   verdict.kind === "untested" || (verdict.kind === "tested" && Math.abs(verdict.traffic - 1) <= TRUSTED);
 
+/** The two periods of the export that a fit uses, and what was measured in them. */
+interface Measurements extends Pick<Fit, "quiet" | "peak" | "latencies" | "isAfterSlower"> {
+  /** Returns a metric's value at low load. */
+  readonly atRest: AtRest;
+}
+
+interface FitOptions {
+  /** Simulates a scenario. */
+  readonly play: Play;
+  /** Whether a time is a guess, or was fitted before. */
+  readonly isUnknown: (time: RequestTime) => boolean;
+  /** Whether the file has times that were fitted before. */
+  readonly wasFitted: boolean;
+}
+
 /**
- * Fits unknown times to a quiet period, and predicts the busiest period, which is not used for fitting.
+ * Fits a scenario's unknown times to a quiet period of the measurements, and tests them by predicting the peak, which the fit has not seen.
+ * A file that was fitted before is tested first, and fitted again only if its prediction is wrong.
  *
  * @param scenario the scenario with the traffic of the export
- * @param isUnknown whether a time is a guess, or was fitted before
- * @param wasFitted whether the file has times that were fitted before
- * @throws Lacking, or MissingMeasurementError if the data allow no prediction
+ * @throws MissingColumnsError, or MissingMeasurementError if the data allow no prediction
  */
 export async function fitAndPredict(
   scenario: Scenario,
   dashboard: Dashboard,
-  how: { play: Play; isUnknown: (time: RequestTime) => boolean; wasFitted: boolean },
+  options: FitOptions,
 ): Promise<Fit> {
-  const { play } = how;
+  const measurements = choosePeriods(scenario, dashboard);
+  const predictAsWritten = () => predict(scenario, dashboard, measurements, options.play);
+  const before = options.wasFitted ? await predictAsWritten() : undefined;
+  if (before !== undefined && isTrusted(before)) return { ...measurements, before };
+
+  const learned = await fitTimes(scenario, dashboard, measurements, options);
+  if (learned === "no unknown times")
+    return { ...measurements, before: before ?? (await predictAsWritten()) };
+  return before === undefined ? { ...measurements, learned } : { ...measurements, before, learned };
+}
+
+function choosePeriods(scenario: Scenario, dashboard: Dashboard): Measurements {
   const latencies = latenciesIn(dashboard, Object.keys(scenario.requests ?? {}));
   const peak = busiest(dashboard);
-  const found = quietest(dashboard, latencies, peak);
-  const least = Math.min(...dashboard.rows.map(({ load }) => load));
-  if (peak.load < PEAK_FACTOR_MIN * (found?.quiet.load ?? least))
+  const quietPeriod = quietest(dashboard, latencies, peak);
+  const quietLoad = quietPeriod?.quiet.load ?? Math.min(...dashboard.rows.map(({ load }) => load));
+  if (peak.load < PEAK_FACTOR_MIN * quietLoad)
     throw new MissingMeasurementError(
-      `the busiest period has only ${(peak.load / (found?.quiet.load ?? least)).toFixed(1)} times the load of the quietest. That is too little to test a prediction: ${NEEDED_LOADS}`,
+      `the busiest period has only ${(peak.load / quietLoad).toFixed(1)} times the load of the quietest. That is too little to test a prediction: ${NEEDED_LOADS}`,
     );
-  if (found === undefined)
+  if (quietPeriod === undefined)
     throw new MissingMeasurementError(
       `no period of steady low load is long enough, with enough requests of each type: ${NEEDED_LOADS}`,
     );
-  const { quiet } = found;
-  const calm = withoutPeak(dashboard, peak);
-  const atRest = figuresAtRest(quiet, calm);
-  const common = { ...found, peak, latencies, atRest };
-
-  const before = how.wasFitted ? await predict(scenario, dashboard, common, play) : undefined;
-  if (before !== undefined && isTrusted(before)) return { ...common, before };
-
-  checkQuiet(dashboard, quiet, latencies);
-  const processors = dashboard.gauges.filter(({ what }) => what === "coresUtilisation");
-  const unknown = unknownTimes(scenario, how.isUnknown, {
-    measured: latencies.map(({ request }) => request),
-    processors: processors.map(({ whose }) => whose),
-  });
-  const shown = { latencies, processors, atRest };
-  const learned = await learn(scenario, quiet, { ...shown, rows: calm }, { play, unknown });
-  if (learned.distributions.size === 0)
-    return { ...common, before: before ?? (await predict(scenario, dashboard, common, play)) };
-  const split =
-    learned.sums.length === 0
-      ? undefined
-      : await splits(scenario, shoulder(dashboard, peak), { latencies, learned, play });
-  const distributions = split?.likely ?? learned.distributions;
-  const outcome =
-    (split && (await rangeOf(split.extremes))) ??
-    (await predict(withDistributions(scenario, distributions), dashboard, common, play));
-  const whole = { ...common, ...(before === undefined ? {} : { before }) };
-  const isGood = "verdict" in outcome && isTrusted(outcome);
-  const crowdingWith = ({ coresMs }: Learned, distributions: Distributions) =>
-    crowdingOf(withDistributions(scenario, distributions), dashboard, { latencies, atRest, coresMs });
-  if (!isGood || processors.length === 0) {
-    const crowding = crowdingWith(learned, distributions);
-    return { ...whole, learned: { distributions, ranges: learned.ranges, crowding, outcome } };
-  }
-  // After the test, the peak can tell more about the work, too.
-  const all = { ...shown, rows: dashboard.rows };
-  const final = await learn(scenario, quiet, all, { play, unknown: { ...unknown, distributions } });
-  return { ...whole, learned: { ...final, crowding: crowdingWith(final, final.distributions), outcome } };
-
-  /** The latency that the undetermined times change most; undefined if the change is small. */
-  async function rangeOf(extremes: readonly Distributions[]): Promise<Range | undefined> {
-    const all = await Promise.all(
-      extremes.map((distributions) => play(withDistributions(scenario, distributions), peak, 1)),
-    );
-    const ranges = latencies.map(({ middle }): Range => {
-      const values = all.map((results) => simulatedOver(results, middle, peak) ?? 0);
-      const from = min(values) ?? 0;
-      const to = max(values) ?? 0;
-      const measured = measuredIn(peak.rows, middle) ?? 0;
-      return {
-        name: middle.name,
-        from,
-        to,
-        measured,
-        between: learned.sums.flatMap(({ times }) => times),
-        runs: all.flat(),
-      };
-    });
-    const widest = ranges.reduce((a, b) => (b.to / b.from > a.to / a.from ? b : a));
-    return widest.to > WIDE * widest.from ? widest : undefined;
-  }
+  const atRest = figuresAtRest(quietPeriod.quiet, withoutPeak(dashboard, peak));
+  return { ...quietPeriod, peak, latencies, atRest };
 }
 
-/** The latencies from which the times of each request are fitted. @throws Lacking if there are none */
-function latenciesIn({ gauges, rows, leftOut }: Dashboard, [first = "shake"]: readonly string[]): Latency[] {
-  const why = leftOut.slice(0, 3).map((reason) => `\n  ${reason}`);
+/** Fits the times without the peak, and predicts the peak. If that prediction is good, a second fit may use the CPU use of the peak, too. */
+async function fitTimes(
+  scenario: Scenario,
+  dashboard: Dashboard,
+  measurements: Measurements,
+  { play, isUnknown }: FitOptions,
+): Promise<NonNullable<Fit["learned"]> | "no unknown times"> {
+  const { quiet, peak, latencies, atRest } = measurements;
+  checkQuiet(dashboard, quiet, latencies);
+  const cpuGauges = dashboard.gauges.filter(({ what }) => what === "coresUtilisation");
+  const unknown = unknownTimes(scenario, isUnknown, {
+    measured: latencies.map(({ request }) => request),
+    processors: cpuGauges.map(({ whose }) => whose),
+  });
+  const gauges = { latencies, processors: cpuGauges, atRest };
+  let fit = await learn(
+    scenario,
+    quiet,
+    { ...gauges, rows: withoutPeak(dashboard, peak) },
+    { play, unknown },
+  );
+  if (fit.distributions.size === 0) return "no unknown times";
+
+  const { distributions, outcome } = await predictWithFit(scenario, dashboard, measurements, fit, play);
+  fit = { ...fit, distributions };
+  const isGood = "verdict" in outcome && isTrusted(outcome);
+  if (isGood && cpuGauges.length > 0)
+    fit = await learn(
+      scenario,
+      quiet,
+      { ...gauges, rows: dashboard.rows },
+      { play, unknown: { ...unknown, distributions } },
+    );
+
+  const fittedScenario = withDistributions(scenario, fit.distributions);
+  const crowding = crowdingOf(fittedScenario, dashboard, { latencies, atRest, coresMs: fit.coresMs });
+  return { distributions: fit.distributions, ranges: fit.ranges, crowding, outcome };
+}
+
+/**
+ * At low load, a latency shows only the sum of a request's times, and not how it is split among them. The prediction uses the most likely
+ * split. If other possible splits give very different peaks, the outcome is their range instead.
+ */
+async function predictWithFit(
+  scenario: Scenario,
+  dashboard: Dashboard,
+  measurements: Measurements,
+  fit: Learned,
+  play: Play,
+): Promise<{ distributions: Distributions; outcome: Forecast | Range }> {
+  const { peak, latencies } = measurements;
+  let { distributions } = fit;
+  if (fit.sums.length > 0) {
+    const { likely, extremes } = await splits(scenario, shoulder(dashboard, peak), {
+      latencies,
+      learned: fit,
+      play,
+    });
+    distributions = likely;
+    const runsBySplit = await Promise.all(
+      extremes.map((split) => play(withDistributions(scenario, split), peak, 1)),
+    );
+    const range = widestRange(runsBySplit, measurements, fit);
+    if (range.to > UNCERTAINTY_MAX * range.from) return { distributions, outcome: range };
+  }
+  return {
+    distributions,
+    outcome: await predict(withDistributions(scenario, distributions), dashboard, measurements, play),
+  };
+}
+
+/** The latency at the peak that differs most between the splits. */
+function widestRange(
+  runsBySplit: readonly Result[][],
+  { peak, latencies }: Measurements,
+  { sums }: Learned,
+): Range {
+  const ranges = latencies.map(({ middle: gauge }) => {
+    const predictions = runsBySplit.map((runs) => simulatedOver(runs, gauge, peak) ?? 0);
+    const measured = measuredIn(peak.rows, gauge) ?? 0;
+    return { name: gauge.name, from: min(predictions) ?? 0, to: max(predictions) ?? 0, measured };
+  });
+  const widest = ranges.reduce((a, b) => (b.to / b.from > a.to / a.from ? b : a));
+  return { ...widest, between: sums.flatMap(({ times }) => times), runs: runsBySplit.flat() };
+}
+
+/** The latencies from which the times of each request type are fitted. @throws MissingColumnsError if there are none */
+function latenciesIn(
+  { gauges, rows, leftOut }: Dashboard,
+  [exampleType = "shake"]: readonly string[],
+): Latency[] {
+  const ignoredColumns = leftOut
+    .slice(0, 3)
+    .map((reason) => `\n  ${reason}`)
+    .join("");
   if (rows.length === 0)
     throw new MissingColumnsError(
-      `found no request rate, expected a column such as "${first} rate [/s]"${why.join("")}`,
+      `found no request rate, expected a column such as "${exampleType} rate [/s]"${ignoredColumns}`,
     );
-  const requests = [...new Set(rows.flatMap(({ rates }) => [...rates.keys()]))];
-  const latencies = requests.flatMap((request): Latency[] => {
-    const own = gauges.filter(({ whose, unit }) => whose === request && unit === "ms");
-    const side = own.some(({ what }) => what.startsWith("client")) ? "client" : "service";
-    const all = own.filter(({ what }) => what.startsWith(side));
-    const at = (quantile?: number) => all.find((gauge) => gauge.quantile === quantile);
-    // p95 is preferred, because the p99 of few requests is mostly chance.
-    const slow = at(0.95) ?? at(0.9) ?? at(0.99) ?? at(0.999);
-    const middle = at(0.5) ?? at(undefined) ?? slow;
-    if (middle === undefined) return [];
-    return [{ request, all, middle, slow: slow === middle ? undefined : slow }];
-  });
+  const requestTypes = [...new Set(rows.flatMap(({ rates }) => [...rates.keys()]))];
+  const latencies = requestTypes
+    .map((type) => latencyOf(type, gauges))
+    .filter((latency) => latency !== undefined);
   if (latencies.length > 0) return latencies;
   throw new MissingColumnsError(
-    `found no latency, expected a column such as "${requests[0]} p50 [ms]", or a log with enough requests and their durations${why.join("")}`,
+    `found no latency, expected a column such as "${requestTypes[0]} p50 [ms]", or a log with enough requests and their durations${ignoredColumns}`,
   );
 }
 
-/** @throws MissingMeasurementError if latencies of the quiet period include queueing */
+/** Chooses a middle and a high quantile of a request type's latency: as clients see it if that was measured, else as the service does. */
+function latencyOf(request: string, gauges: readonly Gauge[]): Latency | undefined {
+  const latencyGauges = gauges.filter(({ whose, unit }) => whose === request && unit === "ms");
+  const side = latencyGauges.some(({ what }) => what.startsWith("client")) ? "client" : "service";
+  const all = latencyGauges.filter(({ what }) => what.startsWith(side));
+  const gaugeAt = (quantile: number) => all.find((gauge) => gauge.quantile === quantile);
+  const mean = all.find((gauge) => gauge.quantile === undefined);
+  // p95 is preferred, because the p99 of few requests is mostly chance.
+  const slow = gaugeAt(0.95) ?? gaugeAt(0.9) ?? gaugeAt(0.99) ?? gaugeAt(0.999);
+  const middle = gaugeAt(0.5) ?? mean ?? slow;
+  if (middle === undefined) return undefined;
+  return { request, all, middle, slow: slow === middle ? undefined : slow };
+}
+
+const QUEUEING =
+  "Its latencies include queueing, so they do not show service times: export quieter hours, too";
+
+/** Throws if even the quiet period shows signs of overload, or if its quantiles cannot be right. */
 function checkQuiet(dashboard: Dashboard, quiet: Stretch, latencies: readonly Latency[]): void {
-  const shown = (gauge: Gauge) => measuredIn(quiet.rows, gauge) ?? 0;
   for (const gauge of dashboard.gauges) {
-    const value = shown(gauge);
+    const value = measuredIn(quiet.rows, gauge) ?? 0;
     const percent = `${Math.round(100 * value)} %`;
-    if (isShareLost(gauge) && value > QUIET.lost)
+    if (isShareLost(gauge) && value > QUIET_MAX.errorRate)
       throw new MissingMeasurementError(
         `requests fail even in the quietest period: ${gauge.name} ${percent}`,
       );
-    if (gauge.what === "coresUtilisation" && value > QUIET.busy)
+    if (gauge.what === "coresUtilisation" && value > QUIET_MAX.cpu)
       throw new MissingMeasurementError(
-        `the cores of ${gauge.whose} are ${percent} busy even in the quietest period. Its latencies include queueing, so they do not show service times: export quieter hours, too`,
+        `the cores of ${gauge.whose} are ${percent} busy even in the quietest period. ${QUEUEING}`,
       );
   }
-  for (const { request, middle, slow } of latencies) {
-    if (slow !== undefined && measuredIn(quiet.rows, slow) !== undefined && shown(slow) < shown(middle))
-      throw new MissingColumnsError(`${slow.name} is below ${middle.name}: are the columns mixed up?`);
-    const values = quiet.rows.flatMap((row) => measuredIn([row], middle) ?? []);
-    const isSure = countIn(quiet.rows, request) / quiet.rows.length > 100;
-    if (isSure && (max(values) ?? 0) > QUIET.varies * (min(values) ?? 0))
-      throw new MissingMeasurementError(
-        `${middle.name} varies between ${Math.round(min(values) ?? 0)} and ${Math.round(max(values) ?? 0)} ms in the quietest period. Its latencies include queueing, so they do not show service times: export quieter hours, too`,
-      );
-  }
+  for (const latency of latencies) checkLatency(latency, quiet.rows);
+}
+
+function checkLatency({ request, middle, slow }: Latency, rows: Stretch["rows"]): void {
+  const middleMs = measuredIn(rows, middle) ?? 0;
+  if (slow !== undefined && (measuredIn(rows, slow) ?? middleMs) < middleMs)
+    throw new MissingColumnsError(`${slow.name} is below ${middle.name}: are the columns mixed up?`);
+  const [lowestMs = 0, highestMs = 0] = extent(rows, (row) => measuredIn([row], middle));
+  const hasEnoughRequests = countIn(rows, request) / rows.length > REQUESTS_PER_ROW_MIN;
+  if (hasEnoughRequests && highestMs > QUIET_MAX.latencyRatio * lowestMs)
+    throw new MissingMeasurementError(
+      `${middle.name} varies between ${Math.round(lowestMs)} and ${Math.round(highestMs)} ms in the quietest period. ${QUEUEING}`,
+    );
 }

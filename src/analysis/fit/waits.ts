@@ -5,56 +5,70 @@ import type { Span } from "../../result/span.ts";
 import { type Gauge, measuredIn, type Row, simulatedOver } from "./dashboard.ts";
 import type { Latency, Stretch } from "./stretches.ts";
 
-/** Maximum number of steps in each part of the chart. */
-const STEPS = 40;
+/** Maximum number of points in each panel of the chart. */
+const POINTS_MAX = 40;
 /** The chart also shows the time around each period, as a share of its length. */
-const BESIDE = { quiet: 0.5, peak: 1.5 };
+const MARGIN = { quiet: 0.5, peak: 1.5 };
 
-/** The latencies of the request that was most frequent in the peak: around the quiet period, and before and during the peak. */
+interface Periods {
+  readonly quiet: Stretch;
+  readonly peak: Stretch;
+}
+
+/**
+ * The data of the chart in a fit's report: the measured and predicted latency of the request type that was most frequent in the peak. The
+ * chart has two panels (`parts`), one around the quiet period, and one before and during the peak.
+ */
 export function waitsIn(
   rows: readonly Row[],
-  { quiet, peak }: { readonly quiet: Stretch; readonly peak: Stretch },
+  periods: Periods,
   latencies: readonly Latency[],
   runs: readonly Result[],
 ): { figure: string; parts: Wait[][] } {
+  const { peak } = periods;
   const rateOf = ({ request }: Latency) => mean(peak.rows, (row) => row.rates.get(request)) ?? 0;
-  const shown = latencies.filter(({ middle }) => measuredIn(peak.rows, middle) !== undefined);
-  const { middle } = (greatest(shown, rateOf) ?? latencies[0]) as Latency;
-  const lengthOf = ({ fromMs, toMs }: Span) => toMs - fromMs;
-  const aside = BESIDE.quiet * lengthOf(quiet);
-  const isQuietFirst = quiet.fromMs < peak.fromMs;
-  const ofQuiet = isQuietFirst
-    ? { fromMs: quiet.fromMs - aside, toMs: Math.min(quiet.toMs + aside, peak.fromMs) }
-    : { fromMs: Math.max(quiet.fromMs - aside, peak.toMs), toMs: quiet.toMs + aside };
-  const ofPeak = {
-    fromMs: Math.max(isQuietFirst ? ofQuiet.toMs : 0, peak.fromMs - BESIDE.peak * lengthOf(peak)),
-    toMs: peak.toMs,
-  };
-  const begunMs = peak.beginMs ?? peak.fromMs;
-  const predictedIn = (span: Span) =>
-    span.fromMs < begunMs || span.toMs > peak.toMs
-      ? []
-      : runs.flatMap((run) => simulatedOver([run], middle, span) ?? []);
-  return {
-    figure: middle.name,
-    parts: (isQuietFirst ? [ofQuiet, ofPeak] : [ofPeak, ofQuiet]).map((part) => {
-      const own = rows.filter(({ fromMs, toMs }) => fromMs >= part.fromMs && toMs <= part.toMs);
-      const size = Math.ceil(own.length / STEPS);
-      return own.flatMap((_, i) =>
-        i % size === 0 ? [stepOf(own.slice(i, i + size), middle, predictedIn)] : [],
-      );
-    }),
-  };
+  const measuredAtPeak = latencies.filter(({ middle }) => measuredIn(peak.rows, middle) !== undefined);
+  const { middle: gauge } = (greatest(measuredAtPeak, rateOf) ?? latencies[0]) as Latency;
+  const panels = panelSpans(periods).map((span) => {
+    const panelRows = rows.filter((row) => isWithin(row, span));
+    return chunksOf(panelRows).map((chunk) => pointOf(chunk, gauge, peak, runs));
+  });
+  return { figure: gauge.name, parts: panels };
 }
 
-function stepOf(rows: readonly Row[], gauge: Gauge, predictedIn: (span: Span) => readonly number[]): Wait {
+/** The two panels in the order of time, without overlap. */
+function panelSpans({ quiet, peak }: Periods): Span[] {
+  const quietMarginMs = MARGIN.quiet * (quiet.toMs - quiet.fromMs);
+  const quietFromMs = quiet.fromMs - quietMarginMs;
+  const quietToMs = quiet.toMs + quietMarginMs;
+  const peakFromMs = peak.fromMs - MARGIN.peak * (peak.toMs - peak.fromMs);
+  if (quiet.fromMs < peak.fromMs) {
+    const quietPanel = { fromMs: quietFromMs, toMs: Math.min(quietToMs, peak.fromMs) };
+    return [quietPanel, { fromMs: Math.max(quietPanel.toMs, peakFromMs), toMs: peak.toMs }];
+  }
+  const peakPanel = { fromMs: Math.max(0, peakFromMs), toMs: peak.toMs };
+  return [peakPanel, { fromMs: Math.max(quietFromMs, peak.toMs), toMs: quietToMs }];
+}
+
+const isWithin = (inner: Span, outer: Span): boolean =>
+  inner.fromMs >= outer.fromMs && inner.toMs <= outer.toMs;
+
+/** Divides rows into groups of neighbours, one for each point. */
+function chunksOf(rows: readonly Row[]): Row[][] {
+  const size = Math.ceil(rows.length / POINTS_MAX);
+  const chunks: Row[][] = [];
+  for (let i = 0; i < rows.length; i += size) chunks.push(rows.slice(i, i + size));
+  return chunks;
+}
+
+/** A point has a prediction only within the simulated time: the lowest and the highest of the seeds. */
+function pointOf(rows: readonly Row[], gauge: Gauge, peak: Stretch, runs: readonly Result[]): Wait {
   const span = { fromMs: rows[0]?.fromMs ?? 0, toMs: rows.at(-1)?.toMs ?? 0 };
+  let point: Wait = { ...span, load: mean(rows, ({ load }) => load) ?? 0 };
   const measured = measuredIn(rows, gauge);
-  const [least, most] = extent(predictedIn(span));
-  return {
-    ...span,
-    load: mean(rows, ({ load }) => load) ?? 0,
-    ...(measured === undefined ? {} : { measured }),
-    ...(least === undefined || most === undefined ? {} : { predicted: [least, most] }),
-  };
+  if (measured !== undefined) point = { ...point, measured };
+  const simulatedSpan = { fromMs: peak.beginMs ?? peak.fromMs, toMs: peak.toMs };
+  if (!isWithin(span, simulatedSpan)) return point;
+  const [lowest, highest] = extent(runs, (run) => simulatedOver([run], gauge, span));
+  return lowest === undefined ? point : { ...point, predicted: [lowest, highest] };
 }
