@@ -9,123 +9,143 @@ import { reasonsText, reasonText } from "./reasons.ts";
 
 type IntervalAnswer = NonNullable<AlertAnswer["intervals"]>[number];
 
-/** If more of the losses come before the first alert, it is late. */
-const LATE = 0.5;
+/** The first alert is late if more than this share of the errors come before it. */
+const LATE_SHARE = 0.5;
 
-/** When alerting rules would fire, and how many requests are lost by then. */
+/** Answers `hongbao ask alerts`: when would the alerting rules fire, and how many requests have failed by then? */
 export async function answer({ trials, scenario, alerts: inputs }: Experiment): Promise<AnswerDetails> {
   if (inputs === undefined) throw new Error("alerts need rules");
-  const found = await alerts(trials, scenario, inputs);
-  const { disturbedRun, lost, course, quietLoad } = found;
-  const { result } = disturbedRun;
-  const { timeline } = result;
-  const answer = alertsAnswer(found);
-  const first = answer.rules.find(({ verdict }) => verdict === "fires");
-  const beganMs = answer.beganAtMs ?? Number.NaN;
-  const finding: AlertsFinding = {
-    kind: "alerts",
-    answer,
-    quietLoad,
-    behind: course.behind,
-    fault: timeline.find(({ kind, atMs }) => kind === "fault" && Math.abs(atMs - beganMs) < 1000),
-    unjudged: found.alerts.flatMap(({ reason }) =>
-      reason === undefined ? [] : [{ why: reasonsText(reason.kind), what: reason.what }],
-    ),
-  };
-  const isJudged = answer.rules.some(({ verdict }) => verdict !== "unknown");
-  const isUnnoticed = lost.total >= 1 || (course.hasBacklog && isJudged);
-  const isLate = (first?.lostBefore ?? 0) > LATE * Math.max(1, lost.total);
+  const evaluation = await alerts(trials, scenario, inputs);
+  const { result } = evaluation.disturbedRun;
+  const data = alertsData(evaluation);
+  const outcome = outcomeOfRun(result, scenario, { overrides: [], k: result.scale.k, seeds: 1 });
   return {
-    tone: first !== undefined ? (isLate ? "warn" : "good") : isUnnoticed ? "bad" : "plain",
-    findings: [finding],
-    tries: [
-      {
-        what: "unchanged",
-        outcome: outcomeOfRun(result, scenario, { overrides: [], k: result.scale.k, seeds: 1 }),
-      },
-    ],
-    more: { alerts: answer },
+    tone: toneOf(evaluation, data),
+    findings: [findingOf(evaluation, data)],
+    tries: [{ what: "unchanged", outcome }],
+    more: { alerts: data },
   };
 }
 
-/** The answer as data: all alerts, those that fire first. */
-function alertsAnswer({ disturbedRun, lost, course, alerts, everyS }: AlertsFound): AlertsAnswer {
+/** "good" if an alert fires in time, "warn" if it is late, "bad" if errors or a backlog go unnoticed, and "plain" if there is nothing to notice. */
+function toneOf({ lost: errors, course }: AlertsFound, { rules }: AlertsAnswer): AnswerDetails["tone"] {
+  const firstAlert = rules.find(({ verdict }) => verdict === "fires");
+  if (firstAlert !== undefined) {
+    const isLate = (firstAlert.lostBefore ?? 0) > LATE_SHARE * Math.max(1, errors.total);
+    return isLate ? "warn" : "good";
+  }
+  const isAnyJudged = rules.some(({ verdict }) => verdict !== "unknown");
+  return errors.total >= 1 || (course.hasBacklog && isAnyJudged) ? "bad" : "plain";
+}
+
+function findingOf(
+  { disturbedRun, course, quietLoad, alerts }: AlertsFound,
+  data: AlertsAnswer,
+): AlertsFinding {
+  const { beganAtMs } = data;
+  // The beginning is known only in whole seconds.
+  const fault = disturbedRun.result.timeline.find(
+    ({ kind, atMs }) => kind === "fault" && beganAtMs !== null && Math.abs(atMs - beganAtMs) < 1000,
+  );
+  const reasons = alerts.map(({ reason }) => reason).filter((reason) => reason !== undefined);
+  const unjudged = reasons.map(({ kind, what }) => ({ why: reasonsText(kind), what }));
+  return { kind: "alerts", answer: data, quietLoad, behind: course.behind, fault, unjudged };
+}
+
+/** The answer as data. Alerts that fire come first, then those that fire with some scrape intervals, then all others. */
+function alertsData({ disturbedRun, lost, course, alerts, everyS }: AlertsFound): AlertsAnswer {
   const { start, fromMs } = disturbedRun.result.clock;
   const atMs = (second: number) => fromMs + 1000 * second;
-  const rules = alerts.map((alert) => ruleAnswer(alert, course.beganS ?? 0, lost, atMs));
-  const fires = rules.filter(({ verdict }) => verdict === "fires");
-  const byScrapes = rules.filter(dependsOnScrapes);
-  const earliest = ({ firesAfterMs }: AlertAnswer) => firesAfterMs?.[0] ?? 0;
-  const first = [fires, byScrapes].flatMap((some) => some.toSorted((a, b) => earliest(a) - earliest(b)));
-  const isCovered = (fromS: number, toS: number) =>
-    fires.some(({ firing }) => firing.some(([first, last]) => first <= atMs(toS) && last >= atMs(fromS)));
+  const rules = alerts.map((alert) => ruleData(alert, course.beganS ?? 0, lost, atMs));
+  const firingRules = rules.filter(({ verdict }) => verdict === "fires");
+  const isNoticed = (fromS: number, toS: number) =>
+    firingRules.some(({ firing }) =>
+      firing.some(([firstMs, lastMs]) => firstMs <= atMs(toS) && lastMs >= atMs(fromS)),
+    );
+  const unnoticedOutages = lost.outages.filter(([fromS, toS]) => !isNoticed(fromS, toS));
   return {
     everyMs: 1000 * (everyS[0] ?? 0),
     start,
     fromMs,
     beganAtMs: course.beganS === undefined ? null : atMs(course.beganS),
     lost: [...lost.perSecond],
-    missed: lost.outages
-      .filter(([fromS, toS]) => !isCovered(fromS, toS))
-      .map(([fromS, toS]) => [atMs(fromS), atMs(toS)]),
-    rules: [...new Set([...first, ...rules])],
+    missed: unnoticedOutages.map(([fromS, toS]) => [atMs(fromS), atMs(toS)]),
+    rules: [
+      ...new Set([...earliestFirst(firingRules), ...earliestFirst(rules.filter(dependsOnScrapes)), ...rules]),
+    ],
   };
 }
 
-function ruleAnswer(
-  { rule, conditions, reason, never, intervals, wouldFire }: JudgedAlert,
+const earliestFirst = (rules: readonly AlertAnswer[]): AlertAnswer[] =>
+  rules.toSorted((a, b) => (a.firesAfterMs?.[0] ?? 0) - (b.firesAfterMs?.[0] ?? 0));
+
+function ruleData(
+  alert: JudgedAlert,
   beganS: number,
   { perSecond }: AlertsFound["lost"],
   atMs: (second: number) => number,
 ): AlertAnswer {
-  const answers = intervals.map((interval) => intervalAnswer(interval, beganS));
-  const verdict = reason !== undefined ? "unknown" : verdictOf(answers);
-  // If the scrapes decide, the times are those with which it surely fires.
-  const sure = answers.filter((answer) => answer.verdict === "fires");
-  const times = (sure.length > 0 ? sure : answers).flatMap((answer) => answer.firesAfterMs ?? []);
-  const firesAfterMs: AlertAnswer["firesAfterMs"] =
-    times.length === 0 ? null : [Math.min(...times), Math.max(...times)];
-  const [first] = intervals;
-  const { pending = [], firing = [] } = first?.states ?? {};
-  const periods = (all: readonly number[]) =>
-    periodsOf(all, first?.evaluatedS ?? 0).map(([from, to]): [number, number] => [atMs(from), atMs(to)]);
+  const { rule, conditions, reason, wouldFire: wouldFireS } = alert;
+  const intervals = alert.intervals.map((interval) => intervalData(interval, beganS));
+  const verdict = reason !== undefined ? "unknown" : verdictOf(intervals);
+  // If the alert fires reliably with only some scrape intervals, its times come from those.
+  const reliableIntervals = intervals.filter((interval) => interval.verdict === "fires");
+  const timedIntervals = reliableIntervals.length > 0 ? reliableIntervals : intervals;
+  const firesAfterMs = rangeOf(timedIntervals.flatMap((interval) => interval.firesAfterMs ?? []));
+
+  const [shortestInterval] = alert.intervals;
+  const { pending = [], firing = [] } = shortestInterval?.states ?? {};
+  const periodsMs = (seconds: readonly number[]) =>
+    periodsOf(seconds, shortestInterval?.evaluatedS ?? 0).map(([fromS, toS]): [number, number] => [
+      atMs(fromS),
+      atMs(toS),
+    ]);
   return {
     name: rule.alert ?? "",
     place: rule.place,
     severity: rule.labels?.severity ?? null,
     labels: { ...rule.labels },
     verdict,
-    intervals: answers,
+    intervals,
     firesAfterMs,
     lostBefore: firesAfterMs === null ? null : lostUntil(perSecond, beganS + firesAfterMs[0] / 1000),
-    wouldFireAfterMs: wouldFire === undefined ? null : 1000 * (wouldFire - beganS),
+    wouldFireAfterMs: wouldFireS === undefined ? null : 1000 * (wouldFireS - beganS),
     conditions: [...conditions],
-    why: reason !== undefined ? reasonText(reason) : verdict === "never" ? (never ?? null) : null,
-    pending: periods(pending.filter((second) => !firing.includes(second))),
-    firing: periods(firing),
+    why: explanationOf(alert, verdict),
+    pending: periodsMs(pending.filter((second) => !firing.includes(second))),
+    firing: periodsMs(firing),
   };
 }
 
-function intervalAnswer({ everyS, isFalse, fires }: JudgedInterval, beganS: number): IntervalAnswer {
-  const times = fires.flatMap((atS) => (atS === undefined ? [] : 1000 * (atS - beganS)));
-  const verdict = isFalse
-    ? "falseAlarm"
-    : times.length === 0
-      ? "never"
-      : times.length < fires.length
-        ? "edge"
-        : "fires";
+/** Why an alert cannot be judged, or never fires. */
+function explanationOf({ reason, never }: JudgedAlert, verdict: AlertAnswer["verdict"]): string | null {
+  if (reason !== undefined) return reasonText(reason);
+  return verdict === "never" ? (never ?? null) : null;
+}
+
+const rangeOf = (values: readonly number[]): [lowest: number, highest: number] | null =>
+  values.length === 0 ? null : [Math.min(...values), Math.max(...values)];
+
+function intervalData(interval: JudgedInterval, beganS: number): IntervalAnswer {
+  const delaysMs = interval.fires.filter((atS) => atS !== undefined).map((atS) => 1000 * (atS - beganS));
   return {
-    everyMs: 1000 * everyS,
-    verdict,
-    firesAfterMs: times.length === 0 ? null : [Math.min(...times), Math.max(...times)],
+    everyMs: 1000 * interval.everyS,
+    verdict: intervalVerdict(interval),
+    firesAfterMs: rangeOf(delaysMs),
   };
 }
 
-/** A false alarm with any time between two scrapes is one. Otherwise, different verdicts mean that the scrapes decide. */
-function verdictOf(answers: readonly IntervalAnswer[]): AlertAnswer["verdict"] {
-  const verdicts = new Set(answers.map(({ verdict }) => verdict));
+/** "edge" means that the alert fires in some runs only. */
+function intervalVerdict({ isFalse, fires }: JudgedInterval): IntervalAnswer["verdict"] {
+  if (isFalse) return "falseAlarm";
+  if (fires.every((atS) => atS === undefined)) return "never";
+  return fires.includes(undefined) ? "edge" : "fires";
+}
+
+/** A false alarm with any scrape interval makes the alert a false alarm. Otherwise, different verdicts give "edge": the scrapes decide. */
+function verdictOf(intervals: readonly IntervalAnswer[]): AlertAnswer["verdict"] {
+  const verdicts = new Set(intervals.map(({ verdict }) => verdict));
   if (verdicts.has("falseAlarm")) return "falseAlarm";
-  const [first = "never"] = verdicts;
-  return verdicts.size > 1 ? "edge" : first;
+  const [onlyVerdict = "never"] = verdicts;
+  return verdicts.size > 1 ? "edge" : onlyVerdict;
 }

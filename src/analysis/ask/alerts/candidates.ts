@@ -37,53 +37,65 @@ export interface Candidate {
 export function candidatesOf({ rules, metrics, saved }: RuleInputs, result: Result): Candidate[] {
   const needs = new Needs(metrics, result, saved);
   const recordings = new Recordings(rules);
-  const candidateOf = (rule: Rule): Candidate => {
-    const all = [rule, ...recordings.behind(rule.reads.selectors)].map(({ reads }) => reads);
-    const selectors = all.flatMap((reads) => reads.selectors);
-    const scraped = selectors.filter((selector) => !recordings.has(selector));
-    const [reason] = scraped.flatMap((selector) => metrics.whyUnknown(selector) ?? []);
+  const alertRules = rules.filter(({ alert }) => alert !== undefined);
+  return alertRules.map((rule) => {
+    try {
+      return candidateOf(rule, { rules, metrics, saved }, recordings, needs);
+    } catch (error) {
+      if (error instanceof CannotJudge) return { rule, conditions: [], reason: error.reason };
+      throw error;
+    }
+  });
+}
+
+/** An alert has one of three results: a `reason` why it cannot be judged, why it can `never` fire, or a `question` to evaluate. @throws CannotJudge */
+function candidateOf(
+  rule: Rule,
+  { rules, metrics, saved }: Omit<RuleInputs, "everyS">,
+  recordings: Recordings,
+  needs: Needs,
+): Candidate {
+  const expressions = [rule, ...recordings.behind(rule.reads.selectors)].map(({ reads }) => reads);
+  const selectors = expressions.flatMap((expression) => expression.selectors);
+  const scrapedSelectors = selectors.filter((selector) => !recordings.has(selector));
+  for (const selector of scrapedSelectors) {
+    const reason = metrics.whyUnknown(selector);
     if (reason !== undefined) return { rule, conditions: [], reason };
-    if (all.some(({ isDated }) => isDated)) throw new CannotJudge("date", "");
-    if (all.some(({ isRelabelling }) => isRelabelling)) throw new CannotJudge("relabel", "");
-    if (scraped.length === 0) throw new CannotJudge("nothing", "");
-    const hasAlternative =
-      all.some((reads) => reads.hasAlternative) || selectors.some((one) => recordings.of(one).length > 1);
-    const missing = saved && !hasAlternative ? whyNoSeries(scraped, saved) : undefined;
-    if (missing !== undefined) return { rule, conditions: [], never: missing };
-    const { question, conditions, never } = questionOf(rule, { all: rules, recordings, needs });
-    return { rule, question, conditions: saved ? [] : conditions, never: never ?? whyRestarted(rule) };
-  };
-  return rules
-    .filter(({ alert }) => alert !== undefined)
-    .map((rule) => {
-      try {
-        return candidateOf(rule);
-      } catch (error) {
-        if (error instanceof CannotJudge) return { rule, conditions: [], reason: error.reason };
-        throw error;
-      }
-    });
+  }
+  if (expressions.some(({ isDated }) => isDated)) throw new CannotJudge("date", "");
+  if (expressions.some(({ isRelabelling }) => isRelabelling)) throw new CannotJudge("relabel", "");
+  if (scrapedSelectors.length === 0) throw new CannotJudge("nothing", "");
+
+  // A selector that finds nothing in the real Prometheus silences the alert, unless `or`, `absent` or a second recording rule stands in.
+  const hasAlternative =
+    expressions.some((expression) => expression.hasAlternative) ||
+    selectors.some((selector) => recordings.of(selector).length > 1);
+  if (saved !== undefined && !hasAlternative) {
+    const never = whyNoSeries(scrapedSelectors, saved);
+    if (never !== undefined) return { rule, conditions: [], never };
+  }
+  const { question, conditions, never } = questionOf(rule, { allRules: rules, recordings, needs });
+  return { rule, question, conditions: saved ? [] : conditions, never: never ?? whyRestarted(rule) };
 }
 
-/** An alert with other labels is another alert, which begins as pending. */
-function whyRestarted({ labels = {}, for: lasts = "" }: Rule): string | undefined {
+/** Prometheus takes an alert with a changed label for a new alert. So with `$value` in a label, `for` begins again at each change. */
+function whyRestarted({ labels = {}, for: pendingTime = "" }: Rule): string | undefined {
   const label = Object.keys(labels).find((name) => /\{\{\s*(?:\$value|\.Value)\b/.test(labels[name] ?? ""));
-  return label === undefined || secondsIn(lasts) === 0
-    ? undefined
-    : `each new value in its label ${label} restarts "for"`;
+  if (label === undefined || secondsIn(pendingTime) === 0) return undefined;
+  return `each new value in its label ${label} restarts "for"`;
 }
 
-/** Upper limits of the buckets of durations: the usual ones, and those that the rules name [ms]. */
+/** Upper limits of the buckets of durations: the usual ones, and those that the rules name with the label `le` [ms]. */
 export function limitsFor(rules: readonly Rule[], metrics: Metrics): number[] {
-  const selectors = rules.flatMap(({ reads }) => reads.selectors);
-  const named = selectors.flatMap(({ name, matchers }) => {
+  const limitsMs = new Set<number>(ATTEMPT_LIMITS_MS);
+  for (const { name, matchers } of rules.flatMap(({ reads }) => reads.selectors)) {
     const metric = metrics.of(name);
-    if (metric?.is !== "requests") return [];
-    return matchers.flatMap(({ label, value }) => {
+    if (metric?.is !== "requests") continue;
+    for (const { value } of matchers.filter(({ label }) => label === "le")) {
       // A rule for Prometheus 2 and 3 has a pattern: "2(\.0)?".
       const limitMs = (1000 * Number.parseFloat(value.replaceAll("\\", ""))) / metric.unit;
-      return label === "le" && limitMs > 0 && limitMs < Number.POSITIVE_INFINITY ? [limitMs] : [];
-    });
-  });
-  return [...new Set([...ATTEMPT_LIMITS_MS, ...named])].sort((a, b) => a - b);
+      if (limitMs > 0 && Number.isFinite(limitMs)) limitsMs.add(limitMs);
+    }
+  }
+  return [...limitsMs].sort((a, b) => a - b);
 }

@@ -3,7 +3,7 @@ import { periodsOf } from "./alert-states.ts";
 import type { AlertInputs } from "./alerts.ts";
 import { candidatesOf } from "./candidates.ts";
 import { recordedRun } from "./day.ts";
-import { judge } from "./judge.ts";
+import { judge, type Outcome } from "./judge.ts";
 
 /** When an alert fires in a run [ms on the scenario's clock]. */
 export interface FiringAlert {
@@ -12,7 +12,7 @@ export interface FiringAlert {
 }
 
 /**
- * The alerts that fire in a run, for people who watch it. Whether they are right is another question: `alerts`.
+ * The alerts that fire in a run, for the users who watch an exercise. `alerts.ts` judges whether alerts are right; this does not.
  *
  * @param healthy a run of the same system without a disturbance, which fills the time before
  */
@@ -23,18 +23,23 @@ export async function firingAlerts(
 ): Promise<FiringAlert[]> {
   const run = recordedRun(result);
   const candidates = candidatesOf(inputs, result);
-  const questions = candidates.flatMap(({ question }) => question ?? []);
+  const questions = candidates.map(({ question }) => question).filter((question) => question !== undefined);
   const [everyS = 0] = inputs.everyS;
   const disturbedRun = { run, age: 1, lateS: 0, judgedS: () => run.seconds } as const;
   const plan = { everyS, disturbedRuns: () => [disturbedRun] };
   const outcomes = await judge(questions, [plan], { promtool, quiet: recordedRun(healthy) });
-  return candidates.flatMap(({ rule, question }) => {
-    const [outcome] = (question && outcomes.get(question)) ?? [];
-    if (outcome === undefined || "reason" in outcome) return [];
-    const [states] = outcome.disturbedRuns;
-    const periods = periodsOf(states?.firing ?? [], outcome.evaluatedS);
-    const atMs = (second: number) => result.clock.fromMs + 1000 * Math.max(0, second);
-    const firing = periods.map(([fromS, toS]) => [atMs(fromS), atMs(toS)] as const);
-    return firing.length === 0 ? [] : [{ name: rule.alert ?? "", firing }];
-  });
+  return questions
+    .map((question) => ({
+      name: question.alert.alert ?? "",
+      firing: firingPeriods(outcomes.get(question)?.[0], result),
+    }))
+    .filter(({ firing }) => firing.length > 0);
+}
+
+/** Empty if the alert could not be evaluated. */
+function firingPeriods(outcome: Outcome | undefined, { clock }: Result): FiringAlert["firing"] {
+  if (outcome === undefined || "reason" in outcome) return [];
+  const firingSeconds = outcome.disturbedRuns[0]?.firing ?? [];
+  const atMs = (second: number) => clock.fromMs + 1000 * Math.max(0, second);
+  return periodsOf(firingSeconds, outcome.evaluatedS).map(([fromS, toS]) => [atMs(fromS), atMs(toS)]);
 }

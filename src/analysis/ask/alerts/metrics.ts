@@ -1,3 +1,4 @@
+/** Which simulated value each Prometheus metric stands for: a table of well-known names, and the reader for a team's own names. */
 import { LineCounter, parseDocument } from "yaml";
 import { nearest } from "../../../result/text/nearest.ts";
 import { InputError } from "../../../scenario/input-error.ts";
@@ -14,7 +15,7 @@ interface Exported {
 export interface RequestMetric extends Exported {
   readonly is: "requests";
   /**
-   * The part that counts. A service does not count attempts that it rejects before a thread takes them. The proxies of a mesh count them on
+   * The component that counts. A service does not count attempts that it refuses before a thread takes them. The proxies of a mesh count them on
    * both sides. Default: the gateway, or each service if the rule tells services or servers apart.
    */
   readonly at?: "gateway" | "service" | "proxy";
@@ -32,7 +33,7 @@ export interface LevelMetric extends Exported {
   /** The table, such as "services", and its column without the unit. */
   readonly family: string;
   readonly metric: string;
-  /** A column that takes its place in the parts that have it. */
+  /** A column that takes its place in the components that have it. */
   readonly preferred?: string;
   /** Factor from the column to the metric: a number, or keys of the service, such as "servers*threads". */
   readonly times: number | string;
@@ -58,14 +59,15 @@ const level = (family: string, metric: string, times: number | string = 1): Leve
 const BACKENDS: RequestMetric = { ...GATEWAY, per: "backend" };
 const THREADS: LevelMetric = { ...level("services", "threadsUtilisation", "threads"), per: "instance" };
 const LAG = level("replicas", "lagMs", 0.001);
+/** Envoy has a counter by class of status, counters of all attempts, and one of timeouts. */
 const envoy = (names: string, metric: RequestMetric): [string, Metric][] => [
   [`${names}_rq_xx`, { ...metric, code: "envoy_response_code_class" }],
   [`${names}_rq_(completed|total)`, { ...metric, code: "none" }],
   [`${names}_rq_timeout`, { ...metric, code: "none", only: "504" }],
 ];
 
-/** Well-known names, as regular expressions for the whole name, and their simulated figure. */
-const KNOWN: readonly (readonly [names: string, metric: Metric])[] = [
+/** Well-known names, as regular expressions for the whole name, and what each measures. */
+const WELL_KNOWN: readonly (readonly [names: string, metric: Metric])[] = [
   ["(nginx_http|traefik_entrypoint)_requests_total|haproxy_frontend_http_responses_total", GATEWAY],
   ["(nginx_http|caddy_http|traefik_entrypoint)_request_duration_seconds_(bucket|sum|count)", GATEWAY],
   ["caddy_http_requests_total", { ...GATEWAY, code: "none" }],
@@ -104,21 +106,21 @@ const KNOWN: readonly (readonly [names: string, metric: Metric])[] = [
   ["pg_replication_lag", { ...LAG, lagOf: "all" }],
 ];
 
-const PATTERNS = KNOWN.map(([names, metric]) => ({ names: new RegExp(`^(?:${names})$`), metric }));
+const PATTERNS = WELL_KNOWN.map(([names, metric]) => ({ names: new RegExp(`^(?:${names})$`), metric }));
 
-/** The simulated figures of metrics by name: first those that the user names, then well-known ones. */
+/** What metrics measure, by name: first those that the user names, then well-known ones. */
 export class Metrics {
-  private readonly own: ReadonlyMap<string, Metric>;
+  private readonly userMetrics: ReadonlyMap<string, Metric>;
 
-  constructor(own: ReadonlyMap<string, Metric> = new Map()) {
-    this.own = own;
+  constructor(userMetrics: ReadonlyMap<string, Metric> = new Map()) {
+    this.userMetrics = userMetrics;
   }
 
   of(name: string): Metric | undefined {
-    return this.own.get(name) ?? PATTERNS.find(({ names }) => names.test(name))?.metric;
+    return this.userMetrics.get(name) ?? PATTERNS.find(({ names }) => names.test(name))?.metric;
   }
 
-  /** Why a series has no simulated figure; undefined if it has one. */
+  /** Why a series cannot be simulated; undefined if it can. */
   readonly whyUnknown = ({ name, range }: Pick<Selector, "name" | "range">): Reason | undefined => {
     const metric = this.of(name);
     if (metric === undefined) return { kind: "metric", what: name || "series without a name" };
@@ -163,58 +165,73 @@ export const metricsOf = (
     Object.entries(content).map(([name, value]) => [name, metricOf(value, `${placeOf(name)}: ${name}`)]),
   );
 
+type Entry = Readonly<Record<string, unknown>>;
+
+/** Checks one entry of the user's file. `name: requests` is short for `name: {is: requests}`. */
 function metricOf(value: unknown, place: string): Metric {
-  const entries = typeof value === "string" ? { is: value } : ((value ?? {}) as Record<string, unknown>);
-  const { is } = entries;
-  if (is !== "requests" && is !== "level")
+  const entry = typeof value === "string" ? { is: value } : ((value ?? {}) as Entry);
+  const { is: kind } = entry;
+  if (kind !== "requests" && kind !== "level")
     throw new InputError(
-      `${place}: found ${JSON.stringify(is) ?? "nothing"}, expected "requests", or "level" with a family and a metric`,
+      `${place}: found ${JSON.stringify(kind) ?? "nothing"}, expected "requests", or "level" with a family and a metric`,
     );
-  for (const key of Object.keys(entries)) {
-    const keys: readonly string[] = KEYS[is];
-    if (keys.includes(key)) continue;
-    const meant = nearest(key, keys);
-    const hint = meant === undefined ? `expected ${keys.join(", ")}` : `did you mean "${meant}"?`;
-    throw new InputError(`${place}: the key "${key}" is unknown, ${hint}`);
-  }
-  const textAt = (key: string): string | undefined => {
-    const text = entries[key];
-    if (text === undefined || typeof text === "string") return text;
-    throw new InputError(`${place}: ${key}: found ${JSON.stringify(text)}, expected a text`);
-  };
-  if (is === "level") {
-    const family = textAt("family");
-    const metric = textAt("metric");
-    if (family === undefined || metric === undefined)
-      throw new InputError(
-        `${place}: expected a family and a metric, such as {is: level, family: services, metric: threadsUtilisation}`,
-      );
-    const { times = 1 } = entries;
-    if (typeof times !== "number" && typeof times !== "string")
-      throw new InputError(
-        `${place}: times: expected a number, or keys of a service such as servers*threads`,
-      );
-    return { is, family, metric, times };
-  }
-  const { at, unit = "s" } = entries;
+  checkKeys(entry, KEYS[kind], place);
+  return kind === "level" ? levelMetricOf(entry, place) : requestMetricOf(entry, place);
+}
+
+function checkKeys(entry: Entry, allowedKeys: readonly string[], place: string): void {
+  const unknownKey = Object.keys(entry).find((key) => !allowedKeys.includes(key));
+  if (unknownKey === undefined) return;
+  const similarKey = nearest(unknownKey, allowedKeys);
+  const hint =
+    similarKey === undefined ? `expected ${allowedKeys.join(", ")}` : `did you mean "${similarKey}"?`;
+  throw new InputError(`${place}: the key "${unknownKey}" is unknown, ${hint}`);
+}
+
+function levelMetricOf(entry: Entry, place: string): LevelMetric {
+  const family = optionalText(entry, "family", place);
+  const metric = optionalText(entry, "metric", place);
+  if (family === undefined || metric === undefined)
+    throw new InputError(
+      `${place}: expected a family and a metric, such as {is: level, family: services, metric: threadsUtilisation}`,
+    );
+  const { times = 1 } = entry;
+  if (typeof times !== "number" && typeof times !== "string")
+    throw new InputError(`${place}: times: expected a number, or keys of a service such as servers*threads`);
+  return level(family, metric, times);
+}
+
+function requestMetricOf(entry: Entry, place: string): RequestMetric {
+  const { at, unit = "s" } = entry;
   if (at !== undefined && at !== "gateway" && at !== "service")
-    throw new InputError(`${place}: at: found ${JSON.stringify(at)}, expected gateway or service`);
-  if (unit !== "s" && unit !== "ms")
-    throw new InputError(`${place}: unit: found ${JSON.stringify(unit)}, expected s or ms`);
-  const code = textAt("code");
-  const only = textAt("only");
+    throw wrongValue(place, "at", at, "gateway or service");
+  if (unit !== "s" && unit !== "ms") throw wrongValue(place, "unit", unit, "s or ms");
+  const code = optionalText(entry, "code", place);
+  const only = optionalText(entry, "only", place);
+  if (only !== undefined && !isRegExp(only))
+    throw wrongValue(place, "only", only, "a regular expression such as 5..");
+
+  let metric: RequestMetric = { is: "requests", unit: unit === "ms" ? 1000 : 1 };
+  if (at !== undefined) metric = { ...metric, at };
+  if (code !== undefined) metric = { ...metric, code };
+  if (only !== undefined) metric = { ...metric, only };
+  return metric;
+}
+
+function optionalText(entry: Entry, key: string, place: string): string | undefined {
+  const value = entry[key];
+  if (value === undefined || typeof value === "string") return value;
+  throw wrongValue(place, key, value, "a text");
+}
+
+const wrongValue = (place: string, key: string, value: unknown, expected: string): InputError =>
+  new InputError(`${place}: ${key}: found ${JSON.stringify(value)}, expected ${expected}`);
+
+function isRegExp(text: string): boolean {
   try {
-    new RegExp(only ?? "");
+    new RegExp(text);
+    return true;
   } catch {
-    throw new InputError(
-      `${place}: only: found ${JSON.stringify(only)}, expected a regular expression such as 5..`,
-    );
+    return false;
   }
-  return {
-    is,
-    unit: unit === "ms" ? 1000 : 1,
-    ...(at === undefined ? {} : { at }),
-    ...(code === undefined ? {} : { code }),
-    ...(only === undefined ? {} : { only }),
-  };
 }

@@ -8,30 +8,30 @@ export interface Matcher {
   readonly value: string;
 }
 
-/** A part of an expression's text. */
-interface Part {
+/** A range of characters in an expression. */
+interface Place {
   readonly from: number;
   readonly to: number;
 }
 
 /** Series that an expression reads. */
-export interface Selector extends Part {
+export interface Selector extends Place {
   /** Empty if the expression names no metric. */
   readonly name: string;
   readonly matchers: readonly Matcher[];
   /** The range of time that it reads, as `rate` needs: `[5m]`. Undefined: it reads the latest value. */
   readonly range: string | undefined;
   /** The function that takes the range as it is, without an offset. */
-  readonly call: (Part & { readonly name: string }) | undefined;
-  /** Whether only the sum over all its series counts, or the sums by some labels; undefined: each series counts. */
+  readonly call: (Place & { readonly name: string }) | undefined;
+  /** The labels of the `sum by (...)` that adds its series up, none for a plain `sum`; undefined if each series matters alone. */
   readonly summedBy: readonly string[] | undefined;
 }
 
 /** An operator between two vectors that gives nothing if no labels agree. */
-interface Operation extends Part {
+interface Operation extends Place {
   readonly operator: string;
-  readonly left: Part;
-  readonly right: Part;
+  readonly left: Place;
+  readonly right: Place;
 }
 
 /** What an expression reads. */
@@ -52,137 +52,151 @@ export interface Reads {
 
 type Node = ReturnType<typeof parser.parse>["topNode"];
 
-const OF_DATE = /^(?:time|timestamp|minute|hour|month|year|day_of_(?:week|month|year)|days_in_month)$/;
+const DATE_FUNCTIONS = /^(?:time|timestamp|minute|hour|month|year|day_of_(?:week|month|year)|days_in_month)$/;
 /** Operators and functions with a result for series that another side lacks, by their names in the grammar. */
 const ALTERNATIVES: ReadonlySet<string> = new Set(["Or", "Unless", "Absent", "AbsentOverTime"]);
 /** Functions whose sum over some series is that of the series' sum. */
-const LINEAR = /^(?:rate|irate|increase|delta|idelta)$/;
-const MATCHED = /^(?:\+|-|\*|\/|%|\^|and)$/i;
+const LINEAR_FUNCTIONS = /^(?:rate|irate|increase|delta|idelta)$/;
+/** Operators that match the series of both sides by their labels. */
+const MATCHING_OPERATORS = /^(?:\+|-|\*|\/|%|\^|and)$/i;
+/** The range at the end of a selector or subquery: "5m" in `[5m]` and in `[5m:30s]`. */
 const RANGE = /\[([^:[\]]*)(?::[^[\]]*)?\]$/;
+
+/** What the enclosing nodes of the syntax tree mean for a node. */
+interface Context {
+  /** How far enclosing subqueries and offsets look back [s]. */
+  readonly backS: number;
+  readonly summedBy: Selector["summedBy"];
+}
+
+type TextOf = (place: Place) => string;
 
 /** The series that a PromQL expression reads, by Prometheus' own grammar. `promtool` has checked the expression before. */
 export function readsOf(expression: string): Reads {
-  const textOfNode = ({ from, to }: Part) => expression.slice(from, to);
-  const selectors: Selector[] = [];
-  const operations: Operation[] = [];
-  const groupedBy = new Set<string>();
-  let backS = 0;
-  let hasAlternative = false;
-  let isDated = false;
-  let isRelabelling = false;
+  const textOf: TextOf = ({ from, to }) => expression.slice(from, to);
+  const visits = [...walk(parser.parse(expression).topNode, { backS: 0, summedBy: undefined }, textOf)];
+  const nodesNamed = (name: string) => visits.map(({ node }) => node).filter((node) => node.name === name);
+  const functionNames = nodesNamed("FunctionIdentifier").map(textOf);
 
-  const visit = (node: Node, outerS: number, summedBy: Selector["summedBy"]): void => {
-    let innerS = outerS;
-    let innerBy = summedBy;
-    switch (node.name) {
-      case "VectorSelector": {
-        const around = node.parent?.name === "MatrixSelector" ? node.parent : undefined;
-        const range = around && RANGE.exec(textOfNode(around))?.[1]?.trim();
-        const rangeS = range === undefined ? 0 : secondsIn(range);
-        backS = Math.max(backS, outerS + rangeS);
-        const caller = around?.parent?.name === "FunctionCallBody" ? around.parent.parent : null;
-        const call = caller?.firstChild
-          ? { ...placeOf(caller), name: textOfNode(caller.firstChild) }
-          : undefined;
-        selectors.push({ ...selectorIn(node, textOfNode), range, call, summedBy });
-        return;
-      }
-      case "SubqueryExpr":
-        innerS += secondsIn(RANGE.exec(textOfNode(node))?.[1] ?? "");
-        break;
-      case "OffsetExpr": {
-        const offset = /offset\s+([^-\s]\S*)$/is.exec(textOfNode(node))?.[1];
-        innerS += secondsIn(offset ?? "");
-        break;
-      }
-      case "AggregateExpr":
-        innerBy = labelsOfSum(node, textOfNode);
-        break;
-      case "BinaryExpr": {
-        const left = node.firstChild;
-        const right = node.lastChild;
-        const operator = left?.nextSibling;
-        if (left && right && operator && MATCHED.test(textOfNode(operator)))
-          operations.push({
-            ...placeOf(node),
-            operator: textOfNode(operator),
-            left: placeOf(left),
-            right: placeOf(right),
-          });
-        const isMultiple = operator?.name === "Mul" && node.getChild("NumberDurationLiteral") !== null;
-        if (!isMultiple) innerBy = undefined;
-        break;
-      }
-      case "FunctionCall":
-        if (!LINEAR.test(textOfNode(node.firstChild ?? node))) innerBy = undefined;
-        break;
-      case "FunctionIdentifier":
-        if (OF_DATE.test(textOfNode(node))) isDated = true;
-        if (textOfNode(node).startsWith("label_")) isRelabelling = true;
-        break;
-      case "GroupingLabels":
-        for (const label of node.getChildren("LabelName")) groupedBy.add(textOfNode(label));
-        for (const label of node.getChildren("QuotedLabelName")) groupedBy.add(unquoted(textOfNode(label)));
-        break;
-    }
-    if (ALTERNATIVES.has(node.name)) hasAlternative = true;
-    for (let child = node.firstChild; child !== null; child = child.nextSibling)
-      visit(child, innerS, innerBy);
-  };
-  visit(parser.parse(expression).topNode, 0, undefined);
+  const selectors: Selector[] = [];
+  let backS = 0;
+  for (const { node, context } of visits) {
+    if (node.name !== "VectorSelector") continue;
+    const selector = selectorAt(node, context, textOf);
+    selectors.push(selector);
+    backS = Math.max(backS, context.backS + secondsIn(selector.range ?? ""));
+  }
   return {
     selectors,
     backS,
-    operations,
-    hasAlternative,
-    isDated,
-    isRelabelling,
-    groupedBy: [...groupedBy],
+    operations: nodesNamed("BinaryExpr")
+      .map((node) => matchingOperation(node, textOf))
+      .filter((operation) => operation !== undefined),
+    hasAlternative: visits.some(({ node }) => ALTERNATIVES.has(node.name)),
+    isDated: functionNames.some((name) => DATE_FUNCTIONS.test(name)),
+    isRelabelling: functionNames.some((name) => name.startsWith("label_")),
+    groupedBy: [...new Set(nodesNamed("GroupingLabels").flatMap((node) => labelsIn(node, textOf)))],
   };
 }
 
-const placeOf = ({ from, to }: Part): Part => ({ from, to });
-
-/** The labels of `sum by (...)`; undefined for other aggregations, whose result depends on each series. */
-function labelsOfSum(node: Node, textOfNode: (part: Part) => string): readonly string[] | undefined {
-  const operator = node.getChild("AggregateOp");
-  const modifier = node.getChild("AggregateModifier");
-  if (operator === null || textOfNode(operator).toLowerCase() !== "sum") return undefined;
-  if (modifier === null) return [];
-  if (modifier.getChild("By") === null) return undefined;
-  const labels = modifier.getChild("GroupingLabels");
-  return [...(labels?.getChildren("LabelName") ?? []), ...(labels?.getChildren("QuotedLabelName") ?? [])].map(
-    (label) => unquoted(textOfNode(label)),
-  );
+/** Visits a node and all below it, parents first. A selector counts as a leaf. */
+function* walk(node: Node, context: Context, textOf: TextOf): Generator<{ node: Node; context: Context }> {
+  yield { node, context };
+  if (node.name === "VectorSelector") return;
+  const innerContext = contextWithin(node, context, textOf);
+  for (let child = node.firstChild; child !== null; child = child.nextSibling)
+    yield* walk(child, innerContext, textOf);
 }
 
-function selectorIn(
-  node: Node,
-  textOfNode: (part: Part) => string,
-): Pick<Selector, "name" | "matchers" | "from" | "to"> {
+/** Subqueries and offsets look further back. An enclosing `sum` applies through linear functions and constant factors, and nothing else. */
+function contextWithin(node: Node, context: Context, textOf: TextOf): Context {
+  switch (node.name) {
+    case "SubqueryExpr":
+      return { ...context, backS: context.backS + secondsIn(RANGE.exec(textOf(node))?.[1] ?? "") };
+    case "OffsetExpr": {
+      const offset = /offset\s+([^-\s]\S*)$/is.exec(textOf(node))?.[1];
+      return { ...context, backS: context.backS + secondsIn(offset ?? "") };
+    }
+    case "AggregateExpr":
+      return { ...context, summedBy: labelsOfSum(node, textOf) };
+    case "BinaryExpr": {
+      const isConstantFactor =
+        node.firstChild?.nextSibling?.name === "Mul" && node.getChild("NumberDurationLiteral") !== null;
+      return isConstantFactor ? context : { ...context, summedBy: undefined };
+    }
+    case "FunctionCall":
+      return LINEAR_FUNCTIONS.test(textOf(node.firstChild ?? node))
+        ? context
+        : { ...context, summedBy: undefined };
+    default:
+      return context;
+  }
+}
+
+const placeOf = ({ from, to }: Place): Place => ({ from, to });
+
+function matchingOperation(node: Node, textOf: TextOf): Operation | undefined {
+  const { firstChild: left, lastChild: right } = node;
+  const operator = left?.nextSibling;
+  if (!left || !right || !operator || !MATCHING_OPERATORS.test(textOf(operator))) return undefined;
+  return { ...placeOf(node), operator: textOf(operator), left: placeOf(left), right: placeOf(right) };
+}
+
+/** The labels of `sum by (...)`; undefined for other aggregations, whose result depends on each series. */
+function labelsOfSum(node: Node, textOf: TextOf): readonly string[] | undefined {
+  const operator = node.getChild("AggregateOp");
+  const modifier = node.getChild("AggregateModifier");
+  if (operator === null || textOf(operator).toLowerCase() !== "sum") return undefined;
+  if (modifier === null) return [];
+  if (modifier.getChild("By") === null) return undefined;
+  const grouping = modifier.getChild("GroupingLabels");
+  return grouping === null ? [] : labelsIn(grouping, textOf);
+}
+
+const labelsIn = (grouping: Node, textOf: TextOf): string[] =>
+  [...grouping.getChildren("LabelName"), ...grouping.getChildren("QuotedLabelName")].map((label) =>
+    unquoted(textOf(label)),
+  );
+
+function selectorAt(node: Node, { summedBy }: Context, textOf: TextOf): Selector {
+  const matchers = matchersIn(node, textOf);
+  const nameMatcher = matchers.find(({ label, operator }) => label === "__name__" && operator === "=");
   const identifier = node.getChild("Identifier");
-  const braces = node.getChild("LabelMatchers");
+  const name = identifier === null ? (nameMatcher?.value ?? "") : textOf(identifier);
+  const series = {
+    ...placeOf(node),
+    name,
+    matchers: matchers.filter((matcher) => matcher !== nameMatcher),
+    summedBy,
+  };
+  const { parent } = node;
+  if (parent?.name !== "MatrixSelector") return { ...series, range: undefined, call: undefined };
+  return { ...series, range: RANGE.exec(textOf(parent))?.[1]?.trim(), call: callAround(parent, textOf) };
+}
+
+/** The function call of which a node is a direct argument. */
+function callAround({ parent }: Node, textOf: TextOf): Selector["call"] {
+  const call = parent?.name === "FunctionCallBody" ? parent.parent : null;
+  return call?.firstChild ? { ...placeOf(call), name: textOf(call.firstChild) } : undefined;
+}
+
+function matchersIn(selector: Node, textOf: TextOf): Matcher[] {
+  const braces = selector.getChild("LabelMatchers");
   const matchers: Matcher[] = [];
   for (let child = braces?.firstChild ?? null; child !== null; child = child.nextSibling) {
     // Since Prometheus 3, a metric's name may be a text within the braces.
     if (child.name === "QuotedLabelName")
-      matchers.push({ label: "__name__", operator: "=", value: unquoted(textOfNode(child)) });
+      matchers.push({ label: "__name__", operator: "=", value: unquoted(textOf(child)) });
     const operator = child.getChild("MatchOp");
-    const label = child.firstChild;
-    const value = child.lastChild;
+    const { firstChild: label, lastChild: value } = child;
     if (operator === null || label === null || value === null) continue;
     matchers.push({
-      label: unquoted(textOfNode(label)),
-      operator: textOfNode(operator) as Matcher["operator"],
-      value: unquoted(textOfNode(value)),
+      label: unquoted(textOf(label)),
+      operator: textOf(operator) as Matcher["operator"],
+      value: unquoted(textOf(value)),
     });
   }
-  const named = matchers.find(({ label, operator }) => label === "__name__" && operator === "=");
-  return {
-    ...placeOf(node),
-    name: identifier === null ? (named?.value ?? "") : textOfNode(identifier),
-    matchers: matchers.filter((matcher) => matcher !== named),
-  };
+  return matchers;
 }
 
 function unquoted(text: string): string {
@@ -191,11 +205,14 @@ function unquoted(text: string): string {
   return text.startsWith("`") ? inside : inside.replace(/\\(.)/gs, "$1");
 }
 
-/** An expression with other texts for some of its parts. */
-export const withTexts = (expression: string, texts: readonly (Part & { readonly text: string })[]): string =>
+/** An expression with other texts in some places. */
+export const withTexts = (
+  expression: string,
+  texts: readonly (Place & { readonly text: string })[],
+): string =>
   texts
     .toSorted((a, b) => b.from - a.from)
-    .reduce((all, { from, to, text }) => all.slice(0, from) + text + all.slice(to), expression);
+    .reduce((edited, { from, to, text }) => edited.slice(0, from) + text + edited.slice(to), expression);
 
 const SECONDS: Readonly<Record<string, number>> = {
   ms: 0.001,

@@ -22,76 +22,99 @@ export interface Question {
 /** promtool evaluates each rule throughout the past, so a longer past takes minutes [s]. */
 const WARM_UP_MAX_S = 26 * 3600;
 
+type Resolutions = ReturnType<Needs["resolve"]>;
+
 /**
- * Rewrites the selectors of an alert and its recording rules. All else stays as the user wrote it.
+ * Rewrites the selectors of an alert and its recording rules, so that they read simulated series. All else stays as the user wrote it.
  *
- * @param all the rules of all files
+ * @param allRules the rules of all files
+ * @returns also the conditions on labels that only the rule names, and why the alert can never fire, if that is plain already
  * @throws CannotJudge if a label or a key is unknown
  */
 export function questionOf(
   alert: Rule,
-  { all, recordings, needs }: { all: readonly Rule[]; recordings: Recordings; needs: Needs },
+  { allRules, recordings, needs }: { allRules: readonly Rule[]; recordings: Recordings; needs: Needs },
 ): { question: Question; conditions: string[]; never: string | undefined } {
-  const id = `alert${all.indexOf(alert)}`;
+  const id = `alert${allRules.indexOf(alert)}`;
   const rules = [...recordings.behind(alert.reads.selectors), alert];
   for (const rule of rules) checkKeys(rule, alert, recordings);
-  const recordName = (name: string) => `${id}:${rules.findIndex(({ record }) => record === name)}`;
-  const uses = new Map(
-    rules.flatMap(({ reads }) => reads.selectors).map((selector) => [selector, useOf(selector, recordings)]),
-  );
-  const groupedBy = rules.flatMap(({ reads }) => {
-    const behind = recordings.behind(reads.selectors);
-    return reads.groupedBy.filter((label) => !isSetLabel(label, behind));
-  });
-  const resolved = needs.resolve(
-    [...uses.values()].flatMap((use) => use ?? []),
-    groupedBy,
-  );
-  const textOf = (selector: Selector) => {
-    const use = uses.get(selector);
-    const { need, matchers = [] } = (use && resolved.get(use)) ?? {};
-    const kept = selector.matchers.filter((matcher) => !use?.matchers.includes(matcher));
-    const text = `${need?.name ?? recordName(selector.name)}{${[...matchers, ...kept].map(conditionText).join(",")}}`;
-    return need?.windowS !== undefined && isLongRate(selector)
-      ? { ...selector.call, text: `(${text} / ${selector.call.name === "rate" ? need.windowS : 1})` }
-      : { ...selector, text };
-  };
-  const rewritten = new Map(
-    rules.map((rule): [Rule, Rule] => {
-      const expr = withTexts(rule.expr, rule.reads.selectors.map(textOf));
-      const name = rule.record === undefined ? { alert: id } : { record: recordName(rule.record) };
-      return [rule, { ...rule, ...name, expr, reads: readsOf(expr) }];
-    }),
-  );
+
+  const selectors = rules.flatMap(({ reads }) => reads.selectors);
+  const uses = new Map(selectors.map((selector) => [selector, useOf(selector, recordings)]));
+  const metricUses = [...uses.values()].filter((use) => use !== undefined);
+  const resolutions = needs.resolve(metricUses, groupingLabels(rules, recordings));
+  const rewrittenRules = rewriteRules(id, rules, uses, resolutions);
+
   const forS = secondsIn(alert.for ?? "");
-  const pastS = lookBackS(rules, recordings, (rule) => rewritten.get(rule)?.reads.backS ?? 0);
+  const pastS = lookBackS(rules, recordings, (rule) => rewrittenRules.get(rule)?.reads.backS ?? 0);
   const warmUpS = pastS + forS + secondsIn(alert.keep_firing_for ?? "");
   if (warmUpS > WARM_UP_MAX_S) throw new CannotJudge("past", "");
-  const found = [...resolved.values()];
-  return {
-    question: {
-      id,
-      alert,
-      warmUpS,
-      rules: all.flatMap((rule) => rewritten.get(rule) ?? []),
-      needs: [...new Set(found.flatMap(({ need }) => need ?? []))],
-      reachS: forS + lookBackS(rules, recordings, ({ reads }) => reads.backS),
-    },
-    conditions: [...new Set(found.flatMap(({ conditions }) => conditions))],
-    never: found.find(({ never }) => never !== undefined)?.never,
+
+  const resolved = [...resolutions.values()];
+  const question = {
+    id,
+    alert,
+    warmUpS,
+    rules: allRules.map((rule) => rewrittenRules.get(rule)).filter((rule) => rule !== undefined),
+    needs: [...new Set(resolved.map(({ need }) => need).filter((need) => need !== undefined))],
+    reachS: forS + lookBackS(rules, recordings, ({ reads }) => reads.backS),
   };
+  const conditions = [...new Set(resolved.flatMap(({ conditions }) => conditions))];
+  return { question, conditions, never: resolved.find(({ never }) => never !== undefined)?.never };
 }
 
-/** What a selector asks of a metric. A recorded series inherits the labels that its rules do not set; undefined if it has no metric. */
+/** What a selector asks of a scraped metric: directly, or through recording rules. Undefined if these rules read no scraped metric. */
 function useOf(selector: Selector, recordings: Recordings): Use | undefined {
   if (!recordings.has(selector)) return { ...selector, isRecorded: false };
-  const behind = recordings.behind([selector]);
-  const source = behind.flatMap(({ reads }) => reads.selectors).find((inner) => !recordings.has(inner));
-  const matchers = selector.matchers.filter(({ label }) => !isSetLabel(label, behind));
-  return source && { ...source, matchers, isRecorded: true };
+  const recordingRules = recordings.behind([selector]);
+  const source = recordingRules
+    .flatMap(({ reads }) => reads.selectors)
+    .find((inner) => !recordings.has(inner));
+  if (source === undefined) return undefined;
+  // A recorded series inherits from its source all labels that its rules do not set.
+  const matchers = selector.matchers.filter(({ label }) => !isSetByRules(label, recordingRules));
+  return { ...source, matchers, isRecorded: true };
 }
 
-/** promtool evaluates all rules at the same moments. That is wrong for another offset, and for a range of samples at another interval. */
+/** The labels by which the rules group or match series, as far as the scraped series must have them. */
+const groupingLabels = (rules: readonly Rule[], recordings: Recordings): string[] =>
+  rules.flatMap(({ reads }) => {
+    const recordingRules = recordings.behind(reads.selectors);
+    return reads.groupedBy.filter((label) => !isSetByRules(label, recordingRules));
+  });
+
+/** Maps each rule to a copy whose name begins with `id`, and whose selectors read simulated series. */
+function rewriteRules(
+  id: string,
+  rules: readonly Rule[],
+  uses: ReadonlyMap<Selector, Use | undefined>,
+  resolutions: Resolutions,
+): Map<Rule, Rule> {
+  const recordedName = (name: string) => `${id}:${rules.findIndex(({ record }) => record === name)}`;
+  const replacementOf = (selector: Selector) => {
+    const use = uses.get(selector);
+    const { need, matchers: translatedMatchers = [] } = (use && resolutions.get(use)) ?? {};
+    const untouchedMatchers = selector.matchers.filter((matcher) => !use?.matchers.includes(matcher));
+    const conditions = [...translatedMatchers, ...untouchedMatchers].map(conditionText).join(",");
+    const text = `${need?.name ?? recordedName(selector.name)}{${conditions}}`;
+    if (need?.windowS === undefined || !isLongRate(selector)) return { ...selector, text };
+    // For a long range, the series already hold the increase, so they replace the whole call of `rate` or `increase`.
+    const divisor = selector.call.name === "rate" ? need.windowS : 1;
+    return { ...selector.call, text: `(${text} / ${divisor})` };
+  };
+  const rewrittenRules = new Map<Rule, Rule>();
+  for (const rule of rules) {
+    const expr = withTexts(rule.expr, rule.reads.selectors.map(replacementOf));
+    const name = rule.record === undefined ? { alert: id } : { record: recordedName(rule.record) };
+    rewrittenRules.set(rule, { ...rule, ...name, expr, reads: readsOf(expr) });
+  }
+  return rewrittenRules;
+}
+
+/**
+ * Refuses a rule with keys that cannot be simulated. promtool evaluates all rules at the same moments. That would be wrong for a rule with
+ * another offset than the alert, and for a range over samples that are recorded at another interval.
+ */
 function checkKeys(
   { unknownKey, offsetS, intervalS, reads }: Rule,
   alert: Rule,
@@ -100,20 +123,25 @@ function checkKeys(
   if (unknownKey !== undefined) throw new CannotJudge("key", unknownKey);
   if (!Number.isInteger(intervalS)) throw new CannotJudge("key", "interval with a fraction of a second");
   if (offsetS !== alert.offsetS) throw new CannotJudge("timing", "query_offset");
-  const inRanges = reads.selectors.flatMap((one) => (one.range === undefined ? [] : recordings.of(one)));
-  if (inRanges.some((rule) => rule.intervalS !== alert.intervalS))
+  const rangeSelectors = reads.selectors.filter(({ range }) => range !== undefined);
+  const recordingRules = rangeSelectors.flatMap((selector) => recordings.of(selector));
+  if (recordingRules.some((rule) => rule.intervalS !== alert.intervalS))
     throw new CannotJudge("timing", "interval");
 }
 
 /** How far the last rule looks back, through the rules before it [s]. */
-function lookBackS(rules: readonly Rule[], recordings: Recordings, ownS: (rule: Rule) => number): number {
+function lookBackS(
+  rules: readonly Rule[],
+  recordings: Recordings,
+  directBackS: (rule: Rule) => number,
+): number {
   const backS = new Map<Rule, number>();
   for (const rule of rules) {
-    const inner = rule.reads.selectors.flatMap((selector) => recordings.of(selector));
-    backS.set(rule, ownS(rule) + rule.intervalS + (max(inner, (one) => backS.get(one)) ?? 0));
+    const inputRules = rule.reads.selectors.flatMap((selector) => recordings.of(selector));
+    backS.set(rule, directBackS(rule) + rule.intervalS + (max(inputRules, (input) => backS.get(input)) ?? 0));
   }
   return max(backS.values()) ?? 0;
 }
 
-const isSetLabel = (label: string, rules: readonly Rule[]): boolean =>
+const isSetByRules = (label: string, rules: readonly Rule[]): boolean =>
   rules.some(({ labels = {} }) => Object.hasOwn(labels, label));
