@@ -1,3 +1,4 @@
+/** Protections against the loss of a place: a data centre or a region. */
 import { sum } from "d3-array";
 import { durationText } from "../../../result/number-text.ts";
 import { withWrittenServices } from "../../../result/service-key.ts";
@@ -9,7 +10,7 @@ import { namedCampuses, serversPerShard } from "../../../scenario/places/service
 import { byPlace, lostPlaces } from "../../../scenario/places/surviving.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { isInCells } from "../../../scenario/services/shards.ts";
-import { firstServers, serverCount } from "../../../scenario/services/work.ts";
+import { firstServers, type ServiceSpec, serverCount } from "../../../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../../../scenario/steps.ts";
 import { homesInUse, partsInUse } from "../../../scenario/tested/parts-in-use.ts";
 import { duration, NO_LIMIT } from "../../../scenario/units/unit.ts";
@@ -30,130 +31,162 @@ export const isDataCentreLost = ({ scenario }: Symptoms): boolean => lostPlaces(
 
 /** Whether some users lose their region, and another region is left. */
 export function isRegionLost({ scenario }: Symptoms): boolean {
-  const lost = scenario.regions.filter(({ id }) => lostPlaces(scenario).includes(id));
-  return lost.length < scenario.regions.length && lost.some(({ users }) => users > 0);
+  const lostRegions = scenario.regions.filter(({ id }) => lostPlaces(scenario).includes(id));
+  return lostRegions.length < scenario.regions.length && lostRegions.some(({ users }) => users > 0);
 }
 
+/** What the key `elsewhere` of each section moves. */
 const MOVES = {
   sets: "databases to their replicas in another data centre",
   access: "users to another region",
 };
 
 /**
- * New or faster failovers.
+ * New or faster failovers. If the scenario has a failover, the first change only adds the prerequisites.
  *
- * @param needed changes without which a failover does not help
+ * @param prerequisites changes without which a failover does not help
+ * @param dataCondition what the failover assumes about the data at its target
  */
 function failovers(
   scenario: Scenario,
   section: keyof typeof MOVES,
-  needed: readonly SettingChange[],
-  ofData?: Condition,
+  prerequisites: readonly SettingChange[],
+  dataCondition?: Condition,
 ): SettingChange[] {
   const { elsewhere } = scenario[section];
   const todayMs = elsewhere === NO_LIMIT ? undefined : elsewhere;
-  const faster = failoverTimesMs(todayMs).map((ms) => ({
-    what: `a failover of ${MOVES[section]} ${afterText(ms, todayMs)}`,
-    overrides: [`${section}.elsewhere=${duration.print(ms)}`],
-    condition: allOf(ofData, ms < (todayMs ?? FAILOVER_MS) ? onlyIf("fastFailover") : undefined),
-  }));
-  return [
-    ...(todayMs !== undefined && needed.length > 0 ? [{ ...combined(needed), condition: ofData }] : []),
-    ...faster.map((failover) => combined([failover, ...needed])),
-  ];
+  const changes: SettingChange[] = [];
+  if (todayMs !== undefined && prerequisites.length > 0)
+    changes.push({ ...combined(prerequisites), condition: dataCondition });
+  for (const ms of failoverTimesMs(todayMs)) {
+    const isFast = ms < (todayMs ?? FAILOVER_MS);
+    const failover = {
+      what: `a failover of ${MOVES[section]} ${afterText(ms, todayMs)}`,
+      overrides: [`${section}.elsewhere=${duration.print(ms)}`],
+      condition: allOf(dataCondition, isFast ? onlyIf("fastFailover") : undefined),
+    };
+    changes.push(combined([failover, ...prerequisites]));
+  }
+  return changes;
 }
 
-/** `sets.elsewhere` moves only a set's database, so the set also needs servers in a second data centre. */
+/** A failover of the sets in lost data centres. `sets.elsewhere` moves only a set's database, so the set also needs servers in a second data centre. */
 export function movedSets({ scenario }: Symptoms): Protection[] {
-  const use = partsInUse(scenario);
+  const inUse = partsInUse(scenario);
   const lost = lostPlaces(scenario);
-  const homes = homesInUse(use).filter((home) => lost.includes(home));
-  const leavesRegion = homes.some((home) =>
-    lost.includes(scenario.regions[regionOfCampus(scenario, home)]?.id ?? ""),
-  );
+  const lostHomes = homesInUse(inUse).filter((dataCentre) => lost.includes(dataCentre));
+  if (lostHomes.length === 0) return [];
+  const regionOf = (dataCentre: string) => scenario.regions[regionOfCampus(scenario, dataCentre)]?.id ?? "";
+  const mustLeaveRegion = lostHomes.some((dataCentre) => lost.includes(regionOf(dataCentre)));
   // The servers of a set cannot run in another region.
-  const losesServers = leavesRegion && [...use.called].some((name) => isInCells(scenario.services?.[name]));
-  if (homes.length === 0 || losesServers) return [];
-  const spread = confinedServices(scenario, use.called).flatMap(({ name, override }) =>
-    override === undefined
-      ? []
-      : { what: `spreading each set’s servers of ${name} over data centres`, overrides: [override] },
-  );
-  const isOmitted = scenario.sets.elsewhere === NO_LIMIT;
-  const ofData = leavesRegion ? remoteData(scenario) : undefined;
+  if (mustLeaveRegion && [...inUse.called].some((name) => isInCells(scenario.services?.[name]))) return [];
+
+  const spreadServers: SettingChange[] = [];
+  for (const { name, override } of confinedServices(scenario, inUse.called)) {
+    if (override === undefined) continue;
+    spreadServers.push({
+      what: `spreading each set’s servers of ${name} over data centres`,
+      overrides: [override],
+    });
+  }
+  const lacksOnlyFailover = scenario.sets.elsewhere === NO_LIMIT && spreadServers.length === 0;
+  const dataCondition = mustLeaveRegion ? remoteDataCondition(scenario) : undefined;
   return [
-    ...omittedIf(isOmitted && spread.length === 0, "sets.elsewhere"),
-    ...failovers(scenario, "sets", spread, ofData),
+    ...omittedIf(lacksOnlyFailover, "sets.elsewhere"),
+    ...failovers(scenario, "sets", spreadServers, dataCondition),
   ];
 }
 
 /** Without replicas in another region, a run assumes that the sets' data is there. */
-const remoteData = (scenario: Scenario): Condition | undefined =>
+const remoteDataCondition = (scenario: Scenario): Condition | undefined =>
   hasReplicasAbroad(scenario) ? undefined : onlyIf("hasDataInOtherRegion");
 
+/** A failover of the users of a lost region, with servers for them in another region. */
 export function movedUsers({ scenario }: Symptoms): Protection[] {
   const omitted = omittedIf(scenario.access.elsewhere === NO_LIMIT, "access.elsewhere");
   // Users who shake or send packets stay in their region.
   if (!hasOnlyCustomRequests(scenario)) return omitted;
   const { reads, writes, called } = partsInUse(scenario);
-  const servers = serversInOtherRegion(scenario, called);
+  const newServers = serversInOtherRegion(scenario, called);
+  let dataCondition: Condition | undefined;
   // A service that runs in one region may keep data that the file does not describe.
-  const ofData =
-    servers.length > 0 ? onlyIf("hasDataInOtherRegion") : reads || writes ? remoteData(scenario) : undefined;
-  return [...omitted, ...failovers(scenario, "access", servers, ofData)];
+  if (newServers.length > 0) dataCondition = onlyIf("hasDataInOtherRegion");
+  else if (reads || writes) dataCondition = remoteDataCondition(scenario);
+  return [...omitted, ...failovers(scenario, "access", newServers, dataCondition)];
 }
+
+/** The services that requests call, and that do not run in each set. */
+const sharedServices = (scenario: Scenario, called: ReadonlySet<string>) =>
+  Object.entries(withWrittenServices(scenario).services ?? {}).filter(
+    ([name, service]) => called.has(name) && !isInCells(service),
+  );
+
+const serversByPlace = (scenario: Scenario, service: ServiceSpec) =>
+  byPlace(scenario, service, firstServers(service) ?? serverCount(service, scenario));
 
 /** For each shared service that loses all its servers: as many again in a region that is left. */
 function serversInOtherRegion(scenario: Scenario, called: ReadonlySet<string>): SettingChange[] {
   const lost = lostPlaces(scenario);
-  const { id = "" } = scenario.regions.find((region) => !lost.includes(region.id)) ?? {};
-  return Object.entries(withWrittenServices(scenario).services ?? {}).flatMap(([name, service]) => {
+  const { id: spareRegion = "" } = scenario.regions.find(({ id }) => !lost.includes(id)) ?? {};
+  const changes: SettingChange[] = [];
+  for (const [name, service] of sharedServices(scenario, called)) {
+    const places = serversByPlace(scenario, service);
+    const survivors = sum(Object.entries(places), ([place, servers]) => (lost.includes(place) ? 0 : servers));
+    if (survivors > 0) continue;
     const count = serverCount(service, scenario);
-    const places = byPlace(scenario, service, firstServers(service) ?? count);
-    const left = sum(Object.entries(places), ([place, servers]) => (lost.includes(place) ? 0 : servers));
-    if (!called.has(name) || isInCells(service) || left > 0) return [];
-    return {
-      what: `${count} more ${count === 1 ? "server" : "servers"} of ${name}, in ${id}`,
-      overrides: [`services.${name}.servers=${serversOverride({ ...places, [id]: count })}`],
-    };
-  });
+    changes.push({
+      what: `${count} more ${count === 1 ? "server" : "servers"} of ${name}, in ${spareRegion}`,
+      overrides: [`services.${name}.servers=${serversOverride({ ...places, [spareRegion]: count })}`],
+    });
+  }
+  return changes;
 }
 
 /** For each shared service that loses all its servers in a region: as many again in a data centre of that region that is left. */
 export function serversInOtherDataCentre({ scenario, result }: Symptoms): Protection[] {
   const lost = lostPlaces(scenario);
-  const { called } = partsInUse(scenario);
-  return Object.entries(withWrittenServices(scenario).services ?? {}).flatMap(([name, service]) =>
-    scenario.regions.flatMap(({ id, campuses }, region) => {
-      const homes = campuses.filter((campus) => result?.topology.servers?.[name]?.includes(campus));
-      const spare = campuses.find((campus) => !lost.includes(campus));
-      const isLost = homes.length > 0 && homes.every((home) => lost.includes(home));
-      if (!isLost || spare === undefined || !called.has(name) || isInCells(service) || service.scaling)
-        return [];
+  const changes: Protection[] = [];
+  for (const [name, service] of sharedServices(scenario, partsInUse(scenario).called)) {
+    if (service.scaling !== undefined) continue;
+    for (const [region, { id, campuses: dataCentres }] of scenario.regions.entries()) {
+      const hosts = dataCentres.filter((dataCentre) =>
+        result?.topology.servers?.[name]?.includes(dataCentre),
+      );
+      const losesAllServers = hosts.length > 0 && hosts.every((host) => lost.includes(host));
+      const spare = dataCentres.find((dataCentre) => !lost.includes(dataCentre));
+      if (!losesAllServers || spare === undefined) continue;
       const count = sum(serversPerShard(scenario, region, service));
-      const total = serverCount(service, scenario);
       // A region's servers go to its data centres in turn, unless the file names these.
-      const more =
-        namedCampuses(scenario, region, service).length > 0 ? { [spare]: count } : { [id]: 2 * count };
-      const places = serversOverride({
-        ...byPlace(scenario, service, firstServers(service) ?? total),
-        ...more,
-      });
-      const key = `services.${name}.servers`;
-      const size = {
-        what: `servers of ${name}`,
-        isCounted: true,
-        from: total,
-        to: total + count,
-        tooFew: total,
-      };
-      return {
-        what: { kind: "size", key, size, isMinimum: false },
-        overrides: [`${key}=${places}`],
-        condition: total === 1 && mayHoldData(service) ? onlyIf("isStateless", name) : undefined,
-      } as const;
-    }),
-  );
+      const namesDataCentres = namedCampuses(scenario, region, service).length > 0;
+      const newCounts = namesDataCentres ? { [spare]: count } : { [id]: 2 * count };
+      changes.push(addedServers(scenario, name, service, count, newCounts));
+    }
+  }
+  return changes;
+}
+
+/** @param newCounts the numbers of servers in the places that change */
+function addedServers(
+  scenario: Scenario,
+  name: string,
+  service: ServiceSpec,
+  addedCount: number,
+  newCounts: Record<string, number>,
+): SettingChange {
+  const key = `services.${name}.servers`;
+  const today = serverCount(service, scenario);
+  const size = {
+    what: `servers of ${name}`,
+    isCounted: true,
+    from: today,
+    to: today + addedCount,
+    tooFew: today,
+  };
+  return {
+    what: { kind: "size", key, size, isMinimum: false },
+    overrides: [`${key}=${serversOverride({ ...serversByPlace(scenario, service), ...newCounts })}`],
+    condition: today === 1 && mayHoldData(service) ? onlyIf("isStateless", name) : undefined,
+  };
 }
 
 /** Clients that reconnect within the usual time of a failover, and within the time that the file allows, need no change. */
@@ -166,12 +199,14 @@ export function fasterReconnects({ scenario: { access, failures } }: Symptoms): 
   }));
 }
 
+/** How long a server is down before an autoscaler replaces it. */
 const REPLACED_MS = 60_000;
 
+/** Autoscalers that replace lost servers, unless the failure is brief. */
 export function replacedServers({ scenario: { services = {} }, isBrief }: Symptoms): Protection[] {
-  const names = Object.entries(services).flatMap(([name, { scaling }]) =>
-    scaling !== undefined && scaling.replaceAfter === undefined ? name : [],
-  );
+  const names = Object.entries(services)
+    .filter(([, { scaling }]) => scaling !== undefined && scaling.replaceAfter === undefined)
+    .map(([name]) => name);
   if (isBrief || names.length === 0) return [];
   const keys = names.map((name) => `services.${name}.scaling.replaceAfter`);
   return [

@@ -61,7 +61,7 @@ export const failedServers = ({ scenario }: Symptoms): string[] =>
     return counts.some((count) => count > (fault.servers ?? count)) ? fault.service : [];
   });
 
-/** Only names the key: `../scaling-and-health.ts` fits its values to a run. */
+/** Only names the key: `../settings/health-checks.ts` fits its values to a run. */
 export const healthChecks = (name: string, { scenario: { silent = [] } }: Symptoms): Protection[] =>
   omittedIf(silent.includes(`services.${name}.health`), `services.${name}.health`);
 

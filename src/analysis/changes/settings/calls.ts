@@ -8,7 +8,7 @@ import { generousTimeoutMs, hasTimeout } from "../../../scenario/patience.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { lentThreads } from "../../../scenario/services/lent-threads.ts";
 import { shardNoun } from "../../../scenario/services/shards.ts";
-import { callsOfService, type ServiceSpec } from "../../../scenario/services/work.ts";
+import { callsOfService } from "../../../scenario/services/work.ts";
 import { duration, share } from "../../../scenario/units/unit.ts";
 import { changeText, type Edit, timeoutEdit } from "../change.ts";
 import { onlyIf } from "../condition.ts";
@@ -17,6 +17,7 @@ import {
   type BlockingCalls,
   blockingCalls,
   callsTo,
+  type LongerTimeout,
   partsLosingCalls,
   shortTimeouts,
   timeoutFor,
@@ -28,185 +29,205 @@ import type { SettingChange } from "./change.ts";
 import { partsHit } from "./disturbed-parts.ts";
 
 /** Threads for each core of a service that only computes. */
-const THREADS_OF_CORE = 2;
+const THREADS_PER_CORE = 2;
 
-/** Pools, timeouts, circuit breakers and retries of services that wait for others. */
+/** A change of one caller. Its description takes the names of all callers with the same change. */
+interface CallerChange {
+  readonly what: (callers: string) => Edit;
+  readonly overrides: Overrides;
+}
+
+/** Changes of the pools, timeouts, circuit breakers and retries of services that wait for others, in the order in which they are tried. */
 export function callChanges(scenario: Scenario, result: Result): SettingChange[] {
-  const { services = {} } = scenario;
-  const full = partsWithoutHeadroom(result, "services");
-  const terms = blockingCalls(scenario, result).flatMap((calls) => {
-    const blocked = calls.filter(({ from }) => full.has(from));
-    return [
-      ...together(blocked, (call) => limitOf(scenario, call)),
-      ...shorterTimeouts(scenario, blocked),
-      ...together(
-        calls.filter(
-          ({ from, to, terms }) => (full.has(from) || full.has(to)) && isLimited(services[to], terms?.pool),
-        ),
-        (call) => cancelledCalls(scenario, call),
-      ),
-      ...limitsOfCallee(
-        scenario,
-        calls.filter(({ to }) => full.has(to)),
-      ),
-    ];
-  });
-  const again = Object.entries(services).flatMap(([name, { calls }]) =>
-    Object.entries(calls).flatMap(([to, of]) =>
-      (of?.retries ?? 0) > 0 ? [{ to, set: `services.${name}.calls.${to}.retries=0` }] : [],
-    ),
-  );
-  const longer = ({ from, to, timeout, enoughMs, set }: ReturnType<typeof shortTimeouts>[number]) => ({
-    what: `a timeout of ${durationText(enoughMs)} instead of ${durationText(timeout)} for ${callsText({ from, to })}`,
-    overrides: [set],
-  });
+  const saturatedServices = partsWithoutHeadroom(result, "services");
   return [
-    ...terms,
+    ...blockingCalls(scenario, result).flatMap((calls) =>
+      limitsOnWaiting(scenario, calls, saturatedServices),
+    ),
     ...breakerChanges(scenario, result),
-    ...shortTimeouts(scenario, result).map(longer),
-    ...(again.length === 0
-      ? []
-      : [
-          {
-            what: `no retries of calls to ${listText([...new Set(again.map(({ to }) => to))])}`,
-            overrides: again.map(({ set }) => set),
-          },
-        ]),
-    // Waiting longer holds more threads in a worse fault.
+    ...shortTimeouts(scenario, result).map(lengthenTimeout),
+    ...withoutRetries(scenario),
+    // A longer timeout holds more threads if the callee becomes still slower.
     ...timeoutsBelowDelay(scenario).map((call) => ({
-      ...longer(call),
+      ...lengthenTimeout(call),
       condition: onlyIf("noSlower", call.to),
     })),
   ];
 }
 
-/** Callers that can do without a failing part still wait for its timeout in every call, unless a circuit breaker stops the calls. */
-export const missingBreakers = (scenario: Scenario): SettingChange[] =>
-  [...partsHit(scenario)].flatMap((part) =>
-    together(callsTo(scenario, part), ({ from, to, terms }) =>
-      terms?.breaker !== undefined || (terms?.whenFailed ?? "fail") === "fail"
-        ? undefined
-        : {
-            what: (from) =>
-              `a circuit breaker that stops ${callsText({ from, to })} while ${percentText(USUAL_BREAKER.failures)} of them fail`,
-            overrides: [
-              `services.${from}.calls.${to}.breaker={location: server, failures: ${share.print(USUAL_BREAKER.failures)}, minCalls: ${USUAL_BREAKER.minCalls}, open: ${duration.print(USUAL_BREAKER.openMs)}}`,
-            ],
-          },
-    ),
+/** For the calls to one slow component: changes that protect its saturated callers, and then changes that protect the component itself. */
+function limitsOnWaiting(
+  scenario: Scenario,
+  calls: readonly BlockingCalls[],
+  saturatedServices: ReadonlySet<string>,
+): SettingChange[] {
+  const fromSaturated = calls.filter(({ from }) => saturatedServices.has(from));
+  const toSaturated = calls.filter(({ to }) => saturatedServices.has(to));
+  const worthCancelling = calls.filter(
+    (call) =>
+      (fromSaturated.includes(call) || toSaturated.includes(call)) && holdsThreadOrConnection(scenario, call),
   );
-
-const callsText = ({ from, to }: Pick<BlockingCalls, "from" | "to">) => `calls from ${from} to ${to}`;
-
-/** A change of one caller. Its words take the names of all callers with the same change. */
-interface CallerChange {
-  readonly what: (from: string) => Edit;
-  readonly overrides: Overrides;
+  return [
+    ...forAllCallers(fromSaturated, (call) => bulkhead(scenario, call)),
+    ...shorterTimeouts(scenario, fromSaturated),
+    ...forAllCallers(worthCancelling, (call) => cancellation(scenario, call)),
+    ...loadShedding(scenario, toSaturated),
+  ];
 }
 
-/** At most half of a server's threads for one callee. A call that is lost would keep its place for good, so it gets a timeout, too. */
-function limitOf(scenario: Scenario, call: BlockingCalls): CallerChange | undefined {
-  const { to, terms } = call;
-  const { threads = "none" } = scenario.services?.[call.from] ?? {};
-  const places = threads === "none" ? 0 : lentThreads(threads);
-  const { pool, whenFull } = terms ?? {};
-  const key = `services.${call.from}.calls.${to}`;
+const callsText = (callers: string, callee: string) => `calls from ${callers} to ${callee}`;
+
+const lengthenTimeout = ({ from, to, timeout, enoughMs, set: override }: LongerTimeout): SettingChange => ({
+  what: `a timeout of ${durationText(enoughMs)} instead of ${durationText(timeout)} for ${callsText(from, to)}`,
+  overrides: [override],
+});
+
+/** One change that removes all retries between services; none if there are no retries. */
+function withoutRetries({ services = {} }: Scenario): SettingChange[] {
+  const retriedCalls = Object.entries(services)
+    .flatMap(([from, { calls }]) => Object.entries(calls).map(([to, terms]) => ({ from, to, terms })))
+    .filter(({ terms }) => (terms?.retries ?? 0) > 0);
+  if (retriedCalls.length === 0) return [];
+  const callees = new Set(retriedCalls.map(({ to }) => to));
+  const overrides = retriedCalls.map(({ from, to }) => `services.${from}.calls.${to}.retries=0`);
+  return [{ what: `no retries of calls to ${listText([...callees])}`, overrides }];
+}
+
+/** Callers that can do without a failing component still wait for its timeout in every call, unless a circuit breaker stops the calls. */
+export const missingBreakers = (scenario: Scenario): SettingChange[] =>
+  [...partsHit(scenario)].flatMap((callee) => forAllCallers(callsTo(scenario, callee), newBreaker));
+
+function newBreaker({ from, to, terms }: BlockingCalls): CallerChange | undefined {
+  const hasFallback = (terms?.whenFailed ?? "fail") !== "fail";
+  if (!hasFallback || terms?.breaker !== undefined) return undefined;
+  const { failures, minCalls, openMs } = USUAL_BREAKER;
+  const breaker = `{location: server, failures: ${share.print(failures)}, minCalls: ${minCalls}, open: ${duration.print(openMs)}}`;
+  return {
+    what: (callers) =>
+      `a circuit breaker that stops ${callsText(callers, to)} while ${percentText(failures)} of them fail`,
+    overrides: [`services.${from}.calls.${to}.breaker=${breaker}`],
+  };
+}
+
+/** Lets one callee block at most half of a server's threads: further calls fail at once. Undefined if that is so already, or threads are unlimited. */
+function bulkhead(scenario: Scenario, call: BlockingCalls): CallerChange | undefined {
+  const { from, to, terms } = call;
+  const { threads = "none" } = scenario.services?.[from] ?? {};
+  const poolMax = threads === "none" ? 0 : lentThreads(threads);
+  if (poolMax === 0) return undefined;
+  const key = `services.${from}.calls.${to}`;
+
+  if (terms?.pool === undefined || terms.pool > poolMax) {
+    const callee = scenario.services?.[to];
+    const target = (callee?.shards ?? 1) === 1 ? to : `each ${shardNoun(callee)} of ${to}`;
+    const words = (callers: string) =>
+      `a limit of ${poolMax} concurrent calls from each server of ${callers} to ${target}`;
+    return withTimeout(scenario, call, words, [`${key}.pool=${poolMax}`, `${key}.whenFull=fail`]);
+  }
+  if (terms.whenFull === "fail") return undefined;
+  const words = (callers: string) => `${callsText(callers, to)} that fail at once when their pool is full`;
+  return withTimeout(scenario, call, words, [`${key}.whenFull=fail`]);
+}
+
+/** Adds a timeout to the change of a pool, if the calls have none. A lost call would otherwise keep its place in the pool forever. */
+function withTimeout(
+  scenario: Scenario,
+  call: BlockingCalls,
+  words: (callers: string) => string,
+  overrides: Overrides,
+): CallerChange {
+  if (hasTimeout(scenario, call)) return { what: words, overrides };
+  const { from, to } = call;
   // Unless calls get lost, a short timeout would only fail slow calls for which the pool has room.
   const ms = partsLosingCalls(scenario).has(to)
     ? timeoutFor(scenario, call).ms
     : generousTimeoutMs(scenario, to);
-  const isEndless = !hasTimeout(scenario, call);
-  const limits = isEndless ? [`${key}.timeout=${duration.print(ms)}`] : [];
-  const within = (limit: string) =>
-    isEndless ? timeoutEdit(ms, (time) => `${limit} and a timeout of ${time} for them`) : limit;
-  if (places > 0 && (pool === undefined || pool > places))
-    return {
-      what: (from) =>
-        within(
-          `a limit of ${places} concurrent calls from each server of ${from} to ${(scenario.services?.[to]?.shards ?? 1) !== 1 ? `each ${shardNoun(scenario.services?.[to])} of ` : ""}${to}`,
-        ),
-      overrides: [`${key}.pool=${places}`, `${key}.whenFull=fail`, ...limits],
-    };
-  return pool === undefined || places === 0 || whenFull === "fail"
-    ? undefined
-    : {
-        what: (from) => within(`${callsText({ from, to })} that fail at once when their pool is full`),
-        overrides: [`${key}.whenFull=fail`, ...limits],
-      };
+  return {
+    what: (callers) => timeoutEdit(ms, (time) => `${words(callers)} and a timeout of ${time} for them`),
+    overrides: [...overrides, `services.${from}.calls.${to}.timeout=${duration.print(ms)}`],
+  };
 }
 
 export const shorterTimeouts = (scenario: Scenario, calls: readonly BlockingCalls[]): SettingChange[] =>
-  together(calls, (call) => shorterTimeout(scenario, call));
+  forAllCallers(calls, (call) => shorterTimeout(scenario, call));
 
 function shorterTimeout(scenario: Scenario, call: BlockingCalls): CallerChange {
   const { ms, overrides } = timeoutFor(scenario, call);
   const { timeout } = call.terms ?? {};
   const instead = timeout === undefined ? "" : ` instead of ${durationText(timeout)}`;
   return {
-    what: (from) =>
-      timeoutEdit(ms, (time) => `a timeout of ${time}${instead} for ${callsText({ from, to: call.to })}`),
+    what: (callers) =>
+      timeoutEdit(ms, (time) => `a timeout of ${time}${instead} for ${callsText(callers, call.to)}`),
     overrides,
   };
 }
 
-/** Whether calls that their callers have given up still hold a thread of the service, or a connection to it. */
-const isLimited = (service: ServiceSpec | undefined, pool: number | undefined): boolean =>
-  service !== undefined && (service.threads !== "none" || pool !== undefined);
+/** Whether a call that its caller has given up still holds a thread of the callee, or a connection to it. */
+function holdsThreadOrConnection({ services }: Scenario, { to, terms }: BlockingCalls): boolean {
+  const callee = services?.[to];
+  return callee !== undefined && (callee.threads !== "none" || terms?.pool !== undefined);
+}
 
-/** A timeout that ends the work of the called service, too, such as a database's statement timeout. */
-function cancelledCalls(scenario: Scenario, call: BlockingCalls): CallerChange | undefined {
-  const { ms, overrides } = timeoutFor(scenario, call);
-  const { to, terms } = call;
+/** A timeout that ends the work of the callee, too, such as a database's statement timeout. */
+function cancellation(scenario: Scenario, call: BlockingCalls): CallerChange | undefined {
+  const { from, to, terms } = call;
   if (terms?.cancel === true) return undefined;
+  const { ms, overrides } = timeoutFor(scenario, call);
   return {
-    what: (from) =>
+    what: (callers) =>
       timeoutEdit(
         ms,
         (time) =>
-          `a timeout of ${time} for ${callsText({ from, to })}, after which ${to} stops working on them`,
+          `a timeout of ${time} for ${callsText(callers, to)}, after which ${to} stops working on them`,
       ),
-    overrides: [...overrides, `services.${call.from}.calls.${to}.cancel=true`],
+    overrides: [...overrides, `services.${from}.calls.${to}.cancel=true`],
   };
 }
 
-/** A timeout, and a slow service that takes up only what its cores can do in time: otherwise it works on what nobody waits for. */
-function limitsOfCallee(scenario: Scenario, calls: readonly BlockingCalls[]): SettingChange[] {
-  const [{ to = "" } = {}] = calls;
-  const service = scenario.services?.[to];
+/**
+ * A callee that only computes should accept only as many calls as its cores can finish in time. Otherwise it works on calls that nobody waits for.
+ * This is tried alone first, because a shorter timeout may fail calls that the short queue lets through in time.
+ */
+function loadShedding(scenario: Scenario, calls: readonly BlockingCalls[]): SettingChange[] {
+  const callee = calls[0]?.to;
+  if (callee === undefined) return [];
+  const service = scenario.services?.[callee];
   const { threads = "none", cores } = service ?? {};
-  const places = Math.ceil(THREADS_OF_CORE * (cores ?? Number.POSITIVE_INFINITY));
-  if (threads === "none" || places >= threads || callsOfService(service).length > 0) return [];
-  const limits = calls.map((call) => timeoutFor(scenario, call));
-  const changed = limits.find(({ overrides }) => overrides.length > 0);
-  const sizes = `${places} concurrent ${places === 1 ? "call" : "calls"} instead of ${allDigitsText(threads)}, plus ${places} waiting`;
-  const overrides = [
-    `${serviceKey(to, scenario.services?.[to])}.threads=${places}`,
-    `${serviceKey(to, scenario.services?.[to])}.queue=${places}`,
-  ];
-  const alone = { what: `load shedding at each server of ${to} (at most ${sizes})`, overrides };
-  if (changed === undefined) return [alone];
-  const what = [timeoutOfCallsTo(to, changed.ms), alone.what];
-  // A shorter timeout may fail calls that the short queue lets through in time.
-  return [alone, { what, overrides: [...limits.flatMap((limit) => limit.overrides), ...overrides] }];
+  if (threads === "none" || cores === undefined || callsOfService(service).length > 0) return [];
+  const limit = Math.ceil(THREADS_PER_CORE * cores);
+  if (limit >= threads) return [];
+
+  const key = serviceKey(callee, service);
+  const sizes = `${limit} concurrent ${limit === 1 ? "call" : "calls"} instead of ${allDigitsText(threads)}, plus ${limit} waiting`;
+  const shedding = {
+    what: `load shedding at each server of ${callee} (at most ${sizes})`,
+    overrides: [`${key}.threads=${limit}`, `${key}.queue=${limit}`],
+  };
+  const timeouts = calls.map((call) => timeoutFor(scenario, call));
+  const newTimeout = timeouts.find(({ overrides }) => overrides.length > 0);
+  if (newTimeout === undefined) return [shedding];
+  const withTimeouts = {
+    what: [timeoutOfCallsTo(callee, newTimeout.ms), shedding.what],
+    overrides: [...timeouts.flatMap(({ overrides }) => overrides), ...shedding.overrides],
+  };
+  return [shedding, withTimeouts];
 }
 
-/** One change of several callers; none if nothing is left to change. */
-function together(
+/** Merges the changes of several callers into one, which names the callers with the same change together. Empty if no caller changes. */
+function forAllCallers(
   calls: readonly BlockingCalls[],
   changeOf: (call: BlockingCalls) => CallerChange | undefined,
 ): SettingChange[] {
-  const some = calls.flatMap((call) => {
+  const changes = [];
+  for (const call of calls) {
     const change = changeOf(call);
-    return change === undefined || change.overrides.length === 0 ? [] : [{ ...change, from: call.from }];
+    if (change !== undefined && change.overrides.length > 0) changes.push({ ...change, caller: call.from });
+  }
+  if (changes.length === 0) return [];
+  const textWithoutCallers = ({ what }: CallerChange) => changeText({ what: what("") });
+  const edits = groups(changes, textWithoutCallers).map(([, sameChanges]) => {
+    const callers = sameChanges.map(({ caller }) => caller);
+    return (sameChanges[0] as CallerChange).what(listText(callers, callers.length));
   });
-  const edits = groups(some, ({ what }) => changeText({ what: what("") })).flatMap(
-    ([, alike]) =>
-      alike[0]?.what(
-        listText(
-          alike.map(({ from }) => from),
-          alike.length,
-        ),
-      ) ?? [],
-  );
-  return some.length === 0 ? [] : [{ what: edits, overrides: some.flatMap(({ overrides }) => overrides) }];
+  return [{ what: edits, overrides: changes.flatMap(({ overrides }) => overrides) }];
 }

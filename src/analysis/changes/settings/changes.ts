@@ -4,6 +4,7 @@ import type { Result } from "../../../result/result.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { combined } from "../change.ts";
 import { protectionChanges } from "../protections/table.ts";
+import { autoscalingChanges } from "./autoscaling.ts";
 import { missingTimeouts } from "./blocking-calls.ts";
 import { callChanges, missingBreakers } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
@@ -13,6 +14,7 @@ import { fewerConsumers, sharedPartitions, withoutRepeats } from "./consumers.ts
 import { cpuLimitChanges, fewerThreads } from "./cpu-limits.ts";
 import { databaseChanges } from "./databases.ts";
 import { outlastsItsCause } from "./disturbed-parts.ts";
+import { independentChecks, moreFrequentChecks, saferRemovals } from "./health-checks.ts";
 import { hedges, withoutHedges } from "./hedges.ts";
 import { longerHolds } from "./holds.ts";
 import { lossyChanges } from "./lossy.ts";
@@ -21,7 +23,6 @@ import { badServerChanges, failedCallChanges, lostCallChanges, warmUpChanges } f
 import { callsOfSpares, partnerTimeouts, standbyLimits } from "./partners.ts";
 import { queueAndRetryChanges, userRetryChanges } from "./queues-and-retries.ts";
 import { routingToAnyZone } from "./routing.ts";
-import { scalingAndHealthChanges } from "./scaling-and-health.ts";
 import { longerQueues } from "./short-queues.ts";
 import { shorterStops } from "./shorter-stops.ts";
 
@@ -42,7 +43,10 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
     ...operators,
     // A higher minimum of servers comes with smaller pools, which may be enough alone.
     ...connectionChanges(scenario, result),
-    ...scalingAndHealthChanges(scenario, result),
+    ...moreFrequentChecks(scenario),
+    ...autoscalingChanges(scenario, result),
+    ...independentChecks(scenario, result),
+    ...saferRemovals(scenario, result),
     ...warmUp,
     ...surgesWithWarmUp(operators, warmUp),
     ...sharedCaches(scenario, result),

@@ -7,177 +7,209 @@ import { listText } from "../../../result/text/listed.ts";
 import { countsRequests } from "../../../scenario/budgets/counts-requests.ts";
 import { isActiveFault } from "../../../scenario/names.ts";
 import { isOfClosedClients } from "../../../scenario/parts/traffic.ts";
-import type { Action, Scenario } from "../../../scenario/scenario.ts";
+import type { Action, Budget, Scenario } from "../../../scenario/scenario.ts";
 import { affectedShardCount, shardNoun } from "../../../scenario/services/shards.ts";
 import { serviceOf } from "../../../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../../../scenario/steps.ts";
-import { onlyIf } from "../condition.ts";
+import { type Condition, onlyIf } from "../condition.ts";
 import { LONGER } from "../harder-disturbance.ts";
 import { answerableShare, partsWithoutHeadroom } from "../lacking.ts";
 import { protectionChanges } from "../protections/table.ts";
 import { jobsIn } from "../suspects/traffic-suspects.ts";
 import { actionOverrides } from "../switches.ts";
-import { blockingCalls, timeoutFor, whenFailing } from "./blocking-calls.ts";
+import { type BlockingCalls, blockingCalls, timeoutFor, whenFailing } from "./blocking-calls.ts";
 import type { SettingChange } from "./change.ts";
 import { disturbedPeriodOf, partsToSpare } from "./disturbed-parts.ts";
-import { dispensableParts, needOf, readsAllShards } from "./essential-work.ts";
+import { dispensableParts, type Need, needOf, readsAllShards } from "./essential-work.ts";
 import { olderAnswers } from "./older-answers.ts";
 import { waitingRooms } from "./waiting-rooms.ts";
 
 /** The share of requests that is admitted if the load alone is no overload. */
-const HALF = 0.5;
+const DEFAULT_ADMITTED_SHARE = 0.5;
 
-/** Changes that answer less while the system cannot answer everything: lossy service. */
+/** Changes that give up some work while the system cannot do all of it: lossy service. */
 export function lossyChanges(scenario: Scenario, result: Result): SettingChange[] {
   const period = disturbedPeriodOf(scenario, result);
+  const changes = [...optionalCalls(scenario, result), ...protectionChanges(scenario, result, "spike")];
+  if (period === undefined) return [...changes, ...waitingRooms(scenario, result)];
   return [
-    ...withoutAnswers(scenario, result),
-    ...protectionChanges(scenario, result, "spike"),
-    ...(period === undefined ? [] : withoutParts(scenario, result, period)),
+    ...changes,
+    ...featuresTurnedOff(scenario, result, period),
     ...waitingRooms(scenario, result),
-    ...(period === undefined ? [] : withoutTheLeastImportant(scenario, result, period)),
-    ...(period === undefined ? [] : olderAnswers(scenario, result)),
+    ...refusedRequests(scenario, result, period),
+    ...olderAnswers(scenario, result),
   ];
 }
 
-/** Callers that soon go on without the answer of a part that they must spare, or with an older answer. */
-function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
-  const spared = partsToSpare(scenario, result);
-  return blockingCalls(scenario, result).flatMap((calls) => {
-    const [{ to = "" } = {}] = calls;
-    const some = calls
-      .filter(({ terms }) => (terms?.whenFailed ?? "fail") === "fail" && terms?.optional !== false)
-      .map((call) => {
-        const isOptional = call.terms?.optional === true;
-        const hasOtherShards = areShardsHit(scenario, to) && readsAllShards(call.from, to, scenario);
-        const need = isOptional || hasOtherShards ? "perhaps" : needOf(call.from, to, scenario);
-        return { ...call, isOptional, need };
-      })
-      // A call that has missed the cache has no older answer.
-      .filter(
-        ({ need, terms }) => need !== "always" && (need !== "someAnswer" || terms?.cache === undefined),
-      );
-    if (!spared.has(to) || some.length === 0) return [];
-    const limits = some.map((call) => timeoutFor(scenario, call));
-    const callers = listText(some.flatMap(({ from, isOptional }) => (isOptional ? [] : [from])));
-    // The other shards still answer.
-    const unit = shardNoun(scenario.services?.[to]);
-    const failing = areShardsHit(scenario, to) ? `a ${unit} of ${to}` : to;
-    const isOlder = some.some(({ need }) => need === "someAnswer");
-    // Health checks make their calls on the same terms.
-    const isChecked = some.some(
-      ({ from }) => serviceOf(scenario.services?.[from]?.health.needs ?? "") === to,
-    );
-    const how =
-      isOlder && failing === to
-        ? `reusing the last response of ${to}${isChecked ? " (in health checks, too)" : ""}`
-        : `responding${isChecked ? " to requests and health checks" : ""} without ${failing === to ? to : `the data of ${failing}`}`;
-    // A breaker for the whole service would drop the data of the other shards, too.
-    const shared = some.filter(
-      ({ terms }) => failing !== to && terms?.breaker && terms.breaker.per !== "shard",
-    );
-    return {
-      what: whenFailing(
-        limits,
-        (fails) =>
-          `${how} when ${failing === to ? "it" : `that ${unit}`} ${fails}${shared.length > 0 ? ` (with a separate circuit breaker for each ${unit})` : ""}`,
-      ),
-      overrides: some.flatMap(({ from }, i) => [
-        ...(limits[i]?.overrides ?? []),
-        ...(shared.some((call) => call.from === from)
-          ? [`services.${from}.calls.${to}.breaker.per=shard`]
-          : []),
-        `services.${from}.calls.${to}.whenFailed=goOn`,
-      ]),
-      ...(callers !== "" && {
-        condition:
-          failing !== to
-            ? onlyIf("mayLackShard", callers)
-            : isOlder
-              ? onlyIf("hasOlderAnswer", callers, to)
-              : onlyIf("mayLackCall", callers, to),
-      }),
-    };
-  });
+/** What callers use in place of the response that a callee fails to give. */
+type Fallback = "otherShards" | "lastResponse" | "nothing";
+
+/** For each component that fails or is slow: its callers give up soon, and respond without it. */
+function optionalCalls(scenario: Scenario, result: Result): SettingChange[] {
+  const failingComponents = partsToSpare(scenario, result);
+  const changes: SettingChange[] = [];
+  for (const calls of blockingCalls(scenario, result)) {
+    const dispensableCalls = calls.filter((call) => mayGoOnWithout(scenario, call));
+    const callee = dispensableCalls[0]?.to;
+    if (callee !== undefined && failingComponents.has(callee))
+      changes.push(goOnWithout(scenario, callee, dispensableCalls));
+  }
+  return changes;
 }
 
-const areShardsHit = ({ faults }: Scenario, name: string): boolean =>
+/** Whether a caller fails with this call today, and could respond without it. */
+function mayGoOnWithout(scenario: Scenario, call: BlockingCalls): boolean {
+  const { whenFailed = "fail", optional, cache } = call.terms ?? {};
+  if (whenFailed !== "fail" || optional === false) return false;
+  const need = needOfCall(scenario, call);
+  // A call is only made after a miss of its cache, so there is no older response to reuse.
+  if (need === "someAnswer") return cache === undefined;
+  return need !== "always";
+}
+
+function needOfCall(scenario: Scenario, { from, to, terms }: BlockingCalls): Need {
+  const hasOtherShards = areShardsHit(scenario, to) && readsAllShards(from, to, scenario);
+  return terms?.optional === true || hasOtherShards ? "perhaps" : needOf(from, to, scenario);
+}
+
+/** Whether a fault hits only some shards of a service. */
+const areShardsHit = ({ faults }: Scenario, service: string): boolean =>
   faults.some(
     (fault) =>
       isActiveFault(fault) &&
       "service" in fault &&
-      affectedShardCount(fault) !== undefined &&
-      fault.service === name,
+      fault.service === service &&
+      affectedShardCount(fault) !== undefined,
   );
 
-/** Named parts of the work of saturated services, left out during the disturbance. */
-function withoutParts(scenario: Scenario, result: Result, period: Span): SettingChange[] {
-  const full = partsWithoutHeadroom(result, "services");
-  return dispensableParts(scenario).flatMap(({ key, service, part, isOptional }) => {
-    if (!full.has(service)) return [];
-    return {
-      ...during(scenario, period, `turning off the feature “${part}” of ${service}`, `services.${key}.share`),
-      ...(!isOptional && {
-        condition: onlyIf("mayLackPart", service, part),
-      }),
-    };
+/** The change that gives these calls a timeout, and lets their callers go on when they fail. */
+function goOnWithout(scenario: Scenario, callee: string, calls: readonly BlockingCalls[]): SettingChange {
+  const fallback = fallbackFor(scenario, callee, calls);
+  // A breaker for the whole service would drop the data of the other shards, too.
+  const needsShardBreaker = ({ terms }: BlockingCalls) =>
+    fallback === "otherShards" && terms?.breaker !== undefined && terms.breaker.per !== "shard";
+  const overrides: string[] = [];
+  for (const call of calls) {
+    const key = `services.${call.from}.calls.${callee}`;
+    overrides.push(...timeoutFor(scenario, call).overrides);
+    if (needsShardBreaker(call)) overrides.push(`${key}.breaker.per=shard`);
+    overrides.push(`${key}.whenFailed=goOn`);
+  }
+
+  const shard = shardNoun(scenario.services?.[callee]);
+  const breakerNote = calls.some(needsShardBreaker)
+    ? ` (with a separate circuit breaker for each ${shard})`
+    : "";
+  // Health checks make their calls on the same terms as requests.
+  const isHealthChecked = calls.some(
+    ({ from }) => serviceOf(scenario.services?.[from]?.health.needs ?? "") === callee,
+  );
+  const opening = fallbackText(fallback, callee, shard, isHealthChecked);
+  const timeouts = calls.map((call) => timeoutFor(scenario, call));
+  const what = whenFailing(timeouts, (fails) => `${opening} ${fails}${breakerNote}`);
+
+  // No condition is needed for calls that the scenario marks as optional.
+  const callers = calls.filter(({ terms }) => terms?.optional !== true).map(({ from }) => from);
+  if (callers.length === 0) return { what, overrides };
+  return { what, overrides, condition: fallbackCondition(fallback, listText(callers), callee) };
+}
+
+function fallbackFor(scenario: Scenario, callee: string, calls: readonly BlockingCalls[]): Fallback {
+  if (areShardsHit(scenario, callee)) return "otherShards";
+  return calls.some((call) => needOfCall(scenario, call) === "someAnswer") ? "lastResponse" : "nothing";
+}
+
+/** The words before "fails or exceeds its timeout". */
+function fallbackText(fallback: Fallback, callee: string, shard: string, isHealthChecked: boolean): string {
+  const responding = isHealthChecked ? "responding to requests and health checks" : "responding";
+  switch (fallback) {
+    case "otherShards":
+      return `${responding} without the data of a ${shard} of ${callee} when that ${shard}`;
+    case "lastResponse":
+      return `reusing the last response of ${callee}${isHealthChecked ? " (in health checks, too)" : ""} when it`;
+    case "nothing":
+      return `${responding} without ${callee} when it`;
+  }
+}
+
+function fallbackCondition(fallback: Fallback, callers: string, callee: string): Condition {
+  if (fallback === "otherShards") return onlyIf("mayLackShard", callers);
+  return onlyIf(fallback === "lastResponse" ? "hasOlderAnswer" : "mayLackCall", callers, callee);
+}
+
+/** Each dispensable feature of a saturated service, turned off during the disturbance. */
+function featuresTurnedOff(scenario: Scenario, result: Result, period: Span): SettingChange[] {
+  const saturatedServices = partsWithoutHeadroom(result, "services");
+  return dispensableParts(scenario)
+    .filter(({ service }) => saturatedServices.has(service))
+    .map(({ key, service, part: feature, isOptional }) => {
+      const what = `turning off the feature “${feature}” of ${service}`;
+      const change = temporaryChange(scenario, period, what, `services.${key}.share`, 0);
+      return isOptional ? change : { ...change, condition: onlyIf("mayLackPart", service, feature) };
+    });
+}
+
+/** Each request type that no budget covers, partly refused during the disturbance. */
+function refusedRequests(scenario: Scenario, result: Result, period: Span): SettingChange[] {
+  if (!hasOnlyCustomRequests(scenario)) return [];
+  // If the services can answer the whole load, a fault has taken capacity that the calculation does not know.
+  const answerable =
+    answerableShare(scenario, Object.keys(scenario.services ?? {})) ?? DEFAULT_ADMITTED_SHARE;
+  // The other request types stay as they are, so this type may have to give up more: about half of that share is tried, too.
+  const shares = [...new Set([answerable, Math.floor(10 * answerable) / 20])];
+
+  return refusableTypes(scenario, result).flatMap((requestType) => {
+    const admittedToday = scenario.requests?.[requestType]?.admit ?? 1;
+    return shares
+      .filter((share) => share > 0 && share < admittedToday)
+      .map((share) => {
+        const what = `admitting only ${percentText(share)} of the “${requestType}” requests`;
+        const change = temporaryChange(scenario, period, what, `requests.${requestType}.admit`, share);
+        return {
+          ...change,
+          condition: onlyIf("mattersLess", requestType),
+          refuses: [requestType],
+          isFeltByUsers: true,
+        };
+      });
   });
 }
 
-/** Requests that no goal covers, refused during the disturbance. */
-function withoutTheLeastImportant(scenario: Scenario, result: Result, period: Span): SettingChange[] {
+/** The request types of the run that no budget covers. Jobs and closed clients are left out, because their work would stay undone. */
+function refusableTypes(scenario: Scenario, result: Result): string[] {
   const { requests = {}, budgets } = scenario;
-  if (!hasOnlyCustomRequests(scenario)) return [];
-  const wanted = new Set(
-    budgets.flatMap((budget): readonly string[] => {
-      if ("step" in budget && typeof budget.step === "string") return [budget.step];
-      const steps = countsRequests(budget) ? budget.steps : "core";
-      return typeof steps === "object"
-        ? steps
-        : Object.keys(requests).filter((name) => steps === "whole" || requests[name]?.core !== false);
-    }),
-  );
-  // Refused jobs would leave their work undone.
-  const jobs = new Set([
-    ...jobsIn(scenario, result).map(({ name }) => name),
-    ...Object.keys(requests).filter((name) => isOfClosedClients(scenario, name)),
-  ]);
-  const refuses = stepsOf(result).filter(
-    (step) =>
-      !wanted.has(step) && requests[step] !== undefined && result.totals[step].offered > 0 && !jobs.has(step),
-  );
-  // A fault takes more capacity than the load tells.
-  const admitted = answerableShare(scenario, Object.keys(scenario.services ?? {})) ?? HALF;
-  // The other requests are a part of the load, too, so that half of this share may be enough when the whole is not.
-  const shares = [...new Set([admitted, Math.floor(10 * admitted) / 20])].filter((some) => some > 0);
-  return refuses.flatMap((step) =>
-    shares
-      .filter((some) => some < (requests[step]?.admit ?? 1))
-      .map((some) => ({
-        ...during(
-          scenario,
-          period,
-          `admitting only ${percentText(some)} of the “${step}” requests`,
-          `requests.${step}.admit`,
-          some,
-        ),
-        condition: onlyIf("mattersLess", step),
-        refuses: [step],
-        isFeltByUsers: true,
-      })),
-  );
+  const coveredTypes = budgets.flatMap((budget) => typesCoveredBy(budget, scenario));
+  const jobs = jobsIn(scenario, result).map(({ name }) => name);
+  return stepsOf(result)
+    .filter((type) => requests[type] !== undefined && result.totals[type].offered > 0)
+    .filter(
+      (type) => !coveredTypes.includes(type) && !jobs.includes(type) && !isOfClosedClients(scenario, type),
+    );
 }
 
-/** A setting that is lower during the disturbance. */
-function during(scenario: Scenario, period: Span, what: string, set: string, to = 0): SettingChange {
-  const { fromMs, toMs } = period;
-  const clock = (ms: number) => timeOfDay(scenario.run.from, ms);
+/** A budget that is not about requests counts as covering the core requests. */
+function typesCoveredBy(budget: Budget, { requests = {} }: Scenario): readonly string[] {
+  if ("step" in budget && typeof budget.step === "string") return [budget.step];
+  const scope = countsRequests(budget) ? budget.steps : "core";
+  if (typeof scope === "object") return scope;
+  return Object.keys(requests).filter((type) => scope === "whole" || requests[type]?.core !== false);
+}
+
+/** An operator's action that gives a key another value for as long as the disturbance lasts. */
+function temporaryChange(
+  scenario: Scenario,
+  { fromMs, toMs }: Span,
+  what: string,
+  key: string,
+  value: number,
+): SettingChange {
+  const timeText = (ms: number) => timeOfDay(scenario.run.from, ms);
   const overridesFor = (lastsMs: number) => {
-    const action = { set, to, at: fromMs, for: lastsMs } as unknown as Action;
+    const action = { set: key, to: value, at: fromMs, for: lastsMs } as unknown as Action;
     return actionOverrides([...scenario.actions, action], scenario);
   };
   return {
-    what: `${what} from ${clock(fromMs)} to ${clock(toMs)}`,
+    what: `${what} from ${timeText(fromMs)} to ${timeText(toMs)}`,
     overrides: overridesFor(toMs - fromMs),
     overridesIfLonger: overridesFor(LONGER * (toMs - fromMs)),
   };

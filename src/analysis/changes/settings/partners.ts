@@ -15,101 +15,114 @@ import { duration, NO_LIMIT } from "../../../scenario/units/unit.ts";
 import { timeoutEdit } from "../change.ts";
 import { onlyIf } from "../condition.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
-import { blockingCalls, enoughFor, timeoutFor, whenFailing } from "./blocking-calls.ts";
+import { type BlockingCalls, blockingCalls, enoughFor, timeoutFor, whenFailing } from "./blocking-calls.ts";
 import type { SettingChange } from "./change.ts";
 import { partsHit, partsToSpare } from "./disturbed-parts.ts";
 
-/** A shorter timeout of slow partners that consumers of queues, or requests, call directly. Services have timeouts of their own. */
-export function partnerTimeouts(scenario: Scenario, result: Result): SettingChange[] {
-  const { partners = {}, queues } = scenario;
-  const direct = new Set([
-    ...callsOfAccess(scenario),
-    ...[...queuesByName(queues).values()].flatMap(({ calls }) => calls ?? []),
-  ]);
-  return [...partsToSpare(scenario, result)].flatMap((name): SettingChange[] => {
-    const { timeout = 0 } = partners[name] ?? {};
-    const enoughMs = enoughFor(scenario, name);
-    if (!direct.has(name) || timeout <= enoughMs) return [];
-    return [
-      {
-        what: timeoutEdit(
-          enoughMs,
-          (time) =>
-            `a timeout of ${time} for calls to ${name} instead of ${timeout === NO_LIMIT ? "none" : durationText(timeout)}`,
-        ),
-        overrides: [`partners.${name}.timeout=${duration.print(enoughMs)}`],
-      },
-    ];
-  });
-}
-
-/** Calls of another partner, or of a copy of a service, that the scenario has and nothing else calls, in place of calls that fail or take too long. */
-export function callsOfSpares(scenario: Scenario, result: Result): SettingChange[] {
-  const { services = {}, partners = {}, queues } = scenario;
-  const used = new Set([
-    ...callsOfAccess(scenario),
-    ...Object.values(services).flatMap(callsOfService),
-    ...[...queuesByName(queues).values()].flatMap(({ calls }) =>
-      calls === undefined ? [] : serviceOf(calls),
-    ),
-  ]);
-  const hit = partsHit(scenario);
-  const spared = partsToSpare(scenario, result);
-  const isSpare = (name: string) => !used.has(name) && !hit.has(name);
-  return blockingCalls(scenario, result).flatMap((calls): SettingChange[] => {
-    const [{ to = "" } = {}] = calls;
-    const isCopy = (name: string) => isSpare(name) && Array.isArray(services[name]?.does);
-    const spare = to in partners ? Object.keys(partners).find(isSpare) : Object.keys(services).find(isCopy);
-    const some = calls.filter(
-      ({ from, terms }) =>
-        (terms?.whenFailed ?? "fail") === "fail" && (to in partners || !callsChangeData(from, to, scenario)),
-    );
-    if (!spared.has(to) || spare === undefined || some.length === 0) return [];
-    const limits = some.map((call) => timeoutFor(scenario, call));
-    return [
-      {
-        what: whenFailing(limits, (fails) => `calls to ${spare} when ${to} ${fails}`),
-        overrides: some.flatMap(({ from }, i) => [
-          ...(limits[i]?.overrides ?? []),
-          `services.${from}.calls.${to}.whenFailed={call: ${spare}}`,
-        ]),
-        condition: onlyIf("canReplace", spare, to),
-      },
-    ];
-  });
-}
-
-/** The parts that services call when calls to this part fail. */
-export const standbysOf = ({ services = {} }: Scenario, part: string): string[] =>
-  Object.values(services).flatMap(({ calls }) => {
-    const { whenFailed } = calls[part] ?? {};
-    return typeof whenFailed === "object" && "call" in whenFailed ? [serviceOf(whenFailed.call)] : [];
-  });
-
-/** A standby gets a limit of this many times the calls in its busiest window. */
+/** A standby gets a rate limit of this many times the calls in its busiest window. */
 const HEADROOM = 2;
 
-/** A higher rate limit for partners that stand in for a failed part, and cannot take its calls. */
+/** A shorter timeout of slow external services that requests, or consumers of queues, call directly. Services have timeouts of their own. */
+export function partnerTimeouts(scenario: Scenario, result: Result): SettingChange[] {
+  const directlyCalled = new Set([...callsOfAccess(scenario), ...callsOfConsumers(scenario)]);
+  const changes: SettingChange[] = [];
+  for (const name of partsToSpare(scenario, result)) {
+    const timeoutMs = scenario.partners?.[name]?.timeout;
+    const enoughMs = enoughFor(scenario, name);
+    if (!directlyCalled.has(name) || timeoutMs === undefined || timeoutMs <= enoughMs) continue;
+    const today = timeoutMs === NO_LIMIT ? "none" : durationText(timeoutMs);
+    changes.push({
+      what: timeoutEdit(enoughMs, (time) => `a timeout of ${time} for calls to ${name} instead of ${today}`),
+      overrides: [`partners.${name}.timeout=${duration.print(enoughMs)}`],
+    });
+  }
+  return changes;
+}
+
+const callsOfConsumers = ({ queues }: Scenario): string[] =>
+  [...queuesByName(queues).values()].map(({ calls }) => calls).filter((callee) => callee !== undefined);
+
+/** If the scenario defines a component that nothing calls, callers can fall back to it when their calls to a failing component fail or take too long. */
+export function callsOfSpares(scenario: Scenario, result: Result): SettingChange[] {
+  const failingComponents = partsToSpare(scenario, result);
+  const changes: SettingChange[] = [];
+  for (const allCalls of blockingCalls(scenario, result)) {
+    const calls = allCalls.filter((call) => mayFallBack(scenario, call));
+    const callee = calls[0]?.to;
+    if (callee === undefined || !failingComponents.has(callee)) continue;
+    const spare = spareFor(scenario, callee);
+    if (spare === undefined) continue;
+    const timeouts = calls.map((call) => timeoutFor(scenario, call));
+    changes.push({
+      what: whenFailing(timeouts, (fails) => `calls to ${spare} when ${callee} ${fails}`),
+      overrides: calls.flatMap((call) => [
+        ...timeoutFor(scenario, call).overrides,
+        `services.${call.from}.calls.${callee}.whenFailed={call: ${spare}}`,
+      ]),
+      condition: onlyIf("canReplace", spare, callee),
+    });
+  }
+  return changes;
+}
+
+/** Whether calls have no fallback yet, and could go to a spare. Calls that change a service's data cannot. */
+function mayFallBack(scenario: Scenario, { from, to, terms }: BlockingCalls): boolean {
+  if ((terms?.whenFailed ?? "fail") !== "fail") return false;
+  return scenario.partners?.[to] !== undefined || !callsChangeData(from, to, scenario);
+}
+
+/** The first component of the callee's kind that nothing calls, and no fault hits. A spare service must have a single kind of work. */
+function spareFor(scenario: Scenario, callee: string): string | undefined {
+  const { services = {}, partners = {} } = scenario;
+  const unavailable = new Set([
+    ...callsOfAccess(scenario),
+    ...Object.values(services).flatMap(callsOfService),
+    ...callsOfConsumers(scenario).map(serviceOf),
+    ...partsHit(scenario),
+  ]);
+  if (callee in partners) return Object.keys(partners).find((name) => !unavailable.has(name));
+  return Object.keys(services).find((name) => !unavailable.has(name) && Array.isArray(services[name]?.does));
+}
+
+/** The components that services call when their calls to this one fail. */
+export function standbysOf({ services = {} }: Scenario, component: string): string[] {
+  const standbys: string[] = [];
+  for (const { calls } of Object.values(services)) {
+    const { whenFailed } = calls[component] ?? {};
+    if (typeof whenFailed === "object" && "call" in whenFailed) standbys.push(serviceOf(whenFailed.call));
+  }
+  return standbys;
+}
+
+/** A higher rate limit for external services that stand in for a failed component, and cannot take its calls. */
 export function standbyLimits(scenario: Scenario, result: Result): SettingChange[] {
-  const hit = [...partsHit(scenario)];
-  const peakOf = (to: string) =>
-    sum(Object.entries(result.series.parts.calls ?? {}), ([call, { callsRps = [] }]) =>
-      isCallTo(call, to) ? max(callsRps, Number) : 0,
-    );
-  const full = partsWithoutHeadroom(result, "partners");
-  return [...new Set(hit.flatMap((part) => standbysOf(scenario, part)))].flatMap((name): SettingChange[] => {
-    const { limit = NO_LIMIT } = scenario.partners?.[name] ?? {};
-    // Callers that wait for the failed part may never reach the limit, until another change frees them.
-    const replaced = sum(hit, (part) => (standbysOf(scenario, part).includes(name) ? peakOf(part) : 0));
-    const peak = full.has(name) ? peakOf(name) : replaced;
-    const enough = roundedUp(HEADROOM * peak);
-    if ((!full.has(name) && peak <= limit) || enough <= limit) return [];
-    const at = (count: number): SettingChange => ({
-      what: `a limit of ${allDigitsText(count)} calls a second at ${name} instead of ${countText(limit, 2)}`,
-      overrides: [`partners.${name}.limit=${count}/s`],
-      condition: onlyIf("agrees", name),
+  const failedComponents = [...partsHit(scenario)];
+  const saturatedPartners = partsWithoutHeadroom(result, "partners");
+  const changes: SettingChange[] = [];
+  for (const standby of new Set(failedComponents.flatMap((name) => standbysOf(scenario, name)))) {
+    const { limit: limitRps = NO_LIMIT } = scenario.partners?.[standby] ?? {};
+    const isSaturated = saturatedPartners.has(standby);
+    // While callers wait for the failed component, few calls reach the standby. Another change may free them, so it must take all these calls.
+    const replaced = failedComponents.filter((name) => standbysOf(scenario, name).includes(standby));
+    const peakRps = sum(isSaturated ? [standby] : replaced, (name) => peakCallsRps(result, name));
+    const enoughRps = roundedUp(HEADROOM * peakRps);
+    const isTooLow = isSaturated || peakRps > limitRps;
+    if (!isTooLow || enoughRps <= limitRps) continue;
+
+    const withLimit = (rateRps: number): SettingChange => ({
+      what: `a limit of ${allDigitsText(rateRps)} calls a second at ${standby} instead of ${countText(limitRps, 2)}`,
+      overrides: [`partners.${standby}.limit=${rateRps}/s`],
+      condition: onlyIf("agrees", standby),
     });
     // A limit below the busiest window would be enough only by chance.
-    return [{ ...at(enough), less: { from: Math.ceil(Math.max(limit, peak)), to: enough, at } }];
-  });
+    const tooLowRps = Math.ceil(Math.max(limitRps, peakRps));
+    changes.push({ ...withLimit(enoughRps), less: { from: tooLowRps, to: enoughRps, at: withLimit } });
+  }
+  return changes;
 }
+
+/** The sum of the peak rates of all callers of a component. */
+const peakCallsRps = ({ series }: Result, callee: string): number =>
+  sum(Object.entries(series.parts.calls ?? {}), ([call, { callsRps = [] }]) =>
+    isCallTo(call, callee) ? max(callsRps, Number) : 0,
+  );

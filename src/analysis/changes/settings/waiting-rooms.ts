@@ -1,4 +1,4 @@
-import { groups, max } from "d3-array";
+import { groups, max, pairs, sum } from "d3-array";
 import { durationText } from "../../../result/number-text.ts";
 import { hasNoHeadroom, headroomByPart } from "../../../result/parts/headroom.ts";
 import type { Result } from "../../../result/result.ts";
@@ -10,129 +10,163 @@ import { duration, rate } from "../../../scenario/units/unit.ts";
 import { onlyIf } from "../condition.ts";
 import type { SettingChange } from "./change.ts";
 
-type Round = TrafficCurve["rounds"][number];
+/** A spike of traffic. Its frames give the rate at some moments after its start. */
+type Spike = TrafficCurve["rounds"][number];
+type Frame = Spike["frames"][number];
 
-/** A spike is worth spreading if that lowers its peak at least to this share. */
-const FLATTER = 0.7;
+/** A spike is worth spreading if that lowers its peak below this share. */
+const PEAK_SHARE_MAX = 0.7;
 /** Nobody waits for a spike that takes more than this many times as long. */
-const LONGER_MAX = 10;
-/** Share of its capacity that each part may use while a spread spike lasts. */
-const SAFE = 0.8;
+const STRETCH_MAX = 10;
+/** The utilisation that each component may reach while a spread spike lasts. */
+const UTILISATION_MAX = 0.8;
+
+/** The requests of a spike, let in at an even rate. */
+interface SpreadSpike {
+  readonly requestType: string;
+  readonly spike: Spike;
+  readonly lastsMs: number;
+  /** The longest time that a user waits. */
+  readonly waitMs: number;
+  /** Whether users would be let in long before they arrive, as those of a slow ramp would. No waiting room can do that. */
+  readonly admitsTooEarly: boolean;
+  readonly override: string;
+}
 
 /** A waiting room for the spikes that saturated a component: all users come in, but at an even rate. Only a scenario's author knows whether they can wait. */
 export function waitingRooms(scenario: Scenario, result: Result): SettingChange[] {
-  const all = spreadSpikes(scenario, result, true).filter(({ round }) => saturates(round, result));
-  return groups(all, ({ name }) => name).map(([name, spikes]) => ({
-    what: `a waiting room that spreads ${spikes.length === 1 ? "the spike" : `${spikes.length} spikes`} of “${name}” requests over ${listText([...new Set(spikes.map(({ lastsMs }) => durationText(lastsMs)))])}`,
-    overrides: spikes.flatMap(({ overrides }) => overrides),
-    condition: onlyIf("peopleWait", max(spikes, ({ waitMs }) => waitMs) ?? 0),
-    isFeltByUsers: true,
-  }));
+  const spikes = spreadSpikes(scenario, result, "core").filter(
+    ({ spike, admitsTooEarly }) => !admitsTooEarly && saturates(spike, result),
+  );
+  return groups(spikes, ({ requestType }) => requestType).map(([requestType, group]) => {
+    const spikesText = group.length === 1 ? "the spike" : `${group.length} spikes`;
+    const durations = new Set(group.map(({ lastsMs }) => durationText(lastsMs)));
+    return {
+      what: `a waiting room that spreads ${spikesText} of “${requestType}” requests over ${listText([...durations])}`,
+      overrides: group.map(({ override }) => override),
+      condition: onlyIf("peopleWait", max(group, ({ waitMs }) => waitMs) ?? 0),
+      isFeltByUsers: true,
+    };
+  });
 }
 
-/**
- * Whether a component lacked capacity during a spike. A component that refuses far more than it is busy is broken instead. Consumers do not
- * count, because a waiting room would only move their delay to where no budget measures it.
- */
-function saturates(round: Round, result: Result): boolean {
+/** A slower start of non-core requests that come in a spike, such as the visits that a company's newsletter causes. */
+export const slowerStarts = (scenario: Scenario, result: Result): SettingChange[] =>
+  spreadSpikes(scenario, result, "nonCore").map(({ requestType, lastsMs, override }) => ({
+    what: `spreading the “${requestType}” requests over ${durationText(lastsMs)}`,
+    condition: onlyIf("controlsTiming"),
+    overrides: [override],
+  }));
+
+/** Whether a component lacked capacity during a spike. */
+function saturates(spike: Spike, result: Result): boolean {
   const { fromMs, partWindowMs } = result.series;
   const startOf = (window: number) => fromMs + window * partWindowMs;
-  const isDuring = (window: number) => startOf(window) < endOfRound(round) && startOf(window + 1) > round.at;
-  return headroomByPart(result, isDuring).some(
-    (part) => hasNoHeadroom(part) && 2 * part.full.value >= part.lost && part.load.kind.mayLag === undefined,
-  );
+  const isDuringSpike = (window: number) =>
+    startOf(window) < endOfRound(spike) && startOf(window + 1) > spike.at;
+  return headroomByPart(result, isDuringSpike).some((component) => {
+    // A component that refuses far more than its utilisation explains is broken, not saturated.
+    const isBusy = 2 * component.full.value >= component.lost;
+    // A waiting room would only move the lag of a queue to where no budget measures it.
+    const isQueue = component.load.kind.mayLag !== undefined;
+    return hasNoHeadroom(component) && isBusy && !isQueue;
+  });
 }
 
-/** A slower start of non-core requests that begin in a spike, such as the visits that an own newsletter causes. */
-export const slowerStarts = (scenario: Scenario, result: Result): SettingChange[] =>
-  spreadSpikes(scenario, result, false).map(({ name, lastsMs, overrides }) => ({
-    what: `spreading the “${name}” requests over ${durationText(lastsMs)}`,
-    condition: onlyIf("controlsTiming"),
-    overrides,
-  }));
-
-interface SpreadSpike {
-  readonly name: string;
-  readonly round: Round;
-  readonly lastsMs: number;
-  /** The longest time that anybody waits. */
-  readonly waitMs: number;
-  readonly overrides: readonly string[];
+/** The spikes that begin during the run and are worth spreading. */
+function spreadSpikes(scenario: Scenario, { clock }: Result, requests: "core" | "nonCore"): SpreadSpike[] {
+  const spikes: SpreadSpike[] = [];
+  for (const [requestType, curve] of curvesOf(scenario.traffic)) {
+    const isCore = scenario.requests?.[requestType]?.core ?? true;
+    if (isCore !== (requests === "core")) continue;
+    for (const spike of curve.rounds) {
+      if (spike.at < clock.fromMs || spike.at >= clock.toMs) continue;
+      const spread = spreadEvenly(scenario, requestType, curve, spike);
+      if (spread !== undefined) spikes.push(spread);
+    }
+  }
+  return spikes;
 }
 
-/** Spikes of core or other requests at an even rate: the highest that all parts can answer, or else one that lasts until the end of the run. */
-function spreadSpikes(scenario: Scenario, { clock }: Result, areCore: boolean): SpreadSpike[] {
-  const { traffic, run, requests = {} } = scenario;
-  return curvesOf(traffic).flatMap(([name, { rounds }]) =>
-    rounds.flatMap((round, i): SpreadSpike[] => {
-      const { at, frames } = round;
-      if ((requests[name]?.core ?? true) !== areCore || at >= clock.toMs || at < clock.fromMs) return [];
-      const users = usersIn(frames);
-      const least = users / (run.to - at);
-      const most = answerableRate(scenario, name, i);
-      const perSecond = most < FLATTER * peakOf(round) ? Math.max(least, most) : least;
-      const lastsMs = Math.min(toSeconds(users / perSecond), run.to - at);
-      const isTooLong = lastsMs > LONGER_MAX * Math.max(...frames.map(({ after }) => after));
-      if (isTooLong || !(perSecond < FLATTER * peakOf(round))) return [];
-      const even = rate.print(Number((users / lastsMs).toPrecision(3)));
-      const lasts = duration.print(lastsMs);
-      const path = `traffic.${name}.rounds.${i}.frames`;
-      const waits = waitsIn(frames, perSecond);
-      const waitMs = Math.max(0, ...waits);
-      // At an even rate, the users of a slow ramp would come in long before they arrive.
-      const earlyMs = -Math.min(0, ...(waitMs === 0 ? waits : waits.slice(0, waits.indexOf(waitMs))));
-      if (areCore && earlyMs > waitMs / 2) return [];
-      const overrides = [`${path}=[{after: 0s, rate: ${even}}, {after: ${lasts}, rate: ${even}}]`];
-      return [{ name, round, lastsMs, waitMs: toSeconds(waitMs), overrides }];
-    }),
-  );
+/** Spreads a spike at the highest rate that all components can answer, but at most until the end of the run. Undefined if that gains little, or takes too long. */
+function spreadEvenly(
+  scenario: Scenario,
+  requestType: string,
+  curve: TrafficCurve,
+  spike: Spike,
+): SpreadSpike | undefined {
+  const { frames } = spike;
+  const volume = volumeOf(frames);
+  const timeLeftMs = scenario.run.to - spike.at;
+  const rateMax = PEAK_SHARE_MAX * peakOf(spike);
+  const slowestRate = volume / timeLeftMs;
+  const answerableRate = highestSafeRate(scenario, requestType, curve, spike);
+  // If the calculation sees hardly any overload, it gives no rate to aim at.
+  const evenRate = answerableRate < rateMax ? Math.max(slowestRate, answerableRate) : slowestRate;
+  const lastsMs = Math.min(roundUpToSeconds(volume / evenRate), timeLeftMs);
+  const isFlatter = evenRate < rateMax;
+  if (!isFlatter || lastsMs > STRETCH_MAX * Math.max(...frames.map(({ after }) => after))) return undefined;
+
+  // A negative wait means that users are let in before they arrive.
+  const waitsMs = waitsAt(frames, evenRate);
+  const waitMs = Math.max(0, ...waitsMs);
+  const waitsBeforeLongest = waitMs === 0 ? waitsMs : waitsMs.slice(0, waitsMs.indexOf(waitMs));
+  const admitsTooEarly = -Math.min(0, ...waitsBeforeLongest) > waitMs / 2;
+
+  const rateText = rate.print(Number((volume / lastsMs).toPrecision(3)));
+  const evenFrames = `[{after: 0s, rate: ${rateText}}, {after: ${duration.print(lastsMs)}, rate: ${rateText}}]`;
+  const override = `traffic.${requestType}.rounds.${curve.rounds.indexOf(spike)}.frames=${evenFrames}`;
+  return { requestType, spike, lastsMs, waitMs: roundUpToSeconds(waitMs), admitsTooEarly, override };
 }
 
-const toSeconds = (ms: number): number => 1000 * Math.ceil(ms / 1000);
+const roundUpToSeconds = (ms: number): number => 1000 * Math.ceil(ms / 1000);
 
-const peakOf = ({ frames }: Round): number => Math.max(...frames.map((frame) => frame.rate));
+const peakOf = ({ frames }: Spike): number => Math.max(...frames.map((frame) => frame.rate));
 
-/** The highest rate of a spike at which no part has more work than is safe, computed without a simulation. */
-function answerableRate(scenario: Scenario, name: string, place: number): number {
-  const curve = Object.fromEntries(curvesOf(scenario.traffic))[name] as TrafficCurve;
-  const own = curve.rounds[place] as Round;
-  const peak = peakOf(own);
-  // The peak of a spike at another time would hide this one.
-  const others = curve.rounds.filter(
-    (round) => round !== own && round.at < endOfRound(own) && own.at < endOfRound(round),
+/** The highest rate of a spike at which no component exceeds `UTILISATION_MAX`, interpolated from the loads without it and at its peak. */
+function highestSafeRate(scenario: Scenario, requestType: string, curve: TrafficCurve, spike: Spike): number {
+  // The estimate takes the peak of all traffic, so a spike at another time would hide this one.
+  const overlappingSpikes = curve.rounds.filter(
+    (other) => other !== spike && other.at < endOfRound(spike) && spike.at < endOfRound(other),
   );
-  const usedAt = (perSecond: number) => {
-    const frames = own.frames.map((frame) => ({ ...frame, rate: perSecond as typeof frame.rate }));
-    const rounds = [...others, { ...own, frames }];
-    const traffic = { ...scenario.traffic, [name]: { ...curve, rounds } };
+  const utilisationsAt = (rateRps: number) => {
+    const frames = spike.frames.map((frame) => ({ ...frame, rate: rateRps as Frame["rate"] }));
+    const rounds = [...overlappingSpikes, { ...spike, frames }];
+    const traffic = { ...scenario.traffic, [requestType]: { ...curve, rounds } };
     return partsOfFlow(estimateLoad({ ...scenario, traffic })).map(utilisationOf);
   };
-  const without = usedAt(0);
-  const withSpike = usedAt(peak);
-  const shares = withSpike.map((used, i) => {
-    const usual = without[i] ?? 0;
-    return used > usual ? Math.max(0, SAFE - usual) / (used - usual) : Number.POSITIVE_INFINITY;
+  const peakRps = peakOf(spike);
+  const withoutSpike = utilisationsAt(0);
+  const safeShares = utilisationsAt(peakRps).map((atPeak, component) => {
+    const usual = withoutSpike[component] ?? 0;
+    return atPeak > usual
+      ? Math.max(0, UTILISATION_MAX - usual) / (atPeak - usual)
+      : Number.POSITIVE_INFINITY;
   });
-  return Math.min(...shares) * peak;
+  return Math.min(...safeShares) * peakRps;
 }
 
-/** Requests of a round, in the unit of its rates times ms. */
-const usersIn = (frames: Round["frames"]): number =>
-  frames.slice(1).reduce((sum, { after, rate: to, approach }, i) => {
-    const { after: since, rate: from } = frames[i] as Round["frames"][number];
-    const isExponential = approach === "exponential" && from > 0 && to > 0 && from !== to;
-    return sum + (after - since) * (isExponential ? (to - from) / Math.log(to / from) : (from + to) / 2);
-  }, 0);
+/** The area under the rate of a spike [requests/s × ms]. */
+function volumeOf(frames: readonly Frame[]): number {
+  return sum(pairs(frames), ([start, end]) => {
+    const isExponential =
+      end.approach === "exponential" && start.rate > 0 && end.rate > 0 && start.rate !== end.rate;
+    const meanRate = isExponential
+      ? (end.rate - start.rate) / Math.log(end.rate / start.rate)
+      : (start.rate + end.rate) / 2;
+    return (end.after - start.after) * meanRate;
+  });
+}
 
-/** Times between the arrival of a round's users and their admission at an even rate, in order, with the longest and the shortest [ms]. */
-function waitsIn(frames: Round["frames"], perSecond: number): number[] {
-  // The queue outside grows until as many people come as are let in.
+/** How long users wait to be let in at an even rate [ms], at moments in order that include those of the longest and the shortest wait. */
+function waitsAt(frames: readonly Frame[], evenRate: number): number[] {
+  // A wait is longest or shortest where the rate of arrivals crosses the even rate, so these moments are added.
   const moments = frames.flatMap((frame, i) => {
     const next = frames[i + 1];
-    if (next === undefined || (frame.rate - perSecond) * (next.rate - perSecond) >= 0) return [frame];
-    const share = (frame.rate - perSecond) / (frame.rate - next.rate);
+    if (next === undefined || (frame.rate - evenRate) * (next.rate - evenRate) >= 0) return [frame];
+    const share = (frame.rate - evenRate) / (frame.rate - next.rate);
     const after = frame.after + share * (next.after - frame.after);
-    return [frame, { ...frame, after, rate: perSecond } as typeof frame];
+    return [frame, { ...frame, after, rate: evenRate } as Frame];
   });
-  return moments.map(({ after }, i) => usersIn(moments.slice(0, i + 1)) / perSecond - after);
+  return moments.map(({ after }, i) => volumeOf(moments.slice(0, i + 1)) / evenRate - after);
 }

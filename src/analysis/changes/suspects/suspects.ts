@@ -1,3 +1,4 @@
+/** The suspects of a search for causes. Each function lists one kind; `../../causes/suspect-stages.ts` has their order. */
 import { group, min } from "d3-array";
 import { isHiddenLimit } from "../../../findings/run/shortage.ts";
 import { lateQueues } from "../../../result/derived/late-messages.ts";
@@ -28,13 +29,13 @@ import {
   shieldedParts,
   undersizedParameters,
 } from "../lacking.ts";
+import { cappedServices, idleScalingRules, partsScaled } from "../settings/autoscaling.ts";
 import { shortTimeouts, TOO_SHORT } from "../settings/blocking-calls.ts";
 import { shortVisibility } from "../settings/consumers.ts";
 import { servicesWithCpuLimit } from "../settings/cpu-limits.ts";
 import { costlyHedges } from "../settings/hedges.ts";
 import { shortHolds } from "../settings/holds.ts";
 import { queuesWithPoison } from "../settings/queues-and-retries.ts";
-import { cappedServices, idleScalingRules, partsScaled } from "../settings/scaling-and-health.ts";
 import { shortQueues } from "../settings/short-queues.ts";
 import { slowReturnMs } from "./slow-return.ts";
 
@@ -78,187 +79,192 @@ export function faultsUnderSuspicion(
   endedMs = toMs,
 ): Suspect[] {
   const { faults } = scenario;
-  const isStriking = (fault: Fault, untilMs: number) => {
-    const { at, for: lasts } = fault;
-    const span = { fromMs, toMs: untilMs };
-    const isStill = isWithin(at, lasts === undefined ? undefined : at + lasts, span);
-    return isActiveFault(fault) && (isStill || isRemembered(scenario, at, fromMs));
+  const actsBefore = (fault: Fault, untilMs: number) => {
+    const endMs = fault.for === undefined ? undefined : fault.at + fault.for;
+    const overlapsPeriod = isWithin(fault.at, endMs, { fromMs, toMs: untilMs });
+    return isActiveFault(fault) && (overlapsPeriod || isRemembered(scenario, fault.at, fromMs));
   };
-  const groups = new Map<string, number[]>();
-  faults.forEach((fault, place) => {
-    const { name, kind, at } = fault;
-    if (!isStriking(fault, toMs)) return;
-    const group = JSON.stringify([name ?? kind, at, fault.for]);
-    groups.set(group, [...(groups.get(group) ?? []), place]);
+  const incidentIndexOf = (place: number) =>
+    faults.slice(0, place).filter((fault) => actsBefore(fault, endedMs)).length;
+  const acting = faults
+    .map((fault, place) => ({ fault, place }))
+    .filter(({ fault }) => actsBefore(fault, toMs));
+  const faultGroups = group(acting, ({ fault }) =>
+    JSON.stringify([fault.name ?? fault.kind, fault.at, fault.for]),
+  );
+  return [...faultGroups.values()].map((members) => {
+    const places = members.map(({ place }) => place);
+    const memberFaults = members.map(({ fault }) => fault);
+    return {
+      faults: places,
+      incidents: places.map(incidentIndexOf),
+      sinceMs: memberFaults[0]?.at ?? 0,
+      name: nameOf(scenario, memberFaults),
+      overrides: places.map((place) => `faults.${segmentOf(scenario, place)}.off=true`),
+    };
   });
-  const incidentOf = (place: number) =>
-    faults.slice(0, place).filter((fault) => isStriking(fault, endedMs)).length;
-  return [...groups.values()].map((places) => ({
-    faults: places,
-    incidents: places.map(incidentOf),
-    sinceMs: faults[places[0] ?? 0]?.at ?? 0,
-    name: nameOf(
-      scenario,
-      places.flatMap((place) => faults[place] ?? []),
-    ),
-    overrides: places.map((place) => `faults.${segmentOf(scenario, place)}.off=true`),
-  }));
 }
 
-/** Enlarged by this factor, a part has more capacity than it can use. */
+/** Enlarged by this factor, a component has more capacity than it can use. */
 const AMPLE = 10;
 
-/**
- * Bottlenecks as suspects: each is enlarged.
- *
- * @param full parts to consider instead
- */
+/** Bottlenecks, or the given components, as suspects. A component cannot be left out, so one of its sizes is enlarged. */
 export function partsUnderSuspicion(
   scenario: Scenario,
   result: Result,
-  full = bottlenecks(result),
+  components = bottlenecks(result),
 ): Suspect[] {
-  const usual = undersizedParameters(scenario, result, full).flatMap(
+  const sizes = undersizedParameters(scenario, result, components)
     // A different number of sets would rename them, and faults may refer to their names.
-    (ways) => ways.find(({ key }) => key !== "sets.count") ?? ways[0] ?? [],
-  );
-  return [...new Set(usual)].flatMap((lever) => {
-    const overrides = resizeOverrides(scenario, lever, AMPLE * lever.count);
-    if (overrides.length === 0) return [];
-    // Consumers without a partition have nothing to do.
-    const partitions = sizeParametersOf(scenario).find(
-      ({ key, count }) =>
-        lever.key.endsWith(".consumers") && key === `queues.${lever.name}.partitions` && count <= lever.count,
-    );
-    const second = partitions ?? shieldedBy(scenario, result, lever);
-    if (second !== undefined) {
-      const both = [...overrides, ...resizeOverrides(scenario, second, AMPLE * second.count)];
-      const name = `${second === partitions ? "consumers" : lever.what} and ${second.what}`;
-      return [{ ...suspectOf(name, both), isMore: true }];
-    }
-    const exceeded = limitsExceededBy(scenario, lever, AMPLE * lever.count);
-    const name =
-      exceeded.length === 0
-        ? lever.what
-        : `${lever.what}, and the connection limit of ${listText(exceeded)} to match`;
-    const limits = exceeded.map((to) => roomyLimit(scenario, to));
-    const isAmplifier = isHiddenLimit(result, lever.key);
-    return [{ ...suspectOf(name, [...overrides, ...limits]), isMore: true, isAmplifier }];
-  });
+    .map((choices) => choices.find(({ key }) => key !== "sets.count") ?? choices[0])
+    .filter((size) => size !== undefined);
+  return [...new Set(sizes)]
+    .filter((size) => enlarge(scenario, size).length > 0)
+    .map((size) => sizeSuspect(scenario, result, size));
 }
 
-/** The size of a service that more consumers would overload. */
-function shieldedBy(
+const enlarge = (scenario: Scenario, size: SizeParameter): Overrides =>
+  resizeOverrides(scenario, size, AMPLE * size.count);
+
+/** Enlarges a size, together with whatever would otherwise limit it: partitions, the service that consumers call, or connection limits. */
+function sizeSuspect(scenario: Scenario, result: Result, size: SizeParameter): Suspect {
+  const overrides = enlarge(scenario, size);
+  if (size.key.endsWith(".consumers")) {
+    const partitions = sizeParametersOf(scenario).find(
+      ({ key, count }) => key === `queues.${size.name}.partitions` && count <= size.count,
+    );
+    const secondSize = partitions ?? sizeOfShieldedCallee(scenario, result, size);
+    if (secondSize !== undefined) {
+      const name = `${partitions === undefined ? size.what : "consumers"} and ${secondSize.what}`;
+      return { ...suspectOf(name, [...overrides, ...enlarge(scenario, secondSize)]), isMore: true };
+    }
+  }
+  const limitedCallees = limitsExceededBy(scenario, size, AMPLE * size.count);
+  const note =
+    limitedCallees.length === 0 ? "" : `, and the connection limit of ${listText(limitedCallees)} to match`;
+  const limits = limitedCallees.map((callee) => ampleConnections(scenario, callee));
+  const isAmplifier = isHiddenLimit(result, size.key);
+  return { ...suspectOf(`${size.what}${note}`, [...overrides, ...limits]), isMore: true, isAmplifier };
+}
+
+/** The size of the service that a queue's consumers call, if more consumers would overload it. */
+function sizeOfShieldedCallee(
   scenario: Scenario,
   result: Result,
-  { key, name = "" }: SizeParameter,
+  { name: queue = "" }: SizeParameter,
 ): SizeParameter | undefined {
-  const called = key.endsWith(".consumers") ? queuesByName(scenario.queues).get(name)?.calls : undefined;
-  if (called === undefined) return undefined;
-  const parts = shieldedParts(scenario, result).filter(({ load }) => load.name === serviceOf(called));
-  return undersizedParameters(scenario, result, parts)[0]?.[0];
+  const callee = queuesByName(scenario.queues).get(queue)?.calls;
+  if (callee === undefined) return undefined;
+  const components = shieldedParts(scenario, result).filter(({ load }) => load.name === serviceOf(callee));
+  return undersizedParameters(scenario, result, components)[0]?.[0];
 }
 
-const roomyLimit = ({ services }: Scenario, to: string): string =>
-  `${serviceKey(to, services?.[to])}.maxConnections=${AMPLE * (services?.[to]?.maxConnections ?? 0)}`;
+const ampleConnections = ({ services }: Scenario, callee: string): string =>
+  `${serviceKey(callee, services?.[callee])}.maxConnections=${AMPLE * (services?.[callee]?.maxConnections ?? 0)}`;
 
-/** Scaling rules as suspects: those that stopped servers, perhaps needed ones, because waiting threads use no cores, those whose new servers came too late, and those with too low a maximum. */
+/** Scaling rules as suspects: those that stopped servers or were about to, those with too low a maximum, and those whose new servers came too late. */
 export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
-  const { services = {} } = scenario;
-  const sinceMs = (part: string) =>
-    result.timeline.find((entry) => entry.part === part && entry.kind === "scale")?.atMs ?? 0;
-  const returning = Object.entries(services).flatMap(([part, { start }]) => {
-    const isOfPart = (fault: Fault) => hasTrait(fault, "stops servers") && fault.service === part;
-    return slowReturnMs(scenario, result, isOfPart, start.takes) === undefined ? [] : part;
-  });
-  const late = [...new Set([...partsScaled(scenario, result, "starts"), ...returning])].flatMap(
-    (part): Suspect[] => {
-      const takes = services[part]?.start.takes ?? 0;
-      const name = `the ${durationText(takes)} that new servers of ${part} need to start`;
-      const overrides = [`${serviceKey(part, scenario.services?.[part])}.start.takes=0s`];
-      return takes === 0 ? [] : [{ ...suspectOf(name, overrides), sinceMs: sinceMs(part) }];
-    },
+  const since = (service: string, suspect: Suspect): Suspect => {
+    const firstScaling = result.timeline.find(({ part, kind }) => part === service && kind === "scale");
+    return { ...suspect, sinceMs: firstScaling?.atMs ?? 0 };
+  };
+  // A rule scales down only after its calm period, so one that is longer than the run stops no server.
+  const calmHours = Math.ceil(scenario.run.to / 3_600_000) + 1;
+  const scaleDowns = partsScaled(scenario, result, "stops").map((service) =>
+    since(
+      service,
+      suspectOf(`the autoscaler’s scale-down of ${service}`, [
+        `services.${service}.scaling.calm=${calmHours}h`,
+      ]),
+    ),
   );
-  const stopped = partsScaled(scenario, result, "stops").map((part) => {
-    const name = `the autoscaler’s scale-down of ${part}`;
-    // A calm period longer than the run, so that no server is stopped.
-    const calm = `services.${part}.scaling.calm=${Math.ceil(scenario.run.to / 3_600_000) + 1}h`;
-    return { ...suspectOf(name, [calm]), sinceMs: sinceMs(part) };
+  const upcomingScaleDowns = prematureScaleDowns(scenario, result).map(({ name: service }) =>
+    suspectOf(`the autoscaler’s upcoming scale-down of ${service}`, [`services.${service}.scaling=null`]),
+  );
+  const maximums = cappedServices(scenario).map(({ name: service, serversText, max, overrideFor }) =>
+    since(service, suspectOf(`the maximum of ${max} ${serversText}`, [overrideFor(AMPLE * max)])),
+  );
+  const startTimes = slowStarts(scenario, result).map(({ service, startMs }) => {
+    const name = `the ${durationText(startMs)} that new servers of ${service} need to start`;
+    return since(
+      service,
+      suspectOf(name, [`${serviceKey(service, scenario.services?.[service])}.start.takes=0s`]),
+    );
   });
-  const capped = cappedServices(scenario).map(({ name: part, servers, max, maxFor }) => {
-    const name = `the maximum of ${max} ${servers}`;
-    return { ...suspectOf(name, [maxFor(AMPLE * max)]), sinceMs: sinceMs(part) };
+  return [...scaleDowns, ...upcomingScaleDowns, ...maximums, ...startTimes];
+}
+
+/** Services whose servers need time to start, and that scaled up in the run, or came back late after a fault. */
+function slowStarts(scenario: Scenario, result: Result): { service: string; startMs: number }[] {
+  const { services = {} } = scenario;
+  const startMsOf = (service: string) => services[service]?.start.takes ?? 0;
+  const returnedLate = Object.keys(services).filter((service) => {
+    const stopsService = (fault: Fault) => hasTrait(fault, "stops servers") && fault.service === service;
+    return slowReturnMs(scenario, result, stopsService, startMsOf(service)) !== undefined;
   });
-  const stopping = prematureScaleDowns(scenario, result).map(({ name: part }) => {
-    const name = `the autoscaler’s upcoming scale-down of ${part}`;
-    return suspectOf(name, [`services.${part}.scaling=null`]);
-  });
-  const isNew = ({ overrides }: Suspect) =>
-    !stopped.some((other) => other.overrides.join() === overrides.join());
-  return [...stopped, ...stopping.filter(isNew), ...capped, ...late];
+  return [...new Set([...partsScaled(scenario, result, "starts"), ...returnedLate])]
+    .map((service) => ({ service, startMs: startMsOf(service) }))
+    .filter(({ startMs }) => startMs > 0);
 }
 
 /** Timeouts that end calls which would have been answered. */
-export const timeoutsUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] => [
-  ...shortTimeouts(scenario, result).map(({ from, to, timeout }) => {
+export function timeoutsUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
+  const suspects = shortTimeouts(scenario, result).map(({ from, to, timeout }) => {
     const name = `the timeout of ${durationText(timeout)} for calls from ${from} to ${to}`;
     return suspectOf(name, [`services.${from}.calls.${to}.timeout=null`]);
-  }),
-  ...Object.entries(scenario.partners ?? {}).flatMap(([to, { timeout }]) => {
-    const name = `the timeout of ${durationText(timeout)} for calls to ${to}`;
-    const isShort = timeout <= TOO_SHORT * usualMs(scenario, to);
-    return isShort ? suspectOf(name, [`partners.${to}.timeout=none`]) : [];
-  }),
-];
+  });
+  for (const [partner, { timeout }] of Object.entries(scenario.partners ?? {})) {
+    if (timeout > TOO_SHORT * usualMs(scenario, partner)) continue;
+    const name = `the timeout of ${durationText(timeout)} for calls to ${partner}`;
+    suspects.push(suspectOf(name, [`partners.${partner}.timeout=none`]));
+  }
+  return suspects;
+}
 
-/** Limits on open connections, because of which some calls or servers had none, and the scaling rules that added these servers. */
+/** Connection limits that refused calls or servers, and the scaling rules that added servers which call these components. */
 export function connectionsUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
   const { services = {} } = scenario;
-  const refusers = outOfConnections(result);
-  const limits = refusers.map((to) => {
-    const name = `the limit of ${allDigitsText(services[to]?.maxConnections ?? 0)} connections to ${to}`;
-    return suspectOf(name, [roomyLimit(scenario, to)]);
+  const fullCallees = outOfConnections(result);
+  const suspects = fullCallees.map((callee) => {
+    const name = `the limit of ${allDigitsText(services[callee]?.maxConnections ?? 0)} connections to ${callee}`;
+    return suspectOf(name, [ampleConnections(scenario, callee)]);
   });
-  const rules = partsScaled(scenario, result, "starts").flatMap((name) => {
-    const { scaling, calls = {} } = services[name] ?? {};
-    return scaling === undefined || !refusers.some((to) => to in calls)
-      ? []
-      : suspectOf(`the autoscaler’s scale-up of ${name}`, [
-          `services.${name}.scaling.max=${serversOverride(scaling.min)}`,
-        ]);
-  });
-  return [...limits, ...rules].map((suspect) => ({ ...suspect, isAmplifier: true }));
+  for (const service of partsScaled(scenario, result, "starts")) {
+    const { scaling, calls = {} } = services[service] ?? {};
+    if (scaling === undefined || !fullCallees.some((callee) => callee in calls)) continue;
+    const noScaleUp = `services.${service}.scaling.max=${serversOverride(scaling.min)}`;
+    suspects.push(suspectOf(`the autoscaler’s scale-up of ${service}`, [noScaleUp]));
+  }
+  return suspects.map((suspect) => ({ ...suspect, isAmplifier: true }));
 }
 
 /** In queues whose messages were late: messages that fail at every attempt, and a customer whose messages all share a partition. */
 export function messagesUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
-  const isBehind = (name: string) =>
+  const isLagging = (name: string) =>
     lateQueues(result).some(({ queue }) => queue === name) || isGrowing(result, { load: { name } });
-  return [
-    ...queuesWithPoison(scenario, result).map(([queue]) =>
-      suspectOf(`the messages in the queue ${queue} that always fail`, [`queues.${queue}.poison=0%`]),
-    ),
-    ...[...queuesByName(scenario.queues)].flatMap(([queue, { largest }]) =>
-      largest !== undefined && isBehind(queue)
-        ? suspectOf(`the hot partition of ${queue}`, [`queues.${queue}.largest=null`])
-        : [],
-    ),
-  ];
+  const poisonMessages = queuesWithPoison(scenario, result).map(([queue]) =>
+    suspectOf(`the messages in the queue ${queue} that always fail`, [`queues.${queue}.poison=0%`]),
+  );
+  const hotPartitions = [...queuesByName(scenario.queues)]
+    .filter(([queue, { largest }]) => largest !== undefined && isLagging(queue))
+    .map(([queue]) => suspectOf(`the hot partition of ${queue}`, [`queues.${queue}.largest=null`]));
+  return [...poisonMessages, ...hotPartitions];
 }
 
 /** What a queue loses even without a fault: messages on their way in, and acknowledgements, so that messages come again. */
-export const queueLossesUnderSuspicion = ({ queues }: Scenario, { books = {} }: Result): Suspect[] =>
-  [...queuesByName(queues)].flatMap(([queue, { loss, ackLoss }]) => {
+export function queueLossesUnderSuspicion({ queues }: Scenario, { books = {} }: Result): Suspect[] {
+  const suspects: Suspect[] = [];
+  for (const [queue, { loss, ackLoss }] of queuesByName(queues)) {
     const { missing = 0, writtenTwice = 0 } = books[queue] ?? {};
-    const lost = (what: string, share: number, key: string) =>
+    const lossOf = (what: string, share: number, key: string) =>
       suspectOf(`the loss of ${percentText(share)} of the ${what} of ${queue}`, [
         `queues.${queue}.${key}=0%`,
       ]);
-    return [
-      ...(loss > 0 && missing > 0 ? [lost("messages", loss, "loss")] : []),
-      ...(ackLoss > 0 && writtenTwice > 0 ? [lost("acknowledgements", ackLoss, "ackLoss")] : []),
-    ];
-  });
+    if (loss > 0 && missing > 0) suspects.push(lossOf("messages", loss, "loss"));
+    if (ackLoss > 0 && writtenTwice > 0) suspects.push(lossOf("acknowledgements", ackLoss, "ackLoss"));
+  }
+  return suspects;
+}
 
 /** Times that were too short: a visibility timeout that repeated messages, and a hold that expired before users paid. */
 export const shortTimesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] => [
@@ -278,9 +284,9 @@ export function replicasUnderSuspicion(
   { databases = {}, sets }: Scenario,
   { goals = [] }: Result,
 ): Suspect[] {
-  const figures = ["lag", "staleReads", "staleAge"];
-  if (!goals.some(({ figure = "", isKept }) => !isKept && figures.includes(figure))) return [];
-  const all = [
+  const metrics = ["lag", "staleReads", "staleAge"];
+  if (!goals.some(({ figure = "", isKept }) => !isKept && metrics.includes(figure))) return [];
+  const limits = [
     { owner: "a set’s database", key: "sets.storage", limit: sets.storage.applyRate },
     ...Object.entries(databases).flatMap(([owner, { replicas }]) =>
       replicas.map(({ applyRate }, i) => ({
@@ -290,7 +296,7 @@ export function replicasUnderSuspicion(
       })),
     ),
   ].filter(({ limit }) => limit !== undefined);
-  return [...group(all, ({ owner }) => owner)].map(([owner, replicas]) =>
+  return [...group(limits, ({ owner }) => owner)].map(([owner, replicas]) =>
     suspectOf(
       `the limit of ${rateText(min(replicas, ({ limit }) => limit) ?? 0)} on the writes that a replica of ${owner} applies`,
       replicas.map(({ key }) => `${key}.applyRate=null`),
@@ -322,28 +328,29 @@ export const hedgesUnderSuspicion = (scenario: Scenario, result: Result): Suspec
 export const cpuLimitsUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
   servicesWithCpuLimit(scenario, result).map(({ name, cores }) => {
     const { scaling } = scenario.services?.[name] ?? {};
-    // A scaling rule without a request measures against the limit.
-    const lacksRequest = scaling?.by === "cores" && scaling.request === undefined;
-    return suspectOf(`the CPU limit of ${name}`, [
-      `${serviceKey(name, scenario.services?.[name])}.cores=null`,
-      ...(lacksRequest ? [`services.${name}.scaling.request=${cores}`] : []),
-    ]);
+    const overrides = [`${serviceKey(name, scenario.services?.[name])}.cores=null`];
+    // A scaling rule without a CPU request measures against the limit, so it needs a request in its place.
+    if (scaling?.by === "cores" && scaling.request === undefined)
+      overrides.push(`services.${name}.scaling.request=${cores}`);
+    return suspectOf(`the CPU limit of ${name}`, overrides);
   });
 
-function nameOf(scenario: Scenario, faults: readonly Fault[]): string {
-  const { faults: all, run } = scenario;
-  const [first] = faults as [Fault, ...Fault[]];
-  const { one } = faultNoun(first, scenario);
-  const noun = namedFault(first, scenario, faults).one;
-  const isRepeated = all.some((other) => other.at !== first.at && faultNoun(other, scenario).one === one);
-  return isRepeated ? `${noun} at ${timeOfDay(run.from, first.at)}` : noun;
+/** The name of a group of faults, with its time if a fault of the same sort occurs at another time. */
+function nameOf(scenario: Scenario, members: readonly Fault[]): string {
+  const first = members[0] as Fault;
+  const sortOf = (fault: Fault) => faultNoun(fault, scenario).one;
+  const name = namedFault(first, scenario, members).one;
+  const isRepeated = scenario.faults.some(
+    (other) => other.at !== first.at && sortOf(other) === sortOf(first),
+  );
+  return isRepeated ? `${name} at ${timeOfDay(scenario.run.from, first.at)}` : name;
 }
 
 /** Overrides that switch off all faults but some. */
 export const withoutFaults = (scenario: Scenario, kept: readonly Fault[] = []): Overrides =>
-  scenario.faults.flatMap((fault, place) =>
-    isActiveFault(fault) && !kept.includes(fault) ? [`faults.${segmentOf(scenario, place)}.off=true`] : [],
-  );
+  [...scenario.faults.entries()]
+    .filter(([, fault]) => isActiveFault(fault) && !kept.includes(fault))
+    .map(([place]) => `faults.${segmentOf(scenario, place)}.off=true`);
 
 /** How `--set` refers to a fault: by its kind if that is unique, else by its index. */
 export function segmentOf({ faults }: Scenario, place: number): string {
@@ -352,11 +359,14 @@ export function segmentOf({ faults }: Scenario, place: number): string {
   return isOnly ? kind : String(place);
 }
 
-/** A shard with more than its share of the users is saturated while the others have room. */
-export const hotShardsUnderSuspicion = ({ services = {} }: Scenario, result: Result): Suspect[] =>
-  [...partsWithoutHeadroom(result, "services")].flatMap((name) => {
-    const { largest } = services[name] ?? {};
-    if (largest === undefined) return [];
-    const what = `the hot shard of ${name} (${percentText(largest)} of the users)`;
-    return { ...suspectOf(what, [`services.${name}.largest=null`]), isAmplifier: true };
-  });
+/** A shard with more than its share of the users is saturated while the others have headroom. */
+export function hotShardsUnderSuspicion({ services = {} }: Scenario, result: Result): Suspect[] {
+  const suspects: Suspect[] = [];
+  for (const service of partsWithoutHeadroom(result, "services")) {
+    const share = services[service]?.largest;
+    if (share === undefined) continue;
+    const name = `the hot shard of ${service} (${percentText(share)} of the users)`;
+    suspects.push({ ...suspectOf(name, [`services.${service}.largest=null`]), isAmplifier: true });
+  }
+  return suspects;
+}
