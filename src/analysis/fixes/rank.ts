@@ -1,3 +1,4 @@
+/** Decides which fixes are shown, and in which order. It needs no further run. */
 import { groups, sum } from "d3-array";
 import { isWithin } from "../../findings/causes/tried.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
@@ -13,230 +14,269 @@ import { haveSameKeys, keyOf } from "../search/overrides.ts";
 import type { FixList, FixSearch, Found } from "./fix-list.ts";
 import { isUnpaid, type ResizeFix } from "./sizing.ts";
 
-/** Share of the unanswered requests that a setting may leave to be as good as one that meets the goals. */
+/** Share of the errors that a setting may leave to be as good as one that meets the goals. */
 const NEARLY = 0.2;
-/** Share that a larger size may leave, because it costs money. */
+/** Share of the errors that a larger size may leave. It is lower, because a size costs money. */
 export const NEARLY_PAID = 0.15;
-/** Minimum share of unanswered requests that do not need the failed part, to judge cures by these requests. */
-const COLLATERAL = 0.2;
+/** If more than this share of the errors hit requests that do not need the failed component, fixes are judged by these requests. */
+const COLLATERAL_SHARE = 0.2;
 
-/** The order of cures. It needs no further run. */
 export interface Ranking {
-  /** The cures that no other one makes needless, best first. */
+  /** The fixes that no other fix makes needless, best first. */
   shortlist(): Found[];
-  /** The order after the stress tests. Among changes of equal worth, those that fit only this disturbance come last. */
-  finalOrder(cures: readonly Found[]): Found[];
+  /** The order after the stress tests. Among fixes of equal merit, those that fit only this disturbance come last. */
+  finalOrder(fixes: readonly Found[]): Found[];
 }
 
-type Ranked = Pick<FixSearch, "scenario" | "list">;
+type Search = Pick<FixSearch, "scenario" | "list">;
 
-/** For an answer that shows only the first fixes. */
-export const shortRanking = (search: Ranked): Ranking => rankingOf(search.list, nearlyEnough(search));
+/** For an output that shows only the first fixes. */
+export const shortRanking = (search: Search): Ranking => rankingOf(search.list, nearlyEnoughTest(search));
 
-/** For an answer that lists all fixes, in which a few servers need not stand before the number that meets the goals. */
-export function fullRanking(search: Ranked): Ranking {
-  const isNearlyEnough = nearlyEnough(search);
-  const isCured = completeCures(search.list).length > 0;
-  return rankingOf(search.list, (one) => isNearlyEnough(one) && !(isCured && one.cure.more.length > 0));
+/** For an output that lists all fixes. If one of them is complete, a size that is only nearly enough does not rank with it. */
+export function fullRanking(search: Search): Ranking {
+  const isNearlyEnough = nearlyEnoughTest(search);
+  const hasCompleteFix = completeFixes(search.list).length > 0;
+  return rankingOf(search.list, (fix) => isNearlyEnough(fix) && !(hasCompleteFix && enlargesSizes(fix)));
 }
 
-const completeCures = ({ found, missed }: FixList): Found[] =>
-  found.filter(({ cure }) => cure.condition === undefined && cure.goals.length === missed.length);
+/** The fixes that meet all missed goals without a condition. */
+const completeFixes = ({ found: fixes, missed }: FixList): Found[] =>
+  fixes.filter((fix) => !hasCondition(fix) && fix.cure.goals.length === missed.length);
 
-/** A change without a condition that answers nearly all requests is as good as one that meets the goals. */
-function nearlyEnough(search: Ranked): (found: Found) => boolean {
-  const { own, missed, isAboutLosses } = search.list;
-  const lost = avoidableLosses(search);
-  const complete = completeCures(search.list);
+const hasCondition = ({ cure }: Found): boolean => cure.condition !== undefined;
+
+const enlargesSizes = ({ cure }: Found): boolean => cure.more.length > 0;
+
+const isFreeResize = ({ way: resize }: Found): boolean => resize !== undefined && isUnpaid(resize);
+
+const meetsGoalsOf = (fix: Found, other: Found): boolean =>
+  other.cure.goals.every((goal) => fix.cure.goals.includes(goal));
+
+/** Whether `other` has no clearly lower impact than `fix`. */
+const isAsGoodAs = (fix: Found, other: Found): boolean =>
+  reducedImpacts(fix.outcome, other.outcome).length === 0;
+
+/** Tells whether a fix without a condition avoids nearly all errors. It then ranks like one that meets the goals. */
+function nearlyEnoughTest(search: Search): (fix: Found) => boolean {
+  const { own: unchanged, missed, isAboutLosses } = search.list;
+  const errorsIn = avoidableErrorCounter(search);
+  const complete = completeFixes(search.list);
   // Nothing beats larger pools or limits that meet all goals.
-  const hasFreeSizes = missed.length > 0 && complete.some(({ way }) => way && isUnpaid(way));
-  if (hasFreeSizes || !isAboutLosses || lost(own) === 0) return () => false;
-  return ({ cure, outcome }) =>
-    cure.condition === undefined &&
+  const areFreeSizesEnough = missed.length > 0 && complete.some(isFreeResize);
+  if (areFreeSizesEnough || !isAboutLosses || errorsIn(unchanged) === 0) return () => false;
+  const isEnoughFree = complete.some(({ cure }) => cure.cost === undefined);
+  return (fix) => {
     // Nobody pays for nearly enough, if enough is free.
-    !(cure.cost !== undefined && complete.some((other) => other.cure.cost === undefined)) &&
-    lost(outcome) <= (cure.more.length === 0 ? NEARLY : NEARLY_PAID) * lost(own);
-}
-
-/** Cures are sorted by their worth, then by their impact on others, their losses, and the order in which they were tried. */
-function rankingOf({ own, missed, found }: FixList, isNearlyEnough: (found: Found) => boolean): Ranking {
-  // The worth of a change is the number of goals that it meets, less the goals that it endangers.
-  const worthOf = (cure: Found) =>
-    (isNearlyEnough(cure) ? missed.length : cure.cure.goals.length) -
-    own.goalsThatAre("kept").filter((goal) => cure.outcome.stateOf(goal) !== "kept").length -
-    own
-      .goalsThatAre("borderline")
-      .filter((goal) => cure.outcome.missedInRun.includes(goal) && !own.missedInRun.includes(goal)).length;
-  // Changes that meet no goal are sorted by their losses.
-  const lostBy = (cure: Found) => (worthOf(cure) > 0 ? 0 : cure.outcome.affectedCount("unanswered"));
-  const isAboutAge = missed.some((goal) => own.isOf("queueAge", goal));
-  const lateBy = (cure: Found) => (isAboutAge && worthOf(cure) <= 0 ? cure.outcome.affectedCount("late") : 0);
-  // A change may meet the goal of one kind of requests at as high a cost to another kind.
-  const losesMore = ({ outcome, hasDrawback, cure: { unansweredBy = {} } }: Found) =>
-    Number(hasDrawback === true) +
-    Number(
-      !isClearlyMore(own.lostCore, outcome.lostCore, own.trial.k) &&
-        Object.entries(unansweredBy).some(([step, lost]) =>
-          isClearlyMore(lost, own.affectedCount("unanswered", step), own.trial.k),
-        ),
-    );
-  const inOrder = (a: Found, b: Found) =>
-    worthOf(b) - worthOf(a) || losesMore(a) - losesMore(b) || lostBy(a) - lostBy(b) || lateBy(a) - lateBy(b);
-  const placeOf = placesOf(found);
-  const shortlist = () =>
-    found
-      .filter((one) => !found.some((other) => REPLACES.some((replaces) => replaces(other, one))))
-      // Beside a fix, nobody needs a change that costs more goals than it meets.
-      .filter((one) => worthOf(one) >= 0 || !found.some((other) => worthOf(other) > 0))
-      .sort((a, b) => inOrder(a, b) || placeOf(a) - placeOf(b))
-      .filter((one, i, all) => !all.slice(0, i).some((earlier) => repeatsSize(one, earlier)));
-  const fitsOnlyThis = ({ cure }: Found) =>
-    Number(cure.fitsOnlyThis === true || cure.backfires !== undefined);
-  // A safety margin may turn one size into another one of the list.
-  const finalOrder = (cures: readonly Found[]) =>
-    groups(cures, ({ change }) => keyOf(change.overrides))
-      .flatMap(([, same]) => same.slice(0, 1))
-      .sort((a, b) => inOrder(a, b) || fitsOnlyThis(a) - fitsOnlyThis(b) || placeOf(a) - placeOf(b));
-  return { shortlist, finalOrder };
-}
-
-/** Whether a cure changes the same keys as another one, and meets no further goal. */
-const isVariantOf = (cure: Found["cure"], other: Found["cure"]): boolean =>
-  haveSameKeys(cure.set, other.set) && cure.goals.every((goal) => other.goals.includes(goal));
-
-/** Whether a cure only gives the sizes of an earlier cure other values, and gains nothing. Fewer servers would save money. */
-const repeatsSize = ({ cure, outcome, way }: Found, earlier: Found): boolean =>
-  cure.more.length > 0 &&
-  (way ? isUnpaid(way) : cure.more.every(({ to }, i) => to >= Number(earlier.cure.more[i]?.to))) &&
-  isVariantOf(cure, earlier.cure) &&
-  reducedImpacts(earlier.outcome, outcome).length === 0;
-
-/** Whether a cure gives the settings of another one values that do more, or as much without a condition. A reader would take the two for different settings. */
-const isBetterValue = (better: Found, { change, cure, way }: Found): boolean =>
-  way === undefined &&
-  better.way === undefined &&
-  (isUnconditional(better.change) || isSameCondition(better.change.condition, change.condition)) &&
-  isVariantOf(cure, better.cure) &&
-  (better.cure.unanswered < cure.unanswered ||
-    (better.cure.unanswered === cure.unanswered &&
-      !isSameCondition(better.change.condition, change.condition)));
-
-/** Whether a setting without a condition, or a smaller number of the same servers, does all that more servers do. */
-const replacesServers = (setting: Found, { change, cure, outcome, way }: Found): boolean =>
-  way !== undefined &&
-  !isUnpaid(way) &&
-  sizesOf(setting.change).every((less) =>
-    sizesOf(change).some(({ key, size }) => key === less.key && less.size.to < size.to),
-  ) &&
-  setting.cure.condition === undefined &&
-  doubtsAbout(setting).length === 0 &&
-  (setting.cure.goals.length > 0 || outcome.affectedCount("unanswered") > 0) &&
-  cure.goals.every((goal) => setting.cure.goals.includes(goal)) &&
-  // Beside a complete fix, its alternatives are worth knowing.
-  outcome.goalsThatAre("kept").length < outcome.readings.size &&
-  reducedImpacts(setting.outcome, outcome).length === 0;
-
-/** Whether a cure only adds a change to another one, and then fares worse, or gains nothing by it. */
-function isEnoughAlone(one: Found, whole: Found): boolean {
-  const { cure: part, outcome: alone } = one;
-  const { cure, outcome } = whole;
-  if (!isWithin(part, cure)) return false;
-  const isBetter =
-    part.unanswered < cure.unanswered && part.goals.some((goal) => cure.missed?.includes(goal));
-  const isAlike = haveSameVerdict(one, whole) && reducedImpacts(alone, outcome).length === 0;
-  return isBetter || (isAlike && cure.unanswered > 0);
-}
-
-/** Whether larger sizes still lose requests, and leave a part saturated at the end of the run. */
-export const leavesOverload = ({ way, outcome }: Found): boolean =>
-  way !== undefined &&
-  outcome.affectedCount("unanswered") >= REPORTED_MIN * outcome.trial.k &&
-  outcome.caveats.some(({ kind }) => kind === "saturated");
-
-/** Whether a cure meets the goals of sizes that leave an overload, and loses fewer requests without a warning. */
-const endsOverload = ({ cure, outcome }: Found, other: Found): boolean =>
-  leavesOverload(other) &&
-  cure.condition === undefined &&
-  !outcome.hasCaveat &&
-  other.cure.goals.every((goal) => cure.goals.includes(goal)) &&
-  reducedImpacts(other.outcome, outcome).includes("unanswered");
-
-/** The ways in which a cure makes another one needless. */
-const REPLACES = [replacesServers, isBetterValue, isEnoughAlone, endsOverload];
-
-/** Returns the place of a cure in the order in which changes are tried. Larger sizes that cost nothing come before changes that users feel. */
-function placesOf(found: readonly Found[]): (cure: Found) => number {
-  const felt = found.filter(({ isFeltByUsers }) => isFeltByUsers).map(({ place }) => place);
-  return ({ cure, outcome, place, way }) => {
-    // A further change may meet a goal on latency by losing requests.
-    const worse = found.find(
-      (whole) =>
-        isWithin(cure, whole.cure) && isClearlyMore(whole.cure.unanswered, cure.unanswered, outcome.trial.k),
-    );
-    if (worse !== undefined) return Math.min(place, worse.place - 0.5);
-    const isFreeSize = way !== undefined && isUnpaid(way) && cure.condition === undefined;
-    return isFreeSize ? Math.min(place, ...felt.map((other) => other - 0.5)) : place;
+    if (hasCondition(fix) || (isEnoughFree && fix.cure.cost !== undefined)) return false;
+    const shareMax = enlargesSizes(fix) ? NEARLY_PAID : NEARLY;
+    return errorsIn(fix.outcome) <= shareMax * errorsIn(unchanged);
   };
 }
 
 /**
- * Returns the count of unanswered requests that a cure can avoid without a condition. If a fault has hit a service, and requests that do not
- * need it failed as well, these count alone.
+ * Counts the errors that a fix can avoid without a condition. If a fault has hit a service, and many requests that do not need it failed as well,
+ * only these count.
  */
-function avoidableLosses({ scenario, list }: Ranked): (outcome: TrialOutcome) => number {
-  const { requests = {} } = scenario;
-  const needs = [...partsHit(scenario)].map(outageEffectsOf(scenario));
-  const others = Object.entries(requests).flatMap(([step, { does }]) =>
-    needs.every((need) => need(does as readonly ServiceWork[]).needed === 0) ? [step] : [],
+function avoidableErrorCounter({ scenario, list }: Search): (outcome: TrialOutcome) => number {
+  const outageEffects = [...partsHit(scenario)].map(outageEffectsOf(scenario));
+  const independentTypes = Object.entries(scenario.requests ?? {})
+    .filter(([, { does }]) =>
+      outageEffects.every((effectOn) => effectOn(does as readonly ServiceWork[]).needed === 0),
+    )
+    .map(([requestType]) => requestType);
+  const allErrors = (outcome: TrialOutcome) => outcome.affectedCount("unanswered");
+  const collateralErrors = (outcome: TrialOutcome) =>
+    sum(independentTypes, (type) => outcome.affectedCount("unanswered", type));
+  const isMuchCollateral =
+    outageEffects.length > 0 && collateralErrors(list.own) > COLLATERAL_SHARE * allErrors(list.own);
+  return isMuchCollateral ? collateralErrors : allErrors;
+}
+
+/** What fixes are sorted by, the most important first. */
+interface Merit {
+  /** The number of goals that a fix meets, less the number that it endangers. */
+  readonly worth: number;
+  readonly drawbacks: number;
+  /** The errors and late messages that remain. They count only for a fix without worth, and are otherwise 0. */
+  readonly errors: number;
+  readonly late: number;
+}
+
+/** Fixes are sorted by their merit, and then in the order in which they were tried. */
+function rankingOf(list: FixList, isNearlyEnough: (fix: Found) => boolean): Ranking {
+  const allFixes = list.found;
+  const merit = (fix: Found) => meritOf(list, fix, isNearlyEnough(fix));
+  const byMerit = (a: Found, b: Found) => compareMerits(merit(a), merit(b));
+  const byPlace = (a: Found, b: Found) => placeOf(a, allFixes) - placeOf(b, allFixes);
+  const failedStressTest = ({ cure }: Found) =>
+    Number(cure.fitsOnlyThis === true || cure.backfires !== undefined);
+  return {
+    shortlist() {
+      // Beside a fix with worth, nobody needs a change that endangers more goals than it meets.
+      const hasWorthyFix = allFixes.some((fix) => merit(fix).worth > 0);
+      const sorted = allFixes
+        .filter((fix) => !allFixes.some((other) => makesNeedless(other, fix)))
+        .filter((fix) => !hasWorthyFix || merit(fix).worth >= 0)
+        .sort((a, b) => byMerit(a, b) || byPlace(a, b));
+      return sorted.filter((fix, i) => !sorted.slice(0, i).some((earlier) => repeatsSizes(fix, earlier)));
+    },
+    finalOrder(fixes) {
+      // A safety margin may have turned one fix into another one of the list.
+      const distinct = groups(fixes, ({ change }) => keyOf(change.overrides)).map(
+        ([, [first]]) => first as Found,
+      );
+      return distinct.sort(
+        (a, b) => byMerit(a, b) || failedStressTest(a) - failedStressTest(b) || byPlace(a, b),
+      );
+    },
+  };
+}
+
+const compareMerits = (a: Merit, b: Merit): number =>
+  b.worth - a.worth || a.drawbacks - b.drawbacks || a.errors - b.errors || a.late - b.late;
+
+function meritOf({ own: unchanged, missed }: FixList, fix: Found, isNearlyEnough: boolean): Merit {
+  const { cure: record, outcome } = fix;
+  const noLongerMet = unchanged.goalsThatAre("kept").filter((goal) => outcome.stateOf(goal) !== "kept");
+  const nowMissed = unchanged
+    .goalsThatAre("borderline")
+    .filter((goal) => outcome.missedInRun.includes(goal) && !unchanged.missedInRun.includes(goal));
+  const metCount = isNearlyEnough ? missed.length : record.goals.length;
+  const worth = metCount - noLongerMet.length - nowMissed.length;
+  const drawbacks = Number(fix.hasDrawback === true) + Number(onlyShiftsErrors(unchanged, fix));
+  if (worth > 0) return { worth, drawbacks, errors: 0, late: 0 };
+  const missesQueueAge = missed.some((goal) => unchanged.isOf("queueAge", goal));
+  const late = missesQueueAge ? outcome.affectedCount("late") : 0;
+  return { worth, drawbacks, errors: outcome.affectedCount("unanswered"), late };
+}
+
+/** Whether some request type has clearly more errors, while core requests as a whole have not clearly fewer. */
+function onlyShiftsErrors(unchanged: TrialOutcome, { cure: record, outcome }: Found): boolean {
+  const { k } = unchanged.trial;
+  if (isClearlyMore(unchanged.lostCore, outcome.lostCore, k)) return false;
+  return Object.entries(record.unansweredBy ?? {}).some(([requestType, errors]) =>
+    isClearlyMore(errors, unchanged.affectedCount("unanswered", requestType), k),
   );
-  const lostOf = (outcome: TrialOutcome) => sum(others, (step) => outcome.affectedCount("unanswered", step));
-  return needs.length > 0 && lostOf(list.own) > COLLATERAL * list.own.affectedCount("unanswered")
-    ? lostOf
-    : (outcome) => outcome.affectedCount("unanswered");
 }
 
-/** The doubts about the goals that a cure meets. A missed goal says more than one that may be missed. */
-function doubtsAbout({ cure, outcome }: Found): Caveat["kind"][] {
-  const isBad = outcome.unsettled !== undefined || outcome.missedInRun.length > 0;
-  if (cure.caveat === undefined) return [];
-  return outcome.doubts.filter((kind) => !isBad || (kind !== "saturated" && kind !== "untested"));
+/** The place of a fix in the order in which changes are tried. In two cases it moves half a place before another fix. */
+function placeOf(fix: Found, allFixes: readonly Found[]): number {
+  // A combination may meet one more goal on latency by failing requests. Its part without these errors comes first.
+  const worseCombination = allFixes.find(
+    ({ cure }) =>
+      isWithin(fix.cure, cure) && isClearlyMore(cure.unanswered, fix.cure.unanswered, fix.outcome.trial.k),
+  );
+  if (worseCombination !== undefined) return Math.min(fix.place, worseCombination.place - 0.5);
+  if (!isFreeResize(fix) || hasCondition(fix)) return fix.place;
+  // Larger sizes that are free come before changes that users feel.
+  const feltFixes = allFixes.filter(({ isFeltByUsers }) => isFeltByUsers);
+  return Math.min(fix.place, ...feltFixes.map(({ place }) => place - 0.5));
 }
 
-/** Whether two cures meet and miss the same goals, with the same kinds of warnings. */
+const makesNeedless = (fix: Found, other: Found): boolean =>
+  replacesPurchase(fix, other) ||
+  isBetterValue(fix, other) ||
+  isEnoughAlone(fix, other) ||
+  endsOverload(fix, other);
+
+/** Whether a setting, or a smaller number of the same servers, does all that a purchase does, without a condition or a warning. */
+function replacesPurchase(fix: Found, purchase: Found): boolean {
+  const { way: resize, outcome } = purchase;
+  if (resize === undefined || isUnpaid(resize) || hasCondition(fix) || doubtsAbout(fix).length > 0)
+    return false;
+  // A purchase that meets all goals is worth knowing as an alternative. So is one that avoids all errors, beside a fix that meets no goal.
+  if (outcome.goalsThatAre("kept").length >= outcome.readings.size) return false;
+  if (fix.cure.goals.length === 0 && outcome.affectedCount("unanswered") === 0) return false;
+  const buysLess = sizesOf(fix.change).every((smaller) =>
+    sizesOf(purchase.change).some(({ key, size }) => key === smaller.key && smaller.size.to < size.to),
+  );
+  return buysLess && meetsGoalsOf(fix, purchase) && isAsGoodAs(fix, purchase);
+}
+
+/** Whether a fix gives the same settings values that do more, or as much without a condition. A reader would take the two for different settings. */
+function isBetterValue(fix: Found, other: Found): boolean {
+  if (fix.way !== undefined || other.way !== undefined || !isVariantOf(other, fix)) return false;
+  if (isSameCondition(fix.change.condition, other.change.condition))
+    return fix.cure.unanswered < other.cure.unanswered;
+  return isUnconditional(fix.change) && fix.cure.unanswered <= other.cure.unanswered;
+}
+
+/** Whether a fix changes the same keys as another one, and meets no further goal. */
+const isVariantOf = (fix: Found, other: Found): boolean =>
+  haveSameKeys(fix.cure.set, other.cure.set) && meetsGoalsOf(other, fix);
+
+/** Whether a combination only adds a change to a fix, and then fares worse, or gains nothing by it. */
+function isEnoughAlone(fix: Found, combination: Found): boolean {
+  if (!isWithin(fix.cure, combination.cure)) return false;
+  const { unanswered: errors, missed = [] } = combination.cure;
+  const faresWorse = errors > fix.cure.unanswered && fix.cure.goals.some((goal) => missed.includes(goal));
+  const gainsNothing = errors > 0 && haveSameVerdict(fix, combination) && isAsGoodAs(fix, combination);
+  return faresWorse || gainsNothing;
+}
+
+/** Whether a fix meets the goals of larger sizes that leave an overload, and has fewer errors and no warning. */
+const endsOverload = (fix: Found, other: Found): boolean =>
+  leavesOverload(other) &&
+  !hasCondition(fix) &&
+  !fix.outcome.hasCaveat &&
+  meetsGoalsOf(fix, other) &&
+  reducedImpacts(other.outcome, fix.outcome).includes("unanswered");
+
+/** Whether larger sizes still leave errors, and a component that is saturated at the end of the run. */
+export const leavesOverload = ({ way: resize, outcome }: Found): boolean =>
+  resize !== undefined &&
+  outcome.affectedCount("unanswered") >= REPORTED_MIN * outcome.trial.k &&
+  outcome.caveats.some(({ kind }) => kind === "saturated");
+
+/** Whether a fix only gives the sizes of an earlier fix other values, and gains nothing. Fewer servers are a gain, because they save money. */
+function repeatsSizes(fix: Found, earlier: Found): boolean {
+  if (!enlargesSizes(fix) || !isVariantOf(fix, earlier) || !isAsGoodAs(earlier, fix)) return false;
+  if (fix.way !== undefined) return isUnpaid(fix.way);
+  return fix.cure.more.every(({ to }, i) => to >= Number(earlier.cure.more[i]?.to));
+}
+
+/** The kinds of warnings about the goals that a fix meets. Warnings that a goal may be missed are dropped if a goal is missed, or a backlog grows. */
+function doubtsAbout({ cure: record, outcome }: Found): Caveat["kind"][] {
+  if (record.caveat === undefined) return [];
+  const showsProblem = outcome.unsettled !== undefined || outcome.missedInRun.length > 0;
+  if (!showsProblem) return outcome.doubts;
+  return outcome.doubts.filter((kind) => kind !== "saturated" && kind !== "untested");
+}
+
+/** Whether two fixes meet and miss the same goals, with the same kinds of warnings. */
 function haveSameVerdict(a: Found, b: Found): boolean {
-  const verdictOf = (one: Found) =>
-    JSON.stringify([doubtsAbout(one), one.cure.goals, one.cure.missed, one.cure.closeGoals]);
+  const verdictOf = (fix: Found) =>
+    JSON.stringify([doubtsAbout(fix), fix.cure.goals, fix.cure.missed, fix.cure.closeGoals]);
   return verdictOf(a) === verdictOf(b);
 }
 
-/** Whether a cure sets the keys of an earlier one to other values, with the same effect, price, condition and doubts. */
+/** Whether a fix sets the keys of an earlier one to other values, with the same effect, price, condition and warnings. */
 export function isRepeatOf(earlier: Found, later: Found): boolean {
-  const termsOf = ({ change, cure }: Found) =>
+  const termsOf = ({ change, cure: record }: Found) =>
     JSON.stringify([
       change.condition,
       change.cost,
-      cure.unconfirmedGoals ?? [],
-      cure.fitsOnlyThis,
-      cure.backfires?.set,
+      record.unconfirmedGoals ?? [],
+      record.fitsOnlyThis,
+      record.backfires?.set,
     ]);
   return (
     haveSameKeys(earlier.change.overrides.toSorted(), later.change.overrides.toSorted()) &&
     haveSameVerdict(earlier, later) &&
     termsOf(earlier) === termsOf(later) &&
-    reducedImpacts(earlier.outcome, later.outcome).length +
-      reducedImpacts(later.outcome, earlier.outcome).length ===
-      0
+    isAsGoodAs(earlier, later) &&
+    isAsGoodAs(later, earlier)
   );
 }
 
-/** Whether a cure names less of the sizes of a later one as its equivalent, and does as much. Two numbers for one effect would puzzle a reader. */
-export function hasSmallerSize({ others = [], cure }: Found, later: Found): boolean {
-  const keysOf = ({ levers }: Pick<ResizeFix, "levers">) => levers.map(({ key }) => key).join();
-  const { way } = later;
-  return (
-    way !== undefined &&
-    others.some((other) => keysOf(other) === keysOf(way) && other.factor < way.factor) &&
-    later.cure.goals.every((goal) => cure.goals.includes(goal)) &&
-    2 * later.cure.unanswered >= cure.unanswered
+/** Whether a fix already names the sizes of a later one as its equivalent, with a smaller factor, and does as much. Two numbers for one effect would puzzle a reader. */
+export function hasSmallerSize(fix: Found, later: Found): boolean {
+  const { way: laterResize } = later;
+  if (laterResize === undefined) return false;
+  const keysOf = ({ levers: sizes }: ResizeFix) => sizes.map(({ key }) => key).join();
+  const namesSmallerSize = (fix.others ?? []).some(
+    (equivalent) => keysOf(equivalent) === keysOf(laterResize) && equivalent.factor < laterResize.factor,
   );
+  return namesSmallerSize && meetsGoalsOf(fix, later) && fix.cure.unanswered <= 2 * later.cure.unanswered;
 }
