@@ -115,11 +115,13 @@ export class WriteReplication {
       responseMs[i] = state.inStep(i, nowMs) ? departureMs[i] + legsMs + roundTripMs[i] : NEVER;
       sortedMs[i] = responseMs[i];
     }
+    // With `ackTimeout`, the primary may stop waiting before the W-th response.
     const quorumMs = nthSmallest(sortedMs, this.writeQuorum);
     const waitEndMs = this.semiSync?.acknowledge(nowMs, responseMs[primary], quorumMs) ?? quorumMs;
     if (waitEndMs === NEVER) return NEVER;
 
-    // At equal times the primary comes first, then the order of the replicas, so that exactly W replicas are in time.
+    // The W replicas that respond first are in time, and the others get the write after `asyncLag`. If several respond exactly at the end
+    // of the wait, only `tiesLeft` of them are in time: the primary first, then in the order of their numbers.
     let tiesLeft = responseMs[primary] === waitEndMs ? this.writeQuorum - 1 : this.writeQuorum;
     for (let i = 0; i < this.replicas; i++) if (responseMs[i] < waitEndMs) tiesLeft--;
     for (let i = 0; i < this.replicas; i++) {

@@ -51,7 +51,10 @@ export class Partner {
     this.limits = options.limits ?? new PartnerLimits(options);
   }
 
-  /** Makes a call at `atMs`, which is known at `nowMs`. Its caller may give up before the partner's timeout. */
+  /**
+   * Makes a call at `atMs`, which is known at `nowMs`. Its caller may give up before the partner's timeout. The call waits
+   * for the rate limit, then for a connection, and then takes its response time. The result is in `ending`, `doneMs` and `effectMs`.
+   */
   call(nowMs: number, atMs: number, patienceMs = Number.POSITIVE_INFINITY): void {
     const { options, limits } = this;
     const { pool, limit } = limits;
@@ -73,31 +76,34 @@ export class Partner {
       return;
     }
     const timeoutMs = Math.min(options.timeoutMs, patienceMs);
-    const turnAfterMs = options.refuses === true || limit === undefined ? 0 : limits.limitedMs(nowMs, limit);
-    const waitMs = turnAfterMs + (pool?.backlogMs(nowMs + turnAfterMs) ?? 0);
+    const limitWaitMs = options.refuses === true || limit === undefined ? 0 : limits.limitedMs(nowMs, limit);
+    const waitMs = limitWaitMs + (pool?.backlogMs(nowMs + limitWaitMs) ?? 0);
     const { slower, delayMs, failShare, silentShare } = this.faults.at(nowMs + waitMs);
     this.lastWaitMs = waitMs;
     this.lastServiceMs = serviceMs.sample(stream);
     let neededMs = this.lastServiceMs * slower + delayMs;
+    // One draw decides whether a fault makes the call fail, or leaves it without a response.
     const draw = failShare + silentShare > 0 ? stream.uniform() : 1;
     const fails = draw < failShare;
-    if (!fails && draw < failShare + silentShare) neededMs = Number.POSITIVE_INFINITY;
+    const isSilent = !fails && draw < failShare + silentShare;
+    if (isSilent) neededMs = Number.POSITIVE_INFINITY;
     this.wantedMs += Math.min(neededMs, timeoutMs);
     limits.wantedMs += Math.min(neededMs, timeoutMs);
     const isLate = waitMs + neededMs > timeoutMs;
-    this.ending = isLate ? ENDING_TIMED_OUT : fails ? ENDING_FAILED : ENDING_OK;
+    if (isLate) this.ending = ENDING_TIMED_OUT;
+    else this.ending = fails ? ENDING_FAILED : ENDING_OK;
     this.doneMs = atMs + Math.min(waitMs + neededMs, timeoutMs);
     // A caller that gives up while it waits for a connection never sends the call.
-    const hasTurn = waitMs < timeoutMs;
-    this.effectMs = hasTurn && !fails ? atMs + waitMs + neededMs : Number.POSITIVE_INFINITY;
+    const isSent = waitMs < timeoutMs;
+    this.effectMs = isSent && !fails ? atMs + waitMs + neededMs : Number.POSITIVE_INFINITY;
     this.waitedMs += Math.min(waitMs, timeoutMs);
     if (isLate) {
       this.timedOut++;
       if (neededMs <= timeoutMs) this.crowdedOut++;
     } else if (fails) this.failed++;
-    if (!hasTurn) return;
+    if (!isSent) return;
     limit?.arrive(nowMs);
-    pool?.arrive(nowMs + turnAfterMs, limits.heldFactor * Math.min(neededMs, timeoutMs - waitMs));
+    pool?.arrive(nowMs + limitWaitMs, limits.heldFactor * Math.min(neededMs, timeoutMs - waitMs));
   }
 
   /**

@@ -6,6 +6,7 @@ import {
   shownPeriod,
 } from "../../result/ask/alerts.ts";
 import { countText, durationText } from "../../result/number-text.ts";
+import type { Span } from "../../result/span.ts";
 import { Clock } from "../clock.ts";
 import { html, type Markup, raw } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
@@ -19,13 +20,13 @@ const FRAMES = [
 const LEFT = 4;
 const RIGHT = 12;
 const TOP = 22;
-const LOST_HEIGHT = 90;
+const ERRORS_HEIGHT = 90;
 /** Height of a row: the name of the alert, and its bar below. */
 const ROW_HEIGHT = 38;
 const BAR_HEIGHT = 14;
 /** Width of a letter [px]. */
 const LETTER_PX = 7;
-/** Number of columns of the lost requests. */
+/** Number of columns of the errors. */
 const COLUMNS = 160;
 const ROWS_MAX = 40;
 
@@ -40,7 +41,7 @@ const VERDICTS: Readonly<Record<AlertAnswer["verdict"], string>> = {
 const verdictText = (rule: AlertAnswer): string =>
   dependsOnScrapes(rule) ? `fires only ${scrapesText(rule)}` : VERDICTS[rule.verdict];
 
-/** The lost requests over time, and below them a row for each alert: pale while it is pending, full while it fires. */
+/** The errors over time, and below them a row for each alert: pale while it is pending, full while it fires. */
 export function alertsPicture(alerts: AlertsAnswer): Markup {
   const rules = withOwnNames(alerts.rules);
   const rows = rules.filter(({ verdict }) => verdict !== "unknown").slice(0, ROWS_MAX);
@@ -66,67 +67,98 @@ export function alertsPicture(alerts: AlertsAnswer): Markup {
 const conditionsOf = ({ conditions }: AlertAnswer): string[] =>
   conditions.length === 0 ? [] : [`if your series have ${conditions.join(" and ")}`];
 
+/** Converts a time to a coordinate [px]. */
+type TimeScale = (ms: number) => number;
+
 function drawPicture(
   alerts: AlertsAnswer,
-  rows: readonly AlertAnswer[],
+  rules: readonly AlertAnswer[],
   { name, width, ticks }: (typeof FRAMES)[number],
 ): string {
-  const { beganAtMs, everyMs, start, lost, fromMs: firstMs } = alerts;
-  const { fromMs, toMs } = shownPeriod(alerts, rows);
-  const clock = new Clock(start);
+  const { beganAtMs, everyMs, start, lost } = alerts;
+  const period = shownPeriod(alerts, rules);
+  const { fromMs, toMs } = period;
   const right = width - RIGHT;
-  const x = (ms: number) =>
+  const x: TimeScale = (ms) =>
     px(LEFT + ((Math.min(toMs, Math.max(fromMs, ms)) - fromMs) / (toMs - fromMs)) * (right - LEFT));
-  const lostHeight = lost.some((count) => count > 0) ? LOST_HEIGHT : 0;
-  const bottom = TOP + lostHeight;
-  const height = bottom + rows.length * ROW_HEIGHT + 30;
-  const columnMs = Math.max(1000, (toMs - fromMs) / COLUMNS);
-  const columns = Array.from({ length: Math.ceil((toMs - fromMs) / columnMs) }, (_, i) => {
-    const [first, end] = [i, i + 1].map((at) => Math.round((fromMs + at * columnMs - firstMs) / 1000)) as [
-      number,
-      number,
-    ];
-    const sum = lost.slice(first, end).reduce((total, count) => total + count, 0);
-    return { atMs: fromMs + i * columnMs, perSecond: sum / Math.max(1, end - first) };
+  const errorsHeight = lost.some((count) => count > 0) ? ERRORS_HEIGHT : 0;
+  const errorsBottom = TOP + errorsHeight;
+  const height = errorsBottom + rules.length * ROW_HEIGHT + 30;
+
+  const columns = errorColumns(alerts, period);
+  const peakRate = Math.max(0, ...columns.map(({ rate }) => rate));
+  const title = peakRate === 0 ? "no errors" : `errors, up to ${countText(peakRate, 2)} a second`;
+  const outline = columns.map((column) => {
+    const y = px(errorsBottom - (column.rate / (peakRate || 1)) * (errorsHeight - 14));
+    return `L${x(column.fromMs)},${y}L${x(column.toMs)},${y}`;
   });
-  const most = Math.max(0, ...columns.map(({ perSecond }) => perSecond));
-  const area = columns
-    .map(({ atMs, perSecond }) => {
-      const y = px(bottom - (perSecond / (most || 1)) * (lostHeight - 14));
-      return `L${x(atMs)},${y}L${x(atMs + columnMs)},${y}`;
-    })
-    .join("");
-  const bars = (periods: AlertAnswer["firing"], y: number, opacity: number) =>
-    periods
-      .filter(([first, last]) => last + everyMs > fromMs && first < toMs)
-      .map(([first, last]) => {
-        const from = x(first);
-        const to = x(last + everyMs);
-        return `<rect x="${from}" y="${y}" width="${px(Math.max(1, to - from))}" height="${BAR_HEIGHT}" fill="var(--accent)" fill-opacity="${opacity}"/>`;
-      })
-      .join("");
-  const label = (text: string) => html`${shorten(text, Math.floor((width - LEFT) / LETTER_PX))}`.text;
-  const drawnRows = rows.map((rule, i) => {
-    const y = bottom + i * ROW_HEIGHT;
-    const isSure = rule.verdict === "fires" || dependsOnScrapes(rule);
-    const after = isSure && rule.firesAfterMs !== null ? `after ${durationText(rule.firesAfterMs[0])}` : "";
-    const words = [after, ...(rule.verdict === "fires" ? [] : [verdictText(rule)])].filter(
-      (text) => text !== "",
+
+  // A state lasts until the scrape after the last one that saw it.
+  const shownSpans = (scrapes: AlertAnswer["firing"]): Span[] =>
+    scrapes
+      .map(([firstMs, lastMs]) => ({ fromMs: firstMs, toMs: lastMs + everyMs }))
+      .filter((span) => span.toMs > fromMs && span.fromMs < toMs);
+  const rows = rules.map((rule, i) => {
+    const top = errorsBottom + i * ROW_HEIGHT;
+    const barY = top + 21;
+    const label = html`${shorten(rowTitle(rule), Math.floor((width - LEFT) / LETTER_PX))}`.text;
+    const pending = bars(shownSpans(rule.pending), x, barY, 0.35);
+    const firing = bars(shownSpans(rule.firing), x, barY, 1);
+    return `<text x="${LEFT}" y="${top + 16}" fill="var(--ink)" stroke="var(--page)" stroke-width="4" paint-order="stroke">${label}</text>
+<rect x="${LEFT}" y="${barY}" width="${px(right - LEFT)}" height="${BAR_HEIGHT}" fill="var(--box)"/>${pending}${firing}`;
+  });
+
+  const clock = new Clock(start);
+  const times = clock
+    .ticks(fromMs, toMs, ticks)
+    .filter((ms) => x(ms) > LEFT + 20 && x(ms) < right - 20)
+    .map(
+      (ms) =>
+        `<text x="${x(ms)}" y="${height - 6}" text-anchor="middle" fill="var(--muted)">${clock.time(ms)}</text>`,
     );
-    return `<text x="${LEFT}" y="${y + 16}" fill="var(--ink)" stroke="var(--page)" stroke-width="4" paint-order="stroke">${label(`${rule.name}: ${words.join(", ")}`)}</text>
-<rect x="${LEFT}" y="${y + 21}" width="${px(right - LEFT)}" height="${BAR_HEIGHT}" fill="var(--box)"/>${bars(rule.pending, y + 21, 0.35)}${bars(rule.firing, y + 21, 1)}`;
-  });
-  const times = clock.ticks(fromMs, toMs, ticks).filter((ms) => x(ms) > LEFT + 20 && x(ms) < right - 20);
-  const began = beganAtMs === null ? "" : line(x(beganAtMs), TOP, height - 24);
+  const beginning = beganAtMs === null ? "" : line(x(beganAtMs), TOP, height - 24);
   return `<svg class="plot ${name}" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" aria-label="When the alerts fire" font-size="12">
-<text x="${LEFT}" y="14" font-weight="700" fill="var(--ink)">${most === 0 ? "no errors" : `errors, up to ${countText(most, 2)} a second`}</text>
-<path d="M${LEFT},${bottom}${area}L${right},${bottom}Z" fill="var(--lost)"/>
-<line x1="${LEFT}" x2="${right}" y1="${bottom}" y2="${bottom}" stroke="var(--ink)"/>
-${began}
-${drawnRows.join("\n")}
-${times.map((ms) => `<text x="${x(ms)}" y="${height - 6}" text-anchor="middle" fill="var(--muted)">${clock.time(ms)}</text>`).join("")}
+<text x="${LEFT}" y="14" font-weight="700" fill="var(--ink)">${title}</text>
+<path d="M${LEFT},${errorsBottom}${outline.join("")}L${right},${errorsBottom}Z" fill="var(--lost)"/>
+<line x1="${LEFT}" x2="${right}" y1="${errorsBottom}" y2="${errorsBottom}" stroke="var(--ink)"/>
+${beginning}
+${rows.join("\n")}
+${times.join("")}
 </svg>`;
 }
+
+/** The mean number of errors a second in each column of the chart. `lost` has the errors of each second. */
+function errorColumns({ lost, fromMs: firstMs }: AlertsAnswer, period: Span): (Span & { rate: number })[] {
+  const periodMs = period.toMs - period.fromMs;
+  const columnMs = Math.max(1000, periodMs / COLUMNS);
+  const startOf = (column: number) => period.fromMs + column * columnMs;
+  const secondOf = (column: number) => Math.round((startOf(column) - firstMs) / 1000);
+  return Array.from({ length: Math.ceil(periodMs / columnMs) }, (_, column) => {
+    const errors = lost
+      .slice(secondOf(column), secondOf(column + 1))
+      .reduce((total, count) => total + count, 0);
+    const seconds = Math.max(1, secondOf(column + 1) - secondOf(column));
+    return { fromMs: startOf(column), toMs: startOf(column) + columnMs, rate: errors / seconds };
+  });
+}
+
+/** "HighErrorRate: after 2 min", or "HighLatency: never fires" */
+function rowTitle(rule: AlertAnswer): string {
+  const { name, verdict, firesAfterMs } = rule;
+  const remarks: string[] = [];
+  const hasTime = verdict === "fires" || dependsOnScrapes(rule);
+  if (hasTime && firesAfterMs !== null) remarks.push(`after ${durationText(firesAfterMs[0])}`);
+  if (verdict !== "fires") remarks.push(verdictText(rule));
+  return `${name}: ${remarks.join(", ")}`;
+}
+
+const bars = (spans: readonly Span[], x: TimeScale, y: number, opacity: number): string =>
+  spans
+    .map(({ fromMs, toMs }) => {
+      const width = px(Math.max(1, x(toMs) - x(fromMs)));
+      return `<rect x="${x(fromMs)}" y="${y}" width="${width}" height="${BAR_HEIGHT}" fill="var(--accent)" fill-opacity="${opacity}"/>`;
+    })
+    .join("");
 
 const line = (x: number, from: number, to: number): string =>
   `<line x1="${x}" x2="${x}" y1="${from}" y2="${to}" stroke="var(--ink)" stroke-dasharray="2 3"/>`;

@@ -30,6 +30,7 @@ const SMALL: Frame = { name: "wide", width: 296, height: 104, left: 58, right: 1
 const LARGE: Frame = { ...SMALL, width: 690, height: 260, bottom: 38 };
 const X = { field: "x", type: "quantitative" };
 const Y = { field: "y", type: "quantitative" };
+const PLAIN_AXIS = { grid: false, tickCount: 10 };
 
 /** Each budget's metric over the tested values. The first budget to break is large. */
 export function budgetCurves(result: CapacityResult): Markup | null {
@@ -68,6 +69,7 @@ function layer(mark: Spec, values: readonly object[], encoding: Spec): Spec[] {
   return values.length === 0 ? [] : [{ data: { values }, mark: { aria: false, ...mark }, encoding }];
 }
 
+/** The chart of one budget: its metric for today's system, and for the capacity option (`bought`) if there is one. */
 function chart(result: CapacityResult, curves: Curves, budget: CapacityBudget, isLarge: boolean): Markup {
   const { id, max, min, unit, text, severity } = budget;
   const { today, bought, marks, letter } = curves;
@@ -75,18 +77,12 @@ function chart(result: CapacityResult, curves: Curves, budget: CapacityBudget, i
     budget,
     [...today, ...bought].flatMap(({ values }) => values[id] ?? []),
   );
-  const bounds = [
-    { y: min, y2: range[0] },
-    { y: max, y2: range[1] },
-  ].flatMap(({ y, y2 }) => (y === null ? [] : { y, y2 }));
-  const levels = [...new Set([...range, ...bounds.map(({ y }) => y)])];
-  const across = valueAxis(result, curves);
-  const [limit, missed] = ["Limit", "Missed"].map((name) => marks.find((mark) => mark.name === name)?.number);
+  const xAxis = valueAxis(result, curves);
   const lines = marks.filter(({ name }) => name !== "Missed");
   const desk = isLarge ? LARGE : SMALL;
   const labelled = isLarge ? lines : [];
-  const wide = withLabels(result, labelled, across.domain, desk);
-  const phone = withLabels(result, labelled, across.domain, {
+  const wide = withLabels(result, labelled, xAxis.domain, desk);
+  const phone = withLabels(result, labelled, xAxis.domain, {
     ...desk,
     name: "phone",
     width: 290,
@@ -94,40 +90,8 @@ function chart(result: CapacityResult, curves: Curves, budget: CapacityBudget, i
   });
   const plot = { axis: result.axis, budget, range, isLarge };
   const compared = isLarge ? bought[0] : undefined;
-  const plain = { grid: false, tickCount: 10 };
   const layers = [
-    ...layer({ type: "rect", color: LIMIT.colour, opacity: 0.08 }, bounds, {
-      y: {
-        ...Y,
-        scale: { domain: range, nice: false, zero: false },
-        axis: {
-          ...plain,
-          title: null,
-          domain: false,
-          values: levels,
-          labelExpr: labels(levels.map((y) => [y, figureText(y, unit, ...levels)])),
-        },
-      },
-      y2: { field: "y2" },
-    }),
-    ...layer(
-      { type: "rect", color: "var(--muted)", opacity: 0.1 },
-      [{ x: limit ?? across.domain[0], x2: missed ?? limit ?? across.domain[0] }],
-      {
-        x: {
-          ...X,
-          scale: { domain: across.domain, nice: false, zero: false },
-          axis: {
-            ...plain,
-            title: isLarge ? across.title : null,
-            values: { expr: "ticks" },
-            labelExpr: labels(across.ticks),
-          },
-        },
-        x2: { field: "x2" },
-      },
-    ),
-    ...layer({ type: "rule", color: LIMIT.colour, strokeDash: LIMIT.dash }, bounds, { y: Y }),
+    ...backgroundLayers(plot, marks, xAxis),
     ...layer(
       { type: "rule", color: { expr: "datum.colour" } },
       lines.map(({ name, number }) => ({ x: number, colour: lineColour(name) })),
@@ -140,11 +104,56 @@ function chart(result: CapacityResult, curves: Curves, budget: CapacityBudget, i
     ...pointLabel(`Option ${letter}`, compared, plot, "var(--good)"),
   ];
   const svgs = drawSvgs(
-    { spec: () => ({ layer: layers }), ticks: () => across.ticks.map(([x]) => x) },
+    { spec: () => ({ layer: layers }), ticks: () => xAxis.ticks.map(([x]) => x) },
     [wide, phone],
-    escapeControls(`${text}, over ${across.title}`),
+    escapeControls(`${text}, over ${xAxis.title}`),
   );
   return html`<figure${isLarge && html` class="large"`}><figcaption><b><bdi>${escapeControls(id)}</bdi></b> ${limitText(max, min, unit, ["≥", "≤"])}${severity === "warn" && " (only warns)"}<small>${withNbsp(escapeControls(text))}</small></figcaption>${svgs.map(raw)}</figure>`;
+}
+
+/** The two axes, the red areas beyond the budget, the grey area between the limit and the first miss, and the budget's dashed lines. */
+function backgroundLayers(
+  { budget, range, isLarge }: Plot,
+  marks: Curves["marks"],
+  xAxis: ReturnType<typeof valueAxis>,
+): Spec[] {
+  const { min, max, unit } = budget;
+  const beyondBudget: { y: number; y2: number }[] = [];
+  if (min !== null) beyondBudget.push({ y: min, y2: range[0] });
+  if (max !== null) beyondBudget.push({ y: max, y2: range[1] });
+  const levels = [...new Set([...range, ...beyondBudget.map(({ y }) => y)])];
+  const lastMet = marks.find(({ name }) => name === "Limit")?.number ?? xAxis.domain[0];
+  const firstMissed = marks.find(({ name }) => name === "Missed")?.number ?? lastMet;
+  return [
+    ...layer({ type: "rect", color: LIMIT.colour, opacity: 0.08 }, beyondBudget, {
+      y: {
+        ...Y,
+        scale: { domain: range, nice: false, zero: false },
+        axis: {
+          ...PLAIN_AXIS,
+          title: null,
+          domain: false,
+          values: levels,
+          labelExpr: labels(levels.map((y) => [y, figureText(y, unit, ...levels)])),
+        },
+      },
+      y2: { field: "y2" },
+    }),
+    ...layer({ type: "rect", color: "var(--muted)", opacity: 0.1 }, [{ x: lastMet, x2: firstMissed }], {
+      x: {
+        ...X,
+        scale: { domain: xAxis.domain, nice: false, zero: false },
+        axis: {
+          ...PLAIN_AXIS,
+          title: isLarge ? xAxis.title : null,
+          values: { expr: "ticks" },
+          labelExpr: labels(xAxis.ticks),
+        },
+      },
+      x2: { field: "x2" },
+    }),
+    ...layer({ type: "rule", color: LIMIT.colour, strokeDash: LIMIT.dash }, beyondBudget, { y: Y }),
+  ];
 }
 
 type Range = readonly [number, number];

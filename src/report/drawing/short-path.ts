@@ -1,55 +1,61 @@
-/** An outline of straight lines, rounded to a tenth of a pixel. Relative coordinates halve its length. */
+/** A command of an SVG path. Its numbers are whole tenths of a pixel. */
+interface Command {
+  readonly letter: string;
+  readonly numbers: readonly number[];
+}
+
+/** An outline of straight lines, rounded to a tenth of a pixel. Relative coordinates halve its length. Other paths are only rounded. */
 export function shortPath(d: string): string {
-  const commands = [...d.matchAll(/([A-Za-z])([^A-Za-z]*)/g)].map(([, letter = "", numbers = ""]) => ({
-    letter,
-    at: numbers.split(/[ ,]+/).flatMap((n) => (n === "" ? [] : [Math.round(Number(n) * 10)])),
-  }));
+  const commands = [...d.matchAll(/([A-Za-z])([^A-Za-z]*)/g)].map(([, letter = "", rest = ""]) => {
+    const words = rest.split(/[ ,]+/).filter((word) => word !== "");
+    return { letter, numbers: words.map((word) => Math.round(Number(word) * 10)) };
+  });
   if (!commands.every(({ letter }) => "MLHVZ".includes(letter))) return rounded(d);
-  let text = "";
-  let last = "";
-  // Several points on a straight line along one axis become a single step.
-  let run: { letter: "h" | "v"; by: number } | undefined;
-  const write = (step: string): void => {
-    text += step;
-    last = /[a-zA-Z]/.exec(step)?.[0] ?? last;
-  };
-  const endRun = (): void => {
-    if (run !== undefined) write(`${run.letter}${tenths(run.by)}`);
-    run = undefined;
-  };
-  const go = (letter: "h" | "v", by: number): void => {
-    if (by === 0) return;
-    if (run?.letter !== letter || run.by > 0 !== by > 0) endRun();
-    run = { letter, by: (run?.by ?? 0) + by };
-  };
-  let x = 0;
-  let y = 0;
-  let start: readonly [number, number] = [0, 0];
-  for (const { letter, at } of commands) {
-    const [a = 0, b = 0] = at;
-    const dx = letter === "V" ? 0 : a - x;
-    const dy = letter === "V" ? a - y : letter === "H" ? 0 : b - y;
-    if (letter === "Z") {
-      endRun();
-      [x, y] = start;
-      write("Z");
-    } else if (letter === "M") {
-      endRun();
-      [x, y] = [a, b];
-      start = [a, b];
-      write(`M${tenths(a)}${after(tenths(b))}`);
-    } else if (dx === 0 || dy === 0) {
-      [x, y] = [x + dx, y + dy];
-      go(dy === 0 ? "h" : "v", dy === 0 ? dx : dy);
-    } else {
-      endRun();
-      [x, y] = [a, b];
-      const step = `${tenths(dx)}${after(tenths(dy))}`;
-      write(last === "l" ? after(step) : `l${step}`);
+  return pathText(relativeCommands(commands));
+}
+
+/** Replaces the lines to absolute points (L, H, V) by relative steps (l, h, v). */
+function relativeCommands(commands: readonly Command[]): Command[] {
+  const steps: Command[] = [];
+  let start = { x: 0, y: 0 };
+  let position = start;
+  for (const { letter, numbers } of commands) {
+    const [first = 0, second = 0] = numbers;
+    if (letter === "M") start = { x: first, y: second };
+    if (letter === "M" || letter === "Z") {
+      position = start;
+      steps.push({ letter, numbers: letter === "M" ? [first, second] : [] });
+      continue;
     }
+    let target = { x: first, y: second };
+    if (letter === "H") target = { x: first, y: position.y };
+    if (letter === "V") target = { x: position.x, y: first };
+    const dx = target.x - position.x;
+    const dy = target.y - position.y;
+    position = target;
+    if (dx !== 0 && dy !== 0) steps.push({ letter: "l", numbers: [dx, dy] });
+    else if (dx !== 0) addAlongAxis(steps, "h", dx);
+    else if (dy !== 0) addAlongAxis(steps, "v", dy);
   }
-  endRun();
-  return text;
+  return steps;
+}
+
+/** Adds a step along an axis, or lengthens the last step if that has the same direction. */
+function addAlongAxis(steps: Command[], letter: "h" | "v", distance: number): void {
+  const last = steps.at(-1);
+  const lastDistance = last?.numbers[0] ?? 0;
+  const continues = last?.letter === letter && Math.sign(lastDistance) === Math.sign(distance);
+  if (continues) steps[steps.length - 1] = { letter, numbers: [lastDistance + distance] };
+  else steps.push({ letter, numbers: [distance] });
+}
+
+/** Several diagonal steps in a row need their letter only once. */
+function pathText(steps: readonly Command[]): string {
+  const texts = steps.map(({ letter, numbers }, i) => {
+    const text = numbers.map(tenths).map(separated).join("");
+    return letter === "l" && steps[i - 1]?.letter === "l" ? text : letter + text.trimStart();
+  });
+  return texts.join("");
 }
 
 /** Numbers with one decimal at most. */
@@ -61,9 +67,9 @@ export function rounded(text: string): string {
 function tenths(n: number): string {
   const text = String(Math.abs(n)).padStart(2, "0");
   const whole = text.slice(0, -1).replace(/^0+/, "");
-  const part = text.slice(-1);
-  return `${n < 0 ? "-" : ""}${part === "0" ? whole || "0" : `${whole}.${part}`}`;
+  const decimal = text.slice(-1);
+  return `${n < 0 ? "-" : ""}${decimal === "0" ? whole || "0" : `${whole}.${decimal}`}`;
 }
 
 /** A number after another number. A minus sign needs no space before it. */
-const after = (text: string): string => (text.startsWith("-") ? text : ` ${text}`);
+const separated = (text: string): string => (text.startsWith("-") ? text : ` ${text}`);

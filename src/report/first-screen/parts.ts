@@ -43,100 +43,115 @@ import type { View } from "../view.ts";
 import { barOf } from "./bars.ts";
 
 const ROWS_MAX = 6;
-/** The heading names up to this many full parts, and counts them if there are more. */
+/** The heading names up to this many saturated components, and counts them if there are more. */
 const NAMED_MAX = 2;
 
-/** Parts that are less busy at their peak have no row. */
+/** Components that are less busy at their peak have no row. */
 const IDLE = 0.01;
-/** A server that is less busy is not full. */
+/** A server that is less busy is not saturated. */
 const IDLE_SERVER = 0.25;
 
-/** The utilisation of the busiest part of each kind. One run does not show which part is overloaded first if the load grows. */
+/** The section with the peak utilisation of the busiest components. One run does not show which is overloaded first if the load grows. */
 export function parts(view: View): Markup | null {
   const { result } = view;
-  const families = new Map<string, Headroom>();
-  for (const room of rooms(view)) {
-    const { family } = room.load.kind;
-    // Each service, partner and queue has a row. Of many parts of a kind, such as sets, only the busiest one has.
-    const key = familyWord(result, family) === undefined ? `${family}/${room.load.name}` : family;
-    if (!families.has(key)) families.set(key, room);
-  }
-  const found = [...families.values()]
-    .filter((room, i) => i === 0 || hasNoHeadroom(room) || room.full.value >= IDLE)
-    .slice(0, ROWS_MAX);
-  const [first] = found;
-  const open = capacityNeeds(result)
+  const busiest = busiestComponents(view);
+  const unlimited = capacityNeeds(result)
     .slice(0, ROWS_MAX)
     .map((need) => usageText(result, need));
-  if (first === undefined && open.length === 0) return null;
-  const full = found.filter(hasNoHeadroom);
-  const refusers = outOfConnections(result);
-  const fullNames = [
-    ...new Set([
-      ...refusers,
-      ...found
-        .filter(
-          (room) =>
-            (hasNoHeadroom(room) && !isOnlyRejecting(result, room)) || isLongSaturatedQueue(result, room),
-        )
-        // After "the pool from a to b", another name would read as a third end.
-        .sort((a, b) => Number(a.load.kind.family === "calls") - Number(b.load.kind.family === "calls"))
-        .map((room) => `${room.load.kind.family === "calls" ? "the pool from " : ""}${nameOf(result, room)}`),
-    ]),
+  if (busiest.length === 0 && unlimited.length === 0) return null;
+  const withoutConnections = outOfConnections(result);
+  const ranked = sort(busiest, (headroom) =>
+    hasNoHeadroom(headroom) ? -Infinity : -barShare(result, headroom),
+  );
+  const saturated = [...new Set([...withoutConnections, ...saturatedNames(result, busiest)])];
+  const limits = busiest.some(hasNoHeadroom) ? defaultLimits(result) : [];
+  const rows = [
+    ...withoutConnections.map((name) => connectionsRow(result, name)),
+    ...ranked.map((headroom) => utilisationRow(result, headroom)),
+    ...unlimited.map(unlimitedRow),
   ];
-  const shareOf = (room: Headroom) =>
-    showsPeak(result, room) ? Math.min(1, peakOf(result, room).utilisation.value) : room.full.value;
-  const ranked = sort(found, (room) => (hasNoHeadroom(room) ? -Infinity : -shareOf(room)));
-  const heading =
-    first === undefined
-      ? ["Resources in use"]
-      : fullNames.length === 0
-        ? msg`Busiest component: ${{ name: nameOf(result, ranked[0] ?? first) }}`
-        : fullNames.length <= NAMED_MAX
-          ? msg`Saturated at times: ${{ name: listText(fullNames) }}`
-          : ["Several components were saturated at times"];
-  const limits = full.length > 0 ? defaultLimits(result) : [];
-  const row = (room: Headroom) => {
-    const name = nameOf(result, room);
-    return [
-      html`<bdi>${familyWord(result, room.load.kind.family) === undefined ? name : capitalised(name)}</bdi><small><bdi>${resourceText(result, room)}</bdi></small>`,
-      barOf(shareOf(room), hasNoHeadroom(room) ? "full" : "did"),
-      html`${sentence(busy(result, room))}${rejected(result, room)}`,
-    ];
-  };
-  return html`<section id="fullest" aria-labelledby="fullest-title"><h2 id="fullest-title">${sentence(heading, 200)}</h2>
+  return html`<section id="fullest" aria-labelledby="fullest-title"><h2 id="fullest-title">${sentence(headingOf(result, ranked, saturated), 200)}</h2>
 <p>Peak utilisation of the busiest components.${limits.length === 0 ? null : html` ${sentence(limits, 200)}`}</p>
-${tableMarkup({ caption: "", columns: [], rows: [...refusers.map((name) => refuserRow(result, name)), ...ranked.map(row), ...open.map(openRow)], style: "shares counted" })}${more(view)}</section>`;
+${tableMarkup({ caption: "", columns: [], rows, style: "shares counted" })}${headroomHint(view)}</section>`;
 }
 
-/** A server that stands still rejects calls, although not even that one server is busy. So does a carrier that is cut off. */
-const isOnlyRejecting = (result: Result, { full, load }: Headroom): boolean =>
-  load.kind.family === "carriers"
-    ? full.value < FULL &&
-      (result.incidents ?? []).some((one) => hasTrait(one, "cuts carrier") && one.part === load.part)
-    : load.kind.family === "services" && full.value * serversOf(result, load.name).count < IDLE_SERVER;
+/** The components that get a row: each service, external service and queue, but only the busiest of many alike, such as sets. */
+function busiestComponents(view: View): Headroom[] {
+  const byRow = new Map<string, Headroom>();
+  for (const headroom of rooms(view)) {
+    const { family } = headroom.load.kind;
+    const key = familyWord(view.result, family) === undefined ? `${family}/${headroom.load.name}` : family;
+    if (!byRow.has(key)) byRow.set(key, headroom);
+  }
+  return [...byRow.values()]
+    .filter((headroom, i) => i === 0 || hasNoHeadroom(headroom) || headroom.full.value >= IDLE)
+    .slice(0, ROWS_MAX);
+}
+
+function saturatedNames(result: Result, components: readonly Headroom[]): string[] {
+  const isPool = ({ load }: Headroom) => load.kind.family === "calls";
+  const saturated = components.filter(
+    (headroom) =>
+      (hasNoHeadroom(headroom) && !isOnlyRejecting(result, headroom)) ||
+      isLongSaturatedQueue(result, headroom),
+  );
+  // Pools come last: in "the pool from a to b and c", c would read as a third end.
+  return sort(saturated, (headroom) => Number(isPool(headroom))).map(
+    (headroom) => `${isPool(headroom) ? "the pool from " : ""}${nameOf(result, headroom)}`,
+  );
+}
+
+function headingOf(result: Result, [busiest]: readonly Headroom[], saturated: readonly string[]): Sentence {
+  if (busiest === undefined) return ["Resources in use"];
+  if (saturated.length === 0) return msg`Busiest component: ${{ name: nameOf(result, busiest) }}`;
+  if (saturated.length <= NAMED_MAX) return msg`Saturated at times: ${{ name: listText(saturated) }}`;
+  return ["Several components were saturated at times"];
+}
+
+const barShare = (result: Result, headroom: Headroom): number =>
+  showsPeak(result, headroom) ? Math.min(1, peakOf(result, headroom).utilisation.value) : headroom.full.value;
+
+function utilisationRow(result: Result, headroom: Headroom): PageCell[] {
+  const name = nameOf(result, headroom);
+  const hasOwnName = familyWord(result, headroom.load.kind.family) === undefined;
+  return [
+    html`<bdi>${hasOwnName ? name : capitalised(name)}</bdi><small><bdi>${resourceText(result, headroom)}</bdi></small>`,
+    barOf(barShare(result, headroom), hasNoHeadroom(headroom) ? "full" : "did"),
+    html`${sentence(utilisationText(result, headroom))}${rejected(result, headroom)}`,
+  ];
+}
+
+/** Whether a component refuses requests without being busy, as a frozen server does, or a carrier that is cut off. */
+function isOnlyRejecting(result: Result, { full, load }: Headroom): boolean {
+  const { family } = load.kind;
+  if (family === "services") return full.value * serversOf(result, load.name).count < IDLE_SERVER;
+  if (family !== "carriers" || full.value >= FULL) return false;
+  return (result.incidents ?? []).some(
+    (fault) => hasTrait(fault, "cuts carrier") && fault.part === load.part,
+  );
+}
 
 /** A queue whose messages may wait has headroom, although its consumers were saturated for minutes. */
-const isLongSaturatedQueue = (result: Result, room: Headroom): boolean =>
-  room.load.kind.mayLag !== undefined &&
-  peakOf(result, room).utilisation.value >= FULL &&
-  longBacklogs(result, room.load.name).length > 0;
+const isLongSaturatedQueue = (result: Result, headroom: Headroom): boolean =>
+  headroom.load.kind.mayLag !== undefined &&
+  peakOf(result, headroom).utilisation.value >= FULL &&
+  longBacklogs(result, headroom.load.name).length > 0;
 
-const refuserRow = ({ services }: Result, name: string): PageCell[] => [
+const connectionsRow = ({ services }: Result, name: string): PageCell[] => [
   html`<bdi>${name}</bdi><small>open connections</small>`,
   barOf(1, "full"),
   `all were in use, so some callers got no connection${services?.[name]?.timedOut ? "; a call that times out holds its connection until its work is done" : ""}`,
 ];
 
-/** A part without a limit in the scenario has no bar, because its utilisation is unknown. */
-const openRow = ({ component, used }: ReturnType<typeof usageText>): PageCell[] => [
+/** A component without a limit in the scenario has no bar, because its utilisation is unknown. */
+const unlimitedRow = ({ component, used }: ReturnType<typeof usageText>): PageCell[] => [
   html`<bdi>${component}</bdi>`,
   "",
   html`${sentence(used)}, no limit set`,
 ];
 
-/** The command that finds the headroom, if the run met its goals. */
-const more = ({ result }: View): Markup | null =>
+/** The command that finds the headroom, if the run met its budgets. */
+const headroomHint = ({ result }: View): Markup | null =>
   nextQuestion(result) === "room"
     ? html`<p class="note">To find the headroom: <code>${commandOn(result, "ask", "room")}</code></p>`
     : null;
@@ -146,29 +161,29 @@ const nameOf = (result: Result, { load }: Headroom): string =>
   familyWord(result, load.kind.family) ?? partLabel(result, load.name);
 
 /** What a row measures: "threads of the service", "logic servers of set-00". */
-function resourceText(result: Result, room: Headroom): string {
-  const { kind, part, name } = room.load;
-  const general = familyWord(result, kind.family);
-  if (general === undefined) {
+function resourceText(result: Result, headroom: Headroom): string {
+  const { kind, part, name } = headroom.load;
+  const familyName = familyWord(result, kind.family);
+  if (familyName === undefined) {
     const noun = isDatabase(result, name) ? "database" : kind.one;
-    const section = sectionOf(result, room);
+    const section = sectionOf(result, headroom);
     const resource =
       kind.family === "partners" && kind.metric === "limitUtilisation" ? "rate limit" : kind.what;
-    const set = setOfRow(result, showsPeak(result, room) ? peakOf(result, room).row : room.load);
+    const set = setOfRow(result, showsPeak(result, headroom) ? peakOf(result, headroom).row : headroom.load);
     if (set !== undefined) return `${resource} of the ${noun}'s busiest set, ${set}`;
     return `${resource} of the ${noun}${section === undefined ? "" : `'s ${section}`}`;
   }
   const [dataCentre = "", carrier] = segmentsOf(part);
   if (kind.family === "clusters" && carrier !== undefined)
     return `${kind.what} for carrier ${partLabel(result, carrier)} in ${placeName(result, dataCentre)}`;
-  const label = partLabel(result, part).replace(`${general} `, "");
+  const label = partLabel(result, part).replace(`${familyName} `, "");
   const owner = kind.family === "carriers" ? `carrier ${label}` : label;
-  return [kind.what, owner].filter((text) => text && text !== general).join(" of ");
+  return [kind.what, owner].filter((text) => text && text !== familyName).join(" of ");
 }
 
 const isDatabase = (result: Result, name: string): boolean => result.databases?.[name] !== undefined;
 
-/** "busiest shard"; undefined if the figures are those of a whole part. */
+/** "busiest shard"; undefined if the metrics are those of a whole component. */
 function sectionOf(result: Result, { load: { kind, part, name, busiest } }: Headroom): string | undefined {
   if (busiest !== undefined) return `busiest data centre, ${busiest.dataCentre}`;
   if (kind.family !== "services" || part === name) return undefined;
@@ -183,8 +198,9 @@ const isLate = (result: Result, name: string): boolean =>
   lateQueues(result).some(({ queue }) => queue === name);
 
 /**
- * Whether the headroom of a queue that keeps up would mislead: its messages were late for another reason, or its consumers call a part, which
- * may be full first. Outside the gala, the run may end before a larger backlog would be late.
+ * Whether a queue that keeps up shows the peak utilisation of its consumers. Otherwise it shows how near its load is to making messages late.
+ * That would mislead if its messages were late for another reason, or if its consumers call a component that may be saturated first. Outside
+ * the gala, it also misleads because the run may end before a larger backlog would be late.
  */
 const showsPeak = (result: Result, { full, load }: Headroom): boolean =>
   load.kind.mayLag !== undefined &&
@@ -198,42 +214,54 @@ const showsPeak = (result: Result, { full, load }: Headroom): boolean =>
 const peakOf = (result: Result, { load, full }: Headroom) =>
   busiestOf(result, [load, ...consumerRows(result, load.name)]) ?? { row: load, utilisation: full };
 
-/** A part may also have been full for most of the windows before and after, which matters beside so few full ones. */
+/** Up to this many saturated windows are called "at least", because the component may have been saturated for most of the two around them. */
 const FEW_WINDOWS = 3;
 
 /** "100 % busy for 40 s", "62 % busy, averaged over 40 s" */
-function busy(result: Result, room: Headroom): Sentence {
-  const { full, lost, load, span } = room;
+function utilisationText(result: Result, headroom: Headroom): Sentence {
+  const { full: utilisation, lost, load, span } = headroom;
+  const isSaturated = utilisation.value >= FULL;
+  const percent = withText(utilisation, (value) => percentText(isSaturated ? 1 : value, 2));
+  if (showsPeak(result, headroom)) return queuePeakText(result, headroom);
+  if (load.kind.mayLag !== undefined && (!isSaturated || lost === 0)) {
+    if (isSaturated || isGrowing(result, { load })) return laggingText(result, headroom);
+    return msg`at ${percent} of the load at which messages become late${spilledText(result, load.name)}`;
+  }
+
   const timeOf = (windows: number) =>
     withText(times(constant(windows), sumAt(result, "series", "partWindowMs")), durationText);
-  const spilled = result.books?.[load.name]?.spilled ? "; the queue spilled messages to disks" : "";
-  if (showsPeak(result, room)) {
-    const peak = withText(peakOf(result, room).utilisation, (value) => percentText(Math.min(1, value), 2));
-    const how = result.books?.[load.name]?.late === 0 ? "lost" : "late";
-    return msg`up to ${peak} busy${isLate(result, load.name) ? `; some messages were ${how}` : spilled}`;
-  }
-  const isFull = full.value >= FULL;
-  const share = withText(full, (value) => percentText(isFull ? 1 : value, 2));
-  if (load.kind.mayLag !== undefined && (!isFull || lost === 0))
-    return isFull || isGrowing(result, { load })
-      ? laggingText(result, room)
-      : msg`at ${share} of the load at which messages become late${spilled}`;
-  // A single server may be full and reject requests.
-  const hasServers = serversOf(result, load.name).count > 1;
-  const ofAll =
-    isFull || lost === 0 || (load.kind.family === "carriers" && isOnlyRejecting(result, room))
-      ? ""
-      : hasServers
-        ? ` and all ${sectionOf(result, room) ? "its " : ""}servers`
-        : ", but briefly saturated";
-  const windows = isFull ? load.full.filter((value) => (value ?? 0) >= FULL).length : span[1] - span[0];
-  // A part that is full for half of a window rejects requests in it.
-  const { length: saturated } = load.full.filter((_, window) => wasSaturated(load, window));
-  if (isFull && saturated > windows && load.late === undefined)
-    return msg`saturated for up to ${timeOf(saturated)}`;
-  const lasts = timeOf(windows);
-  return msg`${share} ${usedText(load.kind)}${isFull ? (load.isPartial || windows <= FEW_WINDOWS ? " for at least" : " for") : ", averaged over"} ${lasts}${ofAll}`;
+  const used = usedText(load.kind);
+  if (!isSaturated)
+    return msg`${percent} ${used}, averaged over ${timeOf(span[1] - span[0])}${hiddenPeakText(result, headroom)}`;
+  const wholeWindows = load.full.filter((value) => (value ?? 0) >= FULL).length;
+  // This also counts windows in which the component was saturated only for a while, and so refused requests.
+  const allWindows = load.full.filter((_, window) => wasSaturated(load, window)).length;
+  if (allWindows > wholeWindows && load.late === undefined)
+    return msg`saturated for up to ${timeOf(allWindows)}`;
+  const isLowerBound = load.isPartial || wholeWindows <= FEW_WINDOWS;
+  return msg`${percent} ${used} ${isLowerBound ? "for at least" : "for"} ${timeOf(wholeWindows)}`;
 }
+
+/** Explains why a component refused requests although its mean utilisation is below 100 %: the mean hides one busy server, or a short peak. */
+function hiddenPeakText(result: Result, headroom: Headroom): string {
+  const { lost, load } = headroom;
+  if (lost === 0 || (load.kind.family === "carriers" && isOnlyRejecting(result, headroom))) return "";
+  if (serversOf(result, load.name).count > 1)
+    return ` and all ${sectionOf(result, headroom) ? "its " : ""}servers`;
+  return ", but briefly saturated";
+}
+
+/** "up to 80 % busy; some messages were late" */
+function queuePeakText(result: Result, headroom: Headroom): Sentence {
+  const { name } = headroom.load;
+  const peak = withText(peakOf(result, headroom).utilisation, (value) => percentText(Math.min(1, value), 2));
+  const fate = result.books?.[name]?.late === 0 ? "lost" : "late";
+  const remark = isLate(result, name) ? `; some messages were ${fate}` : spilledText(result, name);
+  return msg`up to ${peak} busy${remark}`;
+}
+
+const spilledText = (result: Result, queue: string): string =>
+  result.books?.[queue]?.spilled ? "; the queue spilled messages to disks" : "";
 
 /** Follows a utilisation. A limit on a rate is not "busy". */
 function usedText({ family, metric, how }: PartKind): string {
@@ -249,9 +277,9 @@ function laggingText(result: Result, { full, load }: Headroom): Sentence {
 }
 
 /** "13 % rejected"; calls to a partner may also wait until they time out. An overload control rejects requests before the part is busy all the time. */
-function rejected(result: Result, room: Headroom): Markup | null {
-  if (!hasNoHeadroom(room) || room.lost === 0) return null;
-  const { kind, part } = room.load;
-  const share = sumAt(result, "series", "parts", kind.family, part, kind.lost?.metric ?? "", room.lostIn);
+function rejected(result: Result, headroom: Headroom): Markup | null {
+  if (!hasNoHeadroom(headroom) || headroom.lost === 0) return null;
+  const { kind, part } = headroom.load;
+  const share = sumAt(result, "series", "parts", kind.family, part, kind.lost?.metric ?? "", headroom.lostIn);
   return html`<small>${sentence(msg`up to ${withText(share, (value) => percentText(value, 2))} ${kind.lost?.verb ?? "refused"}`)}</small>`;
 }

@@ -81,15 +81,9 @@ const isIn = (region: string | undefined) => (condition: Condition) =>
 /** Without a moment, an item shows only its settings. */
 export function appearanceOf(item: MapItem, moment?: Moment): Appearance {
   const appearance = "link" in item ? arrowAppearance(item, moment) : nodeAppearance(item, moment);
-  // Several regions may report the same event, and a fault may have several effects.
-  const notes = appearance.notes
-    .filter(
-      ({ text, number }, i, all) =>
-        text !== "" && all.findIndex((other) => other.text === text && other.number === number) === i,
-    )
-    .map((note, i, all) => (all[i - 1]?.number === note.number ? { ...note, number: undefined } : note));
+  const notes = withoutRepeats(appearance.notes);
   const states = [...new Set([...appearance.states, ...notes.flatMap(({ tone }) => STATES[tone] ?? [])])];
-  const notesMax = isOneOfMany(item) ? 1 : isSetFrame(item) ? 2 : Infinity;
+  const notesMax = notesMaxOf(item);
   const set = "part" in item ? item.part.replicasOf : undefined;
   const replicas = set && moment ? moment.figures.replicaStates(set, moment) : [];
   return {
@@ -100,6 +94,23 @@ export function appearanceOf(item: MapItem, moment?: Moment): Appearance {
   };
 }
 
+/** Shows each note once, and a fault's number only on the first of its notes. Several regions may report the same event. */
+function withoutRepeats(notes: readonly Note[]): Note[] {
+  const isFirst = ({ text, number }: Note, i: number) =>
+    notes.findIndex((other) => other.text === text && other.number === number) === i;
+  const distinct = notes.filter((note, i) => note.text !== "" && isFirst(note, i));
+  return distinct.map((note, i) =>
+    distinct[i - 1]?.number === note.number ? { ...note, number: undefined } : note,
+  );
+}
+
+/** How many notes an item shows, apart from those with a fault's number. */
+function notesMaxOf(item: MapItem): number {
+  if (isOneOfMany(item)) return 1;
+  return isSetFrame(item) ? 2 : Infinity;
+}
+
+/** The faults and reactions that concern a node at a moment. */
 function conditionsOf(
   { part, region, set, instance, inside = [] }: MapNode,
   moment: Moment | undefined,
@@ -134,14 +145,10 @@ const withSetCounts = (conditions: readonly Condition[], sets: number): Conditio
   });
 
 function nodeAppearance(node: MapNode, moment: Moment | undefined): Appearance {
-  const { part, shape, instance } = node;
+  const { part, shape } = node;
   const name = part.kind === "campus" ? `Data centre ${part.name}` : titleOf(part);
   const load = shape === "stub" ? {} : loadOf(node, moment);
-  // A stub has the conditions of a whole database, and its instances have their own.
-  const isOfWhole = ({ kind }: Condition) => kind === "warning" || kind === "breaker";
-  const conditions = conditionsOf(node, moment).filter((condition) =>
-    shape === "stub" ? isOfWhole(condition) : instance === undefined || !isOfWhole(condition),
-  );
+  const conditions = conditionsOf(node, moment).filter((condition) => belongsTo(node, condition));
   const description = descriptionOf(node, moment);
   const lost = lostPlaces(node, load, moment);
   if (lost.isDown || conditions.some(({ kind }) => kind === "down")) {
@@ -158,10 +165,18 @@ function nodeAppearance(node: MapNode, moment: Moment | undefined): Appearance {
     notes.push({ text: load.rate === 0 ? "no requests" : "no errors", tone: "detail" });
   // Neutral access servers have no limit.
   const busy = part.kind === "access" && (load.busy ?? 0) < IDLE_MAX ? undefined : load.busy;
-  // The arrows from users, and the cells in a set, have figures of their own.
-  const hasRate = shape !== "frame" && !(part.kind === "users" && shape === "box");
-  const figure = busy !== undefined ? wholePercentText(Math.min(1, busy)) : hasRate ? rateOf(load) : "";
-  return { name, figure, busy, notes, states: [] };
+  if (busy !== undefined)
+    return { name, figure: wholePercentText(Math.min(1, busy)), busy, notes, states: [] };
+  // The arrows from users, and the cells in a set, have rates of their own.
+  const showsRate = shape !== "frame" && !(part.kind === "users" && shape === "box");
+  return { name, figure: showsRate ? rateOf(load) : "", busy, notes, states: [] };
+}
+
+/** If a database is drawn as a stub and its instances, the stub shows warnings and breakers, and the instances show all else. */
+function belongsTo({ shape, instance }: MapNode, { kind }: Condition): boolean {
+  const isOfWholeDatabase = kind === "warning" || kind === "breaker";
+  if (shape === "stub") return isOfWholeDatabase;
+  return instance === undefined || !isOfWholeDatabase;
 }
 
 /** The kinds of parts that have no size to show. */
@@ -169,7 +184,7 @@ const KIND_NAMES: Partial<Record<MapPartKind, string>> = { partner: "external se
 
 /** What a part is: its size, its place, or its role in a database. */
 function descriptionOf(node: MapNode, moment: Moment | undefined): Note {
-  const { part, shape, instance, detail = "" } = node;
+  const { part, shape, detail = "" } = node;
   if (part.id === BUILT_IN_DATABASE && (moment?.figures.setsIn().length ?? 0) > 1)
     return { text: "one in each set", tone: "detail" };
   if (shape === "box") {
@@ -179,6 +194,11 @@ function descriptionOf(node: MapNode, moment: Moment | undefined): Note {
     };
   }
   if (!isMemberOf(part.id, "databases")) return { text: detail, tone: "detail" };
+  return databaseRole(node, moment);
+}
+
+/** The role of a database's instance after the failovers so far. A node for the whole database says where its primary is. */
+function databaseRole({ part, instance }: MapNode, moment: Moment | undefined): Note {
   const beforeMs = moment?.toMs ?? 0;
   const failovers = (moment?.figures.conditionsOf(mapId("databases", part.name)) ?? []).filter(
     ({ kind, fromMs }) => kind === "failover" && fromMs < beforeMs,
@@ -195,41 +215,59 @@ function descriptionOf(node: MapNode, moment: Moment | undefined): Note {
   return { text: part.settings?.sync === true ? "sync replica" : "replica", tone: "detail" };
 }
 
-/** What the loss of a region or of campuses means for a part that stands there. */
-function lostPlaces(node: MapNode, load: Load, moment: Moment | undefined) {
-  const { part, region, set, shape } = node;
-  const lossOf = (...ids: string[]) => during(moment, ...ids).find(({ kind }) => kind === "down");
-  const campus = shape === "stub" ? undefined : (set ?? part).campus;
-  const regions = part.kind === "line" ? (part.members ?? []) : [region];
-  const loss =
-    lossOf(...regions.map((name) => mapId("regions", name ?? "")), mapId("campuses", campus ?? "")) ??
-    lossOfQueue(node, moment);
+/** Whether a part is down because its region or data centre is. A service that has lost only some data centres gets a note for each. */
+function lostPlaces(
+  node: MapNode,
+  load: Load,
+  moment: Moment | undefined,
+): { isDown: boolean; notes: Note[] } {
+  const { part, region, shape } = node;
   if (moment === undefined || part.kind === "users") return { isDown: false, notes: [] };
+  const loss = lossOfPlace(node, moment) ?? lossOfQueue(node, moment);
   if (loss !== undefined) {
-    const movedMs = loss.fromMs + Number(scenarioValue(moment.figures.result, "sets", "elsewhere"));
-    const followsSet = isMemberOf(part.id, "queues") && part.settings?.in === undefined;
-    const isWorking = followsSet ? (load.busy ?? 0) > 0 : part.kind === "set" && (load.rate ?? 0) > 0;
-    const hasMoved = isWorking && movedMs <= moment.fromMs;
-    const notes: Note[] = hasMoved ? [{ text: "served elsewhere", tone: "active" }] : [];
-    return { isDown: !hasMoved, notes };
+    if (hasMoved(node, load, loss, moment))
+      return { isDown: false, notes: [{ text: "served elsewhere", tone: "active" }] };
+    return { isDown: true, notes: [] };
   }
-  const notes = (shape === "box" ? (part.campuses ?? []) : []).flatMap((name): Note[] => {
-    const lost = lossOf(mapId("campuses", name));
-    return lost && isIn(region)(lost) ? [{ ...noteOf(lost), text: `data centre ${name} down` }] : [];
-  });
+  const notes: Note[] = [];
+  const campuses = shape === "box" ? part.campuses : undefined;
+  for (const name of campuses ?? []) {
+    const campusLoss = lossOf(moment, mapId("campuses", name));
+    if (campusLoss && isIn(region)(campusLoss))
+      notes.push({ ...noteOf(campusLoss), text: `data centre ${name} down` });
+  }
   return { isDown: false, notes };
 }
 
+const lossOf = (moment: Moment, ...ids: string[]): Condition | undefined =>
+  during(moment, ...ids).find(({ kind }) => kind === "down");
+
+/** The loss of a node's region or data centre. A line depends on the regions at both ends. */
+function lossOfPlace({ part, region, set, shape }: MapNode, moment: Moment): Condition | undefined {
+  const campus = shape === "stub" ? undefined : (set ?? part).campus;
+  const regions = part.kind === "line" ? (part.members ?? []) : [region];
+  return lossOf(
+    moment,
+    ...regions.map((name) => mapId("regions", name ?? "")),
+    mapId("campuses", campus ?? ""),
+  );
+}
+
+/** Whether a set, or a queue that follows its set, works in another data centre after the time `sets.elsewhere`. */
+function hasMoved({ part }: MapNode, { busy = 0, rate = 0 }: Load, loss: Condition, moment: Moment): boolean {
+  const movedMs = loss.fromMs + Number(scenarioValue(moment.figures.result, "sets", "elsewhere"));
+  const followsSet = isMemberOf(part.id, "queues") && part.settings?.in === undefined;
+  const isWorking = followsSet ? busy > 0 : part.kind === "set" && rate > 0;
+  return isWorking && movedMs <= moment.fromMs;
+}
+
 /** The loss of the last place of a queue. Its box stands for the campuses of one region, and its stub for all. */
-function lossOfQueue({ part, region, shape }: MapNode, moment: Moment | undefined): Condition | undefined {
-  if (moment === undefined || !isMemberOf(part.id, "queues")) return undefined;
-  const losses = (part.campuses ?? []).flatMap((campus) => {
-    const home = placeOf(moment.figures.result, "idc", campus);
-    if (shape !== "stub" && home !== region) return [];
-    return [
-      during(moment, mapId("regions", home), mapId("campuses", campus)).find(({ kind }) => kind === "down"),
-    ];
-  });
+function lossOfQueue({ part, region, shape }: MapNode, moment: Moment): Condition | undefined {
+  if (!isMemberOf(part.id, "queues")) return undefined;
+  const regionOf = (campus: string) => placeOf(moment.figures.result, "idc", campus);
+  const losses = (part.campuses ?? [])
+    .filter((campus) => shape === "stub" || regionOf(campus) === region)
+    .map((campus) => lossOf(moment, mapId("regions", regionOf(campus)), mapId("campuses", campus)));
   return losses.includes(undefined) ? undefined : losses[0];
 }
 
@@ -242,42 +280,39 @@ function isIdleBackup({ part }: MapNode, { busy = 0 }: Load, moment: Moment | un
   return !isSwitched(moment) && (busy < IDLE_MAX || isSwitched(figures.span(windowOf(moment))));
 }
 
+const FAILURE_WORDS: Partial<Record<MapPartKind, string>> = { users: "errors", carrier: "dropped" };
+
 /** Faults, reactions and losses, the most important first. A mask or a lag takes the place of the fault that explains it, and gets its number. */
 function problemNotes({ part }: MapNode, conditions: readonly Condition[], load: Load): Note[] {
-  const all = (...kinds: Condition["kind"][]) => conditions.filter(({ kind }) => kinds.includes(kind));
-  const inPlaceOf = (faults: readonly Condition[], effect: Note | false): Note[] =>
+  const ofKinds = (...kinds: Condition["kind"][]) => conditions.filter(({ kind }) => kinds.includes(kind));
+  const inPlaceOf = (faults: readonly Condition[], effect: Note | undefined): Note[] =>
     effect
       ? [{ ...effect, number: faults[0]?.number ?? effect.number }, ...faults.slice(1).map(noteOf)]
       : faults.map(noteOf);
   const { lagMs = 0, leftOut = 0 } = load;
-  const [mask] = all("mask");
+  const [mask] = ofKinds("mask");
   const isLate = lagMs >= LAG_MIN_MS[part.kind === "queue" ? "queue" : "replica"];
   const lag = `${part.id === BUILT_IN_DATABASE ? "replica lag" : "lag"} ${durationText(lagMs, 2)}`;
-  const features = [...new Set(all("rung").map(({ text }) => text))];
+  const features = [...new Set(ofKinds("rung").map(({ text }) => text))];
   const without = features.length > 1 ? `${features.length} features` : features[0];
   const servers = Math.round(leftOut);
-  const losses = [
-    ...lossNotes(
-      load.failed,
-      part.kind === "users" ? "errors" : part.kind === "carrier" ? "dropped" : "failed",
-    ),
-    ...lossNotes(load.refused, "refused"),
-  ];
   return [
-    ...inPlaceOf(all("fault"), mask !== undefined && noteOf(mask)),
-    ...all("breaker", "failover", "warning", "route").map(noteOf),
-    ...inPlaceOf(all("lag"), isLate && { text: lag, tone: "late" }),
-    ...losses,
+    ...inPlaceOf(ofKinds("fault"), mask && noteOf(mask)),
+    ...ofKinds("breaker", "failover", "warning", "route").map(noteOf),
+    ...inPlaceOf(ofKinds("lag"), isLate ? { text: lag, tone: "late" } : undefined),
+    ...lossNotes(load.failed, FAILURE_WORDS[part.kind] ?? "failed"),
+    ...lossNotes(load.refused, "refused"),
     { text: servers > 0 ? `${servers} ${servers === 1 ? "server" : "servers"} removed` : "", tone: "lost" },
     { text: without === undefined ? "" : `without ${without}`, tone: "degraded" },
-    ...all("role").map(noteOf),
+    ...ofKinds("role").map(noteOf),
   ];
 }
 
 function arrowAppearance(arrow: MapArrow, moment: Moment | undefined): Appearance {
   const { link, from, to, shape } = arrow;
   const request = isMemberOf(link.from, "requests") ? withoutOwner(link.from) : undefined;
-  const name = shape === "cache" ? "cache" : from.part.kind === "access" ? (request ?? "") : "";
+  const requestName = from.part.kind === "access" ? request : undefined;
+  const name = shape === "cache" ? "cache" : (requestName ?? "");
   if (during(moment, mapId("regions", from.region ?? "")).some(({ kind }) => kind === "down"))
     return { name, figure: "", notes: [], states: ["down"] };
   const load = moment

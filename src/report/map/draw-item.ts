@@ -9,6 +9,7 @@ import {
   iconOf,
   type Label,
   labelOf,
+  type Run,
   TITLE_HEIGHT,
 } from "./label.ts";
 import { HEAD } from "./place-calls.ts";
@@ -73,10 +74,10 @@ export function itemDrawer(
   appearances: readonly Appearance[],
 ): (appearance: Appearance) => SvgElement {
   const strokes = strokesOf(item, points);
-  const drawBox =
-    box &&
-    boxDrawer(item, box, appearances, points.length > 0 && points[0]?.y === points[1]?.y, insideHeight);
-  const [family, { id, kind }] = "part" in item ? ["part", item.part] : ["link", item.link];
+  const isLevel = points.length > 0 && points[0]?.y === points[1]?.y;
+  const drawBox = box && boxDrawer(item, box, appearances, isLevel, insideHeight);
+  const family = "part" in item ? "part" : "link";
+  const { id, kind } = "part" in item ? item.part : item.link;
   return (appearance) => {
     return {
       tag: "g",
@@ -89,16 +90,21 @@ export function itemDrawer(
   };
 }
 
-/** Makes room between the name and the notes of a label. */
-const around = (label: Label, height: number): Label => ({
-  ...label,
-  height: label.height + height,
-  runs: label.runs.map((run) =>
-    run.tone === "name" ? run : { ...run, y: run.y + height + Math.sign(height) * NOTES_GAP },
-  ),
-});
+/** Moves the notes of a label down, so that the parts inside a frame fit between its name and its notes. */
+function withSpaceInside(label: Label, insideHeight: number): Label {
+  if (insideHeight === 0) return label;
+  const runs = label.runs.map((run) =>
+    run.tone === "name" ? run : { ...run, y: run.y + insideHeight + NOTES_GAP },
+  );
+  return { ...label, height: label.height + insideHeight, runs };
+}
 
-/** @param isLevel whether the box belongs to a horizontal line or arrow */
+/**
+ * Returns a function that draws a box with its symbol, bar and texts. Every drawing has as many texts and badges as the fullest appearance
+ * needs. Those that it does not need get the class "unused".
+ *
+ * @param isLevel whether the box belongs to a horizontal line or arrow
+ */
 function boxDrawer(
   item: MapItem,
   box: Box,
@@ -107,62 +113,82 @@ function boxDrawer(
   insideHeight: number,
 ): (appearance: Appearance) => SvgElement[] {
   const labels = new Map(
-    appearances.map((appearance) => [appearance, around(labelOf(item, appearance, box.width), insideHeight)]),
+    appearances.map((appearance) => [
+      appearance,
+      withSpaceInside(labelOf(item, appearance, box.width), insideHeight),
+    ]),
   );
-  const badgesOf = ({ runs }: Label) => runs.filter(({ number }) => number !== undefined);
-  const most = (count: (label: Label) => number) => range(Math.max(...[...labels.values()].map(count)));
-  const texts = most(({ runs }) => runs.length);
-  const badges = most((label) => badgesOf(label).length);
+  const textCount = Math.max(...Array.from(labels.values(), ({ runs }) => runs.length));
+  const badgeCount = Math.max(...Array.from(labels.values(), (label) => numberedRuns(label).length));
   const icon = iconOf(item);
   const symbol = icon
     ? [pathOf("icon", icon, { transform: path`translate(${box.x + INSET},${box.y + 5.5})` })]
     : [];
-  const marks = appearances[0]?.replicas?.length ?? 0;
+  const replicaCount = appearances[0]?.replicas?.length ?? 0;
   const marksEnd = {
     x: box.x + box.width - INSET,
     y: box.y + (insideHeight > 0 ? TITLE_HEIGHT / 2 : box.height - BAR_HEIGHT),
   };
-  const barWidth = box.width - 2 * INSET - 4 - (marks && marksWidth(marks) + MARKS_GAP);
-  const bar = path`M${box.x + INSET + 2},${box.y + box.height - BAR_HEIGHT}h${barWidth}`;
+  const marksSpace = replicaCount === 0 ? 0 : marksWidth(replicaCount) + MARKS_GAP;
+  const barWidth = box.width - 2 * INSET - 4 - marksSpace;
+  const barPath = path`M${box.x + INSET + 2},${box.y + box.height - BAR_HEIGHT}h${barWidth}`;
   const hasAnyBar = appearances.some((appearance) => hasBar(item, appearance));
-  // The label of a carrier or a level line stays next to the stroke below it, and that of an arrow on the arrow.
-  const lowered =
-    item.shape !== "tag" ? 0 : "part" in item && (isLevel || item.part.kind === "carrier") ? 1 : 0.5;
+  const alignment = verticalAlignment(item, isLevel);
   return (appearance) => {
     const label = labels.get(appearance) as Label;
-    const top = box.y + lowered * (box.height - label.height);
-    const textAt = (name: string, { x, y }: Point, content: string): SvgElement => ({
-      tag: "text",
-      attributes: { class: name, x: Math.round(box.x + x), y: Math.round(top + y) },
-      content,
-    });
+    const corner = { x: box.x, y: box.y + alignment * (box.height - label.height) };
     const isBarShown = hasBar(item, appearance) && label.height + BAR_HEIGHT <= box.height;
-    const percent = isBarShown ? Math.round(100 * Math.min(1, appearance.busy ?? 0)) : 0;
-    const bars = [
-      pathOf(isBarShown ? "trough" : "unused", bar),
-      pathOf(percent > 0 ? "fill" : "unused", bar, { pathLength: 100, "stroke-dasharray": `${percent} 200` }),
-    ];
-    const fitted = { ...label, x: box.x + (box.width - label.width) / 2, y: top };
-    const border = insideHeight > 0 ? { ...box, height: label.height } : box;
+    const badges = numberedRuns(label);
+    let border = box;
+    if ("link" in item && item.shape === "tag")
+      border = { ...label, x: box.x + (box.width - label.width) / 2, y: corner.y };
+    else if (insideHeight > 0) border = { ...box, height: label.height };
     return [
-      rectOf("box", "link" in item && item.shape === "tag" ? fitted : border, 6),
+      rectOf("box", border, 6),
       ...symbol,
-      ...(hasAnyBar ? bars : []),
+      ...(hasAnyBar ? barOf(barPath, isBarShown, appearance) : []),
       ...replicaMarks(appearance.replicas ?? [], marksEnd),
-      ...texts.map((i) => {
-        const run = label.runs[i];
-        return run
-          ? textAt(run.isRight ? "right" : run.tone, run, run.text)
-          : textAt("unused", { x: 0, y: 0 }, "");
-      }),
-      ...badges.flatMap((i) => {
-        const { x = 0, y = 0, number } = badgesOf(label)[i] ?? {};
-        const disc = { x: box.x + x - BADGE_WIDTH, y: top + y - 12, width: 16, height: 16 };
-        return [
-          rectOf(number ? "disc" : "unused", disc, 8),
-          textAt(number ? "digits" : "unused", { x: x - BADGE_WIDTH + 8, y }, String(number ?? "")),
-        ];
-      }),
+      ...range(textCount).map((i) => runOf(corner, label.runs[i])),
+      ...range(badgeCount).flatMap((i) => badgeOf(corner, badges[i])),
     ];
   };
+}
+
+/** The texts that follow the number of a fault. */
+const numberedRuns = ({ runs }: Label): Run[] => runs.filter(({ number }) => number !== undefined);
+
+/** Where a label stands that is lower than its box: 0 at the top, 1 at the bottom. */
+function verticalAlignment(item: MapItem, isLevel: boolean): number {
+  if (item.shape !== "tag") return 0;
+  // The label of a carrier or a level line stays next to the stroke below it, and that of an arrow on the arrow.
+  const isAboveStroke = "part" in item && (isLevel || item.part.kind === "carrier");
+  return isAboveStroke ? 1 : 0.5;
+}
+
+function barOf(d: string, isShown: boolean, { busy = 0 }: Appearance): SvgElement[] {
+  const percent = isShown ? Math.round(100 * Math.min(1, busy)) : 0;
+  return [
+    pathOf(isShown ? "trough" : "unused", d),
+    pathOf(percent > 0 ? "fill" : "unused", d, { pathLength: 100, "stroke-dasharray": `${percent} 200` }),
+  ];
+}
+
+const textOf = (name: string, corner: Point, { x, y }: Point, content: string): SvgElement => ({
+  tag: "text",
+  attributes: { class: name, x: Math.round(corner.x + x), y: Math.round(corner.y + y) },
+  content,
+});
+
+function runOf(corner: Point, run: Run | undefined): SvgElement {
+  if (run === undefined) return textOf("unused", corner, { x: 0, y: 0 }, "");
+  return textOf(run.isRight ? "right" : run.tone, corner, run, run.text);
+}
+
+/** The number of a fault on a disc, before a text. */
+function badgeOf(corner: Point, { x = 0, y = 0, number }: Partial<Run> = {}): SvgElement[] {
+  const disc = { x: corner.x + x - BADGE_WIDTH, y: corner.y + y - 12, width: 16, height: 16 };
+  return [
+    rectOf(number ? "disc" : "unused", disc, 8),
+    textOf(number ? "digits" : "unused", corner, { x: x - BADGE_WIDTH + 8, y }, String(number ?? "")),
+  ];
 }

@@ -39,64 +39,95 @@ export const hasBar = ({ shape }: MapItem, { busy }: Appearance): boolean =>
   busy !== undefined && shape !== "tag" && shape !== "frame";
 
 /** Breaks a text after spaces and hyphens, but not before a unit. A word that is too long breaks anywhere. */
-function wrapped({ text, tone }: Note, room: number): string[] {
-  const fits = (row: string) => widthOf(row.trimEnd(), tone) <= room;
+function wrapped({ text, tone }: Note, rowWidth: number): string[] {
+  const fits = (row: string) => widthOf(row.trimEnd(), tone) <= rowWidth;
   if (fits(text)) return [text];
   const rows: string[] = [];
-  for (const piece of text
-    .split(/(?<=[ _-])(?!%|m?s\b)/)
-    .flatMap((word) => (fits(word) ? word : [...word]))) {
+  const words = text.split(/(?<=[ _-])(?!%|m?s\b)/);
+  for (const piece of words.flatMap((word) => (fits(word) ? word : [...word]))) {
     if (rows.length > 0 && fits(rows.at(-1) + piece)) rows[rows.length - 1] += piece;
     else rows.push(piece);
   }
   return rows.map((row) => row.trimEnd());
 }
 
-/** Sets the name, the figure and the notes of an item into a box of a width. */
+/** A note, or one row of a wrapped note, and where it starts. */
+interface Piece extends Note {
+  readonly x: number;
+  readonly row: number;
+}
+
+/** A note, and the space before it for a symbol or a fault's number [px]. */
+interface IndentedNote {
+  readonly note: Note;
+  readonly indent: number;
+}
+
+/**
+ * Lays out the name, the metric (`figure`) and the notes of an item in a box of a width. The metric stands at the right end of the first row
+ * if it fits beside the name. Otherwise it follows the name like a note.
+ */
 export function labelOf(item: MapItem, { name, figure, notes }: Appearance, width: number): Label {
   const { shape } = item;
   const kind = "part" in item ? item.part.kind : undefined;
   const isCentred = shape === "tag" || shape === "cache";
-  const [inset, top] = shape === "tag" ? [2, 0] : [INSET, 5];
-  const room = width - 2 * inset;
+  const inset = shape === "tag" ? 2 : INSET;
+  const top = shape === "tag" ? 0 : 5;
+  const rowWidth = width - 2 * inset;
   // Among the calls, each note has its own row, so that boxes and the gaps between them stay narrow.
   const isStacked = kind === undefined || shape === "box" || shape === "stub" || isSetFrame(item);
-  const isQuiet = kind === "campus" || (shape === "tag" && kind !== "line");
-  const title: Note = { text: name, tone: isQuiet ? "detail" : "name" };
-  const icon = iconOf(item) === undefined ? 0 : ICON_WIDTH;
-  const figureWidth = SPACE + widthOf(figure, "plain");
-  const isRight = !isCentred && figure !== "" && icon + widthOf(name, title.tone) + figureWidth <= room;
-  const reserved = (row: number) => (row === 0 && isRight ? figureWidth : 0);
+  const isMuted = kind === "campus" || (shape === "tag" && kind !== "line");
+  const title: Note = { text: name, tone: isMuted ? "detail" : "name" };
+  const iconWidth = iconOf(item) === undefined ? 0 : ICON_WIDTH;
+  const metricWidth = SPACE + widthOf(figure, "plain");
+  const isMetricRight =
+    !isCentred && figure !== "" && iconWidth + widthOf(name, title.tone) + metricWidth <= rowWidth;
+  const reservedIn = (row: number) => (row === 0 && isMetricRight ? metricWidth : 0);
 
-  /** Where each row ends so far. */
-  const ends: number[] = [];
-  const placed: (Note & { x: number; row: number })[] = [];
-  const add = (note: Note, indent: number): void => {
-    if (note.text === "") return;
-    const rows = wrapped(note, room - indent);
-    for (const [i, text] of rows.entries()) {
-      const length = widthOf(text, note.tone);
-      const after = (ends.at(-1) ?? Infinity) + SPACE + indent;
-      const continues = !isStacked && rows.length === 1 && after + length + reserved(ends.length - 1) <= room;
-      const [x, row] = continues ? [after, ends.length - 1] : [indent, ends.length];
-      ends[row] = x + length;
-      placed.push({ text, tone: note.tone, number: i === 0 ? note.number : undefined, x, row });
-    }
-  };
-  add(title, icon);
-  if (!isRight) add({ text: figure, tone: isQuiet ? "detail" : "plain" }, 0);
-  for (const note of notes) add(note, note.number === undefined ? 0 : BADGE_WIDTH);
+  const texts: IndentedNote[] = [{ note: title, indent: iconWidth }];
+  if (!isMetricRight) texts.push({ note: { text: figure, tone: isMuted ? "detail" : "plain" }, indent: 0 });
+  for (const note of notes) texts.push({ note, indent: note.number === undefined ? 0 : BADGE_WIDTH });
+  const { pieces, rowEnds } = fillRows(texts, rowWidth, reservedIn, isStacked);
 
   const baseline = (row: number) => top + row * ROW + 12;
-  const runs = placed.map(({ row, x, ...note }): Run => {
-    return { ...note, x: inset + x + (isCentred ? (room - (ends[row] ?? 0)) / 2 : 0), y: baseline(row) };
+  const runs = pieces.map(({ row, x, ...note }): Run => {
+    const centring = isCentred ? (rowWidth - (rowEnds[row] ?? 0)) / 2 : 0;
+    return { ...note, x: inset + x + centring, y: baseline(row) };
   });
-  if (isRight) runs.splice(1, 0, { text: figure, tone: "plain", x: width - inset, y: baseline(0), isRight });
+  if (isMetricRight)
+    runs.splice(1, 0, { text: figure, tone: "plain", x: width - inset, y: baseline(0), isRight: true });
   return {
     runs,
-    width: 2 * inset + (max(ends, (end, row) => end + reserved(row)) ?? 0),
-    height: 2 * top + ends.length * ROW,
+    width: 2 * inset + (max(rowEnds, (end, row) => end + reservedIn(row)) ?? 0),
+    height: 2 * top + rowEnds.length * ROW,
   };
+}
+
+/** Puts notes into rows. Unless they are stacked, a note continues the last row if all of it fits there. */
+function fillRows(
+  notes: readonly IndentedNote[],
+  rowWidth: number,
+  reservedIn: (row: number) => number,
+  isStacked: boolean,
+): { pieces: Piece[]; rowEnds: number[] } {
+  const pieces: Piece[] = [];
+  const rowEnds: number[] = [];
+  for (const { note, indent } of notes) {
+    if (note.text === "") continue;
+    const texts = wrapped(note, rowWidth - indent);
+    for (const [i, text] of texts.entries()) {
+      const length = widthOf(text, note.tone);
+      const lastRow = rowEnds.length - 1;
+      const xInLastRow = (rowEnds[lastRow] ?? Infinity) + SPACE + indent;
+      const continues =
+        !isStacked && texts.length === 1 && xInLastRow + length + reservedIn(lastRow) <= rowWidth;
+      const x = continues ? xInLastRow : indent;
+      const row = continues ? lastRow : lastRow + 1;
+      rowEnds[row] = x + length;
+      pieces.push({ text, tone: note.tone, number: i === 0 ? note.number : undefined, x, row });
+    }
+  }
+  return { pieces, rowEnds };
 }
 
 /** The size that all appearances of an item need, up to a width. In a tile, notes may take the place of the bar. */

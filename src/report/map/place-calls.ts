@@ -38,97 +38,139 @@ interface CallOptions {
 
 const breadthOf = (row: readonly Slot[]): number => sum(row, ({ width }) => width + GAP) - GAP;
 
+/** The slots of a map. Even rows have the boxes, and odd rows the labels of arrows. */
+interface Grid {
+  readonly rows: Slot[][];
+  readonly boxes: Map<MapNode, Slot>;
+  /** By arrow: its slots from top to bottom. The last but one is its label. */
+  readonly courses: Map<MapArrow, Slot[]>;
+}
+
+/** Where an arrow leaves a slot on its way to a neighbouring slot [px]. */
+type PortX = (slot: Slot, towards: Slot) => number;
+
 /**
- * Puts the parts of a region into rows, with a row of labels between each two. A rank that is too wide takes several rows. Each arrow has
- * its own slot in each row that it passes, so it never crosses a box or another arrow's label.
+ * Lays out the parts of a region in rows, with callers above the parts that they call. Each arrow has its own slot in each row that it
+ * passes, so it never crosses a box or another arrow's label. The slots get their sizes first, then their x, then their y.
  */
 export function placeCalls(order: CallOrder, arrows: readonly MapArrow[], options: CallOptions): Block {
-  const { rows, boxes, courses } = slotsOf(order, arrows, options);
-  const width = Math.max(options.room, ...rows.map(breadthOf));
-  for (const [{ shape }, slot] of boxes) if (shape === "bar" && !options.isSideways) slot.width = width;
-  const used = align(rows, width);
+  const { rows, boxes, courses } = gridOf(order, arrows, options);
+  const widthMax = Math.max(options.room, ...rows.map(breadthOf));
+  for (const [{ shape }, slot] of boxes) if (shape === "bar" && !options.isSideways) slot.width = widthMax;
+  const width = align(rows, widthMax);
   const ports = new Map([...boxes.values()].map((box) => [box, portsOf(box)]));
-  const xOf = (slot: Slot, towards: Slot) => ports.get(slot)?.get(towards) ?? slot.x;
+  const portX: PortX = (slot, towards) => ports.get(slot)?.get(towards) ?? slot.x;
+  const bottoms = stackRows(rows, portX, options.length ?? 0);
 
-  const heights = rows.map((row) => max(row, (slot) => slot.height) ?? 0);
-  const spare = ((options.length ?? 0) - sum(heights)) / rows.length - HEAD;
-  const gapMin = clamp(spare, ROW_GAP.min, ROW_GAP.max);
-  let height = 0;
-  const bottoms = rows.map((row, i) => {
-    const shift = max(row, (slot) =>
-      max(slot.neighbours, (other) => (other.row < i ? Math.abs(xOf(slot, other) - xOf(other, slot)) : 0)),
-    );
-    if (i > 0) height += clamp((shift ?? 0) * ROW_GAP.slope, gapMin, ROW_GAP.max) + (i % 2 === 0 ? HEAD : 0);
-    for (const slot of row) slot.y = height;
-    height += heights[i] ?? 0;
-    return height;
-  });
-
-  const point = (x: number, y: number): Point => (options.isSideways ? { x: y, y: x } : { x, y });
+  const turnedPoint = ({ x, y }: Point): Point => (options.isSideways ? { x: y, y: x } : { x, y });
   const boxOf = (slot: Slot): Box => ({
-    ...point(slot.x - slot.width / 2, slot.y),
+    ...turnedPoint({ x: slot.x - slot.width / 2, y: slot.y }),
     ...turned(slot, options),
   });
-  const ofArrows = [...courses].map(([item, slots]) => {
-    const isUpwards = slots[0] !== boxes.get(item.from);
-    const points = pairs(slots).flatMap(([upper, lower], i) => {
-      const from = xOf(upper, lower);
-      const to = xOf(lower, upper);
-      const isLast = i === slots.length - 2;
-      return [
-        ...(i === 0 ? [point(from, upper.y + upper.height)] : []),
-        point(from, (bottoms[upper.row] ?? 0) + (i === 0 && isUpwards ? HEAD : 0)),
-        ...(isLast ? [point(to, lower.y - HEAD)] : []),
-        point(to, lower.y),
-      ];
-    });
+  const arrowSpots = [...courses].map(([item, slots]) => {
     const label = slots.at(-2) as Slot;
-    return {
-      item,
-      box: label.width > 0 ? boxOf(label) : undefined,
-      points: isUpwards ? points.reverse() : points,
-    };
+    const isUpwards = slots[0] !== boxes.get(item.from);
+    const points = pointsOf(slots, isUpwards, portX, bottoms).map(turnedPoint);
+    return { item, box: label.width > 0 ? boxOf(label) : undefined, points };
   });
-  const ofNodes = [...boxes].map(([item, slot]) => ({ item, box: boxOf(slot) }));
-  return { ...turned({ width: used, height }, options), spots: [...ofArrows, ...ofNodes] };
+  const nodeSpots = [...boxes].map(([item, slot]) => ({ item, box: boxOf(slot) }));
+  return { ...turned({ width, height: bottoms.at(-1) ?? 0 }, options), spots: [...arrowSpots, ...nodeSpots] };
 }
 
 const turned = ({ width, height }: Size, { isSideways }: CallOptions): Size =>
   isSideways ? { width: height, height: width } : { width, height };
 
-/** Even rows have the boxes. The course of an arrow has its slots from top to bottom; the last but one is its label. */
-function slotsOf(
+/** Sets the y of all slots, and returns the bottom of each row. The gaps between the rows grow to fill `length`. */
+function stackRows(rows: readonly Slot[][], portX: PortX, length: number): number[] {
+  const heights = rows.map((row) => max(row, (slot) => slot.height) ?? 0);
+  const spare = (length - sum(heights)) / rows.length - HEAD;
+  const gapMin = clamp(spare, ROW_GAP.min, ROW_GAP.max);
+  const sidewaysFromAbove = (slot: Slot) =>
+    max(slot.neighbours, (other) =>
+      other.row < slot.row ? Math.abs(portX(slot, other) - portX(other, slot)) : 0,
+    );
+  const bottoms: number[] = [];
+  let y = 0;
+  for (const [i, row] of rows.entries()) {
+    const gap = clamp((max(row, sidewaysFromAbove) ?? 0) * ROW_GAP.slope, gapMin, ROW_GAP.max);
+    // Above a row of boxes, the heads of arrows need space too.
+    if (i > 0) y += gap + (i % 2 === 0 ? HEAD : 0);
+    for (const slot of row) slot.y = y;
+    y += heights[i] ?? 0;
+    bottoms.push(y);
+  }
+  return bottoms;
+}
+
+/** The points of an arrow, from its caller to its head. It runs straight through each row, and sideways only between rows. */
+function pointsOf(
+  slots: readonly Slot[],
+  isUpwards: boolean,
+  portX: PortX,
+  bottoms: readonly number[],
+): Point[] {
+  const points: Point[] = [];
+  for (const [i, [upper, lower]] of pairs(slots).entries()) {
+    const upperX = portX(upper, lower);
+    const lowerX = portX(lower, upper);
+    const isFirst = i === 0;
+    const isLast = i === slots.length - 2;
+    if (isFirst) points.push({ x: upperX, y: upper.y + upper.height });
+    points.push({ x: upperX, y: (bottoms[upper.row] ?? 0) + (isFirst && isUpwards ? HEAD : 0) });
+    if (isLast) points.push({ x: lowerX, y: lower.y - HEAD });
+    points.push({ x: lowerX, y: lower.y });
+  }
+  return isUpwards ? points.reverse() : points;
+}
+
+/** The slots with their sizes, in their order within each row. A _rank_ has the parts at one depth of calls, and a _tier_ is one row of a rank. */
+function gridOf(order: CallOrder, arrows: readonly MapArrow[], options: CallOptions): Grid {
+  const tiers = tiersOf(order.ranks, arrows, options.isSideways ? Infinity : options.room);
+  const grid = emptyGrid(tiers, order, arrows);
+  sizeBoxes(grid, tiers, options);
+  sizeLabels(grid, arrows, options);
+  // Labels follow the ends of their arrows, so that they add no crossing.
+  const orderOf = (slot: Slot) =>
+    slot.row % 2 === 0 ? slot.order : sum(slot.neighbours, (end) => end.order);
+  return { ...grid, rows: grid.rows.map((row) => sort(row, orderOf)) };
+}
+
+/** A slot without a size for each box, and for each arrow in each row that it passes. */
+function emptyGrid(
+  tiers: readonly MapNode[][],
   { ranks, positionOf, positionAt }: CallOrder,
   arrows: readonly MapArrow[],
-  options: CallOptions,
-) {
-  const { room, isSideways, measure } = options;
-  const tiers = tiersOf(ranks, arrows, isSideways ? Infinity : room);
+): Grid {
   const rows = range(2 * tiers.length - 1).map((): Slot[] => []);
-  const add = (row: number, order: number): Slot => {
+  const addSlot = (row: number, order: number): Slot => {
     const slot = { width: 0, height: 0, x: 0, y: 0, row, order, neighbours: [] };
     rows[row]?.push(slot);
     return slot;
   };
   const boxes = new Map(
-    tiers.flatMap((nodes, i) => nodes.map((node) => [node, add(2 * i, positionOf(node))])),
+    tiers.flatMap((nodes, i) => nodes.map((node) => [node, addSlot(2 * i, positionOf(node))])),
   );
   const rankOf = (tier: number) => ranks.findIndex((nodes) => nodes.includes(tiers[tier]?.[0] as MapNode));
-  const courses = new Map(
-    arrows.map((arrow) => {
-      const ends = [arrow.from, arrow.to].map((node) => boxes.get(node) as Slot);
-      const [upper, lower] = sort(ends, ({ row }) => row) as [Slot, Slot];
-      const between = range(upper.row + 1, lower.row).map((row) =>
-        add(row, positionAt(arrow, rankOf(Math.floor(row / 2)))),
-      );
-      const slots = [upper, ...between, lower];
-      for (const [a, b] of pairs(slots)) {
-        a.neighbours.push(b);
-        b.neighbours.push(a);
-      }
-      return [arrow, slots];
-    }),
-  );
+  const courses = new Map<MapArrow, Slot[]>();
+  for (const arrow of arrows) {
+    const ends = [arrow.from, arrow.to].map((node) => boxes.get(node) as Slot);
+    const [upper, lower] = sort(ends, ({ row }) => row) as [Slot, Slot];
+    const between = range(upper.row + 1, lower.row).map((row) =>
+      addSlot(row, positionAt(arrow, rankOf(Math.floor(row / 2)))),
+    );
+    const slots = [upper, ...between, lower];
+    for (const [above, below] of pairs(slots)) {
+      above.neighbours.push(below);
+      below.neighbours.push(above);
+    }
+    courses.set(arrow, slots);
+  }
+  return { rows, boxes, courses };
+}
+
+/** The boxes of a row are equally wide, and share the space that passing arrows leave. */
+function sizeBoxes({ rows, boxes }: Grid, tiers: readonly MapNode[][], options: CallOptions): void {
+  const { room, isSideways, measure } = options;
   for (const [i, nodes] of tiers.entries()) {
     const share = (room - breadthOf(rows[2 * i] ?? [])) / nodes.length;
     const widthMax = isSideways ? BOX_WIDTH.max : clamp(Math.floor(share), BOX_WIDTH.min, BOX_WIDTH.max);
@@ -138,38 +180,43 @@ function slotsOf(
       Object.assign(boxes.get(node) as Slot, turned({ width, height: measure(node, width).height }, options));
     }
   }
-  // Caches come first, then the labels that show problems, which are the tallest. Labels without room are left out.
-  const labels = arrows.map((arrow) => ({ arrow, size: measure(arrow, LABEL_WIDTH_MAX) }));
+}
+
+/** Gives labels their space, the tallest first, because those show caches and problems. A label that does not fit is left out, except a cache. */
+function sizeLabels({ rows, courses }: Grid, arrows: readonly MapArrow[], options: CallOptions): void {
+  const labels = arrows.map((arrow) => ({ arrow, size: options.measure(arrow, LABEL_WIDTH_MAX) }));
   for (const { arrow, size } of sort(labels, ({ size }) => -size.height)) {
     const slot = courses.get(arrow)?.at(-2) as Slot;
     const needed = turned(size, options);
-    const hasRoom = breadthOf(rows[slot.row] ?? []) + needed.width <= room;
-    if (size.height > 0 && (hasRoom || arrow.shape === "cache")) Object.assign(slot, needed);
+    const fits = breadthOf(rows[slot.row] ?? []) + needed.width <= options.room;
+    if (size.height > 0 && (fits || arrow.shape === "cache")) Object.assign(slot, needed);
   }
-  // Labels follow the ends of their arrows, so that they add no crossing.
-  const orderOf = ({ row, order, neighbours }: Slot) =>
-    row % 2 === 0 ? order : sum(neighbours, (end) => end.order);
-  return { rows: rows.map((row) => sort(row, orderOf)), boxes, courses };
 }
 
-/** Breaks each rank into rows that have room for their boxes and for the arrows that pass. */
+/** Breaks each rank into the longest rows that have room for their boxes and for the arrows that pass. */
 function tiersOf(ranks: CallOrder["ranks"], arrows: readonly MapArrow[], room: number): MapNode[][] {
-  const above = new Set<MapNode>();
-  const fits = (rows: readonly MapNode[][]) =>
-    rows.every((row, i) => {
-      const side = (node: MapNode) =>
-        row.includes(node) ? 0 : above.has(node) || rows.slice(0, i).flat().includes(node) ? -1 : 1;
-      const passing = arrows.filter(({ from, to }) => side(from) * side(to) < 0).length;
-      return row.length * (BOX_WIDTH.min + GAP) + (passing - 1) * GAP <= room;
-    });
-  return ranks.flatMap((nodes) => {
-    const rows =
-      range(nodes.length, 0, -1)
-        .map((length) => inRows(nodes, length))
-        .find(fits) ?? inRows(nodes, 2);
-    for (const node of nodes) above.add(node);
-    return rows;
-  });
+  const tiers: MapNode[][] = [];
+  for (const nodes of ranks) {
+    const splits = range(nodes.length, 0, -1).map((length) => inRows(nodes, length));
+    const fitting = splits.find((rows) =>
+      rows.every((row, i) => leastWidth(row, [...tiers, ...rows.slice(0, i)], arrows) <= room),
+    );
+    tiers.push(...(fitting ?? inRows(nodes, 2)));
+  }
+  return tiers;
+}
+
+/** The width that a row needs for its narrowest boxes, and for the arrows between a row above it and a row below it [px]. */
+function leastWidth(
+  row: readonly MapNode[],
+  rowsAbove: readonly MapNode[][],
+  arrows: readonly MapArrow[],
+): number {
+  const above = new Set(rowsAbove.flat());
+  const passing = arrows.filter(
+    ({ from, to }) => !row.includes(from) && !row.includes(to) && above.has(from) !== above.has(to),
+  );
+  return row.length * (BOX_WIDTH.min + GAP) + (passing.length - 1) * GAP;
 }
 
 /** Moves each slot towards its neighbours, so that arrows become straight. Returns the width that the rows then take, from 0. */
@@ -182,6 +229,7 @@ function align(rows: readonly Slot[][], width: number): number {
     for (const i of [...rows.keys(), ...[...rows.keys()].reverse()]) {
       const row = rows[i] ?? [];
       const gap = gaps[i] ?? GAP;
+      // The first sweeps centre each slot among its neighbours. The later ones straighten the arrows.
       const wanted = row.map((slot) =>
         sweep < SWEEPS / 2 ? (mean(slot.neighbours, (other) => other.x) ?? slot.x) : straightened(slot),
       );

@@ -28,48 +28,53 @@ export const placeOf = (result: SimulatedPlaces, kind: "idc" | "set", id: string
 /** The texts in an unchecked list of a scenario. */
 export const namesIn = (list: unknown): string[] => (Array.isArray(list) ? list.map(String) : []);
 
-/** Adds to the parts of a file the places and built-in parts that its run has used. */
+/**
+ * Adds to the parts of a file the places and built-in parts that its run has used. Every run has regions, carriers and sets, but the map
+ * shows them only if the scenario describes them, uses them, or has a fault in them.
+ */
 export function withPlaces(system: SystemParts, result: SimulatedPlaces): SystemParts {
-  const own = [...system.parts.values()];
-  const isGala = hasPackets(result) || own.length === 0;
-  const faults = scenarioList(result, "faults").filter(({ off }) => off !== true);
-  const usesSets =
-    isGala || system.parts.has(BUILT_IN_DATABASE) || own.some(isInCells) || hasBusySets(result);
-  const storesData = isGala || system.parts.has(BUILT_IN_DATABASE);
-  const sets = (usesSets ? setsOf(result) : []).map((set) =>
-    storesData ? { ...set, replicasOf: set.name } : set,
-  );
-  const hasCarriers =
-    isGala ||
-    isWritten(result, /^carriers\.(entries|uplink|downlink)\./) ||
-    faults.some(({ carrier }) => carrier !== undefined);
-  const regions = [...new Set(nodesOf(result, "idc").map((node) => node.in))];
-  const hasPlaces =
-    hasCarriers ||
-    !hasDefaultRegion(result) ||
-    own.some(({ settings }) => namesIn(settings?.replicas).length > 0) ||
-    faults.some(({ idc, region, between }) => (idc ?? region ?? between) !== undefined);
-  if (!hasPlaces)
-    return {
-      ...system,
-      parts: byIds(sets.length > 1 ? [...own, ...sets] : withOnlySet(own, sets[0], result)),
-    };
+  const fileParts = [...system.parts.values()];
+  const isGala = hasPackets(result) || fileParts.length === 0;
+  const sets = shownSets(fileParts, result, isGala || system.parts.has(BUILT_IN_DATABASE));
+  const showsCarriers = isGala || mentionsCarriers(result);
+  if (!showsCarriers && !mentionsPlaces(fileParts, result)) {
+    const parts = sets.length > 1 ? [...fileParts, ...sets] : withOnlySet(fileParts, sets[0], result);
+    return { ...system, parts: byIds(parts) };
+  }
 
-  const hasAccess = hasCarriers || regions.length > 1 || scenarioValue(result, "defaults") !== "neutral";
+  const regions = [...new Set(nodesOf(result, "idc").map((node) => node.in))];
+  const showsAccess = showsCarriers || regions.length > 1 || scenarioValue(result, "defaults") !== "neutral";
   const names = new SeriesNames(result);
-  const parts = byIds([
-    ...regions.flatMap((region) => regionAndCampuses(result, region, sets)),
-    ...(hasCarriers ? carriersOf(result) : []),
-    ...(hasAccess ? regions.map((region) => accessOf(result, region)) : []),
-    ...sets,
-    ...linesOf(result, regions),
-    ...(isGala ? builtInParts(result) : []),
-    ...own.flatMap((part) => located(part, result, names)),
-  ]);
+  const placedParts = regions.flatMap((region) => regionAndCampuses(result, region, sets));
+  if (showsCarriers) placedParts.push(...carriersOf(result));
+  if (showsAccess) placedParts.push(...regions.map((region) => accessOf(result, region)));
+  placedParts.push(...sets, ...linesOf(result, regions));
+  if (isGala) placedParts.push(...builtInParts(result));
+  placedParts.push(...fileParts.flatMap((part) => located(part, result, names)));
+  const parts = byIds(placedParts);
   const calls = callsOfAccess(result, regions).filter(({ from, to }) => parts.has(from) && parts.has(to));
   return { parts, links: byIds([...system.links.values(), ...calls]), regions };
 }
 
+/** The sets, if they store data, have services, or do work. Sets that store data show their replicas. */
+function shownSets(fileParts: readonly MapPart[], result: SimulatedPlaces, storesData: boolean): MapPart[] {
+  if (storesData) return setsOf(result).map((set) => ({ ...set, replicasOf: set.name }));
+  return fileParts.some(isInCells) || hasBusySets(result) ? setsOf(result) : [];
+}
+
+const faultsOf = (result: SimulatedPlaces) =>
+  scenarioList(result, "faults").filter(({ off }) => off !== true);
+
+const mentionsCarriers = (result: SimulatedPlaces): boolean =>
+  isWritten(result, /^carriers\.(entries|uplink|downlink)\./) ||
+  faultsOf(result).some(({ carrier }) => carrier !== undefined);
+
+const mentionsPlaces = (fileParts: readonly MapPart[], result: SimulatedPlaces): boolean =>
+  !hasDefaultRegion(result) ||
+  fileParts.some(({ settings }) => namesIn(settings?.replicas).length > 0) ||
+  faultsOf(result).some(({ idc, region, between }) => (idc ?? region ?? between) !== undefined);
+
+/** Whether the user has set any of these keys. */
 const isWritten = ({ scenario }: SimulatedPlaces, keys: RegExp): boolean =>
   scenario.assumptions.some(({ mark, path }) => mark === "yours" && keys.test(path));
 
@@ -196,7 +201,6 @@ function located(part: MapPart, result: SimulatedPlaces, names: SeriesNames): Ma
   }
   if (!isMemberOf(id, "services")) return [part];
   const regions = [...new Set(names.of("services", name).flatMap(({ region }) => region ?? []))];
-  return [
-    { ...part, campuses: namesIn(result.topology.servers?.[name]), ...(regions.length > 0 && { regions }) },
-  ];
+  const service = { ...part, campuses: namesIn(result.topology.servers?.[name]) };
+  return [regions.length > 0 ? { ...service, regions } : service];
 }

@@ -5,6 +5,7 @@ import { callEnds, mapId, segmentsOf } from "../../result/component-id.ts";
 import { type EventWithFacts, withFacts } from "../../result/derived/event-facts.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
+import type { Span } from "../../result/span.ts";
 import { rungSpans } from "../spans.ts";
 import type { Condition } from "./condition.ts";
 import { calledId, linesBetween, regionOfSet, setNames } from "./faults.ts";
@@ -16,51 +17,71 @@ export function reactionConditions(result: Result): Condition[] {
   const sets = setNames(result);
   const events = result.timeline.filter(({ kind }) => kind !== "probe").map(withFacts);
   const faults = faultGroupsOf(result);
-  /** A set may be masked for a fault of one of its cells. */
-  const numberOfMask = (set: string, ms: number) =>
-    faults.findLastIndex(
-      (fault) =>
-        isDuring(fault, ms) && incidentsOf(result, fault).some(({ maskedSets }) => maskedSets?.includes(set)),
-    ) + 1 || undefined;
-  const ofEvents = events.flatMap((event): Condition[] => {
-    const { kind, part, atMs: fromMs, untilMs } = event;
-    // Breakers have no end of their own, nor has any event in older results.
-    const until = (...kinds: string[]) => {
-      const isEnd = (next: EventWithFacts) =>
-        next.atMs > fromMs &&
-        next.part === part &&
-        next.observer === event.observer &&
-        kinds.includes(next.kind);
-      return { fromMs, toMs: untilMs ?? events.find(isEnd)?.atMs ?? Infinity };
-    };
-    // Of all actions, only a mask by hand is about a set.
-    if ((kind === "mask" || kind === "action") && sets.includes(part))
-      return [mapId("sets", part), ...(sets.length === 1 ? [BUILT_IN_DATABASE] : [])].map((id) => {
-        return { id, kind: "mask", text: "masked", number: numberOfMask(part, fromMs), ...until("unmask") };
-      });
-    if (kind === "join")
-      return [
-        { id: mapId("sets", part), kind: "role", text: "joins later", fromMs: -Infinity, toMs: fromMs },
-      ];
-    if (kind === "breaker" && event.openedBy !== undefined) {
-      const called = callEnds(part).at(-1) ?? "";
-      const id = sets.includes(called) ? mapId("sets", called) : calledId(result, called);
-      return [{ id, kind, text: "breaker open", ...until(kind) }];
+  const conditionsOf = (event: EventWithFacts): Condition[] => {
+    const { kind, part, atMs, instance } = event;
+    const until = (...endKinds: string[]) => spanOf(event, events, endKinds);
+    switch (kind) {
+      // Of all actions, only a mask by hand is about a set.
+      case "action":
+      case "mask": {
+        if (!sets.includes(part)) return [];
+        // An only set may have no box, so the database shows its mask too.
+        const ids = sets.length === 1 ? [mapId("sets", part), BUILT_IN_DATABASE] : [mapId("sets", part)];
+        const number = faultNumberOfMask(result, faults, event);
+        return ids.map((id) => ({ id, kind: "mask", text: "masked", number, ...until("unmask") }));
+      }
+      case "join":
+        return [
+          { id: mapId("sets", part), kind: "role", text: "joins later", fromMs: -Infinity, toMs: atMs },
+        ];
+      case "breaker": {
+        if (event.openedBy === undefined) return [];
+        const callee = callEnds(part).at(-1) ?? "";
+        const id = sets.includes(callee) ? mapId("sets", callee) : calledId(result, callee);
+        return [{ id, kind, text: "breaker open", ...until("breaker") }];
+      }
+      case "failover":
+        if (instance === undefined) return [];
+        return [{ id: mapId("databases", part), kind, text: "failover", members: [instance], ...until() }];
+      case "alone":
+        return [{ id: mapId("databases", part), kind: "warning", text: "no sync replica", ...until() }];
+      case "switch":
+      case "switchBack":
+        return pathOf(result, event).map((place) => ({
+          ...place,
+          kind: "route",
+          ...until("switch", "switchBack"),
+        }));
+      default:
+        return [];
     }
-    if (kind === "failover" && event.instance !== undefined)
-      return [
-        { id: mapId("databases", part), kind, text: "failover", members: [event.instance], ...until() },
-      ];
-    if (kind === "alone")
-      return [{ id: mapId("databases", part), kind: "warning", text: "no sync replica", ...until() }];
-    if (kind !== "switch" && kind !== "switchBack") return [];
-    return pathOf(result, event).map((place) => ({
-      ...place,
-      kind: "route",
-      ...until("switch", "switchBack"),
-    }));
-  });
-  return [...ofEvents, ...failoversOfSets(result), ...rungs(result, sets)];
+  };
+  return [...events.flatMap(conditionsOf), ...failoversOfSets(result), ...degradations(result, sets)];
+}
+
+/** How long an event lasts. Breakers, and all events of older results, have no end of their own: a later event of one of `endKinds` ends them. */
+function spanOf(
+  { atMs, untilMs, part, observer }: EventWithFacts,
+  events: readonly EventWithFacts[],
+  endKinds: readonly string[],
+): Span {
+  const isEnd = (next: EventWithFacts) =>
+    next.atMs > atMs && next.part === part && next.observer === observer && endKinds.includes(next.kind);
+  return { fromMs: atMs, toMs: untilMs ?? events.find(isEnd)?.atMs ?? Infinity };
+}
+
+/** The number, from 1, of the latest fault for which a set was masked. It may be a fault of one of the set's services. */
+function faultNumberOfMask(
+  result: Result,
+  faults: ReturnType<typeof faultGroupsOf>,
+  { part, atMs }: EventWithFacts,
+): number | undefined {
+  const index = faults.findLastIndex(
+    (fault) =>
+      isDuring(fault, atMs) &&
+      incidentsOf(result, fault).some(({ maskedSets }) => maskedSets?.includes(part)),
+  );
+  return index < 0 ? undefined : index + 1;
 }
 
 /** The backup line that a route has switched to, or the region and the lines of its detour. */
@@ -86,32 +107,34 @@ const failoversOfSets = (result: Result): Condition[] =>
       toMs: atMs + servesAfterMs,
     }));
 
-/** The feature that a rung leaves out: "pictures", or "web/tips" for a part of one service. */
+/** The feature that a degradation rule (`rung`) turns off: "pictures", or "web/tips" for a part of one service. */
 const featureOf = ({ ladder }: Result, rung: string): string =>
   ladder?.find((other) => other.rung === rung)?.gives ?? rung;
 
-const hasPart = (work: unknown, name: string): boolean =>
+const hasFeature = (work: unknown, name: string): boolean =>
   typeof work === "object" &&
-  Object.entries(work ?? {}).some(([key, value]) => (key === "part" ? value === name : hasPart(value, name)));
+  Object.entries(work ?? {}).some(([key, value]) =>
+    key === "part" ? value === name : hasFeature(value, name),
+  );
 
-/** A ladder belongs to a set, to "sz access servers", or to "sz services". */
-const rungs = (result: Result, sets: readonly string[]): Condition[] =>
+/** The features that were turned off, on the parts that have them. A rule belongs to a set, to "sz access servers", or to "sz services". */
+const degradations = (result: Result, sets: readonly string[]): Condition[] =>
   rungSpans(result.timeline, Infinity).flatMap(({ part, rung, fromMs, toMs }): Condition[] => {
     const [text = "", service] = segmentsOf(featureOf(result, rung)).reverse();
     const condition = { kind: "rung", text, fromMs, toMs } as const;
     const [region = "", owner] = part.split(" ");
     if (owner === "access") return [{ ...condition, id: mapId("access", region) }];
-    const doers = ["requests", "services"].flatMap((family) =>
+    const affectedIds = ["requests", "services"].flatMap((family) =>
       Object.entries(scenarioValue(result, family) ?? {})
-        .filter(([name, settings]) => (service ?? name) === name && hasPart(settings, text))
+        .filter(([name, settings]) => (service ?? name) === name && hasFeature(settings, text))
         .map(([name]) => mapId(family, name)),
     );
     return sets.includes(part)
-      ? [mapId("sets", part), ...doers].map((id) => ({
+      ? [mapId("sets", part), ...affectedIds].map((id) => ({
           ...condition,
           id,
           region: regionOfSet(result, part),
           members: [part],
         }))
-      : doers.map((id) => ({ ...condition, id, region }));
+      : affectedIds.map((id) => ({ ...condition, id, region }));
   });

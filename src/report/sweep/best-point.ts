@@ -1,3 +1,4 @@
+import { zip } from "d3-array";
 import { MORE_SEEDS, settingText } from "../../findings/compare/better-side.ts";
 import { byNotice } from "../../findings/compare/noticed.ts";
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
@@ -11,122 +12,141 @@ import { escapeControls, shorten } from "../safe-text.ts";
 import { listText } from "../words.ts";
 
 interface RankedPoint {
-  readonly at: number;
-  /** Budgets that are missed by the estimate. */
-  readonly broken: readonly string[];
-}
-
-/** Points with figures, and their missed budgets. Points with few missed budgets come first, then those that users prefer. */
-function rankedPoints({ plan, figures, points }: SweepResult): RankedPoint[] {
-  const all = points.flatMap(({ figures: of }, at): RankedPoint[] => {
-    if (of.every((figure) => figure === null)) return [];
-    const broken = figures.flatMap(({ id, budgeted }, f) => {
-      const limit = plan.points[at]?.limits.find((limit) => limit.id === budgetIdOf({ id }));
-      const value = of[f]?.estimate;
-      if (!budgeted || limit === undefined || value === undefined) return [];
-      return value > (limit.max ?? value) || value < (limit.min ?? value) ? [id] : [];
-    });
-    return [{ at, broken }];
-  });
-  return all.sort(
-    (point, other) => point.broken.length - other.broken.length || compareByFigure(point.at, other.at),
-  );
-
-  /** Compares two points by the figure that users notice first, among the figures that differ between them. */
-  function compareByFigure(one: number, other: number): number {
-    const [first] = differingFigures({ figures, points }, one, other);
-    return first === undefined ? one - other : first.b > first.a === (first.better === "more") ? 1 : -1;
-  }
-}
-
-/** The figures that differ between two points, in the order in which users notice them. */
-function differingFigures(
-  { figures, points }: Pick<SweepResult, "figures" | "points">,
-  one: number,
-  other: number,
-) {
-  return figures
-    .flatMap((figure, f) => {
-      const a = points[one]?.figures[f]?.estimate;
-      const b = points[other]?.figures[f]?.estimate;
-      return a === undefined || b === undefined || a === b ? [] : [{ ...figure, f, a, b }];
-    })
-    .sort(byNotice);
-}
-
-/** The index of the best point of a sweep; undefined if no points differ, or if chance may have chosen it. */
-export function bestPoint(result: SweepResult): number | undefined {
-  const all = rankedPoints(result);
-  return isSure(result, all) ? all[0]?.at : undefined;
-}
-
-/**
- * Whether the best point is significantly better than the next different point: under the same seeds, the deciding figure differs
- * by more than a 95 % interval.
- */
-function isSure(result: SweepResult, [best, ...others]: readonly RankedPoint[]): boolean {
-  if (best === undefined) return false;
-  const next = others.find(({ at }) => differingFigures(result, at, best.at).length > 0);
-  if (next === undefined) return false;
-  const isBudget = next.broken.length > best.broken.length;
-  const [decisive] = differingFigures(result, next.at, best.at).filter(
-    ({ id }) => !isBudget || (next.broken.includes(id) && !best.broken.includes(id)),
-  );
-  if (decisive === undefined) return false;
-  const { f, a, b } = decisive;
-  const bySeed = ({ at }: RankedPoint) => result.points[at]?.runs.map(({ figures }) => figures[f]) ?? [];
-  const beside = bySeed(next);
-  const apart = bySeed(best).flatMap((own, i) => {
-    const other = beside[i];
-    return typeof own === "number" && typeof other === "number" ? [(own - other) * Math.sign(b - a)] : [];
-  });
-  return meanInterval(apart).low > 0;
+  /** Its index among the points of the sweep. */
+  readonly index: number;
+  /** The ids of the metrics (`figures`) whose estimate misses a budget. */
+  readonly missed: readonly string[];
 }
 
 /** The best point, its budgets, and its distance from the worst point. Terminal and page share this answer. */
 export function bestOfSweep(result: SweepResult): Answer {
-  const { plan, figures } = result;
-  const all = rankedPoints(result);
-  const best = all[0];
-  const worst = all.at(-1);
+  const ranked = rankedPoints(result);
+  const best = ranked[0];
+  const worst = ranked.at(-1);
   if (best === undefined || worst === undefined)
     return { tone: "warn", headline: "No point has data.", details: [] };
-  const values = (at: number): string =>
-    listText(
-      (plan.points[at]?.values ?? []).map((value, i) =>
-        escapeControls(settingText(plan.axes[i] ?? "", value)),
-      ),
-    );
-  const budgets = figures.filter(({ budgeted }) => budgeted).length;
-  const points = plan.points.length;
-  const within = all.filter(({ broken }) => broken.length === 0);
-  const reasons = within.flatMap(({ at }) => result.points[at]?.unsettled ?? []);
-  const keep = within.length - reasons.length;
-  const kept =
-    budgets === 0 || (keep === 0 && reasons.length > 0)
-      ? []
-      : keep === 0
-        ? [`No point meets all budgets; the best misses ${best.broken.length} of ${budgets}.`]
-        : keep === points
-          ? ["Every point meets all budgets."]
-          : [`${keep} of ${points} points ${keep === 1 ? "meets" : "meet"} all budgets.`];
-  if (reasons[0] !== undefined)
-    kept.push(
-      `Budgets are undecided at ${reasons.length} of ${points} points: ${escapeControls(reasons[0])}.`,
-    );
-  const isBad = budgets > 0 && within.length === 0;
-  const tone = isBad ? "bad" : "plain";
-  if (best === worst)
-    return { tone, headline: `Only one point has data: ${values(best.at)}.`, details: kept };
-  const [first] = differingFigures(result, worst.at, best.at);
-  if (first === undefined) return { tone, headline: "All points give the same results.", details: kept };
-  const against = `${nameText(first.text)}: ${figureText(first.b, first.unit, first.a)}, compared with ${figureText(first.a, first.unit, first.b)} at the worst point (${values(worst.at)}).`;
-  const sure = isSure(result, all);
-  return {
-    tone: isBad ? "bad" : sure && result.points[best.at]?.unsettled === undefined ? "good" : "warn",
-    headline: `${sure ? "Best" : "Perhaps best"} for users: ${values(best.at)}.`,
-    details: [...kept, against, ...(sure ? [] : [MORE_SEEDS])],
+  const details = budgetSentences(result, ranked, best);
+  const bestSettings = settingsText(result, best);
+  const missesBudget = best.missed.length > 0;
+  const tone = missesBudget ? "bad" : "plain";
+  if (best === worst) return { tone, headline: `Only one point has data: ${bestSettings}.`, details };
+  const [difference] = differences(result, worst, best);
+  if (difference === undefined) return { tone, headline: "All points give the same results.", details };
+
+  const { text, unit, a: worstValue, b: bestValue } = difference;
+  const bestText = figureText(bestValue, unit, worstValue);
+  const worstText = figureText(worstValue, unit, bestValue);
+  details.push(
+    `${nameText(text)}: ${bestText}, compared with ${worstText} at the worst point (${settingsText(result, worst)}).`,
+  );
+  const isSure = isSignificantlyBest(result, ranked);
+  if (!isSure) details.push(MORE_SEEDS);
+  const headline = `${isSure ? "Best" : "Perhaps best"} for users: ${bestSettings}.`;
+  if (missesBudget) return { tone, headline, details };
+  const isDecided = result.points[best.index]?.unsettled === undefined;
+  return { tone: isSure && isDecided ? "good" : "warn", headline, details };
+}
+
+/** The index of the best point of a sweep; undefined if no points differ, or if chance may have chosen it. */
+export function bestPoint(result: SweepResult): number | undefined {
+  const ranked = rankedPoints(result);
+  return isSignificantlyBest(result, ranked) ? ranked[0]?.index : undefined;
+}
+
+/** The points with data, the best first. Fewer missed budgets are better. After that, the metric that users notice first decides. */
+function rankedPoints(result: SweepResult): RankedPoint[] {
+  const byFirstDifference = (point: RankedPoint, other: RankedPoint): number => {
+    const [difference] = differences(result, point, other);
+    if (difference === undefined) return point.index - other.index;
+    const isOtherHigher = difference.b > difference.a;
+    return isOtherHigher === (difference.better === "more") ? 1 : -1;
   };
+  return [...result.points.keys()]
+    .filter((index) => result.points[index]?.figures.some((metric) => metric !== null))
+    .map((index) => ({ index, missed: missedMetrics(result, index) }))
+    .sort((point, other) => point.missed.length - other.missed.length || byFirstDifference(point, other));
+}
+
+function missedMetrics({ plan, figures, points }: SweepResult, index: number): string[] {
+  const missed = figures.filter(({ id, budgeted }, column) => {
+    const limit = plan.points[index]?.limits.find((limit) => limit.id === budgetIdOf({ id }));
+    const value = points[index]?.figures[column]?.estimate;
+    if (!budgeted || limit === undefined || value === undefined) return false;
+    return value > (limit.max ?? Infinity) || value < (limit.min ?? -Infinity);
+  });
+  return missed.map(({ id }) => id);
+}
+
+/** The metrics that change from one point (value `a`) to another (value `b`), in the order in which users notice them. */
+function differences({ figures, points }: SweepResult, point: RankedPoint, other: RankedPoint) {
+  return figures
+    .flatMap((metric, column) => {
+      const from = points[point.index]?.figures[column]?.estimate;
+      const to = points[other.index]?.figures[column]?.estimate;
+      return from === undefined || to === undefined || from === to
+        ? []
+        : [{ ...metric, column, a: from, b: to }];
+    })
+    .sort(byNotice);
+}
+
+/**
+ * Whether the best point is significantly better than the next different point: under the same seeds, the deciding metric differs
+ * by more than a 95 % interval.
+ */
+function isSignificantlyBest(result: SweepResult, [best, ...others]: readonly RankedPoint[]): boolean {
+  if (best === undefined) return false;
+  const second = others.find((point) => differences(result, point, best).length > 0);
+  if (second === undefined) return false;
+  // If the best point wins by meeting more budgets, one of those budgets must decide.
+  const winsByBudgets = second.missed.length > best.missed.length;
+  const deciding = differences(result, second, best).find(
+    ({ id }) => !winsByBudgets || (second.missed.includes(id) && !best.missed.includes(id)),
+  );
+  if (deciding === undefined) return false;
+  const valuesBySeed = ({ index }: RankedPoint) =>
+    result.points[index]?.runs.map(({ figures }) => figures[deciding.column]) ?? [];
+  const direction = Math.sign(deciding.b - deciding.a);
+  const leads: number[] = [];
+  for (const [bestValue, secondValue] of zip(valuesBySeed(best), valuesBySeed(second)))
+    if (typeof bestValue === "number" && typeof secondValue === "number")
+      leads.push((bestValue - secondValue) * direction);
+  return meanInterval(leads).low > 0;
+}
+
+/** How many points meet all budgets, and at how many that is undecided. */
+function budgetSentences(
+  { plan, figures, points }: SweepResult,
+  ranked: readonly RankedPoint[],
+  best: RankedPoint,
+): string[] {
+  const budgets = figures.filter(({ budgeted }) => budgeted).length;
+  const total = plan.points.length;
+  const withoutMiss = ranked.filter(({ missed }) => missed.length === 0);
+  if (withoutMiss.length === 0)
+    return [`No point meets all budgets; the best misses ${best.missed.length} of ${budgets}.`];
+  const undecidedReasons = withoutMiss.flatMap(({ index }) => points[index]?.unsettled ?? []);
+  const meeting = withoutMiss.length - undecidedReasons.length;
+  const sentences: string[] = [];
+  if (budgets > 0 && meeting > 0) {
+    const verb = meeting === 1 ? "meets" : "meet";
+    sentences.push(
+      meeting === total
+        ? "Every point meets all budgets."
+        : `${meeting} of ${total} points ${verb} all budgets.`,
+    );
+  }
+  const [reason] = undecidedReasons;
+  if (reason !== undefined)
+    sentences.push(
+      `Budgets are undecided at ${undecidedReasons.length} of ${total} points: ${escapeControls(reason)}.`,
+    );
+  return sentences;
+}
+
+function settingsText({ plan }: SweepResult, { index }: RankedPoint): string {
+  const values = plan.points[index]?.values ?? [];
+  return listText(values.map((value, axis) => escapeControls(settingText(plan.axes[axis] ?? "", value))));
 }
 
 function nameText(text: string): string {
