@@ -14,7 +14,7 @@ const UNJUDGED_MAX = 4;
 /**
  * Finds the coarsest scale at which the same goals are missed.
  *
- * @param most maximum factor on the scenario's own scale
+ * @param factorMax maximum factor on the scenario's own scale
  */
 export async function coarseScale(
   trials: Trials,
@@ -55,9 +55,9 @@ export async function provingScale(trials: Trials, own: TrialOutcome, scenario: 
   const { k: asked } = own.trial;
   const k = Math.min(coarsestScale(scenario), COARSER * asked);
   if (own.isQuick || k < 2 * asked) return asked;
-  const as = await trials.runOne({ overrides: [], k, seeds: 1 });
-  const isMissed = own.goalsThatAre("missed").some((goal) => as.stateOf(goal) === "missed");
-  return isMissed || 2 * as.affectedCount("unanswered") >= own.affectedCount("unanswered") ? k : asked;
+  const coarseRun = await trials.runOne({ overrides: [], k, seeds: 1 });
+  const isMissed = own.goalsThatAre("missed").some((goal) => coarseRun.stateOf(goal) === "missed");
+  return isMissed || 2 * coarseRun.affectedCount("unanswered") >= own.affectedCount("unanswered") ? k : asked;
 }
 
 /** A coarse scale to try many small changes, and the goals that it judges like the scenario's own scale. */

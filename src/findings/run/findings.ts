@@ -98,10 +98,12 @@ function firstFixes(findings: readonly Finding[]): Finding[] {
   const shown = [fixes[0], fixes.find(isUnconditional)];
 
   // A fix that meets more goals than these two, if possible without a condition.
-  const goalCountMax = Math.max(...shown.map((fix) => fix?.goals.length ?? 0));
-  const stronger = fixes.filter(({ goals }) => goals.length > goalCountMax);
-  const goalCountMin = stronger[0]?.goals.length ?? 0;
-  shown.push(stronger.find((fix) => isUnconditional(fix) && fix.goals.length >= goalCountMin) ?? stronger[0]);
+  const shownGoalCount = Math.max(...shown.map((fix) => fix?.goals.length ?? 0));
+  const stronger = fixes.filter(({ goals }) => goals.length > shownGoalCount);
+  const strongerGoalCount = stronger[0]?.goals.length ?? 0;
+  shown.push(
+    stronger.find((fix) => isUnconditional(fix) && fix.goals.length >= strongerGoalCount) ?? stronger[0],
+  );
   // A fix for missing messages, and one for a goal that no other shown fix meets.
   shown.push(fixes.find(({ changed }) => changed.measure === "missing"));
   const metGoals = shown.flatMap((fix) => fix?.goals ?? []);
