@@ -68,7 +68,7 @@ export function rowsAt(key: string, size: Size, today: Scenario, bought: Scenari
   return [{ ...row, texts: [withUnit(from), withUnit(to)], addedText: withUnit(addedInAll) }];
 }
 
-/** The servers with qualifier a service starts. They rise with the minimum of its scaling rule, and are no purchase of their own. */
+/** The servers with which a service starts. They rise with the minimum of its scaling rule, and are no purchase of their own. */
 function startServerRows(key: string, words: SizeWords, today: Scenario, bought: Scenario): ItemRow[] {
   const before = valueAt(today, key).value;
   const after = valueAt(bought, key).value;
