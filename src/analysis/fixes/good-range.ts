@@ -2,14 +2,13 @@ import { greatest } from "d3-array";
 import { callId, unqualified } from "../../result/component-id.ts";
 import type { Overrides } from "../../result/override-path.ts";
 import type { NumberParameter } from "../../scenario/parameters/dials.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
-import { SEEDS, type Trial } from "../search/base-run.ts";
+import { SEEDS } from "../search/base-run.ts";
 import type { Screen } from "../search/coarse-scale.ts";
 import { withManySeeds } from "../search/doubts.ts";
 import { findBoundary } from "../search/limit/boundary.ts";
 import { reducedImpacts, type TrialOutcome } from "../search/outcome.ts";
 import type { Trials } from "../search/trials.ts";
-import { type Aim, isGoodValue } from "./good-value.ts";
+import { type Aim, isGoodValue, type RangeSearch } from "./good-value.ts";
 import { worsensQuietDay } from "./quiet-day.ts";
 
 /** Precision of a range's ends, as a factor. */
@@ -22,24 +21,6 @@ const ABOVE_END_FACTOR = 1.5;
 const STEPS_MAX = 5;
 /** A value is far better than the current one if it avoids more than this share of the errors. */
 const FAR_BETTER_SHARE = 1 / 4;
-
-/** What the searches for the ranges of all settings have in common. */
-export interface RangeSearch {
-  readonly trials: Trials;
-  readonly scenario: Scenario;
-  /** The runs without changes, at the scenario's own scale. */
-  readonly unchanged: TrialOutcome;
-  /** The coarse scale at which values are tried first. */
-  readonly screen: Screen;
-  /** Limits on errors at which a coarse run ends early. */
-  readonly until: NonNullable<Trial["until"]>;
-  /** Goals so close to their limits that chance decides them. */
-  readonly marginalGoals: readonly string[];
-  /** Whether an outage lasts to the end of the run. */
-  readonly isOutageLasting: boolean;
-  /** If given, a range is of interest only if a new value meets one of these goals. */
-  readonly saving: readonly string[] | undefined;
-}
 
 /** A coarse run with one setting multiplied by a factor. */
 export interface Sample {

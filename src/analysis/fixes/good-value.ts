@@ -5,13 +5,33 @@ import { usualMs } from "../../scenario/patience.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { connectionDemands, exceedsLimit } from "../../scenario/services/connections.ts";
 import { TOO_SHORT } from "../changes/settings/blocking-calls.ts";
+import type { Trial } from "../search/base-run.ts";
+import type { Screen } from "../search/coarse-scale.ts";
 import { brokenGoals, type TrialOutcome } from "../search/outcome.ts";
-import type { RangeSearch } from "./good-range.ts";
+import type { Trials } from "../search/trials.ts";
 
 /** A good value has at most this many times the errors, or the duplicate messages, of the current value. */
 const WORSE_FACTOR_MAX = 1.5;
 /** With a good value, the metric of a marginal goal is at most this many times its limit, or its current value if that is higher. */
 const MARGINAL_FACTOR_MAX = 1.25;
+
+/** What the searches for the ranges of all settings have in common. */
+export interface RangeSearch {
+  readonly trials: Trials;
+  readonly scenario: Scenario;
+  /** The runs without changes, at the scenario's own scale. */
+  readonly unchanged: TrialOutcome;
+  /** The coarse scale at which values are tried first. */
+  readonly screen: Screen;
+  /** Limits on errors at which a coarse run ends early. */
+  readonly until: NonNullable<Trial["until"]>;
+  /** Goals so close to their limits that chance decides them. */
+  readonly marginalGoals: readonly string[];
+  /** Whether an outage lasts to the end of the run. */
+  readonly isOutageLasting: boolean;
+  /** If given, a range is of interest only if a new value meets one of these goals. */
+  readonly saving: readonly string[] | undefined;
+}
 
 /** The goals that all values in the range of a setting must meet. */
 export interface Aim {

@@ -11,7 +11,8 @@ import { type Screen, screenOf } from "../search/coarse-scale.ts";
 import { lossLimitsOf, withMissesOfRun } from "../search/losses.ts";
 import type { TrialOutcome } from "../search/outcome.ts";
 import type { Trials } from "../search/trials.ts";
-import { goalsMetIn, overridesAt, type Range, type RangeSearch, rangeOf, type Sample } from "./good-range.ts";
+import { goalsMetIn, overridesAt, type Range, rangeOf, type Sample } from "./good-range.ts";
+import type { RangeSearch } from "./good-value.ts";
 
 /** The factors on its current value with which a setting is sampled: first the extremes, then those in between. */
 const EXTREME_FACTORS = [1 / 8, 8];
