@@ -175,7 +175,7 @@ export class Sizing {
     return { levers: fix.levers, factor: best.factor, tooFew, outcome: best.outcome };
   }
 
-  /** Like `smallest`, but only for the goals that all seeds meet with far larger sizes. Undefined if these are all goals of the fix, or no budget. */
+  /** Like `smallest`, but only for the goals that all seeds meet with far larger sizes. Undefined if that leaves all goals of the fix, or only the aim to halve the impact. */
   async smallestForSomeGoals(fix: ResizeFix, k: number, effort: Effort): Promise<FittedSizes | undefined> {
     const outcome = await this.run({ ...fix, goals: [] }, MOST, SEEDS);
     const goals = fix.goals.filter((goal) => this.isMet(outcome, goal));
