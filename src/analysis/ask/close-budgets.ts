@@ -2,8 +2,9 @@ import type { AnswerFinding } from "../../findings/run/answer-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS_MAX } from "../search/base-run.ts";
-import { missedByChanceIn, OFTEN, whyUnsettled } from "../search/doubts.ts";
+import { whyUnsettled } from "../search/doubts.ts";
 import { ownOutcome } from "../search/losses.ts";
+import { missedByChanceIn, OFTEN } from "../search/missed-by-chance.ts";
 import type { Trials } from "../search/trials.ts";
 
 /** What many runs say about goals that three runs do not miss. */

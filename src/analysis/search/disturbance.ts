@@ -158,7 +158,7 @@ export function ownRunWith(scenario: Scenario, disturbance: Disturbance, lastsMs
   const { kind, atMs, faults } = disturbance;
   if (kind === "faults") {
     const others = scenario.faults.filter((fault) => !faults.includes(fault));
-    // Faults without a duration are turned off, not removed, because budgets may refer to them.
+    // For a duration of 0, the faults are turned off, not removed, because budgets may refer to them.
     const varied =
       lastsMs === 0
         ? faults.map((fault) => ({ ...fault, off: true }))

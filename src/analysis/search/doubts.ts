@@ -1,5 +1,5 @@
 /**
- * Reasons to distrust a run that meets its goals. A question such as `ask headroom` starts from a single run, which may have had a lucky seed
+ * Reasons to distrust a run that meets its goals. A question such as `ask room` starts from a single run, which may have had a lucky seed
  * or tested too little. Its answer must not look better than the verdict of `hongbao check`, which uses many seeds.
  */
 import { groups } from "d3-array";
@@ -13,9 +13,6 @@ import { SEEDS_MAX } from "./base-run.ts";
 import { missedByChanceIn } from "./missed-by-chance.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import type { Trials } from "./trials.ts";
-
-export { withUnluckySeed } from "./fix-with-seeds.ts";
-export { missedByChanceIn, OFTEN } from "./missed-by-chance.ts";
 
 /** What an answer calls the run without any change. */
 export const OWN_RUN = "the unchanged scenario";

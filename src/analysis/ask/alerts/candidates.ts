@@ -48,7 +48,7 @@ export function candidatesOf({ rules, metrics, saved }: RuleInputs, result: Resu
   });
 }
 
-/** An alert has one of three results: a `reason` why it cannot be judged, why it can `never` fire, or a `question` to evaluate. @throws CannotJudge */
+/** Gives an alert a `reason` why it cannot be judged, or else a `question` to evaluate, why it can `never` fire, or both. @throws CannotJudge */
 function candidateOf(
   rule: Rule,
   { rules, metrics, saved }: Omit<RuleInputs, "everyS">,

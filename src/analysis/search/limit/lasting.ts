@@ -96,7 +96,7 @@ class DurationSearch {
   private readonly firstMs: number;
   /** For each duration [ms], the trial with the most seeds. */
   private readonly tries = new Map<number, Lasting>();
-  /** The longest duration that met the goals in the rough search; undefined if that search found no limit. */
+  /** The outcome at the longest duration that met the goals in the rough search; undefined if that search found no limit. */
   private atRoughLimit: TrialOutcome | undefined;
 
   constructor(varied: Varied) {
