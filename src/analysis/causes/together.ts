@@ -1,5 +1,5 @@
 import { sum } from "d3-array";
-import { MINOR } from "../../findings/run/comparison.ts";
+import { MINOR } from "../../findings/run/main-change.ts";
 import { EXPLAINED } from "../../result/derived/losses.ts";
 import { isClearlyMore } from "../../result/derived/significance.ts";
 import { keptOrSpared, MOST_ANSWERED_GOAL, mainImpactKind } from "../search/halved-impact.ts";

@@ -2,7 +2,7 @@
  * Chooses the changes that become causes. A *change* is a rerun that leaves out some faults or settings. Reruns overlap: one leaves out a
  * group, and others leave out *parts* of that group.
  */
-import { savedBy } from "../run/comparison.ts";
+import { savedBy } from "../run/main-change.ts";
 import { isSingle, isWithin, JOINT_SAVING_SHARE, SIMILAR_SAVING_SHARE, type Tried } from "./tried.ts";
 
 /** The changes that explain the impact, followed by the smallest changes that explain the remaining missed budgets. */

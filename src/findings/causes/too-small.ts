@@ -6,15 +6,9 @@ import type { Result } from "../../result/result.ts";
 import type { Rerun } from "../../result/schema/reruns.ts";
 import { listText } from "../../result/text/listed.ts";
 import type { Sentence } from "../../result/text/message.ts";
-import {
-  type Comparison,
-  impactBefore,
-  isMinorImprovement,
-  savedBy,
-  savedLike,
-  weightOf,
-} from "../run/comparison.ts";
+import { type Comparison, impactBefore, isMinorImprovement, savedLike, weightOf } from "../run/comparison.ts";
 import type { FindingOf } from "../run/finding.ts";
+import { savedBy } from "../run/main-change.ts";
 import { isHiddenLimit, shortageText } from "../run/shortage.ts";
 import { isWithin, JOINT_SAVING_SHARE, leavesLittle, SIMILAR_SAVING_SHARE, type Tried } from "./tried.ts";
 

@@ -9,9 +9,10 @@ import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import type { Result } from "../../result/result.ts";
 import { budgetIdOf } from "../first-screen/budget-words.ts";
 import { rerunAndUnchangedCounts } from "../run/accounts.ts";
-import { type Comparison, savedBy } from "../run/comparison.ts";
+import type { Comparison } from "../run/comparison.ts";
 import { areManyRequests } from "../run/count-text.ts";
 import { comparisonOf, type Finding, type FindingOf } from "../run/finding.ts";
+import { savedBy } from "../run/main-change.ts";
 import { slowAnswers } from "../run/slow-answers.ts";
 import { isOfMessages, JOINT_SAVING_SHARE, SIMILAR_SAVING_SHARE, type Tried } from "./tried.ts";
 

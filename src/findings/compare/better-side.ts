@@ -23,8 +23,6 @@ import {
 } from "./noticed.ts";
 import { calledBy } from "./setting-text.ts";
 
-export { settingText } from "./setting-text.ts";
-
 /** A share that moves this far belongs in the headline, even if more seeds have to confirm it. */
 const LARGE = 0.1;
 

@@ -11,10 +11,10 @@ import type { Note } from "../../result/schema/form.ts";
 import { constant, msg } from "../../result/text/message.ts";
 import { budgetOf } from "../first-screen/budget-words.ts";
 import { endlessCallsText } from "../run/blocked-threads.ts";
-import type { Measure } from "../run/comparison.ts";
 import { keptConnectionsText, refusedServersText } from "../run/connections-text.ts";
 import { TENTH } from "../run/count-text.ts";
 import { comparisonOf, type Finding, type FindingOf } from "../run/finding.ts";
+import type { Measure } from "../run/main-change.ts";
 import { hasLastingOutage } from "../run/outage.ts";
 import {
   admittedText,

@@ -16,8 +16,6 @@ import { changesBetween, type MeasuredChange, MINOR, mainChangeOf, savedBy } fro
 import { type Change, type Counts, RunPair, type Worse, worseOf } from "./run-pair.ts";
 import { SLOW_WEIGHT } from "./slow-answers.ts";
 
-export { type Measure, MINOR, savedBy } from "./main-change.ts";
-
 /** Another seed confirms a change if it has at least this share of the effect. */
 const CONFIRMED = 0.5;
 /** With less impact than this share of the run's, another seed says little about a change. */

@@ -2,8 +2,9 @@ import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import type { Result } from "../../result/result.ts";
 import type { Cure } from "../../result/schema/fixes.ts";
 import { sizesText } from "../sizes-text.ts";
-import { type Comparison, compareFix, isRefuted, isUselessWithOtherSeed, savedBy } from "./comparison.ts";
+import { type Comparison, compareFix, isRefuted, isUselessWithOtherSeed } from "./comparison.ts";
 import type { Finding, FindingOf } from "./finding.ts";
+import { savedBy } from "./main-change.ts";
 
 /**
  * The fixes that are worth recommending. A search has rerun the scenario with each fix, and stored the outcomes in `result.cures`, best

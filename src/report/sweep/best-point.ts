@@ -1,6 +1,7 @@
 import { zip } from "d3-array";
-import { MORE_SEEDS, settingText } from "../../findings/compare/better-side.ts";
+import { MORE_SEEDS } from "../../findings/compare/better-side.ts";
 import { byNotice } from "../../findings/compare/noticed.ts";
+import { settingText } from "../../findings/compare/setting-text.ts";
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import { inPlainWords } from "../../result/lab/lab-figures.ts";
 import type { Answer } from "../../result/schema/answer.ts";
