@@ -23,7 +23,7 @@ export function calledBy(changes: Comparison["changes"], side: "before" | "after
  * described by their last key.
  *
  * @param path the setting's place in the scenario, such as "services.web.calls.store.retries"
- * @param written its value as JSON text, or `ABSENT`
+ * @param written its value as text, such as "2s", or `ABSENT`
  */
 export function settingText(path: string, written: string): string {
   const keys = path.split(".");

@@ -157,7 +157,7 @@ function boxDrawer(
 /** The texts that follow the number of a fault. */
 const numberedRuns = ({ runs }: Label): Run[] => runs.filter(({ number }) => number !== undefined);
 
-/** Where a label stands that is lower than its box: 0 at the top, 1 at the bottom. */
+/** Where a label stands if it does not fill the height of its box: 0 at the top, 1 at the bottom. */
 function verticalAlignment(item: MapItem, isLevel: boolean): number {
   if (item.shape !== "tag") return 0;
   // The label of a carrier or a level line stays next to the stroke below it, and that of an arrow on the arrow.
