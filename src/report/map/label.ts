@@ -63,43 +63,63 @@ interface IndentedNote {
   readonly indent: number;
 }
 
+/** How an item sets its texts, whatever they say. */
+interface LabelStyle {
+  /** Space on the left and right of the texts, above and below them, and before the name for a symbol [px]. */
+  readonly insetX: number;
+  readonly insetY: number;
+  readonly iconWidth: number;
+  readonly isCentred: boolean;
+  /** Whether each note begins a row. */
+  readonly isStacked: boolean;
+  readonly nameTone: Note["tone"];
+  readonly metricTone: Note["tone"];
+}
+
+function styleOf(item: MapItem): LabelStyle {
+  const { shape } = item;
+  const kind = "part" in item ? item.part.kind : undefined;
+  const isMuted = kind === "campus" || (shape === "tag" && kind !== "line");
+  return {
+    insetX: shape === "tag" ? 2 : INSET,
+    insetY: shape === "tag" ? 0 : 5,
+    iconWidth: iconOf(item) === undefined ? 0 : ICON_WIDTH,
+    isCentred: shape === "tag" || shape === "cache",
+    // Among the calls, each note has its own row, so that boxes and the gaps between them stay narrow.
+    isStacked: "link" in item || shape === "box" || shape === "stub" || isSetFrame(item),
+    nameTone: isMuted ? "detail" : "name",
+    metricTone: isMuted ? "detail" : "plain",
+  };
+}
+
 /**
  * Lays out the name, the metric (`figure`) and the notes of an item in a box of a width. The metric stands at the right end of the first row
  * if it fits beside the name. Otherwise it follows the name like a note.
  */
 export function labelOf(item: MapItem, { name, figure, notes }: Appearance, width: number): Label {
-  const { shape } = item;
-  const kind = "part" in item ? item.part.kind : undefined;
-  const isCentred = shape === "tag" || shape === "cache";
-  const inset = shape === "tag" ? 2 : INSET;
-  const top = shape === "tag" ? 0 : 5;
-  const rowWidth = width - 2 * inset;
-  // Among the calls, each note has its own row, so that boxes and the gaps between them stay narrow.
-  const isStacked = kind === undefined || shape === "box" || shape === "stub" || isSetFrame(item);
-  const isMuted = kind === "campus" || (shape === "tag" && kind !== "line");
-  const title: Note = { text: name, tone: isMuted ? "detail" : "name" };
-  const iconWidth = iconOf(item) === undefined ? 0 : ICON_WIDTH;
+  const { insetX, insetY, iconWidth, isCentred, isStacked, nameTone, metricTone } = styleOf(item);
+  const rowWidth = width - 2 * insetX;
   const metricWidth = SPACE + widthOf(figure, "plain");
   const isMetricRight =
-    !isCentred && figure !== "" && iconWidth + widthOf(name, title.tone) + metricWidth <= rowWidth;
+    !isCentred && figure !== "" && iconWidth + widthOf(name, nameTone) + metricWidth <= rowWidth;
   const reservedIn = (row: number) => (row === 0 && isMetricRight ? metricWidth : 0);
 
-  const texts: IndentedNote[] = [{ note: title, indent: iconWidth }];
-  if (!isMetricRight) texts.push({ note: { text: figure, tone: isMuted ? "detail" : "plain" }, indent: 0 });
+  const texts: IndentedNote[] = [{ note: { text: name, tone: nameTone }, indent: iconWidth }];
+  if (!isMetricRight) texts.push({ note: { text: figure, tone: metricTone }, indent: 0 });
   for (const note of notes) texts.push({ note, indent: note.number === undefined ? 0 : BADGE_WIDTH });
   const { pieces, rowEnds } = fillRows(texts, rowWidth, reservedIn, isStacked);
 
-  const baseline = (row: number) => top + row * ROW + 12;
+  const baseline = (row: number) => insetY + row * ROW + 12;
   const runs = pieces.map(({ row, x, ...note }): Run => {
     const centring = isCentred ? (rowWidth - (rowEnds[row] ?? 0)) / 2 : 0;
-    return { ...note, x: inset + x + centring, y: baseline(row) };
+    return { ...note, x: insetX + x + centring, y: baseline(row) };
   });
   if (isMetricRight)
-    runs.splice(1, 0, { text: figure, tone: "plain", x: width - inset, y: baseline(0), isRight: true });
+    runs.splice(1, 0, { text: figure, tone: "plain", x: width - insetX, y: baseline(0), isRight: true });
   return {
     runs,
-    width: 2 * inset + (max(rowEnds, (end, row) => end + reservedIn(row)) ?? 0),
-    height: 2 * top + rowEnds.length * ROW,
+    width: 2 * insetX + (max(rowEnds, (end, row) => end + reservedIn(row)) ?? 0),
+    height: 2 * insetY + rowEnds.length * ROW,
   };
 }
 
