@@ -255,6 +255,14 @@ describe("a second import", () => {
     expect(stdout).toContain("unchanged");
   });
 
+  test("says that it wrote a missing file of the user, even if the measured file is unchanged", async () => {
+    await imported();
+    rmSync(path("shop.yaml"));
+    const { stdout } = await imported();
+    expect(existsSync(path("shop.yaml"))).toBe(true);
+    expect(stdout).toContain(`${path("shop.measured.yaml")} is unchanged. Wrote ${path("shop.yaml")}. Next:`);
+  });
+
   test("changes the values of the service that has moved, and no others", async () => {
     await imported();
     const before = read("shop.measured.yaml").split("\n");

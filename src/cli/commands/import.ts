@@ -85,11 +85,11 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const { scenarioReader } = await import("../files/scenario-reader.ts");
   (await scenarioReader(inputOf(userFile)))([]);
 
-  const writtenFiles = outputs.map(({ path }) => path).join(" and ");
-  const outcome = hasChanged ? `Wrote ${writtenFiles}` : `${measuredFile} is unchanged`;
+  const sentences = hasChanged ? [] : [`${measuredFile} is unchanged`];
+  if (outputs.length > 0) sentences.push(`Wrote ${outputs.map(({ path }) => path).join(" and ")}`);
   const nextCommand =
     imported.main === undefined ? hongbao("import", "--help") : `${hongbao("check")} ${fileWord(userFile)}`;
-  await terminal.stdout.write(`${outcome}. Next: ${nextCommand}\n`);
+  await terminal.stdout.write(`${sentences.join(". ")}. Next: ${nextCommand}\n`);
   return EXIT.ok;
 }
 
