@@ -1,17 +1,8 @@
+import { withoutUndefined } from "../../result/without-undefined.ts";
 import { share } from "../units/unit.ts";
 import { cellCount } from "./cells.ts";
 import { remove, set } from "./edit.ts";
-import {
-  amountOf,
-  defined,
-  listOf,
-  moved,
-  namesAt,
-  onlyOf,
-  type Translate,
-  type Written,
-  wordOf,
-} from "./written.ts";
+import { amountOf, listOf, moved, namesAt, onlyOf, type Translate, type Written, wordOf } from "./written.ts";
 
 export const ofFigure =
   (figure: string): Translate =>
@@ -41,7 +32,9 @@ export const backlogAsCount: Translate = (written) => {
   const queue = queueOf(written);
   if (queue === undefined) return undefined;
   return {
-    edits: [set(written.here, defined({ id, figure: "count", of: `books.${queue}.depthPeak`, ...limits }))],
+    edits: [
+      set(written.here, withoutUndefined({ id, figure: "count", of: `books.${queue}.depthPeak`, ...limits })),
+    ],
   };
 };
 
@@ -85,7 +78,13 @@ export const cellAsBlastRadius: Translate = ({ path, here, beside, file }) => {
   const least = amountOf(share, min);
   if (figure !== "availability" || least === undefined || cells < 2) return undefined;
   const hurt = restOf(least);
-  const budget = defined({ id, figure: "blastRadius", hurt, max: `${Math.ceil(100 / cells)}%`, ...others });
+  const budget = withoutUndefined({
+    id,
+    figure: "blastRadius",
+    hurt,
+    max: `${Math.ceil(100 / cells)}%`,
+    ...others,
+  });
   return {
     edits: [set(here, budget)],
     note: `a budget cannot limit the availability of one particular set (cell). This budget comes closest: it lets only one of the ${cells} sets fall below ${wordOf(min)}`,

@@ -1,9 +1,10 @@
 import { memberId } from "../../result/component-id.ts";
 import { isJsonRecord, type JsonRecord } from "../../result/resolved.ts";
+import { withoutUndefined } from "../../result/without-undefined.ts";
 import { REPLICAS_MAX } from "../parts/databases.ts";
 import { type Edit, type Path, remove, set } from "./edit.ts";
 import { allCampuses, campusFor } from "./places.ts";
-import { defined, listOf, namesAt, recordOf, stepsOf, type Translate, valueAt, wordOf } from "./written.ts";
+import { listOf, namesAt, recordOf, stepsOf, type Translate, valueAt, wordOf } from "./written.ts";
 
 const SYNONYMS = { readReplicas: "replicas", replicationLag: "lag" };
 
@@ -26,7 +27,7 @@ export const replicasAsMaps: Translate = ({ name, file }) => {
   if (listed.length === 0 || !isKnown || (replication !== undefined && sync === undefined)) return undefined;
   const maps = listed.map((one) => {
     const replica = typeof one === "string" ? { in: campusFor(one, file) } : recordOf(one);
-    return defined({ ...replica, sync: replica.sync ?? sync, lag: replica.lag ?? lag });
+    return withoutUndefined({ ...replica, sync: replica.sync ?? sync, lag: replica.lag ?? lag });
   });
   const old = ["replication", "lag", ...Object.keys(SYNONYMS)].flatMap((key) =>
     key in database ? remove([...at, key]) : [],
@@ -86,7 +87,9 @@ function stepsAsCalls(steps: readonly Step[], database: string, file: JsonRecord
       // The rows of a write are one commit, and only services choose an instance.
       const times = verb === "read" && typeof pages === "number" && pages !== 1 ? pages : undefined;
       const from = verb === "read" && path[0] === "services" ? sourceOf(file, database) : undefined;
-      edits.push(set(path, defined({ call: memberId(database, query ?? verb), times, from, ...rest })));
+      edits.push(
+        set(path, withoutUndefined({ call: memberId(database, query ?? verb), times, from, ...rest })),
+      );
     }
   }
   const example = examples.length === 0 ? "" : ". The time of a new query is only an example";

@@ -1,11 +1,11 @@
 import { segmentsOf } from "../../result/component-id.ts";
 import type { JsonRecord } from "../../result/resolved.ts";
+import { withoutUndefined } from "../../result/without-undefined.ts";
 import type { Fault } from "../scenario.ts";
 import { servicesInCells, setOfNumber } from "./cells.ts";
 import { add, remove, set } from "./edit.ts";
 import {
   calleeOf,
-  defined,
   type Hint,
   listOf,
   moved,
@@ -97,7 +97,7 @@ export const cacheOfCalls: Translate = (written) => {
   const fault = rewritten(written, { kind: "loseCallCache", service }, "cache");
   return asEntry(
     written,
-    defined({ ...fault, for: lasts }),
+    withoutUndefined({ ...fault, for: lasts }),
     "the fault names the service that has the cache, which comes back empty",
   );
 };
@@ -113,7 +113,7 @@ export const slowConsumers: Translate = (written) =>
 export const brokerDown: Translate = (written) =>
   asEntry(
     written,
-    rewritten(written, defined({ kind: "loseBroker", queue: written.beside.queue, broker: 0 })),
+    rewritten(written, withoutUndefined({ kind: "loseBroker", queue: written.beside.queue, broker: 0 })),
     "brokers count from 0, and another takes over unless the queue has `brokers: {count: 1}`. Requests wait for a broker only with `confirms: true`",
   );
 

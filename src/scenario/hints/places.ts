@@ -1,10 +1,10 @@
 import { isJsonRecord, type JsonRecord } from "../../result/resolved.ts";
+import { withoutUndefined } from "../../result/without-undefined.ts";
 import { distributeByShares } from "../places/distribute.ts";
 import { count, duration } from "../units/unit.ts";
 import { add, remove, set } from "./edit.ts";
 import {
   amountOf,
-  defined,
   listOf,
   moved,
   plainWord,
@@ -106,7 +106,7 @@ export const backupAsLine: Translate = ({ path, value, beside, file, has }) => {
   const { id, between, bandwidth, delay } = withNames(beside, { latency: "delay" });
   if (!isJsonRecord(value) || typeof id !== "string" || between === undefined) return undefined;
   const own = withNames(value, { name: "id", latency: "delay" });
-  const line = defined({ id: `${id}-backup`, between, bandwidth, delay, ...own });
+  const line = withoutUndefined({ id: `${id}-backup`, between, bandwidth, delay, ...own });
   if (listOf(file.lines).some((other) => valueAt(other, "id") === line.id)) return undefined;
   const routes = listOf(has(["routes"]) ? file.routes : []).flatMap((route, i) =>
     listOf(valueAt(route, "lines")).includes(id) ? add(["routes", i, "lines"], line.id) : [],
@@ -147,7 +147,7 @@ export const linesAsRoutes: Translate = ({ file, has }) => {
   if (changes.every((change) => Object.keys(change).length === 0))
     return failoversMs.length === 0 ? { edits: used.flat(), note: order } : undefined;
   const routes = before.map(({ via, ...route }, i) =>
-    defined({ ...route, via: listOf(via).length === 0 ? undefined : via, ...changes[i] }),
+    withoutUndefined({ ...route, via: listOf(via).length === 0 ? undefined : via, ...changes[i] }),
   );
   const edits = has(["routes"])
     ? changes.flatMap((change, i) => Object.entries(change).map(([key, to]) => set(["routes", i, key], to)))

@@ -1,11 +1,11 @@
 import { memberId } from "../../result/component-id.ts";
 import { isJsonRecord, type JsonRecord } from "../../result/resolved.ts";
+import { withoutUndefined } from "../../result/without-undefined.ts";
 import { count, duration } from "../units/unit.ts";
 import { add, type Edit, remove, set } from "./edit.ts";
 import {
   amountOf,
   calleeOf,
-  defined,
   listOf,
   moved,
   namesAt,
@@ -74,7 +74,7 @@ export const backOffAsPause: Translate = (written) => {
   if (amountOf(duration, initial) === undefined || has([...here, "retryPause"])) return undefined;
   const { max, ...rest } = others;
   const hasLongest = here[0] === "client" || here[0] === "queues";
-  const terms = defined({
+  const terms = withoutUndefined({
     retryPause: initial,
     backOff: multiplier,
     retryPauseMax: hasLongest ? max : undefined,
@@ -177,7 +177,7 @@ export const cachesOfCalls: Translate = ({ path, value, file }) => {
     const next = onlyOf(listOf(miss));
     const behind = typeof next === "string" ? { call: next } : recordOf(next);
     const edit = hit === undefined ? undefined : cacheBefore(behind, service, hit, campuses);
-    const lost = defined({ ...rest, in: "read" in behind ? campuses : undefined });
+    const lost = withoutUndefined({ ...rest, in: "read" in behind ? campuses : undefined });
     return [{ edits: edit && [set(at, { ...behind, ...others }), edit], lost, isOfSets: "read" in behind }];
   });
   if (uses.length === 0 || uses.some(({ edits }) => edits === undefined)) return undefined;
@@ -196,7 +196,7 @@ function cacheBefore(step: JsonRecord, service: string, hit: unknown, campuses: 
     ? undefined
     : set(
         ["services", service, "calls", callee, "cache"],
-        defined({ hit, entries: EXAMPLE_ENTRIES, in: campuses }),
+        withoutUndefined({ hit, entries: EXAMPLE_ENTRIES, in: campuses }),
       );
 }
 

@@ -61,10 +61,6 @@ export function amountOf(unit: Unit<number>, value: unknown): number | undefined
 /** The element of a list that has exactly one. */
 export const onlyOf = <T>(list: readonly T[]): T | undefined => (list.length === 1 ? list[0] : undefined);
 
-/** A map without the keys that have no value. */
-export const defined = (map: JsonRecord): JsonRecord =>
-  Object.fromEntries(Object.entries(map).filter(([, value]) => value !== undefined));
-
 /** A map with other names for some keys. All other keys stay, so that none is lost in silence. */
 export const withNames = (map: JsonRecord, names: Readonly<Record<string, string>>): JsonRecord =>
   Object.fromEntries(Object.entries(map).map(([key, value]) => [valueAt(names, key) ?? key, value]));
