@@ -3,7 +3,7 @@ import { unqualified } from "../result/component-id.ts";
 import { withFacts } from "../result/derived/event-facts.ts";
 import { oncePer } from "../result/once-per.ts";
 import { scenarioList, scenarioValue } from "../result/resolved.ts";
-import type { Result } from "../result/result.ts";
+import type { Result, TimelineEvent } from "../result/result.ts";
 import { serversOf } from "../result/servers.ts";
 
 /** The number of servers from a moment on, with those that are still starting. */
@@ -27,8 +27,10 @@ const knownOf = oncePer((_: Result) => new Map<string, ServerCount[]>());
 
 function countsOf(result: Result, service: string): ServerCount[] {
   const initial = serversOf(result, service).count;
-  // Events count simulated servers. At a coarse scale, each of them stands for several.
-  const each = initial / Math.max(1, Math.round(initial / result.scale.k));
+  // Events count simulated servers. Older results do not say how many real ones each of them represents.
+  const usualSize = initial / Math.max(1, Math.round(initial / result.scale.k));
+  const realServersOf = (event: TimelineEvent) =>
+    (withFacts(event).servers ?? 0) * (event.serverSize ?? usualSize);
   // Older results do not say how many servers a replacement concerned.
   const scalings = result.timeline.filter(
     ({ kind, part, servers, downForMs }) =>
@@ -37,11 +39,11 @@ function countsOf(result: Result, service: string): ServerCount[] {
   const waits = result.timeline.filter(
     ({ kind, part }) => kind === "unstarted" && unqualified(part) === service,
   );
-  const outages = scalings.flatMap(({ atMs, downForMs = [] }) =>
-    downForMs.map((ms) => ({ fromMs: atMs - ms, toMs: atMs })),
+  const outages = scalings.flatMap(({ atMs, downForMs = [], serverSize = usualSize }) =>
+    downForMs.map((ms) => ({ fromMs: atMs - ms, toMs: atMs, serverSize })),
   );
   const failedAt = (ms: number) =>
-    Math.round(each * outages.filter(({ fromMs, toMs }) => fromMs <= ms && ms < toMs).length);
+    Math.round(sum(outages, ({ fromMs, toMs, serverSize }) => (fromMs <= ms && ms < toMs ? serverSize : 0)));
   const actions = scenarioList(result, "actions")
     .filter(({ set, off }) => off !== true && set === `services.${service}.servers`)
     .map(({ at, for: length = Infinity, to }) => ({
@@ -54,8 +56,8 @@ function countsOf(result: Result, service: string): ServerCount[] {
     const inForce = actions.filter(({ fromMs, toMs }) => fromMs <= ms && ms < toMs);
     const { count = initial, fromMs = 0 } = greatest(inForce.reverse(), (action) => action.fromMs) ?? {};
     const since = scalings.filter(({ atMs }) => fromMs <= atMs && atMs <= ms);
-    const unstarted = sum(waits, ({ atMs, servers }) => (atMs <= ms ? servers : 0));
-    return Math.round(count + each * (sum(since, (event) => withFacts(event).servers) - unstarted));
+    const unstarted = waits.filter(({ atMs }) => atMs <= ms);
+    return Math.round(count + sum(since, realServersOf) - sum(unstarted, realServersOf));
   };
   const moments = [
     ...[...scalings, ...waits].map(({ atMs }) => atMs),

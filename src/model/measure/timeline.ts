@@ -40,6 +40,8 @@ export interface TimelineEntry {
   to?: string | null;
   /** Servers that a scaling rule adds, or stops if it is negative; the change in unstarted servers; servers that have no connection. */
   servers?: number;
+  /** In a scaled run: the real servers that each of these simulated `servers` represents. */
+  serverSize?: number;
   /** For a scaling rule that removes failed servers: how long each had been down. */
   downForMs?: number[];
   /** For a circuit breaker that opens: the reason. */

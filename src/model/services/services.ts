@@ -25,6 +25,7 @@ import type { Partner } from "./partner.ts";
 import type { Placement } from "./placement.ts";
 import { CampusChoice } from "./placement.ts";
 import { Processes } from "./processes.ts";
+import { ScalingEvents } from "./scaling-events.ts";
 import { type ServerFault, ServerFaults } from "./server-faults.ts";
 import { Servers } from "./servers.ts";
 import { ABOUT_NO_ORDER, CALLER_CHECK, CALLER_OUTSIDE, TASK_CANCELS, Tasks } from "./tasks.ts";
@@ -311,12 +312,13 @@ export class Services {
     return server;
   }
 
-  private fleet(service: number, shard: number, { k = 1, sink }: ServicesOptions): Fleet {
+  private fleet(service: number, shard: number, options: ServicesOptions): Fleet {
     const { sim, servers, campuses, faults } = this;
     const plan = this.graph.services[service];
     const group = this.firstGroup[service] + shard;
     const checks = this.checks[service];
-    const serverSize = plan.size * k;
+    const serverSize = plan.size * (options.k ?? 1);
+    const events = scalingEventsOf(plan, options);
     const spread = this.spreadOf(service, group, serverSize);
     const isInSpread = (campus: number) => spread?.allows(campus, sim.now) ?? true;
     const hasPlace = () =>
@@ -351,14 +353,7 @@ export class Services {
         if (plan.threadsPerPeer > 0)
           for (const server of servers.members[group]) this.work.serveWaiting(server);
       },
-      unstartedChanged: (by) =>
-        sink?.({
-          atMs: sim.now,
-          kind: "unstarted",
-          part: plan.name,
-          text: unstartedText(by, hasPlace()),
-          servers: by,
-        }),
+      unstartedChanged: (by) => events.unstartedChanged(sim.now, by, hasPlace()),
     });
   }
 
@@ -400,11 +395,8 @@ export class Services {
   }
 
   /** Starts the autoscaler of a service, if it has one. */
-  private scale(
-    service: number,
-    { name, scaling, cpuLimit, threads }: ServicePlan,
-    { trafficFromMs = 0, sink }: ServicesOptions,
-  ): void {
+  private scale(service: number, plan: ServicePlan, options: ServicesOptions): void {
+    const { scaling, cpuLimit, threads } = plan;
     if (scaling === undefined) return;
     const { sim, servers } = this;
     const group = this.firstGroup[service];
@@ -416,7 +408,7 @@ export class Services {
       sim,
       fleet: this.fleets[group],
       terms: scaling,
-      trafficFromMs,
+      trafficFromMs: options.trafficFromMs ?? 0,
       capacity,
       usedMs,
       serversMs,
@@ -425,8 +417,7 @@ export class Services {
       lack: () => this.campuses?.lack(service, sim.now) ?? 0,
       lostSinceMs: (server) => this.lostSinceMs(server),
       hasWorkingPlace: () => this.campuses?.hasPresent(service, sim.now) ?? true,
-      name,
-      sink,
+      events: scalingEventsOf(plan, options),
     });
   }
 
@@ -672,15 +663,6 @@ export class Services {
   }
 }
 
-/**
- * @param by the change in the number of servers that wait
- * @param hasPlace whether a zone spread would let them start
- */
-function unstartedText(by: number, hasPlace: boolean): string {
-  const servers = `server${Math.abs(by) > 1 ? "s" : ""}`;
-  if (by < 0) return `has ${-by} fewer ${servers} waiting to start`;
-  const reason = hasPlace
-    ? "each has to wait until all others are ready"
-    : "its zone spread still counts a lost data centre";
-  return `cannot start ${by} ${servers} yet: ${reason}`;
+function scalingEventsOf({ name, size }: ServicePlan, { k = 1, sink }: ServicesOptions): ScalingEvents {
+  return new ScalingEvents(name, sink, k === 1 ? undefined : size * k);
 }
