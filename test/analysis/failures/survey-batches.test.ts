@@ -3,7 +3,7 @@ import type { Executor } from "../../../src/analysis/execute/executor.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import { surveySummary } from "../../../src/findings/ask/survey-summary.ts";
 import type { FailureSurvey } from "../../../src/result/ask/failures.ts";
-import { shopTrials, surveyed, TWO_REGIONS } from "./surveyed.ts";
+import { shopTrials, surveyed, TWO_REGIONS, trialsOf } from "./surveyed.ts";
 
 const PATTERNS = ["server/stock/down", "service/stock", "region/us", "database/db/down"];
 
@@ -48,6 +48,26 @@ test("an early row is final, and each other failure is pending", () => {
     expect(whole.survey.rows).toEqual(expect.arrayContaining(rows));
     expect(notRun.filter(({ isPending }) => isPending)).toHaveLength(whole.survey.rows.length - rows.length);
   }
+});
+
+test("an early survey names a failure that is too large to run, even before its first row", async () => {
+  const large = `version: 1
+name: large
+defaults: neutral
+run: {to: 2min, scale: 1/50}
+access: {servers: 5000}
+traffic: {get: {background: [{rate: 100k/s}]}}
+requests: {get: {does: [call: web]}}
+services: {web: {servers: 1000, cores: 1, threads: 20, does: [logic: 7ms]}}
+`;
+  const early: FailureSurvey[] = [];
+  const take = async (survey: FailureSurvey) => void early.push(survey);
+  const soFar = { workers: 1, isDue: () => true, take };
+  await surveyed(["server/web/hangs", "server/web/slow"], trialsOf(large, [], { runsMax: 0 }), { soFar });
+  expect(early.map(({ rows, notRun }) => [rows.length, notRun[0]?.needs?.k, notRun[1]?.isPending])).toEqual([
+    [0, 1, true],
+  ]);
+  expect(surveySummary(early[0] as FailureSurvey).headline).toContain(" 0 of 2 ");
 });
 
 test("the rows within a limit on runs do not depend on the number of workers", async () => {
