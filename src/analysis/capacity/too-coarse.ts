@@ -1,8 +1,9 @@
+import { least } from "d3-array";
 import type { TooCoarse } from "../../result/capacity/too-coarse.ts";
 import type { BusyComponents } from "../../result/figures/busy-components.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
-import { coarsestScale } from "../../scenario/scale/scale-notes.ts";
-import type { AnyScenario } from "../../scenario/scenario.ts";
+import { coarsestScale, scaleLimits } from "../../scenario/scale/scale-notes.ts";
+import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import type { Window } from "../execute/task.ts";
 import type { ExperimentSetup } from "../search/base-run.ts";
 
@@ -23,10 +24,15 @@ export function unlessTooCoarse<Found extends { proven: object | null; tooCoarse
   if (scenario === undefined) return found;
   const k = window.k ?? scenario.run.scale;
   if (busy !== undefined) return { ...found, proven: null, tooCoarse: tooCoarseFor(k, busy) };
-  const decidingK = coarsestScale(scenario);
   // The answer has run at its own scale if the search could afford that.
-  const isFineEnough = Math.min(k, finestK ?? k) <= decidingK;
-  return isFineEnough ? found : { ...found, proven: null, tooCoarse: { k, decidingK } };
+  const isFineEnough = Math.min(k, finestK ?? k) <= coarsestScale(scenario);
+  return isFineEnough ? found : { ...found, proven: null, tooCoarse: tooCoarseForSizes(k, scenario) };
+}
+
+/** The scale that a scenario needs instead of 1/k, and the tightest of its limits on the scale. */
+export function tooCoarseForSizes(k: number, scenario: Scenario): TooCoarse {
+  const [cause] = least(scaleLimits(scenario), ([, limits]) => Math.min(...limits)) ?? [];
+  return { k, decidingK: coarsestScale(scenario), cause };
 }
 
 export const tooCoarseFor = (k: number, { busy, k: decidingK }: BusyComponents): TooCoarse => ({

@@ -38,21 +38,22 @@ export interface SearchAnswer extends Answer {
 }
 
 /** The answer of any search whose scale is too coarse. It names no figure that a reader could buy by. */
-export const coarseAnswer = (
-  { k, decidingK, busy }: TooCoarse,
-  wanted: "capacity plan" | "limit",
-): SearchAnswer => ({
+export const coarseAnswer = (tooCoarse: TooCoarse, wanted: "capacity plan" | "limit"): SearchAnswer => ({
   tone: "warn",
   figure: "",
   headline: `No ${wanted}: the simulation was too coarse`,
   details: [
-    busy
-      ? `Scale 1/${k} cannot model ${listText(busy)}, which became busy.`
-      : `At scale 1/${k}, too few requests are simulated to tell which component saturates.`,
-    `Scale 1/${decidingK} is fine enough, and takes ${countText(k / decidingK, 2)} times as long.`,
+    whyTooCoarse(tooCoarse),
+    `Scale 1/${tooCoarse.decidingK} is fine enough, and takes ${countText(tooCoarse.k / tooCoarse.decidingK, 2)} times as long.`,
   ],
-  hints: [`Repeat the command with --scale 1/${decidingK}`],
+  hints: [`Repeat the command with --scale 1/${tooCoarse.decidingK}`],
 });
+
+/** Older results name no cause. */
+function whyTooCoarse({ k, busy, cause = "this system" }: TooCoarse): string {
+  if (busy) return `Scale 1/${k} cannot model ${listText(busy)}, which became busy.`;
+  return `Scale 1/${k} cannot model ${cause}, with the load and sizes that the search has reached.`;
+}
 
 /** Adds the warning of a search that has not tested the failures that must be survived. */
 export function withUntestedSurvival(

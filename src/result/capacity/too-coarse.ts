@@ -6,6 +6,8 @@ export const tooCoarseSchema = z.strictObject({
   decidingK: z.number(),
   /** The keys of light components that became busy, if these need the finer scale. */
   busy: z.array(z.string()).optional(),
+  /** Otherwise, what needs it: a key, such as `services.web`, or a few words. */
+  cause: z.string().optional(),
 });
 
 export type TooCoarse = z.infer<typeof tooCoarseSchema>;

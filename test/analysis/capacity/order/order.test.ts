@@ -361,6 +361,19 @@ test("A scale that is far too coarse gives no order.", async () => {
   );
 });
 
+test("Sizes whose pools exceed a limit on connections name that as the cause of their scale.", async () => {
+  const trials = shopTrials([
+    "run.scale=1/100",
+    "traffic.page.background=[{rate: 100k/s}]",
+    "services.web={servers: 2000, threads: 100, does: [call: db], calls: {db: {pool: 10, whenFull: wait}}}",
+    "services.db={threads: 100k, maxConnections: 30k, does: [wait: 1ms]}",
+  ]);
+  const simulator = new CaseSimulator(trials, "hongbao capacity shop.yaml");
+  await expect(simulator.outcome(["services.web.servers=4000"], PLANNED, "check")).rejects.toMatchObject({
+    scales: { k: 100, decidingK: 1, cause: expect.stringContaining("maxConnections") },
+  });
+});
+
 test("Sizes that need a far finer scale cannot be recommended, but as another option they are only undecided.", async () => {
   // The load is just below the threshold of the rule, and chance decides how many requests its short window has.
   const trials = shopTrials([
