@@ -1,5 +1,5 @@
 import { coarsestScale } from "../../../../src/scenario/scale/scale-notes.ts";
-import { type Kind, kindOf, timed } from "../events.ts";
+import { type Event, type Kind, kindOf, timed } from "../events.ts";
 import { examplesOf, KINDS } from "../examples.ts";
 import { type Pair, type Property, titleOf } from "../property.ts";
 import { LARGE_SYSTEMS, NEUTRAL, type System, steady } from "../systems.ts";
@@ -29,6 +29,10 @@ databases:
   targets: { databases: ["db"] },
 };
 
+/** An update that first adds servers changes nothing in an idle system, unless the new servers are slow at first. */
+const slowStartIn = (event: Event): string[] =>
+  "maxSurge" in event ? [`services.${event.service}.start={takes: 4s, slower: 4, for: 10s}`] : [];
+
 export const scale: Property = {
   name: "scale",
   rule: "the coarsest accepted scale agrees with 1/1",
@@ -40,7 +44,7 @@ export const scale: Property = {
     ...LARGE_SYSTEMS.flatMap((system) =>
       examplesOf(system.targets)
         .filter((event) => kinds.includes(kindOf(event)))
-        .flatMap((event) => atBothScales({ system, events: [timed(event)] })),
+        .flatMap((event) => atBothScales({ system, events: [timed(event)], set: slowStartIn(event) })),
     ),
     ...atBothScales({
       system: DISTANT_REPLICA,
@@ -59,6 +63,11 @@ export const scale: Property = {
       pairs:
         /shop: (loseIdc|isolateCampus|loseServers service=db servers=1|grayService service=db.* (frozen|silent))/,
       metrics: /^(run|event)-lag/,
+    },
+    {
+      why: "Few writes are acknowledged within this timeout, and a k-th of them leaves longer gaps.",
+      pairs: /shop: services.web.calls.db.timeout=5ms/,
+      metrics: /^run-rto-db/,
     },
   ],
 };
