@@ -57,3 +57,18 @@ export async function forEachBatch(
     await Promise.allSettled(open.values());
   }
 }
+
+/** Waits for the work, and calls `tick` after each second of it. Neither a tick nor a timer outlasts the wait. */
+export async function withTicks<Value>(work: Promise<Value>, tick: () => Promise<void>): Promise<Value> {
+  const ended = Promise.allSettled([work]);
+  for (;;) {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const second = new Promise<"second">((resolve) => {
+      timer = setTimeout(resolve, 1000, "second");
+    });
+    const first = await Promise.race([ended, second]);
+    clearTimeout(timer);
+    if (first !== "second") return work;
+    await tick();
+  }
+}

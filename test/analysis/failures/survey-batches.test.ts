@@ -70,6 +70,33 @@ services: {web: {servers: 1000, cores: 1, threads: 20, does: [logic: 7ms]}}
   expect(surveySummary(early[0] as FailureSurvey).headline).toContain(" 0 of 2 ");
 });
 
+test("a row that ended before a page was due is shown while the next failure still runs", async () => {
+  const here = inProcess();
+  let finishedCount = 0;
+  let isDue = false;
+  let take = async (_: FailureSurvey) => {};
+  const firstPage = new Promise<FailureSurvey>((resolve) => {
+    take = async (survey) => resolve(survey);
+  });
+  const executor: Executor = {
+    ...here,
+    execute: async (tasks, options) => {
+      if (finishedCount > 0) {
+        isDue = true;
+        await firstPage;
+      }
+      return here.execute(tasks, options);
+    },
+  };
+  await surveyed(["region/us", "service/stock/down"], shopTrials(TWO_REGIONS, { executor }), {
+    onProgress: (done) => {
+      finishedCount = done;
+    },
+    soFar: { workers: 1, isDue: () => isDue, take },
+  });
+  expect((await firstPage).rows.map(({ id }) => id)).toEqual(["region/us/down"]);
+}, 20_000);
+
 test("the rows within a limit on runs do not depend on the number of workers", async () => {
   const [one, many] = [await watchedSurvey(1, 5), await watchedSurvey(3, 5)];
   expect([many.survey, many.runs]).toEqual([one.survey, 5]);
