@@ -22,6 +22,10 @@ export function serverCounts(result: Result, service: string): readonly ServerCo
   return counts;
 }
 
+/** Whether a scaling rule changed several real servers for each simulated one, so that its counts are rounded. */
+export const scalesInSteps = ({ timeline }: Result, service: string): boolean =>
+  timeline.some(({ part, serverSize = 1 }) => serverSize > 1 && unqualified(part) === service);
+
 /** The map asks again for each moment of its playback. */
 const knownOf = oncePer((_: Result) => new Map<string, ServerCount[]>());
 

@@ -15,7 +15,7 @@ export function sizeText({ part, region }: MapNode, result: Result | undefined, 
   const { shards, scaling, maxConnections, servers: written } = part.settings ?? {};
   if (shards === "sets") return "runs in each set";
   const range = isJsonRecord(scaling) ? scaling : undefined;
-  // Scaling events count simulated servers.
+  // A scaled run may round the number of servers, but the range is exact.
   if (range !== undefined && result?.scale.k !== 1)
     return `${totalServers(range.min ?? 1)} to ${totalServers(range.max)} servers`;
   const servers = written ?? range?.min;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { serverCounts } from "../../../src/report/server-counts.ts";
+import { scalesInSteps, serverCounts } from "../../../src/report/server-counts.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 
@@ -21,16 +21,18 @@ services:
   return {
     inTimeline: Number(/\d+/.exec(text)?.[0]),
     inReport: serverCounts(result, "web").map(({ count }) => count),
+    isRounded: scalesInSteps(result, "web"),
   };
 }
 
 test.each([
-  ["at 1/1", 50, 1, "1/1"],
-  ["with a k-th of the servers", 50, 1, "1/5"],
-  ["in a light service, which keeps its servers", 6, 20, "1/5"],
-])("an autoscaler's numbers are those of real servers %s", async (_, servers, cores, scale) => {
+  ["at 1/1", 50, 1, "1/1", false],
+  ["with a k-th of the servers", 50, 1, "1/5", true],
+  ["in a light service, which keeps its servers", 6, 20, "1/5", false],
+])("an autoscaler's numbers are those of real servers %s", async (_, servers, cores, scale, isRounded) => {
   expect(await doubled(servers, cores, scale)).toEqual({
     inTimeline: servers,
     inReport: [servers, 2 * servers],
+    isRounded,
   });
 });

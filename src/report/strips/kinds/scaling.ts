@@ -2,9 +2,10 @@ import { greatest, least, pairs } from "d3-array";
 import { partLabel } from "../../../findings/first-screen/words.ts";
 import { lasting } from "../../../findings/form/cells.ts";
 import { singularOrPlural } from "../../../findings/run/count-text.ts";
+import { ROUGH_MARK } from "../../../result/derived/significance.ts";
 import { allDigitsText } from "../../../result/number-text.ts";
 import { constant, msg, sumAt, withText } from "../../../result/text/message.ts";
-import { serverCounts, serverPeriods } from "../../server-counts.ts";
+import { scalesInSteps, serverCounts, serverPeriods } from "../../server-counts.ts";
 import { withScale } from "../columns.ts";
 import type { Fact, Label, StripSource } from "../strip.ts";
 
@@ -25,7 +26,8 @@ export const scalingStrips: StripSource = (result) =>
     const fewest = least(columns, ({ served }) => served);
     const most = greatest(columns, ({ served }) => served);
     if (fewest === undefined || most === undefined) return [];
-    const count = (servers: number) => withText(constant(servers), allDigitsText);
+    const mark = scalesInSteps(result, name) ? ROUGH_MARK : "";
+    const count = (servers: number) => withText(constant(servers), (value) => mark + allDigitsText(value));
     const noun = (servers: number) => singularOrPlural(constant(servers), ["servers"]);
     const starting = columns.filter(({ degraded }) => degraded > 0);
     const range: Fact = {
