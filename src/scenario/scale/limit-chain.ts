@@ -5,11 +5,11 @@ import { activeFaults } from "../names.ts";
 import { curvesOf } from "../parts/traffic.ts";
 import type { Scenario } from "../scenario.ts";
 import { firstServers, type ServiceSpec } from "../services/work.ts";
-import { coarsestWithin, requestsIn, scaleLimits } from "./scale-notes.ts";
+import { coarsestWithin, OVERSIZED_POOLS, requestsIn, scaleLimits } from "./scale-notes.ts";
 
 export type LimitEdit =
   | { readonly kind: "turnOffFaults" | "moveRequests" | "removeKeys"; readonly names: readonly string[] }
-  | { readonly kind: "changeKey" | "none" };
+  | { readonly kind: "changeKey" | "shrinkPools" | "none" };
 
 export interface ScaleLimit {
   readonly cause: string;
@@ -32,6 +32,7 @@ export function limitChain(scenario: Scenario, wantedK: number): ScaleLimit[] {
 }
 
 function editFor(scenario: Scenario, cause: string, k: number): LimitEdit {
+  if (cause === OVERSIZED_POOLS) return { kind: "shrinkPools" };
   const isRemoved: IsRemoved = (edited) =>
     coarsestWithin(scaleLimits(edited).filter(([other]) => other === cause)) >= GAIN_MIN * k;
   const faults = faultsToTurnOff(scenario, isRemoved);

@@ -103,6 +103,8 @@ function editText(edit: LimitEdit): string {
       return `: remove its ${listText(edit.names)}`;
     case "changeKey":
       return ": change or remove this key";
+    case "shrinkPools":
+      return ": shrink the pools, or raise that limit";
     case "none":
       return ": simulate a shorter period (--from, --to)";
   }

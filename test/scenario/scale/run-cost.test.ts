@@ -69,3 +69,13 @@ test("A limit of a busy service with an autoscaler is removed with the autoscale
     "services.web={cores: 16, threads: 200, does: [logic: 250ms], scaling: {min: 20, max: 40}, servers: 20}";
   expect(editsOf(scaled)).toEqual([["services.web", { kind: "removeKeys", names: ["scaling"] }]]);
 });
+
+test("A limit of pools that exceed maxConnections is removed by smaller pools.", () => {
+  const withPools = (pool: number) =>
+    editsOf(
+      `services.web={servers: 200, threads: 200, does: [call: db], calls: {db: {pool: ${pool}, whenFull: wait}}}`,
+      "services.db={threads: 1000, maxConnections: 1000, does: [wait: 1ms]}",
+    ).map(([, edit]) => edit);
+  expect(withPools(10)).toContainEqual({ kind: "shrinkPools" });
+  expect(withPools(4)).not.toContainEqual({ kind: "shrinkPools" });
+});
