@@ -6,7 +6,7 @@ x-expect:
     notes:
       none: {code: saturated}
     timeline:
-      only: {event: fault}
+      only: [{event: fault}, {event: queueLag, part: events}]
 
 version: 1
 name: small
