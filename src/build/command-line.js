@@ -86,6 +86,7 @@ export async function bundleCommandLine(input, folder, plugins) {
     ...common,
     input,
     transform: { define },
+    experimental: { attachDebugInfo: "none" },
     plugins: [onDemand, ...plugins],
     output: {
       dir: folder,
