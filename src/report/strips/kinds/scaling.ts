@@ -2,7 +2,6 @@ import { greatest, least, pairs } from "d3-array";
 import { partLabel } from "../../../findings/first-screen/words.ts";
 import { lasting } from "../../../findings/form/cells.ts";
 import { singularOrPlural } from "../../../findings/run/count-text.ts";
-import { ROUGH_MARK } from "../../../result/derived/significance.ts";
 import { allDigitsText } from "../../../result/number-text.ts";
 import { constant, msg, sumAt, withText } from "../../../result/text/message.ts";
 import { scalesInSteps, serverCounts, serverPeriods } from "../../server-counts.ts";
@@ -26,8 +25,8 @@ export const scalingStrips: StripSource = (result) =>
     const fewest = least(columns, ({ served }) => served);
     const most = greatest(columns, ({ served }) => served);
     if (fewest === undefined || most === undefined) return [];
-    const mark = scalesInSteps(result, name) ? ROUGH_MARK : "";
-    const count = (servers: number) => withText(constant(servers), (value) => mark + allDigitsText(value));
+    const prefix = scalesInSteps(result, name) ? "about " : "";
+    const count = (servers: number) => withText(constant(servers), (value) => prefix + allDigitsText(value));
     const noun = (servers: number) => singularOrPlural(constant(servers), ["servers"]);
     const starting = columns.filter(({ degraded }) => degraded > 0);
     const range: Fact = {
