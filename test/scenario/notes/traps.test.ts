@@ -132,8 +132,9 @@ test.each([
   ["databases", [unused(100)], 1],
   ["databases", [unused(5)], 0],
 ])("only many idle %s are named before the run that they slow down (%#)", (_, set, count) => {
-  const { scenario, source } = shopWith(set);
+  // Consumers that are counted for each set would get a note of their own.
+  const { scenario, source } = shopWith([...set, "queues.orders.consumers={all: 4}"]);
   const notes = notesOnSize(scenario).flat();
   expect(notes).toHaveLength(count);
-  expect(notesOn(scenario, source, "run")).toEqual(expect.arrayContaining(notes));
+  expect(notesOn(scenario, source, "run")).toEqual(notes);
 });

@@ -146,7 +146,7 @@ faults: [{kind: stopConsumers, queue: mails, at: 10s, for: 40s}]
 budgets: [{id: soon, figure: queueAge, queue: mails, max: 30s}]
 `);
   const text = (await capacity()).lines.join(" ");
-  expect(text).toMatch(/with the faults, queues\.mails\.consumers=.* does not help \(loses/i);
+  expect(text).toMatch(/With the faults, queues\.mails\.consumers=.* does not help \(loses/);
   expect(text).not.toMatch(/add capacity/i);
 });
 
