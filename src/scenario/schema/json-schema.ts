@@ -28,15 +28,23 @@ const META_KEYS = [
  * of its default and the source. It does not check references, sums, times, and keys that the extended file may set.
  */
 export function scenarioJsonSchema(): object {
+  const lab = membersOfKind(labSchema);
+  const architecture = membersOfKind(architectureSchema());
+  // A file that extends a lab inherits its `kind`.
+  const labKeys = Object.keys(lab.properties).filter((key) => !(key in architecture.properties));
+  const isLab = [
+    { properties: { kind: { const: "lab" } }, required: ["kind"] },
+    ...labKeys.map((key) => ({ required: ["extends", key] })),
+  ];
   return {
     $schema: "http://json-schema.org/draft-07/schema#",
     title: "hongbao scenario, version 1",
     type: "object",
     required: ["version"],
-    if: { properties: { kind: { const: "lab" } }, required: ["kind"] },
+    if: { anyOf: isLab },
     // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
-    then: membersOfKind(labSchema),
-    else: membersOfKind(architectureSchema()),
+    then: lab,
+    else: architecture,
     definitions: {
       [distributionDefinition(duration)]: distributionJsonSchema(duration),
       [distributionDefinition(money)]: distributionJsonSchema(money),
@@ -46,7 +54,7 @@ export function scenarioJsonSchema(): object {
   };
 }
 
-function membersOfKind(schema: z.ZodType): Schema {
+function membersOfKind(schema: z.ZodType): Schema & { properties: Schema } {
   const generated = z.toJSONSchema(schema, {
     target: "draft-7",
     io: "input",
@@ -89,7 +97,7 @@ function describeLeaf(zodSchema: z.core.$ZodType, jsonSchema: Schema): void {
 /**
  * Lets a file that extends another omit any key, give only the id of a list's element, and remove keys with null.
  *
- * @param isMerged false within a list that replaces the extended file's list, and for a choice of shapes, which its keys decide
+ * @param isMerged false within a list that replaces the extended file's list, and for the forms of a single value
  */
 function extensible(generated: Schema, isMerged = true): Schema {
   const { shorthand, ...schema } = withFallback(withoutFilled(generated));
@@ -99,12 +107,17 @@ function extensible(generated: Schema, isMerged = true): Schema {
   }
   const result: Schema = { ...schema };
   const { items, additionalProperties: named } = schema;
-  if (isJsonRecord(items)) result.items = extensible(items, isMerged && hasId(items.properties));
+  if (isJsonRecord(items)) result.items = extensible(items, isMerged && hasId(items));
   if (isJsonRecord(named)) result.additionalProperties = removable(extensible(named, isMerged));
   for (const key of ["anyOf", "oneOf", "allOf"]) {
     const options = schema[key];
-    if (Array.isArray(options))
-      result[key] = options.map((option) => (isJsonRecord(option) ? extensible(option, false) : option));
+    if (!Array.isArray(options)) continue;
+    // The extended file may have the key that chooses the kind, so the remaining keys can fit several kinds.
+    const isKindInherited = isMerged && key === "oneOf";
+    delete result[key];
+    result[isKindInherited ? "anyOf" : key] = options.map((option) =>
+      isJsonRecord(option) ? extensible(option, isKindInherited) : option,
+    );
   }
   const { properties } = schema;
   if (!isJsonRecord(properties)) return result;
@@ -115,7 +128,7 @@ function extensible(generated: Schema, isMerged = true): Schema {
   result.properties = Object.fromEntries(members);
   result.patternProperties = OWN_MEMBERS;
   if (Array.isArray(schema.required))
-    result.required = identifying(schema.required, isMerged || hasId(properties));
+    result.required = identifying(schema.required, isMerged || hasId(schema));
   return result;
 }
 
@@ -142,7 +155,8 @@ function identifying(required: readonly string[], isMerged: boolean): readonly s
   return isMerged ? required.filter((key) => key === "id") : required;
 }
 
-const hasId = (properties: unknown): boolean => isJsonRecord(properties) && "id" in properties;
+const hasId = ({ properties, oneOf }: Schema): boolean =>
+  Array.isArray(oneOf) ? oneOf.every(hasId) : isJsonRecord(properties) && "id" in properties;
 
 function removable(schema: Schema): Schema {
   const { type, anyOf, enum: words } = schema;

@@ -28,6 +28,9 @@ test("the JSON Schema accepts the template", () => {
 test.each([
   "extends: x.yaml\naccess: {servers: null, overload: {step: 1%}}",
   "extends: x.yaml\nlines: [{id: a, bandwidth: 1Gbps}]",
+  "extends: x.yaml\nbudgets: [{id: up, min: 99%}, {id: fast, severity: warn}, {id: late, when: {to: 1min}}]",
+  "extends: x.yaml\nservices: {web: {overload: {limit: 5}}}",
+  "extends: x.yaml\nexact: [{of: desk, figure: wait.mean, is: 204.6ms}]",
   "access: {serviceTime: {mixture: [{weight: 50%, of: 1ms}, {weight: 50%, of: {exponential: 2ms}}]}}",
   "access: {overload: {kind: none}, servers: 1k}",
   "faults: [{kind: slowReplicas, sets: [set-00], factor: 1.5, at: 20:01}]",
@@ -53,6 +56,9 @@ test.each([
   "faults: [{kind: cutLine, at: 20:01}]",
   "faults: [{kind: cutLin, line: a, at: 20:01}]",
   "lines: [{bandwidth: 1Gbps}]",
+  "extends: x.yaml\nbudgets: [{id: up, mni: 99%}]",
+  "extends: x.yaml\nbudgets: [{min: 99%}]",
+  "budgets: [{id: up, figure: availability, quantile: 99%}]",
   "run: {to: 22}",
   "services: {web: {thraeds: 3}}",
   "ladder: {rungs: [{name: tips}]}",
@@ -82,6 +88,7 @@ function undescribed(schema: object, path: string): string[] {
   if (description !== undefined || "const" in schema)
     return description === undefined && !path.includes(".") ? [path] : [];
   if (Array.isArray(anyOf) && anyOf.some((option) => option.description ?? option.items)) return [];
+  if (Array.isArray(anyOf)) return anyOf.flatMap((option) => undescribed(option, path));
   if (items !== undefined && !Array.isArray(items)) return undescribed(items as object, path);
   return type === "null" || Array.isArray(items) ? [] : [path];
 }
