@@ -78,3 +78,21 @@ test("An HPA does not shrink because an update has replaced all its busy pods", 
   sim.runUntil(30_001);
   expect(services.fleets[0]?.size).toBe(4);
 });
+
+test.each([
+  // One core is in use. Kubernetes adds the request of each lost pod, and divides by the target: (1 + 4) / 0.6.
+  ["target: 60%", 4, 9],
+  ["target: 60%", 0, 2],
+  // A lost pod never counts as below the target.
+  ["target: 150%", 4, 5],
+  // Lost pods are no reason to grow.
+  ["target: 60%", 9, 12],
+])("An HPA with %s and %i of 12 pods lost shrinks to %i", (target, lost, size) => {
+  const { sim, services, flow } = served(
+    `a: {servers: 12, threads: 100, cores: 2, health: {every: 100ms}, scaling: {request: 1, ${target}, min: 1, max: 30, calm: 0s}, does: [logic: 10ms]}`,
+  );
+  for (let server = 0; server < lost; server++) services.loseServer(server);
+  flow("a", 100, 0, 20_000);
+  sim.runUntil(15_001);
+  expect(services.fleets[0]?.size).toBe(size);
+});
