@@ -413,7 +413,7 @@ export class Calls {
       if (!pool.take(from, this.shard(task), nowMs)) return false;
     } else {
       // Without a server there is no pool to wait for. The call is sent, and fails like any call that finds no server.
-      if (this.options.servers.members[tasks.group[task]].length === 0) return true;
+      if (this.callableServers(task).length === 0) return true;
       const to = this.reachable(task, pool, from);
       if (to === NOBODY) return false;
       tasks.server[task] = to;
@@ -437,18 +437,29 @@ export class Calls {
     if (chosen !== NOBODY && pool.takeTo(from, shard, chosen, nowMs)) return chosen;
     for (const server of servers.open[group])
       if (server !== busy && pool.takeTo(from, shard, server, nowMs)) return server;
-    for (const server of servers.members[group])
+    for (const server of this.callableServers(task))
       if (server !== busy && pool.takeTo(from, shard, server, nowMs)) return server;
     return busy !== NOBODY && pool.takeTo(from, shard, busy, nowMs) ? busy : NOBODY;
+  }
+
+  /** The servers whose pools a task may use. A balancer that never fails open calls no server that is out. */
+  private callableServers(task: TaskSlot): readonly number[] {
+    const { tasks, graph } = this;
+    const { open, members } = this.options.servers;
+    const { health } = graph.services[graph.serviceOf[tasks.kind[task]]];
+    return (health?.asksAll === false ? open : members)[tasks.group[task]];
   }
 
   /** The server that the balancer chooses, or `NOBODY`. The second try of a hedged call goes to another server than the first. */
   chooseServer(task: TaskSlot): number {
     const { tasks, graph } = this;
     const { servers, balancing } = this.options;
-    const { choose, routing } = graph.services[graph.serviceOf[tasks.kind[task]]];
+    const service = graph.serviceOf[tasks.kind[task]];
+    const { choose, routing } = graph.services[service];
     const campus = routing === "sameZone" ? tasks.origin[task] : ANY_CAMPUS;
-    return servers.choose(tasks.group[task], choose, balancing, tasks.serverOfTwin(task), campus);
+    const server = servers.choose(tasks.group[task], choose, balancing, tasks.serverOfTwin(task), campus);
+    this.checks[service]?.chosen(server);
+    return server;
   }
 
   setDeadline(task: TaskSlot, link: ServiceLink, caller: number, nowMs: number): void {
@@ -553,7 +564,7 @@ export class Calls {
       tasks.free(task);
       return;
     }
-    if (ending !== ENDING_OK && this.triesAgain(task, link, caller)) {
+    if (ending !== ENDING_OK && this.triesAgain(task, link, caller, ending)) {
       tasks.endTry(task);
       tasks.flags[task] = 0;
       this.again(task, link);
@@ -582,7 +593,7 @@ export class Calls {
     this.leaveConnection(task, link, caller);
     this.close(task, link, caller, ending);
     const cancels = (tasks.flags[task] & TASK_CANCELS) !== 0;
-    if (this.triesAgain(task, link, caller)) {
+    if (this.triesAgain(task, link, caller, ending)) {
       const next = tasks.takeNext(task);
       tasks.abandon(task);
       if (cancels) this.options.cancel(task);
@@ -731,9 +742,11 @@ export class Calls {
     pool.setWaking(server, shard, false);
   }
 
-  private triesAgain(task: TaskSlot, link: ServiceLink, caller: number): boolean {
+  private triesAgain(task: TaskSlot, link: ServiceLink, caller: number, ending: CallEnding): boolean {
     const { tasks } = this;
     if (caller >= 0 && (tasks.isDead(caller) || tasks.isCancelled(caller, this.sim.now))) return false;
+    if (this.checks[link.plan.to]?.allowsRetry(tasks.group[task], tasks.tries[task], ending) === false)
+      return false;
     // If operators have switched calls to the service off, there are no retries either.
     return link.madeShare > 0 && link.client.triesAgain(tasks.tries[task]);
   }

@@ -3,9 +3,15 @@ import { NOBODY } from "../../kernel/waiting-lines.ts";
 import type { CallEnding, ServerIndex } from "../base/numbers.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
 import type { HealthTerms } from "./graph.ts";
-import { ENDING_OK, ENDING_TIMED_OUT } from "./link.ts";
+import { ENDING_FAILED, ENDING_OK, ENDING_REFUSED, ENDING_TIMED_OUT } from "./link.ts";
 import { PodStatus } from "./pod-status.ts";
 import type { Servers } from "./servers.ts";
+
+/** nginx compares whole seconds, so on average it waits this much longer than its `fail_timeout` [ms]. */
+const NGINX_ROUNDING_MS = 500;
+
+const isResponse = (ending: CallEnding): boolean =>
+  ending === ENDING_OK || ending === ENDING_FAILED || ending === ENDING_REFUSED;
 
 interface HealthChecksOptions {
   sim: Simulation;
@@ -48,8 +54,9 @@ export class HealthChecks {
   private readonly timeoutsMs = new Map<number, number>();
   /** Groups whose servers are all out. */
   private readonly emptyGroups = new Set<number>();
-  /** Consecutive failed calls of each server, and until when a server gets no calls because of them [ms]. */
+  /** Counted failed calls of each server, the time of the latest, and until when a server gets no calls because of them [ms]. */
   private readonly failedCalls = new Map<number, number>();
+  private readonly failedAtMs = new Map<number, number>();
   private readonly resting = new Map<number, number>();
   /** Only for pods. */
   readonly pods: PodStatus | undefined;
@@ -123,23 +130,69 @@ export class HealthChecks {
 
   /** Records the outcome of a call to a server, or to `NOBODY`. */
   called(server: ServerIndex, ending: CallEnding): void {
-    if (server === NOBODY || this.resting.has(server)) return;
-    const { sim, terms, servers } = this.options;
-    if (!servers.isMember(server) || (ending === ENDING_TIMED_OUT && !terms.hearsTimeouts)) return;
+    const { terms, servers } = this.options;
+    if (server === NOBODY || !servers.isMember(server)) return;
+    if (ending === ENDING_TIMED_OUT && !terms.hearsTimeouts) return;
+    if (terms.isNginx) this.countAsNginx(server, ending);
+    else if (!this.resting.has(server)) this.countInARow(server, ending);
+  }
+
+  private countInARow(server: ServerIndex, ending: CallEnding): void {
     const failed = ending === ENDING_OK ? 0 : (this.failedCalls.get(server) ?? 0) + 1;
     this.failedCalls.set(server, failed);
-    if (failed < terms.failedCalls) return;
+    if (!this.hasFailedTooOften(server)) return;
     this.failedCalls.delete(server);
-    const untilMs = sim.now + terms.restMs;
+    this.eject(server, this.options.terms.restMs);
+    this.report(server);
+  }
+
+  /** Any response is a success, but it resets the count only after a whole rest without failures. */
+  private countAsNginx(server: ServerIndex, ending: CallEnding): void {
+    const { sim, terms, servers } = this.options;
+    if (servers.members[servers.group[server]].length === 1) return;
+    const restMs = terms.restMs + NGINX_ROUNDING_MS;
+    if (isResponse(ending)) {
+      const isForgiven = sim.now >= (this.failedAtMs.get(server) ?? 0) + restMs;
+      if (isForgiven && this.failedCalls.delete(server)) this.readmit(server);
+      return;
+    }
+    this.failedAtMs.set(server, sim.now);
+    this.failedCalls.set(server, (this.failedCalls.get(server) ?? 0) + 1);
+    if (!this.hasFailedTooOften(server)) return;
+    this.eject(server, restMs);
+    this.report(server);
+  }
+
+  /** After a server's rest, nginx sends it a single call, and no other until that call has succeeded. */
+  chosen(server: ServerIndex): void {
+    const { isNginx, restMs } = this.options.terms;
+    if (isNginx && this.hasFailedTooOften(server)) this.eject(server, restMs + NGINX_ROUNDING_MS);
+  }
+
+  /** nginx passes an error response on to its client, and makes no more attempts than the group has servers. */
+  allowsRetry(group: number, tries: number, ending: CallEnding): boolean {
+    const { terms, servers } = this.options;
+    return !terms.isNginx || (!isResponse(ending) && tries < servers.members[group].length);
+  }
+
+  private hasFailedTooOften(server: ServerIndex): boolean {
+    return (this.failedCalls.get(server) ?? 0) >= this.options.terms.failedCalls;
+  }
+
+  private eject(server: ServerIndex, forMs: number): void {
+    const { sim, servers } = this.options;
+    const untilMs = sim.now + forMs;
     this.resting.set(server, untilMs);
     this.deal(servers.group[server]);
-    this.report(server);
     sim.callAt(untilMs, () => {
-      if (this.resting.get(server) !== untilMs) return;
-      this.resting.delete(server);
-      this.deal(servers.group[server]);
-      this.report(server);
+      if (this.resting.get(server) === untilMs) this.readmit(server);
     });
+  }
+
+  private readmit(server: ServerIndex): void {
+    if (!this.resting.delete(server)) return;
+    this.deal(this.options.servers.group[server]);
+    this.report(server);
   }
 
   /** Lets a health check wait for its timeout. */

@@ -231,6 +231,7 @@ export function healthOf(
     failedCalls: health.passive?.failures ?? Number.POSITIVE_INFINITY,
     restMs: health.passive?.rest ?? 0,
     hearsTimeouts: health.passive?.timeouts ?? true,
+    isNginx: health.passive?.rule === "nginx",
     nodeGraceMs: health.nodeMonitorGracePeriod,
     kind: check?.kind,
     link: check?.link,

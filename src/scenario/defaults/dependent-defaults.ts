@@ -4,18 +4,31 @@ import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
 import { withoutIdlePrice } from "./idle-price.ts";
 
-/** Adds defaults that depend on other keys of the same part: the batches of queues, what autoscalers measure, where their servers begin, the queues of services, and whether their pools wait. */
+/** Adds defaults that depend on other keys of the same part: the batches of queues, what autoscalers measure, where their servers begin, the queues and health checks of services, and whether their pools wait. */
 export function withDependentDefaults(scenario: Scenario, tree: SourceNode): Scenario {
   const { queues, services } = scenario;
   const all = { ...withoutIdlePrice(scenario, tree), queues: withBatches(queues) };
   if (services === undefined) return all;
   const completed = Object.entries(services).map(([name, service]) => {
-    const isChosen = isWritten(nodeAt(tree, ["services", name, "scaling", "by"]));
-    const hasQueue = isWritten(nodeAt(tree, ["services", name, "queue"]));
-    const placed = withWaitingPools(withFirstPlaces(isChosen ? service : withMeasure(service)));
-    return [name, hasQueue ? placed : withBoundedQueue(placed)];
+    const has = (...path: string[]) => isWritten(nodeAt(tree, ["services", name, ...path]));
+    const placed = withWaitingPools(withFirstPlaces(has("scaling", "by") ? service : withMeasure(service)));
+    const health = withNginxDefaults(service.health, (key) => has("health", key));
+    return [name, { ...(has("queue") ? placed : withBoundedQueue(placed)), health }];
   });
   return { ...all, services: Object.fromEntries(completed) };
+}
+
+/** nginx has no active checks, and responds with an error while all servers are out. */
+function withNginxDefaults(
+  health: ServiceSpec["health"],
+  has: (key: string) => boolean,
+): ServiceSpec["health"] {
+  if (health.passive?.rule !== "nginx") return health;
+  return {
+    ...health,
+    answeredBy: has("answeredBy") ? health.answeredBy : "nobody",
+    whenMore: has("whenMore") ? health.whenMore : "askNone",
+  };
 }
 
 /** Without `cores`, a server can only run out of threads. */

@@ -328,13 +328,17 @@ const healthSchema = (custom: CustomNames | undefined) =>
         failures: positive(
           count,
           nginx(
-            "Consecutive failed calls after which a server is ejected from the load balancer for the time in `rest`",
+            "Failed calls, as `rule` counts them, after which a server is ejected from the load balancer for the time in `rest`",
           ),
         ).prefault(1),
         rest: positive(duration, nginx("How long an ejected server gets no calls")).prefault("10s"),
+        rule: enumLeaf(
+          ["consecutive", "nginx"],
+          "Which failed calls count. consecutive: all of them, until a call succeeds; nginx: those without a response, until `rest` passes without one. nginx also retries no error response, and never ejects a shard's only server",
+        ).optional(),
         timeouts: flag({
           description:
-            "Whether timeouts of callers count as failures; false for a separate load balancer such as nginx, which does not see them",
+            "Whether timeouts of callers count as failures; false if the `timeout` is that of a caller in front of the load balancer",
           assumed: "a load balancer inside the caller sees them",
         }).prefault(true),
       })
@@ -479,7 +483,7 @@ const callTerms = z.strictObject({
   ).optional(),
   poolTo: enumLeaf(
     ["shard", "server"],
-    "Whether a caller has a pool for each shard, or for each server of a shard. With server, it calls a server with a free connection, even if that server fails",
+    "Whether a caller has a pool for each shard, or for each server of a shard. With server, it calls a server with a free connection, even if that server fails, unless `health.whenMore` is askNone and the server is out",
   ).optional(),
   whenFull: enumLeaf(
     ["fail", "wait"],

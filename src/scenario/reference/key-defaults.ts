@@ -86,6 +86,9 @@ const COMPUTED: Readonly<Record<string, { gala?: string; neutral?: string }>> = 
   "requests.NAME.retryPause": { gala: "`client.retryPause`" },
   "requests.NAME.priority": { gala: "0 for core request types, 4 for others" },
   "services.NAME.queue": { gala: "`100`, or the larger `length` of a `boundedQueue`" },
+  "services.NAME.health.passive.rule": { gala: "`consecutive`" },
+  "services.NAME.health.answeredBy": { gala: "`others`; nobody with `passive.rule: nginx`" },
+  "services.NAME.health.whenMore": { gala: "`askAll`; askNone with `passive.rule: nginx`" },
   "services.NAME.scaling.by": { gala: "`cores`; threads if the service has no `cores`" },
   "services.NAME.calls.NAME.poolTo": { gala: "`shard`" },
   "services.NAME.calls.NAME.whenFull": {

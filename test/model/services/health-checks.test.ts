@@ -101,7 +101,7 @@ test.each([
   expect(system.services.servers.open[0]).toEqual(open);
 });
 
-test("A server with a failed call gets no calls for 10 s, then one: nginx' max_fails=1 fail_timeout=10s.", () => {
+test("A server with a failed call gets no calls for 10 s, and then none again after its next failure.", () => {
   const system = served(
     "a: {servers: 20, threads: 10, health: {answeredBy: nobody, passive: {}}, does: [logic: 1ms]}",
   );
@@ -200,4 +200,33 @@ b: {servers: 2, threads: 100, health: {answeredBy: nobody, passive: {${passive}}
   system.flow("a", 100, 0, 5000);
   system.sim.runUntil(5000);
   expect(system.services.servers.open[1]).toHaveLength(open);
+});
+
+test.each([
+  ["askAll", 2],
+  ["askNone", 10],
+])(
+  "With a pool to each server, a server that is out gets the calls that find no other connection, unless the balancer never fails open: %s.",
+  (whenMore, answered) => {
+    const system = served(`
+a: {threads: 99, does: [call: b], calls: {b: {pool: 2, poolTo: server, whenFull: wait}}}
+b: {servers: 2, threads: 99, health: {every: 1s, whenMore: ${whenMore}}, does: [wait: 100ms]}`);
+    system.services.loseServer(system.services.someServers(1)[0] as number);
+    system.sim.runUntil(5000);
+    for (let user = 0; user < 10; user++) system.call("a");
+    system.sim.runUntil(6000);
+    expect(system.endings[ENDING_OK]).toBe(answered);
+  },
+);
+
+test("While all servers are out, `askNone` also fails the calls that have a pool to each server.", () => {
+  const system = served(`
+a: {threads: 99, does: [call: b], calls: {b: {pool: 2, poolTo: server, whenFull: wait}}}
+b: {servers: 2, threads: 99, health: {every: 1s, needs: c, whenMore: askNone}, does: [wait: 100ms]}
+c: {threads: 99, does: [wait: 1ms]}`);
+  system.services.loseServer(system.services.someServers(2)[0] as number);
+  system.sim.runUntil(5000);
+  system.call("a", 7);
+  system.sim.runUntil(6000);
+  expect([system.endings[ENDING_FAILED], system.endedMs.get(7)]).toEqual([1, 5000]);
 });

@@ -22,6 +22,7 @@ const NGINX = [
   "services.front.calls.store.pool=24",
   "services.front.calls.store.poolTo=shard",
   "services.store.health.passive.timeouts=false",
+  "services.store.health.passive.rule=nginx",
 ];
 /** A killed store needs that to start, so nginx finds it dead once more, and leaves it out for 10 s longer. */
 const START = "services.store.start.takes=1.5s";
