@@ -3,6 +3,7 @@ import { clockText } from "../result/text/clock-text.ts";
 import { InputError } from "../scenario/input-error.ts";
 import { tableColumns } from "../scenario/measurements/column.ts";
 import { withoutScraper } from "../scenario/measurements/figure.ts";
+import { whyIncomplete } from "../scenario/measurements/incomplete-response.ts";
 import { tryParseJson } from "../scenario/measurements/json-lines.ts";
 import { readQuantities } from "../scenario/measurements/quantities.ts";
 import { readTimed } from "../scenario/measurements/timed-table.ts";
@@ -79,10 +80,8 @@ function seriesInJson(json: unknown, file: string): Series[] {
     if (!isObject(node)) continue;
     if (typeof node.error === "string" && node.status === "error")
       throw new InputError(`${file}: Prometheus returned an error: ${node.error}`);
-    if (Array.isArray(node.warnings) && node.warnings.length > 0)
-      throw new InputError(
-        `${file} may lack series, because Prometheus warned: ${JSON.stringify(node.warnings[0])}. Save it again. If it is complete, delete its "warnings"`,
-      );
+    const incomplete = whyIncomplete(node);
+    if (incomplete !== undefined) throw new InputError(`${file}: ${incomplete}`);
     const own = prometheusSeries(node, file) ?? grafanaSeries(node);
     if (own !== undefined) found.push(...own);
     else for (const value of Object.values(node).reverse()) left.push(value);

@@ -1,5 +1,6 @@
 import { trafficFrom } from "../../analysis/fit/traffic.ts";
 import { clockText } from "../../result/text/clock-text.ts";
+import { InputError } from "../../scenario/input-error.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { stepNames } from "../../scenario/steps.ts";
 import type { Arguments } from "../command.ts";
@@ -48,6 +49,10 @@ async function readFiles(
   clock: Parameters<typeof readMeasurement>[2],
 ) {
   const measurements = await Promise.all(files.map((file) => readMeasurement(file, args, clock)));
+  // A log that was cut off is whole within its period. Missing series would give wrong service times.
+  for (const { file, read } of measurements)
+    if ("incomplete" in read && read.incomplete !== undefined)
+      throw new InputError(`${file}: ${read.incomplete}`);
   const timesMs = measurements.flatMap(({ read }) => spanOf(read));
   return {
     tables: measurements.map(({ columns }) => columns),

@@ -50,9 +50,14 @@ export function jsonLines(text: string, file: string): DataTable | undefined {
     });
   const entryIn = (object: Record<string, unknown> | undefined) => object && requestOf(fieldsOf(object));
   const entries = objects.map(entryIn).filter((entry) => entry !== undefined);
-  if (entries.length === 0 || areRows(objects, entries)) return undefined;
+  // The statistics of a response have fields such as execTime, but that makes it no log.
+  const isResponse = objects.every(isOfPrometheus) || (objects.length === 1 && !entries.some(hasRequest));
+  if (entries.length === 0 || isResponse || areRows(objects, entries)) return undefined;
   return logTable(lines, file, (line) => entryIn(objectIn(line)));
 }
+
+const isOfPrometheus = ({ data }: Record<string, unknown>): boolean =>
+  isJsonRecord(data) && "resultType" in data;
 
 /** Whether JSON objects are rows of a table: they have numbers, but no field of a request, and come at even intervals. */
 function areRows(objects: readonly Record<string, unknown>[], entries: readonly LogLine[]): boolean {
@@ -77,9 +82,8 @@ export function linesOfJson(text: string): string {
   const lines: string[] = [];
   const collect = (node: unknown, isItem: boolean): void => {
     if (typeof node !== "object" || node === null) return;
-    const line = Array.isArray(node) ? node[1] : undefined;
-    // Loki: [nanoseconds, line].
-    if (typeof line === "string" && requestIn(line) !== undefined) lines.push(line);
+    const line = Array.isArray(node) ? lineOfLoki(node) : undefined;
+    if (line !== undefined) lines.push(line);
     else if (isItem && isJsonRecord(node) && requestOf(fieldsOf(node))?.[2]) lines.push(JSON.stringify(node));
     else for (const part of Object.values(node)) collect(part, Array.isArray(node));
   };
@@ -91,6 +95,21 @@ export function linesOfJson(text: string): string {
   }
   return lines.length === 0 ? text : lines.join("\n");
 }
+
+/** The line in an entry of Loki, if it is a request. A line of JSON without a date gets the time of the entry. */
+function lineOfLoki([nanoseconds, line]: readonly unknown[]): string | undefined {
+  if (typeof line !== "string") return undefined;
+  const object = objectIn(line);
+  if (object === undefined) return requestIn(line) && line;
+  const [time = 0] = requestOf(fieldsOf(object)) ?? [];
+  // Without a date, a field such as request_time is taken for the time.
+  const dated = Number(time) < DATE_MIN_S ? { ...object, timestamp: nanoseconds } : object;
+  const request = requestOf(fieldsOf(dated));
+  return request && hasRequest(request) ? JSON.stringify(dated) : undefined;
+}
+
+/** Smaller numbers are no seconds since 1970. */
+const DATE_MIN_S = 1e8;
 
 /** The JSON value of a text; undefined if it is not JSON. */
 export function tryParseJson(text: string): unknown {

@@ -63,7 +63,7 @@ export function readDistribution(
   const all = readValues(source, unit, selection, (table) => table);
   const isStatusChosen = /^(?:-?\d+|false)$/i.test(selection.rows ?? "");
   const doubt = 'all its measured requests failed: measure again, or set "rows" to their status to use them';
-  return "items" in all && !isStatusChosen ? { ...all, doubts: [doubt] } : all;
+  return "items" in all && !isStatusChosen ? { ...all, doubts: [...(all.doubts ?? []), doubt] } : all;
 }
 
 function readValues(
@@ -101,7 +101,8 @@ function readValues(
   const table = readExport(text, source.file, { word: rows });
   if (!("from" in table)) return table;
   const distribution = distributionIn(filter(table), unit, column);
-  return "items" in distribution ? { ...distribution, notes: table.notes ?? [] } : distribution;
+  const doubts = table.incomplete === undefined ? [] : [table.incomplete];
+  return "items" in distribution ? { ...distribution, notes: table.notes ?? [], doubts } : distribution;
 }
 
 /** Maximum number of measured values in a distribution. They are part of the scenario, and of each result. */

@@ -1,5 +1,4 @@
 import { group, min, pairs, range, rollups, sort, sum } from "d3-array";
-import { quoted } from "../read/located.ts";
 import { kindOfSeries, type SeriesKind } from "./counter.ts";
 import { figureIn, INSTANCE_LABELS, REPLICA_LABELS, withoutScraper } from "./figure.ts";
 import { tryParseJson } from "./json-lines.ts";
@@ -25,7 +24,6 @@ interface Answer {
   /** Name that stands before the answer, in a file with several answers. */
   readonly figure?: string;
   readonly error?: unknown;
-  readonly warnings?: readonly unknown[];
   readonly data?: Answer;
   readonly resultType?: string;
   readonly result?: unknown;
@@ -115,9 +113,7 @@ function seriesOf(
 ): AnswerSeries | Refusal {
   const written = writtenSeries(answer);
   if ("why" in written) return written;
-  const notes = (answer.warnings ?? []).map(
-    (warning) => `${file}: Prometheus warned: ${quoted(String(warning))}`,
-  );
+  const notes: string[] = [];
   const { resultType } = answer.data ?? answer;
   if (resultType === "vector") return { series: written, notes, isMoment: true };
 
@@ -150,6 +146,11 @@ function writtenSeries(answer: Answer): readonly PrometheusSeries[] | Refusal {
   const { error, figure } = answer;
   const { resultType, result } = answer.data ?? answer;
   if (typeof error === "string") return { why: `Prometheus returned an error: ${error}` };
+  if (resultType === "streams")
+    return {
+      why: "found no requests in this log",
+      expected: "a single response of Loki with lines of an access log",
+    };
   if (!["matrix", "vector"].includes(resultType ?? "") || !Array.isArray(result))
     return { why: `it contains a ${resultType}, not values over time` };
   const all = (result as readonly PrometheusSeries[]).map((series) =>

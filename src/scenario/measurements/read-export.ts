@@ -1,4 +1,5 @@
 import { nearest } from "../../result/text/nearest.ts";
+import { whyTextIncomplete } from "./incomplete-response.ts";
 import { jsonLines, linesOfJson, logInTable } from "./json-lines.ts";
 import { SERIES_MAX, seriesInText } from "./json-series.ts";
 import { gatlingLog, ghzReport, loadTest, originalNames, selectMetric } from "./load-test.ts";
@@ -17,6 +18,8 @@ export interface ExportedTable extends DataTable {
   readonly isMoment?: boolean;
   /** Number of rows that `rows` has not selected. */
   readonly unselected?: number;
+  /** Why the response to a query lacks data, and what to do. */
+  readonly incomplete?: string | undefined;
 }
 
 /**
@@ -92,11 +95,13 @@ function sourceOf(text: string, file: string, options: JsonOptions): ExportedTab
   if (other !== undefined) return tableError(file, 1, other);
   const lines = linesOfJson(text);
   const log = webLog(lines, file) ?? jsonLines(lines, file) ?? gatlingLog(text, file);
-  if (log !== undefined)
-    return { ...log, from: loadTest(log.header?.cells ?? []) === undefined ? "log" : "load test" };
+  if (log !== undefined) {
+    const from = loadTest(log.header?.cells ?? []) === undefined ? "log" : "load test";
+    return { ...log, from, incomplete: whyTextIncomplete(text, true) };
+  }
   const json = text.replace(/^(?:\s*(?:```|#|\/\/).*\n)+/, "").replace(/\n```\s*$/, "\n");
   const isJson = /^\s*(?:\{\s*["}]|\[\s*[\]"{[\d])/.test(json);
-  if (isJson) return jsonTable(json, file, options);
+  if (isJson) return { ...jsonTable(json, file, options), incomplete: whyTextIncomplete(json, false) };
   const table = readTable(text, file);
   if ("problems" in table) return table;
   const names = originalNames(table.header?.cells ?? []);

@@ -34,7 +34,7 @@ export interface TimedTable extends ExportedTable {
   readonly writtenFirstMs?: number | undefined;
   /** Share of the file's rows that `rows` selects. */
   readonly selectedShare?: number;
-  /** Reasons why the times may have been misread. */
+  /** Reasons why the times may have been misread, or rows may be missing. */
   readonly doubts?: readonly string[] | undefined;
 }
 
@@ -116,7 +116,7 @@ export function readTimed(
     isBefore,
     writtenFirstMs: sorted.atMs[0],
     selectedShare: rows.length / (rows.length + (table.unselected ?? 0)),
-    doubts: times.doubts,
+    doubts: [...(times.doubts ?? []), ...(read.incomplete === undefined ? [] : [read.incomplete])],
     notes: [...(table.notes ?? []), ...untimedRowNotes(table, index), ...startNotes(table, options)],
   };
 }

@@ -124,3 +124,10 @@ test("the chart shows a quiet period after the peak", async () => {
   expect(page).toMatch(/>used for fitting/);
   expect(page).not.toMatch(/"[^"<]*NaN/);
 });
+
+test("A response that says it is partial is refused, and the scenario stays as it is", async () => {
+  const values = [0, 60, 120, 180].map((second) => [Date.UTC(2026, 8, 12, 10, 0, second) / 1000, "5"]);
+  const data = { resultType: "matrix", result: [{ metric: { handler: "get" }, values }] };
+  const { code, stderr, written } = await fitted(shop(), JSON.stringify({ rate: { isPartial: true, data } }));
+  expect([code, stderr, written]).toEqual([2, expect.stringContaining("isPartial"), shop()]);
+});

@@ -91,13 +91,6 @@ test("the buckets of histograms give the number of requests, or a quantile", () 
   expect(read(histograms, {}, 0.99).cells).toEqual([[60, 0.5, 0.5]]);
 });
 
-test("a warning of Prometheus becomes a note", () => {
-  const series = { metric: {}, values: [[0, "5"]] };
-  expect(read(matrix(series), { warnings: ["partial data"] })).toMatchObject({
-    notes: ['t.json: Prometheus warned: "partial data"'],
-  });
-});
-
 test.each([
   ["an empty answer", matrix(), /found nothing, expected .* window of rate\(\)/],
   [
