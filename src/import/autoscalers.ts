@@ -1,9 +1,12 @@
+import { range, sum } from "d3-array";
+import { SERVERS_MAX } from "../scenario/checks/service-sizes.ts";
 import { tryParseJson } from "../scenario/measurements/json-lines.ts";
 import type { Containers } from "./containers.ts";
 import { Fields, type LeftOut } from "./fields.ts";
 import { coresIn, numberIn } from "./kubernetes-units.ts";
 import { listed } from "./listed.ts";
 import { type Manifest, partAt } from "./manifests.ts";
+import { isSelected, type PodGroup } from "./pod-groups.ts";
 
 /** Autoscaling of a service's pods, as the scenario has it. */
 export interface Scaling {
@@ -76,29 +79,49 @@ interface Autoscaling extends AutoscalerRead {
   readonly leftOut: readonly LeftOut[];
 }
 
-/** @param limit CPU limit of the main container [cores] */
+/** The pods of a Deployment or the like. */
+interface Pods {
+  readonly group: PodGroup;
+  readonly containers: Containers;
+  /** Whether they share the requests of the autoscaler's target, as its canary does. */
+  readonly sharesLoad: boolean;
+}
+
+/** An autoscaler measures all pods that the selector of its target matches, whatever started them. */
+const isMeasuredWith = (pods: PodGroup, target: PodGroup): boolean =>
+  pods.name === target.name || (podCount(pods) > 0 && isSelected(pods.labels, target.spec?.selector));
+
+const podCount = ({ listed, replicas }: PodGroup): number => listed ?? replicas ?? 1;
+
+/** @param groups all pods of the namespace, with a function that reads those of one group */
 export function autoscalingOf(
-  name: string,
-  manifests: readonly Manifest[],
+  target: PodGroup,
   containers: Containers,
-  limit: number | undefined,
+  { groups, podsOf }: { groups: readonly PodGroup[]; podsOf: (group: PodGroup) => Pods },
+  manifests: readonly Manifest[],
 ): Autoscaling {
-  const all = autoscalersOf(name, manifests);
-  const [active, ...further] = all.filter((one) => !isPaused(one));
+  const all = autoscalersOf(target.name, manifests);
+  const active = all.find((one) => !isPaused(one));
   const none = { scaling: undefined, isTarget: all.length > 0, unused: [], leftOut: [] };
   if (active === undefined) {
     const heldAt = numberIn(all[0]?.annotations[PAUSED_AT]);
     const at = heldAt === undefined ? "" : ` at ${heldAt} replicas`;
     return { ...none, heldAt, unused: all.length === 0 ? [] : [`is paused${at}`] };
   }
-  if (further.length > 0) {
-    const names = listed([active, ...further].map((one) => one.name));
+  const measured = groups.filter((group) => isMeasuredWith(group, target));
+  const rivals = groups
+    .filter((group) => measured.some((pods) => isMeasuredWith(pods, group)))
+    .flatMap(({ name }) => autoscalersOf(name, manifests))
+    .filter((one) => !isPaused(one));
+  if (rivals.some((one) => one !== active)) {
+    const names = listed(rivals.map((one) => one.name));
     return {
       ...none,
       unused: [`does nothing, because Kubernetes disables autoscalers that target the same pods: ${names}`],
     };
   }
-  return { ...none, ...scalingOf(active, containers, limit) };
+  const others = measured.filter(({ name }) => name !== target.name).map(podsOf);
+  return { ...none, ...scalingOf(active, containers, others) };
 }
 
 const PAUSED = "autoscaling.keda.sh/paused";
@@ -109,6 +132,9 @@ const isPaused = ({ kind, annotations }: Manifest): boolean =>
   kind === "ScaledObject" &&
   (PAUSED_AT in annotations || !/^(?:0|f|false)$/i.test(annotations[PAUSED] ?? "false"));
 
+/** Kubernetes changes nothing while a metric is this close to its target, as a share of it. */
+const TOLERANCE = 0.1;
+
 /** A target above this multiple of the request is out of reach. */
 const TARGET_MAX = 100;
 
@@ -116,13 +142,12 @@ const TARGET_MAX = 100;
 function scalingOf(
   autoscaler: Manifest,
   containers: Containers,
-  /** CPU limit of the main container [cores]. */
-  limit: number | undefined,
+  others: readonly Pods[],
 ): AutoscalerRead & { readonly leftOut: readonly LeftOut[] } {
   const fields = new Fields({ ...annotatedFields(autoscaler), ...autoscaler.spec }).skip("scaleTargetRef");
   const settings = autoscaler.kind === "ScaledObject" ? settingsOfKeda(fields) : settingsOf(fields);
   return {
-    ...scalingFor(settings, containers, limit),
+    ...scalingFor(settings, containers, others),
     leftOut: fields.leftOut(`${autoscaler.kind} ${autoscaler.name}`),
   };
 }
@@ -132,47 +157,79 @@ interface Settings extends Pick<Scaling, "min" | "hasBehavior" | "up" | "down"> 
   readonly metrics: readonly Metric[];
 }
 
+/** @param others pods that the autoscaler measures, but does not scale */
 function scalingFor(
   { min, max, metrics, ...behaviors }: Settings,
   containers: Containers,
-  limit: number | undefined,
+  others: readonly Pods[],
 ): AutoscalerRead {
-  const others = metrics.filter(({ name }) => name !== "cpu").map(({ name }) => name);
-  const cpu = metrics.flatMap((metric) => mainUseAt(metric, containers) ?? []);
+  if (max === undefined) return { scaling: undefined, unused: ["has no maxReplicas"] };
+  const sizes = { min, max: Math.max(min, max) };
+  const notCpu = metrics.filter(({ name }) => name !== "cpu").map(({ name }) => name);
+  const cpu = metrics.flatMap((metric) => cpuTargetOf(metric, sizes, containers, others) ?? []);
   // The metric that asks for the most servers decides, and that is the one with the lowest use.
   const [first] = cpu.sort((a, b) => a.used - b.used);
-  if (max === undefined) return { scaling: undefined, unused: ["has no maxReplicas"] };
-  if (first === undefined)
+  const unused =
+    others.length === 0 ? [] : [`also measures the pods of ${listed(others.map(({ group }) => group.name))}`];
+  if (first === undefined) {
+    const why =
+      notCpu.length === metrics.length
+        ? `scales on ${notCpu.join(" and ")}, which is not simulated`
+        : "does nothing, because not all containers request CPU";
+    return { scaling: undefined, unused: [...unused, why] };
+  }
+  const { used, requested, stallsAt } = first;
+  if (used >= (containers.limit ?? TARGET_MAX * requested))
     return {
       scaling: undefined,
-      unused: [
-        others.length === metrics.length
-          ? `scales on ${others.join(" and ")}, which is not simulated`
-          : "does nothing, because not all containers request CPU",
-      ],
+      unused: [...unused, "does nothing, because no server can use as much CPU as its target"],
     };
-  const { used, requested } = first;
-  if (used >= (limit ?? TARGET_MAX * requested))
-    return {
-      scaling: undefined,
-      unused: ["does nothing, because no server can use as much CPU as its target"],
-    };
+  if (stallsAt !== undefined)
+    unused.push(`can stop at ${stallsAt} saturated pods, because the mean is then at its target`);
+  if (notCpu.length > 0) unused.push(`also scales on ${notCpu.join(" and ")}, which is not simulated`);
   return {
-    scaling: { min, max: Math.max(min, max), target: used / requested, request: requested, ...behaviors },
-    unused: others.length === 0 ? [] : [`also scales on ${others.join(" and ")}, which is not simulated`],
+    scaling: { min, max: stallsAt ?? sizes.max, target: used / requested, request: requested, ...behaviors },
+    unused,
   };
 }
 
-/** The use of the main container at which a metric reaches its target [cores]; undefined if it never does, or is not about CPU. */
-function mainUseAt(
+interface CpuTarget {
+  /** The use of the main container at which the metric reaches its target [cores]. */
+  readonly used: number;
+  /** The cores of which the target is a share. */
+  readonly requested: number;
+  /** The fewest pods that can be saturated while other, idle pods keep the mean at the target. */
+  readonly stallsAt: number | undefined;
+}
+
+/** Undefined if a metric never reaches its target, or is not about CPU. */
+function cpuTargetOf(
   { name, container, share, cores }: Metric,
+  { min, max }: Pick<Scaling, "min" | "max">,
   containers: Containers,
-): { used: number; requested: number } | undefined {
-  const requested = containers.requestOf(container);
+  others: readonly Pods[],
+): CpuTarget | undefined {
+  // A target in cores needs no request. For a share, a single container without a request stops the autoscaler.
+  const divisorOf = (pod: Containers) => cores ?? pod.requestOf(container);
+  const target = cores === undefined ? share : 1;
+  const requested = divisorOf(containers);
   const ofMain = containers.shareOfMain(container);
-  if (name !== "cpu" || requested === undefined || requested === 0 || ofMain === undefined) return undefined;
-  const used = cores ?? (share === undefined ? undefined : share * requested);
-  return used ? { used: used * ofMain, requested } : undefined;
+  if (name !== "cpu" || !target || !requested || ofMain === undefined) return undefined;
+  if (others.some((pods) => divisorOf(pods.containers) === undefined)) return undefined;
+
+  // Kubernetes asks for as many pods as the total use needs at the mean target of all measured pods, even if it is below that mean.
+  const otherPods = sum(others, ({ group }) => podCount(group));
+  const otherCores = sum(others, (pods) => podCount(pods.group) * (divisorOf(pods.containers) ?? 0));
+  const usedAt = (size: number) =>
+    target * ofMain * (requested + (otherCores - otherPods * requested) / (size + otherPods));
+  // It does not ask at all while the mean is near the target. The load of other services is unknown, so their pods count as idle.
+  const idlePods = sum(others, ({ group, sharesLoad }) => (sharesLoad ? 0 : podCount(group)));
+  const canStall = (size: number) => {
+    const meanUse = (containers.limit ?? Number.POSITIVE_INFINITY) * (1 - idlePods / (size + otherPods));
+    return idlePods > 0 && Math.abs(meanUse / usedAt(size) - 1) <= TOLERANCE;
+  };
+  const stallsAt = range(min, Math.min(max, SERVERS_MAX)).find(canStall);
+  return { used: Math.max(usedAt(min), usedAt(max)), requested, stallsAt };
 }
 
 /** Version 1 keeps the fields of later versions in annotations, some with capital letters. KEDA has annotations of its own. */

@@ -1,6 +1,6 @@
 import { group } from "d3-array";
 import { numberIn } from "./kubernetes-units.ts";
-import { type Manifest, type Part, partAt, podSpecOf, wordsIn } from "./manifests.ts";
+import { isPart, type Manifest, type Part, partAt, partsIn, podSpecOf, wordsIn } from "./manifests.ts";
 import { withoutSuffix } from "./processors.ts";
 
 /** Pods that Kubernetes starts from one template: those of a Deployment, a StatefulSet, a DaemonSet, a Rollout or the like. */
@@ -43,6 +43,21 @@ export function podGroupsIn(manifests: readonly Manifest[]): PodGroup[] {
     });
   }
   return groups;
+}
+
+/** Whether labels match a label selector of Kubernetes. An empty selector matches all labels, and a missing one matches none. */
+export function isSelected(labels: PodGroup["labels"], selector: unknown): boolean {
+  if (!isPart(selector)) return false;
+  const hasLabels = Object.entries(wordsIn(selector.matchLabels)).every(
+    ([key, word]) => labels[key] === word,
+  );
+  const holds = ({ key, operator, values }: Part) => {
+    const word = labels[String(key)];
+    if (operator === "Exists" || operator === "DoesNotExist")
+      return (word !== undefined) === (operator === "Exists");
+    return [values].flat().some((value) => String(value) === word) === (operator === "In");
+  };
+  return hasLabels && partsIn(selector.matchExpressions).every(holds);
 }
 
 const keyOf = ({ namespace, space }: Manifest | PodGroup, name: string): string =>

@@ -147,7 +147,17 @@ function workloadOf(
   const { main, limit } = containers;
   const tolerations = partsIn(pod.tolerations);
   const cores = limit ?? coresOfNode(manifests, tolerations);
-  const autoscaling = autoscalingOf(name, inNamespace, containers, limit);
+  const service = services.find((one) => one.name === serviceName)?.spec ?? {};
+  const neighbours = {
+    groups: groups.filter((other) => mayBeSameNamespace(other.namespace ?? other.space, space)),
+    podsOf: (other: PodGroup) => ({
+      group: other,
+      containers: containersOf(other.pod, { names: [], pods: [], defaults }),
+      sharesLoad:
+        selects(service, other.labels) && isRouted(manifests, { name: serviceName, namespace }, other.labels),
+    }),
+  };
+  const autoscaling = autoscalingOf(podGroup, containers, neighbours, inNamespace);
   const { scaling } = autoscaling;
   const probes = probesOf(pod, main, name);
   const rollout = rolloutOf(podGroup);

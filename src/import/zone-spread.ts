@@ -1,7 +1,6 @@
 import { min } from "d3-array";
 import { type Fields, fieldsNamed, type LeftOut } from "./fields.ts";
-import { isPart, partAt, wordsIn } from "./manifests.ts";
-import type { PodGroup } from "./pod-groups.ts";
+import { isSelected, type PodGroup } from "./pod-groups.ts";
 
 const ZONE_KEYS = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
 
@@ -26,14 +25,9 @@ function skewOf(constraint: Fields, labels: PodGroup["labels"]): number | undefi
     constraint.skip("labelSelector", "topologyKey", "matchLabelKeys");
     return undefined;
   }
-  const isOwn = constraint.read("labelSelector", (selector) => selects(selector, labels) || undefined);
+  const isOwn = constraint.read("labelSelector", (selector) => isSelected(labels, selector) || undefined);
   if (constraint.oneOf("topologyKey", ...ZONE_KEYS) === undefined || !isOwn) return undefined;
   // With fewer zones than `minDomains`, the scheduler compares each zone with an empty one.
   if ((constraint.number("minDomains") ?? 1) > 1) return 0;
   return ignoresLostZones ? undefined : maxSkew || undefined;
 }
-
-/** Any `matchExpressions` are taken to match. */
-const selects = (selector: unknown, labels: PodGroup["labels"]): boolean =>
-  isPart(selector) &&
-  Object.entries(wordsIn(partAt(selector, "matchLabels"))).every(([label, word]) => labels[label] === word);

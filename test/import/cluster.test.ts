@@ -165,7 +165,7 @@ describe("an autoscaler", () => {
     [
       "version 2beta1 with a number of cores",
       autoscaler("v2beta1", ", metrics: [{type: Resource, resource: {name: cpu, targetAverageValue: 100m}}]"),
-      "target: 40%",
+      "target: 100%, request: 0.1}",
     ],
     [
       "KEDA",

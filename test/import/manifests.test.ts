@@ -43,8 +43,8 @@ spec: {scaleTargetRef: {name: shop}, maxReplicas: 9, metrics: [{${metric}}]}`;
       target("containerResource: {name: cpu, container: server, target: {averageUtilization: 60}}"),
     ).toMatchObject({ target: 0.6, request: 0.2 });
     expect(target("resource: {name: cpu, target: {averageValue: 150m}}")).toMatchObject({
-      target: 0.5,
-      request: expect.closeTo(0.3, 9),
+      target: 1,
+      request: 0.15,
     });
     expect(target("resource: {name: memory, target: {averageUtilization: 60}}")).toBeUndefined();
   });
