@@ -116,7 +116,7 @@ ${jobBegin(folder, source)}      - name: Save the metrics of the last day
           git add ${name}.measured.yaml
           git diff --cached --quiet || {
             git -c user.name=renewal -c user.email=renewal@localhost commit -m ${commandText([`Regenerate the model of ${file}`])}
-            git push
+            git push || echo '::warning::The new model was not saved. If the branch is protected, import it by hand'
           }
           diff "$RUNNER_TEMP/before" "$RUNNER_TEMP/after" || {
             echo ${commandText([`::error::A verdict on ${file} has changed`])}

@@ -114,6 +114,25 @@ test.runIf(IS_UNIX)(
   },
 );
 
+test.runIf(IS_UNIX)("the weekly workflow compares the verdicts even if the branch refuses its commit", () => {
+  const { perf, git, run, remove } = weeklyStep(FAKE_CHECKS);
+  writeFileSync(join(perf, "origin/hooks/pre-receive"), "#!/bin/sh\nexit 1\n", { mode: 0o755 });
+  const weekly = (after: string) => {
+    writeFileSync(join(perf, "checks"), checkLine(0, "pass") + after);
+    return run();
+  };
+  expect(weekly(checkLine(0, "pass"))).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining("::warning::"),
+  });
+  expect(weekly(checkLine(1, "fail"))).toMatchObject({
+    status: 1,
+    stdout: expect.stringContaining("::error::"),
+  });
+  expect(git("ls-remote", "origin")).toBe("");
+  remove();
+});
+
 /** Checks are real, and an import finds four times the traffic. */
 const REAL_CHECKS = `case "$3" in
   check) exec node --input-type=module -e "$MAIN" -- "\${@:3}" --workers 1 ;;
