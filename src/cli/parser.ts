@@ -52,9 +52,7 @@ export async function parse(
     .group([...COMMON], "Options of all commands:")
     .fail((message: string | null, error: Error | undefined) => {
       if (error !== undefined && error.name !== "YError") throw error;
-      const explanation = explain(message ?? "", words, commands);
-      // The address of a queue may contain a password.
-      throw new InputError(explanation.replace(/(rediss?:\/\/)[^\s"]*@/g, "$1***@"));
+      throw new InputError(explain(message ?? "", words, commands));
     });
   for (const command of commands)
     parser.command(command.usage, command.describe, command.declare, (args) => {

@@ -2,6 +2,7 @@ import { basename, dirname, extname, resolve } from "node:path";
 import { group } from "d3-array";
 import { type Document, isMap, parseAllDocuments, visit } from "yaml";
 import { InputError } from "../scenario/input-error.ts";
+import { syntaxErrorText } from "../scenario/read/foreign-yaml.ts";
 import { withPlainBlanks } from "../scenario/read/odd-text.ts";
 import { depthOf } from "../scenario/read/yaml-depth.ts";
 
@@ -58,9 +59,7 @@ export function manifestsIn(text: string, file: string): Manifest[] {
     if (at === undefined) return objectsIn(jsonOf(document, file), file);
     const line = plain.slice(0, at).split("\n").length;
     const isTemplate = error === undefined || text.includes("{{");
-    const why = isTemplate
-      ? "this is a template. Save the output of: helm template"
-      : error.message.split(" at line ")[0];
+    const why = isTemplate ? "this is a template. Save the output of: helm template" : syntaxErrorText(error);
     throw new InputError(`${file}:${line}: ${why}`);
   });
 }
@@ -79,7 +78,9 @@ function jsonOf(document: Document, file: string): unknown {
     return value;
   } catch (error) {
     if (error instanceof ReferenceError && error.message.startsWith("Unresolved"))
-      throw new InputError(`${file}: ${error.message}`);
+      throw new InputError(
+        `${file}: not valid YAML: a value that begins with * needs quotes, or an anchor before it`,
+      );
     throw new InputError(`${file} is refused: its YAML aliases expand to too many values`);
   }
 }

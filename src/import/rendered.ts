@@ -49,7 +49,13 @@ interface Parts {
 }
 
 function partsOf(text: string): Parts {
-  const json: unknown = parse(text, { logLevel: "silent" });
+  let json: unknown;
+  try {
+    json = parse(text, { logLevel: "silent" });
+  } catch {
+    // The error would quote a value, which may be a password. kustomize reports it.
+    return { included: [], changes: true };
+  }
   if (typeof json !== "object" || json === null) return { included: [], changes: false };
   const { apiVersion, kind, metadata, resources, ...changes } = json as Record<string, unknown>;
   return {

@@ -1,5 +1,6 @@
 import { group, max, min, pairs, sum } from "d3-array";
 import { clockText } from "../result/text/clock-text.ts";
+import { withoutSecrets } from "../result/text/without-secrets.ts";
 import { InputError } from "../scenario/input-error.ts";
 import { tableColumns } from "../scenario/measurements/column.ts";
 import { withoutScraper } from "../scenario/measurements/figure.ts";
@@ -44,7 +45,9 @@ export function countersIn(text: string, file: string): Counter[] {
       `${file} has series without a name, as sum() and rate() return them: save the counters themselves. ${SAVE}`,
     );
   return found.filter(isUsable).map(({ labels: { __name__: name = "", ...labels }, readings }) => {
-    return { name, labels, readings };
+    // Labels become names and notes. That of a database or an external service may be its whole address.
+    const safe = Object.entries(labels).map(([label, value]) => [label, withoutSecrets(value)]);
+    return { name, labels: Object.fromEntries(safe), readings };
   });
 }
 

@@ -1,5 +1,6 @@
 import { isAbsolute } from "node:path";
 import { commandText } from "../../result/text/command-text.ts";
+import { withoutSecrets } from "../../result/text/without-secrets.ts";
 import { portablePath } from "../../scenario/read/portable-path.ts";
 import { InputError } from "../input-error.ts";
 
@@ -130,6 +131,10 @@ const CALL_METRICS =
   '{__name__=~"traces_service_graph_.*(total|sum|count)|istio_request.*(total|sum|count)"}';
 
 function installFrom(source: string): string {
+  if (withoutSecrets(source) !== source)
+    throw new InputError(
+      "--package: the address has a user, password or token, which would be committed with the workflow. Remove it, and give it to the job as a secret",
+    );
   refuseUnprintable("--package", source);
   if (/^(?:.*npm:)?hongbao(?:@[^:/]*)?$/i.test(source.trim()) || source.startsWith("-"))
     throw new InputError(

@@ -1,3 +1,5 @@
+import { withoutSecrets } from "../../result/text/without-secrets.ts";
+
 /** Input, output and signals of a command. Tests replace it by strings. */
 export interface Terminal {
   readonly stdout: Output;
@@ -52,7 +54,7 @@ const COMMAND = new RegExp(
   "gmu",
 );
 
-/** Wraps a terminal so that control characters and CI commands in names and messages are shown instead of executed. */
+/** Wraps a terminal so that control characters and CI commands in names and messages are shown instead of executed. It hides the secrets of addresses. */
 export function safeTerminal(terminal: Terminal): Terminal {
   return { ...terminal, stdout: guardedOutput(terminal.stdout), stderr: guardedOutput(terminal.stderr) };
 }
@@ -66,7 +68,8 @@ function guardedOutput(output: Output): Output {
       return output.columns;
     },
     write: (text, kind = "words") => {
-      const shown = kind === "data" && !output.isTerminal ? text : visible(text, kind);
+      const safe = kind === "data" ? text : withoutSecrets(text);
+      const shown = kind === "data" && !output.isTerminal ? safe : visible(safe, kind);
       return output.write(kind === "commands" ? shown : shown.replace(COMMAND, escaped));
     },
   };

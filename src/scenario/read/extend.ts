@@ -54,8 +54,11 @@ interface Reading {
 /** The beginning of results and other documents that hongbao writes. */
 const OWN_DOCUMENT = /^\s*\{\s*"format":\s*"(hongbao-[a-z-]+)"/;
 
+/** A manifest is not parsed, because the errors would quote its values, which may be passwords. */
+const isManifest = (text: string): boolean => /^apiVersion:/m.test(text) && !/^version:/m.test(text);
+
 function readExtendedFile(text: string, name: string, chain: string[], reading: Reading): ExtendedScenario {
-  const [, format] = OWN_DOCUMENT.exec(text) ?? [];
+  const format = OWN_DOCUMENT.exec(text)?.[1] ?? (isManifest(text) ? "Kubernetes manifest" : undefined);
   if (format !== undefined) {
     const problem = { found: name, why: `is a ${format}`, expected: "a scenario file" };
     return { problems: [{ kind: "file", file: name, path: "", ...problem }], files: [name] };

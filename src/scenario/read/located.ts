@@ -1,3 +1,5 @@
+import { withoutSecrets } from "../../result/text/without-secrets.ts";
+
 /** The place of a text: a file with line and column from 1, or a flag. */
 export interface Place {
   readonly file: string;
@@ -181,9 +183,9 @@ export function foundText(node: SourceNode | undefined): string {
 
 const FOUND_MAX = 60;
 
-/** A text on one line, without control characters; a long one is cut. */
+/** A text on one line, without control characters and secrets; a long one is cut. */
 export function shortened(text: string): string {
-  const line = text.replace(/[\p{Cc}\p{Cf}\u2028\u2029]+/gu, " ");
+  const line = withoutSecrets(text).replace(/[\p{Cc}\p{Cf}\u2028\u2029]+/gu, " ");
   const characters = [...line];
   return characters.length > FOUND_MAX ? `${characters.slice(0, FOUND_MAX).join("")}…` : line;
 }

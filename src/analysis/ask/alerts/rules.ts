@@ -1,5 +1,6 @@
 import { LineCounter, parseAllDocuments } from "yaml";
 import { InputError } from "../../../scenario/input-error.ts";
+import { syntaxErrorText } from "../../../scenario/read/foreign-yaml.ts";
 import { withPlainBlanks } from "../../../scenario/read/odd-text.ts";
 import { type Reads, readsOf, secondsIn } from "./promql.ts";
 
@@ -73,7 +74,7 @@ function rulesIn({ file, text }: RuleFile): Rule[] {
   }).flatMap((document, d) => {
     const [error] = document.errors;
     if (error !== undefined)
-      throw new InputError(`${file}:${lines.linePos(error.pos[0]).line}: ${error.message}`);
+      throw new InputError(`${file}:${lines.linePos(error.pos[0]).line}: ${syntaxErrorText(error)}`);
     if (document.contents === null) return [];
     const placeOf = (path: Path): string => {
       if (path.length === 0) return file;
