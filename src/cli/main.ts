@@ -1,4 +1,5 @@
 import { engineVersion } from "../result/engine-version.ts";
+import { withoutSecrets } from "../result/text/without-secrets.ts";
 import { type Command, listOption } from "./command.ts";
 import { askCommand } from "./commands/ask.ts";
 import { baselineCommand } from "./commands/baseline.ts";
@@ -23,6 +24,7 @@ import { workerCommand } from "./commands/worker.ts";
 import type { Engine } from "./engine.ts";
 import { EXIT, type ExitCode } from "./exit-code.ts";
 import { CommandFiles } from "./files/command-files.ts";
+import { withdrawVerdicts, writeErrorOutputs } from "./files/error-outputs.ts";
 import { readScenarioInput } from "./files/standard-input.ts";
 import { lazyEngine } from "./lazy-engine.ts";
 import { parse } from "./parser.ts";
@@ -60,7 +62,7 @@ export async function main(
 ): Promise<ExitCode> {
   const version = engineVersion();
   const terminal = safeTerminal(unguardedTerminal);
-  const files = new CommandFiles(terminal);
+  const files = new CommandFiles(words, terminal);
   try {
     const request = await parse(words, COMMANDS, { version, columns: terminal.stdout.columns });
     if (request.kind === "text") {
@@ -69,17 +71,17 @@ export async function main(
     }
     const { command, args } = request;
     files.addInputs(command.inputs?.flatMap((name) => listOption(args, name)) ?? []);
+    if (await withdrawVerdicts(files, terminal)) return EXIT.interrupted;
     const text = request.readsInput ? await readScenarioInput(terminal) : undefined;
     const inputOf = (file: string) => files.scenarioInput(file, text);
     return await command.execute(args, { terminal, engine, files, inputOf });
   } catch (error) {
     const { failureOf } = await import("./failure.ts");
-    const { writeErrorOutputs } = await import("./files/error-outputs.ts");
     const { code, message } = failureOf(error) ?? {
       code: EXIT.bug,
       message: explainFailure(error, version, words.includes("--debug")),
     };
-    await writeErrorOutputs(words, message, files, terminal);
+    await writeErrorOutputs(withoutSecrets(message), files, terminal);
     await terminal.stderr.write(`${message}\n`);
     return code;
   }

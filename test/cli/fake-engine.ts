@@ -80,12 +80,12 @@ export function fakeEngine(changes: Partial<LoadedScenario> = {}, result: Result
     },
     executor: async () => inProcess(),
     otherThread: async () => inProcess(),
-    renderReport: async ({ seed }) => `<!doctype html><title>${seed}</title>\n`,
+    renderReport: async ({ seed }) => `<!doctype html><title>${seed} · hongbao</title>\n`,
     reportBeside: async () => ({
-      draw: async (text) => `<!doctype html><title>beside ${JSON.parse(text).seed}</title>\n`,
+      draw: async (text) => `<!doctype html><title>beside ${JSON.parse(text).seed} · hongbao</title>\n`,
       end: async () => {},
     }),
-    renderLab: async ({ seed }) => `<!doctype html><title>lab ${seed}</title>\n`,
+    renderLab: async ({ seed }) => `<!doctype html><title>lab ${seed} · hongbao</title>\n`,
     scenarioTemplate: async () => "version: 1\nname: mine\ndefaults: neutral\n",
     scenarioSchema: async () => ({ title: "scenario" }),
   };

@@ -51,6 +51,7 @@ async function run(
       return String(drawn.push(result));
     },
   };
+  rmSync(REPORT, { force: true });
   const code = await main(["run", SHOP, "--out", join(folder, "out"), ...words], terminal, engine);
   return { code, drawn, stderr: terminal.printed.stderr, report: readFileSync(REPORT, "utf8") };
 }

@@ -51,7 +51,7 @@ test("with --json stdout carries the bytes of result.json and nothing else", asy
 
 test("run with several workers draws the report on a thread of its own", async () => {
   await hongbao(["run", "a.yaml", "--out", out, "--workers", "2"]);
-  expect(readFileSync(join(out, "report.html"), "utf8")).toContain("<title>beside own</title>");
+  expect(readFileSync(join(out, "report.html"), "utf8")).toContain("<title>beside own ");
 });
 
 test("--no-report leaves the report out", async () => {

@@ -25,7 +25,7 @@ async function hongbao(...words: string[]) {
     ...fakeEngine(),
     renderReport: async (result, extras) => {
       drawn.push({ result, extras });
-      return "<!doctype html>\n";
+      return "<!doctype html><title>A night · hongbao</title>\n";
     },
   };
   const code = await main(words, terminal, engine);
@@ -64,7 +64,7 @@ test("report --compare A B draws A as before and B as after", async () => {
   expect(drawn[0]?.result.seed).toBe("b");
   const out = join(folder, "change.html");
   expect((await hongbao("report", "--compare", a, b, "--out", out)).code).toBe(0);
-  expect(readFileSync(out, "utf8")).toBe("<!doctype html>\n");
+  expect(readFileSync(out, "utf8")).toContain("A night");
 });
 
 /** Writes what `hongbao check --json` prints of a scenario with this hash and one budget. */

@@ -37,7 +37,7 @@ export async function answerQuestion(
   context: Context,
   runs: SearchRunsContext,
 ): Promise<ExitCode> {
-  const { file, question, setup, runsMax, resultFolder: folder } = request;
+  const { file, question, setup, runsMax, hasRunReport, resultFolder: folder } = request;
   const { executor, signal, endProgress, onFinding } = runs;
   const { terminal } = context;
   const eventsMax = args.runs === undefined ? EVENTS_MAX : Number.POSITIVE_INFINITY;
@@ -62,7 +62,6 @@ export async function answerQuestion(
   if (request.isSurvey)
     runs.beginStages(flag(args, "no-why") ? [MATRIX_STAGE] : [MATRIX_STAGE, CHANGES_STAGE]);
 
-  const hasRunReport = !flag(args, "no-report") && "isAboutRun" in QUESTIONS[question];
   let isDelivered = false;
   try {
     // The report's run comes first, so that the search can reuse it.

@@ -1,12 +1,12 @@
 import { join } from "node:path";
-import type { QUESTIONS } from "../../analysis/ask/questions.ts";
+import { QUESTIONS } from "../../analysis/ask/questions.ts";
 import { type ExperimentSetup, SEEDS_MAX, windowOf } from "../../analysis/search/base-run.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import type { Failure } from "../../scenario/failures/catalogue.ts";
 import type { ScenarioSource } from "../../scenario/load.ts";
 import { isScaleOpen } from "../../scenario/scale/chosen-scale.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { type Arguments, type Context, listOption, textOption } from "../command.ts";
+import { type Arguments, type Context, flag, listOption, textOption } from "../command.ts";
 import { architectureReader, scenarioReader } from "../files/scenario-reader.ts";
 import { nameOf } from "../files/standard-input.ts";
 import { alertInputs } from "../options/alert-inputs.ts";
@@ -22,6 +22,8 @@ export interface AskRequest {
   readonly question: keyof typeof QUESTIONS;
   /** The question `failures` is a *survey*: it tests each single failure. */
   readonly isSurvey: boolean;
+  /** Whether the command also writes report.html. */
+  readonly hasRunReport: boolean;
   readonly runsMax: number;
   readonly where: ExecutionPlace;
   /** The folder of the stored runs and of report.html. */
@@ -74,6 +76,7 @@ export async function readQuestion(
     file,
     question,
     isSurvey,
+    hasRunReport: !flag(args, "no-report") && "isAboutRun" in QUESTIONS[question],
     runsMax,
     where,
     folder,

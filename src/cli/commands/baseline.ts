@@ -33,6 +33,7 @@ import {
   WINDOW_OPTIONS,
 } from "../options/window-options.ts";
 import { runsAtATime, WORKERS } from "../options/workers-option.ts";
+import { fileWord } from "../repeat-command.ts";
 import { withRuns } from "../with-runs.ts";
 
 const SEEDS = "5";
@@ -86,6 +87,8 @@ async function write(args: Arguments, context: Context): Promise<ExitCode> {
   const seeds = countOption("seeds", textOption(args, "seeds") ?? SEEDS, SEEDS_MAX, SEEDS_MIN);
   const scenario = await loadRunnable(file, args, context, "chosenOrFineEnough");
   await context.files.prepare({ files: [target] });
+  const { drainOf, refuseOtherScenario } = await import("../baseline/read-baseline.ts");
+  if (!context.files.isNamed(target)) await refuseOtherScenario(target, scenario);
   const names = seedsOf(scenario.scenario.run.seed, seeds);
   const { replications, interrupted, error, blame, k } = await runSeeds(scenario, names, args, context);
   if (error !== null) throw runFailure(`${file}: ${error}`, blame);
@@ -106,7 +109,6 @@ async function write(args: Arguments, context: Context): Promise<ExitCode> {
     "../../result/compare/baseline.ts"
   );
   const { engineVersion } = await import("../../result/engine-version.ts");
-  const { drainOf } = await import("../baseline/read-baseline.ts");
   const figures = baselineFigures(replications);
   const text = encodeBaseline({
     format: BASELINE_FORMAT,
@@ -114,6 +116,7 @@ async function write(args: Arguments, context: Context): Promise<ExitCode> {
     engine: { name: "hongbao", version: engineVersion() },
     scenario: {
       name: scenario.scenario.name,
+      file: fileWord(file),
       sha256: scenario.sha256,
       simulation: scenario.simulation,
       ...drainOf(scenario),

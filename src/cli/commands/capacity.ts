@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { SWEEP_TABLE_FILES } from "../../result/csv/table-files.ts";
 import { durationText } from "../../result/number-text.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { CapacitySearch } from "../capacity/read-search.ts";
@@ -81,7 +82,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
 
   const store = new FolderStore(join(folder, "runs"));
   const names = [mixes === undefined ? "capacity.json" : "mix.json", "report.html", SO_FAR_FILE];
-  await context.files.prepare({ folder: { path: folder, names, hasTables: true } });
+  await context.files.prepare({ folder: { path: folder, names: [...names, ...SWEEP_TABLE_FILES] } });
   await store.prepare();
   await printBeforeSearch(search, args, context.terminal);
 

@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { SWEEP_TABLE_FILES } from "../../result/csv/table-files.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
 import type { SweepPlan } from "../../result/sweep/sweep-result.ts";
 import { type Arguments, type Command, type Context, listOption, oneValue, textOption } from "../command.ts";
@@ -30,7 +31,7 @@ async function execute(args: Arguments, { terminal, files }: Context): Promise<E
   const plan = await samePlan(folders);
   const store = new FolderStore(join(target, "runs"));
   await files.prepare({
-    folder: { path: target, names: ["plan.json", "sweep.json", "report.html"], hasTables: true },
+    folder: { path: target, names: ["plan.json", "sweep.json", "report.html", ...SWEEP_TABLE_FILES] },
   });
   await store.prepare();
   await writeFiles(target, [{ name: "plan.json", text: () => documentText(plan) }]);

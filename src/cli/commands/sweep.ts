@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { buildVersion } from "../../analysis/execute/build-version.ts";
 import type { Job } from "../../analysis/execute/finish.ts";
 import type { PlannedSweep } from "../../analysis/sweep/make-plan.ts";
+import { SWEEP_TABLE_FILES } from "../../result/csv/table-files.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import type { SweepRun } from "../../result/sweep/sweep-result.ts";
@@ -90,7 +91,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const { coarse, first, ...planned } = await plan(inputOf(file), args);
   const store = new FolderStore(join(folder, "runs"));
   await context.files.prepare({
-    folder: { path: folder, names: ["plan.json", "sweep.json", "report.html"], hasTables: true },
+    folder: { path: folder, names: ["plan.json", "sweep.json", "report.html", ...SWEEP_TABLE_FILES] },
   });
   await store.prepare();
   await writeFiles(folder, [{ name: "plan.json", text: () => documentText(planned.plan) }]);

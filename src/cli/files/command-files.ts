@@ -1,22 +1,18 @@
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import type { ScenarioInput } from "../../scenario/load.ts";
 import { DISK } from "../../scenario/read/disk.ts";
 import { FilesRead } from "../../scenario/read/files-read.ts";
 import { InputError } from "../input-error.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { prepareFile, prepareFolder } from "./output-folder.ts";
-import { isSameFile, realPath } from "./paths.ts";
+import { isForeign } from "./own-files.ts";
+import { isSameFile } from "./paths.ts";
 import { STDIN } from "./standard-input.ts";
 import { prepareTargets, type Targets, writeTargets } from "./written-outputs.ts";
 
 /** Everything that a command may write. */
 interface Outputs {
-  readonly folder?: {
-    readonly path: string;
-    readonly names: readonly string[];
-    /** Whether it gets CSV tables, too, whose names are known only at the end. */
-    readonly hasTables?: boolean;
-  };
+  readonly folder?: { readonly path: string; readonly names: readonly string[] };
   readonly files?: readonly string[];
   /** Outputs that may also be pipes, or the summary of a GitHub step. */
   readonly targets?: Targets<string>;
@@ -27,6 +23,10 @@ interface Outputs {
  * command reads its scenarios, calls `prepare` with all its outputs, and only then begins to work.
  */
 export class CommandFiles {
+  /** The name of the command. It comes from the words, because the parser may refuse them. */
+  readonly command: string;
+  /** The words of the command line, with `--name=value` as two. */
+  readonly words: readonly string[];
   private readonly terminal: Terminal;
   private readonly inputs = new Set<string>();
   private readonly writtenTargets = new Set<string>();
@@ -38,7 +38,9 @@ export class CommandFiles {
     },
   });
 
-  constructor(terminal: Terminal) {
+  constructor(words: readonly string[], terminal: Terminal) {
+    this.command = words.find((word) => !word.startsWith("-")) ?? "";
+    this.words = words.flatMap((word) => /^(--\w+)=(.*)$/.exec(word)?.slice(1) ?? word);
     this.terminal = terminal;
   }
 
@@ -52,20 +54,29 @@ export class CommandFiles {
     for (const path of paths) this.inputs.add(path);
   }
 
+  /** Whether the user has typed the path of this file, and not only its folder. */
+  isNamed(path: string): boolean {
+    return this.words.includes(path);
+  }
+
   isInput(path: string): boolean {
     return [...this.inputs].some((input) => isSameFile(input, path));
   }
 
   /**
-   * Refuses collisions, creates the folders, and checks that all outputs can be written.
+   * Refuses collisions and foreign files, creates the folders, and checks that all outputs can be written.
    *
    * @throws InputError naming an output and what is wrong with it
    */
   async prepare({ folder, files = [], targets = new Map() }: Outputs): Promise<void> {
     const inFolder = folder?.names.map((name) => join(folder.path, name)) ?? [];
-    this.refuseCollisions([...inFolder, ...files, ...targets.keys()]);
-    if (folder?.hasTables) refuseTables(folder.path, [...this.inputs], "an input");
-    if (folder?.hasTables) refuseTables(folder.path, [...targets.keys()], "another output");
+    const outputs = [...inFolder, ...files, ...targets.keys()];
+    this.refuseCollisions(outputs);
+    for (const path of outputs)
+      if (!this.isNamed(path) && (await isForeign(path, this.command)))
+        throw new InputError(
+          `cannot write ${path}: it exists, and is no output of hongbao ${this.command}. Move it, or choose another folder`,
+        );
     if (folder !== undefined) await prepareFolder(folder.path);
     for (const file of files) await prepareFile(file);
     await prepareTargets(targets, this.terminal);
@@ -97,14 +108,3 @@ export class CommandFiles {
 }
 
 const ADVICE = "Choose another name or folder";
-
-/** @throws InputError if one of the paths leads to a CSV file in the folder */
-function refuseTables(folder: string, paths: readonly string[], role: string): void {
-  const table = paths
-    .flatMap((path) => [path, realPath(path)])
-    .find((path) => /\.csv$/i.test(path) && isSameFile(path, join(folder, basename(path))));
-  if (table !== undefined)
-    throw new InputError(
-      `cannot write to the folder ${folder}: ${basename(table)} there is ${role}, which the results might overwrite; choose another folder with --out`,
-    );
-}

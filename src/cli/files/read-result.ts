@@ -1,12 +1,15 @@
+import { existsSync } from "node:fs";
 import { stat } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
+import { QUESTIONS } from "../../analysis/ask/questions.ts";
 import type { LabResult } from "../../result/lab/lab-result.ts";
 import type { Result } from "../../result/result.ts";
 import { hongbao } from "../../result/text/command-text.ts";
 import { portablePath } from "../../scenario/read/portable-path.ts";
 import { fileProblem, InputError } from "../input-error.ts";
+import { isForeign } from "./own-files.ts";
 import { isFolder } from "./paths.ts";
-import { readText } from "./read-text.ts";
+import { readJson, readText } from "./read-text.ts";
 
 /** Length of the longest string in V8, so no result is larger [bytes]. */
 const BYTES_MAX = 2 ** 29 - 24;
@@ -30,9 +33,11 @@ async function upgraded(result: Result): Promise<Result> {
   return upgradedResult(result);
 }
 
-/** The path of a folder's result.json; any other path unchanged. */
+/** The path of a folder's result.json, or else of another document in it; any other path unchanged. */
 export async function resultAt(path: string): Promise<string> {
-  return isFolder(path) ? join(path, "result.json") : path;
+  if (!isFolder(path)) return path;
+  const names = ["result", "capacity", "mix", "sweep", ...Object.keys(QUESTIONS)];
+  return names.map((name) => join(path, `${name}.json`)).find(existsSync) ?? join(path, "result.json");
 }
 
 /**
@@ -55,10 +60,32 @@ async function decodeFile<T>(source: string, decode: (text: string) => T): Promi
       throw new InputError(
         `${source} is a scenario, expected a result. To create one: ${hongbao("run", portablePath(source))}`,
       );
-    if (error instanceof ResultFormatError) throw new InputError(`${source} ${error.message}`);
+    if (error instanceof ResultFormatError)
+      throw new InputError(`${source} ${(await otherKindText(source)) ?? error.message}`);
     if (error instanceof InputError) throw error;
     const problem = fileProblem(error);
     if (problem === undefined) throw error;
     throw new InputError(`${source} cannot be read: ${problem}`);
   }
+}
+
+/** Says what a document of another command is, and where its page is; undefined for any other file. */
+async function otherKindText(source: string): Promise<string | undefined> {
+  const { format, question } = Object(await readJson(source).catch(() => undefined));
+  const answer = question === "failures" ? "a survey of failures" : `a result of the question ${question}`;
+  const kinds = new Map([
+    ["hongbao-capacity", { kind: "a capacity plan or limit", command: "capacity", page: "report.html" }],
+    ["hongbao-mix", { kind: "a search for the cheapest mix", command: "capacity", page: "report.html" }],
+    ["hongbao-sweep", { kind: "a sweep", command: "sweep", page: "report.html" }],
+    ["hongbao-answer", { kind: answer, command: "ask", page: `${question}.html` }],
+    ["hongbao-check", { kind: "a check", command: "check --html", page: undefined }],
+    ["hongbao-comparison", { kind: "a comparison", command: "compare --html", page: undefined }],
+    ["hongbao-baseline", { kind: "a baseline", command: "baseline check --html", page: undefined }],
+  ]);
+  const found = kinds.get(format);
+  if (found === undefined) return undefined;
+  const page = found.page && join(dirname(source), found.page);
+  const isThere = page !== undefined && existsSync(page) && !(await isForeign(page, found.command));
+  const where = isThere ? `Its page is ${page}` : `hongbao ${found.command} writes its page`;
+  return `is ${found.kind}, not the result of a run. ${where}`;
 }

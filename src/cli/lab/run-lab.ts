@@ -33,15 +33,14 @@ export async function runLabCommand(
     throw new InputError(
       "--probe-recovery: not available for labs; use sentAt of a source to see whether it recovers",
     );
-  const folder = await runFolder(file, args, terminal);
+  const folder = await runFolder(file, args);
   const seed = textOption(args, "seed") ?? lab.seed;
   const { LAB_TABLE_FILES } = await import("../../result/lab/lab-tables.ts");
   const requestsPaths = listOption(args, "requests").map((path) => outputFile(path, "requests.csv"));
   const [requestsPath] = requestsPaths;
-  await context.files.prepare({
-    folder: { path: folder, names: ["result.json", "report.html", ...LAB_TABLE_FILES], hasTables: true },
-    files: requestsPaths,
-  });
+  const names = ["result.json", ...LAB_TABLE_FILES];
+  if (!flag(args, "no-report")) names.push("report.html");
+  await context.files.prepare({ folder: { path: folder, names }, files: requestsPaths });
   const requests = requestsPath === undefined ? undefined : await RequestsFile.open(requestsPath);
   return withProgress(args, terminal, async ({ progress, shouldStop }) => {
     const simulated = await lab.run({

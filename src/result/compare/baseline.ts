@@ -42,6 +42,8 @@ export const baselineSchema = z.strictObject({
   engine: z.strictObject({ name: z.literal("hongbao"), version: z.string() }),
   scenario: z.strictObject({
     name: z.string(),
+    /** Its file, as a command names it. */
+    file: z.string().optional(),
     sha256: z.string(),
     /** SHA-256 of the simulated values. It does not depend on names, texts and budgets. */
     simulation: z.string().optional(),

@@ -36,7 +36,7 @@ const SET = new RegExp(` --set[ =](${WORD})`, "g");
 export const overridesInCommand = (command = ""): string[] =>
   [...command.matchAll(SET)].map(([, word = ""]) => unquoted(word));
 
-const unquoted = (word: string): string => word.replace(/^'|'$/g, "").replaceAll("'\\''", "'");
+export const unquoted = (word: string): string => word.replace(/^'|'$/g, "").replaceAll("'\\''", "'");
 
 /** Adds overrides to a run's command and removes earlier ones of the same keys, which may not be given twice. */
 export function changedCommand(command: string, overrides: readonly string[]): string {

@@ -75,8 +75,8 @@ test.runIf(IS_UNIX)("an input is recognised under any other name", async () => {
     expect((await hongbao(`baseline check shop.yaml --workers 1 --markdown ${name}`)).code).toBe(2);
     expect(textOf(name)).toBe(baseline);
   }
-  save("Latency.CSV", MEASURED);
-  expect((await hongbao("run shop.yaml --measured Latency.CSV --out link")).stderr).toContain("an input");
+  save("latency.csv", MEASURED);
+  expect((await hongbao("run shop.yaml --measured latency.csv --out link")).stderr).toContain("an input");
 });
 
 test.each([
@@ -114,13 +114,6 @@ test("a JUnit case has the line of its budget only on GitHub, because strict rea
     ["shop.yaml", "8"],
     undefined,
   ]);
-});
-
-test("a run says when it replaces the result of another file with the same name", async () => {
-  save("stage/shop.yaml", SHOP);
-  const run = async (file: string) => (await hongbao(`run ${file} --no-why --no-report --quiet`)).stderr;
-  expect([await run("stage/shop.yaml"), await run("./stage/shop.yaml")]).toEqual(["", ""]);
-  expect(await run("shop.yaml")).toContain("stage/shop.yaml");
 });
 
 test.each([

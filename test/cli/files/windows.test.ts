@@ -53,14 +53,15 @@ test.each([
 ])("if %s is locked, no file is new but the result: %s", async (name, line) => {
   save("m.csv", MEASURED);
   save("lab.yaml", LAB);
-  save(`out/${name}`, "old");
+  const old = '{"format": "hongbao-result"}';
+  save(`out/${name}`, old);
   lock(name);
   expect(await hongbao(`${line} --no-report --out out`)).toMatchObject({
     code: 2,
     stderr: expect.stringContaining(name),
   });
   expect(await fs.readdir("out")).toEqual([...new Set([name, "result.json"])]);
-  expect(textOf(`out/${name}`)).toBe("old");
+  expect(textOf(`out/${name}`)).toBe(old);
 });
 
 test("a file that is locked for a moment is replaced", async () => {

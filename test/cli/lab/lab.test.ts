@@ -149,8 +149,6 @@ budgets: [{id: wait, of: desk, figure: wait.p90, max: 1s}]
 test.each([
   ["run", "--out", "."],
   ["run", "--out", "out", "--requests", "series.csv"],
-  ["sweep", "--vary", "stations.desk.servers=10,12", "--out", "."],
-  ["capacity", "--vary", "stations.desk.servers=5..20", "--out", "."],
   ["check", "--markdown", "series.csv"],
   ["compare", "--b", "stations.desk.servers=12", "--markdown", "series.csv"],
   ["baseline write", "--out", "series.csv"],

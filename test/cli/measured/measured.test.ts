@@ -263,7 +263,7 @@ test("run --measured adds the measurement to the report, and does not change res
     ...fakeEngine({}, night),
     renderReport: async (_: unknown, extras?: object) => {
       drawn = extras;
-      return "<!doctype html>\n";
+      return "<!doctype html><title>Shop · hongbao</title>\n";
     },
   };
   const text = async (...words: string[]) => {
