@@ -2,7 +2,7 @@ import { architectureOf } from "./by-kind.ts";
 import { withDefaults } from "./defaults/defaults.ts";
 import { withHints } from "./hints/with-hints.ts";
 import { firstOfEach, type Problem, sortProblems } from "./problem.ts";
-import { withDataFiles } from "./read/data-files.ts";
+import { type DerivedValues, withDataFiles } from "./read/data-files.ts";
 import { withDoubts } from "./read/doubts.ts";
 import { readExtended } from "./read/extend.ts";
 import { FilesRead } from "./read/files-read.ts";
@@ -37,6 +37,7 @@ export interface ScenarioSource {
   notes: string[];
   /** How each request type uses its file of traffic. */
   uses?: readonly FileUse[];
+  derived: readonly DerivedValues[];
   /** Whether the zone of measured traffic is known, by file. */
   zones: ReadonlyMap<string, "known" | "unknown">;
 }
@@ -89,6 +90,7 @@ export function loadAny(input: ScenarioInput, options: LoadOptions = {}): Loaded
       notes: data.notes,
       zones: data.zones,
       uses: data.uses,
+      derived: data.derived,
     },
   };
 }

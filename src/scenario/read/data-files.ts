@@ -10,6 +10,7 @@ import {
 } from "../measurements/measured-distribution.ts";
 import type { DataText } from "../measurements/read-requests.ts";
 import type { TableError } from "../measurements/table.ts";
+import { measuredMembers } from "../parts/traffic.ts";
 import { ALIKE_MAX, type Problem } from "../problem.ts";
 import { customNamesOf } from "../schema/custom-names.ts";
 import { schemaAt } from "../schema/issues.ts";
@@ -17,23 +18,38 @@ import { leafOf, membersOf } from "../schema/schema-walk.ts";
 import type { Clock } from "../units/clock.ts";
 import { isQuantity, type Unit, unitOfDistribution } from "../units/unit.ts";
 import { CODE_PAGES, isEncoding } from "./decode-text.ts";
+import { derivedIn } from "./derived-file.ts";
 import { withDoubts } from "./doubts.ts";
 import { nearestFile } from "./extend.ts";
 import type { FilesRead } from "./files-read.ts";
 import {
   childOf,
   foundText,
+  keysOf,
   type LocatedMap,
+  locatedAt,
   type Place,
   plainValue,
   quoted,
   type SourceNode,
+  withValue,
 } from "./located.ts";
 import { openData } from "./read-source.ts";
 import { type FileUse, TRAFFIC_EXPECTED, type TrafficContext, withTraffic } from "./traffic-file.ts";
 
 /** Maximum size of a table, except for logs and load tests [characters]. */
 const TABLE_SIZE_MAX = 20_000_000;
+
+type Path = (string | number)[];
+
+/** The values that a measured file gave to one path of a scenario. */
+export interface DerivedValues {
+  readonly path: Path;
+  /** The key that has the list. */
+  readonly key: string;
+  readonly list: SourceNode;
+  readonly doubts: readonly string[];
+}
 
 /** A tree in which measured values replace their files. */
 interface TreeWithData {
@@ -46,6 +62,7 @@ interface TreeWithData {
   /** Notes on skipped and changed parts of files. */
   notes: string[];
   uses: FileUse[];
+  derived: DerivedValues[];
   /** Whether the zone of measured traffic is known, for each file with times of a clock. */
   zones: Map<string, "known" | "unknown">;
 }
@@ -62,7 +79,7 @@ export function withDataFiles(
 ): TreeWithData {
   const reader = new DataReader(tree, schema, clock, filesRead);
   const node = reader.replaced(tree, []);
-  const { zones, notes } = reader.found;
+  const { zones, notes, derived } = reader.found;
   const [withZone, withoutZone] = (["known", "unknown"] as const).map(
     (kind) => [...zones].find(([, zone]) => zone === kind)?.[0],
   );
@@ -70,7 +87,8 @@ export function withDataFiles(
     notes.push(
       `${withZone} has times in UTC, but ${withoutZone} names no time zone: if its times are not in UTC, set "run.zone"`,
     );
-  return { node: withDoubts(node, reader.doubts), ...reader.found };
+  const doubts = derived.flatMap(({ path, doubts }) => doubts.map((doubt) => `${path.join(".")}: ${doubt}`));
+  return { node: withDoubts(node, doubts), ...reader.found };
 }
 
 /** Keys for the file of a distribution. */
@@ -88,9 +106,9 @@ class DataReader {
     unread: [],
     notes: [],
     uses: [],
+    derived: [],
     zones: new Map(),
   };
-  readonly doubts: string[] = [];
   /** The request that uses each total. */
   private readonly totals = new Map<string, string>();
   private readonly tree: SourceNode;
@@ -105,15 +123,15 @@ class DataReader {
     this.filesRead = filesRead;
   }
 
-  replaced(node: SourceNode, path: PropertyKey[]): SourceNode {
+  replaced(node: SourceNode, path: Path): SourceNode {
     if (node.kind === "scalar") return node;
     if (node.kind === "list")
       return { ...node, items: node.items.map((item, i) => this.replaced(item, [...path, i])) };
     if (node.members.has("file")) {
       const unit = this.unitAt(path);
-      if (unit !== undefined) return this.measured(node, path, unit);
-      const members = this.membersAt(path);
-      if (members?.measured !== undefined) return this.traffic(node, path);
+      if (unit !== undefined) return this.derived(node, path) ?? this.measured(node, path, unit);
+      if (this.membersAt(path)?.measured !== undefined)
+        return this.derived(node, path) ?? this.traffic(node, path);
     }
     const members = [...node.members].map(
       ([key, { keyAt, value }]) => [key, { keyAt, value: this.replaced(value, [...path, key]) }] as const,
@@ -136,7 +154,7 @@ class DataReader {
   }
 
   /** Replaces a file of traffic by its rates. */
-  private traffic(node: LocatedMap, path: readonly PropertyKey[]): SourceNode {
+  private traffic(node: LocatedMap, path: Path): SourceNode {
     const name = node.members.get("file")?.value;
     if (name?.kind !== "scalar" || typeof name.value !== "string") return node;
     const source = this.textAt(name.value, name.at, childOf(node, "encoding"));
@@ -146,7 +164,8 @@ class DataReader {
     if ("node" in read) {
       this.found.notes.push(...read.notes, ...this.notesOnSharedTotal(source, read, step));
       this.found.uses.push(read.use);
-      this.addDoubts(path, read.doubts);
+      const list = childOf(read.node, "measured") as SourceNode;
+      this.found.derived.push({ path, key: "measured", list, doubts: read.doubts });
       if (read.zone !== "none") this.found.zones.set(name.value, read.zone);
       return read.node;
     }
@@ -162,8 +181,25 @@ class DataReader {
     return node;
   }
 
-  private addDoubts(path: readonly PropertyKey[], doubts: readonly string[] = []): void {
-    this.doubts.push(...doubts.map((doubt) => `${path.join(".")}: ${doubt}`));
+  /** Replaces a derived file by its values; undefined for any other file. */
+  private derived(node: LocatedMap, path: Path): SourceNode | undefined {
+    const name = childOf(node, "file");
+    if (name?.kind !== "scalar" || !name.text.endsWith(".json")) return undefined;
+    const file = pathOf(name.text, name.at);
+    const source = openData(file, TABLE_SIZE_MAX, this.filesRead);
+    const derived = "first" in source ? derivedIn(source) : undefined;
+    if (derived === undefined) return undefined;
+    const option = keysOf(node).find((key) => key !== "file" && key in measuredMembers());
+    if ("why" in derived || option !== undefined) {
+      const why = "why" in derived ? derived.why : `its values are final, so it takes no "${option}"`;
+      this.found.problems.push(...badValue(name, { expected: "a file of derived values", why }).problems);
+      this.found.unread.push(path);
+      return node;
+    }
+    const list = locatedAt(derived.values, node.at);
+    this.found.files.push(file);
+    this.found.derived.push({ path, key: derived.key, list, doubts: derived.doubts });
+    return withValue(withValue(node, ["file"], undefined), [derived.key], list);
   }
 
   /** A note if several kinds of requests each use the same total. */
@@ -192,15 +228,15 @@ class DataReader {
     const traffic = childOf(this.tree, "traffic");
     const curves = traffic?.kind === "map" ? [...traffic.members] : [];
     const others = curves.filter(([name]) => name !== step);
-    const keysOf = (curve: SourceNode) => {
+    const selectionOf = (curve: SourceNode) => {
       const [column, rows, times] = ["column", "rows", "times"].map((key) => childOf(curve, key));
       return { column, rows, times };
     };
-    const own = keysOf(node);
+    const own = selectionOf(node);
     const sharing = others.flatMap(([, { value }]) => {
       const name = childOf(value, "file");
       return name?.kind === "scalar" && resolve(pathOf(name.text, name.at)) === resolve(file)
-        ? keysOf(value)
+        ? selectionOf(value)
         : [];
     });
     const { requests } = customNamesOf(this.tree);
@@ -223,16 +259,16 @@ class DataReader {
     };
   }
 
-  private measured(node: LocatedMap, path: PropertyKey[], unit: Unit<number>): SourceNode {
+  private measured(node: LocatedMap, path: Path, unit: Unit<number>): SourceNode {
     const read = this.read(node, unit);
     if ("problems" in read) {
       this.found.problems.push(...read.problems);
       this.found.unread.push(path);
       return node;
     }
-    this.addDoubts(path, read.doubts);
     const { at } = node;
     const list: SourceNode = { kind: "list", items: read.items, at };
+    this.found.derived.push({ path, key: read.name, list, doubts: read.doubts ?? [] });
     return { kind: "map", members: new Map([[read.name, { keyAt: at, value: list }]]), at };
   }
 

@@ -26,3 +26,9 @@ export function givenFiles(files: GivenFiles): Disk {
       [...byPath.keys()].filter((path) => dirname(path) === folder).map((path) => basename(path)),
   };
 }
+
+/** The given files that are among some paths. */
+export function onlyFiles(files: GivenFiles, paths: readonly string[]): GivenFiles {
+  const wanted = new Set(paths.map((path) => resolve(path)));
+  return Object.fromEntries(Object.entries(files).filter(([name]) => wanted.has(resolve(name))));
+}

@@ -34,7 +34,7 @@ type Content = "own" | "rehearsal";
 
 /** The offline page with another system in it, or with an evening. */
 export function pageWith(source: string, text: string, content: Content = "own"): string {
-  const plain = source.replaceAll(/<meta name="hongbao-(?:file|own|rehearsal)"[^>]*>\n?/g, "");
+  const plain = source.replaceAll(/<meta name="hongbao-(?:file|own|rehearsal)"(?:"[^"]*"|[^">])*>\n?/g, "");
   return plain.replace(
     "</head>",
     () => `<meta name="hongbao-${content}" content="${escaped(text).replaceAll("\n", "&#10;")}">\n</head>`,

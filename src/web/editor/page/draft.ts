@@ -11,7 +11,7 @@ import type { AnyScenario, Scenario } from "../../../scenario/scenario.ts";
 import { schemaOf } from "../../../scenario/schema/check-tree.ts";
 import { schemaAt } from "../../../scenario/schema/issues.ts";
 import { defaultOf } from "../../../scenario/schema/schema-walk.ts";
-import { givenFiles } from "../given-files.ts";
+import { givenFiles, onlyFiles } from "../given-files.ts";
 import type { GivenFiles } from "../messages.ts";
 import { dependentOf } from "./changes/dependents.ts";
 import { inheritedValue } from "./changes/inherited.ts";
@@ -56,6 +56,11 @@ export class Draft {
     this.scenario = this.loaded.ok ? architectureOf(this.loaded.scenario) : undefined;
     this.problems = this.loaded.ok ? [] : this.loaded.problems;
     this.system = shownSystem(this.file.value());
+  }
+
+  /** The files that the text extends or measures; all files while it has a problem. */
+  get neededFiles(): GivenFiles {
+    return this.loaded.ok ? onlyFiles(this.files, this.loaded.source.files) : this.files;
   }
 
   isValid(): this is ValidDraft {

@@ -96,8 +96,8 @@ export class Session {
   }
 
   /** Called when the page has put a link to its system into its own address. */
-  linked(): void {
-    this.address = sha256Hex(sharedText(this.page));
+  linked(shared: string): void {
+    this.address = sha256Hex(shared);
   }
 
   /** Shows another system. Returns false if the user would rather stay with unsaved work. */
@@ -137,8 +137,8 @@ export class Session {
 
   /** Downloads the text as it is, and the files that it needs. */
   saveFile(): void {
-    const { name, files, editor } = this.page;
-    const others = saveFiles(name, writtenLike(editor.text, this.opened), files);
+    const { name, draft, editor } = this.page;
+    const others = saveFiles(name, writtenLike(editor.text, this.opened), draft.neededFiles);
     if (others.length > 0)
       this.notices.show("system", {
         text: `The file needs ${others.join(", ")} in the same folder. If your browser asks, allow several downloads.`,

@@ -4,11 +4,12 @@ import type { Session } from "./session.ts";
 import { linkHash } from "./share-link.ts";
 import { type SharedSystem, sharedText } from "./shared-system.ts";
 import type { SystemPage } from "./system-page.ts";
+import { withoutMeasurements } from "./without-measurements.ts";
 
 /** @param source the page as it came, before any script has changed it */
 export const saveEvening = (source: string, name: string, evening: SharedSystem): void =>
   download(
-    pageWith(source, JSON.stringify(evening), "rehearsal"),
+    pageWith(source, JSON.stringify(withoutMeasurements(evening)), "rehearsal"),
     `${fileName(name)}-rehearsal.html`,
     "text/html",
   );
@@ -16,7 +17,7 @@ export const saveEvening = (source: string, name: string, evening: SharedSystem)
 /** @param source the page as it came, before any script has changed it */
 export function startShareMenu(page: SystemPage, session: Session, source: string): void {
   const menu = byId<HTMLDetailsElement>("share");
-  const system = (): SharedSystem => ({ text: page.editor.text, files: page.files });
+  const system = (): SharedSystem => withoutMeasurements({ text: page.editor.text, files: page.files });
 
   /** Puts a link into the address bar and the clipboard. */
   async function copyLink(hash: string, told: string): Promise<void> {
@@ -30,11 +31,9 @@ export function startShareMenu(page: SystemPage, session: Session, source: strin
 
   const actions: Readonly<Record<string, () => void | Promise<void>>> = {
     "copy-link": async () => {
-      session.linked();
-      await copyLink(
-        await linkHash(sharedText(system())),
-        "The link to this page now contains the whole system.",
-      );
+      const shared = sharedText(system());
+      session.linked(shared);
+      await copyLink(await linkHash(shared), "The link to this page now contains the system.");
     },
     "copy-rehearsal": async () =>
       copyLink(
