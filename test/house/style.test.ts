@@ -10,6 +10,7 @@ const TOP_LEVEL = new Set([
   ".gitattributes",
   ".github",
   ".gitignore",
+  "CHANGELOG.md",
   "LICENSE",
   "README.md",
   "bin",
