@@ -29,7 +29,7 @@ export function whyIncomplete(object: JsonRecord): string | undefined {
   if (resultType !== "streams") return undefined;
   // Loki neither states its limit nor says that it stopped there, but limits are round numbers.
   const lines = sum(listIn(result).filter(isJsonRecord), ({ values }) => listIn(values).length);
-  if (lines === 0 || lines % (lines < 100 ? 10 : 50) !== 0) return undefined;
+  if (lines === 0 || lines % (lines < 50 ? 10 : 50) !== 0) return undefined;
   return `the response has exactly ${lines} lines, so Loki probably stopped at its limit: raise the "limit", or query the rate. If it is complete, save only its lines, with jq -r '.data.result[].values[][1]'`;
 }
 

@@ -80,7 +80,7 @@ test.each([
   [30, 1],
   [100, 1],
   [150, 1],
-  [99, 0],
+  [60, 0],
   [120, 0],
 ])("A round number of lines is taken for Loki's limit: %i lines give %i doubts", (count, doubts) => {
   const text = streams(count, (second) => `${textLine(second)} 0.020`);
