@@ -13,7 +13,7 @@ import { outageEffectsOf } from "../flow/silence.ts";
 import type { WorkLoad } from "../flow/work-loads.ts";
 import { activeActions } from "../names.ts";
 import { type KindOfNote, type WeighedNote, worstFirst } from "../notes/kind-of-note.ts";
-import { totalOf } from "../parts/access.ts";
+import { SERVER_SIZE_MAX, totalOf } from "../parts/access.ts";
 import { curvesOf, customTraffic } from "../parts/traffic.ts";
 import { generousTimeoutsIn, hasTimeout, triesOfUser } from "../patience.ts";
 import { accessServers, serversByCarrier } from "../places/campus-weights.ts";
@@ -103,7 +103,7 @@ export function notesOnWorkers(scenario: Scenario, flow = admittedLoad(scenario)
   if (needed <= workers) return [];
   return [
     `access.workers: ${shortageText(needed, workers, "workers", busiest)}: ` +
-      `set access.workers=${Math.ceil(withReserve(needed, scenario) / busiest.servers)}${perServer(busiest)}, or access.blocking=false if waiting requests take no worker`,
+      `${sizeAdvice("access.workers", withReserve(needed, scenario) / busiest.servers, busiest)}, or set access.blocking=false if waiting requests take no worker`,
   ];
 }
 
@@ -128,13 +128,13 @@ function ofAccess(context: Context): string[] {
     const callMs = partners[to] === undefined ? 0 : compileDistribution(partners[to].serviceTime).mean;
     const cures = [
       ...(partners[to] !== undefined && enoughMs >= ABOVE_MEAN * callMs
-        ? [`partners.${to}.timeout=${durationText(enoughMs).replace(" ", "")}`]
+        ? [`set partners.${to}.timeout=${durationText(enoughMs).replace(" ", "")}`]
         : []),
-      `access.workers=${Math.ceil((others + blocked.waiting) / TARGET_LOAD / servers)}`,
+      sizeAdvice("access.workers", (others + blocked.waiting) / TARGET_LOAD / servers),
     ];
     return (
       `${blockedText(to, "workers of the access servers", workers, blocked)}. ` +
-      `To limit the impact, set ${cures.join(" or ")}, or access.blocking=false if waiting requests take no worker`
+      `To limit the impact, ${cures.join(" or ")}, or set access.blocking=false if waiting requests take no worker`
     );
   });
 }
@@ -445,7 +445,7 @@ function fewThreads(name: string, service: ServiceSpec, context: Context): Weigh
   const threads =
     withReserve(needed, scenario) / busiest.servers + reservedForPeers(service, servers, scenario);
   const key = `${serviceKey(name, service)}.threads`;
-  const text = `${key}: ${shortageText(needed, free, "threads", busiest)}: set ${key}=${Math.ceil(threads)}${perServer(busiest)}`;
+  const text = `${key}: ${shortageText(needed, free, "threads", busiest)}: ${sizeAdvice(key, threads, busiest)}`;
   return [{ text, weight: needed / free }];
 }
 
@@ -475,10 +475,13 @@ function withReserve(needed: number, { traffic, requests = {} }: Scenario): numb
   return Math.max(needed, Math.min(needed / TARGET_LOAD, (traffic.load ?? 1) * clients));
 }
 
-const perServer = ({ servers, region }: PlacedLoad): string =>
-  servers > 1
-    ? `, the number for each of its ${countText(servers)} servers${region === undefined ? "" : " there"}`
-    : "";
+/** Advises more workers, threads or cores in each server, or more servers if a server cannot have that many. Threads have no maximum. */
+function sizeAdvice(key: string, size: number, busiest?: PlacedLoad): string {
+  if (size > SERVER_SIZE_MAX && !key.endsWith(".threads")) return "add servers";
+  const { servers = 1, region } = busiest ?? {};
+  const perServer = `, the number for each of its ${countText(servers)} servers${region === undefined ? "" : " there"}`;
+  return `set ${key}=${Math.ceil(size)}${servers > 1 ? perServer : ""}`;
+}
 
 /** The load of a service's busiest region, with this number of servers in all regions. */
 function busiestLoad(
@@ -514,7 +517,7 @@ function fewCores(name: string, service: ServiceSpec, context: Context): Weighed
   const key = `${serviceKey(name, service)}.cores`;
   const text =
     `${key}: ${shortageText(needed, servers * cores, "cores", busiest)}: ` +
-    `set ${key}=${Math.ceil(withReserve(needed, scenario) / servers)}${perServer(busiest)}${orFewer}`;
+    `${sizeAdvice(key, withReserve(needed, scenario) / servers, busiest)}${orFewer}`;
   return [{ text, weight: needed / (servers * cores) }];
 }
 

@@ -1,7 +1,7 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import { estimateLoad, inPlaces } from "../flow/flow.ts";
-import { ALLOWED_LAG, isBuiltIn, queueCount, queuesByName } from "../parts/queues.ts";
+import { ALLOWED_LAG, isBuiltIn, PARTITIONS_MAX, queueCount, queuesByName } from "../parts/queues.ts";
 import type { Scenario } from "../scenario.ts";
 import { callsOfService, serverCount } from "../services/work.ts";
 import { duration, NO_LIMIT } from "../units/unit.ts";
@@ -16,7 +16,7 @@ export function notesOnConsumersInSets(scenario: Scenario): KindOfNote {
     const { consumers } = spec;
     const count = queueCount(spec, scenario);
     const text = `queues.${name}: ${countText(consumers)} consumers in each of ${countText(count)} sets, ${countText(consumers * count)} in all. For ${countText(consumers)} in all, set queues.${name}.consumers={all: ${consumers}}`;
-    return count === 1 ? [] : [{ text, weight: consumers * count }];
+    return count === 1 || consumers === NO_LIMIT ? [] : [{ text, weight: consumers * count }];
   });
   return worstFirst(notes);
 }
@@ -29,8 +29,10 @@ export function notesOnQueues(scenario: Scenario): KindOfNote[] {
     const set = (queues as unknown as Readonly<Record<string, { consumers: number | { all: number } }>>)[name]
       ?.consumers;
     const written = typeof set === "object" ? set.all : (set ?? consumers);
-    const text = `queues.${name}: only ${countText(consumers)} of ${countText(written)} consumers work, one for each partition. To use them all, set queues.${name}.partitions=${written}`;
-    return written === NO_LIMIT || written <= consumers ? [] : [{ text, weight: written / consumers }];
+    const text = `queues.${name}: only ${countText(consumers)} of ${countText(written)} consumers work, one for each partition. To use ${written > PARTITIONS_MAX ? "more" : "them all"}, set queues.${name}.partitions=${Math.min(written, PARTITIONS_MAX)}`;
+    return written === NO_LIMIT || Math.min(written, PARTITIONS_MAX) <= consumers
+      ? []
+      : [{ text, weight: written / consumers }];
   });
   const longBatches = custom.flatMap(([name, spec]): WeighedNote[] => {
     const { batch, calls, serviceTime, allowedLag = NO_LIMIT } = spec;

@@ -19,6 +19,9 @@ import {
 import { type Count, count, duration, durationOrNone, isQuantity, share } from "../units/unit.ts";
 import { overloadSchema } from "./overload.ts";
 
+/** The most workers or cores that a server may have. */
+export const SERVER_SIZE_MAX = 10_000;
+
 const capacity: LeafMeta = {
   description:
     "Time that a worker thread spends on a request that the access server handles itself, or on a request type in `requests`",
@@ -40,7 +43,7 @@ export const accessSchema = z
     workers: positive(
       count,
       role("size", assumed("Worker threads of each access server", "one for each core in use")),
-      { max: 10_000 },
+      { max: SERVER_SIZE_MAX },
     ).prefault(4),
     cores: positive(
       count,

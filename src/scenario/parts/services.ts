@@ -43,7 +43,7 @@ import {
   size,
   utilisation,
 } from "../units/unit.ts";
-import { serverCounts } from "./access.ts";
+import { SERVER_SIZE_MAX, serverCounts } from "./access.ts";
 import { backOff } from "./client.ts";
 import { podSchema } from "./cluster.ts";
 import { breakerTerms } from "./network.ts";
@@ -126,7 +126,7 @@ export function serviceMembers(custom: CustomNames | undefined) {
     cores: positive(
       cores,
       "Cores that a server's threads share; by default, [[each thread has its own core]]. A fraction such as 600m or 0.6 is a CPU limit: one core that may work for 60 ms of every 100 ms",
-      { max: 10_000 },
+      { max: SERVER_SIZE_MAX },
     ).optional(),
     crowding: quantity(
       share,
