@@ -43,6 +43,9 @@ export const memberName = (id: string): string => segmentsOf(id).at(-1) as strin
 /** "s1/access" for "s1/access/7". The id must have an owner. */
 export const withoutMemberName = (id: string): string => id.slice(0, id.lastIndexOf("/"));
 
+/** "set-7/1" for "set-007/1". Users may write the number of a set with any count of leading zeros. */
+export const withoutSetZeros = (id: string): string => id.replace(/\bset-0+(?=\d)/g, "set-");
+
 export const isMemberOf = (id: string, owner: string): boolean => id.startsWith(`${owner}/`);
 
 export const isSelfOrMemberOf = (id: string, owner: string): boolean => id === owner || isMemberOf(id, owner);

@@ -2,7 +2,7 @@
  * Finds the simulated metric that a column of a user's measurements names, such as "shake p99" or "utilisation of set-07". A name has two
  * halves: its *subject* (a request type or a component), and the words for the metric.
  */
-import { isSelfOrPlaced, withoutPlace } from "../component-id.ts";
+import { isSelfOrPlaced, withoutPlace, withoutSetZeros } from "../component-id.ts";
 import { unitOf } from "../csv/header.ts";
 import { attemptSeries } from "../derived/attempt-series.ts";
 import { lastPartWindow } from "../derived/last-window.ts";
@@ -358,7 +358,8 @@ function partFigure(
     const isWholeFamily = family === (FAMILIES[lowerSubject] ?? lowerSubject);
     // A service has servers in each region: "shop" means "shop:east" and "shop:west".
     const ids = Object.keys(components).filter(
-      (id) => isWholeFamily || isSelfOrPlaced(id.toLowerCase(), lowerSubject),
+      (id) =>
+        isWholeFamily || isSelfOrPlaced(withoutSetZeros(id.toLowerCase()), withoutSetZeros(lowerSubject)),
     );
     const tables = ids.map((id) => components[id] ?? {});
     const metric = Object.keys(tables[0] ?? {}).find((key) => key.toLowerCase() === lowerMetric);

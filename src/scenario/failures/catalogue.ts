@@ -1,4 +1,5 @@
 import { groups } from "d3-array";
+import { withoutSetZeros } from "../../result/component-id.ts";
 import type { Scenario } from "../scenario.ts";
 import { partsInUse } from "../tested/parts-in-use.ts";
 import { consumerParts } from "./consumer-parts.ts";
@@ -80,19 +81,21 @@ export function everyFailureNamed(
   pattern: string,
   modes: readonly string[],
 ): Failure[] {
-  const [group, part = "*", ...mode] = pattern.split("/");
+  const [group, part = "*", ...mode] = withoutSetZeros(pattern).split("/");
   const wanted = mode.length > 0 ? [mode.join("/")] : modes;
   return all.filter(
     (failure) =>
       failure.group === group &&
-      (part === "*" || `${failure.part}.`.startsWith(`${part}.`) || isWithSet(failure, part)) &&
+      (part === "*" ||
+        withoutSetZeros(`${failure.part}.`).startsWith(`${part}.`) ||
+        isWithSet(failure, part)) &&
       wanted.includes(failure.mode),
   );
 }
 
 /** The plain name includes all sets, so its own part can also be named with its set: "credits.set-00". */
 const isWithSet = ({ part, set }: Failure, name: string): boolean =>
-  set !== undefined && name === `${part}.${set}`;
+  set !== undefined && name === withoutSetZeros(`${part}.${set}`);
 
 /** Equal for the same failure of like parts. */
 export const kindOf = ({ group, like, mode }: Failure): string => `${group}/${like[0]}/${mode}`;

@@ -32,6 +32,7 @@ import {
 import { remember } from "../remember.ts";
 import { type Action, type AnyScenario, type Scenario, type Switch, scenarioSchema } from "../scenario.ts";
 import { withCallsToShards } from "../services/calls-to-shards.ts";
+import { withSetNames } from "../set-numbers.ts";
 import { type Clock, DEFAULT_CLOCK, parseDateTime, parseMoment } from "../units/clock.ts";
 import { isQuantity } from "../units/unit.ts";
 import { parseZone } from "../units/zone.ts";
@@ -66,7 +67,10 @@ export function checkTree(
         withCallsToShards(
           withOmittedKeys(
             withKeyOrder(
-              withDependentDefaults(withDatabaseMachines(withDoubtsOnStandbys(architecture)), tree),
+              withDependentDefaults(
+                withDatabaseMachines(withDoubtsOnStandbys(withSetNames(architecture))),
+                tree,
+              ),
             ),
             tree,
           ),
@@ -144,7 +148,8 @@ function checkMended(broken: SourceNode, schema: ScenarioSchema, reading: TextCo
   const { tree, touched, value } = mended;
   const scenario = byKind<AnyScenario, AnyScenario>(value, {
     lab: (lab) => lab,
-    architecture: (architecture) => withDependentDefaults(withDatabaseMachines(architecture), tree),
+    architecture: (architecture) =>
+      withDependentDefaults(withDatabaseMachines(withSetNames(architecture)), tree),
   });
   const findings = checkAny(scenario).filter(({ path, uses }) =>
     [path, ...uses].every((usedPath) => !touched.some((other) => overlap(usedPath, other))),

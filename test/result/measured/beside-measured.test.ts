@@ -75,6 +75,9 @@ test("Utilisation is that of a part, or the mean of a family", () => {
     ...window,
     value: sets.reduce((sum, set) => sum + at(set, w), 0) / 4,
   }));
+  expect(compared({ name: "utilisation of set-001", unit: undefined, readings })).toMatchObject({
+    closeShare: 1,
+  });
   expect(compared({ name: "utilisation of set-01", unit: undefined, readings: readings })).toMatchObject({
     closeShare: 1,
     difference: expect.closeTo(0, 12),

@@ -25,7 +25,7 @@ const CASES: [string, string, RegExp][] = [
   [
     "a limit in another figure's unit",
     "id: a, figure: latency, step: shake, max: 3%",
-    /^f\.yaml:9:48: budgets\.a\.max: found "3%", expected a duration .*: its unit is none of us, ms, s, min, h$/,
+    /^f\.yaml:9:48: budgets\.a\.max: found "3%", expected a duration .*: its unit is none of us, ms, s, min, h, d$/,
   ],
   [
     "a limit without a unit",
@@ -99,8 +99,8 @@ const CASES: [string, string, RegExp][] = [
   ],
   [
     "an unknown set",
-    "id: a, figure: utilisation, of: sets, parts: [set-7], max: 90%",
-    /^f\.yaml:9:52: budgets\.a\.parts\.0: found "set-7".*did you mean "set-07"\?/,
+    "id: a, figure: utilisation, of: sets, parts: [set07], max: 90%",
+    /^f\.yaml:9:52: budgets\.a\.parts\.0: found "set07".*did you mean "set-07"\?/,
   ],
   [
     "an empty list of parts",

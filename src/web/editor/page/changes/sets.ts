@@ -1,3 +1,4 @@
+import { withoutSetZeros } from "../../../../result/component-id.ts";
 import type { EditedText } from "../../../../scenario/edit/edited-text.ts";
 import { defaultTurns, idcIds, setName, setNames } from "../../../../scenario/names.ts";
 import { type ServerCounts, totalOf } from "../../../../scenario/parts/access.ts";
@@ -72,7 +73,7 @@ export function addListedSet(file: EditedText, scenario: Scenario, region: strin
 function renumberSets(file: EditedText, scenario: Scenario): void {
   const names = setNames(scenario);
   const renamed = (name: string): string => {
-    const set = names.indexOf(name);
+    const set = names.map(withoutSetZeros).indexOf(withoutSetZeros(name));
     return set < 0 ? name : setName(set < scenario.sets.count ? set : set + 1, names.length + 1);
   };
   file.replaceWords((word) => word.replace(/\bset-\d+\b/g, renamed));
