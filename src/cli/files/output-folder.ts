@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { readlinkSync } from "node:fs";
-import { type FileHandle, mkdir, open, readdir, rm, stat } from "node:fs/promises";
+import { type FileHandle, mkdir, open, readdir, rm, stat, writeFile } from "node:fs/promises";
 import { hostname } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { fileProblem, InputError } from "../input-error.ts";
@@ -10,7 +10,7 @@ import { type Replacement, replaceFiles } from "./replace-files.ts";
 /** A file to be written. Its text is created just before it is written; if that is undefined, the file is skipped. */
 export interface OutputFile {
   name: string;
-  text(): string | Buffer | Promise<string | undefined>;
+  text(): string | Buffer | Iterable<string> | Promise<string | undefined>;
 }
 
 /**
@@ -188,13 +188,13 @@ function isAlive(pid: number): boolean {
  */
 async function startWriting(
   path: string,
-  text: string | Buffer,
+  text: string | Buffer | Iterable<string>,
   replaced?: string,
 ): Promise<{ readonly flushed: Promise<void> }> {
   const file = await open(path, "w");
   try {
     if (replaced !== undefined) await keepAccess(file, replaced);
-    await file.writeFile(text);
+    await writeFile(file, text);
   } catch (error) {
     await file.close();
     throw error;

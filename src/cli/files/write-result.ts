@@ -1,5 +1,5 @@
 import { findingRecords } from "../../findings/form/records.ts";
-import { csvText } from "../../result/csv/table.ts";
+import { csvParts } from "../../result/csv/table.ts";
 import { tables } from "../../result/csv/tables.ts";
 import { decodeResult } from "../../result/decode.ts";
 import { encodeResult } from "../../result/encode.ts";
@@ -50,7 +50,7 @@ export async function writeResult(
   const result = read();
   const files: OutputFile[] = [
     { name: "result.json", text: () => text },
-    ...tables(result).map((table) => ({ name: table.file, text: () => csvText(table) })),
+    ...tables(result).map((table) => ({ name: table.file, text: () => csvParts(table) })),
     ...(measurement === undefined ? [] : [measuredFile(() => measuredBeside(result, measurement))]),
     ...(page === undefined ? [] : [{ name: "report.html", text: () => page }]),
   ];

@@ -25,19 +25,20 @@ export function tableOf<Row>(
  * The table as CSV (RFC 4180 quoting, "\n" ends a line). A missing figure is an empty cell. Texts that a spreadsheet
  * would run as a formula get a leading apostrophe, because names come from scenario files of unknown origin.
  */
-export function csvText(table: Table): string {
+export const csvText = (table: Table): string => [...csvParts(table)].join("");
+
+/** The text of `csvText` in parts, because the table of a long run can exceed the longest string. */
+export function* csvParts(table: Table): Generator<string> {
   const quoted = quoting();
-  let text = "";
   let lines = [csvLine(table.columns, quoted)];
   for (const row of table.rows) {
-    // Lines are joined in blocks, so that the garbage collector does not have to move 250,000 of them.
     if (lines.length === 1000) {
-      text += lines.join("");
+      yield lines.join("");
       lines = [];
     }
     lines.push(csvLine(row, quoted));
   }
-  return text + lines.join("");
+  yield lines.join("");
 }
 
 /** Rows as lines of CSV, for a table that is written in parts. */

@@ -1,18 +1,20 @@
 import { setCount } from "../names.ts";
 import type { Overload } from "../parts/overload.ts";
+import { CONSUMERS_MAX, queuesByName } from "../parts/queues.ts";
 import { PLACES_MAX } from "../parts/regions.ts";
 import { drainMs } from "../patience.ts";
 import { orderOf, planOfRung } from "../rungs.ts";
 import type { Scenario } from "../scenario.ts";
 import type { Price } from "../units/price.ts";
-import { duration } from "../units/unit.ts";
+import { duration, NO_LIMIT } from "../units/unit.ts";
 import { contradiction, type Finding, type KeyPath, listedNames } from "./finding.ts";
+import { valuesPerMs } from "./result-size.ts";
 
 const DAY_MS = 86_400_000;
 const RUN_MAX_MS = 7 * DAY_MS;
 const SETS_MAX = 1000;
-/** Above this product of sets and hours, result.json would exceed 400 MB. V8's longest string has 537 MB. */
-const SET_HOURS_MAX = 8000;
+/** Values in all series of a result. Each takes up to 4.3 bytes of result.json, and V8's longest string has 537 MB. */
+const VALUES_MAX = 120e6;
 const HOUR_MS = 3_600_000;
 
 /** Limits that depend on several values. */
@@ -20,6 +22,7 @@ export function checkLimits(scenario: Scenario): Finding[] {
   return [
     ...checkRun(scenario),
     ...checkSize(scenario),
+    ...checkConsumers(scenario),
     ...checkStorage(scenario),
     ...checkPackets(scenario),
     ...checkSets(scenario),
@@ -40,12 +43,46 @@ function checkRun({ run }: Scenario): Finding[] {
 }
 
 function checkSize(scenario: Scenario): Finding[] {
-  const { run, sets } = scenario;
-  if (run.to > RUN_MAX_MS) return [];
-  const all = setCount({ sets });
-  if ((all * (run.to + drainMs(scenario) - run.begin)) / HOUR_MS <= SET_HOURS_MAX) return [];
-  const expected = `at most ${SET_HOURS_MAX} set-hours (sets x hours of the run), because a larger result cannot be stored`;
-  return [contradiction(["sets", "count"], expected, [["run", "to"]])];
+  const { run } = scenario;
+  const longestMs = VALUES_MAX / valuesPerMs(scenario) - drainMs(scenario);
+  if (run.to > RUN_MAX_MS || run.to - run.begin <= longestMs) return [];
+  const unitMs = longestMs > 10 * HOUR_MS ? HOUR_MS : 60_000;
+  const length =
+    longestMs < unitMs
+      ? "a shorter run.drain"
+      : `a run of at most ${duration.print(Math.floor(longestMs / unitMs) * unitMs)}`;
+  const expected = `${length}, or fewer request types, sets and services, because a larger result cannot be stored`;
+  return [
+    contradiction(["run", "to"], expected, [
+      ["sets", "count"],
+      ["run", "drain"],
+    ]),
+  ];
+}
+
+/** A queue that all sets share may have as many consumers as their own queues would have together. */
+function checkConsumers(scenario: Scenario): Finding[] {
+  const { queues, actions, switches = [] } = scenario;
+  return [...queuesByName(queues)].flatMap(([name, { consumers, spareConsumers = 0, isShared }]) => {
+    const max = CONSUMERS_MAX * (isShared ? setCount(scenario) : 1);
+    const check = (count: number, path: KeyPath) =>
+      count <= max || count === NO_LIMIT
+        ? []
+        : [
+            contradiction(path, `at most ${max} consumers, ${CONSUMERS_MAX} for each set`, [
+              ["sets", "count"],
+            ]),
+          ];
+    const ofChanges = Object.entries({ actions, switches }).flatMap(([key, changes]) =>
+      changes.flatMap(({ set, to }, i) =>
+        set === `queues.${name}.consumers` ? check(Number(to), [key, i, "to"]) : [],
+      ),
+    );
+    return [
+      ...(isShared ? check(consumers + spareConsumers, ["queues", name, "consumers", "all"]) : []),
+      ...ofChanges,
+    ];
+  });
 }
 
 export function checkPlaces({ regions }: Scenario): Finding[] {

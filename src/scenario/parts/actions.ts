@@ -56,7 +56,7 @@ const SETTINGS = {
 /** Settings of parts that a scenario names, which an action can change: `*` stands for the name. */
 const NAMED = {
   "queues.*.consumers": part(
-    positive(count, whatIf("New number of consumers of the queue, in each set"), { max: 10_000 }),
+    positive(count, whatIf("New number of consumers of the queue, in each set")),
     ({ queues }) => ["wallet", ...queues].map(settingOfQueue),
     (to, [queue = ""]) => [queue, `${count.print(to)} ${to === 1 ? "consumer" : "consumers"}`],
   ),

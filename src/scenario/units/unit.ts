@@ -37,7 +37,7 @@ const THOUSANDS: readonly Suffix[] = [
 /** A duration, or a moment counted from the start of the scenario [ms]. */
 export type Ms = number & { readonly unit?: "ms" };
 
-/** 170us, 0.8ms, 30s, 10min, 24h -> milliseconds. Up to a hundred years, far below where float64 loses 1 us. */
+/** 170us, 0.8ms, 30s, 10min, 24h, 7d -> milliseconds. Up to a hundred years, far below where float64 loses 1 us. */
 export const duration: Unit<Ms> = suffixed({
   name: "duration",
   expected: "a duration such as 170us, 30ms, 2.5s, 10min or 24h",
@@ -49,6 +49,7 @@ export const duration: Unit<Ms> = suffixed({
     { text: "s", exponent: 3 },
     { text: "min", exponent: 3, times: 60 },
     { text: "h", exponent: 3, times: 3600 },
+    { text: "d", exponent: 3, times: 86_400, alias: true },
   ],
 });
 
@@ -293,7 +294,7 @@ interface Suffix {
   readonly exponent: number;
   readonly times?: number;
   readonly per?: number;
-  /** Whether it is only read, but never printed: another spelling of the same suffix. */
+  /** Whether it is only read, but never printed. */
   readonly alias?: boolean;
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { csvText } from "../../../src/result/csv/table.ts";
+import { csvParts, csvText } from "../../../src/result/csv/table.ts";
 import { tables } from "../../../src/result/csv/tables.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { sampleResult } from "../sample-result.ts";
@@ -170,4 +170,11 @@ test("since-write.csv has a row a span of time since the write, where the run re
 test("a formula behind a semicolon stays text, as that parts cells in some languages", () => {
   const lines = csvText({ file: "t.csv", columns: ["part"], rows: [["x;=1+1"], ['a; "@b;c'], ["a;b = c"]] });
   expect(lines).toBe(`part\nx;'=1+1\n"a;' ""@b;c"\na;b = c\n`);
+});
+
+test("a long table comes in parts, so that no string has to hold all of it", () => {
+  const rows = Array.from({ length: 2500 }, (_, i) => [i]);
+  const parts = [...csvParts({ file: "t.csv", columns: ["n"], rows })];
+  expect(parts.map((part) => part.split("\n").length - 1)).toEqual([1000, 1000, 501]);
+  expect(parts.join("")).toBe(`n\n${rows.join("\n")}\n`);
 });

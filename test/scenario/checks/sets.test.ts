@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { messages, SMALL, small } from "../small.ts";
+import { allFailures, everyFailureNamed } from "../../../src/scenario/failures/catalogue.ts";
+import { load, messages, SMALL, small } from "../small.ts";
 
 const regions =
   "regions: [{id: sz, name: Sz, users: 50%, campuses: [a, b, c]}, {id: sh, name: Sh, users: 50%, campuses: [d]}]";
@@ -58,9 +59,6 @@ test("scenarios that are too large to simulate or to store are refused", () => {
   expect(messages(many.replace("c0", "c0, more"), ["access.servers=2k", "sets.count=512"])).toEqual([
     expect.stringMatching(/regions: found .*, expected at most 512 regions and data centres together/),
   ]);
-  expect(messages(SMALL, ["sets.count=1000", "run.to=9h"])).toEqual([
-    expect.stringMatching(/sets\.count: found 1000, expected at most 8000 set-hours/),
-  ]);
 });
 
 test.each([
@@ -81,4 +79,67 @@ test.each([
   ],
 ])("%s is refused", (set, expected) => {
   expect(messages(SMALL, [set])).toEqual([expect.stringContaining(expected)]);
+});
+
+/** Names one set with every key that can. */
+const namingSet = (set: string) => `version: 1
+name: sets
+defaults: neutral
+run: {to: 1min}
+traffic: {pay: {background: [{rate: 10/s}]}}
+requests: {pay: {home: new, does: [call: web]}}
+services: {web: {shards: sets, threads: 9, does: [write: 1]}}
+faults:
+  - {kind: setDatabaseDown, name: set-1, set: ${set}, at: 5s, for: 2s}
+  - {kind: slowReplicas, sets: [${set}], factor: 2, at: 5s}
+  - {kind: loseServers, service: web, cell: ${set}, at: 5s}
+actions: [{at: 9s, set: sets.masked, to: ${set}}]
+budgets:
+  - {id: set-1, figure: rto, of: ${set}, max: 1min}
+  - {id: lag, figure: lag, except: [${set}/2], max: 1min}
+  - {id: busy, figure: utilisation, of: sets, parts: [${set}], max: 90%}
+failures: {contain: [set/${set}]}
+words: {${set}: Berlin}
+`;
+
+test.each([
+  [90, "set-01"],
+  [147, "set-001"],
+])("among %i sets, %s is found with any count of leading zeros", (count, name) => {
+  const set = [`sets.count=${count}`];
+  const { failures: _, ...expected } = load(namingSet(name), set);
+  for (const written of ["set-1", "set-01", "set-001", "set-0001"]) {
+    const scenario = load(namingSet(written), set);
+    expect(scenario).toMatchObject(expected);
+    const named = everyFailureNamed(allFailures(scenario), `set/${written}`, ["down"]);
+    expect(new Set(named.map(({ part }) => part))).toEqual(new Set([name]));
+  }
+  expect([expected.faults[0]?.name, expected.budgets[0]?.id]).toEqual(["set-1", "set-1"]);
+  expect(messages(namingSet(`set-0${count}`), set)).not.toEqual([]);
+});
+
+test("a database may have a name that looks like that of a set", () => {
+  const text = small(
+    "databases: {set-1: {reads: {get: [wait: 1ms]}}}\nbudgets: [{id: back, figure: rto, of: set-1, max: 1min}]",
+  );
+  expect(load(text).budgets).toMatchObject([{ of: "set-1" }]);
+});
+
+test("the limit on consumers applies to each set, also if the sets share a queue", () => {
+  const refused = (consumers: string, byHand = 1) =>
+    messages(
+      `version: 1
+name: consumers
+defaults: neutral
+traffic: {pay: {background: [{rate: 10/s}]}}
+requests: {pay: {does: [publish: jobs]}}
+sets: {count: 48}
+queues: {jobs: {consumers: ${consumers}}}
+actions: [{at: 1min, set: queues.jobs.consumers, to: ${byHand}}]`,
+    ).map((text) => / ([\w.]+): found/.exec(text)?.[1]);
+  expect(refused("{all: 480k}", 480_000)).toEqual([]);
+  expect(refused("10k", 10_000)).toEqual([]);
+  expect(refused("{all: 480001}", 480_001)).toEqual(["queues.jobs.consumers.all", "actions.0.to"]);
+  expect(refused("10k", 10_001)).toEqual(["actions.0.to"]);
+  expect(refused("10001")).toEqual(["queues.jobs.consumers"]);
 });

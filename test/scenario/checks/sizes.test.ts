@@ -63,7 +63,11 @@ test("the number of regions and campuses is limited to 512", () => {
       const ids = Array.from({ length: campuses }, (_, j) => `c${i}-${j}`).join(", ");
       return `{id: r${i}, users: ${100 / regions}%, campuses: [${ids}]}`;
     });
-    return messages(small(`regions: [${list.join(", ")}]`), ["access.servers=2k", "sets.count=300"]);
+    return messages(small(`regions: [${list.join(", ")}]`), [
+      "access.servers=2k",
+      "sets.count=300",
+      "run.to=1h",
+    ]);
   };
   expect(errors(60, 1)).toEqual([]);
   expect(errors(2, 255)).toEqual([]);

@@ -33,7 +33,7 @@ test.each([
   ["22:3", "it is not a time of day"],
   ["2015-02-30 20:00", "the calendar has no such day"],
   ["noon", "it is neither a time nor a duration"],
-  ["90", "it has no unit (us, ms, s, min, h)"],
+  ["90", "it has no unit (us, ms, s, min, h, d)"],
 ])("the moment %j is refused: %s", (text, why) => {
   expect(parseMoment(text, GALA)).toEqual({ why });
 });

@@ -126,7 +126,7 @@ test.each(
 
 test.each(
   named<[string, string]>([
-    [duration, "10", "it has no unit (us, ms, s, min, h)"],
+    [duration, "10", "it has no unit (us, ms, s, min, h, d)"],
     [duration, "-5ms", "it may not be negative"],
     [duration, "+5ms", "a sign is not allowed"],
     [duration, "1 000ms", "digits may not be grouped"],
@@ -138,7 +138,7 @@ test.each(
     [duration, "NaN", "it does not start with a number"],
     [duration, "Infinity", "it does not start with a number"],
     [duration, "9999999h", "it is too large"],
-    [duration, "10sec", "its unit is none of us, ms, s, min, h"],
+    [duration, "10sec", "its unit is none of us, ms, s, min, h, d"],
     [duration, "", "it is empty"],
     [share, "0.4", "it has no unit (%)"],
     [share, "101%", "it is too large"],
