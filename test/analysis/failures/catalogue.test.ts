@@ -46,7 +46,8 @@ test("a survey counts the only server of a service once", () => {
 test("like parts are tried once, and each can be named", () => {
   expect(idsOf("set/*/down")).toEqual(["set/set-00/down", "set/set-02/down"]);
   expect(idsOf("set/set-04/down")).toEqual(["set/set-04/down"]);
-  expect(idsOf("set/set-0")).toEqual([]);
+  expect(idsOf("set/set-4/down")).toEqual(["set/set-04/down"]);
+  expect(idsOf("set/set-")).toEqual([]);
 });
 
 test("a region that carries a detour is not like the others", () => {
