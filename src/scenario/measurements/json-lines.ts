@@ -72,10 +72,10 @@ function areRows(objects: readonly Record<string, unknown>[], entries: readonly 
 }
 
 /**
- * Splits a log that is a single JSON text into lines: a list of objects, or an answer of Loki, CloudWatch or Elasticsearch. Other texts
- * stay unchanged.
+ * Splits a log that is a single JSON text into lines: a list of objects, or an answer of Loki, CloudWatch or Elasticsearch. Undefined for
+ * other texts.
  */
-export function linesOfJson(text: string): string {
+export function linesOfJson(text: string): string | undefined {
   const json = /^\s*[{[]/.test(text) ? tryParseJson(text) : undefined;
   if (Array.isArray(json) && json.every(isJsonRecord))
     return json.map((entry) => JSON.stringify(entry)).join("\n");
@@ -93,7 +93,7 @@ export function linesOfJson(text: string): string {
     // The JSON is nested too deeply to be a log.
     if (!(error instanceof RangeError)) throw error;
   }
-  return lines.length === 0 ? text : lines.join("\n");
+  return lines.length === 0 ? undefined : lines.join("\n");
 }
 
 /** The line in an entry of Loki, if it is a request. A line of JSON without a date gets the time of the entry. */

@@ -93,13 +93,13 @@ function sourceOf(text: string, file: string, options: JsonOptions): ExportedTab
   if (report !== undefined) return { ...report, from: "load test" };
   const other = unsupportedFormat(text);
   if (other !== undefined) return tableError(file, 1, other);
-  const lines = linesOfJson(text);
+  const json = text.replace(/^(?:\s*(?:```|#|\/\/).*\n)+/, "").replace(/\n```\s*$/, "\n");
+  const lines = linesOfJson(json) ?? text;
   const log = webLog(lines, file) ?? jsonLines(lines, file) ?? gatlingLog(text, file);
   if (log !== undefined) {
     const from = loadTest(log.header?.cells ?? []) === undefined ? "log" : "load test";
-    return { ...log, from, incomplete: whyTextIncomplete(text, true) };
+    return { ...log, from, incomplete: whyTextIncomplete(json, true) };
   }
-  const json = text.replace(/^(?:\s*(?:```|#|\/\/).*\n)+/, "").replace(/\n```\s*$/, "\n");
   const isJson = /^\s*(?:\{\s*["}]|\[\s*[\]"{[\d])/.test(json);
   if (isJson) return { ...jsonTable(json, file, options), incomplete: whyTextIncomplete(json, false) };
   const table = readTable(text, file);

@@ -86,6 +86,7 @@ test.each([
   const text = streams(count, (second) => `${textLine(second)} 0.020`);
   const indented = JSON.stringify(JSON.parse(text), null, 2);
   expect(withData(text, RUN).doubts).toBe(doubts);
+  expect(withData(`# saved from Loki\n${text}`, RUN).doubts).toBe(doubts);
   expect(withData(indented, { ...RUN, partBytes: 500 }).doubts).toBe(doubts);
   expect(withData(text, { ...RUN, wait: "column: 'took [s]'" }).doubts).toBe(doubts);
 });
