@@ -22,7 +22,7 @@ import { hasPackets } from "../result/steps.ts";
 import { spreadsAcrossSets } from "../scenario/failures/fault-reach.ts";
 import { queuesByName } from "../scenario/parts/queues.ts";
 import { inPartWindows } from "./collect/collect-steps.ts";
-import { reachTestOf, requestsPiledUp } from "./fault-reach.ts";
+import { exposedTypesOf, reachTestOf, requestsPiledUp } from "./fault-reach.ts";
 
 interface RunSeries extends ImpactSeries {
   /** The faults that can reach its requests or messages. */
@@ -43,7 +43,7 @@ export function withFaultImpacts(
   const ofRequests = requestSeries(world, result, counts, latencies);
   const ofQueues = lateSeries(world, result);
   const periods = [
-    ...faultPeriods(result, incidents, ofRequests).map((period) => withSlowness(period, ofRequests)),
+    ...requestPeriods(world, result, ofRequests),
     ...ofQueues.flatMap((series) => faultPeriods(result, series.faults, [series])),
   ];
   const withImpact = (fault: Incident): Incident => {
@@ -83,6 +83,17 @@ export function withFaultImpacts(
     incidents: incidents.map(withImpact),
     faultPeriods: periods.filter((period) => period.counts.length > 0),
   };
+}
+
+/** Each request type has the periods of the faults to which it was exposed. Types with the same faults share them. */
+function requestPeriods({ params }: WorldSnapshot, result: Result, all: readonly RunSeries[]): FaultPeriod[] {
+  const { incidents = [] } = result;
+  const exposed = incidents.map(exposedTypesOf(params.scenario, result));
+  const hits = ({ of }: RunSeries) => exposed.map((types) => of === undefined || types.includes(of));
+  return groups(all, (series) => hits(series).join()).flatMap(([, same]) => {
+    const faults = incidents.filter((_, i) => hits(same[0] as RunSeries)[i]);
+    return faultPeriods(result, faults, same).map((period) => withSlowness(period, same));
+  });
 }
 
 /** Postponed requests, and attempts that found no access server. Only their totals are known, so the whole fault is one window. */

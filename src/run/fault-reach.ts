@@ -1,9 +1,12 @@
 import { max } from "d3-array";
-import { partLoads, wasSaturated } from "../result/parts/part-loads.ts";
+import { calleeOf } from "../result/component-id.ts";
+import { type PartLoad, partLoads, wasSaturated } from "../result/parts/part-loads.ts";
 import type { Incident, Result } from "../result/result.ts";
 import { canReach, type Measured } from "../scenario/failures/fault-reach.ts";
 import { faultTarget } from "../scenario/parts/faults.ts";
-import type { Scenario } from "../scenario/scenario.ts";
+import type { Fault, Scenario } from "../scenario/scenario.ts";
+import { gapOfFault } from "../scenario/tested/fault-gaps.ts";
+import { partsInUse } from "../scenario/tested/parts-in-use.ts";
 
 /** Kinds of components that all requests share. Once one is saturated, a fault of any request can affect the others. */
 const SHARED_FAMILIES = ["carriers", "clusters", "lines"];
@@ -28,24 +31,64 @@ export function reachTestOf(scenario: Scenario, result: Result): ReachTest {
       ({ kind, full }) => kind.family === "clusters" && full.some((share) => (share ?? 0) >= briefShare),
     );
   return (incident, measured) => {
-    const { kind, part } = incident;
     const hasBacklog = requestsPiledUp(result, incident);
     const isAllCoupled = isSharedSaturated || (hasBacklog && mayLackWorkers);
-    return scenario.faults
-      .filter((fault) => fault.kind === kind && faultTarget(fault).part === part)
-      .some(canReach(measured, scenario, { isAllCoupled, hasBacklog }));
+    return faultsOf(scenario, incident).some(canReach(measured, scenario, { isAllCoupled, hasBacklog }));
   };
 }
 
+/** Families whose components are named after a service, a database or an external service. */
+const NAMED_FAMILIES = ["services", "calls", "connections", "databases", "partners"];
+
+/**
+ * Returns the request types on which a fault of this run can have had an effect. These are the types that use the broken component or
+ * line. Other types follow only if the former piled up, or used a saturated component: only then do they take anything from others.
+ */
+export function exposedTypesOf(scenario: Scenario, result: Result): (incident: Incident) => string[] {
+  const { fromMs, partWindowMs, steps } = result.series;
+  const types = Object.keys(steps).map((step) => ({ step, use: partsInUse(scenario, [step]) }));
+  const reaches = reachTestOf(scenario, result);
+  return (incident) => {
+    const hit = types.filter(({ use }) =>
+      faultsOf(scenario, incident).some(
+        (fault) => gapOfFault(fault, use)?.isPartial ?? !gapOfFault(fault, use),
+      ),
+    );
+    const isUsed = ({ kind, part }: PartLoad) =>
+      hit.some(({ use }) => !NAMED_FAMILIES.includes(kind.family) || use.called.has(calleeOf(part)));
+    const isDuring = (window: number) =>
+      fromMs + (window + 1) * partWindowMs > incident.atMs &&
+      fromMs + window * partWindowMs < (incident.untilMs ?? Infinity);
+    const spreads =
+      requestsPiledUp(
+        result,
+        incident,
+        hit.map(({ step }) => step),
+      ) ||
+      partLoads(result).some(
+        (load) => isUsed(load) && load.full.some((_, w) => isDuring(w) && wasSaturated(load, w)),
+      );
+    return (spreads ? types : hit).map(({ step }) => step).filter((step) => reaches(incident, { step }));
+  };
+}
+
+const faultsOf = (scenario: Scenario, { kind, part }: Pick<Incident, "kind" | "part">): Fault[] =>
+  scenario.faults.filter((fault) => fault.kind === kind && faultTarget(fault).part === part);
+
 /** Whether requests of some type piled up during a fault. They then arrive in a burst, also at components that the fault did not touch. */
-export function requestsPiledUp({ series, scale }: Result, { atMs, untilMs }: Period): boolean {
+export function requestsPiledUp(
+  { series, scale }: Result,
+  { atMs, untilMs }: Period,
+  types: readonly string[] = Object.keys(series.steps),
+): boolean {
   const windowOf = (ms: number) => Math.max(0, Math.floor((ms - series.fromMs) / series.stepWindowMs));
   const first = windowOf(atMs);
   const peak = (counts: readonly number[]) =>
     max(counts.slice(first, windowOf(untilMs ?? Infinity) + 1)) ?? 0;
-  return Object.values(series.steps).some(
-    ({ inFlight, offered }) =>
+  return Object.entries(series.steps).some(
+    ([type, { inFlight, offered }]) =>
+      types.includes(type) &&
       peak(inFlight) - (inFlight[first - 1] ?? 0) >
-      Math.max((peak(offered) * BACKLOG_MIN.ms) / series.stepWindowMs, BACKLOG_MIN.count * scale.k),
+        Math.max((peak(offered) * BACKLOG_MIN.ms) / series.stepWindowMs, BACKLOG_MIN.count * scale.k),
   );
 }

@@ -1,7 +1,11 @@
 import { expect, test } from "vitest";
+import { titleOf } from "../../src/findings/form/title.ts";
+import { momentsOf } from "../../src/findings/moments/moments.ts";
 import { observationsOf } from "../../src/findings/run/impact-at-time.ts";
 import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
 import type { Incident, Result } from "../../src/result/result.ts";
+import { customStep } from "../../src/result/steps.ts";
+import { plainText } from "../../src/result/text/message.ts";
 import { run } from "../../src/run/run.ts";
 import { steady } from "../analysis/ask/small-system.ts";
 import { resultOf } from "../system/cases/small-result.ts";
@@ -212,4 +216,65 @@ test("postponed requests are the harm if their users come back and succeed", asy
   const down = 'faults=[{kind: setDatabaseDown, set: set-00, at: "20:00:40", for: 20s}]';
   const [fault] = (await run(smallNight(down, "client.later={share: 100%, pause: 25s}"))).incidents ?? [];
   expect(fault?.harm).toMatchObject({ kind: "putOff", count: fault?.blast?.inside.later });
+});
+
+/** Only `pay` crosses the line. Both request types share `web`, and a spike of `look` overloads `pages`. */
+const twoRegions = (fault: string, threads: number) =>
+  resultOf(`client: {retries: 0}
+regions: [{id: east, users: 50%, campuses: [e]}, {id: west, users: 50%, campuses: [w]}]
+lines: [{id: sea, between: [east, west], bandwidth: 1Gbps, delay: 10ms}]
+traffic:
+  pay: {background: [{rate: 20/s}]}
+  look: {background: [{rate: 20/s}, {from: 22s, to: 28s, rate: ${threads > 100 ? 100 : 1}/s}]}
+requests: {pay: {does: [call: web/pay]}, look: {does: [call: web/look]}}
+services:
+  web:
+    servers: 2
+    threads: ${threads}
+    queue: 1
+    does: {pay: [call: till], look: [call: pages]}
+    calls: {till: {timeout: ${threads > 100 ? "100ms" : "5s"}}}
+  till: {servers: {east: 1}, threads: 200, does: [wait: 5ms]}
+  pages: {servers: 2, threads: 4, queue: 4, does: [wait: {constant: 100ms}]}
+faults: [{${fault}, at: 20s, for: 10s}]`);
+const typesWithErrors = (result: Result) =>
+  observationsOf(result).flatMap(({ kind, parts }) =>
+    kind === "unanswered" ? parts.map(({ of }) => of) : [],
+  );
+
+test.each([
+  "kind: cutLine, line: sea",
+  "kind: partitionRegions, between: [east, west]",
+  "kind: grayService, service: till, frozen: true",
+])(
+  "a fault is shown with another type's errors only if its requests crowd that type out: %s",
+  async (fault) => {
+    const apart = await twoRegions(fault, 500);
+    expect(unansweredRequests(apart, customStep("look")).value).toBeGreaterThan(50);
+    expect(typesWithErrors(apart)).toEqual(["pay"]);
+    expect(typesWithErrors(await twoRegions(fault, 10)).sort()).toEqual(["look", "pay"]);
+  },
+);
+
+test("a feature that a spike turns off follows that spike in the timeline, and not a line that its requests never cross", async () => {
+  const festival = "version: 1\nextends: start/festival.yaml\n";
+  const result = await run(scenarioOf(festival, ["faults=[{kind: cutLine, line: main, at: 45s, for: 10s}]"]));
+  expect(observationsOf(result).map(({ kind, of }) => [kind, of])).toEqual([["unanswered", "give"]]);
+  expect(momentsOf(result).map(({ event }) => event)).toEqual(
+    expect.arrayContaining(["rush", "degradation"]),
+  );
+});
+
+test("a budget that tests nothing does not take a fault out of the title, but a fault without effect does", async () => {
+  const titleWith = async (...sets: string[]) => {
+    const budget = "{id: up, figure: availability, min: 50%}";
+    const result = await run(scenarioOf(SHOP, [`budgets=[${budget}]`, `faults=[${HARMLESS}]`]));
+    const untested = sets.map((path) => ({ path, text: "", goals: [] }));
+    return plainText(titleOf({ ...result, untested }));
+  };
+  const title = await titleWith();
+  expect([await titleWith("budgets.1"), await titleWith("faults.0")].map((one) => one === title)).toEqual([
+    true,
+    false,
+  ]);
 });

@@ -1,7 +1,7 @@
 import { greatest, sort, sum } from "d3-array";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import type { BudgetFigureName } from "../../result/figures/budget-figures.ts";
-import type { Goal, Result, Step } from "../../result/result.ts";
+import type { Goal, Incident, Result, Step } from "../../result/result.ts";
 import { capitaliseSentence, msg, type Sentence, sumAt } from "../../result/text/message.ts";
 import { numberWord } from "../../result/text/people-text.ts";
 import {
@@ -11,7 +11,7 @@ import {
   hasReversedLimit,
   stepsOfGoal,
 } from "../first-screen/budget-words.ts";
-import { faultGroupsOf } from "../first-screen/fault-groups.ts";
+import { faultGroupsOf, incidentsOf } from "../first-screen/fault-groups.ts";
 import { judgementOf } from "../judgement.ts";
 import { sumOf } from "../run/accounts.ts";
 import { kinds, NAMED_MAX, singularOrPlural } from "../run/count-text.ts";
@@ -43,8 +43,12 @@ export function titleOf(result: Result): Sentence {
 
 /** What the goals had to withstand. A fault that acts on no part proves nothing. */
 function trialText(result: Result): Sentence {
-  const { length } = faultGroupsOf(result);
-  return length === 0 || (result.untested ?? []).length > 0
+  const idle = (result.untested ?? []).map(({ path }) => path).filter((path) => path.startsWith("faults."));
+  // The incidents of older results do not name their fault.
+  const acts = ({ fault }: Incident) =>
+    fault === undefined ? idle.length === 0 : !idle.includes(`faults.${fault}`);
+  const { length } = faultGroupsOf(result).filter((group) => incidentsOf(result, group).some(acts));
+  return length === 0
     ? msg`at ${peakText(result)}`
     : msg`despite ${{ name: numberWord(length) }} fault${length === 1 ? "" : "s"}`;
 }

@@ -30,6 +30,7 @@ export const momentsOf = oncePer((result: Result): readonly Moment[] => {
   const outages = outagesOf(result);
   const reportedOutages = outagesOf(result, REPORTED_SHARE_MIN);
   const faultMoments = faults(result);
+  const degraded = degradations(result);
   const late = lateQueues(result).map(({ queue }) => queue);
   const isAffected =
     reportedOutages.length + late.length > 0 || result.goals?.some(({ isKept }) => isKept === false) === true;
@@ -37,13 +38,9 @@ export const momentsOf = oncePer((result: Result): readonly Moment[] => {
     ...faultMoments,
     ...operatorActions(result),
     ...(isAffected
-      ? [
-          ...scalings(result, reportedOutages),
-          ...surges(result, reportedOutages),
-          ...refusedConnections(result),
-          ...failedChecks(result),
-        ]
+      ? [...scalings(result, reportedOutages), ...refusedConnections(result), ...failedChecks(result)]
       : []),
+    ...surges(result, [...reportedOutages.map(({ fromMs }) => fromMs), ...degraded.map(({ atMs }) => atMs)]),
     ...throttled(result),
     ...(isAffected ? saturationMoments(result, reportedOutages) : []),
     ...queueLags(result, late),
@@ -56,7 +53,7 @@ export const momentsOf = oncePer((result: Result): readonly Moment[] => {
       : reportedOutages.length > 0
         ? overloads(result, ["breaker"])
         : []),
-    ...degradations(result),
+    ...degraded,
     ...masks(result),
     ...answeredWithout(result),
     ...latePayments(result),

@@ -5,7 +5,6 @@ import { isSignificant } from "../../result/derived/significance.ts";
 import { burstIn, type Spell } from "../../result/derived/spells.ts";
 import { scenarioList, textMember } from "../../result/resolved.ts";
 import type { Result, Step } from "../../result/result.ts";
-import type { Span } from "../../result/span.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
 import {
   constant,
@@ -38,11 +37,11 @@ interface Surge {
   readonly history: readonly Window[];
 }
 
-/** Timeline entries for request types whose traffic began or surged just before a period with errors. */
-export function surges(result: Result, errorPeriods: readonly Span[]): Moment[] {
+/** Timeline entries for request types whose traffic began or surged just before errors or a degradation began. */
+export function surges(result: Result, startsMs: readonly number[]): Moment[] {
   if (hasPackets(result)) return [];
-  const moments = errorPeriods
-    .flatMap(({ fromMs }) => surgesBefore(result, fromMs + LEAD_MS))
+  const moments = startsMs
+    .flatMap((fromMs) => surgesBefore(result, fromMs + LEAD_MS))
     .map((surge) => surgeMoment(result, surge));
   // Several periods may follow the same surge.
   const distinct = new Map<string, Moment>();
