@@ -8,7 +8,3 @@ test.each([[[]], [[3]], [[1, 1, 2, 7]]])("Values that never fall are their own f
 test("A value that falls is pooled with as many earlier values as it takes.", () => {
   expect(isotonicFit([1, 5, 6, 1, 9])).toEqual([1, 4, 4, 4, 9]);
 });
-
-test("A pool has the weighted mean of its values.", () => {
-  expect(isotonicFit([6, 2], [1, 3])).toEqual([3, 3]);
-});

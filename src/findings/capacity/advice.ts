@@ -60,7 +60,10 @@ function withHeadline(result: CapacityResult, options: Options, answer: SearchAn
   if (order && !advised) return { ...answer, ...noPurchaseHeadline(result, order), details };
   if (advised && advised !== today)
     return { ...answer, ...purchaseHeadline(result, options, advised), details };
-  const degraded = `Today’s system degrades ${visibleShareText(degradedShareOf(today))} of responses at the plan.`;
+  const shareIn = (option: Option | undefined) => visibleShareText(degradedShareOf(option));
+  const { purchase } = options;
+  const withPurchase = purchase ? `, and option ${purchase.letter} degrades ${shareIn(purchase)}` : "";
+  const degraded = `Today’s system degrades ${shareIn(today)} of responses at the plan${withPurchase}.`;
   return {
     ...answer,
     details: isDegradationInAnswer(options) ? [degraded, ...answer.details] : answer.details,

@@ -16,7 +16,6 @@ import { escapeControls } from "../safe-text.ts";
 import { folded } from "../table-markup.ts";
 import { counted, withNbsp } from "../words.ts";
 import { BESIDE_PX, type LabelPlace, placeLabels } from "./mark-labels.ts";
-import { trendOf } from "./trend.ts";
 
 /** Number of charts that are shown, and that are drawn at all. The table of tested values has every budget. */
 const [SHOWN, DRAWN] = [3, 18];
@@ -88,7 +87,7 @@ function chart(result: CapacityResult, curves: Curves, budget: CapacityBudget, i
     width: 290,
     height: isLarge ? 200 : 80,
   });
-  const plot = { axis: result.axis, budget, range, isLarge };
+  const plot = { budget, range, isLarge };
   const compared = isLarge ? bought[0] : undefined;
   const layers = [
     ...backgroundLayers(plot, marks, xAxis),
@@ -160,7 +159,6 @@ type Range = readonly [number, number];
 
 /** What the curves of one chart share. */
 interface Plot {
-  readonly axis: string;
   readonly budget: CapacityBudget;
   readonly range: Range;
   readonly isLarge: boolean;
@@ -200,12 +198,10 @@ function shapeOf(value: number, [low, high]: Range): string {
 }
 
 /** One line for a system, with its runs as small points. */
-function curve(points: readonly Point[], { axis, budget, range, isLarge }: Plot, colour: string): Spec[] {
-  // The fit takes the values as drawn, so that a run that collapses cannot lift its neighbours off the scale.
-  const dots = points.flatMap(({ number: x, seeds, values: { [budget.id]: value } }) =>
-    value === undefined ? [] : { x, y: clamped(value, range), seeds, shape: shapeOf(value, range) },
+function curve(points: readonly Point[], { budget, range, isLarge }: Plot, colour: string): Spec[] {
+  const dots = points.flatMap(({ number: x, values: { [budget.id]: value } }) =>
+    value === undefined ? [] : { x, y: clamped(value, range), shape: shapeOf(value, range) },
   );
-  const trend = trendOf(axis, budget, dots).map((y, i) => ({ x: dots[i]?.x, y }));
   const line = { type: "line", color: colour, strokeWidth: isLarge ? 2.5 : 2, strokeJoin: "round" };
   const size = isLarge ? 36 : 22;
   const dot = {
@@ -216,7 +212,7 @@ function curve(points: readonly Point[], { axis, budget, range, isLarge }: Plot,
     shape: { expr: "datum.shape" },
     size: { expr: `datum.shape === "circle" ? ${size} : ${3 * size}` },
   };
-  return [...layer(line, trend, { x: X, y: Y }), ...layer(dot, dots, { x: X, y: Y })];
+  return [...layer(line, dots, { x: X, y: Y }), ...layer(dot, dots, { x: X, y: Y })];
 }
 
 /** Today's system has a label only beyond the budget. Within it, its point may be too near that of the purchase. */

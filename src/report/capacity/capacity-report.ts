@@ -78,6 +78,9 @@ function optionDetails(order: Order): Markup {
   return html`${options}${unmet.length > 0 && html`<h3>The largest purchases that were not enough</h3>${unmet.map(({ cell }) => command(cell))}`}`;
 }
 
+const UTILISATION_NOTE =
+  "A sustained utilisation is the mean of a component’s busiest period in one run. A budget on utilisation counts the busiest 10 s, so its value may be higher.";
+
 function valueTable(result: CapacityResult): Markup {
   const { budgets, proven, system, axis } = result;
   const parts = (system?.parts ?? []).slice(0, PARTS_MAX);
@@ -90,8 +93,9 @@ function valueTable(result: CapacityResult): Markup {
       "runs",
       ...budgets.map(({ id }) => escapeControls(id)),
       ...(system === undefined ? [] : ["availability of all requests"]),
-      ...parts.map(({ name }) => `utilisation of ${escapeControls(name)}`),
+      ...parts.map(({ name }) => `sustained utilisation of ${escapeControls(name)}`),
     ],
+    notes: parts.length === 0 ? [] : [UTILISATION_NOTE],
     rows: testedPoints(result).map(({ text, seeds, values }, i) => {
       const { answered = null, busy = [] } = system?.loads[i] ?? {};
       return [
