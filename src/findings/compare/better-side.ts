@@ -4,6 +4,7 @@ import { countsUnanswered } from "../../result/figures/metric-notes.ts";
 import { withNotes } from "../../result/figures/metric-text.ts";
 import { inPlainWords } from "../../result/lab/lab-figures.ts";
 import { percentText } from "../../result/number-text.ts";
+import type { Goal } from "../../result/result.ts";
 import type { Answer } from "../../result/schema/answer.ts";
 import { figureText } from "../../result/text/figure-text.ts";
 import { capitalised } from "../../result/text/message.ts";
@@ -26,7 +27,7 @@ import { calledBy } from "./setting-text.ts";
 /** A share that moves this far belongs in the headline, even if more seeds have to confirm it. */
 const LARGE = 0.1;
 
-export const MORE_SEEDS = "More seeds (--seeds) would show whether that is chance.";
+export const MORE_SEEDS = "More seeds would show whether that is chance.";
 
 /** The meaning of "better" and "perhaps". */
 export function surenessText({ confidence, figures }: Pick<Comparison, "confidence" | "figures">): string {
@@ -61,6 +62,32 @@ export function comparisonAnswer(comparison: Comparison): Answer {
     ...answer,
     tone: answer.tone === "good" && hasProblems ? "warn" : answer.tone,
     details: [...answer.details, ...unevenSentences, ...goalSentences],
+  };
+}
+
+/** The answer for two single runs if a budget has opposite verdicts in them; otherwise undefined. */
+export function changedVerdicts(
+  a: readonly Goal[],
+  b: readonly Goal[],
+  changes: Comparison["changes"],
+): Answer | undefined {
+  const pairs = b.flatMap((goal) => {
+    const earlier = a.find(({ id }) => id === goal.id);
+    return goal.isKept !== null && earlier?.isKept === !goal.isKept ? { goal, earlier } : [];
+  });
+  if (pairs.length === 0) return undefined;
+  const isWorse = pairs.some(({ goal }) => !goal.isKept);
+  const clauses = groups(pairs, ({ goal }) => (goal.isKept ? "meets" : "misses")).map(
+    ([verb, same]) => `${verb} ${goalsText(same.map(({ goal }) => goal.id))}`,
+  );
+  const valueText = ({ value, unit, max, min }: Goal) =>
+    value === null ? "no data" : figureText(value, unit, max, min);
+  return {
+    tone: isWorse ? "bad" : b.every(({ isKept }) => isKept) ? "good" : "warn",
+    headline: `${sideText(changes)} now ${clauses.join(", and ")}.`,
+    details: pairs
+      .slice(0, 2)
+      .map(({ goal, earlier }) => `The ${goal.text} went from ${valueText(earlier)} to ${valueText(goal)}.`),
   };
 }
 
@@ -209,7 +236,7 @@ function withoutDifference(compared: readonly MovedFigure[], mayBeChance: boolea
     headline: mayBeChance
       ? "The differences may be chance."
       : `No difference was seen${isSame ? "" : " that users would notice"}.`,
-    details: mayBeChance ? ["More seeds (--seeds) may show a difference."] : [],
+    details: mayBeChance ? ["More seeds may show a difference."] : [],
   };
 }
 

@@ -14,6 +14,8 @@ let running;
 /** Events that this browser simulates in a millisecond, once it has simulated some. */
 let speed = 500;
 
+export const shownSets = () => shown?.sets ?? [];
+
 export const say = (text) => {
   byId("what-if-said").textContent = text;
 };
@@ -266,14 +268,12 @@ function head(variant) {
   return element("th", parts, { scope: "col" });
 }
 
-const SIGNS = { good: "✓ ", warn: "? ", bad: "✗ ", "": "" };
-
 /** @param isOwn whether to show the variant's own limit, because limits differ between variants */
 function cellOf({ column, failed }, id, isOwn) {
   const cell =
     id === "verdict" ? { ...column, text: column?.headline } : column?.cells.find((one) => one.id === id);
   if (cell?.text === undefined) return element("td", failed ? "failed" : "…");
-  const text = element("span", SIGNS[cell.tone] + cell.text, { class: `tone ${cell.tone}` });
+  const text = element("span", `${cell.sign} ${cell.text}`.trim(), { class: `tone ${cell.tone}` });
   return element("td", isOwn ? [text, element("small", ` ${cell.limit || "no limit"}`)] : text);
 }
 

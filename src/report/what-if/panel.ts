@@ -82,7 +82,7 @@ function section(knobs: readonly Knob[], why: string): Markup {
 <p class="tone bad" id="what-if-wrong" role="alert"></p>
 </form>
 <div class="scroll" id="what-if-answers" tabindex="-1"></div>
-<p><button type="button" id="change-system">Open in the editor</button> <span class="note">Add, resize and break components on a map.</span></p>
+<p><button type="button" id="change-system">Open in the editor</button> <span class="note">Add, resize and break components of the shown run on a map.</span></p>
 </section>
 `;
 }

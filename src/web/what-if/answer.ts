@@ -37,27 +37,22 @@ export async function answer(asked: WorkerRequest, onShare: (share: number) => v
       return { problems: [], yaml: yamlOf(changed.scenario, asked) };
     }
     case "file":
-      return { file: shortestFile(resolved) };
+      return { file: shortestFile(asked.sets.length === 0 ? resolved : validScenario(asked)) };
     case "names":
       return { names: namesOf(resolved) };
     case "parameter":
       return { parameter: parameterAt(resolved, asked.path) };
     case "run": {
-      const changed = changedScenario(resolved, asked.sets);
-      if ("problems" in changed) throw new Error(changed.problems.join("\n"));
+      const scenario = validScenario(asked);
       const { seed, sets } = asked;
       // Without changes, the scale of the original run is kept.
-      const window = sets.length === 0 ? asked.window : decidingWindow(changed.scenario, asked.window);
+      const window = sets.length === 0 ? asked.window : decidingWindow(scenario, asked.window);
       const command = window.k === asked.window.k ? asked.command : withScale(asked.command, window.k);
       const progress = {
         progressEveryMs: 1000,
         onProgress: (progress: { share: number }) => onShare(progress.share),
       };
-      const { result, budgets } = await simulate(
-        changed.scenario,
-        { ...window, seed, ...progress },
-        { version },
-      );
+      const { result, budgets } = await simulate(scenario, { ...window, seed, ...progress }, { version });
       const known = sets.length === 0 && reruns !== undefined ? { reruns } : {};
       return ranOf({ ...result, ...known, command }, budgets);
     }
@@ -65,6 +60,13 @@ export async function answer(asked: WorkerRequest, onShare: (share: number) => v
       // The page that shows the report has its style already.
       return { page: pageOf(asked, version).replace("<style></style>", "") };
   }
+}
+
+/** The scenario with overrides that have been checked. */
+function validScenario({ base, sets }: Extract<WorkerRequest, { ask: "file" | "run" }>): Scenario {
+  const changed = changedScenario(base.resolved, sets);
+  if ("problems" in changed) throw new Error(changed.problems.join("\n"));
+  return changed.scenario;
 }
 
 /** Like `hongbao run`, this uses a finer scale if the given one is a little too coarse for a verdict. */

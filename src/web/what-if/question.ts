@@ -34,6 +34,9 @@ export function changedScenario(
     return {
       problems: shared.map((path) => `${path}: cannot be changed on this page; use hongbao run`),
     };
+  // `--set` would restore the default, which a forgotten field does not mean.
+  const empty = overrides.filter((set) => /^[^=]*=$/.test(set));
+  if (empty.length > 0) return { problems: empty.map((set) => `${set.slice(0, -1)}: a value is missing`) };
   const { node, problems } = changedTree(resolved, overrides);
   const checked = problems.length > 0 ? { problems } : checkTree(node);
   if ("problems" in checked) return { problems: firstOfEach(checked.problems).map(sentence) };

@@ -31,7 +31,7 @@ export type WorkerRequest =
       readonly seed: string;
     }
   /** Writes the scenario as a file with only the values that differ from the defaults. */
-  | { readonly ask: "file"; readonly base: BaseRun }
+  | { readonly ask: "file"; readonly base: BaseRun; readonly sets: readonly string[] }
   /** Lists the names of all parameters for `--set`. */
   | { readonly ask: "names"; readonly base: BaseRun }
   /** Describes a parameter. */

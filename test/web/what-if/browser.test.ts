@@ -92,6 +92,27 @@ describe("a report that is asked in a real Chromium without a network", () => {
     expect(wrongs).toEqual([]);
   });
 
+  test("the editor gets the changes of the shown run, also after a reload, and Back returns to the report", async () => {
+    const page = await open("#faults.0.for=1s&access.servers=560");
+    await waitForText(page, "The page shows both runs");
+    await page.getByRole("button", { name: "Open in the editor" }).click();
+    const expected = scenarioHash(tinyNight(PREPARED, "faults.0.for=1s", "access.servers=560"));
+    const shown = async () => {
+      await page.locator("#headline").waitFor();
+      return scenarioHash(
+        loaded((await page.locator("meta[name=hongbao-own]").getAttribute("content")) ?? ""),
+      );
+    };
+    expect(await shown()).toBe(expected);
+    await page.goBack();
+    await waitForText(page, "The page shows both runs");
+    await page.goForward();
+    expect(await shown()).toBe(expected);
+    await page.reload();
+    expect(await shown()).toBe(expected);
+    expect(wrongs).toEqual([]);
+  });
+
   test("with the keyboard, a changed value updates the whole page, and a second question appears next to the first", async () => {
     const page = await open();
     const drawnByNode = await sectionsOf(page);

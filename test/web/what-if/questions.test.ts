@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
+import { changeAnswer } from "../../../src/report/sections/changes.ts";
 import { viewOf } from "../../../src/report/view.ts";
+import { columnOf } from "../../../src/report/what-if/column.ts";
 import { knobsOf } from "../../../src/report/what-if/knobs.ts";
 import { encodeResult } from "../../../src/result/encode.ts";
 import { run } from "../../../src/run/run.ts";
@@ -7,6 +9,7 @@ import { loadScenario } from "../../../src/scenario/load.ts";
 import { answer } from "../../../src/web/what-if/answer.ts";
 import { changedScenario, namesOf, parameterAt } from "../../../src/web/what-if/question.ts";
 import type { WorkerRequest } from "../../../src/web/what-if/worker-request.ts";
+import { resultOf } from "../../system/cases/small-result.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 import { TINY_NIGHT, tinyNight } from "./tiny-night.ts";
 
@@ -126,4 +129,28 @@ test("a result of an older version, which lacks what it did not know, can be ask
   const { access: _, ...older } = resolved;
   expect(changedScenario(older, [])).toEqual({ scenario: tinyNight() });
   expect(TINY_NIGHT).not.toContain("access");
+});
+
+test("a parameter without a value is refused", () => {
+  expect(changedScenario(resolved, ["traffic.load="])).toHaveProperty("problems");
+  expect(changedScenario(resolved, ["traffic.load=2"])).toHaveProperty("scenario");
+});
+
+test("a column's signs and a comparison's tone follow the verdicts of the budgets", async () => {
+  const shop = (faults: string) =>
+    resultOf(`traffic: {buy: {background: [{rate: 30/s}]}}
+client: {retries: 0}
+requests: {buy: {does: [call: web]}}
+services: {web: {servers: 2, threads: 100, does: [wait: 10ms]}}
+faults: [{kind: loseServers, service: web, at: 10s, for: ${faults}}]
+budgets: [{id: up, figure: availability, min: 70%}]`);
+  const [met, missed] = [await shop("3s"), await shop("40s")];
+  expect([met, missed].map(columnOf)).toMatchObject([{ sign: "✓" }, { sign: "✗" }]);
+  expect(columnOf(met).tone).not.toBe("good");
+  const toneOf = (a: typeof met, b: typeof met) => changeAnswer(viewOf(a), viewOf(b)).tone;
+  expect([toneOf(met, missed), toneOf(missed, met), toneOf(met, await shop("6s"))]).toEqual([
+    "bad",
+    "good",
+    "warn",
+  ]);
 });

@@ -17,7 +17,7 @@ test("the sample is a comparison as the schema has it", () => {
 test("The text has the better side, both sides, the changes and the figures.", () => {
   expect(plain()).toMatchInlineSnapshot(`
     "With 500 servers, the system is worse: the p99 of shake went from 100 ms to 150 ms.
-    Perhaps better: the share of grab requests that were refused went from 2 % to 1 %. More seeds (--seeds) would show whether that is chance.
+    Perhaps better: the share of grab requests that were refused went from 2 % to 1 %. More seeds would show whether that is chance.
     A: night.yaml: A night (scale 1/319, 5 seeds, starting with gala, hongbao 0.1.0)
     B: night.yaml --set access.servers=500: A night (scale 1/319, 5 seeds, starting with gala, hongbao 0.1.0)
     Options of both: --from 22:29
