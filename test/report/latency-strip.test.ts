@@ -84,3 +84,16 @@ test.each(["100ms", "1700ms", "1min"])(
       expect(new LaneLabels(shape, axis, WIDTHS.small).margin).toEqual([]);
   },
 );
+
+test("a figure that counts errors has the budget's name, which says so", async () => {
+  const result = await resultOf(`traffic: {buy: {background: [{rate: 30/s}]}}
+client: {retries: 0}
+requests: {buy: {does: [call: web]}}
+services: {web: {servers: 2, threads: 100, does: [wait: {exponential: 100ms}]}}
+faults: [{kind: loseServers, service: web, at: 20s, for: 2s}]
+budgets: [{id: fast, figure: latency, step: buy, quantile: 90%, max: 2s}]`);
+  const [goal] = result.goals ?? [];
+  expect(goal?.isKept).toBe(true);
+  expect(goal?.value).toBeGreaterThan(result.latencyMs[customStep("buy")].client.p90 ?? Infinity);
+  expect(plainText(stripOf(result).figure.what)).toBe(goal?.text);
+});

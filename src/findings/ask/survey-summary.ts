@@ -32,7 +32,7 @@ export interface SurveySummary {
 const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`;
 
 /** A failure that has two ids counts once. */
-const isDistinct = ({ sameAs }: { sameAs?: string | undefined }): boolean => sameAs === undefined;
+export const isDistinct = ({ sameAs }: { sameAs?: string | undefined }): boolean => sameAs === undefined;
 
 export function surveySummary(all: FailureSurvey): SurveySummary {
   const survey = { ...all, rows: all.rows.filter(isDistinct) };

@@ -89,8 +89,10 @@ function findingOf(rows: readonly FailureRow[]): string {
   if (worst === undefined) return "";
   const missesBudget = rows.flatMap(missedWrittenBudgets).length > 0;
   const outcomes = missesBudget ? [] : [FAILURE_OUTCOMES[worst.verdict].heading];
-  const observations = rows.map(observedText).filter((text) => text !== "");
-  return capitalised([...outcomes, ...observations.slice(0, 1)].join("; "));
+  const [first, second] = new Set(rows.map(observedText).filter((text) => text !== ""));
+  const observed = first === undefined ? [] : [second === undefined ? first : `for example, ${first}`];
+  const scope = rows.length > 1 ? [`each metric is the worst of ${rows.length} failures`] : [];
+  return capitalised([...outcomes, ...observed, ...scope].join("; "));
 }
 
 function priceText({ cost, unpriced = [], changesDesign }: TestedChange): string {

@@ -1,7 +1,7 @@
 import { gradeOf } from "../../findings/ask/cell-metric.ts";
 import { failureFacts } from "../../findings/ask/failure-facts.ts";
 import { impactOf, type MatrixCell } from "../../findings/ask/failure-matrix.ts";
-import { type SurveySummary, surveySummary, tagsIn } from "../../findings/ask/survey-summary.ts";
+import { isDistinct, type SurveySummary, surveySummary, tagsIn } from "../../findings/ask/survey-summary.ts";
 import type { MetricValue, WeakPointMetric } from "../../findings/ask/weak-point-metrics.ts";
 import type { TogetherView, WeakPointView } from "../../findings/ask/weak-point-views.ts";
 import { type FailureRow, type FailureSurvey, isWeakPoint, rowCommands } from "../../result/ask/failures.ts";
@@ -15,8 +15,8 @@ import { hasChart, legendMarkup } from "./survey-legend.ts";
 /** Makes the element that a user clicks to choose a failure. */
 type Control = (row: FailureRow, content: Markup) => Markup;
 
-const linkToDetails: Control = ({ id, label }, content) =>
-  html`<a href="#${id}" title="${label}">${content}</a>`;
+const linkToDetails: Control = ({ id, sameAs = id, label }, content) =>
+  html`<a href="#${sameAs}" title="${label}">${content}</a>`;
 
 const tagMarkup = (tag: string): Markup => html`<b class="tag">${tag}</b>`;
 const textMarkup = (text: string): Markup => html`<bdi>${withCode(withNbsp(text))}</bdi>`;
@@ -85,16 +85,19 @@ function metricsMarkup(metrics: readonly WeakPointMetric[]): Markup {
 const togetherMarkup = ({ title, text, command }: TogetherView): Markup =>
   html`<article><h3>${title}</h3><p>${textMarkup(text)}</p>${command && folded("The command that tests all failures again", html`<pre>${command}</pre>`)}</article>`;
 
+/** A failure that has two ids stands once, with both. */
 const detailsMarkup = ({ rows, notRun, start }: FailureSurvey, control: Control): Markup =>
   tableMarkup({
     caption: "",
     style: "each-failure",
     columns: [],
     rows: [
-      ...rows.map((row) => [
-        html`<p id="${row.id}">${control(row, textMarkup(row.label))}</p><code>${row.id}</code>`,
-        html`<dl>${failureFacts(row, start).map(([label, value]) => html`<dt>${label}<dd>${textMarkup(value)}`)}</dl><pre>${rowCommands(row).join("\n")}</pre>`,
-      ]),
-      ...notRun.map(({ label, why }) => [label, `Not run: ${why}`]),
+      ...rows
+        .filter(isDistinct)
+        .map((row) => [
+          html`<p id="${row.id}">${control(row, textMarkup(row.label))}</p>${rows.map(({ id, sameAs = id }) => sameAs === row.id && html`<code>${id}</code> `)}`,
+          html`<dl>${failureFacts(row, start).map(([label, value]) => html`<dt>${label}<dd>${textMarkup(value)}`)}</dl><pre>${rowCommands(row).join("\n")}</pre>`,
+        ]),
+      ...notRun.filter(isDistinct).map(({ label, why }) => [label, `Not run: ${why}`]),
     ],
   });

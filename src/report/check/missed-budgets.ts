@@ -5,7 +5,7 @@ import { DEFAULT_LABEL, defaultTexts } from "../../result/schema/deciding-defaul
 import { NO_PROOF, type Seen } from "../../result/schema/miss.ts";
 import { runAmongText, seedOptionText } from "../../result/text/seed-text.ts";
 import { type BudgetVerdict, budgetWords, onlyWarns } from "../../result/text/verdict-table.ts";
-import { confidenceIntervalText, remainingWhy, slowErrorsText } from "../../result/text/verdict-text.ts";
+import { confidenceIntervalText, remainingWhy } from "../../result/text/verdict-text.ts";
 import { html, type Markup } from "../markup.ts";
 import { DRAWN_MAX, goalStrip } from "../missed/budget-strip.ts";
 import { shorten } from "../safe-text.ts";
@@ -53,8 +53,8 @@ function leadOf(judged: BudgetVerdict): { estimate: string; follows?: string } {
   return errors === undefined
     ? { estimate }
     : {
-        estimate: percentText(errors.share),
-        follows: `${slowErrorsText(errors)}; the latency must be ${needs}`,
+        estimate: `${percentText(errors.share)} errors`,
+        follows: `${errors.isSliced ? "in the worst time window, " : ""}which count as too slow; the latency must be ${needs}`,
       };
 }
 

@@ -39,11 +39,8 @@ export function decidingErrorsClause(judged: BudgetVerdict): string | undefined 
 }
 
 /** Follows the share of the errors that count in a latency. */
-export const slowErrorsText = ({ isSliced }: DecidingErrors): string =>
-  `of the requests${isSliced ? " in the worst time window" : ""} were errors, which count as too slow`;
-
-export const slowErrorsClause = (errors: DecidingErrors): string =>
-  `${percentText(errors.share)} ${slowErrorsText(errors)}`;
+export const slowErrorsClause = ({ share, isSliced }: DecidingErrors): string =>
+  `${percentText(share)} of the requests${isSliced ? " in the worst time window" : ""} were errors, which count as too slow`;
 
 /** The `why` of a verdict, for a text that has already stated the deciding errors. */
 export function remainingWhy({ why, decidingErrors: errors }: BudgetVerdict): string | null {

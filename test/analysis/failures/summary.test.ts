@@ -73,6 +73,19 @@ test("a row of the matrix shows its worst failure, even if another row has that 
   expect(tagsIn(ofSets, summary)).toEqual(["A"]);
 });
 
+test("the list of all failures has as many rows as the headline counts, and every link finds its row", () => {
+  const rows = [
+    weak("shard/api/down", 0.2),
+    { ...weak("cell/set-00/down", 0.2), sameAs: "shard/api/down" },
+    row("cell/set-01/down"),
+  ];
+  const { text } = surveyMarkup({ ...healthy, rows });
+  const listed = [...text.matchAll(/<p id="(.*?)"/g)].map(([, id]) => id);
+  expect(listed).toEqual(["shard/api/down", "cell/set-01/down"]);
+  expect([...text.matchAll(/href="#(.*?)"/g)].filter(([, id]) => !listed.includes(id))).toEqual([]);
+  expect(text).toContain("<code>cell/set-00/down</code>");
+});
+
 const lasting = base.lasting ?? expect.fail("no run without a repair");
 
 test.each([

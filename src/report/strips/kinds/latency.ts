@@ -3,6 +3,7 @@ import { budgetOf, figureOfGoal, stepsOfGoal, usedOf } from "../../../findings/f
 import { requestNoun } from "../../../findings/first-screen/words.ts";
 import { lasting } from "../../../findings/form/cells.ts";
 import { impactsOf } from "../../../findings/form/impact.ts";
+import { unansweredRequests } from "../../../result/derived/unanswered.ts";
 import { answersMin } from "../../../result/measured/simulated-figure.ts";
 import type { Goal, Result, Step } from "../../../result/result.ts";
 import { usedSteps } from "../../../result/steps.ts";
@@ -196,9 +197,9 @@ function budgetFact(result: Result, step: Step, budget: Budget): Fact {
   return {
     value: withText(value, (ms) => figureText(ms, goal.unit, goal.min, goal.max)),
     tone: goal.isKept === false ? "lost" : "served",
-    // The full name says how errors count, which matters if the budget is missed.
+    // The full name says how errors count. Without it, the metric would pass for that of the successful responses.
     what:
-      isOfWholeRun && goal.isKept === true
+      isOfWholeRun && goal.isKept === true && unansweredRequests(result, step).value === 0
         ? msg`${metricName(result, step, side, statisticText(budget))}, over the whole run`
         : [{ name: goal.text }],
   };
