@@ -128,6 +128,66 @@ test("the survey plays a row with its figures, and the user's own fault stays", 
   expect(await row.isDisabled()).toBe(true);
 });
 
+test("a replay says which seconds it leaves out, which the same fault in the file counts", async () => {
+  const page = await openLink(
+    "system",
+    system("20/s").replace("min: 90%", "min: 99.9%").replace("run:", "client: {retries: 0}\nrun:"),
+  );
+  await pressButton(page, "Failures");
+  await press(page.locator("#start-survey"));
+  await press(page.locator('.matrix [data-failure="server/web/down"]'));
+  await simulated(page);
+  expect(await page.innerText("#headline")).toMatch(/\d+\ss\b.*budget met/);
+  await pressButton(page, "Add it to the file");
+  await eventually(() => page.innerText("#headline")).toMatch(/^1 of 1 budget missed/);
+});
+
+test("the festival's page has each note once, no raw backtick, and all its buttons at 1280 px", async () => {
+  const festival = readFileSync(join(ROOT, "scenarios/start/festival.yaml"), "utf8");
+  const withoutFaults = await openLink("system", festival.replace(/faults:\n(?: {2}- .*\n)+/, ""));
+  await simulated(withoutFaults);
+  expect((await withoutFaults.innerText("#notes")).match(/lostWrites/g)).toHaveLength(1);
+  const page = await openLink("system", festival);
+  await page.setViewportSize({ width: 1280, height: 860 });
+  await simulated(page);
+  expect(await page.innerText("#moments code")).toBe("holdDown");
+  expect(
+    await page.evaluate(
+      "document.getElementById('add').scrollWidth - document.getElementById('add').clientWidth",
+    ),
+  ).toBe(0);
+});
+
+test("a problem is in sight on a phone, and goes before the next run ends", async () => {
+  const page = await openLink("system", system("4/s"));
+  await page.setViewportSize({ width: 390, height: 844 });
+  await simulated(page);
+  await pressButton(page, "File");
+  await page.locator(".cm-content").press("Control+End");
+  await page.keyboard.insertText("threadz: 1");
+  await page.locator("#status", { hasText: "threadz" }).waitFor();
+  await page.evaluate("scrollTo(0, 0)");
+  expect((await page.locator("#status").boundingBox())?.y).toBeLessThan(844);
+  // Records whether the headline changes while the old run is still shown.
+  await page.evaluate(`new MutationObserver(() => (window.wasOld ??= document.body.classList.contains("old")))
+    .observe(document.getElementById("headline"), { characterData: true, childList: true, subtree: true })`);
+  await pressButton(page, "Undo");
+  await eventually(() => page.evaluate("window.wasOld")).toBe(true);
+});
+
+test("a refusal names the fault that stands in the way, and goes with the next edit", async () => {
+  const page = await openLink("system", readFileSync(join(ROOT, "scenarios/start/festival.yaml"), "utf8"));
+  await simulated(page);
+  await press(page.locator('#map [data-part="sets/set-00"] text').first());
+  const sets = page.getByRole("textbox", { name: "Sets", exact: true });
+  await sets.fill("4");
+  await sets.press("Enter");
+  expect(await page.innerText("#note")).toMatch(/crashReplica.*set-04/);
+  await sets.fill("8");
+  await sets.press("Enter");
+  expect(await page.textContent("#note")).toBe("");
+});
+
 test("the survey searches for changes only on request", async () => {
   const page = await openLink(
     "system",

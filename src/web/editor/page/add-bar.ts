@@ -14,6 +14,9 @@ const OUTLINES: Readonly<Record<string, string | undefined>> = {
   ...ICONS,
 };
 
+const BUILT_IN =
+  "The gala’s requests are built in. For services and databases, choose another system under New.";
+
 const tool = (kind: string, label: string, hint: string, click: () => void) =>
   html`<button type="button" title=${hint} @click=${click}><svg viewBox="0 0 14 14" aria-hidden="true"><path d=${OUTLINES[kind] ?? ""}></path></svg>${label}</button>`;
 
@@ -24,6 +27,7 @@ export function drawAddBar(
   open: (id: string) => void,
 ): void {
   const bar = html`<p><span>Add</span>${additions.map((one) => tool(one.kind, one.label, one.hint, () => add(one)))}</p>
+    ${additions.some(({ kind }) => kind === "service") ? nothing : html`<span>${BUILT_IN}</span>`}
     <p>
       ${tool("budgets", "Budgets", "Add, change and remove budgets (SLOs)", () => open("budgets"))}
       ${tool("system", "System", "Name, traffic, clients and regions", () => open("system"))}

@@ -44,7 +44,7 @@ interface Shown {
   readonly answer: Answer | undefined;
   /** The description of the system, and the answer of a lab. */
   readonly paragraphs: readonly string[];
-  /** The notes of `hongbao validate` that the answer lacks. */
+  /** The notes of `hongbao validate`. */
   readonly notes: readonly string[];
 }
 
@@ -52,8 +52,11 @@ interface Shown {
 const MET_MAX = 3;
 const MARKS = { met: "✓", missed: "✗", undecided: "?" };
 
+const textOf = (text: string) => fromReport(withCode(withNbsp(text)));
+
 /** The tab "Result": what the run showed in the words of `hongbao run`, without the verdict, which stands above the map. */
-export function drawAnswer({ answer, paragraphs, notes }: Shown, acts: AnswerActs): void {
+export function drawAnswer({ answer, paragraphs, notes: ofFile }: Shown, acts: AnswerActs): void {
+  const notes = ofFile.filter((note) => !answer?.result.untested?.some(({ text }) => text === note));
   const ofRun = answer && notesMarkup(brief(answer.findings.form));
   render(
     html`<div id="about">${paragraphs.map((text) => html`<p>${text}</p>`)}</div>
@@ -62,7 +65,7 @@ export function drawAnswer({ answer, paragraphs, notes }: Shown, acts: AnswerAct
       <div id="notes" ?hidden=${!ofRun && notes.length === 0}>
         <h2>Notes</h2>
         ${ofRun && fromReport(ofRun)}
-        <ul>${notes.map((note) => html`<li>${fromReport(withCode(note))}</li>`)}</ul>
+        <ul>${notes.map((note) => html`<li>${textOf(note)}</li>`)}</ul>
       </div>
       ${answer && moments(answer, acts)}
       ${answer && latencies(answer.result)}`,
@@ -100,7 +103,7 @@ function findings(answer: Answer, acts: AnswerActs): TemplateResult {
         line,
         i,
       ) => html`${line.label === lines[i - 1]?.label ? nothing : html`<dt class=${isFact(line) ? "fact" : ""}>${line.label}</dt>`}
-        <dd data-line=${line.kind}>${withNbsp(cellText(line.text))}${buttons(answer, line, acts)}</dd>`,
+        <dd data-line=${line.kind}>${textOf(cellText(line.text))}${buttons(answer, line, acts)}</dd>`,
     )}</dl>`;
   return html`${list(main.lines.filter(({ kind }) => !omitted.includes(kind)))}
     <details ?hidden=${details.length + form.rows.length + notes.length === 0}>
@@ -141,7 +144,7 @@ function moments({ result, findings }: Answer, { seek }: AnswerActs): TemplateRe
   const { timeline } = findings.form;
   const item = (entry: TimelineEntry) => {
     const { at, atMs, label, text } = entry;
-    return html`<li>${at ? html`<button type="button" class="text-button" @click=${() => seek(atMs)}>${at.text}</button>` : html`<span></span>`}<span><b>${label} ${faultNames(result, entry)}</b> ${withNbsp(plainText(text))}</span></li>`;
+    return html`<li>${at ? html`<button type="button" class="text-button" @click=${() => seek(atMs)}>${at.text}</button>` : html`<span></span>`}<span><b>${label} ${faultNames(result, entry)}</b> ${textOf(plainText(text))}</span></li>`;
   };
   return html`<h2 ?hidden=${timeline.length === 0}>Timeline</h2>
     <ol id="moments">${timeline.map(item)}</ol>`;

@@ -85,7 +85,7 @@ export class Draft {
       if (problem === undefined) return { draft, alsoRemoved };
       const dependent = isRemoval ? dependentOf(file, problem) : undefined;
       if (dependent !== undefined) file.remove(dependent.path);
-      if (file.text === draft.text) return { refusal: refusalOf(problem) };
+      if (file.text === draft.text) return { refusal: refusalOf(problem, this.file, file) };
       if (dependent?.label !== undefined) alsoRemoved.push(dependent.label);
     }
   }
@@ -105,6 +105,11 @@ export class Draft {
   }
 }
 
-/** The problem without its line, which is in a text that nobody sees. */
-const refusalOf = ({ line: _, ...problem }: Problem): string =>
-  formatProblem({ ...problem, file: "Not changed" });
+/** The problem without its line, which is in a text that nobody sees. If an untouched fault or budget has it, that is named instead of its key. */
+function refusalOf({ line: _, ...problem }: Problem, before: EditedText, after: EditedText): string {
+  const { path = [], label } = dependentOf(after, problem) ?? {};
+  const isUntouched = JSON.stringify(before.value(path)) === JSON.stringify(after.value(path));
+  return label !== undefined && isUntouched && problem.kind === "bad-reference"
+    ? `Not changed: the ${label} needs ${problem.found}. Change or remove it first.`
+    : formatProblem({ ...problem, file: "Not changed" });
+}

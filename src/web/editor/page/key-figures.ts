@@ -21,7 +21,7 @@ function allFigures(result: Result): KeyFigure[] {
     const value = result.latencyMs[step].client.p99;
     return value === null
       ? []
-      : [{ kind: "p99", label: `p99 latency of ${step}`, value, text: durationText(value) }];
+      : [{ kind: "p99", label: `p99 of ${step} responses`, value, text: durationText(value) }];
   });
   const ofDatabases = Object.entries(result.databases ?? {}).flatMap(([name, database]): KeyFigure[] => {
     const { rtoMs, lostWrites, isDown } = database;

@@ -1,7 +1,7 @@
 import { optionalCalls } from "../../../findings/first-screen/gone-without.ts";
 import { MapFigures } from "../../../report/map/figures.ts";
 import type { FailureRow } from "../../../result/ask/failures.ts";
-import { allDigitsText } from "../../../result/number-text.ts";
+import { allDigitsText, durationText } from "../../../result/number-text.ts";
 import type { Result } from "../../../result/result.ts";
 import { applyOverrides } from "../../../scenario/edit/apply-overrides.ts";
 import type { EditedText } from "../../../scenario/edit/edited-text.ts";
@@ -145,6 +145,7 @@ export class Simulation {
         const { clock, bars, notes, scale } = part;
         this.showProblems([]);
         this.draw({
+          message: undefined,
           notes,
           scale,
           timeline: { clock: new RunClock(clock), bars, isFixed: this.preview !== undefined },
@@ -204,7 +205,8 @@ export class Simulation {
       (bar) => !known.some(({ text, fromMs }) => text === bar.text && fromMs === bar.fromMs),
     );
     const earlier = this.results.get(preview?.id);
-    this.run = { result, findings, earlier, skipped, figures, bars };
+    const headline = preview ? `${judgedPeriodText(preview)}${findings.headline}` : findings.headline;
+    this.run = { result, findings: { ...findings, headline }, earlier, skipped, figures, bars };
     this.results.set(preview?.id, result);
     this.window = firstWindow(figures, added);
     document.body.classList.remove("old");
@@ -241,7 +243,7 @@ export class Simulation {
     const { preview } = this;
     return (
       preview && {
-        text: `${preview.label}. This failure is simulated alone, and your file is unchanged.`,
+        text: `${preview.label}. This failure is simulated alone, and your file is unchanged.${judgedPeriodText(preview) && " In the file, budgets also count its first seconds."}`,
         actions: {
           "Add it to the file": () => this.addToFile(preview),
           Back: () => this.simulate(undefined),
@@ -278,6 +280,12 @@ export class Simulation {
     this.page.showMoment("seek");
   }
 }
+
+/** A survey judges budgets only from `within` on, so a replay may meet a budget that the same fault in the file misses. */
+const judgedPeriodText = ({ set, withinMs }: Preview): string =>
+  withinMs > 0 && set.some((override) => override.includes(".when="))
+    ? `After the first ${durationText(withinMs)} of the failure: `
+    : "";
 
 /** The picture agrees with the headline: it shows the worst moment. But a fault that was just added is always in sight. */
 function firstWindow(figures: MapFigures, added: TimelineBar | undefined): number {

@@ -180,7 +180,7 @@ export class SystemPage implements EditingPage {
       this.chosen = opens ?? this.chosen;
       this.draft = outcome.draft;
       this.editor.change(outcome.draft.text);
-      if (outcome.alsoRemoved.length > 0) this.say(`Also removed: ${outcome.alsoRemoved.join(", ")}.`);
+      this.say(outcome.alsoRemoved.length === 0 ? "" : `Also removed: ${outcome.alsoRemoved.join(", ")}.`);
     }
     if (note !== undefined) this.say(note);
     if (isOther) this.choose(opens, asksName ? "name" : undefined);
