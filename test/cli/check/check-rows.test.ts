@@ -70,6 +70,8 @@ test("A latency whose quantile falls on errors has their share as its large numb
   // The server can take 20 of the 40 requests a second.
   expect(high?.decidingErrors?.share).toBeCloseTo(0.5, 1);
   expect([low?.verdict, low?.decidingErrors]).toEqual(["fail", undefined]);
-  const numbers = readFileSync(page, "utf8").matchAll(/class="strip-figure"><b[^>]*><bdi>[\d.]+\s(%|ms)</g);
-  expect([...numbers].map(([, unit]) => unit)).toEqual(["%", "ms"]);
+  const numbers = readFileSync(page, "utf8").matchAll(
+    /class="strip-figure"><b[^>]*><bdi>[\d.]+\s(%\serrors|ms)</g,
+  );
+  expect([...numbers].map(([, unit]) => unit?.split(/\s/))).toEqual([["%", "errors"], ["ms"]]);
 });
