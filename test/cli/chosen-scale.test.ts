@@ -79,6 +79,32 @@ test("A close verdict is repeated once, ten times finer, and its command names t
   expect(scenario?.verdicts[0]?.replay).toContain("--scale 1/6");
 });
 
+/** Saves the file with a fitted CPU time of 20 ms, which may also be `slowEnd`. */
+function saveFitted(slowEnd: string): void {
+  const work = "[wait: 1ms, logic: {lognormal: {median: 20ms, sigma: 0.1}}]";
+  const fitted = `does: {page: ${work}}, workRange: [{page: 1ms}, {page: ${slowEnd}}]`;
+  save("large.yaml", LARGE.replace("[call: web]", "[call: web/page]").replace("does: [wait: 100ms]", fitted));
+}
+
+test.for([
+  ["close", "120ms", [60, 6]],
+  ["clear", "30ms", [60]],
+] as const)("A %s verdict at an end of workRange is treated like any other.", async ([, slowEnd, wanted]) => {
+  saveFitted(slowEnd);
+  const { code, scales } = await check(CLOSE);
+  expect([code, scales]).toEqual([0, wanted]);
+});
+
+test.for([
+  ["close", "18ms", [60, 6]],
+  ["clear", "6ms", [60]],
+] as const)("A %s change at an end of workRange is treated like any other.", async ([, wait, wanted]) => {
+  saveFitted("30ms");
+  const slower = `compare large.yaml --b services.web.does.page.0.wait=${wait} --fail-on error`;
+  const { code, scales } = await hongbao(slower);
+  expect([code, scales]).toEqual([0, wanted]);
+});
+
 test.for([
   ["--scale 1/60", 60],
   ["--set run.scale=1/1", 1],

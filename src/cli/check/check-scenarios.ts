@@ -9,7 +9,7 @@ import {
   VERDICTS,
   type Verdict,
 } from "../../analysis/check/check-report.ts";
-import { isSurelyClose } from "../../analysis/check/close-verdict.ts";
+import { isSurelyClose, withCloseEnds } from "../../analysis/check/close-verdict.ts";
 import { type CoarseScale, coarseVerdict } from "../../analysis/check/coarse-verdict.ts";
 import { Decision } from "../../analysis/check/decide.ts";
 import { budgetFigures, describedIn } from "../../analysis/check/figures-of-runs.ts";
@@ -170,12 +170,13 @@ async function checkBudgets(
     (verdict): Verdict =>
       range === undefined || isSure(verdict) ? verdict : { ...verdict, verdict: "undecided", why: range.why },
   );
+  const atEnds = ends.flatMap((end) => end.verdicts);
   const checked = checkedScenario(runnable, replicated, sure, policy, decisive);
   return {
     checked: withRows(checked, texts, runnable.flags, options.seenRuns),
     ran: runnable,
     replications: [replicated, ...ends.map((end) => end.replicated)].flatMap((runs) => runs.replications),
-    verdicts: withoutProvoked(sure, runnable.gate?.scenario),
+    verdicts: withoutProvoked(withCloseEnds(sure, atEnds, scenario), runnable.gate?.scenario),
     isCutShort: signal.aborted || replicated.error !== null,
   };
 }

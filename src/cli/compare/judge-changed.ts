@@ -85,7 +85,7 @@ export async function judgeScenarios(
   isSame: boolean,
   policy: Policy,
   run: RunSides,
-): Promise<(JudgedPairs & { sides: [Side, Side] }) | undefined> {
+): Promise<(JudgedPairs & { sides: [Side, Side]; atEnds?: Verdict[] }) | undefined> {
   const ran = await runBoth(a.scenario, b.scenario, isSame, run);
   if (ran === undefined) return undefined;
   if (!b.limits.some(hasIncrease) || ran.pairs.b.length === 0) return { ...ran, report: undefined };
@@ -97,6 +97,7 @@ export async function judgeScenarios(
     return architecture && workRangeOf(architecture);
   });
   const range = rangeOfB ?? rangeOfA;
+  const atEnds: Verdict[] = [];
   // As in a check, a pass must hold at both ends of the fitted work.
   if (range !== undefined && !isSame && verdicts.some(({ verdict }) => verdict === "pass"))
     for (const end of [0, 1]) {
@@ -108,13 +109,15 @@ export async function judgeScenarios(
       );
       if (atEnd === undefined) return undefined;
       const others = judge(atEnd.pairs);
+      atEnds.push(...others);
       verdicts = verdicts.map((own, i) =>
         own.verdict !== "pass" || others[i]?.verdict === "pass"
           ? own
           : { ...own, verdict: "undecided", why: range.why },
       );
     }
-  return { ...ran, report: reportOn({ ...b, flags: [...flags, ...b.flags] }, ran.pairs, verdicts, policy) };
+  const report = reportOn({ ...b, flags: [...flags, ...b.flags] }, ran.pairs, verdicts, policy);
+  return { ...ran, atEnds, report };
 }
 
 /** Each run has the budgets of both sides, so that a limit that lengthens the drain does so for both. */

@@ -1,4 +1,5 @@
 import type { Policy } from "../../analysis/check/check-report.ts";
+import { withCloseEnds } from "../../analysis/check/close-verdict.ts";
 import { runsThatCount } from "../check/chosen-scale-runs.ts";
 import type { RunsContext } from "../with-runs.ts";
 import { judgeScenarios } from "./judge-changed.ts";
@@ -34,11 +35,12 @@ async function runOnce(
   const judged = await judgeScenarios(scenarios, isSame, policy, (runs) =>
     runPairs(scenarios.sides, { seeds, withResult, runs, ...work }),
   );
+  const verdicts = judged?.report?.scenarios.flatMap((scenario) => scenario.verdicts) ?? [];
   return {
     judged,
     flags: scenarios.flags,
     replications: judged?.sides.flatMap(({ replications }) => replications) ?? [],
-    verdicts: judged?.report?.scenarios.flatMap(({ verdicts }) => verdicts) ?? [],
+    verdicts: withCloseEnds(verdicts, judged?.atEnds ?? [], scenarios.sides[1].scenario),
     isCutShort: judged === undefined,
   };
 }
