@@ -1,3 +1,4 @@
+import { ackTimeoutMs } from "./databases/ack-timeout.ts";
 import type { Scenario } from "./scenario.ts";
 
 /**
@@ -6,8 +7,9 @@ import type { Scenario } from "./scenario.ts";
  * read quorum.
  */
 export function readsAreNeverStale({ sets, databases = {} }: Scenario): boolean {
-  const { replicas, write, read, mode, ackTimeout, applyRate, hedge, failover } = sets.storage;
-  const isWeakened = ackTimeout !== undefined || applyRate !== undefined || hedge !== undefined;
+  const { replicas, write, read, mode, applyRate, hedge, failover } = sets.storage;
+  const isWeakened =
+    ackTimeoutMs(sets.storage) !== undefined || applyRate !== undefined || hedge !== undefined;
   const hasOneHistory = mode === "leaderless" || (2 * write > replicas && failover.decidedBy !== "outside");
   return read + write > replicas && hasOneHistory && !isWeakened && Object.keys(databases).length === 0;
 }

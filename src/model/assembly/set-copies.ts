@@ -1,4 +1,5 @@
 import type { Federation } from "../../kernel/federation.ts";
+import { ackTimeoutMs } from "../../scenario/databases/ack-timeout.ts";
 import type { RegionIndex } from "../base/numbers.ts";
 import { CopyStream } from "../lines/copy-stream.ts";
 import { USE_COPIES } from "../lines/line.ts";
@@ -52,7 +53,7 @@ export function streamCopiesOfSets(
       lines,
       report,
       bytes: scenario.bytes.service,
-      ackTimeoutMs: scenario.sets.storage.ackTimeout,
+      ackTimeoutMs: ackTimeoutMs(scenario.sets.storage),
     };
     for (const to of edges.keys())
       copyStreams.push(new CopyStream({ ...common, to, path: pathBetween(paths, from, to) }));

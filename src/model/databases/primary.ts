@@ -1,4 +1,5 @@
 import type { Simulation } from "../../kernel/simulation.ts";
+import { ackTimeoutMs } from "../../scenario/databases/ack-timeout.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { NEVER } from "../base/never.ts";
 import type { TaskSlot } from "../base/numbers.ts";
@@ -38,7 +39,7 @@ export class Primary {
     this.options = options;
     this.term = term;
     this.log = { term: number, commitMs: [], ackMs: [], user: [], arrivalMs: roles.map(() => []), alone: [] };
-    this.ackTimeoutMs = topology.spec.ackTimeout ?? NEVER;
+    this.ackTimeoutMs = ackTimeoutMs(topology.spec) ?? NEVER;
     this.timeoutHandler = sim.register(() => this.timeOut(), "commit waits too long");
     this.streams = roles.flatMap((role, replica) =>
       role === undefined ? [] : this.streamTo(replica, role.sync),

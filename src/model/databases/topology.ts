@@ -1,6 +1,7 @@
 import { greatest, max, range, sum } from "d3-array";
 import { hasTrait } from "../../result/fault-traits.ts";
 import type { Span } from "../../result/span.ts";
+import { ackTimeoutMs } from "../../scenario/databases/ack-timeout.ts";
 import { expectedWrites } from "../../scenario/databases/expected-writes.ts";
 import {
   firstRoles,
@@ -259,7 +260,7 @@ export class Topology {
 
   /** Whether a primary had stopped waiting for its synchronous replicas when it failed. If it was promoted without any, it never waited. */
   private wasAlone(term: Term, heardMs: number, failedMs: number): boolean {
-    const { ackTimeout = NEVER } = this.spec;
+    const ackTimeout = ackTimeoutMs(this.spec) ?? NEVER;
     return ackTimeout < NEVER && Math.max(term.fromMs, heardMs + ackTimeout) < failedMs;
   }
 

@@ -17,6 +17,7 @@ import { ownerOf } from "../../result/component-id.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import type { Result } from "../../result/result.ts";
 import type { FaultHit, Removal } from "../../result/schema/fault-hit.ts";
+import { ackTimeoutMs } from "../../scenario/databases/ack-timeout.ts";
 import { isRemembered } from "../../scenario/failures/remembered-faults.ts";
 import { activeFaults, isWithin } from "../../scenario/names.ts";
 import { wordsOf } from "../../scenario/parts/faults.ts";
@@ -294,11 +295,12 @@ function failoverMoments(
 
 /** Whether crashes leave a set fewer replicas than a write needs. They may still be enough to elect a primary. */
 function lacksWriteQuorum({ params, incidents }: WorldSnapshot, set: string, nowMs: number): boolean {
-  const { replicas, write, ackTimeout } = params.scenario.sets.storage;
+  const { replicas, write } = params.scenario.sets.storage;
   const crashed = incidents
     .filter((one) => hasTrait(one, "stops replica") && ownerOf(one.part) === set)
     .filter(({ atMs, untilMs }) => atMs <= nowMs && nowMs < (untilMs ?? Infinity));
-  return ackTimeout === undefined && replicas - new Set(crashed.map(({ part }) => part)).size < write;
+  const waitsForever = ackTimeoutMs(params.scenario.sets.storage) === undefined;
+  return waitsForever && replicas - new Set(crashed.map(({ part }) => part)).size < write;
 }
 
 /** When and where a route went that left a faulty line. Each end of a route switches by itself, so the last end counts. */

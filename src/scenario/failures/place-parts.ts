@@ -1,5 +1,6 @@
 import { mapId } from "../../result/component-id.ts";
 import { isOfDatabase } from "../../result/service-key.ts";
+import { ackTimeoutMs } from "../databases/ack-timeout.ts";
 import { DESCRIBED_BY, isImplied } from "../defaults/implied-components.ts";
 import { meanMs } from "../flow/times.ts";
 import { hasPlacedSets } from "../names.ts";
@@ -36,8 +37,8 @@ export const failoverMs = (afterMs: number = NO_LIMIT): number =>
   afterMs === NO_LIMIT ? 0 : afterMs + SWITCH_MS;
 
 /** A new primary may have to wait for a synchronous replica that is gone. */
-export const promotionMs = ({ failover, ackTimeout = 0 }: DatabaseSpec): number =>
-  failoverMs(failover) + ackTimeout;
+export const promotionMs = (database: DatabaseSpec): number =>
+  failoverMs(database.failover) + (ackTimeoutMs(database) ?? 0);
 
 export const electionMs = ({ storage: { failover } }: Scenario["sets"]): number =>
   failoverMs(meanMs(failover.detection) + meanMs(failover.election));

@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import { ackTimeoutMs } from "../databases/ack-timeout.ts";
 import type { LoadEstimate } from "../flow/flow.ts";
 import { activeFaults } from "../names.ts";
 import { campusesOfSets, campusesTakenBy } from "../places/locations.ts";
@@ -7,11 +8,11 @@ import type { Scenario } from "../scenario.ts";
 
 /** A note on a primary with one standby that never takes over, because one copy of two is no majority. */
 export function notesOnFailover({ sets }: Scenario, { storage: { loads } }: LoadEstimate): string[] {
-  const { mode, replicas, failover, write, ackTimeout } = sets.storage;
+  const { mode, replicas, failover, write } = sets.storage;
   if (mode !== "leader" || replicas !== 2) return [];
   if (sum(loads, ({ rateRps }) => rateRps) === 0) return [];
   if (failover.decidedBy === "outside")
-    return write === 2 && ackTimeout === undefined
+    return write === 2 && ackTimeoutMs(sets.storage) === undefined
       ? [
           "sets.storage.write: each write needs both replicas, so no write succeeds while a replica is down, even after a failover. Set sets.storage.ackTimeout, or describe the database in `databases`",
         ]

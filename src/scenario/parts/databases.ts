@@ -3,7 +3,7 @@ import { remember } from "../remember.ts";
 import { type CustomNames, mapOf } from "../schema/custom-names.ts";
 import { distribution } from "../schema/distribution.ts";
 import { assumed, enumLeaf, flag, lifted, positive, quantity, reference, role } from "../schema/leaf.ts";
-import { count, duration, rate, size, sizeOrNone } from "../units/unit.ts";
+import { count, duration, durationOrNone, rate, size, sizeOrNone } from "../units/unit.ts";
 import { serviceMembers, threadLimit, workRange } from "./services.ts";
 
 /** A run keeps the arrival of each write at each replica. */
@@ -65,8 +65,8 @@ function databaseSchema() {
       })
       .optional(),
     ackTimeout: positive(
-      duration,
-      "How long a commit waits for a synchronous replica. After this timeout, replication is asynchronous until a synchronous replica has caught up; [[forever]] by default",
+      durationOrNone,
+      "How long a commit waits for a synchronous replica. After this timeout, replication is asynchronous until a synchronous replica has caught up. With none, it waits forever, as in PostgreSQL; [[forever]] by default",
     ).optional(),
     logBytes: positive(
       size,

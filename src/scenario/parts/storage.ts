@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { distribution } from "../schema/distribution.ts";
 import { assumed, enumLeaf, type LeafMeta, lifted, positive, quantity, role } from "../schema/leaf.ts";
-import { count, duration, factor, rate, rateOrNone } from "../units/unit.ts";
+import { count, duration, durationOrNone, factor, rate, rateOrNone } from "../units/unit.ts";
 
 /** Transactions of a set's database: their limits, times and locks. */
 export const databaseMembers = {
@@ -190,10 +190,10 @@ export const storageSchema = z
       ),
     ).optional(),
     ackTimeout: positive(
-      duration,
+      durationOrNone,
       role("wait", {
         description:
-          "How long a primary waits for the replicas that must confirm a write before it acknowledges the write alone; [[without a limit]] by default",
+          "How long a primary waits for the replicas that must confirm a write before it acknowledges the write alone. With none, it never does; [[without a limit]] by default",
         assumed: "a what-if; MySQL's semi-synchronous replication waits for 10 s by default",
       }),
     ).optional(),

@@ -1,3 +1,4 @@
+import { ackTimeoutMs } from "../databases/ack-timeout.ts";
 import type { Scenario } from "../scenario.ts";
 import { NO_LIMIT } from "../units/unit.ts";
 import { campusesOfReplicas } from "./locations.ts";
@@ -8,7 +9,7 @@ import { campusesOfReplicas } from "./locations.ts";
  */
 export function movesWithoutQuorum(scenario: Scenario, home: string, lost: readonly string[]): boolean {
   const { elsewhere, storage } = scenario.sets;
-  if (elsewhere === NO_LIMIT || storage.ackTimeout !== undefined) return false;
+  if (elsewhere === NO_LIMIT || ackTimeoutMs(storage) !== undefined) return false;
   const left = campusesOfReplicas(scenario, home).filter((campus) => !lost.includes(campus)).length;
   return lost.includes(home) && left > 0 && left < storage.write;
 }

@@ -2,6 +2,7 @@ import { timesText } from "../../../findings/sizes-text.ts";
 import { memberId } from "../../../result/component-id.ts";
 import { durationText } from "../../../result/number-text.ts";
 import { maxAt } from "../../../result/text/message.ts";
+import { ackTimeoutMs } from "../../../scenario/databases/ack-timeout.ts";
 import { instancesHit, instancesOf } from "../../../scenario/databases/instances.ts";
 import { meanMs } from "../../../scenario/flow/times.ts";
 import { activeFaults } from "../../../scenario/names.ts";
@@ -57,11 +58,12 @@ export const limitedWait = (name: string, key: string): SettingChange => ({
 });
 
 export function ackTimeout({ name, database, down }: FailedDatabase): Protection[] {
-  if (database.ackTimeout !== undefined || !database.replicas.some(({ sync }) => sync)) return [];
+  if (ackTimeoutMs(database) !== undefined || !database.replicas.some(({ sync }) => sync)) return [];
   const standbys = database.replicas.filter(({ sync }, i) => sync && !down.includes(i + 1));
   // A failover uses up one standby.
   const lacksStandby = standbys.length <= Number(down.includes(0));
-  return [...omittedIf(lacksStandby, `databases.${name}.ackTimeout`), limitedWait(name, `databases.${name}`)];
+  const isOmitted = lacksStandby && database.ackTimeout === undefined;
+  return [...omittedIf(isOmitted, `databases.${name}.ackTimeout`), limitedWait(name, `databases.${name}`)];
 }
 
 export function promotion({ name, database: { replicas, failover }, down }: FailedDatabase): Protection[] {
