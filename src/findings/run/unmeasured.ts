@@ -1,33 +1,19 @@
 import { BUSY_FAMILIES, highestLevel, loadOf } from "../../result/figures/part-levels.ts";
-import { durationText } from "../../result/number-text.ts";
 import { type JsonRecord, textMember } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
-import { msg, type Sentence, sumAt, withText } from "../../result/text/message.ts";
+import { msg, type Sentence } from "../../result/text/message.ts";
 import { budgetOf } from "../first-screen/budget-words.ts";
 
 import { goalsText } from "./verdict-text.ts";
 
-/** A part that is down has neither lag nor load, so a goal on these is met by an outage, too. */
+/** A part that is down has no load, so a goal on utilisation is met by an outage, too. */
 export function unmeasuredText(result: Result): Sentence | undefined {
   for (const goal of result.goals ?? []) {
     const budget = goal.isKept && goal.max !== null ? budgetOf(result, goal) : undefined;
-    const text = budget && (withoutReplica(result, budget) ?? withoutLoad(result, budget));
+    const text = budget && withoutLoad(result, budget);
     if (text !== undefined) return text;
   }
   return undefined;
-}
-
-const nameOf = (budget: JsonRecord) => ({ name: goalsText([textMember(budget, "id")]) });
-
-function withoutReplica(result: Result, budget: JsonRecord): Sentence | undefined {
-  if (budget.figure !== "lag" || budget.sets !== undefined) return undefined;
-  const [name] =
-    Object.entries(result.databases ?? {}).find(
-      ([name, { withoutReplicaMs }]) => (budget.of ?? name) === name && withoutReplicaMs,
-    ) ?? [];
-  if (name === undefined) return undefined;
-  const time = withText(sumAt(result, "databases", name, "withoutReplicaMs"), (ms) => durationText(ms));
-  return msg`${{ name }} had no running replica for ${time}, which ${nameOf(budget)} does not count as lag`;
 }
 
 function withoutLoad(result: Result, budget: JsonRecord): Sentence | undefined {
@@ -42,6 +28,6 @@ function withoutLoad(result: Result, budget: JsonRecord): Sentence | undefined {
     return load.kind === "level" && load.value === 0;
   });
   return isIdle
-    ? msg`the components that ${nameOf(budget)} covers did no work during a fault, so their low utilisation proves nothing`
+    ? msg`the components that ${{ name: goalsText([textMember(budget, "id")]) }} covers did no work during a fault, so their low utilisation proves nothing`
     : undefined;
 }

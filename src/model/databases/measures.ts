@@ -1,4 +1,4 @@
-import { bisectLeft, max, sum } from "d3-array";
+import { bisectLeft, max } from "d3-array";
 import { memberId } from "../../result/component-id.ts";
 import { OUTAGE_MIN_MS } from "../../result/derived/loss-windows.ts";
 import { mergedSpans, type Span } from "../../result/span.ts";
@@ -75,15 +75,13 @@ export function ownLagOf(
   });
 }
 
-/** The time within a period in which a database with replicas had fewer than two running instances [ms]. */
-export function timeWithoutReplica({ topology: { down } }: History, period: Span): number {
-  if (down.length < 2) return 0;
-  const alone = new Steps(turnsOf(down), (atMs) =>
-    Number(down.filter((one) => one.at(atMs) === 0).length < 2),
-  );
-  return sum(alone.periodsOf(1), ({ fromMs, toMs }) =>
-    Math.max(0, Math.min(toMs, period.toMs) - Math.max(fromMs, period.fromMs)),
-  );
+/** The periods in which a database with replicas had fewer than two running instances, apart from those in `except`. */
+export function periodsWithoutReplica({ topology }: History, except: readonly string[] = []): Span[] {
+  const { name, instances } = topology;
+  const down = topology.down.filter((_, i) => !except.includes(memberId(name, instances[i].name)));
+  if (down.length < 2) return [];
+  const isAlone = (atMs: number) => down.filter((one) => one.at(atMs) === 0).length < 2;
+  return new Steps(turnsOf(down), (atMs) => Number(isAlone(atMs))).periodsOf(1);
 }
 
 /** The lag that the writes will reach which a running instance lacks when the traffic ends; Infinity if the run does not show it [ms]. */

@@ -6,7 +6,9 @@ import { memberId } from "../../result/component-id.ts";
 import { REPLICA_LAG } from "../../result/figures/part-levels.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import { exposedDatabases, SET_STORAGE } from "../../result/schema/exposure.ts";
+import type { Span } from "../../result/span.ts";
 import { isOnLostWrites, isOnLostWritesOfSet } from "../../scenario/budgets/lost-writes.ts";
+import { isWithin } from "../../scenario/names.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { collectDatabases } from "../databases/collect-databases.ts";
@@ -43,6 +45,28 @@ export const pendingWrites: Source<BudgetOn<"lag">> = (budget, figure, run) => {
   return stillBehind(
     pending.find(({ name, ms }) => (of ?? name) === name && coversPart(figure, name) && (ms ?? NEVER) > max)
       ?.name,
+  );
+};
+
+/** A replica that is down shows no lag. If no other is left, the writes of all that time are on the primary alone. */
+export const lostReplica: Source<BudgetOn<"lag">> = (budget, figure, run) => {
+  const { of, sets, except, max = NEVER } = budget;
+  const hasLoss = ({ withoutReplicaMs }: { withoutReplicaMs?: number | undefined }) => withoutReplicaMs;
+  if (sets !== undefined || !(except || Object.values(run.result.databases ?? {}).some(hasLoss)))
+    return undefined;
+  const endMs = reachesEnd(budget, figure, run) ? NEVER : figure.toMs;
+  const isTooLong = ({ fromMs, toMs }: Span) =>
+    isWithin(fromMs, toMs, { ...figure, toMs: Math.min(figure.toMs, run.result.clock.toMs) }) &&
+    Math.min(toMs, endMs) - fromMs > max;
+  const alone = collectDatabases(run.world).find(
+    ({ name, withoutReplica }) =>
+      (of ?? name) === name && coversPart(figure, name) && withoutReplica(except).some(isTooLong),
+  );
+  return (
+    alone && {
+      why: `${alone.name} has no running replica for longer than the limit, and a replica that is down shows no lag`,
+      about: [alone.name],
+    }
   );
 };
 

@@ -5,10 +5,6 @@ export const ALLOWED: readonly { readonly why: string; readonly passes: RegExp }
     passes: /^load:\S+ (dead|frozen|silent|stopped|hangs) \w+ utilisation/,
   },
   {
-    why: "A replica of a named database has no lag while it is down. The pass has a warning.",
-    passes: /^replica:database\S* (dead|campusLost|regionLost) \w+ lag/,
-  },
-  {
     why: "The value is true, and fewer than 20 lost requests at the end of a run may be chance.",
     passes:
       / last ((availability|goodput)(-slices)?|latency(-service)?|meanLatency|amplification|failed|refused)$|^retry:closed (frozen|silent) early failed$/,
