@@ -170,3 +170,6 @@ export type BudgetFigureName = keyof typeof BUDGET_FIGURES;
 /** The figure's properties by a name from a stored result. Undefined for other names, such as those of labs. */
 export const budgetFigure = (name: unknown): BudgetFigure | undefined =>
   (BUDGET_FIGURES as Readonly<Partial<Record<string, BudgetFigure>>>)[String(name)];
+
+/** Whether a maximum of this figure is a deadline for a recovery, which has to hold in every run and not only on average. */
+export const isDeadline = (name: unknown): boolean => name === "recovery" || name === "rto" || name === "rpo";

@@ -109,6 +109,24 @@ budgets: [${budgets}]
 
 const MEAN = "of: users, figure: response.mean";
 
+test.each([
+  ["fails a maximum that the baseline met", 1, 1],
+  ["passes a maximum that the baseline missed, too", 1.9, 0],
+])("baseline check %s, although the increase is allowed", async (_, seconds, exitCode) => {
+  // The mean response is 2 s.
+  file = desk(
+    "a.yaml",
+    `{id: fast, ${MEAN}, max: 1.5s}, {id: tail, of: users, figure: response.p99, maxIncrease: 5%}`,
+  );
+  await write();
+  const stored = decodeBaseline(readFileSync(kept, "utf8"));
+  const figures = stored.figures.map((figure) =>
+    figure.id === "fast" ? { ...figure, value: 1000 * seconds } : figure,
+  );
+  writeFileSync(kept, encodeBaseline({ ...stored, figures }));
+  expect((await check()).code).toBe(exitCode);
+});
+
 test("A baseline stays valid if the scenario's name, description, seed, budgets or limits change.", async () => {
   file = desk("a.yaml", `{id: fast, ${MEAN}, maxIncrease: 5%}`);
   await write();

@@ -275,3 +275,15 @@ test.each([
   expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
   expect(stderr).toContain(message);
 });
+
+test.each([
+  ["fails if B misses a maximum that A meets", "1.2s", "2.4s", 1],
+  ["passes if both meet it", "1.02s", "2.4s", 0],
+  ["passes if both miss it", "1.2s", "1s", 0],
+])("the gate %s, although the increase is allowed", async (_, service, max, exitCode) => {
+  const budgets = `{id: slower, ${MEAN}, maxIncrease: 100%}, {id: fast, ${MEAN}, max: ${max}}`;
+  const sides = [desk("met.yaml", "1s", budgets), desk("changed.yaml", service, budgets)];
+  const { code, stdout } = await scenarios([...sides, "--fail-on", "error", "--json"]);
+  const unmet = verdictsOf(stdout).filter(({ verdict }) => verdict !== "pass");
+  expect([code, unmet.map(({ id }) => id)]).toEqual([exitCode, exitCode === 0 ? [] : ["fast"]]);
+});
