@@ -5,8 +5,10 @@ import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 export const FAILURE_MS = 60_000;
 export const WATCH_MS = 90_000;
 export const JUDGED_MS = 30_000;
-/** The shortest and the longest time that a spare gets by default to take over [ms]. */
-const WITHIN_MS = { min: 30_000, max: 30 * 60_000 };
+/** The time that a spare gets by default to take over. It has a maximum, because it must not grow with the failover that it limits [ms]. */
+const WITHIN_MS = { min: 30_000, max: 120_000 };
+/** A failure does not wait longer for a takeover [ms]. */
+const TAKEOVER_MAX_MS = 30 * 60_000;
 /** The gate has a seed for each of these delays, so that failures meet health checks at different moments [ms]. */
 export const SHIFTS_MS = [0, 3000, 7000];
 
@@ -21,9 +23,9 @@ const inWholeWindows = (ms: number): number => PART_WINDOW_MS * Math.ceil(ms / P
 
 /** A failure outlasts the health checks and failovers of its part. Otherwise the repair would hide whether they work. */
 export function timingOf({ takeoverMs = 0 }: Failure, atMs: number, withinMs?: number): Timing {
-  const derivedMs = Math.min(WITHIN_MS.max, Math.max(WITHIN_MS.min, inWholeWindows(takeoverMs)));
+  const derivedMs = Math.min(TAKEOVER_MAX_MS, Math.max(WITHIN_MS.min, inWholeWindows(takeoverMs)));
   const forMs = Math.max(derivedMs, inWholeWindows(withinMs ?? 0)) + JUDGED_MS;
-  return { atMs, forMs, withinMs: withinMs ?? derivedMs };
+  return { atMs, forMs, withinMs: withinMs ?? Math.min(derivedMs, WITHIN_MS.max) };
 }
 
 /** The periods of an experiment. `whole` lasts from the failure to the last arrivals. */

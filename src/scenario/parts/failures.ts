@@ -35,7 +35,7 @@ export const failuresSchema = z
       .prefault([]),
     within: quantity(
       duration,
-      "Time after the start of a failure in `survive` by which budgets must be met again; by default [[30s, or longer if health checks or failovers take longer]]",
+      "Time after the start of a failure in `survive` by which budgets must be met again; by default [[30s, or up to 2min if health checks or failovers take longer]]",
       { max: WITHIN_MAX_MS },
     ).optional(),
     accept: z
