@@ -49,7 +49,13 @@ async function command(name: string, ...words: string[]) {
 }
 
 test("A check does not pass after five lucky runs if a fault may set off retries.", async () => {
-  const { exitCode, stdout } = await command("check", "--set", "traffic.load=0.4827");
+  const { exitCode, stdout } = await command(
+    "check",
+    "--set",
+    "traffic.load=0.4827",
+    "--set",
+    "budgets.back.severity=warn",
+  );
   expect(stdout).toMatch(/the\s+budget\s+is\s+missed\s+by\s+far\s+in\s+\d+\s+of\s+40\s+runs/);
   expect(exitCode).toBe(3);
 });

@@ -8,15 +8,18 @@
  * At each look, `judge` compares a confidence interval with the budget's limit. The next look is taken if any budget needs more seeds:
  *
  *     fail        never
- *     pass        only if the pass is provisional, because a rare seed may fare far worse; at most until the last usual look
+ *     pass        only if the pass is provisional, because a rare seed may fare far worse; until the last usual look, or longer with retries
  *     undecided   yes, unless the budget is within its limit while a queue still grows: that needs a longer run
  *     no data     if more seeds can supply the missing samples
  *
  * After the first further look, the test also stops for futility: if more runs like those so far would decide nothing.
  */
+
 import { sum } from "d3-array";
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
+import { isDeadline } from "../../result/figures/budget-figures.ts";
 import type { Replication } from "../../result/figures/figure.ts";
+import { isNearLimit } from "../../result/figures/near-limit.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
 import type { Verdict } from "./check-report.ts";
 import { seedWithoutLevel } from "./decision.ts";
@@ -30,16 +33,36 @@ const GROWING_QUEUE_SEEDS_MIN = 20;
 /** Runs with fewer events take about a second. */
 export const SHORT_EVENTS = 1.5e6;
 
+/** A whole check adds looks for short runs with retries until all runs together have this number of events. They take a few seconds. */
+const COLLAPSE_SEARCH_EVENTS = 3e6;
+
+/** Setting up and evaluating a run takes about as long as this number of events. */
+const EVENTS_OF_SETUP = 25_000;
+
+export const mayCollapseByRetries = ({ isRetrying, mayRetry }: Replication): boolean =>
+  Boolean(isRetrying || mayRetry);
+
 /** Whether a run is short, and its retries or warnings suggest that a few other seeds fare far worse. */
-export const mayHideCollapse = ({ isRetrying, mayRetry, caveats, events }: Replication): boolean =>
-  (isRetrying || mayRetry || caveats !== undefined) && events < SHORT_EVENTS;
+export const mayHideCollapse = (run: Replication): boolean =>
+  (mayCollapseByRetries(run) || run.caveats !== undefined) && run.events < SHORT_EVENTS;
 
 /**
- * Whether a budget with this upper limit passes only after all usual looks. Retries may bring a system down with some seeds only, and a single
- * rare event misses a limit of 0. The other seeds show nothing of either, so short runs are repeated.
+ * Whether a budget passes only after all usual looks. Retries may bring a system down with some seeds only, and a single run can miss a limit
+ * of 0 or a close deadline. The other seeds show nothing of that, so short runs are repeated.
  */
-export const needsAllSeeds = (runs: readonly Replication[], max: number | null | undefined): boolean =>
-  runs.some((run) => mayHideCollapse(run) || (max === 0 && run.events < SHORT_EVENTS));
+export function needsAllSeeds(runs: readonly Replication[], pass: Verdict): boolean {
+  const isCloseDeadline =
+    isDeadline(budgetFigures(runs, pass.id)[0]?.figure) && isNearLimit(pass.estimate ?? 0, pass);
+  const dependsOnEachRun = pass.max === 0 || isCloseDeadline;
+  return runs.some((run) => mayHideCollapse(run) || (dependsOnEachRun && run.events < SHORT_EVENTS));
+}
+
+interface DecisionOptions {
+  /** Whether a missed budget fails the whole check for certain. Provisional passes then get no more seeds. */
+  readonly failsCheck?: (missed: Verdict) => boolean;
+  /** The looks that a provisional pass gets, in search of a rare bad seed: none, the usual ones (default), or further ones if calls are retried. */
+  readonly rareSeeds?: "none" | "usual" | "further";
+}
 
 const isEstimateBeyondLimit = ({ estimate, max, min }: Verdict): boolean =>
   estimate !== null && marginOf(estimate, max, min) < 0;
@@ -49,6 +72,7 @@ export class Decision {
   private readonly usualLooks: readonly number[];
   private readonly allowsFurtherLooks: boolean;
   private readonly failsCheck: (missed: Verdict) => boolean;
+  private readonly rareSeeds: DecisionOptions["rareSeeds"];
   private readonly budgets: readonly PlacedBudget[];
   /** By the id of a metric. A budget that applies to each region, for example, has several metrics. */
   private readonly verdicts = new Map<string, Verdict>();
@@ -57,16 +81,14 @@ export class Decision {
   private looksTaken = 0;
   private replications: readonly Replication[] = [];
 
-  /**
-   * @param looks the ascending numbers of seeds at which to judge the budgets; by default, cheap runs get further looks
-   * @param failsCheck whether a missed budget fails the whole check for certain. Provisional passes then get no more seeds.
-   */
+  /** @param looks the ascending numbers of seeds at which to judge the budgets; by default, cheap runs get further looks */
   constructor(
     budgets: readonly Limit[],
     looks?: readonly number[],
-    failsCheck: (missed: Verdict) => boolean = () => false,
+    { failsCheck = () => false, rareSeeds = "usual" }: DecisionOptions = {},
   ) {
     this.failsCheck = failsCheck;
+    this.rareSeeds = rareSeeds;
     this.usualLooks = looks ?? LOOKS;
     this.allowsFurtherLooks = looks === undefined;
     this.budgets = budgets.flatMap((budget, index) => (isJudged(budget) ? [{ budget, index }] : []));
@@ -110,7 +132,7 @@ export class Decision {
   }
 
   private isProvisional(pass: Verdict): boolean {
-    return needsAllSeeds(this.replications, pass.max);
+    return this.rareSeeds !== "none" && needsAllSeeds(this.replications, pass);
   }
 
   /** Whether an undecided budget is beyond its limit after the usual looks while a queue grows. A longer run would miss it by more. */
@@ -125,7 +147,9 @@ export class Decision {
       case "fail":
         return false;
       case "pass":
-        return this.hasUsualLooksLeft && !this.hasCheckFailed && this.isProvisional(judged);
+        return (
+          (this.hasUsualLooksLeft || this.seeksCollapse) && !this.hasCheckFailed && this.isProvisional(judged)
+        );
       case "undecided":
         return !this.hasGrowingQueue(judged) || isEstimateBeyondLimit(judged);
       case "no data":
@@ -146,6 +170,7 @@ export class Decision {
   /** Whether more runs like those so far would still give the budget no verdict. */
   private isFutile(judged: Verdict, nextSeeds: number): boolean {
     const { verdict, samples, samplesMin } = judged;
+    if (verdict === "pass") return false;
     if (verdict === "no data") return samples >= samplesMin || this.samplesAtLastLook(judged) < samplesMin;
     // A budget beyond its limit must fail at the next look. Later looks could pass it by luck, after a check with a looser limit has given up.
     if (isEstimateBeyondLimit(judged)) return this.forecast(judged, nextSeeds) !== "fail";
@@ -187,6 +212,13 @@ export class Decision {
   }
 
   /** Whether a run was cut short. More seeds do not help then. */
+  /** Whether runs with retries have been cheap enough to search further for a rare collapse. */
+  private get seeksCollapse(): boolean {
+    const runs = this.replications;
+    const isCheap = sum(runs, ({ events }) => EVENTS_OF_SETUP + events) < COLLAPSE_SEARCH_EVENTS;
+    return this.rareSeeds === "further" && isCheap && runs.some(mayCollapseByRetries);
+  }
+
   private get hasIncompleteRun(): boolean {
     return this.replications.some(({ complete }) => !complete);
   }

@@ -1,4 +1,5 @@
 import { caveatsOf, hasRetries, hasRetriesByUsers, mayRetryUnderStress } from "../../findings/run/caveat.ts";
+import { endsSaturated } from "../../findings/run/saturated-at-end.ts";
 import { peopleOf } from "../../result/derived/people-of.ts";
 import { encodeResult } from "../../result/encode.ts";
 import { type BusyComponents, busyComponentsOf } from "../../result/figures/busy-components.ts";
@@ -91,6 +92,7 @@ function replicationOf(seed: string, run: RunData, { lostGoal, recovery }: Endin
   if (run.isRetrying) replication.isRetrying = true;
   if (run.mayRetry) replication.mayRetry = true;
   if (run.isBusy) replication.isBusy = true;
+  if (run.endsSaturated) replication.endsSaturated = true;
   if (run.hasUserRetries) replication.hasUserRetries = true;
   if (caveats.length > 0) replication.caveats = caveats;
   return replication;
@@ -107,6 +109,7 @@ interface RunData {
   isRetrying?: boolean;
   mayRetry?: boolean;
   isBusy?: boolean;
+  endsSaturated?: boolean;
   hasUserRetries?: boolean;
   caveats?: Caveat[];
   hasMiss?: boolean;
@@ -130,6 +133,7 @@ async function runOf(scenario: Scenario, settings: ObserveOptions, watch: Watch)
     isRetrying: hasRetries(result),
     mayRetry: mayRetryUnderStress(result),
     isBusy: hasServiceAbove(result, UTILISATION_BUSY),
+    endsSaturated: endsSaturated(result),
     hasUserRetries: hasRetriesByUsers(result),
     caveats: caveatsOf(result),
     hasMiss: (result.goals ?? []).some(({ miss }) => miss !== undefined),

@@ -5,7 +5,7 @@ import type { Replication } from "../../result/figures/figure.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
 import { isMissed } from "../../run/budgets.ts";
 import type { Verdict } from "../check/check-report.ts";
-import { Decision, needsAllSeeds, SHORT_EVENTS } from "../check/decide.ts";
+import { Decision, mayCollapseByRetries, needsAllSeeds, SHORT_EVENTS } from "../check/decide.ts";
 import { budgetFigures } from "../check/figures-of-runs.ts";
 import { FURTHER_LOOK, type Limit, LOOKS } from "../check/limit.ts";
 import { excessOf, isExcessKnown, type Judged, judgedBudgetsOf } from "./excess.ts";
@@ -52,7 +52,6 @@ export function forecast(limits: readonly Limit[], runs: readonly Replication[],
 }
 
 const isRequired = ({ severity }: Verdict): boolean => severity === "error";
-export const hasRetries = ({ isRetrying, mayRetry }: Replication): boolean => Boolean(isRetrying || mayRetry);
 const isOpen = ({ verdict }: Verdict): boolean => verdict !== "pass";
 
 /** A *look* is a number of seeds after which a check tries to decide. These numbers come before the first look, and can only show a miss. */
@@ -121,8 +120,8 @@ function isFinalPass(
   if (seeds < seedsMin) return false;
   const hasShortRun = runs.some(({ events }) => events < shortEvents);
   if (seeds >= USUAL_SEEDS || !hasShortRun) return true;
-  if (isProvisional && !runs.some(hasRetries)) return true;
-  return !verdicts.some(({ max }) => needsAllSeeds(runs, max));
+  if (isProvisional && !runs.some(mayCollapseByRetries)) return true;
+  return !verdicts.some((pass) => needsAllSeeds(runs, pass));
 }
 
 /** The state of goals that a check leaves open. */

@@ -40,7 +40,7 @@ function cutRound(round: Round, endMs: number): Round {
 }
 
 /** Makes a short run longer. Traffic that ends with the run goes on at its last rate. */
-export function lastingUntil(runs: Runs, toMs: number): Overrides {
+export function lastingUntil(runs: Pick<Runs, "scenarioAt">, toMs: number): Overrides {
   const short = runs.scenarioAt([]) as Scenario;
   const endMs = short.run.to;
   if (toMs <= endMs) return [];

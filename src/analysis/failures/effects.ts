@@ -1,7 +1,6 @@
 import { groups, max, range, sum } from "d3-array";
 import { BAR_MS, type FailureRow, judgedGoals } from "../../result/ask/failures.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
-import { isOfPromotion } from "../../result/parts/needs.ts";
 import type { Result, Step, TimelineEvent } from "../../result/result.ts";
 import { mergedAssumptions } from "../../result/schema/verdict-assumption.ts";
 import type { Span } from "../../result/span.ts";
@@ -47,7 +46,6 @@ export type Effects = Pick<
   | "lossesEndMs"
   | "reactions"
   | "data"
-  | "assumed"
   | "assumes"
   | "rtoMs"
   | "lostWrites"
@@ -94,7 +92,6 @@ export function effectsOf(
   const goals = result.goals ?? [];
   const baselineGoals = baseline.result.goals;
   const tooQuiet = tooQuietFor(goals, baselineGoals ?? []);
-  const assumedRules = (result.needs ?? []).filter(isOfPromotion).map(({ key }) => key);
   const assumptions = mergedAssumptions([
     assumptionsOfFailure(goals, baselineGoals ?? []),
     { assumes: assumedRemoteData(partsInUse(broken.scenario)) },
@@ -107,7 +104,6 @@ export function effectsOf(
     lossesEndMs: endMs === null ? null : Math.max(endMs, earliestEndMs),
     reactions: reactionsOf(result, baseline.result, during),
     data: effectsOnData(result, baseline.result),
-    ...(assumedRules.length > 0 && { assumed: assumedRules }),
     ...assumptions,
     ...observationsOf(result, baseline.result, settled),
     rtoMs: longestTimeWithoutWritesMs(result),

@@ -1,10 +1,8 @@
 import { type FailureRow, type FailureSurvey, NOTABLE_LOSS } from "../../result/ask/failures.ts";
-import { durationText } from "../../result/number-text.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
 import { MISSED_ANYWAY, secondsRangeText } from "../../result/text/failure-text.ts";
 import { listText } from "../../result/text/listed.ts";
 import type { RequiredFailure } from "../../scenario/failures/required.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
 import type { GateRun, MissingRun } from "../check/judge-failure.ts";
 import type { Survival } from "../experiment/survival.ts";
 import { SHIFTS_MS } from "../experiment/timing.ts";
@@ -24,9 +22,6 @@ export interface GateRow {
 export const labelled = (label: string, names: readonly string[]): string | undefined =>
   names.length === 0 ? undefined : `${label}: ${listText([...new Set(names)], 12)}`;
 
-/** A default `within` grows with the failovers that it should limit, so a longer outage gets a note [ms]. */
-const OUTAGE_MAX_MS = 120_000;
-
 /** The budgets on which the rows have no verdict. */
 export const unjudgedIn = (rows: readonly GateRow[], surveys: readonly FailureSurvey[]): string[] =>
   stillUnjudged(
@@ -40,11 +35,7 @@ export const unjudgedIn = (rows: readonly GateRow[], surveys: readonly FailureSu
   );
 
 /** The terms of the gate's runs, and what a pass does not cover. */
-export function gateNotes(
-  rows: readonly GateRow[],
-  surveys: readonly FailureSurvey[],
-  { failures }: Scenario,
-): string[] {
+export function gateNotes(rows: readonly GateRow[], surveys: readonly FailureSurvey[]): string[] {
   const [first] = surveys;
   if (first === undefined) return [];
   const toSurvive = rows.flatMap(({ entry, seen }) => (entry.rule === "survive" ? seen : []));
@@ -60,12 +51,6 @@ export function gateNotes(
       ),
     ),
     `Each error rate is that of the worst request type during the failure.${rows.some(({ entry }) => entry.rule === "contain") ? " Errors that are allowed under “Must be contained” are not counted." : ""}`,
-    labelled(
-      `These failures pass although their errors last over ${durationText(OUTAGE_MAX_MS)}, because the file does not set failures.within`,
-      survived.flatMap(({ id, lossesEndMs }) =>
-        failures?.within === undefined && (lossesEndMs ?? 0) > OUTAGE_MAX_MS ? id : [],
-      ),
-    ),
     labelled("Budgets that the gate does not judge", unjudgedIn(rows, surveys)),
     labelled(
       MISSED_ANYWAY,
@@ -80,10 +65,6 @@ export function gateNotes(
       rows.flatMap(({ survivals }) =>
         survivals.flatMap(({ state, lagging }) => (state === "met" ? lagging : [])),
       ),
-    ),
-    labelled(
-      "The gate assumes that even an asynchronous or lagging replica is promoted, because the file does not set",
-      rows.flatMap(({ seen }) => seen).flatMap(({ assumed = [] }) => assumed),
     ),
     labelled(
       "The file does not describe these components, so they have default settings",

@@ -12,8 +12,8 @@ import { isBeyondLimit, isMissed, isTooClose } from "../../run/budgets.ts";
 import { limitsOf } from "../../scenario/budgets/limits-of.ts";
 import { allowLostWrites } from "../../scenario/budgets/lost-writes.ts";
 import type { AnyScenario, Budget, Scenario } from "../../scenario/scenario.ts";
+import { mayCollapseByRetries } from "../check/decide.ts";
 import { type Excess, isExcessKnown } from "../experiment/excess.ts";
-import { hasRetries } from "../experiment/judge.ts";
 import { SEEDS, SEEDS_AT_LIMIT, SEEDS_MAX, type Trial } from "./base-run.ts";
 import { type GoalState, missedIn, readingsOf, stateOf } from "./budgets.ts";
 
@@ -280,7 +280,7 @@ export class TrialOutcome {
 
 /** Number of seeds that confirm a limit, given outcomes near it. Retries may bring down a few runs, of which the other runs show nothing. */
 export function seedsToConfirm(own: TrialOutcome, near: readonly TrialOutcome[]): number {
-  const mayTip = near.some((one) => one.isTipping || one.replications.some(hasRetries));
+  const mayTip = near.some((one) => one.isTipping || one.replications.some(mayCollapseByRetries));
   return mayTip && own.isShort ? SEEDS_MAX : own.seedsAtLimit;
 }
 

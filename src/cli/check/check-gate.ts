@@ -6,6 +6,7 @@ import {
   type Verdict,
 } from "../../analysis/check/check-report.ts";
 import { repeatedAt } from "../../analysis/check/close-verdict.ts";
+import { afterUsualValues, usualOverrides } from "../../analysis/check/confirmation.ts";
 import { buildVersion } from "../../analysis/execute/build-version.ts";
 import type { Executor } from "../../analysis/execute/executor.ts";
 import { SHIFTS_MS } from "../../analysis/experiment/timing.ts";
@@ -18,9 +19,11 @@ import { surveyScale } from "../../analysis/failures/survey-scale.ts";
 import { type ExperimentSetup, windowOf } from "../../analysis/search/base-run.ts";
 import { memoryStore } from "../../analysis/search/memory-store.ts";
 import { type Store, Trials } from "../../analysis/search/trials.ts";
+import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
+import type { GateVerdict } from "../../result/schema/gate-verdict.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { listText } from "../../result/text/listed.ts";
-import { requiredFailures } from "../../scenario/failures/required.ts";
+import { type RequiredFailure, requiredFailures } from "../../scenario/failures/required.ts";
 import { workRangeOf } from "../../scenario/services/work-range.ts";
 import type { GateSource, Runnable } from "../engine.ts";
 import { InputError } from "../input-error.ts";
@@ -45,14 +48,14 @@ export async function withGate(
   options: GateOptions,
 ): Promise<CheckedScenario> {
   const { scenario, placeAt } = source;
-  const { gate, events, broken } = await runGate(runnable, source, checked.verdicts, options);
+  const { gate, withUsual, events, broken } = await runGate(runnable, source, checked.verdicts, options);
   const whyMissing = `not run: ${broken === undefined ? "interrupted" : "an error ended the check"}`;
   const verdicts = gate.rows.map((row) => {
-    const judged = gate.verdictOf(row, whyMissing);
+    const judged = afterUsualValues(gate.verdictOf(row, whyMissing), withUsual.get(row.entry));
     const level = levelOf({ verdict: judged.verdict, severity: "error" }, options.policy);
     return { ...judged, place: placeAt(...row.entry.path), level };
   });
-  const notes = gateNotes(gate.rows, gate.surveys, scenario);
+  const notes = gateNotes(gate.rows, gate.surveys);
   const notJudged = unjudgedIn(gate.rows, gate.surveys);
   if (workRangeOf(scenario) !== undefined)
     notes.push(
@@ -95,7 +98,10 @@ export function runsOfGate(runnable: Runnable, source: GateSource): FailureRuns[
   return runsOfFailures(setupOf(runnable, source), failures, RUNS_OF_A_FAILURE);
 }
 
-/** Runs the gate's seeds, until an interruption or an error. At a chosen scale, it repeats each close row once at a finer one. */
+/**
+ * Runs the gate's seeds, until an interruption or an error. At a chosen scale, it repeats each close row once at a finer one. `withUsual` has the
+ * verdicts of the rows that assume a key, with its usual other value.
+ */
 async function runGate(
   runnable: Runnable,
   source: GateSource,
@@ -105,30 +111,44 @@ async function runGate(
   const { file, isScaleChosen } = runnable;
   const { scenario } = source;
   const setup = setupOf(runnable, source);
-  const gate = new Gate(requiredFailures(scenario), (flags) => replayCommand(file, flags));
+  const commandOf = (flags: readonly string[]) => replayCommand(file, flags);
+  const gate = new Gate(requiredFailures(scenario), commandOf);
   const found: { events: number; broken?: Broken } = { events: 0 };
   const watched = reportingErrors(executor, (broken) => {
     found.broken ??= broken;
   });
   const isCutShort = () => signal.aborted || found.broken !== undefined;
-  await addSeeds(setup.window.k);
-  if (!isScaleChosen || isCutShort()) return { gate, ...found };
+  await addSeeds(gate, setup.window.k);
   const scaleOf = ({ seen }: GateRow) => min(seen, ({ k }) => k) ?? setup.window.k;
-  const scaledRows = closeRows(gate, budgets).filter((row) => scaleOf(row) > 1);
+  const scaledRows =
+    isScaleChosen && !isCutShort() ? closeRows(gate, budgets).filter((row) => scaleOf(row) > 1) : [];
   for (const [k, rows] of groups(scaledRows, (row) => repeatedAt(scaleOf(row)))) {
     if (!isCutShort()) await announce(`${file}: ${provisionalText(gate, rows, k)}`);
     gate.reopen(rows);
-    await addSeeds(k);
+    await addSeeds(gate, k);
   }
-  return { gate, ...found };
 
-  async function addSeeds(k: number): Promise<void> {
+  const withUsual = new Map<RequiredFailure, GateVerdict>();
+  const usualOf = (rows: readonly GateRow[]) => usualOverrides(rows.map((row) => gate.verdictOf(row)));
+  const assuming = gate.rows.filter((row) => usualOf([row]).length > 0);
+  for (const [k, rows] of groups(assuming, scaleOf)) {
+    const other = new Gate(
+      rows.map(({ entry }) => entry),
+      commandOf,
+    );
+    await addSeeds(other, k, usualOf(rows));
+    for (const row of other.rows) withUsual.set(row.entry, other.verdictOf(row, "not run"));
+  }
+  return { gate, withUsual, ...found };
+
+  async function addSeeds(gate: Gate, k: number, changes: Overrides = []): Promise<void> {
+    const overrides = mergeOverrides(setup.overrides, changes);
     const seeds = seedsOf(scenario.run.seed, SHIFTS_MS.length);
     for (const [i, seed] of seeds.entries()) {
       if (isCutShort()) return;
       beginStages([{ name: `failure gate, seed ${i + 1} of ${seeds.length}` }]);
       const trials = new Trials(
-        { ...setup, window: { ...setup.window, k }, seeds: [seed] },
+        { ...setup, overrides, window: { ...setup.window, k }, seeds: [seed] },
         { version: buildVersion(), store: store ?? memoryStore(), executor: watched, signal },
       );
       try {

@@ -15,6 +15,7 @@ import { Decision } from "../../analysis/check/decide.ts";
 import { budgetFigures, describedIn } from "../../analysis/check/figures-of-runs.ts";
 import { LOOKS, looksFor } from "../../analysis/check/limit.ts";
 import { type Evaluator, type ReplicationOutcome, replicate } from "../../analysis/execute/replicate.ts";
+import { confirmPasses } from "../../analysis/experiment/confirm-passes.ts";
 import { warningText } from "../../findings/run/caveat.ts";
 import { engineVersion } from "../../result/engine-version.ts";
 import { busyText, neededScale } from "../../result/figures/busy-components.ts";
@@ -92,12 +93,13 @@ export function reportOf(
 }
 
 async function checkScenario(runnable: Runnable, options: CheckOptions): Promise<CheckedScenario> {
-  const { checked: judged, ran } = runnable.isScaleChosen
+  const found = runnable.isScaleChosen
     ? await checkAtChosenScale(runnable, options)
     : await checkBudgets(runnable, options, false);
+  const judged = await withConfirmedPasses(found, options);
   const checked =
     options.testsDefaults && judged.verdicts.some(({ verdict }) => verdict !== "pass")
-      ? await (await import("./check-defaults.ts")).withDefaultsOfCheck(judged, ran, options)
+      ? await (await import("./check-defaults.ts")).withDefaultsOfCheck(judged, found.ran, options)
       : judged;
   if (runnable.gate === undefined) return checked;
   return (await import("./check-gate.ts")).withGate(checked, runnable, runnable.gate, options);
@@ -108,6 +110,16 @@ interface CheckedBudgets extends ScaledRuns {
   readonly checked: CheckedScenario;
   /** The scenario at that scale. */
   readonly ran: Runnable;
+}
+
+async function withConfirmedPasses(
+  { checked, ran: { scenario: anyScenario, window, liftable }, replications: runs }: CheckedBudgets,
+  options: CheckOptions,
+): Promise<CheckedScenario> {
+  const scenario = architectureOf(anyScenario);
+  if (scenario === undefined || liftable === undefined) return checked;
+  const { read } = await liftable();
+  return confirmPasses(checked, { ...options, scenario, read, window, runs });
 }
 
 async function checkAtChosenScale(runnable: Runnable, options: CheckOptions): Promise<CheckedBudgets> {
@@ -151,7 +163,7 @@ async function checkBudgets(
   const failsCheck = (missed: Verdict) =>
     tooCoarse === undefined && range === undefined && levelOf(missed, policy) === "error";
   const judge = async (anyScenario: AnyScenario, runner = executor) => {
-    const decision = new Decision(limits, looks, failsCheck);
+    const decision = new Decision(limits, looks, { failsCheck, rareSeeds: "further" });
     const seeds = (wanted: number) => seedsOf(scenario.run.seed, wanted);
     const evaluator = endingEarly(decision, runnable, isProvisional);
     const replicated = await replicate({ scenario: anyScenario, ...window }, seeds, evaluator, runner, {
@@ -305,16 +317,13 @@ function conditionOf(replications: readonly Replication[], verdicts: readonly Ve
 
 /** The warning of the first run that has one, and the number of runs with a warning. */
 function caveatOf(replications: readonly Replication[]): string | undefined {
-  const warned = replications.flatMap(({ seed, caveats }) =>
-    caveats
-      ? {
-          seed,
-          caveat: warningText(
-            caveats.map(({ kind, text }) => ({ kind, text: `${text} (warning[${kind}])` })),
-          ),
-        }
-      : [],
-  );
+  // Longer runs replace the warning of saturation, except for a queue within its allowed lag.
+  const endsSaturated = replications.some((run) => run.endsSaturated);
+  const warned = replications.flatMap(({ seed, caveats = [] }) => {
+    const shown = caveats.filter(({ kind }) => kind !== "saturated" || !endsSaturated);
+    const caveat = warningText(shown.map(({ kind, text }) => ({ kind, text: `${text} (warning[${kind}])` })));
+    return caveat === undefined ? [] : { seed, caveat };
+  });
   const [first] = warned;
   if (first === undefined) return undefined;
   const run = runAmongText(

@@ -1,8 +1,8 @@
-import { mean, sum } from "d3-array";
+import { max, mean, median, pairs, sum } from "d3-array";
 import { lastPartWindow } from "../../result/derived/last-window.ts";
-import { isOnlyCatchingUp } from "../../result/parts/draining.ts";
+import { isDraining, isOnlyCatchingUp } from "../../result/parts/draining.ts";
 import { UTILISATION_CROWDED } from "../../result/parts/headroom.ts";
-import { FULL, partLoads } from "../../result/parts/part-loads.ts";
+import { FULL, type PartLoad, partLoads } from "../../result/parts/part-loads.ts";
 import { consumerSkew } from "../../result/parts/queue-utilisation.ts";
 import { LAST_WINDOWS, stuckQueues } from "../../result/parts/stuck-queues.ts";
 import {
@@ -21,6 +21,45 @@ import { hasClosedClients } from "./closed-clients.ts";
 
 /** A service or a queue that is busier has long backlogs now and then. */
 const NEARLY_FULL = 0.9;
+
+/** Whether a longer run may be worse, because a component of any kind is saturated or nearly so when the traffic ends. */
+export function endsSaturated(result: Result): boolean {
+  // Clients that wait for their responses keep a service busy, but cannot overload it.
+  if (stepsOf(result).every((step) => hasClosedClients(result, step))) return false;
+  const last = lastPartWindow(result);
+  const isSaturated = (load: PartLoad) => {
+    if (load.late !== undefined) return Number(load.late[last]) > 1 && !isDraining(result, load);
+    return Number(load.full[last]) > NEARLY_FULL || isAlwaysBusy(lastWindowsOf(result, load.full));
+  };
+  return lastingLoads(result).some(isSaturated) || hasRisingLatency(result);
+}
+
+/** The loads of all components, except those that only work off the backlog of a spike. */
+const lastingLoads = (result: Result): PartLoad[] =>
+  partLoads(result).filter((load) => !isOnlyCatchingUp(result, load) && !hasFallingWaits(result, load));
+
+/** A latency still rises if it exceeds all other recent windows by the first factor, and its usual value by the second. */
+const RISING = { recent: 1.1, usual: 2 };
+
+/** The utilisation of a service is the mean of its servers, so a single saturated server shows only in the slowest requests. */
+const hasRisingLatency = (result: Result): boolean =>
+  Object.values(result.series.latency).some(({ clientP99Ms = [] }) => {
+    const recent = lastWindowsOf(result, clientP99Ms);
+    const lastMs = Number(recent.at(-1));
+    const highestMs = max(recent.slice(0, -1), Number) ?? lastMs;
+    return lastMs > RISING.recent * highestMs && lastMs > RISING.usual * (median(clientP99Ms) ?? lastMs);
+  });
+
+/** Waits that fall in two windows in a row, each time below this share, are those of a spike that is draining. */
+const FALLING_SHARE = 0.9;
+
+function hasFallingWaits(result: Result, load: PartLoad): boolean {
+  const { waitMeanMs, poolWaitMeanMs } = metricsOfRow(result, load);
+  const changes = pairs(lastWindowsOf(result, waitMeanMs ?? poolWaitMeanMs).slice(-3));
+  return (
+    changes.length === 2 && changes.every(([before, after]) => Number(after) < FALLING_SHARE * Number(before))
+  );
+}
 
 /**
  * Warns of a component that is saturated or nearly so when the traffic ends: "web was saturated, so a longer run may miss budgets". Budgets
@@ -45,7 +84,7 @@ export function growingQueueText(result: Result): Sentence | undefined {
 
 /** Names what is saturated. Stuck queues and services come first, then connection pools, then consumers that only just keep up. */
 function saturationText(result: Result): Sentence | undefined {
-  const loads = partLoads(result).filter((load) => !isOnlyCatchingUp(result, load));
+  const loads = lastingLoads(result);
   const saturatedLoads = loads.filter(({ full }) => (full[lastPartWindow(result)] ?? 0) > FULL);
   const service =
     saturatedLoads.find(({ kind }) => kind.family === "services" || kind.family === "items") ??
@@ -64,6 +103,8 @@ function saturationText(result: Result): Sentence | undefined {
   const pool = saturatedLoads.find(({ kind }) => kind.family === "calls");
   if (pool !== undefined) return msg`the pool from ${{ name: partLabel(result, pool.name) }} was saturated`;
   if (hasPackets(result)) return undefined;
+  const other = saturatedLoads.find(({ kind }) => kind.family !== "queues");
+  if (other !== undefined) return msg`the ${other.kind.one} ${{ name: other.name }} was saturated`;
   return Object.keys(result.books ?? {})
     .flatMap((name) => consumerRows(result, name))
     .map((consumers) => busyConsumersText(result, consumers))

@@ -341,7 +341,7 @@ export class Calls {
       return;
     }
     pool.crowded++;
-    if (pool.waits) {
+    if (pool.isDown(shard) ? pool.waitsWhenDown : pool.waits) {
       tasks.flags[task] |= TASK_AWAITS_POOL;
       pool.join(from, shard, task, this.sim.now);
       link.setPoolDeadline(task);
@@ -359,7 +359,7 @@ export class Calls {
     const shard = this.shard(task);
     tasks.flags[task] &= ~TASK_AWAITS_POOL;
     pool.leave(this.callerIndex(tasks.caller[task]), shard, task, sim.now);
-    if (pool.wasDownSince(shard, tasks.calledMs[task])) pool.addOutageWait(tasks.calledMs[task], sim.now);
+    if (pool.wasDownSince(shard, tasks.calledMs[task])) pool.outageWaits++;
   }
 
   /** After a failover or a health check, calls that wait for a connection go on waiting, for the instance that now gets their queries. */
@@ -390,7 +390,7 @@ export class Calls {
     pool.leave(from, this.shard(task), task, sim.now);
     database.route(task);
     pool.join(from, this.shard(task), task, sim.now);
-    pool.addOutageWait(tasks.calledMs[task], sim.now);
+    pool.outageWaits++;
   }
 
   /** Makes a try that has no answer yet on another server, too. Both end when the caller would have given up the first. */
@@ -648,9 +648,7 @@ export class Calls {
     }
     if ((tasks.flags[task] & TASK_ADMITTED) !== 0) this.leaveBreaker(task, link, ending);
     if ((tasks.flags[task] & TASK_AWAITS_POOL) !== 0) {
-      const pool = link.pool as ConnectionPool;
-      if (ending === ENDING_TIMED_OUT) pool.timedOut++;
-      this.leavePoolQueue(task, pool);
+      this.leavePoolQueue(task, link.pool as ConnectionPool);
       tasks.rest(task);
     }
     if ((tasks.flags[task] & TASK_CONNECTED) === 0) return;
@@ -737,7 +735,8 @@ export class Calls {
       else if (this.connects(next, pool, server)) {
         this.leavePoolQueue(next, pool);
         this.send(next, link);
-      } else break;
+      } else if (!pool.waitsWhenDown && pool.isDown(shard)) this.turnAway(next);
+      else break;
     }
     pool.setWaking(server, shard, false);
   }

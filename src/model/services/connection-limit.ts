@@ -474,11 +474,15 @@ export class LimitedPool extends ConnectionPool {
   }
 
   override countRefusal(shard: number, nowMs: number): void {
-    if (!this.waits || !this.limit.isAfar(shard)) return;
+    if (!this.waitsWhenDown || !this.limit.isAfar(shard)) return;
     const { remoteRefusals: periods } = this;
     const isContinued = (periods.at(-1)?.toMs ?? -REFUSALS_APART_MS) + REFUSALS_APART_MS > nowMs;
     const fromMs = isContinued ? (periods.pop() as Span).fromMs : nowMs;
     periods.push({ fromMs, toMs: nowMs });
+  }
+
+  override isDown(shard: number): boolean {
+    return this.limit.isGone(shard);
   }
 
   override wasDownSince(shard: number, atMs: number): boolean {

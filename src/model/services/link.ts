@@ -213,6 +213,7 @@ export class ServiceLink {
  */
 export class ConnectionPool {
   readonly waits: boolean;
+  readonly waitsWhenDown: boolean;
   /** Maximum number of connections of each calling server to each shard, or server. */
   max: number;
   readonly shards: number;
@@ -225,10 +226,8 @@ export class ConnectionPool {
   /** Calls that found no free connection, and calls that failed because they could wait no longer for one. */
   crowded = 0;
   turnedAway = 0;
-  /** Calls whose `timeout` ended while they waited for a connection. */
-  timedOut = 0;
-  /** The periods in which calls waited for a shard that was down, or for its successor. They may overlap. */
-  readonly outageWaits: Span[] = [];
+  /** Calls that waited for a shard that was down, or for its successor. */
+  outageWaits = 0;
   /** The periods in which another region failed calls that would have waited for a connection in their own. */
   readonly remoteRefusals: Span[] = [];
   /** By calling server and shard: connections in use, tasks that wait for a connection, and `isWaking`. */
@@ -238,11 +237,12 @@ export class ConnectionPool {
   /** Connections in use, by calling and called server. */
   private readonly usedTo = new Map<number, number>();
 
-  constructor(shards: number, { pool, poolWaits, poolToEachServer }: LinkPlan) {
+  constructor(shards: number, { pool, poolWaits, poolWaitsWhenDown, poolToEachServer }: LinkPlan) {
     this.max = pool;
     this.allowed.change(0, pool, 0);
     this.shards = shards;
     this.waits = poolWaits;
+    this.waitsWhenDown = poolWaitsWhenDown;
     this.toEachServer = poolToEachServer;
   }
 
@@ -291,19 +291,18 @@ export class ConnectionPool {
     return false;
   }
 
-  /** Whether a shard has refused connections since a time [ms], because it was down. Only a service with a limit does. */
+  /** Whether a shard refuses connections, because it is down. Only a service with a limit does. */
+  isDown(_shard: number): boolean {
+    return false;
+  }
+
+  /** Whether a shard has refused connections since a time [ms], because it was down. */
   wasDownSince(_shard: number, _atMs: number): boolean {
     return false;
   }
 
   /** Counts a call that had a connection of the pool, but found no server, or was refused a connection there. */
   countRefusal(_shard: number, _nowMs: number): void {}
-
-  addOutageWait(fromMs: number, toMs: number): void {
-    const last = this.outageWaits.at(-1);
-    if (last === undefined || last.toMs < fromMs) this.outageWaits.push({ fromMs, toMs });
-    else this.outageWaits[this.outageWaits.length - 1] = { fromMs: Math.min(last.fromMs, fromMs), toMs };
-  }
 
   giveBack(server: ServerIndex, shard: number, called: number, nowMs: number): void {
     this.inUse.change(0, -1, nowMs);

@@ -192,6 +192,7 @@ export function linkPlan(terms?: CallSpec): CallTerms {
     poolMin: terms?.poolMin ?? Number.POSITIVE_INFINITY,
     poolToEachServer: terms?.poolTo === "server",
     poolWaits: terms?.whenFull === "wait",
+    poolWaitsWhenDown: (terms?.whenDown ?? terms?.whenFull) === "wait",
     poolTimeoutMs: terms?.poolTimeout ?? Number.POSITIVE_INFINITY,
     breaker: terms?.breaker,
     hedgeMs: terms?.hedge ?? Number.POSITIVE_INFINITY,

@@ -33,7 +33,7 @@ const RULES = {
   // A service keeps its cache while its servers restart only if the cache is not in their memory.
   cacheLocation: { key: /^services\.(.+)\.calls\..+\.cache\.location$/ },
   startTime: { key: /^services\.(.+)\.start\.takes$/ },
-  // Patroni refuses the first with `synchronous_mode`, and the second by default.
+  // Only older results have these two, which are assumptions of a pass now.
   asyncPromotion: { key: /^databases\.(.+)\.promotion\.candidates$/ },
   laggingPromotion: { key: /^databases\.(.+)\.promotion\.lagMax$/ },
   // Users of slow requests wait longer than for a page.
@@ -52,9 +52,6 @@ const ruleOf = ({ key }: Need): Rule | undefined => Object.values(RULES).find((r
 export const componentOfNeed = (need: Need): string | undefined => ruleOf(need)?.key.exec(need.key)?.[1];
 
 export const isOfSetDatabase = ({ key }: Need): boolean => key.startsWith("sets.storage.");
-
-/** Whether a need is that of a promotion which a common rule forbids. Without that promotion, the database stays down. */
-export const isOfPromotion = ({ key }: Need): boolean => /^databases\..+\.promotion\./.test(key);
 
 /** Maximum number of needs in a message. */
 const NEEDS_MAX = 3;
@@ -81,10 +78,7 @@ export const conditionsOf = (needs: readonly Need[]): Need[] =>
 function chosen(needs: readonly Need[], isRelevant: (need: Need) => boolean): Need[] {
   return needs
     .filter(isRelevant)
-    .sort(
-      (a, b) =>
-        Number(isOfPromotion(b)) - Number(isOfPromotion(a)) || shareOfRareNeed(b) - shareOfRareNeed(a),
-    )
+    .sort((a, b) => shareOfRareNeed(b) - shareOfRareNeed(a))
     .slice(0, NEEDS_MAX);
 }
 

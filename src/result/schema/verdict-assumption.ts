@@ -1,6 +1,6 @@
 import { z } from "zod";
 
-/** Something that the simulation took for granted, and without which a met budget might be missed. It changes no verdict. */
+/** Something that the simulation took for granted, and without which a met budget might be missed. */
 const verdictAssumptionSchema = z.strictObject({
   /** The key that states the fact: "databases.db.ackTimeout". */
   key: z.string(),
@@ -8,6 +8,8 @@ const verdictAssumptionSchema = z.strictObject({
   text: z.string(),
   /** What real systems do instead, and what to write, in whole sentences. */
   advice: z.string(),
+  /** Overrides with the key's usual other value, with which a check must pass, too. Absent if there is no such value. */
+  usual: z.array(z.string()).optional(),
 });
 
 export type VerdictAssumption = z.infer<typeof verdictAssumptionSchema>;

@@ -8,7 +8,8 @@ import { severalCores } from "./cores.ts";
 import { waitingPrimary, waitingSetPrimary } from "./lost-writes.ts";
 import { spreadUsers } from "./moved-users.ts";
 import { furtherPods } from "./pods.ts";
-import { failingRemotePool, shortenedPoolWait, waitingPool } from "./pools.ts";
+import { failingRemotePool, waitingPool } from "./pools.ts";
+import { unrestrictedPromotion } from "./promotions.ts";
 import { fewCopies, longHold, sharedBacklog, unawaitedFollower } from "./queues.ts";
 import { instantReplay, instantSetReplay } from "./replay.ts";
 import type { AssumptionSource } from "./source.ts";
@@ -20,6 +21,7 @@ const SOURCES: readonly AssumptionSource[] = [
   sharedBacklog,
   waitingPrimary,
   waitingSetPrimary,
+  unrestrictedPromotion,
   instantReplay,
   instantSetReplay,
   ignoredSize,
@@ -27,19 +29,15 @@ const SOURCES: readonly AssumptionSource[] = [
   furtherPods,
   waitingPool,
   failingRemotePool,
-  shortenedPoolWait,
   spreadUsers,
 ];
 
 /**
  * The assumptions without which this run might miss a budget that it meets. A doubt (`left-open`) withholds the pass; an assumption
- * stands beside it.
+ * stands beside it, until a check has simulated the usual other value.
  */
 export function assumptionsOfPass(budget: Budget, seen: Figure, run: ObservedRun): Pick<Figure, "assumes"> {
   const figure = withAnySamples(budget, seen);
   if (!isKeptWell(budget, figure)) return {};
-  const assumes = SOURCES.flatMap((source) => source(budget, figure, run))
-    .filter(({ worst }) => worst === undefined || !isKeptWell(budget, worst))
-    .map(({ key, text, advice }) => ({ key, text, advice }));
-  return mergedAssumptions([{ assumes }]);
+  return mergedAssumptions([{ assumes: SOURCES.flatMap((source) => source(budget, figure, run)) }]);
 }

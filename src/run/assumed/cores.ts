@@ -18,6 +18,7 @@ export const severalCores: AssumptionSource = (budget, _figure, { world }) => {
       key: `${service}.cores`,
       text: `a server of ${listText(names)} can use several cores, although no more than one was measured`,
       advice: `A Node.js, Python or Ruby process normally uses one core. If a server is one such process, set ${service}.cores=1, and otherwise ${service}.measuredCores=null.`,
+      usual: names.map((name) => `services.${name}.cores=1`),
     },
   ];
 };

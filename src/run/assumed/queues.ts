@@ -1,17 +1,11 @@
 /** Assumptions about limits that Kafka and RabbitMQ have by default. None of their rules was measured. */
 
-import { max, sum } from "d3-array";
-import type { Figure } from "../../result/figures/figure.ts";
+import { max } from "d3-array";
 import { durationText } from "../../result/number-text.ts";
-import type { Span } from "../../result/span.ts";
-import { inStepWindows } from "../../scenario/budgets/budget-span.ts";
 import type { Budget } from "../../scenario/scenario.ts";
-import { comparedValue } from "../budgets.ts";
 import { clustersOf } from "../collect/collect-brokers.ts";
-import { withBadSamples, withLevel } from "../left-open/doubt.ts";
 import type { ObservedRun } from "../observe/observed.ts";
-import { countIn } from "../observe/request-outcomes.ts";
-import { outagesBehind, type QueueBehind, queuesBehind, stepsBehind } from "../queues-behind.ts";
+import { outagesBehind, type QueueBehind, queuesBehind } from "../queues-behind.ts";
 import type { AssumptionSource } from "./source.ts";
 
 /** Defaults of Kafka's max.poll.interval.ms and of RabbitMQ's consumer_timeout [ms]. */
@@ -48,37 +42,15 @@ export const unawaitedFollower: AssumptionSource = (budget, figure, run) =>
     const stalls = outagesBehind(all, queue, figure, run);
     const longestMs = max(stalls, ({ fromMs, toMs }) => toMs - fromMs);
     if (longestMs === undefined || (isOfMessages && longestMs <= allowedAgeMs(budget, queue))) return [];
+    const key = `queues.${name}.brokers.minInsyncReplicas`;
+    const override = `${key}=${Math.min(2, count - 1)}`;
     return {
-      key: `queues.${name}.brokers.minInsyncReplicas`,
+      key,
       text: `writes to ${name} do not wait for a broker that is down and only has a copy of their partition`,
-      advice: `In Kafka with acks=all, they wait until the failure is detected, here for ${durationText(failover)}. To simulate that, set queues.${name}.brokers.minInsyncReplicas=${Math.min(2, count - 1)}.`,
-      worst: isOfMessages ? undefined : withStalls(budget, figure, run, stalls, longestMs),
+      advice: `In Kafka with acks=all, they wait until the failure is detected, here for ${durationText(failover)}. To simulate that, set ${override}.`,
+      usual: [override],
     };
   });
-
-/** A metric of requests if all wait during some periods; undefined if there is no estimate. */
-function withStalls(
-  budget: Budget,
-  figure: Figure,
-  run: ObservedRun,
-  stalls: readonly Span[],
-  longestMs: number,
-): Figure | undefined {
-  if (figure.unit === "ms" && (comparedValue(budget, figure) ?? 0) + longestMs <= (budget.max ?? 0))
-    return figure;
-  if (budget.figure === "recovery") return withLevel(figure, (ms) => Math.max(ms, longestMs));
-  if (figure.unit !== "share" && budget.figure !== "latency") return undefined;
-  const counts = run.world.edges.flatMap((edge) => edge.counts);
-  return withBadSamples(budget, figure, (slice) =>
-    sum(stalls, (stall) => {
-      const fromMs = Math.max(stall.fromMs, slice.fromMs);
-      const toMs = Math.min(stall.toMs, slice.toMs);
-      return fromMs < toMs
-        ? countIn(counts, stepsBehind(budget, run), inStepWindows({ fromMs, toMs })).offered
-        : 0;
-    }),
-  );
-}
 
 /** The simulation keeps a copy of each partition on every broker. In a larger cluster, the lost brokers may have most copies of one. */
 export const fewCopies: AssumptionSource = (budget, figure, run) =>
@@ -110,6 +82,7 @@ export const longHold: AssumptionSource = (budget, _, run) =>
             key,
             text,
             advice: `RabbitMQ requeues it after consumer_timeout, 30 min by default. Set ${key} to your broker's limit, and queues.${name}.sessionTimeout to twice its heartbeat.`,
+            usual: [`${key}=${CONSUMER_TIMEOUT_MS / 1000}s`],
           };
     // A `visibilityTimeout` repeats only the overdue messages, so it is too mild for Kafka once it is reached.
     return heldMs <= (visibilityTimeout ?? POLL_INTERVAL_MS)
@@ -118,6 +91,7 @@ export const longHold: AssumptionSource = (budget, _, run) =>
           key,
           text,
           advice: `Kafka drops the consumer after max.poll.interval.ms, 5 min by default, and delivers its whole batch again. Lower queues.${name}.batch.size, or set ${key} to a longer interval.`,
+          ...(visibilityTimeout === undefined && { usual: [`${key}=${POLL_INTERVAL_MS / 1000}s`] }),
         };
   });
 
@@ -132,5 +106,6 @@ export const sharedBacklog: AssumptionSource = (budget, _, run) =>
       key: `queues.${name}.prefetch`,
       text: `new consumers of ${name} take over a part of its backlog`,
       advice: `In RabbitMQ without a prefetch count, the earlier consumers already hold these messages. Set queues.${name}.prefetch to your count, or to ${UNLIMITED_PREFETCH} if there is none.`,
+      usual: [`queues.${name}.prefetch=${UNLIMITED_PREFETCH}`],
     };
   });

@@ -3,10 +3,5 @@ import type { VerdictAssumption } from "../../result/schema/verdict-assumption.t
 import type { Budget } from "../../scenario/scenario.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 
-interface Candidate extends VerdictAssumption {
-  /** An estimate of the metric if the assumption is wrong. If that meets the budget, too, the assumption is not shown. */
-  readonly worst?: Figure | undefined;
-}
-
 /** Looks for one kind of assumption behind a met budget. It finds none unless the run had the situation in which the key matters. */
-export type AssumptionSource = (budget: Budget, figure: Figure, run: ObservedRun) => Candidate[];
+export type AssumptionSource = (budget: Budget, figure: Figure, run: ObservedRun) => VerdictAssumption[];

@@ -6,7 +6,6 @@ import type { Result } from "../../result/result.ts";
 import { cachesThatOutlive } from "../../scenario/notes/fault-notes.ts";
 import { assumedTimeoutMs } from "../../scenario/patience.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { doubtfulPromotions } from "../databases/promotion-rules.ts";
 
 type Parts = Result["series"]["parts"];
 
@@ -33,10 +32,7 @@ export function collectNeeds(
     ...(parts > 1 && /^(?:sets|queues)\./.test(key) ? { parts } : {}),
     ...(aboveMeasured.has(key) ? { aboveMeasured: true } : {}),
   })).filter((need) => need.most > 0);
-  const ofPromotions = doubtfulPromotions(params.scenario, result).flatMap(({ key, isStated }) =>
-    isStated ? [] : { key, most: 1 },
-  );
-  const allNeeds = [...ofPromotions, ...all, ...protectionsOf(params.scenario, result)];
+  const allNeeds = [...all, ...protectionsOf(params.scenario, result)];
   return allNeeds.length === 0 ? {} : { needs: allNeeds };
 }
 

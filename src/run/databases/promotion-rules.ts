@@ -5,7 +5,9 @@ import type { Scenario } from "../../scenario/scenario.ts";
 const USUAL_LAG_MAX = 2 ** 20;
 
 interface DoubtfulPromotion {
-  /** The key of the rule that forbids it. */
+  /** The database, the rule that forbids the promotion, and the rule's key. */
+  readonly name: string;
+  readonly rule: "candidates" | "lagMax";
   readonly key: string;
   /** Whether the file has that rule. Otherwise it does not say whether its database has. */
   readonly isStated: boolean;
@@ -16,15 +18,18 @@ export const doubtfulPromotions = (
   { databases = {} }: Scenario,
   result: Pick<Result, "databases">,
 ): DoubtfulPromotion[] =>
-  Object.entries(databases).flatMap(([name, { promotion: { candidates, lagMax } = {} }]) => {
+  Object.entries(databases).flatMap(([name, { promotion = {} }]) => {
     const { isOutOfSync = false, lackedBytes = 0 } = result.databases?.[name] ?? {};
-    const key = `databases.${name}.promotion`;
-    return [
-      ...(isOutOfSync && candidates !== "any"
-        ? [{ key: `${key}.candidates`, isStated: candidates !== undefined }]
-        : []),
-      ...(lackedBytes > (lagMax ?? USUAL_LAG_MAX)
-        ? [{ key: `${key}.lagMax`, isStated: lagMax !== undefined }]
-        : []),
-    ];
+    const isForbidden = {
+      candidates: isOutOfSync && promotion.candidates !== "any",
+      lagMax: lackedBytes > (promotion.lagMax ?? USUAL_LAG_MAX),
+    };
+    return (["candidates", "lagMax"] as const)
+      .filter((rule) => isForbidden[rule])
+      .map((rule) => ({
+        name,
+        rule,
+        key: `databases.${name}.promotion.${rule}`,
+        isStated: promotion[rule] !== undefined,
+      }));
   });

@@ -16,6 +16,11 @@ import { undescribedSizes } from "./undescribed-sizes.ts";
 const OF_USERS = ["client.retries", "client.timeout", "run.drain"];
 const OF_SERVICE = ["health", "queue"];
 export const DECIDED_BY = "sets.storage.failover.decidedBy";
+export const RESEND = "network.resend";
+
+/** Whether a carrier loses packets that are never sent again, so that a verdict may depend on whether the file says so. */
+export const losesPacketsForGood = ({ network, faults = [] }: Partial<Scenario>): boolean =>
+  network?.resend === "none" && faults.some((fault) => hasTrait(fault, "degrades carrier") && fault.loss);
 
 /** Adds the list of important keys that the file omits. Most matter only if the scenario defines requests. */
 export function withOmittedKeys(scenario: Scenario, tree: SourceNode): Scenario {
@@ -25,6 +30,7 @@ export function withOmittedKeys(scenario: Scenario, tree: SourceNode): Scenario 
   const ofReplicas = isParted && isOmitted(DECIDED_BY) ? [DECIDED_BY] : [];
   const ofComponents = [
     ...ofReplicas,
+    ...(losesPacketsForGood(scenario) && isOmitted(RESEND) ? [RESEND] : []),
     ...keysOfImplied(scenario, isOmitted),
     ...undescribedSizes(scenario, isOmitted),
   ];

@@ -138,7 +138,7 @@ export function serviceMembers(custom: CustomNames | undefined) {
     ).optional(),
     measuredCores: positive(
       cores,
-      "Cores that each server used when it was measured. If `cores` is omitted, a run in which a server needs more cores than this gets no verdict. If it is at most 1 and `cores` is more, a pass names the assumption that a server can use several cores",
+      "Cores that each server used when it was measured. If `cores` is omitted, a run in which a server needs more cores than this gets no verdict. If it is at most 1 and `cores` is more, a check must also pass with one core",
       { max: 10_000 },
     ).optional(),
     nodeCores: positive(
@@ -489,6 +489,10 @@ const callTerms = z.strictObject({
     ["fail", "wait"],
     "What happens to a call when the pool has no free connection",
   ).optional(),
+  whenDown: enumLeaf(
+    ["fail", "wait"],
+    "What happens to a call of a pool while its database, or a service with `maxConnections`, is down: it fails at once, as with node-postgres and PgBouncer, or waits for a connection, as with HikariCP; by default [[the same as `whenFull`]]",
+  ).optional(),
   poolTimeout: positive(
     duration,
     role(
@@ -562,7 +566,7 @@ const callTerms = z.strictObject({
 });
 
 /** The keys of a call that are valid only beside `pool`. */
-export const KEYS_OF_POOL = ["whenFull", "poolMin", "poolTimeout"] as const;
+export const KEYS_OF_POOL = ["whenFull", "whenDown", "poolMin", "poolTimeout"] as const;
 
 export type CacheSpec = NonNullable<z.output<typeof callTerms>["cache"]>;
 

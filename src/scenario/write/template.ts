@@ -57,7 +57,7 @@ services:                     # called by access servers and each other; a reque
       browse: [logic: 2ms, {call: db/product, from: nearest}]
       order: [logic: 5ms, call: db/order, publish: mails]
       pay: [call: provider, call: db/order]
-    calls: {provider: {timeout: 3s}, db: {pool: 10, whenFull: wait, timeout: 2s}}
+    calls: {provider: {timeout: 3s}, db: {pool: 10, whenFull: wait, whenDown: wait, timeout: 2s}}
 databases:
   db:
     primary: east-1

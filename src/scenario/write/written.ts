@@ -3,6 +3,7 @@ import type { DistributionSpec } from "../../kernel/distribution.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { inKeyOrder } from "../../result/key-order.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
+import { losesPacketsForGood, RESEND } from "../defaults/omitted-keys.ts";
 import { budgetsSchema } from "../parts/budgets.ts";
 import type { TextContext } from "../parts/moment.ts";
 import type { ShareCounts } from "../parts/share-counts.ts";
@@ -63,7 +64,13 @@ export function writtenScenario(resolved: unknown, isShort = false): WrittenValu
     (map: object, key) => withoutPath(map, key.split(".")),
     given,
   );
-  return writtenValue(kept, schema, { reading, keepsDefaults }) ?? {};
+  const written = (writtenValue(kept, schema, { reading, keepsDefaults }) ?? {}) as Record<
+    string,
+    WrittenValue
+  >;
+  const statesResend = losesPacketsForGood(resolved as Scenario) && !(silent as string[]).includes(RESEND);
+  if (isShort || !statesResend) return written;
+  return { ...written, network: { ...(written.network as object), resend: "none" } };
 }
 
 /** A budget in the notation of a file, without default values. */

@@ -29,7 +29,7 @@ test("A check stops looking for a rare collapse once it has failed, but not if i
   const text = `${OPEN}
 budgets: [{id: missed, figure: meanLatency, step: page, max: 1ms}, {id: met, figure: meanLatency, step: page, max: 5s}]`;
   expect(await checked(text)).toEqual({ exitCode: 1, seeds: 5, verdicts: ["fail", "pass"] });
-  expect(await checked(text, "--fail-on", "never")).toMatchObject({ exitCode: 0, seeds: 20 });
+  expect(await checked(text, "--fail-on", "never")).toMatchObject({ exitCode: 0, seeds: 160 });
 });
 
 test("The progress of a check gives a total only for its first seeds, so further seeds do not set it back.", async () => {
@@ -40,7 +40,7 @@ test("The progress of a check gives a total only for its first seeds, so further
   await main(["check", "-", "--workers", "1"], terminal);
   const { stderr } = terminal.printed;
   expect(new Set(stderr.match(/(?<=\d of )\d+(?= runs)/g))).toEqual(new Set(["5"]));
-  expect(stderr.match(/\d+(?= runs so far)/g)?.at(-1)).toBe("20");
+  expect(stderr.match(/\d+(?= runs so far)/g)?.at(-1)).toBe("160");
 });
 
 test("A budget without data fails the check at a scale that is too coarse, too.", async () => {

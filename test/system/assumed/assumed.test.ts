@@ -32,101 +32,137 @@ const DECIDED_BY = "sets.storage.failover.decidedBy";
 const POOL = "services.web.calls.db";
 const SHORT_CUT = ["faults.0.at=10s", "faults.0.for=6s"];
 
+type Case = [file: string, budgets: string[], key: string, real: string[] | undefined, twins: string[][]];
+
 /** A file, the budgets with an assumption, its key, the overrides that state the real system, and those of healthy twins. */
-const CASES: [file: string, budgets: string[], key: string, real: string[] | undefined, twins: string[][]][] =
+const WITH_USUAL_VALUE: Case[] = [
   [
+    "follower",
+    ["up"],
+    IN_SYNC,
+    [`${IN_SYNC}=2`],
+    [["budgets.up.min=85%"], ["queues.orders.confirms=false"], ["budgets.up.when={from: 80s}"]],
+  ],
+  [
+    "consumer-timeout",
+    ["once"],
+    "queues.videos.visibilityTimeout",
+    ["queues.videos.visibilityTimeout=30min"],
+    [["queues.videos.serviceTime=20min"], ["queues.videos.visibilityTimeout=2h"]],
+  ],
+  [
+    "prefetch",
+    ["age"],
+    "queues.mails.prefetch",
+    ["queues.mails.prefetch=2000"],
+    [["queues.mails.prefetch=1"], ["budgets.age.max=3min"], ["actions.0.at=20s"]],
+  ],
+  [
+    "burst-named",
+    ["fresh"],
+    APPLY_RATE,
+    [`${APPLY_RATE}=23/s`, "databases.db.replicas.1.applyRate=23/s"],
+    [["databases.db.writes.insert=[wait: 2ms]"], ["services.web.does.show.0.from=primary"]],
+  ],
+  [
+    "burst-sets",
+    ["fresh"],
+    "sets.storage.applyRate",
+    ["sets.storage.applyRate=23/s"],
+    [["sets.storage.applyRate=200/s"], ["traffic.save.background.1.rate=10/s"]],
+  ],
+  [
+    "lost-named",
+    ["kept"],
+    "databases.db.ackTimeout",
+    ["databases.db.ackTimeout=10s"],
+    [SHORT_CUT, ["databases.db.ackTimeout=none"]],
+  ],
+  [
+    "lost-sets",
+    ["kept"],
+    DECIDED_BY,
+    [`${DECIDED_BY}=outside`],
+    [SHORT_CUT, [`${DECIDED_BY}=copies`], [`${DECIDED_BY}=outside`, "sets.storage.ackTimeout=none"]],
+  ],
+  [
+    "pool-outage",
+    ["up"],
+    `${POOL}.whenDown`,
+    [`${POOL}.whenDown=fail`],
     [
-      "follower",
-      ["up"],
-      IN_SYNC,
-      [`${IN_SYNC}=2`],
-      [["budgets.up.min=85%"], ["queues.orders.confirms=false"], ["budgets.up.when={from: 80s}"]],
+      [`${POOL}.whenDown=wait`],
+      [`${POOL}.whenDown=wait`, `${POOL}.whenFull=fail`, `${POOL}.pool=50`],
+      ["budgets.up.min=40%"],
+      ["budgets.up.when={from: 14s}"],
+      ["budgets.up.steps=[page]"],
     ],
-    [
-      "poll-interval",
-      ["age", "once"],
-      "queues.rows.visibilityTimeout",
-      undefined,
-      [["queues.rows.batch.size=100"], ["queues.rows.visibilityTimeout=15min"]],
-    ],
-    [
-      "consumer-timeout",
-      ["once"],
-      "queues.videos.visibilityTimeout",
-      ["queues.videos.visibilityTimeout=30min"],
-      [["queues.videos.serviceTime=20min"], ["queues.videos.visibilityTimeout=2h"]],
-    ],
-    [
-      "prefetch",
-      ["age"],
-      "queues.mails.prefetch",
-      ["queues.mails.prefetch=2000"],
-      [["queues.mails.prefetch=1"], ["budgets.age.max=3min"], ["actions.0.at=20s"]],
-    ],
-    [
-      "burst-named",
-      ["fresh"],
-      APPLY_RATE,
-      [`${APPLY_RATE}=23/s`, "databases.db.replicas.1.applyRate=23/s"],
-      [["databases.db.writes.insert=[wait: 2ms]"], ["services.web.does.show.0.from=primary"]],
-    ],
-    [
-      "burst-sets",
-      ["fresh"],
-      "sets.storage.applyRate",
-      ["sets.storage.applyRate=23/s"],
-      [["sets.storage.applyRate=200/s"], ["traffic.save.background.1.rate=10/s"]],
-    ],
-    ["lost-named", ["kept"], "databases.db.ackTimeout", ["databases.db.ackTimeout=10s"], [SHORT_CUT]],
-    ["lost-sets", ["kept"], DECIDED_BY, [`${DECIDED_BY}=outside`], [SHORT_CUT, [`${DECIDED_BY}=copies`]]],
-    [
-      "pool-outage",
-      ["up"],
-      `${POOL}.whenFull`,
-      [`${POOL}.whenFull=fail`],
-      [["faults=[]"], ["budgets.up.min=40%"], ["budgets.up.when={from: 14s}"], ["budgets.up.steps=[page]"]],
-    ],
-    [
-      "pool-timeouts",
-      ["pages"],
-      `${POOL}.timeout`,
-      [`${POOL}.timeout=31s`],
-      [["faults=[]"], [`${POOL}.poolTimeout=500ms`], [`${POOL}.poolTimeout=null`]],
-    ],
-    [
-      "pool-afar",
-      ["pages"],
-      `${POOL}.whenFull`,
-      ["regions.us.users=100%", "regions.eu.users=0%"],
-      [["faults=[]"], [`${POOL}.whenFull=fail`], ["budgets.pages.when={from: 15s}"]],
-    ],
-    [
-      "nearest-region",
-      ["after"],
-      "access.elsewhere",
-      ["regions.west.users=45%", "regions.asia.users=0%"],
-      [["faults=[]"], ["budgets.after.when={from: 0s, to: 10s}"], ["faults.0.for=3s"]],
-    ],
-    ["large-responses", ["smooth"], "network.resend", ["network.resend=tcp"], [["bytes.prepush=true"]]],
-  ];
+  ],
+  [
+    "large-responses",
+    ["smooth"],
+    "network.resend",
+    ["network.resend=tcp"],
+    [["bytes.prepush=true"], ["network.resend=none"]],
+  ],
+  [
+    "poll-interval",
+    ["age", "once"],
+    "queues.rows.visibilityTimeout",
+    undefined,
+    [["queues.rows.batch.size=100"], ["queues.rows.visibilityTimeout=15min"]],
+  ],
+];
 
-describe.each(CASES)("In %s,", (file, budgets, key, real, twins) => {
-  test("the pass names its assumption in every format", async () => {
-    const { code, assumed, report } = await checked(file);
-    expect([code, assumed]).toEqual([0, budgets.map((id) => `${id}: ${key}`)]);
-    expect(formatsWithout(key, report)).toEqual([]);
-  });
+const WITHOUT_USUAL_VALUE: Case[] = [
+  [
+    "pool-afar",
+    ["pages"],
+    POOL,
+    ["regions.us.users=100%", "regions.eu.users=0%"],
+    [["faults=[]"], [`${POOL}.whenDown=fail`], ["budgets.pages.when={from: 15s}"]],
+  ],
+  [
+    "nearest-region",
+    ["after"],
+    "access.elsewhere",
+    ["regions.west.users=45%", "regions.asia.users=0%"],
+    [["faults=[]"], ["budgets.after.when={from: 0s, to: 10s}"], ["faults.0.for=3s"]],
+  ],
+];
 
-  if (real)
-    test("the key turns the pass into a miss", async () => {
-      const { code, assumed } = await checked(file, ...real);
-      expect([code, assumed]).toEqual([1, []]);
+test.each(WITH_USUAL_VALUE)("In %s, %j has no verdict, and names %s.", async (file, budgets, key) => {
+  const { code, verdicts, report } = await checked(file);
+  const open = verdicts.filter(({ verdict, why }) => verdict === "undecided" && why?.includes(key));
+  expect([code, open.map(({ id }) => id)]).toEqual([3, budgets]);
+  expect(formatsWithout(key, report)).toEqual([]);
+});
+
+test.each(WITHOUT_USUAL_VALUE)("In %s, %j passes, and names %s.", async (file, budgets, key) => {
+  const { code, assumed, report } = await checked(file);
+  expect([code, assumed]).toEqual([0, budgets.map((id) => `${id}: ${key}`)]);
+  expect(formatsWithout(key, report)).toEqual([]);
+});
+
+describe.each([...WITH_USUAL_VALUE, ...WITHOUT_USUAL_VALUE])(
+  "In %s,",
+  (file, _budgets, _key, real, twins) => {
+    if (real)
+      test("the real system misses the budget", async () => {
+        const { code, assumed } = await checked(file, ...real);
+        expect([code, assumed]).toEqual([1, []]);
+      });
+
+    test.each(twins.map((set) => [set]))("the twin with %j passes without an assumption", async (set) => {
+      const { code, assumed } = await checked(file, ...set);
+      expect([code, assumed]).toEqual([0, []]);
     });
+  },
+);
 
-  test.each(twins.map((set) => [set]))("the twin with %j passes without an assumption", async (set) => {
-    const { code, assumed } = await checked(file, ...set);
-    expect([code, assumed]).toEqual([0, []]);
-  });
+test("Replicas that one thread could never keep up to date have no usual applyRate, so the pass only names it.", async () => {
+  const steady = "traffic.save.background=[{rate: 50/s}]";
+  expect(await checked("burst-named", steady)).toMatchObject({ code: 0, assumed: [`fresh: ${APPLY_RATE}`] });
 });
 
 test("A run names an assumption in its result, its summary and, once, its report.", async () => {
@@ -138,12 +174,11 @@ test("A run names an assumption in its result, its summary and, once, its report
   expect(shown).toContain(IN_SYNC);
 });
 
-test("A row of the gate names an assumption that could break a budget after the time for its recovery.", async () => {
+test("A row of the gate has no verdict if an assumption could break a budget after the time for its recovery.", async () => {
   const gate = (within: string) =>
     checked("follower", "faults=[]", `failures={survive: [broker], within: ${within}}`);
-  const { code, assumed, report } = await gate("2s");
-  expect([code, assumed]).toEqual([0, [`broker/orders/down: ${IN_SYNC}`]]);
-  expect(formatsWithout(IN_SYNC, report)).toEqual([]);
+  const { code, report } = await gate("2s");
+  expect([code, formatsWithout(IN_SYNC, report)]).toEqual([3, []]);
   expect(await gate("20s")).toMatchObject({ code: 0, assumed: [] });
 });
 
@@ -217,10 +252,13 @@ test.each([[`${IN_SYNC}=4`], [`${IN_SYNC}=2`, "queues.orders.partitions=none", "
   (...set) => expect(() => read("follower", ...set)).toThrow(/minInsyncReplicas/),
 );
 
-test("A set with a separate failover, but without a timeout, assumes that its primary waits.", async () => {
-  const { assumed } = await checked("lost-sets", `${DECIDED_BY}=outside`, "sets.storage.ackTimeout=null");
-  expect(assumed).toEqual(["kept: sets.storage.ackTimeout"]);
-});
+test.each([[[]], [[`${DECIDED_BY}=outside`]]])(
+  "A set without a timeout has no verdict, with %j.",
+  async (set) => {
+    const { code, verdicts } = await checked("lost-sets", "sets.storage.ackTimeout=null", ...set);
+    expect([code, verdicts.at(-1)?.why]).toEqual([3, expect.stringContaining("sets.storage.ackTimeout")]);
+  },
+);
 
 test.each([
   [[]],
@@ -256,11 +294,9 @@ describe("A fault that slows a replica", () => {
     expect(await checked("slow-replay", fast)).toMatchObject({ code: 0, assumed: [] });
   });
 
-  test("assumes instant replay if the replica has no applyRate", async () => {
-    const key = "databases.db.replicas.1.applyRate";
-    expect(await checked("slow-replay", `${key}=null`)).toMatchObject({
-      code: 0,
-      assumed: [`fresh: ${key}`],
-    });
+  test("is tested with one thread if the replica has no applyRate", async () => {
+    const slower = (factor: number) =>
+      checked("slow-replay", "databases.db.replicas.1.applyRate=null", `faults.0.slower=${factor}`);
+    expect([await slower(4), await slower(40)]).toMatchObject([{ code: 0, assumed: [] }, { code: 3 }]);
   });
 });

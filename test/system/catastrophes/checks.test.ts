@@ -41,6 +41,7 @@ test.each([
 test.each([
   "closed-clients-hang",
   "lag-still-grows",
+  "lag-of-dead-replica",
   "down-at-the-end",
   "consumers-down-at-the-end",
   "lost-messages-in-time",
@@ -50,16 +51,11 @@ test.each([
   expect(await check(name, HEALTHY)).toMatchObject(PASS);
 });
 
-test.each(["lag-of-dead-replica", "utilisation-of-dead-service"])(
-  "A part that is down passes with a warning: %s.",
-  async (name) => {
-    expect(await check(name)).toMatchObject({
-      ...PASS,
-      caveat: expect.stringContaining("warning[untested]"),
-    });
-    expect(await check(name, HEALTHY)).toMatchObject({ ...PASS, caveat: undefined });
-  },
-);
+test("A service that is down passes a budget on utilisation, with a warning.", async () => {
+  const name = "utilisation-of-dead-service";
+  expect(await check(name)).toMatchObject({ ...PASS, caveat: expect.stringContaining("warning[untested]") });
+  expect(await check(name, HEALTHY)).toMatchObject({ ...PASS, caveat: undefined });
+});
 
 test("An asynchronous replica meets an RPO of 0 only by luck, and one of a second by design.", async () => {
   const name = "zero-rpo-with-an-asynchronous-standby";
@@ -177,13 +173,13 @@ test("A budget that only warns does not excuse lost messages, but an error does.
   expect([(await beside("warn")).code, (await beside("error")).code]).toEqual([1, 0]);
 });
 
-test("Calls with retries and a timeout need 20 seeds, which find a collapse that five miss.", async () => {
+test("Calls with retries and a timeout need more seeds, which find a collapse that five miss.", async () => {
   const { code, seeds } = await check("rare-collapse", "traffic.load=1.444");
   expect(code).not.toBe(0);
   expect(seeds).toBeGreaterThan(5);
   expect(await check("rare-collapse", "run.to=1min", "budgets.answered.min=90%")).toMatchObject({
     ...PASS,
-    seeds: 20,
+    seeds: 160,
   });
 });
 

@@ -53,7 +53,7 @@ test.each([
 ])("calls that wait in a pool go on waiting through a promotion, %s", async (_, set) => {
   const { availability, assumed } = await outcomeOf(...FAILOVER, ...set);
   expect(availability).toBeGreaterThan(0.99);
-  expect(assumed).toEqual([`${POOL}.whenFull`]);
+  expect(assumed).toEqual([`${POOL}.whenDown`]);
 });
 
 test("a call keeps its poolTimeout through a promotion", async () => {
@@ -69,4 +69,14 @@ test("calls that wait for a replica that is down move to another instance", asyn
     "faults=[{kind: loseServers, service: db, in: main-2, at: 2s}]",
   );
   expect(availability).toBeGreaterThan(0.99);
+});
+
+test("with `whenDown: fail`, calls wait for a busy pool, but fail as soon as the database is down", async () => {
+  // The pool serves 10 calls a second, so about 20 wait when the database goes down for 1 s.
+  const busy = [`${POOL}.pool=1`, "databases.db.writes.save=[wait: 100ms]", "run.to=4s", "faults.0.for=1s"];
+  const waiting = await outcomeOf(...busy, `${POOL}.whenDown=wait`);
+  const failing = await outcomeOf(...busy, `${POOL}.whenDown=fail`);
+  expect(waiting.availability).toBeGreaterThan(0.95);
+  expect(failing.availability).toBeGreaterThan(0.35);
+  expect(failing.availability).toBeLessThan(0.65);
 });

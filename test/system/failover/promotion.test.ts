@@ -1,16 +1,16 @@
 import { range } from "d3-array";
 import { describe, expect, test } from "vitest";
 import { databaseChanges } from "../../../src/analysis/changes/settings/databases.ts";
+import { usualOverrides } from "../../../src/analysis/check/confirmation.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import { SHIFTS_MS } from "../../../src/analysis/experiment/timing.ts";
 import { Gate } from "../../../src/analysis/failures/gate.ts";
-import { gateNotes } from "../../../src/analysis/failures/gate-row.ts";
 import { windowOf } from "../../../src/analysis/search/base-run.ts";
 import { memoryStore } from "../../../src/analysis/search/memory-store.ts";
 import { Trials } from "../../../src/analysis/search/trials.ts";
 import { missRows } from "../../../src/findings/form/miss-rows.ts";
-import { conditionsOf, isOfPromotion } from "../../../src/result/parts/needs.ts";
 import { seedsOf } from "../../../src/result/seeds.ts";
+import { doubtfulPromotions } from "../../../src/run/databases/promotion-rules.ts";
 import { run } from "../../../src/run/run.ts";
 import { requiredFailures } from "../../../src/scenario/failures/required.ts";
 import { LOSE_PRIMARY, shop } from "../databases/small-shop.ts";
@@ -27,13 +27,12 @@ const loseIn = (campus: string, at: string, more = {}) => ({
 });
 
 async function outcomeOf(faults: readonly object[], ...set: string[]) {
-  const result = await run(shop(faults, "run.to=25s", "db.failover=5s", ...set));
+  const scenario = shop(faults, "run.to=25s", "db.failover=5s", ...set);
+  const result = await run(scenario);
   return {
     promoted: result.timeline.flatMap(({ kind, instance }) => (kind === "failover" ? instance : [])),
     isRefused: result.timeline.some(({ kind }) => kind === "noFailover"),
-    assumed: conditionsOf(result.needs ?? [])
-      .filter(isOfPromotion)
-      .map(({ key }) => key.split(".").at(-1)),
+    assumed: doubtfulPromotions(scenario, result).flatMap(({ rule, isStated }) => (isStated ? [] : rule)),
     ...result.databases?.db,
     goal: result.goals?.[0],
   };
@@ -230,7 +229,7 @@ test.each([
     );
     for (const seed of seedsOf("1", SHIFTS_MS.length)) await gate.addSeed(trials, seed);
     expect(gate.rows.map((row) => gate.verdictOf(row).verdict)).toEqual(["pass"]);
-    expect(gate.rows[0]?.seen[0]?.assumed).toEqual(isNamed ? [key] : undefined);
-    expect(gateNotes(gate.rows, gate.surveys, scenario).some((note) => note.includes(key))).toBe(isNamed);
+    const usual = usualOverrides(gate.rows.map((row) => gate.verdictOf(row)));
+    expect(usual.includes(`${key}=sync`)).toBe(isNamed);
   },
 );

@@ -63,7 +63,7 @@ function watchLink(record: PartRecorder, link: ServiceLink, services: Services, 
   if (pool !== undefined) {
     record.level("poolUtilisation", poolUtilisationOf(pool, link, services, sim));
     record.share("poolCrowdedShare", () => [pool.crowded, link.tries]);
-    const canRefuse = !pool.waits || Number.isFinite(plan.poolTimeoutMs);
+    const canRefuse = !pool.waits || !pool.waitsWhenDown || Number.isFinite(plan.poolTimeoutMs);
     if (canRefuse) record.share("poolRefusedShare", () => [pool.turnedAway, link.tries]);
     record.ratio("poolWaitMeanMs", () => [pool.waiting.sumMs(0, sim.now), link.tries]);
   }

@@ -9,6 +9,7 @@ traffic:
   send: {background: [{from: 0s, to: 1min, rate: 300/s}]}
 packets: {release: {rate: 500/s}}
 sets: {count: 6}
+network: {resend: null}
 bytes: {prepush: false}
 faults:
   - {kind: congestCarrier, name: jam, region: sz, carrier: mobile, capacity: 67%, extraRtt: 120ms, loss: 8%, at: 20s}

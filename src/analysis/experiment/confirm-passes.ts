@@ -1,0 +1,136 @@
+/** Makes the runs that confirm the passes of a whole check. `check/confirmation.ts` has the rules. The trials of a search do without them. */
+import { sum } from "d3-array";
+import { asksForGood, type Replication } from "../../result/figures/figure.ts";
+import type { Overrides } from "../../result/override-path.ts";
+import { mergedAssumptions } from "../../result/schema/verdict-assumption.ts";
+import { seedsOf } from "../../result/seeds.ts";
+import { budgetSpan, isMisfit } from "../../scenario/budgets/budget-span.ts";
+import { limitsOf } from "../../scenario/budgets/limits-of.ts";
+import { InputError } from "../../scenario/input-error.ts";
+import type { Budget, Scenario } from "../../scenario/scenario.ts";
+import { type CheckedScenario, type Judged, levelOf, type Policy } from "../check/check-report.ts";
+import {
+  afterLongerRuns,
+  afterUsualValues,
+  appliesToLongerRuns,
+  lengthFactor,
+  usualOverrides,
+} from "../check/confirmation.ts";
+import { Decision } from "../check/decide.ts";
+import { budgetFigures } from "../check/figures-of-runs.ts";
+import { type Limit, LOOKS } from "../check/limit.ts";
+import type { Executor } from "../execute/executor.ts";
+import { replicate } from "../execute/replicate.ts";
+import type { Window } from "../execute/task.ts";
+import { lastingUntil } from "./traffic.ts";
+
+interface Confirmation {
+  readonly scenario: Scenario;
+  /** Reads the scenario with further overrides. */
+  read(overrides: Overrides): Scenario;
+  readonly window: Window;
+  /** The runs behind the verdicts. */
+  readonly runs: readonly Replication[];
+  /** Undefined for the default schedule. */
+  readonly looks: readonly number[] | undefined;
+  readonly policy: Policy;
+  readonly executor: Executor;
+  readonly signal: AbortSignal;
+}
+
+/** Withholds each pass that does not hold in longer runs, or with the usual value of a key that it assumes. A check that has failed needs neither. */
+export async function confirmPasses(checked: CheckedScenario, setup: Confirmation): Promise<CheckedScenario> {
+  const hasFailed = checked.verdicts.some(({ verdict, level }) => verdict === "fail" && level === "error");
+  if (hasFailed) return checked;
+  const confirmed = await withLongerRuns(await withUsualValues(checked, setup), setup);
+  const verdicts = confirmed.verdicts.map((judged) => ({ ...judged, level: levelOf(judged, setup.policy) }));
+  return { ...confirmed, verdicts };
+}
+
+const passesOf = ({ verdicts }: CheckedScenario): Judged[] =>
+  verdicts.filter(({ verdict }) => verdict === "pass");
+
+async function withUsualValues(checked: CheckedScenario, setup: Confirmation): Promise<CheckedScenario> {
+  const passes = passesOf(checked).filter((pass) => usualOverrides([pass]).length > 0);
+  if (passes.length === 0) return checked;
+  const decision = new Decision(limitsFor(passes, setup.scenario), setup.looks);
+  const { runs, spent } = await runVariant(checked, () => usualOverrides(passes), decision, setup);
+  const verdicts = checked.verdicts.map((judged) => {
+    if (!passes.includes(judged)) return judged;
+    const other = decision.all.find(({ id }) => id === judged.id);
+    return afterUsualValues(
+      judged,
+      other && { ...other, ...mergedAssumptions(budgetFigures(runs, other.id)) },
+    );
+  });
+  return { ...checked, ...spent, verdicts };
+}
+
+async function withLongerRuns(checked: CheckedScenario, setup: Confirmation): Promise<CheckedScenario> {
+  const { scenario, read, window } = setup;
+  const factor = lengthFactor(setup.runs);
+  const passes = passesOf(checked).filter((pass) =>
+    canWorsen(scenario.budgets[pass.budget] as Budget, setup),
+  );
+  if (factor === undefined || passes.length === 0) return checked;
+  const { fromMs = scenario.run.begin, toMs: endMs = scenario.run.to } = window;
+  const lengthMs = factor * (endMs - fromMs);
+  const toMs = fromMs + lengthMs;
+  const decision = new Decision(limitsFor(passes, scenario), LOOKS, { rareSeeds: "none" });
+  const { runs, spent } = await runVariant(
+    checked,
+    () => lastingUntil({ scenarioAt: read }, toMs),
+    decision,
+    {
+      ...setup,
+      window: { ...window, toMs },
+    },
+  );
+  const verdicts = checked.verdicts.map((judged) =>
+    passes.includes(judged)
+      ? afterLongerRuns(judged, setup.runs, { runs, verdicts: decision.all }, lengthMs)
+      : judged,
+  );
+  return { ...checked, ...spent, verdicts };
+}
+
+/** Whether a budget asks for good behaviour, in a period that grows with the run. */
+function canWorsen(budget: Budget, { scenario, runs }: Confirmation): boolean {
+  const figure = runs[0]?.budgets.find((measured) => measured.figure === budget.figure);
+  if (figure === undefined || !asksForGood(figure, budget) || !appliesToLongerRuns(budget.figure))
+    return false;
+  const endIf = (to: number) => {
+    const span = budgetSpan("when" in budget ? budget.when : undefined, {
+      ...scenario,
+      run: { ...scenario.run, to },
+    });
+    return isMisfit(span) ? 0 : span.toMs;
+  };
+  return endIf(2 * scenario.run.to) > endIf(scenario.run.to);
+}
+
+/** The limits of a scenario, of which only those of some passes are judged. */
+const limitsFor = (passes: readonly Judged[], scenario: Scenario): Limit[] =>
+  limitsOf(scenario).map((limit, index) =>
+    passes.some(({ budget }) => budget === index) ? limit : { ...limit, severity: "off" },
+  );
+
+/** Runs a variant until a decision ends. The decision has no verdicts if the variant is invalid, as a run beyond the limit on its size is. */
+async function runVariant(
+  { events, error: earlierError }: CheckedScenario,
+  overridesOf: () => Overrides,
+  decision: Decision,
+  { scenario: { run }, read, window, executor, signal }: Confirmation,
+) {
+  if (earlierError !== null) return { runs: [], spent: {} };
+  try {
+    const task = { scenario: read(overridesOf()), k: run.scale, ...window };
+    const seeds = (wanted: number) => seedsOf(run.seed, wanted);
+    const { replications, ...ending } = await replicate(task, seeds, decision, executor, { signal });
+    const spent = { ...ending, events: events + sum(replications, (replication) => replication.events) };
+    return { runs: replications, spent };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return { runs: [], spent: {} };
+  }
+}

@@ -1,0 +1,137 @@
+import { describe, expect, test } from "vitest";
+import { checked, checkedWithSeeds } from "./checked.ts";
+
+const work = (ms: number) => `services.web.does=[logic: ${ms}ms]`;
+const calling = (callee: string) => [`services.web={servers: 1, threads: 5000, does: [call: ${callee}]}`];
+const STEP_UP = "traffic.page.background=[{rate: 20/s}, {from: 95s, rate: 12/s}]";
+
+/** The system with a time of work [ms], and the times at which it is just overloaded and has headroom. */
+const CASES: [name: string, system: (ms: number) => string[], overloadedMs: number, healthyMs: number][] = [
+  [
+    "a server is lost late",
+    (ms) => [work(ms), "faults=[{kind: loseServers, service: web, servers: 1, at: 95s}]"],
+    100,
+    80,
+  ],
+  [
+    "a release slows the service late",
+    (ms) => [work(ms), "faults=[{kind: grayService, service: web, slower: 1.35, at: 95s}]"],
+    100,
+    80,
+  ],
+  [
+    "a single server becomes slow late",
+    (ms) => [work(ms), "faults=[{kind: grayService, service: web, servers: 1, slower: 3, at: 95s}]"],
+    50,
+    30,
+  ],
+  ["the traffic steps up late", (ms) => [work(ms), STEP_UP], 135, 110],
+  [
+    "measured traffic ends on its peak",
+    (ms) => [
+      work(ms),
+      "traffic.page={measured: [{from: 0s, to: 95s, rate: 20/s}, {from: 95s, to: 2min, rate: 32/s}]}",
+    ],
+    135,
+    110,
+  ],
+  [
+    "a pool is too small",
+    (ms) => [
+      ...calling("db/find"),
+      "services.web.calls.db={pool: 4, whenFull: wait}",
+      `databases.db.reads.find=[wait: ${ms}ms]`,
+    ],
+    128,
+    110,
+  ],
+  [
+    "an external service has too few connections",
+    (ms) => [...calling("bank"), `partners.bank={serviceTime: ${ms}ms, connections: 4, timeout: 15s}`],
+    127,
+    110,
+  ],
+  [
+    "a row is too hot",
+    (ms) => [
+      "requests.page.does=[write: row]",
+      "network.callTimeout=15s",
+      `items.row={count: 1, turn: ${ms}ms}`,
+    ],
+    32,
+    25,
+  ],
+  [
+    "the access servers are too few",
+    (ms) => [`access={servers: 2, cores: 1, workers: 5000, serviceTime: ${ms}ms}`],
+    64,
+    50,
+  ],
+];
+
+describe.each(CASES)("If %s,", (_, system, overloadedMs, healthyMs) => {
+  test("a short run within the limit gives no pass", async () => {
+    const { code, estimate } = await checked("steady", ...system(overloadedMs));
+    expect([code, estimate < 5000]).toEqual([3, true]);
+  });
+
+  test("the twin with headroom passes", async () => {
+    expect((await checked("steady", ...system(healthyMs))).code).toBe(0);
+  });
+});
+
+test.each([
+  ["5s", 0],
+  ["1.6s", 3],
+])(
+  "a server at 95 %% load, whose mean is 2 s by formula, gives a limit of %s the exit code %i",
+  async (max, exitCode) => {
+    const { code, estimate, report } = await checkedWithSeeds(
+      "steady",
+      "run.to=1min",
+      "traffic.page.background=[{rate: 9.5/s}]",
+      "services.web={servers: 1, threads: 1, queue: 1000, does: [logic: {exponential: 100ms}]}",
+      `budgets=[{id: one, figure: meanLatency, step: page, clock: service, max: ${max}}]`,
+    );
+    expect([code, estimate < 1600, report.scenarios[0]?.caveat]).toEqual([exitCode, true, undefined]);
+  },
+);
+
+test("a budget with a fixed period gets no longer runs", async () => {
+  const fixed = await checked("steady", work(135), STEP_UP, "budgets.fast.when={to: 2min}");
+  expect(fixed).toMatchObject({ code: 0, lengthsMs: [120_000] });
+});
+
+const spike = (from: string, to: string) =>
+  `traffic.page.background=[{rate: 32/s}, {from: ${from}, to: ${to}, rate: 100/s}]`;
+
+test.each([
+  ["a system with headroom", []],
+  [
+    "a spike that is still draining",
+    [
+      "services.web={servers: 1, threads: 2, queue: 10k, does: [wait: 50ms]}",
+      spike("70s", "75s"),
+      "budgets.fast.max=14s",
+    ],
+  ],
+  [
+    "a queue within its allowed lag",
+    [
+      "services.web.does=[publish: mails]",
+      "queues.mails={consumers: 2, serviceTime: 50ms, allowedLag: 1min}",
+      spike("100s", "110s"),
+    ],
+  ],
+])("%s passes without longer runs", async (_, set) => {
+  expect(await checked("steady", ...set)).toMatchObject({ code: 0, lengthsMs: [120_000] });
+});
+
+test("a spike that ends after the run does not lower the goodput of a pass", async () => {
+  const { code, lengthsMs } = await checked(
+    "steady",
+    "traffic.page.background=[{rate: 5/s}, {from: 0s, to: 130s, rate: 58/s}]",
+    "budgets=[{id: served, figure: goodput, min: 55/s}]",
+  );
+  expect([code, lengthsMs.length]).toEqual([0, 2]);
+});
