@@ -7,10 +7,11 @@ import { byKind } from "../../scenario/by-kind.ts";
 import { admittedLoad } from "../../scenario/flow/admitted-load.ts";
 import { traverseCalls } from "../../scenario/flow/call-graph.ts";
 import { busyCores, type LoadEstimate, utilisationOf } from "../../scenario/flow/flow.ts";
-import { messagesTo } from "../../scenario/flow/operations.ts";
+import { messagesTo, operationsOf } from "../../scenario/flow/operations.ts";
 import { regionShares } from "../../scenario/flow/region-shares.ts";
 import { inBusiestSetRps } from "../../scenario/flow/set-loads.ts";
 import { loadsByShard } from "../../scenario/flow/shard-loads.ts";
+import { meanMs } from "../../scenario/flow/times.ts";
 import type { OfferedLoad } from "../../scenario/flow/work-loads.ts";
 import { callGraphOf } from "../../scenario/notes/notes-on-waiting.ts";
 import { type QueueSpec, queueCount, queuesByName } from "../../scenario/parts/queues.ts";
@@ -70,7 +71,7 @@ interface Overload {
 }
 
 /**
- * The doubt if steady traffic alone overloads a service, a quota, a bounded queue or a replica during the whole run, and its queue is still not
+ * The doubt if steady traffic alone overloads a service, a quota, a bounded queue, an item or a replica during the whole run, and its queue is still not
  * full at the end: then figures depend on the length of the run. Short peaks and full queues raise no doubt, because the figures show
  * them. Other components are left to trends, and to the longer runs of a check.
  *
@@ -93,6 +94,7 @@ export function steadyOverload(
     ...servicesAsked(scenario, minimumLoad).filter(({ id }) => calledForUsers.has(id)),
     ...quotasAsked(scenario, minimumLoad),
     ...refusingQueuesAsked(scenario, minimumLoad),
+    ...itemsAsked(scenario, minimumLoad),
     ...replicasAsked(scenario, minimumLoad),
   ];
   const overloaded = asks.find(
@@ -232,6 +234,24 @@ function consumersAsked(
   return count * busiestRps > CERTAINLY_MORE * load.rateRps
     ? { ...ofSets(1), leastRps: busiestRps, label: `${id} in its busiest set` }
     : { ...ofSets(count), leastRps: load.rateRps };
+}
+
+/** The load of the busiest rows of items. Only a request's first use of an item is certain, because it may find nothing left. */
+function itemsAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
+  return Object.entries(scenario.items ?? {}).flatMap(([id, { count, turn, hot }]) => {
+    if (turn === undefined) return [];
+    const lockingRps = sum(flow.access.loads, ({ rateRps, work }) => {
+      const first = operationsOf(work).find(({ operation: { read, write, take } }) =>
+        [read, write, take].includes(id),
+      );
+      return first === undefined || first.operation.read === id ? 0 : first.share * rateRps;
+    });
+    const rows = Math.min(count, hot?.count ?? count);
+    const leastRps = (lockingRps * (hot?.share ?? 1)) / rows;
+    const capacityRps = 1000 / meanMs(turn);
+    const label = count > 1 ? `a row of ${id}` : id;
+    return [{ id, label, leastRps, capacityRps, room: Number.POSITIVE_INFINITY }];
+  });
 }
 
 /** The load of external services that refuse calls above their limit, once their `burst` is used up. That may take far longer than any run. */

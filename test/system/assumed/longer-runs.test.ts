@@ -52,13 +52,14 @@ const CASES: [name: string, system: (ms: number) => string[], overloadedMs: numb
     110,
   ],
   [
-    "a row is too hot",
+    "a row becomes too hot late",
     (ms) => [
       "requests.page.does=[write: row]",
       "network.callTimeout=15s",
+      STEP_UP,
       `items.row={count: 1, turn: ${ms}ms}`,
     ],
-    32,
+    34,
     25,
   ],
   [

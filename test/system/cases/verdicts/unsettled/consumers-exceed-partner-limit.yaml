@@ -1,10 +1,8 @@
-# If consumers call a partner too often, it is their queue that grows.
+# If consumers call a partner too often, one short run cannot tell the growth from chance, but warns of it.
 x-expect:
   - ask: run
     search: none
-    verdict: undecided
-    goals: {soon: undecided}
-    notes: {code: unsettled, text: post *outbox*}
+    notes: {code: saturated, text: "*post*"}
 
 version: 1
 name: small
