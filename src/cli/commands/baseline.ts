@@ -148,9 +148,8 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
   context.files.addInputs([source]);
   const policy = policyOf(args);
   const targets = targetsOf("baseline", args, CHECK_FORMATS);
-  const { readBaseline, refuseIncomparable, refuseOtherDrain, withWindow } = await import(
-    "../baseline/read-baseline.ts"
-  );
+  const { isOfOtherVersion, readBaseline, refuseOtherDrain, refuseOtherSimulation, renewalOf, withWindow } =
+    await import("../baseline/read-baseline.ts");
   const baseline = await readBaseline(source);
   const scenario = await loadRunnable(
     file,
@@ -159,7 +158,8 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
     // A stricter budget may need a finer scale, but a baseline keeps the scale that was chosen for it.
     baseline.isScaleChosen ? "asGiven" : "fineEnough",
   );
-  refuseIncomparable(source, baseline, scenario);
+  const isSameVersion = !isOfOtherVersion(baseline);
+  if (isSameVersion) refuseOtherSimulation(source, baseline, scenario);
   const { hasIncrease, judgeIncreases } = await import("../../analysis/check/baseline/judge-increases.ts");
   if (!scenario.limits.some(hasIncrease))
     throw new InputError(
@@ -174,22 +174,27 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
     baseline.figures,
     whole ? baselineFigures(ran.replications) : [],
   );
-  if (differing.length > 0) refuseOtherDrain(source, baseline, scenario);
-  const { sinceBaseline } = await import("../../analysis/check/baseline/since-baseline.ts");
-  const verdicts = whole
+  if (isSameVersion && differing.length > 0) refuseOtherDrain(source, baseline, scenario);
+  const { acrossVersions, sinceBaseline } = await import("../../analysis/check/baseline/since-baseline.ts");
+  const judged = whole
     ? judgeIncreases(scenario.limits, ran.replications, sinceBaseline(baseline, ran.replications))
     : [];
+  const verdicts = isSameVersion ? judged : judged.map((verdict) => acrossVersions(verdict, baseline));
   const { checkedScenario, reportOf } = await import("../check/check-scenarios.ts");
   const report = reportOf([checkedScenario(scenario, ran, verdicts, policy)], [baseline.seeds.length]);
   await deliverCheck(report, targets, args, context);
-  if (whole) await terminal.stderr.write(`${identityText(differing.length, both, source)}\n`);
+  const cause = isSameVersion
+    ? "although scenario, seeds and minor version are the same: hongbao's code has changed"
+    : `which hongbao ${baseline.engine.version} wrote`;
+  if (whole) await terminal.stderr.write(`${identityText(differing.length, both, source, cause)}\n`);
+  if (!isSameVersion && verdicts.some(({ verdict }) => verdict !== "pass"))
+    await terminal.stderr.write(`To regenerate the baseline:\n${renewalOf(source, baseline, scenario)}\n`);
   return exitOfCheck(report, policy, ran.interrupted);
 }
 
-/** Scenario, seeds and minor version are equal here, so any difference comes from changed code. */
-function identityText(differing: number, figures: number, source: string): string {
+function identityText(differing: number, figures: number, source: string, cause: string): string {
   if (differing === 0) return `All ${figures} metrics are identical to those in ${source}`;
-  return `${differing} of ${figures} metrics differ from ${source}, although scenario, seeds and minor version are the same: hongbao's code has changed`;
+  return `${differing} of ${figures} metrics differ from ${source}, ${cause}`;
 }
 
 /** Runs a scenario once under each seed, and returns the runs with their scale. */

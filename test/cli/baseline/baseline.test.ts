@@ -157,10 +157,9 @@ test("a budget on a figure that is not in the baseline has no data, and the outp
   expect(stderr).toMatch(/^All \d+ metrics are identical/);
 });
 
-test("a baseline of another simulation or version is refused before anything runs, with the command that renews it", async () => {
+test("a baseline of another simulation is refused before anything runs, with the command that renews it", async () => {
   file = desk("a.yaml", `{id: fast, ${MEAN}, maxIncrease: 5%}`);
   await write();
-  const before = decodeBaseline(readFileSync(kept, "utf8"));
   const refused = async (...words: string[]) => {
     const { code, stdout, stderr } = await baseline(
       ["check", file, "--baseline", kept, "--fail-on", "never", ...words],
@@ -174,8 +173,7 @@ test("a baseline of another simulation or version is refused before anything run
     expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
     return stderr;
   };
-  const renew = `npx --no-install \\
-hongbao baseline write ${file} --out ${kept} --seeds 5`;
+  const renew = `npx --no-install hongbao baseline write ${file} --out ${kept} --seeds 5`;
   const change = ["--set", "stations.desk.servers=2"];
   expect(await refused(...change)).toBe(
     `${kept} is not comparable: ${file} has changed since. To regenerate it:
@@ -183,47 +181,63 @@ ${renew} --set stations.desk.servers=2
 To judge the change itself, use hongbao compare
 `,
   );
-  writeFileSync(kept, encodeBaseline({ ...before, engine: { name: "hongbao", version: "0.0.1" } }));
-  const stderr = await refused(...change);
-  expect(stderr).toMatch(/is not comparable: hongbao 0\.0\.1 wrote it/);
-  expect(stderr).toContain(renew);
-  expect(stderr).not.toContain("has changed");
 });
 
-test("a baseline holds within a minor version, and in no other", async () => {
-  file = desk("a.yaml", `{id: fast, ${MEAN}, maxIncrease: 5%}`);
+/** Rewrites the baseline as that of a version, in which the budget "fast" had this share of today's value. */
+function asWrittenBy(version: string, share: number): void {
+  const stored = decodeBaseline(readFileSync(kept, "utf8"));
+  const figures = stored.figures.map((figure) =>
+    figure.id === "fast"
+      ? { ...figure, value: share * figure.value, without: figure.without.map((value) => share * value) }
+      : figure,
+  );
+  writeFileSync(kept, encodeBaseline({ ...stored, engine: { name: "hongbao", version }, figures }));
+}
+
+const [MAJOR = 0, MINOR = 0] = engineVersion().split(".").map(Number);
+
+test.each([
+  [`${MAJOR}.${MINOR}.999`, 0.5, "fail", 1],
+  [`${MAJOR}.${MINOR + 1}.0`, 0.5, "undecided", 3],
+  [`${MAJOR}.${MINOR}1.0`, 0.5, "undecided", 3],
+  [`${MAJOR + 1}.${MINOR}.0`, 0.5, "undecided", 3],
+  ["0.1.0", 0.99, "pass", 0],
+])(
+  "a baseline of version %s with %d times today's value gives: %s",
+  async (version, share, verdict, code) => {
+    file = desk("a.yaml", `{id: fast, ${MEAN}, maxIncrease: 5%}`);
+    await write();
+    asWrittenBy(version, share);
+    const checked = await check("--json");
+    expect(checked.code).toBe(code);
+    expect(JSON.parse(checked.stdout).scenarios[0].verdicts).toMatchObject([{ verdict }]);
+    expect(checked.stderr.includes(`hongbao baseline write ${file} --out ${kept} --seeds 5\n`)).toBe(
+      code === 3,
+    );
+  },
+);
+
+test("a maximum that a baseline of another version met, and that is missed now, fails", async () => {
+  file = desk("a.yaml", `{id: fast, ${MEAN}, max: 1.5s, maxIncrease: 5%}`);
   await write();
-  const before = decodeBaseline(readFileSync(kept, "utf8"));
-  const checkWrittenBy = (version: string, ...words: string[]) => {
-    writeFileSync(kept, encodeBaseline({ ...before, engine: { name: "hongbao", version } }));
-    return check(...words);
-  };
-  const [major = 0, minor = 0] = engineVersion().split(".").map(Number);
-  const patched = `${major}.${minor}.999`;
-  expect((await checkWrittenBy(patched)).code).toBe(0);
-  expect(await checkWrittenBy(patched, "--set", "stations.desk.servers=2")).toMatchObject({
-    code: 2,
-    stderr: expect.stringContaining("has changed since"),
-  });
-  for (const other of [`${major}.${minor + 1}.0`, `${major}.${minor}1.0`, `${major + 1}.${minor}.0`])
-    expect((await checkWrittenBy(other)).code, other).toBe(2);
+  asWrittenBy("0.1.0", 0.5);
+  const { code, stdout } = await check("--json", "--on-undecided", "pass");
+  expect(code).toBe(1);
+  expect(JSON.parse(stdout).scenarios[0].verdicts).toMatchObject([
+    { change: "increase", verdict: "undecided" },
+    { max: 1500, verdict: "fail" },
+  ]);
 });
 
-test("an older baseline, which has only a hash of the whole scenario, is accepted until anything in the scenario changes", async () => {
+test("a baseline of an early version is compared, although its hashes differ and it does not describe its figures", async () => {
   file = desk("a.yaml", `{id: fast, ${MEAN}, maxIncrease: 5%}`);
   await write();
-  const { scenario, figures, ...rest } = decodeBaseline(readFileSync(kept, "utf8"));
-  const { simulation, ...older } = scenario;
+  const { figures, ...rest } = decodeBaseline(readFileSync(kept, "utf8"));
   const plain = figures.map(({ measures, ...figure }) => figure);
-  writeFileSync(kept, encodeBaseline({ ...rest, scenario: older, figures: plain }));
-  expect(await check()).toMatchObject({
-    code: 0,
-    stdout: expect.stringContaining("Every limit on a change is met."),
-  });
-  const other = await check("--set", "budgets.fast.maxIncrease=10%");
-  expect(other.code).toBe(2);
-  expect(other.stderr).toContain(`hongbao ${engineVersion()}, an earlier build wrote it`);
-  expect(other.stderr).toContain("hongbao baseline write");
+  writeFileSync(kept, encodeBaseline({ ...rest, scenario: { name: "a desk", sha256: "0" }, figures: plain }));
+  asWrittenBy("0.1.0", 1);
+  expect((await check()).code).toBe(0);
+  expect((await check("--set", "stations.desk.service.exponential=1.5s")).code).toBe(3);
 });
 
 test("A budget without data never passes, even with --on-undecided pass.", async () => {

@@ -1,5 +1,6 @@
 import type { Baseline, BaselineFigure } from "../../../result/compare/baseline.ts";
 import type { Replication } from "../../../result/figures/figure.ts";
+import type { Verdict } from "../check-report.ts";
 import { figureKey } from "../figures-of-runs.ts";
 import type { Earlier } from "./judge-increases.ts";
 import { baselineFigures, isEarlierValue, isSameFigure } from "./measure.ts";
@@ -32,6 +33,16 @@ export function sinceBaseline(baseline: Baseline, replications: readonly Replica
       return isExact || own.lossesCountAsMs === undefined ? { before, now: after, isExact } : LACKING;
     },
   };
+}
+
+/**
+ * A verdict since a baseline of another minor version. A change beyond its limit may come from that version, so it does not fail. A budget
+ * that misses its own `max` or `min` does so today, whatever the cause.
+ */
+export function acrossVersions(verdict: Verdict, { engine }: Baseline): Verdict {
+  if (verdict.change === undefined || verdict.verdict !== "fail") return verdict;
+  const why = `hongbao ${engine.version} wrote the baseline, so the cause may be the other version: regenerate the baseline, and review its changes`;
+  return { ...verdict, verdict: "undecided", why };
 }
 
 const LACKING =
