@@ -7,6 +7,7 @@ import { diceOf } from "./dice.ts";
 import { type Fault, faultsOf } from "./faults.ts";
 import { type Outline, outlineOf, type Section } from "./outline.ts";
 import { servicesOf } from "./services.ts";
+import { tieredSystemOf } from "./tiers.ts";
 import { percent, perSecond } from "./values.ts";
 
 export interface System {
@@ -17,22 +18,26 @@ export interface System {
   readonly budgets: readonly Budget[];
 }
 
+/** From this number on, systems are tiers of small services. Below it, they have components of all kinds. */
+const FIRST_TIERED = 10_000;
+
 export function systemOf(number: number): System {
+  const { sections, faults, budgets } =
+    number < FIRST_TIERED ? broadSystemOf(number) : tieredSystemOf(number);
+  const head = { version: 1, name: `Random system ${number}`, defaults: "neutral", run: { to: "60s" } };
+  const text = stringify({ ...head, ...sections, faults, budgets }, { aliasDuplicateObjects: false });
+  return { number, text, faults, budgets };
+}
+
+function broadSystemOf(number: number): { sections: Section; faults: Fault[]; budgets: Budget[] } {
   const outline = outlineOf(number);
   const faults = faultsOf(outline);
   const budgets = budgetsOf(outline, faults);
-  const file = {
-    version: 1,
-    name: `Random system ${number}`,
-    defaults: "neutral",
-    run: { to: "60s" },
-    ...placesOf(outline),
-    ...usersOf(outline),
-    ...componentsOf(outline),
+  return {
+    sections: { ...placesOf(outline), ...usersOf(outline), ...componentsOf(outline) },
     faults,
     budgets,
   };
-  return { number, text: stringify(file, { aliasDuplicateObjects: false }), faults, budgets };
 }
 
 function placesOf({ number, has, eastShare, dataCentres }: Outline): Section {

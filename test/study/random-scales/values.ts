@@ -6,7 +6,7 @@ export const whole = (count: number): number => Math.max(1, Math.round(count));
 export const perSecond = (rateRps: number): string => `${Math.round(rateRps)}/s`;
 export const percent = (share: number): string => `${Math.round(100 * share)}%`;
 
-const milliseconds = (timeMs: number): string => `${Number(timeMs.toPrecision(3))}ms`;
+export const milliseconds = (timeMs: number): string => `${Number(timeMs.toPrecision(3))}ms`;
 
 /** The mean of a lognormal time whose p99 is four times its median, in medians. */
 const LOGNORMAL_MEAN = 1.195;
