@@ -47,7 +47,7 @@ const SEARCHES = [
 
 /** Other files that take long. A file of the quick tier should need under 3 s of processor time. */
 const SLOW = [
-  "system/twins/scaled-servers",
+  "system/twins/sampled-*",
   "scenario/measurements/large-files",
   "findings/true-facts",
   "analysis/ask/alerts/known",

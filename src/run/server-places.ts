@@ -13,10 +13,7 @@ export function serverPlaces(scenario: Scenario, k: number): Map<string, Map<str
     Object.keys(scenario.services ?? {}).map((name, service) => {
       const locations = edges.flatMap(
         ({ users: { services } }) =>
-          services
-            ?.someServers(service)
-            .filter((server) => !services.servers.isSingle(server))
-            .map((server) => services.servers.location[server] ?? -1) ?? [],
+          services?.someServers(service).map((server) => services.servers.location[server] ?? -1) ?? [],
       );
       return [
         name,

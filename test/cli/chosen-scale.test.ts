@@ -24,8 +24,8 @@ services: {web: {servers: 100000, threads: 50, does: [wait: 100ms]}}
 budgets: [{id: fast, figure: meanLatency, step: get, max: 1s, maxIncrease: 50%}]
 `;
 const WITH_QUEUE = `${LARGE.replace("[call: web]", "[call: web, publish: jobs]")}queues: {jobs: {consumers: 10000, serviceTime: 1ms}}\n`;
-const CLOSE = "--set budgets.fast.max=190ms";
-const BUSY = { busy: ["services.web"], k: 20 };
+const CLOSE = "--set budgets.fast.max=165ms";
+const BUSY = { busy: ["items.seats"], k: 20 };
 
 inSmallProject();
 beforeEach(() => save("large.yaml", LARGE));
@@ -73,10 +73,10 @@ test("A check of a large file chooses a scale, and a wide margin needs no repeat
   expect([code, scales, scenario?.chosenScale]).toEqual([0, [60], { k: 60, busy: [], close: [] }]);
 });
 
-test("A close verdict is repeated once, ten times finer, and its command names that scale.", async () => {
+test("A close verdict is repeated once, three times finer, and its command names that scale.", async () => {
   const { code, scales, scenario } = await check(CLOSE);
-  expect([code, scales, scenario?.k, scenario?.chosenScale?.close]).toEqual([0, [60, 6], 6, ["fast"]]);
-  expect(scenario?.verdicts[0]?.replay).toContain("--scale 1/6");
+  expect([code, scales, scenario?.k, scenario?.chosenScale?.close]).toEqual([0, [60, 20], 20, ["fast"]]);
+  expect(scenario?.verdicts[0]?.replay).toContain("--scale 1/20");
 });
 
 /** Saves the file with a fitted CPU time of 20 ms, which may also be `slowEnd`. */
@@ -87,7 +87,7 @@ function saveFitted(slowEnd: string): void {
 }
 
 test.for([
-  ["close", "120ms", [60, 6]],
+  ["close", "100ms", [60, 20]],
   ["clear", "30ms", [60]],
 ] as const)("A %s verdict at an end of workRange is treated like any other.", async ([, slowEnd, wanted]) => {
   saveFitted(slowEnd);
@@ -96,7 +96,7 @@ test.for([
 });
 
 test.for([
-  ["close", "18ms", [60, 6]],
+  ["close", "18ms", [60, 20]],
   ["clear", "6ms", [60]],
 ] as const)("A %s change at an end of workRange is treated like any other.", async ([, wait, wanted]) => {
   saveFitted("30ms");
@@ -137,7 +137,7 @@ test("The gate repeats only its close failures.", async () => {
     ["fail", 3],
     ["pass", 3],
   ]);
-  expect([faultsAt(60).size, faultsAt(6).size]).toEqual([2, 1]);
+  expect([faultsAt(60).size, faultsAt(20).size]).toEqual([2, 1]);
 });
 
 test("A failure that needs 1/1 is named by a survey, but run by the gate.", async () => {
@@ -156,7 +156,7 @@ test("Both sides of a comparison share the scale that the smaller side allows, o
 
 test("A close verdict on a change is repeated for both sides.", async () => {
   const { tasks } = await hongbao("compare large.yaml --b services.web.does.0.wait=170ms --fail-on error");
-  expect(tasks.map(({ k }) => k)).toEqual([...Array(10).fill(60), ...Array(10).fill(6)]);
+  expect(tasks.map(({ k }) => k)).toEqual([...Array(10).fill(60), ...Array(10).fill(20)]);
 });
 
 test("A baseline keeps the scale with which it was written.", async () => {

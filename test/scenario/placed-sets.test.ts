@@ -93,7 +93,9 @@ test.each([
 ])("%s needs a finer scale if placed sets have unequal loads", (cause, set) => {
   const limitWith = (...placement: string[]) =>
     Math.min(
-      ...scaleLimits(shop(...set, ...placement)).flatMap(([key, limits]) => (key === cause ? limits : [])),
+      ...scaleLimits(shop(...set, ...placement)).flatMap(([key, limits]) =>
+        key.split(/:| in /)[0] === cause ? limits : [],
+      ),
     );
   expect(limitWith(SKEWED)).toBeLessThan(limitWith());
   expect(limitWith(AS_DEFAULT)).toBe(limitWith());

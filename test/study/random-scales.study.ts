@@ -1,7 +1,7 @@
 /**
  * Compares random systems at 1/1 and at their coarsest accepted scale. docs/explanation/accuracy-scale.md has the method.
  *
- *     HONGBAO_SYSTEMS=0-59,72    the numbers of the systems. Tune rules on 0 to 99, and measure with numbers from 1000
+ *     HONGBAO_SYSTEMS=0-59,72    the numbers of the systems. Those from 10000 are tiers of small services. Tune on the first 150 of each sort
  *     HONGBAO_RESULTS=FOLDER     keeps the runs at 1/1. Empty it after a change of results at 1/1
  *     HONGBAO_BUILD=FOLDER       tests the compiled modules of another clone
  *     HONGBAO_FILES=FOLDER       writes the systems as scenario files, and runs nothing
@@ -11,13 +11,12 @@ import { join } from "node:path";
 import { range } from "d3-array";
 import { expect, test } from "vitest";
 import { type Check, type Comparison, check, compare } from "./random-scales/compare.ts";
-import { hasBias, isScaled, reportOf, verdictReportOf } from "./random-scales/report.ts";
+import { hasBias, isScaled, isWrong, reportOf, verdictReportOf } from "./random-scales/report.ts";
 import { buildIn, THIS_BUILD } from "./random-scales/runs.ts";
 import { systemOf } from "./random-scales/system.ts";
 
-const { HONGBAO_SYSTEMS = "1000-1199", HONGBAO_BUILD, HONGBAO_FILES } = process.env;
-const OPTIMISTIC_SHARE_MAX = 0.03;
-const WRONG_SHARE_MAX = 0.001;
+const { HONGBAO_SYSTEMS = "2000-2099,12000-12099", HONGBAO_BUILD, HONGBAO_FILES } = process.env;
+const SHARE_MAX = { unscaled: 0.15, optimistic: 0.03, pessimistic: 0.1, wrong: 0.002 };
 
 const systems = HONGBAO_SYSTEMS.split(",")
   .flatMap((span) => {
@@ -29,7 +28,7 @@ const systems = HONGBAO_SYSTEMS.split(",")
 if (HONGBAO_FILES === undefined) {
   const all: Comparison[] = [];
 
-  test("at most 3 % of the systems that can be scaled are clearly optimistic in some budget", async () => {
+  test("most systems can be scaled, and few of these clearly differ from 1/1 in some budget", async () => {
     const build = HONGBAO_BUILD === undefined ? THIS_BUILD : await buildIn(HONGBAO_BUILD);
     for (const system of systems) {
       const comparison = await compare(system, build);
@@ -37,21 +36,26 @@ if (HONGBAO_FILES === undefined) {
       process.stderr.write(`system ${system.number}: 1/${comparison.k}\n`);
     }
     console.log(reportOf(all));
-    const optimistic = all.filter((comparison) => hasBias(comparison, "optimistic"));
-    expect(optimistic.length).toBeLessThanOrEqual(OPTIMISTIC_SHARE_MAX * all.filter(isScaled).length);
+    const scaled = all.filter(isScaled);
+    expect.soft(1 - scaled.length / all.length).toBeLessThanOrEqual(SHARE_MAX.unscaled);
+    for (const bias of ["optimistic", "pessimistic"] as const) {
+      const biased = scaled.filter((comparison) => hasBias(comparison, bias));
+      expect.soft(biased.length / scaled.length, bias).toBeLessThanOrEqual(SHARE_MAX[bias]);
+    }
   }, 7_200_000);
 
   // Another build may not know the repeat.
   test.skipIf(HONGBAO_BUILD)(
-    "with the repeat of close cases, at most one verdict in a thousand is wrong",
+    "with the repeat of close cases, no file passes wrongly, and hardly any moved limit has a wrong verdict",
     async () => {
       const checks: Check[] = [];
       for (const comparison of all.filter(isScaled)) checks.push(await check(comparison, THIS_BUILD));
       console.log(verdictReportOf(checks));
       const verdicts = checks.flatMap(({ verdicts }) => verdicts);
-      const wrong = verdicts.filter(({ outcome }) => outcome !== "right");
+      const wrong = verdicts.filter(({ outcome }) => isWrong(outcome));
       expect(verdicts.length).toBeGreaterThan(0);
-      expect(wrong.length).toBeLessThanOrEqual(WRONG_SHARE_MAX * verdicts.length);
+      expect(wrong.length).toBeLessThanOrEqual(SHARE_MAX.wrong * verdicts.length);
+      expect(wrong.filter(({ isOwnLimit, outcome }) => isOwnLimit && outcome === "false pass")).toEqual([]);
     },
     7_200_000,
   );

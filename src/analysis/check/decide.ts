@@ -19,7 +19,7 @@ import { sum } from "d3-array";
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import { isDeadline } from "../../result/figures/budget-figures.ts";
 import type { Replication } from "../../result/figures/figure.ts";
-import { isNearLimit } from "../../result/figures/near-limit.ts";
+import { shareOfLimit } from "../../result/figures/near-limit.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
 import type { Verdict } from "./check-report.ts";
 import { seedWithoutLevel } from "./decision.ts";
@@ -39,6 +39,9 @@ const COLLAPSE_SEARCH_EVENTS = 3e6;
 /** Setting up and evaluating a run takes about as long as this number of events. */
 const EVENTS_OF_SETUP = 25_000;
 
+/** A deadline is close if its worst run takes this share of it. */
+const CLOSE_DEADLINE = 2 / 3;
+
 export const mayCollapseByRetries = ({ isRetrying, mayRetry }: Replication): boolean =>
   Boolean(isRetrying || mayRetry);
 
@@ -52,7 +55,8 @@ export const mayHideCollapse = (run: Replication): boolean =>
  */
 export function needsAllSeeds(runs: readonly Replication[], pass: Verdict): boolean {
   const isCloseDeadline =
-    isDeadline(budgetFigures(runs, pass.id)[0]?.figure) && isNearLimit(pass.estimate ?? 0, pass);
+    isDeadline(budgetFigures(runs, pass.id)[0]?.figure) &&
+    shareOfLimit(pass.estimate ?? 0, pass) > CLOSE_DEADLINE;
   const dependsOnEachRun = pass.max === 0 || isCloseDeadline;
   return runs.some((run) => mayHideCollapse(run) || (dependsOnEachRun && run.events < SHORT_EVENTS));
 }

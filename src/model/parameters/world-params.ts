@@ -39,8 +39,10 @@ export interface WorldParams {
   salt: number;
   /** Number of real shakes that a simulated shake stands for. */
   k: number;
-  /** The components that keep their real size at this scale. */
+  /** The partitions and hot rows that keep their real size at this scale. */
   light: readonly ScaledComponent[];
+  /** The names of the services and databases that are sampled at this scale. */
+  sampled: readonly string[];
   /** See `WorldOptions`. */
   busy: readonly string[];
   /** First and last time of arrivals that count, and start of the warm-up traffic [ms]. */

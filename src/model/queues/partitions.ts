@@ -57,6 +57,9 @@ export class Partitions {
   private readonly brokers: Brokers | undefined;
   /** Whether the user decides the partition of a message. Otherwise messages go to the partitions in turn. */
   private readonly isKeyed: boolean;
+  /** At scale 1/k, owners get only every k-th message by its user, and the others in turn. Their backlogs then differ as much as the real ones. */
+  private readonly keyedEvery: number;
+  private chosen = 0;
   private turn = 0;
   private pollGapMs = -0;
   /** By partition: when a consumer may next poll it, and until when a consumer has exclusive access [ms]. */
@@ -97,6 +100,7 @@ export class Partitions {
       this.userLocks = new UserLocks(options, ring, customerOf, () => this.pollUnblocked());
     }
     this.isKeyed = ordered || confirms || readBy === "owner" || largest > 0;
+    this.keyedEvery = readBy === "owner" && !ordered && largest === 0 ? options.k : 1;
     this.setConsumers(consumers);
     this.dueMs = new Float64Array(partitions);
     this.heldMs = new Float64Array(partitions);
@@ -138,7 +142,8 @@ export class Partitions {
 
   /** Chooses the partition for a message of a user. */
   choose(user: number): number {
-    return this.isKeyed ? partitionOfUser(this.options, user) : this.turn++ % this.count;
+    const isByUser = this.isKeyed && this.chosen++ % this.keyedEvery === 0;
+    return isByUser ? partitionOfUser(this.options, user) : this.turn++ % this.count;
   }
 
   /** Updates the rate for a message that arrives now. */

@@ -1,4 +1,4 @@
-import { range, sort } from "d3-array";
+import { range, sort, sum } from "d3-array";
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY } from "../../kernel/waiting-lines.ts";
@@ -46,7 +46,7 @@ import {
   type Tasks,
 } from "./tasks.ts";
 
-interface CallsOptions {
+export interface CallsOptions {
   sim: Simulation;
   graph: ServiceGraph;
   tasks: Tasks;
@@ -95,10 +95,10 @@ export class Calls {
   /** Limits on open connections, of the services that have one. */
   readonly limits: readonly ConnectionLimit[];
   readonly partners: PartnerCalls;
-  private readonly options: CallsOptions;
-  private readonly sim: Simulation;
-  private readonly graph: ServiceGraph;
-  private readonly tasks: Tasks;
+  protected readonly options: CallsOptions;
+  protected readonly sim: Simulation;
+  protected readonly graph: ServiceGraph;
+  protected readonly tasks: Tasks;
   private readonly checks: readonly (HealthChecks | undefined)[];
   private readonly tryHandler: number;
   private readonly arriveHandler: number;
@@ -129,8 +129,7 @@ export class Calls {
         name: from === undefined ? to.name : callId(from.name, to.name),
         shards,
         calledShare: plan.isFromAfar ? 1 : to.madeShare,
-        callers:
-          from === undefined ? 1 : from.servers.reduce((sum, servers) => sum + servers, 0) / from.gaugeFactor,
+        callers: from === undefined ? 1 : sum(from.servers) / (from.isSampled ? k : 1),
         callerSize: from?.size ?? 1,
         pool:
           limit !== undefined
@@ -248,16 +247,21 @@ export class Calls {
     link.calls++;
     link.waiting.change(0, 1, this.sim.now);
     if (link.cache !== undefined && this.isKept(task, link.cache)) {
-      this.endCall(task, link, ENDING_OK);
+      this.skip(task, link, ENDING_OK);
       return;
     }
     const { madeShare } = link;
     if (madeShare < 1 && !this.streamOf(task).chance(madeShare)) {
-      this.endCall(task, link, ENDING_STOPPED);
+      this.skip(task, link, ENDING_STOPPED);
       return;
     }
     link.client.countFirstAttempt();
     this.attempt(task);
+  }
+
+  /** Ends a call that makes no try. */
+  protected skip(task: TaskSlot, link: ServiceLink, ending: CallEnding): void {
+    this.endCall(task, link, ending);
   }
 
   /** Whether the caller's cache has the answer. */
@@ -319,11 +323,18 @@ export class Calls {
       this.setDeadline(task, link, caller, nowMs);
       link.setHedge(task);
     } else this.setEnd(task, tasks.dueMs[first]);
-    if (link.breakers !== undefined && !this.passesBreaker(task, link.breakers)) {
-      // Otherwise an open breaker would hide a failing service from the rungs that watch it.
-      this.countTry(task, false);
-      this.over(task, ENDING_STOPPED);
-    } else if (link.pool === undefined) this.send(task, link);
+    if (link.breakers !== undefined && !this.passesBreaker(task, link.breakers)) this.stopAtBreaker(task);
+    else this.connect(task, link);
+  }
+
+  protected stopAtBreaker(task: TaskSlot): void {
+    // Otherwise an open breaker would hide a failing service from the rungs that watch it.
+    this.countTry(task, false);
+    this.over(task, ENDING_STOPPED);
+  }
+
+  protected connect(task: TaskSlot, link: ServiceLink): void {
+    if (link.pool === undefined) this.send(task, link);
     else this.enterPool(task, link, link.pool);
   }
 
@@ -349,7 +360,7 @@ export class Calls {
   }
 
   /** Fails a try that has no connection, and may not wait any longer. */
-  private turnAway(task: TaskSlot): void {
+  protected turnAway(task: TaskSlot): void {
     (this.links[this.tasks.link[task]].pool as ConnectionPool).turnedAway++;
     this.over(task, ENDING_NO_CONNECTION);
   }
@@ -363,7 +374,7 @@ export class Calls {
   }
 
   /** After a failover or a health check, calls that wait for a connection go on waiting, for the instance that now gets their queries. */
-  private followEndpoints(service: number, database: NamedDatabase): void {
+  protected followEndpoints(service: number, database: NamedDatabase): void {
     const { tasks, sim } = this;
     for (const link of this.links) {
       const { plan, pool } = link;
@@ -486,7 +497,7 @@ export class Calls {
     return caller < 0 ? 0 : this.options.servers.index[this.tasks.server[caller]];
   }
 
-  private shard(task: TaskSlot): number {
+  protected shard(task: TaskSlot): number {
     const { tasks, graph } = this;
     return tasks.group[task] - this.options.firstGroup[graph.serviceOf[tasks.kind[task]]];
   }
@@ -804,5 +815,5 @@ export class Calls {
 /** How much of the callee's limit a simulated connection takes. A pool's connections belong to a server, and all others to a call. */
 function connectionSize(caller: ServicePlan | undefined, { pool }: LinkPlan): number {
   if (caller === undefined) return 1;
-  return caller.gaugeFactor > 1 && pool === Number.POSITIVE_INFINITY ? 1 : caller.size;
+  return caller.isSampled && pool === Number.POSITIVE_INFINITY ? 1 : caller.size;
 }

@@ -78,7 +78,6 @@ export class Cores extends CoreTable {
     } else if (servers.takeTurns[server] === 1) {
       this.read(server);
       this.present[server] = present + 1;
-      if (present === servers.cores[server]) this.usePartOfCore(server, 1);
       tasks.needMs[task] = tasks.needMs[task] + sim.now - this.lagMs[server];
       this.share(task, server);
     } else {
@@ -174,13 +173,6 @@ export class Cores extends CoreTable {
     const left = this.present[server] - 1;
     this.present[server] = left;
     if (left < servers.cores[server]) servers.working.change(servers.group[server], -1, this.sim.now);
-    else if (left === servers.cores[server]) this.usePartOfCore(server, -1);
-  }
-
-  private usePartOfCore(server: ServerIndex, by: 1 | -1): void {
-    const { servers } = this;
-    const part = servers.partOfCore[server];
-    if (part !== 0) servers.working.change(servers.group[server], by * part, this.sim.now);
   }
 
   /** Gives a free core to the task that has waited longest. */
@@ -194,8 +186,7 @@ export class Cores extends CoreTable {
 
   /** How many times as long as alone a task takes. If the result is below 1, each task has a core of its own. */
   private slowdown(server: ServerIndex): number {
-    const tasksPerCore =
-      this.present[server] / (this.servers.cores[server] + this.servers.partOfCore[server]);
+    const tasksPerCore = this.present[server] / this.servers.cores[server];
     const growth = this.servers.crowding[server];
     return growth === 0 || tasksPerCore <= 1 ? tasksPerCore : power(tasksPerCore, 1 + growth);
   }
@@ -283,7 +274,7 @@ export class Cores extends CoreTable {
     while (this.halted.length(server) > 0) idle.add(this.halted.take(server));
     while (this.queue.length(server) > 0) idle.add(this.queue.take(server));
     for (const task of this.sharing(server)) idle.add(task);
-    const busy = Math.min(this.present[server], servers.cores[server] + servers.partOfCore[server]);
+    const busy = Math.min(this.present[server], servers.cores[server]);
     servers.working.change(servers.group[server], -busy, sim.now);
     this.present[server] = 0;
     this.top[server] = NOBODY;

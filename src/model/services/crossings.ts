@@ -112,8 +112,11 @@ export class Crossings {
     tasks.server[task] = server;
     tasks.target[task] = servers.location[server];
     const delayMs = this.delayMs(task);
-    if (!placement.paths.carriesCall(tasks.origin[task], tasks.target[task], sim.now)) this.setAdrift(task);
-    else if (delayMs > 0) sim.post(sim.now + delayMs, this.arriveHandler, task);
+    if (!placement.paths.carriesCall(tasks.origin[task], tasks.target[task], sim.now)) {
+      // A server that nobody reaches has a sample server that answers no call.
+      if (!this.reaches(server)) work.countCall(task);
+      this.setAdrift(task);
+    } else if (delayMs > 0) sim.post(sim.now + delayMs, this.arriveHandler, task);
     else work.arriveAt(task, server, service);
   }
 

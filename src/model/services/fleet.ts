@@ -68,8 +68,6 @@ export class Fleet {
   private readonly options: FleetOptions;
   /** The servers that are not absent. The server that has last begun or completed a planned start is at the end. */
   private readonly present: Set<ServerIndex>;
-  /** The single servers of a coarse scale. They only fail and recover, so they stay members, and do not count towards `size`. */
-  private readonly singles: readonly ServerIndex[];
   /** Absent servers whose machines may be used again. */
   private readonly freeList: ServerIndex[] = [];
   /** By starting or recovering server: when it will be ready [ms]. */
@@ -91,14 +89,13 @@ export class Fleet {
   constructor(options: FleetOptions) {
     this.options = options;
     const { servers, group } = options;
-    this.singles = servers.members[group].filter((server) => servers.isSingle(server));
-    this.present = new Set(servers.members[group].filter((server) => !servers.isSingle(server)));
+    this.present = new Set(servers.members[group]);
     this.size = this.present.size;
   }
 
   /** Number of servers that the balancer knows. */
   get serving(): number {
-    return this.options.servers.members[this.options.group].length - this.singles.length;
+    return this.options.servers.members[this.options.group].length;
   }
 
   /** Number of wanted servers that may not be added yet. */
@@ -120,12 +117,7 @@ export class Fleet {
     const isOld = (server: ServerIndex) => (this.startedMs.get(server) ?? atMs) <= atMs + SAME_INSTANT_MS;
     const isReady = (server: ServerIndex) =>
       this.is(server, "running") && !this.options.isOut(server) && isOld(server);
-    return this.options.servers.weightOf([...this.singles, ...this.present].filter(isReady));
-  }
-
-  /** The capacity that the single servers add to `size`, in any state [servers]. */
-  get singlesWeight(): number {
-    return this.options.servers.weightOf(this.singles);
+    return this.all.filter(isReady).length;
   }
 
   /** Sets the wanted number of servers, at least 1. */
@@ -250,7 +242,7 @@ export class Fleet {
   /** An ordered StatefulSet neither adds, removes nor updates a pod while one has failed. */
   private get awaitsRepair(): boolean {
     const { terms, hasFailed } = this.options;
-    return terms.isOrdered && [...this.singles, ...this.present].some(hasFailed);
+    return terms.isOrdered && this.all.some(hasFailed);
   }
 
   /** An ordered StatefulSet adds a pod only when all others are ready. */

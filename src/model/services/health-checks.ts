@@ -97,11 +97,8 @@ export class HealthChecks {
       });
     const all = groups.flatMap((group) => servers.members[group]);
     // Evenly spread over the interval, so that servers are not checked simultaneously.
-    const total = servers.weightOf(all);
-    let place = 0;
-    for (const server of all) {
-      place += servers.weight[server];
-      const share = place / total - phase;
+    for (const [i, server] of all.entries()) {
+      const share = (i + 1) / all.length - phase;
       this.begin(server, terms.everyMs * (share > 0 ? share : share + 1));
     }
   }
@@ -276,8 +273,8 @@ export class HealthChecks {
     const members = servers.members[group];
     for (const server of members) if (!this.checked.has(server)) this.begin(server, terms.everyMs);
     const open = members.filter((server) => !this.isOut(server));
-    const total = servers.weightOf(members);
-    const isTooMany = open.length === 0 || total - servers.weightOf(open) > terms.outMax * total;
+    const total = members.length;
+    const isTooMany = open.length === 0 || total - open.length > terms.outMax * total;
     const fallback = terms.asksAll ? [...members] : [];
     servers.openTo(group, isTooMany ? fallback : open, sim.now);
     const isEmpty = open.length === 0;

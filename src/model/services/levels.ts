@@ -5,11 +5,13 @@ export class Gauges {
   private readonly offset: Float64Array;
   /** Factor on each integral. */
   readonly factor: Float64Array;
+  private readonly addedMs: Float64Array;
 
   constructor(count: number) {
     this.value = new Float64Array(count);
     this.factor = new Float64Array(count).fill(1);
     this.offset = new Float64Array(count);
+    this.addedMs = new Float64Array(count);
   }
 
   change(at: number, by: number, nowMs: number): void {
@@ -17,8 +19,18 @@ export class Gauges {
     this.offset[at] = this.offset[at] + by * nowMs;
   }
 
+  /** Adds to an integral whose gauge is measured elsewhere [ms]. */
+  add(at: number, ms: number): void {
+    this.addedMs[at] = this.addedMs[at] + ms;
+  }
+
   /** The integral from the start until now [ms]. */
   sumMs(at: number, nowMs: number): number {
-    return this.factor[at] * (this.value[at] * nowMs - this.offset[at]);
+    return this.addedMs[at] + this.factor[at] * this.unweightedMs(at, nowMs);
+  }
+
+  /** The integral of the gauge's own value [ms]. */
+  unweightedMs(at: number, nowMs: number): number {
+    return this.value[at] * nowMs - this.offset[at];
   }
 }

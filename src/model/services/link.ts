@@ -69,6 +69,18 @@ interface LinkOptions {
   sink?: TimelineSink | undefined;
 }
 
+/** The retries of a link's calls. @param callers number of calling servers */
+export function clientOf(
+  { timeoutMs, retries, pauseMs, backOff, retryShare }: LinkPlan,
+  callers: number,
+): Client {
+  const burst = RETRY_BURST * Math.max(1, callers);
+  return new Client(
+    { timeoutMs: [timeoutMs], retries, retryPause: pauseMs, backOff, jitter: 0.5, retryWhenBusy: true },
+    retryShare === undefined ? undefined : new RetryBudget({ share: retryShare, burst }),
+  );
+}
+
 /** The connection from one service to another, with the caller's timeout, retries, pool, cache and breaker. */
 export class ServiceLink {
   readonly name: string;
@@ -128,7 +140,7 @@ export class ServiceLink {
     this.sim = sim;
     this.due = due;
     this.poolResized = poolResized;
-    const { timeoutMs, retries, pauseMs, backOff, retryShare, breaker, cache } = plan;
+    const { timeoutMs, breaker, cache } = plan;
     this.cache =
       cache &&
       new CallCache(
@@ -137,14 +149,7 @@ export class ServiceLink {
         cache.isInServers,
         cache.isCold,
       );
-    const budget =
-      retryShare === undefined
-        ? undefined
-        : new RetryBudget({ share: retryShare, burst: RETRY_BURST * Math.max(1, callers) });
-    this.client = new Client(
-      { timeoutMs: [timeoutMs], retries, retryPause: pauseMs, backOff, jitter: 0.5, retryWhenBusy: true },
-      budget,
-    );
+    this.client = clientOf(plan, callers);
     if (pool !== undefined) this.pool = pool;
     this.breakers =
       breaker && new CallBreakers({ name, terms: breaker, shards, servers, callerSize, k, sink });

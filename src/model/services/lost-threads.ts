@@ -30,10 +30,12 @@ export function lostThreads(services: Services, nowMs: number): LostThreads[] {
   const serversOf = (service: number) =>
     services.groupsOf(service).flatMap((group) => servers.members[group]);
   const lost: LostThreads[] = [];
-  for (const [service, { name, threads }] of graph.services.entries()) {
+  for (const [service, { name, threads, isSampled, size }] of graph.services.entries()) {
     const blocked = waitsOf(withThread, (task) => graph.serviceOf[tasks.kind[task]] === service);
     if (blocked.length === 0 || threads === UNLIMITED) continue;
-    const allThreads = sum(serversOf(service), (server) => servers.threads[server] * servers.weight[server]);
+    const allThreads = sum(serversOf(service), (server) =>
+      isSampled ? threads * size : servers.threads[server],
+    );
     lost.push({ service: name, what: "threads", all: Math.round(allThreads), blocked });
   }
   for (const [link, { plan }] of links.entries()) {
@@ -41,7 +43,8 @@ export function lostThreads(services: Services, nowMs: number): LostThreads[] {
     if (blocked.length === 0) continue;
     const callee = graph.services[plan.to];
     const poolsPerServer = plan.poolToEachServer ? serversOf(plan.to).length : callee.servers.length;
-    const all = Math.round(plan.pool * poolsPerServer * servers.weightOf(serversOf(plan.from)));
+    const { isSampled, size } = graph.services[plan.from];
+    const all = Math.round(plan.pool * poolsPerServer * serversOf(plan.from).length * (isSampled ? size : 1));
     lost.push({
       service: graph.services[plan.from].name,
       what: `connections to ${callee.name}`,

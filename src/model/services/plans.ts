@@ -9,41 +9,10 @@ export type PartnerSpec = NonNullable<Scenario["partners"]>[string];
 type CallTerms = Omit<LinkPlan, "from" | "to">;
 
 /** A service's servers at the run's scale. */
-export interface ServersAtScale extends Pick<ServicePlan, "servers" | "size" | "threadsSize" | "singles"> {
-  /** Whether each server has fewer cores instead of slower ones (`scenario/scale/divided.ts`). */
-  readonly isDivided?: boolean;
-  /** 1 by default. */
-  readonly gaugeFactor?: number;
-}
-
-/** A service at the run's scale: with its real servers if it is light, or else with fewer cores or fewer servers. */
-export function scaledPlan(
-  real: Omit<ServicePlan, keyof ServersAtScale | "coreSpeed">,
-  { isDivided, gaugeFactor = 1, ...atScale }: ServersAtScale,
-  isDatabase: boolean,
-): ServicePlan {
-  if (gaugeFactor > 1) return { ...real, ...atScale, gaugeFactor, coreSpeed: 1 };
-  const withSlowerCores = { ...real, ...atScale, gaugeFactor, coreSpeed: atScale.size };
-  if (isDatabase) return shrunk(withSlowerCores, atScale.size);
-  return isDivided ? shrunk(withSlowerCores, atScale.threadsSize) : withSlowerCores;
-}
-
-/** Parts of a core are multiples of this, so that their sums are exact. */
-const CORE_GRAIN = 2 ** -10;
-
-/**
- * A database's machine and a divided server get fewer cores and waiting places, and their work takes its real time. Cores become slower only
- * if less than one is left, or if they have a CPU limit.
- */
-function shrunk(plan: ServicePlan, threadsSize: number): ServicePlan {
-  const { size, cores, cpuLimit, takeTurns, queueMax } = plan;
-  if (size === 1 || cpuLimit < cores) return plan;
-  const smaller = { ...plan, threadsSize, queueMax: Math.ceil(queueMax * size) };
-  if (cores === UNLIMITED) return { ...smaller, coreSpeed: 1 };
-  if (!takeTurns) return plan;
-  const coresLeft = Math.max(1, CORE_GRAIN * Math.round((cores * size) / CORE_GRAIN));
-  return { ...smaller, cores: coresLeft, cpuLimit: coresLeft, coreSpeed: Math.min(1, cores * size) };
-}
+export type ServersAtScale = Pick<
+  ServicePlan,
+  "servers" | "size" | "threadsSize" | "coreSpeed" | "isSampled"
+>;
 
 /** A caller does not choose among the servers of another region, so its pools to each of them work as one. */
 export function withPoolAfar(plan: CallTerms, servers: number | undefined): CallTerms {
@@ -104,7 +73,7 @@ export function scalingOf(
 export function planOf(
   name: string,
   spec: ServiceSpec,
-): Omit<ServicePlan, keyof ServersAtScale | "serversFor" | "coreSpeed"> {
+): Omit<ServicePlan, keyof ServersAtScale | "serversFor"> {
   const {
     threads,
     threadsPerPeer = 0,
@@ -168,7 +137,7 @@ export function planOfPartner(
     name,
     servers: [0],
     size: 1,
-    gaugeFactor: 1,
+    isSampled: false,
     coreSpeed: 1,
     threadsSize: 1,
     serversFor: () => [0],

@@ -136,9 +136,10 @@ export class Processes {
   }
 
   private equip(server: ServerIndex): void {
-    const { overload } = this.planOf(server);
+    const { overload, isSampled } = this.planOf(server);
     const { servers, calls } = this.options;
-    servers.controls[server] = overload && createOverloadControl(overload);
+    servers.controls[server] =
+      overload === undefined || isSampled ? undefined : createOverloadControl(overload);
     for (const limit of calls.limits)
       limit.start(
         this.serviceOf(server),

@@ -12,7 +12,7 @@ export interface ServerFault {
   readonly groups: readonly number[];
   /** The campus of the servers; default: any. */
   readonly location?: number | undefined;
-  /** Number of servers, or of single servers if there are any. They are chosen when the fault begins; default: all, including servers that are added later. */
+  /** Number of servers. They are chosen when the fault begins; default: all, including servers that are added later. */
   readonly count?: number | undefined;
   /** When the fault will end, if that is known [ms]. */
   readonly untilMs?: number | undefined;
@@ -105,11 +105,8 @@ export class ServerFaults {
   private choose(fault: ServerFault): ServerIndex[] {
     const { servers } = this.options;
     const inTurn = servers.inTurn(fault.groups).filter((server) => this.covers(fault, server));
-    if (fault.count !== undefined) {
-      const singles = inTurn.filter((server) => servers.isSingle(server));
-      const candidates = singles.length > 0 ? singles : inTurn;
-      return sort(candidates, (server) => this.rank(server, fault)).slice(0, fault.count);
-    }
+    if (fault.count !== undefined)
+      return sort(inTurn, (server) => this.rank(server, fault)).slice(0, fault.count);
     // Removed servers may still have requests, or be added again.
     return [...new Set([...inTurn, ...range(servers.count).filter((server) => this.covers(fault, server))])];
   }

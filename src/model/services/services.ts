@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { isMemberOf } from "../../result/component-id.ts";
@@ -11,25 +12,28 @@ import { audit } from "./audit.ts";
 import { Autoscaler } from "./autoscaler.ts";
 import type { CallCache } from "./call-cache.ts";
 import type { CallContext } from "./call-context.ts";
-import { Calls } from "./calls.ts";
+import { Calls, type CallsOptions } from "./calls.ts";
 import { LimitedPool } from "./connection-limit.ts";
-import { Cores } from "./cores.ts";
-import { LimitedCores } from "./cpu-limit.ts";
+import type { Cores } from "./cores.ts";
 import { Crossings, callsCrossPaths } from "./crossings.ts";
 import { Fleet } from "./fleet.ts";
-import { FrozenServers } from "./frozen.ts";
-import type { HealthTerms, ServiceGraph, ServicePlan } from "./graph.ts";
+import type { FrozenServers } from "./frozen.ts";
+import { type HealthTerms, type ServiceGraph, type ServicePlan, UNLIMITED } from "./graph.ts";
 import { HealthChecks } from "./health-checks.ts";
 import { ENDING_FAILED, ENDING_OK, type ServiceLink } from "./link.ts";
 import type { Partner } from "./partner.ts";
 import type { Placement } from "./placement.ts";
 import { CampusChoice } from "./placement.ts";
 import { Processes } from "./processes.ts";
+import { SampledCalls } from "./sample/sampled-calls.ts";
+import { SampledWork } from "./sample/sampled-work.ts";
+import { Samples } from "./sample/samples.ts";
 import { ScalingEvents } from "./scaling-events.ts";
+import { coresOf } from "./server-cores.ts";
 import { type ServerFault, ServerFaults } from "./server-faults.ts";
 import { Servers } from "./servers.ts";
 import { ABOUT_NO_ORDER, CALLER_CHECK, CALLER_OUTSIDE, TASK_CANCELS, Tasks } from "./tasks.ts";
-import { Work } from "./work.ts";
+import { type Parts, Work, type WorkOptions } from "./work.ts";
 import { EVICTION_MS, ZoneSpread } from "./zone-spread.ts";
 
 export interface ServicesOptions {
@@ -43,6 +47,12 @@ export interface ServicesOptions {
   streams: readonly RandomStream[];
   /** Random stream for the choice of servers and for pauses before retries. */
   balancing: RandomStream;
+  /** Opens the random stream of a shard's sample servers. */
+  sampleStream?: (service: number, shard: number) => RandomStream;
+  /** By kind of work: its estimated real calls at the peak [1/s]. */
+  peakRps?: readonly number[];
+  /** When faults begin and end, in ascending order [ms]. */
+  faultsMs?: readonly number[];
   /** By service: the phase of its health checks, 0..1; default 0. */
   checkPhases?: readonly number[];
   /** See `drawOfRequest`. */
@@ -107,12 +117,16 @@ export class Services {
   readonly sim: Simulation;
   private readonly streams: readonly RandomStream[];
   private readonly work: Work;
+  /** Only if a service is sampled. */
+  readonly samples: Samples | undefined;
+  private readonly k: number;
 
   constructor(options: ServicesOptions) {
     const { sim, graph, streams, balancing, ended, visit, k = 1, sink } = options;
     this.sim = sim;
     this.graph = graph;
     this.streams = streams;
+    this.k = k;
     const { placement } = options;
     this.placement = placement;
     this.campuses =
@@ -133,25 +147,17 @@ export class Services {
     this.built = services.map(() => 0);
     for (const [service, plan] of services.entries()) this.addServers(service, plan);
     const { tasks, servers, firstGroup, checks } = this;
-    // Checking limits costs time, so it is done only where there is one.
-    const isLimited = services.some(({ cores, cpuLimit }) => cpuLimit < cores);
-    const CoresOfServers = isLimited ? LimitedCores : Cores;
-    this.cores = new CoresOfServers({ sim, tasks, servers, done: (task) => this.work.step(task) });
-    this.frozen = new FrozenServers({
+    const { cores, frozen } = coresOf({
+      sim,
+      graph,
       tasks,
-      cores: this.cores,
-      admit: (task) => this.work.admitKept(task),
-      goOn: (task) => this.work.step(task),
+      servers,
+      plans: services,
+      work: () => this.work,
+      thawed: (server) => checks[this.serviceOf(servers.group[server])]?.serverChanged(server),
     });
-    servers.freezes = (server, isFrozen) => {
-      if (isFrozen) this.frozen.freeze(server);
-      else {
-        this.frozen.thaw(server);
-        checks[this.serviceOf(servers.group[server])]?.serverChanged(server);
-      }
-    };
-    servers.changesPace = (server, factorOf) =>
-      this.cores.changePace(server, (task) => factorOf(graph.part[tasks.place[task] - 1]));
+    this.cores = cores;
+    this.frozen = frozen;
     this.databases = services.map(({ name }, service) =>
       options.databaseOf?.(name, {
         sim,
@@ -163,7 +169,28 @@ export class Services {
         },
       }),
     );
-    this.calls = new Calls({
+    const parts: Parts = { doneShare: graph.share.slice(), rungs: new Map() };
+    const { priorities = [], sampleStream = (service) => streams[service] } = options;
+    const samples = services.some(({ isSampled }) => isSampled)
+      ? new Samples({
+          sim,
+          graph,
+          tasks,
+          servers,
+          firstGroup,
+          parts,
+          priorities,
+          k,
+          salt: options.salt ?? 0,
+          peakRps: options.peakRps ?? [],
+          faultsMs: options.faultsMs ?? [],
+          links: () => this.links,
+          reaches: (server) => this.crossings?.reaches(server) ?? true,
+          streamOf: sampleStream,
+        })
+      : undefined;
+    this.samples = samples;
+    const callsOptions: CallsOptions = {
       databases: this.databases,
       sim,
       graph,
@@ -184,8 +211,11 @@ export class Services {
       patienceMs: options.patienceMs,
       k,
       sink,
-    });
-    this.work = new Work({
+    };
+    const sampledCalls = samples && new SampledCalls(callsOptions, samples);
+    this.calls = sampledCalls ?? new Calls(callsOptions);
+    const workOptions: WorkOptions = {
+      parts,
       sim,
       graph,
       tasks,
@@ -197,9 +227,11 @@ export class Services {
       streams,
       balancing,
       salt: options.salt ?? 0,
-      priorities: options.priorities ?? [],
+      priorities,
       visit: visit ?? ((task) => this.visited(task, ENDING_FAILED, false, ABOUT_NO_ORDER)),
-    });
+    };
+    this.work =
+      samples && sampledCalls ? new SampledWork(workOptions, samples, sampledCalls) : new Work(workOptions);
     if (crosses)
       this.crossings = new Crossings({
         sim,
@@ -237,20 +269,23 @@ export class Services {
     this.weighGauges();
   }
 
-  /** Lets the gauges of light services show their real load. */
+  /** The samples report the use of a sampled service's threads, cores and pools. Its other gauges count each call k times. */
   private weighGauges(): void {
-    const { servers, graph } = this;
-    for (const [service, { gaugeFactor }] of graph.services.entries())
-      for (const group of this.groupsOf(service)) {
-        servers.held.factor[group] = gaugeFactor;
-        servers.working.factor[group] = gaugeFactor;
-      }
+    const { servers, graph, samples, placement, sim } = this;
+    if (samples === undefined) return;
+    for (const [service, { isSampled }] of graph.services.entries())
+      if (isSampled) for (const group of this.groupsOf(service)) servers.held.factor[group] = 0;
     for (const { plan, waiting, pool } of this.links) {
-      const gaugeFactor = graph.services[plan.from]?.gaugeFactor ?? 1;
-      waiting.factor.fill(gaugeFactor);
-      pool?.inUse.factor.fill(gaugeFactor);
-      if (pool instanceof LimitedPool) pool.inUseTo.factor.fill(gaugeFactor);
+      if (graph.services[plan.from]?.isSampled !== true) continue;
+      const factor = plan.pool === Number.POSITIVE_INFINITY ? this.k : 0;
+      waiting.factor.fill(this.k);
+      pool?.inUse.factor.fill(factor);
+      if (pool instanceof LimitedPool) pool.inUseTo.factor.fill(factor);
     }
+    for (const atMs of placement?.paths.campusTurnsMs ?? [])
+      sim.callAt(atMs, () => {
+        for (const sample of samples.all) sample.outdate();
+      });
   }
 
   private serviceOf(group: number): number {
@@ -285,12 +320,9 @@ export class Services {
     const { servers, sim } = this;
     for (const [shard, count] of plan.servers.entries()) {
       const group = this.firstGroup[service] + shard;
-      const singles = count > 0 ? (plan.singles?.count ?? 0) : 0;
-      // Single servers come first, where a fault finds its victims at full scale, too.
-      for (let i = 0; i < singles + count; i++) {
+      for (let i = 0; i < count; i++) {
         const location = this.campuses?.next(service, shard, group, Number.NEGATIVE_INFINITY);
         const server = this.addServer(service, group, location);
-        if (i < singles) servers.weight[server] = plan.singles?.weight ?? 1;
         servers.setState(server, "running", sim.now);
       }
       servers.openTo(group, [...servers.members[group]], sim.now);
@@ -306,7 +338,7 @@ export class Services {
     // Whole threads, distributed so that the total equals that of the real servers.
     const threadsUpTo = (servers: number) => Math.floor(servers * threadsSize * plan.threads);
     const threads = threadsUpTo(index + 1) - threadsUpTo(index);
-    const terms = { ...plan, threads: Math.max(1, threads) };
+    const terms = { ...plan, threads: plan.isSampled ? UNLIMITED : Math.max(1, threads) };
     const server = this.servers.add(group, index, terms);
     this.servers.location[server] = location;
     return server;
@@ -611,7 +643,14 @@ export class Services {
   waitingIn(group: number): number {
     const { cores, servers } = this;
     const onCores = servers.members[group].reduce((sum, server) => sum + cores.waitingOn(server), 0);
-    return servers.waiting.value[group] + onCores;
+    return servers.waiting.value[group] + onCores + (this.samples?.started(group)?.waiting ?? 0) / this.k;
+  }
+
+  /** Tasks that the frozen servers of a group keep. */
+  stalledIn(group: number): number {
+    const sample = this.samples?.started(group);
+    if (sample !== undefined) return sample.stalled / this.k;
+    return sum(this.servers.members[group], (server) => this.frozen.waitingFor(server));
   }
 
   /** Groups of a service's first shards, without the cells of other regions; default: of all. */

@@ -40,13 +40,13 @@ function serversDuring({ edges, params }: WorldSnapshot, incident: IncidentSnaps
     };
     // A fault from before the simulated period begins with the simulation.
     const fromMs = Math.max(incident.atMs, fleet.servers[0]?.changes[0]?.atMs ?? 0);
-    return fleet.servers.map(({ server, shard, weight, location, changes }) => {
+    return fleet.servers.map(({ server, shard, location, changes }) => {
       const state = changes.findLast(({ atMs }) => atMs <= fromMs)?.state ?? "unknown";
       return {
         region,
         shard,
         part: shardId(params, region, name, shard, fleet.shards),
-        size: state === "unknown" ? 0 : k * fleet.size * weight,
+        size: state === "unknown" ? 0 : k * fleet.size,
         isHit: isHit(server, location),
         state,
         changes: changes.filter(({ atMs }) => fromMs < atMs && atMs < (incident.untilMs ?? Infinity)),

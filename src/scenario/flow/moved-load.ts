@@ -125,7 +125,7 @@ const rateOf = (part: Pick<PartLoad, "loads"> | undefined): number =>
   sum(part?.loads ?? [], ({ rateRps }) => rateRps);
 
 /** The factor by which the calls of a component grow while the caches that faults hit are empty. */
-export function growthWithoutCaches(
+function growthWithoutCaches(
   scenario: Scenario,
   partOf: (flow: LoadEstimate) => PartLoad | undefined,
 ): number {

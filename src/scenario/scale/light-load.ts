@@ -1,6 +1,6 @@
 /** When a resource counts as light, by estimate and in a run. */
 import { range } from "d3-array";
-import { rareWaitMs, refusedShare } from "./pools.ts";
+import { rareWaitMs } from "./pools.ts";
 
 /** The highest utilisation of a light resource: in a run, and by the estimate, which must leave a margin for chance. */
 const LIGHT_MAX = 0.75;
@@ -13,7 +13,7 @@ export const EXCESS_MS = 250;
 /** With this many uses for each unit of load / (loadMax - load), chance reaches the excess in one of 20,000 attempts. */
 const CHANCE_USES = 7.5;
 
-/** The estimated load of some cores, threads, connections, consumers or locks. */
+/** The estimated load of some consumers or locks. */
 export interface ResourceLoad {
   /** Real uses at the peak [1/s], and the utilisation that they cause. */
   readonly rateRps: number;
@@ -38,27 +38,14 @@ export function lightScaleOf({ rateRps, load, loadMax }: ResourceLoad): number {
 
 /** The waits that a light resource leaves out may reach this share of a deadline, at their p99. */
 const WAIT_SHARE = 0.1;
-/** The share of the calls that a light resource would really refuse. */
-const REFUSED_MAX = 1e-4;
-/** With this many places, no light load causes a wait. Erlang's formulas take a step for each place. */
-const PLACES_MAX = 1000;
 const LOAD_STEPS = 30;
 
-/** The highest light load up to which a condition holds; 0 if it holds at none. */
-function highestLoad(isLight: (load: number) => boolean): number {
+/**
+ * The highest light load of one owner or lock; 0 if it has none.
+ *
+ * @param heldMs the mean time for which a use holds it, by load
+ */
+export function loadWithShortWaits(heldMs: (load: number) => number, deadlineMs: number): number {
   const loads = range(1, LOAD_STEPS + 1).map((step) => (LIGHT_MAX * step) / LOAD_STEPS);
-  return loads.findLast(isLight) ?? 0;
+  return loads.findLast((load) => rareWaitMs(1, heldMs(load), load) <= WAIT_SHARE * deadlineMs) ?? 0;
 }
-
-/** @param heldMs the mean time for which a use holds a place, by load */
-export const loadWithShortWaits = (
-  places: number,
-  heldMs: (load: number) => number,
-  deadlineMs: number,
-): number =>
-  highestLoad(
-    (load) => rareWaitMs(Math.min(places, PLACES_MAX), heldMs(load), load) <= WAIT_SHARE * deadlineMs,
-  );
-
-export const loadWithoutRefusals = (places: number): number =>
-  highestLoad((load) => refusedShare(Math.min(places, PLACES_MAX), load) <= REFUSED_MAX);

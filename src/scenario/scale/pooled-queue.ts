@@ -37,6 +37,8 @@ export interface PooledQueue {
   /** Timeout of the consumers' calls. */
   readonly timeoutMs: number;
   readonly allowedLagMs: number;
+  /** The shortest of that, and of the limits of budgets on its age. */
+  readonly allowedAgeMs: number;
   /** Rate of messages at the peak of all traffic, and its mean in a period. */
   readonly ratePerMs: number;
   rateDuring(atMs: number, forMs: number): number;
@@ -97,6 +99,7 @@ export function pooledQueue(
   const slowdowns = faults
     .map((fault) => ({ ...fault, messageMs: messageMsDuring(fault, usualMessageMs, timeout) }))
     .filter(({ messageMs }) => messageMs > usualMessageMs);
+  const allowedLagMs = spec.allowedLag ?? queues.allowedLag;
   const busiestUtilisation = (busiest * ratePerMs * usualMessageMs) / spec.consumers;
   return {
     spec,
@@ -106,7 +109,8 @@ export function pooledQueue(
     callsService,
     mayCallFaultyService: callsService && activeFaults(scenario).length > 0,
     timeoutMs: timeout,
-    allowedLagMs: spec.allowedLag ?? queues.allowedLag,
+    allowedLagMs,
+    allowedAgeMs: Math.min(allowedLagMs, ...allowedAges(scenario, name)),
     ratePerMs,
     rateDuring,
     rateWhereHit,
@@ -147,6 +151,11 @@ function hasAction(scenario: Scenario, queue: string, callee: string | undefined
 const hasBudgetOnAllRecords = ({ budgets }: Scenario, queue: string): boolean =>
   budgets.some(
     (budget) => (budget.figure === "allRight" || budget.figure === "wrongRecords") && budget.of === queue,
+  );
+
+const allowedAges = ({ budgets }: Scenario, queue: string): number[] =>
+  budgets.flatMap((budget) =>
+    budget.figure === "queueAge" && budget.queue === queue ? (budget.max ?? []) : [],
   );
 
 function allowedMessages({ budgets }: Scenario, queue: string, messages: number): number[] {

@@ -1,7 +1,9 @@
 /** How small a simulated pool of threads, cores or connections may be. Each function named `of…` returns limits on the k of a scale 1/k. */
+import { hasTrait } from "../../result/fault-traits.ts";
+import { activeFaults } from "../names.ts";
 import type { Scenario } from "../scenario.ts";
 
-/** A component that keeps its real size at a coarse scale if it is light: see `light.ts`. */
+/** A component that keeps its real size at a coarse scale if it is sampled or light: see `light.ts`. */
 export interface ScaledComponent {
   readonly kind: "service" | "partitions" | "item";
   readonly name: string;
@@ -11,9 +13,25 @@ export interface ScaledComponent {
 
 /**
  * Upper limits on the k of a scale 1/k, with their cause: a key of the scenario, if there is one. Limits that name a component do not
- * apply while it is light.
+ * apply while it keeps its real size.
  */
 export type NamedLimits = readonly [cause: string, limits: readonly number[], component?: ScaledComponent];
+
+/** An upper limit on the k of a scale 1/k, with its reason, and with its region if there are several. */
+export interface ExplainedLimit {
+  readonly k: number;
+  readonly why: string;
+  readonly region?: string | undefined;
+}
+
+/** A fault that is shorter than this causes a burst of calls, as a freeze does [ms]. */
+const BRIEF_MS = 3000;
+
+export const hasBursts = (scenario: Scenario): boolean =>
+  activeFaults(scenario).some(
+    (fault) =>
+      (fault.for ?? BRIEF_MS) < BRIEF_MS || (hasTrait(fault, "degrades servers") && fault.frozen === true),
+  );
 
 export function serviceComponent({ databases = {} }: Scenario, name: string): ScaledComponent {
   return {
@@ -41,15 +59,12 @@ export const placesForNoLoss = (load: number): number => (SPARE_FOR_NO_LOSS / fr
  */
 const FREE_MIN = 2;
 
-/** Smallest number of places that leaves `FREE_MIN` of them free. */
-export const placesWithSpare = (load: number): number => FREE_MIN / freeShare(load);
-
 export const hasSpare = (places: number, load: number): boolean => places * freeShare(load) >= FREE_MIN;
 
 /** Delays below this share of the shortest latency goal do not change a verdict. */
 export const NOTICED = 0.02;
 /** Assumed latency goal if the scenario has none [ms]. */
-const USUAL_MS = 1000;
+export const USUAL_MS = 1000;
 
 export const shortestGoalMs = (budgets: Scenario["budgets"]): number =>
   Math.min(
@@ -68,12 +83,12 @@ export const BUSY_MIN = 0.5;
 /** A backlog of fewer simulated requests counts partly as chance, so its waits are too short. */
 const BACKLOG_MIN = 25;
 
-/** Limit from a busy component: a backlog must count in full when its wait reaches the budget, or a second. */
-export const ofBacklog = (capacityRps: number, goalMs: number): number =>
-  (capacityRps * Math.min(goalMs, USUAL_MS)) / 1000 / BACKLOG_MIN;
+/** Limit from a busy component: a backlog must count in full when its wait reaches `waitMs`. */
+export const ofBacklog = (capacityRps: number, waitMs: number): number =>
+  (capacityRps * waitMs) / 1000 / BACKLOG_MIN;
 
 /** The share of requests that a pool without a queue refuses (Erlang B). */
-export function refusedShare(places: number, load: number): number {
+function refusedShare(places: number, load: number): number {
   const busy = places * load;
   let refused = 1;
   for (let place = 1; place <= places; place++) refused = (busy * refused) / (place + busy * refused);
@@ -92,11 +107,17 @@ export const rareWaitMs = (places: number, heldMs: number, load: number): number
   (heldMs * Math.log(Math.max(1, 100 * waitingShare(places, load)))) / (places - places * load);
 
 /** Limit from a pool that a coarse scale simulates as a backlog of work. Below saturation, a small pool has waits that a backlog does not show. */
-export function ofPool(places: number, heldMs: number, load: number, goalMs: number): number[] {
+export function ofPool(
+  places: number,
+  heldMs: number,
+  load: number,
+  goalMs: number,
+  backlogMs = goalMs,
+): number[] {
   if (load < BUSY_MIN)
     return places < placesFor(load) && rareWaitMs(places, heldMs, load) > NOTICED * goalMs ? [1] : [];
   const hasWaits = load < 1 && places < Math.min(placesFor(load), placesForShortWaits(heldMs, load, goalMs));
-  return [hasWaits ? 1 : ofBacklog((places * 1000) / heldMs, goalMs)];
+  return [hasWaits ? 1 : ofBacklog((places * 1000) / heldMs, backlogMs)];
 }
 
 /** Minimum number of simulated servers for a number of real ones, so that rounding changes it by a tenth at most. */

@@ -23,9 +23,10 @@ import { activeFaults } from "../names.ts";
 import { queuesByName } from "../parts/queues.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { NO_LIMIT } from "../units/unit.ts";
+import { scaleOfBusyOwners } from "./light.ts";
 import { COARSE_BURST, callMsDuring } from "./partners.ts";
 import { type PooledQueue, pooledQueue } from "./pooled-queue.ts";
-import { BUSY_MIN, type NamedLimits, NOTICED, ofPool, WHOLE_MIN } from "./pools.ts";
+import { BUSY_MIN, type NamedLimits, NOTICED, ofPool, USUAL_MS, WHOLE_MIN } from "./pools.ts";
 import { unscalableKeys } from "./scalable-queue.ts";
 import { inOpenCalls, waitingForConsumers, waitingForRetries } from "./waiting-messages.ts";
 
@@ -48,7 +49,9 @@ export function ofQueues(scenario: Scenario, flow: LoadEstimate): NamedLimits[] 
     return [
       ...keys.map((key): NamedLimits => {
         const cause = `queues.${name}.${key}`;
-        return key === "readBy" ? [cause, FULL_SCALE, partitions] : [cause, FULL_SCALE];
+        return key === "readBy"
+          ? [cause, [scaleOfBusyOwners(scenario, name)], partitions]
+          : [cause, FULL_SCALE];
       }),
       [`queues.${name}`, (queue.isBuiltIn ? BUILT_IN_RULES : OWN_RULES).flatMap((rule) => rule(queue))],
     ];
@@ -268,15 +271,19 @@ function freezeLimits({ spec, faults }: PooledQueue): Limits {
 
 // Number of consumers
 
+/** A backlog must count in full from a second, or from this share of the allowed age if that is longer. */
+const AGE_SHARE = 0.1;
+
 /** Each instance is a pool of its own, with each size that actions give it. Consumers that call a service are left out whole, like servers. */
 function poolLimits(queue: PooledQueue): Limits {
   const { spec, count, busiestShare, skew, callsService, ratePerMs, usualMessageMs, allowedLagMs } = queue;
   const meanBusy = ratePerMs * usualMessageMs;
+  const backlogMs = Math.max(Math.min(allowedLagMs, USUAL_MS), AGE_SHARE * queue.allowedAgeMs);
   return [spec.consumers, ...queue.consumersAfterActions]
     .filter((consumers) => consumers > 0)
     .flatMap((consumers) => [
       ...[meanBusy, meanBusy * count * busiestShare, meanBusy * skew].flatMap((busy) =>
-        ofPool(consumers, usualMessageMs, busy / consumers, allowedLagMs),
+        ofPool(consumers, usualMessageMs, busy / consumers, allowedLagMs, backlogMs),
       ),
       ...(callsService ? [consumers / WHOLE_MIN] : ANY_SCALE),
     ]);

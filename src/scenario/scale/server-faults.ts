@@ -1,8 +1,4 @@
-/**
- * Faults that hit only some servers of a service. A simulated server represents many real ones, so such a fault is rounded. But a few dead
- * servers do no work, and only their share of the calls matters. So each of them is simulated as a *single server* that gets this share.
- */
-
+/** Faults that hit only some servers of a service. A whole simulated server represents many real ones, so such a fault is rounded. */
 import { min, sum } from "d3-array";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { estimateLoad } from "../flow/flow.ts";
@@ -14,7 +10,6 @@ import { placesOfCells, serversPerShard } from "../places/service-places.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { isInCells, namedShard } from "../services/shards.ts";
 import type { ServiceSpec } from "../services/work.ts";
-import { changesServers, divisionOf, hasPoolsToEachServer, hasStateInEachServer } from "./divided.ts";
 import { type NamedLimits, ROUNDED_MIN, serviceComponent } from "./pools.ts";
 
 /** A service in one region. */
@@ -27,17 +22,11 @@ interface Target {
 
 type ServerFault = Extract<Fault, { kind: "loseServers" | "grayService" }>;
 
-/** Largest share of a shard's servers that may be single servers. While they work, they are less busy than the others. */
-const SINGLE_SHARE_MAX = 0.05;
-
 export function ofServerFaults(scenario: Scenario): NamedLimits[] {
   return Object.entries(scenario.services ?? {}).flatMap(([name, service]): NamedLimits[] => {
     const cause = `a fault of some servers of ${name}`;
     const targets = scenario.regions.map((_, region) => ({ scenario, name, service, region }));
-    const ofWhole = targets.flatMap((target) => [
-      ...ofLostCampuses(target),
-      ...(singleServersNeeded(target) === 0 ? [ofRounding(target)] : []),
-    ]);
+    const ofWhole = targets.flatMap((target) => [...ofLostCampuses(target), ofRounding(target)]);
     return [
       [cause, ofWhole, serviceComponent(scenario, name)],
       [cause, targets.map(ofCallsToVictims)],
@@ -45,15 +34,7 @@ export function ofServerFaults(scenario: Scenario): NamedLimits[] {
   });
 }
 
-/** The number of single servers that each shard of a service has in a region at scale 1/k; 0 if its faults take whole simulated servers. */
-export function singleServersAt(scenario: Scenario, name: string, region: number, k: number): number {
-  const service = scenario.services?.[name];
-  if (service === undefined) return 0;
-  const target = { scenario, name, service, region };
-  return k > Math.max(1, ofRounding(target)) ? singleServersNeeded(target) : 0;
-}
-
-/** Single servers, and the servers of a light service, get only a k-th of their real calls. */
+/** The real servers of a sampled service get only a k-th of their calls. */
 function ofCallsToVictims(target: Target): number {
   const rounded = ofRounding(target);
   if (rounded === Number.POSITIVE_INFINITY) return rounded;
@@ -73,16 +54,16 @@ const ofRounding = (target: Target): number =>
 const ofWholeServers = (hit: number, shards: readonly number[]): number[] =>
   hit > 0 && Math.ceil(hit) < sum(shards) ? [hit / shards.length / ROUNDED_MIN] : [];
 
-/** A lost data centre takes its share of each shard, unless it takes whole sets, or a piece of each divided shard. */
-function ofLostCampuses({ scenario, name, service, region }: Target): number[] {
+/** A lost data centre takes its share of each shard, unless it takes whole sets. */
+function ofLostCampuses({ scenario, service, region }: Target): number[] {
   const campuses = scenario.regions[region]?.campuses ?? [];
   const isHit = activeFaults(scenario)
     .map(faultTarget)
     .some(({ to, names }) => to === "campus" && campuses.some((campus) => names.includes(campus)));
   if (!isHit) return [];
-  const isExact = isInCells(service)
-    ? placesOfCells(scenario, service).every((set) => set.region !== region || set.campus !== undefined)
-    : divisionOf(scenario, name)?.pieces[region] === campuses.length;
+  const isExact =
+    isInCells(service) &&
+    placesOfCells(scenario, service).every((set) => set.region !== region || set.campus !== undefined);
   if (isExact) return [];
   const shards = serversPerShard(scenario, region, service).filter((servers) => servers > 0);
   return ofWholeServers(sum(shards) / campuses.length, shards);
@@ -121,49 +102,7 @@ function serversHit(fault: Fault, servers: number): number[] {
     : [servers / batches];
 }
 
-/** Single servers of each shard, enough for all faults at once; 0 if the service or one of these faults needs whole servers. */
-function singleServersNeeded(target: Target): number {
-  const { scenario, service, region } = target;
-  const faults = countedFaults(target);
-  if (!faults.every(isIndependentOfLoad) || !allowsSingleServers(target)) return 0;
-  const needed = sum(faults, (fault) => {
-    const shards = shardsInReach(fault, target).length;
-    return shards === 0 ? 0 : Math.ceil((fault.servers ?? 0) / shards);
-  });
-  const sizes = [undefined, service.scaling?.min].flatMap((size) =>
-    serversPerShard(scenario, region, service, size),
-  );
-  const fewest = min(sizes.filter((servers) => servers > 0)) ?? 0;
-  return needed <= SINGLE_SHARE_MAX * fewest ? needed : 0;
-}
-
-/** A slow or frozen server fills its threads and its queue, which takes all of a real server's calls. */
-const isIndependentOfLoad = (fault: ServerFault): boolean =>
-  fault.in === undefined &&
-  (fault.kind === "loseServers" || ((fault.slower ?? fault.delay) === undefined && fault.frozen !== true));
-
-function allowsSingleServers({ scenario, name, service }: Target): boolean {
-  const hasFixedShares =
-    (service.choose === "inTurn" || service.choose === "random") && service.health.passive === undefined;
-  // Single servers are not part of the fleet that restarts, actions and autoscalers change.
-  const replacesServers = service.scaling?.replaceAfter !== undefined || changesServers(scenario, name);
-  return (
-    hasFixedShares &&
-    !replacesServers &&
-    !Object.hasOwn(scenario.databases ?? {}, name) &&
-    !hasStateInEachServer(service) &&
-    !hasPoolsToEachServer(scenario, name) &&
-    !usesLimitedConnections(scenario, service)
-  );
-}
-
-/** Whether a service has a pool to one with `maxConnections`, where a single server would count with a whole pool. */
-const usesLimitedConnections = ({ services = {} }: Scenario, { calls }: ServiceSpec): boolean =>
-  Object.entries(calls).some(
-    ([called, terms]) => terms?.pool !== undefined && services[called]?.maxConnections !== undefined,
-  );
-
-/** A single server must get some simulated calls before its fault ends, or health checks take it out. */
+/** A victim must get some simulated calls before its fault ends, or health checks take it out. */
 function ofShareOfCalls(fault: ServerFault, { scenario, name, service, region }: Target): number {
   const { answeredBy, every, failures, nodeMonitorGracePeriod = Number.POSITIVE_INFINITY } = service.health;
   const checkedMs = answeredBy === "nobody" ? Number.POSITIVE_INFINITY : every * (failures - 0.5);

@@ -3,7 +3,7 @@ import { range } from "d3-array";
 import { power } from "../../kernel/power.ts";
 import type { QueueSpec } from "../parts/queues.ts";
 import { NO_LIMIT } from "../units/unit.ts";
-import { waitingShare } from "./pools.ts";
+import { freeShare, waitingShare } from "./pools.ts";
 
 type QueueKeys = Pick<QueueSpec, "failure" | "retries" | "retryPause"> &
   Partial<Pick<QueueSpec, "ackLoss" | "poison" | "backOff" | "retryPauseMax" | "readBy">>;
@@ -58,8 +58,10 @@ export function waitingForConsumers(
   const lines = readBy === "owner" ? consumers : 1;
   const utilisation = consumers === NO_LIMIT ? 0 : (ratePerMs * messageMs) / consumers;
   const backlogShare = utilisation < 1 ? utilisation * waitingShare(consumers / lines, utilisation) : 1;
+  // A crashed broker strands only the messages that it has had time to flush.
+  const meanWaitMs = (messageMs * lines) / consumers / freeShare(utilisation);
   // A Poisson number with this mean is above 0 as often as some line has a backlog.
-  return { count: lines * Math.log(1 / (1 - backlogShare)), fromAgeMs: 0, toAgeMs: 0 };
+  return { count: lines * Math.log(1 / (1 - backlogShare)), fromAgeMs: 0, toAgeMs: 2 * meanWaitMs };
 }
 
 /** The messages whose calls to a service are open. These calls fail if the consumers' data centre is lost. */

@@ -21,8 +21,8 @@ const met = (members: Partial<Verdict>) =>
     ...members,
   }) as Verdict;
 
-test("a met budget is close within a factor of 1.5 of its maximum or minimum", () => {
-  expect([199, 201].map((estimate) => isClose(met({ estimate }), LATENCY))).toEqual([false, true]);
+test("a met time is close within a factor of 1.25 of its limit, and another metric within 1.5", () => {
+  expect([239, 241].map((estimate) => isClose(met({ estimate }), LATENCY))).toEqual([false, true]);
   const rate = (estimate: number) => met({ unit: "1/s", estimate, max: null, min: 100 });
   expect([151, 149].map((estimate) => isClose(rate(estimate), LATENCY))).toEqual([false, true]);
 });
@@ -34,18 +34,38 @@ test("an availability is close by its share of errors", () => {
 });
 
 test("the worst seed makes an age or a lag close, but not a latency", () => {
-  const verdict = met({ worst: { seed: "1", value: 250, fromMs: 0, toMs: 1, part: "" } });
+  const verdict = met({ worst: { seed: "1", value: 260, fromMs: 0, toMs: 1, part: "" } });
   const figures = ["queueAge", "lag", "latency"];
   expect(figures.map((figure) => isClose(verdict, withBudget(figure)))).toEqual([true, true, false]);
 });
 
-test.for(["fail", "undecided", "no data"] as const)(
-  "the verdict %s is repeated ten times finer",
+test.for(["undecided", "no data"] as const)(
+  "the verdict %s, far from its limit, is repeated ten times finer",
   (verdict) => {
     const scales = [800, 25, 9, 1].map((k) => repeatScale([met({}), met({ verdict })], LATENCY, k));
     expect(scales).toEqual([80, 2, 1, undefined]);
   },
 );
+
+test.for(["pass", "fail", "undecided"] as const)(
+  "the verdict %s, near its limit, is repeated three times finer",
+  (verdict) => {
+    expect(repeatScale([met({ verdict, estimate: 295 })], LATENCY, 900)).toBe(300);
+  },
+);
+
+test("a check that fails by far is not repeated", () => {
+  const missed = (members: Partial<Verdict>) =>
+    repeatScale(
+      [met({ estimate: 295 }), met({ verdict: "fail", severity: "error", estimate: 600, ...members })],
+      LATENCY,
+      900,
+    );
+  expect(missed({})).toBeUndefined();
+  expect([missed({ estimate: 590 }), missed({ severity: "warn" }), missed({ max: 0 })]).toEqual([
+    300, 300, 300,
+  ]);
+});
 
 test("a check whose budgets are met by far is not repeated", () => {
   expect(repeatScale([met({})], LATENCY, 800)).toBeUndefined();

@@ -11,18 +11,18 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Checks six servers with few threads at 1/10, where hardly any threads are left. */
-async function checked(threads: number) {
-  const file = join(folder, `pool-${threads}.yaml`);
+/** Checks a small token bucket at 1/10, where hardly any tokens are left. */
+async function checked(rate: number) {
+  const file = join(folder, `bucket-${rate}.yaml`);
   writeFileSync(
     file,
     `version: 1
-name: A small pool
+name: A small bucket
 defaults: neutral
 run: {from: 2026-01-01 12:00, to: 10s}
 traffic: {ask: {background: [{from: 0s, to: 1min, rate: 250/s}]}}
-requests: {ask: {does: [call: web]}}
-services: {web: {servers: 6, threads: ${threads}, queue: 0, does: [wait: 50ms]}}
+requests: {ask: {does: [logic: 1ms]}}
+sets: {logic: {overload: {kind: tokenBucket, rate: ${rate}/s, burst: 14}}}
 budgets: [{id: answered, figure: availability, min: 99%}]
 `,
   );
@@ -32,12 +32,12 @@ budgets: [{id: answered, figure: availability, min: 99%}]
 }
 
 test("At a scale that is too coarse, a budget fails only if a run at the deciding scale misses it, too.", async () => {
-  const enough = await checked(4);
+  const enough = await checked(300);
   expect(enough.code).toBe(3);
   expect(enough.answer).toMatch(
-    /undecided .*“answered”.* is [89]\d(\.\d)? %; it must be at least 99 %.* 1\/1 gives 99\.\d+ %/,
+    /undecided .*“answered”.* is [67]\d(\.\d)? %; it must be at least 99 %.* 1\/1 gives (99\.\d+|100) %/,
   );
-  const few = await checked(2);
+  const few = await checked(200);
   expect(few.code).toBe(1);
   expect(few.answer).toMatch(/1 of 1 budget missed/);
 });

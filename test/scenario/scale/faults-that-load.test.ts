@@ -3,7 +3,11 @@ import { scaleLimits } from "../../../src/scenario/scale/scale-notes.ts";
 import { web } from "../web.ts";
 
 const limitOf = (cause: string, overrides: string[]) =>
-  Math.min(...scaleLimits(web(...overrides)).flatMap(([name, limits]) => (name === cause ? limits : [])));
+  Math.min(
+    ...scaleLimits(web(...overrides)).flatMap(([name, limits]) =>
+      name.split(/:| in /)[0] === cause ? limits : [],
+    ),
+  );
 const fault = (keys: string) => `faults=[{kind: ${keys}, at: 5s, for: 5s}]`;
 const does = (work: string) => `requests.get.does=[${work}]`;
 
@@ -30,14 +34,14 @@ test.each<[string, string, string[], string]>([
     [
       ...REGIONS,
       does("publish: mails"),
-      "queues.mails={consumers: 100, serviceTime: 100ms, allowedLag: 30s}",
+      "queues.mails={consumers: 100, serviceTime: 100ms, allowedLag: 10s}",
     ],
     EVACUATION,
   ],
   [
-    "services.web.choose",
+    "services.web",
     "a move",
-    [...REGIONS, "services.web={servers: 400, cores: 1, threads: 10, choose: random, does: [logic: 60ms]}"],
+    [...REGIONS, "services.web={servers: 200, cores: 1, threads: 10, does: [logic: 40ms]}"],
     EVACUATION,
   ],
   ["sets.storage.workers", "a slowdown", WORKERS, fault("slowDatabase, set: set-00, factor: 5")],

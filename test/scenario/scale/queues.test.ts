@@ -19,7 +19,7 @@ describe.each(["serviceTime: 5ms", "calls: web"])("A queue with %s", (work) => {
 
   test.each([
     "order: user",
-    "readBy: owner",
+    "readBy: owner, poison: 1%",
     "largest: 10%",
     "batch: {size: 2}",
     "batch: {size: 1}, fetch: 20ms",

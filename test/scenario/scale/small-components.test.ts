@@ -15,7 +15,6 @@ const CALLS = ["services.web.does=[call: a]", "services.a={servers: 200, threads
 const FALLBACK = [...CALLS, "services.web.calls.a.whenFailed={call: b}"];
 const SMALL = "services.b={servers: 2, threads: 4, does: [wait: 10ms]}";
 const FEATURE = [SMALL, "services.web.does=[wait: 1ms, {part: x, share: 0%, does: [call: b]}]"];
-const LOOP = "services.web={servers: 10, threads: none, cores: 4, does: [logic: 1ms]}";
 const random = (ms: number) =>
   `services.web={servers: 200, cores: 1, threads: 10, choose: random, does: [logic: ${ms}ms]}`;
 const commits = (rate: number) => [
@@ -33,12 +32,12 @@ const replica = (keys: string) => [
 ];
 
 test.each<[string, number, string[]]>([
-  ["blocking servers without a limit", 40, [blocking("none")]],
+  ["blocking servers without a limit", 20, [blocking("none")]],
   ["blocking servers with an adaptive limit", 1, [blocking("adaptiveLimit")]],
   ["blocking servers with a gradient limit", 1, [blocking("gradient")]],
   ["blocking servers with a bounded queue", 1, [blocking("boundedQueue, length: 100")]],
   ["a token bucket that fills slowly", 1, [bucket("200/s")]],
-  ["a token bucket that fills quickly", 40, [bucket("20k/s")]],
+  ["a token bucket that fills quickly", 20, [bucket("20k/s")]],
   ["an action that removes servers", 3, ["actions=[{set: services.web.servers, to: 30, at: 1s}]"]],
   ["an autoscaler that removes servers", 2, ["services.web.scaling={min: 20, max: 200}"]],
   ["an autoscaler that adds single servers", 1, ["services.web.scaling={min: 200, max: 400, add: 1}"]],
@@ -48,14 +47,14 @@ test.each<[string, number, string[]]>([
   ["ordered servers that an autoscaler adds", 1, [ordered("20s"), policies("max")]],
   ["ordered servers that an action adds", 1, [ordered("20s"), GROWTH]],
   ["ordered servers that start at once", 20, [ordered("0s"), GROWTH]],
-  ["ordered servers that nothing adds", 100, [ordered("20s")]],
+  ["ordered servers that nothing adds", 20, [ordered("20s")]],
   ["a small fallback", 1, [...FALLBACK, SMALL]],
   [
     "an external fallback",
     1,
     [...FALLBACK, "partners.b={serviceTime: 10ms, connections: 13, whenFull: refuse}"],
   ],
-  ["a feature that stays off", 100, FEATURE],
+  ["a feature that stays off", 20, FEATURE],
   [
     "a feature that is turned on",
     1,
@@ -74,9 +73,9 @@ test.each<[string, number, string[]]>([
     [...commits(4000), "faults=[{kind: slowDatabase, set: set-00, factor: 4, at: 5s}]"],
   ],
   ["a replica with an applyRate", 5, replica(", applyRate: 1500/s")],
-  ["a replica without an applyRate", 200, replica("")],
+  ["a replica without an applyRate", 100, replica("")],
   ["a random balancer of busy servers", 5, [random(180)]],
-  ["a random balancer of quiet servers", 33, [random(60)]],
+  ["a random balancer of quiet servers", 20, [random(60)]],
   ["a rate limit with room for a second's calls", 200, limited("")],
   ["a rate limit with a small burst", 2, limited(", burst: 24")],
   ["a small stock", 20, [does("take: row"), "items.row={stock: 100, turn: 0.01ms}"]],
@@ -94,11 +93,15 @@ test.each<[string, number, string[]]>([
   ],
   [
     "a strict budget that is off",
-    190,
-    [LOOP, 'budgets=[{id: a, figure: p99, step: get, max: 1ms, severity: "off"}]'],
+    76,
+    [
+      does("write: 1"),
+      "sets.storage.commits=1900/s",
+      'budgets=[{id: a, figure: latency, step: get, max: 1ms, severity: "off"}]',
+    ],
   ],
   ["a limit of 0", 200, ["services.web.threads=none", "budgets=[{id: a, figure: p99, step: get, max: 0s}]"]],
 ])("the coarsest scale for %s is 1/%i", (_, k, overrides) => {
-  // A light service would set none of these limits.
-  expect(coarsestScaleIfBusy(web(...overrides), ["services.web"])).toBe(k);
+  // A sampled service would set none of these limits.
+  expect(coarsestScaleIfBusy(web(...overrides), ["services.web", "services.b"])).toBe(k);
 });

@@ -1,9 +1,10 @@
 /** Compares one system at 1/1 and at the coarsest scale that a build accepts. */
+import { range } from "d3-array";
 import { repeatedAt } from "../../../src/analysis/check/close-verdict.ts";
 import { type Difference, differenceOf, SEEDS_MIN } from "./difference.ts";
 import { type Build, Runner, type Values } from "./runs.ts";
 import type { System } from "./system.ts";
-import { isClose, type RunsByScale, type Verdict, verdictsOf } from "./verdicts.ts";
+import { type RunsByScale, type Verdict, verdictsOf } from "./verdicts.ts";
 
 export interface Comparison {
   readonly system: System;
@@ -21,11 +22,12 @@ export interface Check {
   readonly system: System;
   readonly k: number;
   readonly verdicts: readonly Verdict[];
-  /** Whether a check with the file's own limits is repeated. */
-  readonly isRepeated: boolean;
 }
 
 const SEEDS = 5;
+
+const confirmedRuns = (runner: Runner): Promise<Values[]> =>
+  Promise.all(range(SEEDS_MIN).map((i) => runner.realValues(i + 1)));
 
 export async function compare(system: System, build: Build): Promise<Comparison> {
   const runner = new Runner(build, system);
@@ -38,27 +40,20 @@ export async function compare(system: System, build: Build): Promise<Comparison>
 /** Judges a compared system as a check would, if it had chosen that scale. */
 export async function check({ system, k, runs: scaled }: Comparison, build: Build): Promise<Check> {
   const runner = new Runner(build, system);
-  const first = await runner.realValues(1);
-  let second: Values | undefined;
   let repeat: Values[] | undefined;
   const runs: RunsByScale = {
-    k,
     scaled,
-    real: async () => [first],
-    confirmed: async () => {
-      second ??= await runner.realValues(2);
-      return [first, second];
-    },
+    real: async () => [await runner.realValues(1)],
+    confirmed: () => confirmedRuns(runner),
     repeated: async () => {
       repeat ??= (await validRuns(runner, repeatedAt(k))).runs;
-      // A component that is busy at the finer scale may need 1/1.
-      return repeat.length > 0 ? repeat : [first];
+      return repeat;
     },
   };
   const verdicts: Verdict[] = [];
-  for (const budget of system.budgets) verdicts.push(...(await verdictsOf(budget, runs)));
-  const isRepeated = system.budgets.some((budget) => isClose(budget, runner.writtenLimit(budget.id), scaled));
-  return { system, k, verdicts, isRepeated };
+  for (const budget of system.budgets)
+    verdicts.push(...(await verdictsOf(budget, runner.writtenLimit(budget.id), runs)));
+  return { system, k, verdicts };
 }
 
 /** If a run shows that its scale is too coarse, all seeds are repeated at the scale that it names. */
@@ -75,7 +70,7 @@ async function validRuns(runner: Runner, k: number): Promise<{ k: number; runs: 
   return { k, runs };
 }
 
-/** One run at 1/1 is enough to show agreement. A difference gets a second run, because 1/1 varies, too. */
+/** One run at 1/1 is enough to show agreement. A difference gets more runs, because 1/1 varies, too. */
 async function differencesOf(
   system: System,
   runner: Runner,
@@ -86,5 +81,5 @@ async function differencesOf(
   const first = await runner.realValues(1);
   const differences = comparedWith(first);
   if (differences.every(({ bias }) => bias === "none")) return differences;
-  return comparedWith(first, await runner.realValues(2));
+  return comparedWith(...(await confirmedRuns(runner)));
 }

@@ -30,7 +30,7 @@ export const MATTERS: Record<Metric, { factor: number; amount: number }> = {
 export const METRICS = Object.keys(MATTERS) as Metric[];
 
 /** A smaller difference may be chance. */
-const STANDARD_ERRORS = 3;
+export const STANDARD_ERRORS = 3;
 /** Fewer scaled runs with a value tell too little about its variance. */
 export const SEEDS_MIN = 3;
 

@@ -1,10 +1,11 @@
 /** The study's result as Markdown. */
 
-import { groupSort, median } from "d3-array";
+import { groupSort, median, sum } from "d3-array";
 import { repeatedAt } from "../../../src/analysis/check/close-verdict.ts";
 import type { Check, Comparison } from "./compare.ts";
 import { type Bias, type Difference, METRICS } from "./difference.ts";
 import type { Fault } from "./faults.ts";
+import type { Outcome, Verdict } from "./verdicts.ts";
 
 export const hasBias = ({ differences }: Comparison, wanted: Bias): boolean =>
   differences.some(({ bias }) => bias === wanted);
@@ -77,14 +78,22 @@ function unscaledTable(all: readonly Comparison[]): string {
   return table(["1/1 is needed for", "systems"], rows);
 }
 
+export const isWrong = (outcome: Outcome): boolean => outcome.startsWith("false");
+
 export function verdictReportOf(checks: readonly Check[]): string {
-  const verdicts = checks.flatMap((check) => check.verdicts);
-  const stillScaled = checks.filter(({ k }) => repeatedAt(k) > 1).flatMap((check) => check.verdicts);
-  const repeatsIn = (some: readonly { isRepeated: boolean }[]) =>
-    some.filter(({ isRepeated }) => isRepeated).length;
+  const all = checks.flatMap((check) => check.verdicts);
+  const rowOf = (name: string, verdicts: readonly Verdict[]) => [
+    name,
+    verdicts.length,
+    sum(verdicts, ({ isRepeated }) => Number(isRepeated)),
+    sum(verdicts, ({ firstOutcome }) => Number(isWrong(firstOutcome))),
+    ...["false pass", "false miss", "undecided"].map((wanted) =>
+      sum(verdicts, ({ outcome }) => Number(outcome === wanted)),
+    ),
+  ];
   const wrong = checks.flatMap(({ system, k, verdicts }) =>
     verdicts
-      .filter(({ outcome }) => outcome !== "right")
+      .filter(({ outcome }) => isWrong(outcome))
       .map(({ budget, outcome, limit, real, scaled, isRepeated }) => [
         system.number,
         budget,
@@ -94,11 +103,25 @@ export function verdictReportOf(checks: readonly Check[]): string {
       ]),
   );
   return [
-    `Verdicts: ${verdicts.length}, of which ${wrong.length} are wrong.`,
-    `Repeated: ${repeatsIn(verdicts)}, of which ${repeatsIn(stillScaled)} at a scale coarser than 1/1.`,
-    `With their own limits, ${repeatsIn(checks)} of ${checks.length} systems are repeated.\n`,
+    table(
+      [
+        "limits",
+        "verdicts",
+        "repeated",
+        "wrong before the repeat",
+        "false passes",
+        "false misses",
+        "undecided",
+      ],
+      [true, false].map((isOwn) =>
+        rowOf(
+          isOwn ? "of the files" : "moved",
+          all.filter(({ isOwnLimit }) => isOwnLimit === isOwn),
+        ),
+      ),
+    ),
     table(["system", "budget", "outcome", "limit", "at 1/1", "scaled", "scale"], wrong),
-  ].join("\n");
+  ].join("\n\n");
 }
 
 const rounded = (value: number): number => Number(value.toPrecision(3));

@@ -1,6 +1,7 @@
 /** Runs a system with this build of hongbao or with another. */
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { least } from "d3-array";
@@ -11,6 +12,8 @@ import { formatProblem } from "../../../src/scenario/problem.ts";
 import { coarsestScale, scaleLimits } from "../../../src/scenario/scale/scale-notes.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import type { System } from "./system.ts";
+
+const TEMPORARY = mkdtempSync(join(tmpdir(), "hongbao-study-"));
 
 export const THIS_BUILD = { loadScenario, run, coarsestScale, scaleLimits };
 export type Build = typeof THIS_BUILD;
@@ -71,8 +74,7 @@ export class Runner {
 
   /** The metrics at 1/1. They do not depend on the rules of scale, so `HONGBAO_RESULTS` keeps them for all builds. */
   async realValues(seed: number): Promise<Values> {
-    const folder = process.env.HONGBAO_RESULTS;
-    if (folder === undefined) return (await this.run(1, seed)).values;
+    const folder = process.env.HONGBAO_RESULTS ?? TEMPORARY;
     const hash = createHash("sha256").update(this.text).digest("hex").slice(0, 16);
     const file = join(folder, `${hash}-${seed}.json`);
     if (existsSync(file)) return JSON.parse(readFileSync(file, "utf8"));

@@ -41,12 +41,13 @@ test("Services have budgets, prices, levers and measured figures, as other parts
 
 test("The coarsest scale keeps enough cores and threads of each shard to leave little to chance.", () => {
   const coarsest = (...set: string[]) => coarsestScaleIfBusy(scenarioOf(SHOP, set), ["services.shop"]);
-  expect(coarsest()).toBe(10);
+  // Ten of the 20 servers have to be left.
+  expect(coarsest()).toBe(2);
   // Then the partner rules: 120 connections of 300 ms are 400 calls a second, and 25 have to be left.
   expect(coarsest("services.shop.servers=1k")).toBe(16);
   const shards = ["services.shop.shards=4", "services.shop.servers=4", "services.shop.threads=50"];
   // One server for each of 4 shards, busy for 30 %: (1.5 / 0.7)^2 = 4.6 threads have to be left.
   expect(coarsest(...shards, "services.shop.does=[call: payer]")).toBe(10);
-  // With its logic, a divided shard keeps 20 of its 50 threads.
-  expect(coarsest(...shards)).toBe(2);
+  // With its logic, it keeps its real servers.
+  expect(coarsest(...shards)).toBe(1);
 });

@@ -187,6 +187,8 @@ function watchShard(
   if (plan.health !== undefined)
     record.busy("serversLeftOut", () => record.k * plan.size * leftOut.sumMs(group, sim.now));
   const { overload } = plan;
+  // The real servers of a sampled service get only a k-th of their calls.
+  const callsEach = plan.isSampled ? record.k : 1;
   // These controls reject requests beyond their limit, even if the server is idle.
   if (overload?.kind === "tokenBucket" || overload?.kind === "concurrencyLimit") {
     record.share("limitedShare", () => [turnedAway[group], came[group]]);
@@ -194,11 +196,11 @@ function watchShard(
       "limitUtilisation",
       overload.kind === "tokenBucket"
         ? shareOf(
-            () => came[group] - refused[group],
+            () => callsEach * (came[group] - refused[group]),
             () => (overload.rate / 1000) * servers.inUseMs(group, sim.now),
           )
         : shareOf(
-            () => held.sumMs(group, sim.now) + waiting.sumMs(group, sim.now),
+            () => held.sumMs(group, sim.now) + callsEach * waiting.sumMs(group, sim.now),
             () => overload.limit * servers.inUseMs(group, sim.now),
           ),
     );

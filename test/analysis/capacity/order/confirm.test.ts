@@ -116,7 +116,7 @@ test("If a few enlargements do not pass the confirmation, nothing is recommended
 });
 
 test.each([
-  ["A large recommendation with a close budget is confirmed again, ten times finer.", "2s", [5000, 100, 10]],
+  ["A large recommendation with a close budget is confirmed again, three times finer.", "1800ms", [5000, 100, 33]],
   [
     "A large recommendation with room in its budgets is confirmed only at the default scale.",
     "20s",
@@ -149,12 +149,12 @@ test("The gate of a recommendation repeats a close row, but a budget that it has
   const replace = (task: Task): Task => {
     const isOfGate = task.scenario.budgets.some(({ id }) => id.startsWith("settled:"));
     scales[isOfGate ? "gate" : "check"].add(task.k);
-    return { ...task, k: 50_000 };
+    return { ...task, k: 5000 };
   };
   await planOf(large, { k: 5000, replace });
   expect([[...scales.check], [...scales.gate]]).toEqual([
     [5000, 100],
-    [100, 10],
+    [100, 33],
   ]);
 });
 

@@ -1,0 +1,84 @@
+/** Simulated calls may be early or late by this number, plus the chance of this time [ms]. */
+const SLACK_MIN = 1.5;
+const JITTER_MS = 100;
+
+const REQUESTS_MAX = 32;
+
+/** What decides the parts of the work that a call needs (`drawOfRequest`). */
+export interface RequestId {
+  readonly user: number;
+  readonly step: number;
+  readonly call: number;
+}
+
+/**
+ * The simulated calls of one kind to a shard, as a smooth flow. A k-th of the calls coincides by chance far more than all calls do. The
+ * flow stays within a few calls of their count, so it keeps real bursts. That lead must not fade: brief overloads would lose their errors.
+ */
+export class Flow {
+  /** The kind of work, and the request type if that decides priorities. */
+  readonly kind: number;
+  readonly step: number;
+  /** For retries: the latest requests. A retry needs the same parts of the work again, such as the slow one that made it time out. */
+  readonly requests: RequestId[] | undefined;
+  /** How long the caller of its latest call waits [ms], and whether it then cancels the work. */
+  patienceMs = Number.POSITIVE_INFINITY;
+  cancels = false;
+  /** Simulated calls that flowed in the last period. */
+  flowed = -0;
+  /** Retries of sample calls since then, in simulated calls. They are many and small, so they need no smoothing. */
+  added = -0;
+  /** Calls that have arrived, minus those that have flowed, and how many of them may be chance. */
+  private lead = -0;
+  private slack = SLACK_MIN;
+  /** Fading sums of calls, and of the time between them [ms]. */
+  private calls = -0;
+  private timeMs: number;
+  private lastMs: number;
+  /** The time up to which it has flowed [ms]. */
+  private passedMs: number;
+
+  /** @param gapMs the assumed time between two calls, until there are some */
+  constructor(kind: number, step: number, isRetry: boolean, nowMs: number, gapMs: number) {
+    this.requests = isRetry ? [] : undefined;
+    this.kind = kind;
+    this.step = step;
+    this.timeMs = gapMs;
+    this.lastMs = nowMs;
+    this.passedMs = nowMs;
+  }
+
+  has(kind: number, step: number, isRetry: boolean): boolean {
+    return this.kind === kind && this.step === step && (this.requests !== undefined) === isRetry;
+  }
+
+  /** Adds the request of a retry. */
+  remember(request: RequestId): void {
+    if (this.requests !== undefined && this.requests.push(request) > REQUESTS_MAX) this.requests.shift();
+  }
+
+  /** Counts a simulated call, and returns whether it is too far ahead for chance. */
+  count(nowMs: number): boolean {
+    const kept = 1 - 1 / (2 * this.slack * this.slack);
+    this.calls = this.calls * kept + 1;
+    this.timeMs = this.timeMs * kept + nowMs - this.lastMs;
+    this.lastMs = nowMs;
+    this.slack = SLACK_MIN + Math.sqrt((JITTER_MS * this.calls) / (this.timeMs + 1));
+    this.lead++;
+    return this.lead - ((nowMs - this.passedMs) * this.calls) / (this.timeMs + 1) > 1.5 * this.slack;
+  }
+
+  /** Lets calls flow at their mean rate, and faster or slower with the cube of their lead. */
+  pass(passedMs: number, nowMs: number): number {
+    this.passedMs = nowMs;
+    const { lead, slack } = this;
+    const usual = (passedMs * this.calls) / (this.timeMs + 1);
+    const pull = (usual * lead * lead) / (slack * slack * slack);
+    const wanted = usual + (lead * pull) / (1 + pull);
+    const smoothed = Math.max(0, lead - 1.5 * slack, Math.min(wanted, lead + slack));
+    this.lead -= smoothed;
+    this.flowed = smoothed + this.added;
+    this.added = 0;
+    return this.flowed;
+  }
+}

@@ -1,0 +1,92 @@
+import type { RandomStream } from "../../../kernel/random.ts";
+import type { TaskSlot } from "../../base/numbers.ts";
+import { TASK_CANCELS, type Tasks } from "../tasks.ts";
+import { Flow, type RequestId } from "./flow.ts";
+import type { SampleHost } from "./sample-host.ts";
+
+/** Until a flow knows its rate, it assumes at least this time between two calls [ms]. */
+const FIRST_GAP_MS = 1000;
+
+/** The flows of a shard's calls: one for each kind of work, for its retries, and for each request type if these have priorities. */
+export class Flows {
+  private readonly host: SampleHost;
+  private readonly service: number;
+  private readonly random: RandomStream;
+  private readonly all: Flow[] = [];
+  /** Simulated calls that flowed in the last period. */
+  private flowed = -0;
+
+  constructor(host: SampleHost, service: number, random: RandomStream) {
+    this.host = host;
+    this.service = service;
+    this.random = random;
+  }
+
+  get isFlowing(): boolean {
+    return this.flowed > 0;
+  }
+
+  /** Counts a simulated call, and returns whether it is part of a burst. */
+  count(task: TaskSlot): boolean {
+    const { tasks, sim } = this.host;
+    const flow = this.flowOf(tasks, task, sim.now);
+    if (flow.requests !== undefined)
+      flow.remember({ user: tasks.user[task], step: tasks.step[task], call: tasks.call[task] });
+    return flow.count(sim.now);
+  }
+
+  /** Adds the retry of another shard's sample call. */
+  addRetries(
+    tasks: Tasks,
+    task: TaskSlot,
+    nowMs: number,
+    realCalls: number,
+    request: RequestId | undefined,
+  ): void {
+    const flow = this.flowOf(tasks, task, nowMs);
+    const { user, step, call } = request ?? { user: this.random.integer(2 ** 30), step: flow.step, call: 0 };
+    flow.remember({ user, step, call });
+    flow.added += realCalls / this.host.k;
+  }
+
+  /** The flow of a try, which takes over its terms. */
+  private flowOf(tasks: Tasks, task: TaskSlot, nowMs: number): Flow {
+    const { all, host } = this;
+    const kind = tasks.kind[task];
+    const step = host.priorities[this.service] === undefined ? 0 : tasks.step[task];
+    const isRetry = tasks.tries[task] > 1;
+    let i = 0;
+    while (i < all.length && !all[i].has(kind, step, isRetry)) i++;
+    if (i === all.length) all.push(new Flow(kind, step, isRetry, host.sim.now, this.firstGapMs(kind)));
+    // A caller that has given up has no deadline any more.
+    if (!tasks.isAbandoned(task, nowMs)) all[i].patienceMs = tasks.dueMs[task] - nowMs;
+    all[i].cancels = (tasks.flags[task] & TASK_CANCELS) !== 0;
+    return all[i];
+  }
+
+  /** The first call of a rare kind of long work must not flow faster than its calls do at their peak. */
+  private firstGapMs(kind: number): number {
+    const { graph, peakRps, k } = this.host;
+    const shardRps = peakRps[kind] / graph.services[this.service].servers.length;
+    return shardRps > 0 ? Math.max(FIRST_GAP_MS, (1000 * k) / shardRps) : FIRST_GAP_MS;
+  }
+
+  /** Lets time pass, and returns the simulated calls that flowed in it. */
+  pass(passedMs: number): number {
+    const { all } = this;
+    let flowed = 0;
+    for (let i = 0; i < all.length; i++) flowed += all[i].pass(passedMs, this.host.sim.now);
+    this.flowed = flowed;
+    return flowed;
+  }
+
+  /** The flow of a call that arrives in that time. */
+  draw(): Flow {
+    const { all } = this;
+    if (all.length === 1) return all[0];
+    let i = 0;
+    for (let draw = this.flowed * this.random.uniform(); i < all.length - 1 && draw >= all[i].flowed; i++)
+      draw -= all[i].flowed;
+    return all[i];
+  }
+}

@@ -1,0 +1,212 @@
+import type { ServerIndex } from "../../base/numbers.ts";
+import { counterIncrease } from "../../measure/part-series.ts";
+import { type SampleServers, SLOTS } from "./sample-servers.ts";
+
+/** A calm sample may take this time of the run to follow a change of its load [ms]. */
+const STALE_MS = 2000;
+/** A sample is calm if its clock may be this many times as slow. */
+const SLOWDOWN_MIN = 4;
+/** At this rate of simulated calls, a calm sample has as many. At a higher rate, several simulated calls may copy each [1/ms]. */
+const CALM_RATE = 0.03;
+/** Sample calls of a calm sample whose threads or connections may run short [1/ms]. */
+const CROWDED_RATE = 0.3;
+/** A load is the mean of about this many simulated calls. */
+const LOAD_CALLS = 16;
+/** A server has a backlog if the calls of this time wait, and this many more [ms]. */
+const BACKLOG_MS = 100;
+const BACKLOG_CALLS = 10;
+/** Threads and connections may run short from this load, or from this number of standard deviations below their limit. */
+const CROWDED_LOAD = 0.25;
+const SPARE_DEVIATIONS = 10;
+/** Fewer simulated calls may coincide by chance. */
+const ALARM_CALLS = 3;
+/** After an alarm, a sample keeps step for this time [ms]. */
+const ALARM_MS = 1000;
+
+/** The cores or threads of a shard, or its pools to one other shard. Times are sums since the start [ms]. */
+export interface Resource {
+  /** The number in each server. */
+  places(): number;
+  /** The time for which simulated calls, and the calls of a sample server, have used them. */
+  simulatedMs(): number;
+  sampledMs(slot: ServerIndex): number;
+  /** Adds real use to the gauges of the run. */
+  report(usedMs: number): void;
+}
+
+/** What has happened since the last report. */
+export interface Period {
+  /** Its length in the run [ms]. */
+  readonly lengthMs: number;
+  readonly simulatedCalls: number;
+  /** The real calls that wait for a thread or a core at its end. */
+  readonly waiting: number;
+}
+
+interface Meter {
+  readonly resource: Resource;
+  readonly newSimulatedMs: () => number;
+  readonly newSampledMs: () => number;
+  /** The places that each server uses, on average. */
+  used: number;
+}
+
+const mayRunShort = (used: number, places: number): boolean =>
+  used > CROWDED_LOAD * places || used + SPARE_DEVIATIONS * Math.sqrt(used) > places;
+
+/**
+ * The speed of a sample's clock. A busy sample keeps step with the run. But the waits of a *calm* one depend only on its load, and soon
+ * follow a change of that. So its clock may be slower, with fewer calls at the same rate. The simulated calls tell its load, because they show
+ * a change at once.
+ */
+export class Pace {
+  speed = 1;
+  isCalm = false;
+  /** Whether threads or connections may run short. Otherwise no call waits for them. */
+  isCrowded = true;
+  /** The time left in which it keeps step after an alarm, and in which other samples count as copying its answers [ms]. */
+  private alarmMs = 0;
+  private askedMs = 0;
+  private readonly samples: SampleServers;
+  private readonly k: number;
+  /** The time of a long step, which holds up a server for longer than the mean tells [ms]. */
+  private readonly longStepMs: number;
+  private readonly meters: Meter[] = [];
+  private readonly totals: (() => void)[] = [];
+  /** Real calls of each server [1/ms]. */
+  private rate = -0;
+  private calls = 0;
+  private cores: Meter | undefined = undefined;
+  private losesCoreTime = false;
+  /** Core time that has been asked for, but not yet reported [ms]. */
+  private leftMs = -0;
+
+  constructor(samples: SampleServers, k: number, longStepMs: number) {
+    this.samples = samples;
+    this.k = k;
+    this.longStepMs = longStepMs;
+  }
+
+  watchCores(resource: Resource, losesTime: boolean): void {
+    this.watch(resource);
+    this.cores = this.meters.at(-1);
+    this.losesCoreTime = losesTime;
+  }
+
+  /** Returns a test for the number of simulated calls that now use the resource: whether they are far more than its load explains. */
+  watch(resource: Resource): (calls: number) => boolean {
+    const newSimulatedMs = counterIncrease(resource.simulatedMs);
+    const meter = { resource, newSimulatedMs, newSampledMs: this.realIncrease(resource.sampledMs), used: 0 };
+    this.meters.push(meter);
+    return (calls) => {
+      if (calls < ALARM_CALLS) return false;
+      const { serving } = this.samples;
+      const usualCalls = (meter.used * serving) / this.k;
+      const isUnusual = calls >= ALARM_CALLS + usualCalls + 3 * Math.sqrt(usualCalls);
+      return isUnusual && this.k * calls > CROWDED_LOAD * resource.places() * serving;
+    };
+  }
+
+  /** Reports how much a total of the sample servers grows, for all real servers. */
+  watchTotal(totalOf: (slot: ServerIndex) => number, report: (increase: number) => void): void {
+    const increase = this.realIncrease(totalOf);
+    this.totals.push(() => report(increase()));
+  }
+
+  private realIncrease(totalOf: (slot: ServerIndex) => number): () => number {
+    const before = new Float64Array(SLOTS);
+    return () => {
+      let increase = 0;
+      for (const { slot, real } of this.samples.bySlot) {
+        const total = totalOf(slot);
+        increase += real.length * (total - before[slot]);
+        before[slot] = total;
+      }
+      return increase / this.speed;
+    };
+  }
+
+  /** Reports the use of all resources, and sets the speed for the next period. @param mayBeSlow whether no call waits for the sample */
+  update({ lengthMs, simulatedCalls, waiting }: Period, mayBeSlow: boolean): void {
+    const { k, samples, meters } = this;
+    const serversMs = Math.max(1, samples.serving) * lengthMs;
+    const weight = Math.min(1, (simulatedCalls + 1) / LOAD_CALLS);
+    for (const meter of meters) {
+      const simulatedMs = k * meter.newSimulatedMs();
+      const sampledMs = meter.newSampledMs();
+      meter.used += weight * (simulatedMs / serversMs - meter.used);
+      if (meter === this.cores)
+        meter.resource.report(this.workedMs(simulatedMs, sampledMs, serversMs * meter.resource.places()));
+      else meter.resource.report(this.isCrowded ? sampledMs : simulatedMs);
+    }
+    for (const report of this.totals) report();
+    this.calls += simulatedCalls;
+    this.rate += weight * ((k * simulatedCalls) / serversMs - this.rate);
+    this.alarmMs -= lengthMs;
+    this.askedMs -= lengthMs;
+    const slowdown =
+      STALE_MS / meters.reduce((ms, meter) => Math.max(ms, this.settlingMs(meter)), this.longStepMs);
+    const hasBacklog = waiting > (BACKLOG_MS * this.rate + BACKLOG_CALLS) * samples.serving;
+    const isSettled = samples.areAlike && this.calls > 2 * LOAD_CALLS && this.alarmMs <= 0;
+    this.isCalm = isSettled && !hasBacklog && slowdown >= SLOWDOWN_MIN;
+    this.isCrowded =
+      !isSettled ||
+      meters.some((meter) => meter !== this.cores && mayRunShort(meter.used, meter.resource.places()));
+    const wantedRate = Math.max(
+      this.isCrowded ? CROWDED_RATE : 0,
+      Math.sqrt((CALM_RATE * this.rate * samples.serving) / k),
+    );
+    const enough = wantedRate / this.rate / samples.open.length;
+    this.speed = this.isCalm && mayBeSlow ? Math.min(1, Math.max(1 / slowdown, enough)) : 1;
+  }
+
+  /**
+   * The mean core time of the simulated calls' steps varies far less than that of a few sample servers. Work beyond the capacity is done
+   * later. That does not hold for servers in different conditions, or for crowded cores, which lose time that no step asks for.
+   */
+  private workedMs(demandMs: number, sampledMs: number, capacityMs: number): number {
+    const dueMs = this.leftMs + demandMs;
+    const isByDemand = this.samples.areAlike && !this.losesCoreTime;
+    this.leftMs = isByDemand ? Math.max(0, dueMs - capacityMs) : 0;
+    return isByDemand ? dueMs - this.leftMs : sampledMs;
+  }
+
+  /** Whether the sample calls of other shards copy its answers. A calm sample gives them too late. */
+  get isAsked(): boolean {
+    return this.askedMs > 0 && !this.isCalm;
+  }
+
+  /** Whether its calls need their whole time. Otherwise only their steps of logic matter, and they make no calls of their own. */
+  get makesCalls(): boolean {
+    return this.isCrowded || this.isAsked;
+  }
+
+  /** Asks for its answers, and returns whether it already has some. */
+  ask(): boolean {
+    const { isAsked } = this;
+    this.askedMs = ALARM_MS;
+    return isAsked;
+  }
+
+  /** Makes the sample keep step until its next update. */
+  hurry(): void {
+    this.speed = 1;
+    this.isCalm = false;
+    this.isCrowded = true;
+  }
+
+  /** Something has changed, of which the loads know nothing yet. */
+  alarm(): void {
+    this.hurry();
+    this.alarmMs = ALARM_MS;
+  }
+
+  /** The relaxation time of a queue (Morse 1955): how long its waits take to follow a change [ms]. */
+  private settlingMs(meter: Meter): number {
+    const { resource, used } = meter;
+    const places = resource.places();
+    const heldMs = Math.max(this.longStepMs, used / this.rate || 0);
+    const ofQueue = heldMs / places / Math.max(0, 1 - Math.sqrt(used / places)) ** 2 || 0;
+    return Math.max(ofQueue, mayRunShort(used, places) ? heldMs : 0);
+  }
+}

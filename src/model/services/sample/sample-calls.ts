@@ -1,0 +1,367 @@
+import type { RandomStream } from "../../../kernel/random.ts";
+import type { Simulation } from "../../../kernel/simulation.ts";
+import { NOBODY } from "../../../kernel/waiting-lines.ts";
+import type { CallEnding, TaskSlot } from "../../base/numbers.ts";
+import type { Client } from "../../traffic/client.ts";
+import { LimitedPool } from "../connection-limit.ts";
+import {
+  type ConnectionPool,
+  clientOf,
+  ENDING_NO_CONNECTION,
+  ENDING_OK,
+  ENDING_STOPPED,
+  ENDING_TIMED_OUT,
+  type ServiceLink,
+} from "../link.ts";
+import {
+  ABOUT_NO_ORDER,
+  ABOUT_NONE_LEFT,
+  TASK_AWAITS_POOL,
+  TASK_CANCELS,
+  TASK_CONNECTED,
+  type Tasks,
+} from "../tasks.ts";
+import { MeasuredWaits } from "./measured-waits.ts";
+import type { Pace } from "./pace.ts";
+import { ROUTE_CACHED, Routes } from "./routes.ts";
+import type { CalledSample, SampleHost } from "./sample-host.ts";
+import { SamplePools } from "./sample-pools.ts";
+import type { SampleServers } from "./sample-servers.ts";
+import type { SampleWork } from "./sample-work.ts";
+import { ENDING_FINAL, LOG_SIZE, type Resume, type Wait, WaitLog } from "./waits.ts";
+
+interface SampleCallsOptions {
+  host: SampleHost;
+  sim: Simulation;
+  samples: SampleServers;
+  pace: Pace;
+  random: RandomStream;
+  work: SampleWork;
+}
+
+/** The calls of one kind of work to one shard. */
+export interface Target {
+  readonly tries: MeasuredWaits;
+  sample: CalledSample | undefined;
+  /** Sample calls that wait for an answer of that sample. */
+  waiting: number;
+  readonly answered: Resume;
+}
+
+/**
+ * The calls that sample calls make. They wait for their server's own pool, time out and retry, but reach no service. Instead, each try copies
+ * a simulated try. If that went to a sampled service of the region, the try copies one of that service's sample calls, which are many more.
+ *
+ * A try ends at its `dueMs` with its `status`. These are those of its timeout, until it knows of an earlier end.
+ */
+export class SampleCalls {
+  private readonly options: SampleCallsOptions;
+  private readonly sim: Simulation;
+  private readonly tasks: Tasks;
+  /** By kind of work, and by that and shard. */
+  private readonly routes: (Routes | undefined)[] = [];
+  private readonly targets: Target[][] = [];
+  private readonly allTargets: Target[] = [];
+  private readonly clients: Client[] = [];
+  /** The links of the simulated calls, which have the present terms. */
+  private readonly links: readonly ServiceLink[];
+  /** By link and shard. */
+  private readonly pools: SamplePools[][] = [];
+  /** By task: the answer that its latest try has copied. */
+  private readonly answers: (Wait | undefined)[] = [];
+  /** By task: when its latest try got a connection [ms]. */
+  private readonly sentMs: number[] = [];
+  private readonly dueHandler: number;
+  private readonly tryHandler: number;
+
+  constructor(options: SampleCallsOptions) {
+    const { sim } = options;
+    const { tasks } = options.work;
+    this.links = options.host.links();
+    this.options = options;
+    this.sim = sim;
+    this.tasks = tasks;
+    this.dueHandler = sim.register((task) => {
+      if (tasks.dueMs[task] === sim.now) this.endTry(task, tasks.status[task]);
+    }, "try of a sample call ends");
+    this.tryHandler = sim.register((task) => this.attempt(task, true), "sample call tries again");
+  }
+
+  /** Records where a simulated call goes. */
+  addRoute(kind: number, route: number, nowMs: number): void {
+    this.routes[kind] ??= new Routes();
+    this.routes[kind].add(route, nowMs);
+  }
+
+  targetOf(kind: number, shard: number): Target {
+    this.targets[kind] ??= [];
+    return this.targets[kind][shard] ?? this.addTarget(kind, shard);
+  }
+
+  private addTarget(kind: number, shard: number): Target {
+    const target: Target = {
+      tries: new MeasuredWaits((ageMs) => this.copyAgain(target, ageMs)),
+      sample: undefined,
+      waiting: 0,
+      answered: (task, tag, atMs, ending) => {
+        target.waiting--;
+        (target.sample as CalledSample).callers--;
+        this.resume(task, tag, atMs, ending);
+      },
+    };
+    this.targets[kind][shard] = target;
+    this.allTargets.push(target);
+    return target;
+  }
+
+  /** The answers that sample calls wait for must be known before their time comes. */
+  advanceCallees(): void {
+    for (const { waiting, sample } of this.allTargets) if (waiting > 0) sample?.advance();
+  }
+
+  from(caller: TaskSlot, place: number): void {
+    const { tasks } = this;
+    const { host, random } = this.options;
+    const { graph } = host;
+    const kind = graph.which[place];
+    const link = graph.link[place];
+    const route =
+      (this.options.pace.makesCalls ? this.routes[kind]?.draw(random) : undefined) ?? ROUTE_CACHED;
+    if (route < 0) {
+      this.endCall(caller, link, route === ROUTE_CACHED ? ENDING_OK : ENDING_STOPPED);
+      return;
+    }
+    const task = tasks.take();
+    const { length: shards } = graph.services[graph.serviceOf[kind]].servers;
+    tasks.caller[task] = caller;
+    tasks.server[task] = tasks.server[caller];
+    tasks.kind[task] = kind;
+    tasks.link[task] = link;
+    tasks.group[task] = graph.shard[place] < 0 ? route : graph.shard[place] % shards;
+    tasks.tries[task] = 0;
+    tasks.step[task] = tasks.step[caller];
+    this.answers[task] = undefined;
+    this.clients[link] ??= clientOf(graph.links[link], this.options.samples.all.length);
+    this.clients[link].countFirstAttempt();
+    this.attempt(task, true);
+  }
+
+  /** @param isNew whether the try meets the pool at another moment than the try before it */
+  private attempt(task: TaskSlot, isNew: boolean): void {
+    const { tasks, sim } = this;
+    const link = this.links[tasks.link[task]];
+    const pools = this.poolsOf(tasks.link[task], tasks.group[task]);
+    const slot = tasks.server[task];
+    tasks.tries[task]++;
+    tasks.calledMs[task] = sim.now;
+    if (pools !== undefined && isNew) {
+      pools.waits[slot] ??= new WaitLog(LOG_SIZE);
+      this.options.work.beginWait(task, pools.waits[slot]);
+    }
+    if (pools === undefined || pools.inUse.value[slot] < this.sizeOf(link, tasks.group[task]))
+      this.send(task, link, pools);
+    else if (link.plan.poolWaits) {
+      tasks.flags[task] = TASK_AWAITS_POOL;
+      pools.queue.join(slot, task);
+      pools.waiting.change(slot, 1, sim.now);
+      this.setDeadline(task, link);
+      this.endAt(task, sim.now + link.plan.poolTimeoutMs, ENDING_NO_CONNECTION);
+    } else this.endTry(task, ENDING_NO_CONNECTION);
+  }
+
+  /** Undefined if the link has no pool. */
+  poolsOf(link: number, shard: number): SamplePools | undefined {
+    if (this.links[link].plan.pool === Number.POSITIVE_INFINITY) return undefined;
+    this.pools[link] ??= [];
+    this.pools[link][shard] ??= this.addPools(this.links[link], shard);
+    return this.pools[link][shard];
+  }
+
+  private addPools(link: ServiceLink, shard: number): SamplePools {
+    const { host, sim, pace } = this.options;
+    const pools = new SamplePools();
+    const real = link.pool as ConnectionPool;
+    pools.areMany = pace.watch({
+      places: () => this.sizeOf(link, shard),
+      simulatedMs: () => pools.simulated.sumMs(0, host.sim.now),
+      sampledMs: (slot) => pools.inUse.sumMs(slot, sim.now),
+      report: (ms) => {
+        real.inUse.add(0, ms);
+        if (real instanceof LimitedPool) real.inUseTo.add(shard, ms);
+      },
+    });
+    pace.watchTotal(
+      (slot) => pools.waiting.sumMs(slot, sim.now),
+      (ms) => real.waiting.add(0, ms / host.k),
+    );
+    return pools;
+  }
+
+  /** A call takes a connection to any server, if that to its chosen server has none. So pools to each server work as one. */
+  private sizeOf({ plan }: ServiceLink, shard: number): number {
+    const { servers, firstGroup } = this.options.host;
+    return plan.poolToEachServer
+      ? plan.pool * Math.max(1, servers.members[firstGroup[plan.to] + shard].length)
+      : plan.pool;
+  }
+
+  private setDeadline(task: TaskSlot, { plan }: ServiceLink): void {
+    const { tasks } = this;
+    const dueMs = Math.min(tasks.calledMs[task] + plan.timeoutMs, tasks.cancelsAtMs(tasks.caller[task]));
+    tasks.dueMs[task] = Math.max(this.sim.now, dueMs);
+    tasks.status[task] = ENDING_TIMED_OUT;
+  }
+
+  /** Schedules the end of a try: at this time, or at the earlier end that it has. */
+  private endAt(task: TaskSlot, atMs: number, ending: CallEnding): void {
+    const { tasks, sim } = this;
+    if (atMs < tasks.dueMs[task]) {
+      tasks.dueMs[task] = Math.max(sim.now, atMs);
+      tasks.status[task] = ending;
+    }
+    if (tasks.dueMs[task] < Number.POSITIVE_INFINITY) sim.post(tasks.dueMs[task], this.dueHandler, task);
+  }
+
+  private send(task: TaskSlot, link: ServiceLink, pools: SamplePools | undefined): void {
+    const { tasks, sim } = this;
+    this.options.work.endWait(task, ENDING_OK);
+    pools?.inUse.change(tasks.server[task], 1, sim.now);
+    tasks.flags[task] = TASK_CONNECTED | (link.plan.cancels ? TASK_CANCELS : 0);
+    this.sentMs[task] = sim.now;
+    this.setDeadline(task, link);
+    this.copyTry(task, sim.now);
+    const hedgedMs = sim.now + link.plan.hedgeMs;
+    if (hedgedMs < tasks.dueMs[task]) this.copyTry(task, hedgedMs);
+  }
+
+  /** Lets the open tries to a target that were sent in the latest `ageMs` copy another one. They end with the first of both. */
+  private copyAgain(target: Target, ageMs: number): void {
+    const { tasks, sim } = this;
+    this.options.work.catchUp();
+    for (const [task, sentMs] of this.sentMs.entries()) {
+      const isOpen = (tasks.flags[task] & TASK_CONNECTED) !== 0 && sentMs >= sim.now - ageMs;
+      if (isOpen && this.targets[tasks.kind[task]]?.[tasks.group[task]] === target)
+        this.copyTry(task, sentMs);
+    }
+  }
+
+  /** Ends all tries to a database whose endpoints have changed. The real ones move to an instance that works. */
+  leaveInstancesOf(service: number): void {
+    const { tasks } = this;
+    const { serviceOf } = this.options.host.graph;
+    for (const kind of this.routes.keys()) if (serviceOf[kind] === service) this.routes[kind] = undefined;
+    // The waiting tries end first. Otherwise they would get the connections of the others.
+    for (const flag of [TASK_AWAITS_POOL, TASK_CONNECTED])
+      for (let task = 0; task < tasks.used; task++)
+        if ((tasks.flags[task] & flag) !== 0 && serviceOf[tasks.kind[task]] === service)
+          this.endAt(task, this.sim.now, ENDING_OK);
+  }
+
+  private copyTry(task: TaskSlot, fromMs: number): void {
+    const { tasks, sim } = this;
+    const { random, work, samples, pace } = this.options;
+    const kind = tasks.kind[task];
+    const target = this.targetOf(kind, tasks.group[task]);
+    const simulated = target.tries.leader(sim.now + work.lagMs, random);
+    const { sample } = target;
+    if (simulated === undefined || simulated.wayMs < 0 || sample?.ask() !== true) {
+      this.follow(simulated, this.resume, task, fromMs);
+      return;
+    }
+    const isRetry = tasks.tries[task] > 1;
+    const failed = this.answers[task];
+    // A retry at the same instant meets the same full server.
+    if (
+      failed?.tookMs === 0 &&
+      sample.hasOneServer &&
+      simulated.wayMs + this.links[tasks.link[task]].plan.pauseMs === 0
+    ) {
+      this.follow(failed, this.resume, task, fromMs);
+      return;
+    }
+    if (isRetry && !pace.isCalm)
+      sample.countRetry(
+        tasks,
+        task,
+        sim.now,
+        samples.bySlot[tasks.server[task]].real.length,
+        this.answers[task],
+      );
+    const answer = sample.answerFor(kind, isRetry, sim.now + work.lagMs);
+    this.answers[task] = answer;
+    target.waiting++;
+    sample.callers++;
+    this.follow(answer, target.answered, task, fromMs + simulated.wayMs);
+  }
+
+  private follow(leader: Wait | undefined, resume: Resume, task: TaskSlot, fromMs: number): void {
+    const tag = this.tasks.version[task];
+    if (leader === undefined) resume(task, tag, fromMs, ENDING_OK);
+    else leader.follow(resume, task, tag, fromMs);
+    if (leader?.isOpen === true) this.endAt(task, Number.POSITIVE_INFINITY, ENDING_TIMED_OUT);
+  }
+
+  private readonly resume: Resume = (task, tag, atMs, ending) => {
+    // A try that its own caller has withdrawn says nothing about the service.
+    if (this.tasks.version[task] === tag)
+      this.endAt(task, atMs, ending === ENDING_STOPPED ? ENDING_OK : ending);
+  };
+
+  private endTry(task: TaskSlot, ending: CallEnding): void {
+    const { tasks, sim } = this;
+    const caller = tasks.caller[task];
+    const link = tasks.link[task];
+    const client = this.clients[link];
+    const hasWaited = tasks.flags[task] !== 0;
+    this.options.work.endWait(task, ending);
+    this.leavePool(task);
+    const isGood = ending === ENDING_OK || ending === ENDING_FINAL;
+    if (
+      isGood ||
+      tasks.isDead(caller) ||
+      tasks.isCancelled(caller, sim.now) ||
+      !client.triesAgain(tasks.tries[task])
+    ) {
+      tasks.free(task);
+      this.endCall(caller, link, ending);
+      return;
+    }
+    tasks.endTry(task);
+    const pauseMs = client.pauseMs(tasks.tries[task], this.options.random);
+    if (pauseMs === 0) this.attempt(task, hasWaited);
+    else sim.post(sim.now + pauseMs, this.tryHandler, task);
+  }
+
+  /** Returns a try's connection, or its place in the queue for one. */
+  private leavePool(task: TaskSlot): void {
+    const { tasks, sim } = this;
+    const pools = this.poolsOf(tasks.link[task], tasks.group[task]);
+    const slot = tasks.server[task];
+    const flags = tasks.flags[task];
+    tasks.flags[task] = 0;
+    if (pools === undefined || flags === 0) return;
+    if (flags === TASK_AWAITS_POOL) {
+      pools.queue.leave(slot, task);
+      pools.waiting.change(slot, -1, sim.now);
+      return;
+    }
+    pools.inUse.change(slot, -1, sim.now);
+    const link = this.links[tasks.link[task]];
+    while (
+      pools.queue.first(slot) !== NOBODY &&
+      pools.inUse.value[slot] < this.sizeOf(link, tasks.group[task])
+    ) {
+      pools.waiting.change(slot, -1, sim.now);
+      this.send(pools.queue.take(slot), link, pools);
+    }
+  }
+
+  private endCall(caller: TaskSlot, link: number, ending: CallEnding): void {
+    const { isOptional, fallback } = this.links[link].plan;
+    const { work } = this.options;
+    if (ending === ENDING_FINAL) work.heard(caller, ENDING_OK, isOptional, false, ABOUT_NONE_LEFT);
+    else if (ending !== ENDING_OK && fallback !== undefined && !this.tasks.isDead(caller))
+      this.from(caller, fallback);
+    else work.heard(caller, ending, isOptional, false, ABOUT_NO_ORDER);
+  }
+}

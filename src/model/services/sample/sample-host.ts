@@ -1,0 +1,47 @@
+import type { RandomStream } from "../../../kernel/random.ts";
+import type { Simulation } from "../../../kernel/simulation.ts";
+import type { ServerIndex, TaskSlot } from "../../base/numbers.ts";
+import type { Priorities } from "../../overload/priorities.ts";
+import type { ServiceGraph } from "../graph.ts";
+import type { ServiceLink } from "../link.ts";
+import type { Servers } from "../servers.ts";
+import type { Tasks } from "../tasks.ts";
+import type { Parts } from "../work.ts";
+import type { Wait } from "./waits.ts";
+
+/** The services of a region in the run, as their samples need them. */
+export interface SampleHost {
+  readonly sim: Simulation;
+  readonly graph: ServiceGraph;
+  readonly tasks: Tasks;
+  readonly servers: Servers;
+  readonly firstGroup: readonly number[];
+  readonly parts: Parts;
+  readonly priorities: readonly (Priorities | undefined)[];
+  readonly k: number;
+  readonly salt: number;
+  /** By kind of work: its estimated real calls at the peak, in all regions [1/s]. */
+  readonly peakRps: readonly number[];
+  /** When faults begin and end, in ascending order [ms]. */
+  readonly faultsMs: readonly number[];
+  links(): readonly ServiceLink[];
+  reaches(server: ServerIndex): boolean;
+  streamOf(service: number, shard: number): RandomStream;
+  /** Undefined if the group has no sample yet. */
+  sampleOf(group: number): CalledSample | undefined;
+}
+
+/** A shard's sample, as the sample calls of other shards use it. */
+export interface CalledSample {
+  /** Asks for its answers, and returns whether it has current ones. */
+  ask(): boolean;
+  readonly hasOneServer: boolean;
+  /** Sample calls that wait for one of its answers. */
+  callers: number;
+  /** Simulates it up to the time of the run. */
+  advance(): void;
+  /** The wait for the answer to one of its calls that began shortly before a time of the run. */
+  answerFor(kind: number, isRetry: boolean, atMs: number): Wait | undefined;
+  /** Adds the retry of a sample call, which stands for `realCalls`, and repeats the call with a `failed` answer. */
+  countRetry(tasks: Tasks, task: TaskSlot, nowMs: number, realCalls: number, failed: Wait | undefined): void;
+}

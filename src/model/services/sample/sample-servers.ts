@@ -1,0 +1,248 @@
+import { greatest, group, range, sort, sum } from "d3-array";
+import type { RandomStream } from "../../../kernel/random.ts";
+import type { ServerIndex } from "../../base/numbers.ts";
+import { createOverloadControl } from "../../overload/create-overload-control.ts";
+import { combinedEffect, type FaultEffect } from "../fault-effect.ts";
+import type { ServicePlan } from "../graph.ts";
+import { Servers } from "../servers.ts";
+import type { SampleHost } from "./sample-host.ts";
+import { LOG_SIZE, WaitLog } from "./waits.ts";
+
+/** Sample calls for each simulated call. A shard has as many sample servers as that takes, within these limits. */
+const SAMPLE_CALLS = 4;
+const ALIKE_MAX = 16;
+/** A balancer that counts open calls needs a choice. */
+const BALANCED_MIN = 8;
+/**
+ * While a long step holds up a sample server, it holds up that share of the shard's calls. So a shard has a sample server for each `STEP_MS`
+ * of its longest step. Beyond `LONG_STEPS_MIN` servers, these may get `AFFORDABLE_RPS` calls together.
+ */
+const STEP_MS = 20;
+const LONG_STEPS_MIN = 4;
+const AFFORDABLE_RPS = 3000;
+/** Sample servers of a shard at one time, in all conditions. */
+export const SLOTS = 64;
+
+const DOWN: readonly FaultEffect[] = [{ ...combinedEffect([]), failShare: 1 }];
+const UNREACHABLE: readonly FaultEffect[] = [{ ...combinedEffect([]), silentShare: 1 }];
+
+/** A server that gets the whole traffic of a real one, and stands for all real servers with its history. */
+export class SampleServer {
+  /** Its number, and that of its group, in the sample's `Servers`. */
+  readonly slot: ServerIndex;
+  real: ServerIndex[] = [];
+  /** Its faults, and whether it gets calls, as a text that is equal for equal servers. */
+  condition = "";
+  isOpen = false;
+  /** The waits of its calls: for a thread, of first tries and of retries, and by place for a step of logic. */
+  readonly admissions = [new WaitLog(LOG_SIZE), new WaitLog(LOG_SIZE)] as const;
+  readonly logic: WaitLog[] = [];
+
+  constructor(slot: ServerIndex) {
+    this.slot = slot;
+  }
+}
+
+interface SampleServersOptions {
+  host: SampleHost;
+  service: number;
+  /** The group of the real servers. */
+  group: number;
+  /** The p99 of the longest step [ms]. */
+  longestMs: number;
+  random: RandomStream;
+  /** Ends all tasks of a sample server. */
+  lose: (slot: ServerIndex) => void;
+}
+
+/**
+ * Decides which real servers of a shard each sample server stands for. Real servers whose condition differs from the others', such as a slow
+ * one, get a sample server of their own, and so do new servers. It is merged with another once its backlog is the same again.
+ */
+export class SampleServers {
+  readonly servers = new Servers(SLOTS);
+  /** The sample servers that stand for real servers, and those of them that get calls. */
+  all: SampleServer[] = [];
+  open: SampleServer[] = [];
+  /** The sample server of the latest sample call. */
+  chosen: SampleServer | undefined = undefined;
+  /** The most real servers that an open one stands for. */
+  weightMax = 1;
+  /** The real servers that get calls and work on them, and whether all that get calls are in the same condition, and not frozen. */
+  serving = 0;
+  areAlike = true;
+  readonly bySlot: SampleServer[] = [];
+  readonly countsOpenCalls: boolean;
+  private readonly options: SampleServersOptions;
+  private readonly real: Servers;
+  private readonly plan: ServicePlan;
+  /** A real server that has left keeps its entry, for its remaining tasks. */
+  private readonly byReal = new Map<ServerIndex, SampleServer>();
+  private turn = 0;
+  private wanted = 0;
+
+  constructor(options: SampleServersOptions) {
+    this.options = options;
+    this.real = options.host.servers;
+    this.plan = options.host.graph.services[options.service];
+    this.countsOpenCalls = this.plan.choose === "leastBusy" || this.plan.choose === "twoChoices";
+  }
+
+  of(real: ServerIndex): SampleServer | undefined {
+    return this.byReal.get(real);
+  }
+
+  /** Follows a change of the real servers. */
+  regroup(nowMs: number): void {
+    const { real } = this;
+    const { group: shard } = this.options;
+    const open = new Set(real.open[shard]);
+    const conditionOf = (server: ServerIndex) =>
+      `${open.has(server)} ${JSON.stringify(this.faultsOf(server))}`;
+    const newcomers = new Set(real.members[shard]);
+    this.wanted = this.countWanted();
+    for (const sample of this.all) {
+      // A server that goes down or comes back has another process.
+      const wasDown = this.servers.effectsOn(sample.slot) === DOWN;
+      const staying = sample.real.filter(
+        (server) => real.isMember(server) && real.isDown(server) === wasDown,
+      );
+      const heirs = greatest(group(staying, conditionOf).values(), ({ length }) => length) ?? [];
+      const endsTasks =
+        sample.real.some((server) => real.isDown(server)) || this.servers.isFrozen(sample.slot);
+      if (heirs.length === 0 && endsTasks) this.options.lose(sample.slot);
+      sample.real = heirs;
+      for (const server of heirs) newcomers.delete(server);
+    }
+    this.all = this.all.filter((sample) => sample.real.length > 0);
+    for (const alike of group(newcomers, conditionOf).values()) this.addFor(alike, nowMs);
+    for (const sample of this.all) {
+      const [first] = sample.real;
+      sample.condition = conditionOf(first);
+      sample.isOpen = open.has(first);
+      this.servers.applyFaults(sample.slot, this.faultsOf(first));
+    }
+    this.listOpen();
+  }
+
+  /** Gives the real servers of a surplus sample server to an equal one. Its own calls still end. */
+  merge(): void {
+    if (this.all.length <= this.wanted) return;
+    for (const alike of group(this.all, ({ condition }) => condition).values()) {
+      const [smallest, ...others] = sort(alike, ({ real }) => real.length);
+      const heir = others.find((other) => this.haveSameBacklog(smallest, other));
+      if (heir === undefined || alike.length <= this.samplesFor(alike.flatMap(({ real }) => real))) continue;
+      for (const server of smallest.real.splice(0)) this.assign(server, heir);
+      this.all = this.all.filter((sample) => sample !== smallest);
+      this.listOpen();
+    }
+  }
+
+  private listOpen(): void {
+    this.open = this.all.filter(({ isOpen }) => isOpen);
+    this.weightMax = Math.max(1, ...this.open.map(({ real }) => real.length));
+    const isWorking = ({ slot }: SampleServer) => ![DOWN, UNREACHABLE].includes(this.servers.effectsOn(slot));
+    const working = this.open.filter(isWorking);
+    this.serving = sum(working, ({ real }) => real.length);
+    this.areAlike =
+      working.length === this.open.length &&
+      new Set(working.map(({ condition }) => condition)).size === 1 &&
+      !this.all.some(({ slot }) => this.servers.isFrozen(slot));
+  }
+
+  /** The sample server for the next sample call, as the balancer chooses it. */
+  choose(): SampleServer {
+    const { open, plan } = this;
+    const { random } = this.options;
+    const { openCalls } = this.servers;
+    const { length } = open;
+    this.turn =
+      plan.choose === "inTurn" || plan.choose === "leastBusy" ? this.turn + 1 : random.integer(length);
+    if (this.turn >= length) this.turn = 0;
+    let chosen = open[this.turn];
+    if (this.countsOpenCalls && length > 1) {
+      const rivals = plan.choose === "leastBusy" ? length - 1 : 1;
+      const first = this.turn + 1 + (plan.choose === "leastBusy" ? 0 : random.integer(length - 1));
+      for (let i = 0; i < rivals; i++) {
+        const rival = open[(first + i) % length];
+        if (openCalls[rival.slot] < openCalls[chosen.slot]) chosen = rival;
+      }
+    }
+    this.chosen = chosen;
+    return chosen;
+  }
+
+  /**
+   * The number of real calls until the next sample call. A sample call stands for one call to each real server of its sample server. A
+   * rotation gives each server its calls more regularly than chance does.
+   */
+  gapAfter({ real }: SampleServer): number {
+    const { plan, real: servers } = this;
+    const { random, group: shard } = this.options;
+    const draw = random.exponential(1);
+    if (plan.choose === "random") return (draw * servers.open[shard].length) / this.open.length;
+    if (plan.choose === "twoChoices") return draw * real.length;
+    return real.length + Math.sqrt(real.length) * (draw - 1);
+  }
+
+  private faultsOf(server: ServerIndex): readonly FaultEffect[] {
+    const { real } = this;
+    if (real.isDown(server)) return DOWN;
+    return this.options.host.reaches(server) ? real.effectsOn(server) : UNREACHABLE;
+  }
+
+  /** The number of sample servers for a shard whose servers are all alike. */
+  private countWanted(): number {
+    const { host, service, group: shard, longestMs } = this.options;
+    const { length: servers } = this.real.members[shard];
+    const peakRps =
+      sum(host.peakRps, (rps, kind) => (host.graph.serviceOf[kind] === service ? rps : 0)) /
+      this.plan.servers.length;
+    const affordable = servers * Math.max(1 / host.k, AFFORDABLE_RPS / peakRps);
+    const wanted = Math.max(
+      Math.min((servers * SAMPLE_CALLS) / host.k, affordable),
+      Math.min(longestMs / STEP_MS, Math.max(LONG_STEPS_MIN, affordable)),
+      this.countsOpenCalls ? BALANCED_MIN : 1,
+    );
+    return Math.min(servers, ALIKE_MAX, Math.round(wanted));
+  }
+
+  /** Some servers in the same condition get their share of the sample servers. */
+  private samplesFor(alike: readonly ServerIndex[]): number {
+    const { real } = this;
+    const { group: shard } = this.options;
+    return real.isDown(alike[0]) ? 1 : Math.ceil((this.wanted * alike.length) / real.members[shard].length);
+  }
+
+  private addFor(real: readonly ServerIndex[], nowMs: number): void {
+    const added = range(this.samplesFor(real)).flatMap(() => this.add(nowMs) ?? []);
+    const samples = added.length > 0 ? added : this.all;
+    for (const [i, server] of real.entries()) this.assign(server, samples[i % samples.length]);
+  }
+
+  /** Undefined if all slots are in use. */
+  private add(nowMs: number): SampleServer | undefined {
+    const { servers, bySlot, plan } = this;
+    const isFree = (sample: SampleServer) => !this.all.includes(sample) && this.callsOn(sample) === 0;
+    const slot = bySlot.find(isFree)?.slot ?? bySlot.length;
+    if (slot === SLOTS) return undefined;
+    if (slot === servers.count) servers.setState(servers.add(slot, slot, plan), "running", nowMs);
+    servers.controls[slot] = plan.overload && createOverloadControl(plan.overload);
+    bySlot[slot] = new SampleServer(slot);
+    this.all.push(bySlot[slot]);
+    return bySlot[slot];
+  }
+
+  private assign(server: ServerIndex, sample: SampleServer): void {
+    sample.real.push(server);
+    this.byReal.set(server, sample);
+  }
+
+  callsOn({ slot }: SampleServer): number {
+    return this.servers.busy[slot] + this.servers.queue.length(slot);
+  }
+
+  private haveSameBacklog(a: SampleServer, b: SampleServer): boolean {
+    return Math.abs(this.callsOn(a) - this.callsOn(b)) <= 1 + this.callsOn(b) / 10;
+  }
+}

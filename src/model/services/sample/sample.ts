@@ -1,0 +1,373 @@
+import { bisectRight, sum } from "d3-array";
+import type { RandomStream } from "../../../kernel/random.ts";
+import { Simulation } from "../../../kernel/simulation.ts";
+import { NOBODY } from "../../../kernel/waiting-lines.ts";
+import type { ServerIndex, TaskSlot } from "../../base/numbers.ts";
+import { SERVICE_VERB_END, type ServiceGraph } from "../graph.ts";
+import type { Tasks } from "../tasks.ts";
+import { Flows } from "./flows.ts";
+import type { MeasuredWaits } from "./measured-waits.ts";
+import { Pace } from "./pace.ts";
+import { SampleCalls } from "./sample-calls.ts";
+import type { CalledSample, SampleHost } from "./sample-host.ts";
+import { type SampleServer, SampleServers } from "./sample-servers.ts";
+import { SampleWork } from "./sample-work.ts";
+import type { Resume, Wait, WaitLog } from "./waits.ts";
+
+/** A sample catches up with the run, and reports its gauges, at least this often [ms]. */
+const REPORT_MS = 100;
+/** A calm sample catches up at most this often, which saves time [ms]. */
+const CALM_STEP_MS = 25;
+/** While simulated calls wait for their leaders, it catches up after a time between these [ms]. */
+const WATCH_MS = { min: 0.05, max: 20 };
+/**
+ * How many waits a leader is older than the latest, unless that is over `LEADER_AGE_MAX_MS` ago. The latest step of logic is more often
+ * followed by a long gap, in which it has the cores to itself. No later call affects a wait in a queue.
+ */
+const BACK = { logic: 8, queue: 2, answer: 8 };
+const LEADER_AGE_MAX_MS = 500;
+
+/**
+ * A few servers of one shard with all their real calls, in a small simulation with its own clock. It catches up with the run whenever a
+ * call needs it.
+ */
+export class Sample implements CalledSample {
+  readonly sim = new Simulation({ name: "sample servers" });
+  readonly samples: SampleServers;
+  readonly calls: SampleCalls;
+  readonly work: SampleWork;
+  readonly pace: Pace;
+  /** Simulated calls, and sample calls of other shards, that wait for the end of a leader's wait. */
+  followers = 0;
+  callers = 0;
+  private readonly host: SampleHost;
+  private readonly group: number;
+  private readonly random: RandomStream;
+  private readonly flows: Flows;
+  /** By kind of work: what its calls wait for outside the sample. */
+  private readonly measured: MeasuredWaits[][] = [];
+  /** The time of the run up to which the sample has been simulated [ms]. */
+  private atMs: number;
+  /** The real calls until the next sample call. */
+  private gap = -0;
+  private simulatedCalls = 0;
+  private sampleCalls = 0;
+  private isAdvancing = false;
+  private isOutdated = true;
+  /** The time of the run at which it next catches up; Infinity while it has no calls [ms]. */
+  private tickMs = Number.POSITIVE_INFINITY;
+  private readonly tickHandler: number;
+  /** When a simulated call last began to wait for its leader, and how old that was [ms]. */
+  private followedMs = -0;
+  private headStartMs = -0;
+  private areManyThreads: (calls: number) => boolean = () => false;
+  private readonly reported = { atMs: -0, simulatedCalls: 0 };
+
+  constructor(host: SampleHost, service: number, group: number) {
+    const { sim } = this;
+    const random = host.streamOf(service, group - host.firstGroup[service]);
+    const longestMs = longestStepMs(host.graph, service);
+    this.host = host;
+    this.group = group;
+    this.random = random;
+    this.atMs = host.sim.now;
+    this.reported.atMs = host.sim.now;
+    sim.runBefore(host.sim.now);
+    this.flows = new Flows(host, service, random);
+    this.samples = new SampleServers({
+      host,
+      service,
+      group,
+      longestMs,
+      random,
+      lose: (slot) => this.work.loseTasks(slot),
+    });
+    this.pace = new Pace(this.samples, host.k, longestMs / 4);
+    const { samples, pace } = this;
+    this.work = new SampleWork({
+      host,
+      service,
+      group,
+      sim,
+      samples,
+      pace,
+      random,
+      from: (task, place) => this.calls.from(task, place),
+      catchUp: () => this.advance(),
+    });
+    this.calls = new SampleCalls({ host, sim, samples, pace, random, work: this.work });
+    this.tickHandler = host.sim.register(() => this.tick(), "sample servers catch up");
+    this.watchServers(service);
+  }
+
+  private watchServers(service: number): void {
+    const { host, group, sim, pace } = this;
+    const { threads, cpuLimit, crowding } = host.graph.services[service];
+    const { servers } = this.samples;
+    const real = host.servers;
+    pace.watchCores(
+      {
+        places: () => cpuLimit,
+        simulatedMs: () => real.demandMs[group],
+        sampledMs: (slot) => servers.working.sumMs(slot, sim.now),
+        report: (ms) => real.working.add(group, ms),
+      },
+      crowding > 0,
+    );
+    this.areManyThreads = pace.watch({
+      places: () => threads,
+      simulatedMs: () => real.held.unweightedMs(group, host.sim.now),
+      sampledMs: (slot) => servers.held.sumMs(slot, sim.now),
+      report: (ms) => real.held.add(group, ms),
+    });
+    pace.watchTotal(
+      (slot) => servers.waiting.sumMs(slot, sim.now),
+      (ms) => real.waiting.add(group, ms / host.k),
+    );
+    for (const count of ["periods", "throttled"] as const)
+      pace.watchTotal(
+        (slot) => servers[count][slot],
+        (periods) => {
+          real[count][group] += periods;
+        },
+      );
+  }
+
+  /** The work of the sample so far, in events. */
+  get events(): number {
+    return this.sim.eventsFired + this.sampleCalls;
+  }
+
+  get isCalm(): boolean {
+    return this.pace.isCalm;
+  }
+
+  ask(): boolean {
+    return this.pace.ask();
+  }
+
+  /** The real calls that now wait for a thread or a core. */
+  get waiting(): number {
+    return sum(this.samples.all, ({ slot, real }) => real.length * this.work.waitingOn(slot));
+  }
+
+  /** The real calls that frozen servers keep. */
+  get stalled(): number {
+    return sum(this.samples.all, ({ slot, real }) => real.length * this.work.frozen.waitingFor(slot));
+  }
+
+  /** Adds a simulated call that arrives now to its flow. */
+  count(task: TaskSlot): void {
+    this.wake();
+    this.simulatedCalls++;
+    const isBurst = this.flows.count(task);
+    if (isBurst) this.hurry();
+    if (this.areManyThreads(this.host.servers.held.value[this.group])) this.alarm();
+    if (isBurst || this.isDue()) this.simulate();
+  }
+
+  countRetry(tasks: Tasks, task: TaskSlot, nowMs: number, realCalls: number, failed: Wait | undefined): void {
+    this.wake();
+    this.flows.addRetries(tasks, task, nowMs, realCalls, failed);
+  }
+
+  /** An idle sample has had no calls, so it skips the time since its last tick. */
+  private wake(): void {
+    if (this.tickMs < Number.POSITIVE_INFINITY) return;
+    const { now } = this.host.sim;
+    this.sim.runBefore(this.sim.now + this.pace.speed * (now - this.atMs));
+    this.atMs = now;
+    this.tickAt(nextReportMs(now));
+  }
+
+  /** Call this when the real servers have changed. Several changes may follow at the same instant. */
+  outdate(): void {
+    if (this.isOutdated) return;
+    this.wake();
+    this.simulate();
+    this.report();
+    this.pace.alarm();
+    this.isOutdated = true;
+    this.tickAt(this.host.sim.now);
+  }
+
+  private hurry(): void {
+    if (this.isCalm || !this.pace.isCrowded) this.report();
+    this.pace.hurry();
+  }
+
+  alarm(): void {
+    this.hurry();
+    this.pace.alarm();
+  }
+
+  private isDue(): boolean {
+    return this.isOutdated || this.host.sim.now - this.atMs > (this.pace.speed < 1 ? CALM_STEP_MS : 0);
+  }
+
+  advance(): void {
+    if (this.isDue()) this.simulate();
+  }
+
+  /** Lets the flows' calls arrive, evenly over the time since the sample last caught up. */
+  private simulate(): void {
+    // Services may call each other.
+    if (this.isAdvancing) return;
+    this.isAdvancing = true;
+    const { sim, flows, samples, host, pace } = this;
+    const eventsBefore = this.events;
+    if (this.isOutdated) samples.regroup(sim.now);
+    this.isOutdated = false;
+    this.calls.advanceCallees();
+    const passedMs = host.sim.now - this.atMs;
+    const fromMs = sim.now;
+    const toMs = fromMs + pace.speed * passedMs;
+    const flowed = flows.pass(passedMs);
+    const realCalls = samples.open.length === 0 ? 0 : flowed * host.k * pace.speed;
+    this.work.lagMs = this.atMs - fromMs;
+    while (this.gap < realCalls) {
+      sim.runBefore(Math.min(toMs, fromMs + ((toMs - fromMs) * this.gap) / realCalls));
+      const sample = samples.choose();
+      this.sampleCalls++;
+      this.work.call(flows.draw(), sample);
+      this.gap += samples.gapAfter(sample);
+    }
+    this.gap -= realCalls;
+    sim.runBefore(toMs);
+    this.atMs = host.sim.now;
+    this.isAdvancing = false;
+    host.sim.tookWorkOf(this.events - eventsBefore);
+  }
+
+  /** The sample server of a real server, up to date. */
+  serverOf(real: ServerIndex): SampleServer | undefined {
+    this.advance();
+    return this.samples.of(real);
+  }
+
+  /** A real server for a simulated call, if the balancer counts open calls. Only the sample has their real numbers. */
+  chooseServer(): number {
+    if (!this.samples.countsOpenCalls || (this.isCalm && !this.isOutdated)) return NOBODY;
+    this.advance();
+    const { real = [], isOpen = false } = this.samples.chosen ?? {};
+    return isOpen && real.length > 0 ? real[this.random.integer(real.length)] : NOBODY;
+  }
+
+  /** A leader for a simulated call that begins to wait now. */
+  leaderIn(log: WaitLog | undefined, kind: "logic" | "queue"): Wait | undefined {
+    return log?.before(
+      this.sim.now,
+      this.isCalm ? BACK.logic : BACK[kind],
+      this.pace.speed * LEADER_AGE_MAX_MS,
+    );
+  }
+
+  /** A leader for the wait for a thread; undefined if there is no such wait. */
+  admissionFor({ admissions }: SampleServer, isRetry: boolean): Wait | undefined {
+    if (!this.work.mayWaitForThreads) return undefined;
+    const [first, retries] = admissions;
+    return this.leaderIn(isRetry && !this.hasOneServer && retries.count > 0 ? retries : first, "queue");
+  }
+
+  /** Begins a wait of a simulated call with this kind of work. */
+  measure(waits: MeasuredWaits, kind: number): Wait {
+    this.measured[kind] ??= [];
+    if (!this.measured[kind].includes(waits)) this.measured[kind].push(waits);
+    const { sim, faultsMs } = this.host;
+    return waits.begin(sim.now, faultsMs[bisectRight(faultsMs, sim.now) - 1]);
+  }
+
+  /** Whether a simulated call takes a thread without a wait, to measure what the sample calls are waiting for. */
+  takesProbe(kind: number): boolean {
+    return this.measured[kind]?.some((waits) => waits.takesProbe(this.host.sim.now)) ?? false;
+  }
+
+  get hasOneServer(): boolean {
+    return this.host.servers.open[this.group].length === 1;
+  }
+
+  answerFor(kind: number, isRetry: boolean, atMs: number): Wait | undefined {
+    const { random, work } = this;
+    if (atMs > this.atMs) this.advance();
+    const log = (isRetry && work.answersToRetries[kind]) || work.answers[kind];
+    const clockMs = this.sim.now - (this.atMs - atMs);
+    let leader: Wait | undefined;
+    // Sample servers stand for different numbers of real servers.
+    for (let i = 0; i < BACK.answer; i++) {
+      leader = log?.before(clockMs, 1 + random.integer(BACK.answer), LEADER_AGE_MAX_MS);
+      if (leader === undefined || leader.weight >= this.samples.weightMax * random.uniform()) break;
+    }
+    if (leader?.isOpen === true) this.advance();
+    return leader;
+  }
+
+  /** Lets a simulated call wait for a leader whose wait has not ended. */
+  follow(leader: Wait, resume: Resume, task: TaskSlot): void {
+    const { now } = this.host.sim;
+    this.followers++;
+    this.followedMs = now;
+    this.headStartMs = this.sim.now - leader.begunMs;
+    leader.follow(resume, task, this.group, now);
+    if (this.pace.speed < 1) {
+      this.simulate();
+      this.hurry();
+    }
+    this.tickAt(now + this.watchMs());
+  }
+
+  /** The time until the next look at the leaders. Up to their head start, it delays no follower; beyond that, by a small share of its wait. */
+  private watchMs(): number {
+    const waitedMs = this.host.sim.now - this.followedMs;
+    return Math.min(WATCH_MS.max, Math.max(WATCH_MS.min, this.headStartMs, waitedMs / 4));
+  }
+
+  private tickAt(atMs: number): void {
+    if (atMs >= this.tickMs) return;
+    this.tickMs = atMs;
+    this.host.sim.post(atMs, this.tickHandler);
+  }
+
+  private tick(): void {
+    const { now } = this.host.sim;
+    if (now !== this.tickMs) return;
+    this.simulate();
+    this.tickMs = Number.POSITIVE_INFINITY;
+    if (now % REPORT_MS === 0) {
+      const isIdle =
+        this.work.size === 0 && !this.flows.isFlowing && this.reported.simulatedCalls === this.simulatedCalls;
+      this.report();
+      this.samples.merge();
+      if (isIdle && this.host.servers.held.value[this.group] === 0) return;
+    }
+    this.tickAt(
+      Math.min(nextReportMs(now), this.followers > 0 ? now + this.watchMs() : Number.POSITIVE_INFINITY),
+    );
+  }
+
+  private report(): void {
+    const { reported, simulatedCalls } = this;
+    const { now } = this.host.sim;
+    if (now === reported.atMs) return;
+    const period = {
+      lengthMs: now - reported.atMs,
+      simulatedCalls: simulatedCalls - reported.simulatedCalls,
+      waiting: this.waiting,
+    };
+    this.pace.update(period, this.followers + this.callers === 0);
+    reported.atMs = now;
+    reported.simulatedCalls = simulatedCalls;
+  }
+}
+
+const nextReportMs = (nowMs: number): number => REPORT_MS * (Math.floor(nowMs / REPORT_MS) + 1);
+
+/** The p99 of a service's longest step [ms]. */
+function longestStepMs({ serviceOf, start, verb, distribution }: ServiceGraph, service: number): number {
+  let longestMs = 0;
+  for (const [kind, owner] of serviceOf.entries()) {
+    if (owner !== service) continue;
+    for (let place = start[kind]; place < verb.length && verb[place] !== SERVICE_VERB_END; place++)
+      longestMs = Math.max(longestMs, distribution[place]?.quantile(0.99) ?? 0);
+  }
+  return longestMs;
+}

@@ -1,0 +1,158 @@
+import { NOBODY } from "../../../kernel/waiting-lines.ts";
+import type { CallEnding, TaskSlot } from "../../base/numbers.ts";
+import type { NamedDatabase } from "../../databases/database.ts";
+import { Calls, type CallsOptions } from "../calls.ts";
+import {
+  type ConnectionPool,
+  ENDING_NO_CONNECTION,
+  ENDING_OK,
+  ENDING_STOPPED,
+  ENDING_TIMED_OUT,
+  type ServiceLink,
+} from "../link.ts";
+import { CALLER_GONE, isFinal } from "../tasks.ts";
+import { ROUTE_CACHED, ROUTE_STOPPED } from "./routes.ts";
+import type { Sample } from "./sample.ts";
+import type { Target } from "./sample-calls.ts";
+import type { SamplePools } from "./sample-pools.ts";
+import type { Samples } from "./samples.ts";
+import { ENDING_FINAL, type Wait } from "./waits.ts";
+
+/** A simulated try that sample calls copy. It has no `wait` once it has ended. */
+interface MeasuredTry {
+  wait: Wait | undefined;
+  target: Target | undefined;
+  pools: SamplePools | undefined;
+}
+
+const NOT_MEASURED: MeasuredTry = { wait: undefined, target: undefined, pools: undefined };
+
+/**
+ * Simulated calls, in a region with sampled services. The call of a sampled service copies its wait for a connection from a sample call.
+ * Sample calls in turn copy where it goes, and how long it takes.
+ */
+export class SampledCalls extends Calls {
+  private readonly samples: Samples;
+  private readonly awaitConnection: ReturnType<Samples["follower"]>;
+  /** By task. */
+  private readonly measured: MeasuredTry[] = [];
+
+  constructor(options: CallsOptions, samples: Samples) {
+    super(options);
+    this.samples = samples;
+    this.awaitConnection = samples.follower("sampled call gets a connection", (task, ending) =>
+      this.waitedForConnection(task, ending),
+    );
+  }
+
+  /** The sample of the shard that makes a call, if it has one. */
+  private callerOf(task: TaskSlot): Sample | undefined {
+    const caller = this.tasks.caller[task];
+    return caller < 0 ? undefined : this.samples.of(this.tasks.group[caller]);
+  }
+
+  private addRoute(task: TaskSlot, route: number): void {
+    const { tasks } = this;
+    const sample = this.callerOf(task);
+    if (sample?.pace.makesCalls && tasks.tries[task] <= 1)
+      sample.calls.addRoute(tasks.kind[task], route, this.sim.now);
+  }
+
+  protected override skip(task: TaskSlot, link: ServiceLink, ending: CallEnding): void {
+    this.addRoute(task, ending === ENDING_OK ? ROUTE_CACHED : ROUTE_STOPPED);
+    super.skip(task, link, ending);
+  }
+
+  protected override stopAtBreaker(task: TaskSlot): void {
+    this.addRoute(task, ROUTE_STOPPED);
+    super.stopAtBreaker(task);
+  }
+
+  protected override connect(task: TaskSlot, link: ServiceLink): void {
+    const { tasks } = this;
+    const sample = this.callerOf(task);
+    if (sample === undefined) {
+      super.connect(task, link);
+      return;
+    }
+    const shard = this.shard(task);
+    this.addRoute(task, shard);
+    const pools = sample.calls.poolsOf(tasks.link[task], shard);
+    if (pools?.areMany(pools.simulated.value[0])) sample.alarm();
+    const server =
+      pools && sample.pace.isCrowded ? sample.serverOf(tasks.server[tasks.caller[task]]) : undefined;
+    const leader = server && sample.leaderIn(pools?.waits[server.slot], "queue");
+    const { tries } = sample.calls.targetOf(tasks.kind[task], shard);
+    if (leader === undefined || tries.isStarved(this.sim.now)) {
+      this.measure(task, sample);
+      return;
+    }
+    if (leader.tookMs !== 0 || leader.ending !== ENDING_OK) (link.pool as ConnectionPool).crowded++;
+    this.awaitConnection(task, sample, leader);
+  }
+
+  private waitedForConnection(task: TaskSlot, ending: CallEnding): void {
+    const { tasks } = this;
+    const caller = tasks.caller[task];
+    if (caller === CALLER_GONE || tasks.isDead(caller)) this.over(task, ENDING_STOPPED);
+    else if (ending === ENDING_NO_CONNECTION) this.turnAway(task);
+    else if (ending === ENDING_TIMED_OUT) this.over(task, ending);
+    else {
+      const database = this.options.databases[this.links[tasks.link[task]].plan.to];
+      if (database?.isMisrouted(task)) database.route(task);
+      this.measure(task, this.callerOf(task) as Sample);
+    }
+  }
+
+  protected override followEndpoints(service: number, database: NamedDatabase): void {
+    super.followEndpoints(service, database);
+    for (const sample of this.samples.all) {
+      sample.advance();
+      sample.calls.leaveInstancesOf(service);
+    }
+  }
+
+  private measure(task: TaskSlot, sample: Sample): void {
+    const { tasks, sim, measured } = this;
+    const shard = this.shard(task);
+    while (measured.length <= task) measured.push({ ...NOT_MEASURED });
+    const record = measured[task];
+    record.target = sample.pace.makesCalls ? sample.calls.targetOf(tasks.kind[task], shard) : undefined;
+    record.wait = record.target && sample.measure(record.target.tries, tasks.kind[tasks.caller[task]]);
+    record.pools = sample.calls.poolsOf(tasks.link[task], shard);
+    record.pools?.simulated.change(0, 1, sim.now);
+    super.connect(task, this.links[tasks.link[task]]);
+  }
+
+  /**
+   * Call this when a try reaches a sampled service. Returns whether that counts it. It does not count a retry if its caller's sample sends it
+   * retries: these are many more, and a few simulated ones could start a storm by chance.
+   */
+  reaches(task: TaskSlot, sample: Sample): boolean {
+    const { wait, target } = task < this.measured.length ? this.measured[task] : NOT_MEASURED;
+    const isRetry = this.tasks.tries[task] > 1;
+    if (isRetry && !sample.isCalm) this.callerOf(task)?.alarm();
+    if (wait === undefined || target === undefined) return true;
+    wait.wayMs = this.sim.now - wait.begunMs + this.links[this.tasks.link[task]].networkMs / 2;
+    target.sample = sample;
+    return !isRetry || !sample.pace.isAsked;
+  }
+
+  override close(task: TaskSlot, link: ServiceLink, caller: number, ending: CallEnding): void {
+    const record = task < this.measured.length ? this.measured[task] : NOT_MEASURED;
+    const { wait, target, pools } = record;
+    pools?.simulated.change(0, -1, this.sim.now);
+    record.pools = undefined;
+    if (wait !== undefined) {
+      const endsRequest = ending === ENDING_OK && isFinal(this.tasks.about[task]);
+      record.wait = undefined;
+      target?.tries.end(wait, this.sim.now, endsRequest ? ENDING_FINAL : ending);
+    }
+    super.close(task, link, caller, ending);
+  }
+
+  override chooseServer(task: TaskSlot): number {
+    const server = this.samples.of(this.tasks.group[task])?.chooseServer() ?? NOBODY;
+    return server === NOBODY || server === this.tasks.serverOfTwin(task) ? super.chooseServer(task) : server;
+  }
+}

@@ -1,0 +1,37 @@
+/** The services that sample servers cannot model. */
+import { curvesOf } from "../parts/traffic.ts";
+import type { Scenario } from "../scenario.ts";
+import type { ServiceSpec } from "../services/work.ts";
+import { NO_LIMIT } from "../units/unit.ts";
+
+/** Undefined if the service may be sampled. */
+export function whyNotSampled(scenario: Scenario, spec: ServiceSpec): string | undefined {
+  if (hasBatches(scenario)) return "requests arrive in a `batch`";
+  const key = keyOfEachServer(scenario, spec);
+  return key && `its \`${key}\` needs all calls of each server`;
+}
+
+/** The requests of a batch wait for each other at any load, and a scaled run has only a k-th of each batch. */
+export const hasBatches = ({ traffic }: Scenario): boolean =>
+  curvesOf(traffic).some(([, { batch = 1 }]) => batch > 1);
+
+/** A key with which something outside the sample reacts to the calls of each server, of which a real server sees only a k-th. */
+function keyOfEachServer({ services }: Scenario, spec: ServiceSpec): string | undefined {
+  const { health, threads, threadsPerPeer, routing } = spec;
+  const calls = Object.entries(spec.calls);
+  const keys = {
+    routing: routing === "sameZone",
+    threadsPerPeer: threadsPerPeer !== undefined && threads !== "none",
+    "health.passive": health.passive !== undefined,
+    "health.needs": health.needs !== undefined,
+    "health.answeredBy": health.answeredBy === "threads",
+    breaker: calls.some(([, terms]) => terms?.breaker?.location === "server"),
+    cache: calls.some(([, terms]) => terms?.cache?.location === "server"),
+    // Such a pool keeps as many connections open as its server has used at once.
+    poolMin: calls.some(
+      ([callee, terms]) =>
+        services?.[callee]?.maxConnections !== undefined && (terms?.poolMin ?? NO_LIMIT) < (terms?.pool ?? 0),
+    ),
+  };
+  return Object.entries(keys).find(([, isUsed]) => isUsed)?.[0];
+}
