@@ -24,17 +24,19 @@ export function serverCounts(result: Result, service: string): readonly ServerCo
 
 /** Whether a scaling rule changed several real servers for each simulated one, so that its counts are rounded. */
 export const scalesInSteps = ({ timeline }: Result, service: string): boolean =>
-  timeline.some(({ part, serverSize = 1 }) => serverSize > 1 && unqualified(part) === service);
+  timeline.some(
+    ({ part, serverSize = 1, serverStep = serverSize }) => serverStep > 1 && unqualified(part) === service,
+  );
 
 /** The map asks again for each moment of its playback. */
 const knownOf = oncePer((_: Result) => new Map<string, ServerCount[]>());
 
 function countsOf(result: Result, service: string): ServerCount[] {
   const initial = serversOf(result, service).count;
-  // Events count simulated servers. Older results do not say how many real ones each of them represents.
+  // Without `serverStep`, events count simulated servers. The oldest results do not say how many real ones each of them represents.
   const usualSize = initial / Math.max(1, Math.round(initial / result.scale.k));
   const realServersOf = (event: TimelineEvent) =>
-    (withFacts(event).servers ?? 0) * (event.serverSize ?? usualSize);
+    (withFacts(event).servers ?? 0) * (event.serverStep === undefined ? (event.serverSize ?? usualSize) : 1);
   // Older results do not say how many servers a replacement concerned.
   const scalings = result.timeline.filter(
     ({ kind, part, servers, downForMs }) =>
@@ -43,11 +45,12 @@ function countsOf(result: Result, service: string): ServerCount[] {
   const waits = result.timeline.filter(
     ({ kind, part }) => kind === "unstarted" && unqualified(part) === service,
   );
-  const outages = scalings.flatMap(({ atMs, downForMs = [], serverSize = usualSize }) =>
-    downForMs.map((ms) => ({ fromMs: atMs - ms, toMs: atMs, serverSize })),
+  const outages = scalings.flatMap(
+    ({ atMs, downForMs = [], serverSize = usualSize, serverStep = serverSize }) =>
+      downForMs.map((ms) => ({ fromMs: atMs - ms, toMs: atMs, serverStep })),
   );
   const failedAt = (ms: number) =>
-    Math.round(sum(outages, ({ fromMs, toMs, serverSize }) => (fromMs <= ms && ms < toMs ? serverSize : 0)));
+    Math.round(sum(outages, ({ fromMs, toMs, serverStep }) => (fromMs <= ms && ms < toMs ? serverStep : 0)));
   const actions = scenarioList(result, "actions")
     .filter(({ set, off }) => off !== true && set === `services.${service}.servers`)
     .map(({ at, for: length = Infinity, to }) => ({

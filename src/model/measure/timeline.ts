@@ -38,10 +38,10 @@ export interface TimelineEntry {
   state?: "up" | "back";
   /** After a route's switch, the path in use; null if no path is left. For connections, the called service. */
   to?: string | null;
-  /** Servers that a scaling rule adds, or stops if it is negative; the change in unstarted servers; servers that have no connection. */
+  /** Real servers that a scaling rule adds, or stops if it is negative; the change in unstarted servers; servers that have no connection. */
   servers?: number;
-  /** In a scaled run: the real servers that each of these simulated `servers` represents. */
-  serverSize?: number;
+  /** In a scaled run: the real servers that come and go together. Each element of `downForMs` represents that many. */
+  serverStep?: number;
   /** For a scaling rule that removes failed servers: how long each had been down. */
   downForMs?: number[];
   /** For a circuit breaker that opens: the reason. */

@@ -1,4 +1,4 @@
-/** What a service's timeline says when its servers come and go. The texts name real servers, and the members simulated ones. */
+/** What a service's timeline says when its servers come and go. Its entries count real servers. */
 import type { TimelineEntry, TimelineSink } from "../measure/timeline.ts";
 
 /** Numbers of servers in this class are simulated ones. */
@@ -7,6 +7,8 @@ export class ScalingEvents {
   private readonly sink: TimelineSink | undefined;
   /** Real servers for each simulated one; undefined at 1/1. */
   private readonly serverSize: number | undefined;
+  /** By kind of entry: the sum of all changes so far. */
+  private readonly totals = new Map<TimelineEntry["kind"], number>();
 
   constructor(service: string, sink: TimelineSink | undefined, serverSize: number | undefined) {
     this.service = service;
@@ -49,9 +51,13 @@ export class ScalingEvents {
     return realServers === servers ? `${servers}` : `about ${realServers}`;
   }
 
-  private add({ atMs, kind, ...facts }: Omit<TimelineEntry, "part">): void {
-    const entry: TimelineEntry = { atMs, kind, part: this.service, ...facts };
-    if (this.serverSize !== undefined) entry.serverSize = this.serverSize;
+  private add({ atMs, kind, ...facts }: Omit<TimelineEntry, "part"> & { servers: number }): void {
+    // Rounding the totals, and not each change, keeps the errors from adding up.
+    const before = this.totals.get(kind) ?? 0;
+    this.totals.set(kind, before + facts.servers);
+    const servers = this.realServers(before + facts.servers) - this.realServers(before);
+    const entry: TimelineEntry = { atMs, kind, part: this.service, ...facts, servers };
+    if (this.serverSize !== undefined) entry.serverStep = this.serverSize;
     this.sink?.(entry);
   }
 

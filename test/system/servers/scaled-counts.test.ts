@@ -17,9 +17,9 @@ services:
   web: {threads: 100, cores: ${cores}, scaling: {min: ${servers}, max: ${2 * servers}, target: 10%}, does: [logic: 20ms]}
 `),
   );
-  const { text = "" } = result.timeline.find(({ kind }) => kind === "scale") ?? {};
+  const { text = "", servers: added } = result.timeline.find(({ kind }) => kind === "scale") ?? {};
   return {
-    inTimeline: Number(/\d+/.exec(text)?.[0]),
+    inTimeline: [Number(/\d+/.exec(text)?.[0]), added],
     inReport: serverCounts(result, "web").map(({ count }) => count),
     isRounded: scalesInSteps(result, "web"),
   };
@@ -31,7 +31,7 @@ test.each([
   ["in a light service, which keeps its servers", 6, 20, "1/5", false],
 ])("an autoscaler's numbers are those of real servers %s", async (_, servers, cores, scale, isRounded) => {
   expect(await doubled(servers, cores, scale)).toEqual({
-    inTimeline: servers,
+    inTimeline: [servers, servers],
     inReport: [servers, 2 * servers],
     isRounded,
   });
