@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import { oncePer } from "../../result/once-per.ts";
 import { cachedShare } from "../databases/queries.ts";
 import type { QueueSpec } from "../parts/queues.ts";
 import { queuesByName } from "../parts/queues.ts";
@@ -29,7 +30,14 @@ interface Callers {
  * By kind of work: the share of its calls that the servers of each region get, while all components work. Calls begin where users and consumers
  * are. They stay in a region until they need a service that has no servers there. For a query, the shares are by instance of its database.
  */
-export function regionShares(scenario: Scenario, flow: Callers): ReadonlyMap<string, readonly number[]> {
+export const regionShares = (scenario: Scenario, flow: Callers): SharesByKind => sharesIn(scenario)(flow);
+
+type SharesByKind = ReadonlyMap<string, readonly number[]>;
+
+/** The rules of scale ask again for each service. */
+const sharesIn = oncePer((scenario: Scenario) => oncePer((flow: Callers) => computeShares(scenario, flow)));
+
+function computeShares(scenario: Scenario, flow: Callers): SharesByKind {
   const { regions, services = {} } = scenario;
   const rates: RatesByKind = new Map();
   const users = regions.map((region) => region.users);

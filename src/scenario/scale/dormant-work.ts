@@ -1,10 +1,11 @@
+import { oncePer } from "../../result/once-per.ts";
 import { callsOf, type WorkStep } from "../flow/operations.ts";
 import { valuesByHand } from "../names.ts";
 import type { Scenario } from "../scenario.ts";
 import { fallbackOf, listsOf, serviceOf } from "../services/work.ts";
 
 /** The scenario with the work that only a failure or an action starts: calls of fallbacks, and features that are turned on. */
-export function withDormantWork(scenario: Scenario): Scenario {
+export const withDormantWork = oncePer((scenario: Scenario): Scenario => {
   const services = structuredClone(scenario.services ?? {});
   let isChanged = false;
   for (const [name, service] of Object.entries(services))
@@ -23,4 +24,4 @@ export function withDormantWork(scenario: Scenario): Scenario {
       }
     }
   return isChanged ? { ...scenario, services } : scenario;
-}
+});
