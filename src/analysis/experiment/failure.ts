@@ -76,8 +76,10 @@ export function experimentOf(
 
   // The failure may need a finer scale 1/k than the rest of the scenario. That is affordable if it is not much finer, or if the run stays small.
   const { window } = runs.setup;
-  const k = Math.min(window.k, coarsestScale(scenario));
-  const usualK = Math.min(window.k, coarsestScale(runs.scenarioAt(withoutFaults) as Scenario));
+  const scaleWith = (changes: Overrides) =>
+    window.k === 1 ? 1 : Math.min(window.k, coarsestScale(runs.scenarioAt(changes) as Scenario));
+  const k = scaleWith(overrides);
+  const usualK = scaleWith(withoutFaults);
   const requests = (requestsInBusiestSecond(scenario) * (toMs - fromMs)) / 1000;
   const finestK = Math.min(usualK / SLOWDOWN_MAX, requests / REQUESTS_MAX, runs.setup.finestK ?? usualK);
 

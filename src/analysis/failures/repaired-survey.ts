@@ -56,17 +56,17 @@ export async function repairedSurvey(
   const peaks = new Peaks(scenario, trials.setup.window);
   const wantedIds = new Set(options.failures.map(({ id }) => id));
   const failures = catalogue.filter(({ id }) => wantedIds.has(id));
-  const plans = failures.map((failure) => {
+  const plans: { failure: Failure; moments: RepairedStarts; experiments: FailureExperiment[] }[] = [];
+  for (const failure of failures) {
+    // Each plan reads the whole scenario again, so the plans of a large gate take minutes.
+    if (await trials.isInterrupted()) break;
     const moments = peaks.of(failure).withRepair(failure, shiftMs, isBrief(failure));
     const timings = [...moments.starts, ...moments.further].map((ms) =>
       timingOf(failure, ms, scenario.failures?.within),
     );
-    return {
-      failure,
-      moments,
-      experiments: timings.map((timing) => repairedExperiment(trials, failure, timing, seed)),
-    };
-  });
+    const experiments = timings.map((timing) => repairedExperiment(trials, failure, timing, seed));
+    plans.push({ failure, moments, experiments });
+  }
 
   const planned = plans.flatMap(({ experiments }) => experiments);
   const measurements = await measureEffects(trials, withPlainLosses(trials, planned, catalogue, seed));
@@ -85,6 +85,7 @@ export async function repairedSurvey(
     if ("why" in rows) notRun.push(rows);
     else starts.set(failure.id, rows);
   }
+  for (const { id, label } of failures.slice(plans.length)) notRun.push({ id, label, why: "interrupted" });
 
   const baselines = [...measurements.baselines.values()].filter((run) => typeof run !== "string");
   const baselineGoals = baselines.flatMap(({ result }) => result.goals ?? []);

@@ -28,7 +28,7 @@ export function batchesOf(failures: readonly Failure[]): Failure[][] {
 
 /**
  * Works on the batches in their order, and on enough of them at a time to keep the workers busy. Near the limit on runs it takes one at a
- * time, so that the rows within the limit do not depend on which run ends first.
+ * time, so that the rows within the limit do not depend on which run ends first. After an interruption, the rest is one batch.
  */
 export async function forEachBatch(
   trials: Trials,
@@ -44,8 +44,12 @@ export async function forEachBatch(
     open.size < openMax &&
     trials.runs + AMPLE_RUNS * sum([...open.keys(), batch], ({ length }) => length) <= runsMax;
   try {
-    for (const batch of batches) {
+    for (const [i, batch] of batches.entries()) {
       while (open.size > 0 && !hasRoomFor(batch)) open.delete(await Promise.race(open.values()));
+      if (trials.end === "interrupted") {
+        await work(batches.slice(i).flat());
+        break;
+      }
       open.set(
         batch,
         work(batch).then(() => batch),

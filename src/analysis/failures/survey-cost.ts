@@ -1,6 +1,5 @@
 /** The runs that a survey or a gate will roughly make, so that a slow command can say so first. */
-import { greatest, min } from "d3-array";
-import { listText } from "../../result/text/listed.ts";
+import { least, range, sort } from "d3-array";
 import type { Failure } from "../../scenario/failures/catalogue.ts";
 import { requestsInBusiestSecond } from "../../scenario/flow/rates.ts";
 import { durationOf, type PlannedRuns, roughDurationText, SLOW_MS } from "../../scenario/scale/run-cost.ts";
@@ -21,8 +20,14 @@ export interface FailureRuns extends PlannedRuns {
 /** Below this peak, a survey is quick even at 1/1, and its experiments need not be planned twice [1/s]. */
 const QUICK_RPS = 500;
 
+/** A sample of this many failures gave the time of large example surveys to within a sixth. */
+const SAMPLE_MAX = 16;
+/** Planning a failure takes a time for each service. So failures times services are limited, to keep a forecast below two seconds. */
+const PLANNED_SERVICES_MAX = 200;
+
 /**
- * The runs of each failure that can be afforded, at the scale that it needs.
+ * The runs of a sample of the failures, each at the scale that it needs, and with the runs of the failures that it represents. Failures that
+ * cannot be afforded have none.
  *
  * @param runs the usual number of runs of a failure
  */
@@ -38,27 +43,32 @@ export function runsOfFailures(
   const scenario = trials.scenarioAt([]) as Scenario;
   if (!hasOnlyCustomRequests(scenario) || requestsInBusiestSecond(scenario) < QUICK_RPS) return [];
   const { busiestMs } = new Peaks(scenario, trials.setup.window);
-  return failures.flatMap((failure) => {
+  const sample = sampleOf(failures, scenario);
+  const representedRuns = (runs * failures.length) / sample.length;
+  return sample.flatMap((failure) => {
     const timing = timingOf(failure, busiestMs, scenario.failures?.within);
     const { broken, unused, tooLarge } = repairedExperiment(trials, failure, timing, scenario.run.seed);
-    return unused === undefined && tooLarge === undefined ? [{ ...broken, id: failure.id, runs }] : [];
+    return unused === undefined && tooLarge === undefined
+      ? [{ ...broken, id: failure.id, runs: representedRuns }]
+      : [];
   });
 }
 
-/** The run without a failure at the coarsest of these scales. Its limits are those of all failures. */
-export function runWithoutFailure(planned: readonly FailureRuns[]): PlannedRuns | undefined {
-  const coarsest = greatest(planned, ({ k }) => k);
-  return coarsest && { ...coarsest, scenario: { ...coarsest.scenario, faults: [] }, runs: 1 };
+/** The scale of a failure depends mostly on its group and mode, so each of these gets its share of the sample. */
+function sampleOf(failures: readonly Failure[], { services = {} }: Scenario): Failure[] {
+  const affordable = Math.ceil(PLANNED_SERVICES_MAX / Object.keys(services).length);
+  const size = Math.min(failures.length, SAMPLE_MAX, affordable);
+  const byKind = sort(failures, ({ group, mode }) => `${group}/${mode}`);
+  return range(size).flatMap((i) => byKind[Math.floor(((i + 0.5) * failures.length) / size)] ?? []);
 }
 
-/** A note if the failures that need a finer scale than the others make a command slow. */
-export function finerFailuresNotes(planned: readonly FailureRuns[]): string[] {
-  const usualK = runWithoutFailure(planned)?.k ?? 1;
+/** A note if the failures that need a finer scale than 1/usualK make a command slow. */
+export function finerFailuresNotes(planned: readonly FailureRuns[], usualK: number): string[] {
   const finer = planned.filter(({ k }) => k < usualK);
   const durationMs = durationOf(finer);
-  if (durationMs < SLOW_MS) return [];
-  const slowestFirst = finer.toSorted((a, b) => a.k - b.k).map(({ id }) => id);
+  const finest = least(finer, ({ k }) => k);
+  if (finest === undefined || durationMs < SLOW_MS) return [];
   return [
-    `${roughDurationText(durationMs)} of that is for failures that need a finer scale, down to 1/${min(finer, ({ k }) => k)}: ${listText(slowestFirst)}`,
+    `${roughDurationText(durationMs)} of that is for failures that need a finer scale, such as ${finest.id} at 1/${finest.k}`,
   ];
 }

@@ -10,6 +10,7 @@ import type { Result } from "../../result/result.ts";
 import type { Rerun } from "../../result/schema/reruns.ts";
 import type { Search, SearchEnd } from "../../result/schema/trials.ts";
 import type { FinishedOutcome } from "../../result/sweep/finished-run.ts";
+import { letSignalsIn } from "../../run/advance.ts";
 import { Interrupted } from "../../run/interrupted.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { InputError } from "../../scenario/input-error.ts";
@@ -150,6 +151,12 @@ export class Trials<Of extends Window = Required<Window>> {
   /** How a search with these trials has ended. */
   get end(): SearchEnd {
     return this.options.signal?.aborted ? "interrupted" : this.limit.isReached ? "limited" : "complete";
+  }
+
+  /** For long work between runs, during which no signal would arrive otherwise. */
+  async isInterrupted(): Promise<boolean> {
+    await letSignalsIn();
+    return this.end === "interrupted";
   }
 
   /** Adds to the record of a change what all of its runs at scale 1/k have shown so far. */

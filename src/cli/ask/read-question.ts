@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { QUESTIONS } from "../../analysis/ask/questions.ts";
+import { scenarioWithoutFaults, surveyScale } from "../../analysis/failures/survey-scale.ts";
 import { type ExperimentSetup, SEEDS_MAX, windowOf } from "../../analysis/search/base-run.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import type { Failure } from "../../scenario/failures/catalogue.ts";
@@ -98,9 +99,9 @@ async function windowOfQuestion(
   isSurvey: boolean,
 ): Promise<JudgedWindow> {
   const candidate = { file, scenario, isScaleOpen: isScaleOpen(scenario, tree) };
-  const chosen = await chosenWindow("ask", args, candidate);
+  const simulated = isSurvey ? { ...candidate, scenario: scenarioWithoutFaults(scenario) } : candidate;
+  const chosen = await chosenWindow("ask", args, simulated);
   if (chosen === undefined) return judgedWindow(file, args, scenario, [scenario], isSurvey);
   if (!isSurvey) return chosen;
-  const { surveyScale } = await import("../../analysis/failures/survey-scale.ts");
   return windowAtChosenScale(args, candidate, surveyScale("ask", scenario, chosen.window));
 }

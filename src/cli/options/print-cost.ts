@@ -39,7 +39,7 @@ export async function printCost(
   const notes = costNotes(runCost([main, ...others]));
   if (ofFailures.length > 0) {
     const { finerFailuresNotes } = await import("../../analysis/failures/survey-cost.ts");
-    notes.splice(1, 0, ...finerFailuresNotes(ofFailures));
+    notes.splice(1, 0, ...finerFailuresNotes(ofFailures, main.k));
   }
   for (const note of notes) await terminal.stderr.write(`${file}: ${note}\n`);
 }

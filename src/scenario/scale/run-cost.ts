@@ -1,40 +1,49 @@
-/** The time of a slow command, and what would make it faster. Commands print this before they begin. */
-import { sum } from "d3-array";
+/** The time of a slow command, and what sets its scale. Commands print this before they begin. */
+import { least, sum } from "d3-array";
 import { countText, durationText } from "../../result/number-text.ts";
 import type { Span } from "../../result/span.ts";
-import { listText } from "../../result/text/listed.ts";
+import { ADMIT_ALL } from "../flow/admission.ts";
+import { withSteadyTraffic } from "../flow/steady.ts";
+import { definedQueues, publishedRps, workLoads } from "../flow/work-loads.ts";
 import type { Scenario } from "../scenario.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { scale } from "../units/unit.ts";
 import { chooseScale } from "./chosen-scale.ts";
-import { type LimitEdit, limitChain, type ScaleLimit } from "./limit-chain.ts";
-import { coarsestScale, requestsIn } from "./scale-notes.ts";
+import { coarsestScale, requestsIn, scaleLimits } from "./scale-notes.ts";
 
 /** Runs of one scenario that a command expects to make. */
 export interface PlannedRuns extends Partial<Span> {
   readonly scenario: Scenario;
   readonly k: number;
+  /** It may be a fraction in an estimate from a sample. */
   readonly runs: number;
 }
 
-/** All runs of a command. The first entry is its main scenario, whose limits the user can remove. */
+/** All runs of a command. The first entry is its main scenario, whose scale the notes describe. */
 export type Workload = readonly [PlannedRuns, ...PlannedRuns[]];
 
 interface RunCost {
   /** Rough processor time of all runs [ms]. */
   readonly durationMs: number;
   readonly runs: number;
-  /** Estimated number of simulated requests in one run of the main scenario, at its scale 1/k. */
+  /** Estimated number of simulated requests in an average run at the main scenario's scale 1/k. */
   readonly requests: number;
   readonly k: number;
   /** A scale that allows a verdict, if it is much faster. */
   readonly fasterK: number | undefined;
-  /** What keeps the command slow even at that scale, finest first. */
-  readonly limits: readonly ScaleLimit[];
+  /** What keeps the command slow even at that scale. */
+  readonly limit: ScaleLimit | undefined;
 }
 
-/** Processor time for a simulated request [ms]. Large example systems took from half as long to half as long again. */
-const REQUEST_MS = 0.009;
+interface ScaleLimit {
+  readonly cause: string;
+  readonly k: number;
+}
+
+/** Processor time for a simulated request, without its calls [ms]. With `CALL_MS`, large example systems took from 40 to 105 % of their estimate. */
+export const REQUEST_MS = 0.003;
+/** Processor time for a simulated call or message [ms]. */
+export const CALL_MS = 0.003;
 /** A command is slow from this processor time [ms]. */
 export const SLOW_MS = 180_000;
 /** A coarser scale is worth naming if it is this many times as fast. */
@@ -44,10 +53,20 @@ const SPEED_UP_MIN = 2;
 export const durationOf = (workload: readonly PlannedRuns[]): number =>
   sum(workload, (planned) => {
     const { scenario, k, runs } = planned;
-    return k > 1 && !hasOnlyCustomRequests(scenario)
-      ? 0
-      : (REQUEST_MS * runs * requestsIn(scenario, planned)) / k;
+    if (k > 1 && !hasOnlyCustomRequests(scenario)) return 0;
+    return ((REQUEST_MS * requestsIn(scenario, planned) + CALL_MS * callsIn(scenario, planned)) * runs) / k;
   });
+
+/** Estimated number of real calls in a period: those of services, databases and external services, and published messages. */
+export function callsIn(scenario: Scenario, period: Partial<Span>): number {
+  const { fromMs = scenario.run.begin, toMs = scenario.run.to } = period;
+  const loads = workLoads(withSteadyTraffic(scenario, { fromMs, toMs }), { kind: "peak" }, ADMIT_ALL);
+  const callsRps =
+    sum(loads.atServices, ({ rateRps }) => rateRps) +
+    sum(Object.keys(scenario.partners ?? {}), (partner) => loads.calledRps(partner)) +
+    sum(definedQueues(scenario), ([queue]) => publishedRps(queue, loads));
+  return (callsRps * (toMs - fromMs)) / 1000;
+}
 
 /** Undefined if the command is quick. */
 export function runCost(workload: Workload): RunCost | undefined {
@@ -55,21 +74,35 @@ export function runCost(workload: Workload): RunCost | undefined {
   if (durationMs < SLOW_MS) return undefined;
   const [main] = workload;
   const { scenario, k } = main;
-  const realRequests = requestsIn(scenario, main);
-  const wantedK = chooseScale("ask", realRequests, Number.POSITIVE_INFINITY);
   const atMainScale = workload.filter((planned) => planned.k === k);
+  const allRequests = sum(atMainScale, (planned) => planned.runs * requestsIn(planned.scenario, planned));
+  const realRequests = allRequests / sum(atMainScale, ({ runs }) => runs);
+  const wantedK = chooseScale("ask", realRequests, Number.POSITIVE_INFINITY);
   const scenarios = new Set(atMainScale.map((planned) => planned.scenario));
-  const validK = Math.min(wantedK, ...[...scenarios].map((each) => coarsestScale(each)));
-  const fasterK = validK >= SPEED_UP_MIN * k ? validK : undefined;
+  const fasterK = fasterScale(scenarios, k, wantedK);
   const staysSlow = (durationOf(atMainScale) * k) / (fasterK ?? k) >= SLOW_MS;
   return {
     durationMs,
-    runs: sum(workload, ({ runs }) => runs),
+    runs: Math.round(sum(workload, ({ runs }) => runs)),
     requests: realRequests / k,
     k,
     fasterK,
-    limits: staysSlow ? limitChain(scenario, wantedK / SPEED_UP_MIN) : [],
+    limit: staysSlow && SPEED_UP_MIN * coarsestScale(scenario) < wantedK ? finestLimit(scenario) : undefined,
   };
+}
+
+/** The coarsest scale up to 1/wantedK that all scenarios allow, if it is much faster than 1/k. */
+function fasterScale(scenarios: Iterable<Scenario>, k: number, wantedK: number): number | undefined {
+  let validK = wantedK;
+  // The rules take long for a large system, and mostly the first scenario settles it.
+  for (const scenario of scenarios)
+    if (validK >= SPEED_UP_MIN * k) validK = Math.min(validK, coarsestScale(scenario));
+  return validK >= SPEED_UP_MIN * k ? validK : undefined;
+}
+
+function finestLimit(scenario: Scenario): ScaleLimit | undefined {
+  const finest = least(scaleLimits(scenario), ([, limits]) => Math.min(...limits));
+  return finest && { cause: finest[0], k: coarsestScale(scenario) };
 }
 
 /** "25 min", "3 h" */
@@ -79,33 +112,14 @@ export function roughDurationText(durationMs: number): string {
   return durationText(unitMs * count);
 }
 
-/** A note has several lines if it lists limits. */
 export function costNotes(cost: RunCost | undefined): string[] {
   if (cost === undefined) return [];
-  const { durationMs, runs, requests, k, fasterK, limits } = cost;
+  const { durationMs, runs, requests, k, fasterK, limit } = cost;
   const size = `${countText(Number(requests.toPrecision(2)))} requests at ${scale.print(k)}`;
   const work = runs === 1 ? `a run simulates ${size}` : `about ${runs} runs, each of about ${size}`;
   const faster =
     fasterK === undefined ? "" : `; --scale ${scale.print(fasterK)} is faster, and fine enough for a verdict`;
   const time = `expect roughly ${roughDurationText(durationMs)} on one core: ${work}${faster}`;
-  if (limits.length === 0) return [time];
-  const lines = limits.map(({ cause, k, edit }) => `  ${scale.print(k)} by ${cause}${editText(edit)}`);
-  return [time, ["the scale is limited, in this order, to", ...lines].join("\n")];
-}
-
-function editText(edit: LimitEdit): string {
-  switch (edit.kind) {
-    case "turnOffFaults":
-      return `: turn off the fault ${listText(edit.names)} (off: true)`;
-    case "moveRequests":
-      return `: move the ${listText(edit.names)} requests into a second file`;
-    case "removeKeys":
-      return `: remove its ${listText(edit.names)}`;
-    case "changeKey":
-      return ": change or remove this key";
-    case "shrinkPools":
-      return ": shrink the pools, or raise that limit";
-    case "none":
-      return ": simulate a shorter period (--from, --to)";
-  }
+  if (limit === undefined) return [time];
+  return [time, `the scale is limited to ${scale.print(limit.k)} by ${limit.cause}`];
 }
