@@ -103,6 +103,7 @@ const SLOW = [
   "cli/ask-failures",
   "cli/baseline/baseline",
   "cli/capacity",
+  "cli/busy-at-chosen-scale",
   "cli/capacity-bars",
   "cli/capacity-failures",
   "cli/capacity-least",

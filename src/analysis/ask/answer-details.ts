@@ -16,6 +16,8 @@ export interface Experiment {
   readonly commandOf: (overrides: readonly string[], seed?: string) => string;
   /** The notes on the scenario's file that belong to the answer of its run. */
   readonly notes?: Result["notes"];
+  /** The unchanged run, if hongbao chose its scale. */
+  readonly chosenRun?: Result | undefined;
   /** The alerting rules, for the question on alerts. */
   readonly alerts?: AlertInputs | undefined;
   /** For the question on failures. */

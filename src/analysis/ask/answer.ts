@@ -1,6 +1,7 @@
 import { askedForm } from "../../findings/ask/asked-form.ts";
 import { type AnswerFinding, answerRecords } from "../../findings/run/answer-text.ts";
 import { ASKED_FORMAT, ASKED_VERSION, type AskResult } from "../../result/ask/asked.ts";
+import { withScaleOrigin } from "../../result/derived/scale-origin.ts";
 import { engineVersion } from "../../result/engine-version.ts";
 import type { Result } from "../../result/result.ts";
 import { seedsOf } from "../../result/seeds.ts";
@@ -63,7 +64,7 @@ async function sentenceAnswer(
   otherSeeds: OtherSeeds,
 ): Promise<AskResult> {
   const { question } = header;
-  const { trials, scenario, commandOf, notes } = experiment;
+  const { trials, scenario, commandOf, notes, chosenRun } = experiment;
   const { tone, explained: explainedRun, tries, more: data } = details;
   const usesBudgets = question !== "alerts";
   const addedBudgets = usesBudgets ? addedBudgetFindings(scenario) : [];
@@ -75,10 +76,11 @@ async function sentenceAnswer(
 
   let wording: Pick<AskResult, "form" | "findings">;
   if (explainedRun !== undefined) {
-    const run = { ...explainedRun, ...interruption, notes };
+    const run = withScaleOrigin({ ...explainedRun, ...interruption, notes }, chosenRun?.scale.origin);
     wording = askedForm(run, question === "why" ? "why" : "help", [...findings, ...addedBudgets]);
   } else {
     const allFindings = [...withDoubts(findings, doubts, tone), ...addedBudgets];
+    if (usesBudgets && chosenRun !== undefined) allFindings.push({ kind: "provisional", result: chosenRun });
     if (isInterrupted) allFindings.unshift({ kind: "incomplete" });
     wording = { findings: allFindings.flatMap(answerRecords) };
   }

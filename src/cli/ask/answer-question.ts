@@ -6,7 +6,10 @@ import { buildVersion } from "../../analysis/execute/build-version.ts";
 import { InvalidVariant, RunLimitError, Stopped, Trials } from "../../analysis/search/trials.ts";
 import type { AskResult } from "../../result/ask/asked.ts";
 import { lacksRuns } from "../../result/ask/failures.ts";
+import { withScaleOrigin } from "../../result/derived/scale-origin.ts";
+import { busyComponentsOf } from "../../result/figures/busy-components.ts";
 import { mergeOverrides } from "../../result/override-path.ts";
+import type { Result } from "../../result/result.ts";
 import { Interrupted } from "../../run/interrupted.ts";
 import { notesOfResult } from "../../scenario/notes/notes.ts";
 import { withOrigins } from "../../scenario/parameters/assumptions.ts";
@@ -15,8 +18,9 @@ import { EarlySurvey } from "../early-survey.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import type { FolderStore } from "../files/run-store.ts";
 import { ScenarioWriter } from "../files/scenario-writer.ts";
-import { statedFlags } from "../options/chosen-window.ts";
+import { atScale, statedFlags } from "../options/chosen-window.ts";
 import { repeatCommand, replayCommand, surveyCommand } from "../repeat-command.ts";
+import { simulateAtValidScale } from "../run/valid-scale.ts";
 import type { SearchRunsContext } from "../with-runs.ts";
 import { deliver, withScenario, writeAnswer } from "./deliver-answer.ts";
 import type { AskRequest } from "./read-question.ts";
@@ -31,12 +35,13 @@ type Experiment = Parameters<typeof answer>[1];
 
 /** Searches for the answer to a question, and delivers it. A question about a single run then gets that run's report, too. */
 export async function answerQuestion(
-  request: AskRequest,
+  asked: AskRequest,
   store: FolderStore,
   args: Arguments,
   context: Context,
   runs: SearchRunsContext,
 ): Promise<ExitCode> {
+  const { request, chosenRun } = await atValidScale(asked, store, runs);
   const { file, question, setup, runsMax, hasRunReport, resultFolder: folder } = request;
   const { executor, signal, endProgress, onFinding } = runs;
   const { terminal } = context;
@@ -66,7 +71,10 @@ export async function answerQuestion(
   try {
     // The report's run comes first, so that the search can reuse it.
     if (hasRunReport) await trials.result();
-    const result = await answer(question, experimentOf(request, trials, earlySurvey, args, runs));
+    const result = await answer(question, {
+      ...experimentOf(request, trials, earlySurvey, args, runs),
+      chosenRun,
+    });
     endProgress();
     await deliver(await withScenario(result, scenarios), { folder, scenarios }, args, terminal);
     if (wasInterrupted(result, signal)) throw new Stopped();
@@ -81,6 +89,29 @@ export async function answerQuestion(
     await terminal.stderr.write(noResultText(error, runsMax));
     return EXIT.undecided;
   }
+}
+
+/** A chosen scale has to suit the unchanged run, before a search builds on it. A survey tests the scale for each failure instead. */
+async function atValidScale(
+  request: AskRequest,
+  store: FolderStore,
+  { executor, signal, announce }: SearchRunsContext,
+): Promise<{ request: AskRequest; chosenRun?: Result }> {
+  const { file, period, setup, isSurvey } = request;
+  if (!period.isScaleChosen || isSurvey || setup.window.k === 1) return { request };
+  const options = { version: buildVersion(), store, executor, signal };
+  const { options: window, result } = await simulateAtValidScale(setup.window, true, {
+    simulate: async (window) => {
+      // Without `finestK`, the trials do not change the scale themselves.
+      const result = await new Trials({ ...setup, window, finestK: undefined }, options).result();
+      return { result, busy: busyComponentsOf(result) };
+    },
+    announce: (why) => announce(`${file}: ${why}`),
+  });
+  return {
+    request: { ...request, period: atScale(period, window.k), setup: { ...setup, window } },
+    chosenRun: withScaleOrigin(result, "chosen"),
+  };
 }
 
 /** What the search of any question needs. */
@@ -166,8 +197,7 @@ async function writeRunReport(
     to: textOption(args, "to"),
   });
   const run = { ...unchangedRun, ...notesOfResult(asWritten.scenario, asWritten.source), command };
-  if (period.isScaleChosen) run.scale = { ...unchangedRun.scale, origin: "chosen" };
-  await writeAnswersReport(run, result, {
+  await writeAnswersReport(withScaleOrigin(run, period.isScaleChosen ? "chosen" : undefined), result, {
     folder,
     questions: Object.keys(QUESTIONS),
     setup,

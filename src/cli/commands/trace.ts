@@ -23,6 +23,7 @@ import { outputFile } from "../files/paths.ts";
 import { InputError } from "../input-error.ts";
 import { chosenText } from "../options/chosen-window.ts";
 import { runOptions, singleRunOptions, timeOption, WINDOW_OPTIONS } from "../options/window-options.ts";
+import { simulateAtValidScale } from "../run/valid-scale.ts";
 import { withProgress } from "../terminal/progress-line.ts";
 
 export const traceCommand: Command = {
@@ -96,12 +97,20 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const filter = { step: stepNumber, fromMs: atMs, count, accepts: accepts(places, ended) };
   const { timeOfDay } = await import("../../result/text/clock-text.ts");
   const { trace, isInterrupted } = await withProgress(args, terminal, async ({ progress, shouldStop }) => ({
-    trace: await scenario.trace.run(filter, {
-      ...options,
-      shouldStop,
-      progressEveryMs: 1000,
-      onProgress: ({ simulatedMs, share, events }) =>
-        progress?.update({ clock: timeOfDay(scenario.start, simulatedMs), share, events }),
+    trace: await simulateAtValidScale(options, chosenK !== undefined, {
+      simulate: (scaled) =>
+        scenario.trace.run(filter, {
+          ...scaled,
+          shouldStop,
+          progressEveryMs: 1000,
+          onProgress: ({ simulatedMs, share, events }) =>
+            progress?.update({ clock: timeOfDay(scenario.start, simulatedMs), share, events }),
+        }),
+      announce: async (why) => {
+        progress?.end();
+        progress?.restart();
+        await terminal.stderr.write(`${file}: ${why}\n`);
+      },
     }),
     isInterrupted: shouldStop(),
   }));

@@ -6,7 +6,6 @@ import type { RunOptions } from "../../run/run-options.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Context } from "../command.ts";
 import type { LoadedScenario } from "../engine.ts";
-import { discardedText } from "../options/chosen-window.ts";
 import type { SimulatedRuns } from "../parallel-run.ts";
 import type { ProgressLine } from "../terminal/progress-line.ts";
 
@@ -21,26 +20,6 @@ export function originOfScale(
 ): ScaleOrigin {
   if (scenario.chosenK?.(options, others) === undefined) return undefined;
   return givenOptions.k === undefined ? "chosen" : "stated";
-}
-
-interface Simulator {
-  simulate(options: RunOptions): Promise<SimulatedRuns>;
-  onDiscard(why: string): Promise<void>;
-}
-
-/** A run at a chosen scale that finds a light component busy is repeated at the scale that models it. Returns the options of the run that counts. */
-export async function simulateAtValidScale(
-  options: RunOptions,
-  origin: ScaleOrigin,
-  simulator: Simulator,
-): Promise<{ options: RunOptions; simulated: Result }> {
-  const { result, busy } = await simulator.simulate(options);
-  if (origin === undefined) return { options, simulated: result };
-  const { scale, complete } = result;
-  const needsFinerScale = origin === "chosen" && complete && busy !== undefined && busy.k < scale.k;
-  if (!needsFinerScale) return { options, simulated: { ...result, scale: { ...scale, origin } } };
-  await simulator.onDiscard(discardedText(busy, scale.k));
-  return simulateAtValidScale({ ...options, k: busy.k }, origin, simulator);
 }
 
 /** Simulates the scenario and, with `--beside`, another one at the same time. The progress line covers both. */

@@ -30,7 +30,7 @@ export function runNotes(result: Result): Note[] {
     ...present([result.missedByChance && chanceNote(result.missedByChance)]),
     ...(result.goals ?? []).flatMap((goal) => [...goalNotes(result, goal), ...countingNotes(result, goal)]),
     ...(result.untested ?? []).map(({ text }) => note("untested", text)),
-    ...provisionalGoals(result).map(({ id }) => provisionalNote(result, id)),
+    ...provisionalNotes(result),
     ...caveatNotes(result),
     ...assumptionNotes(result),
   ];
@@ -50,12 +50,11 @@ export function chanceNote({ goals, runs, of, seed, open }: NonNullable<Result["
   );
 }
 
-const provisionalNote = ({ scale }: Result, budget: string): Note =>
-  note(
-    "provisional",
-    `the chosen scale 1/${scale.k} decides only budgets that are met by a wide margin; \`hongbao check\` repeats other verdicts at a finer scale`,
-    [budget],
-  );
+export function provisionalNotes(result: Result): Note[] {
+  const budgets = provisionalGoals(result).map(({ id }) => id);
+  const text = `the chosen scale 1/${result.scale.k} decides only budgets that are met by a wide margin; \`hongbao check\` repeats other verdicts at a finer scale`;
+  return budgets.length === 0 ? [] : [note("provisional", text, budgets)];
+}
 
 /** A seed such as "1/4" looks like a fraction. */
 function seedMeaning(seed: string): string {

@@ -6,7 +6,7 @@ import { listText } from "../../result/text/listed.ts";
 import { capitalised, plainText } from "../../result/text/message.ts";
 import { noteText } from "../form/note-codes.ts";
 import { effectText, noteRecord } from "../form/records.ts";
-import { chanceNote } from "../form/run-notes.ts";
+import { chanceNote, provisionalNotes } from "../form/run-notes.ts";
 import { type AlertsFinding, alertsTexts } from "./alerts-text.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
 import { comparisonOf, type FindingOf } from "./finding.ts";
@@ -28,6 +28,8 @@ export type AnswerFinding =
   | { readonly kind: "ofRun"; readonly result: Result; readonly finding: FindingOf<"remedy" | "harmful"> }
   /** Other seeds miss goals that the scenario's own run does not miss. */
   | ({ readonly kind: "otherSeeds" } & NonNullable<Result["missedByChance"]>)
+  /** The verdicts of the unchanged run that its chosen scale does not decide. None give no sentence. */
+  | { readonly kind: "provisional"; readonly result: Result }
   /** `isClear`: no goal is undecided either. */
   | {
       readonly kind: "noneMissed";
@@ -223,6 +225,8 @@ function answerText(finding: AnswerFinding): string | string[] {
       return `${leadOf(finding.finding)} ${plainText(finding.finding.what)}. ${effectText(finding.result, finding.finding)}`;
     case "otherSeeds":
       return noteRecord(chanceNote(finding)).text;
+    case "provisional":
+      return provisionalNotes(finding.result).map((note) => noteRecord(note).text);
     case "incomplete":
       return "INCOMPLETE: the search was interrupted.";
     case "limit":

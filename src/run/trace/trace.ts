@@ -2,7 +2,8 @@ import type { RequestTrace, TraceFilter } from "../../model/trace/story.ts";
 import { TraceRecorder } from "../../model/trace/story-book.ts";
 import { recordTraces } from "../../model/trace/witness.ts";
 import { World, type WorldOptions } from "../../model/world.ts";
-import { lightComponents } from "../../scenario/scale/scale-notes.ts";
+import type { BusyComponents } from "../../result/figures/busy-components.ts";
+import { coarsestScaleIfBusy, lightComponents } from "../../scenario/scale/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasCells } from "../../scenario/services/shards.ts";
 import { partsInUse } from "../../scenario/tested/parts-in-use.ts";
@@ -20,6 +21,8 @@ export interface TraceResult {
   ended: Readonly<Record<RequestTrace["ending"], number>>;
   /** End of the simulated time, which is no longer than necessary [ms since the scenario's start]. */
   untilMs: number;
+  /** The components that became busy in the whole run. */
+  busy?: BusyComponents;
 }
 
 /** Simulates a scenario like `run`, but on one thread, until the requested traces are complete. */
@@ -43,7 +46,9 @@ export async function trace(
   recorder.closeAll();
   const hasDataInSets = partsInUse(scenario).worksInSets || hasCells(scenario);
   const stories = recorder.stories.map((story) => (hasDataInSets ? story : { ...story, order: null }));
-  return { stories, ended: recorder.ended, untilMs: world.nowMs };
+  const traced: TraceResult = { stories, ended: recorder.ended, untilMs: world.nowMs };
+  if (busy.length > 0) traced.busy = { busy: [...busy], k: coarsestScaleIfBusy(scenario, busy) };
+  return traced;
 }
 
 /** `run` discards a run in which a light component becomes busy, however late. Only a whole run tells whether a trace must do so, too. */
