@@ -18,11 +18,7 @@ export async function twinsAt(k: number, text: string, overrides: readonly strin
   expect(coarsestScale(scenario)).toBeGreaterThanOrEqual(k);
   expect(sampledServices(scenario, k)).not.toEqual([]);
   const runsAt = (scale: number, seeds: number) =>
-    Promise.all(
-      range(seeds).map((seed) =>
-        run(scenario, { k: scale, seed: String(seed + 1) }),
-      ),
-    );
+    Promise.all(range(seeds).map((seed) => run(scenario, { k: scale, seed: String(seed + 1) })));
   return { real: await runsAt(1, 1), scaled: await runsAt(k, SEEDS) };
 }
 

@@ -116,7 +116,11 @@ test("If a few enlargements do not pass the confirmation, nothing is recommended
 });
 
 test.each([
-  ["A large recommendation with a close budget is confirmed again, three times finer.", "1800ms", [5000, 100, 33]],
+  [
+    "A large recommendation with a close budget is confirmed again, three times finer.",
+    "1800ms",
+    [5000, 100, 33],
+  ],
   [
     "A large recommendation with room in its budgets is confirmed only at the default scale.",
     "20s",
