@@ -5,7 +5,7 @@ import { counterIncrease } from "./part-series.ts";
 
 const EVERY_MS = 1000;
 
-/** The cores, threads, connections, consumers or locks of a light component. All times are sums over its places, in real-world units. */
+/** The consumers or locks of a light component. All times are sums over its places, in real-world units. */
 export interface LightResource {
   /** The component's key in the scenario. */
   readonly key: string;
