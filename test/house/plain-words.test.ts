@@ -26,8 +26,8 @@ const CODE_AND_NAMES = [
 /** A value of `failures.accept[].as`, and a column of `failures.csv`. */
 const RELEASED = ["no harm", "goals missed"];
 
-/** Files that read the texts of older versions, or write JUnit's case names, which never change. */
-const WITH_OLDER_TEXTS = /\/(?:older-budget-texts|case-name|case-fault-name)\.ts$/;
+/** The file that reads the texts of older versions. */
+const WITH_OLDER_TEXTS = /\/older-budget-texts\.ts$/;
 
 const hasReplacedWord = (text: string): boolean =>
   REPLACED.test(CODE_AND_NAMES.reduce((rest, code) => rest.replace(code, "X"), text));

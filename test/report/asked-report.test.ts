@@ -65,6 +65,7 @@ test("A plan lists the switches to set, with their times, then those to leave al
           ...single,
           text: "a longer pause",
           does: "helps",
+          use: "set",
           effect: "core is kept",
           keepsUntil: "00:00:30",
           helpsUntil: "00:01:00",

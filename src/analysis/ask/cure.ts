@@ -178,7 +178,7 @@ export const tryOf = ({ change, outcome }: Found): Try => ({ what: changeText(ch
 
 type AnswerData = NonNullable<AnswerDetails["more"]>;
 
-/** The members of the answer that programs read, in their released format. */
+/** The members of the answer that programs read. */
 function fixesData(
   scenario: Scenario,
   { untried, values: settingSearch }: Cures,

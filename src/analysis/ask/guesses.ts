@@ -70,7 +70,7 @@ function indecisiveFindings({ indecisive, screen, counts }: GuessSearch): Answer
 
 type GuessesData = NonNullable<AskResult["guesses"]>;
 
-/** The member `guesses` of an answer, in its released format. */
+/** The member `guesses` of an answer. */
 function guessesData({
   decisive,
   unsure,

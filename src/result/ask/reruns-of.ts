@@ -1,4 +1,3 @@
-import { olderRerunText } from "../json/older-reruns.ts";
 import type { Result } from "../result.ts";
 import type { People } from "../schema/people.ts";
 import type { Rerun } from "../schema/reruns.ts";
@@ -44,9 +43,7 @@ export function rerunsOf({ tries }: Pick<AskResult, "tries">, result: Result): R
         without,
         k,
         ...first,
-        ...(isMore
-          ? { what: leftOut && enlarged ? suspectsText({ leftOut, enlarged }) : olderRerunText(what) }
-          : {}),
+        ...(isMore ? { what: leftOut && enlarged ? suspectsText({ leftOut, enlarged }) : what } : {}),
         missed: goalsIn("missed"),
         onEdge: goalsIn("edge", "unseen"),
         ...(leftOut && enlarged && { leftOut, enlarged }),

@@ -13,6 +13,3 @@ export function suspectsOf({
   const names = (list?: string) => list?.split(/,? and (?![^“]*”|[^(]*\))/) ?? [];
   return { leftOut: names(without), enlarged: names(without === undefined ? (more ?? what) : more) };
 }
-
-/** The `what` of a rerun, from that of a run in an older answer, which has no names of suspects. */
-export const olderRerunText = (what: string): string => what.replace(/^with /, "");

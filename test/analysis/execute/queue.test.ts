@@ -179,7 +179,6 @@ describe("runs that go through a queue", () => {
     await expect(startWorker({ version: "9.9.9" })).rejects.toThrow(
       `the runs at ${server.address} need hongbao ${VERSION}, but this worker has 9.9.9`,
     );
-    // The name under which workers of 0.1.0 look.
     expect(await redis.get("hongbao:needed-version")).toBe(VERSION);
   });
 
@@ -264,19 +263,6 @@ describe("runs that go through a queue", () => {
     const refused = open({ address: queueAddress(server.address, "wrong-secret") });
     await expect(refused).rejects.toThrow(/^cannot reach redis:\/\/127\.0\.0\.1:\d+: WRONGPASS/);
     await expect(refused).rejects.not.toThrow(/wrong-secret/);
-  });
-
-  test.concurrent("of older builds expire, except runs that a worker may be executing", async () => {
-    const queue = "bull:hongbao-0.1.0+0123456789ab";
-    await redis.zadd(`${queue}:completed`, 1, "done");
-    for (const job of ["done", "waiting"]) await redis.hset(`${queue}:${job}`, { name: "run" });
-    await redis.xadd(`${queue}:events`, "*", "event", "completed");
-    const other = await open();
-    const ttl = (part: string) => redis.ttl(`${queue}:${part}`);
-    await vi.waitFor(async () => expect(await ttl("done")).toBeGreaterThan(0), HANG_MS);
-    expect([await ttl("completed"), await ttl("events")]).toEqual([expect.any(Number), expect.any(Number)]);
-    expect(await ttl("waiting")).toBe(-1);
-    await other.close();
   });
 
   test.concurrent("wait while the server's memory is full; workers report it, and the sweep says what to change", async () => {

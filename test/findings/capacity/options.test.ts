@@ -82,7 +82,7 @@ test.each([
   },
 );
 
-test("A change of design is the last option, costs at least its capacity, is not advised, and shows its condition and its command.", () => {
+test("A change of design is the last option, has its price, is not advised, and shows its condition and its command.", () => {
   const conditions = [{ kind: "any", text: "the replicas exist" }];
   const [today, larger] = planWith("missed").choices;
   const order = planWith("missed", {
@@ -92,6 +92,7 @@ test("A change of design is the last option, costs at least its capacity, is not
       sets: [],
       changes: ["move"],
       items: larger?.items,
+      cost: 160,
       conditions,
       cells: cells("met", "met", "met"),
       survey: "survey of C",
@@ -102,9 +103,6 @@ test("A change of design is the last option, costs at least its capacity, is not
     all: [{}, { cost: 80 }, { cost: 160, isPartlyPriced: true }],
     advised: { letter: "B" },
   });
-  // The change itself may add servers, which only the stored price includes.
-  const priced = orderSchema.parse({ ...order, redesign: { ...order.redesign, cost: 200 } });
-  expect(shownPlan(priced).options).toMatchObject({ all: [{}, {}, { cost: 200 }] });
   for (const text of outputsOf(order))
     expect(text).toMatch(/the replicas exist.*Verify option C.{0,20}check failure/s);
 });

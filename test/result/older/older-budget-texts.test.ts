@@ -100,21 +100,11 @@ test("The verdicts of an older check get their members, and are worded by them."
   expect(estimates).toEqual(expect.arrayContaining(["messages lost", "over 40.4 s"]));
 });
 
-test("A new check marks a verdict that chance decides, and names its JUnit cases as release 0.54 did.", async () => {
-  const junit = join(folder, "junit.xml");
-  const options = ["--seeds", "5", "--workers", "1", "--quiet", "--json", "--junit", junit];
+test("A new check marks a verdict that chance decides.", async () => {
+  const options = ["--seeds", "5", "--workers", "1", "--quiet", "--json"];
   const report: CheckReport = JSON.parse(await printed("check", SCENARIO, ...options));
   const verdicts = report.scenarios[0]?.verdicts ?? [];
   expect(verdicts.filter(({ isDecidedByChance }) => isDecidedByChance)).toMatchObject([{ id: "chance" }]);
-
-  const older: CheckReport = JSON.parse(stored("check-0.54"));
-  // Release 0.54 did not count the messages of a stopped queue.
-  const names = (older.scenarios[0]?.verdicts ?? []).flatMap(({ id, text }) =>
-    id === "stopped" ? [] : `name="${id}: ${text.replaceAll('"', "&quot;")}"`,
-  );
-  expect(names).toHaveLength(7);
-  const xml = readFileSync(junit, "utf8");
-  for (const name of names) expect(xml).toContain(name);
 });
 
 test("Every metric of an older result is paired with that of a new result.", async () => {

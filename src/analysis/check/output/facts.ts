@@ -100,14 +100,10 @@ export function scopeTexts(judged: Judged, scenario: CheckedScenario): string[] 
 }
 
 /** The sentence on the worst run, if there is one. */
-export function worstTexts(
-  judged: Judged,
-  scenario: CheckedScenario,
-  text: typeof figureText = figureText,
-): string[] {
+export function worstTexts(judged: Judged, scenario: CheckedScenario): string[] {
   const { worst, unit, max, min } = judged;
   if (worst === null) return [];
-  return [worstRunText(worst, text(worst.value, unit, max, min), scenario)];
+  return [worstRunText(worst, figureText(worst.value, unit, max, min), scenario)];
 }
 
 /** The sentences below a budget that is not met, apart from its rows. */

@@ -16,7 +16,7 @@ export const LOST_EVERY_MS = 5000;
 /** A job fails after it has killed this many workers. */
 export const WORKERS_LOST_MAX = 3;
 
-/** Key of the requested version, for workers of another version. Workers of 0.1.0 read it, too. */
+/** Key of the requested version, for workers of another version. */
 const NEEDED_VERSION = `${PREFIX}:needed-version`;
 
 function askedKey(version: string): string {

@@ -1,6 +1,5 @@
 import { setTimeout as rest } from "node:timers/promises";
 import { Queue } from "bullmq";
-import type { Redis } from "ioredis";
 import { scenarioHash } from "../../../scenario/write/canonical.ts";
 import { type ExecuteOptions, type Executor, ProgressTally } from "../executor.ts";
 import { jobKey } from "../job-key.ts";
@@ -58,8 +57,6 @@ export async function queueExecutor({
     skipMetasUpdate: true,
   });
   queue.on("error", () => {});
-  // The account may lack permission for the keys of older builds, so errors are ignored.
-  void expireOlderBuilds(redis).catch(() => {});
   return {
     execute: (tasks, options = {}) =>
       new Round(new QueuedRuns(queue, redis, version), version, tasks, options, onWorkers).run(),
@@ -212,26 +209,6 @@ function nameOf(task: Task, version: string): string {
   const key = jobKey(task, version);
   if (task.withResult === "ifMissed") return `${key}-if-missed-${scenarioHash(task.scenario)}`;
   return task.withResult === true ? `${key}-with-result-${scenarioHash(task.scenario)}` : key;
-}
-
-/** How long outcomes of an earlier build are kept [s]. */
-const KEPT_S = 3600;
-
-/**
- * Sets an expiry for the outcomes and event streams that builds of 0.1.0 left below `bull:hongbao-*`. Keys that such a build may still use
- * are not changed.
- */
-async function expireOlderBuilds(redis: Redis): Promise<void> {
-  const found = redis.scanStream({ match: "bull:hongbao-*:completed", count: 1000 });
-  for await (const keys of found as AsyncIterable<string[]>)
-    for (const key of keys) {
-      const queue = key.replace(/completed$/, "");
-      const ended = await redis.zrange(key, 0, -1);
-      const pipeline = redis.pipeline();
-      for (const part of ["completed", "events", "id", "meta", ...ended])
-        pipeline.expire(`${queue}${part}`, KEPT_S);
-      await pipeline.exec();
-    }
 }
 
 /**

@@ -65,9 +65,9 @@ test("a parser reads a suite a scenario, a case a budget, and one failure for ea
   const cases = testsuite[0]?.testcase ?? [];
   expect(cases.map(({ failure }) => failure?.["@type"])).toEqual([undefined, "fail", "undecided", "no data"]);
   expect(cases[1]).toMatchObject({
-    "@name": "core: core requests answered",
+    "@name": "core",
     "@classname": "scenarios/night.yaml",
-    failure: { "@message": "fail: 98.95 %, expected at least 99.9 % (0.9 % beyond)" },
+    failure: { "@message": "fail: 98.9 %, expected at least 99.9 % (0.9 % beyond)" },
   });
   expect(cases[1]?.failure?.["#text"]).toContain("hongbao run scenarios/night.yaml --seed=gala/3");
 });
@@ -109,23 +109,40 @@ test("A budget that does not pass but fails no build is marked as skipped.", asy
 test.each(HOSTILE)(
   "a name such as %j comes out as it went in, or with a mark where XML cannot hold it",
   async (name) => {
-    const verdicts = [sampleJudged({ text: name }), failing({ text: name, why: name, replay: name })];
+    const verdicts = [
+      sampleJudged({ id: name, text: name }),
+      failing({ text: name, why: name, replay: name }),
+    ];
     const xml = checkJunit(sampleReport([sampleScenario({ name, file: name, error: name, verdicts })]));
     expect(await complaints(xml)).toEqual([]);
     const [suite] = parsed(xml).testsuite;
     // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what XML cannot hold
     const held = name.replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f]|[\ud800-\udfff]/g, "\ufffd");
     expect(suite?.["@name"]).toBe(held);
-    expect(suite?.testcase[0]?.["@name"]).toBe(`grab-fast: ${held}`);
+    expect(suite?.testcase[0]?.["@name"]).toBe(held);
   },
 );
+
+test("a case is named by its budget's id, and by the kind of change that it limits", () => {
+  const verdicts = [
+    sampleJudged({ id: "fast" }),
+    sampleJudged({ id: "fast", change: "increase", text: "increase in p99 latency in sh from A to B" }),
+    sampleJudged({ id: "fast", change: "increase", text: "relative increase in p99 latency from A to B" }),
+  ];
+  const cases = parsed(checkJunit(sampleReport([sampleScenario({ verdicts })]))).testsuite[0]?.testcase;
+  expect(cases?.map((found) => found["@name"])).toEqual([
+    "fast",
+    "fast: increase",
+    "fast: relative increase",
+  ]);
+});
 
 test("checks of the same file with different --set have cases of different names", () => {
   const namesOf = (set?: string[]) =>
     parsed(
       checkJunit(sampleReport([sampleScenario(set === undefined ? {} : { set })])),
     ).testsuite[0]?.testcase.map((found) => found["@name"]) ?? [];
-  expect(namesOf(["traffic.load=100"])[1]).toBe("core: core requests answered (traffic.load=100)");
+  expect(namesOf(["traffic.load=100"])[1]).toBe("core (traffic.load=100)");
   const all = [namesOf(), namesOf(["traffic.load=1"]), namesOf(["traffic.load=100"])].flat();
   expect(new Set(all).size).toBe(all.length);
 });

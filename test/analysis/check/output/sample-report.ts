@@ -38,7 +38,6 @@ export const failing = (changes: Partial<Judged> = {}) =>
     level: "error",
     unit: "share",
     text: "availability of core requests",
-    caseName: "core requests answered",
     estimate: 0.9895,
     low: 0.985,
     high: 0.99,
