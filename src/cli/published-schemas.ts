@@ -57,10 +57,6 @@ export const PUBLISHED_SCHEMAS = {
     const { ASKED_VERSION, askedSchema } = await import("../result/ask/asked.ts");
     return [ASKED_VERSION, askedSchema];
   }),
-  recovery: document("recovery.json of run --probe-recovery", "recovery", async () => {
-    const { RECOVERY_VERSION, recoveryProbeSchema } = await import("../result/schema/recovery-probe.ts");
-    return [RECOVERY_VERSION, recoveryProbeSchema];
-  }),
 } satisfies Record<string, PublishedSchema>;
 
 function document(of: string, name: string, load: () => Promise<[number, z.ZodType]>): PublishedSchema {

@@ -45,20 +45,6 @@ export function fakeEngine(changes: Partial<LoadedScenario> = {}, result: Result
       earlierFaults: () => [],
       notes: () => [],
       run: async ({ seed }) => ({ ...result, seed: seed ?? "own" }),
-      checkProbe: async () => {},
-      probeRecovery: async () => ({
-        format: "hongbao-recovery",
-        version: 1,
-        trigger: { name: "round 22:30", overMs: 9_120_000, varied: "background" },
-        untilMs: 9_360_000,
-        steadyRps: 1e6,
-        tries: [
-          { factor: 0.5, afterMs: 95_000 },
-          { factor: 1, afterMs: null },
-        ],
-        holds: 0.5,
-        fails: 1,
-      }),
       explain: async (_options, own, { hasCauses, fixes, onStep }) => {
         if (hasCauses) await onStep?.("causes", own);
         if (fixes !== "none") await onStep?.("fixes", own);

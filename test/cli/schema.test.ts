@@ -24,7 +24,6 @@ test.each([
   ["capacity", "capacity"],
   ["mix", "mix"],
   ["scale", "measured scale"],
-  ["recovery", "recovery"],
   ["answer", "answer"],
   ["measured", "measured run"],
 ])("schema %s prints that file's JSON Schema, which allows no other top-level keys", async (word, name) => {

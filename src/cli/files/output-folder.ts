@@ -21,7 +21,7 @@ const HERE = `${hostname()}${processSpace()}`.replace(/\W/g, "_");
 const TEMPORARY = new RegExp(`^\\.hongbao-${HERE}-(\\d+)-.*\\.tmp$`);
 
 /** Names of the files that only some runs write. A table that a run did not write may be the user's own. */
-const OPTIONAL_FILE = /^(?:report\.html|(?:measured|recovery)\.json)$/;
+const OPTIONAL_FILE = /^(?:report\.html|measured\.json)$/;
 
 /**
  * Prepares the folder before a long run. It creates the folder, and removes temporary files of killed runs. It also writes and deletes a

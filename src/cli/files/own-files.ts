@@ -13,7 +13,7 @@ const reportWith = (section: string): RegExp =>
   new RegExp(`^<!doctype html>.*? · hongbao</title>.*<section id="${section}"`, "s");
 
 const OF_RUN = [
-  documentOf("result|lab-result|measured|recovery"),
+  documentOf("result|lab-result|measured"),
   /^<!doctype html>.*? · hongbao<\/title>(?!.*<section id="asked")/s,
   pageOf("lab"),
   /^# .*\r?\n\r?\n## Result\r?\n/,

@@ -29,10 +29,6 @@ export async function runLabCommand(
     throw new InputError("--workers: not available for labs, which run on one thread");
   if (args.markdown !== undefined)
     throw new InputError("--markdown: not available for labs; hongbao check has it");
-  if (flag(args, "probe-recovery"))
-    throw new InputError(
-      "--probe-recovery: not available for labs; use sentAt of a source to see whether it recovers",
-    );
   const folder = await runFolder(file, args);
   const seed = textOption(args, "seed") ?? lab.seed;
   const { LAB_TABLE_FILES } = await import("../../result/lab/lab-tables.ts");

@@ -166,9 +166,9 @@ test("an interrupted comparison leaves no earlier pass", async () => {
   expect(textOf("j")).toContain("<error");
 });
 
-test("a run names the measurements and the recovery of an earlier run", async () => {
-  for (const name of ["measured", "recovery"]) save(`out/${name}.json`, "{}");
+test("a run names the measurements of an earlier run", async () => {
+  save("out/measured.json", "{}");
   expect((await hongbao("run shop.yaml --no-why --no-report --out out")).stderr).toContain(
-    "measured.json, recovery.json",
+    "earlier run: measured.json",
   );
 });

@@ -70,14 +70,11 @@ test("run exits with 3 if a lab is too short to compare with its exact values, a
   expect(status).toBe(1);
 });
 
-test.each(["--probe-recovery", "--workers=2"])(
-  "%s is refused: it would do nothing for a lab",
-  async (option) => {
-    const { status, stderr } = await hongbao("run", LAB, option);
-    expect(stderr).toMatch(/^--(?:probe-recovery|workers): not available for labs/);
-    expect(status).toBe(2);
-  },
-);
+test("--workers is refused: it would do nothing for a lab", async () => {
+  const { status, stderr } = await hongbao("run", LAB, "--workers=2");
+  expect(stderr).toMatch(/^--workers: not available for labs/);
+  expect(status).toBe(2);
+});
 
 test.each(["--scale=1/2", "--from=20:01", "--to=20:02"])(
   "%s is refused: a lab has no clock and no scale",
