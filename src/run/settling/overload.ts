@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { countText, durationText, rateText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
@@ -13,11 +14,12 @@ import { inBusiestSetRps } from "../../scenario/flow/set-loads.ts";
 import { loadsByShard } from "../../scenario/flow/shard-loads.ts";
 import { meanMs } from "../../scenario/flow/times.ts";
 import type { OfferedLoad } from "../../scenario/flow/work-loads.ts";
-import { callGraphOf } from "../../scenario/notes/notes-on-waiting.ts";
+import { callGraphOf, maxWaiting } from "../../scenario/notes/notes-on-waiting.ts";
 import { type QueueSpec, queueCount, queuesByName } from "../../scenario/parts/queues.ts";
+import { accessServers, coresOf, serversByCarrier } from "../../scenario/places/campus-weights.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import { shardNoun } from "../../scenario/services/shards.ts";
-import { callsOfAccess, serverCount, serviceOf } from "../../scenario/services/work.ts";
+import { callsOfAccess, callsOfService, serverCount, serviceOf } from "../../scenario/services/work.ts";
 import type { Doubt } from "../left-open/doubt.ts";
 import { type Demand, demandsOf } from "./demand.ts";
 import { isHelped } from "./helped.ts";
@@ -62,6 +64,8 @@ interface Overload {
   leastRps: number;
   capacityRps: number;
   room: number;
+  /** The queue that grows, if it is not the part's own. */
+  queue?: string | undefined;
   /** The line that limits the stream to a replica. */
   line?: string;
   /** Whether `room` are calls that a rate limit allows in advance. Further calls are rejected. */
@@ -71,9 +75,9 @@ interface Overload {
 }
 
 /**
- * The doubt if steady traffic alone overloads a service, a quota, a bounded queue, an item or a replica during the whole run, and its queue is still not
+ * The doubt if steady traffic alone overloads the access servers, a service, a partner, a bounded queue or an item during the whole run, and its queue is still not
  * full at the end: then figures depend on the length of the run. Short peaks and full queues raise no doubt, because the figures show
- * them. Other components are left to trends, and to the longer runs of a check.
+ * them.
  *
  * @param run a finished run, in which chance may have filled a queue sooner than its mean load does
  * @param isOfRequests whether to leave out overloads that no request waits for
@@ -90,9 +94,10 @@ export function steadyOverload(
   const minimumLoad = admittedLoad(scenario, window);
   const calledForUsers = traverseCalls(callsOfAccess(scenario), callGraphOf(scenario)).met;
   const asks: Overload[] = [
+    ...accessAsked(scenario, minimumLoad),
     // If only consumers call a service, it is their queue that grows.
     ...servicesAsked(scenario, minimumLoad).filter(({ id }) => calledForUsers.has(id)),
-    ...quotasAsked(scenario, minimumLoad),
+    ...partnersAsked(scenario, minimumLoad),
     ...refusingQueuesAsked(scenario, minimumLoad),
     ...itemsAsked(scenario, minimumLoad),
     ...replicasAsked(scenario, minimumLoad),
@@ -106,12 +111,12 @@ export function steadyOverload(
       !wasFull(id),
   );
   if (overloaded === undefined) return undefined;
-  const { id, label = id, leastRps, capacityRps, room, line, isBurst } = overloaded;
-  const about = [id, line ?? []].flat();
+  const { id, label = id, leastRps, capacityRps, room, queue, line, isBurst } = overloaded;
+  const about = [id, queue ?? [], line ?? []].flat();
   const [asked, can] = ratesApart(leastRps, capacityRps);
   if (isBurst !== true)
     return {
-      why: `${label} receives ${asked} and can serve ${can}, so its queue grows ${Number.isFinite(room) ? "until it is full" : "without limit"}`,
+      why: `${label} receives ${asked} and can serve ${can}, so ${queue === undefined ? "its queue" : `the queue ${queue}`} grows ${Number.isFinite(room) ? "until it is full" : "without limit"}`,
       about,
     };
   const lastsMs = (1000 * room) / (leastRps - capacityRps);
@@ -168,6 +173,29 @@ export function queueOverload(queue: string, scenario: Scenario, window: Span): 
     about: [queue],
   };
 }
+
+function accessAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
+  const { access } = scenario;
+  // An overload control keeps queues short.
+  if (access.overload.kind !== "none") return [];
+  const { loads } = flow.access;
+  const places = {
+    id: "access",
+    threads: access.blocking ? access.workers : Number.POSITIVE_INFINITY,
+    cores: coresOf(access),
+    queue: access.queueMax,
+    // If workers block, a request that waits for a core occupies a worker.
+    waiting: access.queueMax + (access.blocking ? access.workers : 0),
+  };
+  const perRegion = serversByCarrier(scenario).flatMap((servers, region) => {
+    const regionLoad = sharedBy(loads, scenario.regions[region]?.users ?? 0);
+    return askedOf(regionLoad, { ...places, servers: sum(servers) });
+  });
+  return [...askedOf(loads, { ...places, servers: accessServers(scenario) }), ...perRegion];
+}
+
+const sharedBy = (asked: readonly OfferedLoad[], share: number): OfferedLoad[] =>
+  asked.map((load) => ({ ...load, rateRps: load.rateRps * share }));
 
 /** The load of services, as long as all parts respond. */
 function servicesAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
@@ -254,13 +282,55 @@ function itemsAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
   });
 }
 
-/** The load of external services that refuse calls above their limit, once their `burst` is used up. That may take far longer than any run. */
-function quotasAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
-  return Object.entries(scenario.partners ?? {}).flatMap(([id, { burst, limit, made, whenFull }]) => {
-    const leastRps = made * sum(flow.partners.get(id)?.loads ?? [], ({ rateRps }) => rateRps);
-    if (whenFull !== "refuse" || limit === undefined || burst === undefined || leastRps <= limit) return [];
-    return { id, leastRps, capacityRps: limit, room: burst, isBurst: true };
+/** The load of partners from all their callers, which include consumers of queues. */
+function partnersAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
+  return Object.entries(scenario.partners ?? {}).flatMap(([id, partner]) => {
+    const { burst, serviceTime, connections, limit, made, timeout } = partner;
+    const callers = flow.partners.get(id)?.loads ?? [];
+    const leastRps = made * sum(callers, ({ rateRps }) => rateRps);
+    if (partner.whenFull === "refuse") {
+      return limit !== undefined && burst !== undefined && leastRps > limit
+        ? [{ id, leastRps, capacityRps: limit, room: burst, isBurst: true }]
+        : [];
+    }
+    const waitMs = patienceFor(id, timeout, scenario);
+    const callMs = Math.min(waitMs, compileDistribution(serviceTime).mean);
+    return [connections === undefined ? undefined : (1000 * connections) / callMs, limit].flatMap(
+      (capacityRps): Overload[] => {
+        // Following all paths to a partner is slow with many services, so it is done only if the partner is overloaded.
+        if (capacityRps === undefined || leastRps < capacityRps) return [];
+        const places = maxWaiting(flow.access.loads, id, leastRps, scenario, callGraphOf(scenario));
+        const inQueues = roomInQueues(callers, timeout, scenario);
+        const room = Math.min(places, (capacityRps * waitMs) / 1000) + inQueues;
+        // Only consumers wait at the partner. Their messages wait in the queue.
+        const [busiest] = callers.toSorted((a, b) => b.rateRps - a.rateRps);
+        return [{ id, leastRps, capacityRps, room, queue: busiest?.kind || undefined }];
+      },
+    );
   });
+}
+
+/**
+ * Number of messages that can wait for a partner: unlimited, unless there are enough consumers to wait for the timeout of every attempt.
+ */
+function roomInQueues(callers: readonly OfferedLoad[], timeoutMs: number, scenario: Scenario): number {
+  return sum(queuesByName(scenario.queues), ([name, spec]) => {
+    const { consumers, retries, depthMax = Number.POSITIVE_INFINITY } = spec;
+    const count = queueCount(spec, scenario);
+    const { rateRps = 0 } = callers.find(({ kind }) => kind === name) ?? {};
+    const tried = (rateRps * (1 + retries) * timeoutMs) / 1000;
+    return Math.min(depthMax * count, consumers * count < tried ? Number.POSITIVE_INFINITY : tried);
+  });
+}
+
+/** How long the most patient caller of a partner waits for its turn and its answer [ms]. */
+function patienceFor(partner: string, timeoutMs: number, scenario: Scenario): number {
+  const services = Object.values(scenario.services ?? {}).filter((service) =>
+    callsOfService(service).includes(partner),
+  );
+  // Access servers and queues wait until the partner's own timeout.
+  if (services.length === 0 || callsOfAccess(scenario).includes(partner)) return timeoutMs;
+  return Math.min(timeoutMs, Math.max(...services.map(({ calls }) => calls[partner]?.timeout ?? timeoutMs)));
 }
 
 interface Places {

@@ -229,7 +229,7 @@ function blockedBy(
 }
 
 /** Maximum number of threads that can wait for a service that does not respond, as pools and the services in between limit it. */
-function maxWaiting(
+export function maxWaiting(
   loads: readonly Pick<WorkLoad, "service" | "work">[],
   to: string,
   callsRps: number,

@@ -1,8 +1,10 @@
-# If consumers call a partner too often, one short run cannot tell the growth from chance, but warns of it.
+# If consumers call a partner too often, it is their queue that grows.
 x-expect:
   - ask: run
     search: none
-    notes: {code: saturated, text: "*post*"}
+    verdict: undecided
+    goals: {soon: undecided}
+    notes: {code: unsettled, text: post *outbox*}
 
 version: 1
 name: small
