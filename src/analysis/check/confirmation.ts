@@ -9,6 +9,7 @@ import { durationText } from "../../result/number-text.ts";
 import { mergedAssumptions, type WithAssumptions } from "../../result/schema/verdict-assumption.ts";
 import { figureText } from "../../result/text/figure-text.ts";
 import { listText } from "../../result/text/listed.ts";
+import type { Budget } from "../../scenario/scenario.ts";
 import type { Verdict } from "./check-report.ts";
 import { answeredIn } from "./figures-of-runs.ts";
 
@@ -27,9 +28,11 @@ export function lengthFactor(runs: readonly Replication[]): number | undefined {
   return Math.min(LENGTH_FACTOR.max, Math.max(LENGTH_FACTOR.min, factor));
 }
 
-/** Counts and amounts add up in any system, and a peak of utilisation only rises by chance. So their limits say nothing about a longer run. */
-export const appliesToLongerRuns = (figure: string): boolean =>
-  figure !== "utilisation" && !["count", "fen"].includes(budgetFigure(figure)?.unit ?? "");
+/** Counts above 0 and amounts add up in any system, and a peak of utilisation only rises by chance. So their limits say nothing about a longer run. */
+export function appliesToLongerRuns({ figure, max }: Budget): boolean {
+  const unit = budgetFigure(figure)?.unit;
+  return unit === "count" ? max === 0 : unit !== "fen" && figure !== "utilisation";
+}
 
 /** If the share of answered requests falls by less, a lower goodput comes from less traffic. */
 const ANSWERED_TOLERANCE = 0.01;

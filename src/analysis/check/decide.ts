@@ -215,7 +215,6 @@ export class Decision {
     return this.looksTaken < this.usualLooks.length;
   }
 
-  /** Whether a run was cut short. More seeds do not help then. */
   /** Whether runs with retries have been cheap enough to search further for a rare collapse. */
   private get seeksCollapse(): boolean {
     const runs = this.replications;
@@ -223,6 +222,7 @@ export class Decision {
     return this.rareSeeds === "further" && isCheap && runs.some(mayCollapseByRetries);
   }
 
+  /** Whether a run was cut short. More seeds do not help then. */
   private get hasIncompleteRun(): boolean {
     return this.replications.some(({ complete }) => !complete);
   }

@@ -16,6 +16,7 @@ import { runObserved } from "../../run/run.ts";
 import type { ObserveOptions } from "../../run/run-options.ts";
 import { ScenarioFault } from "../../run/scenario-fault.ts";
 import { byKind } from "../../scenario/by-kind.ts";
+import { trafficGrowth } from "../../scenario/checks/traffic.ts";
 import type { LabScenario } from "../../scenario/lab/lab-scenario.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import type { Task, TaskOutcome, TaskProgress } from "./task.ts";
@@ -133,7 +134,7 @@ async function runOf(scenario: Scenario, settings: ObserveOptions, watch: Watch)
     isRetrying: hasRetries(result),
     mayRetry: mayRetryUnderStress(result),
     isBusy: hasServiceAbove(result, UTILISATION_BUSY),
-    endsSaturated: endsSaturated(result),
+    endsSaturated: endsSaturated(result, (ms) => trafficGrowth(scenario, ms, result.clock.toMs - 1)),
     hasUserRetries: hasRetriesByUsers(result),
     caveats: caveatsOf(result),
     hasMiss: (result.goals ?? []).some(({ miss }) => miss !== undefined),

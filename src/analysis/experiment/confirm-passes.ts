@@ -97,8 +97,7 @@ async function withLongerRuns(checked: CheckedScenario, setup: Confirmation): Pr
 /** Whether a budget asks for good behaviour, in a period that grows with the run. */
 function canWorsen(budget: Budget, { scenario, runs }: Confirmation): boolean {
   const figure = runs[0]?.budgets.find((measured) => measured.figure === budget.figure);
-  if (figure === undefined || !asksForGood(figure, budget) || !appliesToLongerRuns(budget.figure))
-    return false;
+  if (figure === undefined || !asksForGood(figure, budget) || !appliesToLongerRuns(budget)) return false;
   const endIf = (to: number) => {
     const span = budgetSpan("when" in budget ? budget.when : undefined, {
       ...scenario,

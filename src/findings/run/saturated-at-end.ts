@@ -12,7 +12,7 @@ import {
   type Values,
 } from "../../result/parts/utilisation.ts";
 import { scenarioValue } from "../../result/resolved.ts";
-import type { Result } from "../../result/result.ts";
+import type { Result, TimelineEvent } from "../../result/result.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
 import { msg, type Sentence } from "../../result/text/message.ts";
 import { partLabel } from "../first-screen/words.ts";
@@ -22,16 +22,30 @@ import { hasClosedClients } from "./closed-clients.ts";
 /** A service or a queue that is busier has long backlogs now and then. */
 const NEARLY_FULL = 0.9;
 
-/** Whether a longer run may be worse, because a component of any kind is saturated or nearly so when the traffic ends. */
-export function endsSaturated(result: Result): boolean {
+/**
+ * Whether a longer run may be worse, because a component of any kind is saturated or nearly so when the traffic ends. The last window of the
+ * series understates what begins within it, or after it.
+ *
+ * @param growthSince the factor by which the traffic rises between a time [ms] and its end
+ */
+export function endsSaturated(result: Result, growthSince: (ms: number) => number): boolean {
   // Clients that wait for their responses keep a service busy, but cannot overload it.
   if (stepsOf(result).every((step) => hasClosedClients(result, step))) return false;
-  const last = lastPartWindow(result);
+  const { series, clock, timeline } = result;
+  const last = Math.max(0, lastPartWindow(result));
+  const lastFromMs = series.fromMs + last * series.partWindowMs;
+  const isLateChange = ({ kind, atMs, untilMs }: TimelineEvent) =>
+    (kind === "fault" || kind === "action") &&
+    atMs > lastFromMs &&
+    atMs < clock.toMs &&
+    (untilMs ?? clock.toMs) >= clock.toMs;
+  const shareWithTraffic = Math.min(1, (clock.toMs - lastFromMs) / series.partWindowMs);
+  const growth = growthSince(lastFromMs) / shareWithTraffic;
   const isSaturated = (load: PartLoad) => {
     if (load.late !== undefined) return Number(load.late[last]) > 1 && !isDraining(result, load);
-    return Number(load.full[last]) > NEARLY_FULL || isAlwaysBusy(lastWindowsOf(result, load.full));
+    return growth * Number(load.full[last]) > NEARLY_FULL || isAlwaysBusy(lastWindowsOf(result, load.full));
   };
-  return lastingLoads(result).some(isSaturated) || hasRisingLatency(result);
+  return lastingLoads(result).some(isSaturated) || hasRisingLatency(result) || timeline.some(isLateChange);
 }
 
 /** The loads of all components, except those that only work off the backlog of a spike. */

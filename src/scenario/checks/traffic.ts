@@ -109,6 +109,17 @@ export function peakLoadOf(
   return (fromMs, toMs) => Number(((traffic.load ?? 1) * peakIn(fromMs, toMs)).toFixed(6));
 }
 
+/** The largest factor by which the traffic, or that of one request type, rises between two moments. Measured rates vary, so they count only in total. */
+export function trafficGrowth({ traffic }: Scenario, fromMs: number, toMs: number): number {
+  const all = curvesOf(traffic).map(([, curve]) => curve);
+  const written = all.filter(({ measured }) => measured === undefined).map((curve) => [curve]);
+  const factors = [all, ...written].map((curves) => {
+    const { peakIn } = outlineOf(...curves);
+    return peakIn(toMs, toMs) / peakIn(fromMs, fromMs);
+  });
+  return Math.max(1, ...factors.filter((factor) => factor > 1));
+}
+
 /** The request types that users send after another request. */
 export const followingRequests = ({ requests = {} }: Scenario): string[] =>
   Object.values(requests).flatMap(({ then }) => then.map(({ request }) => request));

@@ -25,7 +25,31 @@ const CASES: [name: string, system: (ms: number) => string[], overloadedMs: numb
     50,
     30,
   ],
+  [
+    "a release slows the service in the last seconds",
+    (ms) => [work(ms), "faults=[{kind: grayService, service: web, slower: 1.35, at: 119s}]"],
+    100,
+    80,
+  ],
+  [
+    "operators remove a server in the last seconds",
+    (ms) => [work(ms), "actions=[{set: services.web.servers, to: 3, at: 119s}]"],
+    100,
+    80,
+  ],
   ["the traffic steps up late", (ms) => [work(ms), STEP_UP], 135, 110],
+  ["the traffic steps up in the last seconds", (ms) => [work(ms), STEP_UP.replace("95s", "119s")], 135, 110],
+  [
+    "a run is shorter than a window of its series",
+    (ms) => [
+      ...calling("db/find"),
+      "run.to=5s",
+      "services.web.calls.db={pool: 4, whenFull: wait}",
+      `databases.db.reads.find=[wait: ${ms}ms]`,
+    ],
+    130,
+    110,
+  ],
   [
     "measured traffic ends on its peak",
     (ms) => [
@@ -85,7 +109,7 @@ test.each([
   ["5s", 0],
   ["1.6s", 3],
 ])(
-  "a server at 95 %% load, whose mean is 2 s by formula, gives a limit of %s the exit code %i",
+  "a server whose mean is 2 s by formula gives a limit of %s the exit code %i",
   async (max, exitCode) => {
     const { code, estimate, report } = await checkedWithSeeds(
       "steady",
@@ -97,6 +121,21 @@ test.each([
     expect([code, estimate < 1600, report.scenarios[0]?.caveat]).toEqual([exitCode, true, undefined]);
   },
 );
+
+test.each([
+  [20, 3],
+  [40, 0],
+])("a count of 0 must hold in longer runs, too: a limit of %i calls a second gives %i", async (limit, exitCode) => {
+  const { code, estimate } = await checked(
+    "steady",
+    "traffic.page.background=[{rate: 10/s}, {from: 100s, rate: 12/s}]",
+    "services.web.does=[publish: mails]",
+    "queues.mails={consumers: 10, calls: post, ttl: 20s, allowedLag: 20s}",
+    `partners.post={serviceTime: 100ms, limit: ${limit}/s}`,
+    "budgets=[{id: none, figure: count, of: books.mails.expired, max: 0}]",
+  );
+  expect([code, estimate]).toEqual([exitCode, 0]);
+});
 
 test("a budget with a fixed period gets no longer runs", async () => {
   const fixed = await checked("steady", work(135), STEP_UP, "budgets.fast.when={to: 2min}");
