@@ -8,6 +8,7 @@ import { memberId } from "../../result/component-id.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { rateText } from "../../result/number-text.ts";
 import type { VerdictAssumption } from "../../result/schema/verdict-assumption.ts";
+import { ackTimeoutMs } from "../../scenario/databases/ack-timeout.ts";
 import { instancesHit, instancesOf, replaySlowdown } from "../../scenario/databases/instances.ts";
 import { queryKind } from "../../scenario/databases/queries.ts";
 import { estimateLowestLoad } from "../../scenario/flow/flow.ts";
@@ -95,11 +96,11 @@ function slowestWriteMs(name: string, scenario: Scenario): number {
 /** For the databases of sets. */
 export const instantSetReplay: AssumptionSource = (budget, figure, { world: { params }, result }) => {
   const { scenario } = params;
-  const { mode, replicas, applyRate, ackTimeout, legs } = scenario.sets.storage;
+  const { mode, replicas, applyRate, legs } = scenario.sets.storage;
   if (!isOfReplay(budget) || databaseOf(budget) !== undefined) return [];
   if (mode !== "leader" || replicas === 1 || applyRate !== undefined) return [];
   // The gala's replicas have an `asyncLag` for its peaks. Other sets may be MySQL, whose synchronous replicas acknowledge before they apply.
-  const isLikeGala = scenario.defaults !== "neutral" && ackTimeout === undefined;
+  const isLikeGala = scenario.defaults !== "neutral" && ackTimeoutMs(scenario.sets.storage) === undefined;
   if (isLikeGala) return [];
 
   const rates = Object.entries(result.series.parts.sets ?? {}).flatMap(([set, { commitsRps = [] }]) => {

@@ -165,6 +165,21 @@ test("Replicas that one thread could never keep up to date have no usual applyRa
   expect(await checked("burst-named", steady)).toMatchObject({ code: 0, assumed: [`fresh: ${APPLY_RATE}`] });
 });
 
+test("With the gala's defaults, `ackTimeout: none` assumes no more than an omitted timeout does.", async () => {
+  const gala = (ackTimeout: string) =>
+    checked(
+      "burst-sets",
+      "defaults=gala",
+      "sets.count=2",
+      "traffic.shake={}",
+      "traffic.send={}",
+      "budgets.fresh.severity=off",
+      `sets.storage.ackTimeout=${ackTimeout}`,
+    );
+  const [omitted, none] = [await gala("null"), await gala("none")];
+  expect([none.code, none.lengthsMs]).toEqual([omitted.code, omitted.lengthsMs]);
+});
+
 test("A run names an assumption in its result, its summary and, once, its report.", async () => {
   const result = await run(read("follower"));
   expect(result.goals).toMatchObject([{ isKept: true, assumes: [{ key: IN_SYNC }] }]);

@@ -108,34 +108,34 @@ describe.each(CASES)("If %s,", (_, system, overloadedMs, healthyMs) => {
 test.each([
   ["5s", 0],
   ["1.6s", 3],
-])(
-  "a server whose mean is 2 s by formula gives a limit of %s the exit code %i",
-  async (max, exitCode) => {
-    const { code, estimate, report } = await checkedWithSeeds(
-      "steady",
-      "run.to=1min",
-      "traffic.page.background=[{rate: 9.5/s}]",
-      "services.web={servers: 1, threads: 1, queue: 1000, does: [logic: {exponential: 100ms}]}",
-      `budgets=[{id: one, figure: meanLatency, step: page, clock: service, max: ${max}}]`,
-    );
-    expect([code, estimate < 1600, report.scenarios[0]?.caveat]).toEqual([exitCode, true, undefined]);
-  },
-);
+])("a server whose mean is 2 s by formula gives a limit of %s the exit code %i", async (max, exitCode) => {
+  const { code, estimate, report } = await checkedWithSeeds(
+    "steady",
+    "run.to=1min",
+    "traffic.page.background=[{rate: 9.5/s}]",
+    "services.web={servers: 1, threads: 1, queue: 1000, does: [logic: {exponential: 100ms}]}",
+    `budgets=[{id: one, figure: meanLatency, step: page, clock: service, max: ${max}}]`,
+  );
+  expect([code, estimate < 1600, report.scenarios[0]?.caveat]).toEqual([exitCode, true, undefined]);
+});
 
 test.each([
   [20, 3],
   [40, 0],
-])("a count of 0 must hold in longer runs, too: a limit of %i calls a second gives %i", async (limit, exitCode) => {
-  const { code, estimate } = await checked(
-    "steady",
-    "traffic.page.background=[{rate: 10/s}, {from: 100s, rate: 12/s}]",
-    "services.web.does=[publish: mails]",
-    "queues.mails={consumers: 10, calls: post, ttl: 20s, allowedLag: 20s}",
-    `partners.post={serviceTime: 100ms, limit: ${limit}/s}`,
-    "budgets=[{id: none, figure: count, of: books.mails.expired, max: 0}]",
-  );
-  expect([code, estimate]).toEqual([exitCode, 0]);
-});
+])(
+  "a count of 0 must hold in longer runs, too: a limit of %i calls a second gives %i",
+  async (limit, exitCode) => {
+    const { code, estimate } = await checked(
+      "steady",
+      "traffic.page.background=[{rate: 10/s}, {from: 100s, rate: 12/s}]",
+      "services.web.does=[publish: mails]",
+      "queues.mails={consumers: 10, calls: post, ttl: 20s, allowedLag: 20s}",
+      `partners.post={serviceTime: 100ms, limit: ${limit}/s}`,
+      "budgets=[{id: none, figure: count, of: books.mails.expired, max: 0}]",
+    );
+    expect([code, estimate]).toEqual([exitCode, 0]);
+  },
+);
 
 test("a budget with a fixed period gets no longer runs", async () => {
   const fixed = await checked("steady", work(135), STEP_UP, "budgets.fast.when={to: 2min}");
@@ -167,11 +167,12 @@ test.each([
   expect(await checked("steady", ...set)).toMatchObject({ code: 0, lengthsMs: [120_000] });
 });
 
-test("a spike that ends after the run does not lower the goodput of a pass", async () => {
+test("less traffic in longer runs does not withhold a pass on goodput", async () => {
   const { code, lengthsMs } = await checked(
     "steady",
-    "traffic.page.background=[{rate: 5/s}, {from: 0s, to: 130s, rate: 58/s}]",
-    "budgets=[{id: served, figure: goodput, min: 55/s}]",
+    "traffic.page.background=[{rate: 30/s}, {from: 0s, to: 90s, rate: 28/s}]",
+    "faults=[{kind: grayService, service: web, slower: 2.1, at: 90s}]",
+    "budgets=[{id: served, figure: goodput, min: 45/s}]",
   );
   expect([code, lengthsMs.length]).toEqual([0, 2]);
 });
