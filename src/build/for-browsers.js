@@ -16,7 +16,7 @@ function inBrowsers(wanted, importer) {
 const CODE_PAGES = "\0code-pages";
 const DECODER = `const decoder = (name) => new TextDecoder(name);
 export default {
-  decode: (bytes, name) => decoder(name).decode(bytes),
+  getDecoder(name) { const it = decoder(name); return { write: (bytes) => it.decode(bytes, { stream: true }), end: () => it.decode() }; },
   encodingExists(name) { try { return decoder(name) !== undefined; } catch { return false; } },
 };`;
 

@@ -30,10 +30,15 @@ export function formatProblem(problem: Problem): string {
   const where = line === undefined ? file : `${file}:${line}:${column}`;
   const hint = suggestion === undefined ? "" : ` (did you mean "${suggestion}"?)`;
   const rest = more === undefined ? "" : ` (and ${more} more)`;
-  const message = `${where}: ${path === "" ? "" : `${path}: `}${sentence(problem)}${hint}${rest}`;
+  const text = `${sentence(problem)}${hint}${rest}`;
+  const message = `${where}: ${path === "" ? "" : `${path}: `}${text}${text.includes("\ufffd") ? NOT_UTF_8 : ""}`;
   // A key may contain anything. Characters that would break the line are shown as blanks.
   return message.replace(/[\p{Cc}\u2028\u2029]+/gu, " ");
 }
+
+/** Invalid bytes of a table or log are read as U+FFFD. */
+const NOT_UTF_8 =
+  '. \ufffd stands for bytes that are not UTF-8: save the file as UTF-8, or name its code page next to "file", such as encoding: windows-1252';
 
 function sentence({ kind, found, expected, why, suggestion, edits }: Problem): string {
   switch (kind) {

@@ -99,7 +99,7 @@ test("the package has each source that its manual links to; `files` in package.j
 
 test("bundled packages are not installed again, and their licences come with the bundle", () => {
   const licences = readFileSync(join(repository, "node_modules/hongbao/dist/bundle/LICENSES.txt"), "utf8");
-  for (const name of ["yaml", "@dagrejs/dagre", "@prometheus-io/lezer-promql", "csv-parse", "fflate"])
+  for (const name of ["yaml", "@dagrejs/dagre", "@prometheus-io/lezer-promql", "csv-parse", "pako"])
     expect([name, existsSync(join(repository, "node_modules", name)), licences.includes(name)]).toEqual([
       name,
       false,

@@ -17,8 +17,6 @@ export interface DataText {
   /** The first part of the text, which is all of most files. */
   readonly first: string;
   readonly isWhole: boolean;
-  /** Whether its letters may be wrong, because its code page is unknown. */
-  readonly isLegacy: boolean;
   /** All parts from the first on, read again; or a problem with reading them. */
   parts(): Iterable<TextPart | TableError>;
   /** The whole text, or a problem if it is too long. */

@@ -25,9 +25,9 @@ const FORMATS: readonly (readonly [format: RegExp, unit: string, loggedAt: Logge
 const IN_PARTS = /\s(-1|\d+\.\d+) (-1|\d+\.\d+) (-1|\d+\.\d+) (?:\d{3}|-) (?:\d{3}|-) /;
 /** The type of a connection, with which only application balancers begin a line. They log the end of a request, classic ones its start. */
 const APPLICATION_BALANCER = /^(?:https?|h2|grpcs?|wss?) /;
-/** A duration with its unit, as Go programs write it: "12.3ms", "1m2.5s". */
-const WITH_UNIT = /^(?:(\d+)m)?(\d+(?:\.\d+)?) ?(ns|[uµμ]s|ms|s)$/;
-const LAST_WITH_UNIT = /(?:\s\d+(?:\.\d+)? ?(?:ns|[uµμ]s|ms|s))+$/;
+/** A duration with its unit, as Go programs write it: "12.3ms", "1m2.5s". U+FFFD is the µ of a code page. */
+const WITH_UNIT = /^(?:(\d+)m)?(\d+(?:\.\d+)?) ?(ns|[uµμ\ufffd]s|ms|s)$/;
+const LAST_WITH_UNIT = /(?:\s\d+(?:\.\d+)? ?(?:ns|[uµμ\ufffd]s|ms|s))+$/;
 /** No server writes longer lines, and they would take long to search. */
 const LINE_MAX = 20_000;
 
@@ -51,7 +51,7 @@ export function durationInLine(text: string): DurationInLine {
 
 /** The longest of several durations with units. It is that of the whole request, the others are those of servers behind. */
 function longestOf(text: string): RequestDuration {
-  const found = text.match(/\d+(?:\.\d+)? ?[nuµμm]?s\b/g) ?? [];
+  const found = text.match(/\d+(?:\.\d+)? ?[nuµμ\ufffdm]?s\b/g) ?? [];
   const inNs = (duration: string) => {
     const [time = "", unit = ""] = withUnit(duration).split(" ");
     return Number(time) * (TIMES.get(unit) ?? 0);
@@ -135,5 +135,5 @@ export function withUnit(text: string): RequestDuration {
   const [, minutes, time, word = ""] = WITH_UNIT.exec(text) ?? [];
   if (time === undefined) return "";
   const inAll = minutes === undefined ? time : String(60 * Number(minutes) + Number(time));
-  return `${inAll} ${word.replace(/[µμ]/, "u")}`;
+  return `${inAll} ${word.replace(/[µμ\ufffd]/, "u")}`;
 }

@@ -17,7 +17,7 @@ import { schemaAt } from "../schema/issues.ts";
 import { leafOf, membersOf } from "../schema/schema-walk.ts";
 import type { Clock } from "../units/clock.ts";
 import { isQuantity, type Unit, unitOfDistribution } from "../units/unit.ts";
-import { CODE_PAGES, isEncoding } from "./decode-text.ts";
+import { isEncoding } from "./decode-text.ts";
 import { derivedIn } from "./derived-file.ts";
 import { withDoubts } from "./doubts.ts";
 import { nearestFile } from "./extend.ts";
@@ -172,12 +172,11 @@ class DataReader {
     if ("problems" in read) this.found.problems.push(...read.problems);
     else if ("why" in read)
       this.found.problems.push(...badValue(name, { expected: TRAFFIC_EXPECTED, ...read }).problems);
-    else {
-      const wrong = node.members.get(read.member)?.value ?? name;
-      const unclear =
-        read.member === "column" && "first" in source ? this.whyUnclear(source, wrong) : undefined;
-      this.found.problems.push(...badValue(wrong, unclear ?? read.problem).problems);
-    }
+    else
+      this.found.problems.push(
+        ...badValue(node.members.get(read.member)?.value ?? name, withInvalidBytes(read.problem, source))
+          .problems,
+      );
     return node;
   }
 
@@ -294,30 +293,14 @@ class DataReader {
       limitValues(readDistribution(source, unit, selection), unit),
     );
     if ("member" in distribution)
-      return badValue(node.members.get(distribution.member)?.value ?? node, distribution.problem);
+      return badValue(
+        node.members.get(distribution.member)?.value ?? node,
+        withInvalidBytes(distribution.problem, source),
+      );
     if ("problems" in distribution) return distribution;
     if (distribution.items.length === 0) return badValue(name, { expected, why: "there is no value in it" });
     this.found.notes.push(...distribution.notes);
     return distribution;
-  }
-
-  /** A column may be missing only because the code page of its file is unknown. */
-  private whyUnclear(
-    { file, isLegacy }: DataText,
-    column: SourceNode,
-  ): Pick<Problem, "expected" | "why"> | undefined {
-    const wanted = textOf(column);
-    if (!isLegacy || wanted === undefined) return undefined;
-    const page = CODE_PAGES.find((name) => {
-      const read = openData(file, TABLE_SIZE_MAX, this.filesRead, name);
-      return "first" in read && read.first.slice(0, HEADER_MAX).includes(wanted);
-    });
-    const example =
-      page === undefined ? "its code page, such as encoding: windows-1251" : `encoding: ${page}`;
-    return {
-      expected: `a column of ${file}`,
-      why: `the file is not in UTF-8, so its letters are unclear. Save it as UTF-8, or add ${example}`,
-    };
   }
 
   private textAt(
@@ -345,13 +328,15 @@ class DataReader {
 const pathOf = (name: string, at: Place): string =>
   isAbsolute(name) || at.line === undefined ? name : join(dirname(at.file), name);
 
-/** The part of a table that has the names of its columns [characters]. */
-const HEADER_MAX = 10_000;
+type Mistake = Pick<Problem, "expected" | "why" | "suggestion">;
 
-function badValue(
-  node: SourceNode,
-  { expected, ...more }: Pick<Problem, "expected" | "why" | "suggestion">,
-): { problems: Problem[] } {
+/** A column or row may be missing only because its name has invalid bytes. `formatProblem` explains them. */
+function withInvalidBytes(mistake: Mistake, source: DataText | TableError | WholeFile): Mistake {
+  const hasInvalidBytes = "first" in source && source.first.includes("\ufffd");
+  return hasInvalidBytes ? { why: "the file has \ufffd", ...mistake } : mistake;
+}
+
+function badValue(node: SourceNode, { expected, ...more }: Mistake): { problems: Problem[] } {
   return {
     problems: [{ kind: "bad-value", ...node.at, path: "", found: foundText(node), expected, ...more }],
   };

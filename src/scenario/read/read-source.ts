@@ -18,7 +18,7 @@ export function readSource(file: string, filesRead: FilesRead): { text: string }
 const HELD_MAX = 20_000_000;
 
 /**
- * Opens a file of measurements of any length. It may be compressed with gzip, and in any encoding that `decodeTable` supports.
+ * Opens a file of measurements of any length. It may be compressed with gzip.
  *
  * @param tableMax maximum length of a table that is read as a whole [characters]
  * @param encoding its code page, if it is known
@@ -62,7 +62,6 @@ function openFile(
     file,
     first: first.text,
     isWhole: second === undefined,
-    isLegacy: first.isLegacy === true,
     *parts() {
       for (const part of parts()) yield "problem" in part ? { problems: [part.problem] } : part;
     },

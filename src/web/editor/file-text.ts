@@ -1,4 +1,4 @@
-import { decodeText } from "../../scenario/read/decode-text.ts";
+import { encodingOf } from "../../scenario/read/decode-text.ts";
 
 const BYTE_ORDER_MARK = "\uFEFF";
 
@@ -16,7 +16,7 @@ export function fileText(bytes: Uint8Array): FileText {
   const utf8 = utf8Text(bytes);
   // UTF-16 without a byte order mark may be valid UTF-8.
   const isUtf8 = utf8 !== undefined && !utf8.includes("\0");
-  const written = isUtf8 ? utf8 : otherText(bytes);
+  const written = isUtf8 ? utf8 : new TextDecoder(encodingOf(bytes)).decode(bytes);
   return { text: plain(written), written, isUtf8 };
 }
 
@@ -26,12 +26,6 @@ function utf8Text(bytes: Uint8Array): string | undefined {
   } catch {
     return undefined;
   }
-}
-
-/** UTF-16, or else the most common code page. */
-function otherText(bytes: Uint8Array): string {
-  const decoded = decodeText(Buffer.from(bytes));
-  return "text" in decoded ? decoded.text : new TextDecoder("windows-1252").decode(bytes);
 }
 
 /** A changed text, written as its file was: unchanged lines keep their ends, and new lines end as most others do. */

@@ -131,7 +131,7 @@ test.skipIf(process.platform === "win32")("A copy in a linked folder loads by ei
 test.each([
   ["utf-8", true],
   ["utf-16le", true],
-  ["utf-16le", false],
+  ["utf-8", false],
   ["utf-16be", true],
 ])("A copy keeps CRLF and the encoding %s (byte-order mark: %s).", (encoding, addBOM) => {
   const bytesOf = (text: string) => iconv.encode(text.replaceAll("\n", "\r\n"), encoding, { addBOM });

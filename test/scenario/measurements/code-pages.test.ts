@@ -39,19 +39,35 @@ test("a number of Windows-1252 with a typographic apostrophe is read alike by ea
   const before = "time;browse\n2026-09-12 10:00;1";
   const after = "250.50\n2026-09-12 10:01;900\n";
   const bytes = Buffer.concat([Buffer.from(before), Buffer.from([0x92]), Buffer.from(after)]);
-  expect(measured(bytes, "column: browse")).toEqual([1250.5, 900]);
+  expect(measured(bytes, "column: browse, encoding: windows-1252")).toEqual([1250.5, 900]);
+  expect(measured(bytes, "column: browse")).toContain("encoding: ");
+});
+
+test("bytes of a code page do no harm outside the columns that are read", () => {
+  expect(measured(table("閲覧", "shift_jis"), "column: x")).toEqual([1, 1]);
+});
+
+test("rows that are not found in a code page get a message that names `encoding`", () => {
+  const bytes = Buffer.from("time,name,x\n10:00,Größe,5\n10:00,b,1\n10:01,Größe,6\n10:01,b,1\n", "latin1");
+  expect(measured(bytes, "rows: Größe")).toContain("encoding: ");
+  expect(measured(bytes, "rows: Größe, encoding: windows-1252")).toEqual([5, 6]);
+});
+
+test("UTF-16 without a byte-order mark is read with `encoding`, which the message names", () => {
+  const bytes = table("browse", "utf-16le");
+  expect(measured(bytes, "column: browse")).toContain("encoding: utf-16le");
+  expect(measured(bytes, "column: browse, encoding: utf-16le")).toEqual([150, 160]);
 });
 
 test.for([
   ["Просмотр", "windows-1251"],
   ["閲覧", "shift_jis"],
+  ["Übersicht", "cp850"],
 ] as const)(
-  "a column %s is found if the file's code page is set, which the message names",
+  "a column %s is found if the file's code page is set, and the message names `encoding`",
   ([column, page]) => {
     const bytes = table(column, page);
-    expect(measured(bytes, `column: ${column}`)).toMatch(
-      new RegExp(`not in UTF-8.*Save it as UTF-8, or add encoding: ${page}`),
-    );
+    expect(measured(bytes, `column: ${column}`)).toContain("encoding: ");
     expect(measured(bytes, `column: ${column}, encoding: ${page}`)).toEqual([150, 160]);
     expect(measured(bytes, `column: ${column}, encoding: klingon`)).toContain("expected a code page such as");
   },

@@ -268,6 +268,14 @@ test("a distribution skips gaps, and takes an encoding", () => {
   );
 });
 
+test("in a log of a code page, requests that took microseconds count", () => {
+  const log = ["500µs", "6ms", "7ms"]
+    .map((took) => `{"time":"2026-09-12T10:00:00Z","path":"/größe","status":200,"duration":"${took}"}\n`)
+    .join("");
+  expect(workOf(log)).toEqual(workOf("500us\n6ms\n7ms\n"));
+  expect(workOf(Buffer.from(log, "latin1"))).toEqual(workOf(log));
+});
+
 test("rounding errors leave a histogram cumulative", () => {
   const histogram = (count: string) => workOf(`le [ms],count\n2,${count}\n900,1000\n`);
   expect(histogram("1000.0000000000001")).toEqual(histogram("1000"));

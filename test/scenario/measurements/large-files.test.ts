@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { textParts } from "../../../src/scenario/read/read-parts.ts";
+import { piecesOf, textParts } from "../../../src/scenario/read/read-parts.ts";
 import { logOf, tableOf, withData } from "./data-files.ts";
 
 const SOURCES = "test/scenario/sources";
@@ -70,11 +70,29 @@ test("a line beyond the limit is refused, not cut", () => {
   expect(problemOf(Array<Buffer>(120).fill(Buffer.alloc(1e6, "1,")))?.why).toContain("100 MB");
 });
 
-test("stray bytes after a gzip file are ignored, but not the beginning of a further member", () => {
+test("a gzip file with a wrong checksum is refused", () => {
+  const packed = gzipSync(logOf("/get", "/get"), { level: 0 });
+  packed.write("/put", packed.indexOf("/get"));
+  expect(problemOf([packed])?.why).toContain("damaged");
+});
+
+test("a row stays whole wherever a chunk ends, even within a letter or after a quoted line break", () => {
+  const row = '"a\nb",红包,"c"\n';
+  const bytes = Buffer.from(row.repeat(60));
+  for (let size = 200; size < 220; size++) {
+    const texts = [...textParts(piecesOf(bytes, size), size)].map(({ text }) => text);
+    expect(texts.length).toBeGreaterThan(1);
+    expect(texts.join("")).toBe(row.repeat(60));
+    expect(texts.filter((text) => !text.startsWith(row))).toEqual([]);
+  }
+});
+
+test("all members of a gzip file are read, and a further member that is cut off is refused", () => {
   const text = logOf("/get", "/get");
   const packed = gzipSync(text);
-  for (const stray of ["\n", "\r\n", "\0\0\0"])
-    expect([...textParts([packed, packed, Buffer.from(stray)], 1e6)]).toMatchObject([{ text: text + text }]);
+  for (const chunks of [[packed, packed], [Buffer.concat([packed, packed, Buffer.alloc(3)])]])
+    expect([...textParts(chunks, 1e6)]).toMatchObject([{ text: text + text }]);
+  expect(problemOf([Buffer.concat([packed, Buffer.alloc(3), packed])])).toBeDefined();
   for (let length = 1; length < packed.length; length++)
     expect(problemOf([packed, packed.subarray(0, length)])).toBeDefined();
 });

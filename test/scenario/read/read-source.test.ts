@@ -97,8 +97,6 @@ test.each<[string, Buffer]>([
   ["UTF-8 with a byte-order mark", Buffer.from(`\ufeff${SMALL}`)],
   ["UTF-16", Buffer.concat([Buffer.from([0xff, 0xfe]), UTF_16])],
   ["UTF-16, the high byte first", Buffer.concat([Buffer.from([0xfe, 0xff]), Buffer.from(UTF_16).swap16()])],
-  ["UTF-16 without a mark", UTF_16],
-  ["UTF-16 without a mark, the high byte first", Buffer.from(UTF_16).swap16()],
   ["UTF-8 with CR line ends", Buffer.from(SMALL.replaceAll("\n", "\r"))],
   ["UTF-8 with CRLF line ends", Buffer.from(SMALL.replaceAll("\n", "\r\n"))],
 ])("a scenario saved as %s is read", (_, bytes) => {

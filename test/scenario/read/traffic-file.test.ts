@@ -152,10 +152,13 @@ test("a file may be in UTF-16 with a byte order mark, as spreadsheets save it", 
   expect(loaded(text).measured).toEqual([minute(0, 60), minute(1, 120)]);
 });
 
-test("a table in an old encoding is read, and its names count if they are found", () => {
+test("a table in a code page is read, and its names count with `encoding`", () => {
   const table = Buffer.from("Zeit f\xfcr Z\xfcge;sch\xfctteln\n20:00;60\n20:01;120\n", "latin1");
   expect(loaded(table, "unit: /s").measured).toEqual([minute(0, 60), minute(1, 120)]);
-  expect(loaded(table, "unit: /s, column: schütteln").measured).toEqual([minute(0, 60), minute(1, 120)]);
+  expect(loaded(table, "unit: /s, column: schütteln, encoding: windows-1252").measured).toEqual([
+    minute(0, 60),
+    minute(1, 120),
+  ]);
 });
 
 test("rows without data are skipped, with a note on each", () => {

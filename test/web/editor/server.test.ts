@@ -114,12 +114,15 @@ test("a deleted file can be written again, and a locked one stays as it is", asy
   expect(statSync(file).isDirectory()).toBe(true);
 });
 
-test.each(["latin1", "utf16le"] as const)("a text in %s is shown, but never written", async (encoding) => {
-  const bytes = Buffer.from("name: Caf\xe9\n", encoding);
+test.each([
+  ["latin1", "", "name: Caf\ufffd\n"],
+  ["utf16le", "\ufeff", "name: Café\n"],
+] as const)("a text in %s is shown, but never written", async (encoding, mark, shown) => {
+  const bytes = Buffer.from(`${mark}name: Café\n`, encoding);
   writeFileSync(file, bytes);
   expect(openScenarioFile(file)).toBeInstanceOf(ScenarioFile);
   const { etag, body } = await ask("file");
-  expect(body).toBe("name: Café\n");
+  expect(body).toBe(shown);
   expect((await put("name: Bar\n", etag)).status).toBe(409);
   expect(readFileSync(file)).toEqual(bytes);
 });
