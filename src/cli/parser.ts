@@ -69,7 +69,7 @@ export async function parse(
     refuseRepeatedFlags(words, args);
     refuseNamedPositionals(words, command);
     const fromInput = readsInput(words, command, args);
-    const expanded = withExpandedPatterns(command, args);
+    const expanded = await withExpandedPatterns(command, args);
     return { kind: "command", command, args: expanded, debug: args.debug === true, readsInput: fromInput };
   }
   refuseUnwantedText(options, commands);
@@ -106,11 +106,11 @@ function refuseUnwantedText(words: readonly string[], commands: readonly Command
 }
 
 /** @throws InputError if a pattern matches several files where the command takes one */
-function withExpandedPatterns({ usage, inputs = [] }: Command, args: Arguments): Arguments {
+async function withExpandedPatterns({ usage, inputs = [] }: Command, args: Arguments): Promise<Arguments> {
   const expanded = { ...args };
   for (const [, name = "", dots] of usage.matchAll(/[<[](\w+)(\.\.)?/g)) {
     if (!inputs.includes(name)) continue;
-    const paths = listOption(args, name).flatMap(expandPattern);
+    const paths = (await Promise.all(listOption(args, name).map(expandPattern))).flat();
     if (dots === undefined && paths.length > 1)
       throw new InputError(`${args[name]}: it matches ${paths.length} files, expected one`);
     expanded[name] = dots === undefined ? paths[0] : paths;

@@ -44,8 +44,10 @@ test.each([
   ["*/?.yaml", ["s/a.yaml"]],
   ["s/**/*.yaml", ["s/a.yaml", "s/b+.yaml", "s/t/c.yaml"]],
   ["./s/*/c.yaml", ["./s/t/c.yaml"]],
+  ["u(1)[a]{b,c}/*", ["u(1)[a]{b,c}/own.yaml"]],
 ])("the pattern %s is expanded as by a shell", async (pattern, files) => {
   for (const name of ["b+.yaml", "a.yaml", ".hidden.yaml", "a_yaml", "t/c.yaml"]) save(`s/${name}`, "");
+  save("u(1)[a]{b,c}/own.yaml", "");
   expect(await parsed(`check ${pattern}`)).toMatchObject({ args: { files } });
 });
 
