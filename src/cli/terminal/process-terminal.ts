@@ -1,4 +1,3 @@
-import { spawn } from "node:child_process";
 import { closeSync, openSync } from "node:fs";
 import { devNull } from "node:os";
 import { resolve } from "node:path";
@@ -106,23 +105,11 @@ function isUnderNohup(): boolean {
   return /(?:^|\/)nohup$/.test(process.env._ ?? "");
 }
 
-/** The command that opens a file in the browser, by platform; elsewhere xdg-open. On Windows, a title precedes the file. */
-const OPENERS: Readonly<Record<string, readonly [program: string, ...words: string[]]>> = {
-  darwin: ["open"],
-  win32: ["cmd", "/c", "start", ""],
-};
-
 /** Opens a page in the browser, which keeps running after this process. Returns the reason of a failure, or undefined. */
-function openPage(file: string): Promise<string | undefined> {
-  const [program, ...words] = OPENERS[process.platform] ?? ["xdg-open"];
-  return new Promise((done) => {
-    const child = spawn(program, [...words, resolve(file)], { detached: true, stdio: "ignore" });
-    child.once("error", (error: NodeJS.ErrnoException) =>
-      done(error.code === "ENOENT" ? `${program} is not installed` : error.message),
-    );
-    child.once("spawn", () => {
-      child.unref();
-      done(undefined);
-    });
-  });
+async function openPage(file: string): Promise<string | undefined> {
+  const { default: open } = await import("open");
+  return open(resolve(file)).then(
+    () => undefined,
+    (error: Error) => error.message,
+  );
 }
