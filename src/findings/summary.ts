@@ -3,7 +3,7 @@ import type { Result } from "../result/result.ts";
 import type { Explanation, Line } from "../result/schema/form.ts";
 import { withFile } from "../result/text/command-text.ts";
 import { cellText } from "../result/text/report-table.ts";
-import { COLOURS, fittedTable } from "../result/text/terminal-table.ts";
+import { fittedTable, PAINT } from "../result/text/terminal-table.ts";
 import { plainLine, wrapped } from "../result/text/terminal-text.ts";
 import { describedIn } from "./first-screen/about.ts";
 import { linePicture } from "./first-screen/line-picture.ts";
@@ -55,7 +55,7 @@ export function summary(stored: Result, options: SummaryOptions): string {
 export function opening(result: Result, colour: boolean): string {
   const form = brief(explanationOf(result, []));
   const [verdict = "", ...others] = answerLines(openingLines(result, form));
-  const painted = colour ? `\u001b[1;${COLOURS[form.tone]}m${verdict}\u001b[0m` : verdict;
+  const painted = colour ? PAINT.bold(PAINT[form.tone](verdict)) : verdict;
   const description = describedIn(result, DESCRIPTION_MAX).join(" ");
   const about = description === "" ? [] : wrapped(description, undefined, "");
   return `${[...wrapped(runTitle(result)), ...about, "", painted, ...others].join("\n")}\n`;

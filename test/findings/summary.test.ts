@@ -129,7 +129,7 @@ test("no name from a scenario can move the cursor or colour the screen", () => {
 });
 
 test("colour marks the headline only where it was asked for", () => {
-  expect(summary(sampleResult(), { colour: true })).toContain("\u001b[1;32m");
+  expect(summary(sampleResult(), { colour: true })).toContain("\u001b[1m\u001b[32m");
   expect(summary(sampleResult(), plain)).not.toContain("\u001b");
 });
 

@@ -1,8 +1,11 @@
 import { sum } from "d3-array";
+import colours from "picocolors";
 import { cellText, isFigureText, type ReportDocument, type ReportTable } from "./report-table.ts";
 import { clip, clipMiddle, columnsOf, plainLine, wrapped } from "./terminal-text.ts";
 
-export const COLOURS = { good: 32, warn: 33, bad: 31 } as const;
+/** Callers decide whether their output has colours. */
+const { green, yellow, red, bold } = colours.createColors(true);
+export const PAINT = { good: green, warn: yellow, bad: red, bold } as const;
 const CELL_MAX = 90;
 
 interface Paint {
@@ -39,7 +42,7 @@ export function terminalTable(
     ...lines.slice(head.length).flatMap((line, i) => {
       const { tone, more = [] } = marks[i] ?? {};
       const first = cells[i]?.[0] ?? "";
-      const painted = `\u001b[${COLOURS[tone ?? "good"]}m${first}\u001b[0m${line.slice(first.length)}`;
+      const painted = `${PAINT[tone ?? "good"](first)}${line.slice(first.length)}`;
       return [colour && tone !== undefined ? painted : line, ...more.map((text) => `    ${plainLine(text)}`)];
     }),
     ...notes.map(plainLine),

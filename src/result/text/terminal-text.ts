@@ -1,13 +1,7 @@
-/** East Asian wide characters, which take two columns of a terminal. Scenario names may be Chinese. */
-const WIDE =
-  /[\u1100-\u115f\u2e80-\u303e\u3041-\u33ff\u3400-\u4dbf\u4e00-\u9fff\ua000-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6\u{1f300}-\u{1faff}\u{20000}-\u{3fffd}]/u;
+import stringWidth from "fast-string-width";
 
-/** Width of a line on a terminal. */
-export function columnsOf(line: string): number {
-  let columns = 0;
-  for (const character of line) columns += WIDE.test(character) ? 2 : 1;
-  return columns;
-}
+/** Width of a line on a terminal. Scenario names may be Chinese, whose characters take two columns. */
+export const columnsOf = (line: string): number => stringWidth(line);
 
 /** A text as part of one terminal line. Control characters, which could rewrite the screen, become spaces; long texts end with an ellipsis. */
 export function clip(text: string, columnsMax = 80): string {

@@ -50,7 +50,7 @@ test.each([
   expect(stderr).toBe("");
   // Only the colours of verdicts are allowed.
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape sequences of terminals
-  expect(stdout.replace(/\u001b\[3\dm((?:[✗?] )?[\w ]+)\u001b\[0m/g, "$1")).not.toMatch(CONTROLS);
+  expect(stdout.replace(/\u001b\[3\dm((?:[✗?] )?[\w ]+)\u001b\[39m/g, "$1")).not.toMatch(CONTROLS);
   expect(stdout).toContain("c ::error::d");
 });
 

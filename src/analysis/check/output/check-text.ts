@@ -7,7 +7,7 @@ import { failureLine } from "../../../result/text/failure-line.ts";
 import { failuresByRule, gateDetails, gateState } from "../../../result/text/gate-text.ts";
 import { indentedLines } from "../../../result/text/indented-lines.ts";
 import type { Tone } from "../../../result/text/report-table.ts";
-import { COLOURS, terminalTable } from "../../../result/text/terminal-table.ts";
+import { PAINT, terminalTable } from "../../../result/text/terminal-table.ts";
 import { columnsOf, plainLine, wrapped } from "../../../result/text/terminal-text.ts";
 import { budgetWords, VERDICT_STYLES, worstFirst } from "../../../result/text/verdict-table.ts";
 import { verdictClause } from "../../../result/text/verdict-text.ts";
@@ -72,7 +72,7 @@ function scenarioBlocks(scenario: CheckedScenario, paint: Paint): string[][] {
 
 /** A verdict's word in its colour, followed by spaces up to `width`. */
 function stateCell(word: string, tone: Tone, width: number, { colour }: Paint): string {
-  return `${colour ? `\u001b[${COLOURS[tone]}m${word}\u001b[0m` : word}${" ".repeat(width - word.length)}`;
+  return `${colour ? PAINT[tone](word) : word}${" ".repeat(width - word.length)}`;
 }
 
 function unmetLines(judged: Judged, scenario: CheckedScenario, indent: number, paint: Paint): string[] {

@@ -151,7 +151,7 @@ describe("text", () => {
     const coloured = checkText(sampleReport(), { colour: true });
     // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape sequences of terminals
     expect(coloured.replace(/\u001b\[\d+m/g, "")).toBe(plain);
-    expect(coloured).toContain("\u001b[31mMISSED\u001b[0m");
+    expect(coloured).toContain("\u001b[31mMISSED\u001b[39m");
   });
 
   test.each(HOSTILE)("a name such as %j moves no cursor and breaks no line", (name) => {
