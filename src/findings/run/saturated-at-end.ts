@@ -1,5 +1,6 @@
 import { max, mean, median, pairs, sum } from "d3-array";
 import { lastPartWindow } from "../../result/derived/last-window.ts";
+import { answersMin } from "../../result/measured/simulated-figure.ts";
 import { isDraining, isOnlyCatchingUp } from "../../result/parts/draining.ts";
 import { UTILISATION_CROWDED } from "../../result/parts/headroom.ts";
 import { FULL, type PartLoad, partLoads } from "../../result/parts/part-loads.ts";
@@ -55,13 +56,19 @@ const lastingLoads = (result: Result): PartLoad[] =>
 /** A latency still rises if it exceeds all other recent windows by the first factor, and its usual value by the second. */
 const RISING = { recent: 1.1, usual: 2 };
 
-/** The utilisation of a service is the mean of its servers, so a single saturated server shows only in the slowest requests. */
+/**
+ * The utilisation of a service is the mean of its servers, so a single saturated server shows only in the slowest requests. A quantile of too
+ * few responses rises by chance, so this takes the highest one that has enough.
+ */
 const hasRisingLatency = (result: Result): boolean =>
-  Object.values(result.series.latency).some(({ clientP99Ms = [] }) => {
-    const recent = lastWindowsOf(result, clientP99Ms);
+  Object.values(result.series.latency).some((series) => {
+    const responses = Number(series.answered?.[lastPartWindow(result)]) / result.scale.k;
+    const quantile = (["P99Ms", "P95Ms", "P90Ms"] as const).find((name) => responses >= answersMin(name));
+    const latenciesMs = series[`client${quantile ?? "P50Ms"}`] ?? [];
+    const recent = lastWindowsOf(result, latenciesMs);
     const lastMs = Number(recent.at(-1));
     const highestMs = max(recent.slice(0, -1), Number) ?? lastMs;
-    return lastMs > RISING.recent * highestMs && lastMs > RISING.usual * (median(clientP99Ms) ?? lastMs);
+    return lastMs > RISING.recent * highestMs && lastMs > RISING.usual * (median(latenciesMs) ?? lastMs);
   });
 
 /** Waits that fall in two windows in a row, each time below this share, are those of a spike that is draining. */

@@ -148,6 +148,13 @@ const spike = (from: string, to: string) =>
 test.each([
   ["a system with headroom", []],
   [
+    "a rare request type with a few slow responses at the end",
+    [
+      "traffic.page.background=[{rate: 4/s}]",
+      "faults=[{kind: grayService, service: web, slower: 20, at: 112s, for: 1s}]",
+    ],
+  ],
+  [
     "a spike that is still draining",
     [
       "services.web={servers: 1, threads: 2, queue: 10k, does: [wait: 50ms]}",
