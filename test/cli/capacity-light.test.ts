@@ -7,23 +7,16 @@ import { main } from "../../src/cli/main.ts";
 import { capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
-/** The checkout is light by the estimate, but the slow provider uses up its pool. */
+/** The hot rows are light by the estimate, but the slow database makes them busy. */
 const SHOP = `version: 1
-name: A small checkout
+name: A few hot seats
 defaults: neutral
 run: {to: 30s}
 client: {retries: 0}
 traffic: {buy: {background: [{rate: 1400/s}]}}
-requests: {buy: {does: [call: checkout]}}
-services:
-  checkout:
-    servers: 14
-    cores: 2
-    threads: 40
-    does: [logic: {exponential: 6ms}, call: provider]
-    calls: {provider: {timeout: 2s, pool: 40, whenFull: wait}}
-partners: {provider: {serviceTime: 54ms}}
-faults: [{kind: grayPartner, partner: provider, delay: 400ms, at: 10s, for: 10s}]
+requests: {buy: {does: [write: seats]}}
+items: {seats: {count: 100, hot: {count: 4, share: 5%}}}
+faults: [{kind: slowDatabase, set: set-00, factor: 30, at: 10s, for: 15s}]
 budgets: [{id: up, figure: availability, min: 95%}]
 `;
 
@@ -40,18 +33,14 @@ async function capacity(...words: string[]) {
 }
 
 test("At a stated scale, a light component that becomes busy sets no limit, and is named.", async () => {
-  const { code, limit, tooCoarse } = await capacity("--scale", "1/20");
+  const { code, limit, tooCoarse } = await capacity("--scale", "1/5");
   expect([code, limit]).toEqual([EXIT.undecided, null]);
-  expect(tooCoarse).toMatchObject({ k: 20, busy: ["services.checkout"] });
+  expect(tooCoarse).toMatchObject({ k: 5, busy: ["items.seats"] });
 });
 
-test("At a stated scale, the cell of an option with a busy light component is undecided, and has no metrics.", async () => {
-  const [today] = (await capacity("--scale", "1/20", "--plan", "1.1")).order?.choices ?? [];
-  expect(today?.cells[0]).toMatchObject({
-    verdict: "undecided",
-    why: expect.stringContaining("services.checkout"),
-  });
-  expect([today?.cells[0]?.values, today?.components]).toEqual([undefined, []]);
+test("At a stated scale, a light component that stays busy with any purchase leaves no plan.", async () => {
+  const { order, tooCoarse } = await capacity("--scale", "1/5", "--plan", "1.1");
+  expect([order, tooCoarse?.busy]).toEqual([undefined, ["items.seats"]]);
 });
 
 test("At a chosen scale, a run that finds a light component busy is repeated finer, and the table has its metrics.", async () => {

@@ -133,7 +133,13 @@ export class Calls {
         callerSize: from?.size ?? 1,
         pool:
           limit !== undefined
-            ? new LimitedPool(shards, plan, limit, connectionSize(from, plan))
+            ? new LimitedPool(
+                shards,
+                plan,
+                limit,
+                connectionSize(from, plan),
+                from?.isSampled && plan.pool < Number.POSITIVE_INFINITY ? k : 1,
+              )
             : plan.pool < Number.POSITIVE_INFINITY
               ? new ConnectionPool(shards, plan)
               : undefined,
@@ -695,7 +701,7 @@ export class Calls {
     const flags = tasks.flags[task];
     if (!(pool instanceof LimitedPool) || (flags & (TASK_CONNECTED | TASK_SILENT)) !== TASK_CONNECTED) return;
     if ((flags & TASK_CANCELS) === 0) {
-      pool.abandon(this.callerIndex(caller), this.shard(task));
+      pool.linger(task, this.callerIndex(caller), this.shard(task));
       tasks.flags[task] = flags | TASK_LINGERS;
     } else if ((flags & TASK_COMMITS) !== 0) {
       // A statement's timeout does not end a commit that waits for a replica, so its connection stays in use.

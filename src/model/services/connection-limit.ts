@@ -1,4 +1,4 @@
-import { sum } from "d3-array";
+import { greatest, sum } from "d3-array";
 import { enlarge } from "../../kernel/enlarge.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { Span } from "../../result/span.ts";
@@ -67,7 +67,7 @@ export class ConnectionLimit {
   /** By shard: when its last outage ended; Infinity while it is down [ms]. */
   readonly downUntilMs: Float64Array;
   /** Whether a caller lacks connections, and whether `deal` is scheduled. */
-  private isShort = false;
+  isShort = false;
   private isDealing = false;
   /** Whether connections were closed during `deal`. */
   private hasClosed = false;
@@ -151,6 +151,11 @@ export class ConnectionLimit {
     return (
       pool.from < 0 || (this.options.database?.isCalled(pool.from, pool.locations[server], shard) ?? true)
     );
+  }
+
+  /** The running servers that have a pool. */
+  serversWith(pool: LimitedPool): ServerIndex[] {
+    return this.callers.flatMap((caller) => (caller.pool === pool ? caller.server : []));
   }
 
   /** The share of a pool's servers that use a shard now. */
@@ -252,7 +257,7 @@ export class ConnectionLimit {
     const { sim, sink, k, name, names, database } = this.options;
     const isTold = (shard: number) => database === undefined || !this.isGone(shard);
     for (const pool of this.pools) {
-      const servers = this.callers.filter((caller) => caller.pool === pool).map(({ server }) => server);
+      const servers = this.serversWith(pool);
       const isLacking = (server: ServerIndex) =>
         this.open.some((_, shard) => isTold(shard) && pool.isRefused(server, shard));
       const lacking = servers.filter(isLacking).length;
@@ -294,6 +299,9 @@ export class LimitedPool extends ConnectionPool {
   readonly hasEnded: boolean[] = [];
   /** The calling server and the shard of each abandoned task that still uses its connection. */
   readonly blocked = new Map<TaskSlot, { server: ServerIndex; shard: number }>();
+  /** The connections that a call stands for: k in the real pools of a sampled service. And those of each abandoned task that still runs. */
+  private readonly weight: number;
+  private readonly lingering = new Map<TaskSlot, number>();
   /** By shard: connections in use, and those that stay open for other regions. */
   readonly inUseTo: Gauges;
   private readonly reserved: Int32Array;
@@ -306,8 +314,9 @@ export class LimitedPool extends ConnectionPool {
   /** Calling servers and shards that have no connection because one was refused. */
   private readonly refused = new Set<number>();
 
-  constructor(shards: number, plan: LinkPlan, limit: ConnectionLimit, size: number) {
+  constructor(shards: number, plan: LinkPlan, limit: ConnectionLimit, size: number, weight = 1) {
     super(shards, plan);
+    this.weight = weight;
     this.from = plan.from;
     this.isFromAfar = plan.isFromAfar === true;
     this.inUseTo = new Gauges(shards);
@@ -443,14 +452,43 @@ export class LimitedPool extends ConnectionPool {
   }
 
   /** A caller closes a connection whose call is still running. The service has the connection open until the call's work is done. */
-  abandon(server: ServerIndex, shard: number): void {
+  private abandon(server: ServerIndex, shard: number): void {
     const at = this.placeOf(server, shard);
     this.open[at] = this.open[at] - 1;
   }
 
+  /** Abandons a task's connection. The calls that it stands for take idle connections of all servers, which then open new ones. */
+  linger(task: TaskSlot, server: ServerIndex, shard: number): void {
+    this.abandon(server, shard);
+    if (this.weight === 1) return;
+    const servers = this.limit.serversWith(this);
+    const idleOf = (other: ServerIndex) =>
+      this.open[this.placeOf(other, shard)] - this.used[this.placeOf(other, shard)];
+    let connections = 1;
+    for (; connections < this.weight; connections++) {
+      const other = greatest(servers, idleOf);
+      if (other === undefined || idleOf(other) <= 0) break;
+      this.abandon(other, shard);
+    }
+    this.lingering.set(task, connections);
+    this.limit.scheduleDeal();
+  }
+
+  /** The connections to a shard that an average server could use; Infinity unless the limit or blocked commits take some. */
+  usableOfEach(shard: number): number {
+    const { limit, blocked } = this;
+    if ((!limit.isShort && blocked.size === 0) || limit.isGone(shard)) return Number.POSITIVE_INFINITY;
+    const servers = limit.serversWith(this).filter((server) => limit.isCalled(this, server, shard));
+    const open = sum(servers, (server) => this.open[this.placeOf(server, shard)]);
+    const taken = this.weight * sum(blocked.values(), (one) => Number(one.shard === shard));
+    return servers.length === 0 ? Number.POSITIVE_INFINITY : Math.round((open - taken) / servers.length);
+  }
+
   closeAbandoned(task: TaskSlot, shard: number, nowMs: number): void {
     const server = this.blocked.get(task)?.server;
-    if (server === undefined) this.limit.change(shard, -1, this.size);
+    const connections = this.lingering.get(task) ?? 1;
+    this.lingering.delete(task);
+    if (server === undefined) this.limit.change(shard, -connections, this.size);
     else {
       this.blocked.delete(task);
       this.giveBack(server, shard, 0, nowMs);

@@ -2,6 +2,7 @@ import { sum } from "d3-array";
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { isMemberOf } from "../../result/component-id.ts";
+import type { Span } from "../../result/span.ts";
 import type { CallEnding, ServerIndex, TaskSlot } from "../base/numbers.ts";
 import { orderNumber } from "../base/order-number.ts";
 import type { DatabaseHost, NamedDatabase } from "../databases/database.ts";
@@ -51,8 +52,7 @@ export interface ServicesOptions {
   sampleStream?: (service: number, shard: number) => RandomStream;
   /** By kind of work: its estimated real calls at the peak [1/s]. */
   peakRps?: readonly number[];
-  /** When faults begin and end, in ascending order [ms]. */
-  faultsMs?: readonly number[];
+  faults?: readonly Span[];
   /** By service: the phase of its health checks, 0..1; default 0. */
   checkPhases?: readonly number[];
   /** See `drawOfRequest`. */
@@ -183,8 +183,9 @@ export class Services {
           k,
           salt: options.salt ?? 0,
           peakRps: options.peakRps ?? [],
-          faultsMs: options.faultsMs ?? [],
+          faults: options.faults ?? [],
           links: () => this.links,
+          isDatabase: (service) => this.databases[service] !== undefined,
           reaches: (server) => this.crossings?.reaches(server) ?? true,
           streamOf: sampleStream,
         })

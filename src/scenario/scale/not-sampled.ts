@@ -1,4 +1,6 @@
 /** The services that sample servers cannot model. */
+import { activeFaults } from "../names.ts";
+import { faultTarget } from "../parts/faults.ts";
 import { curvesOf } from "../parts/traffic.ts";
 import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
@@ -15,8 +17,14 @@ export function whyNotSampled(scenario: Scenario, spec: ServiceSpec): string | u
 export const hasBatches = ({ traffic }: Scenario): boolean =>
   curvesOf(traffic).some(([, { batch = 1 }]) => batch > 1);
 
+const hasFaultyServers = (scenario: Scenario, name: string): boolean =>
+  activeFaults(scenario).some((fault) =>
+    "service" in fault ? fault.service === name : faultTarget(fault).to === "campus",
+  );
+
 /** A key with which something outside the sample reacts to the calls of each server, of which a real server sees only a k-th. */
-function keyOfEachServer({ services }: Scenario, spec: ServiceSpec): string | undefined {
+function keyOfEachServer(scenario: Scenario, spec: ServiceSpec): string | undefined {
+  const { services } = scenario;
   const { health, threads, threadsPerPeer, routing } = spec;
   const calls = Object.entries(spec.calls);
   const keys = {
@@ -27,6 +35,9 @@ function keyOfEachServer({ services }: Scenario, spec: ServiceSpec): string | un
     "health.answeredBy": health.answeredBy === "threads",
     breaker: calls.some(([, terms]) => terms?.breaker?.location === "server"),
     cache: calls.some(([, terms]) => terms?.cache?.location === "server"),
+    hedge: calls.some(([, terms]) => terms?.hedge !== undefined && terms.pool !== undefined),
+    // A sample has one pool for all servers of a callee, which a single faulty server would fill.
+    poolTo: calls.some(([callee, terms]) => terms?.poolTo === "server" && hasFaultyServers(scenario, callee)),
     // Such a pool keeps as many connections open as its server has used at once.
     poolMin: calls.some(
       ([callee, terms]) =>

@@ -58,12 +58,12 @@ run: {to: 2min, scale: 1/50}
 access: {servers: 5000}
 traffic: {get: {background: [{rate: 100k/s}]}}
 requests: {get: {does: [call: web]}}
-services: {web: {servers: 1000, cores: 1, threads: 20, does: [logic: 7ms]}}
+services: {web: {servers: 1000, cores: 1, threads: 20, health: {answeredBy: threads}, does: [logic: 7ms]}}
 `;
   const early: FailureSurvey[] = [];
   const take = async (survey: FailureSurvey) => void early.push(survey);
   const soFar = { workers: 1, isDue: () => true, take };
-  await surveyed(["server/web/hangs", "server/web/slow"], trialsOf(large, [], { runsMax: 0 }), { soFar });
+  await surveyed(["service/web/down", "server/web/slow"], trialsOf(large, [], { runsMax: 0 }), { soFar });
   expect(early.map(({ rows, notRun }) => [rows.length, notRun[0]?.needs?.k, notRun[1]?.isPending])).toEqual([
     [0, 1, true],
   ]);

@@ -9,7 +9,7 @@ import { MeasuredWaits } from "../../../src/model/services/sample/measured-waits
 function flowed(arrivals: readonly number[]): number[] {
   const flow = new Flow(0, 0, false, 0, 100);
   return arrivals.map((calls, step) => {
-    for (let call = 0; call < calls; call++) flow.count(10 * step);
+    for (let call = 0; call < calls; call++) flow.count(10 * step, -1);
     return flow.pass(10, 10 * (step + 1));
   });
 }

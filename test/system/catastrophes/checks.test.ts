@@ -69,6 +69,7 @@ test("At a coarse scale, no lost write does not meet a limit below one simulated
     check(
       "zero-rpo-with-an-asynchronous-standby",
       "run.scale=1/5",
+      "traffic.load=5",
       "requests.save.does=[call: db/put]",
       "services=null",
       "databases.db.cores=null",

@@ -20,7 +20,8 @@ test("ordered servers start one after another", () => {
 });
 
 test("at a coarse scale, ordered servers grow as fast as at 1/1", () => {
-  expect(changesS(`${WEB}.servers=20`, "actions.0.to=26", "run.scale=1/2")).toEqual([0, 20, 30, 40]);
+  const larger = [`${WEB}.servers=20`, "actions.0.to=26"];
+  expect(changesS(...larger, "run.scale=1/2")).toEqual(changesS(...larger));
 });
 
 test.each([

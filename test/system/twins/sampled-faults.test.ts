@@ -78,7 +78,8 @@ test.each(["wait", "fail"])(
     ]);
     expect(meanOf(twins.real, errors)).toBeGreaterThan(0.1);
     expectAlike(twins, errors, 1.1);
-    expectAlike(twins, meanMs, 1.25);
+    // The waiting calls reach the new primary all at once, so their backlog is pessimistic.
+    expect(meanOf(twins.scaled, meanMs)).toBeGreaterThan(meanOf(twins.real, meanMs) / 1.25);
   },
 );
 

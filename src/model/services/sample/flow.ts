@@ -3,6 +3,8 @@ const SLACK_MIN = 1.5;
 const JITTER_MS = 100;
 
 const REQUESTS_MAX = 32;
+/** The size of batches is the mean of about this many. */
+const BATCHES = 16;
 
 /** What decides the parts of the work that a call needs (`drawOfRequest`). */
 export interface RequestId {
@@ -28,6 +30,11 @@ export class Flow {
   flowed = -0;
   /** Retries of sample calls since then, in simulated calls. They are many and small, so they need no smoothing. */
   added = -0;
+  /** The mean number of calls that one caller makes at once. */
+  batch = 1;
+  private batches = 0;
+  private inBatch = 0;
+  private caller = -1;
   /** Calls that have arrived, minus those that have flowed, and how many of them may be chance. */
   private lead = -0;
   private slack = SLACK_MIN;
@@ -58,14 +65,26 @@ export class Flow {
   }
 
   /** Counts a simulated call, and returns whether it is too far ahead for chance. */
-  count(nowMs: number): boolean {
+  count(nowMs: number, caller: number): boolean {
+    if (this.inBatch > 0 && (caller < 0 || caller !== this.caller || nowMs !== this.lastMs)) {
+      this.batch += (this.inBatch - this.batch) / Math.min(BATCHES, ++this.batches);
+      this.inBatch = 0;
+    }
+    this.inBatch++;
+    this.caller = caller;
+    const batch = Math.max(this.batch, this.inBatch);
     const kept = 1 - 1 / (2 * this.slack * this.slack);
     this.calls = this.calls * kept + 1;
     this.timeMs = this.timeMs * kept + nowMs - this.lastMs;
     this.lastMs = nowMs;
-    this.slack = SLACK_MIN + Math.sqrt((JITTER_MS * this.calls) / (this.timeMs + 1));
+    this.slack = batch * SLACK_MIN + Math.sqrt((batch * JITTER_MS * this.calls) / (this.timeMs + 1));
     this.lead++;
     return this.lead - ((nowMs - this.passedMs) * this.calls) / (this.timeMs + 1) > 1.5 * this.slack;
+  }
+
+  /** The calls of a batch that a server gets, if it gets any. */
+  batchOfEach(servers: number): number {
+    return Math.max(1, this.batch / Math.max(1, servers));
   }
 
   /** Lets calls flow at their mean rate, and faster or slower with the cube of their lead. */

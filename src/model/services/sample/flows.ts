@@ -32,7 +32,7 @@ export class Flows {
     const flow = this.flowOf(tasks, task, sim.now);
     if (flow.requests !== undefined)
       flow.remember({ user: tasks.user[task], step: tasks.step[task], call: tasks.call[task] });
-    return flow.count(sim.now);
+    return flow.count(sim.now, tasks.caller[task]);
   }
 
   /** Adds the retry of another shard's sample call. */
@@ -80,13 +80,17 @@ export class Flows {
     return flowed;
   }
 
-  /** The flow of a call that arrives in that time. */
-  draw(): Flow {
+  /** The flow of the next calls that one of these servers gets in that time. */
+  draw(servers: number): Flow {
     const { all } = this;
     if (all.length === 1) return all[0];
-    let i = 0;
-    for (let draw = this.flowed * this.random.uniform(); i < all.length - 1 && draw >= all[i].flowed; i++)
-      draw -= all[i].flowed;
-    return all[i];
+    let arrivals = 0;
+    for (let i = 0; i < all.length; i++) arrivals += all[i].flowed / all[i].batchOfEach(servers);
+    let draw = arrivals * this.random.uniform();
+    for (let i = 0; i < all.length - 1; i++) {
+      draw -= all[i].flowed / all[i].batchOfEach(servers);
+      if (draw < 0) return all[i];
+    }
+    return all[all.length - 1];
   }
 }

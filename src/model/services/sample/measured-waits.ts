@@ -12,6 +12,8 @@ const STALL_TEST_GROWTH = 1 / 8;
 /** Simulated calls are held back if none has begun for this many of their usual gaps, which are a mean of about `GAPS`. */
 const STARVED_GAPS = 16;
 const GAPS = 256;
+/** A probe gets through where a real call would not. So the pause between two grows to this share of the time without relief, up to a limit [ms]. */
+const PROBE_PAUSE = { share: 1 / 4, maxMs: 2000 };
 /** A slow period ends with a single wait, if each of the recent ones took this many times as long as that, and as the waits before the period. */
 const RELIEF_FACTOR = 4;
 const RECENT_WAITS = { min: 3, max: 8 };
@@ -40,6 +42,8 @@ export class MeasuredWaits {
   private gapMs = -0;
   private begunMs = -0;
   private probedMs = -0;
+  /** When it starved, or a fault began or ended after that [ms]. */
+  private starvedMs = -0;
   /** Until when sample calls are busy with their copies [ms]. */
   private copiedUntilMs = -0;
 
@@ -48,15 +52,22 @@ export class MeasuredWaits {
     this.copyAgain = copyAgain;
   }
 
-  /** @param faultMs when a fault last began or ended */
-  begin(nowMs: number, faultMs = Number.NEGATIVE_INFINITY): Wait {
+  /** A fault begins or ends. */
+  noticeFault(nowMs: number): void {
     const { count } = this.log;
-    if (faultMs > this.begunMs) {
-      this.first = Math.max(this.first, count - KEPT_WAITS);
-      this.afterFault = this.nextStallTest = count;
-      this.earlierMs = Math.min(this.earlierMs, this.shift.usualMs);
+    this.first = Math.max(this.first, count - KEPT_WAITS);
+    this.afterFault = this.nextStallTest = count;
+    this.earlierMs = Math.min(this.earlierMs, this.shift.usualMs);
+    this.starvedMs = nowMs;
+    this.shift.expectChange();
+  }
+
+  begin(nowMs: number): Wait {
+    const { count } = this.log;
+    if (!this.hasStarved && this.isStarved(nowMs)) {
+      this.hasStarved = true;
+      this.starvedMs = nowMs;
     }
-    this.hasStarved ||= this.isStarved(nowMs);
     const gapMs = Math.min(
       nowMs - this.begunMs,
       count > RECENT_WAITS.max ? (STARVED_GAPS * this.gapMs) / 4 : nowMs,
@@ -93,13 +104,18 @@ export class MeasuredWaits {
   }
 
   isStarved(nowMs: number): boolean {
-    const pauseMs = STARVED_GAPS * this.gapMs;
-    return nowMs < this.copiedUntilMs && nowMs > this.begunMs + pauseMs && this.log.count > RECENT_WAITS.max;
+    const isOverdue = nowMs > this.begunMs + this.pauseMs(nowMs);
+    return isOverdue && nowMs < this.copiedUntilMs && this.log.count > RECENT_WAITS.max;
+  }
+
+  private pauseMs(nowMs: number): number {
+    const grownMs = this.hasStarved ? PROBE_PAUSE.share * (nowMs - this.starvedMs) : 0;
+    return Math.max(STARVED_GAPS * this.gapMs, Math.min(PROBE_PAUSE.maxMs, grownMs));
   }
 
   /** Whether a call that would have to wait for a thread becomes a probe. It may still end before it begins a wait. */
   takesProbe(nowMs: number): boolean {
-    if (!this.isStarved(nowMs) || nowMs < this.probedMs + STARVED_GAPS * this.gapMs) return false;
+    if (!this.isStarved(nowMs) || nowMs < this.probedMs + this.pauseMs(nowMs)) return false;
     this.probedMs = nowMs;
     return true;
   }

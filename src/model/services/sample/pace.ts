@@ -20,6 +20,9 @@ const CROWDED_LOAD = 0.25;
 const SPARE_DEVIATIONS = 10;
 /** Fewer simulated calls may coincide by chance. */
 const ALARM_CALLS = 3;
+/** Calls pile up if they stay this many times as long as they usually do, which is a mean over this time [ms]. */
+const PILE_FACTOR = 2;
+const USUAL_MS = 60_000;
 /** After an alarm, a sample keeps step for this time [ms]. */
 const ALARM_MS = 1000;
 
@@ -49,6 +52,8 @@ interface Meter {
   readonly newSampledMs: () => number;
   /** The places that each server uses, on average. */
   used: number;
+  /** How long a call usually uses one [ms]. */
+  usualMs: number;
 }
 
 const mayRunShort = (used: number, places: number): boolean =>
@@ -71,6 +76,7 @@ export class Pace {
   private readonly k: number;
   /** The time of a long step, which holds up a server for longer than the mean tells [ms]. */
   private readonly longStepMs: number;
+  private readonly keepsStep: boolean;
   private readonly meters: Meter[] = [];
   private readonly totals: (() => void)[] = [];
   /** Real calls of each server [1/ms]. */
@@ -81,7 +87,9 @@ export class Pace {
   /** Core time that has been asked for, but not yet reported [ms]. */
   private leftMs = -0;
 
-  constructor(samples: SampleServers, k: number, longStepMs: number) {
+  /** @param keepsStep whether it is never calm. An overload control has limits and a memory of its own, which no load shows. */
+  constructor(samples: SampleServers, k: number, longStepMs: number, keepsStep: boolean) {
+    this.keepsStep = keepsStep;
     this.samples = samples;
     this.k = k;
     this.longStepMs = longStepMs;
@@ -93,17 +101,29 @@ export class Pace {
     this.losesCoreTime = losesTime;
   }
 
-  /** Returns a test for the number of simulated calls that now use the resource: whether they are far more than its load explains. */
+  /**
+   * Returns a test for the number of simulated calls that now use the resource: whether they are far more than its load explains. Calls that
+   * pile up matter even with ample places, because they go on together.
+   */
   watch(resource: Resource): (calls: number) => boolean {
     const newSimulatedMs = counterIncrease(resource.simulatedMs);
-    const meter = { resource, newSimulatedMs, newSampledMs: this.realIncrease(resource.sampledMs), used: 0 };
+    const meter = {
+      resource,
+      newSimulatedMs,
+      newSampledMs: this.realIncrease(resource.sampledMs),
+      used: 0,
+      usualMs: 0,
+    };
     this.meters.push(meter);
     return (calls) => {
       if (calls < ALARM_CALLS) return false;
       const { serving } = this.samples;
-      const usualCalls = (meter.used * serving) / this.k;
-      const isUnusual = calls >= ALARM_CALLS + usualCalls + 3 * Math.sqrt(usualCalls);
-      return isUnusual && this.k * calls > CROWDED_LOAD * resource.places() * serving;
+      const exceeds = (used: number) => {
+        const usualCalls = (used * serving) / this.k;
+        return calls >= ALARM_CALLS + usualCalls + 3 * Math.sqrt(usualCalls);
+      };
+      if (exceeds(PILE_FACTOR * meter.usualMs * this.rate)) return true;
+      return exceeds(meter.used) && this.k * calls > CROWDED_LOAD * resource.places() * serving;
     };
   }
 
@@ -131,10 +151,15 @@ export class Pace {
     const { k, samples, meters } = this;
     const serversMs = Math.max(1, samples.serving) * lengthMs;
     const weight = Math.min(1, (simulatedCalls + 1) / LOAD_CALLS);
+    const usualWeight =
+      simulatedCalls === 0
+        ? 0
+        : Math.max(lengthMs / USUAL_MS, simulatedCalls / (this.calls + simulatedCalls));
     for (const meter of meters) {
       const simulatedMs = k * meter.newSimulatedMs();
       const sampledMs = meter.newSampledMs();
       meter.used += weight * (simulatedMs / serversMs - meter.used);
+      meter.usualMs += usualWeight * (simulatedMs / k / Math.max(1, simulatedCalls) - meter.usualMs);
       if (meter === this.cores)
         meter.resource.report(this.workedMs(simulatedMs, sampledMs, serversMs * meter.resource.places()));
       else meter.resource.report(this.isCrowded ? sampledMs : simulatedMs);
@@ -147,7 +172,7 @@ export class Pace {
     const slowdown =
       STALE_MS / meters.reduce((ms, meter) => Math.max(ms, this.settlingMs(meter)), this.longStepMs);
     const hasBacklog = waiting > (BACKLOG_MS * this.rate + BACKLOG_CALLS) * samples.serving;
-    const isSettled = samples.areAlike && this.calls > 2 * LOAD_CALLS && this.alarmMs <= 0;
+    const isSettled = !this.keepsStep && samples.areAlike && this.calls > 2 * LOAD_CALLS && this.alarmMs <= 0;
     this.isCalm = isSettled && !hasBacklog && slowdown >= SLOWDOWN_MIN;
     this.isCrowded =
       !isSettled ||
@@ -169,6 +194,11 @@ export class Pace {
     const isByDemand = this.samples.areAlike && !this.losesCoreTime;
     this.leftMs = isByDemand ? Math.max(0, dueMs - capacityMs) : 0;
     return isByDemand ? dueMs - this.leftMs : sampledMs;
+  }
+
+  /** The real calls of the shard [1/ms]. */
+  get realRate(): number {
+    return this.rate * this.samples.serving;
   }
 
   /** Whether the sample calls of other shards copy its answers. A calm sample gives them too late. */
@@ -196,9 +226,9 @@ export class Pace {
   }
 
   /** Something has changed, of which the loads know nothing yet. */
-  alarm(): void {
+  alarm(lengthMs = ALARM_MS): void {
     this.hurry();
-    this.alarmMs = ALARM_MS;
+    this.alarmMs = Math.max(this.alarmMs, lengthMs);
   }
 
   /** The relaxation time of a queue (Morse 1955): how long its waits take to follow a change [ms]. */

@@ -82,7 +82,8 @@ export class SampleCalls {
     this.sim = sim;
     this.tasks = tasks;
     this.dueHandler = sim.register((task) => {
-      if (tasks.dueMs[task] === sim.now) this.endTry(task, tasks.status[task]);
+      // A call may use the record by now, with the same deadline.
+      if (tasks.dueMs[task] === sim.now && tasks.caller[task] >= 0) this.endTry(task, tasks.status[task]);
     }, "try of a sample call ends");
     this.tryHandler = sim.register((task) => this.attempt(task, true), "sample call tries again");
   }
@@ -158,8 +159,7 @@ export class SampleCalls {
       pools.waits[slot] ??= new WaitLog(LOG_SIZE);
       this.options.work.beginWait(task, pools.waits[slot]);
     }
-    if (pools === undefined || pools.inUse.value[slot] < this.sizeOf(link, tasks.group[task]))
-      this.send(task, link, pools);
+    if (pools === undefined || this.hasFree(pools, task)) this.send(task, link, pools);
     else if (link.plan.poolWaits) {
       tasks.flags[task] = TASK_AWAITS_POOL;
       pools.queue.join(slot, task);
@@ -195,6 +195,11 @@ export class SampleCalls {
       (ms) => real.waiting.add(0, ms / host.k),
     );
     return pools;
+  }
+
+  private hasFree({ inUse, usable }: SamplePools, task: TaskSlot): boolean {
+    const { server, link, group } = this.tasks;
+    return inUse.value[server[task]] < Math.min(usable, this.sizeOf(this.links[link[task]], group[task]));
   }
 
   /** A call takes a connection to any server, if that to its chosen server has none. So pools to each server work as one. */
@@ -327,7 +332,12 @@ export class SampleCalls {
       return;
     }
     tasks.endTry(task);
-    const pauseMs = client.pauseMs(tasks.tries[task], this.options.random);
+    // The retry of a query may go to another replica.
+    const { host, random } = this.options;
+    const routes = host.isDatabase(this.links[link].plan.to) ? this.routes[tasks.kind[task]] : undefined;
+    const instance = routes?.draw(random) ?? ROUTE_CACHED;
+    if (instance >= 0) tasks.group[task] = instance;
+    const pauseMs = client.pauseMs(tasks.tries[task], random);
     if (pauseMs === 0) this.attempt(task, hasWaited);
     else sim.post(sim.now + pauseMs, this.tryHandler, task);
   }
@@ -347,10 +357,7 @@ export class SampleCalls {
     }
     pools.inUse.change(slot, -1, sim.now);
     const link = this.links[tasks.link[task]];
-    while (
-      pools.queue.first(slot) !== NOBODY &&
-      pools.inUse.value[slot] < this.sizeOf(link, tasks.group[task])
-    ) {
+    while (pools.queue.first(slot) !== NOBODY && this.hasFree(pools, task)) {
       pools.waiting.change(slot, -1, sim.now);
       this.send(pools.queue.take(slot), link, pools);
     }

@@ -1,5 +1,6 @@
 import type { RandomStream } from "../../../kernel/random.ts";
 import type { Simulation } from "../../../kernel/simulation.ts";
+import type { Span } from "../../../result/span.ts";
 import type { ServerIndex, TaskSlot } from "../../base/numbers.ts";
 import type { Priorities } from "../../overload/priorities.ts";
 import type { ServiceGraph } from "../graph.ts";
@@ -22,9 +23,9 @@ export interface SampleHost {
   readonly salt: number;
   /** By kind of work: its estimated real calls at the peak, in all regions [1/s]. */
   readonly peakRps: readonly number[];
-  /** When faults begin and end, in ascending order [ms]. */
-  readonly faultsMs: readonly number[];
+  readonly faults: readonly Span[];
   links(): readonly ServiceLink[];
+  isDatabase(service: number): boolean;
   reaches(server: ServerIndex): boolean;
   streamOf(service: number, shard: number): RandomStream;
   /** Undefined if the group has no sample yet. */

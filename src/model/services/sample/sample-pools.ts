@@ -12,6 +12,8 @@ export class SamplePools {
   readonly waits: (WaitLog | undefined)[] = [];
   /** The connections that simulated calls of the shard use. */
   readonly simulated = new Gauges(1);
+  /** The connections of each server that the callee's limit, and blocked commits, leave. */
+  usable = Number.POSITIVE_INFINITY;
   /** Whether a number of them is far more than usual. */
   areMany: (calls: number) => boolean = () => false;
 }

@@ -174,15 +174,16 @@ export class SampleServers {
 
   /**
    * The number of real calls until the next sample call. A sample call stands for one call to each real server of its sample server. A
-   * rotation gives each server its calls more regularly than chance does.
+   * rotation gives each server its calls more regularly than chance does, the more so the smaller a caller's `batch` is.
    */
-  gapAfter({ real }: SampleServer): number {
+  gapAfter({ real }: SampleServer, calls: number, batch: number): number {
     const { plan, real: servers } = this;
     const { random, group: shard } = this.options;
     const draw = random.exponential(1);
-    if (plan.choose === "random") return (draw * servers.open[shard].length) / this.open.length;
-    if (plan.choose === "twoChoices") return draw * real.length;
-    return real.length + Math.sqrt(real.length) * (draw - 1);
+    const gap = calls * real.length;
+    if (plan.choose === "random") return (draw * calls * servers.open[shard].length) / this.open.length;
+    if (plan.choose === "twoChoices") return draw * gap;
+    return gap + Math.sqrt(gap * Math.min(gap, batch)) * (draw - 1);
   }
 
   private faultsOf(server: ServerIndex): readonly FaultEffect[] {

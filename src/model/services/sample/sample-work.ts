@@ -136,7 +136,7 @@ export class SampleWork extends Work {
   }
 
   get mayWaitForThreads(): boolean {
-    return this.pace.isCrowded || this.graph.services[this.service].overload !== undefined;
+    return this.pace.isCrowded;
   }
 
   get frozen(): FrozenServers {
@@ -192,7 +192,8 @@ export class SampleWork extends Work {
 
   private giveUp(task: TaskSlot): void {
     const { tasks } = this;
-    if (tasks.dueMs[task] !== this.sim.now) return;
+    // A try may use the record by now, with the deadline of its caller.
+    if (tasks.dueMs[task] !== this.sim.now || tasks.caller[task] >= 0) return;
     const cancels = (tasks.flags[task] & TASK_CANCELS) !== 0;
     this.leave(task, ENDING_TIMED_OUT);
     if (cancels) this.cancel(task);

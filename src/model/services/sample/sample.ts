@@ -1,4 +1,4 @@
-import { bisectRight, sum } from "d3-array";
+import { sum } from "d3-array";
 import type { RandomStream } from "../../../kernel/random.ts";
 import { Simulation } from "../../../kernel/simulation.ts";
 import { NOBODY } from "../../../kernel/waiting-lines.ts";
@@ -26,6 +26,10 @@ const WATCH_MS = { min: 0.05, max: 20 };
  */
 const BACK = { logic: 8, queue: 2, answer: 8 };
 const LEADER_AGE_MAX_MS = 500;
+/** The waits before such a time without sample calls say nothing about those after it [ms]. */
+const LULL_MS = 1000;
+/** A fault may hold up calls anywhere. This many simulated calls show whether they pile up, or those of this time [ms]. */
+const FAULT_ALARM = { calls: 100, maxMs: 4000 };
 
 /**
  * A few servers of one shard with all their real calls, in a small simulation with its own clock. It catches up with the run whenever a
@@ -50,6 +54,9 @@ export class Sample implements CalledSample {
   private atMs: number;
   /** The real calls until the next sample call. */
   private gap = -0;
+  /** By the sample's clock: its latest call, and the first after the latest lull [ms]. */
+  private calledMs = -0;
+  private resumedMs = -0;
   private simulatedCalls = 0;
   private sampleCalls = 0;
   private isAdvancing = false;
@@ -82,7 +89,12 @@ export class Sample implements CalledSample {
       random,
       lose: (slot) => this.work.loseTasks(slot),
     });
-    this.pace = new Pace(this.samples, host.k, longestMs / 4);
+    this.pace = new Pace(
+      this.samples,
+      host.k,
+      longestMs / 4,
+      host.graph.services[service].overload !== undefined,
+    );
     const { samples, pace } = this;
     this.work = new SampleWork({
       host,
@@ -201,6 +213,15 @@ export class Sample implements CalledSample {
     this.pace.alarm();
   }
 
+  /** A fault begins or ends, anywhere. */
+  noticeFault(begins: boolean): void {
+    const { host, pace } = this;
+    for (const waits of this.measured.flat()) waits.noticeFault(host.sim.now);
+    if (!begins) return;
+    this.hurry();
+    pace.alarm(Math.min(FAULT_ALARM.maxMs, (FAULT_ALARM.calls * host.k) / pace.realRate));
+  }
+
   private isDue(): boolean {
     return this.isOutdated || this.host.sim.now - this.atMs > (this.pace.speed < 1 ? CALM_STEP_MS : 0);
   }
@@ -227,10 +248,15 @@ export class Sample implements CalledSample {
     this.work.lagMs = this.atMs - fromMs;
     while (this.gap < realCalls) {
       sim.runBefore(Math.min(toMs, fromMs + ((toMs - fromMs) * this.gap) / realCalls));
+      if (sim.now > this.calledMs + LULL_MS) this.resumedMs = sim.now;
+      this.calledMs = sim.now;
       const sample = samples.choose();
-      this.sampleCalls++;
-      this.work.call(flows.draw(), sample);
-      this.gap += samples.gapAfter(sample);
+      const flow = flows.draw(samples.serving);
+      const share = flow.batchOfEach(samples.serving);
+      const calls = share === 1 ? 1 : Math.floor(share + this.random.uniform());
+      this.sampleCalls += calls;
+      for (let call = 0; call < calls; call++) this.work.call(flow, sample);
+      this.gap += samples.gapAfter(sample, calls, flow.batch);
     }
     this.gap -= realCalls;
     sim.runBefore(toMs);
@@ -255,11 +281,14 @@ export class Sample implements CalledSample {
 
   /** A leader for a simulated call that begins to wait now. */
   leaderIn(log: WaitLog | undefined, kind: "logic" | "queue"): Wait | undefined {
-    return log?.before(
-      this.sim.now,
-      this.isCalm ? BACK.logic : BACK[kind],
-      this.pace.speed * LEADER_AGE_MAX_MS,
-    );
+    if (log === undefined) return undefined;
+    const { now } = this.sim;
+    const back = this.isCalm ? BACK.logic : BACK[kind];
+    const ageMaxMs = this.pace.speed * LEADER_AGE_MAX_MS;
+    const leader =
+      kind === "logic" ? log.anotherBefore(now, back, ageMaxMs) : log.before(now, back, ageMaxMs);
+    const validFromMs = now > this.calledMs + LULL_MS ? now : this.resumedMs;
+    return leader?.isOpen || (leader?.begunMs ?? 0) >= validFromMs ? leader : undefined;
   }
 
   /** A leader for the wait for a thread; undefined if there is no such wait. */
@@ -273,8 +302,7 @@ export class Sample implements CalledSample {
   measure(waits: MeasuredWaits, kind: number): Wait {
     this.measured[kind] ??= [];
     if (!this.measured[kind].includes(waits)) this.measured[kind].push(waits);
-    const { sim, faultsMs } = this.host;
-    return waits.begin(sim.now, faultsMs[bisectRight(faultsMs, sim.now) - 1]);
+    return waits.begin(this.host.sim.now);
   }
 
   /** Whether a simulated call takes a thread without a wait, to measure what the sample calls are waiting for. */

@@ -2,6 +2,7 @@ import { NOBODY } from "../../../kernel/waiting-lines.ts";
 import type { CallEnding, TaskSlot } from "../../base/numbers.ts";
 import type { NamedDatabase } from "../../databases/database.ts";
 import { Calls, type CallsOptions } from "../calls.ts";
+import { LimitedPool } from "../connection-limit.ts";
 import {
   type ConnectionPool,
   ENDING_NO_CONNECTION,
@@ -24,6 +25,9 @@ interface MeasuredTry {
   target: Target | undefined;
   pools: SamplePools | undefined;
 }
+
+/** A multiple of the usual numbers of replicas. */
+const TURNS_OF_REPLICAS = 12;
 
 const NOT_MEASURED: MeasuredTry = { wait: undefined, target: undefined, pools: undefined };
 
@@ -78,7 +82,9 @@ export class SampledCalls extends Calls {
     const shard = this.shard(task);
     this.addRoute(task, shard);
     const pools = sample.calls.poolsOf(tasks.link[task], shard);
-    if (pools?.areMany(pools.simulated.value[0])) sample.alarm();
+    if (pools !== undefined && link.pool instanceof LimitedPool) pools.usable = link.pool.usableOfEach(shard);
+    const isShort = pools !== undefined && pools.usable < link.plan.pool;
+    if (isShort || pools?.areMany(pools.simulated.value[0])) sample.alarm();
     const server =
       pools && sample.pace.isCrowded ? sample.serverOf(tasks.server[tasks.caller[task]]) : undefined;
     const leader = server && sample.leaderIn(pools?.waits[server.slot], "queue");
@@ -149,6 +155,26 @@ export class SampledCalls extends Calls {
       target?.tries.end(wait, this.sim.now, endsRequest ? ENDING_FINAL : ending);
     }
     super.close(task, link, caller, ending);
+    if (ending !== ENDING_OK && link.plan.retries > 0) this.turnOn(task, link);
+  }
+
+  /** The calls that the scale leaves out move a rotation on while a try lasts. So its retry may meet the same server or replica. */
+  private turnOn(task: TaskSlot, { plan }: ServiceLink): void {
+    const { tasks, sim, graph } = this;
+    const { databases, servers, balancing } = this.options;
+    const group = tasks.group[task];
+    const sample = this.samples.started(group);
+    if (sample === undefined || graph.services[plan.to].choose !== "inTurn") return;
+    const calls = sample.pace.realRate * (sim.now - tasks.calledMs[task] + plan.pauseMs);
+    const database = plan.isFromAfar ? undefined : databases[plan.to];
+    const turns =
+      Math.floor(calls * balancing.exponential(1)) %
+      (database ? TURNS_OF_REPLICAS : servers.open[group].length);
+    for (let turn = 0; turn < turns; turn++) {
+      if (database === undefined) super.chooseServer(task);
+      else database.route(task);
+    }
+    tasks.group[task] = group;
   }
 
   override chooseServer(task: TaskSlot): number {

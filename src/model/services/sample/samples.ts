@@ -20,6 +20,12 @@ export class Samples {
     );
     this.samples = Array.from(this.serviceOf, () => undefined);
     host.servers.worksOtherwise = (group) => this.samples[group]?.outdate();
+    const notice = host.sim.register((begins) => {
+      for (const sample of this.all) sample.noticeFault(begins === 1);
+    }, "sample servers notice a fault");
+    for (const { fromMs, toMs } of host.faults)
+      for (const [begins, atMs] of [toMs, fromMs].entries())
+        if (atMs > host.sim.now && Number.isFinite(atMs)) host.sim.post(atMs, notice, begins);
   }
 
   /** Undefined if the group is not sampled. */

@@ -35,6 +35,11 @@ export class ShiftTest {
     return this.learned > 0 && this.scoreOf(ms) >= SCORE_MAX;
   }
 
+  /** Gives the tests a head start, because a change is likely now (Lucas and Crosier 1982). */
+  expectChange(): void {
+    for (const test of this.tests) test.sum = Math.max(test.sum, test.limit / 2);
+  }
+
   /** Adds a wait. Returns the number of waits since a change, or 0 without one. */
   test(ms: number): number {
     const score = this.scoreOf(ms) - this.usualScore;

@@ -73,6 +73,9 @@ export class WaitLog {
   private readonly ring: Wait[] = [];
   private readonly size: number;
   private cursor = 0;
+  /** The wait that `anotherBefore` was last asked for, and how often. */
+  private asked = -1;
+  private repeats = 0;
 
   /** @param size a power of two */
   constructor(size: number) {
@@ -105,11 +108,23 @@ export class WaitLog {
 
   /** The wait `back` before the last that had begun at a time, or a later one if it is older than `ageMaxMs` then. */
   before(atMs: number, back: number, ageMaxMs: number): Wait | undefined {
+    return this.count === 0 ? undefined : this.at(this.numberBefore(atMs, back, ageMaxMs));
+  }
+
+  /** Like `before`, but an older wait each time until there is a new one. Parallel calls do not all take the same time. */
+  anotherBefore(atMs: number, back: number, ageMaxMs: number): Wait | undefined {
     if (this.count === 0) return undefined;
+    const number = this.numberBefore(atMs, back, ageMaxMs);
+    this.repeats = number === this.asked ? this.repeats + 1 : 0;
+    this.asked = number;
+    return this.at(number - (this.repeats % (number + 1 - this.oldest)));
+  }
+
+  private numberBefore(atMs: number, back: number, ageMaxMs: number): number {
     const last = this.lastAt(atMs);
     let number = Math.max(this.oldest, last - back);
     while (number < last && this.at(number).begunMs < atMs - ageMaxMs) number++;
-    return this.at(number);
+    return number;
   }
 
   /** The number of the last wait that had begun at a time, or else of the oldest one. */
