@@ -499,7 +499,7 @@ export class Calls {
   }
 
   /** Number of the calling server within its service; the access layer's servers share one pool. */
-  private callerIndex(caller: number): number {
+  protected callerIndex(caller: number): number {
     return caller < 0 ? 0 : this.options.servers.index[this.tasks.server[caller]];
   }
 

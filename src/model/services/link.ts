@@ -266,6 +266,11 @@ export class ConnectionPool {
     return true;
   }
 
+  isFull(server: ServerIndex, shard: number): boolean {
+    const at = this.placeOf(server, shard);
+    return !this.toEachServer && this.used[at] >= this.max;
+  }
+
   /** Takes a connection to a server of a shard; false if none is free. */
   takeTo(server: ServerIndex, shard: number, called: number, nowMs: number): boolean {
     const to = server * SERVERS_MAX + called;

@@ -26,6 +26,8 @@ const RECENT_WAITS = { min: 3, max: 8 };
  * log is then *starved*, and some calls pass as *probes*.
  */
 export class MeasuredWaits {
+  /** Called when a slow period has ended. */
+  onRelief: (nowMs: number) => void = () => {};
   private readonly log = new WaitLog(WAITS_MAX);
   private readonly copyAgain: (ageMs: number) => void;
   private shift = new ShiftTest();
@@ -36,6 +38,9 @@ export class MeasuredWaits {
   private afterFault = 0;
   private nextStallTest = 0;
   private hasStarved = false;
+  /** The first wait of the latest slow period, and the first after `hope`; -1 without hope. */
+  private firstSlow = 0;
+  private afterHope = -1;
   /** The usual wait before a slow period may have begun; Infinity without such a period [ms]. */
   private earlierMs = Number.POSITIVE_INFINITY;
   /** The usual time between two waits, when the latest began, and when a call last became a probe [ms]. */
@@ -96,11 +101,35 @@ export class MeasuredWaits {
   leader(atMs: number, random: RandomStream): Wait | undefined {
     const { log } = this;
     if (log.count === 0) return undefined;
-    const last = log.lastAt(atMs);
-    const first = Math.min(last, Math.max(this.first, log.oldest));
+    const hopes = this.hopes(atMs);
+    const last = hopes ? this.firstSlow - 1 : log.lastAt(atMs);
+    const first = Math.min(last, Math.max(hopes ? last - KEPT_WAITS : this.first, log.oldest));
     const leader = log.at(first + random.integer(last + 1 - first));
     this.copiedUntilMs = Math.max(this.copiedUntilMs, atMs + leader.lengthAt(atMs));
     return leader;
+  }
+
+  /**
+   * The slow period of another log has ended, perhaps because a line has failed over. If no call has come here since its own began, this log
+   * cannot tell. So sample calls copy the waits before that period, until a new one shows otherwise.
+   */
+  hope(nowMs: number): void {
+    const { log } = this;
+    const isSlow = log.count > 0 && log.at(log.count - 1).lengthAt(nowMs) > RELIEF_FACTOR * this.earlierMs;
+    if (!isSlow || this.firstSlow <= log.oldest || nowMs < this.begunMs + RELIEF_FACTOR * this.gapMs) return;
+    this.afterHope = log.count;
+    this.hasStarved = true;
+    this.starvedMs = nowMs;
+  }
+
+  private hopes(nowMs: number): boolean {
+    const { log, afterHope } = this;
+    const isRefuted =
+      afterHope >= 0 &&
+      afterHope < log.count &&
+      log.at(afterHope).lengthAt(nowMs) > RELIEF_FACTOR * this.earlierMs;
+    if (isRefuted || this.firstSlow <= log.oldest) this.afterHope = -1;
+    return this.afterHope >= 0;
   }
 
   isStarved(nowMs: number): boolean {
@@ -140,6 +169,7 @@ export class MeasuredWaits {
     this.earlierMs = Number.POSITIVE_INFINITY;
     this.forgetBefore(first, first, nowMs);
     this.copyAgain(nowMs - (log.at(first - 1).begunMs + log.at(first).begunMs) / 2);
+    this.onRelief(nowMs);
   }
 
   /** A wait that hangs must count before it ends. */
@@ -158,6 +188,7 @@ export class MeasuredWaits {
     const changed = this.shift.test(ms);
     if (changed === 0) return;
     this.earlierMs = Math.min(this.earlierMs, this.shift.usualMs);
+    if (this.shift.usualMs < RELIEF_FACTOR * this.earlierMs) this.firstSlow = number + 1 - changed;
     this.forgetBefore(number + 1 - changed, number, nowMs);
   }
 
@@ -165,6 +196,7 @@ export class MeasuredWaits {
     const { log } = this;
     this.first = Math.max(this.first, first, log.oldest);
     this.nextStallTest = 0;
+    this.afterHope = -1;
     this.shift = new ShiftTest();
     for (let number = Math.min(this.first, last); number <= last; number++)
       this.shift.learn(log.at(number).lengthAt(nowMs));

@@ -158,7 +158,9 @@ export class Pace {
     for (const meter of meters) {
       const simulatedMs = k * meter.newSimulatedMs();
       const sampledMs = meter.newSampledMs();
-      meter.used += weight * (simulatedMs / serversMs - meter.used);
+      // Few simulated calls get through a full pool, and chance would make it look calm.
+      const usedMs = this.isCrowded && meter !== this.cores ? Math.max(simulatedMs, sampledMs) : simulatedMs;
+      meter.used += weight * (usedMs / serversMs - meter.used);
       meter.usualMs += usualWeight * (simulatedMs / k / Math.max(1, simulatedCalls) - meter.usualMs);
       if (meter === this.cores)
         meter.resource.report(this.workedMs(simulatedMs, sampledMs, serversMs * meter.resource.places()));

@@ -301,7 +301,13 @@ export class Sample implements CalledSample {
   /** Begins a wait of a simulated call with this kind of work. */
   measure(waits: MeasuredWaits, kind: number): Wait {
     this.measured[kind] ??= [];
-    if (!this.measured[kind].includes(waits)) this.measured[kind].push(waits);
+    const ofKind = this.measured[kind];
+    if (!ofKind.includes(waits)) {
+      ofKind.push(waits);
+      waits.onRelief = (nowMs) => {
+        for (const other of ofKind) other.hope(nowMs);
+      };
+    }
     return waits.begin(this.host.sim.now);
   }
 

@@ -89,6 +89,11 @@ export class SampledCalls extends Calls {
       pools && sample.pace.isCrowded ? sample.serverOf(tasks.server[tasks.caller[task]]) : undefined;
     const leader = server && sample.leaderIn(pools?.waits[server.slot], "queue");
     const { tries } = sample.calls.targetOf(tasks.kind[task], shard);
+    // Other simulated calls may hold all connections of the real pool. Its refusal would look like a short wait.
+    if (link.pool?.isFull(this.callerIndex(tasks.caller[task]), shard)) {
+      super.connect(task, link);
+      return;
+    }
     if (leader === undefined || tries.isStarved(this.sim.now)) {
       this.measure(task, sample);
       return;
