@@ -62,7 +62,7 @@ export class MeasuredWaits {
     const { count } = this.log;
     this.first = Math.max(this.first, count - KEPT_WAITS);
     this.afterFault = this.nextStallTest = count;
-    this.earlierMs = Math.min(this.earlierMs, this.shift.usualMs);
+    this.beginSlowPeriod(count);
     this.starvedMs = nowMs;
     this.shift.expectChange();
   }
@@ -187,9 +187,15 @@ export class MeasuredWaits {
   private testShift(ms: number, number: number, nowMs: number): void {
     const changed = this.shift.test(ms);
     if (changed === 0) return;
-    this.earlierMs = Math.min(this.earlierMs, this.shift.usualMs);
-    if (this.shift.usualMs < RELIEF_FACTOR * this.earlierMs) this.firstSlow = number + 1 - changed;
+    this.beginSlowPeriod(number + 1 - changed);
     this.forgetBefore(number + 1 - changed, number, nowMs);
+  }
+
+  /** A slow period may begin with this wait, unless one has begun already. */
+  private beginSlowPeriod(number: number): void {
+    const { usualMs } = this.shift;
+    this.earlierMs = Math.min(this.earlierMs, usualMs);
+    if (usualMs < RELIEF_FACTOR * this.earlierMs) this.firstSlow = number;
   }
 
   private forgetBefore(first: number, last: number, nowMs: number): void {
