@@ -179,12 +179,12 @@ test("A slightly too coarse --scale is refined. A far too coarse one proves and 
     "far",
     SHOP.replace("97%", "80%"),
     "--scale",
-    "1/5",
+    "1/20",
     "--plan",
     "2",
   );
   expect(code).toBe(3);
-  expect(found).toMatchObject({ status: "found", proven: null, tooCoarse: { k: 5, decidingK: 1 } });
+  expect(found).toMatchObject({ status: "found", proven: null, tooCoarse: { k: 20, decidingK: 4 } });
   expect(found).not.toHaveProperty("order");
   expect(/<h1.*<\/h1>/s.exec(page)?.[0]).toContain("No capacity plan");
 });
