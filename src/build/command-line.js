@@ -80,7 +80,13 @@ export async function bundleCommandLine(input, folder, plugins) {
     ...common,
     input: Object.fromEntries(BESIDE.map((name) => [name, name === "number-text" ? NUMBER_TEXT : name])),
     plugins: [withoutCanvas],
-    output: { dir: folder, format: "cjs", entryFileNames: "[name].cjs", chunkFileNames: "[name].cjs" },
+    output: {
+      dir: folder,
+      format: "cjs",
+      entryFileNames: "[name].cjs",
+      chunkFileNames: "[name].cjs",
+      minify: true,
+    },
   });
   const { output } = await build({
     ...common,
