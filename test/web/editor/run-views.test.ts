@@ -48,8 +48,8 @@ const figure = (page: Page, kind: string) => page.locator(`[data-figure=${kind}]
 test("only large traffic is scaled down, and if possible no further than a verdict allows", () => {
   expect(pageScale(scenarioOf(system("1000/s")))).toEqual({ k: 1, ownK: 1 });
   expect(pageScale(scenarioOf(system("1M/s")))).toEqual({ k: 2000, ownK: 1 });
-  // A busy service with an autoscaler needs ten whole servers.
-  const large = scenarioOf(system("20k/s", 120).replace("cores:", "scaling: {min: 120, max: 200}, cores:"));
+  // A verdict on so few servers needs a scale that is a little finer than the quick one.
+  const large = scenarioOf(system("20k/s", 3));
   expect(pageScale(large).k).toBe(coarsestScale(large));
   expect(pageScale(large).k).toBeGreaterThan(1);
 });
