@@ -84,7 +84,7 @@ test("an idle backup line is in use, and a lost region shows its RTO and lost wr
   expect(rows[0]?.rtoMs).toBeCloseTo(70_000, -4);
 });
 
-test("a single server of a huge system is tried at a coarse scale only if it gets a fixed share of the calls", async () => {
+test("a single server of a huge system is tried at a coarse scale with any balancer", async () => {
   const sizes = ["web", "stock"].map((name) => `services.${name}.servers=30000`);
   const huge = [
     "run.scale=1/50",
@@ -98,8 +98,8 @@ test("a single server of a huge system is tried at a coarse scale only if it get
   });
   const byLoad = [...huge, "services.web.choose=leastBusy"];
   expect(await surveyed(["server/web/down"], shopTrials(byLoad))).toMatchObject({
-    rows: [],
-    notRun: [{ id: "server/web/down" }],
+    rows: [{ id: "server/web/down" }],
+    notRun: [],
   });
 });
 
