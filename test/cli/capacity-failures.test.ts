@@ -172,8 +172,8 @@ test("A steady system is checked in short runs below the load that fills it, and
 });
 
 test("A slightly too coarse --scale is refined. A far too coarse one proves and orders nothing.", async () => {
-  const near = await search("near", SHOP, "--scale", "1/3", "--runs", "10");
-  expect(near.found.tested.plan.flags).toEqual(["--scale", "1/1"]);
+  const near = await search("near", SHOP, "--scale", "1/5", "--runs", "10");
+  expect(near.found.tested.plan.flags).toEqual(["--scale", "1/4"]);
   expect(near.found.tooCoarse).toBeUndefined();
   const { code, found, page } = await search(
     "far",

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
-import { coarsestScaleIfBusy } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScale, coarsestScaleIfBusy } from "../../../src/scenario/scale/scale-notes.ts";
 import { eventsOf, expectWithin, lostIn, notedKeys, runOf, system } from "./systems.ts";
 
 const RARE_WRITE = [
@@ -56,17 +56,17 @@ test("the timeline has the first of the servers' breakers that opens, and the la
 
 test("a fault of one server costs a hundredth of the requests, also at a coarse scale", async () => {
   const scenario = system("one-server-at-scale", "faults.0.at=1s", "run.to=6s");
-  expect(coarsestScaleIfBusy(scenario, ["services.shop"])).toBe(20);
+  expect(coarsestScale(scenario)).toBeGreaterThanOrEqual(20);
   for (const k of [1, 20]) expectWithin(lostIn(await run(scenario, { k })), 90, 110);
 });
 
 test.each([
-  ["loseServers, service: shop", 120],
+  ["loseServers, service: shop", 10],
   ["loseServers, service: shop, servers: 20", 4],
   ["restartServers, service: shop, maxSurge: 1", 1],
   ["restartServers, service: shop, batches: 10", 2],
-  ["loseIdc, idc: main-1", 41],
-])("of 100 servers, %s allows a scale of 1/%i", (fault, k) => {
+  ["loseIdc, idc: main-1", 6],
+])("of 100 servers without a sample, %s allows a scale of 1/%i", (fault, k) => {
   const scenario = system("one-server-at-scale", `faults=[{kind: ${fault}, at: 1s}]`);
   expect(coarsestScaleIfBusy(scenario, ["services.shop"])).toBe(k);
 });

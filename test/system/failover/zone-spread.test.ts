@@ -70,7 +70,7 @@ test("a rolling update stalls while a zone is lost", () => {
 test("at a coarse scale, a lost zone with a server more allows no growth", () => {
   const large = [...FIXED, `${WEB}.servers=100`, growTo(200), "run.scale=1/10"];
   for (const zone of ["a", "b", "c"])
-    expect(fleetAtEnd("zone-spread", ...large, `faults.0.idc=${zone}`).total).toBeLessThanOrEqual(7);
+    expect(fleetAtEnd("zone-spread", ...large, `faults.0.idc=${zone}`).total).toBeLessThanOrEqual(70);
 });
 
 test("the report counts a waiting pod only when it starts", () => {

@@ -120,6 +120,6 @@ test("The rate at which steps call a service, and the coarsest scale for its ser
   const [predicted] = estimateLoad(night).services.get("friends")?.loads ?? [];
   expect((predicted?.rateRps ?? 0) / busiest).toBeGreaterThan(0.7);
   expect((predicted?.rateRps ?? 0) / busiest).toBeLessThan(1.5);
-  // Two regions have 1,000 threads each, and twenty have to be left.
-  expect(coarsestScaleIfBusy(night, ["services.friends"])).toBe(50);
+  // Two regions have twenty servers each. Without a sample, ten have to be left.
+  expect(coarsestScaleIfBusy(night, ["services.friends"])).toBe(2);
 });
