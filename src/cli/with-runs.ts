@@ -1,3 +1,4 @@
+import type { Announcer } from "../analysis/whole-check/terms.ts";
 import type { Executor } from "../analysis/execute/executor.ts";
 import { type Arguments, type Context, flag } from "./command.ts";
 import { EXIT, type ExitCode } from "./exit-code.ts";
@@ -83,3 +84,9 @@ export async function withSearch(
   };
   return withRuns(args, context, where, searchWithMessages);
 }
+
+/** Names a file in each announcement. */
+export const announcerFor = (file: string, { announce, beginStages }: Announcer): Announcer => ({
+  announce: (text) => announce(`${file}: ${text}`),
+  beginStages,
+});

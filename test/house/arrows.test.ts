@@ -33,6 +33,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "scenario",
     "result",
   ],
+  "whole-check": ["failures", "search", "experiment", "execute", "check", "scenario", "result"],
   "after-run": ["fixes", "causes", "search", "findings", "run", "scenario", "result"],
   ask: [
     "failures",
@@ -50,6 +51,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   ],
   sweep: ["check", "execute", "scenario", "result", "kernel"],
   capacity: [
+    "whole-check",
     "failures",
     "fixes",
     "changes",
@@ -87,6 +89,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   cli: [
     "editor",
     "capacity",
+    "whole-check",
     "fit",
     "import",
     "ask",

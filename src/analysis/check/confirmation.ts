@@ -1,6 +1,6 @@
 /**
  * A pass of a whole check must also hold in two variants of its scenario: in longer runs if the runs end saturated, and with the usual other value
- * of each key that it assumes. This file decides what to simulate, and what follows. `experiment/confirm-passes.ts` makes the runs.
+ * of each key that it assumes. This file decides what to simulate, and what follows. `whole-check/confirm-passes.ts` makes the runs.
  */
 import { mean } from "d3-array";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";

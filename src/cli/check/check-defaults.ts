@@ -6,13 +6,13 @@ import {
 import type { CheckedScenario, Judged } from "../../analysis/check/check-report.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import type { Runnable } from "../engine.ts";
-import type { GateOptions } from "./check-gate.ts";
+import type { CheckTerms } from "../../analysis/whole-check/terms.ts";
 
 /** Adds to each budget whose estimate is beyond its limit the defaults without which it is met, with the seed that the check shows. */
 export async function withDefaultsOfCheck(
   checked: CheckedScenario,
   { scenario, window, liftable }: Runnable,
-  { executor, signal }: Pick<GateOptions, "executor" | "signal">,
+  { executor, signal }: Pick<CheckTerms, "executor" | "signal">,
 ): Promise<CheckedScenario> {
   const { verdicts, events, seeds, interrupted, error } = checked;
   const missed = verdicts.flatMap((judged) => missedIn(judged, scenario.budgets[judged.budget]?.figure));

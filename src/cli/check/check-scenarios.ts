@@ -9,54 +9,36 @@ import {
   VERDICTS,
   type Verdict,
 } from "../../analysis/check/check-report.ts";
-import { isSurelyClose, withCloseEnds } from "../../analysis/check/close-verdict.ts";
-import { type CoarseScale, coarseVerdict } from "../../analysis/check/coarse-verdict.ts";
-import { Decision } from "../../analysis/check/decide.ts";
 import { budgetFigures, describedIn } from "../../analysis/check/figures-of-runs.ts";
 import { LOOKS, looksFor } from "../../analysis/check/limit.ts";
-import { type Evaluator, type ReplicationOutcome, replicate } from "../../analysis/execute/replicate.ts";
-import { confirmPasses } from "../../analysis/experiment/confirm-passes.ts";
+import { buildVersion } from "../../analysis/execute/build-version.ts";
+import type { ReplicationOutcome } from "../../analysis/execute/replicate.ts";
+import { withDoubts } from "../../analysis/whole-check/budgets.ts";
+import type { CheckedGate } from "../../analysis/whole-check/gate.ts";
+import { type CheckTerms, type CheckVerdict, hasGate } from "../../analysis/whole-check/terms.ts";
+import { laterStages, wholeCheck } from "../../analysis/whole-check/whole-check.ts";
 import { warningText } from "../../findings/run/caveat.ts";
 import { engineVersion } from "../../result/engine-version.ts";
-import { busyText, neededScale } from "../../result/figures/busy-components.ts";
 import { asksForGood, type Replication } from "../../result/figures/figure.ts";
 import type { Need } from "../../result/parts/need.ts";
 import { conditionsOf } from "../../result/parts/needs.ts";
 import { keysSentence, needsSentence } from "../../result/parts/needs-text.ts";
-import { mergedAssumptions } from "../../result/schema/verdict-assumption.ts";
-import { seedsOf } from "../../result/seeds.ts";
 import { msg, plainText } from "../../result/text/message.ts";
 import { runAmongText } from "../../result/text/seed-text.ts";
-import { withoutProvoked } from "../../scenario/budgets/provoked.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { offeredLoad } from "../../scenario/checks/traffic.ts";
-import type { AnyScenario } from "../../scenario/scenario.ts";
-import { workRangeOf } from "../../scenario/services/work-range.ts";
 import type { Checkable, Runnable } from "../engine.ts";
 import { atScale } from "../options/chosen-window.ts";
 import { partialPeriod, scaleOf } from "../options/window-options.ts";
 import { replayCommand } from "../repeat-command.ts";
-import type { RunsStage } from "../terminal/runs-progress.ts";
-import type { GateOptions } from "./check-gate.ts";
-import { runsThatCount, type ScaledRuns } from "./chosen-scale-runs.ts";
-import { keepingMisses, type SeenRuns, withRows } from "./seen-misses.ts";
+import { announcerFor } from "../with-runs.ts";
+import { type SeenRuns, withRows } from "./seen-misses.ts";
 
-interface CheckOptions extends GateOptions {
-  /** Undefined for the default schedule. */
-  looks: readonly number[] | undefined;
+interface CheckOptions extends Omit<CheckTerms, "commandOf" | "version"> {
   /** Receives the runs that a page draws. */
   seenRuns?: SeenRuns;
   /** Whether to search for the defaults that decide a missed budget. */
   testsDefaults?: boolean;
-}
-
-/** The stages after the first seeds. Their runs depend on the verdicts so far. */
-function laterStages(scenarios: readonly Runnable[]): RunsStage[] {
-  const further = { name: "more runs as needed" };
-  if (scenarios.every(({ gate }) => gate === undefined)) return [further];
-  return scenarios.length === 1
-    ? [further, { name: "failure gate" }]
-    : [{ name: "more runs and failure gates" }];
 }
 
 /** Checks scenarios in parallel, as far as there are workers. The report keeps their order. */
@@ -65,7 +47,11 @@ export async function checkScenarios(
   leftOut: readonly Checkable[],
   options: CheckOptions,
 ): Promise<CheckReport> {
-  options.beginStages([{ name: "first seeds", isForeseen: true }, ...laterStages(scenarios)]);
+  const isGated = scenarios.some(hasGate);
+  options.beginStages([
+    { name: "first seeds", isForeseen: true },
+    ...(isGated && scenarios.length > 1 ? [{ name: "more runs and failure gates" }] : laterStages(isGated)),
+  ]);
   // Several scenarios are in different stages at the same time, so none of them names its stages.
   const optionsOfEach = scenarios.length === 1 ? options : { ...options, beginStages: () => {} };
   const checked = await Promise.all(scenarios.map((scenario) => checkScenario(scenario, optionsOfEach)));
@@ -93,151 +79,57 @@ export function reportOf(
 }
 
 async function checkScenario(runnable: Runnable, options: CheckOptions): Promise<CheckedScenario> {
-  const found = runnable.isScaleChosen
-    ? await checkAtChosenScale(runnable, options)
-    : await checkBudgets(runnable, options, false);
-  const judged = await withConfirmedPasses(found, options);
+  const { file } = runnable;
+  const { policy } = options;
+  const found = await wholeCheck(runnable, {
+    ...options,
+    ...announcerFor(file, options),
+    version: buildVersion(),
+    commandOf: (flags) => replayCommand(file, flags),
+  });
+  const { window, events, chosenScale, missTexts, gate } = found;
+  const ran = chosenScale ? atScale(runnable, window.k ?? 1) : runnable;
+  const described = { ...scenarioRecord(ran, found, found.verdicts, policy), events };
+  const seen = withRows({ ...described, ...(chosenScale && { chosenScale }) }, missTexts, ran.flags, options.seenRuns);
   const checked =
-    options.testsDefaults && judged.verdicts.some(({ verdict }) => verdict !== "pass")
-      ? await (await import("./check-defaults.ts")).withDefaultsOfCheck(judged, found.ran, options)
-      : judged;
-  if (runnable.gate === undefined) return checked;
-  return (await import("./check-gate.ts")).withGate(checked, runnable, runnable.gate, options);
+    options.testsDefaults && seen.verdicts.some(({ verdict }) => verdict !== "pass")
+      ? await (await import("./check-defaults.ts")).withDefaultsOfCheck(seen, ran, options)
+      : seen;
+  if (gate === undefined) return checked;
+  return { ...checked, events: events + gate.events, failures: gateRecord(gate, runnable, policy) };
 }
 
-/** The verdicts on the budgets from runs at one scale. */
-interface CheckedBudgets extends ScaledRuns {
-  readonly checked: CheckedScenario;
-  /** The scenario at that scale. */
-  readonly ran: Runnable;
+function gateRecord(
+  { rows, seeds, notes, notJudged }: CheckedGate,
+  { placeAt }: Runnable,
+  policy: Policy,
+): NonNullable<CheckedScenario["failures"]> {
+  const verdicts = rows.map(({ entry, verdict }) => ({
+    ...verdict,
+    place: placeAt(...entry.path),
+    level: levelOf({ verdict: verdict.verdict, severity: "error" }, policy),
+  }));
+  return { seeds, verdicts, notes, ...(notJudged.length > 0 && { notJudged }) };
 }
 
-async function withConfirmedPasses(
-  { checked, ran: { scenario: anyScenario, window, liftable }, replications: runs }: CheckedBudgets,
-  options: CheckOptions,
-): Promise<CheckedScenario> {
-  const scenario = architectureOf(anyScenario);
-  if (scenario === undefined || liftable === undefined) return checked;
-  const { read } = await liftable();
-  return confirmPasses(checked, { ...options, scenario, read, window, runs });
-}
+/** A scenario in the document of a check. A stored result has no reader. */
+export type Recorded = Omit<Runnable, "overrides" | "read" | "placeAt">;
 
-async function checkAtChosenScale(runnable: Runnable, options: CheckOptions): Promise<CheckedBudgets> {
-  const { found, choice } = await runsThatCount(
-    runnable,
-    (k, isProvisional) => checkBudgets(atScale(runnable, k), options, isProvisional),
-    options,
-    laterStages([runnable]),
-  );
-  return { ...found, checked: { ...found.checked, chosenScale: choice } };
-}
-
-/** Ends the runs of a decision once more seeds are of no use at this scale. */
-function endingEarly(decision: Decision, { isScaleChosen }: Runnable, isProvisional: boolean): Evaluator {
-  let isOver = false;
-  return {
-    get wanted() {
-      return isOver ? undefined : decision.wanted;
-    },
-    see(replications) {
-      decision.see(replications);
-      const isDiscarded = isScaleChosen === true && neededScale(replications) !== undefined;
-      isOver = isDiscarded || (isProvisional && decision.all.some(isSurelyClose));
-    },
-  };
-}
-
-/** @param isProvisional whether a close verdict will be repeated at a finer scale */
-async function checkBudgets(
-  runnable: Runnable,
-  options: CheckOptions,
-  isProvisional: boolean,
-): Promise<CheckedBudgets> {
-  const { policy, executor, signal } = options;
-  const { scenario, window, limits, tooCoarse } = runnable;
-  // No number of seeds passes a budget at a scale that is too coarse.
-  const looks = options.looks ?? (tooCoarse === undefined ? undefined : LOOKS);
-  const architecture = architectureOf(scenario);
-  const range = architecture && workRangeOf(architecture);
-  // At a coarse scale, or with a range of work, a miss may still become undecided.
-  const failsCheck = (missed: Verdict) =>
-    tooCoarse === undefined && range === undefined && levelOf(missed, policy) === "error";
-  const judge = async (anyScenario: AnyScenario, runner = executor) => {
-    const decision = new Decision(limits, looks, { failsCheck, rareSeeds: "further" });
-    const seeds = (wanted: number) => seedsOf(scenario.run.seed, wanted);
-    const evaluator = endingEarly(decision, runnable, isProvisional);
-    const replicated = await replicate({ scenario: anyScenario, ...window }, seeds, evaluator, runner, {
-      signal,
-    });
-    return { replicated, verdicts: decision.all };
-  };
-  const texts = new Map<string, string>();
-  const { replicated, verdicts } = await judge(scenario, keepingMisses(executor, texts));
-  const decisive = await atDecidingScale(runnable, replicated, verdicts, options);
-  const ends = await Promise.all((range?.ends ?? []).map((end) => judge(end)));
-  const isSure = ({ id, verdict }: Verdict) =>
-    verdict === "no data" ||
-    ends.every((end) => end.verdicts.some((other) => other.id === id && other.verdict === verdict));
-  const sure = verdicts.map(
-    (verdict): Verdict =>
-      range === undefined || isSure(verdict) ? verdict : { ...verdict, verdict: "undecided", why: range.why },
-  );
-  const atEnds = ends.flatMap((end) => end.verdicts);
-  const checked = checkedScenario(runnable, replicated, sure, policy, decisive);
-  return {
-    checked: withRows(checked, texts, runnable.flags, options.seenRuns),
-    ran: runnable,
-    replications: [replicated, ...ends.map((end) => end.replicated)].flatMap((runs) => runs.replications),
-    verdicts: withoutProvoked(withCloseEnds(sure, atEnds, scenario), runnable.gate?.scenario),
-    isCutShort: signal.aborted || replicated.error !== null,
-  };
-}
-
-/** Why the scale of some runs allows no verdict: the scenario needs a finer one, or a light component has become busy. */
-function coarseScaleOf(
-  { tooCoarse }: Runnable,
-  replications: readonly Replication[],
-): CoarseScale | undefined {
-  const needed = neededScale(replications);
-  if (needed === undefined) return tooCoarse;
-  const decidingK = Math.min(needed.k, tooCoarse?.decidingK ?? needed.k);
-  return { decidingK, why: `${busyText({ ...needed, k: decidingK })}; use --scale 1/${decidingK}` };
-}
-
-/** A run at the deciding scale takes at most as long as this number of coarse runs: about as many as a check may take. */
-const COARSE_RUNS_MAX = 20;
-
-/** If budgets fail at a scale that is too coarse, judges them by one run at the deciding scale, unless that takes too long. */
-async function atDecidingScale(
-  runnable: Runnable,
-  { replications: coarseRuns, interrupted, error }: ReplicationOutcome,
-  judged: readonly Verdict[],
-  { executor, signal }: CheckOptions,
-): Promise<readonly Verdict[]> {
-  const { scenario, window, limits, isScaleChosen } = runnable;
-  const k = scaleOf(scenario, window);
-  // At a chosen scale, all runs are repeated instead.
-  const tooCoarse = isScaleChosen ? undefined : coarseScaleOf(runnable, coarseRuns);
-  if (tooCoarse === undefined || k === null || k > COARSE_RUNS_MAX * tooCoarse.decidingK) return [];
-  if (interrupted || error !== null || !judged.some(({ verdict }) => verdict === "fail")) return [];
-  const decision = new Decision(limits, [1]);
-  const task = { scenario, ...window, k: tooCoarse.decidingK };
-  const seeds = () => seedsOf(scenario.run.seed, 1);
-  const { replications } = await replicate(task, seeds, decision, executor, { signal });
-  return replications.every((run) => run.complete && run.tooCoarse === undefined) ? decision.all : [];
-}
-
-/**
- * The verdicts on one scenario, each with the budget's position in the file and its effect on the exit code.
- *
- * @param decisive verdicts of a run at the deciding scale, if that of the others is too coarse
- */
-export function checkedScenario(
-  runnable: Runnable,
-  { replications, interrupted, error, blame }: ReplicationOutcome,
+/** The verdicts on a change of a scenario, as a check records them. */
+export const checkedScenario = (
+  runnable: Recorded,
+  ran: ReplicationOutcome,
   judged: readonly Verdict[],
   policy: Policy,
-  decisive: readonly Verdict[] = [],
+): CheckedScenario =>
+  scenarioRecord(runnable, ran, withDoubts(judged, ran.replications, runnable.tooCoarse), policy);
+
+/** The verdicts on one scenario, each with the budget's position in the file and its effect on the exit code. */
+function scenarioRecord(
+  runnable: Recorded,
+  { replications, interrupted, error, blame }: ReplicationOutcome,
+  verdicts: readonly CheckVerdict[],
+  policy: Policy,
 ): CheckedScenario {
   const {
     file,
@@ -250,16 +142,6 @@ export function checkedScenario(
     flags,
     dataWarnings = [],
   } = runnable;
-  const tooCoarse = coarseScaleOf(runnable, replications);
-  const verdicts = judged.map((verdict) =>
-    tooCoarse === undefined
-      ? verdict
-      : coarseVerdict(
-          verdict,
-          tooCoarse,
-          decisive.find(({ id }) => id === verdict.id),
-        ),
-  );
   const onlyIf = conditionOf(replications, verdicts);
   const has = (word: Verdict["verdict"]) => verdicts.some(({ verdict }) => verdict === word);
   const caveat = has("pass") && !has("fail") ? caveatOf(replications) : undefined;
@@ -293,9 +175,8 @@ export function checkedScenario(
       ...verdict,
       measures: describedIn(budgetFigures(replications, verdict.id)).measures,
       place: places[verdict.budget] ?? { file, line: null, column: null },
-      replay: verdict.worst === null ? null : replayCommand(file, [`--seed=${verdict.worst.seed}`, ...flags]),
+      replay: verdict.replay ?? (verdict.worst && replayCommand(file, [`--seed=${verdict.worst.seed}`, ...flags])),
       level: levelOf(verdict, policy),
-      ...(verdict.verdict === "pass" && mergedAssumptions(budgetFigures(replications, verdict.id))),
     })),
   };
 }

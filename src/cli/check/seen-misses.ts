@@ -1,5 +1,4 @@
 import type { CheckedScenario, Judged } from "../../analysis/check/check-report.ts";
-import type { Executor } from "../../analysis/execute/executor.ts";
 import { missRows } from "../../findings/form/miss-rows.ts";
 import { decodeResult } from "../../result/decode.ts";
 import type { Result } from "../../result/result.ts";
@@ -10,21 +9,6 @@ import { fileWord, replayCommand } from "../repeat-command.ts";
 
 /** The run from which the rows of each missed budget are. A page draws it. */
 export type SeenRuns = Map<Seen, Result>;
-
-/** An executor that also keeps the text of each result that shows a miss, by seed. */
-export const keepingMisses = (executor: Executor, texts: Map<string, string>): Executor => ({
-  ...executor,
-  async execute(tasks, options) {
-    const outcomes = await executor.execute(
-      tasks.map((task) => ({ ...task, withResult: "ifMissed" })),
-      options,
-    );
-    for (const outcome of outcomes)
-      if (outcome.kind === "done" && outcome.result !== undefined)
-        texts.set(outcome.replication.seed, outcome.result);
-    return outcomes;
-  },
-});
 
 /**
  * Adds its rows to each missed budget. They are from one run, the worst for the first budget, so that they agree. A budget that this run does not

@@ -1,6 +1,7 @@
 import { whyNoQuantile } from "../../scenario/budgets/unknown-spread.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
+import { hasGate } from "../../analysis/whole-check/terms.ts";
 import type { Checkable } from "../engine.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 
@@ -15,7 +16,7 @@ export async function noteUnjudgedGoals(scenario: AnyScenario, { stderr }: Termi
 }
 
 /** For commands that give verdicts on budgets only. */
-export async function noteUnjudgedGate({ file, gate }: Checkable, { stderr }: Terminal): Promise<void> {
-  if (gate !== undefined)
+export async function noteUnjudgedGate({ file, scenario }: Checkable, { stderr }: Terminal): Promise<void> {
+  if (hasGate({ scenario }))
     await stderr.write(`${file}: this command ignores the failure gate; hongbao check tests it\n`);
 }

@@ -34,7 +34,7 @@ import {
 } from "../options/window-options.ts";
 import { runsAtATime, WORKERS } from "../options/workers-option.ts";
 import { fileWord } from "../repeat-command.ts";
-import { withRuns } from "../with-runs.ts";
+import { announcerFor, withRuns } from "../with-runs.ts";
 
 const SEEDS = "5";
 const SEEDS_MIN = 5;
@@ -218,8 +218,9 @@ async function runSeeds(
       return { ...ran, k: window.k, verdicts: [], isCutShort: ran.interrupted || ran.error !== null };
     };
     if (!runnable.isScaleChosen) return runOnce(runnable);
-    const { runsThatCount } = await import("../check/chosen-scale-runs.ts");
-    return (await runsThatCount(runnable, (k) => runOnce(atScale(runnable, k)), runs)).found;
+    const { runsThatCount } = await import("../../analysis/whole-check/chosen-scale-runs.ts");
+    const announcer = announcerFor(runnable.file, runs);
+    return (await runsThatCount(runnable, (k) => runOnce(atScale(runnable, k)), announcer)).found;
   });
 }
 

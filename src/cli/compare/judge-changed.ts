@@ -10,8 +10,7 @@ import { separateFigures, withBudgetsOf } from "../../scenario/budgets/with-budg
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import { workRangeOf } from "../../scenario/services/work-range.ts";
-import { checkedScenario, reportOf } from "../check/check-scenarios.ts";
-import type { Runnable } from "../engine.ts";
+import { checkedScenario, type Recorded, reportOf } from "../check/check-scenarios.ts";
 import { storedLimits } from "./figures-of-result.ts";
 import type { ScenarioSides } from "./scenario-sides.ts";
 
@@ -22,7 +21,7 @@ export interface JudgedPairs {
 }
 
 function reportOn(
-  side: Runnable,
+  side: Recorded,
   { b }: PairedRuns,
   verdicts: readonly Verdict[],
   policy: Policy,
@@ -48,7 +47,7 @@ export function judgeResults(
   const pairs = { ...runs, misfits: new Map(missing.map(({ id }) => [id, NOT_HELD])) };
   const { file, sha256, k } = b.about;
   const simulation = simulationHash(scenario);
-  const side: Runnable = {
+  const side: Recorded = {
     file,
     scenario,
     sha256,

@@ -1,7 +1,7 @@
 import type { Policy } from "../../analysis/check/check-report.ts";
 import { withCloseEnds } from "../../analysis/check/close-verdict.ts";
-import { runsThatCount } from "../check/chosen-scale-runs.ts";
-import type { RunsContext } from "../with-runs.ts";
+import { runsThatCount } from "../../analysis/whole-check/chosen-scale-runs.ts";
+import { announcerFor, type RunsContext } from "../with-runs.ts";
 import { judgeScenarios } from "./judge-changed.ts";
 import { runPairs } from "./run-pairs.ts";
 import { type ScenarioSides, sidesAtScale } from "./scenario-sides.ts";
@@ -22,7 +22,7 @@ export async function runComparison(scenarios: ScenarioSides, options: Compariso
   const { found } = await runsThatCount(
     changed,
     (k) => runOnce(sidesAtScale(scenarios, k), options, work),
-    work,
+    announcerFor(changed.file, work),
   );
   return found;
 }

@@ -1,5 +1,4 @@
 /** The scale that a command chooses for large files that state none. `scenario/scale/chosen-scale.ts` has the rule. */
-import { type BusyComponents, busyText } from "../../result/figures/busy-components.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { ScaleUse } from "../../scenario/scale/chosen-scale.ts";
 import { scale } from "../../scenario/units/unit.ts";
@@ -39,9 +38,6 @@ export function windowAtChosenScale(args: Arguments, own: Candidate, k: number):
 
 export const chosenText = (k: number): string =>
   `it is large and states no scale, so it runs at ${scale.print(k)}; --scale 1/1 simulates every request`;
-
-export const discardedText = (needed: BusyComponents, k: number): string =>
-  `${busyText(needed)}, so the results at ${scale.print(k)} are discarded`;
 
 /** Runs with a chosen scale at another scale, which the commands that reproduce them name. */
 export function atScale<Runs extends Pick<Runnable, "window" | "flags">>(runs: Runs, k: number): Runs {

@@ -1,7 +1,6 @@
 /** How `run`, `ask` and `trace` find the scale that counts. They share it, so that they are about the same run. */
-import type { BusyComponents } from "../../result/figures/busy-components.ts";
+import { type BusyComponents, discardedText } from "../../result/figures/busy-components.ts";
 import type { Result } from "../../result/result.ts";
-import { discardedText } from "../options/chosen-window.ts";
 
 interface Simulator<Options, Run> {
   simulate(options: Options): Promise<Run>;

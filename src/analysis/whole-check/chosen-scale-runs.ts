@@ -1,13 +1,10 @@
 /** Runs at a scale that hongbao chose. They are repeated at a finer scale if a light component becomes busy, and once more for a close verdict. */
-import type { ScaleChoice, Verdict } from "../../analysis/check/check-report.ts";
-import { isClose, repeatScale } from "../../analysis/check/close-verdict.ts";
-import { neededScale } from "../../result/figures/busy-components.ts";
+import type { ScaleChoice, Verdict } from "../check/check-report.ts";
+import { isClose, repeatScale } from "../check/close-verdict.ts";
+import { discardedText, neededScale } from "../../result/figures/busy-components.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import { budgetWords } from "../../result/text/verdict-table.ts";
-import type { Runnable } from "../engine.ts";
-import { discardedText } from "../options/chosen-window.ts";
-import type { RunsStage } from "../terminal/runs-progress.ts";
-import type { RunsContext } from "../with-runs.ts";
+import type { Announcer, CheckStage, CheckSubject } from "./terms.ts";
 
 /** What the runs at one scale have shown. */
 export interface ScaledRuns {
@@ -21,18 +18,16 @@ export interface ScaledRuns {
 /** @param isProvisional whether a close verdict will be repeated, so that it needs no further seeds */
 type RunAtScale<Found> = (k: number, isProvisional: boolean) => Promise<Found>;
 
-export type Announcer = Pick<RunsContext, "announce" | "beginStages">;
-
 /**
  * The runs whose verdicts count, and how their scale came about.
  *
  * @param following the stages after the first runs at a scale
  */
 export async function runsThatCount<Found extends ScaledRuns>(
-  { file, scenario, window: { k: chosenK = 1 } }: Runnable,
+  { scenario, window: { k: chosenK = 1 } }: Pick<CheckSubject, "scenario" | "window">,
   runAt: RunAtScale<Found>,
   { announce, beginStages }: Announcer,
-  following: readonly RunsStage[] = [],
+  following: readonly CheckStage[] = [],
 ): Promise<{ found: Found; choice: ScaleChoice }> {
   const choice: ScaleChoice = { k: chosenK, busy: [], close: [] };
   const first = await runWithoutBusy(chosenK, true);
@@ -40,7 +35,7 @@ export async function runsThatCount<Found extends ScaledRuns>(
   const finerK = isCutShort ? undefined : repeatScale(verdicts, scenario, first.k);
   if (finerK === undefined) return { found: first.found, choice };
   choice.close = [...new Set(verdicts.filter((verdict) => isClose(verdict, scenario)).map(({ id }) => id))];
-  await announce(`${file}: ${provisionalText(verdicts, first.k, finerK)}`);
+  await announce(provisionalText(verdicts, first.k, finerK));
   return { found: (await runWithoutBusy(finerK, false)).found, choice };
 
   async function runWithoutBusy(k: number, mayRepeat: boolean): Promise<{ found: Found; k: number }> {
@@ -49,7 +44,7 @@ export async function runsThatCount<Found extends ScaledRuns>(
     const needed = neededScale(found.replications);
     if (found.isCutShort || needed === undefined || needed.k >= k) return { found, k };
     choice.busy = [...new Set([...choice.busy, ...needed.busy])];
-    await announce(`${file}: ${discardedText(needed, k)}`);
+    await announce(discardedText(needed, k));
     return runWithoutBusy(needed.k, mayRepeat);
   }
 }

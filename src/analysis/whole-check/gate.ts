@@ -1,62 +1,49 @@
 import { groups, min } from "d3-array";
-import {
-  type CheckedScenario,
-  levelOf,
-  type Policy,
-  type Verdict,
-} from "../../analysis/check/check-report.ts";
-import { repeatedAt } from "../../analysis/check/close-verdict.ts";
-import { afterUsualValues, usualOverrides } from "../../analysis/check/confirmation.ts";
-import { buildVersion } from "../../analysis/execute/build-version.ts";
-import type { Executor } from "../../analysis/execute/executor.ts";
-import { SHIFTS_MS } from "../../analysis/experiment/timing.ts";
-import { closeRows } from "../../analysis/failures/close-rows.ts";
-import { Gate } from "../../analysis/failures/gate.ts";
-import { type GateRow, gateNotes, unjudgedIn } from "../../analysis/failures/gate-row.ts";
-import { withProvoked } from "../../analysis/failures/provoked.ts";
-import { type FailureRuns, runsOfFailures } from "../../analysis/failures/survey-cost.ts";
-import { surveyScale } from "../../analysis/failures/survey-scale.ts";
-import { type ExperimentSetup, windowOf } from "../../analysis/search/base-run.ts";
-import { memoryStore } from "../../analysis/search/memory-store.ts";
-import { type Store, Trials } from "../../analysis/search/trials.ts";
+import type { Verdict } from "../check/check-report.ts";
+import { repeatedAt } from "../check/close-verdict.ts";
+import { afterUsualValues, usualOverrides } from "../check/confirmation.ts";
+import type { Executor } from "../execute/executor.ts";
+import { SHIFTS_MS } from "../experiment/timing.ts";
+import { closeRows } from "../failures/close-rows.ts";
+import { Gate } from "../failures/gate.ts";
+import { type GateRow, gateNotes, unjudgedIn } from "../failures/gate-row.ts";
+import { withProvoked } from "../failures/provoked.ts";
+import { type FailureRuns, runsOfFailures } from "../failures/survey-cost.ts";
+import { surveyScale } from "../failures/survey-scale.ts";
+import { type ExperimentSetup, windowOf } from "../search/base-run.ts";
+import { memoryStore } from "../search/memory-store.ts";
+import { Trials } from "../search/trials.ts";
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import type { GateVerdict } from "../../result/schema/gate-verdict.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { listText } from "../../result/text/listed.ts";
 import { type RequiredFailure, requiredFailures } from "../../scenario/failures/required.ts";
 import { workRangeOf } from "../../scenario/services/work-range.ts";
-import type { GateSource, Runnable } from "../engine.ts";
-import { InputError } from "../input-error.ts";
-import { replayCommand } from "../repeat-command.ts";
-import type { Announcer } from "./chosen-scale-runs.ts";
+import { InputError } from "../../scenario/input-error.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import type { CheckedBudgets, CheckSubject, CheckTerms } from "./terms.ts";
 
-export interface GateOptions extends Announcer {
-  policy: Policy;
-  executor: Executor;
-  signal: AbortSignal;
-  /** Keeps the gate's runs; by default, they stay in memory until their seed is judged. */
-  store?: Store | undefined;
+export interface CheckedGate {
+  readonly rows: readonly { readonly entry: RequiredFailure; readonly verdict: GateVerdict }[];
+  readonly seeds: string[];
+  readonly events: number;
+  readonly notes: string[];
+  /** The budgets that the gate cannot judge. */
+  readonly notJudged: string[];
 }
 
-type Broken = Pick<CheckedScenario, "error" | "blame">;
+type Broken = Pick<CheckedBudgets, "error" | "blame">;
 
 /** Adds the verdicts of a scenario's failure gate to those on its budgets. Each failure gets a verdict, whatever ends the runs. */
-export async function withGate(
-  checked: CheckedScenario,
-  runnable: Runnable,
-  source: GateSource,
-  options: GateOptions,
-): Promise<CheckedScenario> {
-  const { scenario, placeAt } = source;
-  const { gate, withUsual, events, broken } = await runGate(runnable, source, checked.verdicts, options);
+export async function withGate<Budgets extends CheckedBudgets>(
+  checked: Budgets,
+  subject: CheckSubject,
+  terms: CheckTerms,
+): Promise<Budgets & { readonly gate: CheckedGate }> {
+  const scenario = subject.scenario as Scenario;
+  const { gate, withUsual, events, broken } = await runGate(subject, checked.verdicts, terms);
   const whyMissing = `not run: ${broken === undefined ? "interrupted" : "an error ended the check"}`;
-  const verdicts = gate.rows.map((row) => {
-    const judged = afterUsualValues(gate.verdictOf(row, whyMissing), withUsual.get(row.entry));
-    const level = levelOf({ verdict: judged.verdict, severity: "error" }, options.policy);
-    return { ...judged, place: placeAt(...row.entry.path), level };
-  });
   const notes = gateNotes(gate.rows, gate.surveys);
-  const notJudged = unjudgedIn(gate.rows, gate.surveys);
   if (workRangeOf(scenario) !== undefined)
     notes.push(
       "The gate uses the fitted processing times, and does not test the ends of their range (workRange).",
@@ -66,21 +53,25 @@ export async function withGate(
     ...(checked.error === null && broken),
     verdicts: checked.verdicts.map((written) => {
       const { verdict, replay } = withProvoked(written, scenario, gate.provoking(written.id));
-      return replay === undefined ? written : { ...verdict, replay, level: levelOf(verdict, options.policy) };
+      return replay === undefined ? written : { ...verdict, replay };
     }),
-    events: checked.events + events,
-    interrupted: options.signal.aborted,
-    failures: {
+    interrupted: terms.signal.aborted,
+    gate: {
+      rows: gate.rows.map((row) => ({
+        entry: row.entry,
+        verdict: afterUsualValues(gate.verdictOf(row, whyMissing), withUsual.get(row.entry)),
+      })),
       seeds: [...new Set(gate.surveys.map(({ seed }) => seed))],
-      verdicts,
+      events,
       notes,
-      ...(notJudged.length > 0 && { notJudged }),
+      notJudged: unjudgedIn(gate.rows, gate.surveys),
     },
   };
 }
 
 /** The gate's runs without their seeds. If hongbao chooses their scale, none is too fine for a row. */
-function setupOf({ window, isScaleChosen }: Runnable, { scenario, overrides, read }: GateSource): GateSetup {
+function setupOf({ window, isScaleChosen, overrides, read, ...subject }: CheckSubject): GateSetup {
+  const scenario = subject.scenario as Scenario;
   const stated = windowOf(scenario, window);
   if (!isScaleChosen) return { overrides, read, window: stated };
   const k = surveyScale("run", scenario, window);
@@ -93,9 +84,9 @@ type GateSetup = Omit<ExperimentSetup, "seeds">;
 const RUNS_OF_A_FAILURE = SHIFTS_MS.length + 1;
 
 /** The runs that the gate will roughly make. */
-export function runsOfGate(runnable: Runnable, source: GateSource): FailureRuns[] {
-  const failures = requiredFailures(source.scenario).map(({ failure }) => failure);
-  return runsOfFailures(setupOf(runnable, source), failures, RUNS_OF_A_FAILURE);
+export function runsOfGate(subject: CheckSubject): FailureRuns[] {
+  const failures = requiredFailures(subject.scenario as Scenario).map(({ failure }) => failure);
+  return runsOfFailures(setupOf(subject), failures, RUNS_OF_A_FAILURE);
 }
 
 /**
@@ -103,15 +94,13 @@ export function runsOfGate(runnable: Runnable, source: GateSource): FailureRuns[
  * verdicts of the rows that assume a key, with its usual other value.
  */
 async function runGate(
-  runnable: Runnable,
-  source: GateSource,
+  subject: CheckSubject,
   budgets: readonly Verdict[],
-  { executor, signal, store, announce, beginStages }: GateOptions,
+  { executor, signal, store, version, announce, beginStages, commandOf }: CheckTerms,
 ) {
-  const { file, isScaleChosen } = runnable;
-  const { scenario } = source;
-  const setup = setupOf(runnable, source);
-  const commandOf = (flags: readonly string[]) => replayCommand(file, flags);
+  const { isScaleChosen } = subject;
+  const scenario = subject.scenario as Scenario;
+  const setup = setupOf(subject);
   const gate = new Gate(requiredFailures(scenario), commandOf);
   const found: { events: number; broken?: Broken } = { events: 0 };
   const watched = reportingErrors(executor, (broken) => {
@@ -123,7 +112,7 @@ async function runGate(
   const scaledRows =
     isScaleChosen && !isCutShort() ? closeRows(gate, budgets).filter((row) => scaleOf(row) > 1) : [];
   for (const [k, rows] of groups(scaledRows, (row) => repeatedAt(scaleOf(row)))) {
-    if (!isCutShort()) await announce(`${file}: ${provisionalText(gate, rows, k)}`);
+    if (!isCutShort()) await announce(provisionalText(gate, rows, k));
     gate.reopen(rows);
     await addSeeds(gate, k);
   }
@@ -149,7 +138,7 @@ async function runGate(
       beginStages([{ name: `failure gate, seed ${i + 1} of ${seeds.length}` }]);
       const trials = new Trials(
         { ...setup, overrides, window: { ...setup.window, k }, seeds: [seed] },
-        { version: buildVersion(), store: store ?? memoryStore(), executor: watched, signal },
+        { version, store: store ?? memoryStore(), executor: watched, signal },
       );
       try {
         await gate.addSeed(trials, seed);

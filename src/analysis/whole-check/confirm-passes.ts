@@ -1,14 +1,15 @@
 /** Makes the runs that confirm the passes of a whole check. `check/confirmation.ts` has the rules. The trials of a search do without them. */
 import { sum } from "d3-array";
 import { asksForGood, type Replication } from "../../result/figures/figure.ts";
-import type { Overrides } from "../../result/override-path.ts";
+import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import { mergedAssumptions } from "../../result/schema/verdict-assumption.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { budgetSpan, isMisfit } from "../../scenario/budgets/budget-span.ts";
 import { limitsOf } from "../../scenario/budgets/limits-of.ts";
+import { architectureOf } from "../../scenario/by-kind.ts";
 import { InputError } from "../../scenario/input-error.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
-import { type CheckedScenario, type Judged, levelOf, type Policy } from "../check/check-report.ts";
+import { levelOf } from "../check/check-report.ts";
 import {
   afterLongerRuns,
   afterUsualValues,
@@ -19,38 +20,40 @@ import {
 import { Decision } from "../check/decide.ts";
 import { budgetFigures } from "../check/figures-of-runs.ts";
 import { type Limit, LOOKS } from "../check/limit.ts";
-import type { Executor } from "../execute/executor.ts";
 import { replicate } from "../execute/replicate.ts";
 import type { Window } from "../execute/task.ts";
-import { lastingUntil } from "./traffic.ts";
+import { lastingUntil } from "../experiment/traffic.ts";
+import type { CheckedBudgets, CheckSubject, CheckTerms, CheckVerdict } from "./terms.ts";
 
-interface Confirmation {
+interface Confirmation extends Pick<CheckTerms, "looks" | "executor" | "signal"> {
   readonly scenario: Scenario;
   /** Reads the scenario with further overrides. */
   read(overrides: Overrides): Scenario;
   readonly window: Window;
   /** The runs behind the verdicts. */
   readonly runs: readonly Replication[];
-  /** Undefined for the default schedule. */
-  readonly looks: readonly number[] | undefined;
-  readonly policy: Policy;
-  readonly executor: Executor;
-  readonly signal: AbortSignal;
 }
 
 /** Withholds each pass that does not hold in longer runs, or with the usual value of a key that it assumes. A check that has failed needs neither. */
-export async function confirmPasses(checked: CheckedScenario, setup: Confirmation): Promise<CheckedScenario> {
-  const hasFailed = checked.verdicts.some(({ verdict, level }) => verdict === "fail" && level === "error");
-  if (hasFailed) return checked;
-  const confirmed = await withLongerRuns(await withUsualValues(checked, setup), setup);
-  const verdicts = confirmed.verdicts.map((judged) => ({ ...judged, level: levelOf(judged, setup.policy) }));
-  return { ...confirmed, verdicts };
+export async function confirmPasses(
+  checked: CheckedBudgets,
+  subject: CheckSubject,
+  terms: CheckTerms,
+): Promise<CheckedBudgets> {
+  const scenario = architectureOf(subject.scenario);
+  const hasFailed = checked.verdicts.some(
+    (judged) => judged.verdict === "fail" && levelOf(judged, terms.policy) === "error",
+  );
+  if (scenario === undefined || hasFailed) return checked;
+  const read = (more: Overrides) => subject.read(mergeOverrides(subject.overrides, more)) as Scenario;
+  const setup = { ...terms, scenario, read, window: checked.window, runs: checked.replications };
+  return withLongerRuns(await withUsualValues(checked, setup), setup);
 }
 
-const passesOf = ({ verdicts }: CheckedScenario): Judged[] =>
+const passesOf = ({ verdicts }: CheckedBudgets): CheckVerdict[] =>
   verdicts.filter(({ verdict }) => verdict === "pass");
 
-async function withUsualValues(checked: CheckedScenario, setup: Confirmation): Promise<CheckedScenario> {
+async function withUsualValues(checked: CheckedBudgets, setup: Confirmation): Promise<CheckedBudgets> {
   const passes = passesOf(checked).filter((pass) => usualOverrides([pass]).length > 0);
   if (passes.length === 0) return checked;
   const decision = new Decision(limitsFor(passes, setup.scenario), setup.looks);
@@ -66,7 +69,7 @@ async function withUsualValues(checked: CheckedScenario, setup: Confirmation): P
   return { ...checked, ...spent, verdicts };
 }
 
-async function withLongerRuns(checked: CheckedScenario, setup: Confirmation): Promise<CheckedScenario> {
+async function withLongerRuns(checked: CheckedBudgets, setup: Confirmation): Promise<CheckedBudgets> {
   const { scenario, read, window } = setup;
   const factor = lengthFactor(setup.runs);
   const passes = passesOf(checked).filter((pass) =>
@@ -109,14 +112,14 @@ function canWorsen(budget: Budget, { scenario, runs }: Confirmation): boolean {
 }
 
 /** The limits of a scenario, of which only those of some passes are judged. */
-const limitsFor = (passes: readonly Judged[], scenario: Scenario): Limit[] =>
+const limitsFor = (passes: readonly CheckVerdict[], scenario: Scenario): Limit[] =>
   limitsOf(scenario).map((limit, index) =>
     passes.some(({ budget }) => budget === index) ? limit : { ...limit, severity: "off" },
   );
 
 /** Runs a variant until a decision ends. The decision has no verdicts if the variant is invalid, as a run beyond the limit on its size is. */
 async function runVariant(
-  { events, error: earlierError }: CheckedScenario,
+  { events, error: earlierError }: CheckedBudgets,
   overridesOf: () => Overrides,
   decision: Decision,
   { scenario: { run }, read, window, executor, signal }: Confirmation,

@@ -1,0 +1,156 @@
+/** The verdicts on a scenario's budgets from runs at one scale. */
+import { sum } from "d3-array";
+import { busyText, neededScale } from "../../result/figures/busy-components.ts";
+import type { Replication } from "../../result/figures/figure.ts";
+import { mergedAssumptions } from "../../result/schema/verdict-assumption.ts";
+import { seedsOf } from "../../result/seeds.ts";
+import { limitsOf } from "../../scenario/budgets/limits-of.ts";
+import { withoutProvoked } from "../../scenario/budgets/provoked.ts";
+import { architectureOf } from "../../scenario/by-kind.ts";
+import type { AnyScenario } from "../../scenario/scenario.ts";
+import { workRangeOf } from "../../scenario/services/work-range.ts";
+import { levelOf, type Verdict } from "../check/check-report.ts";
+import { isSurelyClose, withCloseEnds } from "../check/close-verdict.ts";
+import { type CoarseScale, coarseVerdict } from "../check/coarse-verdict.ts";
+import { Decision } from "../check/decide.ts";
+import { budgetFigures } from "../check/figures-of-runs.ts";
+import { LOOKS } from "../check/limit.ts";
+import type { Executor } from "../execute/executor.ts";
+import { type Evaluator, type ReplicationOutcome, replicate } from "../execute/replicate.ts";
+import type { ScaledRuns } from "./chosen-scale-runs.ts";
+import type { CheckedBudgets, CheckSubject, CheckTerms, CheckVerdict } from "./terms.ts";
+
+/** @param isProvisional whether a close verdict will be repeated at a finer scale */
+export async function checkBudgets(
+  subject: CheckSubject,
+  terms: CheckTerms,
+  isProvisional: boolean,
+): Promise<ScaledRuns & { readonly checked: CheckedBudgets }> {
+  const { policy, executor, signal } = terms;
+  const { scenario, window, tooCoarse } = subject;
+  // No number of seeds passes a budget at a scale that is too coarse.
+  const looks = terms.looks ?? (tooCoarse === undefined ? undefined : LOOKS);
+  const architecture = architectureOf(scenario);
+  const range = architecture && workRangeOf(architecture);
+  // At a coarse scale, or with a range of work, a miss may still become undecided.
+  const failsCheck = (missed: Verdict) =>
+    tooCoarse === undefined && range === undefined && levelOf(missed, policy) === "error";
+  const judge = async (anyScenario: AnyScenario, runner = executor) => {
+    const decision = new Decision(limitsOf(scenario), looks, { failsCheck, rareSeeds: "further" });
+    const seeds = (wanted: number) => seedsOf(scenario.run.seed, wanted);
+    const evaluator = endingEarly(decision, subject, isProvisional);
+    const replicated = await replicate({ scenario: anyScenario, ...window }, seeds, evaluator, runner, {
+      signal,
+    });
+    return { replicated, verdicts: decision.all };
+  };
+  const missTexts = new Map<string, string>();
+  const { replicated, verdicts } = await judge(scenario, keepingMisses(executor, missTexts));
+  const { replications } = replicated;
+  const decisive = await atDecidingScale(subject, replicated, verdicts, terms);
+  const ends = await Promise.all((range?.ends ?? []).map((end) => judge(end)));
+  const isSure = ({ id, verdict }: Verdict) =>
+    verdict === "no data" ||
+    ends.every((end) => end.verdicts.some((other) => other.id === id && other.verdict === verdict));
+  const sure = verdicts.map(
+    (verdict): Verdict =>
+      range === undefined || isSure(verdict) ? verdict : { ...verdict, verdict: "undecided", why: range.why },
+  );
+  const atEnds = ends.flatMap((end) => end.verdicts);
+  return {
+    checked: {
+      ...replicated,
+      window,
+      verdicts: withDoubts(sure, replications, tooCoarse, decisive),
+      events: sum(replications, ({ events }) => events),
+      missTexts,
+    },
+    replications: [replicated, ...ends.map((end) => end.replicated)].flatMap((runs) => runs.replications),
+    verdicts: withoutProvoked(withCloseEnds(sure, atEnds, scenario), architecture?.failures && architecture),
+    isCutShort: signal.aborted || replicated.error !== null,
+  };
+}
+
+/** Ends the runs of a decision once more seeds are of no use at this scale. */
+function endingEarly(decision: Decision, { isScaleChosen }: CheckSubject, isProvisional: boolean): Evaluator {
+  let isOver = false;
+  return {
+    get wanted() {
+      return isOver ? undefined : decision.wanted;
+    },
+    see(replications) {
+      decision.see(replications);
+      const isDiscarded = isScaleChosen === true && neededScale(replications) !== undefined;
+      isOver = isDiscarded || (isProvisional && decision.all.some(isSurelyClose));
+    },
+  };
+}
+
+/** An executor that also keeps the text of each result that shows a miss, by seed. */
+const keepingMisses = (executor: Executor, texts: Map<string, string>): Executor => ({
+  ...executor,
+  async execute(tasks, options) {
+    const outcomes = await executor.execute(
+      tasks.map((task) => ({ ...task, withResult: "ifMissed" })),
+      options,
+    );
+    for (const outcome of outcomes)
+      if (outcome.kind === "done" && outcome.result !== undefined)
+        texts.set(outcome.replication.seed, outcome.result);
+    return outcomes;
+  },
+});
+
+/** Why the scale of some runs allows no verdict: the scenario needs a finer one, or a light component has become busy. */
+function coarseScaleOf(
+  tooCoarse: CoarseScale | undefined,
+  replications: readonly Replication[],
+): CoarseScale | undefined {
+  const needed = neededScale(replications);
+  if (needed === undefined) return tooCoarse;
+  const decidingK = Math.min(needed.k, tooCoarse?.decidingK ?? needed.k);
+  return { decidingK, why: `${busyText({ ...needed, k: decidingK })}; use --scale 1/${decidingK}` };
+}
+
+/** A run at the deciding scale takes at most as long as this number of coarse runs: about as many as a check may take. */
+const COARSE_RUNS_MAX = 20;
+
+/** If budgets fail at a scale that is too coarse, judges them by one run at the deciding scale, unless that takes too long. */
+async function atDecidingScale(
+  subject: CheckSubject,
+  { replications: coarseRuns, interrupted, error }: ReplicationOutcome,
+  judged: readonly Verdict[],
+  { executor, signal }: CheckTerms,
+): Promise<readonly Verdict[]> {
+  const { scenario, window, isScaleChosen } = subject;
+  const k = window.k ?? architectureOf(scenario)?.run.scale;
+  // At a chosen scale, all runs are repeated instead.
+  const tooCoarse = isScaleChosen ? undefined : coarseScaleOf(subject.tooCoarse, coarseRuns);
+  if (tooCoarse === undefined || k === undefined || k > COARSE_RUNS_MAX * tooCoarse.decidingK) return [];
+  if (interrupted || error !== null || !judged.some(({ verdict }) => verdict === "fail")) return [];
+  const decision = new Decision(limitsOf(scenario), [1]);
+  const task = { scenario, ...window, k: tooCoarse.decidingK };
+  const seeds = () => seedsOf(scenario.run.seed, 1);
+  const { replications } = await replicate(task, seeds, decision, executor, { signal });
+  return replications.every((run) => run.complete && run.tooCoarse === undefined) ? decision.all : [];
+}
+
+/**
+ * Withholds the verdicts that a coarse scale cannot give, and adds to each pass what it assumes.
+ *
+ * @param decisive verdicts of a run at the deciding scale, if that of the others is too coarse
+ */
+export function withDoubts(
+  judged: readonly Verdict[],
+  replications: readonly Replication[],
+  statedTooCoarse: CoarseScale | undefined,
+  decisive: readonly Verdict[] = [],
+): CheckVerdict[] {
+  const tooCoarse = coarseScaleOf(statedTooCoarse, replications);
+  return judged.map((measured) => {
+    const atFinerScale = decisive.find(({ id }) => id === measured.id);
+    const verdict = tooCoarse === undefined ? measured : coarseVerdict(measured, tooCoarse, atFinerScale);
+    if (verdict.verdict !== "pass") return verdict;
+    return { ...verdict, ...mergedAssumptions(budgetFigures(replications, verdict.id)) };
+  });
+}
