@@ -1,5 +1,5 @@
-import type { Announcer } from "../analysis/whole-check/terms.ts";
 import type { Executor } from "../analysis/execute/executor.ts";
+import type { Announcer } from "../analysis/whole-check/terms.ts";
 import { type Arguments, type Context, flag } from "./command.ts";
 import { EXIT, type ExitCode } from "./exit-code.ts";
 import { FoundSoFar } from "./found-so-far.ts";

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
@@ -25,7 +25,7 @@ async function run<Json>(command: "check" | "capacity", text: string, ...flags: 
   const own = command === "check" ? ["--no-why"] : ["--out", join(folder, "out")];
   const exitCode = await main([command, file, "--json", "--workers", "1", ...own, ...flags], terminal);
   expect(terminal.printed.stdout, terminal.printed.stderr).not.toBe("");
-  return { exitCode, json: JSON.parse(terminal.printed.stdout) as Json };
+  return { exitCode, folder, json: JSON.parse(terminal.printed.stdout) as Json };
 }
 
 const exitOfCheck = async (text: string, ...sets: string[]) =>
@@ -105,6 +105,48 @@ budgets: [${FAST}]`;
   expect(items.map(({ key }) => key)).toEqual(["carriers.entries.thin.downlink.bandwidth"]);
   expect(await exitOfCheck(text, "traffic.load=2", ...sets)).toBe(0);
   expect(await exitOfCheck(text, "traffic.load=2")).toBe(1);
+});
+
+/** A server carries 21.3 requests a second. The long queue and timeout hide a slight overload for the whole run. */
+const PATIENT = `
+traffic: {page: {background: [{to: 20s, rate: 5/s}, {from: 20s, rate: 20/s}]}}
+requests: {page: {does: [call: web], timeout: 20s}}
+network: {callTimeout: 20s}
+services: {web: {servers: 1, cores: 1, threads: 20, queue: 10k, does: [logic: 47ms]}}
+budgets: [{id: up, figure: availability, min: 95%}]`;
+
+test("A limit passes a check, whose longer runs find an overload that the runs of the search hide.", async () => {
+  const { json } = await run<CapacityResult>("capacity", PATIENT);
+  const load = json.proven?.at.number ?? 0;
+  expect(20 * load).toBeGreaterThan(0.7 * 21.3);
+  expect(await exitOfCheck(PATIENT, `traffic.load=${load}`)).toBe(0);
+});
+
+test.each([
+  ["[server]", 0, "shop-recommended.yaml"],
+  ["[database]", 1, "shop-not-passed.yaml"],
+])("Only an option that passes the gate %s is called recommended.", async (survive, code, name) => {
+  const text = `${PAGES}
+requests: {page: {does: [call: web]}}
+services: {web: {servers: 2, cores: 1, threads: 20, health: {every: 1s}, does: [logic: 50ms, call: db/q]}}
+databases: {db: {reads: {q: [wait: 2ms]}}}
+budgets: [{id: up, figure: availability, min: 95%}]
+failures: {survive: ${survive}}`;
+  const { exitCode, folder } = await run<CapacityResult>("capacity", text, "--plan", "2.5");
+  const written = readdirSync(join(folder, "out")).filter((file) => file.endsWith(".yaml"));
+  expect([exitCode, written]).toEqual([code, [name]]);
+});
+
+test("A scale that the file states is kept.", async () => {
+  const text = `traffic: {page: {background: [{rate: 2k/s}]}}
+requests: {page: {does: [call: web]}}
+services: {web: {servers: 100, cores: 1, threads: 20, does: [logic: 10ms]}}
+budgets: [${FAST}]`;
+  const flagsWith = async (...more: string[]) =>
+    (await run<CapacityResult>("capacity", text, "--vary", "traffic.load=1..1.1", "--runs", "10", ...more))
+      .json.tested.plan.flags;
+  expect(await flagsWith()).toContain("--scale");
+  expect(await flagsWith("--set", "run.scale=1/1")).not.toContain("--scale");
 });
 
 test("The gate passes with the accepted risk that it suggests, even if the loss grows without a repair.", async () => {

@@ -79,7 +79,8 @@ test("If the system cannot handle the planned load, the answer names a size that
   expect(cells.map(({ verdict }) => verdict)).toEqual(["met", "met", "missed"]);
   for (const { command, verdict } of cells) expect(await passes(command), command).toBe(verdict === "met");
   expect(page).not.toMatch(/<script/);
-  const [before = "", after = ""] = stderr.split(String(sizes[0]));
+  const parts = stderr.split(String(sizes[0]));
+  const [before = "", after = ""] = [parts[0], parts.at(-1)];
   const stagesIn = (text: string) => new Set(text.match(/^.+?(?=: \d+ runs? so far)/gm));
   expect(
     [stagesIn(before).size, stagesIn(after).size > 1],

@@ -59,14 +59,14 @@ const slowRuns =
     };
   };
 
-test("After three runs, the early page has a guess without a price. The finished plan replaces it.", async () => {
+test("After the runs that measure the demand, the early page has it. The finished plan replaces that page.", async () => {
   const stopped = plan("stopped", slowRuns(4));
   expect(await stopped.ended).toBe(130);
   expect(stopped.terminal.printed.stderr.split(stopped.path("so-far.html"))).toHaveLength(3);
   expect(["report.html", "capacity.json"].filter((name) => existsSync(stopped.path(name)))).toEqual([]);
   const body = stopped.text("so-far.html").split("<body>")[1] ?? "";
-  expect(body).toContain("not checked");
-  expect(body).toMatch(/Servers of web<td[^>]*><b>2\s→\s\d/);
+  // 30 requests a second need 3 cores without their extras.
+  expect(body).toMatch(/Servers of web<td[^>]*>[34]<td[^>]*>2<td[^>]*>\+[12]/);
   expect(body).not.toContain("EUR");
 
   const later = plan("stopped", slowRuns(30));

@@ -5,14 +5,12 @@ import { FAILURE_OUTCOMES } from "../../result/text/failure-outcomes.ts";
 import { listText } from "../../result/text/listed.ts";
 import type { RequiredFailure } from "../../scenario/failures/required.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { repeatedAt } from "../check/close-verdict.ts";
 import { isJudged } from "../check/limit.ts";
 import type { Window } from "../execute/task.ts";
 import type { GoalsState } from "../experiment/judge.ts";
 import { ExperimentPlanner, type LastingExperiment, type LastingPlan } from "../experiment/lasting.ts";
 import { plannedFlags, prepare, type Survival, survival } from "../experiment/survival.ts";
 import { SHIFTS_MS } from "../experiment/timing.ts";
-import { closeRows } from "../failures/close-rows.ts";
 import { Gate } from "../failures/gate.ts";
 import { windowOf } from "../search/base-run.ts";
 import { Stopped, type Trials } from "../search/trials.ts";
@@ -121,32 +119,12 @@ export class FailureJudge {
   /** Runs rows of the gate with this many of its seeds, or until one of them cannot pass. @throws Stopped */
   async gate(rows: readonly RequiredFailure[], seeds = SHIFTS_MS.length): Promise<Gate> {
     const gate = new Gate(rows, this.commandOf);
-    await this.addSeedsWhilePassing(gate, this.trials, seeds);
-    return gate;
-  }
-
-  /** A gate whose close rows are repeated once at a finer scale, as in a `check` at a chosen scale. */
-  async gateAtChosenScale(rows: readonly RequiredFailure[]): Promise<Gate> {
-    const gate = new Gate(rows, this.commandOf);
-    for (const seed of this.seeds) await this.addSeed(gate, this.trials, seed);
-    const rowsToRepeat = closeRows(gate, []);
-    if (rowsToRepeat.length === 0) return gate;
-    gate.reopen(rowsToRepeat);
-    const { window } = this.trials.setup;
-    await this.addSeedsWhilePassing(gate, this.trials.in({ ...window, k: repeatedAt(window.k) }));
-    return gate;
-  }
-
-  private async addSeedsWhilePassing(gate: Gate, trials: Trials, seeds = SHIFTS_MS.length): Promise<void> {
     for (const seed of this.seeds.slice(0, seeds)) {
-      await this.addSeed(gate, trials, seed);
-      if (gate.rows.some((row) => gate.verdictOf(row).verdict !== "pass")) return;
+      await gate.addSeed(this.trials, seed, { isVerdictEnough: true });
+      this.stopIfAborted();
+      if (gate.rows.some((row) => gate.verdictOf(row).verdict !== "pass")) break;
     }
-  }
-
-  private async addSeed(gate: Gate, trials: Trials, seed: string): Promise<void> {
-    await gate.addSeed(trials, seed, { isVerdictEnough: true });
-    this.stopIfAborted();
+    return gate;
   }
 
   private stopIfAborted(): void {

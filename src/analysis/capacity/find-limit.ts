@@ -31,7 +31,15 @@ import { checkAt } from "./proof.ts";
 import { type Found, RUNS_MIN, search, searchInside } from "./search.ts";
 import { RUNS_BESIDE, systemOf } from "./system.ts";
 import { unlessTooCoarse } from "./too-coarse.ts";
-import { overloads, replicationsAtPoints, type SearchContext, tableOf, tellKnown } from "./trying.ts";
+import {
+  confirmWithChecks,
+  overloads,
+  refutationNotes,
+  replicationsAtPoints,
+  type SearchContext,
+  tableOf,
+  tellKnown,
+} from "./trying.ts";
 
 /** A limit is too vague to name its bottleneck if the upper end of its interval is more than this multiple of the lower end. */
 const INTERVAL_RATIO_MAX = 1.3;
@@ -111,6 +119,7 @@ function searchRunsOf(
     known?.tested,
     needsSpareRuns ? context.spareRuns : 0,
   );
+  confirmWithChecks(tested, context, [axis]);
   return tested;
 }
 
@@ -306,7 +315,7 @@ function notesOf(
   system: System | undefined,
   isClusterLimit: boolean,
 ): string[] {
-  const notes = [...outcome.notes];
+  const notes = [...outcome.notes, ...(outcome.proven ? [] : refutationNotes(tested))];
   if (!isClusterLimit && !outcome.busyLightComponents)
     notes.push(...overloads(tested, upToFirstMiss(tested, outcome.bracket)));
   if (earlyWarnings.length > 0)

@@ -1,12 +1,11 @@
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import type { MixResult } from "../../result/capacity/mix-result.ts";
 import type { Overrides } from "../../result/override-path.ts";
-import { overloadsOf } from "../../run/settling/overload.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { workRangeOf } from "../../scenario/services/work-range.ts";
 import { Trials } from "../search/trials.ts";
-import { type CaseJudgement, caseJudgement } from "./order/verdict.ts";
+import { notPassedIn, printedCheck } from "./printed-check.ts";
 import { faultlessOverrides, type SearchContext } from "./trying.ts";
 
 export const hasWorkRange = (scenario: Scenario | undefined): boolean =>
@@ -44,35 +43,27 @@ export async function inWholeWorkRange<Found extends CapacityResult | MixResult>
   const faultless = isWithoutFaults ? faultlessOverrides(trials.scenarioAt([]), trials.setup.window) : [];
   let { notes } = result;
   for (const overrides of values) {
-    const scenario = architectureOf(trials.scenarioAt([...faultless, ...overrides]));
+    const all = [...faultless, ...overrides];
+    const scenario = architectureOf(trials.scenarioAt(all));
     const workRange = scenario && workRangeOf(scenario);
     if (scenario === undefined || workRange === undefined) continue;
     notes = [MOST_WORK_NOTE, ...result.notes];
-    const [withLeastWork] = workRange.ends;
-    if (!(await isVerdictConfirmed(result, context, scenario, withLeastWork)))
+    if (!(await isVerdictConfirmed(result, context, all)))
       return { ...result, notes, proven: null, workRangeDoubt: workRange.why };
   }
   return { ...result, notes };
 }
 
+/** A pass with the most CPU time in all is not enough: a single request type can be slowest at the other end of the range. */
 async function isVerdictConfirmed(
   { status, proven }: CapacityResult | MixResult,
-  context: SearchContext,
-  asWritten: Scenario,
-  withLeastWork: Scenario,
+  { trials }: SearchContext,
+  overrides: Overrides,
 ): Promise<boolean> {
-  if (status === "none holds") {
-    const isMissed = async (scenario: Scenario) =>
-      ["missed", "overloaded"].includes(await checkState(context, scenario));
-    return (await isMissed(asWritten)) && isMissed(withLeastWork);
-  }
-  // A pass with the most CPU time in all is not enough: a single request type can be slowest at the other end of the range.
-  return proven === null || (await checkState(context, asWritten)) === "met";
-}
-
-async function checkState({ trials }: SearchContext, scenario: Scenario): Promise<CaseJudgement["state"]> {
-  const { window, seeds } = trials.setup;
-  const task = { scenario, seed: seeds[0] ?? scenario.run.seed, ...window };
-  const { state } = await caseJudgement(trials, task, overloadsOf(scenario).length > 0, "check");
-  return state;
+  if (status !== "none holds" && proven === null) return true;
+  const { ofRuns } = notPassedIn(
+    await printedCheck(trials, overrides, "budgets"),
+    trials.scenarioAt(overrides),
+  );
+  return status === "none holds" ? ofRuns.some(({ verdict }) => verdict === "fail") : ofRuns.length === 0;
 }

@@ -152,14 +152,16 @@ async function provenMiddle(
 function areRunsTooShort(tested: SearchRuns, value: number): boolean {
   // The forecast of a check copies the runs at hand, and a single run may be perfect by chance.
   if (tested.replications(value).length === 1) return false;
-  return expectedShortfall(tested, value).failingBudgets.some(({ id }) => {
+  return expectedShortfall(tested, value).failingBudgets.some(({ id, excess }) => {
+    // Its interval is within the limit, so something else leaves it undecided, such as an overload.
+    if (excess <= 0) return false;
     const budget = tested.binding.find((requiredBudget) => requiredBudget.id === id);
     return budget !== undefined && tested.reading(budget, value).excess.log === Number.NEGATIVE_INFINITY;
   });
 }
 
 /**
- * Runs a check at a value; undefined if too few runs are left.
+ * Checks a value with the runs of the search, and confirms a pass with the whole check; undefined if too few runs are left.
  *
  * @param seedsMin if above 0, a pass needs all seeds that the search can afford, and at least this many
  * @param isProvisional whether the first look that passes is enough
@@ -185,7 +187,18 @@ export async function checkAt(
   if (judgement === undefined) return undefined;
   const seeds = judgement.runs.length;
   const shortfall = expectedShortfall(tested, value, Math.max(seeds, PROOF_SEEDS));
-  return { ...shortfall, passes: judgement.state === "met", seeds };
+  const passes = judgement.state === "met";
+  const whole = passes && !isProvisional ? await tested.confirm?.(value) : undefined;
+  if (whole === undefined) return { ...shortfall, passes, seeds };
+  if (whole.open.length === 0) return { ...shortfall, passes, seeds: whole.seeds };
+  tested.refutation = { x: value, open: whole.open };
+  const failingBudgets = whole.open.map((verdict) => ({
+    id: verdict.id,
+    excess: excessOfBounds(verdict).log,
+  }));
+  const worstExcess = Math.max(...failingBudgets.map(({ excess }) => excess));
+  // A budget that only longer runs miss does not tell how far the next step has to go.
+  return { failingBudgets, worstExcess: worstExcess > 0 ? worstExcess : Number.NaN, passes: false, seeds };
 }
 
 /** Whether the command sets no limit on runs, and a value can get as many seeds as in `hongbao check`. */

@@ -28,8 +28,8 @@ interface ShortSearch {
 }
 
 /**
- * A shortcut to the largest load of a *steady* system, in which each period of a run is like any other. The limit is searched and proven
- * with short runs, and then confirmed by one whole run.
+ * A shortcut to the largest load of a *steady* system, in which each period of a run is like any other. The limit is searched with
+ * short runs, and only its check has whole ones.
  *
  * @returns undefined if the shortcut does not apply or does not succeed; the caller then searches with whole runs
  */
@@ -47,17 +47,10 @@ export async function steadyLimit(context: SearchContext): Promise<CapacityResul
   const result = await searchWithShortRuns(context, shortSearch);
   if (!result?.proven) return undefined;
 
-  const provenLoad = result.proven.at;
-  await wholeRuns.test([provenLoad.number], 1);
-  if (!wholeRuns.holds(provenLoad.number)) return undefined;
-
-  const { fromMs = 0, toMs = 0 } = shortSearch.window;
-  const confirmedResult = { ...result, proven: { ...result.proven, firstMs: toMs - fromMs } };
-  // The busiest second of a short run is less busy, so the sizes that the system needs are read from the whole run.
-  const { needs = [] } = await trials.result(overridesOf([LOAD], [provenLoad.text]));
-  if (result.system)
-    confirmedResult.system = { ...result.system, needs, demand: demandOf(scenario, trials.setup.window) };
-  return confirmedResult;
+  // The busiest second of a short run is less busy, so the sizes that the system needs are read from a whole run.
+  const { needs = [] } = await trials.result(overridesOf([LOAD], [result.proven.at.text]));
+  const demand = demandOf(scenario, trials.setup.window);
+  return result.system ? { ...result, system: { ...result.system, needs, demand } } : result;
 }
 
 /** Whether each period of a run is like the others, and each budget means the same in a short run. */
@@ -116,6 +109,7 @@ async function searchWithShortRuns(
   const shortContext = {
     ...context,
     trials: trialsIn(context.trials, window),
+    wholeWindow: context.trials.setup.window,
     flags: flagsEndingAt(context.flags, window),
   };
   const range = loadsBetween(lowestLoad, highestLoad);

@@ -22,6 +22,7 @@ import { overridesOf } from "../search/overrides.ts";
 import { Trials } from "../search/trials.ts";
 import { makePlan } from "../sweep/make-plan.ts";
 import { budgetValues, tabulate } from "../sweep/tabulate.ts";
+import { notPassedIn, printedCheck } from "./printed-check.ts";
 
 /** The scenario and the options of a search. */
 export interface SearchContext {
@@ -34,6 +35,8 @@ export interface SearchContext {
   readonly flags: readonly string[];
   /** The command of this search, without its ranges. */
   readonly command: string;
+  /** The period and scale of the command, if the trials simulate only a part of that period. */
+  readonly wholeWindow?: Window;
   /** Returns the planned load, given the scenario's load. */
   readonly plan?: ((own: System["own"]) => number) | undefined;
 }
@@ -72,6 +75,30 @@ export function replicationsAtPoints(
   return trials.replications(
     wanted.map(({ values, seeds }) => ({ overrides: overridesOf(axes, values), seeds, withResult })),
   );
+}
+
+/** Lets the proofs of a search rest on whole checks. */
+export function confirmWithChecks(
+  tested: SearchRuns<SearchSpace>,
+  { trials, wholeWindow = trials.setup.window }: SearchContext,
+  axes: readonly string[],
+): void {
+  tested.confirm = async (x) => {
+    const overrides = overridesOf(axes, tested.span.texts(x));
+    const checked = await printedCheck(trialsIn(trials, wholeWindow), overrides, "budgets");
+    return {
+      seeds: checked.replications.length,
+      open: notPassedIn(checked, trials.scenarioAt(overrides)).ofRuns,
+    };
+  };
+}
+
+/** A note on the whole check that has kept a search from a proof. */
+export function refutationNotes({ refutation, span }: SearchRuns<SearchSpace>): Note[] {
+  return (refutation?.open.slice(0, 1) ?? []).map(({ id, why }) => ({
+    at: span.texts(refutation?.x ?? 0).join(" and "),
+    text: `a check does not pass budget “${id}”${why === null ? "" : `: ${why}`}`,
+  }));
 }
 
 /** The table of all tested values, in the format of a sweep. Values may have different numbers of seeds. */

@@ -1,6 +1,6 @@
 import { type Overrides, pathOf } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
-import { billOf } from "../../scenario/parameters/bill.ts";
+import { addedCost } from "../../scenario/parameters/bill.ts";
 import { coarsestScale } from "../../scenario/scale/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { workRangeOf } from "../../scenario/services/work-range.ts";
@@ -143,8 +143,8 @@ const pricedChange = ({ trials }: FixSearch, change: SettingChange): Change =>
 
 /** A change with the amount that it adds to the scenario's bill. */
 export function withPrice<Priced extends Change>(trials: Trials, change: Priced): Priced {
-  const totalWith = (overrides: Overrides) => billOf(trials.scenarioAt(overrides))?.total ?? 0;
-  const cost = totalWith(change.overrides) - totalWith([]);
+  const scenarioWith = (overrides: Overrides) => trials.scenarioAt(overrides) as Scenario;
+  const cost = addedCost(scenarioWith([]), scenarioWith(change.overrides)) ?? 0;
   return cost > 0 ? { ...change, cost } : change;
 }
 

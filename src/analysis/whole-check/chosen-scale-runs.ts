@@ -1,9 +1,10 @@
 /** Runs at a scale that hongbao chose. They are repeated at a finer scale if a light component becomes busy, and once more for a close verdict. */
-import type { ScaleChoice, Verdict } from "../check/check-report.ts";
-import { isClose, repeatScale } from "../check/close-verdict.ts";
+
 import { discardedText, neededScale } from "../../result/figures/busy-components.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import { budgetWords } from "../../result/text/verdict-table.ts";
+import type { ScaleChoice, Verdict } from "../check/check-report.ts";
+import { isClose, repeatScale } from "../check/close-verdict.ts";
 import type { Announcer, CheckStage, CheckSubject } from "./terms.ts";
 
 /** What the runs at one scale have shown. */

@@ -1,4 +1,12 @@
 import { groups, min } from "d3-array";
+import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
+import type { GateVerdict } from "../../result/schema/gate-verdict.ts";
+import { seedsOf } from "../../result/seeds.ts";
+import { listText } from "../../result/text/listed.ts";
+import { type RequiredFailure, requiredFailures } from "../../scenario/failures/required.ts";
+import { InputError } from "../../scenario/input-error.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { workRangeOf } from "../../scenario/services/work-range.ts";
 import type { Verdict } from "../check/check-report.ts";
 import { repeatedAt } from "../check/close-verdict.ts";
 import { afterUsualValues, usualOverrides } from "../check/confirmation.ts";
@@ -13,14 +21,6 @@ import { surveyScale } from "../failures/survey-scale.ts";
 import { type ExperimentSetup, windowOf } from "../search/base-run.ts";
 import { memoryStore } from "../search/memory-store.ts";
 import { Trials } from "../search/trials.ts";
-import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
-import type { GateVerdict } from "../../result/schema/gate-verdict.ts";
-import { seedsOf } from "../../result/seeds.ts";
-import { listText } from "../../result/text/listed.ts";
-import { type RequiredFailure, requiredFailures } from "../../scenario/failures/required.ts";
-import { workRangeOf } from "../../scenario/services/work-range.ts";
-import { InputError } from "../../scenario/input-error.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
 import type { CheckedBudgets, CheckSubject, CheckTerms } from "./terms.ts";
 
 export interface CheckedGate {

@@ -1,9 +1,8 @@
 /** What a whole check takes, and what it has found so far. */
 import type { Overrides } from "../../result/override-path.ts";
-import type { WithAssumptions } from "../../result/schema/verdict-assumption.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
-import type { Policy, Verdict } from "../check/check-report.ts";
+import type { Judged, Policy, Verdict } from "../check/check-report.ts";
 import type { CoarseScale } from "../check/coarse-verdict.ts";
 import type { Executor } from "../execute/executor.ts";
 import type { ReplicationOutcome } from "../execute/replicate.ts";
@@ -55,7 +54,7 @@ export interface CheckTerms extends Announcer {
 }
 
 /** A verdict that the gate has decided has the command of that run. */
-export type CheckVerdict = Verdict & WithAssumptions & { readonly replay?: string };
+export type CheckVerdict = Verdict & Pick<Judged, "assumes"> & { readonly replay?: string };
 
 /** The verdicts on a scenario's budgets, with the runs that count. */
 export interface CheckedBudgets extends ReplicationOutcome {

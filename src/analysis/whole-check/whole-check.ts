@@ -5,7 +5,13 @@ import { checkBudgets } from "./budgets.ts";
 import { runsThatCount } from "./chosen-scale-runs.ts";
 import { confirmPasses } from "./confirm-passes.ts";
 import type { CheckedGate } from "./gate.ts";
-import { type CheckedBudgets, type CheckStage, type CheckSubject, type CheckTerms, hasGate } from "./terms.ts";
+import {
+  type CheckedBudgets,
+  type CheckStage,
+  type CheckSubject,
+  type CheckTerms,
+  hasGate,
+} from "./terms.ts";
 
 export interface Checked extends CheckedBudgets {
   /** Set if hongbao chose the scale. */
@@ -33,7 +39,8 @@ export async function budgetsOfCheck(subject: CheckSubject, given: CheckTerms): 
     return confirmPasses((await checkBudgets(subject, terms, false)).checked, subject, terms);
   const { found, choice } = await runsThatCount(
     subject,
-    (k, isProvisional) => checkBudgets({ ...subject, window: { ...subject.window, k } }, terms, isProvisional),
+    (k, isProvisional) =>
+      checkBudgets({ ...subject, window: { ...subject.window, k } }, terms, isProvisional),
     terms,
     laterStages(hasGate(subject)),
   );

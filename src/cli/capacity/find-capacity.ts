@@ -15,6 +15,7 @@ import { ambiguityOf } from "../../result/capacity/ambiguity.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import type { MixResult } from "../../result/capacity/mix-result.ts";
+import { caseResultOf, isConfirmed, missesGate, type Order } from "../../result/capacity/order.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { notesOnScale } from "../../scenario/scale/scale-notes.ts";
 import { type Arguments, type Context, flag } from "../command.ts";
@@ -129,7 +130,8 @@ async function limitOfRange(
   ];
   const run = await runAtLimit(result, atMostWork(searching));
   const delivered = { ...withSurvivalNote(result, ranges, searching), notes };
-  return { exitCode: exitOf(result), deliver: (delivery) => deliverCapacity(delivered, run, delivery) };
+  const exitCode = (result.order && exitOfPlan(result.order)) ?? exitOf(result);
+  return { exitCode, deliver: (delivery) => deliverCapacity(delivered, run, delivery) };
 }
 
 const scaleNotesAt = (ranges: Ranges, values: readonly string[], { trials }: SearchContext) =>
@@ -140,6 +142,15 @@ function withSurvivalNote<Found>(result: Found, ranges: Ranges, { trials }: Sear
   const failuresToSurvive = architectureOf(trials.scenarioAt([]))?.failures?.survive ?? [];
   if (ranges[0].path === LOAD || failuresToSurvive.length === 0) return result;
   return { ...result, isSurvivalUntested: true };
+}
+
+/** Undefined if an option has passed its check, with the file's faults and its gate. */
+function exitOfPlan(order: Order): ExitCode | undefined {
+  const { choices, recommended, unmet, gate, withoutFaults } = order;
+  const planned = recommended === null ? unmet[0]?.cell : caseResultOf(choices[recommended], "planned");
+  const isMissed = planned?.verdict === "missed" || planned?.verdict === "overloaded";
+  if (isMissed || withoutFaults || (missesGate(order) && !gate?.isUndecided)) return EXIT.budgetFailed;
+  return recommended !== null && isConfirmed(planned, gate) ? undefined : EXIT.undecided;
 }
 
 /** The search is undecided if its input is ambiguous, if the range contains no limit, or if no run near the limit gave a proof. */

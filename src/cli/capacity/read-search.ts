@@ -12,8 +12,8 @@ import { seedsOf } from "../../result/seeds.ts";
 import { commandText, hongbao } from "../../result/text/command-text.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { ScenarioSource } from "../../scenario/load.ts";
-import { isScaleOpen } from "../../scenario/scale/chosen-scale.ts";
-import { finestScaleOfSearch } from "../../scenario/scale/scale-notes.ts";
+import { isScaleOpen, statesScale } from "../../scenario/scale/chosen-scale.ts";
+import { finestAffordableScale } from "../../scenario/scale/scale-notes.ts";
 import type { AnyScenario, Budget } from "../../scenario/scenario.ts";
 import { type Arguments, type Context, countOption, listOption, positional, textOption } from "../command.ts";
 import { scenarioReader } from "../files/scenario-reader.ts";
@@ -70,7 +70,7 @@ export async function readSearch(args: Arguments, { terminal, inputOf }: Context
 
   const ends = await endsOf(file, input, overrides, ranges);
   const [lowest] = ends;
-  const period = searchedWindow(file, args, scenario, ends);
+  const period = searchedWindow(file, args, scenario, ends, statesScale(source.tree));
   const { window } = period;
   const isMix = ranges.length > 1;
   const usualRuns = usualRunsOf(ranges, scenario, window);
@@ -88,7 +88,7 @@ export async function readSearch(args: Arguments, { terminal, inputOf }: Context
     seeds: seedsOf(textOption(args, "seed") ?? lowest.run.seed, runsMax),
     statedFlags: windowOptions(args, scenario).flags,
     isScaleOpen: mayChooseScale,
-    finestK: mayChooseScale ? finestScaleOfSearch(architecture, window) : undefined,
+    finestK: mayChooseScale ? finestAffordableScale(architecture, window) : undefined,
   };
   const flags = [...overrides.flatMap((override) => ["--set", override]), ...period.flags];
   return {

@@ -4,9 +4,9 @@ import {
   withDefaultsIn,
 } from "../../analysis/after-run/deciding-defaults.ts";
 import type { CheckedScenario, Judged } from "../../analysis/check/check-report.ts";
+import type { CheckTerms } from "../../analysis/whole-check/terms.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import type { Runnable } from "../engine.ts";
-import type { CheckTerms } from "../../analysis/whole-check/terms.ts";
 
 /** Adds to each budget whose estimate is beyond its limit the defaults without which it is met, with the seed that the check shows. */
 export async function withDefaultsOfCheck(

@@ -90,7 +90,12 @@ async function checkScenario(runnable: Runnable, options: CheckOptions): Promise
   const { window, events, chosenScale, missTexts, gate } = found;
   const ran = chosenScale ? atScale(runnable, window.k ?? 1) : runnable;
   const described = { ...scenarioRecord(ran, found, found.verdicts, policy), events };
-  const seen = withRows({ ...described, ...(chosenScale && { chosenScale }) }, missTexts, ran.flags, options.seenRuns);
+  const seen = withRows(
+    { ...described, ...(chosenScale && { chosenScale }) },
+    missTexts,
+    ran.flags,
+    options.seenRuns,
+  );
   const checked =
     options.testsDefaults && seen.verdicts.some(({ verdict }) => verdict !== "pass")
       ? await (await import("./check-defaults.ts")).withDefaultsOfCheck(seen, ran, options)
@@ -175,7 +180,8 @@ function scenarioRecord(
       ...verdict,
       measures: describedIn(budgetFigures(replications, verdict.id)).measures,
       place: places[verdict.budget] ?? { file, line: null, column: null },
-      replay: verdict.replay ?? (verdict.worst && replayCommand(file, [`--seed=${verdict.worst.seed}`, ...flags])),
+      replay:
+        verdict.replay ?? (verdict.worst && replayCommand(file, [`--seed=${verdict.worst.seed}`, ...flags])),
       level: levelOf(verdict, policy),
     })),
   };

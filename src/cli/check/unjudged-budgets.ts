@@ -1,7 +1,7 @@
+import { hasGate } from "../../analysis/whole-check/terms.ts";
 import { whyNoQuantile } from "../../scenario/budgets/unknown-spread.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
-import { hasGate } from "../../analysis/whole-check/terms.ts";
 import type { Checkable } from "../engine.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 

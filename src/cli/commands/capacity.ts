@@ -49,7 +49,7 @@ export const capacityCommand: Command = {
       .option(
         "runs",
         oneValue(
-          `Maximum number of runs, at least 10, not counting those for a capacity plan. If the runs of a plan are long, its other options get at least this many [default: ${RUNS}, more for a load or if runs are short; for a mix ${MIX_RUNS}]`,
+          `Maximum number of runs, at least 10, not counting those for a capacity plan, and for the check of an answer [default: ${RUNS}, more for a load or if runs are short; for a mix ${MIX_RUNS}]`,
         ),
       )
       .option("seed", oneValue("First seed; the others derive from it"))
@@ -114,6 +114,6 @@ async function printBeforeSearch(search: CapacitySearch, args: Arguments, termin
 function runCountText({ scenario, plan, runsMax, hasSpareRuns }: CapacitySearch): string {
   const makesPlan = plan !== undefined && architectureOf(scenario) !== undefined;
   if (makesPlan)
-    return `A capacity plan often takes 100 to 300 runs${hasSpareRuns ? "" : "; --runs limits only the search for today's limit"}`;
+    return `A capacity plan takes about 60 runs, and more if they are short${hasSpareRuns ? "" : "; --runs limits only the search for today's limit"}`;
   return `Up to ${runsMax} runs${hasSpareRuns ? ", and more if they are short or test a failure" : ""}`;
 }

@@ -9,8 +9,8 @@ import { scale } from "../../scenario/units/unit.ts";
 import { flag } from "../command.ts";
 import { type CostOutput, plannedRuns, printCost } from "../options/print-cost.ts";
 
-/** The usual number of runs of a capacity plan. */
-const PLAN_RUNS = 200;
+/** The usual number of runs of a capacity plan whose runs are long. */
+const PLAN_RUNS = 60;
 
 /**
  * Prints the time of a slow search before it begins. A plan's runs have the planned load, which may need a finer scale than today's.

@@ -19,12 +19,14 @@ const FASTER = 1.5;
  * many times as long. A --scale is replaced only if it is too coarse for the scenario itself.
  *
  * @param ends the scenario at the ends of the searched ranges
+ * @param isStated whether the file states its scale, which is then never made coarser
  */
 export function searchedWindow(
   file: string,
   args: Arguments,
   scenario: AnyScenario,
   ends: readonly AnyScenario[],
+  isStated: boolean,
 ): SearchOptions {
   const architecture = architectureOf(scenario);
   if (architecture === undefined) return windowOptions(args, scenario);
@@ -33,7 +35,10 @@ export function searchedWindow(
   const { fromMs = architecture.run.begin, toMs = architecture.run.to } = requested.window;
   const requests = (requestsInBusiestSecond(architecture) * (toMs - fromMs)) / 1000;
   const acceptedK = coarsestScale(architecture);
-  const coarsest = Math.max(Math.min(fileScale, acceptedK), chooseScale("capacity", requests, acceptedK));
+  const coarsest = Math.max(
+    Math.min(fileScale, acceptedK),
+    isStated ? 1 : chooseScale("capacity", requests, acceptedK),
+  );
   const finest = Math.min(coarsest, ...ends.flatMap((end) => architectureOf(end) ?? []).map(coarsestScale));
   const tooCoarseText = (k: number) =>
     `${file}: for some of the values, ${scale.print(k)} is too coarse for a verdict. --scale ${scale.print(finest)} is fine enough, but takes ${Math.round(k / finest)} times as long`;

@@ -98,8 +98,8 @@ function purchaseHeadline(
 function noPurchaseHeadline(result: CapacityResult, { unmet: [first] }: Order): Headline {
   const wanted = wantedText(result);
   if (first?.clusterShortage) return { figure: "", headline: `The cluster is too small for ${wanted}` };
-  // A confirmation tries only a few larger purchases.
-  if (first?.cell.k !== undefined)
+  // The search checks only a few larger purchases, and no size that the file refuses.
+  if (first?.isOpen || first?.cell.verdict === "undecided")
     return { figure: "", headline: `No tested purchase was confirmed for ${wanted}` };
   const headline = `Adding capacity is not enough for ${wanted}`;
   if (!first?.full) return { figure: "", headline };
@@ -123,7 +123,7 @@ export function missText(order: Order | undefined, cell: Cell, system: string): 
   const budgets = goals.length > 0 ? goalsText(goals) : "a budget";
   const miss =
     verdict === "overloaded"
-      ? `${system} is overloaded, so a longer run would be worse`
+      ? `${system} is overloaded${why === undefined ? ", so a longer run would be worse" : ` (${why})`}`
       : (why ?? `${verdict === "missed" ? "" : "it is undecided whether "}${system} misses ${budgets}`);
   return `${whenText(order, cell)}, ${miss}${errorRate > 0 ? ` (${visibleShareText(errorRate)} of all requests ${cell.failure ? "keep failing" : "fail"})` : ""}`;
 }

@@ -50,12 +50,13 @@ export function optionColumns(result: CapacityResult, { all }: Options): Column[
 
 /** The mark beside the name of an option. */
 export function markOf(
-  { all: [today], advised, purchase, isGateOpen }: Options,
+  { all: [today], advised, purchase, isGateOpen, isWithoutFaults }: Options,
   option: Option,
 ): string | undefined {
-  if (option === advised)
-    return isGateOpen ? "gate not passed" : option === today && purchase ? "enough" : "recommended";
-  return option === purchase ? "optional" : undefined;
+  if (option !== advised) return option === purchase ? "optional" : undefined;
+  if (isGateOpen) return "gate not passed";
+  if (isWithoutFaults || cellOf(option, "planned")?.verdict !== "met") return "check not passed";
+  return option === today && purchase ? "enough" : "recommended";
 }
 
 function headOf(result: CapacityResult, kind: (typeof CASES)[number]): Column["head"] {
@@ -80,8 +81,10 @@ const TONES = { met: "good", undecided: "warn", overloaded: "bad", missed: "bad"
 function verdictCell(cell: Cell | undefined): TableCell {
   if (cell === undefined) return { text: "not run" };
   const { verdict, seeds, goals = [], failure, errorRate = 0 } = cell;
-  if (verdict === "met") return { text: verdict, tone: TONES.met, seeds };
+  if (verdict === "met")
+    return seeds === 1 ? { text: "likely", seeds } : { text: verdict, tone: TONES.met, seeds };
   const remarks = [
+    ...(seeds === 0 ? ["by arithmetic"] : []),
     ...(goals.length > 0 ? [quotedText(goals, 2)] : []),
     ...(failure && errorRate > 0 ? [`${visibleShareText(errorRate)} errors`] : []),
   ];

@@ -71,10 +71,7 @@ export function addedCostText({ cost, isPartlyPriced }: Price): string {
   return `${isPartlyPriced ? "≥ " : ""}${signedText(cost)}`;
 }
 
-/**
- * For a sentence: "400 EUR/month", "at least 700 EUR/month"; undefined without a price. The bill has the maximum of a scaling rule, so a higher
- * minimum adds nothing to it, but is not free.
- */
+/** For a sentence: "400 EUR/month", "at least 700 EUR/month"; undefined without a price. */
 export function priceText({ cost, isPartlyPriced }: Price, unit: string | undefined): string | undefined {
   if (unit === undefined || !cost) return undefined;
   return `${isPartlyPriced ? "at least " : ""}${costText(cost, unit)}`;

@@ -1,11 +1,5 @@
 /** The clauses of `facts.ts` that only a capacity plan (an `Order`) has. */
-import {
-  type CaseResult,
-  caseResultOf,
-  isDegraded,
-  type Order,
-  type OtherOption,
-} from "../../result/capacity/order.ts";
+import { type CaseResult, caseResultOf, isDegraded, type Order } from "../../result/capacity/order.ts";
 import { countText, durationText, percentText } from "../../result/number-text.ts";
 import { listText } from "../../result/text/listed.ts";
 import { missText } from "./advice.ts";
@@ -58,20 +52,6 @@ export function confirmationClauses({ choices, recommended }: Order): string[] {
       `not confirmed: ${listText(unconfirmedOptions)}. A budget that is close to its limit may still be missed, so run an option’s check before you buy it`,
     );
   return clauses;
-}
-
-const OTHER_OPTION_NAMES: Readonly<Record<OtherOption, string>> = {
-  survives: "a purchase that survives a failure",
-  redesign: "a change of design that survives the loss of a data centre",
-  fullAnswers: "a purchase without degradation",
-};
-
-export function notSearchedClauses({ notSearched }: Order): string[] {
-  if (notSearched === undefined) return [];
-  return [
-    ...notSearched.options.map((option) => OTHER_OPTION_NAMES[option]),
-    `the runs are long, so the search stopped early. To continue it, repeat the command with \`--runs ${notSearched.runs}\``,
-  ];
 }
 
 export function testedFailureClauses({ failures, gate, recommended }: Order): string[] {

@@ -4,7 +4,7 @@ import type { CapacityResult, Place } from "../../result/capacity/capacity-resul
 import type { MixResult } from "../../result/capacity/mix-result.ts";
 import type { System } from "../../result/capacity/system.ts";
 import type { TooCoarse } from "../../result/capacity/too-coarse.ts";
-import { countText, durationText, factorText, percentText } from "../../result/number-text.ts";
+import { countText, factorText, percentText } from "../../result/number-text.ts";
 import type { Answer } from "../../result/schema/answer.ts";
 import { budgetText } from "../../result/text/figure-text.ts";
 import { listText } from "../../result/text/listed.ts";
@@ -189,18 +189,13 @@ function proofText(result: CapacityResult, proven: Proven): string {
   const exception = isGateOpen(result, proven.at.number)
     ? ", but that does not include the failure gate"
     : "";
-  return `${capitalised(atText(result, proven.at))}, ${subject} met in ${simulationsText(proven)}${exception}`;
+  return `${capitalised(atText(result, proven.at))}, ${subject} met in ${proven.seeds} runs${exception}`;
 }
 
 /** Whether a failure that must be survived has not passed the gate at a proven value. */
 const isGateOpen = ({ afterFailures = [], isSurvivalUntested }: CapacityResult, proven: number): boolean =>
   isSurvivalUntested === true ||
   afterFailures.some(({ isRequired, met }) => isRequired && (met?.load ?? 0) < proven);
-
-const simulationsText = ({ seeds, firstMs }: Proven): string =>
-  firstMs === undefined
-    ? `${seeds} runs`
-    : `one whole run, and in ${seeds} runs of its first ${durationText(firstMs)} (different seeds)`;
 
 /** If the proven value is farther from the limit than this share, the report says why. */
 const UNEXPLAINED_MARGIN_MAX = 0.02;

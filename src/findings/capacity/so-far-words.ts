@@ -1,7 +1,7 @@
 import { peakOf } from "../../result/capacity/demand.ts";
-import { isDegraded } from "../../result/capacity/order.ts";
+import { isConfirmed, isDegraded } from "../../result/capacity/order.ts";
 import type { PlanSoFar, Stage } from "../../result/capacity/so-far.ts";
-import { factorText } from "../../result/number-text.ts";
+import { countText, factorText, percentText } from "../../result/number-text.ts";
 import { capitalised } from "../../result/text/message.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import { missedPeakTexts } from "./advice.ts";
@@ -17,7 +17,7 @@ const planText = ({ demand, growth }: PlanSoFar): string =>
 
 /** The top of the page that is shown while a plan is still searched: how today's system fares at the planned traffic, and the purchase so far. */
 export function soFarAnswer(plan: PlanSoFar): SearchAnswer {
-  const { today, purchase, isWithoutFaults, missesGate } = plan;
+  const { today, purchase, isWithoutFaults } = plan;
   const { verdict } = today.cell;
   const figure = planText(plan);
   const finding = `${todaysVerdictText(today)} at the planned ${figure}`;
@@ -28,20 +28,20 @@ export function soFarAnswer(plan: PlanSoFar): SearchAnswer {
     figure,
     headline: capitalised(isWithoutFaults ? `without the faults, ${finding}` : finding),
     purchase: neededPurchase && purchaseText(plan, neededPurchase),
-    purchases:
-      neededPurchase &&
-      purchaseTable(purchaseHead(neededPurchase), neededPurchase, unitOf(plan, neededPurchase)),
+    purchases: neededPurchase && purchaseTable(purchaseHead(neededPurchase), neededPurchase, plan.bill?.unit),
     details: detailsOf(plan),
-    but: missesGate ? "With this option, the failure gate does not pass." : undefined,
+    but: purchase?.checked?.gate?.open.length
+      ? "With this option, the failure gate does not pass."
+      : undefined,
     risks: risks.length > 0 ? { label: "Risks", texts: risks } : undefined,
   };
 }
 
-function todaysVerdictText({ cell: { verdict, goals }, isChecked }: PlanSoFar["today"]): string {
+function todaysVerdictText({ cell: { verdict, goals } }: PlanSoFar["today"]): string {
   const budgets = goals.length > 0 ? goalsText(goals) : "a budget";
   switch (verdict) {
     case "met":
-      return `${isChecked ? "" : "in a first run, "}today’s system meets its budgets`;
+      return "in a first run, today’s system meets its budgets";
     case "undecided":
       return `it is undecided whether today’s system meets ${budgets}`;
     case "overloaded":
@@ -53,7 +53,7 @@ function todaysVerdictText({ cell: { verdict, goals }, isChecked }: PlanSoFar["t
 
 function detailsOf({ today, purchase, isWithoutFaults }: PlanSoFar): string[] {
   const { cell, items } = purchase ?? today;
-  const details: string[] = [];
+  const details = today.cell.why === undefined ? [] : [`${capitalised(today.cell.why)}.`];
   if (isDegraded(cell)) {
     const degradation = `${visibleShareText(cell.degraded ?? 0)} of responses are degraded.`;
     details.push(items.length > 0 ? `With that purchase, ${degradation}` : degradation);
@@ -63,33 +63,38 @@ function detailsOf({ today, purchase, isWithoutFaults }: PlanSoFar): string[] {
 }
 
 function purchaseText(plan: PlanSoFar, purchase: Purchase): string {
-  const { isChecked, isRecommended, purpose } = purchase;
-  const addition = addText(priceOf(purchase), unitOf(plan, purchase));
-  if (!isChecked) return `A first guess, which is not checked and has no headroom: ${addition}.`;
-  const doubt = doubtText(purchase);
-  if (!isRecommended) return `Just enough, without headroom: ${addition}.${doubt}`;
+  const { cell, checked } = purchase;
+  const addition = addText(priceOf(purchase), plan.bill?.unit);
+  if (checked === undefined) return `The best purchase so far, which is not checked: ${addition}.`;
   // If today's system is enough, the purchase may turn out to be only an offer.
-  const label =
-    plan.today.cell.verdict === "met" ? `For the option “${PURPOSE_NAMES[purpose]}”` : "Recommended";
+  const isAdvised =
+    isConfirmed(cell, checked.gate) && !plan.isWithoutFaults && plan.today.cell.verdict !== "met";
+  const label = isAdvised ? "Recommended" : `For the option “${PURPOSE_NAMES[checked.purpose]}”`;
+  const doubt = cell.verdict === "met" ? "" : ` A verdict on ${goalsText(cell.goals)} is still missing.`;
   return `${label}: ${addition}.${doubt}`;
 }
 
-function doubtText({ cell, isUnconfirmed }: Purchase): string {
-  if (cell.verdict !== "met") return ` A verdict on ${goalsText(cell.goals)} is still missing.`;
-  return isUnconfirmed ? " This is not confirmed yet." : "";
+/** The head of a purchase's column. */
+export const purchaseHead = ({ checked }: Purchase): string =>
+  checked ? capitalised(PURPOSE_NAMES[checked.purpose]) : "Best so far";
+
+/** A size and its place, followed by what is needed, what there is, and what to buy. An amount is a share of today's. */
+export function sizeRow({
+  what,
+  place,
+  isCounted,
+  needed,
+  today,
+  bought,
+}: PlanSoFar["sizes"][number]): string[] {
+  const text = (count: number) => (isCounted ? countText(Math.ceil(count)) : percentText(count / today, 2));
+  const name = capitalised(place ? `${what} in ${place}` : what);
+  return [name, text(needed), text(today), bought > today ? `+${text(bought - today)}` : ""];
 }
 
-/** The unit of prices. A purchase that is not checked gets none, and so shows no price. */
-const unitOf = ({ bill }: PlanSoFar, { isChecked }: Purchase): string | undefined =>
-  isChecked ? bill?.unit : undefined;
-
-/** The head of a purchase's column. */
-export const purchaseHead = ({ isChecked, isRecommended, purpose }: Purchase): string =>
-  isChecked ? capitalised(PURPOSE_NAMES[isRecommended ? purpose : "minimum"]) : "First guess";
-
 const TO_COME: Readonly<Record<Stage, string>> = {
-  recommendation: "the recommended purchase, with headroom",
-  confirmation: "the confirmation of this purchase, at a finer scale if a budget is close",
+  recommendation: "the recommended purchase, with headroom, and its check",
+  minimum: "a purchase that is just enough",
   survives: "a purchase that survives a failure",
   redesign: "a change of design that survives the loss of a data centre",
   fullAnswers: "a purchase without degradation, if responses are degraded",

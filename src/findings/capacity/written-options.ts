@@ -1,9 +1,9 @@
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import type { Overrides } from "../../result/override-path.ts";
-import { type Option, optionsOf, survivingOption } from "./options.ts";
+import { cellOf, type Option, optionsOf, survivingOption } from "./options.ts";
 
 interface OptionToWrite {
-  readonly purpose: "recommended" | "survives";
+  readonly purpose: "recommended" | "not-passed" | "survives";
   readonly letter: string;
   readonly changes: Overrides;
 }
@@ -18,7 +18,9 @@ export function optionsToWrite(result: CapacityResult): OptionToWrite[] {
     const { sets = [] } = order.choices[options.all.indexOf(option)] ?? order.redesign ?? {};
     return { purpose, letter: option.letter, changes: sets };
   };
-  const wanted = [toWrite("recommended", options.advised)];
+  const isRecommended =
+    !options.isGateOpen && !options.isWithoutFaults && cellOf(options.advised, "planned")?.verdict === "met";
+  const wanted = [toWrite(isRecommended ? "recommended" : "not-passed", options.advised)];
   const surviving = survivingOption(options);
   if (surviving !== undefined && surviving !== options.advised) wanted.push(toWrite("survives", surviving));
   return wanted.filter(({ changes }) => changes.length > 0);

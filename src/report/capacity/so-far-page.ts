@@ -1,6 +1,6 @@
 import { shareUsed } from "../../findings/capacity/budget-used.ts";
 import { componentRows, type LoadColumn } from "../../findings/capacity/component-rows.ts";
-import { purchaseHead, soFarAnswer, soFarFacts } from "../../findings/capacity/so-far-words.ts";
+import { purchaseHead, sizeRow, soFarAnswer, soFarFacts } from "../../findings/capacity/so-far-words.ts";
 import type { OptionSoFar, PlanSoFar } from "../../result/capacity/so-far.ts";
 import { figureText, limitText } from "../../result/text/figure-text.ts";
 import { gauge } from "../first-screen/bars.ts";
@@ -19,8 +19,10 @@ type Column = OptionSoFar & LoadColumn;
 export function renderSoFar(plan: PlanSoFar): string {
   const { name, description, today } = plan;
   const purchase = plan.purchase?.items.length ? plan.purchase : undefined;
-  const first = columnOf("Today’s system", today);
-  const columns = purchase ? [first, columnOf(purchaseHead(purchase), purchase)] : [first];
+  const first = columnOf("Today’s system", today, false);
+  const columns = purchase
+    ? [first, columnOf(purchaseHead(purchase), purchase, purchase.checked !== undefined)]
+    : [first];
   const answer = soFarAnswer(plan);
   return staticPage({
     kind: "capacity, not finished",
@@ -29,18 +31,37 @@ export function renderSoFar(plan: PlanSoFar): string {
     about: "Reload this page to see more. When the plan is finished, report.html replaces it.",
     top: searchTop("Capacity plan, not finished", name, answer),
     sections: [],
-    body: html`${budgetsSection(plan, columns)}${risksSection(answer)}${componentsSection(columns, componentRows(columns, first, plan.bottlenecks))}
+    body: html`${sizesSection(plan)}${budgetsSection(plan, columns)}${risksSection(answer)}${componentsSection(columns, componentRows(columns, first, plan.bottlenecks))}
 <section><h2>The rest of the plan</h2>${factsMarkup(soFarFacts(plan), [["This search", plan.command]])}</section>`,
   });
 }
 
-function columnOf(name: string, option: OptionSoFar): Column {
-  const { cell, isChecked } = option;
-  const isGuess = !isChecked && cell.verdict === "met";
-  return {
-    ...option,
-    head: [name, `at the plan; ${counted(cell.seeds, "seed")}${isGuess ? ", not checked" : ""}`],
-  };
+function columnOf(name: string, option: OptionSoFar, isChecked: boolean): Column {
+  const { case: kind, seeds, verdict } = option.cell;
+  const runs = seeds === 0 ? "not run" : counted(seeds, "seed");
+  const doubt = !isChecked && verdict === "met" ? ", not checked" : "";
+  const when = { planned: "at the plan", failure: "after a failure" }[kind as string] ?? "with its headroom";
+  return { ...option, head: [name, `${when}; ${runs}${doubt}`] };
+}
+
+function sizesSection({ sizes, purchase }: PlanSoFar): Markup {
+  const heads = [
+    ["Needed", "at the plan"],
+    ["There is", "today"],
+    ["To buy", purchase ? "so far" : "at least"],
+  ] as const;
+  return html`<section><h2>Demand at the planned traffic</h2>${tableMarkup({
+    caption: "",
+    style: "choices",
+    ...columnHeads(
+      "Component",
+      heads.map((head) => ({ head })),
+    ),
+    rows: sizes.map((size) => sizeRow(size).map(escapeControls)),
+    notes: [
+      "With just what is needed, a component would be saturated at the peak. A percentage is a share of today’s size.",
+    ],
+  })}</section>`;
 }
 
 function budgetsSection({ budgets }: PlanSoFar, columns: readonly Column[]): Markup {
@@ -50,7 +71,7 @@ function budgetsSection({ budgets }: PlanSoFar, columns: readonly Column[]): Mar
       html`<b><bdi>${escapeControls(id)}</bdi></b> ${limitText(max, min, unit, ["≥", "≤"])}${small(text)}`,
       ...columns.map(({ cell }) => {
         const value = cell.values?.[id];
-        if (value === undefined) return "no data";
+        if (value === undefined) return cell.seeds === 0 ? "not run" : "no data";
         const used = shareUsed(budget)(value);
         const figure = withNbsp(figureText(value, unit, max, min));
         // One run may be beyond the limit by chance.

@@ -45,8 +45,6 @@ export const capacityResultSchema = z.strictObject({
     .strictObject({
       at: place,
       seeds: z.number(),
-      /** Set if the check covers only this first part of a steady run, and one whole run has confirmed it [ms]. */
-      firstMs: z.number().optional(),
     })
     .nullable(),
   /** The smallest load above the proven one that has missed a goal. */

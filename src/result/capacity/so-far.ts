@@ -6,7 +6,7 @@ import type { CaseResult, Order, OrderItem, Purpose } from "./order.ts";
 /** The stages of a plan. All but the first may run side by side. */
 export type Stage =
   | "recommendation"
-  | "confirmation"
+  | "minimum"
   | "limit"
   | "survives"
   | "redesign"
@@ -14,13 +14,11 @@ export type Stage =
   | "curve"
   | "comparison";
 
-/** A system at the planned traffic. */
+/** A system at the planned traffic, or with its headroom. */
 export interface OptionSoFar {
   readonly items: OrderItem[];
   readonly cell: CaseResult;
   readonly components: readonly ComponentLoad[];
-  /** Whether a check, and not only a guess, stands behind a verdict "met". */
-  readonly isChecked: boolean;
 }
 
 export interface PlanSoFar {
@@ -36,18 +34,18 @@ export interface PlanSoFar {
   readonly today: OptionSoFar;
   /** The full components behind the budgets that today's system misses in its first run. */
   readonly bottlenecks: readonly string[];
-  /** The latest purchase on the way to the recommendation. */
+  /** Each size that can be bought, in one place: the count at which it would be saturated, today's, and that of the purchase so far. */
+  readonly sizes: readonly (Record<"needed" | "today" | "bought", number> & {
+    readonly what: string;
+    readonly place: string;
+    readonly isCounted: boolean;
+  })[];
+  /** The best purchase so far. */
   readonly purchase?:
-    | (OptionSoFar & {
-        readonly purpose: Purpose;
-        readonly isRecommended: boolean;
-        readonly isUnconfirmed?: boolean;
-      })
+    | (OptionSoFar & { readonly checked?: { readonly purpose: Purpose; readonly gate: Order["gate"] } })
     | undefined;
   /** Whether no purchase helps against the file's faults, so that the runs leave them out. */
   readonly isWithoutFaults: boolean;
-  /** Whether the recommended purchase does not pass the file's failure gate. */
-  readonly missesGate?: boolean;
   /** The purchases for further purposes. */
   readonly others?: readonly { readonly purpose: Purpose; readonly items: OrderItem[] }[];
   /** The largest load that passed a check with today's system [requests/s]. */

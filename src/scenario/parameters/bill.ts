@@ -5,11 +5,12 @@ import { withWrittenServices } from "../../result/service-key.ts";
 import { byKind } from "../by-kind.ts";
 import { isDatabase } from "../databases/is-database.ts";
 import { carrierLinkKey, isUndescribed, lineKey, WAYS, type Way } from "../defaults/undescribed-sizes.ts";
-import { setCount } from "../names.ts";
+import { setCount, valuesByHand } from "../names.ts";
 import { effectsIn } from "../notes/idle-keys.ts";
+import { totalOf } from "../parts/access.ts";
 import { queuesByName } from "../parts/queues.ts";
 import type { AnyScenario, Scenario } from "../scenario.ts";
-import { mostServers, serverCount } from "../services/work.ts";
+import { mostServers, type ServiceSpec, serverCount } from "../services/work.ts";
 import type { Price } from "../units/price.ts";
 import { NO_LIMIT } from "../units/unit.ts";
 import { placesAt } from "./places-at.ts";
@@ -39,6 +40,30 @@ export function billOf(scenario: AnyScenario): Bill | undefined {
   return { unit, total: sum(items, ({ total }) => total), items };
 }
 
+/**
+ * What a change adds to the bill; undefined without prices. A service is billed at its most servers. But its fewest run all the time, so the
+ * larger of the two increases counts.
+ */
+export function addedCost(before: Scenario, after: Scenario): number | undefined {
+  const [billBefore, billAfter] = [billOf(before), billOf(after)];
+  if (billBefore === undefined || billAfter === undefined) return undefined;
+  const unbilled = sum(Object.entries(withWrittenServices(after).services ?? {}), ([name, service]) => {
+    const earlier = before.services?.[name];
+    if (earlier === undefined) return 0;
+    const ofMost = billedServers(after, name, service) - billedServers(before, name, earlier);
+    const isNewRule = (service.scaling === undefined) !== (earlier.scaling === undefined);
+    const ofFewest = isNewRule ? 0 : fewestServers(after, service) - fewestServers(before, earlier);
+    return Math.max(0, ofFewest - Math.max(0, ofMost));
+  });
+  return billAfter.total - billBefore.total + unbilled * (after.costs?.serviceServer?.amount ?? 0);
+}
+
+const billedServers = (scenario: Scenario, name: string, service: ServiceSpec): number =>
+  Math.max(mostServers(service, scenario), ...valuesByHand(scenario, `services.${name}.servers`));
+
+const fewestServers = (scenario: Scenario, service: ServiceSpec): number =>
+  service.scaling ? totalOf(service.scaling.min) : serverCount(service, scenario);
+
 interface Part {
   of: string;
   count: number;
@@ -52,7 +77,7 @@ function partsOf(scenario: Scenario): Part[] {
   // A service without `servers` has some, too.
   const services = Object.entries(withWrittenServices(scenario).services ?? {}).map(([name, service]) => [
     name,
-    { ...service, servers: serverCount(service, scenario) },
+    { ...service, servers: billedServers(scenario, name, service) },
   ]);
   const lines = scenario.lines.filter(({ id }) => !isUndescribed(scenario, lineKey(id)));
   const sized = { ...scenario, lines, services: Object.fromEntries(services) };
@@ -63,7 +88,9 @@ function partsOf(scenario: Scenario): Part[] {
     const byKey = keys.map((path) => placesAt(sized, path));
     const names = new Set(byKey.flat().map(({ name }) => name));
     const total = sum(names, (part) => {
-      const counts = byKey.map((places) => sum(places, ({ name, value }) => (name === part ? value : 0)));
+      const counts = byKey.map((places) =>
+        sum(places, ({ name, value }) => (name === part && value < NO_LIMIT ? value : 0)),
+      );
       return isLargest ? Math.max(...counts) : sum(counts);
     });
     return [{ of, count: (total / each) * (inEachSet ? setCount(scenario) : 1), price: costs[key] }];

@@ -30,7 +30,7 @@ import { isInCells } from "../services/shards.ts";
 import { firstServers, serverCount } from "../services/work.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { NO_LIMIT } from "../units/unit.ts";
-import { billOf } from "./bill.ts";
+import { addedCost } from "./bill.ts";
 import { type CarrierLinks, linksToBuy, withBandwidth } from "./carrier-links.ts";
 import { type NumberPlace, placesAt } from "./places-at.ts";
 
@@ -257,7 +257,5 @@ function multipliedValues(
 
 /** The additional cost of another number, by the scenario's own prices; undefined if it has none. */
 export function extraCost(scenario: Scenario, lever: SizeParameter, to: number): number | undefined {
-  const now = billOf(scenario);
-  const then = billOf(resized(scenario, lever, to));
-  return now === undefined || then === undefined ? undefined : then.total - now.total;
+  return addedCost(scenario, resized(scenario, lever, to));
 }

@@ -26,9 +26,11 @@ export function chooseScale(use: ScaleUse, requests: number, acceptedK: number):
   return Math.max(1, Math.min(acceptedK, Math.floor(requests / kept)));
 }
 
+export const statesScale = (tree: SourceNode): boolean => isWritten(nodeAt(tree, ["run", "scale"]));
+
 /** Whether hongbao may choose the scale: the file does not state one, and would run at 1/1. */
 export const isScaleOpen = (scenario: Scenario, tree: SourceNode): boolean =>
-  scenario.run.scale === 1 && !isWritten(nodeAt(tree, ["run", "scale"]));
+  scenario.run.scale === 1 && !statesScale(tree);
 
 /** Whether a command chooses a scale for these scenarios, if theirs is open. It may still have to choose 1/1. */
 export const isLarge = (use: ScaleUse, scenarios: readonly Scenario[], period: Partial<Span> = {}): boolean =>

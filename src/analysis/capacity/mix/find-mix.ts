@@ -19,7 +19,14 @@ import { goalsOf } from "../findings.ts";
 import { excessDemand } from "../fitting-range.ts";
 import { utilisationByComponent } from "../parts-full.ts";
 import { unlessTooCoarse } from "../too-coarse.ts";
-import { overloads, replicationsAtPoints, type SearchContext, tableOf } from "../trying.ts";
+import {
+  confirmWithChecks,
+  overloads,
+  refutationNotes,
+  replicationsAtPoints,
+  type SearchContext,
+  tableOf,
+} from "../trying.ts";
 import type { Grid } from "./grid.ts";
 import { costAt } from "./next-mix.ts";
 import { type FoundMix, holdsAt, searchMix } from "./search-mix.ts";
@@ -44,6 +51,7 @@ export async function findMix(
   const tested = new SearchRuns(grid, limits, runsMax, (points) =>
     replicationsAtPoints(context, keys, points),
   );
+  confirmWithChecks(tested, context, keys);
   const found = await searchMix(tested, costs, (mix) => excessConnectionsText(context, grid, mix));
 
   const mixes = tested.values.sort((a, b) => costAt(costs, a) - costAt(costs, b) || a - b);
@@ -167,6 +175,7 @@ function busiestComponent(result: Result): TriedMix["fullest"] {
 function notesOf({ trials }: SearchContext, tested: SearchRuns<Grid>, found: FoundMix): string[] {
   const grid = tested.span;
   const notes = [...found.notes];
+  if (!found.proven) notes.push(...refutationNotes(tested).map(({ at, text }) => `with ${at}, ${text}`));
   if (found.status === "found" && found.cheapest !== undefined) {
     const indexes = grid.placesOf(found.cheapest);
     for (const [

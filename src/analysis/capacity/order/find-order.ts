@@ -1,9 +1,9 @@
+import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
 import {
   type Choice,
   isDegraded,
   NEXT_COMMANDS,
   type Order,
-  type OtherOption,
   type Redesign,
 } from "../../../result/capacity/order.ts";
 import { type Headroom, hasNoHeadroom } from "../../../result/parts/headroom.ts";
@@ -14,27 +14,19 @@ import { clusterShortageIn } from "../../experiment/cluster-shortage.ts";
 import { awaitAll } from "../await-all.ts";
 import { goalsOf } from "../findings.ts";
 import { partName } from "../parts-full.ts";
-import type { Allowance } from "./allowance.ts";
-import { type Case, type CaseSimulator, FAILURE, labelOf, PLANNED } from "./cases.ts";
+import { type CaseSimulator, FAILURE, labelOf, PLANNED } from "./cases.ts";
 import { choiceOf, type Row, rowsOf, surveyCommand } from "./choices.ts";
-import { unlessCloseCase } from "./confirm.ts";
+import { roundedUp } from "./enlarged.ts";
 import { fewestServers } from "./give-back.ts";
-import { areEqual, type Layout, TODAY } from "./layout.ts";
-import { type Outcome, partsBehind } from "./outcome.ts";
+import { areEqual, countIn, type Layout, TODAY, withCounts } from "./layout.ts";
+import { hasRun, type Outcome, partsBehind } from "./outcome.ts";
 import { plannedDemand } from "./planned-demand.ts";
-import { PlanProgress, type RunOptions } from "./progress.ts";
-import { lacksOnlyCluster, type Purchase, type Purchases } from "./purchases.ts";
+import { PlanProgress } from "./progress.ts";
+import { CHECKS_MAX, isFound, lacksOnlyCluster, type Purchase, type Purchases } from "./purchases.ts";
 import { purchasesIn } from "./reasons.ts";
-import { isFound, type Recommendation } from "./recommend.ts";
+import type { Recommendation } from "./recommend.ts";
 import { needsRedesign, redesignOf } from "./redesign.ts";
 import { nextBottleneck } from "./utilisations.ts";
-
-/** What the search for an option has tried, and the `Purchases` that remember its runs. */
-interface OptionSearch {
-  readonly purchases: Purchases;
-  readonly tried: readonly Purchase[];
-  readonly redesign?: Redesign | undefined;
-}
 
 /** The table of options: a row for today's system, and one for each different purchase. */
 interface Comparison {
@@ -48,34 +40,25 @@ interface Comparison {
  * `runs` is left to the caller.
  *
  * @param growth the planned load as a factor on today's
- * @param allowance the limit on the search for the other options, if runs are long
  */
 export async function findOrder(
   recommendation: Recommendation,
   growth: number,
   progress = new PlanProgress(recommendation.purchases.simulator.trials.options),
-  allowance?: Allowance,
 ): Promise<Order> {
-  const survivalSearch = searchSurvivingOption(recommendation, progress, allowance);
-  // Each search gets what the earlier ones have left of an allowance, so they must not overlap.
-  if (allowance) await survivalSearch;
-  const [surviving, undegraded] = await awaitAll([
-    survivalSearch,
-    searchUndegradedOption(recommendation, progress, allowance),
+  const { purchases, planned, chosen } = recommendation;
+  const [minimum, { surviving, redesign }, undegraded] = await awaitAll([
+    progress.stage("minimum", () => searchMinimum(recommendation)),
+    searchSurvivingOption(recommendation, progress),
+    progress.stage("fullAnswers", () => searchUndegradedOption(recommendation, progress)),
   ]);
-  const tried = [...recommendation.tried, ...surviving.tried, ...undegraded.tried];
-  const { purchases, minimum, chosen } = recommendation;
-  const comparison = await progress.stage("comparison", (options) =>
-    compareOptions(
-      recommendation,
-      purchases.after(options, [surviving.purchases, undegraded.purchases]),
-      tried,
-    ),
-  );
+  const required = recommendation.tried.filter(({ purpose }) => purpose !== "minimum");
+  const tried = [minimum, ...required, ...surviving, ...undegraded];
+  const comparison = await progress.stage("comparison", () => compareOptions(recommendation, tried));
 
   const { simulator, layouts } = purchases;
   const scenario = simulator.read([]);
-  const rows = comparison.rows.map((row) => unlessCloseCase(row, recommendation));
+  const { rows } = comparison;
   const recommendedRow = chosen && rows.find(({ layout }) => areEqual(layout, chosen.layout));
   const recommendedLayout = recommendedRow?.layout ?? TODAY;
   const recommendedSizes = layouts.grownIn(recommendedLayout);
@@ -85,14 +68,15 @@ export async function findOrder(
   const demand = plannedDemand(simulator, growth);
   const bill = billOf(scenario);
   const todaysOutcome = rows[0]?.outcomes[0];
-  const undecidableBudgets = [...new Set(simulator.lessons.undecidable.map(({ id }) => id))];
-  const { redesign } = surviving;
+  const undecidableBudgets = [
+    ...new Set([...purchases.undecidable.values()].flat().map((id) => budgetIdOf({ id }))),
+  ];
   return withoutUndefined<Order>({
     load: scenario.traffic.load ?? 1,
     growth: roundFigure(growth, "factor"),
     demand,
     start: scenario.run.from,
-    goals: requiredBudgets(minimum.outcome),
+    goals: requiredBudgets(planned.outcome),
     bill: bill ? { unit: bill.unit, total: bill.total } : null,
     reserve: recommendation.reserve,
     assumption: recommendation.assumption,
@@ -102,81 +86,64 @@ export async function findOrder(
       purchases: row === recommendedRow ? comparison.reasons : undefined,
     })),
     recommended: recommendedRow ? rows.indexOf(recommendedRow) : null,
-    gate: recommendation.gate,
+    gate: chosen?.outcome.gate,
     unmet: tried
       .filter((purchase) => !isFound(purchase))
       .map((purchase) => unmetRecord(purchases, purchase, recommendedLayout)),
     redesign: redesign && { ...redesign, survey: surveyCommand(purchases, redesign.sets) },
-    notSearched: allowance?.notSearched,
     next: chosen && recommendedRow ? nextBottleneck(chosen.outcome, recommendedSizes) : null,
     withoutFaults: recommendation.withoutFaults,
     undecidable: undecidableBudgets.length > 0 ? undecidableBudgets : undefined,
-    fewerServers: todaysOutcome?.isEnough ? [...fewestServers(purchases, todaysOutcome)] : undefined,
+    fewerServers:
+      todaysOutcome?.isEnough && hasRun(todaysOutcome)
+        ? [...fewestServers(purchases, todaysOutcome)]
+        : undefined,
     runs: 0,
   });
+}
+
+/** "Just enough". Today's system is enough only after a whole check. A purchase gets one only if that is cheap. */
+async function searchMinimum({ purchases, planned, tried }: Recommendation): Promise<Purchase> {
+  const { simulator, layouts } = purchases;
+  const [first] = tried.filter(isFound);
+  if (first === undefined) return tried[0] as Purchase;
+  const found =
+    first.purpose === "minimum" ? first : await purchases.find("minimum", planned, { cap: first.layout });
+  const isCheap = purchases.isCheap && !simulator.isCoarserThanCheck(layouts.overridesOf(found.layout));
+  if (!isCheap && !areEqual(found.layout, TODAY)) return found;
+  const larger = [...found.larger.slice(0, isCheap ? CHECKS_MAX - 2 : 0), first.layout];
+  return purchases.checked({ ...found, larger }, PLANNED);
 }
 
 /** The purchase that survives a failure which the file does not require; if no purchase survives a failure, a change of design. */
 async function searchSurvivingOption(
   recommendation: Recommendation,
   progress: PlanProgress,
-  allowance: Allowance | undefined,
-): Promise<OptionSearch> {
-  const { required: requiredCases, ceiling } = recommendation;
-  const largestPurchase = recommendation.tried.findLast(isFound);
-  const finishedSearch = await inStage("survives", progress, allowance, async (options) => {
-    const purchases = recommendation.purchases.after(options);
+): Promise<{ surviving: Purchase[]; redesign?: Redesign | undefined }> {
+  const { purchases, required, chosen, tried } = recommendation;
+  const surviving = await progress.stage("survives", async () => {
     const hasOptionalFailures =
-      purchases.simulator.failuresWith([]).length > 0 && !requiredCases.includes(FAILURE);
-    if (!largestPurchase || !hasOptionalFailures) return { purchases, tried: [] };
-    const purchase = await purchases.find("survives", FAILURE, largestPurchase.layout, ceiling, "check");
+      purchases.simulator.failuresWith([]).length > 0 && !required.includes(FAILURE);
+    if (!chosen || !hasOptionalFailures) return [];
+    const purchase = await purchases.findSurviving("survives", chosen.layout);
     tellOption(progress, purchases, purchase);
-    return { purchases, tried: [purchase] };
+    return [purchase];
   });
-  const search = finishedSearch ?? cutShortSearch(recommendation);
-  if (!needsRedesign(recommendation, [...recommendation.tried, ...search.tried])) return search;
-  const redesign = await inStage("redesign", progress, allowance, (options) =>
-    redesignOf({ ...recommendation, purchases: search.purchases.after(options) }),
-  );
-  return { ...search, redesign };
+  if (!needsRedesign(recommendation, [...tried, ...surviving])) return { surviving };
+  return { surviving, redesign: await progress.stage("redesign", () => redesignOf(recommendation)) };
 }
 
 /** The purchase that ends degradation, and still meets the required cases that the recommended option meets. */
 async function searchUndegradedOption(
-  recommendation: Recommendation,
+  { purchases, chosen, tried }: Recommendation,
   progress: PlanProgress,
-  allowance: Allowance | undefined,
-): Promise<OptionSearch> {
-  const { chosen, required: requiredCases, ceiling } = recommendation;
-  const finishedSearch = await inStage("fullAnswers", progress, allowance, async (options) => {
-    const purchases = recommendation.purchases.after(options);
-    if (!chosen || !isDegraded(chosen.outcome.caseResult)) return { purchases, tried: [] };
-    const metCases: Case[] = [];
-    for (const requiredCase of requiredCases) {
-      const { isEnough } = await purchases.outcome(chosen.layout, requiredCase, "check");
-      if (isEnough) metCases.push(requiredCase);
-    }
-    const purchase = await purchases.findFullAnswers(chosen.layout, ceiling, metCases);
-    tellOption(progress, purchases, purchase);
-    return { purchases, tried: [purchase] };
-  });
-  return finishedSearch ?? cutShortSearch(recommendation);
+): Promise<Purchase[]> {
+  if (!chosen || !isDegraded(chosen.outcome.caseResult)) return [];
+  const metCases = tried.filter(isFound).flatMap(({ column }) => (column === PLANNED ? [] : column));
+  const purchase = await purchases.findFullAnswers(chosen, metCases);
+  tellOption(progress, purchases, purchase);
+  return [purchase];
 }
-
-/** Runs the search for an option as a stage of the plan; undefined if it used up the allowance. */
-function inStage<Found>(
-  option: OtherOption,
-  progress: PlanProgress,
-  allowance: Allowance | undefined,
-  search: (options: RunOptions) => Promise<Found>,
-): Promise<Found | undefined> {
-  return progress.stage(option, (options) =>
-    allowance ? allowance.spendOn(option, search, options) : search(options),
-  );
-}
-
-/** Nothing is kept of a search that was cut short, because which of its runs have ended depends on the number of workers. */
-const cutShortSearch = ({ purchases }: Recommendation): OptionSearch => ({ purchases, tried: [] });
 
 /** Adds an option to the page that is shown while the search goes on. */
 function tellOption(
@@ -189,16 +156,16 @@ function tellOption(
 }
 
 async function compareOptions(
-  { minimum, chosen, more: moreWork, less: lessWork }: Recommendation,
-  purchases: Purchases,
+  { purchases, chosen, more: moreWork, less: lessWork }: Recommendation,
   tried: readonly Purchase[],
 ): Promise<Comparison> {
   const hasFailures = purchases.simulator.failuresWith([]).length > 0;
   const cases = hasFailures ? [PLANNED, moreWork, FAILURE] : [PLANNED, moreWork];
   // The case with less work asks whether a smaller purchase would do. That is pointless if nothing has to be bought.
+  const [minimum] = tried as [Purchase];
   const needsPurchase = isFound(minimum) && !areEqual(minimum.layout, TODAY);
   const options = tried.filter(isFound);
-  const rows = await rowsOf(purchases, options, cases, chosen?.layout, needsPurchase ? lessWork : undefined);
+  const rows = await rowsOf(purchases, options, cases, needsPurchase ? lessWork : undefined);
   if (chosen === undefined) return { rows, reasons: undefined };
   const optionsUpToChosen = options.slice(
     0,
@@ -235,20 +202,37 @@ function failuresRecord(
   });
 }
 
+/** A size is at its maximum if it may not grow by this factor. */
+const GROWTH_MIN = 1.1;
+
 /** Describes a purpose that no purchase serves, by the largest purchase that was tried for it. */
 function unmetRecord(
   { simulator, layouts }: Purchases,
-  { purpose, outcome, column: unmetCase }: Purchase,
+  { purpose, layout, outcome, column: unmetCase, isRefuted }: Purchase,
   recommendedLayout: Layout,
 ): Order["unmet"][number] {
   const saturatedComponents = partsBehind(outcome).filter(hasNoHeadroom);
   // A component that cannot be bought, such as an external service, best explains why no purchase helps.
   const canBeBought = ({ load }: Headroom) => layouts.sizes.some((size) => size.relieves(load));
   const obstacle = saturatedComponents.find((component) => !canBeBought(component)) ?? saturatedComponents[0];
+  // A size that the file may not have is no missed budget.
+  const [refused] = layouts.sizes
+    .filter((size) => obstacle && size.relieves(obstacle.load))
+    .flatMap(
+      (size) =>
+        layouts.problemOf(
+          withCounts(layout, [size], () => roundedUp(size, GROWTH_MIN * countIn(layout, size))),
+        ) ?? [],
+    );
+  const why = `the file does not accept a larger size: ${refused?.split("\n")[0]}`;
   const [verb, ...words] = NEXT_COMMANDS[purpose];
   return withoutUndefined<Order["unmet"][number]>({
     purpose,
-    cell: outcome.caseResult,
+    cell:
+      refused === undefined
+        ? outcome.caseResult
+        : { ...outcome.caseResult, verdict: "undecided", goals: [], why },
+    isOpen: isRefuted || (obstacle && canBeBought(obstacle) && purpose !== "survives") || undefined,
     clusterShortage: lacksOnlyCluster(outcome) ? clusterShortageIn(outcome.runs).clusterShortage : undefined,
     // After a failure, no component is named: it may be saturated only because it waits for the failed one.
     full: obstacle && purpose !== "survives" ? partName(outcome.result, obstacle) : null,

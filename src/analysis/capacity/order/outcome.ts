@@ -1,5 +1,6 @@
 import { greatest, sum } from "d3-array";
-import type { CaseResult } from "../../../result/capacity/order.ts";
+import type { CaseResult, Order } from "../../../result/capacity/order.ts";
+import type { TooCoarse } from "../../../result/capacity/too-coarse.ts";
 import { neededScale } from "../../../result/figures/busy-components.ts";
 import { saturatedBottlenecks } from "../../../result/parts/bottlenecks.ts";
 import { type Headroom, hasNoHeadroom, headroomByPart } from "../../../result/parts/headroom.ts";
@@ -9,20 +10,38 @@ import type { Scenario } from "../../../scenario/scenario.ts";
 import { answeredIn } from "../../check/figures-of-runs.ts";
 import type { Judgement } from "../../experiment/judge.ts";
 import { bottlenecksOfMiss } from "../bottleneck.ts";
+import type { FailureCase } from "../failure-cases.ts";
 import { NEARLY, partName, resourceId } from "../parts-full.ts";
-import type { HardSeed } from "./lessons.ts";
-import type { Reading } from "./smallest.ts";
 
-/** The result of a case, with the runs behind it. */
-export interface Outcome extends Reading, Pick<Judgement, "runs"> {
+/** The result of a case, from runs or by arithmetic. */
+export interface Finding {
   readonly caseResult: CaseResult;
-  /** The result of a seed that misses a budget on its own, or else of the first seed. */
-  readonly result: Result;
-  /** That seed, if guesses do not try it yet. */
-  readonly newMiss?: HardSeed | undefined;
+  /** Whether larger sizes are of no use: the budgets are met, or no size could prove it. */
+  readonly isEnough: boolean;
   /** Required goals that a failure leaves without a verdict. */
   readonly unjudged: readonly string[];
 }
+
+/** The components in a run. */
+interface Parts {
+  readonly rooms: readonly Headroom[];
+  /** Those that are at least this busy, and do not only wait for another such component. */
+  bottlenecks(busyMin: number): readonly Headroom[];
+}
+
+/** The result of a case, with the runs behind it. */
+export interface Outcome extends Finding, Parts, Pick<Judgement, "runs"> {
+  /** That of the first seed. */
+  readonly result: Result;
+  /** Set if a verdict needs a scale that the search cannot afford. */
+  readonly tooCoarse?: TooCoarse | undefined;
+  /** If the failure gate was run: what it says. */
+  readonly gate?: Order["gate"];
+  /** If it is the worst of several failures: the outcome of each. */
+  readonly byFailure?: readonly { readonly failure: FailureCase; readonly outcome: Outcome }[];
+}
+
+export const hasRun = (finding: Finding): finding is Outcome => "result" in finding;
 
 const BEST_FIRST: readonly CaseResult["verdict"][] = ["met", "undecided", "overloaded", "missed"];
 
@@ -31,13 +50,15 @@ export const severityOf = ({ caseResult }: Outcome): number =>
   BEST_FIRST.indexOf(caseResult.verdict) + caseResult.lost / 2;
 
 /** Of several failures, the worst decides, and the parts of all count. */
-export function worstOf(all: readonly Outcome[]): Outcome {
+export function worstOf(byFailure: NonNullable<Outcome["byFailure"]>): Outcome {
+  const all = byFailure.map(({ outcome }) => outcome);
   const lacking = all.filter(({ isEnough }) => !isEnough);
   const deciding = lacking.length > 0 ? lacking : all;
   const worst = greatest(deciding, severityOf) as Outcome;
   const seeds = Math.min(...deciding.map(({ caseResult }) => caseResult.seeds));
   return {
     ...worst,
+    byFailure,
     ...(worst.isEnough && { caseResult: { ...worst.caseResult, seeds } }),
     unjudged: [...new Set(all.flatMap(({ unjudged }) => unjudged))],
     rooms: all.flatMap(({ rooms }) => rooms),
@@ -68,7 +89,7 @@ export function partsBehind({ caseResult, result, rooms, bottlenecks }: Outcome)
 }
 
 /** The parts of a run, from a time on. */
-export function partsIn(result: Result, sinceMs: number): Pick<Reading, "rooms" | "bottlenecks"> {
+export function partsIn(result: Result, sinceMs: number): Parts {
   const { fromMs, partWindowMs } = result.series;
   const rooms = headroomByPart(result, (window) => fromMs + (window + 1) * partWindowMs > sinceMs);
   return {

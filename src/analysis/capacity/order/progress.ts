@@ -1,15 +1,12 @@
-import { difference } from "d3-array";
 import type { PlanSoFar, Stage } from "../../../result/capacity/so-far.ts";
-import type { Executor } from "../../execute/executor.ts";
-import type { Task } from "../../execute/task.ts";
 import { Stopped, type Store, type Trials } from "../../search/trials.ts";
 
-export type RunOptions = Trials["options"];
+type RunOptions = Trials["options"];
 
 /** The name of each stage in the progress. */
 const STAGE_NAMES: Readonly<Record<Stage, string>> = {
   recommendation: "recommendation",
-  confirmation: "confirmation",
+  minimum: "other options",
   survives: "other options",
   redesign: "other options",
   fullAnswers: "other options",
@@ -18,81 +15,43 @@ const STAGE_NAMES: Readonly<Record<Stage, string>> = {
   comparison: "comparison",
 };
 const STAGES = Object.keys(STAGE_NAMES) as Stage[];
-/** Most plans need no confirmation, and no change of design. */
-const RARE_STAGES: readonly Stage[] = ["confirmation", "redesign"];
 
 /** Runs the stages of a plan, and tells which are left and what is known so far. */
 export class PlanProgress {
-  private readonly options: RunOptions;
+  /** For the runs of all stages. */
+  readonly options: RunOptions;
   /** Aborted when a stage fails, so that the others do not go on. */
   private readonly failed = new AbortController();
-  /** The stages that have not ended. */
-  private readonly open = new Set(difference(STAGES, RARE_STAGES));
-  /** The runs that each stage has made or reused, by their keys. */
-  private readonly runs = new Map<Stage, Map<string, Task>>();
+  /** The stages that have not ended. Most plans need no change of design. */
+  private readonly open = new Set<Stage>(STAGES.filter((stage) => stage !== "redesign"));
   private known: Partial<PlanSoFar> = {};
 
   constructor(options: RunOptions) {
-    this.options = options;
-  }
-
-  /**
-   * @param work makes its runs with the options that it gets
-   * @param yieldsTo work that has priority. Until it has ended, this stage uses only spare workers.
-   */
-  async stage<Found>(
-    stage: Stage,
-    work: (options: RunOptions) => Promise<Found>,
-    yieldsTo?: Promise<unknown>,
-  ): Promise<Found> {
-    const { store, executor, signal } = this.options;
-    this.open.add(stage);
-    this.tellStages();
-    const asked = new Map<string, Task>();
-    const finished = new Map<string, Task>();
-    this.runs.set(stage, finished);
-    const counting: Store = {
-      has: async (job) => {
-        const isStored = await store.has(job);
-        (isStored ? finished : asked).set(job.key, job.task);
-        return isStored;
-      },
+    const { store, signal, onRun } = options;
+    const telling: Store = {
+      has: (job) => store.has(job),
       read: (key) => store.read(key),
       result: (key) => store.result(key),
       keep: (key, outcome) => {
-        finished.set(key, asked.get(key) as Task);
-        this.options.onRun?.();
+        onRun?.();
         return store.keep(key, outcome);
       },
     };
-    const yielding: Executor = {
-      execute: (tasks, options) => executor.execute(tasks, { ...options, ...(yieldsTo && { yieldsTo }) }),
-      close: () => executor.close(),
-    };
+    const signals = [this.failed.signal, ...(signal ? [signal] : [])];
+    this.options = { ...options, store: telling, signal: AbortSignal.any(signals) };
+  }
+
+  async stage<Found>(stage: Stage, work: () => Promise<Found>): Promise<Found> {
+    this.open.add(stage);
+    this.tellStages();
     try {
-      const found = await work({
-        ...this.options,
-        store: counting,
-        executor: yielding,
-        signal: AbortSignal.any([this.failed.signal, ...(signal ? [signal] : [])]),
-      });
+      const found = await work();
       this.end(stage);
       return found;
     } catch (error) {
       if (!(error instanceof Stopped)) this.failed.abort();
       throw error;
     }
-  }
-
-  /** The runs that a stage has made or reused, by their keys. */
-  runsOf(stage: Stage): ReadonlyMap<string, Task> {
-    return this.runs.get(stage) ?? new Map();
-  }
-
-  /** Number of runs that no stage has used besides these stages. */
-  runsOnlyOf(stages: readonly Stage[]): number {
-    const keysOf = (some: Iterable<Stage>) => [...some].flatMap((stage) => [...this.runsOf(stage).keys()]);
-    return difference(keysOf(stages), keysOf(difference(this.runs.keys(), stages))).size;
   }
 
   /** Records that stages are done, or are not needed. */

@@ -1,11 +1,14 @@
-import { groups, least, max, sum } from "d3-array";
+import { greatest, groups, least, max, sum } from "d3-array";
 import { memberName } from "../../../result/component-id.ts";
 import { areEquallyBusy, type Headroom, headroomByPart } from "../../../result/parts/headroom.ts";
 import { mapWords, type SizeWords, units } from "../../../result/parts/kinds.ts";
 import type { PartLoad } from "../../../result/parts/part-loads.ts";
 import type { Result } from "../../../result/result.ts";
+import { timeOfDay } from "../../../result/text/clock-text.ts";
+import { listText } from "../../../result/text/listed.ts";
 import { isDatabase } from "../../../scenario/databases/is-database.ts";
 import { isUndescribed } from "../../../scenario/defaults/undescribed-sizes.ts";
+import { activeActions } from "../../../scenario/names.ts";
 import {
   enlarges,
   extraCost,
@@ -20,6 +23,7 @@ import { byPlace, lostPlaces } from "../../../scenario/places/surviving.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { isInCells } from "../../../scenario/services/shards.ts";
 import { type ServiceSpec, serverCount } from "../../../scenario/services/work.ts";
+import { peakOf } from "../../experiment/peaks.ts";
 import { serverWords } from "../findings.ts";
 
 /** Servers in a region, or in a campus that the file names. */
@@ -43,9 +47,17 @@ export interface Size extends Required<SizeWords> {
   readonly scales?: string;
   /** For the limit of a scaling rule: words for the servers with which the service starts, which rise with the minimum. */
   readonly wordsAtStart?: SizeWords;
+  /** For the servers that an action sets: the key of those before it, which they must not be fewer than. */
+  readonly follows?: string;
   /** For all but servers. */
   readonly lever?: SizeParameter;
   relieves(load: PartLoad): boolean;
+}
+
+/** The regions of a size; empty if it is for all of them. */
+export function placeText({ regions }: Scenario, { places = [] }: Size): string {
+  const own = regions.filter(({ id }) => places.some(({ region }) => region === id));
+  return regions.length > 1 ? listText(own.map(({ name }) => name)) : "";
 }
 
 /** The utilisation of the busiest part that a size relieves. */
@@ -68,11 +80,12 @@ export function sizesOf(scenario: Scenario, result: Result): Size[] {
         .filter((lever) => lever.name === name && !lever.key.endsWith(".servers"))
         .map(sizeOfLever);
     const words = serverWords(result, name);
-    return service.scaling
-      ? scalingLimits(scenario, name, words, service)
-      : byRegions(scenario, serviceServers(scenario, name, words, service), rooms).flatMap((size) =>
-          service.shards === 1 ? withLostApart(scenario, size) : size,
-        );
+    if (service.scaling) return scalingLimits(scenario, name, words, service);
+    const servers = byRegions(scenario, serviceServers(scenario, name, words, service), rooms);
+    return [
+      ...servers.flatMap((size) => (service.shards === 1 ? withLostApart(scenario, size) : size)),
+      ...serversByHand(scenario, name, words),
+    ];
   });
   // More slots in a queue would only fill up later.
   const consumers = of("queues")
@@ -123,6 +136,29 @@ function sizesOfSets(scenario: Scenario, levers: readonly SizeParameter[]): Size
 
 const isOfService = (name: string, load: PartLoad): boolean =>
   load.kind.family === "services" && load.name === name;
+
+/** The servers that the last action before the end of the peak sets. That action would take away any others that a plan buys. */
+function serversByHand(scenario: Scenario, name: string, words: Required<SizeWords>): Size[] {
+  const { actions, run } = scenario;
+  const follows = `services.${name}.servers`;
+  const setting = activeActions(scenario).filter(({ set }) => set === follows);
+  if (setting.length === 0) return [];
+  const { toMs } = peakOf(scenario, { fromMs: run.begin, toMs: run.to });
+  const action = greatest(
+    setting.filter(({ at }) => at < toMs),
+    ({ at }) => at,
+  );
+  if (action === undefined) return [];
+  const size: Size = {
+    key: `actions.${actions.indexOf(action)}.to`,
+    ...mapWords(words, (text) => `${text} (from ${timeOfDay(run.from, action.at)})`),
+    today: Number(action.to),
+    unit: 1,
+    follows,
+    relieves: (load) => isOfService(name, load),
+  };
+  return [size];
+}
 
 /** A scaling rule may stop too early, or start from too few servers for a sudden spike. Limits by place have a size for each region. */
 function scalingLimits(

@@ -2,6 +2,7 @@ import { mean } from "d3-array";
 import type { MixResult } from "../../../result/capacity/mix-result.ts";
 import type { Figure, Replication } from "../../../result/figures/figure.ts";
 import { metricText } from "../../../result/figures/metric-text.ts";
+import type { Verdict } from "../../check/check-report.ts";
 import type { Limit } from "../../check/limit.ts";
 import {
   type Excess,
@@ -41,6 +42,10 @@ export class SearchRuns<Searched extends SearchSpace = SearchAxis> {
   readonly limits: readonly Limit[];
   private readonly runsMax: number;
   readonly spareRuns: number;
+  /** Runs the whole check of a value, if the search's answer rests on one. Returns its seeds, and the budgets that do not pass. */
+  confirm: ((x: number) => Promise<{ seeds: number; open: readonly Verdict[] }>) | undefined;
+  /** Why the latest such check did not pass. */
+  refutation: { readonly x: number; readonly open: readonly Verdict[] } | undefined;
   private readonly measure: Measure;
   private readonly at: Map<number, Replication[]>;
 

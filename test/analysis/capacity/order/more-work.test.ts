@@ -14,7 +14,7 @@ test.each([
       `sets.storage.workers={count: 4, commit: ${commit}}`,
     ]);
     const simulator = new CaseSimulator(trials, "hongbao capacity shop.yaml");
-    const outcome = await simulator.outcome([], PLANNED, "guess");
+    const outcome = await simulator.outcome([], PLANNED, "run");
     const cores = outcome.rooms.flatMap(({ load }) => (load.metric === "coresUtilisation" ? load : []));
     const { overrides } = marginsOf(simulator.read, outcome, cores, 0.2).more;
     expect(overrides.filter((set) => set.includes(".commit="))).toEqual(longer);

@@ -225,15 +225,49 @@ test("A scaling rule gets a higher maximum, and keeps its minimum.", async () =>
   ]);
 });
 
-test("A scaling rule is paid for by its maximum, also if its minimum rises.", async () => {
+test("A scaling rule is paid for by the larger of the increases of its minimum and its maximum.", async () => {
   const order = await orderOf(
     "services.web.scaling={by: cores, target: 50%, min: 2, max: 3}",
     "services.web.start={takes: 1min}",
   );
   expect(choiceFor(order, "minimum")?.items).toMatchObject([
-    { key: "services.web.scaling.min", from: 2, to: 4, cost: 0 },
+    { key: "services.web.scaling.min", from: 2, to: 4, cost: 50 },
     { key: "services.web.servers", from: 2, to: 4, cost: 0, isImplied: true },
     { key: "services.web.scaling.max", from: 3, to: 4, cost: 50 },
+  ]);
+});
+
+test("Servers that an action adds before the peak are bought, and those before it stay.", async () => {
+  const order = await orderOf(
+    "traffic.page.background=[{to: 15s, rate: 2/s}, {from: 15s, rate: 12/s}]",
+    "services.web.start={takes: 1s}",
+    "actions=[{at: 5s, set: services.web.servers, to: 3}]",
+  );
+  expect(order.bill?.total).toBe(150);
+  expect(choiceFor(order, "minimum")?.items).toMatchObject([
+    { key: "actions.0.to", from: 3, to: 4, cost: 50 },
+  ]);
+});
+
+test("The command of an option that survives requires every failure that it was tested with.", async () => {
+  const order = await orderOf(
+    "services.web.does=[logic: 100ms, call: search]",
+    "services.search={servers: 2, threads: 20, cores: 1, health: {every: 1s}, does: [logic: 1ms]}",
+  );
+  const { command = "" } = caseResultOf(choiceFor(order, "survives"), "failure") ?? {};
+  expect(command.match(/server\/\w+\/down/g)?.sort()).toEqual(["server/search/down", "server/web/down"]);
+});
+
+test("A size that the file may not have is no missed budget.", async () => {
+  const order = await orderOf(
+    "services.web.does=[logic: 1ms, publish: mails]",
+    "queues={mails: {consumers: 9000, serviceTime: 1min}}",
+    "traffic.page.background=[{rate: 100/s}]",
+    "budgets=[{id: mailed, figure: queueAge, queue: mails, max: 90s}]",
+    "run={to: 2min, drain: 1min, scale: 1/1}",
+  );
+  expect(order.unmet).toMatchObject([
+    { cell: { verdict: "undecided", why: expect.stringContaining("consumers") } },
   ]);
 });
 
@@ -356,9 +390,13 @@ test("A goal that runs are too short to prove is not green, and buys no servers.
 });
 
 test("A scale that is far too coarse gives no order.", async () => {
-  await expect(orderOf("traffic.page.background.0.rate=100k/s", "run.scale=1/1000")).rejects.toThrow(
-    TooCoarse,
+  const order = orderOf(
+    "run.scale=1/1000",
+    "traffic.page.background.0.rate=100k/s",
+    "services.web={servers: 2000, threads: 100, does: [call: db], calls: {db: {pool: 10, whenFull: wait}}}",
+    "services.db={threads: 100k, maxConnections: 10k, does: [wait: 1ms]}",
   );
+  await expect(order).rejects.toThrow(TooCoarse);
 });
 
 test("Sizes whose pools exceed a limit on connections name that as the cause of their scale.", async () => {
@@ -369,12 +407,12 @@ test("Sizes whose pools exceed a limit on connections name that as the cause of 
     "services.db={threads: 100k, maxConnections: 30k, does: [wait: 1ms]}",
   ]);
   const simulator = new CaseSimulator(trials, "hongbao capacity shop.yaml");
-  await expect(simulator.outcome(["services.web.servers=4000"], PLANNED, "check")).rejects.toMatchObject({
-    scales: { k: 100, decidingK: 1, cause: expect.stringContaining("maxConnections") },
+  expect(await simulator.outcome(["services.web.servers=4000"], PLANNED, "check")).toMatchObject({
+    tooCoarse: { k: 100, decidingK: 1, cause: expect.stringContaining("maxConnections") },
   });
 });
 
-test("Sizes that need a far finer scale cannot be recommended, but as another option they are only undecided.", async () => {
+test("Sizes that need a far finer scale get one run, and do not pass.", async () => {
   // The load is just below the threshold of the rule, and chance decides how many requests its short window has.
   const trials = shopTrials([
     "run={to: 20s, drain: 5s, scale: 1/2000}",
@@ -384,10 +422,8 @@ test("Sizes that need a far finer scale cannot be recommended, but as another op
     "requests.page.admit=99.9%",
     'ladder={window: 100ms, every: 100ms, rungs: [{name: extras, gives: web/extras, "on": 80%, "off": 1%}]}',
   ]);
-  const first = new CaseSimulator(trials, "hongbao capacity shop.yaml");
-  await expect(first.outcome([], PLANNED, "check")).rejects.toThrow(TooCoarse);
-  const { caseResult } = await first.after(trials.options).outcome([], PLANNED, "check");
-  expect(caseResult).toMatchObject({ verdict: "undecided", seeds: 1 });
+  const outcome = await new CaseSimulator(trials, "hongbao capacity shop.yaml").outcome([], PLANNED, "check");
+  expect(outcome).toMatchObject({ isEnough: false, caseResult: { verdict: "undecided", seeds: 1 } });
 });
 
 test("A limit that needs a finer scale stays unproven, and the plan is kept.", async () => {

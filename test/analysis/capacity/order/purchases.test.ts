@@ -2,15 +2,11 @@ import { expect, test } from "vitest";
 import { recommend } from "../../../../src/analysis/capacity/order/recommend.ts";
 import { shopTrials } from "./order-of.ts";
 
-/** The overrides of "just enough" and of the recommended option, for three times the traffic of the shop. */
+/** The overrides of the recommended option, for three times the traffic of the shop. */
 async function purchasesOf(...overrides: string[]) {
   const trials = shopTrials(overrides, ["traffic.load=3"]);
-  const { purchases, minimum, chosen } = await recommend(trials, 3, "hongbao capacity shop.yaml");
-  const { layouts } = purchases;
-  return {
-    minimum: layouts.overridesOf(minimum.layout),
-    recommended: chosen && layouts.overridesOf(chosen.layout),
-  };
+  const { purchases, chosen } = await recommend(trials, 3, "hongbao capacity shop.yaml");
+  return { recommended: chosen && purchases.layouts.overridesOf(chosen.layout) };
 }
 
 const REGION = "regions=[{id: eu, users: 100%, campuses: [a, b, c]}]";

@@ -1,8 +1,6 @@
 import { expect, test } from "vitest";
-import { purchasesIn } from "../../../../src/analysis/capacity/order/reasons.ts";
-import { recommend } from "../../../../src/analysis/capacity/order/recommend.ts";
 import type { Order } from "../../../../src/result/capacity/order.ts";
-import { orderOf, shopTrials } from "./order-of.ts";
+import { orderOf } from "./order-of.ts";
 
 /** Adds a service behind web. At the plan, each millisecond of its logic keeps 0.036 servers busy. */
 const withApi = (servers: number, logicMs: number) => [
@@ -56,26 +54,6 @@ test("The minimum and the maximum of a scaling rule are one purchase.", async ()
       verdict: "missed",
     },
   ]);
-});
-
-test("A purchase takes at most one more run, and none if the search has the answer.", async () => {
-  const runsFor = async (overrides: string[]) => {
-    const trials = shopTrials(overrides, ["traffic.load=3"]);
-    const { purchases, chosen, tried } = await recommend(trials, 3, "");
-    const keys: string[] = [];
-    const { store } = trials.options;
-    const keep: typeof store.keep = (key, outcome) => {
-      keys.push(key);
-      return store.keep(key, outcome);
-    };
-    const counting = purchases.after({ ...trials.options, store: { ...store, keep } });
-    const lines = await purchasesIn(counting, chosen?.layout ?? new Map(), tried);
-    return [lines.length, keys.length];
-  };
-  expect(await runsFor([])).toEqual([1, 0]);
-  const [lines, runs] = await runsFor(withApi(2, 100));
-  expect(lines).toBe(2);
-  expect(runs).toBeLessThanOrEqual(2);
 });
 
 test("An oversized system gets so few servers that they are saturated, and a system that misses the plan gets none.", async () => {

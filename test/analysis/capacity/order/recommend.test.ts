@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { PLANNED } from "../../../../src/analysis/capacity/order/cases.ts";
 import { findOrder } from "../../../../src/analysis/capacity/order/find-order.ts";
 import { type Recommendation, recommend } from "../../../../src/analysis/capacity/order/recommend.ts";
 import type { Executor } from "../../../../src/analysis/execute/executor.ts";
@@ -20,13 +19,6 @@ const withWrites = (logic: string) => [
   "budgets=[{id: up, figure: availability, min: 80%}, {id: safe, figure: lostWrites, of: sets, max: 0}]",
 ];
 
-const TWO_SERVICES = [
-  ...SHORT,
-  "requests.page.does=[call: web, call: search]",
-  "services.search={servers: 2, threads: 20, cores: 1, does: [logic: 50ms]}",
-  "budgets=[{id: up, figure: availability, min: 80%}]",
-];
-
 /** Trials of the shop as written, which pass each run through `replace`. */
 function watchedTrials(overrides: readonly string[], replace: (task: Task) => Task) {
   const { setup, options } = shopTrials(overrides);
@@ -40,7 +32,7 @@ function watchedTrials(overrides: readonly string[], replace: (task: Task) => Ta
 const sizesOf = ({ purchases, chosen }: Recommendation) =>
   chosen && purchases.layouts.overridesOf(chosen.layout);
 
-test("The purchases that lead to the recommended option get whole checks, and other cells record their fewer seeds.", async () => {
+test("With cheap runs, each purchase for the planned traffic gets a whole check, and other cells record their fewer seeds.", async () => {
   const { choices, recommended } = await findOrder(
     await recommend(shopTrials(withWrites("220ms")), 1, COMMAND),
     1,
@@ -50,41 +42,29 @@ test("The purchases that lead to the recommended option get whole checks, and ot
   );
   expect(recommended).toBe(2);
   expect(seeds.slice(1, 3)).toMatchObject([
-    { planned: 20, lessWork: 1 },
-    { planned: 20, moreWork: 20 },
+    { planned: 20, lessWork: 5 },
+    { planned: 20, moreWork: 5 },
   ]);
 });
 
 test("Today's system is called enough only after a whole check, even if more is recommended.", async () => {
   const found = await recommend(shopTrials([...withWrites("100ms"), "reserve=100%"]), 1, COMMAND);
   expect(sizesOf(found)).toEqual(["services.web.servers=3"]);
-  expect(found.minimum.outcome.caseResult).toMatchObject({ verdict: "met", seeds: 20 });
+  const [today] = (await findOrder(found, 1)).choices;
+  expect(today?.cells[0]).toMatchObject({ verdict: "met", seeds: 20 });
 });
 
-test("If a late seed refutes the smallest purchase, a larger purchase is recommended.", async () => {
+test("If late seeds refute the smallest purchase, a larger purchase is recommended.", async () => {
   const shop = withWrites("180ms");
   const healthy = shopTrials(shop);
   const smallest = JSON.stringify(healthy.scenarioAt(["services.web.servers=3"]));
   const collapsed = healthy.scenarioAt(["services.web.does.0.logic=2s"]);
   const trials = watchedTrials(shop, (task) =>
-    task.seed === healthy.setup.seeds[7] && JSON.stringify(task.scenario) === smallest
+    !healthy.setup.seeds.slice(0, 5).includes(task.seed) && JSON.stringify(task.scenario) === smallest
       ? { ...task, scenario: collapsed }
       : task,
   );
   expect(sizesOf(await recommend(trials, 1, COMMAND))).toEqual(["services.web.servers=4"]);
-});
-
-test("A purchase that only brought luck to the first seed is given back if a later seed needs another purchase.", async () => {
-  const healthy = shopTrials(TWO_SERVICES);
-  const slow = (name: string) => healthy.scenarioAt([`services.${name}.does.0.logic=2s`]);
-  const trials = watchedTrials(TWO_SERVICES, (task) => {
-    const { web, search } = (task.scenario as Scenario).services ?? {};
-    const seed = healthy.setup.seeds.indexOf(task.seed);
-    if (web?.servers !== 2) return task;
-    if (seed === 0 && search?.servers === 2) return { ...task, scenario: slow("search") };
-    return seed === 1 ? { ...task, scenario: slow("web") } : task;
-  });
-  expect(sizesOf(await recommend(trials, 1, COMMAND))).toEqual(["services.web.servers=3"]);
 });
 
 test("If only a queue misses its budget, the search starts with more consumers, although a service is busier.", async () => {
@@ -119,25 +99,6 @@ test("A plan that buys sets buys no more servers than these sets need.", async (
   expect(servers).toEqual(["services.web.servers", sets?.[1]]);
 });
 
-test("The search steers by the seed that missed, and tries it before it checks a purchase again.", async () => {
-  const healthy = shopTrials(TWO_SERVICES);
-  const [, second, hard] = healthy.setup.seeds;
-  const slow = healthy.scenarioAt(["services.search.does.0.logic=2s"]);
-  const checked: unknown[] = [];
-  const trials = watchedTrials(TWO_SERVICES, (task) => {
-    const { web, search } = (task.scenario as Scenario).services ?? {};
-    if (task.seed === second) checked.push([web?.servers, search?.servers]);
-    return task.seed === hard && Number(search?.servers) < 5 ? { ...task, scenario: slow } : task;
-  });
-  // With all other seeds, web is the busiest.
-  expect(sizesOf(await recommend(trials, 1, COMMAND))).toEqual(["services.search.servers=5"]);
-  expect(checked).toEqual([
-    [2, 2],
-    [2, 5],
-    [2, 5],
-  ]);
-});
-
 /** The provider fails 5 % of its calls, whatever is bought. */
 const withProvider = (min: string) => [
   ...SHORT,
@@ -167,10 +128,9 @@ test("A budget that only longer processing leaves undecided still counts as plan
     "services.web={servers: 1, threads: 40, cores: 1, calls: {slow: {timeout: 900ms}}, does: [logic: 60ms, call: slow]}",
     "services.slow={servers: 1, threads: none, does: [wait: {exponential: 250ms}]}",
   ]);
-  const { purchases, ceiling, minimum, more } = await recommend(trials, 1, COMMAND);
-  expect(purchases.simulator.lessons.undecidable).toEqual([{ id: "up", kind: more.kind }]);
-  const { caseResult } = await purchases.outcome(purchases.ample(minimum.layout, ceiling), PLANNED, "look");
-  expect(caseResult.verdict).toBe("met");
+  const { purchases, more, chosen } = await recommend(trials, 1, COMMAND);
+  expect([...purchases.undecidable]).toEqual([[more.kind, ["up"]]]);
+  expect(chosen?.outcome.caseResult.verdict).toBe("met");
 });
 
 test("A doubt about a limit that the file lacks is no overload, and nothing is bought against it.", async () => {
@@ -182,4 +142,21 @@ test("A doubt about a limit that the file lacks is no overload, and nothing is b
   const found = await recommend(shopTrials([...shop, "reserve=5%"]), 1, COMMAND);
   expect(sizesOf(found)).toEqual([]);
   expect(found.chosen?.outcome.caseResult).toMatchObject({ verdict: "undecided", goals: ["up"] });
+});
+
+test("A budget on full responses gets its purchase, although today's system degrades them.", async () => {
+  const trials = shopTrials([
+    "run.to=20s",
+    "traffic.page.background=[{rate: 36/s}]",
+    "services.web.does=[logic: 15ms, {part: extras, does: [logic: 60ms]}]",
+    "budgets.up.answers=full",
+    'ladder={window: 2s, rungs: [{name: extras, gives: web/extras, watches: web, "on": 80%, "off": 5%}]}',
+  ]);
+  expect((await recommend(trials, 1, COMMAND)).chosen?.outcome.caseResult.verdict).toBe("met");
+});
+
+test("If the gate refutes a purchase, a larger one is checked.", async () => {
+  const trials = shopTrials(["failures={contain: [server]}", "run.drain=10s"], ["traffic.load=1.3"]);
+  const found = await recommend(trials, 1.3, COMMAND);
+  expect([sizesOf(found), found.chosen?.outcome.gate?.open]).toEqual([["services.web.servers=3"], []]);
 });
