@@ -42,6 +42,9 @@ function plan(
   return { ended, terminal, path, text: (name: string) => readFileSync(path(name), "utf8") };
 }
 
+/** One run of today's system and five of an ample one measure the demand. */
+const AFTER_FIRST_PAGE = 8;
+
 /** Runs that take 10 s each on the terminal's clock. Ctrl-C is pressed as the run with this number begins. */
 const slowRuns =
   (interruptAt = Number.POSITIVE_INFINITY) =>
@@ -60,7 +63,7 @@ const slowRuns =
   };
 
 test("After the runs that measure the demand, the early page has it. The finished plan replaces that page.", async () => {
-  const stopped = plan("stopped", slowRuns(4));
+  const stopped = plan("stopped", slowRuns(AFTER_FIRST_PAGE));
   expect(await stopped.ended).toBe(130);
   expect(stopped.terminal.printed.stderr.split(stopped.path("so-far.html"))).toHaveLength(3);
   expect(["report.html", "capacity.json"].filter((name) => existsSync(stopped.path(name)))).toEqual([]);
@@ -84,7 +87,7 @@ test("After the runs that measure the demand, the early page has it. The finishe
 test("The early page names its search and the plan's peak, and warns of a period without that peak.", async () => {
   const withSpike = SHOP.replace("{rate: 10/s}", "{rate: 4/s}, {from: 15s, to: 18s, rate: 6/s}");
   const pageWith = async (...options: string[]) => {
-    const stopped = plan(`period-${options.length}`, slowRuns(3), withSpike, options);
+    const stopped = plan(`period-${options.length}`, slowRuns(AFTER_FIRST_PAGE), withSpike, options);
     await stopped.ended;
     return stopped.text("so-far.html").replaceAll("\u00a0", " ");
   };
@@ -95,7 +98,7 @@ test("The early page names its search and the plan's peak, and warns of a period
 });
 
 test("A search that is interrupted before its first page leaves no page of an earlier search.", async () => {
-  const earlier = plan("twice", slowRuns(3));
+  const earlier = plan("twice", slowRuns(AFTER_FIRST_PAGE));
   await earlier.ended;
   expect(existsSync(earlier.path("so-far.html"))).toBe(true);
   await plan("twice", slowRuns(1), SHOP.replace("plan: 3", "plan: 4")).ended;
@@ -169,7 +172,11 @@ test.each([
   [4, false],
   [2, true],
 ])("The early page marks only a full component as the bottleneck: %i cores.", async (cores, isMarked) => {
-  const stopped = plan(`cores-${cores}`, slowRuns(3), WITH_OUTAGE.replace("CORES", `${cores}`));
+  const stopped = plan(
+    `cores-${cores}`,
+    slowRuns(AFTER_FIRST_PAGE),
+    WITH_OUTAGE.replace("CORES", `${cores}`),
+  );
   await stopped.ended;
   expect(stopped.text("so-far.html").includes(">bottleneck<")).toBe(isMarked);
 });
