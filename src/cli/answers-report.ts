@@ -59,7 +59,7 @@ async function withCauses(
 ): Promise<Result> {
   const why = answers.find(({ question }) => question === "why");
   if (why !== undefined)
-    return { ...result, reruns: (await import("../result/ask/reruns-of.ts")).rerunsOf(why, result) };
+    return { ...result, reruns: (await import("../result/ask/reruns-of.ts")).rerunsOf(why.tries) };
   const { explain } = await import("../analysis/after-run/explain.ts");
   const { mergeOverrides } = await import("../result/override-path.ts");
   const read = (overrides: readonly string[]) =>

@@ -1,4 +1,3 @@
-import { upgradedResult } from "../result/json/older-budget-texts.ts";
 import type { Result } from "../result/result.ts";
 import type { Explanation, Line } from "../result/schema/form.ts";
 import { withFile } from "../result/text/command-text.ts";
@@ -46,8 +45,7 @@ const DESCRIPTION_MAX = 240;
 const GOALS_MAX = 5;
 
 /** The form of a result for a terminal. */
-export function summary(stored: Result, options: SummaryOptions): string {
-  const result = upgradedResult(stored);
+export function summary(result: Result, options: SummaryOptions): string {
   return `${opening(result, options.colour)}${details(result, options)}`;
 }
 

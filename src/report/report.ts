@@ -1,4 +1,3 @@
-import { upgradedResult } from "../result/json/older-budget-texts.ts";
 import type { Result } from "../result/result.ts";
 import { readAssets, readWhatIf } from "./assets.ts";
 import { drawReport, type ReportExtras } from "./draw-report.ts";
@@ -13,14 +12,5 @@ export type { ReportExtras };
  */
 export function renderReport(result: Result, extras: ReportExtras = {}): string {
   const whatIf = extras.whatIf === true && extras.before === undefined ? readWhatIf() : undefined;
-  const { before, seeds } = extras;
-  const others = {
-    ...(before && { before: upgradedResult(before) }),
-    ...(seeds && { seeds: seeds.map(upgradedResult) }),
-  };
-  return drawReport(
-    upgradedResult(result),
-    { ...extras, ...others },
-    { ...readAssets(), ...(whatIf === undefined ? {} : { whatIf }) },
-  );
+  return drawReport(result, extras, { ...readAssets(), ...(whatIf === undefined ? {} : { whatIf }) });
 }

@@ -22,7 +22,7 @@ test("--advise prints the changes that would have met the goals, and stores them
   expect(await main(words, terminal, fakeEngine({}, missing))).toBe(0);
   expect(terminal.printed.stdout).toContain("720 access servers instead of 638");
   const result = decodeResult(readFileSync(join(out, "result.json"), "utf8"));
-  expect(result.advice?.tries).toHaveLength(1);
+  expect(result.cures).toMatchObject([{ more: [{ from: 638, to: 720 }] }]);
   // This command repeats the run with the same result.
   expect(result.command).toContain("--advise");
 });

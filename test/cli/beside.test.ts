@@ -62,7 +62,7 @@ test("--beside also simulates another scenario, and stores how its requests ende
   // Both scenarios have the same traffic; after 10 s all payments fail.
   expect(sum(answered) + sum(unanswered)).toBe(totals.pay?.offered);
   expect(sum(unanswered)).toBeGreaterThan(sum(answered));
-  expect(beside?.unanswered.pay).toBe(sum(unanswered));
+  expect(beside?.evidence.people?.unanswered.pay).toBe(sum(unanswered));
   expect(command).toContain(`--beside ${down}`);
 });
 

@@ -1,34 +1,17 @@
 import { inProcess } from "../../src/analysis/execute/in-process.ts";
 import type { Engine, LoadedScenario } from "../../src/cli/engine.ts";
 import { type Result, STEPS } from "../../src/result/result.ts";
-import { sampleResult } from "../result/sample-result.ts";
+import { evidenceWith, sampleResult } from "../result/sample-result.ts";
 
 /** The fixes that `--advise` finds. */
-const ADVISED = {
-  members: {
-    cures: [
-      {
-        goals: ["fast"],
-        set: ["access.servers=720"],
-        unanswered: 0,
-        unansweredBy: {},
-        more: [{ what: "access servers", isCounted: true, from: 638, to: 720, tooFew: 700 }],
-      },
-    ],
+const ADVISED = [
+  {
+    goals: ["fast"],
+    set: ["access.servers=720"],
+    evidence: evidenceWith({ unanswered: {} }, 10),
+    more: [{ what: "access servers", isCounted: true, from: 638, to: 720, tooFew: 700 }],
   },
-  tries: [
-    {
-      what: "access servers",
-      from: 638,
-      to: 720,
-      countable: true,
-      missed: 0,
-      lost: 0,
-      late: 0,
-      isEnough: true,
-    },
-  ],
-};
+];
 
 /** An engine whose functions return at once. Tests replace the functions that they examine. */
 export function fakeEngine(changes: Partial<LoadedScenario> = {}, result: Result = sampleResult()): Engine {
@@ -48,7 +31,7 @@ export function fakeEngine(changes: Partial<LoadedScenario> = {}, result: Result
       explain: async (_options, own, { hasCauses, fixes, onStep }) => {
         if (hasCauses) await onStep?.("causes", own);
         if (fixes !== "none") await onStep?.("fixes", own);
-        return fixes === "all" ? { ...own, ...ADVISED.members, advice: { tries: ADVISED.tries } } : own;
+        return fixes === "all" ? { ...own, cures: ADVISED } : own;
       },
       trace: {
         run: async () => ({

@@ -28,6 +28,6 @@ test.each([
   ["measured", "measured run"],
 ])("schema %s prints that file's JSON Schema, which allows no other top-level keys", async (word, name) => {
   const printed = await schema(word);
-  expect(printed.title).toBe(`hongbao ${name}, version 1`);
+  expect(printed.title).toBe(`hongbao ${name}, version ${name === "result" ? 2 : 1}`);
   expect(printed).toMatchObject({ type: "object", additionalProperties: false });
 });

@@ -206,7 +206,10 @@ test("A terminal leaves out a count that is equal in all runs.", () => {
   const result = stored("small-pool");
   const { reruns = [] } = result;
   const unchanged = reruns.find(({ set }) => set.length === 0);
-  const same = reruns.map((rerun) => ({ ...rerun, unanswered: unchanged?.unanswered ?? {} }));
+  const same = reruns.map((rerun) => ({
+    ...rerun,
+    evidence: { ...rerun.evidence, people: unchanged?.evidence.people },
+  }));
   const form = formOf({ ...result, cures: [], reruns: same });
   expect(form.rows.map(({ kind }) => kind)).toContain("unanswered");
   expect(brief(form).rows.map(({ kind }) => kind)).not.toContain("unanswered");

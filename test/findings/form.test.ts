@@ -11,6 +11,7 @@ import { STORED, stored } from "./stored.ts";
 
 const shop = stored("shop");
 const { reruns, cures, search, ...unsearched } = shop;
+const people = cures?.[0]?.evidence.people;
 const kindsOn = (question: string, result: Result) =>
   formOf(result).lines.flatMap((line) => (line.question === question ? line.kind : []));
 const withFix = (change: Partial<Cure>): Result => ({
@@ -66,7 +67,7 @@ test.each<[Partial<GoalEvidence>, string, string[], string[]]>([
   "A goal's cell is met only with every seed, and missed only if its first seed misses: %j",
   (seeds, text, facts, codes) => {
     const browsing: GoalEvidence = { value: 1, state: "met", met: 0, missed: 0, undecided: 0, ...seeds };
-    const result = withFix({ evidence: { k: 1, seeds: 1, caveats: [], goals: { browsing } } });
+    const result = withFix({ evidence: { k: 1, seeds: 1, caveats: [], goals: { browsing }, people } });
     const { rows, lines, notes } = formOf(result);
     const [verdict, runs] = rows.map(({ cells }) => cellText(cells.at(-1)?.text ?? ""));
     expect(`${verdict}, ${runs}`).toBe(text);
@@ -82,7 +83,7 @@ test.each<[Partial<GoalEvidence>, string, string[], string[]]>([
 test("The run's own cell is not MISSED above a metric that is within its limit.", () => {
   const browsing: GoalEvidence = { value: 1, state: "met", met: 11, missed: 6, undecided: 0 };
   const goals = shop.goals?.map((goal) => ({ ...goal, value: 1, isKept: true }));
-  const unchanged = { k: 1, seeds: 17, caveats: [], goals: { browsing } };
+  const unchanged = { k: 1, seeds: 17, caveats: [], goals: { browsing }, people };
   expect(formOf({ ...shop, goals, search: { unchanged } }).rows[0]?.cells[0]).toMatchObject({
     state: "undecided",
     seeds: { missed: 6 },
@@ -198,7 +199,7 @@ test.each([
 ])("If %i other seeds leave a met budget undecided, a change with such a seed has it %s.", (open, state) => {
   const evidence = (undecided: number) => {
     const browsing: GoalEvidence = { value: 1, state: "met", met: 20 - undecided, missed: 0, undecided };
-    return { k: 1, seeds: 20, caveats: [], goals: { browsing } };
+    return { k: 1, seeds: 20, caveats: [], goals: { browsing }, people };
   };
   const { rows } = formOf({
     ...withFix({ evidence: evidence(1) }),

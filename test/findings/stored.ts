@@ -2,7 +2,6 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { decodeResult } from "../../src/result/decode.ts";
-import { upgradedResult } from "../../src/result/json/older-budget-texts.ts";
 import type { Result } from "../../src/result/result.ts";
 
 const FOLDER = join(import.meta.dirname, "stored");
@@ -14,4 +13,4 @@ export const STORED = readdirSync(FOLDER).flatMap((file) => /^(.+)\.json\.gz$/.e
  * have to render: those without `search` are of version 0.50.0. To add one, gzip its result.json.
  */
 export const stored = (name: string, folder = FOLDER): Result =>
-  upgradedResult(decodeResult(gunzipSync(readFileSync(join(folder, `${name}.json.gz`))).toString()));
+  decodeResult(gunzipSync(readFileSync(join(folder, `${name}.json.gz`))).toString());

@@ -63,6 +63,7 @@ test("the summary of a custom system has the server-side latency; that of the ga
     steps: [{ name: "buy", core: true }],
     totals: { buy: { ...shake, attempts: shake.offered } },
     latencyMs,
+    cures: [],
     series: { ...series, steps: { buy: series.steps.shake } },
   } as unknown as Result;
   const latencyLine = /^Server-side p50 \/ p99: (.*)$/m;
@@ -232,7 +233,7 @@ test("The opening, which is printed before the search for causes, is the beginni
 
 test("The next command names the file.", () => {
   const next = (change: string, file: string) =>
-    summary(sampleResult({ command: `hongbao run FILE --set ${change}`, cures: [], advice: undefined }), {
+    summary(sampleResult({ command: `hongbao run FILE --set ${change}`, cures: [] }), {
       ...plain,
       file,
     });

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { renderAskResult } from "../../src/report/ask/asked-report.ts";
 import { ASKED_FORMAT, ASKED_VERSION, type AskResult, type Tried } from "../../src/result/ask/asked.ts";
+import { noEvidence } from "../../src/result/derived/evidence.ts";
 
 const tried = (what: string, unanswered: number, late = 0): Tried => ({
   what,
@@ -9,6 +10,8 @@ const tried = (what: string, unanswered: number, late = 0): Tried => ({
   seeds: ["1"],
   goals: { core: "kept" },
   people: { asked: { pay: 10 }, unanswered: { pay: unanswered }, waited: { pay: 0 }, late: { wallet: late } },
+  bySeed: [],
+  evidence: noEvidence(1),
   command: "hongbao run shop.yaml",
 });
 

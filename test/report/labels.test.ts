@@ -80,7 +80,8 @@ const budgetedP99Ms = (result: Result) =>
 const FIGURES: Record<keyof typeof PAGES, (result: Result) => Record<string, unknown>> = {
   night: (result) => ({
     Degradation: result.totals.shake.answered.degraded / result.totals.shake.offered,
-    "The same night on default settings": result.reruns?.find(({ series }) => series)?.unanswered.shake,
+    "The same night on default settings": result.reruns?.find(({ series }) => series)?.evidence.people
+      ?.unanswered.shake,
     Carriers: highest([result.series.parts.carriers?.["sh/mobile"]?.dropShare]),
     "Backup routes": avoidedMs(result, 1),
     "Set masking": avoidedMs(result, 2),

@@ -28,11 +28,11 @@ test("the error for a missing field names it, and the error for broken JSON has 
 test("a result of another version names both versions and the program that wrote it", () => {
   const text = JSON.stringify({
     ...sampleResult(),
-    version: 2,
+    version: 3,
     engine: { name: "hongbao", version: "9.1.0" },
   });
   expect(() => decodeResult(text)).toThrow(
-    "is a result of version 2, but this hongbao reads version 1: read it with the hongbao that wrote it (9.1.0)",
+    "is a result of version 3, but this hongbao reads version 2: read it with the hongbao that wrote it (9.1.0)",
   );
 });
 

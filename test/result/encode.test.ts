@@ -22,7 +22,7 @@ test("the head of the file says what it is", () => {
   expect(encodeResult(sampleResult()).split("\n").slice(0, 3)).toEqual([
     "{",
     ' "format":"hongbao-result",',
-    ' "version":1,',
+    ' "version":2,',
   ]);
 });
 

@@ -1,7 +1,20 @@
 import { type Result, STEPS, type Step } from "../../src/result/result.ts";
+import type { Evidence, TrialCounts } from "../../src/result/schema/trials.ts";
 
 const NO_QUANTILES = { count: 0, mean: null, p50: null, p90: null, p99: null, p999: null, max: null };
 const NO_HISTOGRAM = { count: 0, sumHigh: 0, sumLow: 0, below: 0, above: 0, bins: [] };
+
+/** The evidence of one run at scale 1/k with these counts. */
+export const evidenceWith = (
+  counts: Partial<TrialCounts> & Pick<TrialCounts, "unanswered">,
+  k = 1,
+): Evidence => ({
+  k,
+  seeds: 1,
+  goals: {},
+  people: { late: {}, ...counts },
+  caveats: [],
+});
 
 /** A small result that holds the contract: two step windows, one part window, shakes only; a test changes what it asks about. */
 export function sampleResult(changes: Partial<Result> = {}): Result {
@@ -26,7 +39,7 @@ export function sampleResult(changes: Partial<Result> = {}): Result {
   };
   return {
     format: "hongbao-result",
-    version: 1,
+    version: 2,
     engine: { name: "hongbao", version: "0.1.0" },
     kind: "architecture",
     scenario: {
@@ -129,15 +142,14 @@ export function sampleResult(changes: Partial<Result> = {}): Result {
       },
     ],
     needs: [{ key: "services.shop.cores", most: 3 }],
-    advice: { tries: [] },
     reruns: [
       {
         set: ["faults.cutLine.off=true"],
         without: [0],
-        k: 10,
+        leftOut: ["the cut line"],
+        enlarged: [],
         missed: ["fast"],
-        unanswered: { shake: 2 },
-        late: { wallet: 0 },
+        evidence: evidenceWith({ unanswered: { shake: 2 } }, 10),
         series: { shake: { answered: [398, 600], unanswered: [1, 1] } },
       },
     ],
@@ -145,7 +157,7 @@ export function sampleResult(changes: Partial<Result> = {}): Result {
       {
         goals: ["fast"],
         set: ["access.servers=700"],
-        unanswered: 1,
+        evidence: evidenceWith({ unanswered: { shake: 1 } }, 10),
         more: [{ what: "access servers", isCounted: true, from: 638, to: 700, tooFew: 660 }],
       },
     ],

@@ -94,10 +94,8 @@ class Explanation {
   }
 
   async withFixes(judged: Result, isThorough: boolean): Promise<Result> {
-    const { members, tries, search } = await fixesOfRun(judged, { ...this.shared, isThorough });
-    const result: Result = { ...this.known, ...members };
-    if (isThorough) result.advice = { tries };
-    return withSearch(result, search);
+    const { cures, search } = await fixesOfRun(judged, { ...this.shared, isThorough });
+    return withSearch(cures.length === 0 ? this.known : { ...this.known, cures }, search);
   }
 
   /** Gives each cause (`reruns`) and fix (`cures`) the evidence from all seeds that any step has run with it. */

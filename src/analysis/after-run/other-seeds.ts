@@ -95,11 +95,11 @@ function goalsOnlyOtherSeedsMiss({ missed, others = [] }: Rerun): string[] {
 /** Repeats a cause. If a goal is "probably met" without it, that claim needs more than the one or two seeds that confirm an effect. */
 async function confirmCause(repetition: Repetition, cause: Rerun, seeds: number): Promise<Rerun> {
   const { result, allSeeds } = repetition;
-  const repeated = await repeatIfShown(repetition, cause, seeds, cause.k);
+  const repeated = await repeatIfShown(repetition, cause, seeds, cause.evidence.k);
   const probablyMet = goalsProbablyMet(result, repeated);
   if (probablyMet.length === 0 || !isAmong(cause, findingsOf(result, ["why"]))) return repeated;
 
-  const trial = { overrides: cause.set, k: cause.k, seeds: 1 + seedsForChance(result) };
+  const trial = { overrides: cause.set, k: cause.evidence.k, seeds: 1 + seedsForChance(result) };
   const outcome = await allSeeds.runIfAffordable(trial);
   if (outcome === undefined) return repeated;
   const oftenMissed = oftenMissedIn(outcome, probablyMet);

@@ -120,7 +120,7 @@ function hopelessBudgets(
     cure.goals.includes(budget) ||
     cure.unconfirmedGoals?.includes(budget) ||
     outcome.stateOf(budget) === "borderline" ||
-    (!cure.missed?.includes(budget) && cure.evidence?.goals[budget]?.unsettled);
+    (!cure.missed?.includes(budget) && cure.evidence.goals[budget]?.unsettled);
   return unchanged
     .goalsThatAre("missed")
     .filter((budget) => !fixes.some((fix) => mayMeet(fix, budget)))

@@ -1,7 +1,6 @@
 import type { AnswerFinding } from "../../findings/run/answer-text.ts";
 import { triedText } from "../../findings/trial-text.ts";
 import { pathOf } from "../../result/override-path.ts";
-import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { drawbackOf, effectOf } from "../fixes/drawbacks.ts";
 import { quickFixes } from "../fixes/find-fixes.ts";
@@ -25,7 +24,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const { own: unchanged, screen, ranges, risky } = search;
   const result = await trials.result();
   const missed = unchanged.goalsThatAre("missed");
-  const { fixes: valueFixes, rejected } = await testBetterValues(trials, scenario, search, result);
+  const { fixes: valueFixes, rejected } = await testBetterValues(trials, scenario, search);
   // A value with a condition, or one that switches a safeguard off, is a last resort.
   const preferredFixes = valueFixes.filter(({ cure, place }) => cure.condition === undefined && place === 0);
   const combinedFixes = await fixesOfSeveralSettings(trials, scenario, unmetBy(preferredFixes, missed));
@@ -61,7 +60,6 @@ async function testBetterValues(
   trials: Trials,
   scenario: Scenario,
   { own: unchanged, screen, ranges }: Settings,
-  result: Result,
 ): Promise<{ fixes: Found[]; rejected: string[] }> {
   const experiment = { trials, scenario };
   const fixes: Found[] = [];
@@ -79,7 +77,7 @@ async function testBetterValues(
     }
     const change = { ...tunedChange(scenario, range), overrides };
     const nowMet = unchanged.goalsThatAre("missed").filter((budget) => outcome.stateOf(budget) === "kept");
-    const cure = trials.withEvidence(fixRecord(result, unchanged, outcome, { ...change, goals: nowMet }));
+    const cure = trials.withEvidence(fixRecord(unchanged, outcome, { ...change, goals: nowMet }));
     const place = range.isSwitchedOff ? 1 : 0;
     const confirmedFix = await withManyRuns(experiment, unchanged, { change, cure, outcome, place });
     fixes.push(await inOtherDisturbances(experiment, unchanged, confirmedFix));

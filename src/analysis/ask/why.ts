@@ -27,9 +27,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   ]);
   const borderline = undecidedIn(own);
   const unseen = { kind: "unseen", all: own.goalsThatAre("unseen") } as const;
-  const reruns = rerunsOf({ tries: tries.map((attempt) => trialRecord(attempt, () => "")) }, result).map(
-    (rerun) => trials.withEvidence(rerun),
-  );
+  const reruns = rerunsOf(tries.map((attempt) => trials.withEvidence(trialRecord(attempt, () => ""))));
   const search = {
     ...((causes.length > 0 || tries.length > 1) && { causes: trials.end }),
     ...trials.unchanged,

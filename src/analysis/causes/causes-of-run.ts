@@ -27,7 +27,7 @@ export async function causesOfRun(
     const tries = (found.suspects.length === 0 ? [] : triesOf(found)).map((one) =>
       trialRecord(one, () => ""),
     );
-    return { reruns: rerunsOf({ tries }, own), end: trials.end };
+    return { reruns: rerunsOf(tries), end: trials.end };
   } catch (error) {
     if (error instanceof RunLimitError) return { reruns: [], end: "limited" };
     if (error instanceof RunFailed) return { reruns: [], end: "failed" };

@@ -1,3 +1,4 @@
+import { errorsIn } from "../../result/derived/evidence.ts";
 import type { Result } from "../../result/result.ts";
 import type { KindOfChange, TriedChange } from "../../result/schema/trials.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -67,8 +68,7 @@ export async function cure(trials: Trials, scenario: Scenario): Promise<Cures> {
   await addUnconditional(search);
   const cures = await stressed(search, fullRanking(search), (outcome) => list.own.isQuick || outcome.isQuick);
   const staysDown =
-    list.isOutageLeft &&
-    cures.every(({ cure }) => 2 * cure.unanswered > list.own.affectedCount("unanswered"));
+    list.isOutageLeft && cures.every(({ cure }) => 2 * errorsIn(cure) > list.own.affectedCount("unanswered"));
   if (hasNoFix || staysDown)
     cures.push(...(await standbyAdvice(search, evidence, !list.isOutOfRuns, hasNoFix ? [] : list.left)));
   if (list.left.length > 0 && cures.length > 0) await trySizesAlone(search, cures);

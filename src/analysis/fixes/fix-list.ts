@@ -1,5 +1,4 @@
 import { sum } from "d3-array";
-import { warningText } from "../../findings/run/caveat.ts";
 import { compareFix } from "../../findings/run/comparison.ts";
 import { TENTH } from "../../findings/run/count-text.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
@@ -7,9 +6,7 @@ import { LOSS_SHARES } from "../../result/derived/losses.ts";
 import type { Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import type { Cure } from "../../result/schema/fixes.ts";
-import type { People } from "../../result/schema/people.ts";
 import type { KindOfChange } from "../../result/schema/trials.ts";
-import { hasPackets, stepsOf } from "../../result/steps.ts";
 import { withoutUndefined } from "../../result/without-undefined.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type Change, changeRecord, type Description } from "../changes/change.ts";
@@ -161,7 +158,7 @@ export class FixList {
     const goals = this.missed.filter((goal) => outcome.stateOf(goal) === "kept");
     if (onlySeemsToHelp(unchanged, outcome, goals)) return false;
 
-    const record = fixRecord(this.result, unchanged, outcome, { ...description, goals });
+    const record = fixRecord(unchanged, outcome, { ...description, goals });
     const breaksGoal = record.missed?.some((goal) => unchanged.stateOf(goal) === "kept") === true;
     const { worse = [] } = compareFix({ ...this.result, cures: [record] }, 0) ?? {};
     const hasDrawback = breaksGoal || worse.some(({ isMost }) => isMost);
@@ -231,7 +228,6 @@ function onlySeemsToHelp(
 
 /** A fix as a result stores it. Its counts are those of the first seed, which the printed command reproduces. */
 export function fixRecord(
-  result: Result,
   unchanged: TrialOutcome,
   outcome: TrialOutcome,
   fix: Description & Pick<Cure, "goals" | "fitsOnlyThis">,
@@ -249,15 +245,8 @@ export function fixRecord(
     ...undecidedGoals.filter((goal) => !unconfirmedGoals.includes(goal)),
   ];
   const otherSeeds = outcome.beside(unchanged).filter(({ seed }) => seed !== replications[0]?.seed);
-  // A growing queue makes goals count as missed. A single run is too little evidence for that.
-  const isOnlyGrowing = unsettled !== undefined && otherSeeds.length === 0;
-  const probablyMissed = outcome
-    .goalsThatAre("missed")
-    .filter((goal) => !isOnlyGrowing && !missedInRun.includes(goal));
-  const claimsGoals = fix.goals.length + undecidedGoals.length > 0;
 
   return withoutUndefined({
-    probablyMissed: unlessEmpty(probablyMissed),
     others: unlessEmpty(otherSeeds),
     unconfirmedGoals: unlessEmpty(unconfirmedGoals),
     ...changeRecord(fix),
@@ -267,38 +256,11 @@ export function fixRecord(
     closeGoals,
     missed: missedInRun,
     unsettled,
-    ...impactCounts(result, unchanged, outcome),
-    caveat: claimsGoals ? warningText(outcome.caveats) : undefined,
+    evidence: outcome.evidence,
   });
 }
 
 const unlessEmpty = <Item>(items: Item[]): Item[] | undefined => (items.length > 0 ? items : undefined);
-
-/** The requests and messages that are affected with a fix. Messages are counted only if they are affected with the fix or without it. */
-function impactCounts(result: Result, unchanged: TrialOutcome, outcome: TrialOutcome) {
-  const counts: Partial<People> = outcome.replications[0]?.people ?? {};
-  const { late = {}, missing = 0, twice = 0 } = counts;
-  const byRequestType = (countsByType: Readonly<Record<string, number>> = {}) =>
-    Object.fromEntries(stepsOf(result).map((type) => [type, Math.round(countsByType[type] ?? 0)]));
-  const unansweredBy = byRequestType(counts.unanswered);
-  const degraded = outcome.totalOf("degraded");
-  const hasDuplicates = unchanged.totalOf("twice") + twice > 0;
-  const hasLateMessages = unchanged.affectedCount("late") + outcome.affectedCount("late") > 0;
-  const hasSeveralQueues = Object.keys(result.books ?? {}).length > 1 && !hasPackets(result);
-  return {
-    unanswered: sum(Object.values(unansweredBy)),
-    askedBy: byRequestType(counts.asked),
-    unansweredBy,
-    waitedBy: byRequestType(counts.waited),
-    tooSlow: counts.tooSlow,
-    lostUntilMs: counts.lostUntilMs,
-    twice: hasDuplicates ? twice : undefined,
-    degraded: degraded > 0 ? degraded : undefined,
-    late: hasLateMessages ? Math.round(sum(Object.values(late))) : undefined,
-    lateBy: hasLateMessages && hasSeveralQueues ? late : undefined,
-    missing: hasLateMessages ? missing : undefined,
-  };
-}
 
 /** Runs the scenario without changes at scale 1/k, so that changes can be judged at that scale. */
 export async function unchangedAt({ trials, list }: FixSearch, k: number): Promise<TrialOutcome> {

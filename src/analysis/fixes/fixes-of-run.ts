@@ -1,11 +1,9 @@
-import { triedText } from "../../findings/trial-text.ts";
 import type { Overrides } from "../../result/override-path.ts";
-import type { Result, Tried } from "../../result/result.ts";
+import type { Result } from "../../result/result.ts";
 import { CURED_EVENTS, type Cure } from "../../result/schema/fixes.ts";
 import type { Search, TriedChange } from "../../result/schema/trials.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { onsetOfLosses } from "../changes/settings/disturbed-parts.ts";
-import type { Executor } from "../execute/executor.ts";
 import { missedIn } from "../search/budgets.ts";
 import { limitForFixes, seedsForChance } from "../search/event-budget.ts";
 import { memoryStore } from "../search/memory-store.ts";
@@ -32,10 +30,6 @@ type Findings = Pick<Cures, "cures" | "tried" | "untried">;
 /** What the search for fixes adds to the result of a run. */
 interface FixReport {
   readonly cures: Cure[];
-  /** Fixes that enlarge a single size, in the format of `--advise`. */
-  readonly tries: Tried[];
-  /** The members of a result that tell what the search has found, or what it has tried. */
-  readonly members: Pick<Result, "cures" | "runsWithoutCure" | "changesTried">;
   readonly search: Pick<Search, "fixes" | "tried" | "untried">;
 }
 
@@ -46,16 +40,14 @@ interface FixReport {
  */
 export async function fixesOfRun(
   run: Result,
-  { isThorough = false, ...givenSetup }: SearchSetup & { readonly isThorough?: boolean },
+  { isThorough = false, ...setup }: SearchSetup & { readonly isThorough?: boolean },
 ): Promise<FixReport> {
-  const scenario = givenSetup.read([]);
+  const scenario = setup.read([]);
   const missedGoals = missedIn(run, scenario);
-  const emptyReport = { cures: [], tries: [], members: {}, search: {} };
+  const emptyReport = { cures: [], search: {} };
   if (missedGoals.length === 0 && !wentWrong(run)) return emptyReport;
   if (run.events > CURED_EVENTS && !isThorough) return { ...emptyReport, search: { fixes: "tooLong" } };
 
-  const counter = countingRuns(givenSetup.executor);
-  const setup = { ...givenSetup, executor: counter.executor };
   const trials = trialsOf(run, setup, isThorough ? {} : limitForFixes(run));
   const isLong = run.events > LONG_RUN_EVENTS && !isThorough;
   let findings: Findings;
@@ -66,50 +58,11 @@ export async function fixesOfRun(
   }
 
   const { cures: fixes, tried, untried } = findings;
-  const records = fixes.map(({ cure }) => cure);
   const end = isLong || untried.length > 0 ? "limited" : trials.end;
   return {
-    cures: records,
-    tries: fixes.map((fix) => sizeAdvice(fix, missedGoals.length)).filter((advice) => advice !== undefined),
-    members: resultMembers(records, tried, counter.runs),
+    cures: fixes.map(({ cure }) => cure),
     search: { fixes: end, tried: [...tried], untried: [...untried] },
   };
-}
-
-/** Wraps an executor, and counts the runs that it is given. */
-function countingRuns(executor: Executor): { readonly executor: Executor; readonly runs: number } {
-  const execute: Executor["execute"] = (tasks, options) => {
-    counter.runs += tasks.length;
-    return executor.execute(tasks, options);
-  };
-  const counter = { executor: { ...executor, execute }, runs: 0 };
-  return counter;
-}
-
-/** A fix in the format of `--advise`. Undefined unless it enlarges exactly one size. */
-function sizeAdvice({ cure: record, outcome }: Found, missedCount: number): Tried | undefined {
-  const [size, ...otherSizes] = record.more;
-  if (size === undefined || otherSizes.length > 0) return undefined;
-  return {
-    what: size.what,
-    from: size.from,
-    to: size.to,
-    countable: size.isCounted,
-    lost: record.unanswered,
-    missed: missedCount - record.goals.length,
-    isEnough: missedCount === record.goals.length,
-    late: Math.round(outcome.affectedCount("late")),
-  };
-}
-
-function resultMembers(records: Cure[], tried: readonly TriedChange[], runs: number): FixReport["members"] {
-  const members: { -readonly [Key in keyof FixReport["members"]]: Result[Key] } = {};
-  if (records.length > 0) members.cures = records;
-  else if (runs > 0) members.runsWithoutCure = runs;
-  // A standby is only advice: no run has shown that it helps.
-  const hasProvenFix = records.some(({ standby }) => !standby);
-  if (!hasProvenFix && tried.length > 0) members.changesTried = tried.map(triedText);
-  return members;
 }
 
 /** What is needed to confirm the sizes of a run with other seeds. */

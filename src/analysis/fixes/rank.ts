@@ -1,6 +1,8 @@
 /** Decides which fixes are shown, and in which order. It needs no further run. */
+
 import { groups, sum } from "d3-array";
 import { isWithin } from "../../findings/causes/tried.ts";
+import { errorsIn } from "../../result/derived/evidence.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { isClearlyMore } from "../../result/derived/significance.ts";
 import type { Caveat } from "../../result/figures/figure.ts";
@@ -155,7 +157,7 @@ function meritOf({ own: unchanged, missed }: FixList, fix: Found, isNearlyEnough
 function onlyShiftsErrors(unchanged: TrialOutcome, { cure: record, outcome }: Found): boolean {
   const { k } = unchanged.trial;
   if (isClearlyMore(unchanged.lostCore, outcome.lostCore, k)) return false;
-  return Object.entries(record.unansweredBy ?? {}).some(([requestType, errors]) =>
+  return Object.entries(record.evidence.people?.unanswered ?? {}).some(([requestType, errors]) =>
     isClearlyMore(errors, unchanged.affectedCount("unanswered", requestType), k),
   );
 }
@@ -165,7 +167,7 @@ function placeOf(fix: Found, allFixes: readonly Found[]): number {
   // A combination may meet one more goal on latency by failing requests. Its part without these errors comes first.
   const worseCombination = allFixes.find(
     ({ cure }) =>
-      isWithin(fix.cure, cure) && isClearlyMore(cure.unanswered, fix.cure.unanswered, fix.outcome.trial.k),
+      isWithin(fix.cure, cure) && isClearlyMore(errorsIn(cure), errorsIn(fix.cure), fix.outcome.trial.k),
   );
   if (worseCombination !== undefined) return Math.min(fix.place, worseCombination.place - 0.5);
   if (!isFreeResize(fix) || hasCondition(fix)) return fix.place;
@@ -198,8 +200,8 @@ function replacesPurchase(fix: Found, purchase: Found): boolean {
 function isBetterValue(fix: Found, other: Found): boolean {
   if (fix.way !== undefined || other.way !== undefined || !isVariantOf(other, fix)) return false;
   if (isSameCondition(fix.change.condition, other.change.condition))
-    return fix.cure.unanswered < other.cure.unanswered;
-  return isUnconditional(fix.change) && fix.cure.unanswered <= other.cure.unanswered;
+    return errorsIn(fix.cure) < errorsIn(other.cure);
+  return isUnconditional(fix.change) && errorsIn(fix.cure) <= errorsIn(other.cure);
 }
 
 /** Whether a fix changes the same keys as another one, and meets no further goal. */
@@ -209,8 +211,9 @@ const isVariantOf = (fix: Found, other: Found): boolean =>
 /** Whether a combination only adds a change to a fix, and then fares worse, or gains nothing by it. */
 function isEnoughAlone(fix: Found, combination: Found): boolean {
   if (!isWithin(fix.cure, combination.cure)) return false;
-  const { unanswered: errors, missed = [] } = combination.cure;
-  const faresWorse = errors > fix.cure.unanswered && fix.cure.goals.some((goal) => missed.includes(goal));
+  const { missed = [] } = combination.cure;
+  const errors = errorsIn(combination.cure);
+  const faresWorse = errors > errorsIn(fix.cure) && fix.cure.goals.some((goal) => missed.includes(goal));
   const gainsNothing = errors > 0 && haveSameVerdict(fix, combination) && isAsGoodAs(fix, combination);
   return faresWorse || gainsNothing;
 }
@@ -238,7 +241,8 @@ function repeatsSizes(fix: Found, earlier: Found): boolean {
 
 /** The kinds of warnings about the goals that a fix meets. Warnings that a goal may be missed are dropped if a goal is missed, or a backlog grows. */
 function doubtsAbout({ cure: record, outcome }: Found): Caveat["kind"][] {
-  if (record.caveat === undefined) return [];
+  const { goals, closeGoals = [], unconfirmedGoals = [] } = record;
+  if (goals.length + closeGoals.length + unconfirmedGoals.length === 0) return [];
   const showsProblem = outcome.unsettled !== undefined || outcome.missedInRun.length > 0;
   if (!showsProblem) return outcome.doubts;
   return outcome.doubts.filter((kind) => kind !== "saturated" && kind !== "untested");
@@ -278,5 +282,5 @@ export function hasSmallerSize(fix: Found, later: Found): boolean {
   const namesSmallerSize = (fix.others ?? []).some(
     (equivalent) => keysOf(equivalent) === keysOf(laterResize) && equivalent.factor < laterResize.factor,
   );
-  return namesSmallerSize && meetsGoalsOf(fix, later) && fix.cure.unanswered <= 2 * later.cure.unanswered;
+  return namesSmallerSize && meetsGoalsOf(fix, later) && errorsIn(fix.cure) <= 2 * errorsIn(later.cure);
 }

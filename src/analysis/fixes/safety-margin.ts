@@ -33,7 +33,7 @@ export async function withSafetyMargin(search: FixSearch, fix: Found): Promise<F
     if (!isEnough || isRegression(unchanged, outcome)) continue;
     if (mayWorsen && (await worsensQuietDay(search, overrides, coarse))) break;
 
-    const record = fixRecord(await trials.result(), unchanged, outcome, { ...change, goals: metGoals });
+    const record = fixRecord(unchanged, outcome, { ...change, goals: metGoals });
     const saferFix = { ...fix, change, cure: record, outcome, overridesIfLonger: overrides, others: [] };
     return resize === undefined ? saferFix : { ...saferFix, way: resize };
   }

@@ -1,3 +1,4 @@
+import { noEvidence } from "../../result/derived/evidence.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import type { Cure } from "../../result/schema/fixes.ts";
 import { listText } from "../../result/text/listed.ts";
@@ -84,7 +85,7 @@ export async function standbyAdvice(
   const record: Cure = {
     goals: [],
     set: [],
-    unanswered: unchanged.affectedCount("unanswered"),
+    evidence: noEvidence(unchanged.trial.k),
     more: [],
     standby,
   };

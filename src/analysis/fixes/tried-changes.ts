@@ -74,6 +74,6 @@ export function refutedFixes(result: Result, cures: readonly Cure[]): TriedChang
       meets: unconfirmedGoals,
       helps: true,
       drawback: { kind: "failsWithOtherSeeds" },
-      ...(evidence && { evidence }),
+      evidence,
     }));
 }

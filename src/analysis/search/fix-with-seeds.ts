@@ -1,5 +1,7 @@
 /** Tests whether a fix, which was fitted to one seed, also meets its goals with many other seeds. */
+
 import { median, sum } from "d3-array";
+import { errorsIn } from "../../result/derived/evidence.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import type { Cure } from "../../result/schema/fixes.ts";
 import type { OtherSeed } from "../../result/schema/people.ts";
@@ -131,7 +133,7 @@ function withCounts(fix: Cure, outcome: TrialOutcome, verdicts: SeedVerdicts, sc
   if (probablyMet.length > 0) record.closeGoals = [...new Set([...(fix.closeGoals ?? []), ...probablyMet])];
   if (missedInMostRuns.length > 0) {
     const usualErrors = medianErrorCount(outcome);
-    const wasFirstSeedLucky = usualErrors >= 2 * fix.unanswered + REPORTED_MIN * scale;
+    const wasFirstSeedLucky = usualErrors >= 2 * errorsIn(fix) + REPORTED_MIN * scale;
     if (wasFirstSeedLucky) record.usuallyUnanswered = usualErrors;
     record.mostlyMissed = {
       goals: missedInMostRuns,

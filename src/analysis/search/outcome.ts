@@ -2,12 +2,14 @@ import { sum } from "d3-array";
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import { isBeyondItsLimit } from "../../findings/run/slow-answers.ts";
 import { goalsText } from "../../findings/run/verdict-text.ts";
+import { evidenceOf, noEvidence } from "../../result/derived/evidence.ts";
 import { LONG_MS, REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { losesMessages, peopleOf } from "../../result/derived/people-of.ts";
 import type { Caveat, Replication } from "../../result/figures/figure.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
 import type { Result } from "../../result/result.ts";
 import type { CountByName, OtherSeed, People } from "../../result/schema/people.ts";
+import type { Evidence } from "../../result/schema/trials.ts";
 import { isBeyondLimit, isMissed, isTooClose } from "../../run/budgets.ts";
 import { limitsOf } from "../../scenario/budgets/limits-of.ts";
 import { allowLostWrites } from "../../scenario/budgets/lost-writes.ts";
@@ -16,6 +18,7 @@ import { mayCollapseByRetries } from "../check/decide.ts";
 import { type Excess, isExcessKnown } from "../experiment/excess.ts";
 import { SEEDS, SEEDS_AT_LIMIT, SEEDS_MAX, type Trial } from "./base-run.ts";
 import { type GoalState, missedIn, readingsOf, stateOf } from "./budgets.ts";
+import { judgedReplication } from "./run-log.ts";
 
 /** Runs with fewer events are tried at their own scale. */
 const QUICK = 300_000;
@@ -45,6 +48,12 @@ export class TrialOutcome {
     this.scenario = scenario;
     this.replications = replications;
     this.readings = readings;
+  }
+
+  /** What these runs have shown. `Trials.withEvidence` also counts the runs of other searches. */
+  get evidence(): Evidence {
+    const [first, ...others] = this.replications.map((run) => judgedReplication(this.scenario, run));
+    return first ? evidenceOf(this.trial.k, first, others) : noEvidence(this.trial.k);
   }
 
   /** Whether a run has so few events that a coarser scale would save nothing. */

@@ -39,7 +39,7 @@ export class RunLog {
     const all = [...(this.runs.get(keyOfVariant(variant))?.values() ?? [])]
       // The order in which workers finish must not show in a result.
       .sort((a, b) => a.seed.length - b.seed.length || (a.seed < b.seed ? -1 : 1))
-      .map((run) => judged(scenario, run));
+      .map((run) => judgedReplication(scenario, run));
     const own = typeof first === "string" ? all.find(({ seed }) => seed === first) : first;
     return (
       own &&
@@ -52,7 +52,7 @@ export class RunLog {
   }
 }
 
-function judged(scenario: AnyScenario, run: Replication): JudgedRun {
+export function judgedReplication(scenario: AnyScenario, run: Replication): JudgedRun {
   const { seed, complete, lost, people, caveats = [] } = run;
   const goals = judgedBudgetsOf(limitsOf(scenario), run).map(({ id, limit }) => {
     const figure = run.budgets.find((one) => one.id === id);

@@ -42,6 +42,7 @@ export function trialRecord(
       late: meansOf(outcome, "late"),
     },
     bySeed: outcome.peopleBySeed,
+    evidence: outcome.evidence,
     command: commandOf(set),
   };
 }

@@ -7,8 +7,7 @@ import { type BusyComponents, neededScale } from "../../result/figures/busy-comp
 import type { Replication } from "../../result/figures/figure.ts";
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
-import type { Rerun } from "../../result/schema/reruns.ts";
-import type { Search, SearchEnd } from "../../result/schema/trials.ts";
+import type { Evidence, Search, SearchEnd } from "../../result/schema/trials.ts";
 import type { FinishedOutcome } from "../../result/sweep/finished-run.ts";
 import { letSignalsIn } from "../../run/advance.ts";
 import { Interrupted } from "../../run/interrupted.ts";
@@ -160,10 +159,10 @@ export class Trials<Of extends Window = Required<Window>> {
   }
 
   /** Adds to the record of a change what all of its runs at scale 1/k have shown so far. */
-  withEvidence<One extends { readonly set: Overrides; readonly k?: number }>(
+  withEvidence<One extends { readonly set: Overrides; readonly evidence?: Evidence }>(
     record: One,
-    k = record.k ?? this.setup.window.k ?? 1,
-  ): One & Pick<Rerun, "evidence"> {
+    k = record.evidence?.k ?? this.setup.window.k ?? 1,
+  ): One & { evidence?: Evidence } {
     const { own } = this;
     const isOwn = own !== undefined && record.set.length === 0 && k === own.scale.k;
     const first = isOwn ? judgedRun(own, caveatsOf(own)) : (this.setup.seeds[0] ?? "");

@@ -2,7 +2,7 @@ import type { z } from "zod";
 import type { CheckedScenario } from "../../analysis/check/check-report.ts";
 import type { MeasuredScale } from "../../findings/compare/measured-scale.ts";
 import { brokenPlaces } from "../../result/json/broken-places.ts";
-import { upgradedVerdict } from "../../result/json/older-budget-texts.ts";
+import { upgradedVerdict } from "../../result/migration/budgets.ts";
 import type { Result } from "../../result/result.ts";
 import { InputError } from "../input-error.ts";
 import { isOfScenario } from "../same-run.ts";

@@ -17,20 +17,13 @@ const BYTES_MAX = 2 ** 29 - 24;
 /** @throws InputError naming the file and what is wrong with it */
 export async function readResult(source: string): Promise<Result> {
   const { decodeResult } = await import("../../result/decode.ts");
-  return upgraded(await decodeFile(source, decodeResult));
+  return decodeFile(source, decodeResult);
 }
 
 /** A result of an architecture or a lab, from its file. @throws InputError naming the file and what is wrong with it. */
 export async function readResultFile(source: string): Promise<Result | LabResult> {
   const { decodeAnyResult } = await import("../../result/decode.ts");
-  const result = await decodeFile(source, decodeAnyResult);
-  return result.format === "hongbao-result" ? upgraded(result) : result;
-}
-
-/** Like the decoder, this module is loaded only when a command reads a result. */
-async function upgraded(result: Result): Promise<Result> {
-  const { upgradedResult } = await import("../../result/json/older-budget-texts.ts");
-  return upgradedResult(result);
+  return decodeFile(source, decodeAnyResult);
 }
 
 /** The path of a folder's result.json, or else of another document in it; any other path unchanged. */

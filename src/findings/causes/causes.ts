@@ -1,5 +1,4 @@
 import { losesMessages, peopleOf } from "../../result/derived/people-of.ts";
-import { suspectsOf } from "../../result/json/older-reruns.ts";
 import type { Result } from "../../result/result.ts";
 import type { Rerun } from "../../result/schema/reruns.ts";
 import { listText } from "../../result/text/listed.ts";
@@ -62,7 +61,7 @@ function triedOf(
   const comparison = compareRerun(result, index);
   if (comparison === undefined) return undefined;
   const changesSettings = rerun.what !== undefined;
-  const leftOutNames = suspectsOf(rerun).leftOut;
+  const leftOutNames = rerun.leftOut;
   const leavesOutSettings = changesSettings && leftOutNames.length > 0;
   return {
     rerun,
@@ -81,7 +80,10 @@ const showsCause = (result: Result, run: Tried): boolean =>
   !isDueToChance(run.comparison) &&
   !isWithinNoise(run) &&
   !onlySendsFewer(result, run) &&
-  !losesMessages(peopleOf(result), run.rerun, run.rerun.k);
+  !losesMoreMessages(result, run.rerun);
+
+const losesMoreMessages = (result: Result, { evidence: { people, k } }: Rerun): boolean =>
+  people !== undefined && losesMessages(peopleOf(result), people, k);
 
 /** The findings for the changes that helped, and for the sizes that were too small. */
 function provenCauses(

@@ -1,6 +1,5 @@
 /** Turns the changes that `changes.ts` has chosen into causes, and says how much the reruns prove about each. */
 import { ownFaultName } from "../../result/json/older-members.ts";
-import { suspectsOf } from "../../result/json/older-reruns.ts";
 import { scenarioList } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { gainWithOtherSeed, isMinorImprovement, savedLike, weightOf } from "../run/comparison.ts";
@@ -74,7 +73,7 @@ function namesOf(
   const called = incident && ownFaultName(result, incident);
   return {
     what: isOfFaults ? faultList(result, groups) : [{ name: leftOut }],
-    ...(suspectsOf(rerun).enlarged.length > 0 && { shortage: shortageOf(result, rerun) }),
+    ...(rerun.enlarged.length > 0 && { shortage: shortageOf(result, rerun) }),
     ...(happened !== undefined && { happened, ...(called && { called }) }),
   };
 }
@@ -86,7 +85,7 @@ function membersOf(
   parts: readonly Tried[],
 ): Pick<Cause, "isList" | "isEachEnough" | "isAmbiguous"> {
   const { rerun, groups } = change;
-  const { leftOut, enlarged } = suspectsOf(rerun);
+  const { leftOut, enlarged } = rerun;
   const isList = (rerun.what === undefined ? groups : leftOut).length > 1;
   const largestParts = parts.filter((part) => !parts.some((other) => isWithin(part.rerun, other.rerun)));
   // Each member was put back once, while all others stayed out.

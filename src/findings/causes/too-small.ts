@@ -1,6 +1,5 @@
 import { sum } from "d3-array";
 import { EXPLAINED } from "../../result/derived/losses.ts";
-import { suspectsOf } from "../../result/json/older-reruns.ts";
 import { pathOf } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import type { Rerun } from "../../result/schema/reruns.ts";
@@ -47,8 +46,10 @@ export function tooSmall(
 }
 
 /** Whether a run only leaves out spikes of requests that also come at other times. The system exists to take these, unlike a bot or a job. */
-const isOfSpike = ({ rerun: { set, asked = {} } }: Tried): boolean =>
-  set.every((change) => Object.keys(asked).some((step) => change.startsWith(`traffic.${step}.`)));
+const isOfSpike = ({ rerun: { set, evidence } }: Tried): boolean =>
+  set.every((change) =>
+    Object.keys(evidence.people?.asked ?? {}).some((step) => change.startsWith(`traffic.${step}.`)),
+  );
 
 /** The spikes among these changes, unless they have set off another cause, such as retries, a breaker or a late autoscaler. */
 export function plainSpikes(changes: readonly Tried[]): Tried[] {
@@ -77,7 +78,7 @@ export const isOtherSizeEnough = ({ cures = [] }: Result, { rerun, comparison, g
 
 /** What was too small, by the sizes that a rerun enlarges. */
 export function shortageOf(result: Result, rerun: Rerun): { what: Sentence; more: Sentence } {
-  const { enlarged } = suspectsOf(rerun);
+  const { enlarged } = rerun;
   const more = `ten times the ${listText(enlarged, enlarged.length)}`;
   const shortages = new Set(rerun.set.flatMap((change) => shortageText(result, change) ?? []));
   return { what: [{ name: [...shortages].join(", and ") || more }], more: [{ name: more }] };

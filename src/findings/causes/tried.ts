@@ -1,7 +1,6 @@
-import { sum } from "d3-array";
+import { errorsIn, lateMessagesIn } from "../../result/derived/evidence.ts";
 import { LOSS_WINDOW_MS } from "../../result/derived/loss-windows.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
-import { suspectsOf } from "../../result/json/older-reruns.ts";
 import { textMember } from "../../result/resolved.ts";
 import type { Goal, Result, Step } from "../../result/result.ts";
 import type { Rerun } from "../../result/schema/reruns.ts";
@@ -41,9 +40,9 @@ export interface Tried {
 
 /** Missed goals that a rerun meets. The unchanged run at its scale must miss them, too. */
 export function goalsMetIn(result: Result, rerun: Rerun): string[] {
-  const { k, missed, onEdge = [] } = rerun;
+  const { evidence, missed, onEdge = [] } = rerun;
   const unchanged = result.reruns?.find(
-    (other) => other.set.length === 0 && other.what === undefined && other.k === k,
+    (other) => other.set.length === 0 && other.what === undefined && other.evidence.k === evidence.k,
   );
   return (result.goals ?? [])
     .filter((goal) => goal.isKept === false && !isMetByDefinition(result, goal, rerun))
@@ -52,13 +51,14 @@ export function goalsMetIn(result: Result, rerun: Rerun): string[] {
 }
 
 /** The recovery from a fault that is left out takes no time. That shows nothing if the run has other losses, which may have missed the goal. */
-export function isMetByDefinition(result: Result, goal: Goal, { without, unanswered, late }: Rerun): boolean {
+export function isMetByDefinition(result: Result, goal: Goal, rerun: Rerun): boolean {
   const fault = textMember(budgetOf(result, goal) ?? {}, "fault");
   const isLeftOut =
-    result.incidents?.some((one, at) => without.includes(at) && faultId(result, one) === fault) === true;
+    result.incidents?.some((one, at) => rerun.without.includes(at) && faultId(result, one) === fault) ===
+    true;
   if (!isLeftOut || figureOfGoal(result, goal) !== "recovery")
-    return isLeftOut && sum(Object.values(late)) > 0;
-  const saved = unansweredRequests(result).value - sum(Object.values(unanswered));
+    return isLeftOut && lateMessagesIn(result, rerun) > 0;
+  const saved = unansweredRequests(result).value - errorsIn(rerun);
   const own = ownLosses(result, fault, goal.worst?.atMs ?? 0);
   if (own > 0 && saved > JOINT_SAVING_SHARE * own) return false;
   // The outage that ended last must be one that the rerun lacks.
@@ -69,7 +69,7 @@ export function isMetByDefinition(result: Result, goal: Goal, { without, unanswe
     "refused",
     "failed",
   );
-  return 2 * sum(Object.values(unanswered)) > last.value;
+  return 2 * errorsIn(rerun) > last.value;
 }
 
 /** The requests that were lost from the start of this fault until a time; 0 if some were lost just before, or another fault was at work. */
@@ -119,13 +119,15 @@ const SAME_SHARE = 0.8;
 
 /** Without a burst, fewer requests fail simply because fewer are sent. The burst is no cause if each kind of requests fares as before. */
 export function onlySendsFewer(result: Result, { rerun, comparison, goals }: Tried): boolean {
-  const { set, asked, unanswered } = rerun;
+  const { asked, unanswered = {} } = rerun.evidence.people ?? {};
   if (goals.length > 0 || comparison.measure !== "unanswered" || asked === undefined) return false;
   const faresAlike = (step: Step) =>
     (unanswered[step] ?? 0) / (asked[step] ?? 0) >=
     (SAME_SHARE * unansweredRequests(result, step).value) / result.totals[step].offered;
   const lost = stepsOf(result).filter((step) => areManyRequests(result, unansweredRequests(result, step)));
-  return set.every((change) => change.startsWith("traffic.")) && lost.length > 0 && lost.every(faresAlike);
+  return (
+    rerun.set.every((change) => change.startsWith("traffic.")) && lost.length > 0 && lost.every(faresAlike)
+  );
 }
 
 /** Whether a change leaves hardly any of the impact that it is told by. */
@@ -141,4 +143,4 @@ export const isWithin = (a: Pick<Comparison, "set">, b: Pick<Comparison, "set">)
   a.set.length < b.set.length && a.set.every((set) => b.set.includes(set));
 
 export const isSingle = ({ groups, rerun }: Tried): boolean =>
-  groups.length <= 1 && (rerun.what === undefined || Object.values(suspectsOf(rerun)).flat().length <= 1);
+  groups.length <= 1 && (rerun.what === undefined || rerun.leftOut.length + rerun.enlarged.length <= 1);

@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import { lateMessagesIn } from "../../result/derived/evidence.ts";
 import {
   isLatenessAllowed,
   isLatenessWithinGoals,
@@ -87,7 +88,7 @@ export function latenessUnexplained(
   if (isLatenessAllowed(result) || isLatenessWithinGoals(result)) return [];
   const isExplained = reruns.some(
     ({ rerun, comparison }) =>
-      comparison.measure === "missing" || sum(Object.values(rerun.late)) < SIMILAR_SAVING_SHARE * late,
+      comparison.measure === "missing" || lateMessagesIn(result, rerun) < SIMILAR_SAVING_SHARE * late,
   );
   return isExplained ? [] : unexplained("late");
 }

@@ -67,13 +67,11 @@ export const decidingDefaultLines = ({ goals = [] }: Result): Line[] =>
 
 export function causeSearchLines(result: Result, findings: readonly Finding[]): Line[] {
   if (findings.some(({ kind }) => kind === "cause" || kind === "tooSmall")) return [];
-  // Older results do not say how a search ended.
-  const older = result.reruns?.some(({ set }) => set.length > 0) ? "complete" : undefined;
   // Below a row that names the full part or a default, "none found" would read as if nothing were known.
   const hasPart = goalsWithMiss(result).some(({ miss }) =>
     miss?.periods.some((one) => one.full ?? one.noConnection ?? one.behind),
   );
-  return withoutFind(result, "why", result.search?.causes ?? older).map((line) =>
+  return withoutFind(result, "why", result.search?.causes).map((line) =>
     (hasPart || result.goals?.some(({ defaults }) => defaults)) && line.kind === "notFound"
       ? { ...line, isDetail: true }
       : line,
@@ -88,18 +86,16 @@ export function fixSearchLines(result: Result, findings: readonly Finding[]): Li
   if (findings.some(({ kind }) => kind === "remedy")) return [];
   if (result.search?.tried?.some(isRejected))
     return [{ question: "help", kind: "notFound", label: "Fix", text: "none found without a drawback" }];
-  const older = result.runsWithoutCure || result.cures ? "complete" : undefined;
-  return withoutFind(result, "help", result.search?.fixes ?? older);
+  return withoutFind(result, "help", result.search?.fixes);
 }
 
 /** What else may help, what was tried in vain, and what was not tried. Beside a fix for all goals, these are details. */
 export function triedLines(result: Result, findings: readonly Finding[], trials: readonly Trial[]): Line[] {
-  const { search, changesTried = [] } = result;
+  const { search } = result;
   const isFixed = findings.some((one) => one.kind === "remedy" && meetsAll(one));
-  const tried =
-    search?.tried
-      ?.filter((change) => trials.every(({ record }) => record !== change))
-      .map((change) => triedText(change)) ?? changesTried;
+  const tried = (search?.tried ?? [])
+    .filter((change) => trials.every(({ record }) => record !== change))
+    .map(triedText);
   const question = "help";
   return [
     ...findings

@@ -1,3 +1,4 @@
+import { errorsIn } from "../../result/derived/evidence.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
@@ -95,7 +96,7 @@ function doubtsOnFix(result: Result, trial: TrialOf<"cure">): Note[] {
   const fix = trial.record;
   const { alsoUnchanged, usuallyUnanswered: typicalErrors, backfires, unsettled } = fix;
   const counted = (value: number) => countIn(result, constant(value));
-  const notes = [...(fix.evidence === undefined ? olderDoubts(fix) : []), ...doubtsOnVerdicts(result, trial)];
+  const notes = doubtsOnVerdicts(result, trial);
   if (alsoUnchanged)
     notes.push(note("seeds", "the unchanged system also misses it with some seeds", alsoUnchanged));
   if (typicalErrors !== undefined)
@@ -118,7 +119,7 @@ function doubtsOnVerdicts(result: Result, trial: TrialOf<"cure">): Note[] {
   const fix = trial.record;
   const notMissed = (result.goals ?? []).filter((goal) => goalCell(result, trial, goal).state !== "missed");
   if (result.goals && notMissed.length === 0) return [];
-  const caveats = (fix.evidence?.caveats ?? []).filter(({ kind }) => !IN_TABLE.includes(kind));
+  const caveats = fix.evidence.caveats.filter(({ kind }) => !IN_TABLE.includes(kind));
   const blindGoals = notMissed.filter((goal) => ignoresErrors(result, fix, goal));
   return [
     ...caveats.map(({ kind, text }) => note(kind, text)),
@@ -127,31 +128,18 @@ function doubtsOnVerdicts(result: Result, trial: TrialOf<"cure">): Note[] {
 }
 
 /** Whether the run's lasting outage also lasts to the end with a fix, and keeps over a tenth of its errors. */
-const isStillDown = (result: Result, { lostUntilMs: lastErrorMs = 0, unanswered: errors }: Cure): boolean =>
-  lastErrorMs >= result.clock.toMs &&
-  errors > TENTH * unansweredRequests(result).value &&
+const isStillDown = (result: Result, fix: Cure): boolean =>
+  (fix.evidence.people?.lostUntilMs ?? 0) >= result.clock.toMs &&
+  errorsIn(fix) > TENTH * unansweredRequests(result).value &&
   hasLastingOutage(result);
 
-/** Older results have their doubts by fix, not by goal. */
-function olderDoubts({ missedByChance, mostlyMissed, unsettled, caveat }: Cure): Note[] {
-  const notes: Note[] = [];
-  if (missedByChance) notes.push(chanceNote(missedByChance));
-  if (mostlyMissed) {
-    const { met = "a few", of: runCount, goals } = mostlyMissed;
-    notes.push(note("chance", `met in only ${met} of ${runCount} runs with different seeds`, goals));
-  }
-  if (unsettled !== undefined) notes.push(note("unsettled", unsettled));
-  if (caveat !== undefined) notes.push(note("harm", caveat));
-  return notes;
-}
-
 /** Whether a goal on latency leaves out the many errors that remain with a fix. */
-function ignoresErrors(result: Result, { unansweredBy = {}, askedBy = {} }: Cure, goal: Goal): boolean {
+function ignoresErrors(result: Result, { evidence: { people } }: Cure, goal: Goal): boolean {
   const { step } = budgetOf(result, goal) ?? {};
   if (goal.figure !== "latency" || typeof step !== "string" || countsUnanswered(goal)) return false;
   return (
-    (unansweredBy[step] ?? 0) >
-    Math.max(REPORTED_MIN * result.scale.k, LOSS_SHARES.some * (askedBy[step] ?? 0))
+    (people?.unanswered[step] ?? 0) >
+    Math.max(REPORTED_MIN * result.scale.k, LOSS_SHARES.some * (people?.asked?.[step] ?? 0))
   );
 }
 

@@ -5,11 +5,11 @@ import type { Result } from "../../result/result.ts";
 import type { Cure } from "../../result/schema/fixes.ts";
 import type { Column } from "../../result/schema/form.ts";
 import type { Rerun } from "../../result/schema/reruns.ts";
-import type { Evidence, TriedChange } from "../../result/schema/trials.ts";
+import type { Evidence, TrialCounts, TriedChange } from "../../result/schema/trials.ts";
 import { capitalised } from "../../result/text/message.ts";
 import { clauseOf, faultName } from "../causes/fault-names.ts";
 import { faultGroupsOf } from "../first-screen/fault-groups.ts";
-import { type Account, accountAt, accountOfFix, rerunAndUnchangedCounts } from "../run/accounts.ts";
+import { type Account, accountAt, accountOfTrial, rerunAndUnchangedCounts } from "../run/accounts.ts";
 import { compareRerun } from "../run/comparison.ts";
 import { comparisonOf, type Finding, type FindingOf } from "../run/finding.ts";
 
@@ -82,7 +82,7 @@ function minorFaults(result: Result, named: readonly Finding[]): Trial[] {
     const at = reruns.findIndex((one) => one.what === undefined && one.without.join() === faults.join());
     const rerun = reruns[at];
     const without = rerun && compareRerun(result, at);
-    if (without?.effect !== "none" || rerun?.lostWrites !== staleness.lostWrites) return [];
+    if (without?.effect !== "none" || rerun?.evidence.people?.lostWrites !== staleness.lostWrites) return [];
     const what = [clauseOf(result, fault) ?? faultName(result, fault)];
     const finding = { question: "why", kind: "harmless", weight: 0, without, what, faults } as const;
     return rerunTrial(result, finding, [finding], true).map((trial) => asContext(trial, "Minor", at));
@@ -122,18 +122,22 @@ function rerunTrial(
 ): Trial[] {
   const at = (result.reruns ?? []).findIndex(({ set }) => set === comparisonOf(finding)?.set);
   const record = result.reruns?.[at];
-  if (record === undefined) return [];
-  const { set, k, evidence } = record;
+  const counts = accountOfTrial(result, "reruns", at);
+  if (record === undefined || counts === undefined) return [];
+  const { set, evidence } = record;
+  const { k } = evidence;
   const letter = (place: number) => ALPHABET[place] ?? String(place + 1);
   const id = letter(all.indexOf(finding));
   const main = finding.kind === "cause" && finding.rest?.main;
   const ids = [...all.flatMap((other, i) => (comparisonOf(other) === main ? letter(i) : [])), id];
   const noun = finding.kind === "harmless" ? "suspect" : "cause";
   const column = { id, kind: finding.kind, title: `without ${noun} ${ids.join("+")}`, set, k, isDetail };
-  const account = { ...accountAt(result, ["reruns", at], k), ...rerunAndUnchangedCounts(result, at)?.after };
+  const account = { ...counts, ...rerunAndUnchangedCounts(result, at)?.after };
   const label = `${capitalised(noun)} ${id}`;
   return [{ kind: "rerun", finding, record, column, label, account, evidence }];
 }
+
+const NO_COUNTS: TrialCounts = { unanswered: {}, late: {} };
 
 export function fixTrial(
   result: Result,
@@ -145,9 +149,7 @@ export function fixTrial(
   const { set, evidence } = record;
   const { k } = result.scale;
   const at = result.cures?.indexOf(record) ?? 0;
-  const account = evidence?.people
-    ? accountAt(result, ["cures", at, "evidence", "people"], k)
-    : accountOfFix(result, at);
+  const account = accountAt(result, ["cures", at, "evidence", "people"], evidence.people ?? NO_COUNTS, k);
   const column: Column = {
     id: `fix ${number}`,
     kind: "remedy",
@@ -163,7 +165,12 @@ function rejectedTrial(result: Result, record: TriedChange, number: number, isDe
   const { set, evidence } = record;
   const { k } = evidence ?? result.scale;
   const at = result.search?.tried?.indexOf(record) ?? 0;
-  const account = accountAt(result, ["search", "tried", at, "evidence", "people"], k);
+  const account = accountAt(
+    result,
+    ["search", "tried", at, "evidence", "people"],
+    evidence?.people ?? NO_COUNTS,
+    k,
+  );
   const id = `option ${number}`;
   const column: Column = { id, kind: "rejected", title: `with ${id}`, set, k, isDetail };
   return { kind: "rejected", record, column, label: `Option ${number}`, account, evidence };

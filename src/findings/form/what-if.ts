@@ -105,7 +105,7 @@ function rowsOfGoal(result: Result, trials: readonly Trial[], goal: Goal): Row[]
 
 /** Without goals, no other cell says how many seeds were tried. */
 function seedRows({ goals, search }: Result, trials: readonly Trial[]): Row[] {
-  if (goals?.length || search === undefined) return [];
+  if (goals?.length || search?.unchanged === undefined) return [];
   const cells = [search.unchanged, ...trials.map(({ evidence }) => evidence)].map((evidence) =>
     evidence ? { text: String(evidence.seeds), value: evidence.seeds } : { text: "-" },
   );
@@ -155,25 +155,13 @@ const isMoot = (result: Result, trial: Trial, goal: Goal): boolean =>
 
 export function goalCell(result: Result, trial: Trial, goal: Goal): Cell {
   if (isMoot(result, trial, goal)) return stateCell("unknown");
-  if (trial.evidence === undefined) return stateCell(olderState(trial, goal));
-  const seeds = trial.evidence.goals[goal.id];
-  return seeds === undefined || (seeds.value === null && seeds.met + seeds.missed === 0)
+  const seeds = trial.evidence?.goals[goal.id];
+  if (seeds === undefined) return stateCell("unknown");
+  const decided = seeds.met + seeds.missed;
+  if (decided + seeds.undecided === 0) return stateCell(seeds.state);
+  return seeds.value === null && decided === 0
     ? stateCell("unknown")
     : seedsCell(result, goal, seeds, seeds.state === "missed");
-}
-
-/** Older results have only lists of goals, and none for a goal that the run itself leaves undecided. */
-function olderState(trial: Trial, { id, isKept }: Goal): GoalState {
-  if (trial.kind === "rejected") return "unknown";
-  const { missed, closeGoals, others = [] } = trial.record;
-  const isIn = (...lists: (readonly string[] | undefined)[]) => lists.some((list) => list?.includes(id));
-  if (isIn(closeGoals)) return "undecided";
-  if (isIn(missed)) return "missed";
-  if (isIn(...others.map((other) => other.missed))) return "undecided";
-  if (trial.kind === "rerun") return isIn(trial.record.onEdge) ? "undecided" : "met";
-  const { goals, unconfirmedGoals, probablyMissed, missedByChance } = trial.record;
-  if (isIn(unconfirmedGoals, probablyMissed, missedByChance?.goals)) return "undecided";
-  return isKept || isIn(goals) ? "met" : "unknown";
 }
 
 /** The heading of a row of counts, and how to read its count from a run. */

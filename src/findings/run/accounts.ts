@@ -3,6 +3,7 @@ import { LONG_MS } from "../../result/derived/loss-windows.ts";
 import { latencyLimits, repeatedMessages, slowerThan } from "../../result/derived/people-of.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import type { Result, Step } from "../../result/result.ts";
+import { type TrialCounts, UNDIVIDED } from "../../result/schema/trials.ts";
 import { hasPackets } from "../../result/steps.ts";
 import {
   constant,
@@ -16,7 +17,7 @@ import {
 } from "../../result/text/message.ts";
 import { budgetOf } from "../first-screen/budget-words.ts";
 
-/** The counts of one run, whichever way they are stored. A member is undefined if an older result lacks that count. */
+/** The counts of one run. A member is undefined if an old release did not record that count. */
 export interface Account {
   /** By request type: errors, all requests, and responses that took over 10 s. */
   readonly unanswered: (step: Step) => SourcedNumber;
@@ -64,74 +65,68 @@ const hasSoldOut = ({ items = {} }: Result): boolean =>
 
 /** Reruns leave out a count of 0. Older results lack it even for the unchanged run. */
 const countsDegraded = (result: Result): boolean =>
-  result.reruns?.some(({ degraded }) => degraded !== undefined) === true &&
+  result.reruns?.some(({ evidence }) => evidence.people?.degraded !== undefined) === true &&
   (result.goals ?? []).some((goal) => goal.isKept === false && budgetOf(result, goal)?.answers === "full");
 
 /** Trials leave out a count of 0. Those of older results lack it even if the run itself lost writes. */
 const countsLostWrites = ({ staleness, search }: Result): boolean =>
   !staleness.lostWrites || search?.unchanged?.people?.lostWrites !== undefined;
 
-export type Path = readonly [list: "reruns" | "cures" | "search", ...Key[]];
+/** Where a result has the counts of another run. */
+type CountsPath =
+  | readonly ["reruns" | "cures", number, "evidence", "people"]
+  | readonly ["reruns" | "cures", number, "others", number]
+  | readonly ["reruns" | "cures", number, "others", number, "unchanged"]
+  | readonly ["search", "tried", number, "evidence", "people"];
 
 /**
- * The counts of another run, which the result stores at a path.
+ * The account of another run, whose counts the result stores at a path.
  *
  * @param k the scale of that run, 1/k
- * @param names the members that hold its counts by request type or queue
  */
-export function accountAt(
-  result: Result,
-  path: Path,
-  k: number,
-  names = { unanswered: "unanswered", asked: "asked", waited: "waited", late: "late" },
-): Account {
-  const record = path.reduce<unknown>((parent, key) => Reflect.get(parent as object, String(key)), result);
-  const member = (name: string): unknown => Reflect.get(record as object, name);
-  const has = (name: string) => member(name) !== undefined;
+export function accountAt(result: Result, path: CountsPath, counts: TrialCounts, k: number): Account {
   const count = (...keys: Key[]) => sumAt(result, ...path, ...keys);
   const countIf = (isKnown: boolean, ...keys: Key[]) => (isKnown ? count(...keys) : undefined);
-  const countByKey = (name: string) => (key: string) => count(name, key);
-  // A count of 0 is not stored. So another member must show that a record is new enough to have the count at all.
+  // A count of 0 is not stored. So `messages` must show that a release counted missing and repeated messages at all.
+  const hasMessages = counts.messages !== undefined;
   return {
-    unanswered: countByKey(names.unanswered),
-    asked: has(names.asked) ? countByKey(names.asked) : undefined,
-    waited: has(names.waited) ? countByKey(names.waited) : undefined,
-    tooSlow: (id) => countIf(Object.hasOwn(member("tooSlow") ?? {}, id), "tooSlow", id),
-    late: typeof member("late") === "object" ? count("late", "*") : countIf(has("late"), "late"),
-    lateIn: typeof member(names.late) === "object" ? countByKey(names.late) : undefined,
-    missing: countIf(has("missing") || has("messages") || path.includes("others"), "missing"),
-    twice: countIf(has("twice") || has("messages"), "twice"),
-    lostWrites: countIf(countsLostWrites(result) && has("asked"), "lostWrites"),
+    unanswered: (step) => count("unanswered", step),
+    asked: counts.asked && ((step) => count("asked", step)),
+    waited: counts.waited && ((step) => count("waited", step)),
+    tooSlow: (id) => countIf(counts.tooSlow?.[id] !== undefined, "tooSlow", id),
+    // Of the gala's queues, only late payments affect users.
+    late: count("late", hasPackets(result) ? "wallet" : "*"),
+    lateIn: UNDIVIDED in counts.late ? undefined : (queue) => count("late", queue),
+    missing: countIf(hasMessages || counts.missing !== undefined, "missing"),
+    twice: countIf(hasMessages || counts.twice !== undefined, "twice"),
+    lostWrites: countIf(countsLostWrites(result), "lostWrites"),
     degraded: count("degraded"),
-    kept: countIf(hasSoldOut(result) && has("asked"), "kept"),
+    kept: countIf(hasSoldOut(result) && counts.kept !== undefined, "kept"),
     k,
   };
 }
 
-export const accountOfFix = (result: Result, index: number): Account =>
-  accountAt(result, ["cures", index], result.scale.k, {
-    unanswered: "unansweredBy",
-    asked: "askedBy",
-    waited: "waitedBy",
-    late: "lateBy",
-  });
+/** The account of the first seed of a rerun or a fix. Undefined unless its errors are known by request type. */
+export function accountOfTrial(result: Result, list: "reruns" | "cures", index: number): Account | undefined {
+  const { people, k = result.scale.k } = result[list]?.[index]?.evidence ?? {};
+  if (people === undefined || UNDIVIDED in people.unanswered) return undefined;
+  return accountAt(result, [list, index, "evidence", "people"], people, k);
+}
 
-/** The counts of a rerun at the scale of the main run, and those of the unchanged run at the rerun's scale. Undefined if the latter is missing. */
+/** The counts of a rerun at the scale of the main run, and those of the unchanged run at the rerun's scale. Undefined if either is missing. */
 export function rerunAndUnchangedCounts(
   result: Result,
   index: number,
 ): { after: Account; unchanged: Account } | undefined {
-  const { reruns = [] } = result;
-  const { k = result.scale.k } = reruns[index] ?? {};
-  const changed = accountAt(result, ["reruns", index], k);
-  if (k === result.scale.k) return { after: changed, unchanged: ownAccount(result) };
-  const unchangedIndex = reruns.findIndex(
-    (rerun) =>
-      rerun.set.length === 0 && rerun.what === undefined && rerun.without.length === 0 && rerun.k === k,
+  const changed = accountOfTrial(result, "reruns", index);
+  if (changed === undefined) return undefined;
+  if (changed.k === result.scale.k) return { after: changed, unchanged: ownAccount(result) };
+  const unchangedIndex = (result.reruns ?? []).findIndex(
+    ({ set, what, without, evidence }) =>
+      set.length === 0 && what === undefined && without.length === 0 && evidence.k === changed.k,
   );
-  if (unchangedIndex < 0) return undefined;
-  const unchanged = accountAt(result, ["reruns", unchangedIndex], k);
-  return { after: estimatedAccount(ownAccount(result), unchanged, changed), unchanged };
+  const unchanged = accountOfTrial(result, "reruns", unchangedIndex);
+  return unchanged && { after: estimatedAccount(ownAccount(result), unchanged, changed), unchanged };
 }
 
 /** The sum of a count over request types. Its formula (`from`) leaves out the terms that are 0. */

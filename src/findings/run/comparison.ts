@@ -2,13 +2,12 @@ import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import type { Result } from "../../result/result.ts";
 import type { OtherSeed } from "../../result/schema/people.ts";
 import { stepsOf, usedSteps } from "../../result/steps.ts";
-import { constant, type Key, minus, type SourcedNumber } from "../../result/text/message.ts";
+import { constant, minus, type SourcedNumber } from "../../result/text/message.ts";
 import {
   type Account,
   accountAt,
-  accountOfFix,
+  accountOfTrial,
   ownAccount,
-  type Path,
   rerunAndUnchangedCounts,
   sumOf,
 } from "./accounts.ts";
@@ -58,19 +57,19 @@ export function compareRerun(result: Result, index: number): Comparison | undefi
   const accounts = overrides.length === 0 ? undefined : rerunAndUnchangedCounts(result, index);
   if (accounts === undefined) return undefined;
   const comparison = compare(result, accounts.after, { overrides, closeGoals, isAdvice: false });
-  const otherSeeds = { others, pairs: pairsOf(result, ["reruns", index], others, accounts.unchanged) };
+  const otherSeeds = { others, pairs: pairsOf(result, "reruns", index, accounts.unchanged) };
   return withOtherSeeds(result, comparison, otherSeeds, (id) => !missed.includes(id));
 }
 
 /** Compares the run with the fix at this index in `cures`. */
 export function compareFix(result: Result, index: number): Comparison | undefined {
   const fix = result.cures?.[index];
-  if (fix?.unansweredBy === undefined) return undefined;
+  const account = accountOfTrial(result, "cures", index);
+  if (fix === undefined || account === undefined) return undefined;
   const { set: overrides, closeGoals = [], others = [], refuses = [], unconfirmedGoals } = fix;
-  const account = accountOfFix(result, index);
   let comparison = compare(result, account, { overrides, closeGoals, refuses, isAdvice: true });
   if (unconfirmedGoals) comparison = { ...comparison, unconfirmedGoals };
-  const otherSeeds = { others, pairs: pairsOf(result, ["cures", index], others, ownAccount(result)) };
+  const otherSeeds = { others, pairs: pairsOf(result, "cures", index, ownAccount(result)) };
   return withOtherSeeds(result, comparison, otherSeeds, (id) => fix.goals.includes(id));
 }
 
@@ -122,13 +121,14 @@ function compare(result: Result, after: Account, changedRun: ChangedRun): Compar
 /**
  * For each other seed, its runs without and with the change.
  *
- * @param path the place of the changed run in the result
  * @param unchanged the unchanged run with the first seed, for older results, which lack that run for other seeds
  */
-function pairsOf(result: Result, path: Path, others: readonly OtherSeed[], unchanged: Account): RunPair[] {
-  return others.map((other, index) => {
-    const accountOf = (...keys: Key[]) => accountAt(result, [...path, "others", index, ...keys], unchanged.k);
-    return new RunPair(other.unchanged === undefined ? unchanged : accountOf("unchanged"), accountOf());
+function pairsOf(result: Result, list: "reruns" | "cures", at: number, unchanged: Account): RunPair[] {
+  const { k } = unchanged;
+  return (result[list]?.[at]?.others ?? []).map((other, index) => {
+    const path = [list, at, "others", index] as const;
+    const before = other.unchanged && accountAt(result, [...path, "unchanged"], other.unchanged, k);
+    return new RunPair(before ?? unchanged, accountAt(result, path, other, k));
   });
 }
 
@@ -182,14 +182,14 @@ function isAlike(comparison: Comparison, other: Counts): boolean {
 
 /** The counts with another seed for which the rerun at this index saves most of an impact that is about as large as the run's. */
 export function gainWithOtherSeed(result: Result, index: number, like: Comparison): Counts | undefined {
-  const { others = [], k = result.scale.k } = result.reruns?.[index] ?? {};
-  const countAt = (...path: Key[]) =>
-    countLike(result, accountAt(result, ["reruns", index, "others", ...path], k), like);
+  const { others = [], evidence } = result.reruns?.[index] ?? {};
+  const { k } = evidence ?? result.scale;
   const impactMin = Math.max(REPORTED_MIN * k, CONFIRMED * like.before.value);
-  for (const [other, { unchanged }] of others.entries()) {
-    if (unchanged === undefined) continue;
-    const before = countAt(other, "unchanged");
-    const after = countAt(other);
+  for (const [place, other] of others.entries()) {
+    if (other.unchanged === undefined) continue;
+    const path = ["reruns", index, "others", place] as const;
+    const before = countLike(result, accountAt(result, [...path, "unchanged"], other.unchanged, k), like);
+    const after = countLike(result, accountAt(result, path, other, k), like);
     if (before.value >= impactMin && after.value < MINOR * before.value) return { before, after };
   }
   return undefined;

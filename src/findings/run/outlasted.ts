@@ -20,9 +20,9 @@ export function isOutlasted(result: Result, sinceMs: number, overMs: number): bo
 
 /** When the losses of the rerun at this index ended, if that was long before the end, and the run itself never recovered. */
 export function recoveryIn(result: Result, at: number): SourcedNumber | undefined {
-  const { lostUntilMs = Number.POSITIVE_INFINITY } = result.reruns?.[at] ?? {};
+  const { lostUntilMs = Number.POSITIVE_INFINITY } = result.reruns?.[at]?.evidence.people ?? {};
   return lostUntilMs + RECOVERY_MS <= result.clock.toMs && hasLastingOutage(result)
-    ? sumAt(result, "reruns", at, "lostUntilMs")
+    ? sumAt(result, "reruns", at, "evidence", "people", "lostUntilMs")
     : undefined;
 }
 

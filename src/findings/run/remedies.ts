@@ -1,3 +1,4 @@
+import { errorsIn } from "../../result/derived/evidence.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import type { Result } from "../../result/result.ts";
 import type { Cure } from "../../result/schema/fixes.ts";
@@ -71,7 +72,7 @@ function wasOnlyLucky(fix: Cure, comparison: Comparison, gainedGoals: readonly s
 /** Whether a fix helps a single request type, and the other types lose over half of what that type gains. */
 function onlyMovesErrors(result: Result, fix: Cure, comparison: Comparison): boolean {
   const helpsOneRequestType = comparison.only?.length === 1;
-  const savedInTotal = unansweredRequests(result).value - fix.unanswered;
+  const savedInTotal = unansweredRequests(result).value - errorsIn(fix);
   return helpsOneRequestType && savedInTotal < savedBy(comparison) / 2;
 }
 

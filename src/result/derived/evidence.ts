@@ -1,7 +1,9 @@
+import { sum } from "d3-array";
 import type { Caveat } from "../figures/figure.ts";
 import type { Goal, Result } from "../result.ts";
 import type { People } from "../schema/people.ts";
 import type { Evidence, GoalEvidence } from "../schema/trials.ts";
+import { hasPackets } from "../steps.ts";
 import { peopleOf } from "./people-of.ts";
 
 type Verdict = Pick<Goal, "id" | "value" | "min" | "max" | "isKept" | "unsettled">;
@@ -33,6 +35,9 @@ export function evidenceOf(k: number, first: JudgedRun, others: readonly JudgedR
   };
 }
 
+/** The record of a change that was not run. */
+export const noEvidence = (k: number): Evidence => ({ k, seeds: 0, goals: {}, caveats: [] });
+
 function goalEvidence({ id, value, isKept, unsettled }: Verdict, runs: readonly JudgedRun[]): GoalEvidence {
   const all = runs.flatMap(({ seed, goals }) =>
     goals.filter((goal) => goal.id === id).map((goal) => ({ ...goal, seed })),
@@ -54,3 +59,15 @@ function goalEvidence({ id, value, isKept, unsettled }: Verdict, runs: readonly 
 
 const isBeyond = ({ value, min, max }: Verdict): boolean =>
   value !== null && (value < (min ?? value) || value > (max ?? value));
+
+type Trial = { readonly evidence: Evidence };
+
+/** The errors of a trial's first seed. */
+export const errorsIn = ({ evidence }: Trial): number =>
+  sum(Object.values(evidence.people?.unanswered ?? {}));
+
+/** The late and missing messages of a trial's first seed. Of the gala's queues, only late payments affect users. */
+export function lateMessagesIn(result: Result, { evidence }: Trial): number {
+  const { late = {} } = evidence.people ?? {};
+  return hasPackets(result) ? (late.wallet ?? 0) : sum(Object.values(late));
+}

@@ -31,7 +31,7 @@ export function peopleOf(result: Result): People {
     ...(lostWrites > 0 && { lostWrites }),
     ...(degraded > 0 && { degraded }),
     ...(sold > 0 && { sold }),
-    ...(kept > 0 && { kept }),
+    ...(Object.keys(items).length > 0 && { kept }),
     asked: byStep((step) => totals[step].offered),
     unanswered: byStep((step) => {
       const { offered, answered } = totals[step];

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { otherSeedSchema, peopleSchema } from "./people.ts";
+import { otherSeedSchema } from "./people.ts";
 import { evidenceSchema } from "./trials.ts";
 
 /** A size that was increased. */
@@ -34,8 +34,6 @@ export const cureSchema = z.strictObject({
   missed: z.array(z.string()).optional(),
   /** Ids of missed goals that it meets with the run's seed, but not with all others. */
   unconfirmedGoals: z.array(z.string()).optional(),
-  /** Ids of goals that it misses with all seeds that were tried, but too narrowly for one run to be sure. */
-  probablyMissed: z.array(z.string()).optional(),
   /** The unconfirmed goals that are beyond their limits in most of many runs, the number of runs that meet all of them, and the number of all runs. */
   mostlyMissed: z
     .strictObject({
@@ -53,31 +51,9 @@ export const cureSchema = z.strictObject({
   alsoUnchanged: z.array(z.string()).optional(),
   /** Why a longer run with it would fare worse: "messages of jobs wait longer and longer, ...". */
   unsettled: z.string().optional(),
-  /** Why the goals that it meets say less than they seem to: "at the end, web was saturated, ...". */
-  caveat: z.string().optional(),
   /** The changes, as `--set` takes them. */
   set: z.array(z.string()),
-  /** Number of requests that still get no answer. */
-  unanswered: z.number().nonnegative(),
-  /** Requests, and unanswered ones, by step; absent in older results. */
-  askedBy: z.record(z.string(), z.number().nonnegative()).optional(),
-  unansweredBy: z.record(z.string(), z.number().nonnegative()).optional(),
-  /** Answers slower than 10 s, by step; absent in older results. */
-  waitedBy: z.record(z.string(), z.number().nonnegative()).optional(),
-  tooSlow: peopleSchema.shape.tooSlow,
-  lostUntilMs: peopleSchema.shape.lostUntilMs,
-  /** Number of answers that lack something; absent without any, and in older results. */
-  degraded: z.number().nonnegative().optional(),
-  /** Number of messages that are still late; absent if none are late in either run. */
-  late: z.number().nonnegative().optional(),
-  /** Late messages by queue; absent with a single queue, and in older results. */
-  lateBy: peopleSchema.shape.late.optional(),
-  /** Number of messages in `late` that never arrive. */
-  missing: z.number().nonnegative().optional(),
-  /** Number of messages that are still handled twice; absent if none are in either run. */
-  twice: z.number().nonnegative().optional(),
-  /** Goals and counts, in the same form for every trial; absent in older results. */
-  evidence: evidenceSchema.optional(),
+  evidence: evidenceSchema,
   /** How users fared with other seeds. */
   others: z.array(otherSeedSchema).optional(),
   /** The change in words, if it is not a size: "keeping at least 20 servers of web". */

@@ -17,7 +17,7 @@ export const peopleSchema = z.strictObject({
   /** Answers that lacked something, and kept units of items that sold out; absent without any, and in older results. */
   degraded: count.optional(),
   sold: count.optional(),
-  /** Kept units of all items, sold out or not; absent without any, and in older results. */
+  /** Kept units of all items, sold out or not; absent without items, and in older results. */
   kept: count.optional(),
   /** Messages in `late` that never arrived; absent without any, and in older results. */
   missing: count.optional(),

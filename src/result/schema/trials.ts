@@ -11,7 +11,7 @@ const goalEvidenceSchema = z.strictObject({
   value: z.number().nullable(),
   /** The verdict with the first seed. */
   state: z.enum(["met", "missed", "undecided"]),
-  /** Number of seeds by verdict, including the first one. */
+  /** Number of seeds by verdict, including the first one. All are 0 if an old release did not count them. */
   met: count,
   missed: count,
   undecided: count,
@@ -23,6 +23,12 @@ const goalEvidenceSchema = z.strictObject({
   unsettled: z.string().optional(),
 });
 
+/** In counts by request type or queue: the key of a total that an old release did not divide. */
+export const UNDIVIDED = "*";
+
+/** Old releases did not count all requests and long waits. */
+const trialCountsSchema = peopleSchema.partial({ asked: true, waited: true });
+
 /** What all runs with one change have shown. Causes, fixes, rejected changes and the unchanged scenario all have this record. */
 export const evidenceSchema = z.strictObject({
   /** The scale, 1/k. */
@@ -31,16 +37,16 @@ export const evidenceSchema = z.strictObject({
   seeds: count,
   /** By id. "answered" is the default goal of scenarios without a goal on requests. */
   goals: z.record(z.string(), goalEvidenceSchema),
-  /** How users fared with the first seed; absent if that run ended early. */
-  people: peopleSchema.optional(),
+  /** How users fared with the first seed; absent without such a run, or if it ended early. */
+  people: trialCountsSchema.optional(),
   /** Why the goals that the first seed meets say less than they seem to. */
   caveats: z.array(caveatSchema),
 });
 
-/** The suspects of a run that looks for a cause, by name: those left out, and sizes that are ten times as large. Absent in older results. */
+/** The suspects of a run that looks for a cause, by name: those left out, and sizes that are ten times as large. */
 export const suspectNames = {
-  leftOut: z.array(z.string()).optional(),
-  enlarged: z.array(z.string()).optional(),
+  leftOut: z.array(z.string()),
+  enlarged: z.array(z.string()),
 };
 
 /** The drawback for which a change is not advised. */
@@ -102,6 +108,7 @@ export const searchSchema = z.strictObject({
 });
 
 export type Evidence = z.infer<typeof evidenceSchema>;
+export type TrialCounts = z.infer<typeof trialCountsSchema>;
 export type GoalEvidence = z.infer<typeof goalEvidenceSchema>;
 export type Drawback = z.infer<typeof drawbackSchema>;
 export type TriedChange = z.infer<typeof triedChangeSchema>;

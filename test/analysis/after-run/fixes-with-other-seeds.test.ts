@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { withUnluckySeed } from "../../../src/analysis/search/fix-with-seeds.ts";
 import { seedsOf } from "../../../src/result/seeds.ts";
 import { run } from "../../../src/run/run.ts";
+import { evidenceWith } from "../../result/sample-result.ts";
 import { explained, questioned } from "../../system/cases/ask.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 import { steady, system } from "../ask/small-system.ts";
@@ -55,7 +56,7 @@ test("A fix whose run has a warning is tried with twenty seeds, and owns up to a
   const fix = (threads: number) => ({
     goals: ["up"],
     set: [`services.shop.threads=${threads}`],
-    unanswered: 0,
+    evidence: evidenceWith({ unanswered: {} }),
     more: [],
   });
   expect((await withUnluckySeed(trials, fix(24), { kept: [] }))?.cure).toMatchObject({

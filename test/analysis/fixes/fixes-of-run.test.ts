@@ -37,7 +37,7 @@ const isKept = async (read: ReturnType<typeof shop>, overrides: readonly string[
 
 test("A run finds the number of threads or servers that meets its goal, and a smaller number that does not.", async () => {
   const read = shop(2);
-  const { cures, tries } = await fixesOfRun(await run(read([])), {
+  const { cures } = await fixesOfRun(await run(read([])), {
     read,
     window: {},
     executor: inProcess(),
@@ -49,7 +49,7 @@ test("A run finds the number of threads or servers that meets its goal, and a sm
   expect(goals).toEqual(["answered"]);
   expect(await isKept(read, set)).toBe(true);
   expect([from < tooFew, tooFew < to]).toEqual([true, true]);
-  expect(tries).toMatchObject([{ from, to, countable: true, missed: 0, isEnough: true }]);
+  expect(cure).toMatchObject({ missed: [], more: [{ isCounted: true }] });
   const [path] = (set[0] ?? "").split("=");
   expect(await isKept(read, [`${path}=${tooFew}`])).toBe(false);
 });
@@ -59,8 +59,6 @@ test("If all goals are met, no changes are tried.", async () => {
   const executor: Executor = { execute: () => Promise.reject(new Error("tried")), close: async () => {} };
   expect(await fixesOfRun(await run(read([])), { read, window: {}, executor })).toEqual({
     cures: [],
-    tries: [],
-    members: {},
     search: {},
   });
 });

@@ -7,6 +7,7 @@ import type { Result } from "../../../src/result/result.ts";
 import type { Rerun } from "../../../src/result/schema/reruns.ts";
 import { cellText } from "../../../src/result/text/report-table.ts";
 import { run } from "../../../src/run/run.ts";
+import { evidenceWith } from "../../result/sample-result.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 
 const SHOP = `
@@ -27,15 +28,20 @@ const lost = async () => {
   const { offered, answered } = (await own).totals["buy" as "shake"];
   return offered - answered.full - answered.degraded;
 };
-const without = async (places: readonly number[], share: number): Promise<Rerun> => ({
+const without = async (places: readonly number[], share: number, k = 1): Promise<Rerun> => ({
   set: places.map((place) => `faults.${place}.off=true`),
   without: [...places],
-  k: 1,
+  leftOut: [],
+  enlarged: [],
   missed: [],
-  late: {},
-  waited: {},
-  asked: { buy: (await own).totals["buy" as "shake"].offered },
-  unanswered: { buy: Math.round(share * (await lost())) },
+  evidence: evidenceWith(
+    {
+      waited: {},
+      asked: { buy: (await own).totals["buy" as "shake"].offered },
+      unanswered: { buy: Math.round(share * (await lost())) },
+    },
+    k,
+  ),
 });
 const withReruns = async (...reruns: Promise<Rerun>[]): Promise<Result> => ({
   ...(await own),
@@ -58,10 +64,9 @@ test("A part that was silent for a minute did not “never answer”.", async ()
 
 test("Runs at a coarser scale are compared with the run's own count.", async () => {
   const coarse = async (set: string[], share: number): Promise<Rerun> => ({
-    ...(await without([0], share)),
+    ...(await without([0], share, 2)),
     set,
     without: set.length === 0 ? [] : [0],
-    k: 2,
   });
   const result = await withReruns(coarse([], 1.2), coarse(["faults.0.off=true"], 0.6));
   const { before, after } = compareRerun(result, 1) ?? {};
@@ -85,10 +90,11 @@ test("More slow answers are no harm if they are a smaller share of more answers.
       set: ["services.shop.servers=10"],
       goals: [],
       more: [],
-      unanswered: unanswered.buy,
-      unansweredBy: unanswered,
-      askedBy: { buy: more * result.totals["buy" as "shake"].offered },
-      waitedBy: { buy: 2000 },
+      evidence: evidenceWith({
+        unanswered,
+        asked: { buy: more * result.totals["buy" as "shake"].offered },
+        waited: { buy: 2000 },
+      }),
     };
     return compareFix({ ...slow, cures: [cure] }, 0)?.worse.length;
   };
@@ -115,10 +121,11 @@ faults:
 test("A fault that harms a rare kind of requests is a cause.", async () => {
   const shop = await run(scenarioOf(TWO_KINDS));
   const { asked, unanswered } = peopleOf(shop);
-  const rerun = { without: [1], k: 1, missed: [], late: {}, waited: {}, asked };
+  const rerun = { without: [1], missed: [], leftOut: [], enlarged: [] };
+  const evidence = evidenceWith({ waited: {}, asked, unanswered: { ...unanswered, pay: 0 } });
   const result = {
     ...shop,
-    reruns: [{ ...rerun, set: ["faults.1.off=true"], unanswered: { ...unanswered, pay: 0 } }],
+    reruns: [{ ...rerun, set: ["faults.1.off=true"], evidence }],
   };
   expect(whys(result)[0]).toMatchObject({ kind: "cause", faults: [1], without: { only: ["pay"] } });
 });

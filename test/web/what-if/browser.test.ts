@@ -12,6 +12,7 @@ import type { Result } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioHash } from "../../../src/scenario/write/canonical.ts";
 import { launch } from "../../report/chromium.ts";
+import { evidenceWith } from "../../result/sample-result.ts";
 import { scenarioOf as loaded } from "../../system/laws/small-night.ts";
 import { tinyNight } from "./tiny-night.ts";
 
@@ -32,10 +33,10 @@ describe("a report that is asked in a real Chromium without a network", () => {
     const tried = (set: string[], without: number[], unanswered: number) => ({
       set,
       without,
-      k: night.scale.k,
+      leftOut: [],
+      enlarged: [],
       missed: [],
-      unanswered: { shake: unanswered },
-      late: {},
+      evidence: evidenceWith({ unanswered: { shake: unanswered } }, night.scale.k),
     });
     const reruns = [tried([], [], 1e6), tried(["faults.0.off=true"], [0], 0)];
     const result = decodeResult(encodeResult({ ...night, reruns, command: "hongbao run FILE" }));

@@ -31,9 +31,7 @@ export function adviceOn(effect: SwitchEffect, baseline: PlanBaseline): SwitchAd
   if (does === "nothing") return undefined;
   const description = descriptionOf(effect, scenario);
   const recordOf = (budgets: readonly string[]) =>
-    trials.withEvidence(
-      fixRecord(result, baseline.outcome, outcome, { ...description, goals: [...budgets] }),
-    );
+    trials.withEvidence(fixRecord(baseline.outcome, outcome, { ...description, goals: [...budgets] }));
   if (does === "helps") {
     const finding = remedies({ ...result, cures: [recordOf(saved)] }).find(
       (finding) => finding.kind === "remedy",

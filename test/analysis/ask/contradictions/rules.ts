@@ -8,6 +8,7 @@ import { settings } from "../../../../src/analysis/fixes/setting-ranges.ts";
 import { windowOf } from "../../../../src/analysis/search/base-run.ts";
 import { memoryStore } from "../../../../src/analysis/search/memory-store.ts";
 import { Trials } from "../../../../src/analysis/search/trials.ts";
+import { errorsIn } from "../../../../src/result/derived/evidence.ts";
 import { unansweredRequests } from "../../../../src/result/derived/unanswered.ts";
 import { seedsOf } from "../../../../src/result/seeds.ts";
 import { run } from "../../../../src/run/run.ts";
@@ -31,7 +32,9 @@ function trialsOf({ text, seed }: Examined): Trials {
 /** The advised change meets the goals that it names and breaks no other. Its figure is that of the printed command. */
 const advice: Rule = async ({ text, own, states }) => {
   const wrong: string[] = [];
-  for (const { goals, set, unanswered } of own.cures ?? []) {
+  for (const fix of own.cures ?? []) {
+    const { goals, set } = fix;
+    const unanswered = Math.round(errorsIn(fix));
     if (set.length === 0) continue;
     const result = await run(scenarioOf(text, set));
     const lost = Math.round(unansweredRequests(result).value);

@@ -43,8 +43,6 @@ export interface Json {
     readonly blast?: { readonly inside: { readonly requests: number } } | null;
   }[];
   readonly findings?: readonly Claim[];
-  readonly reruns?: readonly Tried[];
-  readonly cures?: readonly Tried[];
   readonly books?: Readonly<
     Record<
       string,
@@ -107,15 +105,6 @@ export interface Claim {
   readonly question?: string;
   readonly text: string;
   readonly set?: readonly string[];
-}
-
-/** A change that was tried, also with other seeds. */
-interface Tried {
-  readonly set: readonly string[];
-  readonly k?: number;
-  readonly unanswered: Counts | number;
-  readonly others?: readonly { readonly seed: string }[];
-  readonly mostlyMissed?: { readonly of: number };
 }
 
 /** Runs the system with changes, as `--set` takes them, and perhaps another seed or scale, and returns its `result.json`. */

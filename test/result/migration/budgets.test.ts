@@ -11,7 +11,6 @@ import { renderReport } from "../../../src/report/report.ts";
 import { decodeResult } from "../../../src/result/decode.ts";
 import { encodeResult } from "../../../src/result/encode.ts";
 import { metricNotesOf } from "../../../src/result/figures/metric-notes.ts";
-import { upgradedResult } from "../../../src/result/json/older-budget-texts.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { budgetWords } from "../../../src/result/text/verdict-table.ts";
 import { run } from "../../../src/run/run.ts";
@@ -55,22 +54,22 @@ test.each([
 ])(
   "A result of release %s gets the members of budget “%s” that a new result has.",
   (release, id, members) => {
-    expect(goalOf(upgradedResult(decodeResult(stored(`result-${release}`))), id)).toMatchObject(members);
+    expect(goalOf(decodeResult(stored(`result-${release}`)), id)).toMatchObject(members);
     expect(goalOf(today, id)).toMatchObject(members);
   },
 );
 
 test("A budget of an older result gets no note that its text lacks.", () => {
   const notesOf = ({ goals = [] }: Result) => goals.map(metricNotesOf);
-  expect(notesOf(upgradedResult(decodeResult(stored("result-0.55"))))).toEqual(notesOf(today));
+  expect(notesOf(decodeResult(stored("result-0.55")))).toEqual(notesOf(today));
 });
 
-test("Upgrading a new result changes none of its budgets.", () => {
-  expect(upgradedResult(today).goals).toEqual(today.goals);
+test("The migration changes no budget that has today's members.", () => {
+  expect(decodeResult(JSON.stringify({ ...today, version: 1 })).goals).toEqual(today.goals);
 });
 
-test("An older result that is read and written again keeps its bytes.", () => {
-  const text = stored("result-0.54");
+test("A migrated result that is read and written again keeps its bytes.", () => {
+  const text = encodeResult(decodeResult(stored("result-0.54")));
   expect(encodeResult(decodeResult(text)) === text).toBe(true);
 });
 
@@ -81,7 +80,7 @@ test.each([
   const older = decodeResult(stored("result-0.54"));
   const drawn = draw(older);
   expect(drawn.includes("no answer counting as")).toBe(false);
-  expect(drawn === draw(upgradedResult(older))).toBe(true);
+  expect(drawn === draw(decodeResult(encodeResult(older)))).toBe(true);
 });
 
 test("The verdicts of an older check get their members, and are worded by them.", async () => {

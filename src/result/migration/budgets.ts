@@ -8,7 +8,7 @@ import {
   STALE_READS_METRIC,
   withNotes,
 } from "../figures/metric-text.ts";
-import type { Goal, Result } from "../result.ts";
+import type { Goal } from "../result.ts";
 
 /** Each phrase is followed by a duration. */
 const DURATION_PHRASES = [
@@ -27,14 +27,7 @@ const TOO_FEW = /, of (\d+) simulated: too few to tell$/;
 const MISSED_IN = /, missed in \d+ of \d+ runs$/;
 const CHANCE_DECIDES = "chance decides:";
 
-/**
- * A stored result whose budgets have today's members and words; those of a new result stay the same. Call it before a result is
- * shown or compared. `decodeResult` does not, because a result that is read and written again must keep its bytes.
- */
-export const upgradedResult = (result: Result): Result =>
-  result.goals === undefined ? result : { ...result, goals: result.goals.map(upgradedGoal) };
-
-function upgradedGoal(goal: Goal): Goal {
+export function upgradedGoal(goal: Goal): Goal {
   const text = goal.text.replace(TOO_CLOSE, "").replace(MISSED_IN, "");
   const [, few] = TOO_FEW.exec(text) ?? [];
   return {
