@@ -36,6 +36,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   "whole-check": ["failures", "search", "experiment", "execute", "check", "scenario", "result"],
   "after-run": ["fixes", "causes", "search", "findings", "run", "scenario", "result"],
   ask: [
+    "capacity",
     "failures",
     "fixes",
     "causes",

@@ -28,7 +28,7 @@ import { fittingRange } from "./fitting-range.ts";
 import type { Guess } from "./guess-limit.ts";
 import { type LoadRange, usualLoads } from "./load-range.ts";
 import { checkAt } from "./proof.ts";
-import { type Found, RUNS_MIN, search, searchInside } from "./search.ts";
+import { type Found, firstMissedAfter, RUNS_MIN, search, searchInside } from "./search.ts";
 import { RUNS_BESIDE, systemOf } from "./system.ts";
 import { unlessTooCoarse } from "./too-coarse.ts";
 import {
@@ -67,19 +67,28 @@ interface Outcome extends Found {
   readonly isLeast?: true;
 }
 
+/** A search that has ended. */
+export interface Searched extends LimitSearch {
+  readonly outcome: Outcome;
+  /** Why the range was cut, if it was. */
+  readonly bound: string | undefined;
+  /** The period of the run that was enough to find the limit. */
+  readonly peakWindow: Window | undefined;
+}
+
 /**
- * Searches a range of one key (`axis`) for the value at which the first budget is missed, and returns the result that the command stores.
+ * Searches a range of one key (`axis`) for the value at which the first budget is missed.
  *
  * @param endSeeds number of seeds that have to agree that both ends of the range pass, or that both fail
  * @param known earlier runs at values of the range
  */
-export async function findLimit(
+export async function searchRange(
   axis: string,
   range: Range,
   context: SearchContext,
   endSeeds?: number,
   known?: LoadRange,
-): Promise<CapacityResult> {
+): Promise<Searched> {
   const { trials } = context;
   const architectureAt = (value: number) =>
     trials.scenarioAt(overridesOf([axis], [range.text(value)])) as Scenario;
@@ -88,8 +97,17 @@ export async function findLimit(
     isArchitecture(context) && axis !== LOAD ? fittingRange(range, architectureAt) : { range };
   const limitSearch = { axis, context, tested: searchRunsOf(axis, usefulRange, context, known) };
   const outcome = await outcomeOf(limitSearch, endSeeds, known?.guess);
-  const result = await resultOf(limitSearch, outcome, bound, known?.guess?.window);
+  return { ...limitSearch, outcome, bound, peakWindow: known?.guess?.window };
+}
 
+export const findLimit = async (...terms: Parameters<typeof searchRange>): Promise<CapacityResult> =>
+  limitResultOf(await searchRange(...terms));
+
+/** The result that the command stores. It takes a few more runs, which show what sets the limit. */
+export async function limitResultOf(searched: Searched): Promise<CapacityResult> {
+  const { axis, outcome, context } = searched;
+  const { trials } = context;
+  const result = await resultOf(searched);
   // The scale must be fine enough for the value that the headline names.
   const isAboutUpperEnd = axis === LOAD ? result.status === "all hold" : result.status !== "all hold";
   const namedValue = theLimit(result) ?? (isAboutUpperEnd ? result.to : result.from);
@@ -202,14 +220,8 @@ function limitBelowOverload({ axis, tested: { span }, context }: LimitSearch, br
   return { ...bracket, at, low: capped(bracket.low), high: capped(bracket.high) };
 }
 
-/** @param bound why the range was cut, if it was */
-async function resultOf(
-  limitSearch: LimitSearch,
-  outcome: Outcome,
-  bound: string | undefined,
-  peakWindow: Window | undefined,
-): Promise<CapacityResult> {
-  const { axis, tested, context } = limitSearch;
+async function resultOf(limitSearch: Searched): Promise<CapacityResult> {
+  const { axis, tested, context, outcome, bound, peakWindow } = limitSearch;
   const { span } = tested;
   const { status, bracket, proven, gap, inside } = outcome;
   const table = await tableOf(context, [axis], tested, tested.values);
@@ -228,10 +240,7 @@ async function resultOf(
   });
   const { find, limit } = limitOf(span, bracket);
   const advisedScenario = advisedScenarioOf(limitSearch, status, limit, system);
-  const missedLoad =
-    axis === LOAD && proven
-      ? tested.values.find((load) => load > proven.x && tested.breaks(load))
-      : undefined;
+  const missedLoad = axis === LOAD && proven ? firstMissedAfter(tested, proven.x) : undefined;
   // If only a lack of nodes or quota sets the limit, the report says so, and blames no budget.
   const isClusterLimit = budgetOrder.isGrowing && system?.clusterShortage !== undefined;
   const optionalPlace = (value: number | undefined) =>

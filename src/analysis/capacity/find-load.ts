@@ -14,10 +14,10 @@ import { drawbackOf, effectOf } from "../fixes/drawbacks.ts";
 import { SEEDS, windowOf } from "../search/base-run.ts";
 import { Trials } from "../search/trials.ts";
 import { failureLimits } from "./failure-limits.ts";
-import { findLimit } from "./find-limit.ts";
+import { limitResultOf, type Searched, searchRange } from "./find-limit.ts";
 import { givenRange, rangeAroundLimit } from "./load-range.ts";
 import { RUNS_MIN } from "./search.ts";
-import { steadyLimit } from "./steady.ts";
+import { steadyLimit, withNeedsOfWholeRun } from "./steady.ts";
 import { RUNS_BESIDE } from "./system.ts";
 import { faultlessOverrides, type SearchContext } from "./trying.ts";
 
@@ -108,7 +108,9 @@ async function searchLoads(
   context: SearchContext,
   hasFaults: boolean,
 ): Promise<CapacityResult> {
-  const result = await largestLoad(range, context, hasFaults);
+  const searched = await searchLargestLoad(range, context, hasFaults);
+  const found = await limitResultOf(searched);
+  const result = searched.context.wholeWindow ? await withNeedsOfWholeRun(found, context) : found;
   const { trials, spareRuns, runsMax } = context;
   const limit = limitForFailures(result, architectureOf(trials.scenarioAt([])));
   if (limit === undefined) return result;
@@ -117,17 +119,22 @@ async function searchLoads(
   return afterFailures.length === 0 ? result : { ...result, afterFailures };
 }
 
-async function largestLoad(
+/**
+ * The search for the largest load, of `capacity` and of `ask room`.
+ *
+ * @param hasFaults whether a search without the scenario's faults follows if low loads miss a budget, too
+ */
+export async function searchLargestLoad(
   range: Range | undefined,
   context: SearchContext,
   hasFaults: boolean,
-): Promise<CapacityResult> {
+): Promise<Searched> {
   if (range)
-    return findLimit(LOAD, range, context, hasFaults ? SEEDS : undefined, await givenRange(range, context));
-  const steadyResult = await steadyLimit(context);
-  if (steadyResult !== undefined) return steadyResult;
+    return searchRange(LOAD, range, context, hasFaults ? SEEDS : undefined, await givenRange(range, context));
+  const steady = await steadyLimit(context);
+  if (steady !== undefined) return steady;
   const loadRange = await rangeAroundLimit(context, hasFaults);
-  return findLimit(LOAD, loadRange.range, context, SEEDS, loadRange);
+  return searchRange(LOAD, loadRange.range, context, SEEDS, loadRange);
 }
 
 /** The load up to which failures are tested; undefined if they are not tested. */

@@ -15,6 +15,8 @@ export interface Found {
   proven?: Proven;
   /** The first value that misses a budget, if values between it and the limit meet all. */
   gap?: number;
+  /** Whether some runs near the limit miss a budget by far, while others meet all. */
+  isCollapsing?: boolean;
   notes: Note[];
 }
 
@@ -183,9 +185,14 @@ function foundLimit(tested: SearchRuns, limit: NarrowedLimit, proven: Proven | u
     notes.push({ at: span.text(metAgain[0]), text: "all budgets are met again, beyond the limit" });
 
   // A proven value should vouch for all easier values. It cannot if one of them misses a budget.
-  if (gap !== undefined) return { status: "found", bracket, gap, notes };
-  return proven ? { status: "found", bracket, proven, notes } : { status: "found", bracket, notes };
+  const found: Found = { status: "found", bracket, isCollapsing: collapse !== undefined, notes };
+  if (gap !== undefined) return { ...found, gap };
+  return proven ? { ...found, proven } : found;
 }
+
+/** The least tested load above this one that misses a budget. */
+export const firstMissedAfter = (tested: SearchRuns, load: number): number | undefined =>
+  tested.values.find((other) => other > load && tested.breaks(other));
 
 /** The first value with a collapse, after the proven value and up to the bad one. */
 function firstCollapse(

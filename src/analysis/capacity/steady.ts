@@ -11,7 +11,7 @@ import { SEEDS, windowOf } from "../search/base-run.ts";
 import type { SearchRuns } from "../search/limit/tested.ts";
 import { overridesOf } from "../search/overrides.ts";
 import { demandOf } from "./demand.ts";
-import { findLimit } from "./find-limit.ts";
+import { type Searched, searchRange } from "./find-limit.ts";
 import { ABOVE_SATURATION, EVENTS_MAX, guessAtSaturation, loadWhenFull } from "./guess-limit.ts";
 import { BEYOND_MISS, loadsBetween, runsIn, TIMES_MAX, usualLoads } from "./load-range.ts";
 import { peakWindow } from "./peak.ts";
@@ -33,7 +33,7 @@ interface ShortSearch {
  *
  * @returns undefined if the shortcut does not apply or does not succeed; the caller then searches with whole runs
  */
-export async function steadyLimit(context: SearchContext): Promise<CapacityResult | undefined> {
+export async function steadyLimit(context: SearchContext): Promise<Searched | undefined> {
   const { trials, spareRuns, plan } = context;
   const scenario = architectureOf(trials.scenarioAt([]));
   // There are no spare runs if the command limits the number of runs.
@@ -44,13 +44,20 @@ export async function steadyLimit(context: SearchContext): Promise<CapacityResul
   const shortSearch = await planShortSearch(context, wholeRuns, scenarioLoad);
   if (shortSearch === undefined) return undefined;
 
-  const result = await searchWithShortRuns(context, shortSearch);
-  if (!result?.proven) return undefined;
+  const searched = await searchWithShortRuns(context, shortSearch);
+  return searched?.outcome.proven ? searched : undefined;
+}
 
-  // The busiest second of a short run is less busy, so the sizes that the system needs are read from a whole run.
-  const { needs = [] } = await trials.result(overridesOf([LOAD], [result.proven.at.text]));
-  const demand = demandOf(scenario, trials.setup.window);
-  return result.system ? { ...result, system: { ...result.system, needs, demand } } : result;
+/** The busiest second of a short run is less busy, so the sizes that the system needs are read from a whole run. */
+export async function withNeedsOfWholeRun(
+  result: CapacityResult,
+  { trials }: SearchContext,
+): Promise<CapacityResult> {
+  const { system, proven } = result;
+  if (!system || !proven) return result;
+  const { needs = [] } = await trials.result(overridesOf([LOAD], [proven.at.text]));
+  const demand = demandOf(trials.scenarioAt([]) as Scenario, trials.setup.window);
+  return { ...result, system: { ...system, needs, demand } };
 }
 
 /** Whether each period of a run is like the others, and each budget means the same in a short run. */
@@ -105,7 +112,7 @@ async function planShortSearch(
 async function searchWithShortRuns(
   context: SearchContext,
   { window, todaysLoad, saturatingLoad, lowestLoad, highestLoad }: ShortSearch,
-): Promise<CapacityResult | undefined> {
+): Promise<Searched | undefined> {
   const shortContext = {
     ...context,
     trials: trialsIn(context.trials, window),
@@ -117,7 +124,7 @@ async function searchWithShortRuns(
   await shortRuns.test([todaysLoad], 1);
   const guess = await guessAtSaturation(shortContext, shortRuns, todaysLoad, saturatingLoad);
   if (guess === undefined) return undefined;
-  return findLimit(LOAD, range, shortContext, SEEDS, { range, tested: shortRuns, guess });
+  return searchRange(LOAD, range, shortContext, SEEDS, { range, tested: shortRuns, guess });
 }
 
 /** The command's flags, with `--to` set to the end of a window. */

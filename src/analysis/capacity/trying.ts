@@ -1,3 +1,4 @@
+import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { BudgetValues } from "../../result/capacity/curve.ts";
 import type { System } from "../../result/capacity/system.ts";
@@ -77,19 +78,18 @@ export function replicationsAtPoints(
   );
 }
 
-/** Lets the proofs of a search rest on whole checks. */
+/** Lets the proofs of a search rest on whole checks of its budgets. */
 export function confirmWithChecks(
   tested: SearchRuns<SearchSpace>,
-  { trials, wholeWindow = trials.setup.window }: SearchContext,
+  { trials, limits, wholeWindow = trials.setup.window }: SearchContext,
   axes: readonly string[],
 ): void {
   tested.confirm = async (x) => {
     const overrides = overridesOf(axes, tested.span.texts(x));
     const checked = await printedCheck(trialsIn(trials, wholeWindow), overrides, "budgets");
-    return {
-      seeds: checked.replications.length,
-      open: notPassedIn(checked, trials.scenarioAt(overrides)).ofRuns,
-    };
+    const { ofRuns } = notPassedIn(checked, trials.scenarioAt(overrides));
+    const open = ofRuns.filter((verdict) => limits.some(({ id }) => id === budgetIdOf(verdict)));
+    return { seeds: checked.replications.length, open };
   };
 }
 

@@ -13,9 +13,8 @@ const MARGIN = 1.5;
  * Losses after which an availability goal is certainly missed, so that a run may end early.
  *
  * @param before a complete run, for the number of requests
- * @param load factor on the traffic of that run
  */
-export function lossLimitsOf(scenario: Scenario, before: TrialOutcome, load = 1): LossLimit[] {
+export function lossLimitsOf(scenario: Scenario, before: TrialOutcome): LossLimit[] {
   const allSteps = reportedSteps(scenario);
   return scenario.budgets.flatMap((budget) => {
     if (budget.figure !== "availability" || budget.min === undefined || budget.severity !== "error")
@@ -30,7 +29,7 @@ export function lossLimitsOf(scenario: Scenario, before: TrialOutcome, load = 1)
         ? allSteps.flatMap(({ name, core }) => (core || of === "whole" ? [name] : []))
         : of;
     const offered = steps.reduce((sum, step) => sum + before.affectedCount("asked", step), 0);
-    return [{ goal: id, steps: [...steps], unanswered: Math.max(1, MARGIN * load * (1 - min) * offered) }];
+    return [{ goal: id, steps: [...steps], unanswered: Math.max(1, MARGIN * (1 - min) * offered) }];
   });
 }
 

@@ -6,6 +6,7 @@ import { findMix } from "../../analysis/capacity/mix/find-mix.ts";
 import { atMostWork, inWholeWorkRange } from "../../analysis/capacity/most-work.ts";
 import { withOrder } from "../../analysis/capacity/order/with-order.ts";
 import { runAtLimit } from "../../analysis/capacity/run-at-limit.ts";
+import { SPARE_RUNS } from "../../analysis/capacity/run-limits.ts";
 import type { SearchContext } from "../../analysis/capacity/trying.ts";
 import { buildVersion } from "../../analysis/execute/build-version.ts";
 import { withRequired } from "../../analysis/experiment/budgets.ts";
@@ -27,7 +28,6 @@ import { SoFarFile } from "../sweep/so-far-file.ts";
 import type { SearchRunsContext } from "../with-runs.ts";
 import { overridesAt, type Ranges } from "./ranges.ts";
 import type { CapacitySearch } from "./read-search.ts";
-import { SPARE_RUNS } from "./run-limits.ts";
 
 /** Searches for the limit of one range, or for the cheapest mix of several, and delivers the result. */
 export async function findCapacity(

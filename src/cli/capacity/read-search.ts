@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { runsBeside } from "../../analysis/capacity/find-load.ts";
 import { overridesForPlan } from "../../analysis/capacity/load-range.ts";
 import type { PricedMixes } from "../../analysis/capacity/mix/find-mix.ts";
+import { MIX_RUNS, RUNS } from "../../analysis/capacity/run-limits.ts";
 import { RUNS_MIN } from "../../analysis/capacity/search.ts";
 import type { Window } from "../../analysis/execute/task.ts";
 import { goalsForQueues, withRequired } from "../../analysis/experiment/budgets.ts";
@@ -24,7 +25,6 @@ import { windowOptions } from "../options/window-options.ts";
 import { fileWord } from "../repeat-command.ts";
 import { searchedWindow } from "../sweep/searched-window.ts";
 import { endsOf, type Plan, planOption, pricedMixes, type Ranges, rangesOf } from "./ranges.ts";
-import { MIX_RUNS, RUNS } from "./run-limits.ts";
 
 /** What the command line of `hongbao capacity` says, checked against the scenario. */
 export interface CapacitySearch {

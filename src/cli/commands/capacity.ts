@@ -1,9 +1,9 @@
 import { join } from "node:path";
+import { MIX_RUNS, RUNS } from "../../analysis/capacity/run-limits.ts";
 import { SWEEP_TABLE_FILES } from "../../result/csv/table-files.ts";
 import { durationText } from "../../result/number-text.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { CapacitySearch } from "../capacity/read-search.ts";
-import { MIX_RUNS, RUNS } from "../capacity/run-limits.ts";
 import { noteUnjudgedGoals } from "../check/unjudged-budgets.ts";
 import {
   type Arguments,

@@ -1,7 +1,7 @@
 import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
-import { limitsOf } from "../../../scenario/budgets/limits-of.ts";
 import type { Limit } from "../../check/limit.ts";
+import { searchLimitsOf } from "../../experiment/left-to-gate.ts";
 import { SEEDS } from "../../search/base-run.ts";
 import { lossesOfOne } from "../../search/losses.ts";
 import type { TrialOutcome } from "../../search/outcome.ts";
@@ -26,12 +26,10 @@ export interface BudgetChoice {
   readonly needingLoad: readonly string[];
   /** Left out: decided by a handful of requests, so that any load meets or misses them by chance. */
   readonly byChance: readonly string[];
-  /** Left out: an earlier search found that seeds disagree on them even far below the limit. */
-  readonly unsteady: readonly string[];
 }
 
 /** Runs the current load, and chooses the budgets for the search. A budget is left out unless it is met below some load and missed above it. */
-export async function chooseBudgets(variant: Variant, unsteady: readonly string[]): Promise<BudgetChoice> {
+export async function chooseBudgets(variant: Variant): Promise<BudgetChoice> {
   const current = await runCurrentLoad(variant);
   const missedNow = current.goalsThatAre("missed");
   const lowest = missedNow.length > 0 ? await runAt(variant, LOAD_MIN, SEEDS) : undefined;
@@ -44,19 +42,13 @@ export async function chooseBudgets(variant: Variant, unsteady: readonly string[
   const otherBudgets = allBudgets.filter((budget) => !alwaysMissed.includes(budget));
   const byChance = await decidedByChance(variant, current, otherBudgets);
 
-  const leftOut = [
-    ...alwaysMissed,
-    ...needingLoad,
-    ...byChance,
-    ...unsteady,
-    ...current.goalsThatAre("unseen"),
-  ];
+  const leftOut = [...alwaysMissed, ...needingLoad, ...byChance, ...current.goalsThatAre("unseen")];
   // A budget has a result for each of its regions or components, such as `core[sz]`. One of them leaves the whole budget out.
   const leftOutIds = leftOut.map((id) => budgetIdOf({ id }));
-  const limits = limitsOf(variant.scenario).filter(({ id }) => !leftOutIds.includes(id));
+  const limits = searchLimitsOf(variant.scenario).filter(({ id }) => !leftOutIds.includes(id));
   const requiredIds = limits.filter(({ severity }) => severity === "error").map(({ id }) => id);
   const judged = allBudgets.filter((id) => requiredIds.includes(budgetIdOf({ id })));
-  return { current, lowest, judged, limits, alwaysMissed, needingLoad, byChance, unsteady };
+  return { current, lowest, judged, limits, alwaysMissed, needingLoad, byChance };
 }
 
 /** One seed is enough if it misses no budget. Otherwise more seeds run, each only until it has missed the same budget. */

@@ -1,20 +1,14 @@
-/**
- * Finds the highest load at which a scenario meets its budgets:
- *
- *     1. chooseBudgets   leave out the budgets that no load decides
- *     2. estimateLimit   find the limit roughly, with cheap runs
- *     3. searchNear      bisect near that estimate
- *     4. confirmLimit    move away from the limit on both sides until all seeds agree (`confirm-limit.ts`)
- *
- * If seeds disagree on a budget even far below the limit, the search begins again without that budget.
- */
+/** Finds the highest load at which a scenario meets its budgets: by the search of `hongbao capacity`, without the budgets that no load decides. */
+import type { Searched } from "../../capacity/find-limit.ts";
+import { searchLargestLoad } from "../../capacity/find-load.ts";
+import { atMostWork } from "../../capacity/most-work.ts";
+import { RUNS, SPARE_RUNS } from "../../capacity/run-limits.ts";
+import { firstMissedAfter } from "../../capacity/search.ts";
 import { SEEDS } from "../../search/base-run.ts";
-import { findBoundary } from "../../search/limit/boundary.ts";
-import { searchNear } from "../../search/limit/search.ts";
+import type { Bracket } from "../../search/limit/bracket.ts";
 import type { TrialOutcome } from "../../search/outcome.ts";
 import { type BudgetChoice, chooseBudgets } from "./choose-budgets.ts";
-import { type ConfirmedLimit, confirmLimit, type UnsteadyBudgets, unmetBudgets } from "./confirm-limit.ts";
-import { LOAD_MAX, LOAD_MIN, runAt, searchRunsOf, trialAt, type Variant } from "./load-runs.ts";
+import { runAt, type Variant } from "./load-runs.ts";
 import {
   type ImpactsAtLoad,
   lowestLoadWithImpacts,
@@ -22,36 +16,36 @@ import {
   uncoveredImpacts,
 } from "./uncovered-impact.ts";
 
-/** The estimate uses a scale this many times as coarse. */
-const COARSER = 4;
-/** The loads that the estimate tries, and its precision as a factor. */
-const ESTIMATE_STEPS = {
-  up: [1.2, 1.6, 2.5, 4, LOAD_MAX],
-  down: [1 / 1.2, 1 / 1.6, 1 / 2.5, 1 / 4, LOAD_MIN],
-  close: 1.1,
-};
-/** The limit is interpolated between two loads that differ by at most this share. */
-const BRACKET_SHARE_MAX = 0.03;
-/** Seeds may disagree at the current load just because the limit is near, unless the limit is above this load. */
-const AMPLE_LOAD = 1.15;
-
-/** The highest tested load that meets the judged budgets. */
-export interface SafeLoad {
+export interface TestedLoad {
   readonly load: number;
   readonly outcome: TrialOutcome;
+}
+
+/** The highest load that has passed a check; if the search found no limit, the highest that it ran. */
+export interface SafeLoad extends TestedLoad {
   /** Impacts without a budget that it has and the current load has not. */
   readonly uncovered: ImpactsAtLoad;
 }
 
+export interface LoadLimit {
+  readonly kind: "limit";
+  readonly limit: Pick<Bracket, "at" | "low" | "high">;
+  /** The budgets that are missed first as the load grows. */
+  readonly firstMissed: readonly string[];
+  /** Undefined if no load near the limit passes a check, or there is a `gap`. */
+  readonly safe: SafeLoad | undefined;
+  readonly unsafe: TestedLoad;
+  /** The number of seeds at the safe load, if some seeds collapse near the limit and others do not. */
+  readonly tippingRuns: number | undefined;
+  /** A load far below the limit that misses budgets nevertheless, as with a scaling rule that stops too many servers. */
+  readonly gap: TestedLoad | undefined;
+}
+
 type SearchResult =
-  | { readonly kind: "no budget to judge" }
+  | { readonly kind: "no budget to judge"; readonly safe?: undefined }
   | { readonly kind: "met at highest load"; readonly safe: SafeLoad }
-  | {
-      readonly kind: "missed at lowest load";
-      readonly firstMissed: readonly string[];
-      readonly lowest: TrialOutcome;
-    }
-  | (ConfirmedLimit & { readonly safe: SafeLoad });
+  | { readonly kind: "no load meets"; readonly safe?: undefined; readonly firstMissed: readonly string[] }
+  | LoadLimit;
 
 export type LoadHeadroom = BudgetChoice &
   SearchResult & {
@@ -59,67 +53,48 @@ export type LoadHeadroom = BudgetChoice &
     readonly uncoveredNow: readonly UncoveredImpact[];
   };
 
-/** @param unsteady budgets to leave out, because seeds disagree on them far below the limit */
-export async function findHeadroom(
-  variant: Variant,
-  unsteady: readonly string[] = [],
-): Promise<LoadHeadroom> {
-  const choice = await chooseBudgets(variant, unsteady);
-  const isMissedNow = choice.current.goalsThatAre("missed").length > 0;
-  const uncoveredNow = isMissedNow ? [] : uncoveredImpacts(variant.scenario, choice.current);
-  const result = await searchLimit(variant, choice, uncoveredNow);
-  if (result.kind === "unsteady") return findHeadroom(variant, [...unsteady, ...result.budgets]);
-  return { ...choice, ...result, uncoveredNow };
+export async function findHeadroom(variant: Variant): Promise<LoadHeadroom> {
+  const choice = await chooseBudgets(variant);
+  const { current, judged, limits } = choice;
+  const isMissedNow = current.goalsThatAre("missed").length > 0;
+  const uncoveredNow = isMissedNow ? [] : uncoveredImpacts(variant.scenario, current);
+  if (judged.length === 0) return { ...choice, uncoveredNow, kind: "no budget to judge" };
+  const trials = variant.trials.on(variant.overrides);
+  const spareRuns = trials.hasRunsToSpare ? SPARE_RUNS : 0;
+  const context = { trials, limits, runsMax: RUNS, spareRuns, flags: [], command: "" };
+  const searched = await searchLargestLoad(undefined, atMostWork(context), false);
+  return { ...choice, uncoveredNow, ...(await resultOf(variant, searched, uncoveredNow)) };
 }
 
-async function searchLimit(
+/** Reads a search, whose values are those of `traffic.load`. */
+async function resultOf(
   variant: Variant,
-  choice: BudgetChoice,
+  { tested, outcome: { status, bracket, proven, gap, isCollapsing } }: Searched,
   uncoveredNow: readonly UncoveredImpact[],
-): Promise<SearchResult | UnsteadyBudgets> {
-  const { current, limits, judged } = choice;
-  if (judged.length === 0) return { kind: "no budget to judge" };
-  const estimate = await estimateLimit(variant, choice);
-  const runs = searchRunsOf(variant, limits, { stopEarlyFrom: current });
-  const bracket = await searchNear(runs, estimate, { seeds: SEEDS, close: BRACKET_SHARE_MAX });
-  if (bracket === "none holds" || bracket === "no data") {
-    const firstMissed = runs.broken(LOAD_MIN).map(({ id }) => id);
-    return { kind: "missed at lowest load", firstMissed, lowest: await runAt(variant, LOAD_MIN, SEEDS) };
-  }
+): Promise<SearchResult> {
+  const own = variant.scenario.traffic.load ?? 1;
+  const brokenAt = (value: number) => tested.broken(value).map(({ id }) => id);
+  const testedLoad = async (value: number, seeds: number): Promise<TestedLoad> => ({
+    load: value / own,
+    outcome: await runAt(variant, value / own, seeds),
+  });
+  const safeLoad = async (value: number): Promise<SafeLoad> => ({
+    ...(await testedLoad(value, 1)),
+    uncovered: await lowestLoadWithImpacts(variant, value / own, uncoveredNow),
+  });
+  if (status === "all hold") return { kind: "met at highest load", safe: await safeLoad(tested.span.last) };
+  if (bracket === undefined)
+    return { kind: "no load meets", firstMissed: brokenAt(firstMissedAfter(tested, 0) ?? 0) };
 
-  // To report headroom is to say that the current load is safe, and only one seed may have run it so far.
-  const hasHeadroom = bracket === "all hold" || bracket.good > AMPLE_LOAD;
-  const confirmations = hasHeadroom ? [await runAt(variant, 1, current.seedsAtLimit)] : [];
-  const unmetNow = confirmations.flatMap((outcome) => unmetBudgets(outcome, choice));
-  if (unmetNow.length > 0) return { kind: "unsteady", budgets: unmetNow };
-
-  if (bracket === "all hold")
-    return { kind: "met at highest load", safe: await inspectSafeLoad(variant, LOAD_MAX, uncoveredNow) };
-  const confirmed = await confirmLimit(variant, choice, { ...bracket, runs, confirmations });
-  if (confirmed.kind === "unsteady") return confirmed;
-  return { ...confirmed, safe: await inspectSafeLoad(variant, confirmed.limit.safe, uncoveredNow) };
-}
-
-/** A rough limit, from one seed at a coarse scale. It ignores budgets whose verdict at the current load changes with the scale. */
-async function estimateLimit(variant: Variant, { current, limits }: BudgetChoice): Promise<number> {
-  const fineK = variant.trials.setup.window.k;
-  const k = current.isQuick ? fineK : COARSER * fineK;
-  const coarse = await variant.trials.runOne(trialAt(variant, 1, 1, k));
-  const reliableLimits = limits.filter(({ id }) => coarse.stateOf(id) === current.stateOf(id));
-  const runs = searchRunsOf(variant, reliableLimits, { k, stopEarlyFrom: current });
-  const isMetAt = async (load: number) => {
-    await runs.test([load], 1);
-    return runs.holds(load);
+  const { at, low, high, first, good, bad } = bracket;
+  const missed = firstMissedAfter(tested, proven?.x ?? good) ?? bad;
+  return {
+    kind: "limit",
+    limit: { at: at / own, low: low / own, high: high / own },
+    firstMissed: [...new Set([...(first === undefined ? [] : [first]), ...brokenAt(missed)])],
+    safe: proven && (await safeLoad(proven.x)),
+    unsafe: await testedLoad(missed, Math.max(SEEDS, tested.replications(missed).length)),
+    tippingRuns: isCollapsing ? proven?.seeds : undefined,
+    gap: gap === undefined ? undefined : await testedLoad(gap, SEEDS),
   };
-  const { holds, fails } = await findBoundary(await isMetAt(1), isMetAt, ESTIMATE_STEPS);
-  return Math.sqrt((holds ?? LOAD_MIN) * (fails ?? LOAD_MAX));
-}
-
-async function inspectSafeLoad(
-  variant: Variant,
-  load: number,
-  uncoveredNow: readonly UncoveredImpact[],
-): Promise<SafeLoad> {
-  const outcome = await runAt(variant, load, 1);
-  return { load, outcome, uncovered: await lowestLoadWithImpacts(variant, load, uncoveredNow) };
 }

@@ -5,19 +5,24 @@ import { LOSS_SHARES } from "../../../result/derived/losses.ts";
 import { factorText, percentText } from "../../../result/number-text.ts";
 import { faultsUnderSuspicion } from "../../changes/suspects/suspects.ts";
 import { OWN_RUN } from "../../search/doubts.ts";
-import type { Bracket } from "../../search/limit/bracket.ts";
 import type { TrialOutcome } from "../../search/outcome.ts";
 import { type Try, testedAt } from "../../search/trial-records.ts";
 import type { AnswerDetails, Experiment } from "../answer-details.ts";
-import type { ConfirmedLimit } from "./confirm-limit.ts";
-import { findHeadroom, type LoadHeadroom } from "./find-headroom.ts";
-import { LOAD_MAX } from "./load-runs.ts";
+import {
+  findHeadroom,
+  type LoadHeadroom,
+  type LoadLimit,
+  type SafeLoad,
+  type TestedLoad,
+} from "./find-headroom.ts";
 import { uncoveredText } from "./uncovered-impact.ts";
 
 /** A limit this close to the current load counts as equal. */
 const NEAR = 0.05;
 /** The safe and the unsafe load differ by more than this factor only if seeds disagreed between them. */
 const WIDE = 1.25;
+/** An estimate of the limit is too rough to print if its interval is wider than this share. */
+const ROUGH = 0.1;
 
 /** Answers `hongbao ask room`: how much can the load grow? A scenario with faults is searched twice: with them, and without them. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
@@ -67,22 +72,24 @@ function repeats(finding: AnswerFinding, earlier: AnswerFinding): boolean {
 
 /** The runs at the safe and the unsafe load, unless that is the current one. */
 function triedLoads(headroom: LoadHeadroom, loadText: LoadText, suffix: string): Try[] {
-  const runs: { load: number; outcome: TrialOutcome }[] = [];
-  if ("safe" in headroom) runs.push(headroom.safe);
-  if (headroom.kind === "limit") runs.push({ load: headroom.limit.unsafe, outcome: headroom.unsafeOutcome });
+  const runs = [
+    ...(headroom.safe ? [{ ...headroom.safe, load: printedLoad(headroom.safe.load, "down") }] : []),
+    ...(headroom.kind === "limit"
+      ? [{ ...headroom.unsafe, load: printedLoad(headroom.unsafe.load, "up") }]
+      : []),
+  ];
   return runs
     .filter(({ load }) => load !== 1)
     .map(({ load, outcome }) => ({ what: `${loadText(load)}${suffix}`, outcome }));
 }
 
 function toneOf(headroom: LoadHeadroom): AnswerDetails["tone"] {
-  const { alwaysMissed, byChance, unsteady } = headroom;
-  if (alwaysMissed.length + unsteadyAndMissed(headroom).length > 0) return "bad";
-  if (byChance.length + unsteady.length > 0 || hasUncoveredImpact(headroom)) return "warn";
-  if (!("safe" in headroom)) return "bad";
-  if (headroom.kind === "limit" && isAtCurrentLoad(headroom.limit)) return "warn";
-  if (headroom.kind === "limit" && headroom.limit.at < 1) return "bad";
-  return safeLoadCaveat(headroom) ? "warn" : "good";
+  if (headroom.alwaysMissed.length > 0) return "bad";
+  if (headroom.byChance.length > 0 || hasUncoveredImpact(headroom)) return "warn";
+  if (headroom.kind !== "limit" && headroom.kind !== "met at highest load") return "bad";
+  if (headroom.kind === "limit" && headroom.limit.high < 1) return "bad";
+  const { safe } = headroom;
+  return safe === undefined || safe.load < 1 || safeLoadCaveat(headroom, safe) ? "warn" : "good";
 }
 
 /**
@@ -93,21 +100,18 @@ function toneOf(headroom: LoadHeadroom): AnswerDetails["tone"] {
 function findingsOf(headroom: LoadHeadroom, loadText: LoadText, given?: string): AnswerFinding[] {
   const limits = missedAtAnyLoad(headroom).map((fails): LimitFinding => ({ kind: "limit", fails }));
   const findings: AnswerFinding[] = [...limits, { kind: "byChance", all: headroom.byChance }];
-  if (headroom.kind === "met at highest load")
-    findings.push({ kind: "limit", holds: metAt(`even at ${LOAD_MAX} times the current load`, headroom) });
-  if (headroom.kind === "limit") {
-    findings.push(limitFinding(headroom, loadText, given === undefined));
-    if (headroom.tippingRuns !== undefined) findings.push({ kind: "tipping", runs: headroom.tippingRuns });
+  if (headroom.kind === "met at highest load") {
+    const at = `even ${loadText(printedLoad(headroom.safe.load, "down"))}`;
+    findings.push({ kind: "limit", holds: metAt(at, headroom) });
   }
-  findings.push(...impactFindings(headroom, loadText));
-  if (headroom.kind === "limit" && headroom.gap !== undefined)
-    findings.push({ kind: "limit", fails: { at: loadText(headroom.gap.load), missed: headroom.gap.missed } });
-  const missedNow = unsteadyAndMissed(headroom);
-  findings.push(
-    { kind: "needingLoad", all: headroom.needingLoad },
-    { kind: "noLimit", all: missedNow },
-    { kind: "close", all: headroom.unsteady.filter((budget) => !missedNow.includes(budget)) },
-  );
+  if (headroom.kind === "limit") {
+    const { safe, gap, tippingRuns, firstMissed, judged } = headroom;
+    findings.push(limitFinding(headroom, loadText, given === undefined));
+    if (tippingRuns !== undefined) findings.push({ kind: "tipping", runs: tippingRuns });
+    if (gap !== undefined) findings.push({ kind: "limit", fails: missedAt(loadText(gap.load), gap, judged) });
+    else if (safe === undefined) findings.push({ kind: "unproven", all: firstMissed });
+  }
+  findings.push(...impactFindings(headroom, loadText), { kind: "needingLoad", all: headroom.needingLoad });
   if (given === undefined) return findings;
   return findings.map((finding) => (finding.kind === "limit" ? { ...finding, given } : finding));
 }
@@ -119,31 +123,39 @@ function metAt(at: string, { current, judged }: LoadHeadroom): NonNullable<Limit
 
 /** Names the safe and the unsafe load, which were both run. Budgets are never called met at the estimate between them: half of the runs there miss one. */
 function limitFinding(
-  headroom: LoadHeadroom & ConfirmedLimit,
+  headroom: LoadHeadroom & LoadLimit,
   loadText: LoadText,
   isAsWritten: boolean,
 ): LimitFinding {
-  const { limit, firstMissed, undecided, whyNoVerdict: why, gap } = headroom;
-  const { about, safe, unsafe } = limit;
-  const spansCurrentLoad = safe < 1 && unsafe > 1;
+  const { limit, firstMissed, current } = headroom;
+  const safe = headroom.safe && printedLoad(headroom.safe.load, "down");
+  const unsafe = printedLoad(headroom.unsafe.load, "up");
+  const spansCurrentLoad = safe !== undefined && safe < 1 && unsafe > 1;
   // "At 95 % and at 105 % of the current load" is easier to compare than "at 95 %, and with 5 % more".
   const text = spansCurrentLoad && unsafe < 2 ? shareOfLoadText : loadText;
-  let estimate: string | undefined;
-  if (about !== undefined)
-    estimate = isAtCurrentLoad(limit) || about === 1 ? "at about the current load" : text(about, "about ");
-
-  const missed = firstMissed.filter((budget) => !undecided.includes(budget));
+  const about = Math.max(safe ?? 0, Math.min(unsafe, printedLoad(limit.at, "down")));
+  const isAtCurrentLoad = about === 1 || (limit.low < 1 && limit.high > 1 && Math.abs(limit.at - 1) < NEAR);
+  const estimate = isAtCurrentLoad ? "at about the current load" : text(about, "about ");
   const finding = {
     kind: "limit",
-    holds: metAt(text(safe, gap === undefined ? "up to " : ""), headroom),
-    hasNoHeadroom: isAsWritten && missed.length > 0 && unsafe <= 1,
-    estimate,
-    isWide: unsafe > WIDE * safe,
-    isAroundCurrent: firstMissed.length > 0 && spansCurrentLoad,
+    fails: missedAt(text(unsafe), headroom.unsafe, firstMissed),
+    hasNoHeadroom: isAsWritten && unsafe <= 1 && firstMissed.some((id) => current.stateOf(id) === "missed"),
+    estimate: limit.high - limit.low <= ROUGH * limit.at ? estimate : undefined,
+    isWide: safe !== undefined && unsafe > WIDE * safe,
+    isAroundCurrent: spansCurrentLoad,
   } as const;
-  if (firstMissed.length === 0) return finding;
-  const fails = { at: text(unsafe), missed, undecided };
-  return { ...finding, fails: why ? { ...fails, why } : fails };
+  return safe === undefined ? finding : { ...finding, holds: metAt(text(safe, "up to "), headroom) };
+}
+
+/** Budgets whose estimate is beyond the limit at a load. They only "may be missed" unless the seeds agree. */
+function missedAt(at: string, { outcome }: TestedLoad, budgets: readonly string[]): Tested {
+  const { missed, undecided = [], why } = testedAt(at, outcome, budgets);
+  return {
+    at,
+    missed,
+    undecided: missed.length + undecided.length > 0 ? undecided : budgets,
+    ...(why && { why }),
+  };
 }
 
 /** What goes wrong at loads that meet the budgets. */
@@ -151,31 +163,27 @@ function impactFindings(headroom: LoadHeadroom, loadText: LoadText): AnswerFindi
   const findings: AnswerFinding[] = [
     { kind: "uncovered", all: headroom.uncoveredNow.map(uncoveredText), tried: "even at the current load" },
   ];
-  if (!("safe" in headroom)) return findings;
-  const { load, impacts } = headroom.safe.uncovered;
+  const { safe } = headroom;
+  if (safe === undefined) return findings;
+  const { load, impacts } = safe.uncovered;
   findings.push({
     kind: "uncovered",
     all: impacts.map(uncoveredText),
-    tried: `${load > 1 ? "" : "even "}${loadText(load)}`,
+    tried: `${load > 1 ? "" : "even "}${loadText(printedLoad(load, "down"))}`,
   });
-  const caveat = hasUncoveredImpact(headroom) ? undefined : safeLoadCaveat(headroom);
+  const caveat = hasUncoveredImpact(headroom) ? undefined : safeLoadCaveat(headroom, safe);
   if (caveat !== undefined)
-    findings.push({ kind: "caveat", run: `the run ${loadText(headroom.safe.load)}`, caveat });
+    findings.push({ kind: "caveat", run: `the run ${loadText(printedLoad(safe.load, "down"))}`, caveat });
   return findings;
 }
 
 function hasUncoveredImpact(headroom: LoadHeadroom): boolean {
   if (headroom.uncoveredNow.length > 0) return true;
-  return "safe" in headroom && headroom.safe.uncovered.impacts.length > 0;
+  return headroom.safe !== undefined && headroom.safe.uncovered.impacts.length > 0;
 }
 
 /** The warning about the run at the safe load, if there is one. */
-function safeLoadCaveat({
-  kind,
-  safe,
-  current,
-}: Extract<LoadHeadroom, { safe: unknown }>): string | undefined {
-  const { outcome } = safe;
+function safeLoadCaveat({ kind, current }: LoadHeadroom, { outcome }: SafeLoad): string | undefined {
   // If the search has left out a budget on availability, the others may be met only because requests fail.
   const isAvailabilityMissed = outcome
     .goalsThatAre("missed")
@@ -201,14 +209,10 @@ function currentRunCaveats(headroom: LoadHeadroom): AnswerFinding[] {
     .map(({ text }) => ({ kind: "caveat", run: OWN_RUN, caveat: text }));
 }
 
-/** Budgets that the current load misses, and that chance decides at lower loads. */
-const unsteadyAndMissed = ({ unsteady, current }: LoadHeadroom): string[] =>
-  unsteady.filter((budget) => current.stateOf(budget) === "missed");
-
 /** The budgets that are missed and have no safe load, grouped by the load at which a run showed that. */
 function missedAtAnyLoad(headroom: LoadHeadroom): Tested[] {
-  const { current, lowest = current, alwaysMissed, byChance, unsteady, judged } = headroom;
-  const hasNoSafeLoad = headroom.kind === "missed at lowest load";
+  const { current, lowest = current, alwaysMissed, byChance, judged } = headroom;
+  const hasNoSafeLoad = headroom.kind === "no load meets";
   const missedInSearch = hasNoSafeLoad ? headroom.firstMissed : [];
   const missedNow = current.goalsThatAre("missed");
   // A lower load makes a minimum throughput harder to meet, so that budget is reported at the current load.
@@ -220,9 +224,7 @@ function missedAtAnyLoad(headroom: LoadHeadroom): Tested[] {
   const evenAtLowest = testedAt("even at an eighth of the current load", lowest, atBothLoads);
 
   // The search leaves out a whole budget if one of its regions or components has no limit.
-  const skipped = missedNow.filter(
-    (budget) => ![...alwaysMissed, ...byChance, ...unsteady, ...judged].includes(budget),
-  );
+  const skipped = missedNow.filter((budget) => ![...alwaysMissed, ...byChance, ...judged].includes(budget));
   // The lowest load may have too few requests for a verdict. No other sentence would then name these budgets.
   const unreported = hasNoSafeLoad
     ? missedNow.filter((budget) => judged.includes(budget) && !evenAtLowest.missed.includes(budget))
@@ -230,20 +232,19 @@ function missedAtAnyLoad(headroom: LoadHeadroom): Tested[] {
   const groups: Tested[] = [
     evenAtLowest,
     testedAt("at an eighth of the current load, though not at the current load", lowest, onlyAtLowest),
-    {
-      ...testedAt("at the current load", current, unsteadyAndMissed(headroom)),
-      missed: [...throughput, ...unsteadyAndMissed(headroom), ...skipped, ...unreported],
-      undecided: byChance,
-    },
+    { at: "at the current load", missed: [...throughput, ...skipped, ...unreported], undecided: byChance },
   ];
   if (hasNoSafeLoad && missedInSearch.length + unreported.length === 0)
     groups.push(testedAt("at the current load", current));
   return groups.filter(({ missed, undecided = [] }) => missed.length + undecided.length > 0);
 }
 
-/** Whether the limit may be on either side of the current load. */
-const isAtCurrentLoad = ({ at, low, high }: Bracket): boolean =>
-  low < 1 && high > 1 && Math.abs(at - 1) < NEAR;
+/** A load as answers print it: whole per cent, or three digits. It is rounded away from the limit. */
+function printedLoad(load: number, way: "down" | "up"): number {
+  const unit = 10 ** (Math.floor(Math.log10(load)) - (load < 1 ? 1 : 2));
+  const units = way === "down" ? Math.floor(load / unit + 1e-6) : Math.ceil(load / unit - 1e-6);
+  return Number((unit * units).toPrecision(3));
+}
 
 /** "at 91 % of the current load", "with 17 % more load", "at 2.4 times the current load" */
 type LoadText = (load: number, before?: string) => string;
@@ -251,14 +252,13 @@ type LoadText = (load: number, before?: string) => string;
 /** Words for the loads of an answer. If any limit is twice the current load or more, all are factors, so that readers can compare them. */
 function loadWords(headrooms: readonly LoadHeadroom[]): LoadText {
   const areFactors = headrooms.some(
-    (headroom) =>
-      headroom.kind === "met at highest load" || (headroom.kind === "limit" && headroom.limit.unsafe >= 2),
+    (headroom) => ((headroom.kind === "limit" ? headroom.unsafe : headroom.safe)?.load ?? 0) >= 2,
   );
   return (load, before = "") => {
     if (load === 1) return `${before || "at "}the current load`;
     if (load < 1) return shareOfLoadText(load, before);
     return areFactors
-      ? `at ${before}${factorText(load, load < 2 ? 3 : 2)} times the current load`
+      ? `at ${before}${factorText(load, 3)} times the current load`
       : `with ${before}${percentText(load - 1, 2)} more load`;
   };
 }
