@@ -40,3 +40,14 @@ test("Sample calls copy a lasting change of the measured waits, but do not take 
   expect(copiedMs([...usual, 500])).toBeLessThan(20);
   expect(copiedMs([...usual, ...range(20).map(() => 500)])).toBeGreaterThan(400);
 });
+
+test("After a failover, sample calls copy the short waits again, although the log's first long wait ends only then.", () => {
+  const waits = new MeasuredWaits(() => {});
+  const random = openStream("1", "leaders");
+  for (const i of range(200)) waits.end(waits.begin(80 * i), 80 * i + 30 + (i % 5), ENDING_OK);
+  waits.noticeFault(16_000);
+  const held = [16_100, 16_150, 16_200].map((atMs) => waits.begin(atMs));
+  waits.hope(17_100);
+  for (const wait of held) waits.end(wait, wait.begunMs + 1050, ENDING_OK);
+  expect(mean(range(1000), () => waits.leader(17_300, random)?.tookMs)).toBeLessThan(40);
+});

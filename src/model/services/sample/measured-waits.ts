@@ -153,7 +153,9 @@ export class MeasuredWaits {
   private endsSlowPeriod(number: number, nowMs: number): boolean {
     const { log, hasStarved, afterFault } = this;
     const first = Math.max(this.first, log.oldest);
-    if (hasStarved && number === afterFault) return number > first;
+    // The first wait after a fault's beginning or end shows what holds now, unless the log has starved only since.
+    if (hasStarved && number === afterFault && log.at(number).begunMs >= this.starvedMs)
+      return number > first;
     const from = Math.max(first, afterFault, number - RECENT_WAITS.max);
     if (number - from < (hasStarved ? 1 : RECENT_WAITS.min)) return false;
     const longMs = RELIEF_FACTOR * Math.max(log.at(number).tookMs, hasStarved ? 0 : this.earlierMs);
