@@ -24,6 +24,17 @@ test.each<[string, number, string[]]>([
   ["nothing else", 50, []],
   ["one slow server", 50, ["faults=[{kind: grayService, service: web, servers: 1, slower: 4, at: 5s}]"]],
   ["a latency budget", 10, ["budgets=[{id: fast, figure: latency, step: get, max: 200ms}]"]],
+  [
+    "a latency budget of requests that share no service with it",
+    50,
+    [
+      "access.blocking=false",
+      "traffic.ping={background: [{rate: 1000/s}]}",
+      "requests.ping={does: [call: other]}",
+      "services.other={servers: 4000, threads: none, does: [wait: 1ms]}",
+      "budgets=[{id: fast, figure: latency, step: ping, max: 200ms}]",
+    ],
+  ],
   ["a caller's timeout", 10, [...FRONT, "services.front.calls.web.timeout=200ms"]],
   [
     "an action that shortens that",
