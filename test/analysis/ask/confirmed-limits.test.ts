@@ -18,7 +18,10 @@ services: {shop: {threads: 10, does: [call: bank]}}
 faults: [{kind: grayPartner, partner: bank, delay: 5s, at: 10s, for: 10s}]`;
 
 async function madeUp(question: Parameters<typeof asked>[0], answered: MadeUp["answered"]) {
-  const answer = await asked(question, madeUpTrials({ text: SLOW, answered }));
+  const answer = await asked(
+    question,
+    madeUpTrials({ text: SLOW, answered, ...(question === "room" && { seedCount: 20, events: 1000 }) }),
+  );
   return { ...answer, all: [answer.headline, ...answer.told] };
 }
 
@@ -41,16 +44,14 @@ test("A load is not promised with “up to” if half of it misses a goal.", asy
   const { all } = await madeUp("room", (one) =>
     share(loadOf(one) < 0.2 || Math.abs(loadOf(one) - 0.7) < 0.15),
   );
-  expect(all[0]).toMatch(/^The system has no headroom\. All budgets are met at 8\d % of the current load\./);
-  expect(all[1]).toMatch(/^At 4\d % of the current load, budget “core” is missed\.$/);
+  expect(all[0]).toMatch(/ met at up to 1\d % of the current load\./);
 });
 
-test("Headroom is a range if seeds reach their limits at different loads.", async () => {
-  const { room } = await madeUp("room", (one, seed) => ({
-    core: loadOf(one) < ([2, 1.7, 2.6][seed] ?? 0) ? 1 : 0.98,
+test("If seeds reach their limits at different loads, the safe load is below all of them.", async () => {
+  const { headline } = await madeUp("room", (one, seed) => ({
+    core: loadOf(one) < ([2, 1.7, 2.6][seed % 3] ?? 0) ? 1 : 0.98,
   }));
-  expect(room?.as.low).toBeLessThan(1.1 * 1.7);
-  expect(room?.as.high).toBeGreaterThan(2.6 / 1.1);
+  expect(headline).toMatch(/met (at up to 1\.[4-6]\d? times|with up to [4-6]\d % more)/);
 });
 
 test("A guess that decides a goal with the file's seed alone is not called idle.", async () => {

@@ -1,10 +1,12 @@
 import type { Executor } from "../../../src/analysis/execute/executor.ts";
+import type { TaskOutcome } from "../../../src/analysis/execute/task.ts";
 import { withGoals } from "../../../src/analysis/experiment/budgets.ts";
 import { windowOf } from "../../../src/analysis/search/base-run.ts";
 import { memoryStore } from "../../../src/analysis/search/memory-store.ts";
 import { Trials } from "../../../src/analysis/search/trials.ts";
 import { encodeResult } from "../../../src/result/encode.ts";
 import type { Goal, Result } from "../../../src/result/result.ts";
+import { seedsOf } from "../../../src/result/seeds.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { sampleResult } from "../../result/sample-result.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
@@ -24,6 +26,8 @@ export interface MadeUp {
   readonly result?: Result;
   /** Events of a run at the scale 1/1. */
   readonly events?: number;
+  /** The number of seeds that a question may use. */
+  readonly seedCount?: number;
   readonly runsMax?: number;
   readonly eventsMax?: number;
 }
@@ -35,6 +39,7 @@ export function madeUpTrials({
   lostAt = () => 0,
   result = sampleResult(),
   events = 1e9,
+  seedCount = 5,
   runsMax = 1000,
   eventsMax = Number.POSITIVE_INFINITY,
 }: MadeUp): {
@@ -46,14 +51,16 @@ export function madeUpTrials({
   const scales: number[] = [];
   const read = (overrides: readonly string[]) =>
     withGoals(scenarioOf(`version: 1\nname: made up\n${text}`, overrides));
-  const seeds = ["0", "1", "2", "3", "4"];
+  const scenario = read([]);
+  const allSeeds = seedsOf(scenario.run.seed, 640);
   const executor: Executor = {
     execute: async (tasks, options = {}) => {
+      const outcomes: TaskOutcome[] = [];
       for (const [i, { scenario, seed, k = 1, withResult, until = [] }] of tasks.entries()) {
         scales.push(k);
-        const shares = answered(scenario as Scenario, Number(seed), k);
+        const shares = answered(scenario as Scenario, allSeeds.indexOf(seed), k);
         const observed = Object.entries(shares).map(([id, share]) => [id, ratio(share * ALL, ALL)] as const);
-        const lost = lostAt(scenario as Scenario, Number(seed), k);
+        const lost = lostAt(scenario as Scenario, allSeeds.indexOf(seed), k);
         const people = {
           // The result has shakes only.
           asked: { shake: ALL },
@@ -80,14 +87,14 @@ export function madeUpTrials({
           return [{ ...goal, value, min, isKept: value >= min }];
         });
         const text = withResult === true ? { result: encodeResult({ ...result, goals }) } : {};
+        outcomes.push({ kind: "done", replication, ...text });
         await options.onOutcome?.({ kind: "done", replication, ...text }, i);
       }
-      return [];
+      return outcomes;
     },
     close: async () => {},
   };
-  const scenario = read([]);
-  const setup = { overrides: [], read, window: windowOf(scenario), seeds };
+  const setup = { overrides: [], read, window: windowOf(scenario), seeds: allSeeds.slice(0, seedCount) };
   const options = { version: "test", store: memoryStore(), executor, runsMax, eventsMax };
   const trials = new Trials(setup, options);
   return { trials, scenario, scales };

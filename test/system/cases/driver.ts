@@ -33,8 +33,8 @@ const caseSchema = z.object({
   "x-seeds": z.int().min(SEEDS).max(SEEDS_MAX).optional(),
 });
 
-/** A rule on other seeds has all of them, so that a case which expects no unlucky seed can fail. */
-const usualSeeds = (name: string): number => (name.includes("/other-seeds/") ? SEEDS_MAX : SEEDS);
+/** A rule on other seeds has all of them, so that a case which expects no unlucky seed can fail. The check of a load needs them, too. */
+const usualSeeds = (name: string): number => (/\/(other-seeds|room)\//.test(name) ? SEEDS_MAX : SEEDS);
 
 export function readCase(name: string) {
   const text = readFileSync(new URL(`${name}.yaml`, import.meta.url), "utf8");

@@ -1,4 +1,13 @@
 import { expect, test } from "vitest";
+import { findLoad } from "../../../src/analysis/capacity/find-load.ts";
+import { RUNS, SPARE_RUNS } from "../../../src/analysis/capacity/run-limits.ts";
+import { inProcess } from "../../../src/analysis/execute/in-process.ts";
+import { windowOf } from "../../../src/analysis/search/base-run.ts";
+import { memoryStore } from "../../../src/analysis/search/memory-store.ts";
+import { Trials } from "../../../src/analysis/search/trials.ts";
+import { seedsOf } from "../../../src/result/seeds.ts";
+import { limitsOf } from "../../../src/scenario/budgets/limits-of.ts";
+import { questioned } from "../cases/ask.ts";
 import { ASKED, systemWithReferences, withReadBack } from "./every-question.ts";
 
 /** `test/study/every-question.study.ts` tries more systems, and all questions on each. */
@@ -79,4 +88,20 @@ test.each([
       : [],
   );
   expect(await shop.refuted({ ...answer, findings })).toEqual([expect.stringMatching(why)]);
+});
+
+test("`ask room` and `capacity` name the same limit.", async () => {
+  const { ask, read } = questioned(SHOP.replace(/^faults:.*\n/m, ""));
+  const scenario = read([]);
+  const setup = { overrides: [], read, window: windowOf(scenario), seeds: seedsOf(scenario.run.seed, 20) };
+  const trials = new Trials(setup, { version: "test", store: memoryStore(), executor: inProcess() });
+  const terms = { limits: limitsOf(scenario), runsMax: RUNS, spareRuns: SPARE_RUNS, flags: [], command: "" };
+  const { limit, first } = await findLoad(undefined, { trials, ...terms });
+  const { room } = await ask("room");
+  expect(room?.as.first).toBe(first);
+  for (const [ofRoom, ofCapacity] of [
+    [room?.as.low, limit?.low],
+    [room?.as.high, limit?.high],
+  ] as const)
+    expect(ofRoom).toBeCloseTo(Number(ofCapacity?.number), 2);
 });

@@ -29,7 +29,7 @@ export interface SafeLoad extends TestedLoad {
 
 export interface LoadLimit {
   readonly kind: "limit";
-  readonly limit: Pick<Bracket, "at" | "low" | "high">;
+  readonly limit: Pick<Bracket, "at" | "low" | "high"> & { readonly isLeap: boolean };
   /** The budgets that are missed first as the load grows. */
   readonly firstMissed: readonly string[];
   /** Undefined if no load near the limit passes a check, or there is a `gap`. */
@@ -86,11 +86,11 @@ async function resultOf(
   if (bracket === undefined)
     return { kind: "no load meets", firstMissed: brokenAt(firstMissedAfter(tested, 0) ?? 0) };
 
-  const { at, low, high, first, good, bad } = bracket;
+  const { at, low, high, error, first, good, bad } = bracket;
   const missed = firstMissedAfter(tested, proven?.x ?? good) ?? bad;
   return {
     kind: "limit",
-    limit: { at: at / own, low: low / own, high: high / own },
+    limit: { at: at / own, low: low / own, high: high / own, isLeap: error === undefined },
     firstMissed: [...new Set([...(first === undefined ? [] : [first]), ...brokenAt(missed)])],
     safe: proven && (await safeLoad(proven.x)),
     unsafe: await testedLoad(missed, Math.max(SEEDS, tested.replications(missed).length)),

@@ -89,7 +89,7 @@ function toneOf(headroom: LoadHeadroom): AnswerDetails["tone"] {
   if (headroom.kind !== "limit" && headroom.kind !== "met at highest load") return "bad";
   if (headroom.kind === "limit" && headroom.limit.high < 1) return "bad";
   const { safe } = headroom;
-  return safe === undefined || safe.load < 1 || safeLoadCaveat(headroom, safe) ? "warn" : "good";
+  return safe === undefined || safe.load <= 1 || safeLoadCaveat(headroom, safe) ? "warn" : "good";
 }
 
 /**
@@ -140,7 +140,7 @@ function limitFinding(
     kind: "limit",
     fails: missedAt(text(unsafe), headroom.unsafe, firstMissed),
     hasNoHeadroom: isAsWritten && unsafe <= 1 && firstMissed.some((id) => current.stateOf(id) === "missed"),
-    estimate: limit.high - limit.low <= ROUGH * limit.at ? estimate : undefined,
+    estimate: !limit.isLeap && limit.high - limit.low <= ROUGH * limit.at ? estimate : undefined,
     isWide: safe !== undefined && unsafe > WIDE * safe,
     isAroundCurrent: spansCurrentLoad,
   } as const;
@@ -252,7 +252,8 @@ type LoadText = (load: number, before?: string) => string;
 /** Words for the loads of an answer. If any limit is twice the current load or more, all are factors, so that readers can compare them. */
 function loadWords(headrooms: readonly LoadHeadroom[]): LoadText {
   const areFactors = headrooms.some(
-    (headroom) => ((headroom.kind === "limit" ? headroom.unsafe : headroom.safe)?.load ?? 0) >= 2,
+    (headroom) =>
+      headroom.kind === "met at highest load" || (headroom.kind === "limit" && headroom.unsafe.load >= 2),
   );
   return (load, before = "") => {
     if (load === 1) return `${before || "at "}the current load`;
