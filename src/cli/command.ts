@@ -1,16 +1,18 @@
 import type { Argv } from "yargs";
 import { nearest } from "../result/text/nearest.ts";
 import type { ScenarioInput } from "../scenario/load.ts";
-import type { Engine } from "./engine.ts";
+import type { Backend } from "./backend.ts";
 import type { ExitCode } from "./exit-code.ts";
 import type { CommandFiles } from "./files/command-files.ts";
 import { InputError } from "./input-error.ts";
 import type { Terminal } from "./terminal/terminal.ts";
 
-/** The terminal, the engine and the other objects that a command uses. */
+/** The terminal, the files and the other objects that a command uses. */
 export interface Context {
   terminal: Terminal;
-  engine: Engine;
+  backend: Backend;
+  /** Whether `--quiet` was given. */
+  isQuiet: boolean;
   files: CommandFiles;
   /** The scenario in a file. Each file is read once, so that a command never mixes two states of it. */
   inputOf(file: string): ScenarioInput;
@@ -28,9 +30,10 @@ export interface Command {
   readsInput?: true;
   /** The positionals and options that name files to read. No output may replace these, and the positionals may be patterns. */
   inputs?: readonly string[];
-  /** Adds positionals, options and examples. Imports nothing heavy: --help runs it. */
+  /** Adds positionals, options and examples. */
   declare(parser: Argv): Argv;
-  execute(args: Arguments, context: Context): Promise<ExitCode>;
+  /** Imports the module that executes the command. */
+  work(): Promise<{ execute(args: Arguments, context: Context): Promise<ExitCode> }>;
 }
 
 /** An option with one value. It is an error to give it twice, because either value may be the wrong one. */
@@ -85,30 +88,10 @@ export function positional(args: Arguments, name: string): string {
   return value;
 }
 
-/** An option with one value, for yargs. */
-export function oneValue(describe: string) {
-  return { type: "string", nargs: 1, describe } as const;
-}
-
-/** An option that may be given many times, for yargs. */
-export function manyValues(describe: string) {
-  return { ...oneValue(describe), array: true } as const;
-}
-
-/** `--set path=value`, any number of times. `subject` says what is changed, such as "the scenario". */
-export function setOption(subject: string) {
-  return manyValues(`Override a value of ${subject}: path=value; repeatable`);
-}
-
-/** For yargs: the options that many commands have. */
-export const QUIET = { type: "boolean", describe: "Show no progress" } as const;
-export const NO_WHAT_IF = {
-  type: "boolean",
-  describe: 'Write the report without "What if", which saves 2 MB',
-} as const;
-
-/** A whole number from `least` to `most`. */
-export function countOption(name: string, text: string, most = 100_000, least = 1): number {
+/** An option with a whole number from `least` to `most`. */
+export function countOption(args: Arguments, name: string, most = 100_000, least = 1): number | undefined {
+  const text = textOption(args, name);
+  if (text === undefined) return undefined;
   const count = /^\d{1,9}$/.test(text) ? Number(text) : 0;
   if (count >= least && count <= most) return count;
   throw new InputError(`--${name}: found "${text}", expected a whole number from ${least} to ${most}`);

@@ -9,7 +9,7 @@ import { InputError } from "./input-error.ts";
 /** A parsed command line. */
 type Request =
   | { kind: "text"; text: string }
-  | { kind: "command"; command: Command; args: Arguments; debug: boolean; readsInput: boolean };
+  | { kind: "command"; command: Command; args: Arguments; readsInput: boolean };
 
 /** Options of every command. */
 const COMMON = ["help", "version", "debug"] as const;
@@ -70,7 +70,7 @@ export async function parse(
     refuseNamedPositionals(words, command);
     const fromInput = readsInput(words, command, args);
     const expanded = await withExpandedPatterns(command, args);
-    return { kind: "command", command, args: expanded, debug: args.debug === true, readsInput: fromInput };
+    return { kind: "command", command, args: expanded, readsInput: fromInput };
   }
   refuseUnwantedText(options, commands);
   // An unknown command is refused with --version, too.

@@ -2,6 +2,7 @@ import { isAbsolute, relative, resolve } from "node:path";
 import { commandText, hongbao } from "../result/text/command-text.ts";
 import { portablePath } from "../scenario/read/portable-path.ts";
 import { STDIN } from "./files/standard-input.ts";
+import { statedFlags } from "./options/window-options.ts";
 
 interface RunFlags {
   /** Path of the scenario file, as typed. */
@@ -20,14 +21,15 @@ interface RunFlags {
   beside?: string | undefined;
 }
 
+export const setFlags = (overrides: readonly string[]): string[] =>
+  overrides.flatMap((set) => ["--set", set]);
+
 /** The command that repeats a run. It always contains seed and scale, even if they are the scenario's. */
 export function repeatCommand(flags: RunFlags): string {
   const { file, seed, k, overrides, from, to, advise, attempts, beside } = flags;
   const words = [`--seed=${seed}`];
   if (k !== undefined) words.push("--scale", `1/${k}`);
-  for (const set of overrides) words.push("--set", set);
-  if (from !== undefined) words.push("--from", from);
-  if (to !== undefined) words.push("--to", to);
+  words.push(...setFlags(overrides), ...statedFlags({ from, to }));
   if (advise === true) words.push("--advise");
   if (attempts === true) words.push("--attempts");
   const besideText = beside === undefined ? "" : ` --beside ${fileWord(beside)}`;
@@ -40,7 +42,7 @@ export const replayCommand = (file: string, flags: readonly string[]): string =>
 
 /** The command that surveys the failures of a scenario with these options and overrides. */
 export const surveyCommand = (file: string, flags: readonly string[], overrides: readonly string[]): string =>
-  `${hongbao("ask")} ${fileWord(file)} ${commandText(["failures", ...flags, ...overrides.flatMap((set) => ["--set", set])])}`;
+  `${hongbao("ask")} ${fileWord(file)} ${commandText(["failures", ...flags, ...setFlags(overrides)])}`;
 
 /** The command that prints all notes on a scenario with these overrides. */
 export const validationCommand = (file: string, overrides: readonly string[]): string =>

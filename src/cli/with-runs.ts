@@ -1,10 +1,12 @@
+import { buildVersion } from "../analysis/execute/build-version.ts";
 import type { Executor } from "../analysis/execute/executor.ts";
+import { RunFailed, Stopped } from "../analysis/search/trials.ts";
 import type { Announcer } from "../analysis/whole-check/terms.ts";
-import { type Arguments, type Context, flag } from "./command.ts";
+import type { Context } from "./command.ts";
 import { EXIT, type ExitCode } from "./exit-code.ts";
 import { FoundSoFar } from "./found-so-far.ts";
 import { runFailure } from "./input-error.ts";
-import { type ExecutionPlace, openExecutor } from "./options/open-executor.ts";
+import { type ExecutionPlace, openQueue } from "./options/open-executor.ts";
 import { withProgress } from "./terminal/progress-line.ts";
 import { RunsProgress, type RunsStage } from "./terminal/runs-progress.ts";
 
@@ -26,14 +28,15 @@ export interface RunsContext {
 
 /** Executes work that needs many runs, by default as one foreseen stage. Closes the executor afterwards, even after an error. */
 export async function withRuns<Found>(
-  args: Arguments,
   context: Context,
   where: ExecutionPlace,
   work: (runs: RunsContext) => Promise<Found>,
 ): Promise<Found> {
-  const executor = await openExecutor(where, context);
+  const executor = await (typeof where === "number"
+    ? context.backend.executor(where)
+    : openQueue(where, buildVersion(), context.terminal));
   try {
-    return await withProgress(args, context.terminal, ({ progress, signal }) => {
+    return await withProgress(context, ({ progress, signal }) => {
       const runs = progress && new RunsProgress(progress, () => context.terminal.now());
       runs?.begin([{ isForeseen: true }]);
       return work({
@@ -62,14 +65,12 @@ export interface SearchRunsContext extends RunsContext {
 /** Like `withRuns`, for a search, whose runs cannot be foreseen. A failed run ends the search; after an interruption, it says how to continue. */
 export async function withSearch(
   file: string,
-  args: Arguments,
   context: Context,
   where: ExecutionPlace,
   search: (runs: SearchRunsContext) => Promise<ExitCode>,
 ): Promise<ExitCode> {
-  const { RunFailed, Stopped } = await import("../analysis/search/trials.ts");
   const searchWithMessages = async (runs: RunsContext) => {
-    const found = new FoundSoFar(context.terminal, flag(args, "quiet") ? undefined : runs.endProgress);
+    const found = new FoundSoFar(context.terminal, context.isQuiet ? undefined : runs.endProgress);
     runs.beginStages([]);
     try {
       return await search({ ...runs, onFinding: found.tell });
@@ -82,7 +83,7 @@ export async function withSearch(
       return EXIT.interrupted;
     }
   };
-  return withRuns(args, context, where, searchWithMessages);
+  return withRuns(context, where, searchWithMessages);
 }
 
 /** Names a file in each announcement. */

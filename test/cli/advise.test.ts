@@ -1,28 +1,17 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { afterEach, beforeEach, expect, test } from "vitest";
-import { main } from "../../src/cli/main.ts";
+import { expect, test } from "vitest";
 import { decodeResult } from "../../src/result/decode.ts";
-import { sampleResult } from "../result/sample-result.ts";
-import { fakeEngine } from "./fake-engine.ts";
-import { fakeTerminal } from "./fake-terminal.ts";
+import { hongbao, inSmallProject, textOf } from "./small-project.ts";
 
-let out = "";
-beforeEach(() => {
-  out = mkdtempSync(join(tmpdir(), "hongbao-advise-"));
-});
-afterEach(() => rmSync(out, { recursive: true, force: true }));
+inSmallProject();
 
 test("--advise prints the changes that would have met the goals, and stores them in result.json", async () => {
-  const terminal = fakeTerminal();
-  const sample = sampleResult();
-  const missing = { ...sample, goals: sample.goals?.map((goal) => ({ ...goal, isKept: false })) ?? [] };
-  const words = ["run", "a.yaml", "--advise", "--out", out];
-  expect(await main(words, terminal, fakeEngine({}, missing))).toBe(0);
-  expect(terminal.printed.stdout).toContain("720 access servers instead of 638");
-  const result = decodeResult(readFileSync(join(out, "result.json"), "utf8"));
-  expect(result.cures).toMatchObject([{ more: [{ from: 638, to: 720 }] }]);
+  const overloaded = "--set services.web.cores=1 --set traffic.load=6";
+  const { code, stdout } = await hongbao(`run shop.yaml --advise --no-report --out out ${overloaded}`);
+  expect(code).toBe(0);
+  const { cures = [], command } = decodeResult(textOf("out/result.json"));
+  const fix = cures.find(({ more }) => more !== undefined);
+  expect(fix).toMatchObject({ goals: expect.arrayContaining(["fast"]), more: [{ from: 1 }] });
+  expect(stdout).toContain(fix?.set[0]);
   // This command repeats the run with the same result.
-  expect(result.command).toContain("--advise");
+  expect(command).toContain("--advise");
 });

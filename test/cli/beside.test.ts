@@ -2,7 +2,6 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { lazyEngine } from "../../src/cli/lazy-engine.ts";
 import { main } from "../../src/cli/main.ts";
 import { ProgressLine } from "../../src/cli/terminal/progress-line.ts";
 import { decodeResult } from "../../src/result/decode.ts";
@@ -37,11 +36,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 async function runs(...words: string[]) {
   const terminal = fakeTerminal();
   const out = join(folder, "out");
-  const code = await main(
-    ["run", shop ?? "", "--quiet", "--no-report", "--out", out, ...words],
-    terminal,
-    lazyEngine,
-  );
+  const code = await main(["run", shop ?? "", "--quiet", "--no-report", "--out", out, ...words], terminal);
   return {
     code,
     ...terminal.printed,

@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import type { Executor } from "../../src/analysis/execute/executor.ts";
 import { inProcess } from "../../src/analysis/execute/in-process.ts";
-import { lazyEngine } from "../../src/cli/lazy-engine.ts";
 import { main } from "../../src/cli/main.ts";
 import { capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
@@ -36,8 +35,8 @@ function plan(
   const [file, out] = [join(folder, "shop.yaml"), join(folder, name)];
   writeFileSync(file, yaml);
   const terminal = fakeTerminal();
-  const engine = { ...lazyEngine, executor: async () => executorOf(terminal) };
-  const ended = main(["capacity", file, "--runs", "20", "--out", out, ...options], terminal, engine);
+  const backend = { executor: async () => executorOf(terminal) };
+  const ended = main(["capacity", file, "--runs", "20", "--out", out, ...options], terminal, backend);
   const path = (name: string) => join(out, name);
   return { ended, terminal, path, text: (name: string) => readFileSync(path(name), "utf8") };
 }

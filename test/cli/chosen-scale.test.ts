@@ -2,13 +2,11 @@ import { beforeEach, expect, test } from "vitest";
 import { checkReportSchema } from "../../src/analysis/check/check-report.ts";
 import { inProcess } from "../../src/analysis/execute/in-process.ts";
 import type { Task, TaskOutcome } from "../../src/analysis/execute/task.ts";
-import type { Engine } from "../../src/cli/engine.ts";
-import { lazyEngine } from "../../src/cli/lazy-engine.ts";
+import { BACKEND, type Backend } from "../../src/cli/backend.ts";
 import { main } from "../../src/cli/main.ts";
-import { scaleOf } from "../../src/cli/options/window-options.ts";
+import { scaleOf } from "../../src/cli/subject.ts";
 import { commandOn, provisionalGoals } from "../../src/findings/first-screen/next-question.ts";
 import { decodeResult } from "../../src/result/decode.ts";
-import type { RunOptions } from "../../src/run/run-options.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 import { inSmallProject, save, textOf } from "./small-project.ts";
 
@@ -40,7 +38,7 @@ async function hongbao(line: string, busyAt?: number) {
     outcome.kind === "done" && task?.k === busyAt && busyAt !== undefined
       ? { ...outcome, replication: { ...outcome.replication, tooCoarse: BUSY } }
       : outcome;
-  const executor: Engine["executor"] = async () => ({
+  const executor: Backend["executor"] = async () => ({
     close: async () => {},
     execute: async (asked, options) => {
       tasks.push(...asked);
@@ -52,7 +50,7 @@ async function hongbao(line: string, busyAt?: number) {
     },
   });
   const terminal = fakeTerminal();
-  const code = await main(line.split(" "), terminal, { ...lazyEngine, executor });
+  const code = await main(line.split(" "), terminal, { executor });
   return {
     code,
     tasks,
@@ -191,23 +189,16 @@ test("A trace names its chosen scale.", async () => {
 /** Runs the file, and returns the scales that it asked for. */
 async function run(options: string, busyAt?: number) {
   const scales: (number | undefined)[] = [];
-  const load: Engine["load"] = async (input, overrides) => {
-    const loaded = await lazyEngine.load(input, overrides);
-    if (loaded.kind === "lab") return loaded;
-    return {
-      ...loaded,
-      run: async (asked: RunOptions) => {
-        const { k = 1 } = asked;
-        scales.push(k);
-        const result = await loaded.run({ ...asked, k: TEST_K });
-        const ofBusy = k === busyAt ? { busy: BUSY.busy, decisive: BUSY.k } : {};
-        return { ...result, scale: { ...result.scale, k, ...ofBusy } };
-      },
-    };
+  const simulate: Backend["simulate"] = async (scenario, asked) => {
+    const { k = 1 } = asked;
+    scales.push(k);
+    const result = await BACKEND.simulate(scenario, { ...asked, k: TEST_K });
+    const ofBusy = k === busyAt ? { busy: BUSY.busy, decisive: BUSY.k } : {};
+    return { ...result, scale: { ...result.scale, k, ...ofBusy } };
   };
   const terminal = fakeTerminal();
   const line = `run large.yaml --json --no-why --no-report ${options}`.trim();
-  await main(line.split(" "), terminal, { ...lazyEngine, load });
+  await main(line.split(" "), terminal, { simulate });
   return { scales, result: decodeResult(terminal.printed.stdout) };
 }
 

@@ -2,8 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import type { Engine, LoadedScenario } from "../../src/cli/engine.ts";
-import { lazyEngine } from "../../src/cli/lazy-engine.ts";
+import { BACKEND, type Backend } from "../../src/cli/backend.ts";
 import { main } from "../../src/cli/main.ts";
 import { formOf } from "../../src/findings/form/form.ts";
 import type { Result } from "../../src/result/result.ts";
@@ -36,15 +35,10 @@ async function run(
 ) {
   const terminal = fakeTerminal({ isTerminal });
   const drawn: Result[] = [];
-  const engine: Engine = {
-    ...lazyEngine,
-    load: async (...given) => {
-      const scenario = (await lazyEngine.load(...given)) as LoadedScenario;
-      const runLong: typeof scenario.run = async (options) => ({
-        ...(await scenario.run(options)),
-        events: 3e6,
-      });
-      return isLong ? { ...scenario, run: runLong } : scenario;
+  const backend: Partial<Backend> = {
+    simulate: async (...given) => {
+      const result = await BACKEND.simulate(...given);
+      return isLong ? { ...result, events: 3e6 } : result;
     },
     renderReport: async (result) => {
       if (interruptsSearch) terminal.interrupt();
@@ -52,7 +46,7 @@ async function run(
     },
   };
   rmSync(REPORT, { force: true });
-  const code = await main(["run", SHOP, "--out", join(folder, "out"), ...words], terminal, engine);
+  const code = await main(["run", SHOP, "--out", join(folder, "out"), ...words], terminal, backend);
   return { code, drawn, stderr: terminal.printed.stderr, report: readFileSync(REPORT, "utf8") };
 }
 

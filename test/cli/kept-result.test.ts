@@ -3,8 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { main } from "../../src/cli/main.ts";
-import { fakeEngine } from "./fake-engine.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
+import { inSmallProject } from "./small-project.ts";
+
+inSmallProject();
 
 let out = "";
 beforeEach(() => {
@@ -15,8 +17,8 @@ afterEach(() => rmSync(out, { recursive: true, force: true }));
 /** A run whose report is drawn by `draw`. */
 async function drawn(draw: (interrupt: () => void) => string) {
   const terminal = fakeTerminal();
-  const engine = { ...fakeEngine(), renderReport: async () => draw(terminal.interrupt) };
-  const code = await main(["run", "a.yaml", "--out", out], terminal, engine);
+  const backend = { renderReport: async () => draw(terminal.interrupt) };
+  const code = await main(["run", "shop.yaml", "--no-why", "--out", out], terminal, backend);
   return { code, ...terminal.printed, files: readdirSync(out) };
 }
 

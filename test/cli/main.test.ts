@@ -2,17 +2,20 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { Engine } from "../../src/cli/engine.ts";
+import type { Backend } from "../../src/cli/backend.ts";
 import { overview } from "../../src/cli/help.ts";
-import { InputError } from "../../src/cli/input-error.ts";
 import { main } from "../../src/cli/main.ts";
 import { tables } from "../../src/result/csv/tables.ts";
 import { decodeResult } from "../../src/result/decode.ts";
+import type { Result } from "../../src/result/result.ts";
+import { tooCoarseText } from "../../src/scenario/scale/scale-notes.ts";
+import { scenarioTemplate } from "../../src/scenario/write/template.ts";
 import { ROOT } from "../house/sources.ts";
 import { IS_LINUX } from "../platform.ts";
 import { sampleResult } from "../result/sample-result.ts";
-import { fakeEngine } from "./fake-engine.ts";
+import { blankPage } from "./blank-page.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
+import { COARSE_GALA, inSmallProject, SHOP, save } from "./small-project.ts";
 
 let out = "";
 beforeEach(() => {
@@ -20,20 +23,32 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(out, { recursive: true, force: true }));
 
+const EVENING = SHOP.replace("{to: 30s}", "{from: 2015-02-18 20:00, to: 3h, seed: own}");
+inSmallProject();
+beforeEach(() => save("a.yaml", EVENING));
+
+/** A run that ends at once with this result, and gets a blank report. */
+const giving = (result: Result = sampleResult()): Partial<Backend> => ({
+  simulate: async (_, { seed = "" }) => ({ ...result, seed }),
+  renderReport: blankPage,
+});
+
+const RUN = ["run", "a.yaml", "--no-why"];
+
 interface Outcome {
   code: number;
   stdout: string;
   stderr: string;
 }
 
-async function hongbao(words: string[], engine: Engine = fakeEngine()): Promise<Outcome> {
+async function hongbao(words: string[], replaced: Partial<Backend> = {}): Promise<Outcome> {
   const terminal = fakeTerminal();
-  const code = await main(words, terminal, engine);
+  const code = await main(words, terminal, { ...giving(), ...replaced });
   return { code, ...terminal.printed };
 }
 
 test("run writes result, report and tables, prints the summary and says where the files are", async () => {
-  const { code, stdout, stderr } = await hongbao(["run", "a.yaml", "--out", out]);
+  const { code, stdout, stderr } = await hongbao([...RUN, "--out", out]);
   expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
   const written = tables(sampleResult()).map(({ file }) => file);
   expect(readdirSync(out).sort()).toEqual(["report.html", "result.json", ...written].sort());
@@ -44,76 +59,57 @@ test("run writes result, report and tables, prints the summary and says where th
 });
 
 test("with --json stdout carries the bytes of result.json and nothing else", async () => {
-  const { stdout, stderr } = await hongbao(["run", "a.yaml", "--out", out, "--json"]);
+  const { stdout, stderr } = await hongbao([...RUN, "--out", out, "--json"]);
   expect(stdout).toBe(readFileSync(join(out, "result.json"), "utf8"));
   expect(stderr).toContain(`Report: ${join(out, "report.html")}`);
 });
 
 test("run with several workers draws the report on a thread of its own", async () => {
-  await hongbao(["run", "a.yaml", "--out", out, "--workers", "2"]);
-  expect(readFileSync(join(out, "report.html"), "utf8")).toContain("<title>beside own ");
+  const renderReport = () => Promise.reject(new Error("drawn on the main thread"));
+  const words = ["run", "shop.yaml", "--no-why", "--no-what-if", "--out", out, "--workers", "2"];
+  expect(await main(words, fakeTerminal(), { renderReport })).toBe(0);
+  expect(readFileSync(join(out, "report.html"), "utf8")).toContain("<svg");
 });
 
 test("--no-report leaves the report out", async () => {
-  await hongbao(["run", "a.yaml", "--out", out, "--no-report"]);
+  await hongbao([...RUN, "--out", out, "--no-report"]);
   expect(existsSync(join(out, "report.html"))).toBe(false);
   expect(existsSync(join(out, "result.json"))).toBe(true);
 });
 
 test("Files left by an earlier run are reported, but not the user's tables.", async () => {
-  await hongbao(["run", "a.yaml", "--out", out]);
+  await hongbao([...RUN, "--out", out]);
   writeFileSync(join(out, "prices.csv"), "server,100\n");
-  const { stderr } = await hongbao(["run", "a.yaml", "--out", out, "--no-report"]);
+  const { stderr } = await hongbao([...RUN, "--out", out, "--no-report"]);
   expect(stderr).toBe("These files are left over from an earlier run: report.html\n");
 });
 
 test("report draws from result.json the same bytes that run wrote", async () => {
-  const engine = { ...fakeEngine(), renderReport: async (result: object) => JSON.stringify(result) };
-  await hongbao(["run", "a.yaml", "--out", out], engine);
+  const backend = { renderReport: async (result: object) => JSON.stringify(result) };
+  await hongbao([...RUN, "--out", out], backend);
   const page = readFileSync(join(out, "report.html"), "utf8");
   const again = join(out, "again.html");
-  expect((await hongbao(["report", join(out, "result.json"), "--out", again], engine)).code).toBe(0);
+  expect((await hongbao(["report", join(out, "result.json"), "--out", again], backend)).code).toBe(0);
   expect(readFileSync(again, "utf8")).toBe(page);
 });
 
 for (const seed of ["007", "-1", "1e3", "0x10", "gala 2015", "true"])
   test(`--seed keeps its text exactly as typed: ${seed}`, async () => {
-    const { stdout } = await hongbao(["run", "a.yaml", "--out", out, "--seed", seed, "--json"]);
+    const { stdout } = await hongbao([...RUN, "--out", out, "--seed", seed, "--json"]);
     expect(decodeResult(stdout).seed).toBe(seed);
   });
 
 test("--scale, --from, --to and every --set reach the simulation, and the command in its result repeats them", async () => {
   const seen: unknown[] = [];
-  const engine = fakeEngine({
-    run: async ({ seed, k, fromMs, toMs }) => {
-      seen.push({ seed, k, fromMs, toMs });
-      return sampleResult();
-    },
-  });
-  const load = engine.load;
-  engine.load = (input, overrides) => {
-    seen.push({ file: "file" in input && input.file, overrides });
-    return load(input, overrides);
+  const simulate: Backend["simulate"] = async ({ name, traffic }, { seed, k, fromMs, toMs }) => {
+    seen.push({ name, load: traffic.load, seed, k, fromMs, toMs });
+    return sampleResult();
   };
-  const options = [
-    "--set",
-    "a.b=1",
-    "--set",
-    "c=x=-2",
-    "--scale",
-    "1/35",
-    "--from",
-    "22:29",
-    "--to",
-    "22:35",
-  ];
-  const { stdout } = await hongbao(["run", "a.yaml", "--out", out, "--json", ...options], engine);
-  expect(seen).toEqual([
-    { file: "a.yaml", overrides: ["a.b=1", "c=x=-2"] },
-    { seed: undefined, k: 35, fromMs: 8_940_000, toMs: 9_300_000 },
-  ]);
+  const options = "--set traffic.load=2 --set name=x=-2 --scale 1/35 --from 22:29 --to 22:35".split(" ");
+  const { stdout } = await hongbao([...RUN, "--out", out, "--json", ...options], { simulate });
+  expect(seen).toEqual([{ name: "x=-2", load: 2, seed: "own", k: 35, fromMs: 8_940_000, toMs: 9_300_000 }]);
   expect(decodeResult(stdout).command).toBe(
-    "npx --no-install hongbao run a.yaml --seed=own --scale 1/35 --set a.b=1 --set c=x=-2 --from 22:29 --to 22:35",
+    "npx --no-install hongbao run a.yaml --seed=own --scale 1/35 --set traffic.load=2 --set name=x=-2 --from 22:29 --to 22:35",
   );
 });
 
@@ -219,98 +215,88 @@ for (const words of [
 
 test("an interrupted run is written, marked incomplete, and exits 130", async () => {
   const terminal = fakeTerminal();
-  const engine = fakeEngine({
-    run: async ({ shouldStop }) => {
+  const backend: Partial<Backend> = {
+    simulate: async (_, { shouldStop }) => {
       terminal.interrupt();
       return shouldStop?.()
         ? sampleResult({ complete: false, incompleteBecause: ["interrupted"] })
         : sampleResult();
     },
-  });
-  expect(await main(["run", "a.yaml", "--out", out], terminal, engine)).toBe(130);
+  };
+  expect(await main([...RUN, "--out", out], terminal, { ...giving(), ...backend })).toBe(130);
   expect(decodeResult(readFileSync(join(out, "result.json"), "utf8")).complete).toBe(false);
   expect(terminal.printed.stdout).toContain("the run is incomplete: interrupted");
 });
 
 test("a run that was cut short by the cap on events exits with 3", async () => {
   const capped = sampleResult({ complete: false, incompleteBecause: ["the cap on events was hit"] });
-  expect((await hongbao(["run", "a.yaml", "--out", out], fakeEngine({}, capped))).code).toBe(3);
+  expect((await hongbao([...RUN, "--out", out], giving(capped))).code).toBe(3);
 });
 
 test("A bug exits with 4 and a message how to report it, and shows the stack with --debug.", async () => {
-  const engine = fakeEngine({
-    run: () => Promise.reject(new Error("set-03/db at 1234 ms: the queue is negative (seed s)")),
-  });
-  const { code, stderr } = await hongbao(["run", "a.yaml", "--out", out], engine);
+  const backend: Partial<Backend> = {
+    simulate: () => Promise.reject(new Error("set-03/db at 1234 ms: the queue is negative (seed s)")),
+  };
+  const { code, stderr } = await hongbao([...RUN, "--out", out], backend);
   expect(code).toBe(4);
   expect(stderr).toContain(
     "a bug in hongbao, not a mistake in your input: set-03/db at 1234 ms: the queue is negative (seed s)",
   );
   expect(stderr).toMatch(/Please report it/);
   expect(stderr).not.toMatch(/\n {4}at /);
-  const { stderr: debugged } = await hongbao(["run", "a.yaml", "--out", out, "--debug"], engine);
+  const { stderr: debugged } = await hongbao([...RUN, "--out", out, "--debug"], backend);
   expect(debugged).toMatch(/\n {4}at /);
 });
 
 test("If the simulated money does not add up, run reports a bug, and still writes the result for debugging.", async () => {
   const broken = sampleResult({ money: { ...sampleResult().money, violations: ["1 fen too much"] } });
-  const { code, stderr } = await hongbao(["run", "a.yaml", "--out", out], fakeEngine({}, broken));
+  const { code, stderr } = await hongbao([...RUN, "--out", out], giving(broken));
   expect(code).toBe(4);
   expect(stderr).toContain("the simulated money does not add up: 1 fen too much");
   expect(existsSync(join(out, "result.json"))).toBe(true);
 });
 
 test("if the scenario's scale is a little too coarse for a verdict, run uses a finer one and says so, but never changes --scale", async () => {
+  save("a.yaml", COARSE_GALA);
   const asked: (number | undefined)[] = [];
-  const engine = fakeEngine({
-    finerK: () => 80,
-    run: async ({ k }) => {
-      asked.push(k);
-      return sampleResult();
-    },
-  });
-  const own = await hongbao(["run", "a.yaml", "--out", out, "--quiet"], engine);
-  expect(own.stderr).toBe("a.yaml: 1/106 is too coarse for a verdict, so it runs at 1/80\n");
-  const output = await hongbao(["run", "a.yaml", "--out", out, "--quiet", "--scale", "1/106"], engine);
+  const simulate: Backend["simulate"] = async (_, { k }) => {
+    asked.push(k);
+    return sampleResult();
+  };
+  const own = await hongbao([...RUN, "--out", out, "--quiet"], { simulate });
+  expect(own.stderr).toBe("a.yaml: 1/2000 is too coarse for a verdict, so it runs at 1/1060\n");
+  const output = await hongbao([...RUN, "--out", out, "--quiet", "--scale", "1/2000"], { simulate });
   expect(output.stderr).toBe("");
-  expect(asked).toEqual([80, 106]);
+  expect(asked).toEqual([1060, 2000]);
 });
 
-test("validate names the figures for which the scenario's scale is too coarse", async () => {
-  const engine = fakeEngine({ notes: () => ["1/319 is too coarse for a pool of 48"] });
-  expect(await hongbao(["validate", "a.yaml"], engine)).toEqual({
-    code: 0,
-    stdout: "a.yaml: ok (sample)\n  note: 1/319 is too coarse for a pool of 48\n",
-    stderr: "",
-  });
+test("validate notes that the scenario's scale is too coarse", async () => {
+  save("a.yaml", COARSE_GALA);
+  const { code, stdout, stderr } = await hongbao(["validate", "a.yaml"]);
+  expect([code, stderr]).toEqual([0, ""]);
+  expect(stdout.split("\n")).toEqual(
+    expect.arrayContaining(["a.yaml: ok (town)", `  note: ${tooCoarseText(2000, 1060)}`]),
+  );
 });
 
 test("validate lists the good files and the problems of all bad ones", async () => {
-  const engine = fakeEngine();
-  const load = engine.load;
-  engine.load = async (input, overrides) => {
-    const name = "file" in input ? input.file : input.name;
-    if (name.startsWith("bad")) throw new InputError(`${name}:1:2: something`);
-    return load(input, overrides);
-  };
-  expect(await hongbao(["validate", "bad-1.yaml", "a.yaml", "bad-2.yaml"], engine)).toEqual({
-    code: 2,
-    stdout: "a.yaml: ok (sample)\n",
-    stderr: "bad-1.yaml:1:2: something\nbad-2.yaml:1:2: something\n",
-  });
+  for (const file of ["bad-1.yaml", "bad-2.yaml"]) save(file, SHOP.replace("version: 1", "version: 9"));
+  const { code, stdout, stderr } = await hongbao(["validate", "bad-1.yaml", "a.yaml", "bad-2.yaml"]);
+  expect([code, stdout.match(/^\S.*/gm)]).toEqual([2, ["a.yaml: ok (shop)"]]);
+  expect(stderr.match(/^[^:\s]+:\d+/gm)).toEqual(["bad-1.yaml:1", "bad-2.yaml:1"]);
 });
 
 test("init writes a scenario, and overwrites one only with --force", async () => {
   const file = join(out, "mine.yaml");
   expect((await hongbao(["init", file])).code).toBe(0);
-  expect(readFileSync(file, "utf8")).toBe("version: 1\nname: mine\ndefaults: neutral\n");
+  expect(readFileSync(file, "utf8")).toBe(scenarioTemplate());
   writeFileSync(file, "precious");
   const { code, stderr } = await hongbao(["init", file]);
   expect(code).toBe(2);
   expect(stderr).toContain("already exists");
   expect(readFileSync(file, "utf8")).toBe("precious");
   expect((await hongbao(["init", file, "--force"])).code).toBe(0);
-  expect(readFileSync(file, "utf8")).toBe("version: 1\nname: mine\ndefaults: neutral\n");
+  expect(readFileSync(file, "utf8")).toBe(scenarioTemplate());
 });
 
 test("init --ci refuses names that a workflow cannot contain, before it writes anything", async () => {
@@ -334,14 +320,14 @@ test("an output folder that cannot be created, as when a file has its name, is r
   const file = join(out, "file");
   writeFileSync(file, "");
   let ran = false;
-  const engine = fakeEngine({
-    run: async () => {
+  const backend: Partial<Backend> = {
+    simulate: async () => {
       ran = true;
       return sampleResult();
     },
-  });
+  };
   for (const folder of [file, join(file, "below"), ...(IS_LINUX ? ["/proc/hongbao"] : [])]) {
-    const { code, stderr } = await hongbao(["run", "a.yaml", "--out", folder], engine);
+    const { code, stderr } = await hongbao(["run", "a.yaml", "--out", folder], backend);
     expect(code).toBe(2);
     expect(stderr).toMatch(new RegExp(`^cannot write to the folder ${folder}: .+\n$`));
   }
@@ -349,25 +335,25 @@ test("an output folder that cannot be created, as when a file has its name, is r
 });
 
 test("an output folder that is deleted during the run is created again", async () => {
-  const engine = fakeEngine({
-    run: async () => {
+  const backend: Partial<Backend> = {
+    simulate: async () => {
       rmSync(out, { recursive: true });
       return sampleResult();
     },
-  });
-  expect((await hongbao(["run", "a.yaml", "--out", out], engine)).code).toBe(0);
+  };
+  expect((await hongbao([...RUN, "--out", out], backend)).code).toBe(0);
   expect(existsSync(join(out, "result.json"))).toBe(true);
 });
 
 test("If the output folder becomes unwritable during the run, run exits with 2 but still prints the summary.", async () => {
-  const engine = fakeEngine({
-    run: async () => {
+  const backend: Partial<Backend> = {
+    simulate: async () => {
       rmSync(out, { recursive: true });
       writeFileSync(out, "now a file");
       return sampleResult();
     },
-  });
-  const { code, stdout, stderr } = await hongbao(["run", "a.yaml", "--out", out], engine);
+  };
+  const { code, stdout, stderr } = await hongbao([...RUN, "--out", out], backend);
   expect(code).toBe(2);
   expect(stdout).toContain("shake");
   expect(stdout).not.toMatch(/^(?:Report|Result):/m);

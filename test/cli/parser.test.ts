@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { COMMANDS } from "../../src/cli/main.ts";
+import { COMMANDS } from "../../src/cli/commands.ts";
 import { parse } from "../../src/cli/parser.ts";
 import { hongbao, inSmallProject, SHOP, save } from "./small-project.ts";
 

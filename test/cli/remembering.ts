@@ -1,19 +1,19 @@
 import { perform } from "../../src/analysis/execute/perform.ts";
 import type { Task, TaskOutcome } from "../../src/analysis/execute/task.ts";
-import type { Engine } from "../../src/cli/engine.ts";
-import { lazyEngine } from "../../src/cli/lazy-engine.ts";
+import type { Backend } from "../../src/cli/backend.ts";
 import { remember } from "../../src/scenario/remember.ts";
 
 /**
- * The engine of the command line, for tests in which many commands ask for the same runs: each is done once. That a run
+ * An executor for tests in which many commands ask for the same runs: each is done once. That a run
  * repeats to the byte is tested elsewhere.
  *
  * @param nameOf runs of one name count as the same
  */
-export function remembering(nameOf: (task: Task) => string = (task) => JSON.stringify(task)): Engine {
+export function remembering(
+  nameOf: (task: Task) => string = (task) => JSON.stringify(task),
+): Pick<Backend, "executor"> {
   const done = remember<Promise<TaskOutcome>>(1000);
   return {
-    ...lazyEngine,
     executor: async () => ({
       execute: async (tasks, { onOutcome } = {}) => {
         const outcomes: TaskOutcome[] = [];

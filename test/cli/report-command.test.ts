@@ -2,13 +2,13 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeEach, expect, test } from "vitest";
-import type { Engine, ReportExtras } from "../../src/cli/engine.ts";
+import type { Backend } from "../../src/cli/backend.ts";
 import { main } from "../../src/cli/main.ts";
+import type { ReportExtras } from "../../src/report/report.ts";
 import { encodeResult } from "../../src/result/encode.ts";
 import type { Result } from "../../src/result/result.ts";
 import { simulationHash } from "../../src/result/simulation-hash.ts";
 import { sampleResult } from "../result/sample-result.ts";
-import { fakeEngine } from "./fake-engine.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "hongbao-report-command-"));
@@ -21,14 +21,13 @@ beforeEach(() => {
 
 async function hongbao(...words: string[]) {
   const terminal = fakeTerminal();
-  const engine: Engine = {
-    ...fakeEngine(),
+  const backend: Partial<Backend> = {
     renderReport: async (result, extras) => {
       drawn.push({ result, extras });
       return "<!doctype html><title>A night · hongbao</title>\n";
     },
   };
-  const code = await main(words, terminal, engine);
+  const code = await main(words, terminal, backend);
   return { code, opened: terminal.opened, ...terminal.printed };
 }
 

@@ -2,7 +2,6 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { lazyEngine } from "../../src/cli/lazy-engine.ts";
 import { main } from "../../src/cli/main.ts";
 import { encodeResult } from "../../src/result/encode.ts";
 import type { Result } from "../../src/result/result.ts";
@@ -17,7 +16,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 async function hongbao(...words: string[]) {
   const terminal = fakeTerminal();
-  const code = await main(words, terminal, lazyEngine);
+  const code = await main(words, terminal);
   return { code, ...terminal.printed };
 }
 

@@ -58,14 +58,14 @@ const OTHER_NODE = process.env.HONGBAO_OTHER_NODE;
 
 /** Runs all commands in one process with one pool of workers: a process each would load the simulator three times. */
 const IN_TURN = `
-const [{ main }, { lazyEngine }, { workerPool }, { processTerminal }] = await Promise.all(
-  ["cli/main", "cli/lazy-engine", "analysis/execute/worker-pool", "cli/terminal/process-terminal"].map((name) =>
+const [{ main }, { BACKEND }, { workerPool }, { processTerminal }] = await Promise.all(
+  ["cli/main", "cli/backend", "analysis/execute/worker-pool", "cli/terminal/process-terminal"].map((name) =>
     import(${JSON.stringify(join(ROOT, "dist"))} + "/" + name + ".js")));
 const pool = workerPool({ workers: 2 });
 const onThreads = async () => ({ ...pool, close: async () => {} });
-const executor = (workers) => (workers === 1 ? lazyEngine.executor(1) : onThreads());
+const executor = (workers) => (workers === 1 ? BACKEND.executor(1) : onThreads());
 for (const words of JSON.parse(process.argv[2])) {
-  process.exitCode ||= await main(words, processTerminal(), { ...lazyEngine, executor });
+  process.exitCode ||= await main(words, processTerminal(), { executor });
   await new Promise((resolve) => process.stdout.write("\\0", resolve));
 }
 await pool.close();`;

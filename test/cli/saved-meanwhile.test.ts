@@ -2,10 +2,10 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import type { Engine } from "../../src/cli/engine.ts";
+import { BACKEND, type Backend } from "../../src/cli/backend.ts";
 import { main } from "../../src/cli/main.ts";
-import { fakeEngine } from "./fake-engine.ts";
-import { fakeTerminal } from "./fake-terminal.ts";
+import { blankPage } from "./blank-page.ts";
+import { type FakeTerminal, fakeTerminal } from "./fake-terminal.ts";
 import { remembering } from "./remembering.ts";
 
 /** A shop whose slow provider holds all threads, in three files. */
@@ -50,21 +50,31 @@ function save(files: Partial<Record<string, string | undefined>>): void {
 }
 beforeEach(() => save(FILES));
 
-const engine = remembering();
+const backend = remembering();
 
-/** Calls a function as soon as a command has read a scenario, or begins to simulate. */
-function meanwhile(act: () => void): Engine {
+/** Calls a function as soon as a command has read a scenario: when it first prints something, or begins to simulate. */
+function meanwhile(act: () => void, terminal: FakeTerminal): Partial<Backend> {
   let isDone = false;
-  const then = <Of>(found: Of): Of => {
+  const actOnce = (): void => {
     if (!isDone) act();
     isDone = true;
-    return found;
   };
+  for (const output of [terminal.stdout, terminal.stderr]) {
+    const { write } = output;
+    output.write = (...given) => {
+      actOnce();
+      return write(...given);
+    };
+  }
   return {
-    ...engine,
-    load: async (...asked) => then(await engine.load(...asked)),
-    checkable: async (...asked) => then(await engine.checkable(...asked)),
-    executor: async (workers) => then(await engine.executor(workers)),
+    simulate: (...given) => {
+      actOnce();
+      return BACKEND.simulate(...given);
+    },
+    executor: (workers) => {
+      actOnce();
+      return backend.executor(workers);
+    },
   };
 }
 
@@ -79,7 +89,7 @@ async function outcomeOf(words: readonly string[], act: () => void) {
   rmSync(out, { recursive: true, force: true });
   const terminal = fakeTerminal();
   const quiet = words[0] === "validate" ? [] : ["--quiet"];
-  const code = await main([...words, ...quiet], terminal, meanwhile(act));
+  const code = await main([...words, ...quiet], terminal, meanwhile(act, terminal));
   const files = existsSync(out) ? readdirSync(out, { recursive: true, withFileTypes: true }) : [];
   const written = files.flatMap((file) =>
     file.isFile() ? [[file.name, readFileSync(join(file.parentPath, file.name), "utf8")]] : [],
@@ -127,7 +137,10 @@ test("A check uses the baseline as it was when the check began, even if the file
 });
 
 test("After an error in the search for causes, the result is still written, and then the error is reported.", async () => {
-  const broken = fakeEngine({ explain: () => Promise.reject(new Error("no cause")) });
+  const broken = {
+    executor: async () => ({ execute: () => Promise.reject(new Error("no cause")), close: async () => {} }),
+    renderReport: blankPage,
+  };
   const terminal = fakeTerminal();
   expect(await main(["run", shop, "--quiet", ...out], terminal, broken)).toBe(4);
   expect(terminal.printed.stdout).toContain(`Report: ${join(folder, "out", "report.html")}`);

@@ -1,17 +1,17 @@
 import { expect, test } from "vitest";
 import { main } from "../../src/cli/main.ts";
-import { fakeEngine } from "./fake-engine.ts";
+import { scenarioJsonSchema } from "../../src/scenario/schema/json-schema.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
 async function schema(...words: string[]): Promise<Record<string, unknown>> {
   const terminal = fakeTerminal();
-  expect(await main(["schema", ...words], terminal, fakeEngine())).toBe(0);
+  expect(await main(["schema", ...words], terminal)).toBe(0);
   return JSON.parse(terminal.printed.stdout);
 }
 
 test("schema prints the JSON Schema of scenario files", async () => {
-  expect(await schema()).toEqual({ title: "scenario" });
-  expect(await schema("scenario")).toEqual({ title: "scenario" });
+  expect(await schema()).toEqual(scenarioJsonSchema());
+  expect(await schema("scenario")).toEqual(scenarioJsonSchema());
 });
 
 test.each([

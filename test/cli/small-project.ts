@@ -15,6 +15,16 @@ services: {web: {servers: 1, cores: 4, threads: 50, does: [logic: 20ms]}}
 budgets: [{id: fast, figure: latency, step: page, quantile: 50%, max: 1s, maxIncrease: 50%}]
 `;
 
+/** A small gala whose scale is too coarse for a verdict: it needs 1/1060. */
+export const COARSE_GALA = `version: 1
+name: town
+run: {from: 2015-02-18 20:00, to: "20:01", drain: 5s, scale: 1/2000, seed: town}
+traffic:
+  shake: {background: [{rate: 20k/s}], rounds: []}
+  send: {background: [{rate: 2k/s}], rounds: []}
+sets: {count: 2}
+`;
+
 export const MEASURED = `time,page rate [/s]\n${[10, 20, 30].map((s) => `${1767258000 + s},10\n`).join("")}`;
 export const LAB = `version: 1
 kind: lab

@@ -2,7 +2,6 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { lazyEngine } from "../../src/cli/lazy-engine.ts";
 import { main } from "../../src/cli/main.ts";
 import type { Figure } from "../../src/result/figures/figure.ts";
 import { unsettledIn } from "../../src/result/figures/unsettled.ts";
@@ -26,7 +25,7 @@ async function hongbao(command: string, lines: readonly string[], ...flags: stri
   const file = join(folder, "shop.yaml");
   writeFileSync(file, [SHOP, ...lines].join("\n"));
   const terminal = fakeTerminal();
-  const code = await main([...command.split(" "), file, "--workers", "1", ...flags], terminal, lazyEngine);
+  const code = await main([...command.split(" "), file, "--workers", "1", ...flags], terminal);
   return { code, stdout: terminal.printed.stdout };
 }
 

@@ -1,7 +1,7 @@
 import type { Argv, Options } from "yargs";
 import type { Command } from "../../src/cli/command.ts";
+import { COMMANDS } from "../../src/cli/commands.ts";
 import { EXIT, type ExitCode } from "../../src/cli/exit-code.ts";
-import { COMMANDS } from "../../src/cli/main.ts";
 import { code, linkTo, table } from "./markdown.ts";
 
 const EXIT_MEANINGS: Readonly<Record<ExitCode, string>> = {

@@ -9,7 +9,7 @@ import { run } from "../../src/run/run.ts";
 import { loadScenario } from "../../src/scenario/load.ts";
 import { customTraffic } from "../../src/scenario/parts/traffic.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
-import { fakeEngine } from "../cli/fake-engine.ts";
+import { blankPage } from "../cli/blank-page.ts";
 import { fakeTerminal } from "../cli/fake-terminal.ts";
 
 /** Three minutes of the same traffic, as each source saves it. */
@@ -65,7 +65,9 @@ test.each(readdirSync(SOURCES))("%s gives the measured traffic", (file) => {
 test("a quantile is left out with a note if a log has too few requests", async () => {
   const night = join(folder, "few.json");
   writeFileSync(night, encodeResult(await run(loaded("prometheus.json"), {})));
-  await main(["report", night, "--measured", join(SOURCES, "k6.csv")], fakeTerminal(), fakeEngine());
+  await main(["report", night, "--measured", join(SOURCES, "k6.csv")], fakeTerminal(), {
+    renderReport: blankPage,
+  });
   const { notes = [] } = measuredRunSchema.parse(
     JSON.parse(readFileSync(join(folder, "measured.json"), "utf8")),
   );
@@ -84,7 +86,7 @@ test("errors are counted if a log has the status, and otherwise left out", async
   const night = join(folder, "errors.json");
   writeFileSync(night, encodeResult(await run(loaded("prometheus.json"), {})));
   const errorsIn = async (file: string) => {
-    await main(["report", night, "--measured", file], fakeTerminal(), fakeEngine());
+    await main(["report", night, "--measured", file], fakeTerminal(), { renderReport: blankPage });
     const text = readFileSync(join(folder, "measured.json"), "utf8");
     const { figures } = measuredRunSchema.parse(JSON.parse(text));
     return figures
@@ -112,7 +114,7 @@ test("all sources of the same measurement give the same comparison", async () =>
   const compared = async (file: string) => {
     const named = file in UNITS ? ["--measured-as", `rate [${UNITS[file]}]`] : [];
     const words = ["report", night, "--measured", join(SOURCES, file), ...named];
-    expect(await main(words, fakeTerminal(), fakeEngine())).toBe(0);
+    expect(await main(words, fakeTerminal(), { renderReport: blankPage })).toBe(0);
     const text = readFileSync(join(folder, "measured.json"), "utf8");
     const { figures } = measuredRunSchema.parse(JSON.parse(text));
     return figures.filter(({ name, unit }) => unit === "1/s" && !FAILURES.test(name));

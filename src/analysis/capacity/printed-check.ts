@@ -1,8 +1,8 @@
 /** Runs the `hongbao check` that an answer prints. Nothing is called enough without it. */
+
 import type { Overrides } from "../../result/override-path.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
-import { defaultScale, isLarge } from "../../scenario/scale/chosen-scale.ts";
-import { coarsestScale } from "../../scenario/scale/scale-notes.ts";
+import { scaleFor } from "../../scenario/scale/command-scale.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import type { Policy } from "../check/check-report.ts";
 import type { Window } from "../execute/task.ts";
@@ -25,13 +25,10 @@ export function scaleOfCheck(
   const { window, isScaleOpen } = setup;
   const scenario = architectureOf(anyScenario);
   if (scenario === undefined) return { window };
-  const k = isScaleOpen
-    ? defaultScale("run", [scenario], window)
-    : Math.min(window.k ?? scenario.run.scale, coarsestScale(scenario));
-  return {
-    window: windowAt(window, scenario, k),
-    isScaleChosen: isScaleOpen && isLarge("run", [scenario], window),
-  };
+  const { k: _, ...period } = window;
+  const request = { scenario, window: isScaleOpen ? period : window, isStatedInFile: !isScaleOpen };
+  const { window: checked, isScaleChosen } = scaleFor("checkOfAnswer", request);
+  return { window: windowAt(window, scenario, checked.k ?? scenario.run.scale), isScaleChosen };
 }
 
 /** The check of a search's scenario with overrides. Its runs are stored with the others. @throws Stopped, RunFailed */

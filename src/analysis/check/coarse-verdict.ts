@@ -1,12 +1,6 @@
 import { figureText } from "../../result/text/figure-text.ts";
+import type { CoarseScale } from "../../scenario/scale/command-scale.ts";
 import type { Verdict } from "./check-report.ts";
-
-/** A scale that is too coarse for a verdict. */
-export interface CoarseScale {
-  /** The coarsest scale 1/k that allows a verdict. */
-  decidingK: number;
-  why: string;
-}
 
 /**
  * A verdict from runs at a scale that is too coarse. Small pools lose requests only because of the scale, so a failure counts only if a run at

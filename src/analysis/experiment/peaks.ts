@@ -9,8 +9,8 @@ import { writeCurves } from "../../scenario/flow/write-curves.ts";
 import { curvesOf, type TrafficCurve } from "../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
-import { PART_WINDOW_MS } from "../../scenario/windows.ts";
-import { FAILURE_MS, JUDGED_MS, timingOf } from "./timing.ts";
+import { FAILURE_MS, PART_WINDOW_MS } from "../../scenario/windows.ts";
+import { JUDGED_MS, timingOf } from "./timing.ts";
 
 /** A system starts empty, and needs this time to fill [ms]. */
 const LEAD_MS = 30_000;

@@ -10,6 +10,7 @@ import type { Span } from "../../result/span.ts";
 import { limitedQueue } from "../../run/queues-behind.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { reportedSteps } from "../../scenario/steps.ts";
+import { FAILURE_MS } from "../../scenario/windows.ts";
 import { atNeededScale, setWithGoals } from "./failure.ts";
 import type { GoalsState } from "./judge.ts";
 import { isByTrend, type LastingExperiment, type LastingGoal, type LastingPlan } from "./lasting.ts";
@@ -24,7 +25,6 @@ import {
 import { beyondChance, inBooks, lostRecords, lostShareOfAll, moreLost, outcomesIn } from "./losses.ts";
 import { overloadAfter } from "./lost-servers.ts";
 import { completeRun, type FinishedRun, flagsOf, type PlannedRun, type Runs } from "./runs.ts";
-import { FAILURE_MS } from "./timing.ts";
 import { counterId, dependsOnTraffic, earlyCounterId, TOO_QUIET } from "./window-budgets.ts";
 
 /**

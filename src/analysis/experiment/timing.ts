@@ -1,9 +1,7 @@
 import type { Failure } from "../../scenario/failures/catalogue.ts";
-import { PART_WINDOW_MS } from "../../scenario/windows.ts";
+import { PART_WINDOW_MS, WATCH_MS } from "../../scenario/windows.ts";
 
-/** The shortest failure, the time for which the run goes on after the repair, and the shortest window in which goals are judged [ms]. */
-export const FAILURE_MS = 60_000;
-export const WATCH_MS = 90_000;
+/** The shortest window in which goals are judged [ms]. */
 export const JUDGED_MS = 30_000;
 /** The time that a spare gets by default to take over. It has a maximum, because it must not grow with the failover that it limits [ms]. */
 const WITHIN_MS = { min: 30_000, max: 120_000 };

@@ -1,8 +1,9 @@
 import type { FailureRow } from "../../result/ask/failures.ts";
+import { WATCH_MS } from "../../scenario/windows.ts";
 import type { Task } from "../execute/task.ts";
 import type { FailureExperiment } from "../experiment/failure.ts";
 import type { FinishedRun } from "../experiment/runs.ts";
-import { JUDGED_MS, WATCH_MS } from "../experiment/timing.ts";
+import { JUDGED_MS } from "../experiment/timing.ts";
 import { runOf } from "../search/disturbance.ts";
 import type { Effects } from "./effects.ts";
 

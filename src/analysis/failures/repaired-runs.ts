@@ -1,8 +1,10 @@
 /** Makes the runs in which failures are repaired, and measures their effects. */
+
 import type { FailureRow } from "../../result/ask/failures.ts";
 import { busyText } from "../../result/figures/busy-components.ts";
 import { type Reach, reachOfSteps } from "../../scenario/failures/reach.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { variantsAtValidScales } from "../execute/valid-scale.ts";
 import { clusterShortageIn } from "../experiment/cluster-shortage.ts";
 import { atNeededScale, type FailureExperiment } from "../experiment/failure.ts";
 import { completeRun, type FinishedRun, type PlannedRun } from "../experiment/runs.ts";
@@ -34,7 +36,14 @@ export async function measureEffects(
   trials: Trials,
   planned: readonly FailureExperiment[],
 ): Promise<Measurements> {
-  const experiments = await runAtValidScales(trials, planned);
+  const experiments = await variantsAtValidScales(
+    planned,
+    (all) => trials.runAffordable(all.flatMap(tasksOf)),
+    async (experiment) => {
+      const needed = await trials.neededScaleOf(tasksOf(experiment));
+      return needed === undefined ? experiment : atNeededScale(experiment, needed);
+    },
+  );
   const reach = reachOfSteps(trials.scenarioAt([]) as Scenario);
   const measurements: Measurements = {
     experiments,
@@ -65,21 +74,6 @@ export async function measureEffects(
     else effects.set(keyOf(experiment), await measure(trials, experiment, reach, measurements, unrepaired));
   }
   return measurements;
-}
-
-/** Runs experiments, and repeats those that find a light component busy. Returns each at the scale that counts. */
-async function runAtValidScales(
-  trials: Trials,
-  experiments: readonly FailureExperiment[],
-): Promise<FailureExperiment[]> {
-  await trials.runAffordable(experiments.flatMap(tasksOf));
-  const next: FailureExperiment[] = [];
-  for (const experiment of experiments) {
-    const neededScale = await trials.neededScaleOf(tasksOf(experiment));
-    next.push(neededScale === undefined ? experiment : atNeededScale(experiment, neededScale));
-  }
-  const isFinal = next.every((experiment, i) => experiment === experiments[i]);
-  return isFinal ? next : runAtValidScales(trials, next);
 }
 
 function tasksOf({ baseline, broken, unused, tooLarge }: FailureExperiment): PlannedRun[] {

@@ -19,6 +19,7 @@ import type { Executor } from "../execute/executor.ts";
 import { finish, type Job, type RunStore } from "../execute/finish.ts";
 import { jobOf } from "../execute/job-key.ts";
 import type { Task, Window } from "../execute/task.ts";
+import { variantsAtValidScales } from "../execute/valid-scale.ts";
 import type { Changed, ExperimentSetup, Trial } from "./base-run.ts";
 import { outcomeOfRun, TrialOutcome } from "./outcome.ts";
 import { RunLog } from "./run-log.ts";
@@ -369,12 +370,12 @@ export class Trials<Of extends Window = Required<Window>> {
    * Performs the seeds of each variant. If one finds a light component busy, all are repeated at the scale that models it, unless that is
    * finer than `setup.finestK`. Returns the jobs that count.
    */
-  private async performAtValidScales(variants: readonly (readonly Job[])[]): Promise<(readonly Job[])[]> {
-    await this.perform(variants.flat());
-    const repeats: (readonly Job[])[] = [];
-    for (const jobs of variants) repeats.push(await this.repeatOf(jobs));
-    const isFinal = repeats.every((jobs, i) => jobs === variants[i]);
-    return isFinal ? repeats : this.performAtValidScales(repeats);
+  private performAtValidScales(variants: readonly (readonly Job[])[]): Promise<(readonly Job[])[]> {
+    return variantsAtValidScales(
+      variants,
+      (all) => this.perform(all.flat()),
+      (jobs) => this.repeatOf(jobs),
+    );
   }
 
   /** The finished jobs of a variant at the scale that its busy components need, or else the same jobs. */

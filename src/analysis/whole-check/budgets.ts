@@ -1,4 +1,5 @@
 /** The verdicts on a scenario's budgets from runs at one scale. */
+
 import { sum } from "d3-array";
 import { busyText, neededScale } from "../../result/figures/busy-components.ts";
 import type { Replication } from "../../result/figures/figure.ts";
@@ -7,11 +8,12 @@ import { seedsOf } from "../../result/seeds.ts";
 import { limitsOf } from "../../scenario/budgets/limits-of.ts";
 import { withoutProvoked } from "../../scenario/budgets/provoked.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
+import type { CoarseScale } from "../../scenario/scale/command-scale.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import { workRangeOf } from "../../scenario/services/work-range.ts";
 import { levelOf, type Verdict } from "../check/check-report.ts";
 import { isSurelyClose, withCloseEnds } from "../check/close-verdict.ts";
-import { type CoarseScale, coarseVerdict } from "../check/coarse-verdict.ts";
+import { coarseVerdict } from "../check/coarse-verdict.ts";
 import { Decision } from "../check/decide.ts";
 import { budgetFigures } from "../check/figures-of-runs.ts";
 import { LOOKS } from "../check/limit.ts";

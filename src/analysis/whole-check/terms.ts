@@ -1,22 +1,18 @@
 /** What a whole check takes, and what it has found so far. */
+
 import type { Overrides } from "../../result/override-path.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
+import type { Scale } from "../../scenario/scale/command-scale.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import type { Judged, Policy, Verdict } from "../check/check-report.ts";
-import type { CoarseScale } from "../check/coarse-verdict.ts";
 import type { Executor } from "../execute/executor.ts";
 import type { ReplicationOutcome } from "../execute/replicate.ts";
 import type { Window } from "../execute/task.ts";
 import type { Store } from "../search/trials.ts";
 
 /** A scenario with its period and scale. */
-export interface CheckSubject {
+export interface CheckSubject extends Scale {
   readonly scenario: AnyScenario;
-  readonly window: Window;
-  /** Whether hongbao chose the scale. */
-  readonly isScaleChosen?: boolean | undefined;
-  /** Set if a stated scale is too coarse for a verdict. */
-  readonly tooCoarse?: CoarseScale | undefined;
   /** The overrides that the scenario has. `read` does not add them. */
   readonly overrides: Overrides;
   read(overrides: Overrides): AnyScenario;

@@ -1,10 +1,11 @@
 /** The check of one scenario. `hongbao check` reports it, and `hongbao capacity` calls nothing enough without it. */
+
 import type { ScaleChoice } from "../check/check-report.ts";
 import { storingExecutor } from "../execute/storing.ts";
 import { checkBudgets } from "./budgets.ts";
 import { runsThatCount } from "./chosen-scale-runs.ts";
 import { confirmPasses } from "./confirm-passes.ts";
-import type { CheckedGate } from "./gate.ts";
+import { type CheckedGate, withGate } from "./gate.ts";
 import {
   type CheckedBudgets,
   type CheckStage,
@@ -27,7 +28,7 @@ export const laterStages = (isGated: boolean): CheckStage[] => [
 
 export async function wholeCheck(subject: CheckSubject, terms: CheckTerms): Promise<Checked> {
   const checked = await budgetsOfCheck(subject, terms);
-  return hasGate(subject) ? (await import("./gate.ts")).withGate(checked, subject, terms) : checked;
+  return hasGate(subject) ? withGate(checked, subject, terms) : checked;
 }
 
 /** A whole check without its failure gate. */
@@ -35,14 +36,11 @@ export async function budgetsOfCheck(subject: CheckSubject, given: CheckTerms): 
   const { store, storesAll, executor, version } = given;
   const terms =
     store && storesAll ? { ...given, executor: storingExecutor(executor, store, version) } : given;
-  if (!subject.isScaleChosen)
-    return confirmPasses((await checkBudgets(subject, terms, false)).checked, subject, terms);
   const { found, choice } = await runsThatCount(
     subject,
-    (k, isProvisional) =>
-      checkBudgets({ ...subject, window: { ...subject.window, k } }, terms, isProvisional),
+    (scaled, isProvisional) => checkBudgets(scaled, terms, isProvisional),
     terms,
     laterStages(hasGate(subject)),
   );
-  return { ...(await confirmPasses(found.checked, subject, terms)), chosenScale: choice };
+  return { ...(await confirmPasses(found.checked, subject, terms)), ...(choice && { chosenScale: choice }) };
 }

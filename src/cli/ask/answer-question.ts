@@ -1,8 +1,7 @@
-import { join } from "node:path";
 import { Promtool } from "../../analysis/ask/alerts/promtool.ts";
 import { answer } from "../../analysis/ask/answer.ts";
-import { QUESTIONS } from "../../analysis/ask/questions.ts";
 import { buildVersion } from "../../analysis/execute/build-version.ts";
+import { atValidScale } from "../../analysis/execute/valid-scale.ts";
 import { InvalidVariant, RunLimitError, Stopped, Trials } from "../../analysis/search/trials.ts";
 import type { AskResult } from "../../result/ask/asked.ts";
 import { lacksRuns } from "../../result/ask/failures.ts";
@@ -12,18 +11,20 @@ import { mergeOverrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import { Interrupted } from "../../run/interrupted.ts";
 import { notesOfResult } from "../../scenario/notes/notes.ts";
-import { withOrigins } from "../../scenario/parameters/assumptions.ts";
-import { type Arguments, type Context, flag, textOption } from "../command.ts";
-import { EarlySurvey } from "../early-survey.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import type { Context } from "../command.ts";
+import { ASK_RUNS } from "../defaults.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import type { FolderStore } from "../files/run-store.ts";
 import { ScenarioWriter } from "../files/scenario-writer.ts";
-import { atScale, statedFlags } from "../options/chosen-window.ts";
-import { repeatCommand, replayCommand, surveyCommand } from "../repeat-command.ts";
-import { simulateAtValidScale } from "../run/valid-scale.ts";
+import { statedFlags } from "../options/window-options.ts";
+import { replayCommand, surveyCommand } from "../repeat-command.ts";
+import { flagsOf, type Subject, windowFlags } from "../subject.ts";
 import type { SearchRunsContext } from "../with-runs.ts";
+import { writeAnswersReport } from "./answers-report.ts";
 import { deliver, withScenario, writeAnswer } from "./deliver-answer.ts";
-import type { AskRequest } from "./read-question.ts";
+import { EarlySurvey } from "./early-survey.ts";
+import { type AskRequest, setupOf } from "./read-question.ts";
 
 /** Limit of simulated events without `--runs`, for questions that can be answered in part: some minutes on two cores. */
 const EVENTS_MAX = 4e8;
@@ -37,16 +38,17 @@ type Experiment = Parameters<typeof answer>[1];
 export async function answerQuestion(
   asked: AskRequest,
   store: FolderStore,
-  args: Arguments,
   context: Context,
   runs: SearchRunsContext,
 ): Promise<ExitCode> {
-  const { request, chosenRun } = await atValidScale(asked, store, runs);
-  const { file, question, setup, runsMax, hasRunReport, resultFolder: folder } = request;
+  const { request, chosenRun } = await withValidScale(asked, store, runs);
+  const { subject, question, statedRuns, hasRunReport, resultFolder: folder } = request;
+  const { file, overrides } = subject;
   const { executor, signal, endProgress, onFinding } = runs;
   const { terminal } = context;
-  const eventsMax = args.runs === undefined ? EVENTS_MAX : Number.POSITIVE_INFINITY;
-  const trials = new Trials(setup, {
+  const runsMax = statedRuns ?? ASK_RUNS;
+  const eventsMax = statedRuns === undefined ? EVENTS_MAX : Number.POSITIVE_INFINITY;
+  const trials = new Trials(setupOf(request), {
     version: buildVersion(),
     store,
     executor,
@@ -55,31 +57,25 @@ export async function answerQuestion(
     eventsMax,
     onFinding,
   });
-  const scenarios = new ScenarioWriter(
-    { kind: "failures", file, overrides: setup.overrides, folder },
-    context,
-  );
-  const earlySurvey = new EarlySurvey(terminal, flag(args, "quiet"), endProgress, async (answerSoFar) => {
+  const scenarios = new ScenarioWriter({ kind: "failures", file, overrides, folder }, context);
+  const earlySurvey = new EarlySurvey(terminal, context.isQuiet, endProgress, async (answerSoFar) => {
     const page = await writeAnswer(answerSoFar, folder);
     await scenarios.removeEarlier();
     return page;
   });
   if (request.isSurvey)
-    runs.beginStages(flag(args, "no-why") ? [MATRIX_STAGE] : [MATRIX_STAGE, CHANGES_STAGE]);
+    runs.beginStages(request.searchesFixes ? [MATRIX_STAGE, CHANGES_STAGE] : [MATRIX_STAGE]);
 
   let isDelivered = false;
   try {
     // The report's run comes first, so that the search can reuse it.
     if (hasRunReport) await trials.result();
-    const result = await answer(question, {
-      ...experimentOf(request, trials, earlySurvey, args, runs),
-      chosenRun,
-    });
+    const result = await answer(question, { ...experimentOf(request, trials, earlySurvey, runs), chosenRun });
     endProgress();
-    await deliver(await withScenario(result, scenarios), { folder, scenarios }, args, terminal);
+    await deliver(await withScenario(result, scenarios), request, scenarios, terminal);
     if (wasInterrupted(result, signal)) throw new Stopped();
     isDelivered = true;
-    if (hasRunReport) await writeRunReport(result, request, trials, args, context, runs);
+    if (hasRunReport) await writeAnswersReport(result, request, trials, context, runs);
     return result.untried === undefined && !isPartialSurvey(result) ? EXIT.ok : EXIT.undecided;
   } catch (error) {
     if (isDelivered && signal.aborted)
@@ -92,26 +88,21 @@ export async function answerQuestion(
 }
 
 /** A chosen scale has to suit the unchanged run, before a search builds on it. A survey tests the scale for each failure instead. */
-async function atValidScale(
+async function withValidScale(
   request: AskRequest,
   store: FolderStore,
   { executor, signal, announce }: SearchRunsContext,
 ): Promise<{ request: AskRequest; chosenRun?: Result }> {
-  const { file, period, setup, isSurvey } = request;
-  if (!period.isScaleChosen || isSurvey || setup.window.k === 1) return { request };
-  const options = { version: buildVersion(), store, executor, signal };
-  const { options: window, result } = await simulateAtValidScale(setup.window, true, {
-    simulate: async (window) => {
-      // Without `finestK`, the trials do not change the scale themselves.
-      const result = await new Trials({ ...setup, window, finestK: undefined }, options).result();
-      return { result, busy: busyComponentsOf(result) };
-    },
-    announce: (why) => announce(`${file}: ${why}`),
-  });
-  return {
-    request: { ...request, period: atScale(period, window.k), setup: { ...setup, window } },
-    chosenRun: withScaleOrigin(result, "chosen"),
+  const { file, isScaleChosen, window } = request.subject;
+  if (!isScaleChosen || request.isSurvey || window.k === 1) return { request };
+  const run = async (subject: Subject<Scenario>) => {
+    // Without `finestK`, the trials do not change the scale themselves.
+    const setup = { ...setupOf({ ...request, subject }), finestK: undefined };
+    const result = await new Trials(setup, { version: buildVersion(), store, executor, signal }).result();
+    return { result, busy: busyComponentsOf(result), isCutShort: !result.complete };
   };
+  const { subject, found } = await atValidScale(request.subject, run, (why) => announce(`${file}: ${why}`));
+  return { request: { ...request, subject }, chosenRun: withScaleOrigin(found.result, "chosen") };
 }
 
 /** What the search of any question needs. */
@@ -119,17 +110,17 @@ function experimentOf(
   request: AskRequest,
   trials: Trials,
   earlySurvey: EarlySurvey,
-  args: Arguments,
   runs: SearchRunsContext,
 ): Experiment {
-  const { file, scenario, setup, period, alerts, where, asWritten } = request;
-  const [firstSeed = ""] = setup.seeds;
+  const { subject, alerts, where, asWritten } = request;
+  const { file, scenario } = subject;
+  const [firstSeed = ""] = trials.setup.seeds;
   return {
     trials,
     scenario,
     commandOf: (changes, seed = firstSeed) => {
-      const setFlags = mergeOverrides(setup.overrides, changes).flatMap((override) => ["--set", override]);
-      return replayCommand(file, [`--seed=${seed}`, ...setFlags, ...period.flags]);
+      const overrides = mergeOverrides(subject.overrides, changes);
+      return replayCommand(file, [`--seed=${seed}`, ...flagsOf({ ...subject, overrides })]);
     },
     alerts: alerts === undefined ? undefined : { ...alerts, promtool: new Promtool(runs.signal) },
     survey: {
@@ -137,7 +128,7 @@ function experimentOf(
       commandOf: (flags) => replayCommand(file, flags),
       onProgress: (done, all) => runs.countItems(done, all, "failures"),
     },
-    fixes: flag(args, "no-why") ? undefined : surveyFixOptions(request, args, runs),
+    fixes: request.searchesFixes ? surveyFixOptions(request, runs) : undefined,
     surveySoFar: {
       // A queue has any number of workers.
       workers: typeof where === "number" ? where : Number.POSITIVE_INFINITY,
@@ -149,15 +140,14 @@ function experimentOf(
 }
 
 /** For the search for changes that follows a survey. */
-function surveyFixOptions(
-  { file, setup, period }: AskRequest,
-  args: Arguments,
-  runs: SearchRunsContext,
-): Experiment["fixes"] {
-  const seedFlags = args.seed === undefined ? [] : [`--seed=${setup.seeds[0] ?? ""}`];
+function surveyFixOptions({ subject, statedSeed }: AskRequest, runs: SearchRunsContext): Experiment["fixes"] {
+  const { file } = subject;
+  const seedFlags = statedSeed === undefined ? [] : [`--seed=${statedSeed}`];
+  // Another survey chooses its scale anew.
+  const flags = subject.isScaleChosen ? statedFlags(subject.stated) : windowFlags(subject);
   return {
     commandOf: (flags) => replayCommand(file, flags),
-    surveyCommandOf: (changes) => surveyCommand(file, [...seedFlags, ...statedFlags(period)], changes),
+    surveyCommandOf: (changes) => surveyCommand(file, [...seedFlags, ...flags], changes),
     onProgress: (done, total) => {
       runs.beginStages([CHANGES_STAGE]);
       runs.onFinding(
@@ -174,41 +164,6 @@ function wasInterrupted(result: AskResult, signal: AbortSignal): boolean {
   if (result.search?.isInterrupted) return true;
   const isUnfinished = isPartialSurvey(result) || result.failures?.fixes?.end === "interrupted";
   return isUnfinished && signal.aborted;
-}
-
-/** Writes report.html: the report of the run that the answer is about, with the answer in it. */
-async function writeRunReport(
-  result: AskResult,
-  { file, scenario, asWritten, period, setup, folder }: AskRequest,
-  trials: Trials,
-  args: Arguments,
-  context: Context,
-  { executor, signal, endProgress }: SearchRunsContext,
-): Promise<void> {
-  const { writeAnswersReport } = await import("../answers-report.ts");
-  const seed = result.tries[0]?.seeds[0] ?? setup.seeds[0] ?? "";
-  const unchangedRun = withOrigins(await trials.on([], [seed]).result(), scenario, asWritten.source.tree);
-  const command = repeatCommand({
-    file,
-    seed,
-    k: unchangedRun.scale.k,
-    overrides: setup.overrides,
-    from: textOption(args, "from"),
-    to: textOption(args, "to"),
-  });
-  const run = { ...unchangedRun, ...notesOfResult(asWritten.scenario, asWritten.source), command };
-  await writeAnswersReport(withScaleOrigin(run, period.isScaleChosen ? "chosen" : undefined), result, {
-    folder,
-    questions: Object.keys(QUESTIONS),
-    setup,
-    executor,
-    signal,
-    context,
-  });
-  endProgress();
-  await context.terminal.stderr.write(
-    `Report of the run, with this result: ${join(folder, "report.html")}\n`,
-  );
 }
 
 function noResultText(error: RunLimitError, runsMax: number): string {

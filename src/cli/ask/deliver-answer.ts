@@ -1,22 +1,24 @@
 import { join } from "node:path";
+import { askResultLines } from "../../findings/ask/asked-lines.ts";
+import { renderAskResult } from "../../report/ask/asked-report.ts";
 import type { AskResult } from "../../result/ask/asked.ts";
+import { failuresTable } from "../../result/csv/failures.ts";
+import { csvText } from "../../result/csv/table.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
-import { type Arguments, flag, listOption } from "../command.ts";
 import { writeFiles } from "../files/output-folder.ts";
 import type { ScenarioWriter } from "../files/scenario-writer.ts";
 import { reportLine } from "../report-line.ts";
 import type { Terminal } from "../terminal/terminal.ts";
+import type { AskRequest } from "./read-question.ts";
 
 /** Writes the files of an answer, and returns the path of its page. */
 export async function writeAnswer(answer: AskResult, folder: string): Promise<string> {
-  const { renderAskResult } = await import("../../report/ask/asked-report.ts");
   const files = [
     { name: `${answer.question}.json`, text: () => documentText(answer) },
     { name: `${answer.question}.html`, text: () => renderAskResult(answer) },
   ];
   if (answer.failures !== undefined) {
-    const { csvText } = await import("../../result/csv/table.ts");
-    const table = (await import("../../result/csv/failures.ts")).failuresTable(answer.failures);
+    const table = failuresTable(answer.failures);
     files.push({ name: table.file, text: () => csvText(table) });
   }
   await writeFiles(folder, files);
@@ -36,18 +38,17 @@ export async function withScenario(answer: AskResult, scenarios: ScenarioWriter)
 /** Writes the files of an answer, and prints it. */
 export async function deliver(
   answer: AskResult,
-  { folder, scenarios }: { readonly folder: string; readonly scenarios: ScenarioWriter },
-  args: Arguments,
+  { resultFolder: folder, failures, asJson }: AskRequest,
+  scenarios: ScenarioWriter,
   { stdout, stderr }: Terminal,
 ): Promise<void> {
   const pageLine = reportLine(await writeAnswer(answer, folder), answer.failures !== undefined);
   const footer = [pageLine, ...scenarios.lines];
-  if (flag(args, "json")) {
+  if (asJson) {
     await stdout.write(documentText(answer), "data");
     await stderr.write(`${footer.join("\n")}\n`);
     return;
   }
-  const { askResultLines } = await import("../../findings/ask/asked-lines.ts");
-  const lines = askResultLines(answer, listOption(args, "only").length > 0, footer, scenarios.shortened);
+  const lines = askResultLines(answer, failures !== undefined, footer, scenarios.shortened);
   await stdout.write(`${lines.join("\n")}\n`);
 }

@@ -1,8 +1,7 @@
 import { findLimit } from "../../analysis/capacity/find-limit.ts";
 import { findLoad } from "../../analysis/capacity/find-load.ts";
 import { inputDoubt } from "../../analysis/capacity/input-doubt.ts";
-import type { PricedMixes } from "../../analysis/capacity/mix/find-mix.ts";
-import { findMix } from "../../analysis/capacity/mix/find-mix.ts";
+import { findMix, type PricedMixes } from "../../analysis/capacity/mix/find-mix.ts";
 import { atMostWork, inWholeWorkRange } from "../../analysis/capacity/most-work.ts";
 import { withOrder } from "../../analysis/capacity/order/with-order.ts";
 import { runAtLimit } from "../../analysis/capacity/run-at-limit.ts";
@@ -19,27 +18,26 @@ import type { MixResult } from "../../result/capacity/mix-result.ts";
 import { caseResultOf, isConfirmed, missesGate, type Order } from "../../result/capacity/order.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { notesOnScale } from "../../scenario/scale/scale-notes.ts";
-import { type Arguments, type Context, flag } from "../command.ts";
+import type { Context } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import type { FolderStore } from "../files/run-store.ts";
 import { ScenarioWriter } from "../files/scenario-writer.ts";
-import { type Delivery, deliverCapacity, deliverMix } from "../sweep/deliver-search.ts";
-import { SoFarFile } from "../sweep/so-far-file.ts";
 import type { SearchRunsContext } from "../with-runs.ts";
+import { type Delivery, deliverCapacity, deliverMix } from "./deliver-search.ts";
 import { overridesAt, type Ranges } from "./ranges.ts";
 import type { CapacitySearch } from "./read-search.ts";
+import { SoFarFile } from "./so-far-file.ts";
 
 /** Searches for the limit of one range, or for the cheapest mix of several, and delivers the result. */
 export async function findCapacity(
   search: CapacitySearch,
   store: FolderStore,
-  args: Arguments,
   context: Context,
   { executor, signal, endProgress, onFinding, beginStages }: SearchRunsContext,
 ): Promise<ExitCode> {
-  const { file, folder, setup, mixes } = search;
+  const { subject, folder, setup, mixes, asJson } = search;
   const { terminal } = context;
-  const soFar = new SoFarFile(folder, terminal, flag(args, "quiet") ? undefined : endProgress);
+  const soFar = new SoFarFile(folder, terminal, context.isQuiet ? undefined : endProgress);
   await soFar.remove();
   const searching: SearchContext = {
     trials: new Trials(setup, {
@@ -68,10 +66,10 @@ export async function findCapacity(
   });
   endProgress();
   const scenarios = new ScenarioWriter(
-    { kind: "capacity", file, overrides: setup.overrides, folder },
+    { kind: "capacity", file: subject.file, overrides: setup.overrides, folder },
     context,
   );
-  await outcome.deliver({ folder, asJson: flag(args, "json"), terminal, scenarios });
+  await outcome.deliver({ folder, asJson, terminal, scenarios });
   await soFar.remove();
   return outcome.exitCode;
 }

@@ -1,4 +1,5 @@
 /** The ranges of values that `hongbao capacity` searches, and the load for which it plans. */
+
 import { usualRange } from "../../analysis/capacity/load-range.ts";
 import type { PricedMixes } from "../../analysis/capacity/mix/find-mix.ts";
 import { costsOf, Grid } from "../../analysis/capacity/mix/grid.ts";
@@ -15,7 +16,7 @@ import { PLAN_EXPECTED, plannedLoad } from "../../scenario/parts/plan.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import { type Arguments, listOption } from "../command.ts";
 import { InputError } from "../input-error.ts";
-import { refuseSetByOption } from "../options/window-options.ts";
+import { refuseSetByOption, statedWindow } from "../options/window-options.ts";
 import { loadPoints } from "../sweep/load-points.ts";
 import { searchedOptions, type VariedKey } from "../sweep/vary-option.ts";
 
@@ -36,7 +37,7 @@ export function rangesOf(args: Arguments, read: ExperimentSetup["read"], plan: P
   if (vary.length === 0 && listOption(args, "set").some((set) => set.startsWith(`${LOAD}=`)))
     throw new InputError(`--set: this command varies ${LOAD} itself. To test one load, use --plan`);
   const ranges = searchedOptions(vary.length > 0 ? vary : [usualVary(read, plan)]);
-  for (const { path } of ranges) refuseSetByOption(path, args);
+  for (const { path } of ranges) refuseSetByOption(path, statedWindow(args));
   return ranges;
 }
 
@@ -54,18 +55,18 @@ export const overridesAt = (ranges: Ranges, values: readonly string[]): string[]
   );
 
 /** The scenario at all ends of the ranges: they are read and checked before anything runs. */
-export async function endsOf(
+export function endsOf(
   file: string,
   input: ScenarioInput,
   overrides: readonly string[],
   ranges: Ranges,
-): Promise<[AnyScenario, ...AnyScenario[]]> {
+): [AnyScenario, ...AnyScenario[]] {
   const axes = ranges.map(({ axis }) => axis);
   const corners = ranges.reduce<string[][]>(
     (all, { ends }) => all.flatMap((values) => ends.map((end) => [...values, end])),
     [[]],
   );
-  const [low, ...higher] = await loadPoints(input, overrides, axes, corners);
+  const [low, ...higher] = loadPoints(input, overrides, axes, corners);
   if (low === undefined)
     throw new InputError(`--vary: ${ranges.map(({ path }) => path).join(", ")} has no values`);
   const first = withRequired(low.scenario);

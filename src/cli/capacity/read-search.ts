@@ -12,27 +12,31 @@ import { mergeOverrides } from "../../result/override-path.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { commandText, hongbao } from "../../result/text/command-text.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
-import type { ScenarioSource } from "../../scenario/load.ts";
-import { isScaleOpen, statesScale } from "../../scenario/scale/chosen-scale.ts";
+import { isScaleOpen } from "../../scenario/scale/chosen-scale.ts";
 import { finestAffordableScale } from "../../scenario/scale/scale-notes.ts";
 import type { AnyScenario, Budget } from "../../scenario/scenario.ts";
-import { type Arguments, type Context, countOption, listOption, positional, textOption } from "../command.ts";
-import { scenarioReader } from "../files/scenario-reader.ts";
+import {
+  type Arguments,
+  type Context,
+  countOption,
+  flag,
+  listOption,
+  positional,
+  textOption,
+} from "../command.ts";
 import { nameOf } from "../files/standard-input.ts";
-import type { ExecutionPlace } from "../options/open-executor.ts";
-import { whereOption } from "../options/open-executor.ts";
-import { windowOptions } from "../options/window-options.ts";
-import { fileWord } from "../repeat-command.ts";
-import { searchedWindow } from "../sweep/searched-window.ts";
+import { type ExecutionPlace, whereOption } from "../options/open-executor.ts";
+import { statedFlags, statedWindow } from "../options/window-options.ts";
+import { fileWord, setFlags } from "../repeat-command.ts";
+import { type OpenedFile, openFile, type Subject, subjectOf, windowFlags } from "../subject.ts";
 import { endsOf, type Plan, planOption, pricedMixes, type Ranges, rangesOf } from "./ranges.ts";
 
 /** What the command line of `hongbao capacity` says, checked against the scenario. */
 export interface CapacitySearch {
-  readonly file: string;
+  readonly subject: Subject;
   readonly folder: string;
   readonly where: ExecutionPlace;
-  readonly scenario: AnyScenario;
-  readonly source: ScenarioSource;
+  readonly asJson: boolean;
   /** The scenario at the low end of every range. */
   readonly lowest: AnyScenario;
   readonly ranges: Ranges;
@@ -44,8 +48,6 @@ export interface CapacitySearch {
   readonly plan: Plan;
   /** Budgets for varied queues that no budget of the file covers. */
   readonly addedBudgets: readonly Budget[];
-  /** The period and scale of the runs. */
-  readonly period: ReturnType<typeof searchedWindow>;
   readonly setup: ExperimentSetup<Window>;
   readonly usualRuns: number;
   readonly runsMax: number;
@@ -56,58 +58,53 @@ export interface CapacitySearch {
 }
 
 /** @throws InputError for a wrong option or file */
-export async function readSearch(args: Arguments, { terminal, inputOf }: Context): Promise<CapacitySearch> {
+export function readSearch(args: Arguments, { terminal, inputOf }: Context): CapacitySearch {
   const file = positional(args, "file");
-  const input = inputOf(file);
-  const read = await scenarioReader(input);
-  const { scenario, source } = read(listOption(args, "set"));
-  const { ranges, overrides, plan, planFlags } = rangesAndPlan(args, scenario, (all) => read(all).scenario);
+  const opened = openFile(inputOf(file), listOption(args, "set"));
+  const { scenario, source } = opened;
+  const { ranges, overrides, plan, planFlags } = rangesAndPlan(args, opened);
   const folder = textOption(args, "out") ?? join("reports", `${nameOf(file)}-capacity`);
   const where = whereOption(args, terminal.env);
   const architecture = architectureOf(scenario);
   const variedKeys = ranges.map(({ path }) => path);
   const addedBudgets = architecture === undefined ? [] : goalsForQueues(architecture, variedKeys);
 
-  const ends = await endsOf(file, input, overrides, ranges);
+  const ends = endsOf(file, inputOf(file), overrides, ranges);
   const [lowest] = ends;
-  const period = searchedWindow(file, args, scenario, ends, statesScale(source.tree));
-  const { window } = period;
+  const subject = subjectOf(opened, statedWindow(args), "capacity", { others: ends });
+  const { window } = subject;
   const isMix = ranges.length > 1;
   const usualRuns = usualRunsOf(ranges, scenario, window);
-  const runsText = textOption(args, "runs");
-  const runsMax = countOption("runs", runsText ?? String(usualRuns), 10_000, RUNS_MIN);
+  const statedRuns = countOption(args, "runs", 10_000, RUNS_MIN);
+  const runsMax = statedRuns ?? usualRuns;
 
   const mayChooseScale =
-    architecture !== undefined &&
-    textOption(args, "scale") === undefined &&
-    isScaleOpen(architecture, source.tree);
+    architecture !== undefined && subject.statedK === undefined && isScaleOpen(architecture, source.tree);
   const setup: ExperimentSetup<Window> = {
     overrides,
-    read: (all) => withRequired(read(all).scenario, addedBudgets),
+    read: (all) => withRequired(opened.read(all), addedBudgets),
     window,
     seeds: seedsOf(textOption(args, "seed") ?? lowest.run.seed, runsMax),
-    statedFlags: windowOptions(args, scenario).flags,
+    statedFlags: statedFlags(subject.stated),
     isScaleOpen: mayChooseScale,
     finestK: mayChooseScale ? finestAffordableScale(architecture, window) : undefined,
   };
-  const flags = [...overrides.flatMap((override) => ["--set", override]), ...period.flags];
+  const flags = [...setFlags(overrides), ...windowFlags(subject)];
   return {
-    file,
+    subject,
     folder,
     where,
-    scenario,
-    source,
+    asJson: flag(args, "json"),
     lowest,
     ranges,
     isOpenEnded: listOption(args, "vary").length === 0,
     mixes: isMix ? pricedMixes(file, ranges, setup) : undefined,
     plan,
     addedBudgets,
-    period,
     setup,
     usualRuns,
     runsMax,
-    hasSpareRuns: runsText === undefined && architecture !== undefined && !isMix,
+    hasSpareRuns: statedRuns === undefined && architecture !== undefined && !isMix,
     flags,
     command: `${hongbao("capacity")} ${fileWord(file)} ${commandText([...flags, ...planFlags])}`.trimEnd(),
   };
@@ -119,10 +116,8 @@ export async function readSearch(args: Arguments, { terminal, inputOf }: Context
  */
 function rangesAndPlan(
   args: Arguments,
-  scenario: AnyScenario,
-  read: ExperimentSetup["read"],
+  { scenario, overrides, read }: OpenedFile,
 ): { ranges: Ranges; overrides: readonly string[]; plan: Plan; planFlags: string[] } {
-  const overrides = listOption(args, "set");
   const planText = textOption(args, "plan");
   // A load on the command line replaces the file's plan, which would multiply it.
   const ignoresPlan = planText === undefined && overrides.some((override) => override.startsWith(`${LOAD}=`));

@@ -6,18 +6,24 @@ import {
 import type { CheckedScenario, Judged } from "../../analysis/check/check-report.ts";
 import type { CheckTerms } from "../../analysis/whole-check/terms.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
-import type { Runnable } from "../engine.ts";
+import type { Overrides } from "../../result/override-path.ts";
+import { liftedDefaultsOf } from "../../scenario/defaults/lifted-defaults.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { isArchitecture, readChanged, type Subject } from "../subject.ts";
 
 /** Adds to each budget whose estimate is beyond its limit the defaults without which it is met, with the seed that the check shows. */
 export async function withDefaultsOfCheck(
   checked: CheckedScenario,
-  { scenario, window, liftable }: Runnable,
+  subject: Subject,
   { executor, signal }: Pick<CheckTerms, "executor" | "signal">,
 ): Promise<CheckedScenario> {
   const { verdicts, events, seeds, interrupted, error } = checked;
+  const { scenario, window } = subject;
   const missed = verdicts.flatMap((judged) => missedIn(judged, scenario.budgets[judged.budget]?.figure));
-  if (liftable === undefined || missed.length === 0 || interrupted || error !== null) return checked;
-  const setup = { ...(await liftable()), window, executor, signal };
+  if (!isArchitecture(subject) || missed.length === 0 || interrupted || error !== null) return checked;
+  const defaults = liftedDefaultsOf(subject.scenario, subject.source.tree);
+  const read = (overrides: Overrides): Scenario => readChanged<Scenario>(subject, overrides);
+  const setup = { defaults, read, window, executor, signal };
   const found = await decidingDefaults(missed, events / seeds.length, setup);
   return { ...checked, verdicts: verdicts.map((judged) => withDefaultsIn(found, judged)) };
 }

@@ -4,6 +4,7 @@ import {
   CHECK_VERSION,
   type CheckedScenario,
   type CheckReport,
+  type Judged,
   levelOf,
   type Policy,
   VERDICTS,
@@ -23,15 +24,19 @@ import { asksForGood, type Replication } from "../../result/figures/figure.ts";
 import type { Need } from "../../result/parts/need.ts";
 import { conditionsOf } from "../../result/parts/needs.ts";
 import { keysSentence, needsSentence } from "../../result/parts/needs-text.ts";
+import { simulationHash } from "../../result/simulation-hash.ts";
 import { msg, plainText } from "../../result/text/message.ts";
 import { runAmongText } from "../../result/text/seed-text.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { offeredLoad } from "../../scenario/checks/traffic.ts";
-import type { Checkable, Runnable } from "../engine.ts";
-import { atScale } from "../options/chosen-window.ts";
-import { partialPeriod, scaleOf } from "../options/window-options.ts";
+import type { ScenarioSource } from "../../scenario/load.ts";
+import { notesOnData } from "../../scenario/notes/notes-on-data.ts";
+import { placeOf } from "../../scenario/read/located.ts";
+import { scenarioHash } from "../../scenario/write/canonical.ts";
 import { replayCommand } from "../repeat-command.ts";
+import { flagsOf, partialPeriod, type Subject, scaleOf } from "../subject.ts";
 import { announcerFor } from "../with-runs.ts";
+import { withDefaultsOfCheck } from "./check-defaults.ts";
 import { type SeenRuns, withRows } from "./seen-misses.ts";
 
 interface CheckOptions extends Omit<CheckTerms, "commandOf" | "version"> {
@@ -43,8 +48,8 @@ interface CheckOptions extends Omit<CheckTerms, "commandOf" | "version"> {
 
 /** Checks scenarios in parallel, as far as there are workers. The report keeps their order. */
 export async function checkScenarios(
-  scenarios: readonly Runnable[],
-  leftOut: readonly Checkable[],
+  scenarios: readonly Subject[],
+  leftOut: readonly Subject[],
   options: CheckOptions,
 ): Promise<CheckReport> {
   const isGated = scenarios.some(hasGate);
@@ -60,10 +65,10 @@ export async function checkScenarios(
 }
 
 /** The document of a check. */
-export function reportOf(
+function reportOf(
   scenarios: CheckedScenario[],
   looks: readonly number[],
-  leftOut: readonly Checkable[] = [],
+  leftOut: readonly Subject[] = [],
 ): CheckReport {
   const verdicts = scenarios.flatMap(allVerdicts);
   const count = (word: string) => verdicts.filter(({ verdict }) => verdict === word).length;
@@ -78,79 +83,85 @@ export function reportOf(
   };
 }
 
-async function checkScenario(runnable: Runnable, options: CheckOptions): Promise<CheckedScenario> {
-  const { file } = runnable;
+async function checkScenario(subject: Subject, options: CheckOptions): Promise<CheckedScenario> {
+  const { file } = subject;
   const { policy } = options;
-  const found = await wholeCheck(runnable, {
+  const found = await wholeCheck(subject, {
     ...options,
     ...announcerFor(file, options),
     version: buildVersion(),
     commandOf: (flags) => replayCommand(file, flags),
   });
   const { window, events, chosenScale, missTexts, gate } = found;
-  const ran = chosenScale ? atScale(runnable, window.k ?? 1) : runnable;
-  const described = { ...scenarioRecord(ran, found, found.verdicts, policy), events };
+  // A chosen scale may have become finer.
+  const ran = { ...subject, window };
+  const flags = flagsOf(ran);
+  const record = { ...scenarioRecord({ ...ran, flags }, found, found.verdicts, policy), events };
   const seen = withRows(
-    { ...described, ...(chosenScale && { chosenScale }) },
+    { ...record, ...(chosenScale && { chosenScale }) },
     missTexts,
-    ran.flags,
+    flags,
     options.seenRuns,
   );
-  const checked =
-    options.testsDefaults && seen.verdicts.some(({ verdict }) => verdict !== "pass")
-      ? await (await import("./check-defaults.ts")).withDefaultsOfCheck(seen, ran, options)
-      : seen;
+  const checked = options.testsDefaults ? await withDefaultsOfCheck(seen, ran, options) : seen;
   if (gate === undefined) return checked;
-  return { ...checked, events: events + gate.events, failures: gateRecord(gate, runnable, policy) };
+  return { ...checked, events: events + gate.events, failures: gateRecord(gate, subject, policy) };
+}
+
+/** The position of a key in a scenario's file. */
+function placeAt(
+  { file, source }: Pick<Recorded, "file" | "source">,
+  path: readonly PropertyKey[],
+): Judged["place"] {
+  if (source === undefined) return { file, line: null, column: null };
+  const place = placeOf(source.tree, path);
+  return { file: place.file, line: place.line ?? null, column: place.column ?? null };
 }
 
 function gateRecord(
   { rows, seeds, notes, notJudged }: CheckedGate,
-  { placeAt }: Runnable,
+  subject: Subject,
   policy: Policy,
 ): NonNullable<CheckedScenario["failures"]> {
   const verdicts = rows.map(({ entry, verdict }) => ({
     ...verdict,
-    place: placeAt(...entry.path),
+    place: placeAt(subject, entry.path),
     level: levelOf({ verdict: verdict.verdict, severity: "error" }, policy),
   }));
   return { seeds, verdicts, notes, ...(notJudged.length > 0 && { notJudged }) };
 }
 
-/** A scenario in the document of a check. A stored result has no reader. */
-export type Recorded = Omit<Runnable, "overrides" | "read" | "placeAt">;
+/** A scenario in the document of a check. That of a stored result has no source, and brings its hash. */
+export interface Recorded extends Pick<Subject, "file" | "scenario" | "overrides" | "window" | "tooCoarse"> {
+  /** The options of the command that repeats one of its runs. */
+  readonly flags: readonly string[];
+  readonly source?: ScenarioSource;
+  readonly sha256?: string;
+}
 
-/** The verdicts on a change of a scenario, as a check records them. */
-export const checkedScenario = (
-  runnable: Recorded,
+/** The verdicts on a change of a scenario, as the document of a check. */
+export function reportOnChange(
+  recorded: Recorded,
   ran: ReplicationOutcome,
   judged: readonly Verdict[],
   policy: Policy,
-): CheckedScenario =>
-  scenarioRecord(runnable, ran, withDoubts(judged, ran.replications, runnable.tooCoarse), policy);
+  seeds: number,
+): CheckReport {
+  const verdicts = withDoubts(judged, ran.replications, recorded.tooCoarse);
+  return reportOf([scenarioRecord(recorded, ran, verdicts, policy)], [seeds]);
+}
 
 /** The verdicts on one scenario, each with the budget's position in the file and its effect on the exit code. */
 function scenarioRecord(
-  runnable: Recorded,
+  recorded: Recorded,
   { replications, interrupted, error, blame }: ReplicationOutcome,
   verdicts: readonly CheckVerdict[],
   policy: Policy,
 ): CheckedScenario {
-  const {
-    file,
-    scenario,
-    sha256,
-    simulation,
-    places,
-    defaultsAt,
-    window,
-    flags,
-    dataWarnings = [],
-  } = runnable;
+  const { file, scenario, source, overrides, window, flags, sha256 = scenarioHash(scenario) } = recorded;
   const onlyIf = conditionOf(replications, verdicts);
   const has = (word: Verdict["verdict"]) => verdicts.some(({ verdict }) => verdict === word);
   const caveat = has("pass") && !has("fail") ? caveatOf(replications) : undefined;
-  const set = flags.filter((_, i) => flags[i - 1] === "--set");
   const architecture = architectureOf(scenario);
   const load =
     architecture &&
@@ -159,27 +170,26 @@ function scenarioRecord(
   return {
     file,
     name: scenario.name,
-    ...(set.length === 0 ? {} : { set }),
+    ...(overrides.length > 0 && { set: [...overrides] }),
     sha256,
-    simulation,
+    simulation: simulationHash(scenario),
     start: architecture?.run.from ?? null,
     k: scaleOf(scenario, window),
     ...(period && { period }),
     seeds: replications.map(({ seed }) => seed),
     events: replications.reduce((sum, { events }) => sum + events, 0),
-    ...(load && { load: { ...load, warnings: [...dataWarnings] } }),
+    ...(architecture &&
+      load && { load: { ...load, warnings: source ? notesOnData(architecture, source.uses) : [] } }),
     interrupted,
     error,
     ...(blame === undefined ? {} : { blame }),
-    ...(onlyIf === undefined
-      ? {}
-      : { onlyIf: { text: onlyIf, place: defaultsAt ?? { file, line: null, column: null } } }),
+    ...(onlyIf === undefined ? {} : { onlyIf: { text: onlyIf, place: placeAt(recorded, ["defaults"]) } }),
     ...(caveat && { caveat }),
     ...(architecture?.plan !== undefined && { hasPlan: true as const }),
     verdicts: verdicts.map((verdict) => ({
       ...verdict,
       measures: describedIn(budgetFigures(replications, verdict.id)).measures,
-      place: places[verdict.budget] ?? { file, line: null, column: null },
+      place: placeAt(recorded, ["budgets", verdict.budget]),
       replay:
         verdict.replay ?? (verdict.worst && replayCommand(file, [`--seed=${verdict.worst.seed}`, ...flags])),
       level: levelOf(verdict, policy),

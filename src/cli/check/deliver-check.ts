@@ -1,35 +1,37 @@
 import { allVerdicts, type CheckReport, type Policy } from "../../analysis/check/check-report.ts";
+import { checkMarkdown } from "../../analysis/check/output/check-markdown.ts";
+import { checkText } from "../../analysis/check/output/check-text.ts";
+import { checkAnnotations } from "../../analysis/check/output/github.ts";
+import { checkJunit } from "../../analysis/check/output/junit.ts";
+import { checkAnswer } from "../../report/check/check-answer.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
-import { type Arguments, type Context, flag } from "../command.ts";
+import { wrapped } from "../../result/text/terminal-text.ts";
+import type { Context } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import type { Targets } from "../files/written-outputs.ts";
 import { runFailure } from "../input-error.ts";
+import type { VerdictOptions } from "../options/verdict-options.ts";
 import { mayColour, type Terminal } from "../terminal/terminal.ts";
 import { isStepSummary, repositoryPath } from "./github-step.ts";
 import type { SeenRuns } from "./seen-misses.ts";
 
-/** File formats of a check, besides text and JSON. */
-export const CHECK_FORMATS = ["junit", "markdown", "html"] as const;
-export type CheckFormat = (typeof CHECK_FORMATS)[number];
-
 /** Prints a check's report and writes it in all requested formats. */
 export async function deliverCheck(
   report: CheckReport,
-  targets: Targets<CheckFormat>,
-  args: Arguments,
+  { targets, asJson, isForGithub }: VerdictOptions,
   { terminal, files }: Context,
   seenRuns?: SeenRuns,
 ): Promise<void> {
   const { stdout, env } = terminal;
   // If a file cannot be written, the verdicts are still printed.
-  const { failure } = await files.writeTargets(targets, (format, bytesMax) =>
-    format === "junit" ? junitText(report, args, env) : textOf(format, report, bytesMax, seenRuns),
-  );
-  if (flag(args, "json")) await stdout.write(documentText(report), "data");
+  const { failure } = await files.writeTargets(targets, async (format, bytesMax) => {
+    if (format === "junit") return junitText(report, isForGithub, env);
+    if (format === "markdown") return checkMarkdown(report, bytesMax);
+    // Only a page needs the library that draws charts, which is slow to load.
+    return (await import("./check-html.ts")).checkHtml(report, seenRuns);
+  });
+  if (asJson) await stdout.write(documentText(report), "data");
   else {
-    const { checkAnswer } = await import("../../report/check/check-answer.ts");
-    const { checkText } = await import("../../analysis/check/output/check-text.ts");
-    const { wrapped } = await import("../../result/text/terminal-text.ts");
     const { headline, details } = checkAnswer(report.scenarios);
     const isOne = report.scenarios.length === 1;
     // Below the answer on one scenario, its details follow at once.
@@ -39,7 +41,7 @@ export async function deliverCheck(
     // The text on several scenarios is long, so their answer comes last, where the log of a build ends.
     await stdout.write(isOne ? `${answer}\n${verdicts}` : `${verdicts}\n${answer}`, "painted");
   }
-  if (isForGithub(args, env)) await annotate(report, targets, terminal);
+  if (isForGithub) await annotate(report, targets, terminal);
   if (failure !== undefined) throw failure;
 }
 
@@ -49,7 +51,6 @@ export async function annotate(
   targets: Targets<string>,
   { stderr, env }: Terminal,
 ): Promise<void> {
-  const { checkAnnotations } = await import("../../analysis/check/output/github.ts");
   const inSummary = [...targets.keys()].some((file) => isStepSummary(file, env));
   const annotations = checkAnnotations(report, {
     repositoryPath: (file) => repositoryPath(file, env),
@@ -58,27 +59,8 @@ export async function annotate(
   await stderr.write(annotations, "commands");
 }
 
-const isForGithub = (args: Arguments, env: Terminal["env"]): boolean =>
-  Boolean(args.github ?? env.GITHUB_ACTIONS === "true");
-
-export async function junitText(report: CheckReport, args: Arguments, env: Terminal["env"]): Promise<string> {
-  const { checkJunit } = await import("../../analysis/check/output/junit.ts");
-  return checkJunit(report, isForGithub(args, env) ? (file) => repositoryPath(file, env) : undefined);
-}
-
-async function textOf(
-  format: Exclude<CheckFormat, "junit">,
-  report: CheckReport,
-  bytesMax?: number,
-  seenRuns?: SeenRuns,
-): Promise<string> {
-  switch (format) {
-    case "markdown":
-      return (await import("../../analysis/check/output/check-markdown.ts")).checkMarkdown(report, bytesMax);
-    case "html":
-      return (await import("./check-html.ts")).checkHtml(report, seenRuns);
-  }
-}
+export const junitText = (report: CheckReport, isForGithub: boolean, env: Terminal["env"]): string =>
+  checkJunit(report, isForGithub ? (file) => repositoryPath(file, env) : undefined);
 
 /** @throws InputError if a run failed because of its scenario, Error if it failed because of a bug */
 export function exitOfCheck({ scenarios }: CheckReport, { failOn }: Policy, interrupted: boolean): ExitCode {

@@ -1,78 +1,71 @@
+import { hasIncrease, judgeIncreases } from "../../analysis/check/baseline/judge-increases.ts";
+import { baselineFigures, differingFigures } from "../../analysis/check/baseline/measure.ts";
+import { acrossVersions, sinceBaseline } from "../../analysis/check/baseline/since-baseline.ts";
 import { type Evaluator, type ReplicationOutcome, replicate } from "../../analysis/execute/replicate.ts";
-import type { Baseline } from "../../result/compare/baseline.ts";
+import { runsThatCount } from "../../analysis/whole-check/chosen-scale-runs.ts";
+import {
+  BASELINE_FORMAT,
+  BASELINE_VERSION,
+  decodeBaseline,
+  encodeBaseline,
+} from "../../result/compare/baseline.ts";
+import { engineVersion } from "../../result/engine-version.ts";
 import { SEEDS_MAX, seedsOf } from "../../result/seeds.ts";
-import { CHECK_FORMATS, deliverCheck, exitOfCheck } from "../check/deliver-check.ts";
-import { noteUnjudgedGate } from "../check/unjudged-budgets.ts";
+import { simulationHash } from "../../result/simulation-hash.ts";
+import { overloadsOf } from "../../run/settling/overload.ts";
+import { limitsOf } from "../../scenario/budgets/limits-of.ts";
+import { scenarioHash } from "../../scenario/write/canonical.ts";
+import {
+  drainOf,
+  isOfOtherVersion,
+  readBaseline,
+  refuseOtherDrain,
+  refuseOtherScenario,
+  refuseOtherSimulation,
+  renewalOf,
+  writtenWindow,
+} from "../baseline/read-baseline.ts";
+import { reportOnChange } from "../check/check-scenarios.ts";
+import { deliverCheck, exitOfCheck } from "../check/deliver-check.ts";
 import {
   type Arguments,
-  type Command,
   type Context,
   countOption,
   knownWord,
-  oneValue,
+  listOption,
   positional,
-  QUIET,
-  setOption,
   textOption,
 } from "../command.ts";
-import type { Runnable } from "../engine.ts";
+import { SEEDS } from "../defaults.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { outputFile } from "../files/paths.ts";
 import { writeUserFiles } from "../files/user-files.ts";
 import { InputError, runFailure } from "../input-error.ts";
-import { atScale } from "../options/chosen-window.ts";
-import { loadRunnable } from "../options/load-runnable.ts";
-import { plannedRuns, printCost } from "../options/print-cost.ts";
-import { targetsOf } from "../options/target-options.ts";
-import { declareVerdicts, policyOf, VERDICT_OPTIONS } from "../options/verdict-options.ts";
+import { CHECK_FORMATS } from "../options/target-options.ts";
+import { verdictOptions } from "../options/verdict-options.ts";
+import { statedWindow } from "../options/window-options.ts";
+import { runsAtATime } from "../options/workers-option.ts";
 import {
-  printFinerScales,
-  printOverloads,
+  noteUnjudgedGate,
+  plannedRuns,
+  printAbout,
+  printCost,
   printPeriod,
-  WINDOW_NAMES,
-  WINDOW_OPTIONS,
-} from "../options/window-options.ts";
-import { runsAtATime, WORKERS } from "../options/workers-option.ts";
+  printScales,
+} from "../print-notes.ts";
 import { fileWord } from "../repeat-command.ts";
+import { flagsOf, openFile, type Subject, subjectOf } from "../subject.ts";
 import { announcerFor, withRuns } from "../with-runs.ts";
 
-const SEEDS = "5";
 const SEEDS_MIN = 5;
 const ACTIONS = ["write", "check"] as const;
 /** Options that only one of the actions has. */
 const ACTION_OPTIONS: Readonly<Record<(typeof ACTIONS)[number], readonly string[]>> = {
   write: ["out", "seeds"],
-  check: ["baseline", ...VERDICT_OPTIONS],
+  check: ["baseline", "fail-on", "on-undecided", "json", ...CHECK_FORMATS, "github"],
 };
 
-export const baselineCommand: Command = {
-  usage: "baseline <action> <file>",
-  describe: "Store a scenario's metrics in a file, and later check how they changed",
-  readsInput: true,
-  inputs: ["file", "baseline"],
-  declare: (parser) =>
-    declareVerdicts(
-      parser
-        .positional("action", { type: "string", describe: "write or check" })
-        .positional("file", { type: "string", describe: "Scenario file (YAML)" })
-        .option("set", setOption("the scenario"))
-        .options(WINDOW_OPTIONS)
-        .option("out", oneValue("write: file to write; commit it [default: baseline.json]"))
-        .option("seeds", oneValue(`write: number of seeds [default: ${SEEDS}]`))
-        .option("baseline", oneValue("check: baseline file to compare with [default: baseline.json]"))
-        .option("workers", WORKERS),
-      (text) => `check: ${text.charAt(0).toLowerCase()}${text.slice(1)}`,
-    )
-      .option("quiet", QUIET)
-      .example(
-        "$0 baseline write sale.yaml --out sale.baseline.json",
-        "store the metrics; then commit the file",
-      )
-      .example("$0 baseline check sale.yaml --baseline sale.baseline.json", "in CI"),
-  execute,
-};
-
-async function execute(args: Arguments, context: Context): Promise<ExitCode> {
+export async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const action = knownWord("baseline", positional(args, "action"), ACTIONS);
   const other = action === "write" ? "check" : "write";
   const idle = ACTION_OPTIONS[other].find((name) => args[name] !== undefined);
@@ -84,13 +77,15 @@ async function write(args: Arguments, context: Context): Promise<ExitCode> {
   const { terminal } = context;
   const file = positional(args, "file");
   const target = outputFile(textOption(args, "out") ?? "./", "baseline.json");
-  const seeds = countOption("seeds", textOption(args, "seeds") ?? SEEDS, SEEDS_MAX, SEEDS_MIN);
-  const scenario = await loadRunnable(file, args, context, "chosenOrFineEnough");
+  const seeds = countOption(args, "seeds", SEEDS_MAX, SEEDS_MIN) ?? SEEDS;
+  const workers = runsAtATime(textOption(args, "workers"));
+  const opened = openFile(context.inputOf(file), listOption(args, "set"));
+  const subject = subjectOf(opened, statedWindow(args), "baselineWrite");
+  const { scenario, stated, isScaleChosen } = subject;
   await context.files.prepare({ files: [target] });
-  const { drainOf, refuseOtherScenario } = await import("../baseline/read-baseline.ts");
-  if (!context.files.isNamed(target)) await refuseOtherScenario(target, scenario);
-  const names = seedsOf(scenario.scenario.run.seed, seeds);
-  const { replications, interrupted, error, blame, k } = await runSeeds(scenario, names, args, context);
+  if (!context.files.isNamed(target)) await refuseOtherScenario(target, subject);
+  const names = seedsOf(scenario.run.seed, seeds);
+  const { replications, interrupted, error, blame, k } = await runSeeds(subject, names, workers, context);
   if (error !== null) throw runFailure(`${file}: ${error}`, blame);
   if (interrupted) {
     await terminal.stderr.write("Interrupted: no baseline was written, because not all seeds were run\n");
@@ -104,41 +99,28 @@ async function write(args: Arguments, context: Context): Promise<ExitCode> {
     );
     return EXIT.undecided;
   }
-  const { baselineFigures } = await import("../../analysis/check/baseline/measure.ts");
-  const { BASELINE_FORMAT, BASELINE_VERSION, decodeBaseline, encodeBaseline } = await import(
-    "../../result/compare/baseline.ts"
-  );
-  const { engineVersion } = await import("../../result/engine-version.ts");
   const figures = baselineFigures(replications);
+  const window = isScaleChosen ? { scale: `1/${k}`, ...stated } : stated;
   const text = encodeBaseline({
     format: BASELINE_FORMAT,
     version: BASELINE_VERSION,
     engine: { name: "hongbao", version: engineVersion() },
     scenario: {
-      name: scenario.scenario.name,
+      name: scenario.name,
       file: fileWord(file),
-      sha256: scenario.sha256,
-      simulation: scenario.simulation,
-      ...drainOf(scenario),
+      sha256: scenarioHash(scenario),
+      simulation: simulationHash(scenario),
+      ...drainOf(subject),
     },
-    ...(scenario.isScaleChosen
-      ? { ...writtenWindow({ ...args, scale: `1/${k}` }), isScaleChosen: true }
-      : writtenWindow(args)),
+    ...(Object.keys(window).length > 0 && { window }),
+    ...(isScaleChosen && { isScaleChosen }),
     seeds: names,
     figures,
   });
   await writeUserFiles([{ path: target, text }], ({ text: written }) => decodeBaseline(written));
-  await printOverloads(scenario, terminal.stderr);
+  await printAbout(file, overloadsOf(scenario), context);
   await terminal.stderr.write(`Wrote ${target}: ${figures.length} metrics from ${names.length} runs\n`);
   return EXIT.ok;
-}
-
-/** The --scale, --from and --to that `check` will reuse, as typed; empty if none was given. */
-function writtenWindow(args: Arguments): Pick<Baseline, "window"> {
-  const given = WINDOW_NAMES.filter((name) => args[name] !== undefined);
-  return given.length === 0
-    ? {}
-    : { window: Object.fromEntries(given.map((name) => [name, textOption(args, name)])) };
 }
 
 async function check(args: Arguments, context: Context): Promise<ExitCode> {
@@ -146,49 +128,42 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
   const file = positional(args, "file");
   const source = textOption(args, "baseline") ?? "baseline.json";
   context.files.addInputs([source]);
-  const policy = policyOf(args);
-  const targets = targetsOf("baseline", args, CHECK_FORMATS);
-  const { isOfOtherVersion, readBaseline, refuseOtherDrain, refuseOtherSimulation, renewalOf, withWindow } =
-    await import("../baseline/read-baseline.ts");
+  const output = verdictOptions(args, context);
+  const { policy, targets } = output;
+  const workers = runsAtATime(textOption(args, "workers"));
   const baseline = await readBaseline(source);
-  const scenario = await loadRunnable(
-    file,
-    withWindow(source, baseline, args),
-    context,
-    // A stricter budget may need a finer scale, but a baseline keeps the scale that was chosen for it.
-    baseline.isScaleChosen ? "asGiven" : "fineEnough",
-  );
+  const stated = writtenWindow(source, baseline, statedWindow(args));
+  const opened = openFile(context.inputOf(file), listOption(args, "set"));
+  const subject = subjectOf(opened, stated, baseline.isScaleChosen ? "chosenBaselineCheck" : "baselineCheck");
+  const limits = limitsOf(subject.scenario);
   const isSameVersion = !isOfOtherVersion(baseline);
-  if (isSameVersion) refuseOtherSimulation(source, baseline, scenario);
-  const { hasIncrease, judgeIncreases } = await import("../../analysis/check/baseline/judge-increases.ts");
-  if (!scenario.limits.some(hasIncrease))
+  if (isSameVersion) refuseOtherSimulation(source, baseline, subject);
+  if (!limits.some(hasIncrease))
     throw new InputError(
       `${file}: no budget has a maxIncrease or maxDecrease, so there is nothing to check: add one`,
     );
   await context.files.prepare({ targets });
-  const ran = await runSeeds(scenario, baseline.seeds, args, context);
+  const ran = await runSeeds(subject, baseline.seeds, workers, context);
   // Each seed is compared with its own figures in the baseline, so a verdict needs all of them.
   const whole = ran.error === null && !ran.interrupted;
-  const { baselineFigures, differingFigures } = await import("../../analysis/check/baseline/measure.ts");
   const { both, differing } = differingFigures(
     baseline.figures,
     whole ? baselineFigures(ran.replications) : [],
   );
-  if (isSameVersion && differing.length > 0) refuseOtherDrain(source, baseline, scenario);
-  const { acrossVersions, sinceBaseline } = await import("../../analysis/check/baseline/since-baseline.ts");
+  if (isSameVersion && differing.length > 0) refuseOtherDrain(source, baseline, subject);
   const judged = whole
-    ? judgeIncreases(scenario.limits, ran.replications, sinceBaseline(baseline, ran.replications))
+    ? judgeIncreases(limits, ran.replications, sinceBaseline(baseline, ran.replications))
     : [];
   const verdicts = isSameVersion ? judged : judged.map((verdict) => acrossVersions(verdict, baseline));
-  const { checkedScenario, reportOf } = await import("../check/check-scenarios.ts");
-  const report = reportOf([checkedScenario(scenario, ran, verdicts, policy)], [baseline.seeds.length]);
-  await deliverCheck(report, targets, args, context);
+  const recorded = { ...subject, flags: flagsOf(subject) };
+  const report = reportOnChange(recorded, ran, verdicts, policy, baseline.seeds.length);
+  await deliverCheck(report, output, context);
   const cause = isSameVersion
     ? "although scenario, seeds and minor version are the same: hongbao's code has changed"
     : `which hongbao ${baseline.engine.version} wrote`;
   if (whole) await terminal.stderr.write(`${identityText(differing.length, both, source, cause)}\n`);
   if (!isSameVersion && verdicts.some(({ verdict }) => verdict !== "pass"))
-    await terminal.stderr.write(`To regenerate the baseline:\n${renewalOf(source, baseline, scenario)}\n`);
+    await terminal.stderr.write(`To regenerate the baseline:\n${renewalOf(source, baseline, subject)}\n`);
   return exitOfCheck(report, policy, ran.interrupted);
 }
 
@@ -199,28 +174,23 @@ function identityText(differing: number, figures: number, source: string, cause:
 
 /** Runs a scenario once under each seed, and returns the runs with their scale. */
 async function runSeeds(
-  runnable: Runnable,
+  subject: Subject,
   seeds: readonly string[],
-  args: Arguments,
+  workers: number,
   context: Context,
 ): Promise<ReplicationOutcome & { k: number | undefined }> {
-  await noteUnjudgedGate(runnable, context.terminal);
-  await printFinerScales([runnable], context.terminal);
-  await printPeriod(runnable, args, context.terminal);
-  await printCost(runnable.file, plannedRuns(runnable, seeds.length), { args, terminal: context.terminal });
-  const workers = runsAtATime(textOption(args, "workers"));
-  return withRuns(args, context, workers, async (runs) => {
+  await noteUnjudgedGate(subject, context);
+  await printScales([subject], context);
+  await printPeriod(subject, context);
+  await printCost(subject.file, plannedRuns(subject, seeds.length), context);
+  return withRuns(context, workers, async (runs) => {
     const { executor, signal } = runs;
-    const runOnce = async ({ scenario, window }: Runnable) => {
-      const ran = await replicate({ scenario, ...window }, () => seeds, oneLook(seeds.length), executor, {
-        signal,
-      });
+    const run = async ({ scenario, window }: Subject) => {
+      const task = { scenario, ...window };
+      const ran = await replicate(task, () => seeds, oneLook(seeds.length), executor, { signal });
       return { ...ran, k: window.k, verdicts: [], isCutShort: ran.interrupted || ran.error !== null };
     };
-    if (!runnable.isScaleChosen) return runOnce(runnable);
-    const { runsThatCount } = await import("../../analysis/whole-check/chosen-scale-runs.ts");
-    const announcer = announcerFor(runnable.file, runs);
-    return (await runsThatCount(runnable, (k) => runOnce(atScale(runnable, k)), announcer)).found;
+    return (await runsThatCount(subject, run, announcerFor(subject.file, runs))).found;
   });
 }
 

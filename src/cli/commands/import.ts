@@ -1,51 +1,18 @@
 import { existsSync, statSync } from "node:fs";
 import { basename } from "node:path";
+import { importSystem, OWN_MARK } from "../../import/import-system.ts";
+import { ownFileText } from "../../import/own-file.ts";
+import { readFiles } from "../../import/read-files.ts";
 import { commandText, hongbao } from "../../result/text/command-text.ts";
 import { portablePath } from "../../scenario/read/portable-path.ts";
-import { type Arguments, type Command, type Context, flag, listOption, positional } from "../command.ts";
+import { type Arguments, type Context, flag, listOption, positional } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { outputFile } from "../files/paths.ts";
 import { readText } from "../files/read-text.ts";
 import { readsScenario, writeUserFiles } from "../files/user-files.ts";
 import { InputError } from "../input-error.ts";
 import { fileWord } from "../repeat-command.ts";
-
-/** Commands that save the files. No line is longer than 79 characters, because yargs would wrap it. */
-const HOW_TO_SAVE = `Save the last hour of your Prometheus, and the settings of your cluster:
-  range() { curl -sG http://localhost:9090/api/v1/query_range \\
-    -d start=$(($(date +%s)-3600)) -d end=$(date +%s) -d step=60 \\
-    --data-urlencode "query=$1"; }
-  range '{__name__=~"traces_service_graph_.*(total|sum|count)"}' > calls.json
-  range 'container_cpu_usage_seconds_total{namespace="default"}' > cpu.json
-  kubectl get deploy,sts,ds,svc,hpa,limits,quota,nodes -o yaml > k8s.yaml
-With Istio, save these instead of the service graph of Tempo or OpenTelemetry:
-  range '{__name__=~"istio_request.*(total|sum|count)"}' > calls.json
-  kubectl get virtualservices,destinationrules -o yaml > istio.yaml`;
-
-export const importCommand: Command = {
-  usage: "import <name> <files..>",
-  describe: "Write a scenario of your system from saved metrics and Kubernetes manifests",
-  inputs: ["files"],
-  declare: (parser) =>
-    parser
-      .positional("name", {
-        type: "string",
-        describe: "Name of the system: writes NAME.measured.yaml, and NAME.yaml if there is none",
-      })
-      .positional("files", {
-        type: "string",
-        array: true,
-        describe: "Saved Prometheus responses, and manifests or folders of them",
-      })
-      .option("milliseconds", {
-        type: "boolean",
-        describe:
-          "Read durations as milliseconds, although their metrics say seconds (OpenTelemetry Collector before 0.89)",
-      })
-      .example("$0 import shop calls.json cpu.json k8s.yaml", "")
-      .epilogue(HOW_TO_SAVE),
-  execute,
-};
+import { openFile } from "../subject.ts";
 
 /** An import has two files. It rewrites the measured one each time. The user's file extends that, and is written only once. */
 interface ImportTargets {
@@ -55,12 +22,9 @@ interface ImportTargets {
   readonly userFile: string;
 }
 
-async function execute(args: Arguments, context: Context): Promise<ExitCode> {
+export async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const { terminal, inputOf } = context;
   const { stem, measuredFile, userFile } = targetsOf(positional(args, "name"), context);
-  const { readFiles } = await import("../../import/read-files.ts");
-  const { importSystem } = await import("../../import/import-system.ts");
-  const { ownFileText } = await import("../../import/own-file.ts");
   const earlier = await earlierImport(measuredFile);
 
   const name = basename(stem);
@@ -82,8 +46,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   for (const note of imported.notes) await terminal.stderr.write(`Note: ${note}\n`);
 
   // Reading the user's file reports what no longer fits, such as a service that is gone.
-  const { scenarioReader } = await import("../files/scenario-reader.ts");
-  (await scenarioReader(inputOf(userFile)))([]);
+  openFile(inputOf(userFile));
 
   const sentences = hasChanged ? [] : [`${measuredFile} is unchanged`];
   if (outputs.length > 0) sentences.push(`Wrote ${outputs.map(({ path }) => path).join(" and ")}`);
@@ -114,7 +77,6 @@ function targetsOf(name: string, { files }: Context): ImportTargets {
 /** The text that an earlier import wrote, if any. @throws InputError if someone else wrote the file */
 async function earlierImport(measuredFile: string): Promise<string | undefined> {
   if (!existsSync(measuredFile)) return undefined;
-  const { OWN_MARK } = await import("../../import/import-system.ts");
   const text = await readText(measuredFile);
   if (text.includes(OWN_MARK)) return text;
   throw new InputError(

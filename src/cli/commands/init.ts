@@ -1,18 +1,12 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
+import { inPackage } from "../../result/in-package.ts";
 import { hongbao } from "../../result/text/command-text.ts";
 import { portablePath } from "../../scenario/read/portable-path.ts";
-import {
-  type Arguments,
-  type Command,
-  type Context,
-  flag,
-  oneValue,
-  positional,
-  textOption,
-  wordOption,
-} from "../command.ts";
-import type { Template } from "../engine.ts";
+import { ownTemplate, scenarioTemplate } from "../../scenario/write/template.ts";
+import { GITHUB_RENEWAL, GITHUB_WORKFLOW, githubRenewal, githubWorkflow } from "../check/github-workflow.ts";
+import { type Arguments, type Context, flag, positional, textOption, wordOption } from "../command.ts";
+import { USUAL_FILE } from "../defaults.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { outputFile } from "../files/paths.ts";
 import { readText } from "../files/read-text.ts";
@@ -20,49 +14,18 @@ import { readsScenario, readsYaml, writeUserFiles } from "../files/user-files.ts
 import { InputError } from "../input-error.ts";
 import { fileWord } from "../repeat-command.ts";
 
-const CI_SERVERS = ["github"] as const;
-
-const USUAL_FILE = "scenario.yaml";
-
-export const initCommand: Command = {
-  usage: "init [file]",
-  describe: "Write a scenario file to start from, or a CI workflow that checks it",
-  declare: (parser) =>
-    parser
-      .positional("file", { type: "string", default: USUAL_FILE, describe: "File to write" })
-      .option("own", {
-        type: "boolean",
-        describe: "Write a scenario of a small system to adapt, instead of the gala",
-      })
-      .option("festival", {
-        type: "boolean",
-        describe: "Write the Red Packet architecture with your own services to adapt, instead of the gala",
-      })
-      .option("force", { type: "boolean", describe: "Overwrite the file if it exists" })
-      .option(
-        "ci",
-        oneValue("Write a workflow for this CI server (github), and the scenario file if there is none"),
-      )
-      .option("weekly", {
-        type: "boolean",
-        describe:
-          "With --ci: also write a workflow that imports your metrics every week, and fails if a verdict changes",
-      })
-      .option(
-        "package",
-        oneValue(
-          "Git address or tarball from which the workflow installs hongbao [default: the version in your package.json]",
-        ),
-      )
-      .example("$0 init", "writes scenario.yaml")
-      .example("$0 init gala.yaml", "under another name")
-      .example("$0 init shop.yaml --own", "a small system to adapt")
-      .example("$0 init festival.yaml --festival", "carriers, lines, sets, replicas and a queue to adapt")
-      .example("$0 init shop.yaml --ci github", "also a workflow that checks every push"),
-  execute,
+/** The files that `init` writes: a few minutes of the gala, a small shop, or the gala's architecture with other services. */
+const TEMPLATES = {
+  gala: scenarioTemplate,
+  own: ownTemplate,
+  festival: (): string => readFileSync(inPackage("scenarios/start/festival.yaml"), "utf8"),
 };
 
-async function execute(args: Arguments, context: Context): Promise<ExitCode> {
+type Template = keyof typeof TEMPLATES;
+
+const CI_SERVERS = ["github"] as const;
+
+export async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const file = portablePath(outputFile(positional(args, "file"), USUAL_FILE));
   const force = flag(args, "force");
   const template = templateOption(args);
@@ -75,9 +38,6 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     return EXIT.ok;
   }
   wordOption(args, "ci", CI_SERVERS);
-  const { GITHUB_RENEWAL, GITHUB_WORKFLOW, githubRenewal, githubWorkflow } = await import(
-    "../check/github-workflow.ts"
-  );
   const repository = repositoryFolder();
   const folder = portablePath(relative(repository, process.cwd()));
   const inRepository = (path: string) => join(relative(process.cwd(), repository), path);
@@ -154,8 +114,8 @@ function refuseOverwriting(file: string, force: boolean): void {
     throw new InputError(`${file} already exists: choose another name, or overwrite it with --force`);
 }
 
-async function writeScenario(file: string, template: Template, { terminal, engine }: Context): Promise<void> {
-  const text = await engine.scenarioTemplate(template);
+async function writeScenario(file: string, template: Template, { terminal }: Context): Promise<void> {
+  const text = TEMPLATES[template]();
   await writeUserFiles([{ path: file, text }], readsScenario(file));
   await terminal.stderr.write(`Wrote ${file}. Next: ${hongbao("run")} ${fileWord(file)}\n`);
 }

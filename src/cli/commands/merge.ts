@@ -1,31 +1,17 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { tabulate } from "../../analysis/sweep/tabulate.ts";
 import { SWEEP_TABLE_FILES } from "../../result/csv/table-files.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
-import type { SweepPlan } from "../../result/sweep/sweep-result.ts";
-import { type Arguments, type Command, type Context, listOption, oneValue, textOption } from "../command.ts";
+import { decodePlan, type SweepPlan } from "../../result/sweep/sweep-result.ts";
+import { type Arguments, type Context, listOption, textOption } from "../command.ts";
 import type { ExitCode } from "../exit-code.ts";
 import { writeFiles } from "../files/output-folder.ts";
 import { FolderStore } from "../files/run-store.ts";
 import { InputError } from "../input-error.ts";
+import { deliverSweep } from "../sweep/deliver-sweep.ts";
 
-export const mergeCommand: Command = {
-  usage: "merge <folders..>",
-  describe: "Merge the parts of a sweep",
-  inputs: ["folders"],
-  declare: (parser) =>
-    parser
-      .positional("folders", {
-        type: "string",
-        array: true,
-        describe: "Folders written by hongbao sweep --shard",
-      })
-      .option("out", oneValue("Folder for the whole sweep [default: the first]"))
-      .example("$0 merge part-1 part-2 --out whole", "merge a sweep that ran in two parts"),
-  execute,
-};
-
-async function execute(args: Arguments, { terminal, files }: Context): Promise<ExitCode> {
+export async function execute(args: Arguments, { terminal, files }: Context): Promise<ExitCode> {
   const folders = listOption(args, "folders");
   const target = textOption(args, "out") ?? folders[0] ?? ".";
   const plan = await samePlan(folders);
@@ -38,8 +24,6 @@ async function execute(args: Arguments, { terminal, files }: Context): Promise<E
   for (const job of new Set(plan.points.flatMap(({ jobs }) => jobs)))
     await gather(job, folders, store, target);
 
-  const { tabulate } = await import("../../analysis/sweep/tabulate.ts");
-  const { deliverSweep } = await import("../sweep/deliver-sweep.ts");
   const result = await tabulate(plan, (job) => store.read(job));
   const missing = result.points
     .flatMap(({ runs }) => runs)
@@ -53,7 +37,6 @@ async function execute(args: Arguments, { terminal, files }: Context): Promise<E
 
 /** The plan that all folders share. @throws InputError if a folder has no plan, or a different plan */
 async function samePlan(folders: readonly string[]): Promise<SweepPlan> {
-  const { decodePlan } = await import("../../result/sweep/sweep-result.ts");
   const problems: string[] = [];
   let first: { folder: string; plan: SweepPlan; text: string } | undefined;
   for (const folder of folders) {

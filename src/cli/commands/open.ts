@@ -1,54 +1,22 @@
 import { existsSync } from "node:fs";
 import { pathToFileURL } from "node:url";
-import type { ScenarioFile } from "../../web/editor/server/scenario-file.ts";
-import {
-  type Arguments,
-  type Command,
-  type Context,
-  countOption,
-  flag,
-  oneValue,
-  textOption,
-} from "../command.ts";
+import { USUAL_PORT } from "../../web/editor/server/listen.ts";
+import { pageFile, pageFor } from "../../web/editor/server/page-file.ts";
+import { redirectTo } from "../../web/editor/server/redirect.ts";
+import { openScenarioFile, type ScenarioFile } from "../../web/editor/server/scenario-file.ts";
+import { servePage } from "../../web/editor/server/serve-page.ts";
+import { type Arguments, type Context, countOption, flag, textOption } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
+import { rehearsedAlerts } from "../rehearsed-alerts.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 
 const PORT_MAX = 65_535;
 
-export const openCommand: Command = {
-  usage: "open [file]",
-  describe: "Draw and change a system in the browser, and see at once what happens",
-  declare: (parser) =>
-    parser
-      .positional("file", {
-        type: "string",
-        describe: "Scenario file (YAML) to edit; without it, your work is stored in the browser",
-      })
-      .option("no-browser", { type: "boolean", describe: "Only print the page's address" })
-      .option(
-        "port",
-        oneValue("Serve the page on this port of 127.0.0.1; by default the same one whenever it is free"),
-      )
-      .option("rehearse", {
-        type: "boolean",
-        describe: "Begin with an exercise: a component fails, and you have to find out which",
-      })
-      .option("alerts", {
-        type: "array",
-        describe:
-          "With --rehearse: files with your Prometheus alerting rules. The page shows which alerts fire",
-      })
-      .example("$0 open", "choose an example to start from")
-      .example("$0 open sale.yaml", "edit this file"),
-  execute,
-};
-
 /** The page needs a server only to edit a file, or for --port. Otherwise the browser opens it as a file. */
-async function execute(args: Arguments, { terminal }: Context): Promise<ExitCode> {
+export async function execute(args: Arguments, { terminal }: Context): Promise<ExitCode> {
   const fileName = textOption(args, "file");
-  const portText = textOption(args, "port");
-  const port = portText === undefined ? undefined : countOption("port", portText, PORT_MAX);
+  const port = countOption(args, "port", PORT_MAX);
   const opensBrowser = !flag(args, "no-browser") && hasBrowser(terminal);
   for (const option of ["rehearse", "alerts"])
     if (fileName === undefined && args[option])
@@ -56,7 +24,6 @@ async function execute(args: Arguments, { terminal }: Context): Promise<ExitCode
   if (fileName !== undefined || port !== undefined)
     return serve({ fileName, port, opensBrowser }, args, terminal);
 
-  const { pageFile } = await import("../../web/editor/server/page-file.ts");
   const page = pageFile();
   await terminal.stdout.write(`${pathToFileURL(page).href}\n`);
   if (opensBrowser) await terminal.open(page);
@@ -71,13 +38,8 @@ interface Serving {
 
 /** Serves the page until Ctrl-C. */
 async function serve(serving: Serving, args: Arguments, terminal: Terminal): Promise<ExitCode> {
-  const { pageFor } = await import("../../web/editor/server/page-file.ts");
-  const { servePage } = await import("../../web/editor/server/serve-page.ts");
-  const { USUAL_PORT } = await import("../../web/editor/server/listen.ts");
-  const { redirectTo } = await import("../../web/editor/server/redirect.ts");
-  const { rehearsedAlerts } = await import("../rehearsed-alerts.ts");
   const { fileName, port, opensBrowser } = serving;
-  const file = fileName === undefined ? undefined : await scenarioFile(fileName);
+  const file = fileName === undefined ? undefined : scenarioFile(fileName);
   const alertsIn = fileName === undefined ? undefined : await rehearsedAlerts(args, fileName);
   const server = await servePage(pageFor(file), file, { port, alertsIn, onVisit: () => redirect?.remove() });
   const interrupted = new Promise<void>((resolve) => void terminal.onInterrupt(resolve));
@@ -109,8 +71,7 @@ function whereWorkGoes(name: string | undefined): string {
 }
 
 /** @throws InputError if the file cannot be a scenario */
-async function scenarioFile(name: string): Promise<ScenarioFile> {
-  const { openScenarioFile } = await import("../../web/editor/server/scenario-file.ts");
+function scenarioFile(name: string): ScenarioFile {
   const file = openScenarioFile(name);
   if (typeof file === "string") throw new InputError(`${name}: ${file}`);
   return file;

@@ -1,63 +1,20 @@
 import { basename, dirname, join } from "node:path";
+import type { ReportExtras } from "../../report/draw-report.ts";
+import { renderLab } from "../../report/lab/lab-report.ts";
 import type { LabResult } from "../../result/lab/lab-result.ts";
 import type { MeasuredRun } from "../../result/measured/measured-run.ts";
 import type { Result } from "../../result/result.ts";
-import {
-  type Arguments,
-  type Command,
-  type Context,
-  flag,
-  listOption,
-  NO_WHAT_IF,
-  oneValue,
-  textOption,
-} from "../command.ts";
-import type { Engine, ReportExtras } from "../engine.ts";
+import type { Backend } from "../backend.ts";
+import { type Arguments, type Context, flag, listOption, textOption } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { writeFiles } from "../files/output-folder.ts";
 import { outputFile } from "../files/paths.ts";
 import { readChecked, readScaleError } from "../files/read-printed.ts";
 import { readResult, readResultFile, resultAt } from "../files/read-result.ts";
 import { InputError } from "../input-error.ts";
-import { MEASURED_OPTIONS, measuredClock, measuredOption } from "../measured/read-measured.ts";
+import { deliverMeasured, measuredBeside, measuredFile } from "../measured/deliver-measured.ts";
+import { measuredClock, measuredOption } from "../measured/read-measured.ts";
 import { otherThanSeed } from "../same-run.ts";
-
-export const reportCommand: Command = {
-  usage: "report [result..]",
-  describe: "Regenerate a report: of one run, of several seeds, or of two runs to compare",
-  inputs: ["result", "compare", "check", "scale-error", "measured"],
-  declare: (parser) =>
-    parser
-      .positional("result", {
-        type: "string",
-        describe:
-          "A result.json or its folder; several if they are runs of one scenario with different seeds: the charts show the first",
-      })
-      .option("compare", {
-        type: "string",
-        array: true,
-        nargs: 2,
-        describe: "Two results, before and after a change, to draw in the same charts",
-      })
-      .option("check", oneValue("Output of hongbao check --json for the scenario, to add its verdicts"))
-      .option(
-        "scale-error",
-        oneValue("Output of hongbao run --measure-scale --json, to add the error of its scale"),
-      )
-      .options(MEASURED_OPTIONS)
-      .option("out", oneValue("File to write [default: report.html or comparison.html beside the result]"))
-      .option("no-what-if", NO_WHAT_IF)
-      .option("open", { type: "boolean", describe: "Open the report in the browser" })
-      .example("$0 report reports/line-cut", "writes reports/line-cut/report.html")
-      .example("$0 report reports/mm1", "a lab's report")
-      .example("$0 report last-year.json --out last-year.html", "under another name")
-      .example("$0 report seed-*/result.json --out seeds.html", "with the worst of all seeds")
-      .example("$0 report a/result.json --check check.json", "with verdicts on its budgets")
-      .example("$0 report a/result.json --scale-error scale.json", "with the error of its scale")
-      .example("$0 report a/result.json --measured metrics.csv", "compared with your measurements")
-      .example("$0 report --compare a/result.json b/result.json --out change.html", "what changed"),
-  execute,
-};
 
 interface ReportSource {
   /** A lab's result has no extras. */
@@ -67,7 +24,7 @@ interface ReportSource {
   target: string;
 }
 
-async function execute(args: Arguments, { terminal, engine, files }: Context): Promise<ExitCode> {
+export async function execute(args: Arguments, { terminal, backend, files }: Context): Promise<ExitCode> {
   const sources = await Promise.all(listOption(args, "result").map(resultAt));
   const pair = await Promise.all(listOption(args, "compare").map(resultAt));
   const report = pair.length > 0 ? await compared(pair, sources) : await drawFiles(sources);
@@ -76,8 +33,7 @@ async function execute(args: Arguments, { terminal, engine, files }: Context): P
   const beside = args.measured === undefined ? [] : [join(dirname(target), "measured.json")];
   await files.prepare({ files: [target, ...beside] });
   const measured = await measuredOf(report, args);
-  const page = await render(report, measured, args, engine);
-  const { deliverMeasured, measuredFile } = await import("../measured/deliver-measured.ts");
+  const page = await render(report, measured, args, backend);
   await writeFiles(dirname(target), [
     { name: basename(target), text: () => page },
     ...(measured === undefined ? [] : [measuredFile(() => measured)]),
@@ -99,7 +55,6 @@ async function measuredOf({ result }: ReportSource, args: Arguments): Promise<Me
   }
   const measurement = await measuredOption(args, measuredClock(result));
   if (measurement === undefined) return undefined;
-  const { measuredBeside } = await import("../measured/deliver-measured.ts");
   return measuredBeside(result, measurement);
 }
 
@@ -107,7 +62,7 @@ async function render(
   { result, extras }: ReportSource,
   measured: MeasuredRun | undefined,
   args: Arguments,
-  engine: Engine,
+  backend: Backend,
 ): Promise<string> {
   const check = textOption(args, "check");
   const scale = textOption(args, "scale-error");
@@ -116,10 +71,10 @@ async function render(
       throw new InputError("--check: not available for labs, whose reports show no budgets");
     if (scale !== undefined)
       throw new InputError("--scale-error: not available for labs, which have no scale");
-    return engine.renderLab(result);
+    return renderLab(result);
   }
   const judged = check === undefined ? undefined : await readChecked(check, result);
-  return engine.renderReport(result, {
+  return backend.renderReport(result, {
     ...extras,
     ...(measured === undefined ? {} : { measured }),
     whatIf: !flag(args, "no-what-if"),

@@ -1,68 +1,69 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { sum } from "d3-array";
 import { inPackage } from "../../result/in-package.ts";
 import type { LabResult } from "../../result/lab/lab-result.ts";
+import { knownValuesTable } from "../../result/lab/lab-rows.ts";
+import { terminalTable } from "../../result/text/terminal-table.ts";
+import { labTwin, runLab } from "../../run/lab/lab-run.ts";
 import { byKind } from "../../scenario/by-kind.ts";
-import { type Arguments, type Command, type Context, flag, QUIET } from "../command.ts";
-import type { Loaded, LoadedLab } from "../engine.ts";
+import type { LabScenario } from "../../scenario/lab/lab-scenario.ts";
+import type { AnyScenario } from "../../scenario/scenario.ts";
+import { type Arguments, type Context, flag } from "../command.ts";
+import { SHORTER } from "../defaults.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
+import { openFile } from "../subject.ts";
 import { withProgress } from "../terminal/progress-line.ts";
+import type { Terminal } from "../terminal/terminal.ts";
 
 /** The cases are labs of the gallery. */
 const CASES = fileURLToPath(inPackage("scenarios/lab"));
 
-/** Without --full, cases run this many times shorter than their files say. */
-const SHORTER = 20;
-
-export const selftestCommand: Command = {
-  usage: "selftest",
-  describe: "Compare simulations with known exact answers",
-  declare: (parser) =>
-    parser
-      .option("full", { type: "boolean", describe: "Run the cases at full length: minutes, not seconds" })
-      .option("quiet", QUIET)
-      .example("$0 selftest", `every case, at 1/${SHORTER} of its length`)
-      .example("$0 selftest --full", "at full length, to the tolerance of each case"),
-  execute,
-};
-
-async function execute(args: Arguments, { terminal, engine, inputOf }: Context): Promise<ExitCode> {
-  const { knownValuesTable } = await import("../../result/lab/lab-rows.ts");
-  const { terminalTable } = await import("../../result/text/terminal-table.ts");
-  const results: LabResult[] = [];
-  const interrupted = await withProgress(args, terminal, async ({ progress, shouldStop }) => {
-    const names = readdirSync(CASES).filter((name) => name.endsWith(".yaml"));
-    // Each lab counts its events from 0, so the events of earlier cases are added for the progress line.
-    let eventsBefore = 0;
-    for (const [i, name] of names.sort().entries()) {
-      const lab = byKind<Loaded, LoadedLab | undefined>(await engine.load(inputOf(join(CASES, name)), []), {
-        architecture: () => undefined,
-        lab: (loaded) => loaded,
-      });
-      if (lab === undefined || lab.knownFigures === 0) continue;
-      const result = await lab.run({
-        seed: lab.seed,
-        shorter: flag(args, "full") ? 1 : SHORTER,
+export async function execute(args: Arguments, context: Context): Promise<ExitCode> {
+  const labs = selftestCases(flag(args, "full"));
+  return withProgress(context, async ({ progress, shouldStop }) => {
+    const results: LabResult[] = [];
+    for (const [i, lab] of labs.entries()) {
+      // Each lab counts its events from 0, so the events of earlier cases are added for the progress line.
+      const eventsBefore = sum(results, ({ events }) => events);
+      const result = await runLab(lab, {
+        seed: lab.run.seed,
         shouldStop,
         onProgress: ({ share, events }) =>
           progress?.update({
             clock: lab.name,
-            share: (i + share) / names.length,
+            share: (i + share) / labs.length,
             events: eventsBefore + events,
           }),
       });
-      eventsBefore += result.events;
-      if (shouldStop()) return true;
+      if (shouldStop()) return EXIT.interrupted;
       results.push(result);
     }
-    return false;
+    progress?.end();
+    return deliverSelftest(results, context.terminal);
   });
-  if (interrupted) return EXIT.interrupted;
+}
+
+/** The labs that state exact values. */
+export function selftestCases(isFull: boolean): LabScenario[] {
+  const names = readdirSync(CASES).filter((name) => name.endsWith(".yaml"));
+  return names.sort().flatMap((name) =>
+    byKind<AnyScenario, LabScenario[]>(openFile({ file: join(CASES, name) }).scenario, {
+      architecture: () => [],
+      lab: (lab) => (lab.exact.length === 0 ? [] : [isFull ? lab : labTwin(lab, SHORTER)]),
+    }),
+  );
+}
+
+export async function deliverSelftest(
+  results: readonly LabResult[],
+  { stdout }: Terminal,
+): Promise<ExitCode> {
   const count = (word: string) =>
     results.flatMap(({ exact }) => exact).filter(({ verdict }) => verdict === word).length;
   const counts = `${count("holds")} hold, ${count("fails")} fail, ${count("undecided")} undecided`;
-  await terminal.stdout.write(`${terminalTable(knownValuesTable(results)).join("\n")}\n\n${counts}\n`);
+  await stdout.write(`${terminalTable(knownValuesTable(results)).join("\n")}\n\n${counts}\n`);
   if (count("fails") > 0) return EXIT.bug;
   return count("undecided") > 0 ? EXIT.undecided : EXIT.ok;
 }

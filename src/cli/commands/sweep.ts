@@ -1,7 +1,9 @@
 import { join } from "node:path";
 import { buildVersion } from "../../analysis/execute/build-version.ts";
-import type { Job } from "../../analysis/execute/finish.ts";
-import type { PlannedSweep } from "../../analysis/sweep/make-plan.ts";
+import { finish, type Job } from "../../analysis/execute/finish.ts";
+import { overridesOf } from "../../analysis/search/overrides.ts";
+import { makePlan, type PlannedSweep } from "../../analysis/sweep/make-plan.ts";
+import { runOf, tabulate } from "../../analysis/sweep/tabulate.ts";
 import { SWEEP_TABLE_FILES } from "../../result/csv/table-files.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
 import { seedsOf } from "../../result/seeds.ts";
@@ -9,86 +11,35 @@ import type { SweepRun } from "../../result/sweep/sweep-result.ts";
 import type { ScenarioInput } from "../../scenario/load.ts";
 import {
   type Arguments,
-  type Command,
   type Context,
   countOption,
   flag,
   listOption,
-  manyValues,
-  oneValue,
   positional,
-  QUIET,
-  setOption,
   textOption,
 } from "../command.ts";
-import type { Runnable } from "../engine.ts";
+import { SEEDS } from "../defaults.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { writeFiles } from "../files/output-folder.ts";
 import { FolderStore } from "../files/run-store.ts";
 import { nameOf } from "../files/standard-input.ts";
 import { InputError } from "../input-error.ts";
-import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
-import { plannedRuns, printCost } from "../options/print-cost.ts";
-import { printPeriod, refuseSetByOption, WINDOW_OPTIONS } from "../options/window-options.ts";
+import { whereOption } from "../options/open-executor.ts";
+import { refuseSetByOption, statedWindow } from "../options/window-options.ts";
+import { plannedRuns, printCost, printPeriod, printScales } from "../print-notes.ts";
+import { flagsOf, openFile, type Subject, subjectOf } from "../subject.ts";
+import { deliverSweep, printFailedRuns } from "../sweep/deliver-sweep.ts";
+import { loadPoints } from "../sweep/load-points.ts";
+import { designPoints, varyOptions } from "../sweep/vary-option.ts";
 import { type RunsContext, withRuns } from "../with-runs.ts";
 
-const SEEDS = "5";
-
-export const sweepCommand: Command = {
-  usage: "sweep <file>",
-  describe: "Run a scenario with varied values, each with several seeds",
-  readsInput: true,
-  inputs: ["file"],
-  declare: (parser) =>
-    parser
-      .positional("file", { type: "string", describe: "Scenario or lab file (YAML)" })
-      .option(
-        "vary",
-        manyValues(
-          "Values to try: path=30..60, path=30..60:10 (in steps) or path=40Gbps,100Gbps; repeatable",
-        ),
-      )
-      .option("list", {
-        type: "boolean",
-        describe: "Combine the n-th values of all --vary options, instead of all values with each other",
-      })
-      .option("random", oneValue("Try this many random combinations of values in the ranges"))
-      .option(
-        "seeds",
-        oneValue(`Number of runs (different seeds) for each combination of values [default: ${SEEDS}]`),
-      )
-      .option("seed", oneValue("First seed; the others derive from it"))
-      .option("set", setOption("all runs"))
-      .options(WINDOW_OPTIONS)
-      .option(
-        "out",
-        oneValue(
-          "Folder for the results; finished runs in it are reused [default: reports/<name of the file>-sweep]",
-        ),
-      )
-      .option("shard", oneValue("Run only part i of n: i/n. hongbao merge joins the parts"))
-      .options(WHERE_OPTIONS)
-      .option("results", { type: "boolean", describe: "Also keep the result.json of each run" })
-      .option("quiet", QUIET)
-      .example(
-        "$0 sweep scenarios/gala-peak.yaml --vary sets.count=30..60:6",
-        "six sizes, with five seeds each",
-      )
-      .example("$0 sweep lab.yaml --vary stations.desk.servers=8,10,12 --seeds 20", "a lab")
-      .example(
-        "$0 sweep scenarios/gala-peak.yaml --vary sets.count=30..60 --shard 2/8 --out part-2",
-        "the second of eight parts",
-      ),
-  execute,
-};
-
-async function execute(args: Arguments, context: Context): Promise<ExitCode> {
+export async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const { terminal, inputOf } = context;
   const file = positional(args, "file");
   const folder = textOption(args, "out") ?? join("reports", `${nameOf(file)}-sweep`);
   const shard = shardOption(textOption(args, "shard"));
   const where = whereOption(args, terminal.env);
-  const { coarse, first, ...planned } = await plan(inputOf(file), args);
+  const { first, ...planned } = plan(inputOf(file), args);
   const store = new FolderStore(join(folder, "runs"));
   await context.files.prepare({
     folder: { path: folder, names: ["plan.json", "sweep.json", "report.html", ...SWEEP_TABLE_FILES] },
@@ -96,18 +47,16 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   await store.prepare();
   await writeFiles(folder, [{ name: "plan.json", text: () => documentText(planned.plan) }]);
 
-  if (coarse !== undefined) await terminal.stderr.write(`${file}: ${coarse}\n`);
-  await printPeriod({ file, ...first }, args, terminal);
+  await printScales([first], context);
+  await printPeriod(first, context);
   const jobs = shardOf(planned.jobs, shard);
   const ofJobs = jobs.flatMap(({ task }) =>
     plannedRuns({ scenario: task.scenario, window: first.window }, 1),
   );
-  await printCost(file, ofJobs, { args, terminal });
-  const stopped = await withRuns(args, context, where, (runs) => perform(jobs, store, runs, terminal));
+  await printCost(file, ofJobs, context);
+  const stopped = await withRuns(context, where, (runs) => perform(jobs, store, runs, terminal));
   if (stopped) return EXIT.interrupted;
   if (shard !== undefined) return endPart(jobs, shard, store, terminal);
-  const { tabulate } = await import("../../analysis/sweep/tabulate.ts");
-  const { deliverSweep } = await import("../sweep/deliver-sweep.ts");
   return deliverSweep(await tabulate(planned.plan, (job) => store.read(job)), folder, terminal);
 }
 
@@ -118,8 +67,6 @@ async function endPart(
   store: FolderStore,
   { stdout, stderr }: Context["terminal"],
 ): Promise<ExitCode> {
-  const { runOf } = await import("../../analysis/sweep/tabulate.ts");
-  const { printFailedRuns } = await import("../sweep/deliver-sweep.ts");
   const runs: SweepRun[] = [];
   for (const { key, task } of jobs) runs.push(runOf(task.seed, key, await store.read(key)));
   await stdout.write(`Part ${index} of ${of} is done. When all are, join them with hongbao merge\n`);
@@ -127,51 +74,37 @@ async function endPart(
   return runs.every(({ status }) => status === "done") ? EXIT.ok : EXIT.undecided;
 }
 
-/** All runs, the first point, and a note if the scale is too coarse for one of them. */
-async function plan(
-  input: ScenarioInput,
-  args: Arguments,
-): Promise<PlannedSweep & { coarse: string | undefined; first: Pick<Runnable, "scenario" | "window"> }> {
-  const { makePlan } = await import("../../analysis/sweep/make-plan.ts");
-  const { designPoints, varyOptions } = await import("../sweep/vary-option.ts");
-  const { loadPoints } = await import("../sweep/load-points.ts");
+/** All runs, and the first point with the period and scale of all. */
+function plan(input: ScenarioInput, args: Arguments): PlannedSweep & { first: Subject } {
   const axes = varyOptions(args);
-  refuseFixed(axes, args);
-  const overrides = listOption(args, "set");
-  const seeds = countOption("seeds", textOption(args, "seeds") ?? SEEDS, 10_000);
-  const points = await loadPoints(
-    input,
-    overrides,
-    axes,
-    designPoints(args, axes, textOption(args, "seed") ?? "sweep"),
-  );
-  const [first] = points;
-  if (first === undefined) throw new InputError("--vary: there are no values to try");
-  const { sweptWindow } = await import("../sweep/swept-window.ts");
-  const { window, flags, coarse } = sweptWindow(
-    args,
-    first.scenario,
-    points.map(({ scenario }) => scenario),
-    axes,
-  );
-  const planned = makePlan({
-    version: buildVersion(),
-    seeds: seedsOf(textOption(args, "seed") ?? first.scenario.run.seed, seeds),
-    axes: axes.map(({ path }) => path),
-    points,
-    flags: [...overrides.flatMap((set) => ["--set", set]), ...flags],
-    window,
-    withResult: flag(args, "results"),
-  });
-  return { ...planned, coarse, first: { scenario: first.scenario, window } };
-}
-
-function refuseFixed(axes: readonly { path: string }[], args: Arguments): void {
-  for (const { path } of axes) {
+  const paths = axes.map(({ path }) => path);
+  const stated = statedWindow(args);
+  for (const path of paths) {
     if (path === "run.seed")
       throw new InputError("--vary run.seed: use --seeds instead, which runs each point with the same seeds");
-    refuseSetByOption(path, args);
+    refuseSetByOption(path, stated);
   }
+  const overrides = listOption(args, "set");
+  const seeds = countOption(args, "seeds", 10_000) ?? SEEDS;
+  const seed = textOption(args, "seed");
+  const points = loadPoints(input, overrides, axes, designPoints(args, axes, seed ?? "sweep"));
+  if (points[0] === undefined) throw new InputError("--vary: there are no values to try");
+
+  const opened = openFile(input, [...overrides, ...overridesOf(paths, points[0].values)]);
+  const first = subjectOf(opened, stated, "sweep", {
+    others: points.map(({ scenario }) => scenario),
+    isVaried: paths.includes("run.scale") || paths.includes("run"),
+  });
+  const planned = makePlan({
+    version: buildVersion(),
+    seeds: seedsOf(seed ?? first.scenario.run.seed, seeds),
+    axes: paths,
+    points,
+    flags: flagsOf({ ...first, overrides }),
+    window: first.window,
+    withResult: flag(args, "results"),
+  });
+  return { ...planned, first };
 }
 
 /** Executes the runs that are not stored yet. Returns whether it was interrupted. */
@@ -181,7 +114,6 @@ async function perform(
   { executor, signal, endProgress }: RunsContext,
   { stderr }: Context["terminal"],
 ): Promise<boolean> {
-  const { finish } = await import("../../analysis/execute/finish.ts");
   let kept = 0;
   const counting = {
     has: async (job: Job) => {

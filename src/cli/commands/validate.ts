@@ -1,47 +1,25 @@
 import { plainLine } from "../../result/text/terminal-text.ts";
-import { byKind } from "../../scenario/by-kind.ts";
-import { type Arguments, type Command, type Context, listOption, setOption } from "../command.ts";
-import type { Loaded, LoadedScenario } from "../engine.ts";
+import { overloadNotes } from "../../run/settling/overload.ts";
+import { notesOn } from "../../scenario/notes/notes.ts";
+import { costNotes, runCost } from "../../scenario/scale/run-cost.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { type Arguments, type Context, listOption } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
-import { chosenText } from "../options/chosen-window.ts";
-
-export const validateCommand: Command = {
-  usage: "validate <files..>",
-  describe: "Check scenario files and report all problems at once",
-  readsInput: true,
-  inputs: ["files"],
-  declare: (parser) =>
-    parser
-      .positional("files", { type: "string", array: true, describe: "Scenario files (YAML)" })
-      .option("set", setOption("the scenario before the check"))
-      .example("$0 validate scenarios/*.yaml", "all scenarios of a folder")
-      .example("$0 validate scenarios/night.yaml --set sets.count=36", "with one value changed"),
-  execute,
-};
+import { isArchitecture, type OpenedFile, openFile, subjectOf } from "../subject.ts";
 
 /** The usual number of runs of a short search. */
 const SEARCH_RUNS = 40;
 
-/** The scale that a run will get, and the time of a search if that is long. */
-function notesOnSize({ chosenK, costNotes }: LoadedScenario): string[] {
-  const k = chosenK?.({}, []) ?? 1;
-  const [time, ...limits] = costNotes?.({}, SEARCH_RUNS) ?? [];
-  const ofScale = k > 1 ? [chosenText(k)] : [];
-  return time === undefined ? ofScale : [...ofScale, `for a search, ${time}`, ...limits];
-}
-
-async function execute(args: Arguments, { terminal, engine, inputOf }: Context): Promise<ExitCode> {
+export async function execute(args: Arguments, { terminal, inputOf }: Context): Promise<ExitCode> {
   const problems: string[] = [];
   for (const file of listOption(args, "files")) {
     try {
-      const loaded = await engine.load(inputOf(file), listOption(args, "set"));
-      await terminal.stdout.write(`${file}: ok (${plainLine(loaded.name)})\n`);
-      const scenarioNotes = byKind<Loaded, readonly string[]>(loaded, {
-        architecture: (architecture) => [...architecture.notes(), ...notesOnSize(architecture)],
-        lab: () => [],
-      });
-      const notes = [...loaded.overloads, ...scenarioNotes];
+      const opened = openFile(inputOf(file), listOption(args, "set"));
+      const { scenario, source } = opened;
+      await terminal.stdout.write(`${file}: ok (${plainLine(scenario.name)})\n`);
+      const notes = [...overloadNotes(scenario), ...notesOn(scenario, source)];
+      if (isArchitecture(opened)) notes.push(...notesOnSize(opened));
       for (const note of notes) await terminal.stdout.write(`  note: ${note}\n`);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
@@ -50,4 +28,14 @@ async function execute(args: Arguments, { terminal, engine, inputOf }: Context):
   }
   if (problems.length > 0) throw new InputError(problems.join("\n"));
   return EXIT.ok;
+}
+
+/** The scale that a run will get, and the time of a search if that is long. */
+function notesOnSize(opened: OpenedFile<Scenario>): string[] {
+  const { scenario } = opened;
+  const { isScaleChosen, scaleNote } = subjectOf(opened, {}, "run");
+  const ofScale = isScaleChosen && scaleNote !== undefined ? [scaleNote] : [];
+  const { k = scenario.run.scale } = subjectOf(opened, {}, "ask").window;
+  const [time, ...limits] = costNotes(runCost([{ scenario, k, runs: SEARCH_RUNS }]));
+  return time === undefined ? ofScale : [...ofScale, `for a search, ${time}`, ...limits];
 }

@@ -6,13 +6,14 @@ import type { PairedRuns } from "../../analysis/check/compare/metric-pairs.ts";
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import { simulationHash } from "../../result/simulation-hash.ts";
+import { limitsOf } from "../../scenario/budgets/limits-of.ts";
 import { separateFigures, withBudgetsOf } from "../../scenario/budgets/with-budgets-of.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import { workRangeOf } from "../../scenario/services/work-range.ts";
-import { checkedScenario, type Recorded, reportOf } from "../check/check-scenarios.ts";
+import { type Recorded, reportOnChange } from "../check/check-scenarios.ts";
+import type { Subject } from "../subject.ts";
 import { storedLimits } from "./figures-of-result.ts";
-import type { ScenarioSides } from "./scenario-sides.ts";
 
 /** The runs of both sides with the budgets of B, and the verdicts on the change; no report if no budget limits one, or nothing was run. */
 export interface JudgedPairs {
@@ -27,7 +28,7 @@ function reportOn(
   policy: Policy,
 ): CheckReport {
   const ran = { replications: [...b], interrupted: false, error: null };
-  return reportOf([checkedScenario(side, ran, verdicts, policy)], [b.length]);
+  return reportOnChange(side, ran, verdicts, policy, b.length);
 }
 
 const NOT_HELD = "a result does not contain this metric: compare the scenarios instead";
@@ -51,9 +52,7 @@ export function judgeResults(
     file,
     scenario,
     sha256,
-    simulation,
-    limits,
-    places: [],
+    overrides: [],
     flags: [],
     window: k === null ? {} : { k },
   };
@@ -77,19 +76,22 @@ type RunSides = (runs: readonly AnyScenario[]) => Promise<[Side, Side] | undefin
 /**
  * Runs both sides and judges the change. Each of the returned sides has the figures of its own budgets.
  *
+ * @param flags the options of the command that repeats a run of B
  * @param isSame whether both sides simulate the same: then one run serves both
  */
 export async function judgeScenarios(
-  { sides: [a, b], flags }: ScenarioSides,
+  [a, b]: readonly [Subject, Subject],
+  flags: readonly string[],
   isSame: boolean,
   policy: Policy,
   run: RunSides,
 ): Promise<(JudgedPairs & { sides: [Side, Side]; atEnds?: Verdict[] }) | undefined> {
   const ran = await runBoth(a.scenario, b.scenario, isSame, run);
   if (ran === undefined) return undefined;
-  if (!b.limits.some(hasIncrease) || ran.pairs.b.length === 0) return { ...ran, report: undefined };
+  const limits = limitsOf(b.scenario);
+  if (!limits.some(hasIncrease) || ran.pairs.b.length === 0) return { ...ran, report: undefined };
   const judge = (pairs: PairedRuns) =>
-    judgeChanges(b.limits, pairs, { isSame, ofSeeds: (seeds) => `--seeds ${seeds}` });
+    judgeChanges(limits, pairs, { isSame, ofSeeds: (seeds) => `--seeds ${seeds}` });
   let verdicts = judge(ran.pairs);
   const [rangeOfA, rangeOfB] = [a, b].map(({ scenario }) => {
     const architecture = architectureOf(scenario);
@@ -115,7 +117,7 @@ export async function judgeScenarios(
           : { ...own, verdict: "undecided", why: range.why },
       );
     }
-  const report = reportOn({ ...b, flags: [...flags, ...b.flags] }, ran.pairs, verdicts, policy);
+  const report = reportOn({ ...b, flags }, ran.pairs, verdicts, policy);
   return { ...ran, atEnds, report };
 }
 

@@ -5,11 +5,13 @@ import { engineVersion } from "../../result/engine-version.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import type { LabResult } from "../../result/lab/lab-result.ts";
 import type { Result } from "../../result/result.ts";
+import { settingsOf } from "../../scenario/parameters/assumptions.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import { readAnyResult } from "../files/read-result.ts";
 import { readText } from "../files/read-text.ts";
 import { fileProblem, InputError } from "../input-error.ts";
 import { otherThanSeed, windowDifference } from "../same-run.ts";
+import { budgetsOfResult, figuresOfResult } from "./figures-of-result.ts";
 
 type AnyResult = Result | LabResult;
 
@@ -35,7 +37,6 @@ export async function resultSide(path: string, judge?: Side): Promise<Side> {
   const files = await resultFiles(path);
   const replications: Replication[] = [];
   let first: AnyResult | undefined;
-  const { budgetsOfResult, figuresOfResult } = await import("./figures-of-result.ts");
   for (const file of files) {
     const result = await readAnyResult(file);
     first ??= result;
@@ -67,7 +68,7 @@ export async function resultSide(path: string, judge?: Side): Promise<Side> {
     },
     scenario: {
       resolved: scenario.resolved,
-      assumptions: await valuesOf(first),
+      assumptions: valuesOf(first),
     },
     replications,
     result: first.format === "hongbao-lab-result" ? undefined : first,
@@ -131,10 +132,9 @@ function kindOf({ about }: Side): string {
 }
 
 /** The values of a result's scenario, with their units. Another version may have other keys, so only its assumptions are known. */
-async function valuesOf(result: AnyResult): Promise<Side["scenario"]["assumptions"]> {
+function valuesOf(result: AnyResult): Side["scenario"]["assumptions"] {
   if (result.format === "hongbao-lab-result") return [];
   const { engine, scenario } = result;
   if (engine.version !== engineVersion()) return scenario.assumptions;
-  const { settingsOf } = await import("../../scenario/parameters/assumptions.ts");
   return settingsOf(scenario.resolved as unknown as Scenario);
 }

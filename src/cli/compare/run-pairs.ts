@@ -1,19 +1,23 @@
 import { incompleteOf, type Side } from "../../analysis/check/compare/compare-sides.ts";
 import type { Executor } from "../../analysis/execute/executor.ts";
 import type { Task, TaskOutcome } from "../../analysis/execute/task.ts";
+import { decodeResult } from "../../result/decode.ts";
 import { engineVersion } from "../../result/engine-version.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import type { Result } from "../../result/result.ts";
 import { isOfOtherSide } from "../../scenario/budgets/with-budgets-of.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
+import { settingsOf } from "../../scenario/parameters/assumptions.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
-import type { Checkable, Runnable } from "../engine.ts";
+import { scenarioHash } from "../../scenario/write/canonical.ts";
 import { runFailure } from "../input-error.ts";
-import { scaleOf } from "../options/window-options.ts";
+import { type Subject, scaleOf } from "../subject.ts";
 
 interface RunPairsOptions {
   /** The scenario to run for each side, or one for both; by default that of the side. */
   runs?: readonly AnyScenario[];
+  /** The options that apply to only one side, for each side. */
+  flags?: readonly string[][];
   seeds: readonly string[];
   /** Whether the first result of each side is wanted, for charts. */
   withResult: boolean;
@@ -28,8 +32,15 @@ interface RunPairsOptions {
  * @throws Error if a run failed, with its side and seed
  */
 export async function runPairs(
-  sides: readonly [Runnable, Runnable],
-  { seeds, withResult, executor, signal, runs = sides.map(({ scenario }) => scenario) }: RunPairsOptions,
+  sides: readonly [Subject, Subject],
+  {
+    seeds,
+    withResult,
+    executor,
+    signal,
+    flags,
+    runs = sides.map(({ scenario }) => scenario),
+  }: RunPairsOptions,
 ): Promise<[Side, Side] | undefined> {
   const tasks = seeds.flatMap((seed, i) =>
     runs.map(
@@ -43,23 +54,19 @@ export async function runPairs(
   );
   const outcomes = await executor.execute(tasks, { signal });
   if (signal.aborted) return undefined;
-  const done = await Promise.all(
-    sides.map((side, at) =>
-      ranSide(
-        side,
-        outcomes.filter((_, i) => i % runs.length === at % runs.length),
-        seeds,
-      ),
-    ),
-  );
-  return done as [Side, Side];
+  const sideAt = (at: 0 | 1): Side => {
+    const ownOutcomes = outcomes.filter((_, i) => i % runs.length === at % runs.length);
+    return ranSide(sides[at], flags?.[at] ?? [], ownOutcomes, seeds);
+  };
+  return [sideAt(0), sideAt(1)];
 }
 
-async function ranSide(
-  { file, scenario, sha256, flags, window }: Runnable,
+function ranSide(
+  { file, scenario, window }: Subject,
+  flags: string[],
   outcomes: readonly TaskOutcome[],
   seeds: readonly string[],
-): Promise<Side> {
+): Side {
   const replications: Replication[] = [];
   for (const [i, outcome] of outcomes.entries()) {
     if (outcome.kind === "failed")
@@ -68,7 +75,8 @@ async function ranSide(
   }
   const [first] = outcomes;
   const text = first?.kind === "done" ? first.result : undefined;
-  const resolvedScenario = await resolvedOf(scenario);
+  const resolvedScenario = resolvedOf(scenario);
+  const sha256 = scenarioHash(scenario);
   return {
     about: {
       file,
@@ -83,13 +91,12 @@ async function ranSide(
     },
     scenario: resolvedScenario,
     replications,
-    result: text === undefined ? undefined : await ownResult(text, sha256, resolvedScenario),
+    result: text === undefined ? undefined : ownResult(text, sha256, resolvedScenario),
   };
 }
 
 /** The result of a side. It names the scenario of the side, even if the run measured additional figures. */
-async function ownResult(text: string, sha256: string, { resolved }: Side["scenario"]): Promise<Result> {
-  const { decodeResult } = await import("../../result/decode.ts");
+function ownResult(text: string, sha256: string, { resolved }: Side["scenario"]): Result {
   const result = decodeResult(text);
   return {
     ...result,
@@ -98,8 +105,7 @@ async function ownResult(text: string, sha256: string, { resolved }: Side["scena
   };
 }
 
-async function resolvedOf(scenario: Checkable["scenario"]): Promise<Side["scenario"]> {
-  const { settingsOf } = await import("../../scenario/parameters/assumptions.ts");
+function resolvedOf(scenario: AnyScenario): Side["scenario"] {
   const architecture = architectureOf(scenario);
   return {
     resolved: JSON.parse(JSON.stringify(scenario)),

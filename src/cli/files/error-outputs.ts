@@ -1,8 +1,7 @@
 import { existsSync } from "node:fs";
 import { BYTES_MAX } from "../../analysis/check/output/safe-text.ts";
-import { CHECK_FORMATS, type CheckFormat } from "../check/deliver-check.ts";
 import { isStepSummary } from "../check/github-step.ts";
-import { targetFile } from "../options/target-options.ts";
+import { CHECK_FORMATS, type CheckFormat, targetFile } from "../options/target-options.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import type { CommandFiles } from "./command-files.ts";
 import { isForeign } from "./own-files.ts";

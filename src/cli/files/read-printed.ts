@@ -1,9 +1,10 @@
 import type { z } from "zod";
-import type { CheckedScenario } from "../../analysis/check/check-report.ts";
-import type { MeasuredScale } from "../../findings/compare/measured-scale.ts";
+import { type CheckedScenario, checkReportSchema } from "../../analysis/check/check-report.ts";
+import { type MeasuredScale, measuredScaleSchema } from "../../findings/compare/measured-scale.ts";
 import { brokenPlaces } from "../../result/json/broken-places.ts";
 import { upgradedVerdict } from "../../result/migration/budgets.ts";
 import type { Result } from "../../result/result.ts";
+import { unlessOfOtherPeriod, unlessOutdated } from "../check/outdated-verdict.ts";
 import { InputError } from "../input-error.ts";
 import { isOfScenario } from "../same-run.ts";
 import { readJson } from "./read-text.ts";
@@ -15,13 +16,11 @@ import { readJson } from "./read-text.ts";
  * @throws InputError naming the file and what is wrong with it
  */
 export async function readChecked(source: string, { scenario, clock }: Result): Promise<CheckedScenario> {
-  const { checkReportSchema } = await import("../../analysis/check/check-report.ts");
   const { scenarios } = await readOutput(source, checkReportSchema, "check --json");
   const found =
     scenarios.find(({ sha256 }) => sha256 === scenario.sha256) ??
     scenarios.find((checked) => isOfScenario(checked, scenario));
   if (found !== undefined) {
-    const { unlessOfOtherPeriod, unlessOutdated } = await import("../check/outdated-verdict.ts");
     const verdicts = unlessOfOtherPeriod(found, clock).map(upgradedVerdict);
     if (found.sha256 === scenario.sha256) return { ...found, verdicts };
     return { ...found, verdicts: verdicts.map((verdict) => unlessOutdated(verdict, scenario)) };
@@ -41,7 +40,6 @@ export async function readScaleError(
   source: string,
   { scenario, scale }: Pick<Result, "scenario" | "scale">,
 ): Promise<MeasuredScale> {
-  const { measuredScaleSchema } = await import("../../findings/compare/measured-scale.ts");
   const measured = await readOutput(source, measuredScaleSchema, "run --measure-scale --json");
   const { name, sha256, k } = measured;
   if (!isOfScenario(measured, scenario) || k !== scale.k)

@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { QUESTIONS } from "../../analysis/ask/questions.ts";
+import { decodeAnyResult, decodeResult, ResultFormatError } from "../../result/decode.ts";
 import type { LabResult } from "../../result/lab/lab-result.ts";
 import type { Result } from "../../result/result.ts";
 import { hongbao } from "../../result/text/command-text.ts";
@@ -16,13 +17,11 @@ const BYTES_MAX = 2 ** 29 - 24;
 
 /** @throws InputError naming the file and what is wrong with it */
 export async function readResult(source: string): Promise<Result> {
-  const { decodeResult } = await import("../../result/decode.ts");
   return decodeFile(source, decodeResult);
 }
 
 /** A result of an architecture or a lab, from its file. @throws InputError naming the file and what is wrong with it. */
 export async function readResultFile(source: string): Promise<Result | LabResult> {
-  const { decodeAnyResult } = await import("../../result/decode.ts");
   return decodeFile(source, decodeAnyResult);
 }
 
@@ -43,7 +42,6 @@ export async function readAnyResult(path: string): Promise<Result | LabResult> {
 }
 
 async function decodeFile<T>(source: string, decode: (text: string) => T): Promise<T> {
-  const { ResultFormatError } = await import("../../result/decode.ts");
   try {
     const { size } = await stat(source);
     if (size > BYTES_MAX) throw new InputError(`${source} is not a result: it is too large (${size} bytes)`);

@@ -2,7 +2,13 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Job, RunStore } from "../../analysis/execute/finish.ts";
 import type { TaskOutcome } from "../../analysis/execute/task.ts";
-import type { FinishedOutcome } from "../../result/sweep/finished-run.ts";
+import { decodeAnyResult, ResultFormatError } from "../../result/decode.ts";
+import {
+  decodeFinishedRun,
+  encodeFinishedRun,
+  type FinishedOutcome,
+} from "../../result/sweep/finished-run.ts";
+import { scenarioHash } from "../../scenario/write/canonical.ts";
 import { fileProblem, InputError, isNoSuchFile } from "../input-error.ts";
 import { prepareFolder, writeFiles } from "./output-folder.ts";
 
@@ -25,8 +31,6 @@ export class FolderStore implements RunStore {
     const outcome = await this.read(key);
     if (outcome?.kind !== "done") return false;
     if (withResult !== true) return true;
-    const { scenarioHash } = await import("../../scenario/write/canonical.ts");
-    const { decodeAnyResult, ResultFormatError } = await import("../../result/decode.ts");
     try {
       return decodeAnyResult((await this.result(key)) ?? "").scenario.sha256 === scenarioHash(scenario);
     } catch (error) {
@@ -39,7 +43,7 @@ export class FolderStore implements RunStore {
   /** The outcome of a run; undefined if there is no valid file for it. */
   async read(key: string): Promise<FinishedOutcome | undefined> {
     const text = await this.text(runName(key));
-    return text === undefined ? undefined : (await codec()).decodeFinishedRun(key, text);
+    return text === undefined ? undefined : decodeFinishedRun(key, text);
   }
 
   /** The text of a run's result.json; undefined if none was stored. */
@@ -64,7 +68,6 @@ export class FolderStore implements RunStore {
    */
   async keep(key: string, outcome: Exclude<TaskOutcome, { kind: "skipped" }>): Promise<void> {
     const kept = outcome.kind === "done" ? { kind: outcome.kind, replication: outcome.replication } : outcome;
-    const { encodeFinishedRun } = await codec();
     const run = { name: runName(key), text: () => encodeFinishedRun(key, kept) };
     const result = outcome.kind === "done" ? outcome.result : undefined;
     // The result is written first, so that it exists when another process finds the run.
@@ -75,11 +78,6 @@ export class FolderStore implements RunStore {
   private path(name: string): string {
     return join(this.folder, name);
   }
-}
-
-/** Imported when needed, because it loads the schemas of results, which would slow down `--help`. */
-function codec(): Promise<typeof import("../../result/sweep/finished-run.ts")> {
-  return import("../../result/sweep/finished-run.ts");
 }
 
 function runName(key: string): string {

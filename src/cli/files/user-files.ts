@@ -1,5 +1,9 @@
 import { basename, dirname, resolve } from "node:path";
+import { loadAny } from "../../scenario/load.ts";
+import { formatProblem } from "../../scenario/problem.ts";
 import { DISK, type Disk } from "../../scenario/read/disk.ts";
+import { FilesRead } from "../../scenario/read/files-read.ts";
+import { parseYaml } from "../../scenario/read/parse-yaml.ts";
 import { writeFiles } from "./output-folder.ts";
 import { realPath } from "./paths.ts";
 
@@ -41,10 +45,6 @@ export async function writeUserFiles(files: readonly UserFile[], read: Reader): 
 
 /** Reads a YAML file that may be a part of a scenario, or no scenario. */
 export const readsYaml: Reader = async ({ path, text }) => {
-  const [{ parseYaml }, { formatProblem }] = await Promise.all([
-    import("../../scenario/read/parse-yaml.ts"),
-    import("../../scenario/problem.ts"),
-  ]);
   const [problem] = parseYaml(text, path).problems;
   if (problem !== undefined) throw new Error(`hongbao would have written ${formatProblem(problem)}`);
 };
@@ -54,11 +54,6 @@ export const readsScenario =
   (scenario: string, set: readonly string[] = []): Reader =>
   async (file, disk) => {
     await readsYaml(file, disk);
-    const [{ loadAny }, { FilesRead }, { formatProblem }] = await Promise.all([
-      import("../../scenario/load.ts"),
-      import("../../scenario/read/files-read.ts"),
-      import("../../scenario/problem.ts"),
-    ]);
     const loaded = loadAny({ file: scenario, filesRead: new FilesRead(disk) }, { set });
     if (loaded.ok) return;
     throw new Error(`hongbao would have written ${loaded.problems.map(formatProblem).join("\n")}`);

@@ -1,4 +1,5 @@
 import { basename } from "node:path";
+import { buildVersion } from "../../analysis/execute/build-version.ts";
 import { type Dashboard, dashboardOf } from "../../analysis/fit/dashboard.ts";
 import {
   type Fit,
@@ -10,12 +11,13 @@ import { fitLines, spanText } from "../../analysis/fit/fit-text.ts";
 import { changedLines } from "../../analysis/fit/fitted-file.ts";
 import { ScenarioFiles, type ScenarioText } from "../../analysis/fit/fitted-files.ts";
 import { MissingMeasurementError, playWith } from "../../analysis/fit/play.ts";
+import { predictionOf } from "../../analysis/fit/prediction.ts";
 import { asMeasured } from "../../analysis/fit/traffic.ts";
-import { pathOf } from "../../result/override-path.ts";
+import { renderPrediction } from "../../report/fit/prediction-page.ts";
+import { type Overrides, pathOf } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import { clockText } from "../../result/text/clock-text.ts";
 import { Interrupted, isInterrupted } from "../../run/interrupted.ts";
-import { type Arguments, flag, listOption } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { writeFiles } from "../files/output-folder.ts";
 import { InputError } from "../input-error.ts";
@@ -32,6 +34,7 @@ const NOTES_MAX = 5;
 /** The inputs of `hongbao fit`. */
 interface FitRequest {
   readonly file: string;
+  readonly overrides: Overrides;
   /** The scenario's own file, and those that it extends. */
   readonly texts: readonly ScenarioText[];
   /** The files among them that are built-in examples. */
@@ -39,20 +42,18 @@ interface FitRequest {
   readonly exportFiles: readonly string[];
   readonly exported: Export;
   readonly folder: string;
-  /** The version of hongbao. */
-  readonly version: string;
+  readonly isDryRun: boolean;
 }
 
 /** Fits a scenario's unknown times, and prints how well they predict the peak. Only times that pass this test are written into its files. */
 export async function fitScenario(
   request: FitRequest,
-  args: Arguments,
   terminal: Terminal,
   runs: RunsContext,
 ): Promise<ExitCode> {
   try {
     const scenarioFiles = new ScenarioFiles(request.texts);
-    const { fit, dashboard } = await fitTimes(request, scenarioFiles, listOption(args, "set"), runs);
+    const { fit, dashboard } = await fitTimes(request, scenarioFiles, runs);
     runs.endProgress();
     for (const why of dashboard.leftOut.slice(0, NOTES_MAX))
       await terminal.stderr.write(`Note: left out ${why}\n`);
@@ -63,9 +64,9 @@ export async function fitScenario(
     const prediction = fit.learned?.outcome ?? fit.before;
     const isPredicted = prediction !== undefined && "verdict" in prediction && isTrusted(prediction);
     const fittedFiles = isPredicted ? changedFiles(fit, scenarioFiles, request) : [];
-    const isDryRun = flag(args, "dry-run");
+    const { isDryRun } = request;
     if (!isDryRun) refuseExamples(fittedFiles, request);
-    if (fittedFiles.length > 0) await writeFitted(request.file, fittedFiles, args, terminal);
+    if (fittedFiles.length > 0) await writeFitted(request, fittedFiles, terminal);
     if (!isDryRun) await writePage(fit, dashboard, fittedFiles, request, terminal);
     return isPredicted ? EXIT.ok : EXIT.undecided;
   } catch (error) {
@@ -81,12 +82,11 @@ export async function fitScenario(
 }
 
 async function fitTimes(
-  { exported: { scenario, tables }, version }: FitRequest,
+  { exported: { scenario, tables }, overrides }: FitRequest,
   scenarioFiles: ScenarioFiles,
-  overrides: readonly string[],
   { executor, signal }: RunsContext,
 ): Promise<{ fit: Fit; dashboard: Dashboard }> {
-  const play = playWith({ executor, signal, version });
+  const play = playWith({ executor, signal, version: buildVersion() });
   const { begin } = scenario.run;
   const [shortRun] = await play(scenario, { fromMs: begin, toMs: begin + NAMING_MS }, 1);
   const dashboard = dashboardOf(shortRun as Result, tables, scenario);
@@ -137,10 +137,8 @@ async function writePage(
   request: FitRequest,
   { stdout }: Terminal,
 ): Promise<void> {
-  const { predictionOf } = await import("../../analysis/fit/prediction.ts");
-  const { renderPrediction } = await import("../../report/fit/prediction-page.ts");
   const { name, description, run } = request.exported.scenario;
-  const about = `${exportNames(request)}; hongbao ${request.version}`;
+  const about = `${exportNames(request)}; hongbao ${buildVersion()}`;
   const changes = fittedFiles.flatMap((file) => file.changes);
   const page = predictionOf(fit, dashboard, { name, description, about, start: run.from, changes });
   await writeFiles(request.folder, [{ name: "fit.html", text: () => renderPrediction(page) }]);

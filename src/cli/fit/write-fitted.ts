@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { ScenarioText } from "../../analysis/fit/fitted-files.ts";
-import { type Arguments, flag, listOption } from "../command.ts";
+import type { Overrides } from "../../result/override-path.ts";
 import { readsScenario, writeUserFiles } from "../files/user-files.ts";
 import { InputError } from "../input-error.ts";
 import type { Terminal } from "../terminal/terminal.ts";
@@ -33,14 +33,13 @@ function textIn(file: string): string | undefined {
 
 /** Shows the changes to the files of a scenario, and writes them unless one of these has changed since it was read. */
 export async function writeFitted(
-  scenarioFile: string,
+  { file: scenarioFile, overrides, isDryRun }: { file: string; overrides: Overrides; isDryRun: boolean },
   files: readonly FittedFile[],
-  args: Arguments,
   { stdout }: Terminal,
 ): Promise<void> {
   for (const { changes } of files) await stdout.write(`\n${changes.join("\n")}\n\n`);
   const names = files.map(({ file }) => file).join(" and ");
-  if (flag(args, "dry-run")) {
+  if (isDryRun) {
     await stdout.write(
       `Nothing was written. Without --dry-run, ${names} ${files.length === 1 ? "gets" : "get"} these changes\n`,
     );
@@ -53,7 +52,7 @@ export async function writeFitted(
     );
   await writeUserFiles(
     files.map(({ file, after }) => ({ path: file, text: after })),
-    readsScenario(scenarioFile, listOption(args, "set")),
+    readsScenario(scenarioFile, overrides),
   );
   const count = files.flatMap(({ changes }) => changes).filter((line) => line.startsWith("+")).length;
   await stdout.write(

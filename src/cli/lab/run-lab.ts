@@ -1,26 +1,31 @@
 import { basename, dirname } from "node:path";
-import { type Arguments, type Context, flag, listOption, textOption } from "../../cli/command.ts";
-import type { LoadedLab } from "../../cli/engine.ts";
-import { EXIT, type ExitCode } from "../../cli/exit-code.ts";
-import { InputError } from "../../cli/input-error.ts";
-import { repeatCommand } from "../../cli/repeat-command.ts";
+import { csvText } from "../../result/csv/table.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
 import type { LabResult } from "../../result/lab/lab-result.ts";
+import { labSummary } from "../../result/lab/lab-summary.ts";
+import { LAB_TABLE_FILES, labTables } from "../../result/lab/lab-tables.ts";
+import { runLab } from "../../run/lab/lab-run.ts";
+import type { LabScenario } from "../../scenario/lab/lab-scenario.ts";
+import { type Arguments, type Context, flag, listOption, textOption } from "../command.ts";
+import { EXIT, type ExitCode } from "../exit-code.ts";
 import { type OutputFile, staleFiles, staleFilesText, writeRun } from "../files/output-folder.ts";
 import { isSameFile, outputFile } from "../files/paths.ts";
 import { runFolder } from "../files/run-folder.ts";
+import { InputError } from "../input-error.ts";
+import { WINDOW_NAMES } from "../options/window-options.ts";
+import { repeatCommand } from "../repeat-command.ts";
+import { type OpenedFile, withPosition } from "../subject.ts";
 import { withProgress } from "../terminal/progress-line.ts";
 import { RequestsFile } from "./requests-file.ts";
 
 /** `hongbao run` of a lab: result.json, its tables, a page, and a summary. A lab has no clock and no scale. */
 export async function runLabCommand(
-  lab: LoadedLab,
-  file: string,
+  lab: OpenedFile<LabScenario>,
   args: Arguments,
   context: Context,
 ): Promise<ExitCode> {
-  const { terminal } = context;
-  for (const name of ["scale", "from", "to"])
+  const { file, scenario, overrides } = lab;
+  for (const name of WINDOW_NAMES)
     if (args[name] !== undefined)
       throw new InputError(
         `--${name}: not available for labs; set run.requests and run.replications instead`,
@@ -30,24 +35,24 @@ export async function runLabCommand(
   if (args.markdown !== undefined)
     throw new InputError("--markdown: not available for labs; hongbao check has it");
   const folder = await runFolder(file, args);
-  const seed = textOption(args, "seed") ?? lab.seed;
-  const { LAB_TABLE_FILES } = await import("../../result/lab/lab-tables.ts");
+  const seed = textOption(args, "seed") ?? scenario.run.seed;
   const requestsPaths = listOption(args, "requests").map((path) => outputFile(path, "requests.csv"));
   const [requestsPath] = requestsPaths;
   const names = ["result.json", ...LAB_TABLE_FILES];
   if (!flag(args, "no-report")) names.push("report.html");
   await context.files.prepare({ folder: { path: folder, names }, files: requestsPaths });
   const requests = requestsPath === undefined ? undefined : await RequestsFile.open(requestsPath);
-  return withProgress(args, terminal, async ({ progress, shouldStop }) => {
-    const simulated = await lab.run({
+  return withProgress(context, async ({ progress, shouldStop }) => {
+    const running = runLab(scenario, {
       seed,
       shouldStop,
       onRequest: requests && ((request) => requests.add(request)),
       onProgress: ({ share, replication, events }) =>
         progress?.update({ clock: `replication ${replication + 1}`, share, events }),
     });
+    const simulated = await withPosition(lab, running);
     progress?.end();
-    const command = repeatCommand({ file, seed, overrides: listOption(args, "set") });
+    const command = repeatCommand({ file, seed, overrides });
     await deliver({ ...simulated, command }, folder, args, context, requests);
     return shouldStop() ? EXIT.interrupted : verdict(simulated);
   }).finally(() => requests?.discard());
@@ -57,15 +62,14 @@ async function deliver(
   result: LabResult,
   folder: string,
   args: Arguments,
-  { terminal: { stdout, stderr }, engine }: Context,
+  { terminal: { stdout, stderr } }: Context,
   requests: RequestsFile | undefined,
 ): Promise<void> {
-  const { csvText } = await import("../../result/csv/table.ts");
-  const { labTables } = await import("../../result/lab/lab-tables.ts");
   const text = documentText(result);
+  const drawPage = async () => (await import("../../report/lab/lab-report.ts")).renderLab(result);
   const files: OutputFile[] = [
     { name: "result.json", text: () => text },
-    ...(flag(args, "no-report") ? [] : [{ name: "report.html", text: () => engine.renderLab(result) }]),
+    ...(flag(args, "no-report") ? [] : [{ name: "report.html", text: drawPage }]),
     ...labTables(result).map((table) => ({ name: table.file, text: () => csvText(table) })),
   ];
   // If the folder cannot be written, the result is still printed.
@@ -86,7 +90,6 @@ async function deliver(
     await stdout.write(text, "data");
     if (footer.length > 0) await stderr.write(`${footer.join("\n")}\n`);
   } else {
-    const { labSummary } = await import("../../result/lab/lab-summary.ts");
     await stdout.write(labSummary(result, { footer }));
   }
   if (failure !== undefined) throw failure;

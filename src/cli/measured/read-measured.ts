@@ -1,27 +1,21 @@
 import type { MeasuredColumn, Reading } from "../../result/measured/beside-measured.ts";
+import { quantileIn } from "../../result/measured/simulated-figure.ts";
 import type { Result } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";
-import type { RequestLog } from "../../scenario/measurements/read-requests.ts";
+import { clockText } from "../../result/text/clock-text.ts";
+import { type RequestLog, readMeasured } from "../../scenario/measurements/read-requests.ts";
 import type { TimedTable } from "../../scenario/measurements/timed-table.ts";
-import { type Arguments, listOption, manyValues, oneValue, textOption } from "../command.ts";
+import { formatProblem } from "../../scenario/problem.ts";
+import { openData } from "../../scenario/read/read-source.ts";
+import { tableOptionsOf } from "../../scenario/read/traffic-file.ts";
+import { parseZone, printZone } from "../../scenario/units/zone.ts";
+import { type Arguments, listOption, textOption } from "../command.ts";
 import { InputError } from "../input-error.ts";
-import type { Slices } from "./measured-requests.ts";
+import { measuredColumns } from "./measured-columns.ts";
+import { byPeriod, bySlices, type Slices } from "./measured-requests.ts";
 
 /** Largest measurement that is read [bytes]. */
 const BYTES_MAX = 100_000_000;
-
-/** The options of every command that compares a scenario with measurements. */
-export const MEASURED_OPTIONS = {
-  measured: oneValue(
-    "Measurements over time to compare with the simulation: CSV, a Prometheus response or a log",
-  ),
-  "measured-as": manyValues(
-    "The metric in each column, if its name does not say it: 'p99 [s]' for all, 'shake rate [/s]=http_requests' for one",
-  ),
-  "measured-set": manyValues(
-    "How to read the file, with the keys of a traffic file: covers=before, zone=+02:00, at=22:30, rows=/pay, time=start",
-  ),
-} as const;
 
 /** The measurements in a file. */
 export interface Measurement {
@@ -43,7 +37,7 @@ interface MeasuredClock {
   /** For each of the scenario's traffic files, whether its time zone is known. */
   readonly zones?: ReadonlyMap<string, "known" | "unknown">;
   /** Names of the scenario's requests. */
-  steps(): readonly string[] | Promise<readonly string[]>;
+  steps(): readonly string[];
 }
 
 /** The clock of a result's run. */
@@ -69,8 +63,8 @@ export async function measuredOption(args: Arguments, run: MeasuredClock): Promi
   const { fromMs, toMs } = run;
   const isWithin = (reading: Reading) => reading.fromMs >= fromMs && reading.toMs <= toMs;
   if (!columns.some(({ readings }) => readings.some(isWithin)))
-    throw new InputError(await noRowsText(read, columns, run));
-  return { ...measurement, notes: [...notes, ...(await oddTimes(read, run))] };
+    throw new InputError(noRowsText(read, columns, run));
+  return { ...measurement, notes: [...notes, ...oddTimes(read, run)] };
 }
 
 /** Options that say how to read a measurement. */
@@ -83,9 +77,8 @@ export async function readMeasurement(
   run: MeasuredClock,
 ): Promise<Measurement & { readonly read: TimedTable | RequestLog<Slices> }> {
   const [mappings, set] = READING_OPTIONS.map((name) => listOption(args, name)) as [string[], string[]];
-  const steps = await run.steps();
-  const read = await readTable(file, { said: mappings, set }, { ...run, steps });
-  const { byPeriod } = await import("./measured-requests.ts");
+  const steps = run.steps();
+  const read = readTable(file, { said: mappings, set }, { ...run, steps });
   const isForAllColumns = (text: string) => !text.includes("=") && !("requests" in read && unitOfTook(text));
   const common = mappings.find(isForAllColumns);
   if ("requests" in read && common !== undefined)
@@ -93,7 +86,6 @@ export async function readMeasurement(
       `--measured-as: found "${common}", expected only 'took [ms]': rates, errors and latencies are computed from the single requests in ${file}`,
     );
   const table = "requests" in read ? byPeriod(read, { ...run, steps }) : read;
-  const { measuredColumns } = await import("./measured-columns.ts");
   const names = mappings.filter((text) => text.includes("=") || isForAllColumns(text));
   const doubts = (read.doubts ?? []).map((doubt) => `${file}: ${doubt}`);
   return {
@@ -108,18 +100,11 @@ export async function readMeasurement(
 const unitOfTook = (mappings: string): string | undefined =>
   /^took \[(s|ms|us|ns)\]$/.exec(mappings.trim())?.[1];
 
-async function readTable(
+function readTable(
   file: string,
   { said: mappings, set }: { readonly said: readonly string[]; readonly set: readonly string[] },
   run: Omit<MeasuredClock, "steps"> & { readonly steps: readonly string[] },
-): Promise<TimedTable | RequestLog<Slices>> {
-  const { openData } = await import("../../scenario/read/read-source.ts");
-  const { readMeasured } = await import("../../scenario/measurements/read-requests.ts");
-  const { bySlices } = await import("./measured-requests.ts");
-  const { formatProblem } = await import("../../scenario/problem.ts");
-  const { tableOptionsOf } = await import("../../scenario/read/traffic-file.ts");
-  const { quantileIn } = await import("../../result/measured/simulated-figure.ts");
-  const { parseZone } = await import("../../scenario/units/zone.ts");
+): TimedTable | RequestLog<Slices> {
   const clock = {
     originMs: Date.parse(`${run.start}Z`),
     lengthMs: run.toMs,
@@ -153,14 +138,12 @@ export function spanOf(read: TimedTable | RequestLog<Slices>): [first: number, l
 }
 
 /** Notes on times that seem to be in another time zone: dashboards save local time without its zone, Prometheus uses UTC. */
-async function oddTimes(table: TimedTable | RequestLog<Slices>, run: MeasuredClock): Promise<string[]> {
+function oddTimes(table: TimedTable | RequestLog<Slices>, run: MeasuredClock): string[] {
   const { file, zone } = table;
   if (run.zone !== undefined || zone === "none") return [];
   const [first, last] = spanOf(table);
   const hours = hoursApart([first, last], [run.fromMs, run.toMs]);
   if (hours !== 0) {
-    const { clockText } = await import("../../result/text/clock-text.ts");
-    const { printZone } = await import("../../scenario/units/zone.ts");
     const shift = `${Math.abs(hours)} h ${hours < 0 ? "earlier" : "later"}`;
     const option = `--measured-set at=${clockText(run.start, first - hours * HOUR_MS)}`;
     const alternative =
@@ -191,11 +174,11 @@ function hoursApart(period: readonly [number, number], reference: readonly [numb
 }
 
 /** The message if no row can be compared with the run. */
-async function noRowsText(
+function noRowsText(
   table: TimedTable | RequestLog<Slices>,
   columns: readonly MeasuredColumn[],
   run: MeasuredClock,
-): Promise<string> {
+): string {
   const { start, fromMs, toMs } = run;
   const { file } = table;
   const [first, last] = spanOf(table);
@@ -208,8 +191,7 @@ async function noRowsText(
       ? problems.join("\n")
       : `${file}: found no numbers besides the time column "${table.timeColumn.name}", expected columns of rates or latencies`;
   }
-  const { clockText } = await import("../../result/text/clock-text.ts");
   const span = (from: number, to: number) => `${clockText(start, from)} to ${clockText(start, to)}`;
-  const zoneNotes = (await oddTimes(table, run)).map((why) => `\n${why}`);
+  const zoneNotes = oddTimes(table, run).map((why) => `\n${why}`);
   return `${file}: found rows from ${span(first, last)}, expected a row that lies completely within the run, ${span(fromMs, toMs)}. To move the first row there: --measured-set at=${clockText(start, fromMs)}${zoneNotes.join("")}`;
 }

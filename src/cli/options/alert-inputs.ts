@@ -1,24 +1,15 @@
 import type { AlertInputs } from "../../analysis/ask/alerts/alerts.ts";
+import { readSeries } from "../../analysis/ask/alerts/conditions.ts";
+import { Metrics, metricsOf, readMetrics } from "../../analysis/ask/alerts/metrics.ts";
+import { readRules } from "../../analysis/ask/alerts/rules.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { duration, isQuantity } from "../../scenario/units/unit.ts";
-import { type Arguments, listOption, oneValue, textOption } from "../command.ts";
+import { type Arguments, listOption, textOption } from "../command.ts";
+import { EVERY } from "../defaults.ts";
 import { readText } from "../files/read-text.ts";
 import { InputError } from "../input-error.ts";
 
-/** Prometheus' own example file scrapes this often, its operator for Kubernetes half as often, and Prometheus by default once a minute. */
-const EVERY = ["15s", "30s", "1min"];
 const SHORTEST_MS = 3000;
-
-/** The options of `hongbao ask FILE alerts RULES`. */
-export const ALERT_OPTIONS = {
-  metrics: oneValue(
-    "For alerts: a file that says what your own metrics measure, such as 'calls_total: requests'",
-  ),
-  series: oneValue("For alerts: the series of your Prometheus, as saved from /api/v1/series"),
-  every: oneValue(
-    `For alerts: the scrape interval and evaluation interval of Prometheus [default: each of ${EVERY.join(", ")}]`,
-  ),
-} as const;
 
 /**
  * What a question about alerts needs.
@@ -27,11 +18,11 @@ export const ALERT_OPTIONS = {
  * @throws InputError for a wrong option or file
  */
 export async function alertInputs(
+  ruleFiles: readonly string[],
   args: Arguments,
   named: Scenario["metrics"],
   scenarioFile: string,
 ): Promise<Omit<AlertInputs, "promtool">> {
-  const ruleFiles = listOption(args, "rules");
   if (ruleFiles.length === 0)
     throw new InputError(
       "the question alerts needs a file with alerting rules, as in: hongbao ask shop.yaml alerts rules.yml",
@@ -43,9 +34,6 @@ export async function alertInputs(
       throw new InputError(`--every: found "${text}", expected a multiple of 3 s, such as 30s`);
     return everyMs / 1000;
   });
-  const { readRules } = await import("../../analysis/ask/alerts/rules.ts");
-  const { Metrics, metricsOf, readMetrics } = await import("../../analysis/ask/alerts/metrics.ts");
-  const { readSeries } = await import("../../analysis/ask/alerts/conditions.ts");
   const read = async (file: string) => ({ file, text: await readText(file) });
   const rules = readRules(await Promise.all(ruleFiles.map(read)));
   const [own, saved] = ["metrics", "series"].map((name) => textOption(args, name));
@@ -67,7 +55,7 @@ export function refuseAlertInputs(args: Arguments, question: string): void {
   const [rules] = listOption(args, "rules");
   if (rules !== undefined)
     throw new InputError(`unexpected argument "${rules}": only the question alerts reads rules`);
-  const option = Object.keys(ALERT_OPTIONS).find((name) => args[name] !== undefined);
+  const option = ["metrics", "series", "every"].find((name) => args[name] !== undefined);
   if (option !== undefined)
     throw new InputError(`--${option}: only for the question alerts, not for ${question}`);
 }

@@ -1,23 +1,15 @@
-import { buildVersion } from "../../analysis/execute/build-version.ts";
 import type { Executor } from "../../analysis/execute/executor.ts";
 import { type QueueAddress, queueAddress } from "../../analysis/execute/queue/address.ts";
 import { refusalOf } from "../../analysis/execute/queue/refusal.ts";
-import { type Arguments, type Context, oneValue, textOption } from "../command.ts";
+import { type Arguments, textOption } from "../command.ts";
+import { PASSWORD_VARIABLE } from "../defaults.ts";
 import { InputError } from "../input-error.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { checkQueuePackages, INSTALL_QUEUE_PACKAGES } from "./queue-packages.ts";
-import { runsAtATime, WORKERS } from "./workers-option.ts";
+import { runsAtATime } from "./workers-option.ts";
 
 /** Where runs are executed: a number of workers on this machine, or the address of a queue. */
 export type ExecutionPlace = number | QueueAddress;
-
-/** `--workers` and `--queue`, for yargs. */
-export const WHERE_OPTIONS = {
-  workers: WORKERS,
-  queue: oneValue(
-    "Send the runs to this queue (redis:// or rediss://), for hongbao worker to execute on any machine",
-  ),
-};
 
 /** `--workers` or `--queue`. */
 export function whereOption(args: Arguments, env: Terminal["env"]): ExecutionPlace {
@@ -28,13 +20,6 @@ export function whereOption(args: Arguments, env: Terminal["env"]): ExecutionPla
     throw new InputError("--workers: not available with --queue; give it to hongbao worker");
   return queueOption(queue, env);
 }
-
-export function openExecutor(where: ExecutionPlace, { terminal, engine }: Context): Promise<Executor> {
-  return typeof where === "number" ? engine.executor(where) : openQueue(where, buildVersion(), terminal);
-}
-
-/** Unlike a password in an option, one in the environment appears in no process list and no shell history. */
-export const PASSWORD_VARIABLE = "HONGBAO_QUEUE_PASSWORD";
 
 /** `--queue redis://...`. The address is never printed, because it may hold a password. */
 export function queueOption(text: string, env: Terminal["env"]): QueueAddress {

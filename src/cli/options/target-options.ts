@@ -3,14 +3,18 @@ import { isSameFile, outputFile } from "../files/paths.ts";
 import type { Targets } from "../files/written-outputs.ts";
 import { InputError } from "../input-error.ts";
 
+/** File formats of a check, besides text and JSON. */
+export const CHECK_FORMATS = ["junit", "markdown", "html"] as const;
+export type CheckFormat = (typeof CHECK_FORMATS)[number];
+
 const EXTENSIONS = { junit: "xml", markdown: "md", html: "html" };
 
 /** The file of the option `--FORMAT PATH`. In a folder, it is named after its command. */
-export const targetFile = (command: string, format: keyof typeof EXTENSIONS, path: string): string =>
+export const targetFile = (command: string, format: CheckFormat, path: string): string =>
   outputFile(path, `${command}.${EXTENSIONS[format]}`);
 
 /** The output files of the options `--FORMAT FILE`. */
-export function targetsOf<Format extends keyof typeof EXTENSIONS>(
+export function targetsOf<Format extends CheckFormat>(
   command: string,
   args: Arguments,
   formats: readonly Format[],

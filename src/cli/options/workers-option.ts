@@ -1,11 +1,7 @@
 import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { dirname, join } from "node:path";
-import { oneValue } from "../command.ts";
 import { InputError } from "../input-error.ts";
-
-/** `--workers` of commands with many runs, for yargs. */
-export const WORKERS = oneValue("Number of parallel runs [default: number of cores]");
 
 /** The number of threads of `--workers N`: a whole number from 1 to 256. */
 export function workersOption(text: string): number {

@@ -1,10 +1,14 @@
-import type { Step, Wanted } from "../../analysis/after-run/explain.ts";
+import { explain, type Step, type Wanted } from "../../analysis/after-run/explain.ts";
 import type { Executor } from "../../analysis/execute/executor.ts";
+import { withGoals } from "../../analysis/experiment/budgets.ts";
+import type { Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
-import type { RunOptions } from "../../run/run-options.ts";
-import { type Arguments, type Context, flag } from "../command.ts";
-import type { LoadedScenario } from "../engine.ts";
-import type { ProgressLine } from "../terminal/progress-line.ts";
+import { liftedDefaultsOf } from "../../scenario/defaults/lifted-defaults.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import type { Context } from "../command.ts";
+import { readChanged } from "../subject.ts";
+import type { LongWorkContext } from "../terminal/progress-line.ts";
+import type { RunRequest } from "./read-run.ts";
 
 const STEP_NOTES = {
   causes: "looking for the cause",
@@ -12,10 +16,7 @@ const STEP_NOTES = {
   seeds: "trying other seeds",
 };
 
-interface SearchContext {
-  readonly args: Arguments;
-  readonly context: Context;
-  readonly progress: ProgressLine | undefined;
+interface SearchContext extends LongWorkContext {
   /** Called once other seeds have tried the budgets, before the search for causes. */
   readonly onVerdict: (judged: Result) => Promise<void>;
   /** Called before the first run of the search. Many results need no search, or are too long for one. */
@@ -28,22 +29,13 @@ interface SearchContext {
  * result can be written first.
  */
 export async function withCausesAndFixes(
-  scenario: LoadedScenario,
-  options: RunOptions,
+  { subject, beside, hasCauses, isAdvised, threads: workers }: RunRequest,
   simulated: Result,
-  { args, context, progress, onVerdict, onSearch }: SearchContext,
+  { backend }: Context,
+  { progress, signal, onVerdict, onSearch }: SearchContext,
 ): Promise<{ result: Result; error?: unknown }> {
-  const isAdvised = flag(args, "advise");
-  const hasCauses = !flag(args, "no-why");
   if (!simulated.complete || !(hasCauses || isAdvised)) return { result: simulated };
-
-  const stop = new AbortController();
-  const checkStop = () => {
-    if (options.shouldStop?.() === true) stop.abort();
-  };
-  checkStop();
-  const stopTimer = setInterval(checkStop, 200);
-  const threads = await context.engine.executor(options.threads ?? 1);
+  const threads = await backend.executor(workers);
 
   // The search reports each step that it begins, with the result so far.
   let resultSoFar = simulated;
@@ -67,25 +59,24 @@ export async function withCausesAndFixes(
         searchBegun ??= onSearch(resultSoFar).then(showStep);
         await searchBegun;
       }
-      // A short search could end before the timer notices a Ctrl-C.
-      checkStop();
       return threads.execute(tasks, executeOptions);
     },
   };
   try {
-    const wanted: Wanted = { hasCauses, fixes: wantedFixes(args), skipsIfMet: !isAdvised, onStep };
-    return {
-      result: await scenario.explain(options, simulated, { ...wanted, executor, signal: stop.signal }),
+    const usualFixes = beside === undefined ? "some" : "none";
+    const wanted: Wanted = {
+      hasCauses,
+      fixes: isAdvised ? "all" : usualFixes,
+      skipsIfMet: !isAdvised,
+      onStep,
     };
+    const read = (more: Overrides): Scenario => withGoals(readChanged(subject, more));
+    const defaults = liftedDefaultsOf(subject.scenario, subject.source.tree);
+    const setup = { read, window: subject.window, defaults, executor, signal };
+    return { result: await explain(simulated, setup, wanted) };
   } catch (error) {
     return { result: resultSoFar, error };
   } finally {
-    clearInterval(stopTimer);
     await executor.close();
   }
-}
-
-function wantedFixes(args: Arguments): Wanted["fixes"] {
-  if (flag(args, "advise")) return "all";
-  return args.beside === undefined ? "some" : "none";
 }

@@ -1,53 +1,42 @@
 import { ProgressTally } from "../../analysis/execute/executor.ts";
 import type { TaskProgress } from "../../analysis/execute/task.ts";
+import { windowOf } from "../../analysis/search/base-run.ts";
 import { busyComponentsOf } from "../../result/figures/busy-components.ts";
-import type { Result } from "../../result/result.ts";
+import { ATTEMPT_LIMITS_MS } from "../../result/schema/attempt-limits.ts";
+import { timeOfDay } from "../../result/text/clock-text.ts";
 import type { RunOptions } from "../../run/run-options.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
+import { notesOfResult } from "../../scenario/notes/notes.ts";
+import { withOrigins } from "../../scenario/parameters/assumptions.ts";
 import type { Context } from "../command.ts";
-import type { LoadedScenario } from "../engine.ts";
-import type { SimulatedRuns } from "../parallel-run.ts";
-import type { ProgressLine } from "../terminal/progress-line.ts";
-
-/** For a large file without a scale: whether hongbao chose one, or --scale stated it. Undefined for any other file. */
-export type ScaleOrigin = Result["scale"]["origin"];
-
-export function originOfScale(
-  scenario: LoadedScenario,
-  givenOptions: RunOptions,
-  options: RunOptions,
-  others: readonly Scenario[],
-): ScaleOrigin {
-  if (scenario.chosenK?.(options, others) === undefined) return undefined;
-  return givenOptions.k === undefined ? "chosen" : "stated";
-}
+import { withPosition } from "../subject.ts";
+import type { LongWorkContext } from "../terminal/progress-line.ts";
+import { type SimulatedRuns, startParallelRun } from "./parallel-run.ts";
+import type { RunRequest } from "./read-run.ts";
 
 /** Simulates the scenario and, with `--beside`, another one at the same time. The progress line covers both. */
 export async function simulate(
-  scenario: LoadedScenario,
-  options: RunOptions,
-  besideFile: string | undefined,
-  context: Context,
-  progress: ProgressLine | undefined,
-): Promise<SimulatedRuns> {
-  const { timeOfDay } = await import("../../result/text/clock-text.ts");
-  const { fromMs = scenario.fromMs, toMs = scenario.toMs } = options;
-  const show = (atMs: number, { share, events }: TaskProgress) =>
-    progress?.update({ clock: timeOfDay(scenario.start, atMs), share, events });
-  const runMain = (onProgress: NonNullable<RunOptions["onProgress"]>) =>
-    scenario.run({ ...options, progressEveryMs: 1000, onProgress });
-  if (besideFile === undefined) {
-    const result = await runMain((step) => show(step.simulatedMs, step));
-    return { result, busy: busyComponentsOf(result) };
-  }
+  request: RunRequest,
+  { backend }: Context,
+  { progress, shouldStop }: LongWorkContext,
+): Promise<SimulatedRuns & { isCutShort: boolean }> {
+  const { subject, seed, threads, beside } = request;
+  const { scenario, source, window } = subject;
+  const options: RunOptions = { ...window, seed, threads, shouldStop, progressEveryMs: 1000 };
+  if (request.recordsAttempts) options.attemptLimitsMs = ATTEMPT_LIMITS_MS;
+  const show = (atMs: number, { share, events }: TaskProgress): void =>
+    progress?.update({ clock: timeOfDay(scenario.run.from, atMs), share, events });
+  const { fromMs, toMs } = windowOf(scenario, window);
   const tally = new ProgressTally(2, (both) => show(fromMs + both.share * (toMs - fromMs), both));
-  const { startParallelRun } = await import("../parallel-run.ts");
-  const parallelRun = await startParallelRun(besideFile, scenario, options, context, (step) =>
-    tally.moved(1, step),
-  );
+  options.onProgress = (step) => (beside ? tally.moved(0, step) : show(step.simulatedMs, step));
+
+  const parallelRun =
+    beside && (await startParallelRun(beside, request, shouldStop, (step) => tally.moved(1, step)));
   try {
-    return await parallelRun.addTo(await runMain((step) => tally.moved(0, step)));
+    const simulated = await withPosition(subject, backend.simulate(scenario, options));
+    const result = { ...withOrigins(simulated, scenario, source.tree), ...notesOfResult(scenario, source) };
+    const runs = (await parallelRun?.addTo(result)) ?? { result, busy: busyComponentsOf(result) };
+    return { ...runs, isCutShort: !result.complete };
   } finally {
-    await parallelRun.end();
+    await parallelRun?.end();
   }
 }

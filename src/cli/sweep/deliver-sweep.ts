@@ -1,3 +1,6 @@
+import { bestOfSweep } from "../../report/sweep/best-point.ts";
+import { pointsTable } from "../../report/sweep/points-table.ts";
+import { renderSweep } from "../../report/sweep/sweep-report.ts";
 import { sweepTables } from "../../result/csv/sweep.ts";
 import { csvText } from "../../result/csv/table.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
@@ -19,9 +22,6 @@ export async function deliverSweep(
   folder: string,
   { stdout, stderr }: Terminal,
 ): Promise<ExitCode> {
-  const { renderSweep } = await import("../../report/sweep/sweep-report.ts");
-  const { bestOfSweep } = await import("../../report/sweep/best-point.ts");
-  const { pointsTable } = await import("../../report/sweep/points-table.ts");
   const page = renderSweep(result);
   const files: OutputFile[] = [
     { name: "sweep.json", text: () => documentText(result) },

@@ -1,7 +1,8 @@
 import { overridesOf } from "../../analysis/search/overrides.ts";
 import type { Axis } from "../../analysis/sweep/axis.ts";
 import type { PointValues } from "../../analysis/sweep/design.ts";
-import type { ScenarioInput } from "../../scenario/load.ts";
+import { loadAny, type ScenarioInput } from "../../scenario/load.ts";
+import { formatProblem } from "../../scenario/problem.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import { InputError } from "../input-error.ts";
 
@@ -18,14 +19,12 @@ const PROBLEMS_MAX = 20;
  *
  * @throws InputError with the problems of all points
  */
-export async function loadPoints(
+export function loadPoints(
   input: ScenarioInput,
   overrides: readonly string[],
   axes: readonly Axis[],
   points: readonly PointValues[],
-): Promise<Point[]> {
-  const { loadAny } = await import("../../scenario/load.ts");
-  const { formatProblem } = await import("../../scenario/problem.ts");
+): Point[] {
   const paths = axes.map(({ path }) => path);
   const problems = new Set<string>();
   const loaded = points.flatMap((values) => {

@@ -1,7 +1,7 @@
 import { type Axis, parseAxis } from "../../analysis/sweep/axis.ts";
 import { type Design, type PointValues, pointsOf } from "../../analysis/sweep/design.ts";
 import type { Range } from "../../scenario/units/range.ts";
-import { type Arguments, countOption, listOption, textOption } from "../command.ts";
+import { type Arguments, countOption, listOption } from "../command.ts";
 import { InputError } from "../input-error.ts";
 
 /** The axes given by --vary. @throws InputError with all their problems */
@@ -26,12 +26,12 @@ export function varyOptions(args: Arguments): Axis[] {
 
 /** The points of the axes: chosen by --list or --random, otherwise all combinations of values. */
 export function designPoints(args: Arguments, axes: readonly Axis[], seed: string): PointValues[] {
-  const random = textOption(args, "random");
+  const random = countOption(args, "random");
   if (random !== undefined && args.list === true)
     throw new InputError("--list, --random: use only one of them");
   const design: Design =
     random !== undefined
-      ? { kind: "random", points: countOption("random", random), seed }
+      ? { kind: "random", points: random, seed }
       : { kind: args.list === true ? "list" : "grid" };
   try {
     return pointsOf(axes, design);

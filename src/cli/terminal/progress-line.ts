@@ -1,6 +1,6 @@
 import { countText, durationText } from "../../result/number-text.ts";
 import { clip } from "../../result/text/terminal-text.ts";
-import { type Arguments, flag } from "../command.ts";
+import type { Context } from "../command.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** Progress of a run. */
@@ -91,19 +91,25 @@ export interface LongWorkContext {
   signal: AbortSignal;
   /** Whether `signal` is aborted. */
   shouldStop: () => boolean;
+  /** Prints why the work begins again, and resets its progress. */
+  restart: (why: string) => Promise<void>;
 }
 
 /** Executes long work with a progress line, and with a signal that Ctrl-C aborts. Removes both afterwards, even after an error. */
 export async function withProgress<Found>(
-  args: Arguments,
-  terminal: Terminal,
+  { terminal, isQuiet }: Pick<Context, "terminal" | "isQuiet">,
   work: (context: LongWorkContext) => Promise<Found>,
 ): Promise<Found> {
   const stop = new AbortController();
   const endListening = terminal.onInterrupt(() => stop.abort());
-  const progress = flag(args, "quiet") ? undefined : new ProgressLine(terminal);
+  const progress = isQuiet ? undefined : new ProgressLine(terminal);
+  const restart = (why: string): Promise<void> => {
+    progress?.end();
+    progress?.restart();
+    return terminal.stderr.write(`${why}\n`);
+  };
   try {
-    return await work({ progress, signal: stop.signal, shouldStop: () => stop.signal.aborted });
+    return await work({ progress, restart, signal: stop.signal, shouldStop: () => stop.signal.aborted });
   } finally {
     progress?.end();
     endListening();

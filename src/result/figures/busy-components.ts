@@ -34,6 +34,3 @@ export const neededScale = (
 
 export const busyText = ({ busy, k }: BusyComponents): string =>
   `${listText(busy)} became busy, and that needs the finer scale 1/${k}`;
-
-export const discardedText = (needed: BusyComponents, k: number): string =>
-  `${busyText(needed)}, so the results at 1/${k} are discarded`;

@@ -4,7 +4,7 @@ import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { countText, durationText, rateText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
-import { byKind } from "../../scenario/by-kind.ts";
+import { architectureOf, byKind } from "../../scenario/by-kind.ts";
 import { admittedLoad } from "../../scenario/flow/admitted-load.ts";
 import { traverseCalls } from "../../scenario/flow/call-graph.ts";
 import { busyCores, type LoadEstimate, utilisationOf } from "../../scenario/flow/flow.ts";
@@ -17,6 +17,7 @@ import type { OfferedLoad } from "../../scenario/flow/work-loads.ts";
 import { callGraphOf, maxWaiting } from "../../scenario/notes/notes-on-waiting.ts";
 import { type QueueSpec, queueCount, queuesByName } from "../../scenario/parts/queues.ts";
 import { accessServers, coresOf, serversByCarrier } from "../../scenario/places/campus-weights.ts";
+import { withoutPartsGivenUp } from "../../scenario/rungs.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import { shardNoun } from "../../scenario/services/shards.ts";
 import { callsOfAccess, callsOfService, serverCount, serviceOf } from "../../scenario/services/work.ts";
@@ -31,6 +32,15 @@ export function overloadsOf(scenario: AnyScenario): string[] {
   return byKind<AnyScenario, Demand[]>(scenario, { architecture: () => [], lab: demandsOf })
     .filter(({ settles }) => settles === "no")
     .map(overloadText);
+}
+
+/** A sentence on the permanently overloaded parts of a scenario, if it has any. */
+export function overloadNotes(scenario: AnyScenario): string[] {
+  const architecture = architectureOf(scenario);
+  if (architecture === undefined) return overloadsOf(scenario);
+  const { begin, to } = architecture.run;
+  const message = overloadMessage(withoutPartsGivenUp(architecture), { fromMs: begin, toMs: to });
+  return message === undefined ? [] : [message];
 }
 
 /** "desk receives 110/s and can serve 100/s, so its queue grows without limit" */

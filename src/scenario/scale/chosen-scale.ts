@@ -1,7 +1,11 @@
 /** The scale that hongbao chooses so that a large system gets its result quickly. It counts requests, never seconds, so every machine agrees. */
+
+import { oncePer } from "../../result/once-per.ts";
 import type { Span } from "../../result/span.ts";
+import { requestsInBusiestSecond } from "../flow/rates.ts";
 import { isWritten, nodeAt, type SourceNode } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
+import { FAILURE_MS, WATCH_MS } from "../windows.ts";
 import { coarsestScale, requestsIn } from "./scale-notes.ts";
 
 /** Requests of a run: up to `unscaledMax` are all simulated, and a chosen scale keeps at least `kept`. */
@@ -49,4 +53,17 @@ export function defaultScale(
   const requests = scenarios.map((scenario) => requestsIn(scenario, period));
   const keepingK = Math.floor(Math.min(...requests) / SCALED_REQUESTS[use].kept);
   return chooseScale(use, Math.max(...requests), Math.min(keepingK, ...scenarios.map(coarsestScale)));
+}
+
+/** Always the same object, whose rules of scale are then computed only once. */
+export const scenarioWithoutFaults = oncePer((scenario: Scenario): Scenario => ({ ...scenario, faults: [] }));
+
+/**
+ * The chosen scale of a survey or a gate. Their runs replace the file's faults, so these do not limit it. And they cover only a few minutes
+ * around the peak, which must keep enough requests however long the file's run is.
+ */
+export function surveyScale(use: ScaleUse, scenario: Scenario, period: Partial<Span>): number {
+  const requests = (requestsInBusiestSecond(scenario) * (FAILURE_MS + WATCH_MS)) / 1000;
+  const keepingK = Math.max(1, Math.floor(requests / SCALED_REQUESTS[use].kept));
+  return Math.min(keepingK, defaultScale(use, [scenarioWithoutFaults(scenario)], period));
 }

@@ -7,30 +7,34 @@ import {
 } from "../../../src/analysis/after-run/deciding-defaults.ts";
 import type { Executor } from "../../../src/analysis/execute/executor.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
-import { lazyEngine } from "../../../src/cli/lazy-engine.ts";
+import { openArchitecture } from "../../../src/cli/subject.ts";
 import { runNotes } from "../../../src/findings/form/run-notes.ts";
 import type { Result } from "../../../src/result/result.ts";
 import type { LiftedDefault } from "../../../src/result/schema/deciding-defaults.ts";
 import { cellText } from "../../../src/result/text/report-table.ts";
 import { run } from "../../../src/run/run.ts";
-import type { Scenario } from "../../../src/scenario/scenario.ts";
+import { liftedDefaultsOf } from "../../../src/scenario/defaults/lifted-defaults.ts";
 
 /** A file's run, what a search for its defaults needs, and the number of runs that the search makes. */
-async function started(text: string) {
-  const { scenario, liftable } = await lazyEngine.checkable({ text, name: "f.yaml" }, []);
-  if (liftable === undefined) throw new Error("not an architecture");
+function started(text: string) {
+  const { scenario, source, read } = openArchitecture({ text, name: "f.yaml" });
   const here = inProcess();
   const made = { runs: 0 };
   const execute: Executor["execute"] = (tasks, options) => {
     made.runs += tasks.length;
     return here.execute(tasks, options);
   };
-  const setup = { ...(await liftable()), window: {}, executor: { ...here, execute } };
-  return { scenario: scenario as Scenario, setup, made };
+  const setup = {
+    defaults: liftedDefaultsOf(scenario, source.tree),
+    read,
+    window: {},
+    executor: { ...here, execute },
+  };
+  return { scenario, setup, made };
 }
 
 async function searched(text: string) {
-  const { scenario, setup, made } = await started(text);
+  const { scenario, setup, made } = started(text);
   const own = await run(scenario);
   return { own, result: await withDecidingDefaults(own, setup), runs: made.runs };
 }
@@ -60,7 +64,7 @@ test("a deciding queue has the metric of a run without it, replaces its note, an
   const text = firstFile("tickets");
   const { own, result } = await searched(text);
   expect(keysByBudget(result)).toEqual({ ok: ["services.checkout.queue"] });
-  const lifted = await run((await started(text)).setup.read(["services.checkout.queue=1M"]));
+  const lifted = await run(started(text).setup.read(["services.checkout.queue=1M"]));
   expect(result.goals?.[1]?.defaults?.value).toBe(lifted.goals?.[1]?.value);
   expect(result.goals?.map(({ defaults: _, ...goal }) => goal)).toEqual(own.goals);
   const hasNote = (one: Result) =>
@@ -93,7 +97,7 @@ test.each([
 });
 
 test("the search makes no more runs than its limit on events allows", async () => {
-  const { setup, made } = await started(
+  const { setup, made } = started(
     `${PAGE}budgets: [{id: fast, figure: latency, step: page, quantile: 50%, max: 20ms}]`,
   );
   const events = 1e8;

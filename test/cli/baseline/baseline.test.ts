@@ -4,8 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import type { TaskOutcome } from "../../../src/analysis/execute/task.ts";
-import type { Engine } from "../../../src/cli/engine.ts";
-import { lazyEngine } from "../../../src/cli/lazy-engine.ts";
+import type { Backend } from "../../../src/cli/backend.ts";
 import { main } from "../../../src/cli/main.ts";
 import { decodeBaseline, encodeBaseline } from "../../../src/result/compare/baseline.ts";
 import { engineVersion } from "../../../src/result/engine-version.ts";
@@ -47,9 +46,9 @@ ${budgets.map((budget) => `  - {${budget}}\n`).join("")}`,
 
 const remembered = remembering();
 
-async function baseline(words: string[], engine: Engine = remembered) {
+async function baseline(words: string[], backend: Partial<Backend> = remembered) {
   const terminal = fakeTerminal();
-  const code = await main(["baseline", ...words, "--workers", "1", "--quiet"], terminal, engine);
+  const code = await main(["baseline", ...words, "--workers", "1", "--quiet"], terminal, backend);
   return { code, ...terminal.printed };
 }
 
@@ -164,7 +163,6 @@ test("a baseline of another simulation is refused before anything runs, with the
     const { code, stdout, stderr } = await baseline(
       ["check", file, "--baseline", kept, "--fail-on", "never", ...words],
       {
-        ...lazyEngine,
         executor: async () => {
           throw new Error("nothing should run");
         },
@@ -250,7 +248,7 @@ test("A budget without data never passes, even with --on-undecided pass.", async
 
 test("hongbao check refuses a scenario whose limits are all on changes, because it has no baseline to compare with", async () => {
   const terminal = fakeTerminal();
-  expect(await main(["check", file, "--quiet"], terminal, lazyEngine)).toBe(2);
+  expect(await main(["check", file, "--quiet"], terminal)).toBe(2);
   expect(terminal.printed.stderr).toContain("hongbao compare");
 });
 
@@ -284,7 +282,7 @@ test("If only the first seed was run, baseline check exits with 130 when interru
   await write();
   const outcome = async (then: TaskOutcome) => {
     const terminal = fakeTerminal();
-    const executor: Engine["executor"] = async () => ({
+    const executor: Backend["executor"] = async () => ({
       execute: async ([first, ...others]) => {
         if (then.kind === "skipped") terminal.interrupt();
         return [
@@ -295,7 +293,7 @@ test("If only the first seed was run, baseline check exits with 130 when interru
       close: async () => {},
     });
     const words = ["baseline", "check", file, "--baseline", kept, "--quiet"];
-    const code = await main(words, terminal, { ...lazyEngine, executor });
+    const code = await main(words, terminal, { executor });
     return { code, ...terminal.printed };
   };
   expect((await outcome({ kind: "skipped" })).code).toBe(130);
@@ -306,7 +304,7 @@ test("If only the first seed was run, baseline check exits with 130 when interru
 test("baseline write writes no file if it is interrupted or a run crashes", async () => {
   const outcome = async (kind: "skipped" | "failed") => {
     const terminal = fakeTerminal();
-    const executor: Engine["executor"] = async () => ({
+    const executor: Backend["executor"] = async () => ({
       execute: async (tasks) => {
         if (kind === "skipped") terminal.interrupt();
         return tasks.map(() =>
@@ -316,7 +314,7 @@ test("baseline write writes no file if it is interrupted or a run crashes", asyn
       close: async () => {},
     });
     const words = ["baseline", "write", file, "--out", kept, "--quiet"];
-    return main(words, terminal, { ...lazyEngine, executor });
+    return main(words, terminal, { executor });
   };
   expect([await outcome("skipped"), await outcome("failed")]).toEqual([130, 4]);
   expect(() => readFileSync(kept)).toThrow();

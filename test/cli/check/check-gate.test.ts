@@ -7,7 +7,6 @@ import { checkReportSchema } from "../../../src/analysis/check/check-report.ts";
 import type { Executor } from "../../../src/analysis/execute/executor.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import type { TaskOutcome } from "../../../src/analysis/execute/task.ts";
-import { lazyEngine } from "../../../src/cli/lazy-engine.ts";
 import { main } from "../../../src/cli/main.ts";
 import { checkAnswer } from "../../../src/report/check/check-answer.ts";
 import { type FakeTerminal, fakeTerminal } from "../fake-terminal.ts";
@@ -46,7 +45,7 @@ async function check(
         onOutcome: (outcome, i) => options?.onOutcome?.(change?.(outcome, terminal) ?? outcome, i),
       }),
   });
-  const code = await main(["check", ...words, "--json", "--quiet"], terminal, { ...lazyEngine, executor });
+  const code = await main(["check", ...words, "--json", "--quiet"], terminal, { executor });
   expect(terminal.printed.stdout, terminal.printed.stderr).not.toBe("");
   const report = checkReportSchema.parse(JSON.parse(terminal.printed.stdout));
   const rows = report.scenarios.flatMap(({ failures }) => failures?.verdicts ?? []);

@@ -8,7 +8,6 @@ import { checkText } from "../../../src/analysis/check/output/check-text.ts";
 import { checkAnnotations } from "../../../src/analysis/check/output/github.ts";
 import { checkJunit } from "../../../src/analysis/check/output/junit.ts";
 import { checkHtml } from "../../../src/cli/check/check-html.ts";
-import { lazyEngine } from "../../../src/cli/lazy-engine.ts";
 import { main } from "../../../src/cli/main.ts";
 import { logOf } from "../../scenario/measurements/data-files.ts";
 import { fakeTerminal } from "../fake-terminal.ts";
@@ -37,7 +36,7 @@ test.each([
     writeFileSync(join(folder, "recorded.log"), logOf(...paths));
     writeFileSync(join(folder, "s.yaml"), TEXT);
     const terminal = fakeTerminal();
-    await main(["check", join(folder, "s.yaml"), "--workers", "1", "--json"], terminal, lazyEngine);
+    await main(["check", join(folder, "s.yaml"), "--workers", "1", "--json"], terminal);
     const report = checkReportSchema.parse(JSON.parse(terminal.printed.stdout));
     expect(report.scenarios[0]?.load).toMatchObject({ peakRps: 34, warnings: { length: count } });
     const formats = [checkMarkdown, checkAnnotations, checkJunit, checkHtml].map((write) => write(report));

@@ -2,7 +2,6 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { lazyEngine } from "../../../src/cli/lazy-engine.ts";
 import { main } from "../../../src/cli/main.ts";
 import { fakeTerminal } from "../fake-terminal.ts";
 
@@ -32,7 +31,7 @@ ${budgets.map((budget) => `  - {${budget}}\n`).join("")}`,
   const executor = async () => {
     throw new Error("nothing should run");
   };
-  const code = await main(["check", file, "--quiet"], terminal, { ...lazyEngine, executor });
+  const code = await main(["check", file, "--quiet"], terminal, { executor });
   return { code, ...terminal.printed, stderr: terminal.printed.stderr.replaceAll(`${folder}/`, "") };
 }
 

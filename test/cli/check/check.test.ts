@@ -4,8 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { checkReportSchema } from "../../../src/analysis/check/check-report.ts";
-import type { Engine } from "../../../src/cli/engine.ts";
-import { lazyEngine } from "../../../src/cli/lazy-engine.ts";
+import { BACKEND, type Backend } from "../../../src/cli/backend.ts";
 import { main } from "../../../src/cli/main.ts";
 import { fakeTerminal } from "../fake-terminal.ts";
 
@@ -60,13 +59,12 @@ const BREAKS = "id: too-fast, of: users, figure: response.mean, max: 1ms";
 const OPEN = "id: open, of: desk, figure: utilisation, min: 0.8";
 const NOTHING = "id: nothing, of: users, figure: response.p999, max: 1s";
 
-async function check(words: string[], options: { engine?: Engine; env?: Record<string, string> } = {}) {
+async function check(
+  words: string[],
+  options: { backend?: Partial<Backend>; env?: Record<string, string> } = {},
+) {
   const terminal = fakeTerminal({ env: options.env ?? {} });
-  const code = await main(
-    ["check", ...words, "--workers", "1", "--quiet"],
-    terminal,
-    options.engine ?? lazyEngine,
-  );
+  const code = await main(["check", ...words, "--workers", "1", "--quiet"], terminal, options.backend);
   return { code, ...terminal.printed };
 }
 
@@ -210,15 +208,15 @@ test("an output folder that cannot be written is reported before the first run",
   };
   const file = desk("a.yaml", HOLDS);
   const { code, stderr } = await check([file, "--junit", join(file, "below/c.xml")], {
-    engine: { ...lazyEngine, executor },
+    backend: { executor },
   });
   expect(code).toBe(2);
   expect(stderr).toContain(`cannot write to the folder ${join(file, "below")}`);
 });
 
 test("A run that crashes is a bug: exit code 4, and the other verdicts are printed.", async () => {
-  const executor: Engine["executor"] = async (workers) => {
-    const real = await lazyEngine.executor(workers);
+  const executor: Backend["executor"] = async (workers) => {
+    const real = await BACKEND.executor(workers);
     return {
       close: () => real.close(),
       execute: (tasks, options) =>
@@ -230,7 +228,7 @@ test("A run that crashes is a bug: exit code 4, and the other verdicts are print
   const files = [desk("a.yaml", HOLDS), desk("b.yaml", HOLDS)];
   const text = readFileSync(files[1] ?? "", "utf8").replace("ten seconds", "broken");
   writeFileSync(files[1] ?? "", text);
-  const { code, stdout, stderr } = await check(files, { engine: { ...lazyEngine, executor } });
+  const { code, stdout, stderr } = await check(files, { backend: { executor } });
   expect(code).toBe(4);
   expect(stdout).toMatch(/met +answered/);
   expect(stdout).toContain("ended by an error in hongbao: seed town: a pool is full");
@@ -240,8 +238,8 @@ test("A run that crashes is a bug: exit code 4, and the other verdicts are print
 test("an interrupted check exits with 130 and says in its output that it was interrupted", async () => {
   const terminal = fakeTerminal();
   const files = [desk("a.yaml", HOLDS), desk("b.yaml", HOLDS)];
-  const executor: Engine["executor"] = async (workers) => {
-    const real = await lazyEngine.executor(workers);
+  const executor: Backend["executor"] = async (workers) => {
+    const real = await BACKEND.executor(workers);
     let lists = 0;
     return {
       close: () => real.close(),
@@ -251,7 +249,7 @@ test("an interrupted check exits with 130 and says in its output that it was int
       },
     };
   };
-  const code = await main(["check", ...files, "--workers", "1"], terminal, { ...lazyEngine, executor });
+  const code = await main(["check", ...files, "--workers", "1"], terminal, { executor });
   expect(code).toBe(130);
   expect(terminal.printed.stdout).toContain("INTERRUPTED");
 });

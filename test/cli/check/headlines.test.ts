@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { checkReportSchema } from "../../../src/analysis/check/check-report.ts";
 import { readChecked } from "../../../src/cli/files/read-printed.ts";
-import { lazyEngine } from "../../../src/cli/lazy-engine.ts";
 import { main } from "../../../src/cli/main.ts";
 import { checkAnswer } from "../../../src/report/check/check-answer.ts";
 import { run } from "../../../src/run/run.ts";
@@ -35,7 +34,7 @@ writeFileSync(path("shop.yaml"), SHOP);
 async function hongbao(command: string, ...flags: string[]) {
   const terminal = fakeTerminal();
   const words = [...command.split(" "), path("shop.yaml"), "--workers", "1", "--quiet", ...flags];
-  return { code: await main(words, terminal, lazyEngine), ...terminal.printed };
+  return { code: await main(words, terminal), ...terminal.printed };
 }
 
 async function checked(...flags: string[]) {

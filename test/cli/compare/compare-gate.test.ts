@@ -3,9 +3,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { judgedComparisonSchema } from "../../../src/analysis/check/compare/compare-sides.ts";
-import type { Engine, ReportExtras } from "../../../src/cli/engine.ts";
-import { lazyEngine } from "../../../src/cli/lazy-engine.ts";
+import type { Backend } from "../../../src/cli/backend.ts";
 import { main } from "../../../src/cli/main.ts";
+import type { ReportExtras } from "../../../src/report/report.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { fakeTerminal } from "../fake-terminal.ts";
 import { remembering } from "../remembering.ts";
@@ -37,9 +37,13 @@ budgets: [${budgets}]
 
 const remembered = remembering();
 
-async function compare(words: string[], env: Record<string, string> = {}, engine: Engine = remembered) {
+async function compare(
+  words: string[],
+  env: Record<string, string> = {},
+  backend: Partial<Backend> = remembered,
+) {
   const terminal = fakeTerminal({ env });
-  const code = await main(["compare", ...words, "--quiet"], terminal, engine);
+  const code = await main(["compare", ...words, "--quiet"], terminal, backend);
   return { code, ...terminal.printed };
 }
 
@@ -163,7 +167,7 @@ test("stored results get verdicts only on figures that they contain; budgets on 
     for (const seed of ["1", "2", "3", "4", "5"]) {
       const words = ["--seed", seed, "--out", join(folder, name, seed), "--no-report", "--quiet"];
       const file = desk(`${name}.yaml`, service, budgets);
-      expect(await main(["run", file, ...words], fakeTerminal(), lazyEngine)).toBe(0);
+      expect(await main(["run", file, ...words], fakeTerminal())).toBe(0);
     }
   const whole = await compare([join(folder, "one"), join(folder, "two"), "--fail-on", "error", "--json"]);
   expect(whole.code).toBe(3);
@@ -197,9 +201,7 @@ budgets:
 `,
   );
   const out = join(folder, "tickets");
-  expect(await main(["run", file, "--out", out, "--no-report", "--quiet"], fakeTerminal(), lazyEngine)).toBe(
-    0,
-  );
+  expect(await main(["run", file, "--out", out, "--no-report", "--quiet"], fakeTerminal())).toBe(0);
   const junit = join(folder, "tickets.xml");
   await compare([out, out, "--junit", junit]);
   const xml = readFileSync(junit, "utf8");
@@ -235,15 +237,14 @@ budgets:
 `,
   );
   const drawn: (ReportExtras & { result: Result })[] = [];
-  const engine: Engine = {
-    ...lazyEngine,
+  const backend: Partial<Backend> = {
     renderReport: async (result, extras) => {
       drawn.push({ result, ...extras });
       return "";
     },
   };
   const words = [town, broken, "--seeds", "1", "--workers", "1", "--html", join(folder, "town.html")];
-  const { code, stdout } = await compare([...words, "--fail-on", "error", "--json"], {}, engine);
+  const { code, stdout } = await compare([...words, "--fail-on", "error", "--json"], {}, backend);
   expect(code).toBe(3);
   expect(verdictsOf(stdout)).toMatchObject([
     { id: "fast", verdict: "undecided", estimate: expect.any(Number) },

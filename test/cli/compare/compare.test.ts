@@ -4,8 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { judgedComparisonSchema } from "../../../src/analysis/check/compare/compare-sides.ts";
-import type { Engine } from "../../../src/cli/engine.ts";
-import { lazyEngine } from "../../../src/cli/lazy-engine.ts";
+import type { Backend } from "../../../src/cli/backend.ts";
 import { main } from "../../../src/cli/main.ts";
 import { encodeResult } from "../../../src/result/encode.ts";
 import type { Result } from "../../../src/result/result.ts";
@@ -58,9 +57,9 @@ stations: [{id: desk, service: {exponential: 1s}}]
 
 const remembered = remembering();
 
-async function compare(words: string[], engine: Engine = remembered) {
+async function compare(words: string[], backend: Partial<Backend> = remembered) {
   const terminal = fakeTerminal();
-  const code = await main(["compare", ...words, "--quiet"], terminal, engine);
+  const code = await main(["compare", ...words, "--quiet"], terminal, backend);
   return { code, ...terminal.printed };
 }
 
@@ -87,7 +86,7 @@ test("compare --b runs a scenario with and without a change, under the same seed
 });
 
 test("two scenario files with the same content are not run, because every figure would be the same", async () => {
-  const executor: Engine["executor"] = async () => ({
+  const executor: Backend["executor"] = async () => ({
     execute: async (tasks) => {
       if (tasks.length > 0) throw new Error("nothing should run");
       return [];
@@ -95,7 +94,6 @@ test("two scenario files with the same content are not run, because every figure
     close: async () => {},
   });
   const { code, stdout } = await compare([scenario("a.yaml"), scenario("b.yaml")], {
-    ...lazyEngine,
     executor,
   });
   expect(code).toBe(0);
@@ -185,7 +183,7 @@ test("compare accepts two results of labs, but refuses one of a lab with one of 
   const ran = async (name: string, ...words: string[]) => {
     const out = join(folder, name);
     const terminal = fakeTerminal();
-    expect(await main(["run", lab(), "--out", out, "--quiet", ...words], terminal, lazyEngine)).toBe(0);
+    expect(await main(["run", lab(), "--out", out, "--quiet", ...words], terminal)).toBe(0);
     return out;
   };
   const a = await ran("one");
@@ -263,24 +261,24 @@ test("several results without a seed in common cannot be paired", async () => {
 
 test("compare exits with 4 if a run crashes, and with 130 and no comparison if it is interrupted", async () => {
   const file = scenario("a.yaml");
-  const failing: Engine["executor"] = async () => ({
+  const failing: Backend["executor"] = async () => ({
     execute: async (tasks) => tasks.map(() => ({ kind: "failed", message: "a pool is full" })),
     close: async () => {},
   });
   const words = [file, "--b", "client.retries=0"];
-  const broken = await compare(words, { ...lazyEngine, executor: failing });
+  const broken = await compare(words, { executor: failing });
   expect(broken.code).toBe(4);
   expect(broken.stderr).toContain("seed town: a pool is full");
 
   const terminal = fakeTerminal();
-  const stopped: Engine["executor"] = async () => ({
+  const stopped: Backend["executor"] = async () => ({
     execute: async (tasks) => {
       terminal.interrupt();
       return tasks.map(() => ({ kind: "skipped" }));
     },
     close: async () => {},
   });
-  const code = await main(["compare", ...words, "--quiet"], terminal, { ...lazyEngine, executor: stopped });
+  const code = await main(["compare", ...words, "--quiet"], terminal, { executor: stopped });
   expect(code).toBe(130);
   expect(terminal.printed).toEqual({ stdout: "", stderr: expect.stringContaining("Interrupted") });
 });

@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { afterAll } from "vitest";
 import { checkReportSchema } from "../../../src/analysis/check/check-report.ts";
 import { judgedComparisonSchema } from "../../../src/analysis/check/compare/compare-sides.ts";
-import { lazyEngine } from "../../../src/cli/lazy-engine.ts";
 import { main } from "../../../src/cli/main.ts";
 import { fakeTerminal } from "../fake-terminal.ts";
 
@@ -46,7 +45,7 @@ export function portalFolder() {
 
 export async function hongbao(...words: string[]) {
   const terminal = fakeTerminal();
-  const code = await main(words, terminal, lazyEngine);
+  const code = await main(words, terminal);
   return { code, ...terminal.printed };
 }
 

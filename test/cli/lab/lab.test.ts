@@ -3,7 +3,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { beforeEach, expect, test } from "vitest";
-import { lazyEngine } from "../../../src/cli/lazy-engine.ts";
 import { main } from "../../../src/cli/main.ts";
 import { fakeTerminal } from "../fake-terminal.ts";
 
@@ -23,7 +22,7 @@ beforeEach(() => {
 
 async function hongbao(...words: string[]) {
   const terminal = fakeTerminal();
-  const status = await main(words, terminal, lazyEngine);
+  const status = await main(words, terminal);
   return { status, ...terminal.printed };
 }
 

@@ -8,8 +8,9 @@ import { tables } from "../../../src/result/csv/tables.ts";
 import { encodeResult } from "../../../src/result/encode.ts";
 import { type MeasuredRun, measuredRunSchema } from "../../../src/result/measured/measured-run.ts";
 import { fixtureResult } from "../../report/fixture.ts";
-import { fakeEngine } from "../fake-engine.ts";
+import { blankPage } from "../blank-page.ts";
 import { fakeTerminal } from "../fake-terminal.ts";
+import { COARSE_GALA } from "../small-project.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "hongbao-measured-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -37,7 +38,9 @@ function ownTable(name: string, times = 1): string {
 async function compared(...words: string[]) {
   const terminal = fakeTerminal();
   const out = join(folder, "page.html");
-  const code = await main(["report", result, "--out", out, "--measured", ...words], terminal, fakeEngine());
+  const code = await main(["report", result, "--out", out, "--measured", ...words], terminal, {
+    renderReport: blankPage,
+  });
   const read = () => measuredRunSchema.parse(JSON.parse(readFileSync(join(folder, "measured.json"), "utf8")));
   return { code, read, ...terminal.printed };
 }
@@ -258,16 +261,17 @@ test("Measurements of another time, or without a recognised column, are refused"
 
 test("run --measured adds the measurement to the report, and does not change result.json", async () => {
   const out = join(folder, "run");
+  const gala = written("gala.yaml", COARSE_GALA.replace("20:01", "20:16"));
   let drawn: unknown;
-  const engine = {
-    ...fakeEngine({}, night),
+  const backend = {
+    simulate: async () => night,
     renderReport: async (_: unknown, extras?: object) => {
       drawn = extras;
       return "<!doctype html><title>Shop · hongbao</title>\n";
     },
   };
   const text = async (...words: string[]) => {
-    expect(await main(["run", "a.yaml", "--out", out, ...words], fakeTerminal(), engine)).toBe(0);
+    expect(await main(["run", gala, "--no-why", "--out", out, ...words], fakeTerminal(), backend)).toBe(0);
     return readFileSync(join(out, "result.json"), "utf8");
   };
   const alone = await text();

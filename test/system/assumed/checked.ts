@@ -3,7 +3,6 @@ import { allVerdicts, checkReportSchema } from "../../../src/analysis/check/chec
 import type { Executor } from "../../../src/analysis/execute/executor.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import type { TaskOutcome } from "../../../src/analysis/execute/task.ts";
-import { lazyEngine } from "../../../src/cli/lazy-engine.ts";
 import { main } from "../../../src/cli/main.ts";
 import { architectureOf } from "../../../src/scenario/by-kind.ts";
 import { fakeTerminal } from "../../cli/fake-terminal.ts";
@@ -53,7 +52,7 @@ async function checkedBy(executor: Executor, name: string, set: readonly string[
     ...flags,
     ...set.flatMap((one) => ["--set", one]),
   ];
-  const code = await main(words, terminal, { ...lazyEngine, executor: async () => executor });
+  const code = await main(words, terminal, { executor: async () => executor });
   if (terminal.printed.stdout === "") throw new Error(terminal.printed.stderr);
   const report = checkReportSchema.parse(JSON.parse(terminal.printed.stdout));
   const verdicts = report.scenarios.flatMap(allVerdicts);

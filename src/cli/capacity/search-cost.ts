@@ -6,8 +6,8 @@ import { mergeOverrides } from "../../result/override-path.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { affordsScale, coarsestScale } from "../../scenario/scale/scale-notes.ts";
 import { scale } from "../../scenario/units/unit.ts";
-import { flag } from "../command.ts";
-import { type CostOutput, plannedRuns, printCost } from "../options/print-cost.ts";
+import type { Context } from "../command.ts";
+import { plannedRuns, printCost } from "../print-notes.ts";
 
 /** The usual number of runs of a capacity plan whose runs are long. */
 const PLAN_RUNS = 60;
@@ -21,20 +21,20 @@ export async function printSearchCost(
   file: string,
   { overrides, read, window, finestK = Number.POSITIVE_INFINITY }: ExperimentSetup<Window>,
   { runs, plan }: { runs: number; plan: SearchContext["plan"] },
-  output: CostOutput,
+  context: Context,
 ): Promise<void> {
   const scenario = read(overrides);
   const ofLimit = plannedRuns({ scenario, window }, runs);
   const planned = plan && architectureOf(read(mergeOverrides(overrides, overridesForPlan(scenario, plan))));
-  if (!planned || flag(output.args, "quiet")) return printCost(file, ofLimit, output);
+  if (!planned || context.isQuiet) return printCost(file, ofLimit, context);
   const k = Math.min(window.k ?? planned.run.scale, coarsestScale(planned));
   const ofPlan = plannedRuns({ scenario: planned, window: { ...window, k } }, PLAN_RUNS);
   if (k >= finestK || affordsScale(planned, k, window))
-    return printCost(file, [...ofPlan, ...ofLimit], output);
-  await printCost(file, ofLimit, output);
+    return printCost(file, [...ofPlan, ...ofLimit], context);
+  await printCost(file, ofLimit, context);
   const option = `--scale ${scale.print(k)}`;
-  await output.terminal.stderr.write(
+  await context.terminal.stderr.write(
     `${file}: the planned load needs a finer scale, so a plan may need ${option}\n`,
   );
-  await printCost(`${file} with ${option}`, ofPlan, output);
+  await printCost(`${file} with ${option}`, ofPlan, context);
 }

@@ -3,7 +3,8 @@ import { join } from "node:path";
 import { capacityLines } from "../../findings/capacity/capacity-lines.ts";
 import { mixLines } from "../../findings/capacity/mix-words.ts";
 import { optionsToWrite } from "../../findings/capacity/written-options.ts";
-import type { LimitRun } from "../../report/capacity/capacity-report.ts";
+import { type LimitRun, renderCapacity } from "../../report/capacity/capacity-report.ts";
+import { renderMix } from "../../report/capacity/mix-report.ts";
 import { type CapacityResult, capacityResultSchema } from "../../result/capacity/capacity-result.ts";
 import { type MixResult, mixResultSchema } from "../../result/capacity/mix-result.ts";
 import { sweepTables } from "../../result/csv/sweep.ts";
@@ -40,7 +41,6 @@ export async function deliverCapacity(
   run: LimitRun | undefined,
   delivery: Delivery,
 ): Promise<void> {
-  const { renderCapacity } = await import("../../report/capacity/capacity-report.ts");
   const { folder, scenarios } = delivery;
   const betterRuns = await runsOfBetterAnswer(folder, found);
   const result = betterRuns === undefined ? await withScenarios(found, scenarios) : found;
@@ -61,7 +61,6 @@ async function withScenarios(result: CapacityResult, scenarios: ScenarioWriter):
 
 /** Writes the cheapest mix that was found, its tables and its page, and prints it. */
 export async function deliverMix(result: MixResult, delivery: Delivery): Promise<void> {
-  const { renderMix } = await import("../../report/capacity/mix-report.ts");
   const betterRuns = await runsOfBetterAnswer(delivery.folder, result);
   if (betterRuns === undefined) await delivery.scenarios.removeEarlier();
   const linesWith = (footer: readonly string[]) => [...mixLines(result), "", ...footer];

@@ -1,6 +1,6 @@
-import type { AskResult } from "../result/ask/asked.ts";
-import { isInProgress } from "../result/ask/failures.ts";
-import { type Terminal, visible } from "./terminal/terminal.ts";
+import type { AskResult } from "../../result/ask/asked.ts";
+import { isInProgress } from "../../result/ask/failures.ts";
+import { type Terminal, visible } from "../terminal/terminal.ts";
 
 /** Minimum time before and between the pages of a survey in progress [ms]. */
 const EVERY_MS = 5000;

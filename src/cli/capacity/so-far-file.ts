@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
+import { renderSoFar } from "../../report/capacity/so-far-page.ts";
 import type { PlanSoFar } from "../../result/capacity/so-far.ts";
 import { writeFiles } from "../files/output-folder.ts";
 import { InputError } from "../input-error.ts";
@@ -64,7 +65,6 @@ export class SoFarFile {
     const plan = this.#unwritten;
     this.#unwritten = undefined;
     if (plan === undefined) return;
-    const { renderSoFar } = await import("../../report/capacity/so-far-page.ts");
     try {
       await writeFiles(this.#folder, [{ name: SO_FAR_FILE, text: () => renderSoFar(plan) }]);
       this.#exists = true;

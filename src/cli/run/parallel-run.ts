@@ -1,16 +1,15 @@
-import type { TaskProgress } from "../analysis/execute/task.ts";
-import { apart } from "../findings/compare/apart.ts";
-import { decodeResult } from "../result/decode.ts";
-import { rerunOf } from "../result/derived/rerun-of.ts";
-import { type BusyComponents, busyComponentsOf } from "../result/figures/busy-components.ts";
-import type { Result } from "../result/result.ts";
-import { timeOfDay } from "../result/text/clock-text.ts";
-import type { RunOptions } from "../run/run-options.ts";
-import { architectureOf } from "../scenario/by-kind.ts";
-import type { Scenario } from "../scenario/scenario.ts";
-import type { Context } from "./command.ts";
-import type { LoadedScenario } from "./engine.ts";
-import { InputError } from "./input-error.ts";
+import type { TaskProgress, Window } from "../../analysis/execute/task.ts";
+import { windowOf } from "../../analysis/search/base-run.ts";
+import { apart } from "../../findings/compare/apart.ts";
+import { decodeResult } from "../../result/decode.ts";
+import { rerunOf } from "../../result/derived/rerun-of.ts";
+import { type BusyComponents, busyComponentsOf } from "../../result/figures/busy-components.ts";
+import type { Result } from "../../result/result.ts";
+import { timeOfDay } from "../../result/text/clock-text.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { InputError } from "../input-error.ts";
+import { isArchitecture, type OpenedFile, type Subject } from "../subject.ts";
+import type { RunRequest } from "./read-run.ts";
 
 export interface SimulatedRuns {
   readonly result: Result;
@@ -32,34 +31,24 @@ interface ParallelRun {
  * @throws InputError if it is a lab, or covers other hours
  */
 export async function startParallelRun(
-  file: string,
-  main: LoadedScenario,
-  options: RunOptions,
-  { engine, inputOf }: Context,
+  beside: OpenedFile,
+  { subject, seed }: RunRequest,
+  shouldStop: () => boolean,
   onProgress: (progress: TaskProgress) => void,
 ): Promise<ParallelRun> {
-  const { scenario } = await engine.checkable(inputOf(file), []);
-  const architecture = architectureOf(scenario);
-  if (architecture === undefined)
+  const { file, scenario } = beside;
+  if (!isArchitecture(beside))
     throw new InputError(`--beside: ${file} is a lab, expected a scenario of kind architecture`);
-  const { fromMs = main.fromMs, toMs = main.toMs } = options;
-  refuseOtherPeriod(file, architecture, main, options);
+  refuseOtherPeriod(beside, subject);
 
-  // `engine.executor` begins in this thread, which simulates the main scenario.
-  const executor = await engine.otherThread();
+  // The usual executor begins in this thread, which simulates the main scenario.
+  const executor = (await import("../../analysis/execute/worker-pool.ts")).workerPool({ workers: 1 });
   const stop = new AbortController();
-  const task = {
-    scenario,
-    seed: options.seed ?? main.seed,
-    k: options.k ?? main.k,
-    fromMs,
-    toMs,
-    withResult: true,
-  };
+  const task = { scenario, seed, ...windowOf(subject.scenario, subject.window), withResult: true };
   const outcomes = executor.execute([task], {
     signal: stop.signal,
     onProgress: (progress) => {
-      if (options.shouldStop?.() === true) stop.abort();
+      if (shouldStop()) stop.abort();
       onProgress(progress);
     },
   });
@@ -68,7 +57,7 @@ export async function startParallelRun(
   return {
     addTo: async (result) => {
       const busy = busyComponentsOf(result);
-      if (options.shouldStop?.() === true) return { result, busy };
+      if (shouldStop()) return { result, busy };
       const [outcome] = await outcomes;
       if (outcome?.kind === "failed") throw new InputError(`--beside: ${file}: ${outcome.message}`);
       if (outcome?.kind !== "done" || outcome.result === undefined || !outcome.replication.complete)
@@ -86,23 +75,18 @@ export async function startParallelRun(
   };
 }
 
-function refuseOtherPeriod(
-  file: string,
-  { run }: Scenario,
-  main: LoadedScenario,
-  { fromMs, toMs }: RunOptions,
-): void {
-  const otherPeriod = periodText(run.from, fromMs ?? run.begin, toMs ?? run.to);
-  const mainPeriod = periodText(main.start, fromMs ?? main.fromMs, toMs ?? main.toMs);
-  if (run.from !== main.start || otherPeriod !== mainPeriod)
+function refuseOtherPeriod({ file, scenario }: OpenedFile<Scenario>, main: Subject<Scenario>): void {
+  const otherPeriod = periodText(scenario, main.window);
+  const mainPeriod = periodText(main.scenario, main.window);
+  if (scenario.run.from !== main.scenario.run.from || otherPeriod !== mainPeriod)
     throw new InputError(
       `--beside: ${file} simulates ${otherPeriod}, expected the same period: ${mainPeriod}`,
     );
 }
 
 /** "2015-02-18 22:30:00 to 22:32:00" */
-const periodText = (start: string, fromMs: number, toMs: number): string =>
-  `${start.slice(0, 10)} ${timeOfDay(start, fromMs)} to ${timeOfDay(start, toMs)}`;
+const periodText = ({ run }: Scenario, { fromMs = run.begin, toMs = run.to }: Window): string =>
+  `${run.from.slice(0, 10)} ${timeOfDay(run.from, fromMs)} to ${timeOfDay(run.from, toMs)}`;
 
 /** Adds the other run to the result's `reruns`, with a sentence on how its scenario differs. */
 function withRunBeside(result: Result, otherResult: Result, otherName: string): Result {

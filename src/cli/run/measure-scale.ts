@@ -1,25 +1,26 @@
-import { compareFigures } from "../analysis/check/compare/compare-figures.ts";
+import { compareFigures } from "../../analysis/check/compare/compare-figures.ts";
+import { atScale } from "../../analysis/execute/valid-scale.ts";
 import {
   MEASURED_SCALE_FORMAT,
   MEASURED_SCALE_VERSION,
   type MeasuredScale,
   measuredScaleTable,
   measuredScaleText,
-} from "../findings/compare/measured-scale.ts";
-import { seedsOf } from "../result/seeds.ts";
-import { terminalTable } from "../result/text/terminal-table.ts";
-import { architectureOf } from "../scenario/by-kind.ts";
-import type { Scenario } from "../scenario/scenario.ts";
-import { type Arguments, type Context, flag, listOption, textOption } from "./command.ts";
-import { runPairs } from "./compare/run-pairs.ts";
-import type { Runnable } from "./engine.ts";
-import { EXIT, type ExitCode } from "./exit-code.ts";
-import { InputError } from "./input-error.ts";
-import { chosenWindow } from "./options/chosen-window.ts";
-import { scaleOption, windowOptions } from "./options/window-options.ts";
-import { runsAtATime } from "./options/workers-option.ts";
-import type { Terminal } from "./terminal/terminal.ts";
-import { withRuns } from "./with-runs.ts";
+} from "../../findings/compare/measured-scale.ts";
+import { seedsOf } from "../../result/seeds.ts";
+import { simulationHash } from "../../result/simulation-hash.ts";
+import { terminalTable } from "../../result/text/terminal-table.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { scenarioHash } from "../../scenario/write/canonical.ts";
+import { type Arguments, type Context, flag, listOption, textOption } from "../command.ts";
+import { runPairs } from "../compare/run-pairs.ts";
+import { EXIT, type ExitCode } from "../exit-code.ts";
+import { InputError } from "../input-error.ts";
+import { scaleOption, statedWindow } from "../options/window-options.ts";
+import { runsAtATime } from "../options/workers-option.ts";
+import { isArchitecture, openFile, subjectOf } from "../subject.ts";
+import type { Terminal } from "../terminal/terminal.ts";
+import { withRuns } from "../with-runs.ts";
 
 /** Seeds at each scale. */
 const SEEDS = 5;
@@ -30,30 +31,21 @@ const FINER = 8;
 
 /** Runs a scenario at its scale and at a finer one, with the same seeds, and prints the difference of each metric. */
 export async function measureScale(file: string, args: Arguments, context: Context): Promise<ExitCode> {
-  const { terminal, engine, inputOf } = context;
+  const { terminal, inputOf } = context;
   const fileOption = FILE_OPTIONS.find((name) => args[name] !== undefined);
   if (fileOption !== undefined)
     throw new InputError(`--${fileOption}: not available with --measure-scale, which writes no files`);
-  const checkable = await engine.checkable(inputOf(file), listOption(args, "set"));
-  const scenario = architectureOf(checkable.scenario);
-  if (scenario === undefined) throw new InputError("--measure-scale: a lab has no scale");
-  const { window } = (await chosenWindow("run", args, checkable)) ?? windowOptions(args, scenario);
+  const opened = openFile(inputOf(file), listOption(args, "set"));
+  if (!isArchitecture(opened)) throw new InputError("--measure-scale: a lab has no scale");
+  const subject = subjectOf(opened, statedWindow(args), "measureScale");
+  const { scenario, window } = subject;
   const { k, finer } = scalesOf(args, window.k ?? scenario.run.scale);
   const workers = runsAtATime(textOption(args, "workers"));
   const seeds = seedsOf(textOption(args, "seed") ?? scenario.run.seed, SEEDS);
-  const atScale = (scaleK: number): Runnable => ({
-    ...checkable,
-    flags: [],
-    window: { ...window, k: scaleK },
-  });
 
-  return withRuns(args, context, workers, async ({ executor, signal, endProgress }) => {
-    const sides = await runPairs([atScale(finer), atScale(k)], {
-      seeds,
-      withResult: false,
-      executor,
-      signal,
-    });
+  return withRuns(context, workers, async ({ executor, signal, endProgress }) => {
+    const scales = [atScale(subject, finer), atScale(subject, k)] as const;
+    const sides = await runPairs(scales, { seeds, withResult: false, executor, signal });
     endProgress();
     if (sides === undefined) return EXIT.interrupted;
 
@@ -66,8 +58,8 @@ export async function measureScale(file: string, args: Arguments, context: Conte
       format: MEASURED_SCALE_FORMAT,
       version: MEASURED_SCALE_VERSION,
       name: scenario.name,
-      sha256: checkable.sha256,
-      simulation: checkable.simulation,
+      sha256: scenarioHash(scenario),
+      simulation: simulationHash(scenario),
       k,
       finer,
       seeds,
