@@ -9,7 +9,7 @@ import type { Goal, Result } from "../result/result.ts";
 import { coreStepsOf, stepsOf } from "../result/steps.ts";
 import { msg, type Sentence, sumAt, withText } from "../result/text/message.ts";
 import type { Tone } from "../result/text/report-table.ts";
-import { budgetOf, figureOfGoal, hasReversedLimit, usedOf } from "./first-screen/budget-words.ts";
+import { budgetOf, hasReversedLimit, usedOf } from "./first-screen/budget-words.ts";
 import { type Impact, impactOf } from "./impact.ts";
 import { undeliveredText } from "./undelivered.ts";
 import { type WorstMinute, worstMinute } from "./worst-minute.ts";
@@ -192,6 +192,4 @@ const hasAvailabilityGoal = (result: Result): boolean => goalsOn(result, "availa
 
 /** Leaves out budgets with a reversed limit, such as a maximum availability. They reproduce a failure, and promise nothing. */
 const goalsOn = (result: Result, figure: string): Goal[] =>
-  (result.goals ?? []).filter(
-    (goal) => figureOfGoal(result, goal) === figure && !hasReversedLimit(result, goal),
-  );
+  (result.goals ?? []).filter((goal) => goal.figure === figure && !hasReversedLimit(goal));

@@ -1,5 +1,4 @@
 import { greatest, groups, max, maxIndex, range } from "d3-array";
-import { figureOfGoal } from "../findings/first-screen/budget-words.ts";
 import { isMemberOf } from "../result/component-id.ts";
 import { LAG_MIN_MS } from "../result/derived/lag-min.ts";
 import type { Result } from "../result/result.ts";
@@ -21,9 +20,7 @@ export function replicaLagsOf(result: Result): ReplicaLag[] {
   const databaseOf = (part: string) =>
     Object.keys(result.databases ?? {}).find((name) => isMemberOf(part, name));
   // The budget `lag` counts replicas that are down, too, and the chart must show what missed it.
-  const isLagMissed = result.goals?.some(
-    (goal) => goal.isKept === false && figureOfGoal(result, goal) === "lag",
-  );
+  const isLagMissed = result.goals?.some((goal) => goal.isKept === false && goal.figure === "lag");
   const outages = new Map(isLagMissed ? [] : setReplicasOf(result).map((one) => [one.id, one.outages]));
   return groups(Object.keys(result.series.parts.replicas ?? {}), databaseOf).map(([database, parts]) => {
     const lags = parts.map((part) => servingLag(result, part, outages.get(part)));

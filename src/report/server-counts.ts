@@ -1,9 +1,8 @@
 import { greatest, pairs, sort, sum } from "d3-array";
 import { unqualified } from "../result/component-id.ts";
-import { withFacts } from "../result/derived/event-facts.ts";
 import { oncePer } from "../result/once-per.ts";
 import { scenarioList, scenarioValue } from "../result/resolved.ts";
-import type { Result, TimelineEvent } from "../result/result.ts";
+import type { Result } from "../result/result.ts";
 import { serversOf } from "../result/servers.ts";
 
 /** The number of servers from a moment on, with those that are still starting. */
@@ -24,19 +23,13 @@ export function serverCounts(result: Result, service: string): readonly ServerCo
 
 /** Whether a scaling rule changed several real servers for each simulated one, so that its counts are rounded. */
 export const scalesInSteps = ({ timeline }: Result, service: string): boolean =>
-  timeline.some(
-    ({ part, serverSize = 1, serverStep = serverSize }) => serverStep > 1 && unqualified(part) === service,
-  );
+  timeline.some(({ part, serverStep = 1 }) => serverStep > 1 && unqualified(part) === service);
 
 /** The map asks again for each moment of its playback. */
 const knownOf = oncePer((_: Result) => new Map<string, ServerCount[]>());
 
 function countsOf(result: Result, service: string): ServerCount[] {
   const initial = serversOf(result, service).count;
-  // Without `serverStep`, events count simulated servers. The oldest results do not say how many real ones each of them represents.
-  const usualSize = initial / Math.max(1, Math.round(initial / result.scale.k));
-  const realServersOf = (event: TimelineEvent) =>
-    (withFacts(event).servers ?? 0) * (event.serverStep === undefined ? (event.serverSize ?? usualSize) : 1);
   // Older results do not say how many servers a replacement concerned.
   const scalings = result.timeline.filter(
     ({ kind, part, servers, downForMs }) =>
@@ -45,9 +38,8 @@ function countsOf(result: Result, service: string): ServerCount[] {
   const waits = result.timeline.filter(
     ({ kind, part }) => kind === "unstarted" && unqualified(part) === service,
   );
-  const outages = scalings.flatMap(
-    ({ atMs, downForMs = [], serverSize = usualSize, serverStep = serverSize }) =>
-      downForMs.map((ms) => ({ fromMs: atMs - ms, toMs: atMs, serverStep })),
+  const outages = scalings.flatMap(({ atMs, downForMs = [], serverStep = 1 }) =>
+    downForMs.map((ms) => ({ fromMs: atMs - ms, toMs: atMs, serverStep })),
   );
   const failedAt = (ms: number) =>
     Math.round(sum(outages, ({ fromMs, toMs, serverStep }) => (fromMs <= ms && ms < toMs ? serverStep : 0)));
@@ -64,7 +56,9 @@ function countsOf(result: Result, service: string): ServerCount[] {
     const { count = initial, fromMs = 0 } = greatest(inForce.reverse(), (action) => action.fromMs) ?? {};
     const since = scalings.filter(({ atMs }) => fromMs <= atMs && atMs <= ms);
     const unstarted = waits.filter(({ atMs }) => atMs <= ms);
-    return Math.round(count + sum(since, realServersOf) - sum(unstarted, realServersOf));
+    return Math.round(
+      count + sum(since, ({ servers }) => servers) - sum(unstarted, ({ servers }) => servers),
+    );
   };
   const moments = [
     ...[...scalings, ...waits].map(({ atMs }) => atMs),

@@ -1,5 +1,4 @@
 import { hasTrait } from "../result/fault-traits.ts";
-import { hitOf } from "../result/json/older-incidents.ts";
 import type { Result } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
 
@@ -12,13 +11,17 @@ export interface SetReplica {
   readonly outages: readonly Span[];
 }
 
-/** The replicas of all sets, in order. None for an older result with a lost place, because it does not say which were there. */
+/** The replicas of all sets, in order. None if an old release did not record which of them were in a lost place. */
 export function setReplicasOf(result: Result): SetReplica[] {
   const { incidents = [], topology } = result;
-  if (incidents.some(({ hit, kind }) => !hit && hasTrait({ kind }, "stops dataCentre", "stops region")))
+  if (
+    incidents.some(
+      ({ hit, kind }) => hit.isInferred && hasTrait({ kind }, "stops dataCentre", "stops region"),
+    )
+  )
     return [];
   const stops = incidents.map((incident) => ({
-    replicas: new Set(hitOf(result, incident).replicas),
+    replicas: new Set(incident.hit.replicas),
     span: { fromMs: incident.atMs, toMs: incident.untilMs ?? Infinity },
   }));
   return topology.nodes

@@ -1,5 +1,5 @@
 import { group } from "d3-array";
-import { withEnds, withFacts } from "../result/derived/event-facts.ts";
+import { withEnds } from "../result/derived/event-facts.ts";
 import type { Result, TimelineEvent } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
 
@@ -18,7 +18,7 @@ export interface RungSpan extends Interval {
 export function rungSpans(timeline: Result["timeline"], toMs: number): RungSpan[] {
   const rungs = timeline.filter(({ kind }) => kind === "rung").sort((a, b) => a.atMs - b.atMs);
   return withEnds(rungs).flatMap((event) => {
-    const { atMs, untilMs, part, text, rung } = withFacts(event);
+    const { atMs, untilMs, part, text, rung } = event;
     if (untilMs === undefined || rung === undefined) return [];
     return [{ fromMs: atMs, toMs: untilMs ?? toMs, part, text, rung }];
   });
@@ -34,7 +34,7 @@ export function intervals(
   toMs: number,
   endedBy?: TimelineEvent["kind"],
 ): Interval[] {
-  const partAndObserver = (event: TimelineEvent) => JSON.stringify([event.part, withFacts(event).observer]);
+  const partAndObserver = (event: TimelineEvent) => JSON.stringify([event.part, event.observer]);
   const ends = group(
     result.timeline.filter((event) => event.kind === endedBy),
     partAndObserver,

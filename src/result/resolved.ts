@@ -1,4 +1,4 @@
-import type { Result } from "./result.ts";
+import type { Incident, Result } from "./result.ts";
 
 /** A JSON object of the resolved scenario. It is unchecked, because other versions may have other members. */
 export type JsonRecord = { readonly [name: string]: unknown };
@@ -18,6 +18,12 @@ export function scenarioList(result: Pick<Result, "scenario">, ...path: readonly
   const at = scenarioValue(result, ...path);
   return Array.isArray(at) ? at.filter(isJsonRecord) : [];
 }
+
+/** The scenario's entry for an incident; empty if it is unknown. */
+export const faultKeysOf = (
+  result: Pick<Result, "scenario">,
+  { fault = -1 }: Pick<Incident, "fault">,
+): JsonRecord => scenarioList(result, "faults")[fault] ?? {};
 
 export const textMember = (record: JsonRecord, name: string): string =>
   typeof record[name] === "string" ? record[name] : "";

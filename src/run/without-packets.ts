@@ -1,19 +1,19 @@
 import { memberName } from "../result/component-id.ts";
 import type { Result } from "../result/result.ts";
-import { hasPackets } from "../result/steps.ts";
+import { hasPackets, withoutUnusedSteps } from "../result/steps.ts";
 
 /** Whether a name is that of a wallet queue, of a single set or of all. */
 const isWallet = (name: string): boolean => memberName(name) === "wallet";
 
 /**
- * Removes the queues and books of red packets if the scenario defines all its requests itself, because they were idle.
+ * Removes the request types, queues and books of red packets if the scenario defines all its requests itself, because they were idle.
  */
 export function withoutPackets(result: Result): Result {
   if (hasPackets(result)) return result;
   const { series, topology, books = {} } = result;
   const { bank: _, money: __, regions: ___, ...parts } = series.parts;
   const { sessions: ____, ...staleness } = result.staleness;
-  return {
+  return withoutUnusedSteps({
     ...result,
     series: {
       ...series,
@@ -26,7 +26,7 @@ export function withoutPackets(result: Result): Result {
     books: withoutWallets(books),
     staleness,
     topology: { ...topology, nodes: topology.nodes.filter(({ id }) => !isWallet(id)) },
-  };
+  });
 }
 
 /** Renames `creditedRps` to `doneRps`, because messages of the scenario's own queues are not credits. */

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { opening, summary } from "../../src/findings/summary.ts";
 import { type Result, STEPS, type TimelineEvent } from "../../src/result/result.ts";
 import { columnsOf } from "../../src/result/text/terminal-text.ts";
-import { sampleResult } from "../result/sample-result.ts";
+import { HITS_NOTHING, sampleResult } from "../result/sample-result.ts";
 
 /** Commands stay on one line, so that they can be pasted. */
 const isNoCommand = (line: string): boolean => !line.includes(" npx ");
@@ -195,6 +195,7 @@ function busyNight(): Result {
   result.staleness.reads = 1e9;
   result.staleness.staleReads = 1e6;
   result.incidents = Array.from({ length: 12 }, (_, i) => ({
+    ...HITS_NOTHING,
     kind: "cutLine",
     part: `line-${i}`,
     text: `a long story about line-${i} ${"and so on ".repeat(12)}`,

@@ -27,7 +27,7 @@ const CODE_AND_NAMES = [
 const RELEASED = ["no harm", "goals missed"];
 
 /** The file that reads the texts of older versions. */
-const WITH_OLDER_TEXTS = /\/older-budget-texts\.ts$/;
+const WITH_OLDER_TEXTS = /\/migration\/budgets\.ts$/;
 
 const hasReplacedWord = (text: string): boolean =>
   REPLACED.test(CODE_AND_NAMES.reduce((rest, code) => rest.replace(code, "X"), text));

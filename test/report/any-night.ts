@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import type { Incident, Result } from "../../src/result/result.ts";
+import { HITS_NOTHING } from "../result/sample-result.ts";
 import { fixtureResult } from "./fixture.ts";
 
 const SECONDS = 1200;
@@ -24,6 +25,7 @@ const anyIncident = fc
   })
   .map(
     ({ lastsMs, ...of }): Incident => ({
+      ...HITS_NOTHING,
       ...of,
       text: "broken",
       untilMs: of.atMs + lastsMs,

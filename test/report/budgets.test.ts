@@ -7,6 +7,7 @@ import { fixtureResult } from "./fixture.ts";
 const night = fixtureResult({ seconds: 60, setCount: 4 });
 const goal: Goal = {
   id: "fast[sz]",
+  figure: "latency",
   text: "p99 of the client latency of shake, sz",
   unit: "ms",
   value: 3000,

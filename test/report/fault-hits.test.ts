@@ -9,6 +9,7 @@ import { maskingStrips } from "../../src/report/strips/kinds/masking.ts";
 import { scalingStrips } from "../../src/report/strips/kinds/scaling.ts";
 import { serverStrips } from "../../src/report/strips/kinds/servers.ts";
 import type { StripSource } from "../../src/report/strips/strip.ts";
+import { decodeResult } from "../../src/result/decode.ts";
 import type { Incident, Result } from "../../src/result/result.ts";
 import { plainText } from "../../src/result/text/message.ts";
 import { resultOf } from "../system/cases/small-result.ts";
@@ -85,7 +86,8 @@ test.each([
     const fault = "{kind: loseServers, service: web, servers: 1, at: 10s, for: 8s}";
     const result = await system(`servers: ${servers}, ${CHECKED}`, fault);
     expect(entriesOf(result, "health")).toHaveLength(times);
-    const older = { ...result, incidents: [{ ...incidentOf(result), hit: undefined, removals: undefined }] };
+    const incidents = [{ ...incidentOf(result), hit: undefined, removals: undefined }];
+    const older = decodeResult(JSON.stringify({ ...result, version: 1, incidents }));
     expect([entriesOf(older, "health"), stripOf(serverStrips, older)?.lanes[0]?.faults]).toEqual([[], []]);
   },
 );

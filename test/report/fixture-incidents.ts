@@ -8,8 +8,8 @@ const side = (requests: number, answered: number): NonNullable<Incident["blast"]
   availability: answered / requests,
 });
 
-/** What became of the two faults of the fixture's evening: a set's database and a line. */
-export const fixtureIncidents: Incident[] = [
+/** What became of the two faults of the fixture's evening, in version 1: a set's database and a line. */
+export const fixtureIncidents = [
   {
     kind: "setDatabaseDown",
     part: "set-07",

@@ -1,4 +1,5 @@
-import { RESULT_FORMAT, RESULT_VERSION, type Result, resultSchema, STEPS } from "../../src/result/result.ts";
+import { migrated, version1Schema } from "../../src/result/migration/migrate.ts";
+import { RESULT_FORMAT, type Result, STEPS } from "../../src/result/result.ts";
 import { curve, noise } from "./fixture-curve.ts";
 import { fixtureIncidents, fixtureNetwork } from "./fixture-incidents.ts";
 import { fixtureLatency, latencySeries } from "./fixture-latency.ts";
@@ -261,9 +262,9 @@ function galaOf(seconds: number, setCount: number): Result {
   const totals = perStep((step) => stepTotals(steps[step]));
   const shakes = totals.shake.offered;
   const peakSecondRps = Math.max(...steps.shake.offered);
-  return resultSchema.parse({
+  const stored = version1Schema.parse({
     format: RESULT_FORMAT,
-    version: RESULT_VERSION,
+    version: 1,
     engine: { name: "hongbao", version: "0.1.0" },
     kind: "architecture",
     scenario: {
@@ -319,4 +320,5 @@ function galaOf(seconds: number, setCount: number): Result {
     network: fixtureNetwork,
     topology: topology(shape),
   });
+  return migrated(stored);
 }

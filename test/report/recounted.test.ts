@@ -5,6 +5,7 @@ import { sampleResult } from "../result/sample-result.ts";
 
 test("the goals of a stored result of an earlier release count who was still waiting at its end", () => {
   const goal = {
+    figure: "availability",
     text: "",
     unit: "share",
     value: 1,

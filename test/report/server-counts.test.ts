@@ -26,7 +26,7 @@ function scalings(): TimelineEvent[] {
 }
 
 /** The same events as older results have them, with simulated servers. */
-const older = (size: Partial<TimelineEvent>) =>
+const older = (size: { serverSize?: number }) =>
   scalings().map(({ serverStep: _, servers = 0, ...event }) => ({
     ...event,
     ...size,
@@ -40,10 +40,12 @@ test("The timeline counts real servers, whose rounding errors do not add up.", (
 test.for([
   ["real servers", scalings(), true],
   ["simulated servers and their size", older({ serverSize: 7.5 }), true],
-  ["only simulated servers", older({}), false],
+  ["only simulated servers", older({}), true],
 ] as const)("A stored result with %s shows real servers.", async ([, timeline, isRounded]) => {
   const result = await run(scenarioOf(SYSTEM));
-  const stored = decodeResult(JSON.stringify({ ...result, scale: { ...result.scale, k: 8 }, timeline }));
+  const stored = decodeResult(
+    JSON.stringify({ ...result, version: 1, scale: { ...result.scale, k: 8 }, timeline }),
+  );
   expect(serverCounts(stored, "web").map(({ count, failed }) => [count, failed])).toEqual([
     [30, 0],
     [38, 0],

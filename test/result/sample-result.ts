@@ -1,8 +1,14 @@
-import { type Result, STEPS, type Step } from "../../src/result/result.ts";
+import { type Incident, type Result, STEPS, type Step } from "../../src/result/result.ts";
 import type { Evidence, TrialCounts } from "../../src/result/schema/trials.ts";
 
 const NO_QUANTILES = { count: 0, mean: null, p50: null, p90: null, p99: null, p999: null, max: null };
 const NO_HISTOGRAM = { count: 0, sumHigh: 0, sumLow: 0, below: 0, above: 0, bins: [] };
+
+/** The members of an incident without a name, whose fault hit no set, line or server. */
+export const HITS_NOTHING: Pick<Incident, "name" | "hit"> = {
+  name: "",
+  hit: { sets: [], lines: [], replicas: [], primaries: [], shards: [] },
+};
 
 /** The evidence of one run at scale 1/k with these counts. */
 export const evidenceWith = (
@@ -82,6 +88,7 @@ export function sampleResult(changes: Partial<Result> = {}): Result {
       peakSecondAtMs: 1000,
       bestMinute: 1000,
       packetsWon: 10,
+      packetsDue: 10,
       packetsSent: 10,
       packetsReceived: 60,
       accessLoadRps: { mean: 21_900.5, min: 21_500, max: 22_300 },
@@ -131,6 +138,7 @@ export function sampleResult(changes: Partial<Result> = {}): Result {
     goals: [
       {
         id: "fast",
+        figure: "latency",
         text: "p99 latency of shake requests",
         unit: "ms",
         value: 2100,

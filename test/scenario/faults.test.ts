@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { faultsSchema, faultTarget, faultText, wordsOf } from "../../src/scenario/parts/faults.ts";
+import { FAULT_NOUNS } from "../../src/result/text/fault-nouns.ts";
+import { faultsSchema, faultTarget, faultText } from "../../src/scenario/parts/faults.ts";
 import { exampleOf } from "../../src/scenario/schema/schema-walk.ts";
 import { load, small } from "./small.ts";
 
@@ -19,7 +20,7 @@ test("Every kind of fault has a name, and its first key refers to the affected p
 });
 
 test("The words for every kind of fault describe the effect on the affected part.", () => {
-  const untold = oneOfEach().filter((fault) => wordsOf(fault).happens.split("*").length !== 2);
+  const untold = oneOfEach().filter((fault) => FAULT_NOUNS[fault.kind].happens.split("*").length !== 2);
   expect(untold).toEqual([]);
 });
 

@@ -19,7 +19,7 @@ type Setup = Pick<SearchSetup, "read" | "window" | "executor" | "signal" | "defa
 export async function withDecidingDefaults(own: Result, setup: Setup): Promise<Result> {
   const { goals = [], seed, scale, events } = own;
   const missed = goals.flatMap((goal) =>
-    isBeyondItsLimit(goal) && !hasReversedLimit(own, goal) ? { ...goal, seed } : [],
+    isBeyondItsLimit(goal) && !hasReversedLimit(goal) ? { ...goal, seed } : [],
   );
   const found = await decidingDefaults(missed, events, { ...setup, window: { ...setup.window, k: scale.k } });
   return found.size === 0 ? own : { ...own, goals: goals.map((goal) => withDefaultsIn(found, goal)) };

@@ -6,7 +6,7 @@ import { timeOfDay } from "../../result/text/clock-text.ts";
 import { listText } from "../../result/text/listed.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import { grayText } from "../../scenario/parts/fault-texts.ts";
-import { faultTarget, faultText, wordsOf } from "../../scenario/parts/faults.ts";
+import { faultTarget, faultText } from "../../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { affectedShardCount, shardNoun } from "../../scenario/services/shards.ts";
 import type { Disturbance } from "./disturbance.ts";
@@ -81,7 +81,7 @@ export function slowdownText([fault, ...others]: readonly Fault[]): string | und
 /** Words for one fault by its kind, without the name that the file may give it. */
 export function faultNoun(fault: Fault, { services }: Scenario): FaultPhrases {
   const { part } = faultTarget(fault);
-  const incident = { kind: fault.kind, text: faultText(fault), words: wordsOf(fault) };
+  const incident = { kind: fault.kind, text: faultText(fault) };
   const words = faultWords(incident, fault);
   if (!hasTrait(fault, "degrades servers", "degrades partner"))
     return { one: `the ${words.one}`, happens: words.happens.replace("*", () => part) };

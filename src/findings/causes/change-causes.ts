@@ -1,5 +1,4 @@
 /** Turns the changes that `changes.ts` has chosen into causes, and says how much the reruns prove about each. */
-import { ownFaultName } from "../../result/json/older-members.ts";
 import { scenarioList } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { gainWithOtherSeed, isMinorImprovement, savedLike, weightOf } from "../run/comparison.ts";
@@ -70,7 +69,7 @@ function namesOf(
   const onlyFault = isOfFaults && groups.length === 1 ? groups[0] : undefined;
   const happened = onlyFault && clauseOf(result, onlyFault);
   const incident = result.incidents?.[onlyFault?.places[0] ?? -1];
-  const called = incident && ownFaultName(result, incident);
+  const called = incident?.name;
   return {
     what: isOfFaults ? faultList(result, groups) : [{ name: leftOut }],
     ...(rerun.enlarged.length > 0 && { shortage: shortageOf(result, rerun) }),

@@ -5,7 +5,7 @@ import { textMember } from "../../result/resolved.ts";
 import type { Goal, Result, Step } from "../../result/result.ts";
 import type { Rerun } from "../../result/schema/reruns.ts";
 import { stepsOf } from "../../result/steps.ts";
-import { budgetOf, figureOfGoal } from "../first-screen/budget-words.ts";
+import { budgetOf } from "../first-screen/budget-words.ts";
 import type { FaultGroup } from "../first-screen/fault-groups.ts";
 import { faultId } from "../first-screen/fault-words.ts";
 import { requests, windowAt } from "../moments/moment.ts";
@@ -54,10 +54,8 @@ export function goalsMetIn(result: Result, rerun: Rerun): string[] {
 export function isMetByDefinition(result: Result, goal: Goal, rerun: Rerun): boolean {
   const fault = textMember(budgetOf(result, goal) ?? {}, "fault");
   const isLeftOut =
-    result.incidents?.some((one, at) => rerun.without.includes(at) && faultId(result, one) === fault) ===
-    true;
-  if (!isLeftOut || figureOfGoal(result, goal) !== "recovery")
-    return isLeftOut && lateMessagesIn(result, rerun) > 0;
+    result.incidents?.some((one, at) => rerun.without.includes(at) && faultId(one) === fault) === true;
+  if (!isLeftOut || goal.figure !== "recovery") return isLeftOut && lateMessagesIn(result, rerun) > 0;
   const saved = unansweredRequests(result).value - errorsIn(rerun);
   const own = ownLosses(result, fault, goal.worst?.atMs ?? 0);
   if (own > 0 && saved > JOINT_SAVING_SHARE * own) return false;
@@ -75,12 +73,12 @@ export function isMetByDefinition(result: Result, goal: Goal, rerun: Rerun): boo
 /** The requests that were lost from the start of this fault until a time; 0 if some were lost just before, or another fault was at work. */
 function ownLosses(result: Result, fault: string, untilMs: number): number {
   const { incidents = [] } = result;
-  const { atMs = 0 } = incidents.find((one) => faultId(result, one) === fault) ?? {};
+  const { atMs = 0 } = incidents.find((one) => faultId(one) === fault) ?? {};
   const lostIn = (fromMs: number, toMs: number) =>
     requests(result, [Math.max(0, windowAt(result, fromMs)), windowAt(result, toMs)], "refused", "failed")
       .value;
   const isAlone = incidents.every(
-    (one) => faultId(result, one) === fault || one.atMs > untilMs || (one.untilMs ?? untilMs) < atMs,
+    (one) => faultId(one) === fault || one.atMs > untilMs || (one.untilMs ?? untilMs) < atMs,
   );
   return isAlone && lostIn(atMs - 2 * LOSS_WINDOW_MS, atMs) === 0 ? lostIn(atMs, untilMs) : 0;
 }

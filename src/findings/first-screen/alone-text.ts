@@ -5,14 +5,14 @@ import type { Goal, Result } from "../../result/result.ts";
 import { figureText, limitText, sliceText } from "../../result/text/figure-text.ts";
 import { msg, type Sentence, sumAt, withText } from "../../result/text/message.ts";
 import { typeName } from "../../result/text/type-name.ts";
-import { budgetOf, figureOfGoal } from "./budget-words.ts";
+import { budgetOf } from "./budget-words.ts";
 
 /** The requests of one kind that miss a goal alone: "only 78 % of “open” requests got a response in their worst 10 s"; empty if none do. */
 export function aloneText(result: Result, goal: Goal): Sentence {
   if (goal.alone === undefined) return [];
   const place = result.goals?.indexOf(goal) ?? 0;
   const share = withText(sumAt(result, "goals", place, "alone", "value"), percentText);
-  const ended = { refused: "refused", failed: "failed" }[figureOfGoal(result, goal)];
+  const ended = { refused: "refused", failed: "failed" }[goal.figure];
   const when = worstSliceText(result, goal);
   const how = ended === undefined ? " got a response" : ended === "refused" ? " were refused" : " failed";
   if (ended === undefined && goal.alone.value === 0)
@@ -31,7 +31,7 @@ function worstSliceText(result: Result, goal: Goal): Sentence {
 export function aloneMetricText(result: Result, goal: Goal): Sentence {
   const { alone, unit, min, max } = goal;
   if (alone === undefined) return [];
-  const figure = figureOfGoal(result, goal);
+  const { figure } = goal;
   const ofResponses = budgetOf(result, goal)?.answers === "full" ? "full" : "availability";
   const metric = REQUEST_METRICS[figure === "refused" || figure === "failed" ? figure : ofResponses];
   const name = `${metric(`${typeName(alone.step)} requests`)} is ${figureText(alone.value, unit, min, max)}`;

@@ -44,13 +44,8 @@ export function goalWords(result: Result, place: number): GoalWords {
   };
 }
 
-/** The figure that a goal limits. Older results name it only in the budget. */
-export const figureOfGoal = (result: Result, goal: Goal): string =>
-  goal.figure ?? textMember(budgetOf(result, goal) ?? {}, "figure");
-
 /** Whether the goal is the wrong way round, as in a file that demonstrates a failure: at most 50 % answered, or at least 1 s latency. */
-export const hasReversedLimit = (result: Result, goal: Goal): boolean =>
-  isReversed(figureOfGoal(result, goal), goal);
+export const hasReversedLimit = (goal: Goal): boolean => isReversed(goal.figure, goal);
 
 /** Whether limits keep a metric from being good. @param name the budget's `figure` */
 export function isReversed(name: string, { max, min }: Pick<Goal, "max" | "min">): boolean {
@@ -73,7 +68,7 @@ export function stepsOfGoal(result: Result, goal: Goal): readonly Step[] {
 
 /** Whether a goal counts group members who were never shown their packet. They sent no request, so tables of requests leave them out. */
 export const countsUnseen = (result: Result, goal: Goal): boolean =>
-  figureOfGoal(result, goal) === "availability" &&
+  goal.figure === "availability" &&
   stepsOfGoal(result, goal).includes("grab") &&
   sumAt(result, "totals", "grab", "unseen").value > 0;
 
@@ -113,7 +108,7 @@ interface GoalContext {
 /** A latency leaves out errors if another budget limits them. */
 function uncountedErrorsText({ result, goal, budget }: GoalContext): string {
   const isUncounted =
-    figureOfGoal(result, goal) === "latency" &&
+    goal.figure === "latency" &&
     goal.max !== null &&
     !countsUnanswered(goal) &&
     unansweredRequests(result, customStep(textMember(budget, "step"))).value > 0;
@@ -122,7 +117,7 @@ function uncountedErrorsText({ result, goal, budget }: GoalContext): string {
 
 function valueText(context: GoalContext): Sentence {
   const { result, goal, place } = context;
-  const figure = figureOfGoal(result, goal);
+  const { figure } = goal;
   if (goal.value === null) return [figure === "latency" && result.complete ? "too few requests" : "no data"];
   const value = withText(sumAt(result, "goals", place, "value"), (number) =>
     figureText(number, goal.unit, goal.min, goal.max),
@@ -194,7 +189,7 @@ function neverCorrectRemark({ result, goal, budget }: GoalContext): Sentence | u
 /** A backlog may be gone in time, while single messages are late because an attempt has failed. */
 function stragglersRemark({ result, goal, budget }: GoalContext): Sentence | undefined {
   const { fromMs, partWindowMs, parts } = result.series;
-  const sinceMs = result.incidents?.find((one) => faultId(result, one) === budget.fault)?.atMs ?? fromMs;
+  const sinceMs = result.incidents?.find((one) => faultId(one) === budget.fault)?.atMs ?? fromMs;
   const { depth = [] } = parts.queues?.[textMember(budget, "of")] ?? {};
   const last = depth.findLastIndex((count) => Number(count) >= REPORTED_MIN * result.scale.k);
   const isGone = last >= 0 && fromMs + (last + 2) * partWindowMs <= sinceMs + (goal.max ?? 0);
@@ -213,13 +208,13 @@ function unrecoveredRemark({ result, goal, budget: { steps } }: GoalContext): Se
 
 /** The last requests that failed may be those of another fault. */
 function laterFaultRemark({ result, goal, budget }: GoalContext): Sentence | undefined {
-  const isOwn = (incident: Incident) => faultId(result, incident) === budget.fault;
+  const isOwn = (incident: Incident) => faultId(incident) === budget.fault;
   const sinceMs = result.incidents?.find(isOwn)?.atMs;
   if (sinceMs === undefined || goal.isKept !== false) return undefined;
   const later = (result.incidents ?? []).filter(
     (other) => !isOwn(other) && other.atMs > sinceMs && other.atMs < sinceMs + (goal.value ?? 0),
   );
-  const names = [...new Set(later.map((one) => `“${calledFault(result, faultId(result, one))}”`))];
+  const names = [...new Set(later.map((one) => `“${calledFault(result, faultId(one))}”`))];
   return names.length === 0
     ? undefined
     : msg`including the later ${names.length > 1 ? "faults" : "fault"} ${{ name: listText(names, 2) }}`;
@@ -227,5 +222,4 @@ function laterFaultRemark({ result, goal, budget }: GoalContext): Sentence | und
 
 /** Whether a goal on the age of messages may be missed by copies alone, although no message is late. */
 export const countsCopies = (result: Result, goal: Goal): boolean =>
-  figureOfGoal(result, goal) === "queueAge" &&
-  hasRedeliveries(result, textMember(budgetOf(result, goal) ?? {}, "queue"));
+  goal.figure === "queueAge" && hasRedeliveries(result, textMember(budgetOf(result, goal) ?? {}, "queue"));

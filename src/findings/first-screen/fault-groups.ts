@@ -1,6 +1,5 @@
 import { groups, sum } from "d3-array";
 import { endMsOf } from "../../result/derived/end-of-fault.ts";
-import { ownFaultName } from "../../result/json/older-members.ts";
 import type { Incident, Result } from "../../result/result.ts";
 import { listText } from "../../result/text/listed.ts";
 import { judgementOf } from "../judgement.ts";
@@ -30,7 +29,7 @@ export const incidentsOf = ({ incidents = [] }: Result, { places }: Pick<FaultGr
 /** The run's faults by time. Faults of one kind, or of one name, that begin and end together form a group. */
 export function faultGroupsOf(result: Result): FaultGroup[] {
   const together = groups((result.incidents ?? []).entries(), ([, incident]) =>
-    JSON.stringify([ownFaultName(result, incident) || incident.kind, incident.atMs, incident.untilMs]),
+    JSON.stringify([incident.name || incident.kind, incident.atMs, incident.untilMs]),
   );
   // A fault that ended before the simulated hours matters only if requests still fail.
   const isRelevant = ({ untilMs }: FaultGroup) =>
@@ -68,7 +67,7 @@ const saysKind = (name: string, what: string): boolean =>
 export function faultGroupOf(result: Result, places: readonly number[]): FaultGroup {
   const incidents = incidentsOf(result, { places });
   const [first] = incidents as [Incident, ...Incident[]];
-  const name = ownFaultName(result, first);
+  const name = first.name;
   const isSeveral = incidents.length > 1 && incidents.every(({ kind }) => kind === first.kind);
   const counted = `${incidents.length} ${faultWordsIn(result, first).many}`;
   const what = isSeveral ? counted : faultWordsIn(result, first).one;
@@ -107,11 +106,11 @@ export function groupStatement(result: Result, group: FaultGroup): Omit<FaultSta
 /** Equal faults of a service hit different servers, which add up. */
 function withAllServers(equal: readonly Incident[]): Incident {
   const first = equal[0] as Incident;
-  if (first.hit?.portion === undefined) return first;
+  if (first.hit.portion === undefined) return first;
   const { portion } = first.hit;
   const count = Math.min(
     portion.of,
-    sum(equal, ({ hit }) => hit?.portion?.count),
+    sum(equal, ({ hit }) => hit.portion?.count),
   );
   return { ...first, hit: { ...first.hit, portion: { ...portion, count } } };
 }

@@ -1,12 +1,10 @@
 import { ownerOf } from "../../result/component-id.ts";
-import { type ByTrait, byTrait, hasTrait, isFaultKind } from "../../result/fault-traits.ts";
-import { kind, OLDER } from "../../result/json/older-fault-words.ts";
-import { faultKeysOf, hasUnknownServers, hitOf } from "../../result/json/older-incidents.ts";
-import { ownFaultName } from "../../result/json/older-members.ts";
-import { scenarioList } from "../../result/resolved.ts";
+import { actsOn, type ByTrait, byTrait, hasTrait, isFaultKind } from "../../result/fault-traits.ts";
+import { faultKeysOf, scenarioList } from "../../result/resolved.ts";
 import type { FaultWords, Incident, Result } from "../../result/result.ts";
 import type { FaultHit } from "../../result/schema/fault-hit.ts";
 import { hasPackets } from "../../result/steps.ts";
+import { FAULT_NOUNS, kind } from "../../result/text/fault-nouns.ts";
 import type { FaultKeys } from "../../result/text/fault-size.ts";
 import { capitalised } from "../../result/text/message.ts";
 import { conjugated, FAULT_CLAUSES, type Tense, unstatedSize } from "./fault-clauses.ts";
@@ -14,8 +12,7 @@ import { carrierLabel, partLabel, regionName, regionOfOnlySet } from "./words.ts
 
 type Portion = NonNullable<FaultHit["portion"]>;
 
-const older = (kind: string): FaultWords | undefined =>
-  Object.hasOwn(OLDER, kind) ? OLDER[kind as keyof typeof OLDER] : undefined;
+const nounsOf = (kind: string): FaultWords | undefined => (isFaultKind(kind) ? FAULT_NOUNS[kind] : undefined);
 
 /** The components of the faults that can slow a component down, make it fail, or both. */
 const GRAY_COMPONENTS: ByTrait<string> = {
@@ -51,7 +48,7 @@ export function faultWords(
   keys: FaultKeys = {},
   unit?: Portion["unit"],
 ): FaultWords {
-  const words = older(id) ?? own ?? kind(text, text, `*: ${text}`);
+  const words = nounsOf(id) ?? own ?? kind(text, text, `*: ${text}`);
   if (keys.kind === "lockTable" && keys.work === undefined)
     return { ...words, happens: "all tables of * are locked" };
   if (keys.kind === "stopConsumers" && (keys.consumers || keys.slower || keys.frozen))
@@ -65,12 +62,11 @@ export function faultWords(
 /** What a reader calls the fault that a budget refers to: its own name, or the words for its kind. */
 export function calledFault(result: Result, name: string): string {
   const incident = result.incidents?.find(({ kind }) => kind === name);
-  return incident === undefined ? (older(name)?.one ?? name) : faultWordsIn(result, incident).one;
+  return incident === undefined ? (nounsOf(name)?.one ?? name) : faultWordsIn(result, incident).one;
 }
 
 /** The name by which budgets refer to a fault. */
-export const faultId = (result: Result, incident: Incident): string =>
-  ownFaultName(result, incident) || incident.kind;
+export const faultId = ({ name, kind }: Incident): string => name || kind;
 
 /** " in Frankfurt", if a fault hit a service in only one of several regions. */
 function inRegionText(result: Result, incident: Incident): string {
@@ -78,6 +74,13 @@ function inRegionText(result: Result, incident: Incident): string {
   return service && region && !campus && scenarioList(result, "regions").length > 1
     ? ` in ${regionName(result, String(region))}`
     : "";
+}
+
+/** Whether a fault was limited to some servers of its service, which an old release did not record. */
+export function hasUnknownServers(result: Result, incident: Incident): boolean {
+  if (!incident.hit.isInferred || !actsOn(incident, "servers")) return false;
+  const keys = faultKeysOf(result, incident);
+  return ["servers", "shards", "shard", "cell", "replica", "in"].some((key) => keys[key] !== undefined);
 }
 
 /** The part that a fault hit, or both sides of a split: "Shenzhen and Shanghai". */
@@ -98,7 +101,7 @@ function statesServers(result: Result, incident: Incident): boolean {
 }
 
 const portionOf = (result: Result, incident: Incident): Portion | undefined =>
-  statesServers(result, incident) ? undefined : incident.hit?.portion;
+  statesServers(result, incident) ? undefined : incident.hit.portion;
 
 /** The words for a fault's kind, which tell a slow server from a slow service. */
 export function faultWordsIn(result: Result, incident: Incident): FaultWords {
@@ -111,7 +114,7 @@ export function faultWordsIn(result: Result, incident: Incident): FaultWords {
 
 /** A fault as a noun: the fault “failover” by its own name, "the cut line", "the slow service data", "the slow server of data". */
 export function culprit(result: Result, incident: Incident): string {
-  const name = ownFaultName(result, incident);
+  const name = incident.name;
   if (name !== "") return `the fault “${name}”`;
   const { one, many } = faultWordsIn(result, incident);
   if (!hasTrait(incident, "degrades servers", "degrades partner")) return `the ${one}`;
@@ -126,11 +129,11 @@ export function culprit(result: Result, incident: Incident): string {
 
 /** Whether a crashed copy of a database was its primary. The gala's readers know the copies by their names. */
 export const isOfPrimary = (result: Result, incident: Incident): boolean =>
-  !hasPackets(result) && hitOf(result, incident).primaries.includes(incident.part);
+  !hasPackets(result) && incident.hit.primaries.includes(incident.part);
 
 /** Whether a fault's number of servers applies to several regions. A database counts its instances across regions. */
 const isInEachRegion = ({ hit }: Incident): boolean =>
-  new Set(hit?.shards.flatMap(({ region, instance }) => (instance === undefined ? region : []))).size > 1;
+  new Set(hit.shards.flatMap(({ region, instance }) => (instance === undefined ? region : []))).size > 1;
 
 /** A clause of `FAULT_CLAUSES`, adapted to the system. */
 function clauseFor(result: Result, incident: Incident): string {
@@ -174,7 +177,7 @@ export function faultStatement(result: Result, incident: Incident): FaultStateme
 /** What happened, after the fault's own name: "Fibre broken: the inter-region line sz-sh-main is cut". */
 export function faultSentence(result: Result, incident: Incident): string {
   const { what } = faultStatement(result, incident);
-  const name = ownFaultName(result, incident);
+  const name = incident.name;
   return capitalised(name === "" ? what : `${name}: ${what}`);
 }
 

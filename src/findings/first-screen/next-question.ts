@@ -6,7 +6,7 @@ import { aboutFile, changedCommand, commandText, optionsOf } from "../../result/
 import { judgementOf } from "../judgement.ts";
 import { blockedThreadsText } from "../run/blocked-threads.ts";
 import { saturatedAtEndText } from "../run/saturated-at-end.ts";
-import { figureOfGoal, hasReversedLimit } from "./budget-words.ts";
+import { hasReversedLimit } from "./budget-words.ts";
 
 /** A command about the scenario of a result. It repeats the options of the run, except a seed and a scale that it has anyway. */
 export function commandOn(result: Result, verb: string, ...words: readonly string[]): string {
@@ -51,8 +51,6 @@ export function nextQuestion(result: Result): "cure" | "room" | undefined {
   if (tone !== "bad") return saturatedAtEndText(result) === undefined ? "room" : undefined;
   // The search for a fix assumes a goal for requests only if the scenario has none.
   const isOfRequests = (goal: Goal) =>
-    goal.severity === "error" &&
-    !hasReversedLimit(result, goal) &&
-    budgetFigure(figureOfGoal(result, goal))?.tells !== undefined;
+    goal.severity === "error" && !hasReversedLimit(goal) && budgetFigure(goal.figure)?.tells !== undefined;
   return goals.some(isOfRequests) ? undefined : "cure";
 }

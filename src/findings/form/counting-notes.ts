@@ -7,7 +7,7 @@ import { type JsonRecord, textMember } from "../../result/resolved.ts";
 import type { Goal, Result, Step } from "../../result/result.ts";
 import type { Note } from "../../result/schema/form.ts";
 import { hasPackets, stepsOf, stepsOfBudget } from "../../result/steps.ts";
-import { budgetIdOf, budgetOf, countsCopies, figureOfGoal } from "../first-screen/budget-words.ts";
+import { budgetIdOf, budgetOf, countsCopies } from "../first-screen/budget-words.ts";
 import { hasClosedClients } from "../run/closed-clients.ts";
 import { areManyRequests } from "../run/count-text.ts";
 import { isBeyondItsLimit, slowAnswers } from "../run/slow-answers.ts";
@@ -18,7 +18,7 @@ const STOPPED_QUEUE_NOTE = `${STOPPED_QUEUE}, so its messages count as too old`;
 
 /** How a goal counts, where its verdict would otherwise seem to contradict the impact. */
 export function countingNotes(result: Result, goal: Goal): Note[] {
-  const rule = hasPackets(result) ? undefined : RULES[figureOfGoal(result, goal)];
+  const rule = hasPackets(result) ? undefined : RULES[goal.figure];
   const texts = rule?.(result, goal, budgetOf(result, goal) ?? {}) ?? [];
   return present([errorsNote(goal), ...texts]).map((text) => note("counting", text, [goal.id]));
 }

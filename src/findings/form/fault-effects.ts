@@ -2,7 +2,6 @@ import { greatest, groups } from "d3-array";
 import { ownerOf } from "../../result/component-id.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { queueMessagesText } from "../../result/figures/metric-text.ts";
-import { hitOf } from "../../result/json/older-incidents.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import { isJsonRecord, routeOfLine, scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
@@ -125,7 +124,7 @@ function brokerFailover(result: Result, { places, atMs, untilMs }: FaultGroup): 
 
 function failovers(result: Result, fault: FaultGroup): Effect[] {
   const incidents = incidentsOf(result, fault);
-  const primaries = incidents.flatMap((incident) => hitOf(result, incident).primaries);
+  const primaries = incidents.flatMap((incident) => incident.hit.primaries);
   const place = (result.failovers ?? []).findIndex(
     ({ atMs, set, from }) =>
       atMs === fault.atMs &&

@@ -22,7 +22,7 @@ import { timeOfDay } from "../../result/text/clock-text.ts";
 import { budgetText } from "../../result/text/figure-text.ts";
 import { plainText } from "../../result/text/message.ts";
 import { withoutRepeatedRows } from "../../result/text/repeated-rows.ts";
-import { budgetOf, figureOfGoal, stepsOfGoal, usedOf } from "../first-screen/budget-words.ts";
+import { budgetOf, stepsOfGoal, usedOf } from "../first-screen/budget-words.ts";
 import {
   type FaultGroup,
   faultGroupOf,
@@ -112,7 +112,7 @@ export const namesPart = ({ kind }: Line): boolean => kind === "full" || kind ==
 
 /** The requests that count against a budget: what they "were", and their noun. */
 function badRequestWords(result: Result, goal: Goal): { were: string; noun: string } {
-  const figure = figureOfGoal(result, goal);
+  const { figure } = goal;
   if (figure === "latency" || figure === "meanLatency")
     return countsUnanswered(goal)
       ? { were: "were too slow or errors", noun: "slow responses and errors" }

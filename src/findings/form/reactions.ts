@@ -2,9 +2,8 @@
 
 import { greatest, groups } from "d3-array";
 import { hasTrait } from "../../result/fault-traits.ts";
-import { hitOf, reroutedToOf } from "../../result/json/older-incidents.ts";
 import { scenarioValue } from "../../result/resolved.ts";
-import type { Incident, Result } from "../../result/result.ts";
+import type { Result } from "../../result/result.ts";
 import {
   constant,
   type FormattedNumber,
@@ -21,7 +20,7 @@ import { lasting } from "./cells.ts";
 
 /** Whether a fault names a component, or hit a set with this name. */
 export const hits = (result: Result, fault: FaultGroup, part: string): boolean =>
-  incidentsOf(result, fault).some((one) => one.part === part || hitOf(result, one).sets.includes(part));
+  incidentsOf(result, fault).some((one) => one.part === part || one.hit.sets.includes(part));
 
 export const isDuring = ({ atMs, untilMs }: Pick<FaultGroup, "atMs" | "untilMs">, ms: number): boolean =>
   atMs <= ms && ms <= (untilMs ?? ms);
@@ -36,7 +35,7 @@ export function reroutingOf(
   { places }: FaultGroup,
 ): { to: string | null; after: FormattedNumber } | undefined {
   const all = places.flatMap((place) => {
-    const to = reroutedToOf(result, result.incidents?.[place] as Incident);
+    const to = result.incidents?.[place]?.reroutedTo;
     return to === undefined
       ? []
       : { to, after: lasting(sumAt(result, "incidents", place, "avoidedAfterMs"), 2) };

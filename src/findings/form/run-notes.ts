@@ -12,7 +12,7 @@ import { listText } from "../../result/text/listed.ts";
 import { msg } from "../../result/text/message.ts";
 import { isNumberedSeed, seedName } from "../../result/text/seed-text.ts";
 import { aloneMetricText } from "../first-screen/alone-text.ts";
-import { figureOfGoal, hasReversedLimit } from "../first-screen/budget-words.ts";
+import { hasReversedLimit } from "../first-screen/budget-words.ts";
 import { provisionalGoals } from "../first-screen/next-question.ts";
 import { isTooCoarse, judgementOf } from "../judgement.ts";
 import { caveatsOf } from "../run/caveat.ts";
@@ -69,7 +69,7 @@ function goalNotes(result: Result, goal: Goal): Note[] {
       note("one-kind", msg`met for its request types together, but ${aloneMetricText(result, goal)}`, [id]),
     ...assumes.map((one) => isKept === true && note("assumption", passAssumptionText(one), [id])),
     missedIn && note("seeds", `missed in ${missedIn.runs} of ${missedIn.of} runs with different seeds`, [id]),
-    hasReversedLimit(result, goal) &&
+    hasReversedLimit(goal) &&
       note("expected", "expects a failure, so “met” means that the failure happened", [id]),
   ]);
 }
@@ -106,8 +106,7 @@ function caveatNotes(result: Result): Note[] {
 
 /** Outside the gala, the scenario's note on defaults is about latency, which only a budget on latency depends on. */
 const mayDependOnDefaults = (result: Result): boolean =>
-  hasPackets(result) ||
-  (result.goals ?? []).some((goal) => ["latency", "meanLatency"].includes(figureOfGoal(result, goal)));
+  hasPackets(result) || (result.goals ?? []).some((goal) => ["latency", "meanLatency"].includes(goal.figure));
 
 const whyTooCoarse = ({ scale: { busy } }: Result): string =>
   busy === undefined

@@ -4,13 +4,7 @@ import type { BudgetFigureName } from "../../result/figures/budget-figures.ts";
 import type { Goal, Incident, Result, Step } from "../../result/result.ts";
 import { capitaliseSentence, msg, type Sentence, sumAt } from "../../result/text/message.ts";
 import { numberWord } from "../../result/text/people-text.ts";
-import {
-  budgetOf,
-  countsUnseen,
-  figureOfGoal,
-  hasReversedLimit,
-  stepsOfGoal,
-} from "../first-screen/budget-words.ts";
+import { budgetOf, countsUnseen, hasReversedLimit, stepsOfGoal } from "../first-screen/budget-words.ts";
 import { faultGroupsOf, incidentsOf } from "../first-screen/fault-groups.ts";
 import { judgementOf } from "../judgement.ts";
 import { sumOf } from "../run/accounts.ts";
@@ -44,7 +38,6 @@ export function titleOf(result: Result): Sentence {
 /** What the goals had to withstand. A fault that acts on no part proves nothing. */
 function trialText(result: Result): Sentence {
   const idle = (result.untested ?? []).map(({ path }) => path).filter((path) => path.startsWith("faults."));
-  // The incidents of older results do not name their fault.
   const acts = ({ fault }: Incident) =>
     fault === undefined ? idle.length === 0 : !idle.includes(`faults.${fault}`);
   const { length } = faultGroupsOf(result).filter((group) => incidentsOf(result, group).some(acts));
@@ -96,7 +89,7 @@ const COUNTED: Partial<Record<string, readonly CountedImpact["kind"][]>> = {
 /** Whether a goal counts an impact: by its metric, and by its requests, queue or item. */
 function isCounted(result: Result, goal: Goal, { kind, about = [] }: CountedImpact): boolean {
   const { answers, of, queue, book } = budgetOf(result, goal) ?? {};
-  if (hasReversedLimit(result, goal) || !COUNTED[figureOfGoal(result, goal)]?.includes(kind)) return false;
+  if (hasReversedLimit(goal) || !COUNTED[goal.figure]?.includes(kind)) return false;
   if (kind === "unseen") return countsUnseen(result, goal);
   if (kind === "reduced") return answers === "full";
   const covered: readonly unknown[] = [...stepsOfGoal(result, goal), of, queue, book];

@@ -1,4 +1,3 @@
-import { withFacts } from "../../result/derived/event-facts.ts";
 import { connectionRefusers } from "../../result/parts/bottlenecks.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
@@ -31,7 +30,7 @@ export function refusedConnections(result: Result): Moment[] {
 const eventsSince = ({ timeline }: Result, service: string, fromMs: number): Event[] =>
   timeline.filter(({ kind, part, atMs }) => kind === "connections" && part === service && atMs >= fromMs);
 
-const isEnd = (event: Event): boolean => withFacts(event).servers === 0;
+const isEnd = (event: Event): boolean => event.servers === 0;
 
 const scalingsOf = ({ timeline }: Result, service: string): Event[] =>
   timeline.filter(({ kind, part }) => kind === "scale" && part === service);
@@ -47,7 +46,7 @@ function detailsOf(result: Result, { part: service, at, servers }: TimedEvent): 
   const events = eventsSince(result, service, at.value);
   const end = events.findIndex(isEnd);
   const shortage = end < 0 ? events : events.slice(0, end);
-  const serversMax = shortage.map(withFacts).at(-1)?.servers;
+  const serversMax = shortage.at(-1)?.servers;
   if (serversMax && serversMax !== servers)
     details.push(msg`later on as many as ${count(constant(serversMax))} servers`);
 

@@ -1,10 +1,8 @@
 /** Turns the raw events of a run (`result.timeline`) into the few entries ("moments") that its summary shows. */
 import { greatest, groups } from "d3-array";
 import { callEnds, isCallId } from "../../result/component-id.ts";
-import { withFacts } from "../../result/derived/event-facts.ts";
 import { hasLateCredits, lateCredits } from "../../result/derived/late-messages.ts";
 import { takesCampuses } from "../../result/fault-traits.ts";
-import { hitOf } from "../../result/json/older-incidents.ts";
 import { durationText } from "../../result/number-text.ts";
 import { pairText } from "../../result/parts/kinds.ts";
 import { scenarioValue } from "../../result/resolved.ts";
@@ -30,11 +28,11 @@ import { eventAt, type Moment, moment } from "./moment.ts";
 
 export type Event = Result["timeline"][number];
 
-/** An event with the facts that older results have only in its text, and with its time as a number that cites its source. */
-export type TimedEvent = ReturnType<typeof withFacts> & { readonly at: SourcedNumber };
+/** An event with its time as a number that cites its source. */
+export type TimedEvent = Event & { readonly at: SourcedNumber };
 
 const timedEvent = (result: Result, event: Event, index: number): TimedEvent => ({
-  ...withFacts(event),
+  ...event,
   at: eventAt(result, index),
 });
 
@@ -135,7 +133,7 @@ export const rungOffText = (feature: string, times: number): Sentence =>
 /** Each feature that a degradation rule (`rung`) turned off, from its first time to its last. */
 export function degradations(result: Result): Moment[] {
   const offPeriods = result.timeline
-    .map((event, index) => ({ ...withFacts(event), index }))
+    .map((event, index) => ({ ...event, index }))
     // A rule that is "up" has turned its feature off.
     .filter(({ state }) => state === "up")
     .map(({ rung = "", index, part, atMs, untilMs }) => ({
@@ -165,7 +163,7 @@ export const newWorkText = (result: Result): string =>
 /** One entry for all sets that were masked without a fault. */
 export function masks(result: Result): Moment[] {
   const { series, incidents = [] } = result;
-  const faultySets = new Set(incidents.flatMap((incident) => hitOf(result, incident).sets));
+  const faultySets = new Set(incidents.flatMap((incident) => incident.hit.sets));
   const isHealthySet = ({ part }: Event) => !faultySets.has(part) && part in (series.parts.sets ?? {});
   const masked = firstEvents(result, ["mask"], ({ part }) => part, isHealthySet);
   if (masked[0] === undefined) return [];

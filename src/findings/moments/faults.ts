@@ -1,11 +1,9 @@
 import { greatest, groups } from "d3-array";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
-import { faultKeysOf } from "../../result/json/older-incidents.ts";
-import { ownFaultName } from "../../result/json/older-members.ts";
 import { countText, durationText, percentText } from "../../result/number-text.ts";
 import { PART_KINDS } from "../../result/parts/kinds.ts";
-import { scenarioList } from "../../result/resolved.ts";
+import { faultKeysOf, scenarioList } from "../../result/resolved.ts";
 import type { Incident, Result } from "../../result/result.ts";
 import { serversOf } from "../../result/servers.ts";
 import { hasPackets } from "../../result/steps.ts";
@@ -43,7 +41,7 @@ function groupMoment(result: Result, group: FaultGroup): Moment {
     greatest(indexes, (index) => endOfFault(result, index)?.value ?? Number.POSITIVE_INFINITY) ?? 0;
   const { what, size } = groupStatement(result, group);
   const nameInBudget = incidents
-    .map((incident) => ownFaultName(result, incident))
+    .map(({ name }) => name)
     .find((name) => scenarioList(result, "budgets").some(({ fault }) => fault === name));
 
   let text = msg`${{ name: what }}${durationOf(result, last)}`;

@@ -1,10 +1,9 @@
 import { groups, max, sort } from "d3-array";
-import { olderFaultPeriods } from "../../result/derived/fault-periods.ts";
 import { LOSS_WINDOW_MS, REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import { oncePer } from "../../result/once-per.ts";
 import type { FaultImpact, FaultPeriod, ObservedCount, Result } from "../../result/result.ts";
-import { constant, plus, type SourcedNumber, sumAt } from "../../result/text/message.ts";
+import { plus, type SourcedNumber, sumAt } from "../../result/text/message.ts";
 import { type FaultGroup, faultGroupsOf, incidentsOf } from "../first-screen/fault-groups.ts";
 
 /** One kind of impact in the period of some faults. Only a run without these faults proves that they caused it. */
@@ -62,14 +61,10 @@ export const observationsOf = oncePer((result: Result): readonly Observation[] =
 });
 
 function entriesOf(result: Result): Entry[] {
-  const periods = result.faultPeriods ?? olderFaultPeriods(result);
-  return periods.flatMap((period, periodIndex) =>
+  return (result.faultPeriods ?? []).flatMap((period, periodIndex) =>
     period.counts.map((observed, index) => {
-      // Older results do not store these counts, so they have no path to cite.
       const read = (member: "count" | "before") =>
-        result.faultPeriods
-          ? sumAt(result, "faultPeriods", periodIndex, "counts", index, member)
-          : constant(observed[member]);
+        sumAt(result, "faultPeriods", periodIndex, "counts", index, member);
       const { kind, of } = observed;
       return { ...period, kind, of: of ?? "", count: read("count"), before: read("before") };
     }),

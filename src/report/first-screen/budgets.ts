@@ -1,7 +1,6 @@
 import { smallestOf } from "../../findings/causes/context.ts";
 import {
   budgetIdOf,
-  figureOfGoal,
   type GoalWords,
   goalWords,
   hasReversedLimit,
@@ -76,7 +75,7 @@ function heading(result: Result, missed: number, all: number): Sentence {
       return [`The simulation ${kept.value === 1 ? "agrees" : "does not agree"} with what was published`];
     return msg`The simulation agrees with ${withText(kept, countText)} of ${count} published facts`;
   }
-  if (isJudged && result.goals?.every((goal) => hasReversedLimit(result, goal)))
+  if (isJudged && result.goals?.every((goal) => hasReversedLimit(goal)))
     return [missed === 0 ? "The system fails, as the scenario expects" : "The scenario expects a failure"];
   if (missed > 0 && all === 1)
     return msg`${withText(count, () => "Budget")} missed${atScaleText(result)}: ${{ name: result.goals?.[0]?.id ?? "" }}`;
@@ -133,20 +132,14 @@ function list(result: Result, of: readonly JudgedGoal[]): Markup | null {
   if (of.length === 0) return null;
   return html`<ul class="goals">${of.map(
     ({ goal, text, value, used }) =>
-      html`<li><strong><bdi>${shorten(goal.id, ID_MAX)}</bdi></strong><b>${sentence(value, TEXT_MAX)}</b><span>${sentence(text, TEXT_MAX)}${shortfallNote(result, goal)}</span>${used === undefined || hasReversedLimit(result, goal) ? null : gauge(used, isLateness(result, goal) ? "late" : "cost")}</li>\n`,
+      html`<li><strong><bdi>${shorten(goal.id, ID_MAX)}</bdi></strong><b>${sentence(value, TEXT_MAX)}</b><span>${sentence(text, TEXT_MAX)}${shortfallNote(result, goal)}</span>${used === undefined || hasReversedLimit(goal) ? null : gauge(used, isLateness(goal) ? "late" : "cost")}</li>\n`,
   )}</ul>`;
 }
 
 /** The bar of a minimum share measures the gap to 100 %, so it is not as long as the value. */
 function shortfallNote(result: Result, goal: Goal): Markup | null {
   const { unit, value, min, max } = goal;
-  if (
-    unit !== "share" ||
-    max !== null ||
-    (value ?? 1) >= 1 ||
-    (min ?? 1) >= 1 ||
-    hasReversedLimit(result, goal)
-  )
+  if (unit !== "share" || max !== null || (value ?? 1) >= 1 || (min ?? 1) >= 1 || hasReversedLimit(goal))
     return null;
   const place = result.goals?.indexOf(goal) ?? 0;
   const gapOf = (member: "value" | "min") =>
@@ -156,8 +149,7 @@ function shortfallNote(result: Result, goal: Goal): Markup | null {
   return html`<small>${sentence(msg`Error budget: ${gapOf("value")} used, ${gapOf("min")} allowed.`)}</small>`;
 }
 
-const isLateness = (result: Result, goal: Goal): boolean =>
-  budgetFigure(figureOfGoal(result, goal))?.ofLateness === true;
+const isLateness = (goal: Goal): boolean => budgetFigure(goal.figure)?.ofLateness === true;
 
 function rest(result: Result, kept: readonly JudgedGoal[], hasMore: boolean): Markup | null {
   if (kept.length === 0) return null;

@@ -1,7 +1,6 @@
 import { sort } from "d3-array";
 import { isUnusedSet } from "../../findings/first-screen/failover-text.ts";
 import { faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
-import { withFacts } from "../../result/derived/event-facts.ts";
 import type { Result, TimelineEvent } from "../../result/result.ts";
 import { shorten } from "../safe-text.ts";
 import { setNames } from "./faults.ts";
@@ -29,7 +28,9 @@ export function captionsOf(result: Result): Caption[] {
 }
 
 function captionOf(result: Result, event: TimelineEvent): Caption[] {
-  const { kind, atMs, untilMs, part, what, rung = "", state } = withFacts(event);
+  const { kind, atMs, untilMs, part, text, rung = "", state } = event;
+  // A reason follows a colon. The scenario's own names may have one, too.
+  const { what = kind === "action" || kind === "fault" ? text : text.replace(/:.*$/, "") } = event;
   if (kind === "probe" || (kind === "fault" && result.incidents !== undefined)) return [];
   if (kind === "phase") return [[atMs, `Start of ${part}`]];
   if (kind === "switch" || kind === "switchBack") return [[atMs, `Route ${part} switches ${what}`]];

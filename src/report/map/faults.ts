@@ -1,11 +1,9 @@
 import { faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
-import { faultyServersText } from "../../findings/first-screen/fault-words.ts";
+import { faultyServersText, hasUnknownServers } from "../../findings/first-screen/fault-words.ts";
 import { callId, mapId } from "../../result/component-id.ts";
 import { endMsOf } from "../../result/derived/end-of-fault.ts";
 import { type FaultKind, hasTrait, isFaultKind } from "../../result/fault-traits.ts";
-import { faultKeysOf, hasUnknownServers, hitOf } from "../../result/json/older-incidents.ts";
-import { faultKindText } from "../../result/json/older-members.ts";
-import { scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
+import { faultKeysOf, scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
 import type { Incident, Result } from "../../result/result.ts";
 import type { Condition } from "./condition.ts";
 import { BUILT_IN_DATABASE } from "./parts.ts";
@@ -57,7 +55,7 @@ export function faultConditions(result: Result): Condition[] {
     );
   const groups = faultGroupsOf(result);
   const ofFaults = incidents.flatMap((incident, place) => {
-    const text = faultKindText(result, incident);
+    const text = incident.kindText ?? incident.text;
     const condition: Omit<Condition, "id"> = {
       kind: "fault",
       text: faultyServersText(result, incident) ?? text,
@@ -103,7 +101,7 @@ export const linesBetween = (result: Result, ends: readonly string[]): string[] 
 function targetsOf(result: Result, incident: Incident, text: string): Target[] {
   const fault = faultKeysOf(result, incident);
   if (fault.kind === undefined) return incident.part.split(", ").map((id) => ({ id }));
-  const { sets, lines } = hitOf(result, incident);
+  const { sets, lines } = incident.hit;
   const { idc, carrier, queue, partner, service, from, to, between } = fault;
   const region = textMember(fault, "region") || undefined;
   if (lines.length > 0) return lines.map((line) => ({ id: mapId("lines", line) }));
@@ -132,7 +130,7 @@ function targetsOf(result: Result, incident: Incident, text: string): Target[] {
 /** How the fault of a service looks on its instances or sets. */
 function onShards(result: Result, incident: Incident, text: string): Partial<Condition> {
   if (hasUnknownServers(result, incident)) return { members: [], shards: [incident.part] };
-  if (incident.hit === undefined) return {};
+  if (incident.hit.isInferred) return {};
   const { sets, portion } = incident.hit;
   const shards = incident.hit.shards.map(({ part }) => part);
   const instances = incident.hit.shards.flatMap(({ instance }) => instance ?? []);

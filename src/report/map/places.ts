@@ -132,8 +132,7 @@ const carriersOf = (result: SimulatedPlaces): MapPart[] =>
   });
 
 function accessOf(result: SimulatedPlaces, region: string): MapPart {
-  // In older results a cluster belongs to a carrier, "sz/mobile".
-  const clusters = nodesOf(result, "cluster").filter((node) => ownerOf(node.in) === region);
+  const clusters = nodesOf(result, "cluster").filter((node) => node.in === region);
   const members = clusters.map(({ id }) => id);
   return {
     id: mapId("access", region),

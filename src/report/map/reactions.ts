@@ -2,9 +2,8 @@ import { isUnusedSet } from "../../findings/first-screen/failover-text.ts";
 import { faultGroupsOf, incidentsOf } from "../../findings/first-screen/fault-groups.ts";
 import { isDuring } from "../../findings/form/reactions.ts";
 import { callEnds, mapId, segmentsOf } from "../../result/component-id.ts";
-import { type EventWithFacts, withFacts } from "../../result/derived/event-facts.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
-import type { Result } from "../../result/result.ts";
+import type { Result, TimelineEvent } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { rungSpans } from "../spans.ts";
 import type { Condition } from "./condition.ts";
@@ -15,9 +14,9 @@ import { namesIn } from "./places.ts";
 /** How the system reacted, and where: masks, breakers, failovers, switched routes and degradation. */
 export function reactionConditions(result: Result): Condition[] {
   const sets = setNames(result);
-  const events = result.timeline.filter(({ kind }) => kind !== "probe").map(withFacts);
+  const events = result.timeline.filter(({ kind }) => kind !== "probe");
   const faults = faultGroupsOf(result);
-  const conditionsOf = (event: EventWithFacts): Condition[] => {
+  const conditionsOf = (event: TimelineEvent): Condition[] => {
     const { kind, part, atMs, instance } = event;
     const until = (...endKinds: string[]) => spanOf(event, events, endKinds);
     switch (kind) {
@@ -59,13 +58,13 @@ export function reactionConditions(result: Result): Condition[] {
   return [...events.flatMap(conditionsOf), ...failoversOfSets(result), ...degradations(result, sets)];
 }
 
-/** How long an event lasts. Breakers, and all events of older results, have no end of their own: a later event of one of `endKinds` ends them. */
+/** How long an event lasts. If it has no end of its own, as for breakers, a later event of one of `endKinds` ends it. */
 function spanOf(
-  { atMs, untilMs, part, observer }: EventWithFacts,
-  events: readonly EventWithFacts[],
+  { atMs, untilMs, part, observer }: TimelineEvent,
+  events: readonly TimelineEvent[],
   endKinds: readonly string[],
 ): Span {
-  const isEnd = (next: EventWithFacts) =>
+  const isEnd = (next: TimelineEvent) =>
     next.atMs > atMs && next.part === part && next.observer === observer && endKinds.includes(next.kind);
   return { fromMs: atMs, toMs: untilMs ?? events.find(isEnd)?.atMs ?? Infinity };
 }
@@ -74,7 +73,7 @@ function spanOf(
 function faultNumberOfMask(
   result: Result,
   faults: ReturnType<typeof faultGroupsOf>,
-  { part, atMs }: EventWithFacts,
+  { part, atMs }: TimelineEvent,
 ): number | undefined {
   const index = faults.findLastIndex(
     (fault) =>
@@ -85,7 +84,7 @@ function faultNumberOfMask(
 }
 
 /** The backup line that a route has switched to, or the region and the lines of its detour. */
-function pathOf(result: Result, { part, to }: EventWithFacts): Pick<Condition, "id" | "text">[] {
+function pathOf(result: Result, { part, to }: TimelineEvent): Pick<Condition, "id" | "text">[] {
   const route = scenarioList(result, "routes").find(({ id }) => id === part);
   const via = namesIn(route?.via).find((region) => to === `via ${region}`);
   if (via === undefined) return [{ id: mapId("lines", to ?? ""), text: "" }];

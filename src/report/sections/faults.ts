@@ -1,7 +1,6 @@
 import { type FaultGroup, faultGroupsOf, incidentsOf } from "../../findings/first-screen/fault-groups.ts";
 import { partsText } from "../../findings/moments/faults.ts";
 import { actsOn } from "../../result/fault-traits.ts";
-import { faultKindText, ownFaultName } from "../../result/json/older-members.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Incident, Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
@@ -24,7 +23,8 @@ type Path = readonly (string | number)[];
 /** Whether a route, a mask or a failover is the reaction to a fault. Other faults have several reactions, or need none. */
 const isAvoidable = (incident?: Incident): boolean =>
   incident !== undefined &&
-  (actsOn(incident, "line", "setDatabase") || incident.hit?.primaries.includes(incident.part) === true);
+  (actsOn(incident, "line", "setDatabase") ||
+    (!incident.hit.isInferred && incident.hit.primaries.includes(incident.part)));
 
 const meetsOrders = (incident?: Incident): boolean => incident?.blast?.share != null;
 
@@ -92,9 +92,9 @@ function faultTable(result: Result): Markup | null {
 }
 
 function faultText(result: Result, all: readonly Incident[]): Sentence {
-  const name = all[0] && ownFaultName(result, all[0]);
+  const name = all[0]?.name;
   const named = name ? ` (${name})` : "";
-  const each = all.map((one) => (ownFaultName(result, one) === name ? faultKindText(result, one) : one.text));
+  const each = all.map((one) => (one.name === name ? (one.kindText ?? one.text) : one.text));
   const texts = `${[...new Set(each)].join("; ")}${named}`;
   return msg`${partsText(result, [...new Set(all.map(({ part }) => part))])}: ${{ name: shorten(texts, TEXT_MAX) }}`;
 }

@@ -1,5 +1,5 @@
 import { max, sort, sum } from "d3-array";
-import { budgetOf, figureOfGoal } from "../../findings/first-screen/budget-words.ts";
+import { budgetOf } from "../../findings/first-screen/budget-words.ts";
 import { type FaultGroup, faultGroupsOf, incidentsOf } from "../../findings/first-screen/fault-groups.ts";
 import { faultId } from "../../findings/first-screen/fault-words.ts";
 import { countIn } from "../../findings/form/cells.ts";
@@ -148,10 +148,10 @@ function impactFacts(result: Result, all: readonly FaultGroup[]) {
 /** The number of missed goals that are about a strip's figure, or about one of its faults. */
 function missedGoalsIn(result: Result, strip: Strip): number {
   const names: unknown[] = faultsIn(strip).flatMap((fault) =>
-    incidentsOf(result, fault).map((one) => faultId(result, one)),
+    incidentsOf(result, fault).map((one) => faultId(one)),
   );
   return (result.goals ?? []).filter((goal) => {
-    const figure = figureOfGoal(result, goal);
+    const { figure } = goal;
     const kind = budgetFigure(figure)?.ofLateness ? "lag" : KIND_BY_FIGURE[figure];
     return goal.isKept === false && (kind === strip.kind || names.includes(budgetOf(result, goal)?.fault));
   }).length;

@@ -1,7 +1,6 @@
 import { groups } from "d3-array";
 import { type FaultGroup, faultGroupsOf, incidentsOf } from "../../findings/first-screen/fault-groups.ts";
 import { faultWordsIn } from "../../findings/first-screen/fault-words.ts";
-import { faultIndexOf } from "../../result/json/older-incidents.ts";
 import { hasNoHeadroom } from "../../result/parts/headroom.ts";
 import { withName } from "../../result/parts/kinds.ts";
 import { scenarioValue } from "../../result/resolved.ts";
@@ -159,7 +158,7 @@ const partsIn = ({ scenario }: Result): ScenarioParts => scenario.resolved as Sc
 function faults(result: Result): Knob[] {
   const lasting = faultGroupsOf(result).flatMap((fault, index): Knob[] => {
     const paths = incidentsOf(result, fault)
-      .flatMap((incident) => faultIndexOf(result, incident) ?? [])
+      .flatMap((incident) => incident.fault ?? [])
       .map((i) => `faults.${i}.for`);
     const [first, ...also] = paths;
     if (first === undefined || fault.untilMs === null) return [];

@@ -1,6 +1,5 @@
-import { greatest, groups, max, median, min, range, sort, sum } from "d3-array";
+import { groups, max, median, min, range, sort, sum } from "d3-array";
 import type { FaultPeriod, Incident, ObservedCount, Result, Step } from "../result.ts";
-import { usedSteps } from "../steps.ts";
 import { endMsOf } from "./end-of-fault.ts";
 import { errorCountsOf } from "./error-rate.ts";
 import { LOSS_WINDOW_MS } from "./loss-windows.ts";
@@ -168,28 +167,6 @@ export function faultPeriods(
       counts: found.map(({ observed }) => observed),
     };
   });
-}
-
-/** An older result has no periods. Its series have the errors, and its incidents the largest of their other effects. */
-export function olderFaultPeriods(result: Result): FaultPeriod[] {
-  const { incidents = [], clock } = result;
-  const same = groups(incidents, ({ atMs, harm: impact }) =>
-    [atMs, impact?.kind, impact?.kind === "late" && impact.of].join(),
-  );
-  const others = same.flatMap(([, faults]): FaultPeriod[] => {
-    const { atMs = 0, harm: impact } = greatest(faults, (fault) => fault.harm?.count ?? 0) ?? {};
-    if (!impact?.count) return [];
-    const { kind, of, count, fromMs, windowMs, counts, mostOverMs } = impact;
-    if (kind !== "late" && kind !== "stale" && kind !== "slow") return [];
-    const span = {
-      fromMs: Math.max(atMs, clock.fromMs),
-      toMs: Math.min(fromMs + counts.length * windowMs, clock.endedMs),
-    };
-    const places = faults.map((fault) => incidents.indexOf(fault));
-    return [{ incidents: places, ...span, counts: [{ kind, of, count, before: 0 }], mostOverMs }];
-  });
-  const errors = usedSteps(result).map((step) => errorSeries(result, step));
-  return [...faultPeriods(result, incidents, errors), ...others];
 }
 
 /** Healthy systems have these, too, so they are listed only if their rate has risen. */

@@ -1,4 +1,5 @@
 /** Up to release 0.55, some facts about a budget were stored only as phrases in its text. No other file knows these phrases. */
+import type { z } from "zod";
 import { type MetricNotes, metricNoteTexts } from "../figures/metric-notes.ts";
 import {
   correctAgainMetric,
@@ -8,7 +9,8 @@ import {
   STALE_READS_METRIC,
   withNotes,
 } from "../figures/metric-text.ts";
-import type { Goal } from "../result.ts";
+import { scenarioList, textMember } from "../resolved.ts";
+import { type Goal, type Result, resultSchema } from "../result.ts";
 
 /** Each phrase is followed by a duration. */
 const DURATION_PHRASES = [
@@ -27,11 +29,16 @@ const TOO_FEW = /, of (\d+) simulated: too few to tell$/;
 const MISSED_IN = /, missed in \d+ of \d+ runs$/;
 const CHANCE_DECIDES = "chance decides:";
 
-export function upgradedGoal(goal: Goal): Goal {
+export const oldGoalSchema = resultSchema.shape.goals.unwrap().element.partial({ figure: true });
+
+export function migratedGoal(result: Result, goal: z.infer<typeof oldGoalSchema>): Goal {
+  const budget = scenarioList(result, "budgets").find(({ id }) => id === goal.id.replace(/\[.*$/s, ""));
   const text = goal.text.replace(TOO_CLOSE, "").replace(MISSED_IN, "");
   const [, few] = TOO_FEW.exec(text) ?? [];
   return {
+    ...(goal.unsettled !== undefined && { unsettledAbout: goal.unsettled.split(" ") }),
     ...goal,
+    figure: goal.figure ?? textMember(budget ?? {}, "figure"),
     ...upgradedMetric(text.replace(TOO_FEW, "")),
     ...(goal.text.endsWith(TOO_CLOSE) && { isTooClose: true }),
     ...(few !== undefined && { fewSamples: Number(few) }),

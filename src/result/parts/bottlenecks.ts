@@ -1,5 +1,4 @@
 import { callEnds, isCallFrom, placeIn, splitCall, withoutPlace } from "../component-id.ts";
-import { withFacts } from "../derived/event-facts.ts";
 import { shardsIn } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { maxAt, type SourcedNumber } from "../text/message.ts";
@@ -122,9 +121,6 @@ export function saturatedBottlenecks(
 /** Services that refused connections, so that some servers of a caller had none. */
 export const connectionRefusers = ({ timeline }: Result): string[] => [
   ...new Set(
-    timeline
-      .filter(({ kind }) => kind === "connections")
-      .map(withFacts)
-      .flatMap(({ to, servers }) => (servers && to) || []),
+    timeline.filter(({ kind }) => kind === "connections").flatMap(({ to, servers }) => (servers && to) || []),
   ),
 ];

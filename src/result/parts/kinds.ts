@@ -56,8 +56,6 @@ export interface PartKind {
   /** Another metric of the part. While that resource is saturated, this one only waits for it. */
   readonly behind?: string;
   readonly metric: string;
-  /** The metric's name in older results. */
-  readonly olderMetric?: string;
   /** Singular and plural of the part. */
   readonly one: string;
   readonly many: string;
@@ -173,7 +171,6 @@ export const PART_KINDS: readonly PartKind[] = [
   {
     ...SET,
     metric: "logicUtilisation",
-    olderMetric: "utilisation",
     what: "logic servers",
     larger: [
       SETS,

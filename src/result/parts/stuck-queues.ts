@@ -1,6 +1,5 @@
 /** Finds the queues that are not catching up when the traffic ends. Their messages may not be late yet, but would be in a longer run. */
 import { lastPartWindow } from "../derived/last-window.ts";
-import { isUnsettledAbout } from "../json/older-members.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { isDraining } from "./draining.ts";
@@ -13,7 +12,7 @@ export const LAST_WINDOWS = 6;
 /** Whether a component's backlog still grows at the end: it is a stuck queue, or its growth left a budget (`goal`) undecided. */
 export const isGrowing = (result: Result, { load }: { readonly load: Pick<PartLoad, "name"> }): boolean =>
   stuckQueues(result).includes(load.name) ||
-  (result.goals ?? []).some((goal) => isUnsettledAbout(goal, load.name));
+  (result.goals ?? []).some(({ unsettledAbout }) => unsettledAbout?.includes(load.name));
 
 /** Queues whose consumers in some set were busy all the time at the end, and whose backlogs neither drain nor became both younger and shorter. */
 export function stuckQueues(result: Result): string[] {

@@ -53,7 +53,7 @@ function rowsOfFamily(family: string, members: Members): UtilisationRow[] {
   return PART_KINDS.filter((kind) => kind.family === family).flatMap((kind) =>
     withoutRepeats(
       Object.entries(members).flatMap(([part, metrics]): UtilisationRow | [] => {
-        const metric = Object.hasOwn(metrics, kind.metric) ? kind.metric : (kind.olderMetric ?? "");
+        const { metric } = kind;
         const values = metrics[metric];
         if (values === undefined) return [];
         const busy = family === "services" ? withoutDowntime(values, metrics.callsRps) : values;

@@ -26,6 +26,8 @@ export const faultHit = z.strictObject({
   portion: z
     .strictObject({ unit: z.enum(["server", "shard", "set", "instance"]), count: z.number(), of: z.number() })
     .optional(),
+  /** Set if an old release did not record what the fault hit. The lists then follow from its keys, and lack its servers and the replicas in its place. */
+  isInferred: z.literal(true).optional(),
 });
 
 export type FaultHit = z.infer<typeof faultHit>;

@@ -17,10 +17,10 @@ import { ownerOf } from "../../result/component-id.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import type { Result } from "../../result/result.ts";
 import type { FaultHit, Removal } from "../../result/schema/fault-hit.ts";
+import { FAULT_NOUNS } from "../../result/text/fault-nouns.ts";
 import { ackTimeoutMs } from "../../scenario/databases/ack-timeout.ts";
 import { isRemembered } from "../../scenario/failures/remembered-faults.ts";
 import { activeFaults, isWithin } from "../../scenario/names.ts";
-import { wordsOf } from "../../scenario/parts/faults.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { WindowedCounts } from "../../stats/time-series.ts";
 import { collectSurvivors } from "./collect-survivors.ts";
@@ -72,7 +72,7 @@ export function collectIncidents(world: WorldSnapshot, result: Result): Incident
         text,
         name,
         ...(name !== "" && { kindText }),
-        words: wordsOf(incident),
+        words: FAULT_NOUNS[kind],
         atMs,
         untilMs: untilMs ?? null,
         ...update,

@@ -1,6 +1,7 @@
 import { max } from "d3-array";
 import type { History } from "../../model/databases/history.ts";
 import type { Refusal } from "../../model/databases/topology.ts";
+import { OTHER_LEADER } from "../../result/derived/event-facts.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
@@ -30,7 +31,14 @@ export function databaseEvents(
     const instance = instances[term.primary]?.name ?? "";
     const text = `the replica in ${instance} becomes the primary`;
     return [
-      { ...period(term.failedMs, term.fromMs), kind: "failover", text, instance, lostWrites: k * writes },
+      {
+        ...period(term.failedMs, term.fromMs),
+        kind: "failover",
+        text,
+        what: OTHER_LEADER,
+        instance,
+        lostWrites: k * writes,
+      },
     ];
   });
   const refused = topology.refusals

@@ -83,7 +83,15 @@ export function madeUpTrials({
         };
         const goals = (scenario as Scenario).budgets.flatMap(({ id, min = 0 }): Goal[] => {
           const value = shares[id] ?? 1;
-          const goal = { id, text: id, unit: "share", severity: "error", max: null, worst: null } as const;
+          const goal = {
+            id,
+            figure: "availability",
+            text: id,
+            unit: "share",
+            severity: "error",
+            max: null,
+            worst: null,
+          } as const;
           return [{ ...goal, value, min, isKept: value >= min }];
         });
         const text = withResult === true ? { result: encodeResult({ ...result, goals }) } : {};

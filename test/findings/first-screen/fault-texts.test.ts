@@ -2,10 +2,12 @@ import { expect, test } from "vitest";
 import { calledFault, faultSentence, faultWords } from "../../../src/findings/first-screen/fault-words.ts";
 import type { Incident, Result } from "../../../src/result/result.ts";
 import { fixtureResult } from "../../report/fixture.ts";
+import { HITS_NOTHING } from "../../result/sample-result.ts";
 
 const base: Result = { ...fixtureResult({ seconds: 1200, setCount: 4 }), incidents: [], timeline: [] };
 
 const fault = (atMs: number, part = "sz-sh-main"): Incident => ({
+  ...HITS_NOTHING,
   kind: "cutLine",
   part,
   text: "line cut",

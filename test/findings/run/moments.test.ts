@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { momentsOf } from "../../../src/findings/moments/moments.ts";
 import type { Incident, Result } from "../../../src/result/result.ts";
 import { plainText } from "../../../src/result/text/message.ts";
-import { sampleResult } from "../../result/sample-result.ts";
+import { HITS_NOTHING, sampleResult } from "../../result/sample-result.ts";
 
 const SECONDS = 300;
 
@@ -112,6 +112,7 @@ test("An action does not explain requests that were lost before it.", () => {
 
 test("a fault is listed with the users it hurt", () => {
   const line: Incident = {
+    ...HITS_NOTHING,
     kind: "cutLine",
     part: "main",
     text: "line cut",
@@ -140,6 +141,7 @@ test("a fault is listed with the users it hurt", () => {
 
 test("simultaneous faults of a part share a line if they have the same name and end", () => {
   const figureOf = (kind: string, messagesLost: number, untilMs = 90_000): Incident => ({
+    ...HITS_NOTHING,
     kind,
     part: "wallet",
     text: `${kind} (restart)`,

@@ -49,7 +49,7 @@ test("only what was published of the outage is a fact that the simulation agrees
     const resolved = { ...(result.scenario.resolved as object), published };
     const view = viewOf({
       ...result,
-      goals: [{ ...goal, id: "core", isKept }],
+      goals: [{ ...goal, id: "core", figure: "availability", isKept }],
       scenario: { ...result.scenario, resolved },
     });
     return /<h2 id="goals-title">(.*?)<\/h2>/.exec(first(view).text)?.[1]?.replace(/<[^>]*>/g, "");

@@ -1,4 +1,4 @@
-# Each budget makes an older release write one of the phrases that `older-budget-texts.ts` reads. Release 0.54.0 wrote
+# Each budget makes an older release write one of the phrases that `migration/budgets.ts` reads. Release 0.54.0 wrote
 # result-0.54.json.gz with `run`, and check-0.54.json.gz with `check --seeds 5 --json`. Release 0.55.0 wrote result-0.55.json.gz.
 version: 1
 name: Phrases

@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-import { withFacts } from "../../../src/result/derived/event-facts.ts";
+import { withFacts } from "../../../src/result/migration/events.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";

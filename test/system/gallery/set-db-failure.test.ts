@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { withFacts } from "../../../src/result/derived/event-facts.ts";
+import { withFacts } from "../../../src/result/migration/events.ts";
 import { withoutFacts } from "../../result/without-facts.ts";
 import { runWorld } from "../laws/small-night.ts";
 import { atMs, townOf } from "./town.ts";

@@ -1,5 +1,5 @@
 import { greatest, max, sort } from "d3-array";
-import { budgetOf, figureOfGoal } from "../../../findings/first-screen/budget-words.ts";
+import { budgetOf } from "../../../findings/first-screen/budget-words.ts";
 import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
 import { partLabel } from "../../../findings/first-screen/words.ts";
 import { countIn, lasting } from "../../../findings/form/cells.ts";
@@ -192,9 +192,7 @@ const budgetedLagMs = (result: Result, queue: string): number =>
   Math.min(
     ...(result.goals ?? [])
       .filter(
-        (goal) =>
-          budgetFigure(figureOfGoal(result, goal))?.ofLateness &&
-          (budgetOf(result, goal)?.queue ?? queue) === queue,
+        (goal) => budgetFigure(goal.figure)?.ofLateness && (budgetOf(result, goal)?.queue ?? queue) === queue,
       )
       .map((goal) => Math.min(LAG_MIN_MS.queue, (goal.unit === "ms" && goal.max) || Infinity)),
   );

@@ -1,5 +1,5 @@
 import { greatest, max, quantile, sort } from "d3-array";
-import { budgetOf, figureOfGoal, stepsOfGoal, usedOf } from "../../../findings/first-screen/budget-words.ts";
+import { budgetOf, stepsOfGoal, usedOf } from "../../../findings/first-screen/budget-words.ts";
 import { requestNoun } from "../../../findings/first-screen/words.ts";
 import { lasting } from "../../../findings/form/cells.ts";
 import { impactsOf } from "../../../findings/form/impact.ts";
@@ -50,7 +50,7 @@ interface Curve {
 }
 
 const latencyGoals = (result: Result): Goal[] =>
-  (result.goals ?? []).filter((goal) => ["latency", "meanLatency"].includes(figureOfGoal(result, goal)));
+  (result.goals ?? []).filter((goal) => ["latency", "meanLatency"].includes(goal.figure));
 
 /** Whether the run has a latency budget, or very slow responses. */
 export const needsLatency = (result: Result): boolean =>

@@ -5,7 +5,6 @@ import { regionName } from "../../../findings/first-screen/words.ts";
 import { hits, maskingOf } from "../../../findings/form/reactions.ts";
 import { count } from "../../../findings/run/count-text.ts";
 import { actsOn, hasTrait, takesCampuses } from "../../../result/fault-traits.ts";
-import { hitOf } from "../../../result/json/older-incidents.ts";
 import { scenarioList } from "../../../result/resolved.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";
@@ -166,7 +165,7 @@ function failedLane(
 
 /** The sets that masking should avoid. It cannot help if a service fails in all sets. */
 function brokenSets(result: Result, all: readonly string[], incident: Incident): string[] {
-  const { sets, shards } = hitOf(result, incident);
+  const { sets, shards } = incident.hit;
   if (actsOn(incident, "setDatabase") || (takesCampuses(incident.kind) && hasPackets(result))) return sets;
   const broken = shards.flatMap(({ set, isWhole }) => (isWhole ? (set ?? []) : []));
   return hasTrait(incident, "stops servers", "degrades servers") && broken.length < all.length ? broken : [];

@@ -5,7 +5,6 @@ import { utilisation } from "../../../findings/form/cells.ts";
 import { reroutingOf } from "../../../findings/form/reactions.ts";
 import { directionId, hasDirection, parseDirection } from "../../../result/component-id.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
-import { hitOf } from "../../../result/json/older-incidents.ts";
 import { bandwidthText } from "../../../result/number-text.ts";
 import { busiestOf, utilisationRows } from "../../../result/parts/utilisation.ts";
 import { scenarioList, textMember } from "../../../result/resolved.ts";
@@ -70,7 +69,7 @@ function routeStrip(result: Result, faults: readonly FaultGroup[], route: Route)
     path,
   }));
   const isSplit = ({ kind }: Incident) => hasTrait({ kind }, "partitions region");
-  const hitsPath = (incident: Incident, path = "") => hitOf(result, incident).lines.includes(path);
+  const hitsPath = (incident: Incident, path = "") => incident.hit.lines.includes(path);
   const reactions = faultsWith(result, faults, (incident) =>
     uses.some((use) => hitsPath(incident, use.path) && overlaps(use, spanOf(result, incident))),
   )

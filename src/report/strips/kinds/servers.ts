@@ -77,7 +77,7 @@ const partsOf = ({ series }: Result, name: string): string[] =>
 
 /** Whether a fault hit servers that health checks could remove. A masked set has a strip of its own. */
 function hitsServersOf(name: string, { kind, part, hit, removals = [], maskedSets }: Incident): boolean {
-  if (hit === undefined || maskedSets !== undefined) return false;
+  if (hit.isInferred || maskedSets !== undefined) return false;
   if (removals.some(({ service }) => service === name)) return true;
   return part === name && (hasTrait({ kind }, "stops servers") || hit.portion?.unit === "server");
 }
@@ -89,7 +89,7 @@ function failedServers(result: Result, name: string, fault: FaultGroup): number 
   const periods = serverPeriods(result, name);
   const { serving = 0, failed = 0 } = periods.findLast(({ fromMs }) => fromMs <= fault.atMs) ?? {};
   return sum(own, ({ hit }) => {
-    const { unit, count = 1, of = 1 } = hit?.portion ?? {};
+    const { unit, count = 1, of = 1 } = hit.portion ?? {};
     return unit === "server" ? count : ((serving + failed) * count) / of;
   });
 }

@@ -8,7 +8,6 @@ import { explanationMarkup, notesMarkup } from "../../../report/form-markup.ts";
 import { withCode } from "../../../report/markup.ts";
 import { tableMarkup } from "../../../report/table-markup.ts";
 import { withNbsp } from "../../../report/words.ts";
-import { ownFaultName } from "../../../result/json/older-members.ts";
 import { durationText } from "../../../result/number-text.ts";
 import type { Result } from "../../../result/result.ts";
 import type { Column, Line } from "../../../result/schema/form.ts";
@@ -136,7 +135,7 @@ function faultNames(result: Result, { event, atMs, part }: TimelineEntry): strin
   if (event !== "fault") return "";
   const simultaneous = (result.incidents ?? []).filter((incident) => incident.atMs === atMs);
   const ofPart = simultaneous.filter((incident) => incident.part === part);
-  const names = (ofPart.length > 0 ? ofPart : simultaneous).map((incident) => ownFaultName(result, incident));
+  const names = (ofPart.length > 0 ? ofPart : simultaneous).map(({ name }) => name);
   return quotedList([...new Set(names.filter(Boolean))]);
 }
 

@@ -1,3 +1,4 @@
+import type { FaultKind } from "../fault-traits.ts";
 import type { FaultWords } from "../result.ts";
 
 /** For faults that can slow a part down, make it fail, or both. */
@@ -5,8 +6,7 @@ const GRAY = "* is slow, or fails";
 
 export const kind = (one: string, many: string, happens: string): FaultWords => ({ one, many, happens });
 
-/** Words for kinds of faults in results that lack them. New kinds bring their own. */
-export const OLDER = {
+export const FAULT_NOUNS: Readonly<Record<FaultKind, FaultWords>> = {
   cutLine: kind("cut line", "cut lines", "the line * is cut"),
   flapLine: kind("flapping line", "flapping lines", "the line * fails again and again"),
   degradeLine: kind("degraded line", "degraded lines", "the line * is degraded"),
@@ -49,4 +49,7 @@ export const OLDER = {
   ),
   loseBroker: kind("broker outage", "broker outages", "a broker of * is down"),
   loseIdc: kind("data centre outage", "data centre outages", "data centre * is down"),
+  isolateCampus: kind("isolated data centre", "isolated data centres", "data centre * is isolated"),
+  loseRegion: kind("region outage", "region outages", "region * is down"),
+  lockTable: kind("locked table", "locked tables", "a table of * is locked"),
 };

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { OTHER_LEADER, SAME_LEADER, withFacts } from "../../../src/result/derived/event-facts.ts";
+import { OTHER_LEADER, SAME_LEADER } from "../../../src/result/derived/event-facts.ts";
+import { withFacts } from "../../../src/result/migration/events.ts";
 import type { TimelineEvent } from "../../../src/result/result.ts";
 
 const event = (kind: TimelineEvent["kind"], text: string): TimelineEvent => ({
