@@ -1,6 +1,7 @@
 import { count, least, maxIndex, median } from "d3-array";
 import { answersMin } from "../result/measured/simulated-figure.ts";
-import type { Result, Step } from "../result/result.ts";
+import type { Quantiles, Result, Step } from "../result/result.ts";
+import { type SourcedNumber, sumAt } from "../result/text/message.ts";
 
 /** A quantile, or the mean, that a result has for each window. */
 export interface Statistic {
@@ -10,8 +11,16 @@ export interface Statistic {
   /** The end of its name in `series.latency`. */
   readonly metric: string;
   /** Its name in `latencyMs`, if it is recorded for the whole run. */
-  readonly total?: string;
+  readonly total?: keyof Quantiles;
 }
+
+/** A statistic of the whole run [ms]. */
+export const latencyOfRun = (
+  result: Result,
+  step: string,
+  side: "client" | "service",
+  name: keyof Quantiles,
+): SourcedNumber => sumAt(result, "latencyMs", step, side, name);
 
 /** The quantiles that rows show, the highest first. */
 export const QUANTILES = [

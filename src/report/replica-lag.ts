@@ -43,5 +43,5 @@ function servingLag(result: Result, replica: string, outages: readonly Span[] = 
     const isDown = outages.some(({ fromMs, toMs }) => overlaps(window, { fromMs, toMs: toMs + catchUpMs }));
     return isDown ? null : recorded[w];
   });
-  return { values, path: ["series", "parts", "replicas", replica, lagMaxMs ? "lagMaxMs" : "lagMs"] };
+  return { values, path: ["series", "parts", "replicas", replica, lagMaxMs ? "lagMaxMs" : "lagMs"] as const };
 }

@@ -15,7 +15,7 @@ interface Times {
  */
 export function timesOf(result: Result, step: Step, quantile: "p50" | "p99"): Times | undefined {
   if (hasPackets(result) || result.latencyMs[step].service.count === 0) return undefined;
-  const latency = (clock: string) => sumAt(result, "latencyMs", step, clock, quantile);
+  const latency = (clock: "client" | "service") => sumAt(result, "latencyMs", step, clock, quantile);
   return { user: latency("client"), servers: latency("service") };
 }
 

@@ -29,7 +29,10 @@ const EXACT = 0.05;
 export function peakOf(result: Result, ...steps: [Step, ...Step[]]): FormattedNumber {
   if (steps.some((step) => result.curvePeakRps?.steps[step] === undefined))
     return perSecond(measuredPeak(result, steps));
-  const peak = sumAt(result, "curvePeakRps", ...(steps.length === 1 ? ["steps", steps[0]] : ["all"]));
+  const peak =
+    steps.length === 1
+      ? sumAt(result, "curvePeakRps", "steps", steps[0])
+      : sumAt(result, "curvePeakRps", "all");
   return withText(peak, (rps) => (rps < 100 ? countText(rps) : countWithDigits(rps, 3)));
 }
 

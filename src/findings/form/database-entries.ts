@@ -1,12 +1,12 @@
-import type { Result } from "../../result/result.ts";
-import { minus, msg, type Sentence, sumAt, withTimeText } from "../../result/text/message.ts";
+import type { Result, TimelineEvent } from "../../result/result.ts";
+import { minus, msg, type PathIn, type Sentence, sumAt, withTimeText } from "../../result/text/message.ts";
 import { placeName } from "../first-screen/words.ts";
 import { countIn, lasting } from "./cells.ts";
 
 /** The failovers of named databases, their commits without a replica, and their replicas' lag, as entries of the timeline. */
 export function databaseEntries(result: Result) {
   return result.timeline.flatMap(({ kind, part, instance, untilMs, lostWrites, text: why }, place) => {
-    const figure = (key: string) => sumAt(result, "timeline", place, key);
+    const figure = (...path: PathIn<TimelineEvent>) => sumAt(result, "timeline", place, ...path);
     const entry = (event: "failover" | "replicaLag", time: "atMs" | "untilMs", text: Sentence) => ({
       event,
       atMs: figure(time).value,

@@ -4,7 +4,7 @@ import { hasTrait } from "../../result/fault-traits.ts";
 import { queueMessagesText } from "../../result/figures/metric-text.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import { isJsonRecord, routeOfLine, scenarioValue } from "../../result/resolved.ts";
-import type { Result } from "../../result/result.ts";
+import type { Incident, Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { listText } from "../../result/text/listed.ts";
 import {
@@ -12,6 +12,7 @@ import {
   joined,
   maxAt,
   msg,
+  type PathIn,
   plus,
   type Sentence,
   sumAt,
@@ -66,7 +67,7 @@ function holdDownText(result: Result, { places: [place = 0], untilMs }: FaultGro
   const route = routeOfLine(result, part);
   const backMs = returnedAfterMs === null ? result.clock.endedMs : atMs + returnedAfterMs;
   if (untilMs === null || untilMs >= backMs || route?.holdDown === 0) return [];
-  const time = (member: string) => sumAt(result, "incidents", place, member);
+  const time = (...path: PathIn<Incident>) => sumAt(result, "incidents", place, ...path);
   const back =
     returnedAfterMs === null
       ? []

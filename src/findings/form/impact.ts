@@ -4,7 +4,7 @@ import { type LatencyLimit, repeatedMessages, slowerThan } from "../../result/de
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import { scenarioValue } from "../../result/resolved.ts";
-import type { Result } from "../../result/result.ts";
+import type { Result, StepCounts } from "../../result/result.ts";
 import type { Line } from "../../result/schema/form.ts";
 import { hasPackets, usedSteps } from "../../result/steps.ts";
 import {
@@ -12,6 +12,7 @@ import {
   dividedBy,
   minus,
   msg,
+  type PathIn,
   plus,
   type Sentence,
   type SourcedNumber,
@@ -140,7 +141,7 @@ function ofMessages(result: Result): CountedImpact[] {
       of: sumAt(result, "books", queue, "owed"),
       what: msg`${messagesOf(result, queue)} ${how}`,
     });
-    const counted = (name: string) =>
+    const counted = (name: "late" | "missing") =>
       isGala ? sumAt(result, "money", `${name}Credits`) : sumAt(result, "books", queue, name);
     return present([
       impact("missing", counted("missing"), [lossWords(result, queue) ?? "still unprocessed at the end"]),
@@ -158,7 +159,7 @@ export const WAITED_LABEL = msg`responses slower than ${lasting(constant(LONG_MS
 
 /** Answers that were slow, lacked something, or took several attempts. */
 function ofAnswers(result: Result): CountedImpact[] {
-  const total = (...path: string[]) => sumAt(result, "totals", "*", ...path);
+  const total = (...path: PathIn<StepCounts>) => sumAt(result, "totals", "*", ...path);
   const of = total("answered", "*");
   // Requests whose work alone takes that long have no count of waits.
   const waiting = usedSteps(result).filter((step) => result.totals[step].waited);
@@ -224,7 +225,7 @@ export function besideLines(result: Result): Line[] {
   const { step } = judgementOf(result).who;
   return (result.reruns ?? []).flatMap(({ series, what: name, missed }, at): Line[] => {
     if (series?.[step] === undefined || name === undefined) return [];
-    const total = (counts: string) => sumAt(result, "reruns", at, "series", step, counts);
+    const total = (counts: "answered" | "unanswered") => sumAt(result, "reruns", at, "series", step, counts);
     const share = dividedBy(total("unanswered"), plus(total("answered"), total("unanswered")));
     const goals = `${missed.length} budget${missed.length === 1 ? "" : "s"}`;
     const text = msg`“${{ name }}”: ${{ name: goals }} missed, and ${percent(share)} of ${requestNoun(result, step)} were errors`;

@@ -11,9 +11,9 @@ import {
   constant,
   dividedBy,
   joined,
-  type Key,
   minus,
   msg,
+  type PathIn,
   plus,
   type Sentence,
   type SourcedNumber,
@@ -74,7 +74,7 @@ function faultsWithoutIncident(result: Result): Moment[] {
 function durationOf(result: Result, index: number): Sentence {
   const incident = result.incidents?.[index] as Incident;
   const { updatedAfterMs, untilMs } = incident;
-  const time = (name: string) => sumAt(result, "incidents", index, name);
+  const time = (...path: PathIn<Incident>) => sumAt(result, "incidents", index, ...path);
   const isRollingUpdate = updatedAfterMs !== undefined;
   if (isRollingUpdate) {
     if (updatedAfterMs === null) return [", not finished when the run ends"];
@@ -113,15 +113,15 @@ function fatesOf(result: Result, indexes: readonly number[]): Sentence[] {
   const queue = incidents.find((_, index) => indexes.includes(index))?.part;
   if (indexes.length !== 1 || queue === undefined || books?.[queue] === undefined) return [];
   if (incidents.filter(({ part }) => part === queue).length !== 1) return [];
-  return Object.entries(FATES)
-    .map(([member, words]) => ({ count: sumAt(result, "books", queue, member), words }))
+  return (Object.keys(FATES) as (keyof typeof FATES)[])
+    .map((member) => ({ count: sumAt(result, "books", queue, member), words: FATES[member] }))
     .filter(({ count }) => count.value !== 0)
     .map(({ count, words }) => msg`${countIn(result, count, roundedCountText)} ${words}`);
 }
 
 /** The total impact of the incidents at these indexes. */
 function impactTexts(result: Result, indexes: readonly number[]): Sentence[] {
-  const countedText = (words: string, ...path: Key[]): Sentence[] => {
+  const countedText = (words: string, ...path: PathIn<Incident>): Sentence[] => {
     const count = totalOf(result, indexes, ...path);
     return count.value > 0 ? [msg`${approximateCountIn(result, count)} ${words}`] : [];
   };
@@ -161,7 +161,7 @@ function countedNoun(result: Result): string {
 }
 
 /** Adds up a count of some incidents. Simultaneous faults of one component count the same requests, so only the first is taken. */
-const totalOf = (result: Result, indexes: readonly number[], ...path: Key[]): SourcedNumber =>
+const totalOf = (result: Result, indexes: readonly number[], ...path: PathIn<Incident>): SourcedNumber =>
   groups(indexes, (index) => result.incidents?.[index]?.part)
     .map(([, [first = 0]]) => sumAt(result, "incidents", first, ...path))
     .reduce(plus);

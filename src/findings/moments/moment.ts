@@ -1,5 +1,5 @@
 import type { Spell } from "../../result/derived/spells.ts";
-import type { Result } from "../../result/result.ts";
+import type { Result, StepSeries } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { hasPackets } from "../../result/steps.ts";
 import {
@@ -84,7 +84,7 @@ export const windowAt = ({ series }: Result, atMs: number): number =>
 export function requests(
   result: Result,
   span: readonly [number, number],
-  ...outcomes: readonly string[]
+  ...outcomes: readonly (keyof StepSeries)[]
 ): SourcedNumber {
   return outcomes.map((name) => sumAt(result, "series", "steps", "*", name, span)).reduce(plus);
 }

@@ -8,8 +8,8 @@ import { hasPackets } from "../../result/steps.ts";
 import {
   constant,
   dividedBy,
-  type Key,
   minus,
+  type PathIn,
   plus,
   type SourcedNumber,
   sumAt,
@@ -85,8 +85,8 @@ type CountsPath =
  * @param k the scale of that run, 1/k
  */
 export function accountAt(result: Result, path: CountsPath, counts: TrialCounts, k: number): Account {
-  const count = (...keys: Key[]) => sumAt(result, ...path, ...keys);
-  const countIf = (isKnown: boolean, ...keys: Key[]) => (isKnown ? count(...keys) : undefined);
+  const count = (...keys: PathIn<TrialCounts>) => sumAt(result, ...path, ...keys);
+  const countIf = (isKnown: boolean, ...keys: PathIn<TrialCounts>) => (isKnown ? count(...keys) : undefined);
   // A count of 0 is not stored. So `messages` must show that a release counted missing and repeated messages at all.
   const hasMessages = counts.messages !== undefined;
   return {

@@ -176,7 +176,7 @@ export const hasRetries = ({ services = {}, scale }: Result): boolean =>
   Object.values(services).some(({ calls, tries }) => tries - calls >= REPORTED_MIN * scale.k);
 
 export function hasRetriesByUsers(result: Result): boolean {
-  const all = (name: string) => sumAt(result, "totals", "*", name).value;
+  const all = (name: "attempts" | "offered") => sumAt(result, "totals", "*", name).value;
   return (
     all("attempts") - all("offered") >=
     Math.max(REPORTED_MIN * result.scale.k, LOSS_SHARES.some * all("offered"))

@@ -133,7 +133,7 @@ export function estimatedImpact(result: Result, fault: FaultGroup, kind?: FaultI
 /** When the fault at this index ended, or a rolling update had replaced all servers; undefined if that was not within the run. */
 export function endOfFault(result: Result, place: number): SourcedNumber | undefined {
   const { untilMs = null, updatedAfterMs } = result.incidents?.[place] ?? {};
-  const at = (name: string) => sumAt(result, "incidents", place, name);
+  const at = (name: "atMs" | "untilMs" | "updatedAfterMs") => sumAt(result, "incidents", place, name);
   if (updatedAfterMs != null) return plus(at("atMs"), at("updatedAfterMs"));
   return untilMs === null ? undefined : at("untilMs");
 }

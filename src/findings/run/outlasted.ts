@@ -28,7 +28,7 @@ export function recoveryIn(result: Result, at: number): SourcedNumber | undefine
 
 /** The time of the last frame of a step's round. */
 export function endOfRound(result: Result, step: string, place: number): SourcedNumber {
-  const round = ["scenario", "resolved", "traffic", step, "rounds", place];
+  const round = ["scenario", "resolved", "traffic", step, "rounds", place] as const;
   return plus(sumAt(result, ...round, "at"), maxAt(result, ...round, "frames", "*", "after"));
 }
 
@@ -37,7 +37,7 @@ export function endOfSpikes(result: Result, set: readonly string[]): SourcedNumb
   const parts = set.map((change) => /^traffic\.([^.]+)\.(rounds|background)\.(\d+)\./.exec(change));
   if (parts.includes(null)) return undefined;
   const ends = stepsOf(result).flatMap((step) => {
-    const curve = ["scenario", "resolved", "traffic", step];
+    const curve = ["scenario", "resolved", "traffic", step] as const;
     const rounds = scenarioList(result, "traffic", step, "rounds").map((_, place) =>
       endOfRound(result, step, place),
     );

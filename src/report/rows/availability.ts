@@ -98,7 +98,7 @@ function rateOf(result: Result, name: string, counts: Counts, windowMs: number):
 /** The kinds of requests whose retries were a noticeable load. */
 function retries(result: Result, axis: Span, windowMs: number): RowGroup[] {
   const rows = usedSteps(result).flatMap((step): Row[] => {
-    const total = (name: string) => sumAt(result, "totals", step, name);
+    const total = (name: "attempts" | "offered") => sumAt(result, "totals", step, name);
     const each = dividedBy(total("attempts"), total("offered"));
     if (each.value < AMPLIFIED) return [];
     const curves = SENT.map(({ counts, name, colour }) => ({
@@ -174,7 +174,8 @@ function besides(result: Result, axis: Span, windowMs: number): RowGroup[] {
     const rows = usedSteps(result).flatMap((step) => {
       const counts = series[step];
       if (counts === undefined) return [];
-      const total = (name: string) => sumAt(result, "reruns", place, "series", step, name);
+      const total = (name: "answered" | "unanswered" | "degraded") =>
+        sumAt(result, "reruns", place, "series", step, name);
       const all = plus(total("answered"), total("unanswered"));
       const errors = errorCountsByEnd(counts.answered, counts.unanswered, trafficEnd(result));
       return {

@@ -3,8 +3,9 @@ import { durationText } from "../../result/number-text.ts";
 import type { Result, Step } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { usedSteps } from "../../result/steps.ts";
-import { type Sentence, sumAt, withText } from "../../result/text/message.ts";
+import { type Sentence, withText } from "../../result/text/message.ts";
 import {
+  latencyOfRun,
   QUANTILES,
   type Quantile,
   quantileOverTime,
@@ -98,7 +99,5 @@ function rowOf(view: View, step: Step, side: Side, compared: Quantile, axis: Spa
 
 const figuresOf = (result: Result, step: Step, side: Side): Sentence[] =>
   answeredSteps(result, side).includes(step)
-    ? HEADS.map((name) => [
-        withText(sumAt(result, "latencyMs", step, side, name), (ms) => durationText(ms, 2)),
-      ])
+    ? HEADS.map((name) => [withText(latencyOfRun(result, step, side, name), (ms) => durationText(ms, 2))])
     : [];

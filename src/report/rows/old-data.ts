@@ -3,7 +3,7 @@ import { countText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { hasPackets } from "../../result/steps.ts";
-import { type Sentence, sumAt } from "../../result/text/message.ts";
+import { type Path, type Sentence, sumAt } from "../../result/text/message.ts";
 import { html } from "../markup.ts";
 import { replicaLagsOf } from "../replica-lag.ts";
 import type { View } from "../view.ts";
@@ -49,8 +49,9 @@ function reads(view: View, axis: Span): RowGroup {
   ];
   const figuresOf = (run: Result): Sentence[] =>
     recorded.map(({ metric }) => {
-      const path = metric === "oldReads" ? ["series", "parts", "staleness", "all"] : ["staleness"];
-      return readsOf(run, metric) ? [countIn(run, sumAt(run, ...path, metric), countText)] : [];
+      const path: Path =
+        metric === "oldReads" ? ["series", "parts", "staleness", "all", metric] : ["staleness", metric];
+      return readsOf(run, metric) ? [countIn(run, sumAt(run, ...path), countText)] : [];
     });
   const row: Row = {
     name: hasPackets(result) ? "reads of replicas" : "all reads",

@@ -61,7 +61,7 @@ function faultTable(result: Result): Markup | null {
         ? "A request is affected if its set failed, or is reached over the failed line."
         : "Faults are numbered as on the time axis.",
       columns: {
-        began: (path) => [withTimeText(result, sumAt(result, ...path, "atMs"))],
+        began: ([, place]) => [withTimeText(result, sumAt(result, "incidents", Number(place), "atMs"))],
         lasted: (path) => {
           const { atMs, untilMs } = groupAt(path);
           const [{ updatedAfterMs = null } = {}] = incidentsAt(path);

@@ -12,7 +12,9 @@ import { counted } from "../words.ts";
 
 /** Each rung of the ladders: where and how long it was taken, and the requests that it cost. */
 export function rungTable({ result }: View): Markup | null {
-  const rungs = sort(membersAt(result, "ladder"), (rung) => -sumAt(result, ...rung, "requests").value);
+  const countOf = ([, place]: readonly unknown[], name: "requests" | "parts") =>
+    sumAt(result, "ladder", Number(place), name);
+  const rungs = sort(membersAt(result, "ladder"), (rung) => -countOf(rung, "requests").value);
   if (rungs.length === 0) return null;
   if (result.ladder?.every(({ taken }) => taken === 0)) return html`<p>No feature was turned off.</p>`;
   return tableMarkup({
@@ -22,8 +24,8 @@ export function rungTable({ result }: View): Markup | null {
         "degradation rule": "rung",
         where: ([, place]) => placesText(result, Number(place)),
         "turned off for": (rung) =>
-          sumAt(result, ...rung, "parts").value === 0 ? "–" : cellAt(result, [...rung, "heldMs"]),
-        "degraded requests": (rung) => [countIn(result, sumAt(result, ...rung, "requests"), countText)],
+          countOf(rung, "parts").value === 0 ? "–" : cellAt(result, [...rung, "heldMs"]),
+        "degraded requests": (rung) => [countIn(result, countOf(rung, "requests"), countText)],
       },
     }),
     style: "numbers",

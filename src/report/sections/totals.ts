@@ -4,7 +4,7 @@ import { hasScaling } from "../../result/resolved.ts";
 import { amountText, costText } from "../../result/schema/bill.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { membersAt, memberTable, schemaTable } from "../../result/text/member-table.ts";
-import { msg, sumAt, withText } from "../../result/text/message.ts";
+import { msg, type PathIn, sumAt, withText } from "../../result/text/message.ts";
 import { firstRows, type ReportTable } from "../../result/text/report-table.ts";
 import { html, type Markup } from "../markup.ts";
 import { rightAgain } from "../right-again.ts";
@@ -12,6 +12,8 @@ import { sentence, warmUp } from "../sentence.ts";
 import { tableMarkup } from "../table-markup.ts";
 import type { View } from "../view.ts";
 import { countLabel } from "../words.ts";
+
+type InMoney = PathIn<View["result"]["money"]>;
 
 const ROWS_MAX = 60;
 const WHOLE_RUN = "Totals of the whole run.";
@@ -25,13 +27,12 @@ export function money(view: View): Markup | null {
   if (!hasPackets(result)) return null;
   const { packets, violations } = result.money;
   if (packets === 0 && violations.length === 0) return html`<p>No packet was created in this run.</p>`;
-  const figure = (name: string, text: (value: number) => string) =>
-    withText(sumAt(result, "money", name), text);
-  const amount = (name: string) => figure(name, moneyText);
-  const count = (name: string) => countIn(result, sumAt(result, "money", name), countText);
+  const figure = (...path: InMoney) => sumAt(result, "money", ...path);
+  const amount = (...path: InMoney) => withText(figure(...path), moneyText);
+  const count = (...path: InMoney) => countIn(result, figure(...path), countText);
   const refunded = result.money.refundedFen > 0 ? msg` + ${amount("refundedFen")} refunded` : "";
   const ledger = msg`In rounded amounts: ${amount("createdFen")} put in ≈ ${amount("openedFen")} opened${refunded} + ${amount("remainingFen")} still in packets.`;
-  const payments = msg`${count("credits")} payments reached wallets: ${count("lateCredits")} later than ${figure("allowedLagMs", durationText)}, ${count("repaired")} through reconciliation. Missing at the end: ${count("missingCredits")}.`;
+  const payments = msg`${count("credits")} payments reached wallets: ${count("lateCredits")} later than ${withText(figure("allowedLagMs"), durationText)}, ${count("repaired")} through reconciliation. Missing at the end: ${count("missingCredits")}.`;
   const audit =
     violations.length === 0
       ? html`<p><b>The money adds up exactly.</b> ${sentence(ledger)}</p>`

@@ -4,8 +4,9 @@
  *
  * Older results know only when requests ended. The stragglers after the end of the traffic are not typical, so they count in its last window.
  */
+
 import { range, sum } from "d3-array";
-import type { Result, Step } from "../result.ts";
+import type { Result, Step, StepSeries } from "../result.ts";
 import { dividedBy, plus, type SourcedNumber, sumAt } from "../text/message.ts";
 import { offeredUntil } from "./loss-windows.ts";
 import type { Spell } from "./spells.ts";
@@ -67,7 +68,7 @@ export function errorsIn(
 function totalsIn(result: Result, step: Step, spell: Spell): Record<keyof ErrorCounts, SourcedNumber> {
   const { steps, unanswered } = result.series;
   const windows: Spell = spell[1] < trafficEnd(result, step) ? spell : [spell[0], steps[step].offered.length];
-  const total = (name: string) => sumAt(result, "series", "steps", step, name, windows);
+  const total = (name: keyof StepSeries) => sumAt(result, "series", "steps", step, name, windows);
   if (unanswered !== undefined)
     return { requests: total("offered"), errors: sumAt(result, "series", "unanswered", step, windows) };
   const errors = lostIn(result, step, windows);

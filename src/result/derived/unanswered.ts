@@ -1,5 +1,5 @@
-import type { Result, Step } from "../result.ts";
-import { dividedBy, plus, type SourcedNumber, sumAt } from "../text/message.ts";
+import type { Result, Step, StepCounts, StepSeries } from "../result.ts";
+import { dividedBy, type PathIn, plus, type SourcedNumber, sumAt } from "../text/message.ts";
 
 /** Requests that still wait at the end of a complete run are errors. In a run that was cut short, their outcome is unknown. */
 type Ending = Pick<Result, "series" | "complete">;
@@ -19,7 +19,7 @@ export function unansweredRequests(result: Result, step = "*"): SourcedNumber {
 
 /** The share of requests that are no errors. @param step default: all steps */
 export function availabilityOf(result: Result, step = "*"): SourcedNumber {
-  const total = (...path: string[]) => sumAt(result, "totals", step, ...path);
+  const total = (...path: PathIn<StepCounts>) => sumAt(result, "totals", step, ...path);
   const answered = total("answered", "*");
   return dividedBy(result.complete ? answered : plus(answered, total("inFlight")), total("offered"));
 }
@@ -81,7 +81,7 @@ const LONG_MS = 60_000;
 
 /** Unanswered requests of a step in a range of windows. */
 export function lostIn(result: Result, step: Step, [from, to]: readonly [number, number]): SourcedNumber {
-  const countOf = (name: string, first = from) =>
+  const countOf = (name: keyof StepSeries, first = from) =>
     sumAt(result, "series", "steps", step, name, [first, to] as const);
   const lost = plus(countOf("refused"), countOf("failed"));
   const hasEnd = result.complete && to >= result.series.steps[step].inFlight.length;

@@ -4,7 +4,7 @@ import type { FigureUnit } from "../figures/figure.ts";
 import type { Result } from "../result.ts";
 import { figureText } from "./figure-text.ts";
 import { listText } from "./listed.ts";
-import { joined, sumAt, withText, withTimeText } from "./message.ts";
+import { joined, pathText, withText, withTimeText } from "./message.ts";
 import type { ReportCell, ReportTable } from "./report-table.ts";
 
 type Path = readonly (string | number)[];
@@ -62,7 +62,7 @@ export function cellAt(result: Result, path: Path): ReportCell {
     );
   }
   if (typeof value !== "number") return [{ name: String(value) }];
-  const at = sumAt(result, ...path);
+  const at = { value, from: pathText(path) };
   if (/^(?:at|until)Ms$|AtMs$/.test(key)) return value === 0 ? "always" : [withTimeText(result, at)];
   return [withText(at, (number) => figureText(number, unitAt(path)))];
 }

@@ -66,15 +66,36 @@ export function joined(all: readonly Sentence[], between = "; "): Sentence {
 }
 
 /** A member's name, an index, `*` for all members, or a range of windows. */
-export type Key = string | number | readonly [from: number, to: number];
+type Key = string | number | readonly [from: number, to: number];
+
+/**
+ * The paths from a value to its numbers, or to lists of numbers. Only the names that a scenario chooses, such as those of request types and
+ * components, may be any text. So a wrong name of a member does not compile.
+ */
+export type PathIn<T> = T extends number | boolean
+  ? readonly []
+  : T extends readonly (infer Item)[]
+    ? (Item extends number ? readonly [] : never) | readonly [Exclude<Key, string> | "*", ...PathIn<Item>]
+    : T extends object
+      ? PathInMembers<T>
+      : never;
+
+type PathInMembers<T> = string extends keyof T
+  ? readonly [string, ...PathIn<T[string & keyof T]>]
+  : T[keyof T] extends number | null | readonly number[]
+    ? readonly [keyof T | "*", ...PathIn<T[keyof T]>]
+    : { [Name in keyof T]-?: readonly [Name, ...PathIn<T[Name]>] }[keyof T];
+
+/** The resolved scenario has no type, because other versions have other keys. */
+export type Path = PathIn<Omit<Result, "scenario">> | readonly ["scenario", "resolved", ...Key[]];
 
 /** The sum of all numbers at a path of the result; missing numbers count as 0. */
-export function sumAt(result: Result, ...path: readonly Key[]): SourcedNumber {
+export function sumAt(result: Result, ...path: Path): SourcedNumber {
   return { value: numbersAt(result, path).reduce((sum, value) => sum + value, 0), from: pathText(path) };
 }
 
 /** The largest number at a path of the result, or 0. */
-export function maxAt(result: Result, ...path: readonly Key[]): SourcedNumber {
+export function maxAt(result: Result, ...path: Path): SourcedNumber {
   const value = numbersAt(result, path).reduce((most, candidate) => Math.max(most, candidate), 0);
   return { value, from: `max(${pathText(path)})` };
 }
@@ -82,10 +103,10 @@ export function maxAt(result: Result, ...path: readonly Key[]): SourcedNumber {
 /** How many members at the `*` of a path have a number above or below a limit; without a limit, any value. */
 export function countAt(
   result: Result,
-  path: readonly Key[],
+  path: Path | readonly ["goals", "*"],
   limit?: readonly [sign: ">" | "<", than: number],
 ): SourcedNumber {
-  const star = path.indexOf("*");
+  const star = (path as readonly Key[]).indexOf("*");
   const [members = {}] = valuesAt(result, path.slice(0, star));
   const rest = path.slice(star + 1);
   const isCounted = (member: unknown): boolean => {

@@ -32,8 +32,8 @@ export function queueAndRetryChanges(scenario: Scenario, result: Result): Settin
 /** Fewer retries by users, if there were many: one, or none. */
 export function userRetryChanges(scenario: Scenario, result: Result): SettingChange[] {
   const { client, requests = {} } = scenario;
-  const [attempts, offered] = ["attempts", "offered"].map((name) => sumAt(result, "totals", "*", name).value);
-  if (!((attempts ?? 0) > COSTLY_ATTEMPTS * (offered ?? 0))) return [];
+  const total = (name: "attempts" | "offered") => sumAt(result, "totals", "*", name).value;
+  if (total("attempts") <= COSTLY_ATTEMPTS * total("offered")) return [];
   const own = Object.keys(requests).filter((step) => requests[step]?.retries !== undefined);
   const isUsual = own.length < Object.keys(requests).length || !hasOnlyCustomRequests(scenario);
   const most = Math.max(

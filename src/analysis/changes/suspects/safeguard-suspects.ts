@@ -102,7 +102,7 @@ export function retriesUnderSuspicion(scenario: Scenario, result: Result): Suspe
         : [];
     }),
   );
-  const total = (name: string) => sumAt(result, "totals", "*", name).value;
+  const total = (name: "attempts" | "offered") => sumAt(result, "totals", "*", name).value;
   const hasClientRetries = client.retries > 0 && total("attempts") > COSTLY_ATTEMPTS * total("offered");
   const all = [...ofServices, ...(hasClientRetries ? [{ from: "clients", set: "client.retries=0" }] : [])];
   const name = `the retries by ${listText([...new Set(all.map(({ from }) => from))])}`;

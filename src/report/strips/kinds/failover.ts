@@ -53,7 +53,7 @@ export const databaseStrips: StripSource = (result, faults) =>
       }),
     );
     const lane = writesLane(result, summed(result, "databases", [name], "writesRps"), outages);
-    const figure = (key: string) => sumAt(result, "databases", name, key);
+    const figure = (key: "rtoMs" | "rpoMs" | "lostWrites") => sumAt(result, "databases", name, key);
     return {
       ...startsOf(own, outages),
       kind: "failover",

@@ -138,7 +138,9 @@ function queueLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
     const name = { name: partLabel(result, queue) };
     const isDelayedBy = (fault: FaultGroup) =>
       observedDuring(result, fault).some(({ kind, of }) => kind === "late" && of === queue);
-    const caughtUp = sumAt(result, ...(hasPackets(result) ? ["money"] : ["books", queue]), "rightAgainAtMs");
+    const caughtUp = hasPackets(result)
+      ? sumAt(result, "money", "rightAgainAtMs")
+      : sumAt(result, "books", queue, "rightAgainAtMs");
     const common = {
       of: "queue" as const,
       faults: faults.filter((fault) => hits(result, fault, queue) || isDelayedBy(fault)),

@@ -11,6 +11,7 @@ import { figureText, sliceText } from "../../../result/text/figure-text.ts";
 import { msg, type Sentence, sumAt, withText } from "../../../result/text/message.ts";
 import { quantileText } from "../../../result/text/quantile-text.ts";
 import {
+  latencyOfRun,
   MEAN,
   nearestStatistic,
   QUANTILES,
@@ -183,7 +184,7 @@ function wholeRunFact(result: Result, { step, side, statistic, budget }: Curve):
     return budgetFact(result, step, budget);
   if (statistic.total === undefined) return undefined;
   return {
-    value: lasting(sumAt(result, "latencyMs", step, side, statistic.total)),
+    value: lasting(latencyOfRun(result, step, side, statistic.total)),
     tone: "served",
     what: msg`${metricName(result, step, side, statistic.name)}, over the whole run${fallsOnErrors ? " (errors are not counted)" : ""}`,
   };
