@@ -70,7 +70,7 @@ test("Two brokers that go down together are told apart.", () => {
   const [incident] = shop.incidents ?? [];
   if (incident === undefined) throw new Error("the shop has a fault");
   const faults = [0, 1].map((broker) => ({ kind: "loseBroker", queue: "mails", broker, at: incident.atMs }));
-  const incidents = faults.map(({ kind }) => ({ ...incident, kind, part: "mails" }));
+  const incidents = faults.map(({ kind }, fault) => ({ ...incident, fault, kind, part: "mails" }));
   const resolved = { ...(shop.scenario.resolved as object), faults };
   const result = { ...shop, incidents, scenario: { ...shop.scenario, resolved } };
   expect(incidents.map((one) => faultClause(result, one))).toEqual([

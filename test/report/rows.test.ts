@@ -173,7 +173,7 @@ describe("the heat map", () => {
 
   test("keeps the busiest of very many parts", () => {
     const sets = Object.fromEntries(
-      Array.from({ length: 80 }, (_, i) => [`set-${i}`, { utilisation: [i / 100] }]),
+      Array.from({ length: 80 }, (_, i) => [`set-${i}`, { logicUtilisation: [i / 100] }]),
     );
     const rows = rowsOf("load", { ...night, series: { ...night.series, parts: { sets } } });
     expect(rows.map(({ name }) => name)).toEqual(Object.keys(sets).slice(16));

@@ -110,7 +110,7 @@ export function sampleResult(changes: Partial<Result> = {}): Result {
       parts: {
         sets: {
           "set-01": { utilisation: [0.123456789], offeredRps: [12] },
-          "set-02": { utilisation: [0.5] },
+          "set-02": { utilisation: [0.5], logicUtilisation: [0.5] },
         },
       },
     },

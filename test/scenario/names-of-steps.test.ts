@@ -37,7 +37,18 @@ test.each([
   expect(hasPackets(result)).toBe(false);
   expect(result.totals.send.answered.full).toBeGreaterThan(70);
   expect(result.totals.send.offered).toBeLessThan(130);
-  expect(result.totals.grab.offered).toBe(0);
+  const { totals, simulated, latencyMs, histograms, series, network } = result;
+  for (const byStep of [
+    totals,
+    simulated,
+    latencyMs,
+    histograms,
+    series.steps,
+    series.latency,
+    network?.chain,
+  ])
+    expect(Object.keys(byStep ?? {})).toEqual(["send"]);
+  expect(result.money.packets).toBe(0);
 });
 
 test("With shakes, the name send is reserved.", () => {

@@ -43,14 +43,11 @@ export function migrated(stored: z.infer<typeof version1Schema>): Result {
 
 type Parts = Result["series"]["parts"];
 
-/** The `logicUtilisation` of a set was called `utilisation`. */
+/** As long as only the logic servers of a set could be saturated, its `utilisation` was theirs. */
 function migratedParts(parts: Parts): Parts {
-  const sets = Object.entries(parts.sets ?? {}).map(([set, metrics]) => {
-    const { utilisation, ...others } = metrics;
-    return [
-      set,
-      utilisation && !others.logicUtilisation ? { ...others, logicUtilisation: utilisation } : metrics,
-    ];
-  });
+  const sets = Object.entries(parts.sets ?? {}).map(([set, metrics]) => [
+    set,
+    metrics.utilisation ? { logicUtilisation: metrics.utilisation, ...metrics } : metrics,
+  ]);
   return parts.sets ? { ...parts, sets: Object.fromEntries(sets) } : parts;
 }

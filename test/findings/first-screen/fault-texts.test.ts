@@ -23,7 +23,7 @@ const fault = (atMs: number, part = "sz-sh-main"): Incident => ({
 });
 
 test("a partner that only answers later is called slow, not failing", () => {
-  const slow = { ...fault(0, "clearing"), kind: "grayPartner", text: "calls fail or take long" };
+  const slow = { ...fault(0, "clearing"), fault: 0, kind: "grayPartner", text: "calls fail or take long" };
   const sentenceOf = (members: object) =>
     faultSentence(
       {

@@ -46,9 +46,9 @@ test("steps.csv has a row a window and step, with clock and milliseconds", () =>
 test("a family's table has a column a metric with its unit, and leaves cells empty where a part lacks one", () => {
   expect(text(sampleResult(), "sets.csv")).toBe(
     [
-      "clock,fromMs [ms],part,offeredRps [1/s],utilisation [0..1]",
-      "2015-02-18T20:00:00,0,set-01,12,0.123456789",
-      "2015-02-18T20:00:00,0,set-02,,0.5",
+      "clock,fromMs [ms],part,logicUtilisation [0..1],offeredRps [1/s],utilisation [0..1]",
+      "2015-02-18T20:00:00,0,set-01,,12,0.123456789",
+      "2015-02-18T20:00:00,0,set-02,0.5,,0.5",
       "",
     ].join("\n"),
   );

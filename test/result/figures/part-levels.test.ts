@@ -9,7 +9,15 @@ const resultOf = (k: number, utilisation: number[], commitsRps: number) =>
     series: {
       fromMs: 0,
       partWindowMs: 10_000,
-      parts: { sets: { "set-00": { utilisation, commitsRps: utilisation.map(() => commitsRps) } } },
+      parts: {
+        sets: {
+          "set-00": {
+            utilisation,
+            logicUtilisation: utilisation,
+            commitsRps: utilisation.map(() => commitsRps),
+          },
+        },
+      },
     },
   }) as unknown as Result;
 const highest = (result: Result) => {

@@ -73,6 +73,6 @@ test("The utilisation of a set's logic servers, and the region of a cluster, get
       topology: { nodes: [{ id: "c", kind: "cluster", name: "c", in: "sz/mobile" }] },
     },
   );
-  expect(series.parts).toEqual({ sets: { "set-00": { logicUtilisation: [0.5] } } });
+  expect(series.parts).toEqual({ sets: { "set-00": { utilisation: [0.5], logicUtilisation: [0.5] } } });
   expect(topology.nodes).toMatchObject([{ in: "sz" }]);
 });
