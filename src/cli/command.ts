@@ -80,6 +80,12 @@ export function flag(args: Arguments, name: string): boolean {
   return args[name] === true;
 }
 
+/** @throws InputError if one of these options was given */
+export function refuseOptions(args: Arguments, names: readonly string[], why: string): void {
+  const given = names.find((name) => args[name] !== undefined);
+  if (given !== undefined) throw new InputError(`--${given}: ${why}`);
+}
+
 /** A positional that must be there. */
 export function positional(args: Arguments, name: string): string {
   const value = args[name];

@@ -13,27 +13,20 @@ interface RunFlags {
   overrides: readonly string[];
   from?: string | undefined;
   to?: string | undefined;
-  /** Whether `--advise` was given. */
-  advise?: boolean;
-  /** Whether `--attempts` was given. */
-  attempts?: boolean;
-  /** The file of `--beside`. */
-  beside?: string | undefined;
 }
 
 export const setFlags = (overrides: readonly string[]): string[] =>
   overrides.flatMap((set) => ["--set", set]);
 
 /** The command that repeats a run. It always contains seed and scale, even if they are the scenario's. */
-export function repeatCommand(flags: RunFlags): string {
-  const { file, seed, k, overrides, from, to, advise, attempts, beside } = flags;
-  const words = [`--seed=${seed}`];
-  if (k !== undefined) words.push("--scale", `1/${k}`);
-  words.push(...setFlags(overrides), ...statedFlags({ from, to }));
-  if (advise === true) words.push("--advise");
-  if (attempts === true) words.push("--attempts");
-  const besideText = beside === undefined ? "" : ` --beside ${fileWord(beside)}`;
-  return `${replayCommand(file, words)}${besideText}`;
+export function repeatCommand({ file, seed, k, overrides, from, to }: RunFlags): string {
+  const scale = k === undefined ? [] : ["--scale", `1/${k}`];
+  return replayCommand(file, [
+    `--seed=${seed}`,
+    ...scale,
+    ...setFlags(overrides),
+    ...statedFlags({ from, to }),
+  ]);
 }
 
 /** The command that runs a scenario with these options. */

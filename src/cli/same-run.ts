@@ -1,18 +1,15 @@
-import type { LabResult } from "../result/lab/lab-result.ts";
+import type { AnyResult } from "../result/diff/diff-results.ts";
 import type { Result } from "../result/result.ts";
 import { simulationHash } from "../result/simulation-hash.ts";
-
-type AnyResult = Result | LabResult;
-
-/** Hash of the simulated part of a scenario, which ignores names and budgets. */
-function simulationOf({ scenario }: AnyResult): string {
-  return simulationHash(scenario.resolved);
-}
 
 /** The first difference between two results other than their seeds, such as "another scale"; undefined if there is none. */
 export function otherThanSeed(result: AnyResult, other: AnyResult): string | undefined {
   const facts: readonly (readonly [string, unknown, unknown])[] = [
-    ["different scenarios", simulationOf(result), simulationOf(other)],
+    [
+      "different scenarios",
+      simulationHash(result.scenario.resolved),
+      simulationHash(other.scenario.resolved),
+    ],
     ...(result.kind === "architecture" && other.kind === "architecture" ? windowFacts(result, other) : []),
     ["different versions of hongbao", result.engine.version, other.engine.version],
   ];

@@ -18,6 +18,7 @@ import {
 } from "../scenario/scale/command-scale.ts";
 import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
 import { scale } from "../scenario/units/unit.ts";
+import { refuseOptions } from "./command.ts";
 import { InputError } from "./input-error.ts";
 import { parseWindow, type StatedWindow, statedFlags, WINDOW_NAMES } from "./options/window-options.ts";
 import { setFlags } from "./repeat-command.ts";
@@ -82,8 +83,7 @@ export function subjectOf<Kind extends AnyScenario>(
 ): Subject<Kind> {
   const scenario = architectureOf(opened.scenario);
   if (scenario === undefined) {
-    const option = WINDOW_NAMES.find((name) => stated[name] !== undefined);
-    if (option !== undefined) throw new InputError(`--${option}: not available for labs`);
+    refuseOptions(stated, WINDOW_NAMES, "not available for labs");
     return { ...opened, stated, statedK: undefined, window: {} };
   }
   const window = parseWindow(stated, scenario);

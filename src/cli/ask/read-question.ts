@@ -1,4 +1,3 @@
-import { join } from "node:path";
 import { QUESTIONS } from "../../analysis/ask/questions.ts";
 import { withGoals } from "../../analysis/experiment/budgets.ts";
 import { type ExperimentSetup, SEEDS_MAX, windowOf } from "../../analysis/search/base-run.ts";
@@ -15,12 +14,12 @@ import {
   positional,
   textOption,
 } from "../command.ts";
-import { nameOf } from "../files/standard-input.ts";
 import { folderForSomeFailures } from "../files/survey-folder.ts";
 import { InputError } from "../input-error.ts";
 import { alertInputs, refuseAlertInputs } from "../options/alert-inputs.ts";
 import { chosenFailures } from "../options/chosen-failures.ts";
 import { type ExecutionPlace, whereOption } from "../options/open-executor.ts";
+import { folderOption } from "../options/target-options.ts";
 import { statedWindow } from "../options/window-options.ts";
 import { type OpenedFile, openArchitecture, type Subject, subjectOf } from "../subject.ts";
 
@@ -61,7 +60,7 @@ export async function readQuestion(args: Arguments, { terminal, inputOf }: Conte
   if (!isSurvey && surveyOption !== undefined)
     throw new InputError(`--${surveyOption}: only for the question failures, not for ${question}`);
   const statedRuns = countOption(args, "runs");
-  const folder = textOption(args, "out") ?? join("reports", `${nameOf(file)}-ask`);
+  const folder = folderOption(args, file, "ask");
   const where = whereOption(args, terminal.env);
 
   const asWritten = openArchitecture(inputOf(file), listOption(args, "set"));

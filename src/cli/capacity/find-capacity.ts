@@ -5,11 +5,8 @@ import { findMix, type PricedMixes } from "../../analysis/capacity/mix/find-mix.
 import { atMostWork, inWholeWorkRange } from "../../analysis/capacity/most-work.ts";
 import { withOrder } from "../../analysis/capacity/order/with-order.ts";
 import { runAtLimit } from "../../analysis/capacity/run-at-limit.ts";
-import { SPARE_RUNS } from "../../analysis/capacity/run-limits.ts";
 import type { SearchContext } from "../../analysis/capacity/trying.ts";
 import { buildVersion } from "../../analysis/execute/build-version.ts";
-import { withRequired } from "../../analysis/experiment/budgets.ts";
-import { searchLimitsOf } from "../../analysis/experiment/left-to-gate.ts";
 import { Trials } from "../../analysis/search/trials.ts";
 import { ambiguityOf } from "../../result/capacity/ambiguity.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
@@ -39,24 +36,17 @@ export async function findCapacity(
   const { terminal } = context;
   const soFar = new SoFarFile(folder, terminal, context.isQuiet ? undefined : endProgress);
   await soFar.remove();
-  const searching: SearchContext = {
-    trials: new Trials(setup, {
-      version: buildVersion(),
-      store,
-      executor,
-      signal,
-      onFinding,
-      onStages: (names) => beginStages(names.map((name) => ({ name }))),
-      onSoFar: soFar.update,
-      onRun: soFar.update,
-    }),
-    limits: searchLimitsOf(withRequired(search.lowest, search.addedBudgets)),
-    runsMax: search.runsMax,
-    spareRuns: search.hasSpareRuns ? SPARE_RUNS : 0,
-    flags: search.flags,
-    command: search.command,
-    plan: search.plan,
-  };
+  const trials = new Trials(setup, {
+    version: buildVersion(),
+    store,
+    executor,
+    signal,
+    onFinding,
+    onStages: (names) => beginStages(names.map((name) => ({ name }))),
+    onSoFar: soFar.update,
+    onRun: soFar.update,
+  });
+  const searching: SearchContext = { ...search.terms, trials };
   const running =
     mixes === undefined ? limitOfRange(search, searching) : cheapestMix(search.ranges, mixes, searching);
   const outcome = await running.catch(async (error) => {

@@ -1,11 +1,12 @@
-import { join } from "node:path";
 import { runsBeside } from "../../analysis/capacity/find-load.ts";
 import { overridesForPlan } from "../../analysis/capacity/load-range.ts";
 import type { PricedMixes } from "../../analysis/capacity/mix/find-mix.ts";
-import { MIX_RUNS, RUNS } from "../../analysis/capacity/run-limits.ts";
+import { MIX_RUNS, RUNS, SPARE_RUNS } from "../../analysis/capacity/run-limits.ts";
 import { RUNS_MIN } from "../../analysis/capacity/search.ts";
+import type { SearchContext } from "../../analysis/capacity/trying.ts";
 import type { Window } from "../../analysis/execute/task.ts";
 import { goalsForQueues, withRequired } from "../../analysis/experiment/budgets.ts";
+import { searchLimitsOf } from "../../analysis/experiment/left-to-gate.ts";
 import type { ExperimentSetup } from "../../analysis/search/base-run.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import { mergeOverrides } from "../../result/override-path.ts";
@@ -24,8 +25,8 @@ import {
   positional,
   textOption,
 } from "../command.ts";
-import { nameOf } from "../files/standard-input.ts";
 import { type ExecutionPlace, whereOption } from "../options/open-executor.ts";
+import { folderOption } from "../options/target-options.ts";
 import { statedFlags, statedWindow } from "../options/window-options.ts";
 import { fileWord, setFlags } from "../repeat-command.ts";
 import { type OpenedFile, openFile, type Subject, subjectOf, windowFlags } from "../subject.ts";
@@ -44,17 +45,11 @@ export interface CapacitySearch {
   readonly isOpenEnded: boolean;
   /** For several ranges: all their combinations, with prices. */
   readonly mixes: PricedMixes | undefined;
-  /** The load for which to make a capacity plan, after the search for today's limit. */
-  readonly plan: Plan;
   /** Budgets for varied queues that no budget of the file covers. */
   readonly addedBudgets: readonly Budget[];
   readonly setup: ExperimentSetup<Window>;
   readonly usualRuns: number;
-  readonly runsMax: number;
-  readonly hasSpareRuns: boolean;
-  /** The options that apply to all runs, and the command of this search without its ranges. */
-  readonly flags: readonly string[];
-  readonly command: string;
+  readonly terms: Omit<SearchContext, "trials">;
 }
 
 /** @throws InputError for a wrong option or file */
@@ -63,7 +58,7 @@ export function readSearch(args: Arguments, { terminal, inputOf }: Context): Cap
   const opened = openFile(inputOf(file), listOption(args, "set"));
   const { scenario, source } = opened;
   const { ranges, overrides, plan, planFlags } = rangesAndPlan(args, opened);
-  const folder = textOption(args, "out") ?? join("reports", `${nameOf(file)}-capacity`);
+  const folder = folderOption(args, file, "capacity");
   const where = whereOption(args, terminal.env);
   const architecture = architectureOf(scenario);
   const variedKeys = ranges.map(({ path }) => path);
@@ -99,14 +94,17 @@ export function readSearch(args: Arguments, { terminal, inputOf }: Context): Cap
     ranges,
     isOpenEnded: listOption(args, "vary").length === 0,
     mixes: isMix ? pricedMixes(file, ranges, setup) : undefined,
-    plan,
     addedBudgets,
     setup,
     usualRuns,
-    runsMax,
-    hasSpareRuns: statedRuns === undefined && architecture !== undefined && !isMix,
-    flags,
-    command: `${hongbao("capacity")} ${fileWord(file)} ${commandText([...flags, ...planFlags])}`.trimEnd(),
+    terms: {
+      limits: searchLimitsOf(withRequired(lowest, addedBudgets)),
+      runsMax,
+      spareRuns: statedRuns === undefined && architecture !== undefined && !isMix ? SPARE_RUNS : 0,
+      flags,
+      command: `${hongbao("capacity")} ${fileWord(file)} ${commandText([...flags, ...planFlags])}`.trimEnd(),
+      plan,
+    },
   };
 }
 

@@ -1,7 +1,7 @@
 import { hasIncrease, judgeIncreases } from "../../analysis/check/baseline/judge-increases.ts";
 import { baselineFigures, differingFigures } from "../../analysis/check/baseline/measure.ts";
 import { acrossVersions, sinceBaseline } from "../../analysis/check/baseline/since-baseline.ts";
-import { type Evaluator, type ReplicationOutcome, replicate } from "../../analysis/execute/replicate.ts";
+import { type ReplicationOutcome, replicate } from "../../analysis/execute/replicate.ts";
 import { runsThatCount } from "../../analysis/whole-check/chosen-scale-runs.ts";
 import {
   BASELINE_FORMAT,
@@ -34,6 +34,7 @@ import {
   knownWord,
   listOption,
   positional,
+  refuseOptions,
   textOption,
 } from "../command.ts";
 import { SEEDS } from "../defaults.ts";
@@ -44,7 +45,7 @@ import { InputError, runFailure } from "../input-error.ts";
 import { CHECK_FORMATS } from "../options/target-options.ts";
 import { verdictOptions } from "../options/verdict-options.ts";
 import { statedWindow } from "../options/window-options.ts";
-import { runsAtATime } from "../options/workers-option.ts";
+import { workersOption } from "../options/workers-option.ts";
 import {
   noteUnjudgedGate,
   plannedRuns,
@@ -68,8 +69,7 @@ const ACTION_OPTIONS: Readonly<Record<(typeof ACTIONS)[number], readonly string[
 export async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const action = knownWord("baseline", positional(args, "action"), ACTIONS);
   const other = action === "write" ? "check" : "write";
-  const idle = ACTION_OPTIONS[other].find((name) => args[name] !== undefined);
-  if (idle !== undefined) throw new InputError(`--${idle}: this option is for hongbao baseline ${other}`);
+  refuseOptions(args, ACTION_OPTIONS[other], `this option is for hongbao baseline ${other}`);
   return action === "write" ? write(args, context) : check(args, context);
 }
 
@@ -78,7 +78,7 @@ async function write(args: Arguments, context: Context): Promise<ExitCode> {
   const file = positional(args, "file");
   const target = outputFile(textOption(args, "out") ?? "./", "baseline.json");
   const seeds = countOption(args, "seeds", SEEDS_MAX, SEEDS_MIN) ?? SEEDS;
-  const workers = runsAtATime(textOption(args, "workers"));
+  const workers = workersOption(args);
   const opened = openFile(context.inputOf(file), listOption(args, "set"));
   const subject = subjectOf(opened, statedWindow(args), "baselineWrite");
   const { scenario, stated, isScaleChosen } = subject;
@@ -130,7 +130,7 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
   context.files.addInputs([source]);
   const output = verdictOptions(args, context);
   const { policy, targets } = output;
-  const workers = runsAtATime(textOption(args, "workers"));
+  const workers = workersOption(args);
   const baseline = await readBaseline(source);
   const stated = writtenWindow(source, baseline, statedWindow(args));
   const opened = openFile(context.inputOf(file), listOption(args, "set"));
@@ -186,22 +186,15 @@ async function runSeeds(
   return withRuns(context, workers, async (runs) => {
     const { executor, signal } = runs;
     const run = async ({ scenario, window }: Subject) => {
-      const task = { scenario, ...window };
-      const ran = await replicate(task, () => seeds, oneLook(seeds.length), executor, { signal });
+      const oneLook = {
+        wanted: seeds.length as number | undefined,
+        see: (): void => {
+          oneLook.wanted = undefined;
+        },
+      };
+      const ran = await replicate({ scenario, ...window }, () => seeds, oneLook, executor, { signal });
       return { ...ran, k: window.k, verdicts: [], isCutShort: ran.interrupted || ran.error !== null };
     };
     return (await runsThatCount(subject, run, announcerFor(subject.file, runs))).found;
   });
-}
-
-function oneLook(seeds: number): Evaluator {
-  let isTaken = false;
-  return {
-    get wanted() {
-      return isTaken ? undefined : seeds;
-    },
-    see: () => {
-      isTaken = true;
-    },
-  };
 }

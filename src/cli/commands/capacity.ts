@@ -17,10 +17,9 @@ export async function execute(args: Arguments, context: Context): Promise<ExitCo
   const search = readSearch(args, context);
   const { subject, folder, where, mixes } = search;
 
-  const store = new FolderStore(join(folder, "runs"));
   const names = [mixes === undefined ? "capacity.json" : "mix.json", "report.html", SO_FAR_FILE];
   await context.files.prepare({ folder: { path: folder, names: [...names, ...SWEEP_TABLE_FILES] } });
-  await store.prepare();
+  const store = await FolderStore.open(join(folder, "runs"));
   await printBeforeSearch(search, context);
 
   return withSearch(subject.file, context, where, (runs) => findCapacity(search, store, context, runs));
@@ -28,12 +27,12 @@ export async function execute(args: Arguments, context: Context): Promise<ExitCo
 
 /** Prints the scale, period and cost of the runs, and the notes on the scenario. */
 async function printBeforeSearch(search: CapacitySearch, context: Context): Promise<void> {
-  const { subject, plan } = search;
+  const { subject, terms } = search;
   const { terminal } = context;
   await printScales([subject], context);
   await printPeriod(subject, context);
-  const runs = Math.min(search.runsMax, search.usualRuns);
-  await printSearchCost(subject.file, search.setup, { runs, plan }, context);
+  const runs = Math.min(terms.runsMax, search.usualRuns);
+  await printSearchCost(subject.file, search.setup, { runs, plan: terms.plan }, context);
   await noteUnjudgedGoals(subject.scenario, terminal);
   if (!context.isQuiet) await terminal.stderr.write(`${runCountText(search)}\n`);
 
@@ -44,9 +43,9 @@ async function printBeforeSearch(search: CapacitySearch, context: Context): Prom
     );
 }
 
-function runCountText({ subject, plan, runsMax, hasSpareRuns }: CapacitySearch): string {
+function runCountText({ subject, terms: { plan, runsMax, spareRuns } }: CapacitySearch): string {
   const makesPlan = plan !== undefined && isArchitecture(subject);
   if (makesPlan)
-    return `A capacity plan takes about 60 runs, and more if they are short${hasSpareRuns ? "" : "; --runs limits only the search for today's limit"}`;
-  return `Up to ${runsMax} runs${hasSpareRuns ? ", and more if they are short or test a failure" : ""}`;
+    return `A capacity plan takes about 60 runs, and more if they are short${spareRuns ? "" : "; --runs limits only the search for today's limit"}`;
+  return `Up to ${runsMax} runs${spareRuns ? ", and more if they are short or test a failure" : ""}`;
 }

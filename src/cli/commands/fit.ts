@@ -1,14 +1,13 @@
-import { join } from "node:path";
 import { withGoals } from "../../analysis/experiment/budgets.ts";
 import { NEEDED_LOADS } from "../../analysis/fit/play.ts";
-import { type Arguments, type Context, flag, listOption, positional, textOption } from "../command.ts";
+import { type Arguments, type Context, flag, listOption, positional } from "../command.ts";
 import type { ExitCode } from "../exit-code.ts";
-import { nameOf } from "../files/standard-input.ts";
 import { fitScenario } from "../fit/fit-scenario.ts";
 import { readExport } from "../fit/read-export.ts";
 import { writableText } from "../fit/write-fitted.ts";
 import { InputError } from "../input-error.ts";
 import { whereOption } from "../options/open-executor.ts";
+import { folderOption } from "../options/target-options.ts";
 import { openArchitecture } from "../subject.ts";
 import { withSearch } from "../with-runs.ts";
 
@@ -19,7 +18,7 @@ export async function execute(args: Arguments, context: Context): Promise<ExitCo
   const overrides = listOption(args, "set");
   const isDryRun = flag(args, "dry-run");
   const where = whereOption(args, terminal.env);
-  const folder = textOption(args, "out") ?? join("reports", `${nameOf(file)}-fit`);
+  const folder = folderOption(args, file, "fit");
 
   const { scenario, source } = openArchitecture(inputOf(file), overrides);
   // The first file is the scenario's own. The others are those that it extends, and files of traffic.

@@ -1,26 +1,20 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { tabulate } from "../../analysis/sweep/tabulate.ts";
-import { SWEEP_TABLE_FILES } from "../../result/csv/table-files.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
 import { decodePlan, type SweepPlan } from "../../result/sweep/sweep-result.ts";
 import { type Arguments, type Context, listOption, textOption } from "../command.ts";
 import type { ExitCode } from "../exit-code.ts";
-import { writeFiles } from "../files/output-folder.ts";
 import { FolderStore } from "../files/run-store.ts";
 import { InputError } from "../input-error.ts";
-import { deliverSweep } from "../sweep/deliver-sweep.ts";
+import { deliverSweep, prepareSweep } from "../sweep/deliver-sweep.ts";
 
-export async function execute(args: Arguments, { terminal, files }: Context): Promise<ExitCode> {
+export async function execute(args: Arguments, context: Context): Promise<ExitCode> {
+  const { terminal } = context;
   const folders = listOption(args, "folders");
   const target = textOption(args, "out") ?? folders[0] ?? ".";
   const plan = await samePlan(folders);
-  const store = new FolderStore(join(target, "runs"));
-  await files.prepare({
-    folder: { path: target, names: ["plan.json", "sweep.json", "report.html", ...SWEEP_TABLE_FILES] },
-  });
-  await store.prepare();
-  await writeFiles(target, [{ name: "plan.json", text: () => documentText(plan) }]);
+  const store = await prepareSweep(plan, target, context);
   for (const job of new Set(plan.points.flatMap(({ jobs }) => jobs)))
     await gather(job, folders, store, target);
 

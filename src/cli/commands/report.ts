@@ -5,7 +5,7 @@ import type { LabResult } from "../../result/lab/lab-result.ts";
 import type { MeasuredRun } from "../../result/measured/measured-run.ts";
 import type { Result } from "../../result/result.ts";
 import type { Backend } from "../backend.ts";
-import { type Arguments, type Context, flag, listOption, textOption } from "../command.ts";
+import { type Arguments, type Context, flag, listOption, refuseOptions, textOption } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { writeFiles } from "../files/output-folder.ts";
 import { outputFile } from "../files/paths.ts";
@@ -32,8 +32,7 @@ export async function execute(args: Arguments, { terminal, backend, files }: Con
   files.addInputs([...sources, ...pair]);
   const beside = args.measured === undefined ? [] : [join(dirname(target), "measured.json")];
   await files.prepare({ files: [target, ...beside] });
-  const measured = await measuredOf(report, args);
-  const page = await render(report, measured, args, backend);
+  const { page, measured } = await render(report, args, backend);
   await writeFiles(dirname(target), [
     { name: basename(target), text: () => page },
     ...(measured === undefined ? [] : [measuredFile(() => measured)]),
@@ -46,41 +45,31 @@ export async function execute(args: Arguments, { terminal, backend, files }: Con
   return EXIT.ok;
 }
 
-/** The measurements of `--measured`, compared with the result. */
-async function measuredOf({ result }: ReportSource, args: Arguments): Promise<MeasuredRun | undefined> {
-  if (result.format === "hongbao-lab-result") {
-    if (args.measured !== undefined)
-      throw new InputError("--measured: not available for labs, which have no clock");
-    return undefined;
-  }
-  const measurement = await measuredOption(args, measuredClock(result));
-  if (measurement === undefined) return undefined;
-  return measuredBeside(result, measurement);
-}
-
+/** The page, and the measurements of `--measured`, compared with the result. */
 async function render(
   { result, extras }: ReportSource,
-  measured: MeasuredRun | undefined,
   args: Arguments,
   backend: Backend,
-): Promise<string> {
+): Promise<{ page: string; measured?: MeasuredRun | undefined }> {
+  if (result.format === "hongbao-lab-result") {
+    refuseOptions(args, ["measured"], "not available for labs, which have no clock");
+    refuseOptions(args, ["check"], "not available for labs, whose reports show no budgets");
+    refuseOptions(args, ["scale-error"], "not available for labs, which have no scale");
+    return { page: renderLab(result) };
+  }
+  const measurement = await measuredOption(args, measuredClock(result));
+  const measured = measurement && measuredBeside(result, measurement);
   const check = textOption(args, "check");
   const scale = textOption(args, "scale-error");
-  if (result.format === "hongbao-lab-result") {
-    if (check !== undefined)
-      throw new InputError("--check: not available for labs, whose reports show no budgets");
-    if (scale !== undefined)
-      throw new InputError("--scale-error: not available for labs, which have no scale");
-    return renderLab(result);
-  }
   const judged = check === undefined ? undefined : await readChecked(check, result);
-  return backend.renderReport(result, {
+  const page = await backend.renderReport(result, {
     ...extras,
     ...(measured === undefined ? {} : { measured }),
     whatIf: !flag(args, "no-what-if"),
     ...(judged === undefined ? {} : { budgets: judged.verdicts, gate: judged.failures }),
     ...(scale === undefined ? {} : { scaleError: await readScaleError(scale, result) }),
   });
+  return { page, measured };
 }
 
 async function compared(pair: readonly string[], others: readonly string[]): Promise<ReportSource> {
@@ -108,7 +97,12 @@ async function drawFiles([first, ...others]: readonly string[]): Promise<ReportS
   const sourceBySeed = new Map([[result.seed, first]]);
   for (const source of others) {
     const seed = await readResult(source);
-    refuseOtherScenario(first, result, source, seed);
+    // The worst seed would mean nothing if results differed in more than their seeds.
+    const difference = otherThanSeed(result, seed);
+    if (difference !== undefined)
+      throw new InputError(
+        `${source} and ${first} have ${difference}: expected one scenario with several seeds. To compare two runs, use --compare`,
+      );
     const sameSeed = sourceBySeed.get(seed.seed);
     if (sameSeed !== undefined)
       throw new InputError(`${source} and ${sameSeed} have the same seed: ${seed.seed}`);
@@ -116,13 +110,4 @@ async function drawFiles([first, ...others]: readonly string[]): Promise<ReportS
     seeds.push(seed);
   }
   return { result, extras: { seeds }, target };
-}
-
-/** @throws InputError if two results differ in more than their seeds: their worst seed would then mean nothing */
-function refuseOtherScenario(first: string, result: Result, source: string, seed: Result): void {
-  const difference = otherThanSeed(result, seed);
-  if (difference !== undefined)
-    throw new InputError(
-      `${source} and ${first} have ${difference}: expected one scenario with several seeds. To compare two runs, use --compare`,
-    );
 }

@@ -1,11 +1,8 @@
-import { join } from "node:path";
 import { buildVersion } from "../../analysis/execute/build-version.ts";
 import { finish, type Job } from "../../analysis/execute/finish.ts";
 import { overridesOf } from "../../analysis/search/overrides.ts";
 import { makePlan, type PlannedSweep } from "../../analysis/sweep/make-plan.ts";
 import { runOf, tabulate } from "../../analysis/sweep/tabulate.ts";
-import { SWEEP_TABLE_FILES } from "../../result/csv/table-files.ts";
-import { documentText } from "../../result/json/canonical-json.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import type { SweepRun } from "../../result/sweep/sweep-result.ts";
 import type { ScenarioInput } from "../../scenario/load.ts";
@@ -20,15 +17,14 @@ import {
 } from "../command.ts";
 import { SEEDS } from "../defaults.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { writeFiles } from "../files/output-folder.ts";
-import { FolderStore } from "../files/run-store.ts";
-import { nameOf } from "../files/standard-input.ts";
+import type { FolderStore } from "../files/run-store.ts";
 import { InputError } from "../input-error.ts";
 import { whereOption } from "../options/open-executor.ts";
+import { folderOption } from "../options/target-options.ts";
 import { refuseSetByOption, statedWindow } from "../options/window-options.ts";
 import { plannedRuns, printCost, printPeriod, printScales } from "../print-notes.ts";
 import { flagsOf, openFile, type Subject, subjectOf } from "../subject.ts";
-import { deliverSweep, printFailedRuns } from "../sweep/deliver-sweep.ts";
+import { deliverSweep, prepareSweep, printFailedRuns } from "../sweep/deliver-sweep.ts";
 import { loadPoints } from "../sweep/load-points.ts";
 import { designPoints, varyOptions } from "../sweep/vary-option.ts";
 import { type RunsContext, withRuns } from "../with-runs.ts";
@@ -36,16 +32,11 @@ import { type RunsContext, withRuns } from "../with-runs.ts";
 export async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const { terminal, inputOf } = context;
   const file = positional(args, "file");
-  const folder = textOption(args, "out") ?? join("reports", `${nameOf(file)}-sweep`);
+  const folder = folderOption(args, file, "sweep");
   const shard = shardOption(textOption(args, "shard"));
   const where = whereOption(args, terminal.env);
   const { first, ...planned } = plan(inputOf(file), args);
-  const store = new FolderStore(join(folder, "runs"));
-  await context.files.prepare({
-    folder: { path: folder, names: ["plan.json", "sweep.json", "report.html", ...SWEEP_TABLE_FILES] },
-  });
-  await store.prepare();
-  await writeFiles(folder, [{ name: "plan.json", text: () => documentText(planned.plan) }]);
+  const store = await prepareSweep(planned.plan, folder, context);
 
   await printScales([first], context);
   await printPeriod(first, context);

@@ -3,14 +3,14 @@ import { type Arguments, type Context, countOption, textOption } from "../comman
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
 import { awayText, queueOption, withQueue } from "../options/open-executor.ts";
-import { runsAtATime } from "../options/workers-option.ts";
+import { workersOption } from "../options/workers-option.ts";
 
 export async function execute(args: Arguments, { terminal, isQuiet }: Context): Promise<ExitCode> {
   const queue = textOption(args, "queue");
   if (queue === undefined)
     throw new InputError("--queue: add the address of the queue, such as redis://host:6379");
   const address = queueOption(queue, terminal.env);
-  const workers = runsAtATime(textOption(args, "workers"));
+  const workers = workersOption(args);
   const idle = countOption(args, "idle");
   const stop = new AbortController();
   const endListening = terminal.onInterrupt(() => stop.abort());

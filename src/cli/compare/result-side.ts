@@ -1,10 +1,9 @@
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { incompleteOf, type Side } from "../../analysis/check/compare/compare-sides.ts";
+import type { AnyResult } from "../../result/diff/diff-results.ts";
 import { engineVersion } from "../../result/engine-version.ts";
 import type { Replication } from "../../result/figures/figure.ts";
-import type { LabResult } from "../../result/lab/lab-result.ts";
-import type { Result } from "../../result/result.ts";
 import { settingsOf } from "../../scenario/parameters/assumptions.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import { readAnyResult } from "../files/read-result.ts";
@@ -12,8 +11,6 @@ import { readText } from "../files/read-text.ts";
 import { fileProblem, InputError } from "../input-error.ts";
 import { otherThanSeed, windowDifference } from "../same-run.ts";
 import { budgetsOfResult, figuresOfResult } from "./figures-of-result.ts";
-
-type AnyResult = Result | LabResult;
 
 /** A result names its format within its first characters, unlike a scenario in JSON. */
 const HEAD_CHARACTERS = 4096;

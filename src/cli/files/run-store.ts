@@ -20,8 +20,10 @@ export class FolderStore implements RunStore {
     this.folder = folder;
   }
 
-  prepare(): Promise<void> {
-    return prepareFolder(this.folder);
+  /** A store that can be written. Its folder is created if it is missing. */
+  static async open(folder: string): Promise<FolderStore> {
+    await prepareFolder(folder);
+    return new FolderStore(folder);
   }
 
   /**

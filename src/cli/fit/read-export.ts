@@ -24,7 +24,7 @@ export async function readExport(
   scenario: Scenario,
 ): Promise<Export> {
   const { from: start, begin: fromMs, to: toMs, zone } = scenario.run;
-  const clock = { start, fromMs, toMs, zone, steps: () => stepNames(scenario) };
+  const clock = { start, fromMs, toMs, zone, steps: stepNames(scenario) };
   const measured = await readFiles(files, args, clock);
   const { firstMs, lastMs } = measured;
   if (firstMs >= fromMs && lastMs <= toMs) return { ...measured, scenario };

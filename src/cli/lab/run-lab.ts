@@ -6,12 +6,11 @@ import { labSummary } from "../../result/lab/lab-summary.ts";
 import { LAB_TABLE_FILES, labTables } from "../../result/lab/lab-tables.ts";
 import { runLab } from "../../run/lab/lab-run.ts";
 import type { LabScenario } from "../../scenario/lab/lab-scenario.ts";
-import { type Arguments, type Context, flag, listOption, textOption } from "../command.ts";
+import { type Arguments, type Context, flag, listOption, refuseOptions, textOption } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { type OutputFile, staleFiles, staleFilesText, writeRun } from "../files/output-folder.ts";
 import { isSameFile, outputFile } from "../files/paths.ts";
 import { runFolder } from "../files/run-folder.ts";
-import { InputError } from "../input-error.ts";
 import { WINDOW_NAMES } from "../options/window-options.ts";
 import { repeatCommand } from "../repeat-command.ts";
 import { type OpenedFile, withPosition } from "../subject.ts";
@@ -25,15 +24,9 @@ export async function runLabCommand(
   context: Context,
 ): Promise<ExitCode> {
   const { file, scenario, overrides } = lab;
-  for (const name of WINDOW_NAMES)
-    if (args[name] !== undefined)
-      throw new InputError(
-        `--${name}: not available for labs; set run.requests and run.replications instead`,
-      );
-  if (args.workers !== undefined)
-    throw new InputError("--workers: not available for labs, which run on one thread");
-  if (args.markdown !== undefined)
-    throw new InputError("--markdown: not available for labs; hongbao check has it");
+  refuseOptions(args, WINDOW_NAMES, "not available for labs; set run.requests and run.replications instead");
+  refuseOptions(args, ["workers"], "not available for labs, which run on one thread");
+  refuseOptions(args, ["markdown"], "not available for labs; hongbao check has it");
   const folder = await runFolder(file, args);
   const seed = textOption(args, "seed") ?? scenario.run.seed;
   const requestsPaths = listOption(args, "requests").map((path) => outputFile(path, "requests.csv"));

@@ -9,7 +9,7 @@ import { formatProblem } from "../../scenario/problem.ts";
 import { openData } from "../../scenario/read/read-source.ts";
 import { tableOptionsOf } from "../../scenario/read/traffic-file.ts";
 import { parseZone, printZone } from "../../scenario/units/zone.ts";
-import { type Arguments, listOption, textOption } from "../command.ts";
+import { type Arguments, listOption, refuseOptions, textOption } from "../command.ts";
 import { InputError } from "../input-error.ts";
 import { measuredColumns } from "./measured-columns.ts";
 import { byPeriod, bySlices, type Slices } from "./measured-requests.ts";
@@ -37,13 +37,13 @@ interface MeasuredClock {
   /** For each of the scenario's traffic files, whether its time zone is known. */
   readonly zones?: ReadonlyMap<string, "known" | "unknown">;
   /** Names of the scenario's requests. */
-  steps(): readonly string[];
+  readonly steps: readonly string[];
 }
 
 /** The clock of a result's run. */
 export function measuredClock(result: Result): MeasuredClock {
   const { run } = result.scenario.resolved as { run?: { zone?: string } };
-  return { ...result.clock, zone: run?.zone, steps: () => stepsOf(result) };
+  return { ...result.clock, zone: run?.zone, steps: stepsOf(result) };
 }
 
 /**
@@ -54,8 +54,7 @@ export function measuredClock(result: Result): MeasuredClock {
 export async function measuredOption(args: Arguments, run: MeasuredClock): Promise<Measurement | undefined> {
   const file = textOption(args, "measured");
   if (file === undefined) {
-    const option = READING_OPTIONS.find((name) => listOption(args, name).length > 0);
-    if (option !== undefined) throw new InputError(`--${option}: it needs --measured FILE`);
+    refuseOptions(args, READING_OPTIONS, "it needs --measured FILE");
     return undefined;
   }
   const { read, ...measurement } = await readMeasurement(file, args, run);
@@ -77,20 +76,19 @@ export async function readMeasurement(
   run: MeasuredClock,
 ): Promise<Measurement & { readonly read: TimedTable | RequestLog<Slices> }> {
   const [mappings, set] = READING_OPTIONS.map((name) => listOption(args, name)) as [string[], string[]];
-  const steps = run.steps();
-  const read = readTable(file, { said: mappings, set }, { ...run, steps });
+  const read = readTable(file, { said: mappings, set }, run);
   const isForAllColumns = (text: string) => !text.includes("=") && !("requests" in read && unitOfTook(text));
   const common = mappings.find(isForAllColumns);
   if ("requests" in read && common !== undefined)
     throw new InputError(
       `--measured-as: found "${common}", expected only 'took [ms]': rates, errors and latencies are computed from the single requests in ${file}`,
     );
-  const table = "requests" in read ? byPeriod(read, { ...run, steps }) : read;
+  const table = "requests" in read ? byPeriod(read, run) : read;
   const names = mappings.filter((text) => text.includes("=") || isForAllColumns(text));
   const doubts = (read.doubts ?? []).map((doubt) => `${file}: ${doubt}`);
   return {
     file,
-    columns: measuredColumns(table, names, steps),
+    columns: measuredColumns(table, names, run.steps),
     notes: [...(table.notes ?? []), ...doubts],
     read,
   };
@@ -103,7 +101,7 @@ const unitOfTook = (mappings: string): string | undefined =>
 function readTable(
   file: string,
   { said: mappings, set }: { readonly said: readonly string[]; readonly set: readonly string[] },
-  run: Omit<MeasuredClock, "steps"> & { readonly steps: readonly string[] },
+  run: MeasuredClock,
 ): TimedTable | RequestLog<Slices> {
   const clock = {
     originMs: Date.parse(`${run.start}Z`),

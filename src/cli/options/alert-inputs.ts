@@ -4,7 +4,7 @@ import { Metrics, metricsOf, readMetrics } from "../../analysis/ask/alerts/metri
 import { readRules } from "../../analysis/ask/alerts/rules.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { duration, isQuantity } from "../../scenario/units/unit.ts";
-import { type Arguments, listOption, textOption } from "../command.ts";
+import { type Arguments, listOption, refuseOptions, textOption } from "../command.ts";
 import { EVERY } from "../defaults.ts";
 import { readText } from "../files/read-text.ts";
 import { InputError } from "../input-error.ts";
@@ -55,7 +55,5 @@ export function refuseAlertInputs(args: Arguments, question: string): void {
   const [rules] = listOption(args, "rules");
   if (rules !== undefined)
     throw new InputError(`unexpected argument "${rules}": only the question alerts reads rules`);
-  const option = ["metrics", "series", "every"].find((name) => args[name] !== undefined);
-  if (option !== undefined)
-    throw new InputError(`--${option}: only for the question alerts, not for ${question}`);
+  refuseOptions(args, ["metrics", "series", "every"], `only for the question alerts, not for ${question}`);
 }

@@ -1,23 +1,21 @@
 import type { Executor } from "../../analysis/execute/executor.ts";
 import { type QueueAddress, queueAddress } from "../../analysis/execute/queue/address.ts";
 import { refusalOf } from "../../analysis/execute/queue/refusal.ts";
-import { type Arguments, textOption } from "../command.ts";
+import { type Arguments, refuseOptions, textOption } from "../command.ts";
 import { PASSWORD_VARIABLE } from "../defaults.ts";
 import { InputError } from "../input-error.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { checkQueuePackages, INSTALL_QUEUE_PACKAGES } from "./queue-packages.ts";
-import { runsAtATime } from "./workers-option.ts";
+import { workersOption } from "./workers-option.ts";
 
 /** Where runs are executed: a number of workers on this machine, or the address of a queue. */
 export type ExecutionPlace = number | QueueAddress;
 
 /** `--workers` or `--queue`. */
 export function whereOption(args: Arguments, env: Terminal["env"]): ExecutionPlace {
-  const workers = textOption(args, "workers");
   const queue = textOption(args, "queue");
-  if (queue === undefined) return runsAtATime(workers);
-  if (workers !== undefined)
-    throw new InputError("--workers: not available with --queue; give it to hongbao worker");
+  if (queue === undefined) return workersOption(args);
+  refuseOptions(args, ["workers"], "not available with --queue; give it to hongbao worker");
   return queueOption(queue, env);
 }
 

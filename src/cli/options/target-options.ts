@@ -1,5 +1,7 @@
+import { join } from "node:path";
 import { type Arguments, textOption } from "../command.ts";
 import { isSameFile, outputFile } from "../files/paths.ts";
+import { nameOf } from "../files/standard-input.ts";
 import type { Targets } from "../files/written-outputs.ts";
 import { InputError } from "../input-error.ts";
 
@@ -12,6 +14,10 @@ const EXTENSIONS = { junit: "xml", markdown: "md", html: "html" };
 /** The file of the option `--FORMAT PATH`. In a folder, it is named after its command. */
 export const targetFile = (command: string, format: CheckFormat, path: string): string =>
   outputFile(path, `${command}.${EXTENSIONS[format]}`);
+
+/** The folder of `--out`, by default one that is named after the scenario's file and the command. */
+export const folderOption = (args: Arguments, file: string, command: string): string =>
+  textOption(args, "out") ?? join("reports", `${nameOf(file)}-${command}`);
 
 /** The output files of the options `--FORMAT FILE`. */
 export function targetsOf<Format extends CheckFormat>(

@@ -1,18 +1,16 @@
 import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { dirname, join } from "node:path";
+import { type Arguments, textOption } from "../command.ts";
 import { InputError } from "../input-error.ts";
 
-/** The number of threads of `--workers N`: a whole number from 1 to 256. */
-export function workersOption(text: string): number {
+/** The number of threads of `--workers N`, by default the number of cores that this process may use. */
+export function workersOption(args: Arguments, usual: number = allowedCores()): number {
+  const text = textOption(args, "workers");
+  if (text === undefined) return usual;
   const workers = /^\d+$/.test(text.trim()) ? Number(text) : 0;
   if (workers >= 1 && workers <= 256) return workers;
   throw new InputError(`--workers: found "${text}", expected a whole number from 1 to 256`);
-}
-
-/** Number of parallel runs: `--workers N`, by default the number of cores that this process may use. */
-export function runsAtATime(workers: string | undefined): number {
-  return workers === undefined ? allowedCores() : workersOption(workers);
 }
 
 /**

@@ -12,12 +12,12 @@ import { simulationHash } from "../../result/simulation-hash.ts";
 import { terminalTable } from "../../result/text/terminal-table.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { scenarioHash } from "../../scenario/write/canonical.ts";
-import { type Arguments, type Context, flag, listOption, textOption } from "../command.ts";
+import { type Arguments, type Context, flag, listOption, refuseOptions, textOption } from "../command.ts";
 import { runPairs } from "../compare/run-pairs.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
 import { scaleOption, statedWindow } from "../options/window-options.ts";
-import { runsAtATime } from "../options/workers-option.ts";
+import { workersOption } from "../options/workers-option.ts";
 import { isArchitecture, openFile, subjectOf } from "../subject.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { withRuns } from "../with-runs.ts";
@@ -32,15 +32,13 @@ const FINER = 8;
 /** Runs a scenario at its scale and at a finer one, with the same seeds, and prints the difference of each metric. */
 export async function measureScale(file: string, args: Arguments, context: Context): Promise<ExitCode> {
   const { terminal, inputOf } = context;
-  const fileOption = FILE_OPTIONS.find((name) => args[name] !== undefined);
-  if (fileOption !== undefined)
-    throw new InputError(`--${fileOption}: not available with --measure-scale, which writes no files`);
+  refuseOptions(args, FILE_OPTIONS, "not available with --measure-scale, which writes no files");
   const opened = openFile(inputOf(file), listOption(args, "set"));
   if (!isArchitecture(opened)) throw new InputError("--measure-scale: a lab has no scale");
   const subject = subjectOf(opened, statedWindow(args), "measureScale");
   const { scenario, window } = subject;
   const { k, finer } = scalesOf(args, window.k ?? scenario.run.scale);
-  const workers = runsAtATime(textOption(args, "workers"));
+  const workers = workersOption(args);
   const seeds = seedsOf(textOption(args, "seed") ?? scenario.run.seed, SEEDS);
 
   return withRuns(context, workers, async ({ executor, signal, endProgress }) => {

@@ -51,13 +51,13 @@ export async function readRun(
   const origin = subject.isScaleChosen ? "chosen" : "stated";
 
   const { from: start, zone } = scenario.run;
-  const steps = () => [...tracedSteps(scenario).keys()];
+  const steps = [...tracedSteps(scenario).keys()];
   const clock = { ...windowOf(scenario, subject.window), start, zone, zones: source.zones, steps };
   return {
     subject,
     origin: isOpen ? origin : undefined,
     seed: textOption(args, "seed") ?? scenario.run.seed,
-    threads: workersOption(textOption(args, "workers") ?? "1"),
+    threads: workersOption(args, 1),
     beside,
     recordsAttempts: flag(args, "attempts"),
     hasCauses: !flag(args, "no-why"),

@@ -1,7 +1,8 @@
 import { ProgressTally } from "../../analysis/execute/executor.ts";
 import type { TaskProgress } from "../../analysis/execute/task.ts";
 import { windowOf } from "../../analysis/search/base-run.ts";
-import { busyComponentsOf } from "../../result/figures/busy-components.ts";
+import { type BusyComponents, busyComponentsOf } from "../../result/figures/busy-components.ts";
+import type { Result } from "../../result/result.ts";
 import { ATTEMPT_LIMITS_MS } from "../../result/schema/attempt-limits.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
 import type { RunOptions } from "../../run/run-options.ts";
@@ -10,15 +11,15 @@ import { withOrigins } from "../../scenario/parameters/assumptions.ts";
 import type { Context } from "../command.ts";
 import { withPosition } from "../subject.ts";
 import type { LongWorkContext } from "../terminal/progress-line.ts";
-import { type SimulatedRuns, startParallelRun } from "./parallel-run.ts";
+import { withRunBeside } from "./parallel-run.ts";
 import type { RunRequest } from "./read-run.ts";
 
 /** Simulates the scenario and, with `--beside`, another one at the same time. The progress line covers both. */
 export async function simulate(
   request: RunRequest,
   { backend }: Context,
-  { progress, shouldStop }: LongWorkContext,
-): Promise<SimulatedRuns & { isCutShort: boolean }> {
+  { progress, signal, shouldStop }: LongWorkContext,
+): Promise<{ result: Result; busy: BusyComponents | undefined; isCutShort: boolean }> {
   const { subject, seed, threads, beside } = request;
   const { scenario, source, window } = subject;
   const options: RunOptions = { ...window, seed, threads, shouldStop, progressEveryMs: 1000 };
@@ -29,14 +30,13 @@ export async function simulate(
   const tally = new ProgressTally(2, (both) => show(fromMs + both.share * (toMs - fromMs), both));
   options.onProgress = (step) => (beside ? tally.moved(0, step) : show(step.simulatedMs, step));
 
-  const parallelRun =
-    beside && (await startParallelRun(beside, request, shouldStop, (step) => tally.moved(1, step)));
-  try {
+  const runMain = async (): Promise<Result> => {
     const simulated = await withPosition(subject, backend.simulate(scenario, options));
-    const result = { ...withOrigins(simulated, scenario, source.tree), ...notesOfResult(scenario, source) };
-    const runs = (await parallelRun?.addTo(result)) ?? { result, busy: busyComponentsOf(result) };
-    return { ...runs, isCutShort: !result.complete };
-  } finally {
-    await parallelRun?.end();
-  }
+    return { ...withOrigins(simulated, scenario, source.tree), ...notesOfResult(scenario, source) };
+  };
+  const { result, other } = beside
+    ? await withRunBeside(beside, request, runMain, { signal, onProgress: (step) => tally.moved(1, step) })
+    : { result: await runMain(), other: undefined };
+  const busy = busyComponentsOf(result) ?? (other && busyComponentsOf(other));
+  return { result, busy, isCutShort: !result.complete };
 }

@@ -1,20 +1,37 @@
+import { join } from "node:path";
 import { bestOfSweep } from "../../report/sweep/best-point.ts";
 import { pointsTable } from "../../report/sweep/points-table.ts";
 import { renderSweep } from "../../report/sweep/sweep-report.ts";
 import { sweepTables } from "../../result/csv/sweep.ts";
 import { csvText } from "../../result/csv/table.ts";
+import { SWEEP_TABLE_FILES } from "../../result/csv/table-files.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
-import type { SweepResult, SweepRun } from "../../result/sweep/sweep-result.ts";
+import type { SweepPlan, SweepResult, SweepRun } from "../../result/sweep/sweep-result.ts";
 import { firstRows } from "../../result/text/report-table.ts";
 import { terminalTable } from "../../result/text/terminal-table.ts";
 import { clip } from "../../result/text/terminal-text.ts";
+import type { Context } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { type OutputFile, writeFiles } from "../files/output-folder.ts";
+import { FolderStore } from "../files/run-store.ts";
 import type { Output, Terminal } from "../terminal/terminal.ts";
 
 /** Maximum number of figures on the terminal. The tables contain all. */
 const FIGURES_SHOWN = 4;
 const POINTS_SHOWN = 60;
+
+/** Writes a sweep's plan into its folder, and returns the store of its runs. */
+export async function prepareSweep(
+  plan: SweepPlan,
+  folder: string,
+  { files }: Context,
+): Promise<FolderStore> {
+  const names = ["plan.json", "sweep.json", "report.html", ...SWEEP_TABLE_FILES];
+  await files.prepare({ folder: { path: folder, names } });
+  const store = await FolderStore.open(join(folder, "runs"));
+  await writeFiles(folder, [{ name: "plan.json", text: () => documentText(plan) }]);
+  return store;
+}
 
 /** Writes a sweep's document, tables and page, and prints a summary. */
 export async function deliverSweep(

@@ -13,7 +13,7 @@ const NIGHT = {
   fromMs: 0,
   toMs: 180_000,
   zone: "UTC",
-  steps: () => ["browse"],
+  steps: ["browse"],
 };
 
 type Line = (iso: string, clf: string, i: number) => string;

@@ -13,7 +13,7 @@ const NIGHT = { start: "2026-09-12T10:00:00", fromMs: 0, toMs: 180_000, zone: "U
 async function read(name: string, text: string | object) {
   const file = join(folder, name);
   writeFileSync(file, typeof text === "string" ? text : JSON.stringify(text));
-  const night = { ...NIGHT, steps: () => ["browse", "order"] };
+  const night = { ...NIGHT, steps: ["browse", "order"] };
   const { columns } = await readMeasurement(file, {}, night);
   return columns.map(({ name, unit, readings }) => [
     name.replace(/ rate$/, ""),
@@ -94,7 +94,7 @@ test("Processor use of several servers is averaged, and their percentiles name t
   const file = join(folder, "servers.csv");
   const columnsOf = async (text: string, ...said: string[]) => {
     writeFileSync(file, text);
-    const night = { ...NIGHT, steps: () => ["browse", "order"] };
+    const night = { ...NIGHT, steps: ["browse", "order"] };
     return (await readMeasurement(file, { "measured-as": said }, night)).columns;
   };
   const cpu = await columnsOf(tableOf("web-1,web-2", "40,60"), "CPU of shop [%]");

@@ -52,7 +52,7 @@ export async function differences(
     fromMs: result.clock.fromMs,
     toMs: result.clock.toMs,
     zone: "+00:00",
-    steps: () => ["browse"],
+    steps: ["browse"],
   };
   const { columns } = await readMeasurement(file, { "measured-as": said }, run);
   rmSync(here, { recursive: true });
