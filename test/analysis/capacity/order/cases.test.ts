@@ -1,0 +1,36 @@
+import { expect, test } from "vitest";
+import { CaseSimulator, PLANNED } from "../../../../src/analysis/capacity/order/cases.ts";
+import { inProcess } from "../../../../src/analysis/execute/in-process.ts";
+import { windowOf } from "../../../../src/analysis/search/base-run.ts";
+import { memoryStore } from "../../../../src/analysis/search/memory-store.ts";
+import { Trials } from "../../../../src/analysis/search/trials.ts";
+import { scenarioOf } from "../../../system/laws/small-night.ts";
+
+/** One server can serve 100 of its 150 requests a second. */
+const SHOP = `
+version: 1
+name: shop
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 60s, scale: 1/1}
+client: {retries: 0}
+traffic: {buy: {background: [{rate: 150/s}]}}
+requests: {buy: {does: [call: shop]}}
+services: {shop: {servers: 1, cores: 1, threads: 10, queue: 10, does: [logic: 10ms]}}
+budgets:
+  - {id: up, figure: availability, min: 99%}
+  - {id: fast, figure: latency, step: buy, quantile: 50%, max: 2s}
+`;
+
+test("A trial ends once it has missed a budget for certain, and names only that budget.", async () => {
+  const read = (set: readonly string[]) => scenarioOf(SHOP, set);
+  const setup = { overrides: [], read, window: windowOf(read([])), seeds: ["1"] };
+  const trials = new Trials(setup, { version: "test", store: memoryStore(), executor: inProcess() });
+  const simulator = new CaseSimulator(trials, "hongbao capacity shop.yaml");
+  const trial = { ...PLANNED, until: [{ goal: "up", steps: ["buy"], unanswered: 135 }] };
+
+  const ended = await simulator.outcome([], trial, "run");
+  const whole = await simulator.outcome([], PLANNED, "run");
+  expect(ended).toMatchObject({ isEnough: false, caseResult: { verdict: "missed", goals: ["up"] } });
+  expect(ended.result.events).toBeLessThan(whole.result.events / 2);
+  expect((await simulator.outcome(["services.shop.servers=2"], trial, "run")).isEnough).toBe(true);
+});
