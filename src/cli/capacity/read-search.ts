@@ -13,7 +13,7 @@ import { mergeOverrides } from "../../result/override-path.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { commandText, hongbao } from "../../result/text/command-text.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
-import { isScaleOpen } from "../../scenario/scale/chosen-scale.ts";
+import { isLarge, isScaleOpen } from "../../scenario/scale/chosen-scale.ts";
 import { finestAffordableScale } from "../../scenario/scale/scale-notes.ts";
 import type { AnyScenario, Budget } from "../../scenario/scenario.ts";
 import {
@@ -66,7 +66,12 @@ export function readSearch(args: Arguments, { terminal, inputOf }: Context): Cap
 
   const ends = endsOf(file, inputOf(file), overrides, ranges);
   const [lowest] = ends;
-  const subject = subjectOf(opened, statedWindow(args), "capacity", { others: ends });
+  const isOpenEnded = listOption(args, "vary").length === 0;
+  // An open search seldom runs its lowest load, which may need a finer scale. If it does, that run gets its own.
+  const skipsLowest = isOpenEnded && architecture !== undefined && isLarge("run", [architecture]);
+  const subject = subjectOf(opened, statedWindow(args), "capacity", {
+    others: ends.slice(Number(skipsLowest)),
+  });
   const { window } = subject;
   const isMix = ranges.length > 1;
   const usualRuns = usualRunsOf(ranges, scenario, window);
@@ -92,7 +97,7 @@ export function readSearch(args: Arguments, { terminal, inputOf }: Context): Cap
     asJson: flag(args, "json"),
     lowest,
     ranges,
-    isOpenEnded: listOption(args, "vary").length === 0,
+    isOpenEnded,
     mixes: isMix ? pricedMixes(file, ranges, setup) : undefined,
     addedBudgets,
     setup,
