@@ -4,7 +4,7 @@ import { COMPARED, wrongValues } from "../import/compare-cluster.ts";
 import { randomCluster } from "../import/random-cluster.ts";
 import { putTable } from "./put-table.ts";
 
-const PAGE = fileURLToPath(new URL("../../docs/explanation/accuracy-commands.md", import.meta.url));
+const PAGE = fileURLToPath(new URL("../../docs/evidence/commands.md", import.meta.url));
 /** Slices of ten clusters, so that one of them can be run again by itself. */
 const SLICES = [0, 1, 2, 3];
 const VALUES = 10 * 5 * SLICES.length;

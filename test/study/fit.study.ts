@@ -4,7 +4,7 @@ import { type Answer, askFitted } from "../analysis/fit/ask-fitted.ts";
 import { randomSystem } from "../analysis/fit/random-system.ts";
 import { putTable } from "./put-table.ts";
 
-const PAGE = fileURLToPath(new URL("../../docs/explanation/accuracy-commands.md", import.meta.url));
+const PAGE = fileURLToPath(new URL("../../docs/evidence/commands.md", import.meta.url));
 const ANSWERS = ["right", "range", "refused", "misled"] as const satisfies readonly Answer[];
 
 /** A hundred systems in ten slices, so that one of them can be run again by itself. */

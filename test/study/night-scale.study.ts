@@ -7,7 +7,7 @@ import { runArguments } from "../system/gallery/protections.ts";
 import { resultOf, SEEDS } from "./command-result.ts";
 import { putTable } from "./put-table.ts";
 
-const PAGE = "docs/explanation/accuracy-scale.md";
+const PAGE = "docs/evidence/scale.md";
 const OWN = "1/1060";
 const FINER = "1/212";
 /** Both scales get the same seeds, because the seed decides how soon the route switches. */

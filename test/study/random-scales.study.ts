@@ -1,5 +1,5 @@
 /**
- * Compares random systems at 1/1 and at their coarsest accepted scale. docs/explanation/accuracy-scale.md has the method.
+ * Compares random systems at 1/1 and at their coarsest accepted scale. docs/evidence/scale.md has the method.
  *
  *     HONGBAO_SYSTEMS=0-59,72    the numbers of the systems. Those from 10000 are tiers of small services. Tune on the first 150 of each sort
  *     HONGBAO_RESULTS=FOLDER     keeps the runs at 1/1. Empty it after a change of results at 1/1

@@ -23,7 +23,7 @@ const points: Point[] = SCALES.split(",").map((text) => {
 /** 22:30 to 22:31, and 20 s for what is under way then [ms since 20:00]. */
 const MINUTE = { fromMs: 9_000_000, toMs: 9_060_000, set: ["run.drain=20s"], threads: THREADS };
 
-/** By budget: how much too high its metric is at 1/1000. docs/explanation/accuracy-scale.md states these errors and their causes. */
+/** By budget: how much too high its metric is at 1/1000. docs/evidence/scale.md states these errors and their causes. */
 const KNOWN_ERRORS: Record<string, number> = { "shake-quick": 0.1, "shake-always": 0.05 };
 
 test.each<[string, Stretch]>([

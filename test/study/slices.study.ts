@@ -104,5 +104,5 @@ test("the rates of wrong verdicts", async () => {
     );
     console.log(lines.at(-1), truth, valueIn(runs));
   }
-  putTable("docs/explanation/accuracy-commands.md", "Budgets with slices", lines.join("\n"));
+  putTable("docs/evidence/commands.md", "Budgets with slices", lines.join("\n"));
 });

@@ -15,7 +15,7 @@ const WINDOW = { fromMs: 9_000_000, toMs: 9_060_000 };
  */
 const OFF_MAX: Readonly<Record<string, number>> = { "groups of 100": 1.5, "groups of 500": 7 };
 
-const PAGE = `${ROOT}/docs/explanation/accuracy-scale.md`;
+const PAGE = `${ROOT}/docs/evidence/scale.md`;
 
 /** Each peak renews its own row of the page's table. */
 test.each(Object.keys(PEAKS))(

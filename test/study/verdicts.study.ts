@@ -39,7 +39,7 @@ const KNOWN: readonly KnownFigure[] = [
 /** Cheap runs get up to 640 seeds. Simulating queues takes too long for that, so quantiles get 40. */
 const eventsOf = ({ take }: KnownFigure): number => (take === undefined ? 0 : 1e6);
 
-/** Prints a row for each figure: per cent that pass / fail / are undecided / seeds taken. Summed up in docs/explanation/accuracy-commands.md. */
+/** Prints a row for each figure: per cent that pass / fail / are undecided / seeds taken. Summed up in docs/evidence/commands.md. */
 test("a figure 3 % beyond its limit passes in under 1 of 100 checks, one 3 % inside fails in under 5, at the limit most are undecided", () => {
   const rows = KNOWN.map((known) => {
     const [beyond, at, inside] = [0.03, 0, -0.03].map((by) => tallyOf(known, by, CHECKS, 1, eventsOf(known)));
@@ -63,7 +63,7 @@ test("a figure far within its limit is decided after few seeds, be it made of ra
   }
 });
 
-/** The limits of the guarantee, which docs/explanation/accuracy-commands.md lists. Each has the events of a run, which decide the last look. */
+/** The limits of the guarantee, which docs/evidence/commands.md lists. Each has the events of a run, which decide the last look. */
 test.each([
   [spells(0.36, 100, 100_000), 0],
   [responses(0.9, 5000, 0.99), 1e6],

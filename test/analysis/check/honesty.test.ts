@@ -3,7 +3,7 @@ import { badRuns, failures, levels, responses, slicesOf, spells, tallyOf } from 
 
 const CHECKS = 100;
 
-/** Short twins of test/study/verdicts.study.ts, which docs/explanation/accuracy-commands.md sums up. */
+/** Short twins of test/study/verdicts.study.ts, which docs/evidence/commands.md sums up. */
 test.each([
   ["a quantile of correlated requests", responses(0.5, 1000, 0.99)],
   ["a share of failures that come in clusters", failures(0.01, 100_000, 0.5)],

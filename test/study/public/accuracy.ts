@@ -5,9 +5,7 @@ import { median, quantileSorted } from "d3-array";
 import { formatProblem, loadScenario, type Result, run } from "../../../src/index.ts";
 import { putTable } from "../put-table.ts";
 
-export const PAGE = fileURLToPath(
-  new URL("../../../docs/explanation/accuracy-public-data.md", import.meta.url),
-);
+export const PAGE = fileURLToPath(new URL("../../../docs/evidence/public-data.md", import.meta.url));
 
 /** Forecasts of one method, each beside the measured value. */
 export interface Method {

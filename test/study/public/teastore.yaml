@@ -1,4 +1,4 @@
-# TeaStore at 120 requests/s: processor times, calls and CPU limits as published; see docs/explanation/accuracy-public-data.md. Nothing is fitted.
+# TeaStore at 120 requests/s: processor times, calls and CPU limits as published; see docs/evidence/public-data.md. Nothing is fitted.
 version: 1
 name: TeaStore
 defaults: neutral

@@ -4,7 +4,7 @@ import type { Measured } from "./measure.ts";
 import type { Forecast } from "./predict.ts";
 import type { Case } from "./real-system.ts";
 
-const PAGE = fileURLToPath(new URL("../../../docs/explanation/accuracy-test-systems.md", import.meta.url));
+const PAGE = fileURLToPath(new URL("../../../docs/evidence/test-systems.md", import.meta.url));
 const FIGURES = ["answered", "p50", "p90", "p99"] as const;
 
 interface Cell {

@@ -10,7 +10,7 @@ import { loadScenario } from "../../../src/scenario/load.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
 
 const pathOf = (path: string) => fileURLToPath(new URL(path, import.meta.url));
-const PAGE = pathOf("../../../docs/explanation/accuracy-brokers.md");
+const PAGE = pathOf("../../../docs/evidence/brokers.md");
 const SEEDS = 9;
 const FRESH_S = 10;
 const CONFIRMED_MIN = 0.99;

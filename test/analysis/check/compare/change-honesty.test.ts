@@ -3,7 +3,7 @@ import { BAD_RUNS, FEW_FAILURES, LEVEL, QUANTILE, SPELLS, tallyOfChanges } from 
 
 const COMPARISONS = 100;
 
-/** Short twins of test/study/changes.study.ts, which docs/explanation/accuracy-commands.md sums up. */
+/** Short twins of test/study/changes.study.ts, which docs/evidence/commands.md sums up. */
 test.each([
   ["a quantile of correlated requests", QUANTILE],
   ["a share of few failures", FEW_FAILURES],

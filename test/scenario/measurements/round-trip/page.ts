@@ -6,10 +6,7 @@ const hours = Object.keys(HOURS) as Hour[];
 
 /** What the page promises of each tool: how well its file gives the traffic of each hour. */
 export function promises(): ReadonlyMap<string, ReadonlyMap<Hour, Outcome>> {
-  const page = readFileSync(
-    new URL("../../../../docs/explanation/accuracy-commands.md", import.meta.url),
-    "utf8",
-  );
+  const page = readFileSync(new URL("../../../../docs/evidence/commands.md", import.meta.url), "utf8");
   const rows = page.split("\n").map((line) => line.split("|").map((cell) => cell.trim()));
   const names = rows.findIndex(([, tool]) => tool === "file of");
   const end = rows.findIndex((row, i) => i > names && row.length === 1);
