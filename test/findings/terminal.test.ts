@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { faultClause, faultStatement } from "../../src/findings/first-screen/fault-words.ts";
 import { brief, formOf } from "../../src/findings/form/form.ts";
 import { openingLines } from "../../src/findings/form/opening-lines.ts";
-import { runTitle, whatIfTable } from "../../src/findings/form/tables.ts";
+import { runTitle } from "../../src/findings/form/tables.ts";
 import { withoutNeedlessIds } from "../../src/findings/form/without-ids.ts";
 import type { Result } from "../../src/result/result.ts";
 import { defaultTexts } from "../../src/result/schema/deciding-defaults.ts";
@@ -39,12 +39,6 @@ test("Causes keep their letters only if there are several.", () => {
     "without cause B",
     "with the fix",
   ]);
-});
-
-test("A form that an older version stored shows the runs behind each verdict.", () => {
-  const form = formOf(shop);
-  const older = { ...form, rows: form.rows.filter(({ kind }) => kind !== "seeds") };
-  expect(whatIfTable(older).rows[0]?.at(-1)).toBe("met in 9 of 9 runs");
 });
 
 test("The title names a seed only if it is not that of the file.", () => {

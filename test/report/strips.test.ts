@@ -12,6 +12,7 @@ import { LaneLabels } from "../../src/report/strips/labels.ts";
 import { shapesOf } from "../../src/report/strips/shapes.ts";
 import { faultsIn, type Lane, type Strip } from "../../src/report/strips/strip.ts";
 import { viewOf } from "../../src/report/view.ts";
+import { decodeResult } from "../../src/result/decode.ts";
 import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
 import type { Result, TimelineEvent } from "../../src/result/result.ts";
 import { CORE_STEPS } from "../../src/result/schema/step-names.ts";
@@ -347,7 +348,10 @@ test("a short degradation stays visible among many columns", () => {
 test("at a coarse scale, a simulated server that scaling adds stands for several", async () => {
   const result = await shop("", "");
   const timeline: TimelineEvent[] = [{ kind: "scale", part: "web", atMs: 15_000, text: "", servers: 2 }];
-  const strip = stripOf({ ...result, timeline, scale: { ...result.scale, k: 2 } }, "scaling");
+  const strip = stripOf(
+    decodeResult(JSON.stringify({ ...result, version: 1, timeline, scale: { ...result.scale, k: 2 } })),
+    "scaling",
+  );
   expect(strip?.lanes[0]?.columns.map(({ served }) => served)).toEqual([4, 8]);
 });
 

@@ -62,7 +62,9 @@ function namedIn(result: Result, { when, full = [], behind }: MissPeriod): Suspe
     .filter(({ busy, refused }) => !isOfRequests || busy >= NEARLY || refused > 0)
     .flatMap(({ family, metric, parts, busy, refused }) =>
       loads
-        .filter((load) => load.kind.family === family && load.metric === metric && parts.includes(load.part))
+        .filter(
+          (load) => load.kind.family === family && load.kind.metric === metric && parts.includes(load.part),
+        )
         .map((load) => ({ load, busy: refused > 0 ? 1 : Math.min(1, busy) })),
     )
     .filter(({ load }) => isWorking(load));

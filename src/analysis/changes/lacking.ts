@@ -81,8 +81,8 @@ export function shieldedParts(scenario: Scenario, result: Result): Headroom[] {
   const hasRestarts = result.timeline.some(
     ({ kind, part }) => kind === "mask" && scenario.services?.[part]?.health.restart,
   );
-  const isShielded = ({ load: { metric, name, full } }: Headroom) => {
-    const part = metric === "coresUtilisation" ? services.get(name) : undefined;
+  const isShielded = ({ load: { kind, name, full } }: Headroom) => {
+    const part = kind.metric === "coresUtilisation" ? services.get(name) : undefined;
     const isBusyBetweenRestarts = hasRestarts && full.some((share) => (share ?? 0) >= UTILISATION_CROWDED);
     return part !== undefined && (isBusyBetweenRestarts || lacksCores(scenario, name, part));
   };

@@ -26,7 +26,7 @@ export function fullWithoutFault(result: Result): Headroom[] {
     : headroomByPart(result).filter(({ load }) =>
         full.some(
           ({ family, metric, parts }) =>
-            family === load.kind.family && metric === load.metric && parts.includes(load.part),
+            family === load.kind.family && metric === load.kind.metric && parts.includes(load.part),
         ),
       );
 }

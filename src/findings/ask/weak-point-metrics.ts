@@ -87,7 +87,7 @@ function stateOf(rows: Rows, id: string): NonNullable<MetricValue["state"]> {
   return rows.some(isOpen) || usedMost > 1 ? "undecided" : "met";
 }
 
-/** The state stands for a value that no row has: in an older survey, or if the budget is missed only after the repair. */
+/** The state stands for a value that no row has, because the budget is missed only after the repair. */
 function budgetValue(rows: Rows, id: string): MetricValue {
   const state = stateOf(rows, id);
   const worst = greatest(budgetValuesOf(rows, id), (value: BudgetValue) => usedOf(value) ?? -1);

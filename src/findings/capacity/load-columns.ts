@@ -7,7 +7,7 @@ import { optionsOf } from "./options.ts";
 
 /**
  * The table of utilisations. It has up to three columns: today's system at today's load, today's system at the planned load or near its limit,
- * and the purchase. Undefined for older results, and for searches that did not vary the load.
+ * and the purchase. Undefined for searches that did not vary the load.
  */
 export function utilisationsOf(
   result: CapacityResult,

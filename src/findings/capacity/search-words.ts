@@ -49,7 +49,6 @@ export const coarseAnswer = (tooCoarse: TooCoarse, wanted: "capacity plan" | "li
   hints: [`Repeat the command with --scale 1/${tooCoarse.decidingK}`],
 });
 
-/** Older results name no cause. */
 function whyTooCoarse({ k, busy, cause = "this system" }: TooCoarse): string {
   if (busy) return `Scale 1/${k} cannot model ${listText(busy)}, which became busy.`;
   return `Scale 1/${k} cannot model ${cause}, with the load and sizes that the search has reached.`;

@@ -20,7 +20,7 @@ import { noteLabel, noteText } from "./note-codes.ts";
 import { totalsOf } from "./totals.ts";
 import { FACT_LABELS } from "./trial-lines.ts";
 import { STATE_WORDS, stateOf } from "./verdict.ts";
-import { goalFigure, isRunsRow, isSubRow, needsText, verdictInRuns } from "./what-if.ts";
+import { goalFigure, isSubRow, needsText } from "./what-if.ts";
 
 /** Indents a label that belongs to the row above it. Pages and Markdown would drop ordinary spaces. */
 const INDENT = "\u00a0\u00a0";
@@ -45,14 +45,12 @@ export const linesTable = (lines: readonly Line[]): ReportTable =>
 
 export function whatIfTable({ columns, rows }: Explanation): ReportTable {
   const cells = rows.flatMap((row) => row.cells);
-  // In forms that older versions stored, the cell of a verdict has its runs, too.
-  const hasRunsRows = rows.some(isRunsRow);
   return {
     caption: "What if",
     columns: ["", ...columns.map(({ title }) => title)],
     rows: rows.map((row) => [
       `${isSubRow(row) ? INDENT : ""}${row.label}`,
-      ...row.cells.map((cell) => (cell.seeds && !hasRunsRows ? verdictInRuns(cell) : cell.text)),
+      ...row.cells.map(({ text }) => text),
     ]),
     notes: present([
       cells.some(({ seeds }) => seeds) &&

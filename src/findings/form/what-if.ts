@@ -47,7 +47,7 @@ export function rowsOf(result: Result, trials: readonly Trial[]): Row[] {
 }
 
 /** Whether a row says how many runs gave the verdicts of a budget. */
-export const isRunsRow = ({ kind, about }: Row): boolean => kind === "seeds" && about !== undefined;
+const isRunsRow = ({ kind, about }: Row): boolean => kind === "seeds" && about !== undefined;
 
 /** Whether the first run of a cell meets its budget, and other seeds miss it. */
 const isMixed = ({ state, seeds }: Cell): boolean => state === "undecided" && Boolean(seeds?.missed);

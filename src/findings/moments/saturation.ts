@@ -156,7 +156,10 @@ function momentOf(result: Result, overload: Overload, inOutage: readonly Overloa
   const waits = waitText(result, overload);
   const text = msg`${stateText(result, overload, onlyRefuses, outlastsFault ? "still " : "")}${waits}`;
   const busy = max(load.full.slice(from, to), Number) ?? 0;
-  const usage = usageText({ family: load.kind.family, metric: load.metric, busy, refused: 0 }, busy < FULL);
+  const usage = usageText(
+    { family: load.kind.family, metric: load.kind.metric, busy, refused: 0 },
+    busy < FULL,
+  );
   const detail = waits.length > 0 ? [] : [{ name: usage }];
   const spans = inOutage
     .filter((other) => componentOf(other.load) === componentOf(load))

@@ -47,7 +47,7 @@ function lackOf(
   // More cores are no use without more threads.
   const setting = (key: string) => Number(scenarioValue(result, "services", component, key));
   const lacksThreadsToo =
-    bottleneck.load.metric === "coresUtilisation" && setting("threads") <= setting("cores");
+    bottleneck.load.kind.metric === "coresUtilisation" && setting("threads") <= setting("cores");
   return lacksThreadsToo ? undefined : bottleneck.load.kind.blamed;
 }
 

@@ -200,11 +200,11 @@ function rowOf(result: Result, loads: readonly PartLoad[], axis: Span, isDetaile
   const resources = groups(loads, resourceOf);
   const peak = peakOf([busy], axis);
   const window = peak === undefined ? -1 : Math.round((peak.fromMs - busy.fromMs) / busy.windowMs);
-  const { kind, part, metric } = greatest(loads, (one) => one.busy[window] ?? 0) as PartLoad;
+  const { kind, part } = greatest(loads, (one) => one.busy[window] ?? 0) as PartLoad;
   // Threads that wait for saturated cores are as busy as the cores.
   const scarcest = greatest(loads, ({ full }) => full[window] ?? 0) as PartLoad;
   const set = kind.family === "queues" ? busiestSetsText(result, scarcest, loads) : undefined;
-  const share = withText(sumAt(result, "series", "parts", kind.family, part, metric, window), (value) =>
+  const share = withText(sumAt(result, "series", "parts", kind.family, part, kind.metric, window), (value) =>
     twoDigitPercentText(Math.min(1, value)),
   );
   return {

@@ -32,7 +32,7 @@ export function burstUtilisation(
   const { arrivedMetric, processedMetric } = metricsOf(result, load);
   const arrived = metricSum(result, load, arrivedMetric, burst.span);
   const processed = metricSum(result, load, processedMetric, burst.spanWithLag);
-  const busyTime = metricSum(result, load, load.metric, burst.spanWithLag);
+  const busyTime = metricSum(result, load, load.kind.metric, burst.spanWithLag);
   const capacity = times(dividedBy(processed, busyTime), constant(burst.availableTime));
   return { span: burst.span, utilisation: dividedBy(arrived, capacity) };
 }

@@ -32,7 +32,7 @@ export const meanUtilisation = (result: Result, load: PartLoad, span: Span): Sou
     result,
     load,
     span,
-    dividedBy(metricSum(result, load, load.metric, span), constant(span[1] - span[0])),
+    dividedBy(metricSum(result, load, load.kind.metric, span), constant(span[1] - span[0])),
   );
 
 /** How many times as busy as the mean a component's busiest data centre is during a span. Windows count by their load. */
@@ -53,7 +53,12 @@ function whereBusiest(result: Result, load: PartLoad, span: Span, mean: SourcedN
 /** A peak that consists of a single window. */
 export const peakIn = (result: Result, load: PartLoad, window: number): Peak => ({
   span: [window, window + 1],
-  utilisation: whereBusiest(result, load, [window, window + 1], metricSum(result, load, load.metric, window)),
+  utilisation: whereBusiest(
+    result,
+    load,
+    [window, window + 1],
+    metricSum(result, load, load.kind.metric, window),
+  ),
 });
 
 /** Ranges of neighbouring windows that are included and have a value. */

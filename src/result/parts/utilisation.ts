@@ -21,8 +21,6 @@ export interface UtilisationRow {
   readonly part: string;
   /** The component's name in the scenario: "mails", "shop", "asia". */
   readonly name: string;
-  /** The name of `busy` in the series. */
-  readonly metric: string;
   /** The share of the capacity in use. */
   readonly busy: Values;
 }
@@ -53,11 +51,10 @@ function rowsOfFamily(family: string, members: Members): UtilisationRow[] {
   return PART_KINDS.filter((kind) => kind.family === family).flatMap((kind) =>
     withoutRepeats(
       Object.entries(members).flatMap(([part, metrics]): UtilisationRow | [] => {
-        const { metric } = kind;
-        const values = metrics[metric];
+        const values = metrics[kind.metric];
         if (values === undefined) return [];
         const busy = family === "services" ? withoutDowntime(values, metrics.callsRps) : values;
-        return { kind, part, name: componentOf(family, part), metric, busy };
+        return { kind, part, name: componentOf(family, part), busy };
       }),
     ),
   );
@@ -105,10 +102,10 @@ export function busiestOf(
   const highest = max(highestByWindow(rows), (share) => share) ?? Number.NaN;
   const row = rows.find(({ busy }) => busy.some((share) => share === highest));
   if (row === undefined) return undefined;
-  const { kind, part, metric, busy } = row;
+  const { kind, part, busy } = row;
   return {
     row,
-    utilisation: sumAt(result, "series", "parts", kind.family, part, metric, busy.indexOf(highest)),
+    utilisation: sumAt(result, "series", "parts", kind.family, part, kind.metric, busy.indexOf(highest)),
   };
 }
 

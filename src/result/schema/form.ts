@@ -65,7 +65,7 @@ const cellSchema = z.strictObject({
   value: z.number().optional(),
   /** Whether the impact is larger than in the run itself. */
   isMore: z.boolean().optional(),
-  /** For a goal: the worst verdict of any seed, and the number of seeds by verdict. Older results lack the numbers. */
+  /** For a goal: the worst verdict of any seed, and the number of seeds by verdict. */
   state: z.enum(["met", "missed", "undecided", "unknown"]).optional(),
   seeds: z.strictObject({ met: z.number(), missed: z.number(), undecided: z.number() }).optional(),
 });

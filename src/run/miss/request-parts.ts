@@ -124,7 +124,7 @@ function loadsToName(loads: readonly ResourceLoad[], budget: RequestBudget): Res
 function groupKeyOf({ load, region }: ResourceLoad): string {
   const { family } = load.kind;
   const sharesRow = ["clusters", "carriers", "sets"].includes(family);
-  return JSON.stringify([family, load.metric, sharesRow ? null : load.name, region]);
+  return JSON.stringify([family, load.kind.metric, sharesRow ? null : load.name, region]);
 }
 
 /** @param groupSize the number of similar components, saturated or not */
@@ -140,7 +140,7 @@ function rowOf(
   const callees = blockingCallees(result, callerOf(load.kind, load.name), [fromWindow, toWindow], region);
   return withoutUndefined({
     family: load.kind.family,
-    metric: load.metric,
+    metric: load.kind.metric,
     parts: loads.map((resource) => resource.load.part),
     of: groupSize,
     region,

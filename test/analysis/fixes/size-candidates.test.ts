@@ -99,7 +99,7 @@ test("A default carrier that gets a link of its own leaves the other carriers as
 test("The losses of a congested downlink do not count against the uplink.", async () => {
   const { result } = await runOf(OWN_LINK);
   const losing = headroomByPart(result).filter(({ lost }) => lost > 0);
-  expect(losing.map(({ load }) => [load.part, load.metric])).toEqual([["main/thin", "downUtilisation"]]);
+  expect(losing.map(({ load }) => [load.part, load.kind.metric])).toEqual([["main/thin", "downUtilisation"]]);
 });
 
 test.each([

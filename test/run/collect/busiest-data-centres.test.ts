@@ -41,7 +41,7 @@ test.each([
   ["called in any data centre", ["services.api.routing=anyZone"], undefined, 333],
 ])("A service that is %s is full when its busiest data centre is.", async (_, overrides, dataCentre, rps) => {
   const result = await runWith(...overrides);
-  const room = headroomByPart(result).find(({ load }) => load.metric === "coresUtilisation") as Headroom;
+  const room = headroomByPart(result).find(({ load }) => load.kind.metric === "coresUtilisation") as Headroom;
   expect(room.load.busiest?.dataCentre).toBe(dataCentre);
   expect((fullAt(result, room).rps ?? 0) / rps).toBeCloseTo(1, 1);
 });
@@ -76,7 +76,7 @@ test.each([
   ],
 ])("If a service %s, its budget and its headroom take the busiest data centre.", async (_, overrides) => {
   const uneven = await runWith(...LIMITED, ...overrides);
-  const room = headroomByPart(uneven).find(({ load }) => load.metric === "coresUtilisation") as Headroom;
+  const room = headroomByPart(uneven).find(({ load }) => load.kind.metric === "coresUtilisation") as Headroom;
   expect([uneven.goals?.[0]?.isKept, room.load.busiest?.dataCentre]).toEqual([false, "c"]);
   expect(Math.abs((uneven.goals?.[0]?.value ?? 0) - room.full.value)).toBeLessThan(0.12);
   const even = await runWith(...LIMITED, ...overrides, "services.api.routing=anyZone");

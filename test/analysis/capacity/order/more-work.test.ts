@@ -15,7 +15,7 @@ test.each([
     ]);
     const simulator = new CaseSimulator(trials, "hongbao capacity shop.yaml");
     const outcome = await simulator.outcome([], PLANNED, "run");
-    const cores = outcome.rooms.flatMap(({ load }) => (load.metric === "coresUtilisation" ? load : []));
+    const cores = outcome.rooms.flatMap(({ load }) => (load.kind.metric === "coresUtilisation" ? load : []));
     const { overrides } = marginsOf(simulator.read, outcome, cores, 0.2).more;
     expect(overrides.filter((set) => set.includes(".commit="))).toEqual(longer);
   },
