@@ -47,8 +47,8 @@ test("The opening does not change with the search for causes and fixes.", () => 
   expect(opening(run, false)).toBe(opening(shop, false));
 });
 
-test("The reference of messages has a paragraph on each code of a warning or note.", () => {
-  const paragraphs = textOf("docs/reference/messages.md").matchAll(/^`(warning|note)\[(.+?)\]`: /gm);
+test("The page on troubleshooting has a paragraph on each code of a warning or note.", () => {
+  const paragraphs = textOf("docs/how-to/troubleshooting.md").matchAll(/^`(warning|note)\[(.+?)\]`: /gm);
   expect(Object.fromEntries([...paragraphs].map(([, level, code]) => [code, level]))).toEqual(NOTE_LEVELS);
 });
 

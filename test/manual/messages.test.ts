@@ -16,12 +16,12 @@ function quotedMessages(page: string): string[] {
     });
 }
 
-test("each message that the reference quotes is in a string of src", () => {
+test("each message that the manual quotes is in a string of src", () => {
   const files = sources("src");
   // Parsing is slow, so only the files that contain a text are parsed.
   const isInString = (text: string) =>
     files.some((file) => file.code.includes(text) && literalsOf(file).some((one) => one.text.includes(text)));
-  const quoted = quotedMessages("docs/reference/messages.md");
+  const quoted = quotedMessages("docs/how-to/troubleshooting.md");
   expect(quoted.length).toBeGreaterThan(50);
   // A message may be built from several strings, so each piece between two values is looked up alone.
   const isInSource = (message: string) => message.split("…").every((piece) => isInString(piece.trim()));

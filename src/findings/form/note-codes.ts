@@ -4,7 +4,7 @@ import { msg, type Sentence } from "../../result/text/message.ts";
 import { cellText, type ReportCell } from "../../result/text/report-table.ts";
 import { asSentence, budgetsText, present } from "./cells.ts";
 
-/** All codes of notes, with their levels. A warning is always printed. docs/reference/messages.md has a paragraph on each code. */
+/** All codes of notes, with their levels. A warning is always printed. docs/how-to/troubleshooting.md has a paragraph on each code. */
 export const NOTE_LEVELS = {
   chance: "warning",
   close: "warning",
