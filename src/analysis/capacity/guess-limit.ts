@@ -3,7 +3,7 @@ import { architectureOf } from "../../scenario/by-kind.ts";
 import type { Window } from "../execute/task.ts";
 import { SEEDS } from "../search/base-run.ts";
 import { bracketOf } from "../search/limit/bracket.ts";
-import { searchNear } from "../search/limit/search.ts";
+import { BRACKET_SHARE_MAX, searchNear } from "../search/limit/search.ts";
 import { SearchAxis } from "../search/limit/span.ts";
 import { SearchRuns } from "../search/limit/tested.ts";
 import { overridesOf } from "../search/overrides.ts";
@@ -36,8 +36,6 @@ const ABOVE_LIMIT = 1.03;
 const HEADROOM_MIN = 1.25;
 /** Runs of the peak search up to this multiple of the saturating load. */
 const PEAK_SEARCH_FACTOR_MAX = 1.5;
-/** Precision of the limit, as a share of it. */
-const BRACKET_SHARE_MAX = 0.03;
 /** A single run is enough to show a miss if a metric is twice its limit. Excesses are compared as logarithms. */
 const CLEAR_MISS_LOG = Math.log(2);
 
@@ -121,7 +119,7 @@ async function guessFromPeak(
   const peakRuns = new SearchRuns(peakAxis, limits, runsMax, (points) =>
     replicationsAtPoints(peakContext, [LOAD], points, isWholeRun),
   );
-  const neighbours = await searchNear(peakRuns, saturatingLoad, { seeds: 1, close: BRACKET_SHARE_MAX });
+  const neighbours = await searchNear(peakRuns, saturatingLoad);
   // If the peak is the whole run, these runs are stored, and the main search gets them for free.
   if (isWholeRun) await wholeRuns.test(peakRuns.values, 1);
   if (typeof neighbours === "string" || !peakRuns.breaks(neighbours.bad)) return undefined;

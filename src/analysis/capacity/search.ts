@@ -88,7 +88,7 @@ async function narrowLimit(
   endSeeds: number,
   runsToLeave: number,
 ): Promise<NarrowedLimit | NoLimit> {
-  const neighbours = await searchLimit(tested, LIMIT_SEEDS, runsToLeave, endSeeds);
+  const neighbours = await searchLimit(tested, runsToLeave, endSeeds);
   if (typeof neighbours === "string") return neighbours;
   const { good, bad, badEnd, isTight } = neighbours;
   const bracket = bracketOf(tested, good, bad);

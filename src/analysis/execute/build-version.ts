@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -12,10 +12,6 @@ import { inPackage } from "../../result/in-package.ts";
 export function buildVersion(bundle = fileURLToPath(inPackage("dist/bundle"))): string {
   const files = readdirSync(bundle).filter((name) => name.endsWith(".js"));
   // The hash ignores file names, because systems sort them differently.
-  const digests = files.map((name) => sha256(readFileSync(join(bundle, name)))).sort();
-  return `${engineVersion()}+${sha256(digests.join()).slice(0, 12)}`;
-}
-
-function sha256(data: string | Buffer): string {
-  return createHash("sha256").update(data).digest("hex");
+  const digests = files.map((name) => hash("sha256", readFileSync(join(bundle, name)))).sort();
+  return `${engineVersion()}+${hash("sha256", digests.join()).slice(0, 12)}`;
 }

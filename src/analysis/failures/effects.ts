@@ -1,10 +1,11 @@
 import { groups, max, range, sum } from "d3-array";
 import { BAR_MS, type FailureRow, judgedGoals } from "../../result/ask/failures.ts";
+import { partWindowAt } from "../../result/derived/last-window.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import type { Result, Step, TimelineEvent } from "../../result/result.ts";
 import { mergedAssumptions } from "../../result/schema/verdict-assumption.ts";
 import type { Span } from "../../result/span.ts";
-import { stepsOf } from "../../result/steps.ts";
+import { usedSteps } from "../../result/steps.ts";
 import { isAmong, type Reach } from "../../scenario/failures/reach.ts";
 import { isOfClosedClients } from "../../scenario/parts/traffic.ts";
 import { partsInUse } from "../../scenario/tested/parts-in-use.ts";
@@ -65,9 +66,6 @@ const ENDING_MS = 10_000;
 /** A bar counts as a loss from this share on. */
 const BAR_MIN = 0.005;
 
-export const stepsWithTraffic = (result: Result): Step[] =>
-  stepsOf(result).filter((step) => result.totals[step].offered > 0);
-
 /**
  * What a failure changed: the difference between its run and the baseline, which is the same run without faults. Differences that chance
  * explains count as none. The schema of `FailureRow` describes each member.
@@ -81,7 +79,7 @@ export function effectsOf(
   const { timing, broken } = experiment;
   const { result } = runs.repaired;
   const { during, settled } = windowsOf(timing);
-  const steps = stepsWithTraffic(baseline.result);
+  const steps = usedSteps(baseline.result);
   const stepEffects = steps.map((step) => effectsOnStep(experiment, runs, baseline, step));
   const strip = stripOf(experiment, runs.repaired, baseline, steps);
   const increaseOf = increaseBetween(baseline.result, result);
@@ -217,13 +215,10 @@ export function lossesEndMs(lost: readonly number[]): number | null {
   return BAR_MS * (1 + endingBar);
 }
 
-const windowAt = ({ series }: Result, ms: number): number =>
-  Math.floor((ms - series.fromMs) / series.partWindowMs);
-
 const overdueAt = (result: Result, ms: number): number =>
   sum(
     Object.values(result.series.parts.books ?? {}),
-    ({ overdueCount }) => overdueCount?.[windowAt(result, ms)],
+    ({ overdueCount }) => overdueCount?.[partWindowAt(result, ms)],
   );
 
 const lostWritesOf = ({ staleness }: Result): number => staleness.lostWrites ?? 0;
@@ -238,7 +233,7 @@ const SLOWER = [
 function slowP99Ms(result: Result, baseline: Result, step: Step, { fromMs, toMs }: Span): number | null {
   const worstMs = (run: Result, metric: string, responsesMin: number) => {
     const latency = run.series.latency[step];
-    const windows = range(windowAt(run, fromMs), windowAt(run, toMs));
+    const windows = range(partWindowAt(run, fromMs), partWindowAt(run, toMs));
     const busyWindows = windows.filter(
       (window) => (latency.answered?.[window] ?? 0) >= responsesMin * run.scale.k,
     );

@@ -2,6 +2,7 @@
 
 import type { FailureRow } from "../../result/ask/failures.ts";
 import { busyText } from "../../result/figures/busy-components.ts";
+import { usedSteps } from "../../result/steps.ts";
 import { type Reach, reachOfSteps } from "../../scenario/failures/reach.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { variantsAtValidScales } from "../execute/valid-scale.ts";
@@ -9,7 +10,7 @@ import { clusterShortageIn } from "../experiment/cluster-shortage.ts";
 import { atNeededScale, type FailureExperiment } from "../experiment/failure.ts";
 import { completeRun, type FinishedRun, type PlannedRun } from "../experiment/runs.ts";
 import type { Trials } from "../search/trials.ts";
-import { type Effects, effectsOf, hasRequests, stepsWithTraffic } from "./effects.ts";
+import { type Effects, effectsOf, hasRequests } from "./effects.ts";
 import { unrepairedTask } from "./lasting-errors.ts";
 import { recoveryOf, recoveryTask } from "./recovery.ts";
 import { outlastsRun } from "./verdict.ts";
@@ -94,7 +95,7 @@ async function measure(
   const baseline = baselines.get(baselineKey) ?? (await completeRun(trials, experiment.baseline));
   baselines.set(baselineKey, baseline);
   if (typeof baseline === "string") return baseline;
-  if (stepsWithTraffic(baseline.result).length === 0) return "no request arrives at that time";
+  if (usedSteps(baseline.result).length === 0) return "no request arrives at that time";
   if (hasRequests(experiment, baseline, reach)) withEnoughRequests.add(failure.id);
 
   // The failure of an unused component changes nothing, so it has no run of its own.

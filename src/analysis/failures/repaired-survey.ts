@@ -1,6 +1,8 @@
 /** The first half of a survey, in which each failure is repaired: plans the runs, and makes a row of each failure. */
+
 import { type FailureRow, type FailureSurvey, judgedGoals } from "../../result/ask/failures.ts";
 import type { Goal } from "../../result/result.ts";
+import { usedSteps } from "../../result/steps.ts";
 import { hongbao } from "../../result/text/command-text.ts";
 import { doubtsOnBudgets } from "../../scenario/budgets/doubts-on-budgets.ts";
 import { allFailures, type Failure } from "../../scenario/failures/catalogue.ts";
@@ -12,7 +14,7 @@ import { flagsOf } from "../experiment/runs.ts";
 import { timingOf } from "../experiment/timing.ts";
 import { dependsOnTraffic, goalsThat, isMissed, notJudgedIn } from "../experiment/window-budgets.ts";
 import type { Trials } from "../search/trials.ts";
-import { type Effects, stepsWithTraffic } from "./effects.ts";
+import type { Effects } from "./effects.ts";
 import { addRecoveries, keyOf, type Measurements, measureEffects } from "./repaired-runs.ts";
 import { rowOverrides } from "./row-overrides.ts";
 import { plainLossOf } from "./survey-batches.ts";
@@ -93,7 +95,7 @@ export async function repairedSurvey(
     seed,
     start: scenario.run.from,
     atMs: peaks.busiestMs + shiftMs,
-    steps: [...new Set(baselines.flatMap(({ result }) => stepsWithTraffic(result)))],
+    steps: [...new Set(baselines.flatMap(({ result }) => usedSteps(result)))],
     ...budgetsWithoutFailure(scenario, baselineGoals),
     rows: ranked([...starts.values()].map(rowOfStarts)),
     notRun,

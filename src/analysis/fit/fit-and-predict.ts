@@ -199,7 +199,7 @@ function widestRange(
     return { name: gauge.name, from: min(predictions) ?? 0, to: max(predictions) ?? 0, measured };
   });
   const widest = ranges.reduce((a, b) => (b.to / b.from > a.to / a.from ? b : a));
-  return { ...widest, between: sums.flatMap(({ times }) => times), runs: runsBySplit.flat() };
+  return { ...widest, between: sums.flat(), runs: runsBySplit.flat() };
 }
 
 /** The latencies from which the times of each request type are fitted. @throws MissingColumnsError if there are none */

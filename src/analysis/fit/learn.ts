@@ -34,10 +34,7 @@ const VISIBLE_SHARE = 0.02;
 const FAILED_SHARE_MAX = 0.2;
 
 /** Times of one request that add up: only their sum shows in its latency. */
-interface Sum {
-  readonly request: string;
-  readonly times: readonly RequestTime[];
-}
+type Sum = readonly RequestTime[];
 
 export interface Learned {
   readonly distributions: Distributions;
@@ -158,12 +155,12 @@ function withoutNegligibleWaits(fitted: Distributions, unknown: UnknownTimes, cp
   return kept;
 }
 
-/** The request types in which several times were fitted to the latency alone. */
+/** The times of each request type in which several were fitted to the latency alone. */
 function inseparableSums(fitted: Distributions, unknown: UnknownTimes, cpuFit: CpuFit): Sum[] {
   const isFittedToLatency = (time: RequestTime) => fitted.has(time) && !cpuFit.determines(time);
-  return [...unknown.byRequest]
-    .map(([request, times]) => ({ request, times: times.filter(isFittedToLatency) }))
-    .filter(({ times }) => times.length > 1);
+  return [...unknown.byRequest.values()]
+    .map((times) => times.filter(isFittedToLatency))
+    .filter((times) => times.length > 1);
 }
 
 function failureReason(latencies: readonly Latency[], compare: Comparison): string {

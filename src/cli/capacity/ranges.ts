@@ -1,5 +1,6 @@
 /** The ranges of values that `hongbao capacity` searches, and the load for which it plans. */
 
+import { cross } from "d3-array";
 import { usualRange } from "../../analysis/capacity/load-range.ts";
 import type { PricedMixes } from "../../analysis/capacity/mix/find-mix.ts";
 import { costsOf, Grid } from "../../analysis/capacity/mix/grid.ts";
@@ -62,10 +63,7 @@ export function endsOf(
   ranges: Ranges,
 ): [AnyScenario, ...AnyScenario[]] {
   const axes = ranges.map(({ axis }) => axis);
-  const corners = ranges.reduce<string[][]>(
-    (all, { ends }) => all.flatMap((values) => ends.map((end) => [...values, end])),
-    [[]],
-  );
+  const corners = cross(...ranges.map(({ ends }) => ends));
   const [low, ...higher] = loadPoints(input, overrides, axes, corners);
   if (low === undefined)
     throw new InputError(`--vary: ${ranges.map(({ path }) => path).join(", ")} has no values`);

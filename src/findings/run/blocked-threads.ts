@@ -1,6 +1,6 @@
 import { max, min } from "d3-array";
 import { callEnds } from "../../result/component-id.ts";
-import { lastPartWindow } from "../../result/derived/last-window.ts";
+import { lastPartWindow, partWindowAt } from "../../result/derived/last-window.ts";
 import { LOSS_SHARES, lossShareText } from "../../result/derived/losses.ts";
 import type { Values } from "../../result/parts/utilisation.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
@@ -39,7 +39,7 @@ function shareStillBlocked(result: Result, call: Call): SourcedNumber | undefine
   if (faults.length === 0) return undefined;
   const startMs = Math.min(...faults.map(({ atMs }) => atMs));
   const endMs = Math.max(...faults.map(({ untilMs }) => untilMs ?? clock.toMs));
-  const sharesBefore = call.threadsShare.slice(0, Math.max(0, windowAt(result, startMs)));
+  const sharesBefore = call.threadsShare.slice(0, Math.max(0, partWindowAt(result, startMs)));
   const usualShare = max(sharesBefore, Number) ?? 1;
 
   const windows = windowsToCheck(result, call, endMs);
@@ -54,11 +54,11 @@ function shareStillBlocked(result: Result, call: Call): SourcedNumber | undefine
 /** The windows in which threads should be free again, and how many of them are needed as evidence. Undefined if none can tell. */
 function windowsToCheck(result: Result, { caller, callee, threadsShare }: Call, faultEndMs: number) {
   const trafficEndMs = result.clock.toMs;
-  const trafficEndWindow = windowAt(result, trafficEndMs);
+  const trafficEndWindow = partWindowAt(result, trafficEndMs);
   if (faultEndMs < trafficEndMs) {
     // Calls that are lost never return, so no backlog can explain their threads.
     const countMin = neverReturn(result, caller, callee) ? 1 : WINDOWS_MIN;
-    return { from: windowAt(result, faultEndMs) + 1, to: trafficEndWindow, countMin };
+    return { from: partWindowAt(result, faultEndMs) + 1, to: trafficEndWindow, countMin };
   }
   // The fault does not end. Unless a timeout frees the threads, look at the last window, when all users have given up.
   if (timeoutMs(result, caller, callee) < trafficEndMs) return undefined;
@@ -105,7 +105,3 @@ const callsOf = ({ series }: Result): Call[] =>
     const [caller = "", callee = ""] = callEnds(id);
     return { id, caller, callee, threadsShare };
   });
-
-/** The window of the components' time series that contains a time. */
-const windowAt = ({ series }: Result, ms: number): number =>
-  Math.floor((ms - series.fromMs) / series.partWindowMs);

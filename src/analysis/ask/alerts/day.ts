@@ -13,7 +13,7 @@ export const recordedRun = (result: Result): RecordedRun => ({
 });
 
 /** How often series are scraped, and how long a day is. */
-interface DayOptions {
+export interface DayOptions {
   /** The run with its disturbances. */
   readonly disturbedRun: RecordedRun;
   /** A run without disturbances, which fills the time before and after. */

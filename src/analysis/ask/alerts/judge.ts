@@ -1,6 +1,6 @@
 import { groups, max, range } from "d3-array";
 import type { AlertStates } from "./alert-states.ts";
-import { Day, type RecordedRun } from "./day.ts";
+import { Day, type DayOptions, type RecordedRun } from "./day.ts";
 import type { Promtool } from "./promtool.ts";
 import type { Question } from "./question.ts";
 import type { Reason } from "./reasons.ts";
@@ -17,11 +17,8 @@ const LOOKBACK_S = 300;
 const STATES = "count by (alertname, alertstate) (ALERTS)";
 
 /** A run with its disturbances, and how alerts are judged in it. */
-export interface DisturbedRun {
+export interface DisturbedRun extends Pick<DayOptions, "age" | "lateS" | "holdsFromS"> {
   readonly run: RecordedRun;
-  readonly age: 1 | 2;
-  readonly lateS: number;
-  readonly holdsFromS?: number | undefined;
   /** Time from the disturbed run's beginning in which rules are judged [s]. */
   readonly judgedS: (backS: number) => number;
 }

@@ -1,4 +1,4 @@
-import { mean, range, sum } from "d3-array";
+import { groups, mean, range, sum } from "d3-array";
 import type { Result } from "../../../result/result.ts";
 import type { Attempts } from "../../../result/schema/attempts.ts";
 import { serversOf } from "../../../result/servers.ts";
@@ -133,14 +133,7 @@ function grouped<Call extends Ended>(
   namesOf: (call: Call) => Partial<Record<Role, string>>,
   runsOf: (names: Reporter) => Reporter["runs"],
 ): Reporter[] {
-  const groups = new Map<string, Call[]>();
-  for (const call of calls) {
-    const key = JSON.stringify(namesOf(call));
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [call]);
-    else group.push(call);
-  }
-  return [...groups].map(([key, group]) => {
+  return groups(calls, (call) => JSON.stringify(namesOf(call))).map(([key, group]) => {
     const one = reporter(JSON.parse(key), group);
     return { ...one, runs: runsOf(one) };
   });

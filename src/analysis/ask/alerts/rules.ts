@@ -1,4 +1,5 @@
 import { LineCounter, parseAllDocuments } from "yaml";
+import { isJsonRecord, type JsonRecord } from "../../../result/resolved.ts";
 import { InputError } from "../../../scenario/input-error.ts";
 import { syntaxErrorText } from "../../../scenario/read/foreign-yaml.ts";
 import { withPlainBlanks } from "../../../scenario/read/odd-text.ts";
@@ -8,9 +9,7 @@ import { type Reads, readsOf, secondsIn } from "./promql.ts";
 export interface Rule {
   /** "rules.yml:12" */
   readonly place: string;
-  /** The rule's group; groups of two files never share one. */
-  readonly group: string;
-  /** The group's own interval between two evaluations; 0 without one [s]. */
+  /** Its group's own interval between two evaluations; 0 without one [s]. */
   readonly intervalS: number;
   /** How far behind the clock the group is evaluated: its `query_offset` [s]. */
   readonly offsetS: number;
@@ -71,7 +70,7 @@ function rulesIn({ file, text }: RuleFile): Rule[] {
     lineCounter: lines,
     prettyErrors: false,
     merge: true,
-  }).flatMap((document, d) => {
+  }).flatMap((document) => {
     const [error] = document.errors;
     if (error !== undefined)
       throw new InputError(`${file}:${lines.linePos(error.pos[0]).line}: ${syntaxErrorText(error)}`);
@@ -81,14 +80,13 @@ function rulesIn({ file, text }: RuleFile): Rule[] {
       const node = document.getIn(path, true) as { range?: [number, number, number] } | undefined;
       return node?.range == null ? file : `${file}:${lines.linePos(node.range[0]).line}`;
     };
-    return groupsIn(contentOf(document, file), [], placeOf).flatMap(({ group, path }, g) => {
+    return groupsIn(contentOf(document, file), [], placeOf).flatMap(({ group, path }) => {
       const members = group.rules ?? [];
       if (!Array.isArray(members))
         throw new InputError(`${placeOf(path)}: "rules": expected a list of rules`);
       const secondsAt = (key: string) =>
         secondsIn(durationAt(group, key, placeOf([...path.slice(0, -1), key])) ?? "");
       const shared = {
-        group: `${file} ${d} ${g}`,
         labels: labelsIn(group.labels),
         intervalS: secondsAt("interval"),
         offsetS: secondsAt("query_offset"),
@@ -123,21 +121,21 @@ interface Group {
 function groupsIn(content: unknown, path: Path, placeOf: (path: Path) => string): Group[] {
   if (Array.isArray(content)) {
     const isRules = content.every(
-      (item) => recordOf(item)?.alert !== undefined || recordOf(item)?.record !== undefined,
+      (item) => recordOf(item).alert !== undefined || recordOf(item).record !== undefined,
     );
     // Published rules are often a list without a group.
     return isRules && content.length > 0
       ? [{ group: { rules: content }, path }]
-      : content.map((group, g) => ({ group: recordOf(group) ?? {}, path: [...path, g, "rules"] }));
+      : content.map((group, g) => ({ group: recordOf(group), path: [...path, g, "rules"] }));
   }
-  const { kind, items, spec, groups, rules, alerts } = recordOf(content) ?? {};
+  const { kind, items, spec, groups, rules, alerts } = recordOf(content);
   if (Array.isArray(items)) return items.flatMap((item, i) => groupsIn(item, [...path, "items", i], placeOf));
   if (typeof kind === "string") {
     if (!RULE_KINDS.includes(kind)) return [];
     return groupsIn(spec, [...path, "spec"], placeOf);
   }
   if (groups === undefined && Array.isArray(rules))
-    return [{ group: recordOf(content) ?? {}, path: [...path, "rules"] }];
+    return [{ group: recordOf(content), path: [...path, "rules"] }];
   if (!Array.isArray(groups))
     throw new InputError(
       `${placeOf(path)}: expected "groups" with alerting rules, as in a rule file of Prometheus${alerts === undefined ? "" : ' (did you mean "groups" instead of "alerts"?)'}`,
@@ -148,9 +146,9 @@ function groupsIn(content: unknown, path: Path, placeOf: (path: Path) => string)
 function ruleOf(
   value: unknown,
   place: string,
-  group: Pick<Rule, "group" | "intervalS" | "offsetS" | "labels" | "unknownKey">,
+  group: Pick<Rule, "intervalS" | "offsetS" | "labels" | "unknownKey">,
 ): Rule {
-  const rule = recordOf(value) ?? {};
+  const rule = recordOf(value);
   const { alert, record, expr, labels, data } = rule;
   if (Array.isArray(data))
     throw new InputError(
@@ -182,11 +180,6 @@ function durationAt(part: Readonly<Record<string, unknown>>, key: string, place:
 }
 
 const labelsIn = (labels: unknown): Record<string, string> =>
-  Object.fromEntries(
-    Object.entries(recordOf(labels) ?? {}).map(([label, text]) => [label, String(text ?? "")]),
-  );
+  Object.fromEntries(Object.entries(recordOf(labels)).map(([label, text]) => [label, String(text ?? "")]));
 
-const recordOf = (value: unknown): Record<string, unknown> | undefined =>
-  typeof value === "object" && value !== null && !Array.isArray(value)
-    ? (value as Record<string, unknown>)
-    : undefined;
+const recordOf = (value: unknown): JsonRecord => (isJsonRecord(value) ? value : {});

@@ -3,7 +3,7 @@ import { warningText } from "../../../findings/run/caveat.ts";
 import type { LimitFinding, Tested } from "../../../findings/run/limit-text.ts";
 import { LOSS_SHARES } from "../../../result/derived/losses.ts";
 import { factorText, percentText } from "../../../result/number-text.ts";
-import { faultsUnderSuspicion } from "../../changes/suspects/suspects.ts";
+import { faultlessOverrides } from "../../capacity/trying.ts";
 import { OWN_RUN } from "../../search/doubts.ts";
 import type { TrialOutcome } from "../../search/outcome.ts";
 import { type Try, testedAt } from "../../search/trial-records.ts";
@@ -26,8 +26,7 @@ const ROUGH = 0.1;
 
 /** Answers `hongbao ask room`: how much can the load grow? A scenario with faults is searched twice: with them, and without them. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
-  const { fromMs, toMs } = trials.setup.window;
-  const removeFaults = faultsUnderSuspicion(scenario, fromMs, toMs).flatMap(({ overrides }) => overrides);
+  const removeFaults = faultlessOverrides(scenario, trials.setup.window);
   const [asWritten, withoutFaults] = await Promise.all([
     findHeadroom({ trials, scenario, overrides: [] }),
     removeFaults.length === 0 ? undefined : findHeadroom({ trials, scenario, overrides: removeFaults }),

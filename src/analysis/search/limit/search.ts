@@ -4,12 +4,12 @@ import type { SearchRuns } from "./tested.ts";
 /** Why a range has no limit. Without data at an end, it is unknown on which side it would be. */
 export type NoLimit = "all hold" | "none holds" | "no data";
 
-/** Default maximum number of seeds for the values next to the limit. Others need only one. */
+/** Maximum number of seeds for the values next to the limit. Others need only one. */
 export const LIMIT_SEEDS = 5;
 /** Number of seeds that are enough if they agree clearly. */
 const FEW_SEEDS = 3;
 /** Two neighbours must be this close, as a share of the value, before more seeds are spent on them. A straight line between them is then off by far less than 1 %. */
-const BRACKET_SHARE_MAX = 0.03;
+export const BRACKET_SHARE_MAX = 0.03;
 /** The first two values are a guess multiplied and divided by this. */
 const AROUND = 1.06;
 /** Minimum distance of a new value from both neighbours, as a share of their distance. */
@@ -34,27 +34,18 @@ export interface Neighbours {
  */
 export async function searchLimit(
   tested: SearchRuns,
-  seeds = LIMIT_SEEDS,
-  leftOver = 0,
-  endSeeds = seeds,
+  leftOver: number,
+  endSeeds: number,
 ): Promise<Neighbours | NoLimit> {
   const ends = knownPair(tested) ?? (await endsOfRange(tested, endSeeds));
   if (typeof ends === "string") return ends;
-  const coarse = await halve(tested, ends, seeds);
-  const close = await refine(tested, coarse, seeds, leftOver);
+  const coarse = await halve(tested, ends, LIMIT_SEEDS);
+  const close = await refine(tested, coarse, LIMIT_SEEDS, leftOver);
   return typeof close === "string" ? close : { ...close, badEnd: ends.bad };
 }
 
-/**
- * Like `searchLimit`, but starts at a guess, which takes fewer runs. Larger values must be the ones that break a budget.
- *
- * @param close how close the neighbours must be, as a share of the value
- */
-export async function searchNear(
-  tested: SearchRuns,
-  guess: number,
-  { seeds, close }: { seeds: number; close: number },
-): Promise<Pair | NoLimit> {
+/** Like `searchLimit`, but with one seed and from a guess, which takes fewer runs. Larger values must be the ones that break a budget. */
+export async function searchNear(tested: SearchRuns, guess: number): Promise<Pair | NoLimit> {
   const { span } = tested;
   const snapInRange = (x: number) => span.snap(Math.min(span.last, Math.max(span.low, x)));
   let good = snapInRange(guess / AROUND);
@@ -70,7 +61,7 @@ export async function searchNear(
       [good, bad] = [snapInRange(good / by), good];
     }
   }
-  return refine(tested, await halve(tested, { good, bad }, seeds), seeds, 0, close);
+  return refine(tested, await halve(tested, { good, bad }, 1), 1, 0);
 }
 
 interface Pair {
@@ -127,7 +118,6 @@ async function refine(
   { good: from, bad: to }: Pair,
   seeds: number,
   leftOver: number,
-  enough = BRACKET_SHARE_MAX,
 ): Promise<Omit<Neighbours, "badEnd"> | NoLimit> {
   const { span } = tested;
   const way = Math.sign(to - from);
@@ -151,7 +141,7 @@ async function refine(
       [good, bad] = [bad, snapInRange(bad + way * width)];
       width *= 2;
     } else {
-      if (span.areClose(good, bad, enough)) return { good, bad, isTight: true };
+      if (span.areClose(good, bad, BRACKET_SHARE_MAX)) return { good, bad, isTight: true };
       const middle = estimateBetween(tested, good, bad);
       if (!tested.affords([middle], seeds, leftOver)) return { good, bad, isTight: false };
       await tested.test([middle], FEW_SEEDS);

@@ -5,7 +5,7 @@ import { isSpike, stepMs } from "./changes/bars.ts";
 import { html, render, styled } from "./dom.ts";
 import type { RunClock } from "./run-clock.ts";
 
-/** What people do with a bar. `place` is its index. */
+/** What people do with a bar. `place` is its index in `timelineBars(draft.scenario)`. */
 export interface BarActs {
   chooseBar(place: number): void;
   shiftBar(place: number, byMs: number, isOnlyEnd: boolean): void;

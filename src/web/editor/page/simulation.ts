@@ -13,7 +13,7 @@ import { collectLater } from "./changes/fixes.ts";
 import { byId } from "./dom.ts";
 import type { Draft } from "./draft.ts";
 import type { Engine } from "./engine.ts";
-import type { Timeline } from "./fault-bars.ts";
+import type { BarActs, Timeline } from "./fault-bars.ts";
 import type { Notice } from "./notices.ts";
 import { lengthText, RunClock } from "./run-clock.ts";
 import { RunView } from "./run-view.ts";
@@ -30,7 +30,7 @@ interface Run extends Answer {
 }
 
 /** What the views of a run ask of the page that edits the system. */
-export interface EditingPage {
+export interface EditingPage extends BarActs {
   readonly draft: Draft;
   /** Edits the file if it stays valid, and else says why not. Returns whether the edit was accepted. */
   change(edit: (file: EditedText) => void): boolean;
@@ -38,10 +38,6 @@ export interface EditingPage {
   /** Opens the panel of goals, by default without a chosen goal. */
   chooseGoal(id?: string): void;
   goWithout(part: string): void;
-  /** `place` is an index of `timelineBars(draft.scenario)`. */
-  chooseBar(place: number): void;
-  shiftBar(place: number, byMs: number, isOnlyEnd: boolean): void;
-  removeBar(place: number): void;
   showProblems(problems: readonly TextProblem[]): void;
   /** Draws the map and the panel again, because there is a new run, or people have moved to another moment. */
   showMoment(cause: "run" | "seek"): void;

@@ -8,7 +8,7 @@ import { moveBar, stretchBar } from "./changes/bars.ts";
 import { partPath } from "./changes/calls.ts";
 import { goWithout } from "./changes/fixes.ts";
 import { byId, isPhone } from "./dom.ts";
-import { Draft, type Edit, type EditOptions, type ValidDraft } from "./draft.ts";
+import { Draft, type Edit, type ValidDraft } from "./draft.ts";
 import { FileEditor } from "./editor.ts";
 import type { Engine } from "./engine.ts";
 import type { Action, ChosenTime } from "./fields/controls.ts";
@@ -89,8 +89,8 @@ export class SystemPage implements EditingPage {
     this.textChanged(this.editor.text);
   }
 
-  change(edit: Edit, options: EditOptions = {}): boolean {
-    return this.perform({ edit, ...options }) === undefined;
+  change(edit: Edit): boolean {
+    return this.perform({ edit }) === undefined;
   }
 
   /** Shows a note on the map, where people look when a click does nothing. */

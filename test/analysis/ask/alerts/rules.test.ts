@@ -23,7 +23,6 @@ test("A list of resources, as kubectl prints it, has the rules of all", () => {
   const list = { kind: "List", items: [item("X"), { kind: "Service", spec: { ports: [] } }, item("Y")] };
   const rules = read(JSON.stringify(list));
   expect(rules.map(({ alert }) => alert)).toEqual(["X", "Y"]);
-  expect(new Set(rules.map(({ group }) => group)).size).toBe(2);
 });
 
 test("Whole files count: other resources between the rules, rules of VictoriaMetrics, and lists without groups", () => {
