@@ -78,8 +78,8 @@ export function durationText(durationMs: number, digits = 3): string {
 }
 
 /** An amount in fen, shown in yuan: "1.63 bn CNY". */
-export function moneyText(fen: number, digits = 3): string {
-  return `${countText(fen / 100, digits)} CNY`;
+export function moneyText(fen: number): string {
+  return `${countText(fen / 100, 3)} CNY`;
 }
 
 /** "12 B", "9.2 GB". */

@@ -8,10 +8,8 @@ export interface Servers {
   readonly count: number;
   /** Whether the scenario has no number, so that each shard has one server in each region. */
   readonly isDefault: boolean;
-  /** The regions or campuses that the scenario names; empty for a total. */
-  readonly places: readonly string[];
   /** Undefined without a scaling rule. */
-  readonly scaling: { readonly min: number; readonly max: number } | undefined;
+  readonly scaling: { readonly min: number } | undefined;
 }
 
 /** The servers of a service of a result's scenario. A part that is no service counts as a single server. */
@@ -24,14 +22,10 @@ export function serversOf(result: Result, service: string): Servers {
   return {
     count: totalServers(written ?? groups),
     isDefault: written === undefined,
-    places: isJsonRecord(written) ? Object.keys(written) : [],
     scaling:
       setting("scaling") === undefined
         ? undefined
-        : {
-            min: totalServers(setting("scaling", "min") ?? groups),
-            max: totalServers(setting("scaling", "max")),
-          },
+        : { min: totalServers(setting("scaling", "min") ?? groups) },
   };
 }
 

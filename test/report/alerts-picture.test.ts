@@ -7,6 +7,8 @@ const alert = (changes: Partial<AlertAnswer>): AlertAnswer => ({
   name: "Errors",
   place: "rules.yml:3",
   severity: null,
+  labels: {},
+  intervals: [],
   verdict: "fires",
   conditions: [],
   why: null,

@@ -17,8 +17,8 @@ test.for([
   expect(serversOf(withWeb(web), "web").count).toBe(count);
 });
 
-test("The limits of a scaling rule and the value of an override are totals, even if they are written by place", () => {
+test("The minimum of a scaling rule and the value of an override are totals, even if they are written by place", () => {
   const result = withWeb({ scaling: { min: { us: 2, eu: 1 }, max: { us: 8, eu: 4 } } });
-  expect(serversOf(result, "web").scaling).toEqual({ min: 3, max: 12 });
+  expect(serversOf(result, "web").scaling).toEqual({ min: 3 });
   expect(["3", "{us-1: 2, eu-2: 1}"].map(serversInOverride)).toEqual([3, 3]);
 });

@@ -1,4 +1,3 @@
-import { numbersOf } from "../../findings/capacity/search-words.ts";
 import type { CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
 import type { Result } from "../../result/result.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
@@ -18,7 +17,7 @@ export async function runAtLimit(
   if (architectureOf(trials.scenarioAt([])) === undefined || status === "no data") return undefined;
   if (order !== undefined || system === undefined || system.withoutFaults !== undefined) return undefined;
   const number = valueAtLimit(result);
-  const text = result.tested.plan.points[numbersOf(result).indexOf(number)]?.values[0];
+  const text = result.tested.plan.points[result.values.indexOf(number)]?.values[0];
   if (text === undefined) return undefined;
   const at = [from, to].find((end) => end.number === number) ?? { number, text };
   return { at, result: await trials.result(overridesOf([axis], [text])) };
@@ -28,7 +27,7 @@ export async function runAtLimit(
 function valueAtLimit(result: CapacityResult): number {
   const { proven, limit, find, status, system } = result;
   if (proven !== null) return proven.at.number;
-  const values = numbersOf(result);
+  const { values } = result;
   if (limit !== null)
     return find === "largest"
       ? Math.max(...values.filter((value) => value <= limit.at.number))

@@ -9,17 +9,17 @@ export function withOwnNames(rules: readonly AlertAnswer[]): AlertAnswer[] {
   return rules.map((rule) => {
     const same = byName.get(rule.name) ?? [];
     if (same.length === 1) return rule;
-    const labels = ["severity", ...Object.keys(rule.labels ?? {}).sort()];
-    const own = labels.find((label) => new Set(same.map((one) => one.labels?.[label])).size === same.length);
+    const labels = ["severity", ...Object.keys(rule.labels).sort()];
+    const own = labels.find((label) => new Set(same.map((one) => one.labels[label])).size === same.length);
     return {
       ...rule,
-      name: `${rule.name} (${own === undefined ? rule.place : `${own} ${rule.labels?.[own]}`})`,
+      name: `${rule.name} (${own === undefined ? rule.place : `${own} ${rule.labels[own]}`})`,
     };
   });
 }
 
 /** "with scrapes every 15 s or 30 s" */
-export function scrapesText({ intervals = [] }: AlertAnswer): string {
+export function scrapesText({ intervals }: AlertAnswer): string {
   const having = intervals.filter(({ verdict }) => verdict === "fires");
   return `with scrapes every ${listText(
     having.map(({ everyMs }) => durationText(everyMs)),

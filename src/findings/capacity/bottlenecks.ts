@@ -2,7 +2,6 @@ import { max, sort } from "d3-array";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { BUSY_MIN, type SystemPart } from "../../result/capacity/system.ts";
 import { shownLimit } from "./loads.ts";
-import { numbersOf } from "./search-words.ts";
 
 interface Bottlenecks {
   /** Each with its utilisation at the limit. */
@@ -17,7 +16,7 @@ export function bottlenecksOf(result: CapacityResult): Bottlenecks | undefined {
   const limit = shownLimit(result)?.number;
   const [first] = parts;
   if (limit === undefined || clusterShortage !== undefined || !first?.full) return undefined;
-  const { busy = [] } = loads[numbersOf(result).findLastIndex((load) => load <= limit)] ?? {};
+  const { busy = [] } = loads[result.values.findLastIndex((load) => load <= limit)] ?? {};
   const measured = parts.map((part, i) => ({ ...part, busy: busy[i] ?? 0 }));
   if (bottlenecks !== undefined)
     return {

@@ -4,7 +4,7 @@ import type { BudgetValues } from "../../result/capacity/curve.ts";
 import { shareUsed } from "./budget-used.ts";
 import { isSameLoad, loadsOf, placeOf, shownLimit } from "./loads.ts";
 import { type Option, optionsOf } from "./options.ts";
-import { isClusterFull, numbersOf } from "./search-words.ts";
+import { isClusterFull } from "./search-words.ts";
 
 /** The metrics of the budgets at a tested value. */
 export interface Point extends Place {
@@ -90,7 +90,7 @@ export function testedPoints(result: CapacityResult): Point[] {
       if (budgeted && metric) values.push([id, metric.estimate]);
     }
     return {
-      number: numbersOf(result)[pointIndex] ?? 0,
+      number: result.values[pointIndex] ?? 0,
       text: plan.points[pointIndex]?.values[0] ?? "",
       seeds: point.runs.length,
       values: Object.fromEntries(values),

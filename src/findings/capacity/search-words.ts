@@ -100,10 +100,6 @@ export function atText(result: Axis, place: Place): string {
   return `${axis === LOAD ? "at" : "with"} ${valueWithUnit(result, place)}`;
 }
 
-/** The numbers of all tested values. */
-export const numbersOf = ({ values, tested }: CapacityResult): readonly number[] =>
-  values ?? tested.plan.points.map((point) => Number.parseFloat(point.values[0] ?? ""));
-
 /** Whether the lowest load without a pass only lacks nodes or quota. */
 export const isClusterFull = (result: CapacityResult): boolean =>
   result.system?.clusterShortage !== undefined &&

@@ -7,8 +7,6 @@ interface RateLimitOptions {
   ratePerS: number;
   /** One simulated operation represents k. */
   k: number;
-  /** Number of operations that may coincide without a wait, when k is large; default 12. */
-  burstRequests?: number;
   /** When k > 1: the limit's place among similar limits that share their load; default: no shared load. */
   among?: PlaceInLoad | undefined;
   /** Corrects a wait for the calls of `slow` that will come during it; default: the rate stays. */
@@ -18,7 +16,7 @@ interface RateLimitOptions {
 /**
  * At most ratePerS / k operations a second, in the order of the calls: the commit rate of a database.
  *
- * A backlog of operations drains at the rate: wait = max(0, backlog - burst) / rate with burst = burstRequests x (1 - 1/k). At
+ * A backlog of operations drains at the rate: wait = max(0, backlog - burst) / rate with burst = BURST_REQUESTS x (1 - 1/k). At
  * full size this is an exact server with a constant time of 1 / rate. At scale 1/k the coarser grain of the traffic (k /
  * ratePerS) does not cause a queue.
  */
@@ -41,11 +39,11 @@ export class RateLimit {
   private couldBefore = 0;
 
   constructor(options: RateLimitOptions) {
-    const { ratePerS, k, burstRequests = BURST_REQUESTS } = options;
+    const { ratePerS, k } = options;
     if (!(ratePerS > 0) || !(k >= 1)) throw new RangeError(`a limit of ${ratePerS}/s at scale 1/${k}`);
     this.ratePerMs = ratePerS / k / 1000;
     this.normalRatePerMs = this.ratePerMs;
-    this.burst = burstRequests * (1 - 1 / k);
+    this.burst = BURST_REQUESTS * (1 - 1 / k);
     this.among = k === 1 ? undefined : options.among;
     this.slowdowns = options.slowdowns;
   }

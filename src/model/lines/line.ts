@@ -176,11 +176,6 @@ export class Line {
     return leftMs;
   }
 
-  /** Whether a message sent at sentMs and due at arriveMs was lost by a cut. To be called at delivery. */
-  diedIn(sentMs: number, arriveMs: number): boolean {
-    return this.cuts.diedIn(sentMs, arriveMs);
-  }
-
   /** Cuts the line. Messages on their way are lost, and so are new messages. */
   cut(nowMs: number): void {
     this.cuts.cut(nowMs);

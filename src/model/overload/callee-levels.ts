@@ -12,8 +12,6 @@ import type { Priorities } from "./priorities.ts";
  * In the model, the access servers of a region share these levels; real servers learn them separately.
  */
 export class CalleeLevels {
-  /** Requests that callers did not send. */
-  keptBack = 0;
   private readonly priorities: Priorities;
   /** How long a level is valid [ms]. */
   private readonly windowMs: number;
@@ -38,9 +36,6 @@ export class CalleeLevels {
   keepsBack(callee: number, step: StepNumber, order: OrderNumber, member: number, nowMs: number): boolean {
     const levelsRejected = this.levelsRejected[callee];
     if (levelsRejected === 0 || nowMs - this.answeredMs[callee] > this.windowMs) return false;
-    if (this.priorities.of(step, order, member, nowMs) <= this.priorities.levelMax - levelsRejected)
-      return false;
-    this.keptBack++;
-    return true;
+    return this.priorities.of(step, order, member, nowMs) > this.priorities.levelMax - levelsRejected;
   }
 }

@@ -13,8 +13,8 @@ const alert = z.strictObject({
   place: z.string(),
   /** The label `severity` of the rule; null without one. */
   severity: z.string().nullable(),
-  /** All labels of the rule. Older answers lack them. */
-  labels: z.record(z.string(), z.string()).optional(),
+  /** All labels of the rule. */
+  labels: z.record(z.string(), z.string()),
   /**
    * `fires`: with all seeds, and only in the disturbance. `edge`: only with some seeds, moments or intervals of the scrapes. `falseAlarm`: also on
    * a quiet day. `unknown`: it cannot be judged.
@@ -30,16 +30,14 @@ const alert = z.strictObject({
   conditions: z.array(z.string()),
   /** Why it cannot be judged, or never fires whatever happens. */
   why: z.string().nullable(),
-  /** What it does by the time between two scrapes. Empty if it cannot be judged. Older answers have a single time. */
-  intervals: z
-    .array(
-      z.strictObject({
-        everyMs: z.number(),
-        verdict,
-        firesAfterMs: z.tuple([z.number(), z.number()]).nullable(),
-      }),
-    )
-    .optional(),
+  /** What it does by the time between two scrapes. Empty if it cannot be judged. */
+  intervals: z.array(
+    z.strictObject({
+      everyMs: z.number(),
+      verdict,
+      firesAfterMs: z.tuple([z.number(), z.number()]).nullable(),
+    }),
+  ),
   /** Periods in which the alert is pending and firing, with the first seed and the shortest time between two scrapes. */
   pending: periods,
   firing: periods,
@@ -66,7 +64,7 @@ export type AlertsAnswer = z.infer<typeof alertsSchema>;
 export type AlertAnswer = AlertsAnswer["rules"][number];
 
 /** Whether an alert surely fires with some times between two scrapes, but not with all. */
-export const dependsOnScrapes = ({ verdict, intervals = [] }: AlertAnswer): boolean =>
+export const dependsOnScrapes = ({ verdict, intervals }: AlertAnswer): boolean =>
   verdict === "edge" && intervals.some((interval) => interval.verdict === "fires");
 
 /** The period that a picture of the alerts covers: from a minute before the disturbance until the last of these alerts has begun. */

@@ -83,8 +83,8 @@ export const capacityResultSchema = z.strictObject({
   written: z.array(writtenScenarioSchema).optional(),
   /** Absent if nothing has to be bought, for labs, and in older results. */
   curve: curveSchema.optional(),
-  /** The numbers of all tested values, in the order of `tested.points`; older results lack them. */
-  values: z.array(z.number()).optional(),
+  /** The numbers of all tested values, in the order of `tested.points`. */
+  values: z.array(z.number()),
   /** All runs, in the order of the values. */
   tested: sweepResultSchema,
 });

@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import type { LabLink } from "../../model/lab/lab-link.ts";
 import type { LabPackets } from "../../model/lab/lab-packets.ts";
 import type { LabReplicaGroup } from "../../model/lab/lab-replica-group.ts";
@@ -133,7 +134,7 @@ export class LabTally {
   ): void {
     this.pooled.read.merge(reads.histogram);
     const all = reads.histogram.count;
-    const within = WITHIN_VERSIONS.map((k) => [`within.${k}`, sumOf(behind.subarray(0, k)) / all]);
+    const within = WITHIN_VERSIONS.map((k) => [`within.${k}`, sum(behind.subarray(0, k)) / all]);
     const fresh = after.map((at) => [momentOf("fresh", at.afterMs), 1 - at.stale / at.reads]);
     this.add(passage, {
       throughput: (1000 * doneCounted) / countedMs,
@@ -230,10 +231,6 @@ function isShare(name: string): name is (typeof SHARES)[number] {
 /** A figure at a moment, as the scenario writes it. */
 export function momentOf(figure: string, ms: number): string {
   return figureAt(figure, duration.print(ms));
-}
-
-function sumOf(counts: Float64Array): number {
-  return counts.reduce((sum, count) => sum + count, 0);
 }
 
 function timesOf(kind: "wait" | "response" | "read", { histogram, meanMs, sdMs }: Times): Values {

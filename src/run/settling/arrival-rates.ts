@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import type { DistributionSpec } from "../../kernel/distribution.ts";
 import type { LabScenario, LabSourcePlan } from "../../scenario/lab/lab-scenario.ts";
@@ -25,13 +26,8 @@ export function changes({ arrivals: { curve, sinusoid } }: LabSourcePlan, endMs:
 export function endOfRun({ run, sources, traffic }: LabScenario): number {
   const load = traffic?.load ?? 1;
   // Clients that wait for answers send less than this.
-  const closed = sources.reduce(
-    (sum, { arrivals: { closed: closedSource } }) =>
-      sum +
-      (closedSource === undefined
-        ? 0
-        : (1000 * load * closedSource.clients) / compileDistribution(closedSource.think).mean),
-    0,
+  const closed = sum(sources, ({ arrivals: { closed: source } }) =>
+    source === undefined ? 0 : (1000 * load * source.clients) / compileDistribution(source.think).mean,
   );
   const changesMs = sources.flatMap(({ arrivals }) =>
     (arrivals.curve ?? []).flatMap(({ from, to }) => [from, to]),

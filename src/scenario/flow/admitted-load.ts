@@ -1,4 +1,3 @@
-import { sum } from "d3-array";
 import type { Span } from "../../result/span.ts";
 import type { Overload } from "../parts/overload.ts";
 import { accessServers } from "../places/campus-weights.ts";
@@ -6,7 +5,7 @@ import type { Scenario } from "../scenario.ts";
 import { mostServers, serverCount } from "../services/work.ts";
 import { ADMIT_ALL, type Admission } from "./admission.ts";
 import type { PlacedLoad } from "./busiest-region.ts";
-import { computeLoad, estimateLoad, inPlaces, type LoadEstimate } from "./flow.ts";
+import { computeLoad, estimateLoad, inPlaces, type LoadEstimate, rateOf } from "./flow.ts";
 import type { LoadBound } from "./work-loads.ts";
 
 /** A burst allowance is spread over this time, so that a quota for an hour does not limit a short peak [s]. */
@@ -78,9 +77,6 @@ export function withinBuckets(placed: PlacedLoad, control: Overload | undefined)
   const share = bucketShare(control, placed.servers, rateOf(placed), true);
   return { ...placed, loads: placed.loads.map((load) => ({ ...load, rateRps: load.rateRps * share })) };
 }
-
-const rateOf = (part: Pick<PlacedLoad, "loads"> | undefined): number =>
-  sum(part?.loads ?? [], ({ rateRps }) => rateRps);
 
 function isSettled(a: Admission, b: Admission): boolean {
   const isNear = (x = 1, y = 1) => Math.abs(x / y - 1) < PRECISION;

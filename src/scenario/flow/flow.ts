@@ -42,6 +42,10 @@ export interface PartLoad<Kind extends OfferedLoad = OfferedLoad> {
   readonly limitRps: number;
 }
 
+/** The requests of all kinds that a component gets [1/s]. */
+export const rateOf = (part: Pick<PartLoad, "loads"> | undefined): number =>
+  sum(part?.loads ?? [], ({ rateRps }) => rateRps);
+
 /** The load of all components, computed without a simulation and without retries. */
 export interface LoadEstimate {
   readonly access: PartLoad<WorkLoad>;

@@ -14,7 +14,7 @@ import { isInCells } from "../services/shards.ts";
 import type { ServiceSpec } from "../services/work.ts";
 import { NO_LIMIT } from "../units/unit.ts";
 import { loadsByRegion } from "./busiest-region.ts";
-import { estimateLoad, type LoadEstimate, type PartLoad } from "./flow.ts";
+import { estimateLoad, type LoadEstimate, type PartLoad, rateOf } from "./flow.ts";
 import { regionShares } from "./region-shares.ts";
 
 /** The faults and actions that are in force at one time. */
@@ -120,9 +120,6 @@ function movedToInstance(scenario: Scenario, name: string): number {
   );
   return losesInstance ? 1 + (scenario.databases?.[name]?.replicas.length ?? 0) : 1;
 }
-
-const rateOf = (part: Pick<PartLoad, "loads"> | undefined): number =>
-  sum(part?.loads ?? [], ({ rateRps }) => rateRps);
 
 /** The factor by which the calls of a component grow while the caches that faults hit are empty. */
 function growthWithoutCaches(

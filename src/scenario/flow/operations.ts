@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import type { DistributionSpec } from "../../kernel/distribution.ts";
 import type { ReadSource } from "../parts/services.ts";
@@ -89,9 +90,8 @@ export const hasCalls = (step: WorkStep): boolean => callsOf([step]).length > 0;
 
 /** Mean number of messages that some work publishes to a queue. */
 export function messagesTo(queue: string, work: readonly WorkStep[]): number {
-  return operationsOf(work).reduce(
-    (sum, { share, operation }) => sum + (operation.publish === queue ? share * timesOf(operation.times) : 0),
-    0,
+  return sum(operationsOf(work), ({ share, operation }) =>
+    operation.publish === queue ? share * timesOf(operation.times) : 0,
   );
 }
 
@@ -121,9 +121,7 @@ const timesOf = (times: Operation["times"] = 1): number =>
 
 /** Mean computing time of some work, without its calls [ms]. */
 export function logicMs(work: readonly WorkStep[]): number {
-  return operationsOf(work).reduce(
-    (sum, { share, operation: { logic } }) =>
-      sum + (logic === undefined ? 0 : share * compileDistribution(logic).mean),
-    0,
+  return sum(operationsOf(work), ({ share, operation: { logic } }) =>
+    logic === undefined ? 0 : share * compileDistribution(logic).mean,
   );
 }

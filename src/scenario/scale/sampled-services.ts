@@ -4,7 +4,7 @@
  * keep enough of them.
  */
 import { sum } from "d3-array";
-import { busyCores, busyPlaces, estimateLoad, type PartLoad } from "../flow/flow.ts";
+import { busyCores, busyPlaces, estimateLoad, type PartLoad, rateOf } from "../flow/flow.ts";
 import { movedToService } from "../flow/moved-load.ts";
 import { shardLoads } from "../flow/shard-loads.ts";
 import type { Scenario } from "../scenario.ts";
@@ -108,5 +108,3 @@ function ofPools(scenario: Scenario, spec: ServiceSpec): ExplainedLimit[] {
     return ofRareKinds(called, "heldMs", load, load >= BUSY_MIN);
   });
 }
-
-const rateOf = ({ loads }: PartLoad): number => sum(loads, ({ rateRps }) => rateRps);

@@ -32,7 +32,7 @@ test("At full size, operations wait as for a server with a constant service time
 
 test("A limit never passes more than its rate and its burst.", () => {
   for (const k of [1, 35]) {
-    const limit = new RateLimit({ ratePerS: 7000, k, burstRequests: 12 });
+    const limit = new RateLimit({ ratePerS: 7000, k });
     const starts = Array.from({ length: 5000 }, () => limit.arrive(1000)).sort((a, b) => a - b);
     const lastMs = (starts.at(-1) as number) - 1000;
     expect(5000 - lastMs * limit.ratePerMs).toBeLessThanOrEqual(13);

@@ -57,7 +57,7 @@ describe("Line", () => {
             const cutAtSend = cuts.some(([c, d]) => c + 0.5 <= sentMs && sentMs < c + d + 0.5);
             expect(dueMs === Infinity).toBe(cutAtSend);
             const cutOnWay = cuts.some(([c]) => sentMs < c + 0.5 && c + 0.5 < dueMs);
-            if (!cutAtSend) expect(way.diedIn(sentMs, dueMs)).toBe(cutOnWay);
+            if (!cutAtSend) expect(way.cuts.diedIn(sentMs, dueMs)).toBe(cutOnWay);
             if (cutAtSend || cutOnWay) lost++;
           }
           expect(way.lostByCut).toBe(lost);

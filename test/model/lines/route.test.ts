@@ -100,7 +100,7 @@ describe("Route", () => {
       const line = route.line();
       const dueMs = line?.send(sentMs, 500, draws) ?? Infinity;
       if (dueMs === Infinity) deaths.push(sentMs);
-      else sim.callAt(dueMs, () => line?.diedIn(sentMs, dueMs) && deaths.push(sentMs));
+      else sim.callAt(dueMs, () => line?.cuts.diedIn(sentMs, dueMs) && deaths.push(sentMs));
     });
     for (let ms = 0; ms < 40_000; ms += 5) sim.at(ms, send);
     sim.runUntil(60_000);

@@ -141,7 +141,6 @@ describe("CalleeLevels", () => {
     levels.learn(0, 128, 5900);
     expect(keepsBack(0, 6900)).toBe(true);
     expect(keepsBack(0, 6901)).toBe(false);
-    expect(levels.keptBack).toBe(2);
   });
 });
 

@@ -7,7 +7,7 @@ import { type AlertsFound, alerts, type JudgedAlert, type JudgedInterval } from 
 import { lostUntil } from "./lost-requests.ts";
 import { reasonsText, reasonText } from "./reasons.ts";
 
-type IntervalAnswer = NonNullable<AlertAnswer["intervals"]>[number];
+type IntervalAnswer = AlertAnswer["intervals"][number];
 
 /** The first alert is late if more than this share of the errors come before it. */
 const LATE_SHARE = 0.5;

@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import type { Partner } from "../../services/partner.ts";
 import type { IdcDistrict } from "../idc-district.ts";
 import type { RegionEdge } from "../region-edge.ts";
@@ -24,9 +25,9 @@ export interface Waiting {
 
 export function waitingIn(edges: readonly RegionEdge[], idcs: readonly IdcDistrict[]): Waiting {
   const ofEdges = (figureOf: (edge: RegionEdge, nowMs: number) => number) =>
-    total(edges, (edge) => figureOf(edge, edge.sim.now));
+    sum(edges, (edge) => figureOf(edge, edge.sim.now));
   const ofSets = (figureOf: (parts: IdcDistrict["cells"][number]["parts"], nowMs: number) => number) =>
-    total(idcs, ({ cells, sim }) => total(cells, ({ parts }) => figureOf(parts, sim.now)));
+    sum(idcs, ({ cells, sim }) => sum(cells, ({ parts }) => figureOf(parts, sim.now)));
   return {
     users: ofEdges(
       ({ requests, crowd, mail }) => requests.size + (crowd?.size ?? 0) + (mail.showings?.underWay ?? 0),
@@ -34,28 +35,22 @@ export function waitingIn(edges: readonly RegionEdge[], idcs: readonly IdcDistri
     calls: ofEdges(({ users }) => users.services?.tasks.size ?? 0),
     access: ofEdges(({ access, journey }, nowMs) => {
       const lanes = new Set(access.clusters.flatMap((cluster) => cluster.lanes));
-      return total(lanes, (lane) => lane.waitingAt(nowMs)) + (journey.workers?.waiting ?? 0);
+      return sum(lanes, (lane) => lane.waitingAt(nowMs)) + (journey.workers?.waiting ?? 0);
     }),
-    messages: ofSets(({ office }) => total(office.books, ({ queue }) => queue.depth + queue.onDisk)),
+    messages: ofSets(({ office }) => sum(office.books, ({ queue }) => queue.depth + queue.onDisk)),
     partnersMs: ofEdges(({ users }, nowMs) =>
-      total(users.partners.values(), (partner) => behindMs(partner, nowMs)),
+      sum(users.partners.values(), (partner) => behindMs(partner, nowMs)),
     ),
     networksMs: ofEdges(({ entries, ways }, nowMs) => {
       const ofEntries = entries.flatMap(({ uplink, downlink }) => [uplink, downlink]);
       const ofLines = ways.flatMap((way) => way?.lines.map(({ link }) => link) ?? []);
-      return total([...ofEntries, ...ofLines], (link) => link.backlogMs(nowMs));
+      return sum([...ofEntries, ...ofLines], (link) => link.backlogMs(nowMs));
     }),
     setsMs: ofSets(({ canBeFull }, nowMs) =>
-      total(Object.values(canBeFull), (part) => finite(part?.backlogMs(nowMs))),
+      sum(Object.values(canBeFull), (part) => finite(part?.backlogMs(nowMs))),
     ),
-    rowsMs: ofSets(({ own }, nowMs) => total(own?.rows ?? [], (rows) => rows.behindMs(nowMs))),
+    rowsMs: ofSets(({ own }, nowMs) => sum(own?.rows ?? [], (rows) => rows.behindMs(nowMs))),
   };
-}
-
-function total<T>(all: Iterable<T>, figureOf: (figureOf: T) => number): number {
-  let sum = 0;
-  for (const item of all) sum += figureOf(item);
-  return sum;
 }
 
 const behindMs = ({ limits: { pool, limit } }: Partner, nowMs: number): number =>

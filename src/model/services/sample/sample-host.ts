@@ -28,8 +28,6 @@ export interface SampleHost {
   isDatabase(service: number): boolean;
   reaches(server: ServerIndex): boolean;
   streamOf(service: number, shard: number): RandomStream;
-  /** Undefined if the group has no sample yet. */
-  sampleOf(group: number): CalledSample | undefined;
 }
 
 /** A shard's sample, as the sample calls of other shards use it. */

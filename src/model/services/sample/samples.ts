@@ -11,8 +11,8 @@ export class Samples {
   /** By group: its service if that is sampled, otherwise -1. */
   private readonly serviceOf: Int32Array;
 
-  constructor(host: Omit<SampleHost, "sampleOf">) {
-    this.host = { ...host, sampleOf: (group) => this.samples[group] };
+  constructor(host: SampleHost) {
+    this.host = host;
     this.serviceOf = Int32Array.from(
       host.graph.services.flatMap(({ servers, isSampled }, service) =>
         servers.map((count) => (isSampled && count > 0 ? service : -1)),
