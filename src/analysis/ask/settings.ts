@@ -1,4 +1,4 @@
-import type { AnswerFinding } from "../../findings/run/answer-text.ts";
+import { type AnswerFinding, remedyFindings } from "../../findings/run/answer-text.ts";
 import { triedText } from "../../findings/trial-text.ts";
 import { pathOf } from "../../result/override-path.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -13,7 +13,7 @@ import { inOtherDisturbances, withManyRuns } from "../fixes/stress-tests.ts";
 import { heldAt } from "../search/trial-records.ts";
 import type { Trials } from "../search/trials.ts";
 import type { AnswerDetails, Experiment } from "./answer-details.ts";
-import { fixFindings, tryOf } from "./cure.ts";
+import { tryOf } from "./cure.ts";
 
 /**
  * Answers `hongbao ask settings`. The search varies each timeout, retry, pool and circuit breaker alone. The answer first advises values
@@ -34,7 +34,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
 
   const stillMissed = unmetBy(fixes, missed);
   const findings: AnswerFinding[] = [
-    ...fixes.flatMap((fix) => fixFindings(scenario, result, fix)),
+    ...fixes.flatMap((fix) => remedyFindings(result, fix.cure)),
     unmetFinding(stillMissed, fixes, risky),
     ...riskyFindings(risky, stillMissed),
     { kind: "tried", all: rejected },

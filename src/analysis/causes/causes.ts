@@ -97,23 +97,3 @@ export function groupsOf(causes: readonly Causes[]): (readonly number[])[] {
   const ways = causes.flatMap((cause) => cause.ways);
   return ways.filter((way, i) => ways.findIndex((other) => sameGroup(other, way)) === i);
 }
-
-/** The smallest groups of changes that meet goals, with these goals. */
-export async function fewest<Change>(
-  all: readonly Change[],
-  goals: readonly string[],
-  probe: (groups: readonly (readonly Change[])[]) => Promise<ReadonlySet<string>[]>,
-  mayWorsen = (_change: Change) => false,
-): Promise<{ changes: Change[]; goals: string[] }[]> {
-  const changesOf = (group: Indexes) => group.flatMap((i) => all.slice(i, i + 1));
-  const causes = await causesOf(
-    goals,
-    all.length,
-    (groups) => probe(groups.map(changesOf)),
-    (i) => changesOf([i]).some(mayWorsen),
-  );
-  return groupsOf(causes).map((way) => ({
-    changes: changesOf(way),
-    goals: causes.flatMap(({ goal, ways }) => (ways.some((other) => sameGroup(other, way)) ? [goal] : [])),
-  }));
-}

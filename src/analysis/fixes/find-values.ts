@@ -1,7 +1,8 @@
 import type { NumberParameter } from "../../scenario/parameters/dials.ts";
 import { sizeParametersOf } from "../../scenario/parameters/levers.ts";
+import { unlessRunLimit } from "../search/trials.ts";
+import { addFix } from "./add-fix.ts";
 import type { FixSearch } from "./fix-list.ts";
-import { addIfSafe } from "./quiet-day.ts";
 import { type Settings, settings } from "./setting-ranges.ts";
 import { tunedChange } from "./setting-words.ts";
 
@@ -13,9 +14,10 @@ export async function findValues(search: FixSearch): Promise<Settings | undefine
   if (saving.length === 0) return undefined;
   const sizes = new Set(sizeParametersOf(scenario).map(({ key }) => key));
   const isSetting = ({ path }: NumberParameter) => !sizes.has(path);
-  const values = await settings(trials, scenario, { isSetting, saving });
-  for (const range of values.ranges)
+  const values = await settings(trials, scenario, { isSetting, saving }).catch(unlessRunLimit);
+  if (values === undefined) list.untried.add("values");
+  for (const range of values?.ranges ?? [])
     if (range.better !== undefined)
-      await addIfSafe(search, range.better.outcome, tunedChange(scenario, range));
+      await addFix(search, [{ ...tunedChange(scenario, range), overrides: range.better.overrides }]);
   return values;
 }

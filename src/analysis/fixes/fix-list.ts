@@ -3,108 +3,106 @@ import { compareFix } from "../../findings/run/comparison.ts";
 import { TENTH } from "../../findings/run/count-text.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
-import type { Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import type { Cure } from "../../result/schema/fixes.ts";
 import type { KindOfChange } from "../../result/schema/trials.ts";
 import { withoutUndefined } from "../../result/without-undefined.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { type Change, changeRecord, type Description } from "../changes/change.ts";
-import { type IsKept, keptOrSpared, MOST_ANSWERED_GOAL, mainImpactKind } from "../search/halved-impact.ts";
+import { type Change, changeRecord, type Description, isUnconditional } from "../changes/change.ts";
+import { keptOrSpared, MOST_ANSWERED_GOAL, mainImpactKind } from "../search/halved-impact.ts";
 import type { TrialOutcome } from "../search/outcome.ts";
 import { keyOf } from "../search/overrides.ts";
 import type { Trials } from "../search/trials.ts";
-import { drawbackOf, effectOf, isRegression } from "./drawbacks.ts";
-import type { SettingFix } from "./setting-fixes.ts";
-import type { ResizeFix } from "./sizing.ts";
+import { isRegression } from "./drawbacks.ts";
+import type { Candidate } from "./loop/candidates.ts";
 import { TriedChanges } from "./tried-changes.ts";
 
 /** A fix: a change that meets goals, or answers most of the unanswered requests. */
 export interface Found {
-  readonly change: Change;
+  readonly change: Candidate;
   /** Its record in a stored result. */
   readonly cure: Cure;
   readonly outcome: TrialOutcome;
   /** Its place in the order in which changes are tried. */
   readonly place: number;
-  readonly isFeltByUsers?: boolean;
   /** Whether it misses a goal that was met, or loses most requests of a type that fared better. */
   readonly hasDrawback?: boolean;
-  /** Its overrides in a disturbance that lasts longer, if they differ. */
-  readonly overridesIfLonger?: Overrides;
-  /** For a setting that was fitted with few seeds: its larger values, the smallest first. */
-  readonly larger?: readonly Change[];
-  /** For a fix that enlarges sizes: these sizes and their factor. */
-  readonly way?: ResizeFix;
   /** Other sizes with the same effect, most expensive last. */
-  readonly others?: readonly ResizeFix[];
+  readonly others?: readonly Change[];
 }
 
-/** What all searches for fixes use. */
+/** The state and the means of a search for fixes. */
 export interface FixSearch {
   readonly trials: Trials;
   readonly scenario: Scenario;
   readonly list: FixList;
   /** The scale 1/k at which changes are tried before they are confirmed at the scenario's own scale. */
   readonly coarse: number;
+  /** Whether it tries more changes, and finds their smallest values more exactly, as `hongbao ask cure` does. */
+  readonly isThorough: boolean;
+  /** The seeds that confirm a design. */
+  readonly seeds: readonly string[];
 }
 
-type Details = Partial<Omit<Found, "change" | "cure" | "outcome">>;
+export type Details = Partial<Pick<Found, "place" | "others">>;
+
+/** Whether a fix only moves the impact elsewhere, as larger pools before a saturated database do. */
+export const movesImpact = (fix: Found): boolean => fix.hasDrawback === true || leavesOverload(fix);
+
+/** Whether larger sizes still leave errors, and a component that is saturated at the end of the run. */
+export const leavesOverload = ({ change, outcome }: Found): boolean =>
+  change.sizes !== undefined &&
+  outcome.affectedCount("unanswered") >= REPORTED_MIN * outcome.trial.k &&
+  outcome.caveats.some(({ kind }) => kind === "saturated");
 
 /**
- * The fixes that searches have found, and the goals that still need one. A search that runs out of runs keeps what it has found.
+ * The fixes that a search has found, and the goals that still need one. A search that runs out of runs keeps what it has found.
  *
- * Besides the missed goals of the scenario, searches aim to halve the impact. That aim is listed like a goal, as `MOST_ANSWERED_GOAL`.
+ * Besides the missed goals of the scenario, a search aims to halve the impact. That aim is listed like a goal, as `MOST_ANSWERED_GOAL`.
  */
 export class FixList {
   readonly found: Found[] = [];
   /** The runs without changes, at the scenario's own scale, and the goals that they miss. */
   readonly own: TrialOutcome;
   readonly missed: readonly string[];
-  /** Goals without a clean fix so far: one that has no condition, and breaks no other goal. */
-  open: readonly string[] = [];
-  /** Goals without any fix so far. */
-  unmet: readonly string[] = [];
-  /** Changes without a condition that meet no goal, but reduce the errors, best first. */
-  readonly sparing: SettingFix[] = [];
-  /** Larger sizes that help at a coarse scale, but were not confirmed. */
-  maybe: readonly ResizeFix[] = [];
+  readonly aims: readonly string[];
   readonly tried = new TriedChanges();
-  readonly untried: KindOfChange[] = [];
-  /** Number of changes that were left out, so that runs remain for other kinds. */
-  skipped = 0;
-  isOutOfRuns = false;
-  readonly isKept: IsKept = keptOrSpared((k) => this.unchanged.get(k));
+  /** Kinds of changes that were not finished for lack of runs. */
+  readonly untried = new Set<KindOfChange>();
   readonly result: Result;
-  /** The run without changes, by scale. */
-  private readonly unchanged = new Map<number, TrialOutcome>();
 
-  constructor(unchanged: TrialOutcome, result: Result) {
+  /** @param aimsAtImpact whether many errors or late messages are reason enough for a fix, even if no goal is missed */
+  constructor(unchanged: TrialOutcome, result: Result, aimsAtImpact = true) {
     this.own = unchanged;
     this.result = result;
     this.missed = unchanged.goalsThatAre("missed");
-    if (this.missed.length > 0) this.aimAtLosses();
-    this.compareWith(unchanged);
+    const hasAims = this.missed.length > 0 || (aimsAtImpact && mainImpactKind(unchanged) !== undefined);
+    this.aims = hasAims ? [...this.missed, MOST_ANSWERED_GOAL] : [];
   }
 
-  /** Begins with the missed goals, and with the aim to halve the impact. */
-  aimAtLosses(): void {
-    this.open = [...this.missed, MOST_ANSWERED_GOAL];
-    this.unmet = this.open;
+  /** The aims that no accepted fix reaches. None are left once all missed goals have such a fix, even if the impact is not halved. */
+  aimsWithout(isAccepted: (fix: Found) => boolean): string[] {
+    const fixes = this.found.filter(isAccepted);
+    const aims = this.aims.filter(
+      (aim) => !fixes.some(({ outcome }) => this.aimsMetBy(outcome).includes(aim)),
+    );
+    return fixes.length === 0 || this.missed.some((goal) => aims.includes(goal)) ? aims : [];
+  }
+
+  /** Aims without a clean fix so far: one that has no condition, and does not only move the impact. */
+  get open(): string[] {
+    return this.aimsWithout((fix) => isUnconditional(fix.change) && !movesImpact(fix));
+  }
+
+  /** Missed goals of the scenario without any fix so far. */
+  get left(): string[] {
+    return this.aimsWithout(() => true).filter((aim) => aim !== MOST_ANSWERED_GOAL);
   }
 
   /** Whether a missed goal on availability has no fix so far. */
   get isOutageLeft(): boolean {
     return this.left.some((goal) => this.own.isOf("availability", goal));
   }
-
-  /** Missed goals of the scenario without any fix so far: `unmet` without the aim to halve the impact. */
-  get left(): string[] {
-    return this.missed.filter((goal) => this.unmet.includes(goal));
-  }
-
-  /** Whether these goals include all missed goals. */
-  readonly areAll = (goals: readonly string[]): boolean => this.missed.every((goal) => goals.includes(goal));
 
   /** Whether fewer errors are worth reporting by themselves. They are not if errors are rare, and only latency or utilisation is missed. */
   get isAboutLosses(): boolean {
@@ -113,77 +111,34 @@ export class FixList {
     return missed.some((goal) => !unchanged.isOf("latency", goal) && !unchanged.isOf("utilisation", goal));
   }
 
-  /** Lets changes be judged at the scale of this run without changes. */
-  compareWith(unchanged: TrialOutcome): void {
-    if (!this.unchanged.has(unchanged.trial.k)) this.unchanged.set(unchanged.trial.k, unchanged);
-  }
-
-  /**
-   * Records why a change is not advised, if it has a drawback.
-   *
-   * @param candidates the changes from which it was tuned or combined
-   */
-  reject(
-    outcome: TrialOutcome,
-    description: Description,
-    candidates: readonly Change[] = [],
-    drawback = drawbackOf(this.own, outcome, description.refuses),
-  ): void {
-    if (drawback === undefined) return;
-    const { overrides, k } = outcome.trial;
-    const attempt = {
-      change: { ...description, overrides },
-      k,
-      effect: effectOf(this.own, outcome, drawback),
-    };
-    if (candidates.length === 0) this.tried.add(attempt);
-    for (const candidate of candidates) this.tried.add(attempt, candidate);
-  }
-
-  /** Adds the fix of another search with a new outcome. It keeps the warning that it fits only this disturbance. */
-  addAgain(outcome: TrialOutcome, { change, cure: record }: Found, details?: Details): boolean {
-    return this.add(outcome, { ...change, fitsOnlyThis: record.fitsOnlyThis }, details);
+  /** The aims that a run reaches. @param unchanged the run without changes, at the same scale */
+  aimsMetBy(outcome: TrialOutcome, unchanged = this.own): string[] {
+    const isMet = keptOrSpared(() => unchanged);
+    // Halving the slow responses counts as halving the impact. But the errors of an outage then still need a fix.
+    const leavesOutage =
+      leavesMostErrors(unchanged, outcome) &&
+      this.missed.some((goal) => unchanged.isOf("availability", goal) && outcome.stateOf(goal) !== "kept");
+    return this.aims.filter((aim) => isMet(outcome, aim) && !(aim === MOST_ANSWERED_GOAL && leavesOutage));
   }
 
   /** Adds a change as a fix, unless it is known, makes something worse, or only seems to help. Returns whether it was added. */
   add(
     outcome: TrialOutcome,
-    description: Description & Pick<Cure, "fitsOnlyThis">,
-    { place = Number.MAX_SAFE_INTEGER, ...details }: Details = {},
+    change: Candidate & Pick<Cure, "fitsOnlyThis">,
+    { place = Number.MAX_SAFE_INTEGER, others = [] }: Details = {},
   ): boolean {
     const unchanged = this.own;
-    const change = { ...description, overrides: outcome.trial.overrides };
     const isKnown = this.found.some((fix) => keyOf(fix.change.overrides) === keyOf(change.overrides));
-    if (isKnown || isRegression(unchanged, outcome, description.refuses)) return false;
+    if (isKnown || isRegression(unchanged, outcome, change.refuses)) return false;
     const goals = this.missed.filter((goal) => outcome.stateOf(goal) === "kept");
     if (onlySeemsToHelp(unchanged, outcome, goals)) return false;
 
-    const record = fixRecord(unchanged, outcome, { ...description, goals });
+    const record = fixRecord(unchanged, outcome, { ...change, goals });
     const breaksGoal = record.missed?.some((goal) => unchanged.stateOf(goal) === "kept") === true;
     const { worse = [] } = compareFix({ ...this.result, cures: [record] }, 0) ?? {};
     const hasDrawback = breaksGoal || worse.some(({ isMost }) => isMost);
-    this.found.push({ ...details, change, cure: record, outcome, place, hasDrawback });
-
-    this.unmet = this.goalsLeftBy(outcome, this.unmet);
-    const isClean = description.condition === undefined && !breaksGoal;
-    if (isClean) {
-      const openGoals = this.goalsLeftBy(outcome, this.open);
-      // Once all missed goals have a clean fix, the search ends, even if the impact is not halved.
-      this.open = this.missed.some((goal) => openGoals.includes(goal)) ? openGoals : [];
-    }
+    this.found.push({ change, cure: record, outcome, place, others, hasDrawback });
     return true;
-  }
-
-  /** Those of these goals that still need another fix after this one. */
-  private goalsLeftBy(outcome: TrialOutcome, goals: readonly string[]): string[] {
-    const unchanged = this.own;
-    // Halving the slow responses counts as halving the impact. But the errors of an outage then still need a fix.
-    const leavesOutage =
-      leavesMostErrors(unchanged, outcome) &&
-      this.missed.some((goal) => unchanged.isOf("availability", goal) && outcome.stateOf(goal) !== "kept");
-    return goals.filter(
-      (goal) => !this.isKept(outcome, goal) || (goal === MOST_ANSWERED_GOAL && leavesOutage),
-    );
   }
 }
 
@@ -261,10 +216,3 @@ export function fixRecord(
 }
 
 const unlessEmpty = <Item>(items: Item[]): Item[] | undefined => (items.length > 0 ? items : undefined);
-
-/** Runs the scenario without changes at scale 1/k, so that changes can be judged at that scale. */
-export async function unchangedAt({ trials, list }: FixSearch, k: number): Promise<TrialOutcome> {
-  const unchanged = await trials.runOne({ overrides: [], k, seeds: 1 });
-  list.compareWith(unchanged);
-  return unchanged;
-}

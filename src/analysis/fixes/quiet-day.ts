@@ -3,10 +3,14 @@ import { LOSS_SHARES } from "../../result/derived/losses.ts";
 import { isClearlyMore } from "../../result/derived/significance.ts";
 import { mergeOverrides, type Overrides, pathOf } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
+import type { Drawback } from "../../result/schema/trials.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { combined } from "../changes/change.ts";
+import type { SettingChange } from "../changes/settings/change.ts";
 import { withoutFaults } from "../changes/suspects/suspects.ts";
 import { trafficUnderSuspicion } from "../changes/suspects/traffic-suspects.ts";
 import type { TrialOutcome } from "../search/outcome.ts";
-import type { FixList, FixSearch } from "./fix-list.ts";
+import type { Trials } from "../search/trials.ts";
 
 /** Whether a change applies only while the disturbance lasts, or to the fault itself. */
 export const changesDisturbance = (change: Overrides): boolean =>
@@ -19,7 +23,7 @@ export const changesDisturbance = (change: Overrides): boolean =>
  * @param k the scale, 1/k
  */
 export async function worsensQuietDay(
-  { trials, scenario }: Pick<FixSearch, "trials" | "scenario">,
+  { trials, scenario }: { readonly trials: Trials; readonly scenario: Scenario },
   change: Overrides,
   k: number,
 ): Promise<boolean> {
@@ -48,7 +52,7 @@ export async function worsensQuietDay(
 const DEGRADED_MAX = 0.4;
 
 /** Whether callers go on without an answer long after the faults. Then the change hides an overload that does not end. */
-export function degradesForGood(outcome: TrialOutcome, { incidents = [], clock }: Result): boolean {
+function degradesForGood(outcome: TrialOutcome, { incidents = [], clock }: Result): boolean {
   if (incidents.length === 0 || !outcome.trial.overrides.some((set) => set.endsWith(".whenFailed=goOn")))
     return false;
   const faultyMs = sum(incidents, ({ atMs, untilMs }) => (untilMs ?? clock.toMs) - atMs);
@@ -87,13 +91,26 @@ function isWorse(after: TrialOutcome, before?: TrialOutcome): boolean {
   );
 }
 
-/** Adds a change to the cures, or else to the rejected changes. */
-export async function addIfSafe(
-  search: FixSearch,
-  ...[outcome, change, details]: Parameters<FixList["add"]>
-): Promise<void> {
-  const { list, coarse } = search;
-  const isWorsening = await worsensQuietDay(search, outcome.trial.overrides, coarse);
-  if (!isWorsening && list.add(outcome, change, details)) return;
-  list.reject(outcome, change, [], isWorsening ? { kind: "harmsQuietDay" } : undefined);
+/**
+ * Why changes are not advised although their run shows no drawback: they do harm on other days, or they move a job that misses a goal even without
+ * other traffic. Undefined if they do neither.
+ *
+ * @param k the scale 1/k of the further runs
+ */
+export async function lastingDrawback(
+  trials: Trials,
+  changes: readonly SettingChange[],
+  outcome: TrialOutcome,
+  k: number,
+): Promise<Drawback | undefined> {
+  if (degradesForGood(outcome, await trials.result())) return { kind: "harmsQuietDay" };
+  for (const { jobAlone } of changes) {
+    if (jobAlone === undefined) continue;
+    const alone = await trials.runIfAffordable({ overrides: jobAlone, k, seeds: 1 });
+    if (alone === undefined || alone.goalsThatAre("missed").length > 0) return { kind: "movesHarm" };
+  }
+  const lasting = combined(changes.filter(({ overrides }) => !changesDisturbance(overrides))).overrides;
+  const scenario = trials.scenarioAt([]) as Scenario;
+  const isWorsening = lasting.length > 0 && (await worsensQuietDay({ trials, scenario }, lasting, k));
+  return isWorsening ? { kind: "harmsQuietDay" } : undefined;
 }

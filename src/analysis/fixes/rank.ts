@@ -1,9 +1,7 @@
 /** Decides which fixes are shown, and in which order. It needs no further run. */
-
-import { groups, sum } from "d3-array";
+import { sort, sum } from "d3-array";
 import { isWithin } from "../../findings/causes/tried.ts";
 import { errorsIn } from "../../result/derived/evidence.ts";
-import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { isClearlyMore } from "../../result/derived/significance.ts";
 import type { Caveat } from "../../result/figures/figure.ts";
 import { outageEffectsOf } from "../../scenario/flow/silence.ts";
@@ -12,34 +10,41 @@ import { isUnconditional, sizesOf } from "../changes/change.ts";
 import { isSameCondition } from "../changes/condition.ts";
 import { partsHit } from "../changes/settings/disturbed-parts.ts";
 import { reducedImpacts, type TrialOutcome } from "../search/outcome.ts";
-import { haveSameKeys, keyOf } from "../search/overrides.ts";
-import type { FixList, FixSearch, Found } from "./fix-list.ts";
-import { isUnpaid, type ResizeFix } from "./sizing.ts";
+import { haveSameKeys } from "../search/overrides.ts";
+import { type FixList, type FixSearch, type Found, leavesOverload } from "./fix-list.ts";
 
-/** Share of the errors that a setting may leave to be as good as one that meets the goals. */
+/** Share of the errors that a fix may leave to be as good as one that meets the goals. */
 const NEARLY = 0.2;
-/** Share of the errors that a larger size may leave. It is lower, because a size costs money. */
-export const NEARLY_PAID = 0.15;
 /** If more than this share of the errors hit requests that do not need the failed component, fixes are judged by these requests. */
 const COLLATERAL_SHARE = 0.2;
 
-export interface Ranking {
-  /** The fixes that no other fix makes needless, best first. */
-  shortlist(): Found[];
-  /** The order after the stress tests. Among fixes of equal merit, those that fit only this disturbance come last. */
-  finalOrder(fixes: readonly Found[]): Found[];
-}
-
 type Search = Pick<FixSearch, "scenario" | "list">;
 
-/** For an output that shows only the first fixes. */
-export const shortRanking = (search: Search): Ranking => rankingOf(search.list, nearlyEnoughTest(search));
+/** The fixes that no other fix makes needless, best first. */
+export function shortlist(search: Search): Found[] {
+  const allFixes = search.list.found;
+  const merit = meritIn(search);
+  // Beside a fix with worth, nobody needs a change that endangers more goals than it meets.
+  const hasWorthyFix = allFixes.some((fix) => merit(fix).worth > 0);
+  const useful = allFixes
+    .filter((fix) => !allFixes.some((other) => makesNeedless(other, fix)))
+    .filter((fix) => !hasWorthyFix || merit(fix).worth >= 0);
+  const sorted = ranked(search, useful);
+  return sorted.filter((fix, i) => !sorted.slice(0, i).some((earlier) => isRepeatOf(earlier, fix)));
+}
 
-/** For an output that lists all fixes. If one of them is complete, a size that is only nearly enough does not rank with it. */
-export function fullRanking(search: Search): Ranking {
-  const isNearlyEnough = nearlyEnoughTest(search);
-  const hasCompleteFix = completeFixes(search.list).length > 0;
-  return rankingOf(search.list, (fix) => isNearlyEnough(fix) && !(hasCompleteFix && enlargesSizes(fix)));
+/** Fixes by their merit. Among equals, those that fit only this disturbance come last, and the others keep the order in which they were tried. */
+export function ranked(search: Search, fixes: readonly Found[]): Found[] {
+  const merit = meritIn(search);
+  return sort(
+    fixes,
+    (fix) => -merit(fix).worth,
+    (fix) => merit(fix).drawbacks,
+    (fix) => merit(fix).errors,
+    (fix) => merit(fix).late,
+    ({ cure }) => Number(cure.fitsOnlyThis === true || cure.backfires !== undefined),
+    (fix) => placeOf(fix, search.list.found),
+  );
 }
 
 /** The fixes that meet all missed goals without a condition. */
@@ -50,7 +55,7 @@ const hasCondition = ({ cure }: Found): boolean => cure.condition !== undefined;
 
 const enlargesSizes = ({ cure }: Found): boolean => cure.more.length > 0;
 
-const isFreeResize = ({ way: resize }: Found): boolean => resize !== undefined && isUnpaid(resize);
+const isFreeResize = ({ change }: Found): boolean => change.sizes !== undefined && !change.isPurchase;
 
 const meetsGoalsOf = (fix: Found, other: Found): boolean =>
   other.cure.goals.every((goal) => fix.cure.goals.includes(goal));
@@ -71,8 +76,8 @@ function nearlyEnoughTest(search: Search): (fix: Found) => boolean {
   return (fix) => {
     // Nobody pays for nearly enough, if enough is free.
     if (hasCondition(fix) || (isEnoughFree && fix.cure.cost !== undefined)) return false;
-    const shareMax = enlargesSizes(fix) ? NEARLY_PAID : NEARLY;
-    return errorsIn(fix.outcome) <= shareMax * errorsIn(unchanged);
+    if (complete.length > 0 && enlargesSizes(fix)) return false;
+    return errorsIn(fix.outcome) <= NEARLY * errorsIn(unchanged);
   };
 }
 
@@ -105,38 +110,10 @@ interface Merit {
   readonly late: number;
 }
 
-/** Fixes are sorted by their merit, and then in the order in which they were tried. */
-function rankingOf(list: FixList, isNearlyEnough: (fix: Found) => boolean): Ranking {
-  const allFixes = list.found;
-  const merit = (fix: Found) => meritOf(list, fix, isNearlyEnough(fix));
-  const byMerit = (a: Found, b: Found) => compareMerits(merit(a), merit(b));
-  const byPlace = (a: Found, b: Found) => placeOf(a, allFixes) - placeOf(b, allFixes);
-  const failedStressTest = ({ cure }: Found) =>
-    Number(cure.fitsOnlyThis === true || cure.backfires !== undefined);
-  return {
-    shortlist() {
-      // Beside a fix with worth, nobody needs a change that endangers more goals than it meets.
-      const hasWorthyFix = allFixes.some((fix) => merit(fix).worth > 0);
-      const sorted = allFixes
-        .filter((fix) => !allFixes.some((other) => makesNeedless(other, fix)))
-        .filter((fix) => !hasWorthyFix || merit(fix).worth >= 0)
-        .sort((a, b) => byMerit(a, b) || byPlace(a, b));
-      return sorted.filter((fix, i) => !sorted.slice(0, i).some((earlier) => repeatsSizes(fix, earlier)));
-    },
-    finalOrder(fixes) {
-      // A safety margin may have turned one fix into another one of the list.
-      const distinct = groups(fixes, ({ change }) => keyOf(change.overrides)).map(
-        ([, [first]]) => first as Found,
-      );
-      return distinct.sort(
-        (a, b) => byMerit(a, b) || failedStressTest(a) - failedStressTest(b) || byPlace(a, b),
-      );
-    },
-  };
+function meritIn(search: Search): (fix: Found) => Merit {
+  const isNearlyEnough = nearlyEnoughTest(search);
+  return (fix) => meritOf(search.list, fix, isNearlyEnough(fix));
 }
-
-const compareMerits = (a: Merit, b: Merit): number =>
-  b.worth - a.worth || a.drawbacks - b.drawbacks || a.errors - b.errors || a.late - b.late;
 
 function meritOf({ own: unchanged, missed }: FixList, fix: Found, isNearlyEnough: boolean): Merit {
   const { cure: record, outcome } = fix;
@@ -172,20 +149,17 @@ function placeOf(fix: Found, allFixes: readonly Found[]): number {
   if (worseCombination !== undefined) return Math.min(fix.place, worseCombination.place - 0.5);
   if (!isFreeResize(fix) || hasCondition(fix)) return fix.place;
   // Larger sizes that are free come before changes that users feel.
-  const feltFixes = allFixes.filter(({ isFeltByUsers }) => isFeltByUsers);
+  const feltFixes = allFixes.filter(({ change }) => change.isFeltByUsers);
   return Math.min(fix.place, ...feltFixes.map(({ place }) => place - 0.5));
 }
 
 const makesNeedless = (fix: Found, other: Found): boolean =>
-  replacesPurchase(fix, other) ||
-  isBetterValue(fix, other) ||
-  isEnoughAlone(fix, other) ||
-  endsOverload(fix, other);
+  replacesPurchase(fix, other) || isBetterValue(fix, other) || endsOverload(fix, other);
 
 /** Whether a setting, or a smaller number of the same servers, does all that a purchase does, without a condition or a warning. */
 function replacesPurchase(fix: Found, purchase: Found): boolean {
-  const { way: resize, outcome } = purchase;
-  if (resize === undefined || isUnpaid(resize) || hasCondition(fix) || doubtsAbout(fix).length > 0)
+  const { change, outcome } = purchase;
+  if (change.sizes === undefined || !change.isPurchase || hasCondition(fix) || doubtsAbout(fix).length > 0)
     return false;
   // A purchase that meets all goals is worth knowing as an alternative. So is one that avoids all errors, beside a fix that meets no goal.
   if (outcome.goalsThatAre("kept").length >= outcome.readings.size) return false;
@@ -198,7 +172,7 @@ function replacesPurchase(fix: Found, purchase: Found): boolean {
 
 /** Whether a fix gives the same settings values that do more, or as much without a condition. A reader would take the two for different settings. */
 function isBetterValue(fix: Found, other: Found): boolean {
-  if (fix.way !== undefined || other.way !== undefined || !isVariantOf(other, fix)) return false;
+  if (fix.change.sizes || other.change.sizes || !isVariantOf(other, fix)) return false;
   if (isSameCondition(fix.change.condition, other.change.condition))
     return errorsIn(fix.cure) < errorsIn(other.cure);
   return isUnconditional(fix.change) && errorsIn(fix.cure) <= errorsIn(other.cure);
@@ -208,16 +182,6 @@ function isBetterValue(fix: Found, other: Found): boolean {
 const isVariantOf = (fix: Found, other: Found): boolean =>
   haveSameKeys(fix.cure.set, other.cure.set) && meetsGoalsOf(other, fix);
 
-/** Whether a combination only adds a change to a fix, and then fares worse, or gains nothing by it. */
-function isEnoughAlone(fix: Found, combination: Found): boolean {
-  if (!isWithin(fix.cure, combination.cure)) return false;
-  const { missed = [] } = combination.cure;
-  const errors = errorsIn(combination.cure);
-  const faresWorse = errors > errorsIn(fix.cure) && fix.cure.goals.some((goal) => missed.includes(goal));
-  const gainsNothing = errors > 0 && haveSameVerdict(fix, combination) && isAsGoodAs(fix, combination);
-  return faresWorse || gainsNothing;
-}
-
 /** Whether a fix meets the goals of larger sizes that leave an overload, and has fewer errors and no warning. */
 const endsOverload = (fix: Found, other: Found): boolean =>
   leavesOverload(other) &&
@@ -226,17 +190,14 @@ const endsOverload = (fix: Found, other: Found): boolean =>
   meetsGoalsOf(fix, other) &&
   reducedImpacts(other.outcome, fix.outcome).includes("unanswered");
 
-/** Whether larger sizes still leave errors, and a component that is saturated at the end of the run. */
-export const leavesOverload = ({ way: resize, outcome }: Found): boolean =>
-  resize !== undefined &&
-  outcome.affectedCount("unanswered") >= REPORTED_MIN * outcome.trial.k &&
-  outcome.caveats.some(({ kind }) => kind === "saturated");
-
-/** Whether a fix only gives the sizes of an earlier fix other values, and gains nothing. Fewer servers are a gain, because they save money. */
-function repeatsSizes(fix: Found, earlier: Found): boolean {
-  if (!enlargesSizes(fix) || !isVariantOf(fix, earlier) || !isAsGoodAs(earlier, fix)) return false;
-  if (fix.way !== undefined) return isUnpaid(fix.way);
-  return fix.cure.more.every(({ to }, i) => to >= Number(earlier.cure.more[i]?.to));
+/** Whether a fix only gives the keys of an earlier fix other values, and gains nothing. A smaller purchase is a gain, and so is a lesser condition. */
+function isRepeatOf(earlier: Found, fix: Found): boolean {
+  if (!isVariantOf(fix, earlier) || !isAsGoodAs(earlier, fix)) return false;
+  const buysLess =
+    fix.change.isPurchase && fix.cure.more.some(({ to }, i) => to < Number(earlier.cure.more[i]?.to));
+  return (
+    !buysLess && (!hasCondition(earlier) || isSameCondition(earlier.change.condition, fix.change.condition))
+  );
 }
 
 /** The kinds of warnings about the goals that a fix meets. Warnings that a goal may be missed are dropped if a goal is missed, or a backlog grows. */
@@ -246,41 +207,4 @@ function doubtsAbout({ cure: record, outcome }: Found): Caveat["kind"][] {
   const showsProblem = outcome.unsettled !== undefined || outcome.missedInRun.length > 0;
   if (!showsProblem) return outcome.doubts;
   return outcome.doubts.filter((kind) => kind !== "saturated" && kind !== "untested");
-}
-
-/** Whether two fixes meet and miss the same goals, with the same kinds of warnings. */
-function haveSameVerdict(a: Found, b: Found): boolean {
-  const verdictOf = (fix: Found) =>
-    JSON.stringify([doubtsAbout(fix), fix.cure.goals, fix.cure.missed, fix.cure.closeGoals]);
-  return verdictOf(a) === verdictOf(b);
-}
-
-/** Whether a fix sets the keys of an earlier one to other values, with the same effect, price, condition and warnings. */
-export function isRepeatOf(earlier: Found, later: Found): boolean {
-  const termsOf = ({ change, cure: record }: Found) =>
-    JSON.stringify([
-      change.condition,
-      change.cost,
-      record.unconfirmedGoals ?? [],
-      record.fitsOnlyThis,
-      record.backfires?.set,
-    ]);
-  return (
-    haveSameKeys(earlier.change.overrides.toSorted(), later.change.overrides.toSorted()) &&
-    haveSameVerdict(earlier, later) &&
-    termsOf(earlier) === termsOf(later) &&
-    isAsGoodAs(earlier, later) &&
-    isAsGoodAs(later, earlier)
-  );
-}
-
-/** Whether a fix already names the sizes of a later one as its equivalent, with a smaller factor, and does as much. Two numbers for one effect would puzzle a reader. */
-export function hasSmallerSize(fix: Found, later: Found): boolean {
-  const { way: laterResize } = later;
-  if (laterResize === undefined) return false;
-  const keysOf = ({ levers: sizes }: ResizeFix) => sizes.map(({ key }) => key).join();
-  const namesSmallerSize = (fix.others ?? []).some(
-    (equivalent) => keysOf(equivalent) === keysOf(laterResize) && equivalent.factor < laterResize.factor,
-  );
-  return namesSmallerSize && meetsGoalsOf(fix, later) && errorsIn(fix.cure) <= 2 * errorsIn(later.cure);
 }

@@ -11,12 +11,10 @@ const BUSY_MAX = 0.9;
 const NEEDED_MAX = 3;
 
 /**
- * The factor to advise for sizes of which a smaller one has just met the goals. It leaves headroom while servers are lost, and for the most work
+ * The factor to advise for a size if a smaller one has just met the goals. It leaves headroom while servers are lost, and for the most work
  * that `workRange` allows.
  */
-export function safeFactor(scenario: Scenario, levers: readonly SizeParameter[], enough: number): number {
-  const [lever, ...others] = levers;
-  if (lever === undefined || others.length > 0) return enough;
+export function safeFactor(scenario: Scenario, lever: SizeParameter, enough: number): number {
   const used = utilisationAt(scenario, lever);
   const usedAtMost = utilisationAt(workRangeOf(scenario)?.ends[1] ?? scenario, lever);
   const { key, name = "", count } = lever;

@@ -1,6 +1,7 @@
 import { hasTrait } from "../../result/fault-traits.ts";
 import { type Headroom, hasLittleHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import type { Result } from "../../result/result.ts";
+import { isDatabase } from "../../scenario/databases/is-database.ts";
 import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import {
@@ -10,6 +11,7 @@ import {
   type SizeParameter,
   sizeParametersOf,
 } from "../../scenario/parameters/levers.ts";
+import { queuesByName } from "../../scenario/parts/queues.ts";
 import { regionOfServers } from "../../scenario/places/new-servers.ts";
 import { lostPlaces, survivingServers } from "../../scenario/places/surviving.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -21,10 +23,12 @@ import {
   partsHit,
   partsSlowed,
 } from "../changes/settings/disturbed-parts.ts";
-import { amountOf, type Lever, MORE, MOST } from "./sizing.ts";
+import { amountOf, BOUGHT_MAX, type Lever, MORE, MOST } from "./sizing.ts";
 
 /** Networks, access servers and databases with a lower peak utilisation are not enlarged. */
 const UTILISATION_MIN = 0.2;
+/** The peak utilisation at which a service that is far too small is tried first. */
+const UTILISATION_AMPLE = 0.7;
 /** Sizes that operators cannot set: parts of a machine, and the limits of external services. */
 const FIXED_SIZE =
   /^((?:services|databases)\..+\.cores|sets\.storage\.(commits|reads)|partners\..+\.limit|bank\..+)$/;
@@ -79,7 +83,10 @@ export function sizeCandidates(scenario: Scenario, result: Result): SizeCandidat
 
   const withLimits = (sizes: readonly SizeParameter[]) =>
     sizes.map((size) =>
-      withFactorMax(scenario, keepingScalingMax(scenario, inNeedyRegions(scenario, size, headrooms))),
+      withFactorNeeded(
+        scenario,
+        withFactorMax(scenario, keepingScalingMax(scenario, inNeedyRegions(scenario, size, headrooms))),
+      ),
     );
   return {
     saturated: withLimits(saturated),
@@ -138,8 +145,21 @@ const hasDegradedServers = (scenario: Scenario, { key }: SizeParameter): boolean
 const inWholeUnits = (size: SizeParameter): SizeParameter =>
   size.key.endsWith(".limit") ? size : { ...size, isCounted: Number.isInteger(size.count) };
 
-/** Cores grow only as far as threads can use them, and a pool only as far as its database takes connections. */
+/** The servers of a service, or the cores of a database, may have to grow by more than a search usually tries. */
+function withFactorNeeded(scenario: Scenario, size: Lever): Lever {
+  const { key, name = "" } = size;
+  const load = estimateLoad(scenario).services.get(name);
+  if (load === undefined || !key.endsWith(isDatabase(name, scenario) ? ".cores" : ".servers")) return size;
+  const factorNeeded = utilisationOf(load) / UTILISATION_AMPLE;
+  return factorNeeded > BOUGHT_MAX ? { ...size, factorNeeded } : size;
+}
+
+/** Cores grow only as far as threads can use them, partitions as far as consumers stand by, and a pool as far as its database takes connections. */
 function withFactorMax(scenario: Scenario, size: SizeParameter): Lever {
+  if (size.key.endsWith(".partitions")) {
+    const { spareConsumers = 0 } = queuesByName(scenario.queues).get(size.name ?? "") ?? {};
+    return spareConsumers > 0 ? { ...size, factorMax: 1 + spareConsumers / size.count } : size;
+  }
   if (size.key.endsWith(".cores")) {
     const threads = Number(scenario.services?.[size.name ?? ""]?.threads);
     const isLimitedByThreads = threads > size.count && threads < MOST * size.count;

@@ -46,16 +46,8 @@ export async function standbyEvidence(search: FixSearch): Promise<StandbyEvidenc
 /**
  * The advice to add a standby, for goals that no other change meets: one fix, or none. It names each component whose faults alone miss a goal that
  * is met without faults.
- *
- * @param isSearchComplete whether all other changes were tried
- * @param stillMissed the goals that the other fixes leave missed
  */
-export async function standbyAdvice(
-  search: FixSearch,
-  evidence: StandbyEvidence,
-  isSearchComplete: boolean,
-  stillMissed: string[] = [],
-): Promise<Found[]> {
+export async function standbyAdvice(search: FixSearch, evidence: StandbyEvidence): Promise<Found[]> {
   const { scenario, list } = search;
   const unchanged = list.own;
   const goals = list.left.filter((goal) => evidence.faultless?.stateOf(goal) === "kept");
@@ -64,7 +56,7 @@ export async function standbyAdvice(
   const culprits: FailedComponent[] = [];
   for (const component of evidence.components) {
     // An untried change may still help a component that runs. One that is down needs a standby in any case.
-    if (!isSearchComplete && !component.isDown) continue;
+    if (list.untried.size > 0 && !component.isDown) continue;
     const outcome = component.outcomeAlone ?? (await runWithOnly(search, component.faults));
     if (goals.some((goal) => outcome?.stateOf(goal) === "missed")) culprits.push(component);
   }
@@ -89,7 +81,7 @@ export async function standbyAdvice(
     more: [],
     standby,
   };
-  if (stillMissed.length > 0) record.missed = stillMissed;
+  if (list.found.length > 0) record.missed = list.left;
   return [{ change: { what: [], overrides: [] }, cure: record, outcome: unchanged, place: 0 }];
 }
 

@@ -8,19 +8,20 @@ import { keyOf } from "../search/overrides.ts";
 import type { Trials } from "../search/trials.ts";
 import type { Effect } from "./drawbacks.ts";
 
-/** A change that was run at scale 1/k. A size that was only run together with others has no effect of its own. */
+/** A change that was run at scale 1/k. */
 interface Attempt {
   readonly change: Change;
   readonly k: number;
-  readonly effect?: Effect;
+  readonly effect: Effect;
 }
 
 /** The changes that a search has tried, in their order. */
 export class TriedChanges {
   private readonly attempts = new Map<string, Attempt>();
 
-  has({ overrides }: Change): boolean {
-    return this.attempts.has(keyOf(overrides));
+  /** Whether a change was tried at scale 1/k. */
+  has({ overrides }: Change, k: number): boolean {
+    return this.attempts.get(keyOf(overrides))?.k === k;
   }
 
   /**
@@ -30,7 +31,7 @@ export class TriedChanges {
    */
   add(attempt: Attempt, candidate = attempt.change): void {
     const key = keyOf(candidate.overrides);
-    if (this.attempts.get(key)?.effect?.drawback === undefined) this.attempts.set(key, attempt);
+    if (this.attempts.get(key)?.effect.drawback === undefined) this.attempts.set(key, attempt);
   }
 
   /** The attempts that are no part of the advice. A part that makes things worse alone stays, because the other part would seem needless. */
@@ -38,7 +39,7 @@ export class TriedChanges {
     const distinct = new Map([...this.attempts.values()].map((one) => [keyOf(one.change.overrides), one]));
     for (const { overrides } of advised) distinct.delete(keyOf(overrides));
     return [...distinct.values()].filter(
-      ({ change, effect }) => effect?.drawback !== undefined || !advised.some((fix) => isPartOf(change, fix)),
+      ({ change, effect }) => effect.drawback !== undefined || !advised.some((fix) => isPartOf(change, fix)),
     );
   }
 }
@@ -53,7 +54,7 @@ export const triedRecord = (trials: Trials, { change, k, effect }: Attempt): Tri
       what: changeText(change),
       set: [...change.overrides],
       ...(change.condition && { condition: conditionText(change.condition) }),
-      ...(effect ?? { meets: [], helps: false }),
+      ...effect,
     },
     k,
   );

@@ -167,11 +167,6 @@ export class TrialOutcome {
     return this.caveats.map(({ kind }) => kind).filter((kind) => !COUNTED.includes(kind));
   }
 
-  /** Whether another trial has all the kinds of caveats that this one has. */
-  hasOnlyCaveatsOf(other: TrialOutcome): boolean {
-    return this.caveats.every(({ kind }) => other.caveats.some((one) => one.kind === kind));
-  }
-
   /** Whether a goal on a quantile has too few requests ever to be met. Fewer are enough to miss it. */
   isUnprovable(id: string): boolean {
     const { budgets = [] } = this.scenario as Partial<Scenario>;

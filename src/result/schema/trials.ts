@@ -80,7 +80,7 @@ const triedChangeSchema = z.strictObject({
   /** Whether it reduced the impact. */
   helps: z.boolean(),
   drawback: drawbackSchema.optional(),
-  /** Absent for a size that was only run together with others. */
+  /** Absent for a change that was run only in a part of a long run, and in some older results. */
   evidence: evidenceSchema.optional(),
 });
 

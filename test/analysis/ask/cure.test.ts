@@ -30,7 +30,7 @@ const serversIn = (scenario: Scenario) => clusterServers(scenario).reduce((sum, 
 /** Nearly everything is answered by who has enough of all that it takes. */
 const answeredBy = (...enough: boolean[]) => (enough.every(Boolean) ? 0.999 : 0.9);
 
-const keysOf = ({ cures }: Cures) => cures.map(({ way }) => way?.levers.map(({ key }) => key));
+const keysOf = ({ cures }: Cures) => cures.map(({ change }) => change.sizes?.map(({ key }) => key));
 
 async function cured(options: Omit<MadeUp, "text">, more = "") {
   const { trials, scenario } = madeUpTrials({ text: `${NIGHT}${more}`, ...options });
@@ -86,7 +86,7 @@ test("The cheapest cure comes first, and the answer names the goals that no cure
   const priced = await cured(options, "costs: {set: 900k EUR/month, logicServer: 1 EUR/month}\n");
   expect(keysOf(priced.found)).toEqual([["sets.logic.servers"]]);
   expect(priced.text.cures?.[0]?.cost).toBeGreaterThanOrEqual(28 * 48);
-  expect(priced.found.cures[0]?.others).toMatchObject([{ levers: [{ key: "sets.count" }] }]);
+  expect(priced.found.cures[0]?.others).toMatchObject([{ sizes: [{ key: "sets.count" }] }]);
 });
 
 test("A cure that helps only at the scenario's own scale is found, too.", async () => {

@@ -22,9 +22,9 @@ async function cures(text: string) {
 }
 
 test("a service that is far too small gets the servers that its load needs", async () => {
-  // 1,600 requests a second need 16 cores: 8 servers, or 12 at 70 %.
+  // 1,600 requests a second need 16 cores: 8 servers would be saturated, and 9 are enough.
   const [cure] = await cures(system(1600));
-  expect(cure).toMatchObject({ goals: ["answered"], set: ["services.web.servers=12"] });
+  expect(cure).toMatchObject({ goals: ["answered"], set: ["services.web.servers=9"] });
 });
 
 test("where servers are lost, a load balancer should notice it sooner", async () => {

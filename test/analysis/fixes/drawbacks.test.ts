@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
-import { drawbackOf } from "../../../src/analysis/fixes/drawbacks.ts";
+import { drawbackOf, type Effect } from "../../../src/analysis/fixes/drawbacks.ts";
 import { FixList } from "../../../src/analysis/fixes/fix-list.ts";
+import { TriedChanges } from "../../../src/analysis/fixes/tried-changes.ts";
 import { TrialOutcome } from "../../../src/analysis/search/outcome.ts";
 import type { Drawback } from "../../../src/result/schema/trials.ts";
 import { sampleResult } from "../../result/sample-result.ts";
@@ -38,25 +39,30 @@ test("Requests that a change refuses on purpose do not count against it.", () =>
   expect(drawbackOf(scripted(OUTAGE), scripted({ lost: 20_000 }), ["shake"])).toBeUndefined();
 });
 
-test("A rejected change replaces the candidate that it was tuned from, with its goals and its drawback.", () => {
+const USELESS: Effect = { meets: [], helps: false };
+const HARMFUL: Effect = { meets: ["a"], helps: true, drawback: { kind: "breaksGoals", goals: ["b"] } };
+const attempt = (set: string, effect: Effect) => ({ change: { what: "", overrides: [set] }, k: 1, effect });
+
+test("A change that breaks a goal is no fix.", () => {
   const list = new FixList(scripted(OUTAGE), sampleResult());
-  const candidate = { what: "", overrides: ["x=8"] };
-  const tuned = scripted({ b: MISSED }, ["x=2"]);
-  list.tried.add({ change: candidate, k: 1 });
-  expect(list.add(tuned, candidate)).toBe(false);
-  list.reject(tuned, candidate, [candidate]);
-  list.tried.add({ change: candidate, k: 1 });
+  expect(list.add(scripted({ b: MISSED }, ["x=2"]), { what: "", overrides: ["x=2"] })).toBe(false);
   expect(list.left).toEqual(["a"]);
-  expect(list.tried.beside([])).toMatchObject([
-    { change: { overrides: ["x=2"] }, effect: { meets: ["a"], drawback: { kind: "breaksGoals" } } },
-  ]);
+});
+
+test("A rejected change replaces the candidate that it was tuned from, with its goals and its drawback.", () => {
+  const tried = new TriedChanges();
+  const candidate = attempt("x=8", USELESS);
+  tried.add(candidate);
+  tried.add(attempt("x=2", HARMFUL), candidate.change);
+  tried.add(candidate);
+  expect(tried.beside([])).toEqual([attempt("x=2", HARMFUL)]);
 });
 
 test("A part of an advised change is listed as tried only if it does harm alone.", () => {
-  const list = new FixList(scripted(OUTAGE), sampleResult());
-  for (const set of ["x=1", "z=1"]) list.tried.add({ change: { what: "", overrides: [set] }, k: 1 });
-  list.reject(scripted({ b: MISSED }, ["y=1"]), { what: "" });
-  const listed = list.tried.beside([{ what: "", overrides: ["x=1", "y=1"] }]);
+  const tried = new TriedChanges();
+  for (const set of ["x=1", "z=1"]) tried.add(attempt(set, USELESS));
+  tried.add(attempt("y=1", HARMFUL));
+  const listed = tried.beside([{ what: "", overrides: ["x=1", "y=1"] }]);
   expect(listed.flatMap(({ change }) => change.overrides)).toEqual(["z=1", "y=1"]);
 });
 

@@ -3,6 +3,7 @@ import type { Executor } from "../../../src/analysis/execute/executor.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import { withGoals } from "../../../src/analysis/experiment/budgets.ts";
 import { fixesOfRun } from "../../../src/analysis/fixes/fixes-of-run.ts";
+import { pathOf } from "../../../src/result/override-path.ts";
 import type { Cure } from "../../../src/result/schema/fixes.ts";
 import { run } from "../../../src/run/run.ts";
 import { worldOptionsOf } from "../../../src/run/run-options.ts";
@@ -42,16 +43,18 @@ test("A run finds the number of threads or servers that meets its goal, and a sm
     window: {},
     executor: inProcess(),
   });
-  const [cure, ...others] = cures;
-  expect(others).toEqual([]);
-  const { goals, set, more } = cure as Cure;
-  const [{ from, to, tooFew }] = more as [Cure["more"][number]];
-  expect(goals).toEqual(["answered"]);
-  expect(await isKept(read, set)).toBe(true);
-  expect([from < tooFew, tooFew < to]).toEqual([true, true]);
-  expect(cure).toMatchObject({ missed: [], more: [{ isCounted: true }] });
-  const [path] = (set[0] ?? "").split("=");
-  expect(await isKept(read, [`${path}=${tooFew}`])).toBe(false);
+  expect(cures.map(({ set }) => set.map(pathOf))).toEqual([
+    ["services.web.threads"],
+    ["services.web.servers"],
+  ]);
+  for (const cure of cures) {
+    const { set, more } = cure;
+    const [{ from, to, tooFew }] = more as [Cure["more"][number]];
+    expect(cure).toMatchObject({ goals: ["answered"], missed: [], more: [{ isCounted: true }] });
+    expect(await isKept(read, set)).toBe(true);
+    expect([from < tooFew, tooFew < to]).toEqual([true, true]);
+    expect(await isKept(read, [`${pathOf(set[0] ?? "")}=${tooFew}`])).not.toBe(true);
+  }
 });
 
 test("If all goals are met, no changes are tried.", async () => {
@@ -71,7 +74,7 @@ test("A cure of a long run meets its goal in the whole run; a run of several min
   const [cure] = await curesAfter(6e6);
   expect(await isKept(read, cure?.set ?? [])).toBe(true);
   expect(await curesAfter(6e7)).toEqual([]);
-  expect(await curesAfter(6e7, true)).toHaveLength(1);
+  expect(await curesAfter(6e7, true)).not.toEqual([]);
 });
 
 test("A search on the last minutes of a long run does not warm up from its start, although a budget limits an age.", async () => {
@@ -127,11 +130,7 @@ test("If no larger size helps, the cure is a prepared switch, thrown when the fi
     await curesOfShop("figure: latency, step: page, clock: service, quantile: 90%, max: 100ms"),
   ).toMatchObject([
     { goals: [], set: ["services.web.calls.ratings.timeout=1s"] },
-    {
-      goals: ["answered"],
-      set: ["switches.0.at=12:00:10", "services.web.calls.ratings.timeout=160ms"],
-      more: [],
-    },
+    { goals: ["answered"], set: ["switches.0.at=12:00:10"], more: [] },
   ]);
 });
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { onlyIf } from "../../../src/analysis/changes/condition.ts";
-import { FixList, type Found } from "../../../src/analysis/fixes/fix-list.ts";
-import { fullRanking, isRepeatOf, shortRanking } from "../../../src/analysis/fixes/rank.ts";
+import { FixList } from "../../../src/analysis/fixes/fix-list.ts";
+import { shortlist } from "../../../src/analysis/fixes/rank.ts";
 import { sampleResult } from "../../result/sample-result.ts";
 import { MISSED, type Script, scripted, TWO_GOALS } from "../ask/scripted.ts";
 
@@ -12,6 +12,7 @@ type Candidate = readonly [overrides: string, script: Script, how?: How];
 const losing = (lost: number): Script => ({ a: MISSED, b: MISSED, lost });
 const CONDITIONAL: How = { condition: onlyIf("controlsApp") };
 const servers = (to: number): How => ({
+  isPurchase: true,
   what: {
     kind: "size",
     key: "n",
@@ -24,13 +25,19 @@ const servers = (to: number): How => ({
 function listOf(candidates: readonly Candidate[]): FixList {
   const list = new FixList(scripted(losing(10_000)), sampleResult());
   for (const [place, [overrides, script, how]] of candidates.entries())
-    expect(list.add(scripted(script, overrides.split(" ")), { what: "", ...how }, { place })).toBe(true);
+    expect(
+      list.add(
+        scripted(script, overrides.split(" ")),
+        { what: "", overrides: overrides.split(" "), ...how },
+        { place },
+      ),
+    ).toBe(true);
   return list;
 }
 
-function orderOf(candidates: readonly Candidate[], rankingOf = shortRanking): string[] {
-  const ranking = rankingOf({ scenario: TWO_GOALS, list: listOf(candidates) });
-  return ranking.finalOrder(ranking.shortlist()).map(({ change }) => change.overrides.join(" "));
+function orderOf(candidates: readonly Candidate[]): string[] {
+  const fixes = shortlist({ scenario: TWO_GOALS, list: listOf(candidates) });
+  return fixes.map(({ change }) => change.overrides.join(" "));
 }
 
 test.each<[string, earlier: Candidate, later: Candidate]>([
@@ -60,31 +67,26 @@ test("A free change keeps its place before a complete fix if it spares four of f
   expect([firstWith(2000), firstWith(2100)]).toEqual(["x=1", "y=1"]);
 });
 
-test("A few servers that are nearly enough lead a short answer, but not a full one.", () => {
+test("A few servers that are nearly enough come after a complete fix.", () => {
   const sizes: Candidate[] = [
     ["few=3", losing(1200), servers(3)],
     ["n=6", {}, servers(6)],
   ];
-  expect(orderOf(sizes)).toEqual(["few=3", "n=6"]);
-  expect(orderOf(sizes, fullRanking)).toEqual(["n=6", "few=3"]);
+  expect(orderOf(sizes)).toEqual(["n=6", "few=3"]);
 });
 
 test.each<[string, kept: Candidate, needless: Candidate]>([
   ["a worse value of the same setting", ["x=1", {}], ["x=2", { lost: 500 }]],
   ["a value that does as much with a condition", ["x=1", {}], ["x=2", {}, CONDITIONAL]],
-  ["a second change that gains nothing", ["x=1", { lost: 500 }], ["x=1 y=1", { lost: 500 }]],
+  ["another value with the same effect", ["x=1", { lost: 500 }], ["x=2", { lost: 500 }]],
   ["a larger size that gains nothing", ["n=4", {}, servers(4)], ["n=6", {}, servers(6)]],
 ])("The ranking leaves out %s.", (_, kept, needless) => {
   expect(orderOf([kept, needless])).toEqual([kept[0]]);
 });
 
-test.each<[Candidate, boolean]>([
-  [["x=2", { lost: 501 }], true],
-  [["y=1", { lost: 500 }], false],
-  [["x=2", { lost: 100 }], false],
-  [["x=2", { lost: 500, b: MISSED }], false],
-  [["x=2", { lost: 500 }, CONDITIONAL], false],
-])("A cure repeats another one only with the same keys, effect and terms: %j", (later, isRepeat) => {
-  const { found } = listOf([["x=1", { lost: 500 }], later]);
-  expect(isRepeatOf(...(found as [Found, Found]))).toBe(isRepeat);
+test.each<[string, later: Candidate]>([
+  ["another setting with the same effect", ["y=1", { lost: 500 }]],
+  ["a value that does more with a condition", ["x=2", { lost: 100 }, CONDITIONAL]],
+])("The ranking keeps %s.", (_, later) => {
+  expect(orderOf([["x=1", { lost: 500 }], later])).toEqual(["x=1", later[0]]);
 });

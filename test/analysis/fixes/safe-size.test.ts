@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { safeFactor } from "../../../src/analysis/fixes/safe-size.ts";
-import { sizeParametersOf } from "../../../src/scenario/parameters/levers.ts";
+import { type SizeParameter, sizeParametersOf } from "../../../src/scenario/parameters/levers.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 
 /** The factor that is advised for the servers of a shop if a number of them was just enough. */
@@ -13,7 +13,9 @@ traffic: {browse: {background: [{from: 0s, to: 60s, rate: 100/s}]}, order: {back
 requests: {browse: {does: [call: shop/browse]}, order: {does: [call: shop/order]}}
 services: {shop: {threads: 50, ${service}}}
 ${more}`);
-  const servers = sizeParametersOf(scenario).filter(({ key }) => key === "services.shop.servers");
+  const servers = sizeParametersOf(scenario).find(
+    ({ key }) => key === "services.shop.servers",
+  ) as SizeParameter;
   return safeFactor(scenario, servers, enough);
 }
 

@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
 import { Layouts, TODAY, withCounts } from "../../../src/analysis/capacity/order/layout.ts";
 import { sizesOf } from "../../../src/analysis/capacity/order/sizes.ts";
+import { enlarged } from "../../../src/analysis/fixes/loop/candidates.ts";
+import { changeOf } from "../../../src/analysis/fixes/loop/design.ts";
 import { sizeCandidates } from "../../../src/analysis/fixes/size-candidates.ts";
-import { sizeChange } from "../../../src/analysis/fixes/sizing.ts";
 import { isScalingMinimum } from "../../../src/result/capacity/order.ts";
 import { headroomByPart } from "../../../src/result/parts/headroom.ts";
 import { flowText } from "../../../src/scenario/edit/flow-text.ts";
@@ -19,7 +20,7 @@ async function runOf(overrides: readonly string[]) {
 async function doubled(prefix: string, overrides: readonly string[]) {
   const { scenario, result } = await runOf(overrides);
   const levers = sizeCandidates(scenario, result).saturated.filter(({ key }) => key.startsWith(prefix));
-  return sizeChange(scenario, { levers, factor: 2 });
+  return changeOf(enlarged(scenario, levers, 2));
 }
 
 const SERVERS = "services.web.servers";
@@ -114,7 +115,7 @@ test.each([
   ]);
   const expected = [`${SERVERS}=${minimum}`, `services.web.scaling.min=${minimum}`];
   const levers = sizeCandidates(scenario, result).saturated.filter(({ key }) => key === SERVERS);
-  expect(sizeChange(scenario, { levers, factor: 2 }).overrides).toEqual(expected);
+  expect(changeOf(enlarged(scenario, levers, 2)).overrides).toEqual(expected);
 
   const service = scenario.services?.web;
   expect(service && flowText(raisedTo(scenario, service, { a: 1, b: 3 }, 8))).toBe(minimum);

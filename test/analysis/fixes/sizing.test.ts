@@ -38,6 +38,7 @@ test.each([
 ])("advice states the servers that it sets and bills: %s", (servers, lost, to, cost) => {
   const scenario = scenarioOf(system(servers), ["costs={serviceServer: 1 EUR/month}"]);
   const all = sizeParametersOf(scenario).find(({ key }) => key === "services.gift.servers") as SizeParameter;
-  const change = sizeChange(scenario, { levers: [outside(scenario, all, lost)], factor: 1.25 });
+  const size = outside(scenario, all, lost);
+  const change = sizeChange(scenario, size, advisedAmount(size, 1.25));
   expect([sizesOf(change), change.cost]).toMatchObject([[{ size: { from: 8, to } }], cost]);
 });

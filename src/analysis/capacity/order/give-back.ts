@@ -1,9 +1,10 @@
 import { groups } from "d3-array";
 import type { Overrides } from "../../../result/override-path.ts";
+import { busyOf } from "../../changes/demand.ts";
 import { type PlacedServers, serversOverride } from "./layout.ts";
 import type { Outcome } from "./outcome.ts";
 import type { Purchases } from "./purchases.ts";
-import { busyOf, type Size } from "./sizes.ts";
+import type { Size } from "./sizes.ts";
 
 /**
  * So few servers that the planned traffic would saturate them. A plan only adds capacity, so from there it finds the servers that are needed.

@@ -1,24 +1,18 @@
-/**
- * The *demand* on each size: the count at which its busiest component would be just saturated. It is measured in an *ample* system, in which no
- * bottleneck hides another.
- */
+/** The demand on each size of a plan, in a layout of its other sizes. `changes/demand.ts` has the estimate. */
 import { max, min, rollups, sort, sum } from "d3-array";
 import { isScalingMinimum } from "../../../result/capacity/order.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import type { Headroom } from "../../../result/parts/headroom.ts";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import { demandOn, isAdmission } from "../../changes/demand.ts";
 import { enlarged } from "./enlarged.ts";
 import type { AppliedDegradationRule } from "./full-answers.ts";
 import { countIn, type Layout, type Layouts, TODAY } from "./layout.ts";
-import { busyOf, type Size } from "./sizes.ts";
+import type { Size } from "./sizes.ts";
 
 const SETS = "sets.count";
 const isPool = ({ key }: Size): boolean => key.endsWith(".pool");
-
-/** A limit on admission refuses requests on purpose. It is no demand. */
-export const isAdmission = ({ load: { kind } }: Headroom): boolean =>
-  kind.family === "services" && kind.metric === "limitUtilisation";
 
 /**
  * Today's system with each size multiplied. More sets would be another design, and larger pools may overload the service that they protect, so
@@ -63,13 +57,14 @@ export class SizeDemand {
     const { ample, rooms, avoided, layouts } = this;
     const isWatched = (rule: AppliedDegradationRule) =>
       rooms.some(({ load }) => size.relieves(load) && rule.watches(load));
-    const utilisation = busyOf(size, rooms) / (min(avoided.filter(isWatched), ({ on }) => on) ?? 1);
+    const threshold = min(avoided.filter(isWatched), ({ on }) => on) ?? 1;
+    const demand = demandOn(size, countIn(ample, size), rooms) / threshold;
     // The ample system has larger sets instead of more.
     const ofSets = layouts.sizes.filter(({ key }) => key.startsWith("sets."));
     const setFactor = size.key === SETS ? (max(ofSets, (one) => countIn(ample, one) / one.today) ?? 1) : 1;
     const holders = this.holdersOf(size);
     const copiesIn = (some: Layout) => sum(holders, (holder) => countIn(some, holder)) || 1;
-    return (setFactor * countIn(ample, size) * utilisation * copiesIn(ample)) / copiesIn(layout);
+    return (setFactor * demand * copiesIn(ample)) / copiesIn(layout);
   }
 
   /** The sizes of which each unit has its own count of a size. */

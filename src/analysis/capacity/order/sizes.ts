@@ -1,4 +1,4 @@
-import { greatest, groups, least, max, sum } from "d3-array";
+import { greatest, groups, least, sum } from "d3-array";
 import { memberName } from "../../../result/component-id.ts";
 import { areEquallyBusy, type Headroom, headroomByPart } from "../../../result/parts/headroom.ts";
 import { mapWords, type SizeWords, units } from "../../../result/parts/kinds.ts";
@@ -23,6 +23,7 @@ import { byPlace, lostPlaces } from "../../../scenario/places/surviving.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { isInCells } from "../../../scenario/services/shards.ts";
 import { type ServiceSpec, serverCount } from "../../../scenario/services/work.ts";
+import { busyOf } from "../../changes/demand.ts";
 import { peakOf } from "../../experiment/peaks.ts";
 import { serverWords } from "../findings.ts";
 
@@ -59,10 +60,6 @@ export function placeText({ regions }: Scenario, { places = [] }: Size): string 
   const own = regions.filter(({ id }) => places.some(({ region }) => region === id));
   return regions.length > 1 ? listText(own.map(({ name }) => name)) : "";
 }
-
-/** The utilisation of the busiest part that a size relieves. */
-export const busyOf = (size: Pick<Size, "relieves">, rooms: readonly Headroom[]): number =>
-  max(rooms, ({ load, full }) => (size.relieves(load) ? full.value : 0)) ?? 0;
 
 /**
  * All that can be bought, of the components that the file describes. The limits of partners and banks belong to others, and the rows of items to the design.

@@ -1,28 +1,34 @@
+/** The changes that the symptoms of a run suggest, and what each demands of its user. */
 import type { Overrides } from "../../../result/override-path.ts";
 import type { Result } from "../../../result/result.ts";
+import { addedCost } from "../../../scenario/parameters/bill.ts";
 import { sizeParametersOf } from "../../../scenario/parameters/levers.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { combined, sizesOf } from "../../changes/change.ts";
+import { workRangeOf } from "../../../scenario/services/work-range.ts";
+import { type Change, combined, sizesOf } from "../../changes/change.ts";
 import { onlyIf } from "../../changes/condition.ts";
 import type { SettingChange } from "../../changes/settings/change.ts";
+import { settingChanges } from "../../changes/settings/changes.ts";
 import { whollyHit } from "../../changes/settings/disturbed-parts.ts";
 import { mayHoldData } from "../../changes/settings/essential-work.ts";
-import { withGenerousTimeouts } from "../../changes/settings/generous-timeouts.ts";
 import { switchesThrown } from "../../changes/switches.ts";
 import { haveSameKeys, keyOf, shareKey } from "../../search/overrides.ts";
 import type { Trials } from "../../search/trials.ts";
-import { safeSettings, withPrice } from "../find-settings.ts";
-import { lengthensQueue } from "../find-sizes.ts";
-import { safeFactor } from "../safe-size.ts";
 import { sizeCandidates } from "../size-candidates.ts";
-import { isUnpaid, type Lever, MORE, sizeChange } from "../sizing.ts";
+import { advisedAmount, hasPrice, type Lever, MORE, sizeChange } from "../sizing.ts";
 
 /** A change with the value that is most likely to help. */
 export interface Candidate extends SettingChange {
   /** Whether it adds hardware, also if the scenario has no prices. */
   readonly isPurchase?: boolean;
-  /** Returns other values that may be enough, the mildest first. */
-  readonly milder?: () => Candidate[];
+  /** The sizes that it enlarges, if it changes no other setting. */
+  readonly sizes?: readonly Lever[];
+  readonly less?: {
+    readonly from: number;
+    readonly to: number;
+    /** @param tooFew the largest number that was not enough */
+    readonly at: (count: number, tooFew?: number) => Candidate;
+  };
 }
 
 /** What a change can demand, the least first. */
@@ -47,58 +53,73 @@ export function addedBurden(made: readonly Candidate[], change: Candidate): numb
 export async function candidatesFor(trials: Trials, made: readonly Candidate[]): Promise<Candidate[]> {
   const { overrides } = combined(made);
   const result = await trials.result(overrides);
+  const firstResult = await trials.result();
   const written = trials.scenarioAt([]) as Scenario;
-  const current = settingsFor(trials.on(overrides), result, (set) => !shareKey(overrides, set));
+  const changesIn = (some: Trials, run: Result) => [...settingsFor(some, run), ...switchesFor(some, run)];
+  const current = changesIn(trials.on(overrides), result).filter(
+    (one) => !shareKey(overrides, one.overrides),
+  );
   // Only the unchanged run has other values of a changed key. It may also show that a change needs no condition.
-  const isStillWanted = (set: Overrides) =>
+  const isStillWanted = ({ overrides: set }: Candidate) =>
     made.some((one) => haveSameKeys(one.overrides, set)) ||
     current.some((one) => keyOf(one.overrides) === keyOf(set));
-  const earlier = settingsFor(trials, await trials.result(), isStillWanted);
+  const earlier = changesIn(trials, firstResult).filter(isStillWanted);
   // A component that was saturated at first may still be so for moments.
-  const levers = [result, await trials.result()].flatMap((run) => {
+  const levers = [result, firstResult].flatMap((run) => {
     const { saturated, nearlySaturated, lastResorts } = sizeCandidates(written, run);
     return [...saturated, ...(run === result ? [...nearlySaturated, ...lastResorts] : [])];
   });
-  const sizes = levers.map((lever) => enlarged(written, [lever], MORE));
-  return [...current, ...earlier, ...secondServers(written, result), ...sizes];
+  return [...current, ...earlier, ...secondServers(written, result), ...enlarged(written, levers, MORE)];
 }
 
-function settingsFor(trials: Trials, result: Result, isWanted: (change: Overrides) => boolean): Candidate[] {
+/** The changes of settings that may help. They are made for the most work that measurements allow, so they are safe for less. */
+export function settingsFor(trials: Trials, result: Result): Candidate[] {
+  const scenario = trials.scenarioAt([]) as Scenario;
+  const changes = settingChanges(workRangeOf(scenario)?.ends[1] ?? scenario, result);
+  return changes.filter(({ overrides }) => trials.isValid(overrides)).map((one) => settingOf(trials, one));
+}
+
+function settingOf(trials: Trials, change: SettingChange): Candidate {
+  const { less } = change;
+  if (less === undefined) return withPrice(trials, change);
+  const at = (count: number): Candidate => {
+    const variant = { ...less.at(count), less: { ...less, to: count, at } };
+    return trials.isValid(variant.overrides) ? withPrice(trials, variant) : variant;
+  };
+  return { ...withPrice(trials, change), less: { ...less, at }, isUntuned: less.to > less.from + 1 };
+}
+
+/** A switch is an emergency measure, and comes after settings and sizes. */
+export function switchesFor(trials: Trials, result: Result): Candidate[] {
   const scenario = trials.scenarioAt([]) as Scenario;
   const switches = scenario.switches ? switchesThrown(scenario, result, trials.setup.window) : [];
-  // A switch is an emergency measure, and comes after settings and sizes.
-  return [...safeSettings(scenario, result), ...switches.map((one) => ({ ...one, isFeltByUsers: true }))]
-    .filter(({ overrides }) => isWanted(overrides) && trials.isValid(overrides))
-    .map((change) => settingCandidate(trials, change));
+  return switches
+    .filter(({ overrides }) => trials.isValid(overrides))
+    .map((one) => ({ ...withPrice(trials, one), isFeltByUsers: true }));
 }
 
-/** Shares of the way from a setting's old number to its new one. */
-const SHARES = [1 / 4, 1 / 2, 3 / 4];
-
-function settingCandidate(trials: Trials, change: SettingChange): Candidate {
-  const { less, overrides } = change;
-  const milder = () =>
-    [
-      ...(less ? SHARES.map((share) => less.at(Math.ceil(less.from + share * (less.to - less.from)))) : []),
-      ...withGenerousTimeouts(trials.scenarioAt([]) as Scenario, change, trials.scenarioAt(overrides)),
-    ].flatMap((variant) => (trials.isValid(variant.overrides) ? withPrice(trials, variant) : []));
-  return { ...withPrice(trials, change), milder };
+/** A change with the amount that it adds to the scenario's bill. */
+export function withPrice<Priced extends Change>(trials: Trials, change: Priced): Priced {
+  const scenarioWith = (overrides: Overrides) => trials.scenarioAt(overrides) as Scenario;
+  const cost = addedCost(scenarioWith([]), scenarioWith(change.overrides)) ?? 0;
+  return cost > 0 ? { ...change, cost } : change;
 }
 
-const FACTORS = [1.25, 1.5, 2, 3, MORE, 8];
+/** A change for each size that the scenario uses: an ample amount, which the loop reduces if it helps. */
+export const enlarged = (scenario: Scenario, sizes: readonly Lever[], factor: number): Candidate[] =>
+  sizes
+    .map((size) => sizeAt(scenario, size, advisedAmount(size, factor)))
+    .filter((change) => sizesOf(change).length > 0);
 
-/** Sizes that are enlarged by a factor. Their milder values leave the headroom that the load needs by calculation. */
-export function enlarged(scenario: Scenario, levers: readonly Lever[], factor: number): Candidate {
-  const milder = () => {
-    const least = safeFactor(scenario, levers, 1);
-    const factors = new Set(FACTORS.map((one) => Math.max(one, least)).filter((one) => one < factor));
-    return [...factors].map((less) => enlarged(scenario, levers, less));
-  };
+function sizeAt(scenario: Scenario, size: Lever, to: number, tooFew?: number): Candidate {
+  const change = sizeChange(scenario, size, to, tooFew);
   return {
-    ...sizeChange(scenario, { levers, factor }),
-    isPurchase: !isUnpaid({ levers }),
-    isFeltByUsers: lengthensQueue({ levers }),
-    milder,
+    ...change,
+    sizes: [size],
+    isPurchase: hasPrice(size) || change.cost !== undefined,
+    // In a longer queue, messages only wait longer.
+    isFeltByUsers: size.key.endsWith(".depthMax"),
+    less: { from: size.count, to, at: (count, lower) => sizeAt(scenario, size, count, lower) },
   };
 }
 
@@ -107,11 +128,9 @@ export function secondServers(scenario: Scenario, result: Result): Candidate[] {
   return [...whollyHit(scenario, result)].flatMap(([name, faults]) => {
     const lever = sizeParametersOf(scenario).find(({ key }) => key === `services.${name}.servers`);
     if (lever?.count !== 1 || !faults.every((fault) => "servers" in fault && fault.servers === 1)) return [];
-    const second = { ...sizeChange(scenario, { levers: [lever], factor: 2 }), isPurchase: true };
+    const second = { ...sizeChange(scenario, lever, 2), isPurchase: true };
     return mayHoldData(scenario.services?.[name])
       ? { ...second, condition: onlyIf("isStateless", name) }
       : second;
   });
 }
-
-export const isSize = (change: Candidate): boolean => sizesOf(change).length > 0;

@@ -1,6 +1,7 @@
 import { sort, sum } from "d3-array";
 import { isClearlyMore } from "../../../result/derived/significance.ts";
-import { type Change, combined } from "../../changes/change.ts";
+import { mergeOverrides } from "../../../result/override-path.ts";
+import { changeText, combined, editsOf } from "../../changes/change.ts";
 import { whyUnsettled } from "../../search/doubts.ts";
 import type { TrialOutcome } from "../../search/outcome.ts";
 import { burdenOf, type Candidate } from "./candidates.ts";
@@ -56,7 +57,7 @@ export function isCloser(now: Shortfall, next: Shortfall): boolean {
   return gain > -Math.log(LEFT_MAX) || (gain >= 0 && next.impact < LEFT_MAX * now.impact);
 }
 
-/** Whether fewer or milder changes do as much. Within all budgets, a smaller impact is not worth a change. */
+/** Whether fewer changes do as much. Within all budgets, a smaller impact is not worth a change. */
 export const isAsGood = (less: Shortfall, more: Shortfall): boolean =>
   less.open === 0 || !isProgress(less, more);
 
@@ -71,8 +72,26 @@ export const bestFirst = (designs: readonly Design[]): Design[] =>
   );
 
 /** Changes as one. A condition is printed after all of them, so the changes that it is about are named last. */
-export function changeOf(changes: readonly Candidate[]): Change {
-  const { what } = combined(sort(changes, ({ condition }) => Number(condition !== undefined)));
+export function changeOf(changes: readonly Candidate[]): Candidate {
+  const [first, ...others] = changes;
+  if (first !== undefined && others.length === 0) return { ...first, ...combined(changes) };
+  // Each size brings the timeouts that the scenario lacks.
+  const edits = sort(changes, ({ condition }) => Number(condition !== undefined)).flatMap(editsOf);
+  const what = [...new Map(edits.map((edit) => [changeText({ what: edit }), edit])).values()];
   const refuses = changes.flatMap((change) => change.refuses ?? []);
-  return { ...combined(changes), what, ...(refuses.length > 0 && { refuses }) };
+  const change = combined(changes);
+  // A sum without the purchases that have no price would be too low.
+  const isPriced = changes.every(({ isPurchase, cost }) => !isPurchase || cost !== undefined);
+  return {
+    ...change,
+    what,
+    cost: isPriced ? change.cost : undefined,
+    refuses: refuses.length > 0 ? refuses : undefined,
+    overridesIfLonger: changes
+      .map((one) => one.overridesIfLonger ?? one.overrides)
+      .reduce(mergeOverrides, []),
+    isPurchase: changes.some(({ isPurchase }) => isPurchase),
+    isFeltByUsers: changes.some(({ isFeltByUsers }) => isFeltByUsers),
+    ...(changes.every(({ sizes }) => sizes) && { sizes: changes.flatMap(({ sizes = [] }) => sizes) }),
+  };
 }

@@ -1,15 +1,13 @@
 import { groups, least, sort, sum } from "d3-array";
 import { isClearlyMore } from "../../../result/derived/significance.ts";
-import type { Scenario } from "../../../scenario/scenario.ts";
-import { combined } from "../../changes/change.ts";
+import { combined, sizesOf } from "../../changes/change.ts";
 import type { TrialOutcome } from "../../search/outcome.ts";
 import { keyOf, shareKey } from "../../search/overrides.ts";
 import { type Trials, unlessRunLimit } from "../../search/trials.ts";
-import { isRegression } from "../drawbacks.ts";
-import { changesDisturbance, degradesForGood, worsensQuietDay } from "../quiet-day.ts";
-import { failsAlone } from "../setting-fixes.ts";
-import { addedBurden, burdenOf, type Candidate, candidatesFor, isSize } from "./candidates.ts";
-import { bestFirst, changeOf, type Design, isAsGood, isCloser, isProgress, shortfallOf } from "./design.ts";
+import { addedBurden, burdenOf, type Candidate, candidatesFor } from "./candidates.ts";
+import { bestFirst, type Design, isCloser, isProgress, shortfallOf } from "./design.ts";
+import { reduced } from "./reduce.ts";
+import { Situations } from "./situations.ts";
 
 /** Maximum number of steps, beside one for each situation. */
 const STEPS = 4;
@@ -17,26 +15,25 @@ const STEPS = 4;
 const PAIRED = 2;
 /** Maximum number of seeds that become situations. */
 const REFUTATIONS = 2;
+/** Factor within which the smallest sufficient number of a change is found, by default. */
+const PRECISION = 1.2;
 
 export interface LoopTerms {
+  /** The changes to begin with; by default none. */
+  readonly start?: readonly Candidate[];
   /** After this many runs the loop tries no further change. It still reduces and confirms the changes that it has. */
   readonly runsMax: number;
   /** Number of seeds that confirm a design. */
   readonly seeds: number;
-  /** Whether a change may be added to those that are made. */
-  readonly allows: (change: Candidate, made: readonly Candidate[]) => boolean;
+  /** Whether a change may be added to those that are made. Without this test, the loop only reduces and confirms its start. */
+  readonly allows?: (change: Candidate, made: readonly Candidate[]) => boolean;
   /** Whether a design is worth the runs that reduce and confirm it; by default any that helps. */
   readonly isWanted?: (design: Design) => boolean;
-  /** Changes that another search has found and tuned. They are tried first. */
+  /** Changes that are known to help. They are tried first. */
   readonly known?: readonly Candidate[];
   /** A coarser scale 1/k at which changes are tried before they are confirmed. */
   readonly k?: number;
-}
-
-/** A single run in which a design has to meet the budgets: that of the first seed, or of a seed that has refuted an earlier design. */
-interface Situation {
-  readonly trials: Trials;
-  readonly unchanged: TrialOutcome;
+  readonly precision?: number | undefined;
 }
 
 /**
@@ -49,16 +46,19 @@ export async function findDesign(trials: Trials, terms: LoopTerms): Promise<Desi
   return loop.best && loop.isWanted(loop.best) ? loop.best : undefined;
 }
 
-const isClearlyMet = (outcome: TrialOutcome | undefined, goal: string): boolean =>
-  outcome?.stateOf(goal) === "kept" && !outcome.isClose(goal);
+/** 2 if a budget is clearly met, 1 if narrowly, and otherwise 0. */
+const certaintyOf = (outcome: TrialOutcome, goal: string): number =>
+  outcome.stateOf(goal) === "kept" ? 2 - Number(outcome.isClose(goal)) : 0;
 
 const errorsOf = ({ outcomes }: Design): number =>
   sum(outcomes, (outcome) => outcome.affectedCount("unanswered"));
 
+const keyOfDesign = ({ changes }: Design): string => keyOf(combined(changes).overrides);
+
 class Loop {
   /** The last design that was found safe. It remains if the trials run out of runs. */
   best: Design | undefined;
-  private readonly situations: Situation[] = [];
+  private situations = new Situations();
   private readonly trials: Trials;
   private readonly terms: LoopTerms;
   private readonly lastRun: number;
@@ -70,17 +70,26 @@ class Loop {
   }
 
   async search(): Promise<void> {
-    const { window } = this.trials.setup;
-    await this.addSituation(this.trials.in({ ...window, k: this.terms.k ?? window.k }));
-    let changes: readonly Candidate[] = [];
+    const { k: askedK } = this.trials.setup.window;
+    const { k = askedK, start = [], allows, precision = PRECISION } = this.terms;
+    this.situations = await Situations.at(this.trials, k);
+    let changes = start;
     for (let refuted = 0; ; refuted++) {
-      const grown = await this.grown((await this.run(changes)) as Design);
+      const first = (await this.situations.run(changes)) as Design;
+      const grown = allows ? await this.grown(first) : first;
       changes = grown.changes;
       if (!this.isWanted(grown)) return;
-      const reduced = await this.reduced(grown);
-      const refuting = refuted < REFUTATIONS && this.isWanted(reduced) && (await this.refutingSeed(reduced));
-      if (!refuting) return;
-      await this.addSituation(refuting);
+      const best = await reduced(this.situations, grown, {
+        precision,
+        isCoarse: k > askedK && refuted === 0,
+      });
+      this.best = best;
+      // A refutation is of use only if the loop can answer it with a further change, or with a larger value.
+      const canImprove = allows !== undefined || keyOfDesign(best) !== keyOfDesign(grown);
+      if (!canImprove || refuted === REFUTATIONS || !this.isWanted(best)) return;
+      const refuting = await this.refutingSeed(best);
+      if (refuting === undefined) return;
+      this.situations = await this.situations.with(refuting);
     }
   }
 
@@ -88,32 +97,9 @@ class Loop {
     return design.changes.length > 0 && this.terms.isWanted?.(design) !== false;
   }
 
-  private async addSituation(trials: Trials): Promise<void> {
-    const unchanged = await trials.runOne({ overrides: [], k: trials.setup.window.k, seeds: 1 });
-    this.situations.push({ trials, unchanged });
-  }
-
-  /** Undefined if the changes are invalid in some situation. */
-  private async run(changes: readonly Candidate[]): Promise<Design | undefined> {
-    const { overrides } = combined(changes);
-    if (!this.situations.every(({ trials }) => trials.isValid(overrides))) return undefined;
-    const runs = [];
-    for (const { trials, unchanged } of this.situations) {
-      const outcome = await trials.runOne({ ...unchanged.trial, overrides });
-      runs.push({ outcome, ...shortfallOf(unchanged, outcome) });
-    }
-    return {
-      changes,
-      outcomes: runs.map(({ outcome }) => outcome),
-      open: sum(runs, ({ open }) => open),
-      distance: sum(runs, ({ distance }) => distance),
-      impact: sum(runs, ({ impact }) => impact),
-    };
-  }
-
   private async grown(start: Design): Promise<Design> {
     let now = start;
-    for (let step = 0; now.open > 0 && step < STEPS + this.situations.length; step++) {
+    for (let step = 0; now.open > 0 && step < STEPS + this.situations.all.length; step++) {
       const { best, tried } = await this.step(now);
       // A budget that is only undecided is not worth the runs of a detour.
       const next = best ?? (now.distance > 0 ? await this.detour(now, tried) : undefined);
@@ -136,12 +122,12 @@ class Loop {
     for (const [, alike] of sort(byBurden, ([burden]) => burden)) {
       for (const change of alike) {
         const others = now.changes.filter(({ overrides }) => !shareKey(overrides, change.overrides));
-        const next = this.mayGoOn() ? await this.run([...others, change]) : undefined;
-        if (next?.open === 0 && (await this.isSafe(next))) return { best: next, tried };
+        const next = this.mayGoOn() ? await this.situations.run([...others, change]) : undefined;
+        if (next?.open === 0 && (await this.situations.isSafe(next))) return { best: next, tried };
         if (next !== undefined) tried.push(next);
       }
       for (const best of bestFirst(tried))
-        if (isProgress(toBeat, best) && (await this.isSafe(best))) return { best, tried };
+        if (isProgress(toBeat, best) && (await this.situations.isSafe(best))) return { best, tried };
     }
     return { tried };
   }
@@ -156,14 +142,14 @@ class Loop {
   private async candidates({ changes, outcomes }: Design): Promise<Candidate[]> {
     const { overrides } = combined(changes);
     const found = [...(this.terms.known ?? [])];
-    for (const [i, { trials, unchanged }] of this.situations.entries())
+    for (const [i, { trials, unchanged }] of this.situations.all.entries())
       if (shortfallOf(unchanged, outcomes[i] as TrialOutcome).open > 0)
         found.push(...(await candidatesFor(trials, changes)));
     const isNew = (change: Candidate) => change.overrides.some((set) => !overrides.includes(set));
     const distinct = groups(found, (change) => keyOf(change.overrides)).flatMap(
       ([, same]) => least(same, burdenOf) ?? [],
     );
-    return distinct.filter((change) => isNew(change) && this.terms.allows(change, changes));
+    return distinct.filter((change) => isNew(change) && this.terms.allows?.(change, changes));
   }
 
   /**
@@ -176,61 +162,31 @@ class Loop {
         isProgress(now, next) ||
         isCloser(now, next) ||
         isClearlyMore(errorsOf(now), errorsOf(next), this.trials.setup.window.k) ||
-        next.changes.slice(-1).some(isSize),
+        next.changes.slice(-1).flatMap(sizesOf).length > 0,
     );
     const starts = bestFirst(promising)
       .slice(0, PAIRED)
       .map(({ changes }) => changes);
     for (const changes of now.changes.length > 1 ? [now.changes.slice(1), ...starts] : starts) {
-      const start = this.mayGoOn() ? await this.run(changes) : undefined;
+      const start = this.mayGoOn() ? await this.situations.run(changes) : undefined;
       const best = start && (await this.step(start, now)).best;
       if (best !== undefined) return best;
     }
     return undefined;
   }
 
-  private async isSafe({ changes, outcomes }: Design): Promise<boolean> {
-    const { refuses } = changeOf(changes);
-    for (const [i, { trials, unchanged }] of this.situations.entries()) {
-      const outcome = outcomes[i] as TrialOutcome;
-      if (isRegression(unchanged, outcome, refuses) || degradesForGood(outcome, await trials.result()))
-        return false;
-    }
-    const { trials, unchanged } = this.situations[0] as Situation;
-    for (const change of changes) if (await failsAlone(trials, change, unchanged)) return false;
-    const lasting = combined(changes.filter(({ overrides }) => !changesDisturbance(overrides))).overrides;
-    const scenario = trials.scenarioAt([]) as Scenario;
-    return lasting.length === 0 || !(await worsensQuietDay({ trials, scenario }, lasting, unchanged.trial.k));
-  }
-
-  /** The design with the mildest value of each change that does as much, and without needless changes. */
-  private async reduced(grown: Design): Promise<Design> {
-    let best = grown;
-    const replace = async (change: Candidate, by: readonly Candidate[]) => {
-      const next = await this.run(best.changes.flatMap((one) => (one === change ? by : one)));
-      if (next === undefined || !isAsGood(next, grown) || !(await this.isSafe(next))) return false;
-      best = next;
-      this.best = next;
-      return true;
-    };
-    this.best = grown;
-    const heaviestFirst = () => sort(best.changes, (change) => -burdenOf(change));
-    for (const change of heaviestFirst())
-      if (!(await replace(change, [])))
-        for (const milder of change.milder?.() ?? []) if (await replace(change, [milder])) break;
-    return best;
-  }
-
-  /** The trials of a seed that does not clearly meet a budget which the design has met so far, at the scale that was asked for. */
+  /** The trials of a seed that meets a budget less clearly than the first situation does, at the scale that was asked for. */
   private async refutingSeed({ changes, outcomes }: Design): Promise<Trials | undefined> {
     const { overrides } = combined(changes);
     const { trials } = this;
-    const wanted = this.situations[0]?.unchanged.goalsThatAre("missed") ?? [];
-    const met = wanted.filter((goal) => isClearlyMet(outcomes[0], goal));
+    const wanted = this.situations.first.unchanged.goalsThatAre("missed");
+    const first = outcomes[0] as TrialOutcome;
+    const met = wanted.filter((goal) => certaintyOf(first, goal) > 0);
     for (const seed of met.length === 0 ? [] : trials.setup.seeds.slice(0, this.terms.seeds)) {
-      const ofSeed = trials.on([], [seed]);
+      // Too small a size would be a false promise, so the limit on events does not apply to other seeds.
+      const ofSeed = (seed === trials.setup.seeds[0] ? trials : trials.withoutEventLimit).on([], [seed]);
       const outcome = await ofSeed.runOne({ overrides, k: trials.setup.window.k, seeds: 1 });
-      if (met.every((goal) => isClearlyMet(outcome, goal))) continue;
+      if (met.every((goal) => certaintyOf(outcome, goal) >= certaintyOf(first, goal))) continue;
       // The loop has failed to satisfy this seed already.
       return outcomes.some((known) => outcome.isSameAs(known)) ? undefined : ofSeed;
     }

@@ -2,8 +2,7 @@
 x-expect:
   - ask: run
     verdict: missed
-    fixes:
-      first: {hasCondition: true, set: {actions: "*requests.crawl.admit*"}}
+    fixes: {hasCondition: true, set: {actions: "*requests.crawl.admit*"}}
 
 version: 1
 name: small outage

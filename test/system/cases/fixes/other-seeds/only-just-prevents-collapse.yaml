@@ -1,8 +1,10 @@
-# A fix that only just prevents a collapse is tried with many seeds.
+# A fix that only just prevents a collapse is tried with many seeds, and enlarged.
 x-expect:
   - ask: run
     verdict: missed
-    fixes: {set: {services.app.cores: 2}, unsure: up}
+    fixes:
+      has: {set: {services.app.cores: 3..}, meets: up}
+      none: {set: {services.app.cores: 2}}
 
 version: 1
 name: small

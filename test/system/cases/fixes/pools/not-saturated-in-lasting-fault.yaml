@@ -3,7 +3,7 @@ x-expect:
   - ask: cure
     verdict: missed
     fixes:
-      first: {set: {services.web.calls.pg.pool: 5}}
+      first: {set: {services.web.calls.pg.pool: 5..6}}
 
 version: 1
 name: small

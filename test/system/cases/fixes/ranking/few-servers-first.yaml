@@ -1,11 +1,11 @@
-# A few servers that answer nearly all requests are advised before many that meet the goal.
+# A few servers with passive health checks are advised before many that meet the goal alone.
 x-expect:
   - ask: run
     verdict: missed
     fixes:
       first:
         - {set: {services.web.servers: 4}, keys: services.web.health.passive, meets: pages}
-        - {set: {services.web.servers: 4}, changes: 1}
+        - {set: {services.web.servers: 5..}, changes: 1}
 
 version: 1
 name: small outage
