@@ -5,7 +5,7 @@ import { clustersOfCampus } from "../places/campus-weights.ts";
 import type { Scenario } from "../scenario.ts";
 import { groupCount } from "../services/shards.ts";
 import { callsOfService } from "../services/work.ts";
-import { stepNames } from "../steps.ts";
+import { reportedSteps } from "../steps.ts";
 import { PART_WINDOW_MS, STEP_WINDOW_MS } from "../windows.ts";
 import { listedQueues } from "./references.ts";
 
@@ -15,7 +15,7 @@ const SERIES = { counts: 7, latencies: 13, set: 18, replica: 3, line: 22, call: 
 /** About how many values the series of a result get in each simulated millisecond, whatever the traffic is. */
 export function valuesPerMs(scenario: Scenario): number {
   const { regions, carriers, lines, sets, queues, services = {}, partners = {} } = scenario;
-  const steps = stepNames(scenario).length;
+  const steps = reportedSteps(scenario).length;
   const usedQueues = listedQueues(scenario);
   const components =
     regions.length * (carriers.entries.length + Object.keys(partners).length) +

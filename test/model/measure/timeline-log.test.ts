@@ -17,15 +17,15 @@ test("logs are merged by time, then district, then the order of writing", () => 
 
 test("a timeline entry that lasts has its end, or null if it did not end", () => {
   const log = new TimelineLog();
-  const tell = (atMs: number, kind: TimelineEntry["kind"], part: string, text: string) =>
-    log.sink({ atMs, kind, part, text });
+  const tell = (atMs: number, kind: TimelineEntry["kind"], part: string, text: string, facts = {}) =>
+    log.sink({ atMs, kind, part, text, ...facts });
   tell(1, "fault", "set-1", "database down");
   tell(2, "mask", "set-1", "masked");
   tell(3, "mask", "set-2", "masked");
-  tell(4, "rung", "set-1", "avatars given up");
-  tell(5, "rung", "set-1", "lists given up by hand");
+  tell(4, "rung", "set-1", "avatars given up", { rung: "avatars", state: "up" });
+  tell(5, "rung", "set-1", "lists given up by hand", { rung: "lists", state: "up" });
   tell(6, "unmask", "set-1", "unmasked");
-  tell(7, "rung", "set-1", "avatars given back");
+  tell(7, "rung", "set-1", "avatars given back", { rung: "avatars", state: "back" });
   tell(8, "switch", "sz-sh", "from main to backup");
   tell(9, "switch", "sz-sh", "from backup to no line");
   tell(10, "switchBack", "sz-sh", "from no line to main");

@@ -36,7 +36,7 @@ test("A small system may run for seven days", () => {
   expect(load(system({ types: 10, services: 10, sets: 10 })).run.to).toBe(7 * 86_400_000);
 });
 
-test.each([{ types: 20 }, { services: 100, regions: 2 }, { sets: 1000 }])(
+test.each([{ types: 25 }, { services: 100, regions: 2 }, { sets: 1000 }])(
   "A week is refused if its result could not be stored, and the named length is accepted: %j",
   (sizes) => {
     const [message = "", ...others] = messages(system(sizes));
