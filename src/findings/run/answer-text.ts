@@ -89,9 +89,9 @@ const LISTED = {
   /** Goals so close to their limits that any change may decide them. */
   close: (all) =>
     `This result leaves out ${goals(all)}, which may be met with one seed and missed with another.`,
-  /** Goals with a limit near which no load passes a check. */
+  /** Goals that have not passed the check of a load. */
   unproven: (all) =>
-    `No load is called safe, because no check of ${goals(all)} passed near the limit. Longer runs may decide it.`,
+    `No load is called safe, because no check of ${goals(all)} has passed. Longer runs may decide it.`,
   /** An impact that no goal limits. */
   uncovered: (all, at = "") => `However, ${at}, ${all.join(", and ")}. No budget covers that.`,
   /** Switches that get in each other's way. */

@@ -2,6 +2,7 @@
 import type { Searched } from "../../capacity/find-limit.ts";
 import { searchLargestLoad } from "../../capacity/find-load.ts";
 import { atMostWork } from "../../capacity/most-work.ts";
+import { checkAt } from "../../capacity/proof.ts";
 import { RUNS, SPARE_RUNS } from "../../capacity/run-limits.ts";
 import { firstMissedAfter } from "../../capacity/search.ts";
 import { SEEDS } from "../../search/base-run.ts";
@@ -44,6 +45,7 @@ export interface LoadLimit {
 type SearchResult =
   | { readonly kind: "no budget to judge"; readonly safe?: undefined }
   | { readonly kind: "met at highest load"; readonly safe: SafeLoad }
+  | { readonly kind: "unproven"; readonly safe?: undefined; readonly budgets: readonly string[] }
   | { readonly kind: "no load meets"; readonly safe?: undefined; readonly firstMissed: readonly string[] }
   | LoadLimit;
 
@@ -82,7 +84,13 @@ async function resultOf(
     ...(await testedLoad(value, 1)),
     uncovered: await lowestLoadWithImpacts(variant, value / own, uncoveredNow),
   });
-  if (status === "all hold") return { kind: "met at highest load", safe: await safeLoad(tested.span.last) };
+  if (status === "all hold") {
+    // Few seeds have run each load, and a budget may fail with some seeds at any load.
+    const proof = await checkAt(tested, tested.span.snap(own));
+    if (proof?.passes) return { kind: "met at highest load", safe: await safeLoad(tested.span.last) };
+    const open = proof?.failingBudgets.length ? proof.failingBudgets : tested.binding;
+    return { kind: "unproven", budgets: open.map(({ id }) => id) };
+  }
   if (bracket === undefined)
     return { kind: "no load meets", firstMissed: brokenAt(firstMissedAfter(tested, 0) ?? 0) };
 

@@ -85,7 +85,7 @@ function triedLoads(headroom: LoadHeadroom, loadText: LoadText, suffix: string):
 function toneOf(headroom: LoadHeadroom): AnswerDetails["tone"] {
   if (headroom.alwaysMissed.length > 0) return "bad";
   if (headroom.byChance.length > 0 || hasUncoveredImpact(headroom)) return "warn";
-  if (headroom.kind !== "limit" && headroom.kind !== "met at highest load") return "bad";
+  if (headroom.kind === "no budget to judge" || headroom.kind === "no load meets") return "bad";
   if (headroom.kind === "limit" && headroom.limit.high < 1) return "bad";
   const { safe } = headroom;
   return safe === undefined || safe.load <= 1 || safeLoadCaveat(headroom, safe) ? "warn" : "good";
@@ -103,6 +103,7 @@ function findingsOf(headroom: LoadHeadroom, loadText: LoadText, given?: string):
     const at = `even ${loadText(printedLoad(headroom.safe.load, "down"))}`;
     findings.push({ kind: "limit", holds: metAt(at, headroom) });
   }
+  if (headroom.kind === "unproven") findings.push({ kind: "unproven", all: headroom.budgets });
   if (headroom.kind === "limit") {
     const { safe, gap, tippingRuns, firstMissed, judged } = headroom;
     findings.push(limitFinding(headroom, loadText, given === undefined));

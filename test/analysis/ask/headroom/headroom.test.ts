@@ -93,6 +93,12 @@ test("Of several budgets that are missed above the limit, the answer names the o
   expect(room?.as.first).toBe("packets");
 });
 
+test("A system without a limit is not called safe if some seeds miss a budget at any load.", async () => {
+  const { headline, tone } = await roomOf(CALM, (_, seed) => ({ core: seed === 4 ? 0.9 : 1, packets: 1 }));
+  expect(headline).not.toMatch(/are met/);
+  expect(tone).toBe("warn");
+});
+
 test("No load is called safe unless it has passed a check.", async () => {
   const { headline, tone } = await roomOf(CALM, (scenario, seed) => ({
     core: loadOf(scenario) > 1.2 || seed === 4 ? 0.97 : 0.9999,
