@@ -66,7 +66,10 @@ async function withUsualValues(checked: CheckedBudgets, setup: Confirmation): Pr
       other && { ...other, ...mergedAssumptions(budgetFigures(runs, other.id)) },
     );
   });
-  return { ...checked, ...spent, verdicts };
+  const lackingKeys = verdicts.flatMap(({ id, verdict }) =>
+    verdict !== "pass" && passes.some((pass) => pass.id === id) ? id : [],
+  );
+  return { ...checked, ...spent, verdicts, lackingKeys };
 }
 
 async function withLongerRuns(checked: CheckedBudgets, setup: Confirmation): Promise<CheckedBudgets> {

@@ -54,6 +54,8 @@ export type CheckVerdict = Verdict & Pick<Judged, "assumes"> & { readonly replay
 
 /** The verdicts on a scenario's budgets, with the runs that count. */
 export interface CheckedBudgets extends ReplicationOutcome {
+  /** The ids of the budgets that are undecided only because the file omits a key. */
+  readonly lackingKeys?: readonly string[];
   readonly window: Window;
   readonly verdicts: readonly CheckVerdict[];
   /** Of these runs, and of those that confirm them. */

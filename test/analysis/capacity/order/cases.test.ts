@@ -21,11 +21,15 @@ budgets:
   - {id: fast, figure: latency, step: buy, quantile: 50%, max: 2s}
 `;
 
-test("A trial ends once it has missed a budget for certain, and names only that budget.", async () => {
-  const read = (set: readonly string[]) => scenarioOf(SHOP, set);
+function simulatorOf(text: string): CaseSimulator {
+  const read = (set: readonly string[]) => scenarioOf(text, set);
   const setup = { overrides: [], read, window: windowOf(read([])), seeds: ["1"] };
   const trials = new Trials(setup, { version: "test", store: memoryStore(), executor: inProcess() });
-  const simulator = new CaseSimulator(trials, "hongbao capacity shop.yaml");
+  return new CaseSimulator(trials, "hongbao capacity shop.yaml");
+}
+
+test("A trial ends once it has missed a budget for certain, and names only that budget.", async () => {
+  const simulator = simulatorOf(SHOP);
   const trial = { ...PLANNED, until: [{ goal: "up", steps: ["buy"], unanswered: 135 }] };
 
   const ended = await simulator.outcome([], trial, "run");
@@ -33,4 +37,23 @@ test("A trial ends once it has missed a budget for certain, and names only that 
   expect(ended).toMatchObject({ isEnough: false, caseResult: { verdict: "missed", goals: ["up"] } });
   expect(ended.result.events).toBeLessThan(whole.result.events / 2);
   expect((await simulator.outcome(["services.shop.servers=2"], trial, "run")).isEnough).toBe(true);
+});
+
+test("No larger purchase is tried for a budget that is undecided only because the file omits a key.", async () => {
+  const text = `
+version: 1
+name: orders
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 30s, scale: 1/1}
+regions: [{id: eu, users: 100%, campuses: [a, b]}]
+traffic: {buy: {background: [{rate: 2/s}, {from: 10s, to: 20s, rate: 50/s}]}}
+requests: {buy: {does: [call: orders/insert]}}
+databases:
+  orders: {primary: a, replicas: [{in: b, lag: 1s}], cores: 8, writes: {insert: [logic: 50ms]}}
+budgets: [{id: fresh, figure: lag, of: orders, max: 2s}]
+`;
+  expect(await simulatorOf(text).outcome([], PLANNED, "check")).toMatchObject({
+    isEnough: true,
+    caseResult: { verdict: "undecided", goals: ["fresh"] },
+  });
 });
