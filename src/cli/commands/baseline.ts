@@ -137,7 +137,7 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
   const subject = subjectOf(opened, stated, baseline.isScaleChosen ? "chosenBaselineCheck" : "baselineCheck");
   const limits = limitsOf(subject.scenario);
   const isSameVersion = !isOfOtherVersion(baseline);
-  if (isSameVersion) refuseOtherSimulation(source, baseline, subject);
+  refuseOtherSimulation(source, baseline, subject);
   if (!limits.some(hasIncrease))
     throw new InputError(
       `${file}: no budget has a maxIncrease or maxDecrease, so there is nothing to check: add one`,

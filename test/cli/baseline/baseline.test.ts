@@ -236,6 +236,7 @@ test("a baseline of an early version is compared, although its hashes differ and
   asWrittenBy("0.1.0", 1);
   expect((await check()).code).toBe(0);
   expect((await check("--set", "stations.desk.service.exponential=1.5s")).code).toBe(3);
+  expect((await check("--set", "name=another desk")).code).toBe(2);
 });
 
 test("A budget without data never passes, even with --on-undecided pass.", async () => {

@@ -84,7 +84,8 @@ async function resultOf(
     ...(await testedLoad(value, 1)),
     uncovered: await lowestLoadWithImpacts(variant, value / own, uncoveredNow),
   });
-  if (status === "all hold") {
+  // A minimum throughput is missed below some load, which is no limit on more load.
+  if (status === "all hold" || (bracket !== undefined && bracket.bad < bracket.good)) {
     // Few seeds have run each load, and a budget may fail with some seeds at any load.
     const proof = await checkAt(tested, tested.span.snap(own));
     if (proof?.passes) return { kind: "met at highest load", safe: await safeLoad(tested.span.last) };
@@ -98,7 +99,7 @@ async function resultOf(
   const missed = firstMissedAfter(tested, proven?.x ?? good) ?? bad;
   return {
     kind: "limit",
-    limit: { at: at / own, low: low / own, high: high / own, isLeap: error === undefined },
+    limit: { at: Math.min(at, missed) / own, low: low / own, high: high / own, isLeap: error === undefined },
     firstMissed: [...new Set([...(first === undefined ? [] : [first]), ...brokenAt(missed)])],
     safe: proven && (await safeLoad(proven.x)),
     unsafe: await testedLoad(missed, Math.max(SEEDS, tested.replications(missed).length)),

@@ -93,6 +93,15 @@ test("Of several budgets that are missed above the limit, the answer names the o
   expect(room?.as.first).toBe("packets");
 });
 
+test("A budget that only a lower load misses is no limit on more load.", async () => {
+  const { room, tone } = await roomOf(CALM, (scenario) => ({
+    core: loadOf(scenario) < 0.8 ? 0.9 : 1,
+    packets: 1,
+  }));
+  expect(room?.as.factor).toBeNull();
+  expect(tone).toBe("good");
+});
+
 test("A system without a limit is not called safe if some seeds miss a budget at any load.", async () => {
   const { headline, tone } = await roomOf(CALM, (_, seed) => ({ core: seed === 4 ? 0.9 : 1, packets: 1 }));
   expect(headline).not.toMatch(/are met/);
