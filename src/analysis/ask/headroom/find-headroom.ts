@@ -2,7 +2,6 @@
 import type { Searched } from "../../capacity/find-limit.ts";
 import { searchLargestLoad } from "../../capacity/find-load.ts";
 import { atMostWork } from "../../capacity/most-work.ts";
-import { checkAt } from "../../capacity/proof.ts";
 import { RUNS, SPARE_RUNS } from "../../capacity/run-limits.ts";
 import { firstMissedAfter } from "../../capacity/search.ts";
 import { SEEDS } from "../../search/base-run.ts";
@@ -87,9 +86,8 @@ async function resultOf(
   // A minimum throughput is missed below some load, which is no limit on more load.
   if (status === "all hold" || (bracket !== undefined && bracket.bad < bracket.good)) {
     // Few seeds have run each load, and a budget may fail with some seeds at any load.
-    const proof = await checkAt(tested, tested.span.snap(own));
-    if (proof?.passes) return { kind: "met at highest load", safe: await safeLoad(tested.span.last) };
-    const open = proof?.failingBudgets.length ? proof.failingBudgets : tested.binding;
+    const { open = [] } = (await tested.confirm?.(own)) ?? {};
+    if (open.length === 0) return { kind: "met at highest load", safe: await safeLoad(tested.span.last) };
     return { kind: "unproven", budgets: open.map(({ id }) => id) };
   }
   if (bracket === undefined)
