@@ -2,19 +2,18 @@
 import module from "node:module";
 
 // This file uses only syntax that Node 12 knows, so that an old Node.js prints this message and not a syntax error.
-const oldest = 20;
+const oldest = 26;
 const found = process.versions.node;
 
 if (Number(found.split(".")[0]) < oldest) {
   fail(`hongbao needs Node.js ${oldest} or newer, but this is ${found}.`);
 } else {
-  // Since Node 22, compiled code is kept for the next start.
-  if (module.enableCompileCache) module.enableCompileCache();
+  // Compiled code is kept for the next start.
+  module.enableCompileCache();
   // In a clone, stack traces then name the TypeScript sources. The package has no source maps, so they name the functions of its bundle.
-  const withSources = process.argv.includes("--debug");
-  process.setSourceMapsEnabled(withSources);
+  process.setSourceMapsEnabled(process.argv.includes("--debug"));
   import("../dist/bundle/main.js")
-    .then((start) => start.load(withSources))
+    .then((start) => start.load())
     .then(
       (commandLine) => commandLine.main(process.argv.slice(2)).then(exitWith),
       (error) => fail(`${whatIsMissing(error)}\n  ${error.message}`),

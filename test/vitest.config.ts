@@ -19,15 +19,13 @@ export default defineConfig(({ mode }) => ({
     ...(["quick", "long"].includes(mode) && { reporters: [slowestFiles, "default"] }),
     // Two cores: more forks only make each other slow.
     maxWorkers: 2,
-    // Tests make many short worlds: room for what these leave behind saves an eighth of the processor's time. Under
-    // Node 20, optimizing later saves a fourteenth, as `cli/tune-v8.ts` explains; newer versions do not know the flag.
+    // Tests make many short worlds: room for what these leave behind saves an eighth of the processor's time.
     // With both cores busy, garbage collection and compilation on other threads would only take their time.
     execArgv: [
       "--max-semi-space-size=64",
       "--initial-old-space-size=512",
       "--single-threaded",
       "--max-inlined-bytecode-size-cumulative=300",
-      ...(process.versions.v8.startsWith("11.") ? ["--interrupt-budget=400000"] : []),
     ],
     // Worlds come and go: memory that they leave behind is kept for the next, and not given back in between.
     env: {

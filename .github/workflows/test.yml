@@ -22,7 +22,7 @@ jobs:
     timeout-minutes: 40
     # .ci/run installs Debian's packages.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init
     steps:
       - uses: actions/checkout@v7
@@ -45,6 +45,6 @@ jobs:
           path: my work ü
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npm cit
         working-directory: my work ü

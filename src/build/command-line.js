@@ -1,8 +1,6 @@
-import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { fileURLToPath } from "node:url";
 import { build } from "rolldown";
 
 const pathOf = (path) => fileURLToPath(new URL(path, import.meta.url));
@@ -54,22 +52,11 @@ const withoutCanvas = {
 const ascii = (code) =>
   code.replace(/[^\0-\x7e]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
 
-/** A small system whose commands call the functions that most commands need. */
-const SHOP = `version: 1
-name: Shop
-defaults: neutral
-run: {from: 2026-11-27 20:00, to: 5s}
-traffic: {buy: {background: [{from: 0s, to: 5s, rate: 20/s}]}}
-requests: {buy: {does: [call: shop]}}
-services: {shop: {servers: 2, threads: 10, does: [logic: 10ms, read: 2, call: bank]}}
-partners: {bank: {serviceTime: 100ms}}
-`;
-
 /**
- * Bundles the command line into one script, `command-line.cjs`, and lets it write V8's cache of its compiled code.
+ * Bundles the command line into one script, `command-line.cjs`.
  *
  * @param input the compiled module of the command line
- * @param folder the folder of the bundle, which contains the start of the command line already
+ * @param folder the folder of the bundle
  * @param plugins plugins of the bundle's other files
  */
 export async function bundleCommandLine(input, folder, plugins) {
@@ -108,23 +95,4 @@ export async function bundleCommandLine(input, folder, plugins) {
   const [{ code, map }] = output;
   writeFileSync(file, `${ascii(code)}\n//# sourceMappingURL=command-line.cjs.map\n`);
   writeFileSync(`${file}.map`, map.toString());
-  writeCodeCache(pathToFileURL(join(folder, "main.js")));
-}
-
-/** A new process writes the cache, because V8 has other options here. */
-function writeCodeCache(start) {
-  const folder = mkdtempSync(join(tmpdir(), "hongbao-build-"));
-  try {
-    writeFileSync(join(folder, "shop.yaml"), SHOP);
-    const commands = JSON.stringify([
-      ["validate", "shop.yaml"],
-      ["run", "shop.yaml", "--no-why"],
-    ]);
-    const script = `import { writeCodeCache } from ${JSON.stringify(start)}; await writeCodeCache(${commands});`;
-    const options = { cwd: folder, stdio: ["ignore", "ignore", "inherit"] };
-    // Without the cache, commands only start later, so a failure does not end the build.
-    spawnSync(process.execPath, ["--input-type=module", "-e", script], options);
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
 }

@@ -9,7 +9,7 @@ const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"))
 /** As in tsconfig.json. Without `useDefineForClassFields`, a field without a value is not written, which hot code relies on. */
 const OPTIONS = {
   tsconfig: false,
-  target: "es2023",
+  target: "es2025",
   sourcemap: true,
   define: { HONGBAO_VERSION: JSON.stringify(version) },
   assumptions: { setPublicClassFields: true },

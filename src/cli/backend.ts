@@ -4,7 +4,6 @@ import type { ReportExtras } from "../report/draw-report.ts";
 import type { Result } from "../result/result.ts";
 import type { RunOptions } from "../run/run-options.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import { whileDrawing } from "./tune-v8.ts";
 
 /** The slow steps of commands, which tests replace. */
 export interface Backend {
@@ -31,6 +30,6 @@ export const BACKEND: Backend = {
   async renderReport(result, extras, shouldStop) {
     const { renderReport } = await import("../report/report.ts");
     const { interruptible } = await import("../run/interruptible.ts");
-    return interruptible(() => whileDrawing(() => renderReport(result, extras)), shouldStop);
+    return interruptible(() => renderReport(result, extras), shouldStop);
   },
 };

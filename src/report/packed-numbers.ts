@@ -45,7 +45,7 @@ function step(from: number, to: number): string {
 export function packedNumbers(numbers: readonly (number | null)[]): string {
   let text = "";
   let at = 0;
-  for (let i = 0; i < numbers.length; ) {
+  for (let i = 0; i < numbers.length;) {
     const number = numbers[i] ?? null;
     text += number === null ? digit(NONE) : step(at, number);
     at = number ?? at;

@@ -43,8 +43,7 @@ export interface ScenarioSource {
 }
 
 export type Loaded<Kind extends AnyScenario = Scenario> =
-  | { ok: true; scenario: Kind; source: ScenarioSource }
-  | { ok: false; problems: Problem[] };
+  { ok: true; scenario: Kind; source: ScenarioSource } | { ok: false; problems: Problem[] };
 
 /** `loadAny` for callers that need an architecture: a lab is reported as a problem. */
 export function loadScenario(input: ScenarioInput, options: LoadOptions = {}): Loaded {

@@ -222,10 +222,10 @@ test("The address of a queue that is given in the wrong place is reported withou
 test("An old Node gets a message that names the needed version.", () => {
   writeFileSync(
     join(folder, "old.cjs"),
-    'Object.defineProperty(process, "versions", { value: { ...process.versions, node: "18.19.0" } });',
+    'Object.defineProperty(process, "versions", { value: { ...process.versions, node: "24.12.0" } });',
   );
   const { status, stderr } = node(["-r", "./old.cjs", BIN, "--help"]);
-  expect(stderr).toBe("hongbao needs Node.js 20 or newer, but this is 18.19.0.\n");
+  expect(stderr).toBe("hongbao needs Node.js 26 or newer, but this is 24.12.0.\n");
   expect(status).toBe(2);
 });
 

@@ -16,7 +16,7 @@ function leavingByHand(customers: readonly Customer[], servers: number): number[
   const leaves = customers.map(() => Number.NaN);
   let now = 0;
   let here: number[] = [];
-  for (let next = 0; next < customers.length || here.length > 0; ) {
+  for (let next = 0; next < customers.length || here.length > 0;) {
     const rate = Math.min(1, servers / here.length);
     const endMs = now + Math.min(...here.map((i) => (left[i] as number) / rate));
     const arrivalMs = customers[next]?.atMs ?? Number.POSITIVE_INFINITY;

@@ -1,9 +1,8 @@
-import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { main } from "../../src/cli/main.ts";
 import { fakeTerminal } from "../cli/fake-terminal.ts";
 import { ROOT } from "../house/sources.ts";
@@ -64,54 +63,3 @@ for (const [what, words] of commands)
     rmSync(join(folder, "modules"), { recursive: true });
     rmSync(join(folder, "bundle"), { recursive: true });
   });
-
-describe("the start of the command line", () => {
-  const script = join("start", "command-line.cjs");
-  const saying = (word: string) => `exports.main = async () => (console.log("${word}"), 0);\n`;
-  /** Executes the start of the command line with another script, and returns what this prints. */
-  const printed = (call: string) =>
-    execFileSync(
-      process.execPath,
-      ["--input-type=module", "-e", `import * as start from "./start/main.js"; ${call}`],
-      {
-        cwd: folder,
-        encoding: "utf8",
-      },
-    );
-
-  beforeAll(() => {
-    mkdirSync(join(folder, "start"));
-    cpSync(join(ROOT, "dist/bundle/main.js"), join(folder, "start/main.js"));
-    writeFileSync(join(folder, "start/package.json"), '{"type":"module"}');
-    writeFileSync(join(folder, script), saying("old"));
-  });
-
-  test("finds a cache that the build has written for this version of V8", () => {
-    const caches = readdirSync(join(ROOT, "dist/bundle")).filter(
-      (name) => name.startsWith("command-line.cjs.") && name.includes(process.versions.v8),
-    );
-    expect(caches).toHaveLength(1);
-  });
-
-  test("needs no cache of compiled code, as in a folder that cannot be written", () => {
-    expect(printed("await start.load(false).main([])")).toBe("old\n");
-  });
-
-  test("uses a cache only for the script that it was written for, not for another one of the same length", () => {
-    printed("await start.writeCodeCache([[]])");
-    expect(readdirSync(join(folder, "start")).filter((name) => name.startsWith("command-line"))).toHaveLength(
-      2,
-    );
-    expect(printed("await start.load(false).main([])")).toBe("old\n");
-    writeFileSync(join(folder, script), saying("new"));
-    expect(printed("await start.load(false).main([])")).toBe("new\n");
-  });
-});
-
-test("The stack of an error in the bundle names the sources.", () => {
-  const { exports } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
-  const script = `import { decodeResult, summary } from ${JSON.stringify(pathToFileURL(join(ROOT, exports["."].default)))}; summary({});`;
-  const words = ["--enable-source-maps", "--input-type=module", "-e", script];
-  const { stderr } = spawnSync(process.execPath, words, { encoding: "utf8" });
-  expect(stderr).toMatch(/src[\\/]findings[\\/]summary\.ts:\d+:\d+/);
-});

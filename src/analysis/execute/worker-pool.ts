@@ -79,6 +79,7 @@ async function send(
   const stop = (): void => (isSimulating ? port1.postMessage("stop") : waiting.abort());
   signal.addEventListener("abort", stop, { once: true });
   try {
+    // @ts-expect-error Piscina takes this list's type from the wrong overload of `postMessage`.
     return await pool.run({ task, port: port2 }, { transferList: [port2], signal: waiting.signal });
   } catch (error) {
     if (waiting.signal.aborted) return { kind: "skipped" };

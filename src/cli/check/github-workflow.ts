@@ -50,7 +50,7 @@ ${where}    steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - name: Install hongbao
         run: |
           ${source === undefined ? "npm ci" : installFrom(source)}

@@ -114,7 +114,7 @@ export class Partner {
     if (this.ending === ENDING_STOPPED || this.ending === ENDING_REFUSED) return 0;
     const { faults, timeoutMs } = this;
     let atMs = fromMs;
-    for (let left = times; left > 0; ) {
+    for (let left = times; left > 0;) {
       const { slower, delayMs, silentShare } = faults.at(atMs);
       const answeredMs = Math.min(timeoutMs, this.lastWaitMs + this.lastServiceMs * slower + delayMs);
       const callMs = answeredMs + Math.min(1, silentShare) * (timeoutMs - answeredMs);

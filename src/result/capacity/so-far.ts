@@ -5,14 +5,7 @@ import type { CaseResult, Order, OrderItem, Purpose } from "./order.ts";
 
 /** The stages of a plan. All but the first may run side by side. */
 export type Stage =
-  | "recommendation"
-  | "minimum"
-  | "limit"
-  | "survives"
-  | "redesign"
-  | "fullAnswers"
-  | "curve"
-  | "comparison";
+  "recommendation" | "minimum" | "limit" | "survives" | "redesign" | "fullAnswers" | "curve" | "comparison";
 
 /** A system at the planned traffic, or with its headroom. */
 export interface OptionSoFar {

@@ -94,7 +94,7 @@ function plainRows({ body, linesBefore, separator }: Source): TableRow[] {
   // Stores each text once, because a few numbers repeat often.
   const seen = new Map<string, string>();
   let line = linesBefore;
-  for (let start = 0; start < body.length; ) {
+  for (let start = 0; start < body.length;) {
     const next = body.indexOf("\n", start);
     const end = next < 0 ? body.length : next;
     line++;

@@ -51,7 +51,7 @@ export function decodeText(bytes: Buffer): { text: string } | DecodingError {
  * not do, because each version of Node.js decodes code pages differently.
  */
 export const tableDecoder = (firstChunk: Buffer, encoding = encodingOf(firstChunk)) =>
-  iconv.getDecoder(encoding as iconv.Encoding);
+  iconv.getDecoder(encoding);
 
 export const isEncoding = (name: string): boolean => iconv.encodingExists(name);
 

@@ -49,7 +49,7 @@ function chunksOf(file: string): () => Generator<Buffer> {
   const descriptor = openSync(file, "r");
   const { size } = fstatSync(descriptor);
   const chunks = function* () {
-    for (let at = 0; at < size; ) {
+    for (let at = 0; at < size;) {
       const chunk = Buffer.allocUnsafe(Math.min(CHUNK, size - at));
       const length = readSync(descriptor, chunk, 0, chunk.length, at);
       if (length === 0) throw Object.assign(new Error(), { code: "it has become shorter" });

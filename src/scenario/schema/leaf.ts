@@ -80,9 +80,7 @@ export type ArchitectureTarget =
   | "budget";
 /** Kinds of objects that references in a lab may name. */
 export type LabTarget =
-  | "station"
-  | "station, replica group, link or packets"
-  | "source, station, replica group, link or packets";
+  "station" | "station, replica group, link or packets" | "source, station, replica group, link or packets";
 export type Target = ArchitectureTarget | LabTarget;
 
 /** The targets that messages call by another name. */

@@ -17,12 +17,7 @@ import { type Price, priceNamed } from "../units/price.ts";
 import { isQuantity, type Unit, unitNamed, unitOfDistribution } from "../units/unit.ts";
 
 type WrittenValue =
-  | string
-  | number
-  | boolean
-  | null
-  | readonly WrittenValue[]
-  | { readonly [key: string]: WrittenValue };
+  string | number | boolean | null | readonly WrittenValue[] | { readonly [key: string]: WrittenValue };
 
 /** Leaves whose elements have their own units. */
 const LISTS: ReadonlySet<string> = new Set(["frames", "measured"]);

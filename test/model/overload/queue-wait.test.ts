@@ -14,7 +14,7 @@ function serve(control: OverloadControl, rateRps: number, seconds: number, stati
   let served = 0;
   let refused = 0;
   let waitSumMs = 0;
-  for (let nowMs = fromS * 1000; ; ) {
+  for (let nowMs = fromS * 1000; ;) {
     nowMs += draws.exponential(1000 / rateRps);
     if (nowMs >= (fromS + seconds) * 1000) return { served, refused, meanWaitMs: waitSumMs / served };
     if (!control.admit(nowMs, draws)) {

@@ -13,7 +13,7 @@ function servingDuring(surge: number, unavailable: number): number[] {
   const [fleet] = services.fleets;
   fleet?.update(rounded(surge, unavailable));
   const serving: number[] = [];
-  for (const members = services.servers.members[0]; members?.some((server) => server < 20); ) {
+  for (const members = services.servers.members[0]; members?.some((server) => server < 20);) {
     sim.runUntil(40_000 * (serving.length + 1) - 1);
     serving.push(members.length);
     sim.runUntil(40_000 * serving.length);

@@ -4,14 +4,7 @@ import type { Fault } from "./faults.ts";
 import type { Outline, Section } from "./outline.ts";
 
 export type Figure =
-  | "availability"
-  | "latency"
-  | "queueAge"
-  | "lag"
-  | "lostWrites"
-  | "recovery"
-  | "timeToMask"
-  | "utilisation";
+  "availability" | "latency" | "queueAge" | "lag" | "lostWrites" | "recovery" | "timeToMask" | "utilisation";
 
 export type Budget = Section & { readonly id: string; readonly figure: Figure };
 

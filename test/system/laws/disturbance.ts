@@ -12,8 +12,7 @@ export const DISTURBANCES = [
 ] as const;
 
 type Disturbance =
-  | { do: "crash" | "restart"; replica: number }
-  | { do: "databaseFails" | "loseCache" | "returnCache" };
+  { do: "crash" | "restart"; replica: number } | { do: "databaseFails" | "loseCache" | "returnCache" };
 
 /** It happens now. A cache may be lost for several reasons, and is back when all have gone. */
 export function disturb({ sim, engine, group, cache }: Bench, disturbance: Disturbance): void {

@@ -126,7 +126,7 @@ async function refine(
     span.snap(Math.min(Math.max(goodEnd, badEnd), Math.max(Math.min(goodEnd, badEnd), x)));
   let good = from;
   let bad = to;
-  for (let width = Math.abs(to - from); ; ) {
+  for (let width = Math.abs(to - from); ;) {
     if (!tested.affords([good, bad], seeds))
       return { ...confirmedNeighbours(tested, goodEnd, badEnd, seeds), isTight: false };
     await tested.test([good, bad], 1);

@@ -26,8 +26,7 @@ export interface EditOptions {
 }
 
 type Outcome =
-  | { readonly draft: Draft; readonly alsoRemoved: readonly string[] }
-  | { readonly refusal: string };
+  { readonly draft: Draft; readonly alsoRemoved: readonly string[] } | { readonly refusal: string };
 
 /** The draft of an architecture without problems. */
 export type ValidDraft = Draft & { readonly scenario: Scenario };
