@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { resolve } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { fileWord, repeatCommand } from "../../src/cli/repeat-command.ts";
 import { IS_UNIX } from "../platform.ts";
@@ -35,8 +35,11 @@ test("a seed that looks like an option is still written as the value of --seed",
 
 test.runIf(IS_UNIX)(
   "A shell that runs the command passes on the seed unchanged, whatever characters it has.",
-  () => {
-    const seeds = fc.sample(fc.string({ minLength: 1, unit: "grapheme-ascii" }), { numRuns: 40, seed: 1 });
+  async () => {
+    const seeds = await fc.sample(fc.string({ minLength: 1, unit: "grapheme-ascii" }), {
+      numRuns: 40,
+      seed: 1,
+    });
     const script = seeds.map((seed) => `show ${repeatCommand({ ...plain, seed })}`).join("\n");
     const { stdout } = spawnSync("sh", ["-c", `show() { printf '%s\\n' "$6"; }\n${script}`], {
       encoding: "utf8",

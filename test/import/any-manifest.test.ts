@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { importSystem } from "../../src/import/import-system.ts";
 import { manifestsIn } from "../../src/import/manifests.ts";
@@ -74,7 +74,7 @@ const manifests = fc
 
 test("import writes a valid scenario for any manifest", async () => {
   await fc.assert(
-    fc.asyncProperty(manifests, async (all) => {
+    fc.property(manifests, async (all) => {
       const { text } = await importSystem(
         { counters: [], manifests: all },
         { name: "a\nb: c", command: "import a\nb: c" },

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { EventList } from "../../src/kernel/event-list.ts";
 import { openStream } from "../../src/kernel/random.ts";
@@ -123,8 +123,8 @@ function compare(script: readonly Command[]): void {
 }
 
 describe("EventList", () => {
-  test("gives the same events in the same order as a sorted array, with ties, cancellations and skewed gaps", () => {
-    fc.assert(fc.property(commands, compare), { seed: 20150218, numRuns: 300 });
+  test("gives the same events in the same order as a sorted array, with ties, cancellations and skewed gaps", async () => {
+    await fc.assert(fc.property(commands, compare), { seed: 20150218, numRuns: 300 });
   });
 
   test("gives every event that is not cancelled once and in order, while the list grows to 100,000 events and empties again", () => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Federation } from "../../src/kernel/federation.ts";
 import { InvariantError } from "../../src/kernel/invariant.ts";
@@ -55,7 +55,7 @@ function trace({ seed, districts, lookaheadMs, groups, pauses = false }: Setup):
 }
 
 describe("Federation", () => {
-  test("the events of each district depend neither on the lookahead, nor on which districts run together, nor on pauses", () => {
+  test("the events of each district depend neither on the lookahead, nor on which districts run together, nor on pauses", async () => {
     const setups = fc.record({
       seed: fc.string({ maxLength: 5 }),
       districts: fc.integer({ min: 2, max: 6 }),
@@ -63,7 +63,7 @@ describe("Federation", () => {
       deal: fc.array(fc.nat({ max: 5 }), { minLength: 6, maxLength: 6 }),
     });
     let events = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(setups, ({ seed, districts, share, deal }) => {
         const together = trace({ seed, districts, lookaheadMs: TRUE_LOOKAHEAD_MS });
         events += together.flat().length;

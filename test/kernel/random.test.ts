@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import seedrandom from "seedrandom";
 import { describe, expect, test } from "vitest";
 import { openStream, RandomStream } from "../../src/kernel/random.ts";
@@ -34,8 +34,8 @@ const laws: Record<string, Law> = {
 };
 
 describe("RandomStream", () => {
-  test("draws the same numbers as the generator `tychei` of the package seedrandom", () => {
-    fc.assert(
+  test("draws the same numbers as the generator `tychei` of the package seedrandom", async () => {
+    await fc.assert(
       fc.property(fc.string(), (seed) => {
         const library = seedrandom.tychei(seed);
         const stream = new RandomStream(seed);
@@ -63,9 +63,9 @@ describe("RandomStream", () => {
     expect([first.uniform(), first.uniform()]).toEqual([second.uniform(), second.uniform()]);
   });
 
-  test("Other streams never change a stream's draws.", () => {
+  test("Other streams never change a stream's draws.", async () => {
     const draws = fc.array(fc.tuple(fc.string(), fc.nat(3)), { maxLength: 30 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string(), fc.string(), draws, (seed, name, others) => {
         const alone = openStream(seed, name);
         const among = openStream(seed, name);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { openStream } from "../../src/kernel/random.ts";
 import { SharingStation } from "../../src/kernel/sharing-station.ts";
@@ -46,12 +46,12 @@ function leaving(customers: readonly Customer[], servers: number): number[] {
   return leaves;
 }
 
-test("customers who share servers leave at the times of a step-by-step calculation, for any arrivals, service times and servers", () => {
+test("customers who share servers leave at the times of a step-by-step calculation, for any arrivals, service times and servers", async () => {
   const customer = fc.record({
     gapMs: fc.integer({ min: 0, max: 20 }),
     needMs: fc.integer({ min: 1, max: 30 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(customer, { maxLength: 60 }), fc.integer({ min: 1, max: 4 }), (drawn, servers) => {
       let atMs = 0;
       const customers = drawn.map(({ gapMs, needMs }) => {

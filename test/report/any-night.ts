@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Incident, Result } from "../../src/result/result.ts";
 import { HITS_NOTHING } from "../result/sample-result.ts";
 import { fixtureResult } from "./fixture.ts";

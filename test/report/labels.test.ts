@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { readAssets } from "../../src/report/assets.ts";
@@ -176,7 +176,7 @@ describe.each(Object.keys(PAGES) as (keyof typeof PAGES)[])("the report of %s", 
 });
 
 test("no label is cut or overlaps another, whatever breaks when", async () => {
-  const nights = fc.sample(anyNight, { numRuns: 25, seed: 20150218 });
+  const nights = await fc.sample(anyNight, { numRuns: 25, seed: 20150218 });
   const pages = nights.map((night) => `<main>${first(viewOf(night)).text}</main>`);
   const head = `<!doctype html><meta charset="utf-8"><style>${readAssets().style}</style>`;
   const { page } = await open("nights", `${head}<body>${pages.join("\n")}`);

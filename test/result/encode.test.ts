@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { decodeResult } from "../../src/result/decode.ts";
 import { encodeResult } from "../../src/result/encode.ts";
@@ -50,8 +50,8 @@ test("a list of numbers takes one line, so that a long night can be searched by 
   expect(text).toContain('"offered":[400,600]');
 });
 
-test("canonical JSON does not depend on the order of members, and parses back to the value", () => {
-  fc.assert(
+test("canonical JSON does not depend on the order of members, and parses back to the value", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       const text = canonicalJson(value as Json);
       expect(canonicalJson(reversed(value) as Json)).toBe(text);

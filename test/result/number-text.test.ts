@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   countText,
@@ -52,8 +52,8 @@ test("An availability is never rounded up, and an exact one keeps its digits.", 
   expect(shares.map((share) => roughFigureText(share, "share"))).toEqual(texts);
 });
 
-test("A share is printed as 0 % or 100 % only if it is exactly that.", () => {
-  fc.assert(
+test("A share is printed as 0 % or 100 % only if it is exactly that.", async () => {
+  await fc.assert(
     fc.property(
       fc.double({ min: 1e-12, max: 1 - 1e-12, noNaN: true }),
       fc.integer({ min: 2, max: 10 }),
@@ -65,8 +65,8 @@ test("A share is printed as 0 % or 100 % only if it is exactly that.", () => {
   );
 });
 
-test("No count has four digits before the point.", () => {
-  fc.assert(
+test("No count has four digits before the point.", async () => {
+  await fc.assert(
     fc.property(fc.double({ min: 1, max: 9e14, noNaN: true }), (x) =>
       /^\d{1,3}(\.\d+)?( \w+)?$/.test(countText(x)),
     ),

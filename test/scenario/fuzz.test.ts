@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { loadScenario } from "../../src/scenario/load.ts";
@@ -59,8 +59,8 @@ function slipped(
   return lines.join("\n");
 }
 
-test("a gala with slips in it loads or is refused in words, and never throws", () => {
-  fc.assert(
+test("a gala with slips in it loads or is refused in words, and never throws", async () => {
+  await fc.assert(
     fc.property(fc.array(slip, { minLength: 1, maxLength: 4 }), (slips) => {
       const loaded = loadScenario({ text: slips.reduce(slipped, GALA), name: "gala.yaml" });
       if (loaded.ok) return;
@@ -100,7 +100,7 @@ test.each(["spring-festival-2015.yaml", "ticket-sale.yaml"])(
   },
 );
 
-test("any value at any path of the gala is taken or refused in words, and never throws", () => {
+test("any value at any path of the gala is taken or refused in words, and never throws", async () => {
   const keys = [...new Set(GALA.match(/[\w-]+(?=:)/g))];
   const path = fc.array(fc.constantFrom(...keys, "0", "sz", "toString"), { minLength: 1, maxLength: 4 });
   const value = fc.constantFrom(
@@ -118,7 +118,7 @@ test("any value at any path of the gala is taken or refused in words, and never 
     "1/2",
     "*a",
   );
-  fc.assert(
+  await fc.assert(
     fc.property(path, value, (segments, text) => {
       const loaded = loadScenario(
         { text: GALA, name: "gala.yaml" },

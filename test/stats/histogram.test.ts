@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Histogram } from "../../src/stats/histogram.ts";
 
@@ -23,8 +23,8 @@ const anything = fc.oneof(
 const values = fc.array(anything, { maxLength: 60 });
 
 describe("Histogram", () => {
-  test("a quantile is off by at most 0.4 % from 1e-3 to 1e8", () => {
-    fc.assert(
+  test("a quantile is off by at most 0.4 % from 1e-3 to 1e8", async () => {
+    await fc.assert(
       fc.property(
         fc.array(inRange, { minLength: 1, maxLength: 200 }),
         fc.double({ min: 0, max: 1, noNaN: true }),
@@ -38,8 +38,8 @@ describe("Histogram", () => {
     );
   });
 
-  test("a quantile of a wide histogram is off by at most 0.4 % at any magnitude, and zeros differ from small values", () => {
-    fc.assert(
+  test("a quantile of a wide histogram is off by at most 0.4 % at any magnitude, and zeros differ from small values", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.oneof(fc.constant(0), fc.double({ min: 1e-30, max: 1e30, noNaN: true })), {
           minLength: 1,
@@ -77,11 +77,11 @@ describe("Histogram", () => {
     expect(merged.quantile(0.75) / 2e9).toBeCloseTo(1, 2);
   });
 
-  test("a smooth quantile of a smooth distribution is off by a tenth of a bin, and never by more than a bin", () => {
+  test("a smooth quantile of a smooth distribution is off by a tenth of a bin, and never by more than a bin", async () => {
     const evenly = histogramOf(Array.from({ length: 100_000 }, (_, i) => 10 + (i + 0.5) / 10_000));
     for (let p = 0.01; p < 1; p += 0.01)
       expect(Math.abs(evenly.smoothQuantile(p) / (10 + 10 * p) - 1)).toBeLessThan(0.0008);
-    fc.assert(
+    await fc.assert(
       fc.property(values, fc.double({ min: 0, max: 1, noNaN: true }), (xs, p) => {
         fc.pre(xs.length > 0);
         const histogram = histogramOf(xs);
@@ -93,8 +93,8 @@ describe("Histogram", () => {
     );
   });
 
-  test("merging is associative and commutative to the last bit, and equals counting all values in one histogram", () => {
-    fc.assert(
+  test("merging is associative and commutative to the last bit, and equals counting all values in one histogram", async () => {
+    await fc.assert(
       fc.property(values, values, values, (a, b, c) => {
         const left = histogramOf(a);
         left.merge(histogramOf(b));
@@ -110,8 +110,8 @@ describe("Histogram", () => {
     );
   });
 
-  test("addMany(x, n) counts as add(x) n times, exactly", () => {
-    fc.assert(
+  test("addMany(x, n) counts as add(x) n times, exactly", async () => {
+    await fc.assert(
       fc.property(anything, fc.integer({ min: 0, max: 300 }), (x, n) => {
         const many = new Histogram();
         many.addMany(x, n);
@@ -122,8 +122,8 @@ describe("Histogram", () => {
     );
   });
 
-  test("a histogram read from its JSON equals the original", () => {
-    fc.assert(
+  test("a histogram read from its JSON equals the original", async () => {
+    await fc.assert(
       fc.property(values, (xs) => {
         const histogram = histogramOf(xs);
         const back = Histogram.fromJSON(JSON.parse(JSON.stringify(histogram)));

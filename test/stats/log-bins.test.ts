@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Histogram } from "../../src/stats/histogram.ts";
 import { LogBinSum, type LogBins } from "../../src/stats/log-bins.ts";
@@ -16,8 +16,8 @@ function binsOf(xs: readonly number[]): LogBins {
   return { binsAnOctave: 128, bins: histogramOf(xs).toJSON().bins };
 }
 
-test("a quantile of a histogram's bins lies in the bin of the histogram's own quantile", () => {
-  fc.assert(
+test("a quantile of a histogram's bins lies in the bin of the histogram's own quantile", async () => {
+  await fc.assert(
     fc.property(values, shares, (xs, p) => {
       const sum = new LogBinSum(128);
       sum.add(binsOf(xs));
@@ -27,8 +27,8 @@ test("a quantile of a histogram's bins lies in the bin of the histogram's own qu
   );
 });
 
-test("subtracted values leave the same histogram as if they had never been added, to the last bit", () => {
-  fc.assert(
+test("subtracted values leave the same histogram as if they had never been added, to the last bit", async () => {
+  await fc.assert(
     fc.property(values, values, shares, (kept, gone, p) => {
       const both = new LogBinSum(128);
       both.add(binsOf(kept));

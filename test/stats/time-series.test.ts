@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { WindowedCounts } from "../../src/stats/time-series.ts";
 
@@ -36,11 +36,11 @@ describe("WindowedCounts", () => {
     expect([[...counts.column(0)], counts.beyond[0], counts.total(0)]).toEqual([[1, 0, 1], 2, 4]);
   });
 
-  test("merged counts have the total of all counted events, at any times", () => {
+  test("merged counts have the total of all counted events, at any times", async () => {
     const adds = fc.array(
       fc.tuple(fc.nat({ max: 3 }), fc.double({ min: 0, max: 1e5, noNaN: true }), fc.nat({ max: 9 })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(adds, (list) => {
         const counts = new WindowedCounts(4, 700, 60_000);
         const others = new WindowedCounts(4, 700, 60_000);

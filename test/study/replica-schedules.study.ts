@@ -1,10 +1,10 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { play, type Seen, schedules } from "../system/laws/replica-schedules.ts";
 
-test("a group holds to its laws under 1,000 random schedules of crashes, partitions and lost disks", () => {
+test("a group holds to its laws under 1,000 random schedules of crashes, partitions and lost disks", async () => {
   const all: Seen = { acknowledged: 0, read: 0, stale: 0, unavailable: 0, lost: 0, partitions: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(schedules, (schedule) => {
       const seen = play(schedule);
       for (const key of Object.keys(all) as (keyof Seen)[]) all[key] += seen[key];

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { test } from "vitest";
 import { anyWorld } from "../system/laws/any-world.ts";
 import { expectLawful } from "../system/laws/expect-lawful.ts";
@@ -9,8 +9,8 @@ const SLICES = Array.from({ length: 10 }, (_, i) => i);
 
 test.each(SLICES)(
   "of a hundred worlds no one breaks a law, whatever is set and whatever breaks: slice %i",
-  (slice) => {
-    fc.assert(
+  async (slice) => {
+    await fc.assert(
       fc.property(anyWorld, (scenario) => {
         const { world, result } = runWorld(scenario);
         expectLawful(world, result);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { causesOf } from "../../../src/analysis/causes/causes.ts";
 
@@ -15,7 +15,7 @@ const world = fc.integer({ min: 1, max: 7 }).chain((suspects) =>
 
 test("A goal is met without a named group of causes, and missed without only a part of it.", async () => {
   await fc.assert(
-    fc.asyncProperty(world, async ({ suspects, harm }) => {
+    fc.property(world, async ({ suspects, harm }) => {
       const isKept = (without: readonly number[]) =>
         harm.every((group) => group.some((i) => without.includes(i)));
       const [found] = await causesOf(["goal"], suspects, async (groups) =>

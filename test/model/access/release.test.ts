@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { RandomStream } from "../../../src/kernel/random.ts";
 import { createRelease } from "../../../src/model/access/create-release.ts";
@@ -11,8 +11,8 @@ const WINDOWS = [
 ];
 
 describe("Release", () => {
-  it("releases the integral of its rate over the rounds, within one packet, if enough users shake", () => {
-    fc.assert(
+  it("releases the integral of its rate over the rounds, within one packet, if enough users shake", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.integer({ min: 0, max: 500 }), fc.integer({ min: 1, max: 500 })), {
           maxLength: 6,
@@ -115,8 +115,8 @@ describe.each(PACES.map((pace) => [pace.kind, pace] as const))("the pace %s", (_
     expect(takenMs.every(inWindow)).toBe(true);
   });
 
-  it("never gives more than the integral of its rate, whenever users shake", () => {
-    fc.assert(
+  it("never gives more than the integral of its rate, whenever users shake", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 0, max: 6000 }), { maxLength: 12 }),
         fc.double({ min: 0, max: 300, noNaN: true }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { openStream } from "../../../src/kernel/random.ts";
 import { Ladder, type RungSwitch } from "../../../src/model/degradation/ladder.ts";
@@ -26,8 +26,8 @@ describe("Ladder", () => {
     expect([0, 1, 2].map((rung) => steps.active(rung))).toEqual([false, true, false]);
   });
 
-  it("gives rungs back in reverse order, and never switches a rung twice within the dwell time", () => {
-    fc.assert(
+  it("gives rungs back in reverse order, and never switches a rung twice within the dwell time", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.integer({ min: 1, max: 3000 }), fc.double({ min: 0.5, max: 1.2, noNaN: true }))),
         (loads) => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { RandomStream } from "../../../src/kernel/random.ts";
 import {
@@ -32,8 +32,8 @@ describe("Line", () => {
     expect(way.send(4, 10, stream)).toBe(35);
   });
 
-  it("loses exactly the messages that are on their way when a cut begins or sent during it", () => {
-    fc.assert(
+  it("loses exactly the messages that are on their way when a cut begins or sent during it", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 0, max: 300 }), { minLength: 1, maxLength: 60 }),
         fc.array(fc.tuple(fc.integer({ min: 0, max: 300 }), fc.integer({ min: 1, max: 60 })), {

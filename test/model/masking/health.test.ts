@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { RandomStream } from "../../../src/kernel/random.ts";
 import { Health, type HealthParams } from "../../../src/model/masking/health.ts";
@@ -66,8 +66,8 @@ describe("Health", () => {
     expect(maskedAtMs(health({}, NO_GRAY), () => draws.uniform() > 0.3, 600_000)).toBe(Infinity);
   });
 
-  it("never masks a part with fewer than the minimum number of calls in a window", () => {
-    fc.assert(
+  it("never masks a part with fewer than the minimum number of calls in a window", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 53, max: 1000 }), { maxLength: 200 }), (gaps) => {
         const part = health();
         let nowMs = 0;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { CallWindow } from "../../../src/model/overload/call-window.ts";
 
@@ -7,8 +7,8 @@ const calls = fc.array(fc.record({ gapMs: fc.integer({ min: 0, max: 700 }), fail
 });
 
 describe("CallWindow", () => {
-  it("holds the calls of the last window, give or take a tenth", () => {
-    fc.assert(
+  it("holds the calls of the last window, give or take a tenth", async () => {
+    await fc.assert(
       fc.property(calls, (planned) => {
         const window = new CallWindow({ windowMs: 1000 });
         let nowMs = 0;
@@ -29,8 +29,8 @@ describe("CallWindow", () => {
     );
   });
 
-  it("reaches back until it holds the minimum number of calls, up to its maximum length", () => {
-    fc.assert(
+  it("reaches back until it holds the minimum number of calls, up to its maximum length", async () => {
+    await fc.assert(
       fc.property(
         calls,
         fc.integer({ min: 1, max: 30 }),

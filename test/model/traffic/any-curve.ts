@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { CurveParams, Frame } from "../../../src/model/traffic/curve.ts";
 
 const rate = fc.oneof(fc.constant(0), fc.double({ min: 0.1, max: 50, noNaN: true }));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { RandomStream } from "../../../src/kernel/random.ts";
 import { Arrivals } from "../../../src/model/traffic/arrivals.ts";
@@ -33,8 +33,8 @@ function add(sums: Float64Array, i: number, amount: number): void {
 }
 
 describe("Arrivals", () => {
-  it("puts each arrival where the integral of the rate has grown by the drawn exponential", () => {
-    fc.assert(
+  it("puts each arrival where the integral of the rate has grown by the drawn exponential", async () => {
+    await fc.assert(
       fc.property(
         anyCurve,
         fc.integer(),
@@ -82,12 +82,12 @@ describe("Arrivals", () => {
     }
   });
 
-  it("has as many arrivals as the integral in each window of any curve", () => {
+  it("has as many arrivals as the integral in each window of any curve", async () => {
     const windowMs = 2000;
     const runs = 40;
     let squares = 0;
     let windows = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(anyCurve, fc.integer(), (params, seed) => {
         const curve = new Curve(params);
         const stream = new RandomStream(`${seed}`);
@@ -110,8 +110,8 @@ describe("Arrivals", () => {
     expect(Math.abs(squares / windows - 1)).toBeLessThan(4 * Math.sqrt(2.05 / windows));
   });
 
-  it("has no arrivals while the rate is 0", () => {
-    fc.assert(
+  it("has no arrivals while the rate is 0", async () => {
+    await fc.assert(
       fc.property(anyCurve, fc.integer(), (params, seed) => {
         const curve = new Curve(params);
         for (const atMs of arrivalTimes(new Arrivals(curve), new RandomStream(`${seed}`))) {

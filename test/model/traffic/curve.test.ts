@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Curve, type CurveParams, type Frame } from "../../../src/model/traffic/curve.ts";
 import { anyCurve } from "./any-curve.ts";
@@ -58,8 +58,8 @@ describe("Curve", () => {
     expect(curve.phases.map((phase) => phase.fromMs / 60_000)).toEqual([40, 65, 95, 120, 150, 185, 215]);
   });
 
-  it("has the area under rateRps as its integral", () => {
-    fc.assert(
+  it("has the area under rateRps as its integral", async () => {
+    await fc.assert(
       fc.property(
         anyCurve,
         fc.array(fc.integer({ min: -1000, max: 60_000 }), { maxLength: 10 }),
@@ -81,8 +81,8 @@ describe("Curve", () => {
     );
   });
 
-  it("adds up backgrounds and rounds", () => {
-    fc.assert(
+  it("adds up backgrounds and rounds", async () => {
+    await fc.assert(
       fc.property(anyCurve, anyCurve, fc.integer({ min: 0, max: 50_000 }), (a, b, tMs) => {
         const both = new Curve({
           backgrounds: [...a.backgrounds, ...b.backgrounds],

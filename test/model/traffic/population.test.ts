@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { RandomStream } from "../../../src/kernel/random.ts";
 import { Arrivals } from "../../../src/model/traffic/arrivals.ts";
@@ -14,8 +14,8 @@ function population(users: number, seed = "people"): Population {
 }
 
 describe("Population", () => {
-  it("lets no user shake before the gap is over, while there are enough users", () => {
-    fc.assert(
+  it("lets no user shake before the gap is over, while there are enough users", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.integer({ min: 0, max: 200 }), fc.integer({ min: 100, max: 9000 })), {
           maxLength: 6,
@@ -170,8 +170,8 @@ describe("Population", () => {
     expect(mean / (users / 64)).toBeLessThan(1.5);
   });
 
-  it("reaches every user before any user plays twice", () => {
-    fc.assert(
+  it("reaches every user before any user plays twice", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 3000 }), fc.integer(), (users, seed) => {
         const people = population(users, `${seed}`);
         const seen = new Set(Array.from({ length: users }, (_, i) => people.next(i / users)));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Background, Curve, rampsOf } from "../../../src/model/traffic/curve.ts";
 
@@ -7,9 +7,9 @@ function minutes(rates: readonly number[]): Background[] {
   return rates.map((rateRps, i) => ({ fromMs: 60_000 * i, toMs: 60_000 * (i + 1), rateRps }));
 }
 
-test("each measured interval keeps its total, and no rate lies beyond the means around it", () => {
+test("each measured interval keeps its total, and no rate lies beyond the means around it", async () => {
   const rates = fc.array(fc.double({ min: 0, max: 1e6, noNaN: true }), { minLength: 1, maxLength: 40 });
-  fc.assert(
+  await fc.assert(
     fc.property(rates, (means) => {
       const measured = minutes(means);
       const curve = new Curve({ backgrounds: [], rounds: [], measured: [measured] });

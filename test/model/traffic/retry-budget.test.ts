@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { RetryBudget } from "../../../src/model/traffic/client.ts";
 
@@ -11,9 +11,9 @@ test("ten first attempts earn one retry at a share of 0.1", () => {
   expect([budget.spend(), budget.spend()]).toEqual([true, false]);
 });
 
-test("Retries never exceed the burst plus a share of the first attempts.", () => {
+test("Retries never exceed the burst plus a share of the first attempts.", async () => {
   const params = fc.record({ share: fc.double({ min: 0, max: 2, noNaN: true }), burst: fc.nat(20) });
-  fc.assert(
+  await fc.assert(
     fc.property(params, fc.array(fc.boolean(), { maxLength: 500 }), ({ share, burst }, steps) => {
       const budget = new RetryBudget({ share, burst });
       let earned = 0;

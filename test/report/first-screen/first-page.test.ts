@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { first } from "../../../src/report/first-screen/first.ts";
 import { viewOf } from "../../../src/report/view.ts";
@@ -83,8 +83,8 @@ describe.each(NIGHTS)("the first page of a night %s", (_, nightOptions) => {
   });
 });
 
-test("whatever a scenario is, its first page has only figures that are in its result", () => {
-  fc.assert(
+test("whatever a scenario is, its first page has only figures that are in its result", async () => {
+  await fc.assert(
     fc.property(anyWorld, (scenario) => {
       const page = drawn(runWorld(scenario, {}).result);
       expectTrue(page);

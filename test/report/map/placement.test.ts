@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { drawingOf, type MapDrawing, scenesOf } from "../../../src/report/map/draw-map.ts";
 import { labelOf } from "../../../src/report/map/label.ts";
@@ -97,7 +97,7 @@ function flawsOf({ spots, width, height }: MapDrawing): string[] {
   return flaws;
 }
 
-test("in any system, boxes hold their whole names and do not overlap, and arrows and lines reach their ends without crossing a box", () => {
+test("in any system, boxes hold their whole names and do not overlap, and arrows and lines reach their ends without crossing a box", async () => {
   const names = fc.array(fc.constantFrom(...NAMES), { minLength: 1, maxLength: 9 });
   const calls = fc.array(fc.tuple(fc.nat(8), fc.nat(8)), { maxLength: 12 });
   const property = fc.property(
@@ -123,7 +123,7 @@ test("in any system, boxes hold their whole names and do not overlap, and arrows
       }
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 25 });
+  await fc.assert(property, { seed: 1, numRuns: 25 });
 });
 
 test("a cycle that no request reaches stands below the access servers", () => {

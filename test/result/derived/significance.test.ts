@@ -1,13 +1,13 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { lossShareText } from "../../../src/result/derived/losses.ts";
 import { approximate, isSignificant, significantCount } from "../../../src/result/derived/significance.ts";
 
-test("a rough number is the roundest within a tenth", () => {
+test("a rough number is the roundest within a tenth", async () => {
   expect([53_300, 8200, 1.27e6, 26_300, 0.56, 0.818, 9].map(approximate)).toEqual([
     50_000, 8000, 1.3e6, 25_000, 0.6, 0.8, 9,
   ]);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.double({ min: 1e-6, max: 1e12, noNaN: true }), (value) => {
       expect(Math.abs(approximate(value) / value - 1)).toBeLessThanOrEqual(0.1 + 1e-9);
     }),
@@ -38,8 +38,8 @@ test("a scaled count keeps only the digits that its samples carry", () => {
   expect([0, 7, 110_240].map((count) => significantCount(count, 1))).toEqual([0, 7, 110_240]);
 });
 
-test("rounding moves a scaled count by at most twice its error, and keeps the order of counts", () => {
-  fc.assert(
+test("rounding moves a scaled count by at most twice its error, and keeps the order of counts", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 1e5 }), fc.integer({ min: 2, max: 5000 }), (n, k) => {
       const rounded = significantCount(n * k, k);
       expect(rounded).toBeGreaterThan(0);

@@ -1,9 +1,9 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { roundFigure } from "../../../src/result/text/round-figure.ts";
 
-test("an integer stays as it is, however large", () => {
-  fc.assert(
+test("an integer stays as it is, however large", async () => {
+  await fc.assert(
     fc.property(fc.maxSafeInteger(), (count) => roundFigure(count, "offered") === (count || 0)),
     { seed: 1 },
   );
@@ -24,8 +24,8 @@ test("a moment keeps its microseconds, late at night as well", () => {
   expect(roundFigure(16_200_000.123456, "meanMs")).toBe(16_200_000);
 });
 
-test("rounding twice is rounding once", () => {
-  fc.assert(
+test("rounding twice is rounding once", async () => {
+  await fc.assert(
     fc.property(
       fc.double({ noNaN: true, noDefaultInfinity: true }),
       fc.constantFrom("atMs", "mean"),
@@ -38,8 +38,8 @@ test("rounding twice is rounding once", () => {
   );
 });
 
-test("the error is at most half of the sixth digit", () => {
-  fc.assert(
+test("the error is at most half of the sixth digit", async () => {
+  await fc.assert(
     fc.property(fc.double({ min: 1e-12, max: 1e12, noNaN: true }), (x) => {
       return Math.abs(roundFigure(x, "mean") - x) <= Math.max(5.0001e-6 * x, 0);
     }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { LabRequest } from "../../../src/result/lab/lab-requests.ts";
 import { runLab } from "../../../src/run/lab/lab-run.ts";
@@ -57,7 +57,7 @@ const almost = (request: LabRequest) => ({
 
 test("adding a source with its own station does not change arrivals, services or patience at other parts", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.shuffledSubarray([...OTHERS]), fc.string({ maxLength: 5 }), async (others, seed) => {
+    fc.property(fc.shuffledSubarray([...OTHERS]), fc.string({ maxLength: 5 }), async (others, seed) => {
       const alone = await users([], seed);
       const among = await users(others, seed);
       expect(among.length).toBeGreaterThan(50);

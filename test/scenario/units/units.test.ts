@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   bandwidth,
@@ -36,8 +36,8 @@ function named<Rest extends unknown[]>(cases: [Unit<number>, ...Rest][]): [strin
 }
 
 describe("every unit", () => {
-  test.each(UNITS)("%s prints a text that reads as exactly the same number", (_, values, unit) => {
-    fc.assert(
+  test.each(UNITS)("%s prints a text that reads as exactly the same number", async (_, values, unit) => {
+    await fc.assert(
       fc.property(values, (value) => unit.parse(unit.print(value)) === value),
       { seed: 1 },
     );
@@ -45,7 +45,7 @@ describe("every unit", () => {
 
   test.each(UNITS)(
     "%s reads any text without throwing, as a number that is not negative or as a reason",
-    (_name, _values, unit) => {
+    async (_name, _values, unit) => {
       const pieces = fc.constantFrom(
         "1",
         "0",
@@ -68,7 +68,7 @@ describe("every unit", () => {
         fc.string(),
         fc.array(pieces, { maxLength: 6 }).map((parts) => parts.join("")),
       );
-      fc.assert(
+      await fc.assert(
         fc.property(texts, (text) => {
           const parsed = unit.parse(text);
           return typeof parsed === "number" ? parsed >= 0 && Number.isFinite(parsed) : parsed.why.length > 0;
@@ -78,9 +78,9 @@ describe("every unit", () => {
     },
   );
 
-  test.each(UNITS)("%s matches its published pattern wherever it reads a text", (_, values, unit) => {
+  test.each(UNITS)("%s matches its published pattern wherever it reads a text", async (_, values, unit) => {
     const pattern = new RegExp(`^${unit.pattern}$`, "u");
-    fc.assert(
+    await fc.assert(
       fc.property(values, (value) => pattern.test(unit.print(value))),
       { seed: 1 },
     );

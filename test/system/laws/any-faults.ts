@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Fault } from "../../../src/scenario/scenario.ts";
 import { at, maybe, millis, percent, seconds } from "./any-quantity.ts";
 

@@ -1,5 +1,5 @@
 import { cross } from "d3-array";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { scenarioOf } from "./small-night.ts";
 
 const REGIONS = ["a", "b", "c"];

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** Arrivals of a random world last this long; what breaks does so meanwhile, and is over before the drain is [s]. */
 export const ARRIVALS_S = 20;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { overload } from "./any-control.ts";
 import { at, maybe, millis, mostly, percent, seconds } from "./any-quantity.ts";
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { ladder, overload } from "./any-control.ts";
 import { actions, faultsOf } from "./any-faults.ts";

@@ -1,5 +1,5 @@
 import { sum } from "d3-array";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { encodeResult } from "../../../src/result/encode.ts";
 import { run } from "../../../src/run/run.ts";
@@ -57,7 +57,7 @@ const anyLadder = (on: string, depth: number) =>
       })),
     }));
 
-test("a fault inside one cell fails no request of another", () => {
+test("a fault inside one cell fails no request of another", async () => {
   const ofServers = fc.record({
     service: fc.constantFrom("web", "api"),
     how: fc.constantFrom<object>(
@@ -80,7 +80,7 @@ test("a fault inside one cell fails no request of another", () => {
     const failing = Object.keys(sets).filter((set) => sum(sets[set]?.failShare ?? []) > 0);
     expect(failing).toEqual(scenario.faults.flatMap((fault) => setsHitBy(fault, scenario)));
   });
-  fc.assert(law, SOME);
+  await fc.assert(law, SOME);
 });
 
 const anyTrouble = (leastRegions: number) =>
@@ -93,7 +93,7 @@ const anyTrouble = (leastRegions: number) =>
     }),
   );
 
-test("a rung that is never taken changes no figure", () => {
+test("a rung that is never taken changes no figure", async () => {
   const law = fc.property(anyTrouble(1), anyLadder("100%", 1e6), ({ shop, faults }, ladder) => {
     const [plain, watched] = [shop, { ...shop, ladder: { ...ladder, window: "2min" } }].map((file) => {
       const { scenario, events, ladder, ...figures } = runWorld(scenarioWith(file, faults)).result;
@@ -101,19 +101,19 @@ test("a rung that is never taken changes no figure", () => {
     });
     expect(watched).toEqual(plain);
   });
-  fc.assert(law, { ...SOME, numRuns: 6 });
+  await fc.assert(law, { ...SOME, numRuns: 6 });
 });
 
-test("cells and rungs keep the laws of all worlds under any faults of places", () => {
+test("cells and rungs keep the laws of all worlds under any faults of places", async () => {
   const law = fc.property(anyTrouble(1), anyLadder("0.01%", 2), ({ shop, faults }, ladder) => {
     const { world, result } = runWorld(scenarioWith({ ...shop, ladder }, faults));
     expectLawful(world, result);
   });
-  fc.assert(law, SOME);
+  await fc.assert(law, SOME);
 });
 
 test("cells and rungs give the same bytes on one thread and on two", async () => {
-  const law = fc.asyncProperty(anyTrouble(2), anyLadder("0.01%", 2), async ({ shop, faults }, ladder) => {
+  const law = fc.property(anyTrouble(2), anyLadder("0.01%", 2), async ({ shop, faults }, ladder) => {
     const scenario = scenarioWith({ ...shop, ladder }, faults, "run.drain=5s");
     expect(encodeResult(await run(scenario, { threads: 2 }))).toBe(encodeResult(await run(scenario)));
   });

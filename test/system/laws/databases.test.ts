@@ -1,5 +1,5 @@
 import { pairs } from "d3-array";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { History } from "../../../src/model/databases/history.ts";
 import type { Topology } from "../../../src/model/databases/topology.ts";
@@ -85,7 +85,7 @@ const anyShopWith = (keys: {
 
 const anyShop = anyShopWith({});
 
-test("any database has one primary at a time, and loses only writes that no surviving replica has", () => {
+test("any database has one primary at a time, and loses only writes that no surviving replica has", async () => {
   const seen = { failovers: 0, lostWrites: 0 };
   const law = fc.property(anyShop, (scenario) => {
     const { world, result } = runWorld(scenario);
@@ -136,12 +136,12 @@ test("any database has one primary at a time, and loses only writes that no surv
       first += ackMs.length;
     }
   });
-  fc.assert(law, SOME);
+  await fc.assert(law, SOME);
   expect(seen.failovers).toBeGreaterThan(10);
   expect(seen.lostWrites).toBeGreaterThan(100);
 });
 
-test("a database that promotes only synchronous replicas loses no acknowledged write by a failover", () => {
+test("a database that promotes only synchronous replicas loses no acknowledged write by a failover", async () => {
   const seen = { failovers: 0, refusals: 0 };
   // On a line that is too thin for the log, a run may break the rule, and then has no verdict.
   const onlySync = anyShopWith({
@@ -157,12 +157,12 @@ test("a database that promotes only synchronous replicas loses no acknowledged w
     seen.failovers += failovers.length;
     seen.refusals += timeline.filter(({ kind }) => kind === "noFailover").length;
   });
-  fc.assert(law, SOME);
+  await fc.assert(law, SOME);
   expect(Math.min(seen.failovers, seen.refusals)).toBeGreaterThan(3);
 });
 
 test("databases give the same bytes on one thread and on two", async () => {
-  const law = fc.asyncProperty(anyShop, async (scenario) => {
+  const law = fc.property(anyShop, async (scenario) => {
     expect(encodeResult(await run(scenario, { threads: 2 }))).toBe(encodeResult(await run(scenario)));
   });
   await fc.assert(law, { ...SOME, numRuns: 1 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Bench } from "./grab-engines.ts";
 
 /** What may go wrong with the parts around an engine, each as seldom; to be spread into `fc.oneof`. */

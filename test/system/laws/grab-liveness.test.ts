@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { GRAB_OUTCOME } from "../../../src/model/red-packets/storage/grab-engine.ts";
 import { auditPackets } from "../../../src/model/red-packets/storage/packet-audit.ts";
@@ -25,8 +25,8 @@ const trouble = fc.oneof(
 );
 
 describe.each(ENGINES)("once all faults are over and every member has tried again, by %s", (name) => {
-  test("exactly as many members have a share as there are shares or members, and the rest is refunded once", () => {
-    fc.assert(
+  test("exactly as many members have a share as there are shares or members, and the rest is refunded once", async () => {
+    await fc.assert(
       fc.property(
         fc.array(trouble, { maxLength: 60 }),
         fc.integer({ min: 1, max: 5 }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { GRAB_OUTCOME } from "../../../src/model/red-packets/storage/grab-engine.ts";
 import { auditPackets } from "../../../src/model/red-packets/storage/packet-audit.ts";
@@ -57,7 +57,7 @@ interface Known {
 describe.each(ENGINES)(
   "under any schedule of retries, duplicates, crashes, lost caches and expiry, %s",
   (name) => {
-    test("no member is paid twice, no share is granted too much, and every packet adds up to the fen", () => {
+    test("no member is paid twice, no share is granted too much, and every packet adds up to the fen", async () => {
       const schedule = fc.array(happening, { minLength: 10, maxLength: 120 });
       const limits = fc.record({
         transactionsMax: fc.constantFrom(1, 2, 5),
@@ -68,7 +68,7 @@ describe.each(ENGINES)(
           { kind: "exponential" as const, mean: 1 },
         ),
       });
-      fc.assert(
+      await fc.assert(
         fc.property(schedule, limits, (steps, allowed) => {
           const made = bench(name, allowed);
           const { sim, store, ledger } = made;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { encodeResult } from "../../../src/result/encode.ts";
 import { run } from "../../../src/run/run.ts";
@@ -22,7 +22,7 @@ function figuresOf(file: object, faults: readonly object[], ...set: string[]) {
 const WHEN = { at: "5s", for: "10s" };
 
 test("cutting all lines between two regions equals their partition", () => {
-  forAll(2, (places) => {
+  return forAll(2, (places) => {
     const shop = shopIn(places);
     const cuts = shop.lines
       .filter(({ between }) => between.join() === "a,b")
@@ -34,7 +34,7 @@ test("cutting all lines between two regions equals their partition", () => {
 });
 
 test("a line that a fault delays from the start equals a longer line", () => {
-  forAll(2, (places) => {
+  return forAll(2, (places) => {
     const shop = shopIn(places);
     const delayed = figuresOf(shop, [{ kind: "degradeLine", line: "a-b", extraDelay: "85ms", at: "0s" }]);
     expect(delayed).toEqual(figuresOf(shop, [], "lines.0.delay=100ms"));
@@ -42,7 +42,7 @@ test("a line that a fault delays from the start equals a longer line", () => {
 });
 
 test("once detected, servers that are cut off serve no more than lost servers", () => {
-  forAll(1, (places) => {
+  return forAll(1, (places) => {
     const overloaded = [
       "run.begin=10s",
       "services.web.cores=1",
@@ -63,7 +63,7 @@ test("once detected, servers that are cut off serve no more than lost servers", 
 });
 
 test("nothing passes through a lost region", () => {
-  forAll(3, (places) => {
+  return forAll(3, (places) => {
     const shop = shopIn(places);
     const faults = [
       { kind: "partitionRegions", between: ["a", "b"], ...WHEN },
@@ -75,7 +75,7 @@ test("nothing passes through a lost region", () => {
 });
 
 test("a fault of an unused place changes no figure", () => {
-  forAll(1, (places) => {
+  return forAll(1, (places) => {
     const shop = shopIn(places);
     const file = {
       ...shop,
@@ -100,16 +100,16 @@ test("a fault of an unused place changes no figure", () => {
   });
 });
 
-test("any faults of places keep the laws of all worlds", () => {
+test("any faults of places keep the laws of all worlds", async () => {
   const law = fc.property(anyTrouble(1), ([places, faults]) => {
     const { world, result } = runWorld(scenarioWith(shopIn(places), faults));
     expectLawful(world, result);
   });
-  fc.assert(law, { ...SOME, numRuns: 40 });
+  await fc.assert(law, { ...SOME, numRuns: 40 });
 });
 
 test("parts in other regions give the same bytes on one thread and on two", async () => {
-  const law = fc.asyncProperty(anyTrouble(2), async ([places, faults]) => {
+  const law = fc.property(anyTrouble(2), async ([places, faults]) => {
     const scenario = scenarioWith(shopIn(places), faults, "run.drain=5s");
     expect(encodeResult(await run(scenario, { threads: 2 }))).toBe(encodeResult(await run(scenario)));
   });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
 import { CALLS, jobs } from "../brokers/jobs.ts";
@@ -70,7 +70,7 @@ const anySystem = fc.record({
   seed: fc.nat(1000),
 });
 
-test("Every message is accounted for; and if none is lost, the highest age is at least the longest lag less the work of its batch.", () => {
+test("Every message is accounted for; and if none is lost, the highest age is at least the longest lag less the work of its batch.", async () => {
   let compared = 0;
   const holds = fc.property(anySystem, ({ queue: keys, batch, isBulk, faults, calls, scale, seed }) => {
     const run = jobs(
@@ -101,6 +101,6 @@ test("Every message is accounted for; and if none is lost, the highest age is at
     const ageMs = Math.max(1000 * run.ageS, queue.recentPeakAgeMs(run.world.nowMs));
     expect(ageMs).toBeGreaterThanOrEqual(centre.lagMaxMs - batch * WORK_MS - TRANSIT_MS);
   });
-  fc.assert(holds, { seed: 137, numRuns: 400 });
+  await fc.assert(holds, { seed: 137, numRuns: 400 });
   expect(compared).toBeGreaterThan(100);
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { compileDistribution } from "../../../src/kernel/compile-distribution.ts";
 import { openStream } from "../../../src/kernel/random.ts";
@@ -6,9 +6,9 @@ import { ReplicaGroup } from "../../../src/model/replicas/replica-group.ts";
 import { failoverAfter } from "./failover-after.ts";
 import { play, type Seen, schedules } from "./replica-schedules.ts";
 
-test("under any schedule, a group keeps acknowledged writes, and rejects a read instead of returning old data", () => {
+test("under any schedule, a group keeps acknowledged writes, and rejects a read instead of returning old data", async () => {
   const all: Seen = { acknowledged: 0, read: 0, stale: 0, unavailable: 0, lost: 0, partitions: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(schedules, (schedule) => {
       const seen = play(schedule);
       for (const key of Object.keys(all) as (keyof Seen)[]) all[key] += seen[key];

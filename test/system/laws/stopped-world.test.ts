@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { World } from "../../../src/model/world.ts";
 import { resultSchema } from "../../../src/result/result.ts";
@@ -19,8 +19,8 @@ function askAlways(world: World): void {
   });
 }
 
-test("a run that is stopped between any two events violates no invariant, and its money adds up", () => {
-  fc.assert(
+test("a run that is stopped between any two events violates no invariant, and its money adds up", async () => {
+  await fc.assert(
     fc.property(anyWorld, fc.integer({ min: 1, max: 5000 }), (scenario, events) => {
       const { to, begin, drain, seed, scale: k } = scenario.run;
       const world = new World(scenario, { seed, k, fromMs: begin, toMs: to, warmUpMs: 0 });

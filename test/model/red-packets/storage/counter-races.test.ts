@@ -1,12 +1,12 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { CounterRaces } from "../../../../src/model/red-packets/storage/cas-engine.ts";
 
-test("A swap succeeds exactly if it overlaps no other successful swap.", () => {
+test("A swap succeeds exactly if it overlaps no other successful swap.", async () => {
   const tries = fc.array(fc.record({ gapMs: fc.nat(3), opMs: fc.integer({ min: 1, max: 4 }) }), {
     maxLength: 60,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(tries, (all) => {
       const races = new CounterRaces();
       races.reset(2);
