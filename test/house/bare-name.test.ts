@@ -43,5 +43,5 @@ test.each([
   "npm ci && npx --no-install hongbao check a.yaml",
   "npm install --save-dev ./hongbao-*.tgz",
   "npm install git+ssh://git@git.example/hongbao.git",
-  "npm install bullmq@6 ioredis@5",
+  "npm install bullmq@6 ioredis@6",
 ])("It is no such command: %s", (line) => expect(installsByName(line)).toBe(false));

@@ -67,7 +67,7 @@ test("hongbao installs into a project with other major versions of BullMQ and io
   const project = join(folder, "project");
   mkdirSync(project);
   writeFileSync(join(project, "package.json"), "{}");
-  command(project, "npm", "install", "--no-audit", "--no-fund", "bullmq@5", "ioredis@6");
+  command(project, "npm", "install", "--no-audit", "--no-fund", "bullmq@5", "ioredis@4");
   command(project, "npm", "install", "--no-audit", "--no-fund", "--save-dev", tarball());
   const hongbao = (...words: string[]) =>
     spawnSync("npx", ["--no-install", "hongbao", ...words], {
@@ -84,7 +84,7 @@ test("hongbao installs into a project with other major versions of BullMQ and io
   server.close();
   expect(worker).toMatchObject({
     status: 2,
-    stderr: expect.stringMatching(/bullmq 5\..*ioredis 6\..*npm install bullmq@6 ioredis@5/s),
+    stderr: expect.stringMatching(/bullmq 5\..*ioredis 4\..*npm install bullmq@6 ioredis@6/s),
   });
 });
 

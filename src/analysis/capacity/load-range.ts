@@ -135,7 +135,10 @@ export async function rangeAroundLimit(context: SearchContext, hasFaults: boolea
   const missedLoad = tested.values.findLast((load) => tested.breaks(load));
   if (missedLoad !== undefined)
     return { range: loadsBetween(low, endBeyond(search, missedLoad)), tested, guess };
-  return { range: loadsBetween(low, await raiseUntilMissed(search)), tested };
+  const high = await raiseUntilMissed(search);
+  // A lower load may miss a budget, such as a minimum throughput. Without a miss at a higher load, that would be taken for the limit.
+  const hasNoLimit = high > todaysLoad && !tested.values.some((load) => tested.breaks(load));
+  return { range: loadsBetween(hasNoLimit ? todaysLoad : low, high), tested };
 }
 
 /**

@@ -4,13 +4,13 @@ import { join } from "node:path";
 import { InputError } from "../input-error.ts";
 
 /**
- * The oldest version of each package that `--queue` works with; later major versions are untested. package.json accepts any version,
- * because npm would otherwise refuse to install hongbao into a project that has another.
+ * The oldest version of each package that `--queue` works with, and the newest major version that was tested. package.json
+ * accepts any version, because npm would otherwise refuse to install hongbao into a project that has another.
  */
-const OLDEST = { bullmq: [6, 7], ioredis: [5, 4] } as const;
+const VERSIONS = { bullmq: { oldest: [6, 7], newest: 6 }, ioredis: { oldest: [5, 4], newest: 6 } } as const;
 
-export const INSTALL_QUEUE_PACKAGES = `npm install ${Object.entries(OLDEST)
-  .map(([name, [major]]) => `${name}@${major}`)
+export const INSTALL_QUEUE_PACKAGES = `npm install ${Object.entries(VERSIONS)
+  .map(([name, { newest }]) => `${name}@${newest}`)
   .join(" ")}`;
 
 /** The version of the package that a module would load; undefined if it is in no folder. */
@@ -23,11 +23,13 @@ function installedVersion(name: string, importer: string): string | undefined {
 
 /** @throws InputError if a package of the queue is installed in a version that hongbao cannot use */
 export function checkQueuePackages(importer = import.meta.url): void {
-  const wrong = Object.entries(OLDEST).flatMap(([name, [major, minor]]) => {
+  const wrong = Object.entries(VERSIONS).flatMap(([name, { oldest, newest }]) => {
+    const [major, minor] = oldest;
     const version = installedVersion(name, importer);
-    const [itsMajor, itsMinor = 0] = version?.split(".").map(Number) ?? [];
-    if (version === undefined || (itsMajor === major && itsMinor >= minor)) return [];
-    return `found ${name} ${version}, expected ${major}.${minor} or a later ${major}.x`;
+    const [itsMajor = 0, itsMinor = 0] = version?.split(".").map(Number) ?? [];
+    const isTooOld = itsMajor < major || (itsMajor === major && itsMinor < minor);
+    if (version === undefined || (!isTooOld && itsMajor <= newest)) return [];
+    return `found ${name} ${version}, expected ${major}.${minor} to ${newest}.x`;
   });
   if (wrong.length > 0)
     throw new InputError(

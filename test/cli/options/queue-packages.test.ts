@@ -14,9 +14,9 @@ function checkWith(versions: Record<string, string>): void {
 test.each([
   [{ bullmq: "5.70.1", ioredis: "5.11.1" }, "bullmq 5.70.1"],
   [{ bullmq: "6.6.0", ioredis: "5.11.1" }, "bullmq 6.6.0"],
-  [{ bullmq: "6.7.0", ioredis: "6.0.0" }, "ioredis 6.0.0"],
+  [{ bullmq: "6.7.0", ioredis: "7.0.0" }, "ioredis 7.0.0"],
 ])("--queue refuses %j, and says what to install", (versions, found) => {
-  expect(() => checkWith(versions)).toThrow(new RegExp(`found ${found}[^;]*npm install bullmq@6 ioredis@5`));
+  expect(() => checkWith(versions)).toThrow(new RegExp(`found ${found}[^;]*npm install bullmq@6 ioredis@6`));
 });
 
 test("--queue accepts later minor versions, and the versions that the tests use", () => {

@@ -90,13 +90,17 @@ test.each([
   expect(await shop.refuted({ ...answer, findings })).toEqual([expect.stringMatching(why)]);
 });
 
-test("`ask room` and `capacity` name the same limit.", async () => {
-  const { ask, read } = questioned(SHOP.replace(/^faults:.*\n/m, ""));
+function capacityOf(read: ReturnType<typeof questioned>["read"]) {
   const scenario = read([]);
   const setup = { overrides: [], read, window: windowOf(scenario), seeds: seedsOf(scenario.run.seed, 20) };
   const trials = new Trials(setup, { version: "test", store: memoryStore(), executor: inProcess() });
   const terms = { limits: limitsOf(scenario), runsMax: RUNS, spareRuns: SPARE_RUNS, flags: [], command: "" };
-  const { limit, first } = await findLoad(undefined, { trials, ...terms });
+  return findLoad(undefined, { trials, ...terms });
+}
+
+test("`ask room` and `capacity` name the same limit.", async () => {
+  const { ask, read } = questioned(SHOP.replace(/^faults:.*\n/m, ""));
+  const { limit, first } = await capacityOf(read);
   const { room } = await ask("room");
   expect(room?.as.first).toBe(first);
   for (const [ofRoom, ofCapacity] of [
@@ -104,4 +108,18 @@ test("`ask room` and `capacity` name the same limit.", async () => {
     [room?.as.high, limit?.high],
   ] as const)
     expect(ofRoom).toBeCloseTo(Number(ofCapacity?.number), 2);
+});
+
+test("A minimum throughput, which only a lower load misses, is no limit of `capacity`.", async () => {
+  const { read } = questioned(`
+version: 1
+name: idle
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 40s, scale: 1/1}
+traffic: {get: {background: [{rate: 5/s}]}}
+requests: {get: {does: [call: web]}}
+services: {web: {servers: 1, threads: none, does: [wait: 1ms]}}
+budgets: [{id: through, figure: goodput, min: 3.5/s}]
+`);
+  expect(await capacityOf(read)).toMatchObject({ status: "all hold", limit: null });
 });

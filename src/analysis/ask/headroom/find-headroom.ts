@@ -70,7 +70,7 @@ export async function findHeadroom(variant: Variant): Promise<LoadHeadroom> {
 /** Reads a search, whose values are those of `traffic.load`. */
 async function resultOf(
   variant: Variant,
-  { tested, outcome: { status, bracket, proven, gap, isCollapsing } }: Searched,
+  { tested, outcome: { status, bracket, proven, gap, isCollapsing, busyLightComponents } }: Searched,
   uncoveredNow: readonly UncoveredImpact[],
 ): Promise<SearchResult> {
   const own = variant.scenario.traffic.load ?? 1;
@@ -83,13 +83,13 @@ async function resultOf(
     ...(await testedLoad(value, 1)),
     uncovered: await lowestLoadWithImpacts(variant, value / own, uncoveredNow),
   });
-  // A minimum throughput is missed below some load, which is no limit on more load.
-  if (status === "all hold" || (bracket !== undefined && bracket.bad < bracket.good)) {
+  if (status === "all hold") {
     // Few seeds have run each load, and a budget may fail with some seeds at any load.
     const { open = [] } = (await tested.confirm?.(own)) ?? {};
     if (open.length === 0) return { kind: "met at highest load", safe: await safeLoad(tested.span.last) };
     return { kind: "unproven", budgets: open.map(({ id }) => id) };
   }
+  if (busyLightComponents) return { kind: "unproven", budgets: tested.binding.map(({ id }) => id) };
   if (bracket === undefined)
     return { kind: "no load meets", firstMissed: brokenAt(firstMissedAfter(tested, 0) ?? 0) };
 
