@@ -108,7 +108,9 @@ test("bundled packages are not installed again, and their licences come with the
 });
 
 test("with --debug, a bug in the installed package has a stack with the names of functions", () => {
-  const breakJson = "data:text/javascript,JSON.stringify = () => { throw new Error('planted'); };";
+  // Modules quote texts while they load, outside of any function. So only objects fail.
+  const breakJson =
+    "data:text/javascript,const { stringify } = JSON; JSON.stringify = (it) => { if (typeof it === 'object') throw new Error('planted'); return stringify(it); };";
   const bin = join(repository, "node_modules/hongbao/bin/hongbao.js");
   const words = ["--import", breakJson, bin, "run", FILE, "--out", "broken", "--debug"];
   const { stderr } = spawnSync(process.execPath, words, { cwd: repository, encoding: "utf8" });
