@@ -27,6 +27,13 @@ test("a met time is close within a factor of 1.25 of its limit, and another metr
   expect([151, 149].map((estimate) => isClose(rate(estimate), LATENCY))).toEqual([false, true]);
 });
 
+test("a utilisation is close within a factor of 1.25, but another share within 1.5", () => {
+  const isCloseAt = (estimate: number, figure: string) =>
+    isClose(met({ unit: "share", estimate, max: 0.8, measures: { figure } }), withBudget(figure));
+  expect([isCloseAt(0.63, "utilisation"), isCloseAt(0.65, "utilisation")]).toEqual([false, true]);
+  expect(isCloseAt(0.63, "refused")).toBe(true);
+});
+
 test("an availability is close by its share of errors", () => {
   const isCloseAt = (estimate: number, min: number) =>
     isClose(met({ unit: "share", estimate, max: null, min }), withBudget("availability"));
