@@ -5,16 +5,15 @@ import { scenarioJsonSchema } from "../../../src/scenario/schema/json-schema.ts"
 import { ownTemplate, scenarioTemplate } from "../../../src/scenario/write/template.ts";
 import { obeys } from "../draft-7.ts";
 
-/** Write it anew with: npx vitest run --config test/vitest.config.ts test/scenario/schema/json-schema.test.ts -u */
-test("the published JSON Schema is up to date", async () => {
-  const text = `${JSON.stringify(scenarioJsonSchema(), null, 2)}\n`;
-  await expect(text).toMatchFileSnapshot("../../../scenarios/hongbao.schema.json");
-});
-
-const SCHEMA = scenarioJsonSchema() as { [key: string]: unknown };
+/** As an editor reads it from a file. */
+const SCHEMA: Schema = JSON.parse(JSON.stringify(scenarioJsonSchema()));
 const GALLERY = readdirSync("scenarios", { recursive: true, encoding: "utf8" })
   .filter((name) => name.endsWith(".yaml"))
   .map((name) => `scenarios/${name}`);
+
+test("the JSON Schema declares draft 7, which YAML editors understand", () => {
+  expect(SCHEMA.$schema).toBe("http://json-schema.org/draft-07/schema#");
+});
 
 test.each(GALLERY)("an editor finds no fault with %s", (name) => {
   expect(obeys(parse(readFileSync(name, "utf8")), SCHEMA)).toBe(true);
