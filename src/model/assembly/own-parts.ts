@@ -1,8 +1,8 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { openStream } from "../../kernel/random.ts";
+import { distributeByShares } from "../../result/distribute.ts";
 import { customTraffic } from "../../scenario/parts/traffic.ts";
 import { triesForMs } from "../../scenario/patience.ts";
-import { distributeByShares } from "../../scenario/places/distribute.ts";
 import { hasReplicasAbroad } from "../../scenario/places/locations.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { RegionIndex } from "../base/numbers.ts";

@@ -1,6 +1,7 @@
 import { sum } from "d3-array";
+import { distributeByShares } from "../../result/distribute.ts";
 import { allDigitsText } from "../../result/number-text.ts";
-import { isJsonRecord } from "../../result/resolved.ts";
+import { isJsonRecord, type JsonRecord, scenarioList } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { totalServers } from "../../result/servers.ts";
 import { serverCounts } from "../server-counts.ts";
@@ -10,27 +11,42 @@ import { placeOf } from "./places.ts";
 const counted = (count: number, one: string): string =>
   `${allDigitsText(count)} ${one}${count === 1 ? "" : "s"}`;
 
-/** The size of a service just before a moment of a run, or as its file has it: "4 servers", "9 shards", "max 97 connections". */
-export function sizeText({ part, region }: MapNode, result: Result | undefined, beforeMs: number): string {
-  const { shards, scaling, maxConnections, servers: written } = part.settings ?? {};
+/** The size of a service in a node's region, just before a moment of a run, or as its file has it: "4 servers", "9 shards", "max 97 connections". */
+export function sizeText(node: MapNode, result: Result | undefined, beforeMs: number): string {
+  const { name, regions = [], settings = {} } = node.part;
+  const { shards, scaling, maxConnections, servers: written } = settings;
   if (shards === "sets") return "runs in each set";
+  const isSpread = result !== undefined && regions.length > 1;
+  const here = (servers: unknown) =>
+    isSpread ? serversInRegion(servers, node, result) : totalServers(servers);
   const range = isJsonRecord(scaling) ? scaling : undefined;
-  // A scaled run may round the number of servers, but the range is exact.
-  if (range !== undefined && result?.scale.k !== 1)
-    return `${totalServers(range.min ?? 1)} to ${totalServers(range.max)} servers`;
-  const servers = written ?? range?.min;
-  const named = isJsonRecord(servers) ? Object.entries(servers) : undefined;
-  const first = totalServers(servers);
-  const [, ...changes] = result === undefined ? [] : serverCounts(result, part.name);
+  // The range is exact. A scaled run may round the number of servers, and the timeline does not say in which region that number changed.
+  if (range !== undefined && (isSpread || result?.scale.k !== 1))
+    return `${here(range.min ?? 1)} to ${here(range.max)} servers`;
+  const first = totalServers(written ?? range?.min);
+  const [, ...changes] = result === undefined ? [] : serverCounts(result, name);
   const now = changes.findLast(({ atMs }) => atMs < beforeMs)?.count ?? first;
   if (typeof shards === "number" && shards > 1 && Object.is(now, first)) return counted(shards, "shard");
   if (Number.isNaN(now))
     return typeof maxConnections === "number" ? `max ${counted(maxConnections, "connection")}` : "";
-  if (result === undefined || (part.regions?.length ?? 1) === 1) return counted(now, "server");
-  if (named === undefined || now !== first) return `${counted(now, "server")} in total`;
-  const here = named.filter(([place]) => place === region || placeOf(result, "idc", place) === region);
-  return counted(
-    sum(here, ([, count]) => Number(count)),
-    "server",
+  if (isSpread && result.timeline.some(({ kind, part }) => kind === "unstarted" && part === name))
+    return `${counted(now, "server")} in all regions`;
+  return counted(here(now), "server");
+}
+
+/** The region's part of some servers. As in the model, a total follows the places that the service names, or else the users. */
+function serversInRegion(servers: unknown, { part, region }: MapNode, result: Result): number {
+  const { shards, servers: written } = part.settings ?? {};
+  const namedIn = (id: unknown, counts: JsonRecord) =>
+    sum(Object.entries(counts), ([place, count]) =>
+      place === id || placeOf(result, "idc", place) === id ? Number(count) : 0,
+    );
+  if (isJsonRecord(servers)) return namedIn(region, servers);
+  const regions = scenarioList(result, "regions");
+  const shares = regions.map(({ id, users }) =>
+    isJsonRecord(written) ? namedIn(id, written) / totalServers(written) : Number(users),
   );
+  const least = Number(shards ?? 1);
+  const counts = distributeByShares(Number(servers), shares, least);
+  return Math.max(least, counts[regions.findIndex(({ id }) => id === region)] ?? 0);
 }

@@ -1,6 +1,6 @@
+import { distributeByShares } from "../../result/distribute.ts";
 import { isJsonRecord, type JsonRecord } from "../../result/resolved.ts";
 import { withoutUndefined } from "../../result/without-undefined.ts";
-import { distributeByShares } from "../places/distribute.ts";
 import { count, duration } from "../units/unit.ts";
 import { add, remove, set } from "./edit.ts";
 import {

@@ -1,10 +1,10 @@
 /** Where new servers go. Plans, fixes and the survey all place them here. */
 import { groups, least, sum } from "d3-array";
 import { nameAndQualifiers, ownerOf } from "../../result/component-id.ts";
+import { distributeByShares } from "../../result/distribute.ts";
 import type { UtilisationRow } from "../../result/parts/utilisation.ts";
 import type { ServerCounts } from "../parts/access.ts";
 import type { Scenario } from "../scenario.ts";
-import { distributeByShares } from "./distribute.ts";
 import { regionOfCampus, regionOfPlace } from "./locations.ts";
 
 type Regions = Pick<Scenario, "regions">;

@@ -1,11 +1,11 @@
 import { range, sort, sum } from "d3-array";
+import { distributeByShares } from "../../result/distribute.ts";
 import type { ServerCounts } from "../parts/access.ts";
 import type { Scenario } from "../scenario.ts";
 import { isInCells } from "../services/shards.ts";
 import type { ServiceSpec } from "../services/work.ts";
 import { firstServers } from "../services/work.ts";
 import { hostsOfCells, serversOfCells } from "./cell-places.ts";
-import { distributeByShares } from "./distribute.ts";
 import { campusesOfSets, mainDelayMs, regionOfCampus, regionOfPlace } from "./locations.ts";
 
 type Regions = Pick<Scenario, "regions">;

@@ -6,8 +6,11 @@ import { excerptOf, WHOLE_MAX } from "../../../src/report/map/excerpt.ts";
 import { MapFigures } from "../../../src/report/map/figures.ts";
 import { partsOfKind } from "../../../src/report/map/parts.ts";
 import { stepsOfRun } from "../../../src/report/map/playback.ts";
+import { sizeText } from "../../../src/report/map/size-text.ts";
 import { flattened } from "../../../src/report/map/svg.ts";
 import { systemOfResult } from "../../../src/report/map/system.ts";
+import { serversPerShard } from "../../../src/scenario/places/service-places.ts";
+import type { Count } from "../../../src/scenario/units/unit.ts";
 import { runWorld, scenarioOf } from "../../system/laws/small-night.ts";
 
 function mapOf(text: string, isSecret = false) {
@@ -101,6 +104,45 @@ actions: [{set: services.web.servers, to: 4, at: 10s, for: 10s}]`);
     ["4 servers"],
     ["2 servers", "without tips"],
   ]);
+});
+
+const LOPSIDED = `regions: [{id: x, users: 55%, campuses: [a, b]}, {id: y, users: 30%, campuses: [c]}, {id: z, users: 15%, campuses: [d]}]
+lines: [${["xy", "xz", "yz"].map((id) => `{id: ${id}, between: [${[...id]}], bandwidth: 1Gbps, delay: 5ms}`)}]`;
+
+test.each([
+  ["servers: 10", [10]],
+  ["servers: 3", [3]],
+  ["servers: {a: 1, b: 2, y: 1, z: 6}", [10]],
+  ["servers: 10", [40], "{set: services.web.servers, to: 40, at: 10s}"],
+  ["servers: {a: 1, b: 2, y: 1, z: 6}", [25], "{set: services.web.servers, to: 25, at: 10s}"],
+  ["scaling: {min: 20, max: 40, target: 60%}", [20, 40]],
+  ["scaling: {min: {x: 2, y: 5, z: 1}, max: 40, target: 60%}", [8, 40]],
+])(
+  "each region shows the servers that the model gives it, with %s and totals of %j",
+  (size, totals, action = "") => {
+    const { scenario, notes } = mapOf(`${LOPSIDED}
+services: {web: {${size}, cores: 1, threads: 50, does: [logic: 1ms]}}
+actions: [${action}]`);
+    const web = scenario.services?.web ?? expect.unreachable();
+    expect(notes("services/web", 20).map(([text]) => text?.match(/\d+/g)?.map(Number))).toEqual(
+      [0, 1, 2].map((region) =>
+        totals.flatMap((total) => serversPerShard(scenario, region, web, total as Count)),
+      ),
+    );
+  },
+);
+
+test("if some servers could not start, each region shows the total, because the timeline names no region", () => {
+  const { result, system } = mapOf(`${LOPSIDED}
+services: {web: {servers: 10, threads: 50, does: [logic: 1ms]}}
+actions: [{set: services.web.servers, to: 40, at: 10s}]`);
+  const unstarted = { atMs: 10_000, kind: "unstarted", part: "web", text: "", servers: 5 } as const;
+  const limited = { ...result, timeline: [...result.timeline, unstarted] };
+  const nodes = diagramOf(system).regions.flatMap(({ callers }) => callers);
+  const texts = nodes
+    .filter(({ part }) => part.name === "web")
+    .map((node) => sizeText(node, limited, 20_000));
+  expect(texts.map((text) => Number.parseInt(text, 10))).toEqual([35, 35, 35]);
 });
 
 test("a detour is marked on its region and its lines, and a service of another region is named there", () => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { distributeByShares } from "../../../src/scenario/places/distribute.ts";
+import { distributeByShares } from "../../src/result/distribute.ts";
 
 const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
 
