@@ -129,6 +129,14 @@ test("a window is clipped at a cut, and keeps its count", () => {
   ]);
 });
 
+test("the errors and missed budgets of another system do not look like those of the run", () => {
+  const series = { shake: { answered: [10, 10], unanswered: [30, 30] } };
+  const reruns = [{ what: "unprotected", series, missed: ["core", "fast"] }] as unknown as Result["reruns"];
+  const { figure, facts = [] } = stripOf({ ...night, reruns }, "beside") ?? {};
+  expect(facts).toMatchObject([{ value: { value: 2 }, tone: "served" }]);
+  for (const fact of [figure, ...facts]) expect(plainText(fact?.what ?? [])).toMatch(/\bother\b/);
+});
+
 test("a lag is not drawn before its fault", () => {
   const starts = stripOf(night, "lag")?.lanes.map(({ columns }) => columns.find(({ late }) => late)?.fromMs);
   expect(starts).toEqual([3, 4].map((place) => night.incidents?.[place]?.atMs));

@@ -58,6 +58,8 @@ type Counts = Pick<Columns, "whole" | "reduced" | "lost"> & { readonly offered?:
 interface Twin extends Pick<Strip, "title" | "about" | "facts"> {
   readonly counts: readonly Counts[];
   readonly lost: Fact["value"];
+  /** Ends each of its facts, so that readers do not take them for facts of this run. */
+  readonly where: string;
 }
 
 /**
@@ -114,7 +116,7 @@ export function trafficStrips(
       figure,
       facts,
     },
-    twins: others.map(({ title, about, facts, columns, lost }) => ({
+    twins: others.map(({ title, about, facts, columns, lost, where }) => ({
       kind: "beside",
       title,
       about,
@@ -128,7 +130,7 @@ export function trafficStrips(
       figure: {
         value: lost,
         tone: columns.some((one) => one.lost) ? "lost" : "served",
-        what: msg`${noun} ended in an error`,
+        what: msg`${noun} ended in an error ${where}`,
       },
     })),
   };
@@ -305,14 +307,16 @@ function besides(result: Result, shown: readonly Step[]): Twin[] {
   return (result.reruns ?? []).flatMap(({ series = {}, what = "", description = "", missed }, place) => {
     const steps = shown.filter((step) => series[step] !== undefined);
     if (steps.length === 0) return [];
+    const where = "in that other system";
     const goals: Fact = {
       value: withText(constant(missed.length), String),
-      tone: missed.length > 0 ? "lost" : "served",
-      what: [missed.length === 1 ? "budget missed" : "budgets missed"],
+      tone: "served",
+      what: [`${missed.length === 1 ? "budget" : "budgets"} missed ${where}`],
     };
     return {
-      title: what,
+      title: `Compared with: ${what}`,
       about: [{ name: description }],
+      where,
       counts: steps
         .flatMap((step) => series[step] ?? [])
         .map(({ answered, degraded = [], unanswered }) => ({
@@ -339,5 +343,6 @@ function beforeChange({ series }: Result, shown: readonly Step[], before: Result
     before,
     totalFor(steps, (step) => unansweredRequests(before, step)),
   ).text;
-  return [{ title: "A, before the change", about: [], counts: countsOf(before, steps), lost, facts: [] }];
+  const counts = countsOf(before, steps);
+  return [{ title: "A, before the change", about: [], where: "in A", counts, lost, facts: [] }];
 }
