@@ -43,7 +43,7 @@ async function checked(...flags: string[]) {
 }
 
 test.each([
-  ["error", 0, "warn", false],
+  ["error", 0, "good", false],
   ["warn", 1, "bad", true],
 ])(
   "with --fail-on %s, a missed warning gives exit code %i and a headline to match",

@@ -328,11 +328,24 @@ describe("the page", () => {
     });
     const page = checkHtml(sampleReport([scenario]));
     expect(headerOf(page).match(/class="stand"/g)).toHaveLength(1);
-    expect(headerOf(page)).toMatch(/verdict warn.*34\/s.*queues grew.*href="#notes"/s);
+    expect(headerOf(page)).toMatch(/verdict good.*34\/s.*queues grew.*href="#notes"/s);
     expect(page).toContain('<main>\n<div class="check-row">');
     for (const text of ["queues grew", "rows are missing", "replicas keep up", "errors are left out", "34/s"])
       expect(page.split(text), text).toHaveLength(2);
     expect(page.split('id="notes"')[1]).toMatch(/rows are missing.*other.*replicas keep up/s);
+  });
+
+  const ONLY_WARNS = { severity: "warn", level: "warning" } as const;
+
+  test.each([
+    ["a warning", { caveat: "In all runs, answers were degraded (warning[degraded])." }],
+    ["an assumption", { verdicts: [sampleJudged({ assumes })] }],
+    ["a missed budget that only warns", { verdicts: [sampleJudged(), failing(ONLY_WARNS)] }],
+    ["an undecided budget that only warns", { verdicts: [sampleJudged(), undecided(ONLY_WARNS)] }],
+  ])("that passes with %s has no sign of alarm and no code in its header", (_, scenario) => {
+    const page = checkHtml(sampleReport([sampleScenario({ verdicts: [sampleJudged()], ...scenario })]));
+    expect(headerOf(page)).toMatch(/top verdict (good|plain)/);
+    expect(headerOf(page)).not.toMatch(/>!<|warning\[/);
   });
 
   test("links to no caveat if there is none", () => {
