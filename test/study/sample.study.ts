@@ -20,10 +20,10 @@ function renew(name: string, ...command: string[]): string {
   return file;
 }
 
-/** Draws the sample report and its picture anew, from the two nights that `npm start` shows, and copies the page of `hongbao open`. */
+/** Draws the sample report and its picture anew, from the two nights that `npm start` shows, without “What if”. */
 test("the sample is the report of `npm start`, and its picture shows the strips and the map", async () => {
-  const file = renew("night.html", "run", "scenarios/night.yaml", "--beside", "scenarios/unprotected.yaml");
-  copyFileSync(join(ROOT, "dist/browser/open.html"), join(SAMPLE, "open.html"));
+  const demo = ["run", "scenarios/night.yaml", "--beside", "scenarios/unprotected.yaml"];
+  const file = renew("night.html", ...demo, "--no-what-if");
   const browser = await launch();
   const { page, wrongs } = await openPage(browser, file, { viewport: { width: 1280, height: 900 } });
   const { height = 0, y = 0 } = (await page.locator(".strips").boundingBox()) ?? {};
