@@ -74,7 +74,11 @@ export async function checkBudgets(
 }
 
 /** Ends the runs of a decision once more seeds are of no use at this scale. */
-function endingEarly(decision: Decision, { isScaleChosen }: CheckSubject, isProvisional: boolean): Evaluator {
+function endingEarly(
+  decision: Decision,
+  { scenario, isScaleChosen }: CheckSubject,
+  isProvisional: boolean,
+): Evaluator {
   let isOver = false;
   return {
     get wanted() {
@@ -83,7 +87,8 @@ function endingEarly(decision: Decision, { isScaleChosen }: CheckSubject, isProv
     see(replications) {
       decision.see(replications);
       const isDiscarded = isScaleChosen === true && neededScale(replications) !== undefined;
-      isOver = isDiscarded || (isProvisional && decision.all.some(isSurelyClose));
+      isOver =
+        isDiscarded || (isProvisional && decision.all.some((verdict) => isSurelyClose(verdict, scenario)));
     },
   };
 }

@@ -58,6 +58,6 @@ function provisionalText(verdicts: readonly Verdict[], k: number, finerK: number
   return [
     `provisional verdicts at 1/${k}:`,
     ...lines,
-    `A chosen scale does not decide a close case, so the runs are repeated at 1/${finerK}`,
+    `A chosen scale does not decide a close case, so the runs are repeated at 1/${finerK}. Each takes up to ${Math.round(k / finerK)} times as long`,
   ].join("\n");
 }

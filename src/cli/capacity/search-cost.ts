@@ -10,7 +10,7 @@ import type { Context } from "../command.ts";
 import { plannedRuns, printCost } from "../print-notes.ts";
 
 /** The usual number of runs of a capacity plan whose runs are long. */
-const PLAN_RUNS = 60;
+export const PLAN_RUNS = 60;
 
 /**
  * Prints the time of a slow search before it begins. A plan's runs have the planned load, which may need a finer scale than today's.

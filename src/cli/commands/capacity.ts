@@ -4,7 +4,7 @@ import { durationText } from "../../result/number-text.ts";
 import { notesOn } from "../../scenario/notes/notes.ts";
 import { findCapacity } from "../capacity/find-capacity.ts";
 import { type CapacitySearch, readSearch } from "../capacity/read-search.ts";
-import { printSearchCost } from "../capacity/search-cost.ts";
+import { PLAN_RUNS, printSearchCost } from "../capacity/search-cost.ts";
 import { SO_FAR_FILE } from "../capacity/so-far-file.ts";
 import type { Arguments, Context } from "../command.ts";
 import type { ExitCode } from "../exit-code.ts";
@@ -46,6 +46,6 @@ async function printBeforeSearch(search: CapacitySearch, context: Context): Prom
 function runCountText({ subject, terms: { plan, runsMax, spareRuns } }: CapacitySearch): string {
   const makesPlan = plan !== undefined && isArchitecture(subject);
   if (makesPlan)
-    return `A capacity plan takes about 60 runs, and more if they are short${spareRuns ? "" : "; --runs limits only the search for today's limit"}`;
+    return `A capacity plan takes about ${PLAN_RUNS} runs, besides those for today's limit, and more if they are short${spareRuns ? "" : "; --runs limits only the search for today's limit"}`;
   return `Up to ${runsMax} runs${spareRuns ? ", and more if they are short or test a failure" : ""}`;
 }

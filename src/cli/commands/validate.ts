@@ -37,5 +37,5 @@ function notesOnSize(opened: OpenedFile<Scenario>): string[] {
   const ofScale = isScaleChosen && scaleNote !== undefined ? [scaleNote] : [];
   const { k = scenario.run.scale } = subjectOf(opened, {}, "ask").window;
   const [time, ...limits] = costNotes(runCost([{ scenario, k, runs: SEARCH_RUNS }]));
-  return time === undefined ? ofScale : [...ofScale, `for a search, ${time}`, ...limits];
+  return time === undefined ? ofScale : [...ofScale, `for a search of hongbao ask, ${time}`, ...limits];
 }

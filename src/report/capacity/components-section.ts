@@ -23,11 +23,14 @@ export function componentsSection(
 ): Markup | null {
   if (rows.length === 0) return null;
   const hasQueue = rows.some(({ loads }) => loads.some((load) => load?.lag !== undefined));
+  // A run leaves out its idle components. A column without any has had no run.
+  const cellOf = (load: ComponentLoad | undefined, i: number) =>
+    columns[i]?.components.length ? loadMarkup(load) : "no data";
   return html`<section id="components"><h2>What fills up</h2>${tableMarkup({
     caption: "",
     style: "choices loads",
     ...columnHeads("Component", columns),
-    rows: rows.map((row) => [nameMarkup(row), ...row.loads.map(loadMarkup)]),
+    rows: rows.map((row) => [nameMarkup(row), ...row.loads.map(cellOf)]),
     notes: [hasQueue ? `${PEAKS} ${QUEUES}` : PEAKS],
   })}</section>`;
 }

@@ -29,7 +29,7 @@ test("a met time is close within a factor of 1.25 of its limit, and another metr
 
 test("a utilisation is close within a factor of 1.25, but another share within 1.5", () => {
   const isCloseAt = (estimate: number, figure: string) =>
-    isClose(met({ unit: "share", estimate, max: 0.8, measures: { figure } }), withBudget(figure));
+    isClose(met({ unit: "share", estimate, max: 0.8 }), withBudget(figure));
   expect([isCloseAt(0.63, "utilisation"), isCloseAt(0.65, "utilisation")]).toEqual([false, true]);
   expect(isCloseAt(0.63, "refused")).toBe(true);
 });
