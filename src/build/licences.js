@@ -13,7 +13,7 @@ export function licencesOf(modules) {
     const file = readdirSync(folder).find((entry) => /^licen[cs]e/i.test(entry));
     const text = file === undefined ? `Licence: ${license}` : readFileSync(join(folder, file), "utf8");
     const plain = text.trim().replaceAll("\r\n", "\n");
-    packages.set(plain, [...(packages.get(plain) ?? []), name]);
+    packages.getOrInsert(plain, []).push(name);
   }
   const all = [...packages].map(([text, names]) => `${names.join(", ")}\n\n${text}`);
   return all.join("\n\n----\n\n").replaceAll("<", "\u2039").replaceAll(">", "\u203a");

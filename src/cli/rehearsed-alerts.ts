@@ -26,8 +26,7 @@ export async function rehearsedAlerts(
   const simulate = async (text: string): Promise<Result> => run(read(text), { attemptLimitsMs });
   const healthy = new Map<string, Promise<Result>>();
   return async (rehearsed) => {
-    const before = healthy.get(rehearsed.healthy) ?? simulate(rehearsed.healthy);
-    healthy.set(rehearsed.healthy, before);
+    const before = healthy.getOrInsertComputed(rehearsed.healthy, (text) => simulate(text));
     return firingAlerts(await simulate(rehearsed.text), await before, inputs);
   };
 }

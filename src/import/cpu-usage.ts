@@ -33,9 +33,8 @@ export function cpuUsageOf(
       unmatchedPods.push(pod);
       continue;
     }
-    const servicePods = podsByService.get(deployment.service) ?? [];
+    const servicePods = podsByService.getOrInsert(deployment.service, []);
     servicePods.push({ ...pod, cores: coresForRequests(pod, deployment) });
-    podsByService.set(deployment.service, servicePods);
   }
   const coresByService = new Map<string, number>();
   for (const [service, servicePods] of podsByService) {

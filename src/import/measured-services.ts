@@ -105,9 +105,7 @@ function peakFactors(
     internal.has(call) ? call.count * factorOf(call.from ?? "") : call.peakCount;
   const factorOf = (service: string): number => {
     const incoming = byCallee.get(service) ?? [];
-    const factor = factors.get(service) ?? sum(incoming, countAtPeak) / countOf(incoming);
-    factors.set(service, factor);
-    return factor;
+    return factors.getOrInsertComputed(service, () => sum(incoming, countAtPeak) / countOf(incoming));
   };
   return factorOf;
 }
@@ -128,7 +126,7 @@ function closingCalls(calls: readonly MeasuredCalls[]): MeasuredCalls[] {
   for (const call of [...calls].sort((a, b) => b.count - a.count)) {
     const { from = "", to } = call;
     if (leadsTo(to, from)) closing.push(call);
-    else callees.set(from, [...(callees.get(from) ?? []), to]);
+    else callees.getOrInsert(from, []).push(to);
   }
   return closing;
 }

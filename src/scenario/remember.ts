@@ -2,11 +2,7 @@
 export function remember<Value>(max = Number.POSITIVE_INFINITY): (key: string, make: () => Value) => Value {
   const cache = new Map<string, Value>();
   return (key, make) => {
-    const cached = cache.get(key);
-    if (cached !== undefined) return cached;
-    const made = make();
-    if (cache.size >= max) cache.clear();
-    cache.set(key, made);
-    return made;
+    if (cache.size >= max && !cache.has(key)) cache.clear();
+    return cache.getOrInsertComputed(key, () => make());
   };
 }

@@ -4,10 +4,7 @@ const quantiles = new Map<string, number>();
 /** Quantile of Student's t with `df` degrees of freedom (any df > 0). Right to about 12 digits. */
 export function tQuantile(p: number, df: number): number {
   if (!(p > 0 && p < 1) || !(df > 0)) throw new RangeError(`no t quantile at ${p} with ${df} degrees`);
-  const key = `${p}/${df}`;
-  const quantile = quantiles.get(key) ?? bisectedQuantile(p, df);
-  quantiles.set(key, quantile);
-  return quantile;
+  return quantiles.getOrInsertComputed(`${p}/${df}`, () => bisectedQuantile(p, df));
 }
 
 /** Bisects the distribution function, which is a regularised incomplete beta function. */

@@ -8,10 +8,7 @@ export function figuresByKey(replications: readonly Replication[]): Map<string, 
   const byKey = new Map<string, Figure[]>();
   for (const kind of ["budgets", "figures"] as const)
     for (const { [kind]: of } of replications)
-      for (const figure of of) {
-        const key = figureKey(kind, figure.id);
-        byKey.set(key, [...(byKey.get(key) ?? []), figure]);
-      }
+      for (const figure of of) byKey.getOrInsert(figureKey(kind, figure.id), []).push(figure);
   return byKey;
 }
 

@@ -247,8 +247,7 @@ export class Peaks {
       // Only a failover loses writes.
       if ((database?.replicas.length ?? scenario.sets.storage.replicas - 1) === 0) continue;
       const key = database && name;
-      const peak = knownWrites.get(key) ?? peakOfWrites(writeCurves(scenario, key), span);
-      knownWrites.set(key, peak);
+      const peak = knownWrites.getOrInsertComputed(key, () => peakOfWrites(writeCurves(scenario, key), span));
       if (![...starts, ...further].some(peak.isCoveredAt)) further.push(peak.atMs);
     }
     return further;
@@ -273,14 +272,12 @@ export class Peaks {
       rounds: curves.flatMap(([, { rounds }]) => rounds),
       measured: curves.flatMap(([, { measured = [] }]) => measured),
     };
-    const peaks = known.get(withinMs) ?? {
+    return known.getOrInsertComputed(withinMs, () => ({
       all: judgedPeak("all traffic", together, scenario, span, withinMs),
       ofRequests: curves.flatMap(([name, curve]) =>
         Object.hasOwn(scenario.requests ?? {}, name) ? judgedPeak(name, curve, scenario, span, withinMs) : [],
       ),
-    };
-    known.set(withinMs, peaks);
-    return peaks;
+    }));
   }
 }
 

@@ -238,8 +238,7 @@ export class RepairSearch {
     const change = stacked(changes);
     if (!this.trials.isValid(change.overrides))
       return { change, changes, rows: [], repaired: [], unrepaired: ids, refuted: ids, open: undefined };
-    const cached = this.retests.get(keyOf(change.overrides)) ?? new Map<string, Retest>();
-    this.retests.set(keyOf(change.overrides), cached);
+    const cached = this.retests.getOrInsert(keyOf(change.overrides), new Map());
     const missing = ids.filter((id) => !cached.has(id));
     for (const [id, retest] of await this.retest(missing, change.overrides)) cached.set(id, retest);
     const retests = ids.map((id) => cached.get(id) as Retest);

@@ -24,8 +24,7 @@ export class RunLog {
   }
 
   add(variant: Variant, replications: readonly Replication[]): void {
-    const bySeed = this.runs.get(keyOfVariant(variant)) ?? new Map<string, Replication>();
-    this.runs.set(keyOfVariant(variant), bySeed);
+    const bySeed = this.runs.getOrInsert(keyOfVariant(variant), new Map());
     for (const run of replications)
       if (run.lost === undefined || !bySeed.has(run.seed)) bySeed.set(run.seed, run);
   }

@@ -446,9 +446,7 @@ export class Trials<Of extends Window = Required<Window>> {
   scenarioAt(overrides: Overrides): AnyScenario {
     const all = mergeOverrides(this.setup.overrides, overrides);
     const key = JSON.stringify(all);
-    const scenario = this.scenarios.get(key) ?? this.setup.read(all);
-    this.scenarios.set(key, scenario);
-    return scenario;
+    return this.scenarios.getOrInsertComputed(key, () => this.setup.read(all));
   }
 
   private async replicationOf({ key, task }: Job, overrides: Overrides): Promise<Replication> {

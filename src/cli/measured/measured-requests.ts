@@ -51,12 +51,8 @@ export function bySlices(
       const hasFailed = failureReader(table);
       const durationIn = durationReader(table, unit);
       const tookMs = durationMsReader(table, unit);
-      const sliceAt = (slices: Slices, ms: number) => {
-        const number = Math.floor((ms - fromMs) / SLICE_MS);
-        const slice = slices.get(number) ?? noSlice();
-        slices.set(number, slice);
-        return slice;
-      };
+      const sliceAt = (slices: Slices, ms: number) =>
+        slices.getOrInsertComputed(Math.floor((ms - fromMs) / SLICE_MS), noSlice);
       return (slices, atMs, cells) => {
         if (atMs < fromMs || atMs >= toMs) return;
         const slice = sliceAt(slices, atMs);
@@ -158,12 +154,11 @@ function joinSlices(slices: Slices, lengthMs: number): Slices {
   const periods: Slices = new Map();
   for (const [number, { count, errors, ended, tookMs }] of slices) {
     const period = Math.floor(number / many);
-    const total = periods.get(period) ?? noSlice();
+    const total = periods.getOrInsertComputed(period, noSlice);
     total.count += count;
     total.errors += errors;
     total.ended += ended;
     for (const ms of tookMs) total.tookMs.push(ms);
-    periods.set(period, total);
   }
   return periods;
 }

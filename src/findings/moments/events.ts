@@ -47,7 +47,7 @@ export function firstEvents(
   for (const [index, event] of result.timeline.entries()) {
     if (!kinds.includes(event.kind) || !isWanted(event)) continue;
     const timed = timedEvent(result, event, index);
-    if (!firstByGroup.has(groupOf(timed))) firstByGroup.set(groupOf(timed), timed);
+    firstByGroup.getOrInsert(groupOf(timed), timed);
   }
   return [...firstByGroup.values()];
 }

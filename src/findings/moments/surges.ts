@@ -45,10 +45,7 @@ export function surges(result: Result, startsMs: readonly number[]): Moment[] {
     .map((surge) => surgeMoment(result, surge));
   // Several periods may follow the same surge.
   const distinct = new Map<string, Moment>();
-  for (const entry of moments) {
-    const key = `${entry.atMs} ${plainText(entry.text)}`;
-    if (!distinct.has(key)) distinct.set(key, entry);
-  }
+  for (const entry of moments) distinct.getOrInsert(`${entry.atMs} ${plainText(entry.text)}`, entry);
   return [...distinct.values()];
 }
 

@@ -60,9 +60,7 @@ export class PartSeries {
   watch(family: string, part: string, metric: string, meter: Meter): void {
     if (this.isExtra && family !== this.family) return;
     const values: (number | null)[] = [];
-    const parts = this.values.get(family) ?? new Map<string, Map<string, (number | null)[]>>();
-    const metrics = parts.get(part) ?? new Map<string, (number | null)[]>();
-    this.values.set(family, parts.set(part, metrics.set(metric, values)));
+    this.values.getOrInsert(family, new Map()).getOrInsert(part, new Map()).set(metric, values);
     this.meters.push({ meter, values });
   }
 

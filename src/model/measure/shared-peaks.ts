@@ -15,8 +15,7 @@ export class SharedPeaks {
 
   /** Returns a new reader of the peak with this name. */
   reader(name: string, take: PeakMeter): PeakMeter {
-    const unread = this.unread.get(name) ?? [];
-    this.unread.set(name, unread);
+    const unread = this.unread.getOrInsert(name, []);
     const reader = unread.push(null) - 1;
     return () => {
       const taken = take();

@@ -62,12 +62,8 @@ function csvLine(row: readonly Cell[], quoted: (text: string) => string): string
 /** Quotes each text only once, because large tables repeat a few texts in 250,000 rows. */
 function quoting(): (text: string) => string {
   const known = new Map<string, string>();
-  return (text) => {
-    let quoted = known.get(text);
-    if (quoted === undefined) {
-      quoted = stringify([[text.replace(FORMULA_INSIDE, ";'")]], { escape_formulas: true, eof: false });
-      known.set(text, quoted);
-    }
-    return quoted;
-  };
+  return (text) =>
+    known.getOrInsertComputed(text, () =>
+      stringify([[text.replace(FORMULA_INSIDE, ";'")]], { escape_formulas: true, eof: false }),
+    );
 }

@@ -42,10 +42,9 @@ const knownBursts = new WeakMap<object, Map<string, Burst | undefined>>();
 
 function cachedWorstBurst(result: Result, load: PartLoad, searched: readonly Span[]): Burst | undefined {
   const { metrics } = metricsOf(result, load);
-  const known = knownBursts.get(metrics) ?? new Map<string, Burst | undefined>();
+  const known = knownBursts.getOrInsert(metrics, new Map());
   const key = `${allowedLagMs(result, load.name).value} ${searched}`;
-  if (!known.has(key)) knownBursts.set(metrics, known.set(key, worstBurst(result, load, searched)));
-  return known.get(key);
+  return known.getOrInsertComputed(key, () => worstBurst(result, load, searched));
 }
 
 function worstBurst(result: Result, load: PartLoad, searched: readonly Span[]): Burst | undefined {

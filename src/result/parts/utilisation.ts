@@ -38,8 +38,7 @@ export function utilisationRows(
   name?: string,
 ): readonly UtilisationRow[] {
   const members = series.parts[family] ?? {};
-  const rows = knownRows.get(members) ?? rowsOfFamily(family, members);
-  knownRows.set(members, rows);
+  const rows = knownRows.getOrInsertComputed(members, () => rowsOfFamily(family, members));
   return name === undefined ? rows : rows.filter((row) => row.name === name);
 }
 

@@ -154,8 +154,7 @@ class Flows {
   private visit(id: string, flow: Flow, { source, changes: passes }: SourceFlow): Flow {
     const place = this.places.get(id);
     if (place === undefined || flow.most === 0) return flow;
-    const total = this.asked.get(id) ?? { ...NONE, classes: [], changes: false };
-    this.asked.set(id, total);
+    const total = this.asked.getOrInsert(id, { ...NONE, classes: [], changes: false });
     total.least += flow.least;
     total.most += flow.most;
     total.classes[source.priority] = (total.classes[source.priority] ?? 0) + flow.least;

@@ -29,8 +29,8 @@ export function withBudgetsOf(scenario: AnyScenario, other: AnyScenario): Scenar
   const marked = (budget: AnyBudget): AnyBudget => ({ ...budget, id: `${MARK}${budget.id}` });
   for (const { path, complaint } of checkAny(withBudgets([...own, ...moved.map(marked)]))) {
     const budget = moved[Number(path[1]) - own.length];
-    if (path[0] === "budgets" && budget !== undefined && !misfits.has(budget.id))
-      misfits.set(budget.id, `${path.slice(2).join(".")}: expected ${complaint.expected}`);
+    if (path[0] === "budgets" && budget !== undefined)
+      misfits.getOrInsert(budget.id, `${path.slice(2).join(".")}: expected ${complaint.expected}`);
   }
   const added = moved.filter(({ id }) => !misfits.has(id)).map(marked);
   const resolved = own.map((budget) =>

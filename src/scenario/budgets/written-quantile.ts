@@ -37,7 +37,7 @@ export function withUsualQuantile(budget: SourceNode): SourceNode {
   const figure = members.get("figure");
   if (figure !== undefined && quantileFigure(budget) !== undefined) {
     members.set("figure", { ...figure, value: locatedAt("latency", figure.value.at) });
-    if (!members.has("quantile")) members.set("quantile", figure);
+    members.getOrInsert("quantile", figure);
   }
   const quantile = members.get("quantile");
   if (quantile !== undefined)

@@ -19,14 +19,11 @@ type Schema = z.core.$ZodType;
 /** All names that a scenario refers to must exist. This walks over all values that the schema marks as references. */
 export function checkReferences(scenario: AnyScenario, schema: Schema): Finding[] {
   const cache = new Map<Target, NameSet>();
-  const namesOf = (to: Target): NameSet => {
-    const found = cache.get(to);
-    if (found !== undefined) return found;
-    const target = targetNames(to, scenario);
-    const set = { target, names: new Set(target.names) };
-    cache.set(to, set);
-    return set;
-  };
+  const namesOf = (to: Target): NameSet =>
+    cache.getOrInsertComputed(to, () => {
+      const target = targetNames(to, scenario);
+      return { target, names: new Set(target.names) };
+    });
   return checkValue(withoutDisabled(scenario), schema, [], namesOf);
 }
 

@@ -160,7 +160,7 @@ function withCommonCluster(budget: SourceNode, carriers: readonly (string | unde
     const text = part.kind === "scalar" ? part.text : "";
     const [campus = "", carrier] = segmentsOf(text);
     const name = carriers.includes(carrier) ? memberId(campus, "access") : text;
-    byName.set(name, byName.get(name) ?? { kind: "scalar", value: name, text: name, at: part.at });
+    byName.getOrInsert(name, { kind: "scalar", value: name, text: name, at: part.at });
   }
   const member = {
     ...(budget.members.get("parts") as LocatedMember),
@@ -176,8 +176,7 @@ function linesByEnds(lines: SourceNode | undefined): (a: string, b: string) => s
     const ends = childOf(line, "between");
     const names =
       ends?.kind === "list" ? ends.items.map((end) => (end.kind === "scalar" ? end.text : "")) : [];
-    const key = names.sort().join(" ");
-    found.set(key, [...(found.get(key) ?? []), wordAt(line, "id") ?? ""]);
+    found.getOrInsert(names.sort().join(" "), []).push(wordAt(line, "id") ?? "");
   }
   return (a, b) => found.get(a < b ? `${a} ${b}` : `${b} ${a}`) ?? [];
 }

@@ -102,7 +102,7 @@ function addCalls(
   const callee = scenario.services?.[serviceOf(kind)];
   if (callee === undefined) return;
   const database = scenario.databases?.[serviceOf(kind)];
-  const byHost = rates.get(kind) ?? scenario.regions.map(() => 0);
+  const byHost = rates.getOrInsertComputed(kind, () => scenario.regions.map(() => 0));
   for (const [region, originShare] of origins.entries()) {
     const hosts =
       database === undefined
@@ -111,7 +111,6 @@ function addCalls(
     for (const [host, hostShare] of hosts)
       byHost[host] = (byHost[host] ?? 0) + hostShare * originShare * rateRps;
   }
-  rates.set(kind, byHost);
 }
 
 /** By region: the share of a queue's messages that is consumed there. */

@@ -33,14 +33,11 @@ export function outageEffectsOf({
   const kinds = kindsOfWork(services);
   const calls = callsOfKinds(services);
   const cache = new Map<string, EffectOnWork>();
-  return (silent) => {
-    const before = cache.get(silent);
-    if (before !== undefined) return before;
-    const timeout = partners[silent]?.timeout ?? Number.POSITIVE_INFINITY;
-    const found = silenceOf(silent, timeout, kinds, calls, services);
-    cache.set(silent, found);
-    return found;
-  };
+  return (silent) =>
+    cache.getOrInsertComputed(silent, () => {
+      const timeout = partners[silent]?.timeout ?? Number.POSITIVE_INFINITY;
+      return silenceOf(silent, timeout, kinds, calls, services);
+    });
 }
 
 function silenceOf(

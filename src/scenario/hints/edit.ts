@@ -54,9 +54,8 @@ export function editsText(edits: readonly Edit[], file: SourceNode, here: Path):
       continue;
     }
     const at = mapAbove(path, file);
-    const place = places.get(at.join(".")) ?? { at, edits: [] };
+    const place = places.getOrInsert(at.join("."), { at, edits: [] });
     place.edits.push({ ...edit, path: path.slice(at.length) });
-    places.set(at.join("."), place);
   }
   const [own = "", ...elsewhere] = [...places.values()].map(({ at, edits: inside }, i) => {
     const where = at.length === 0 ? "at the top, " : `in ${pathText(file, at)}, `;

@@ -145,7 +145,7 @@ function fieldsOf(object: Readonly<Record<string, unknown>>, fields = new Map<st
   for (const [name, value] of Object.entries(object)) {
     const lowerName = name.toLowerCase();
     if (typeof value === "string" || typeof value === "number") {
-      if (!fields.has(lowerName)) fields.set(lowerName, String(value));
+      fields.getOrInsert(lowerName, String(value));
     } else if (typeof value === "object" && value !== null && !/headers|cookie/.test(lowerName))
       if (!Array.isArray(value)) within.push(value as Record<string, unknown>);
   }

@@ -112,9 +112,8 @@ function collectColumns(series: SeriesByLabels, columns: readonly Column[], oute
 
 function addSample(series: SeriesByLabels, labels: Labels, time?: Json, value?: Json): void {
   const key = JSON.stringify(labels);
-  const entry = series.get(key) ?? { metric: labels, values: [] };
+  const entry = series.getOrInsert(key, { metric: labels, values: [] });
   entry.values.push([time as number, String(value ?? "")]);
-  series.set(key, entry);
 }
 
 /** Levels of JSON that are searched. No service answers with more. */

@@ -1,3 +1,4 @@
+import { remember } from "../remember.ts";
 import { FIGURE_LABELS, INSTANCE_LABELS, labelsOf } from "./figure.ts";
 import { isTransaction, loadTest, SubResults } from "./load-test.ts";
 import { rowSelector } from "./read-export.ts";
@@ -83,22 +84,19 @@ function nameMatcher(
 ): (cells: readonly string[]) => RowMatch {
   // "/orders/17" and "/orders/18" match the same request types, unless the name of a type has a digit.
   const digitsMatter = words.some((word) => /\d/.test(word));
-  const cache = new Map<string, RowMatch>();
+  const matches = remember<RowMatch>(CACHED_MAX);
   return (cells) => {
     const label =
       labelColumns.length === 1
         ? (cells[labelColumns[0] ?? 0] ?? "")
         : labelColumns.map((i) => cells[i]).join("\n");
     const key = digitsMatter ? label : label.replace(/\d+/g, "0");
-    const cached = cache.get(key);
-    if (cached !== undefined) return cached;
-    if (cache.size >= CACHED_MAX) cache.clear();
-    const texts = labelColumns.map((i) => cells[i] ?? "");
-    const best = bestMatch(texts, words);
-    const mentioned = words.filter((word) => texts.some((text) => containsWord(text, word)));
-    const match = { ...best, mentioned, isFree: best.owners.length === 0 };
-    cache.set(key, match);
-    return match;
+    return matches(key, () => {
+      const texts = labelColumns.map((i) => cells[i] ?? "");
+      const best = bestMatch(texts, words);
+      const mentioned = words.filter((word) => texts.some((text) => containsWord(text, word)));
+      return { ...best, mentioned, isFree: best.owners.length === 0 };
+    });
   };
 }
 

@@ -58,8 +58,7 @@ const lineStarts = new WeakMap<object, number[]>();
 /** Where a line starts, by its number from 1; undefined if the text has fewer lines. */
 function lineStart(table: Pick<DataTable, "text">, line: number): number | undefined {
   const { text = "" } = table;
-  const starts = lineStarts.get(table) ?? [0];
-  lineStarts.set(table, starts);
+  const starts = lineStarts.getOrInsert(table, [0]);
   while (starts.length < line) {
     const end = text.indexOf("\n", starts.at(-1));
     if (end < 0) return undefined;

@@ -186,7 +186,7 @@ class TreeBuilder {
       else if (members.has(key)) this.complain("duplicate", keyAt, undefined, quoted(key));
       else if (value !== undefined) members.set(key, { keyAt, value });
     }
-    for (const [key, member] of merged) if (!members.has(key)) members.set(key, member);
+    for (const [key, member] of merged) members.getOrInsert(key, member);
     return { kind: "map", members, at };
   }
 

@@ -213,11 +213,11 @@ function measuredIn(
 ): FileTraffic {
   const settings = { clock, options, ...types, isOfRun: true };
   const key = JSON.stringify(settings);
-  const ofFile = cache.get(source) ?? new Map<string, FileTraffic>();
+  const ofFile = cache.getOrInsert(source, new Map());
   const isLogOf = (table: TimedTable) => isLog(table, options);
-  const measured = ofFile.get(key) ?? readMeasured(source, settings, isLogOf, countedTraffic(clock));
-  cache.set(source, ofFile.set(key, measured));
-  return measured;
+  return ofFile.getOrInsertComputed(key, () =>
+    readMeasured(source, settings, isLogOf, countedTraffic(clock)),
+  );
 }
 
 interface TrafficOptions extends TableOptions {

@@ -3,14 +3,11 @@ import type { LeafRecord } from "./leaf.ts";
 
 type Schema = z.core.$ZodType;
 
-const leaves = new WeakMap<Schema, LeafRecord | false>();
+const leaves = new WeakMap<Schema, LeafRecord | undefined>();
 
 /** The `.meta()` of a leaf's schema, also inside defaults and other wrappers; undefined if the schema is not a leaf. */
 export function leafOf(schema: Schema | undefined): LeafRecord | undefined {
-  if (schema === undefined) return undefined;
-  const leaf = leaves.get(schema) ?? findLeaf(schema) ?? false;
-  leaves.set(schema, leaf);
-  return leaf === false ? undefined : leaf;
+  return schema && leaves.getOrInsertComputed(schema, findLeaf);
 }
 
 function findLeaf(schema: Schema): LeafRecord | undefined {

@@ -175,8 +175,7 @@ export function regionsServing(name: string, use: PartsInUse): ReadonlySet<numbe
     const service = scenario.services?.[called];
     if (service === undefined) return;
     const hosts = hostsAfar(scenario, from, service);
-    const known = served.get(called) ?? new Set<number>();
-    served.set(called, known);
+    const known = served.getOrInsert(called, new Set());
     for (const region of hosts.length === 0 ? [from] : hosts) {
       if (known.has(region)) continue;
       known.add(region);

@@ -129,12 +129,10 @@ export class Needs {
     // Formats are functions, so they are compared by how they write one status.
     const formats = Object.entries(statuses).map(([label, format]) => `${label}=${format(503)}`);
     const key = [metricName, view, windowS, ...Object.keys(roles).sort(), ...formats.sort()].join(" ");
-    const need = this.byKey.get(key) ?? {
+    return this.byKey.getOrInsertComputed(key, () => ({
       ...series,
       name: `series${this.byKey.size}:${metricName.replace(/\W/g, "_")}`,
-    };
-    this.byKey.set(key, need);
-    return need;
+    }));
   }
 }
 

@@ -91,9 +91,7 @@ function groupsOf(need: Need, metric: RequestMetric, reporters: readonly Reporte
     const texts = Object.entries(need.statuses).map(([label, format]) => [label, format(status)]);
     const labels = { ...own, ...Object.fromEntries(texts) };
     const key = JSON.stringify(labels);
-    const group = groups.get(key) ?? { labels, processes: JSON.stringify(own), ended: [], answered: [] };
-    groups.set(key, group);
-    return group;
+    return groups.getOrInsert(key, { labels, processes: JSON.stringify(own), ended: [], answered: [] });
   };
   for (const reporter of reporters) {
     for (const ended of reporter.ended) groupFor(reporter, ended.status)?.ended.push(ended);

@@ -104,9 +104,7 @@ class Round {
     this.wanted = new Map();
     for (const [place, task] of tasks.entries()) {
       const name = nameOf(task, version);
-      const same = this.wanted.get(name);
-      if (same === undefined) this.wanted.set(name, { task, places: [place], isAwaited: false });
-      else same.places.push(place);
+      this.wanted.getOrInsert(name, { task, places: [], isAwaited: false }).places.push(place);
     }
   }
 
