@@ -1,4 +1,4 @@
-import { group, min } from "d3-array";
+import { min } from "d3-array";
 import type { Cluster, Quota } from "../scenario/parts/cluster.ts";
 import { demandOn } from "../scenario/services/cluster-limits.ts";
 import { Fields } from "./fields.ts";
@@ -53,7 +53,7 @@ export function clusterOf(
   ];
   const left = (max: number, reserved: number) => Number(Math.max(0, max - reserved).toFixed(3));
   const applying = manifests.filter((manifest) => isQuotaOf(manifest, modelled));
-  const quotas = Array.from(group(applying, namespaceOf), ([namespace, own]) => {
+  const quotas = Array.from(Map.groupBy(applying, namespaceOf), ([namespace, own]) => {
     const limits = QUOTA_KINDS.flatMap((kind) => {
       const max = min(own, (quota) => limitIn(quota, kind));
       return max === undefined ? [] : [[kind, left(max, demandOn({ kind, namespace }, reserving))]];

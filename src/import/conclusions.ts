@@ -1,4 +1,4 @@
-import { group, max, median } from "d3-array";
+import { max, median } from "d3-array";
 import { durationText } from "../result/number-text.ts";
 import type { Traffic } from "./calls.ts";
 import { listed } from "./listed.ts";
@@ -172,7 +172,7 @@ function unknownLimits(services: Services): string[] {
     .filter(({ workload }) => workload === undefined || workload.whyUnlimited !== undefined);
   const [first] = unlimited;
   if (first === undefined) return [];
-  const byReason = group(
+  const byReason = Map.groupBy(
     unlimited,
     ({ workload }) => workload?.whyUnlimited ?? "no manifest has these servers",
   );

@@ -1,4 +1,3 @@
-import { groups } from "d3-array";
 import { numberIn } from "./kubernetes-units.ts";
 import { listed } from "./listed.ts";
 import { isPart, type Part } from "./manifests.ts";
@@ -92,6 +91,6 @@ export const fieldsNamed = (part: Part, names: RegExp): Fields =>
 
 /** A text for each field: "livenessProbe of api and web". */
 export const leftOutTexts = (all: readonly LeftOut[]): string[] =>
-  groups(all, ({ path }) => path).map(
+  [...Map.groupBy(all, ({ path }) => path)].map(
     ([path, same]) => `${path} of ${listed([...new Set(same.map(({ owner }) => owner))])}`,
   );

@@ -1,4 +1,3 @@
-import { group } from "d3-array";
 import type { Labels } from "./saved-counters.ts";
 
 type Side = "client" | "server";
@@ -21,7 +20,7 @@ export function graphNames(all: readonly Labels[]): {
   namespaces: ReadonlyMap<string, string>;
 } {
   const places = all.flatMap((labels) => [placeOf(labels, "client"), placeOf(labels, "server")]);
-  const spaces = group(
+  const spaces = Map.groupBy(
     places.filter(({ space }) => space !== undefined),
     ({ name }) => name,
   );

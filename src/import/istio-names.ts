@@ -1,8 +1,3 @@
-/**
- * Names the services in Istio's metrics: by their workload, or by the Kubernetes Service that several workloads share, such as the versions
- * reviews-v1 and reviews-v2. The namespace is added where equal names would be mixed up.
- */
-import { group } from "d3-array";
 import type { Labels } from "./saved-counters.ts";
 
 type Side = "source" | "destination";
@@ -51,12 +46,12 @@ function workloadsIn(all: readonly Labels[]): Map<string, Workload> {
 }
 
 function workloadNames(workloads: ReadonlyMap<string, Workload>) {
-  const byService = group(workloads.values(), serviceKey);
+  const byService = Map.groupBy(workloads.values(), serviceKey);
   const shortName = (each: Workload): string => {
     const versions = byService.get(serviceKey(each))?.length ?? 0;
     return each.service !== undefined && versions > 1 ? each.service : each.workload;
   };
-  const byShortName = group(workloads.values(), shortName);
+  const byShortName = Map.groupBy(workloads.values(), shortName);
   return (labels: Labels, side: Side): string | undefined => {
     const labelled = workloadAt(labels, side);
     if (isUnknownLabel(labelled.workload)) return externalHost(labelled);

@@ -2,7 +2,7 @@
  * Reads calls from the counters of Istio's proxies. The caller's proxy and the called service's proxy both report a request, so the reports
  * are deduplicated: each request counts once.
  */
-import { group, sum } from "d3-array";
+import { sum } from "d3-array";
 import { type CallSeries, durationMetric, type LabelledSeries } from "./call-series.ts";
 import { istioNames, isUnknownLabel } from "./istio-names.ts";
 import { type Counter, increase, type Labels, mergeCounters, type Period } from "./saved-counters.ts";
@@ -60,7 +60,7 @@ const isFailure = ({ response_code: http = "", grpc_response_status: grpc = "" }
  * callers' names.
  */
 export function withKnownCallers(series: readonly CallSeries[], period: Period): CallSeries[] {
-  const byCallee = group(series, ({ to }) => to);
+  const byCallee = Map.groupBy(series, ({ to }) => to);
   return [...byCallee.values()].flatMap((toService) => attributeUnknownCalls(toService, period));
 }
 
@@ -90,7 +90,7 @@ function attributeUnknownCalls(toService: readonly CallSeries[], period: Period)
 function reportedOnlyByCallers(series: readonly CallSeries[], period: Period): CallSeries[] {
   const isConfirmed = ({ counter }: CallSeries) =>
     !isCallersReport(counter.labels) && increase(counter, period) > 0;
-  const byCaller = group(series, ({ from }) => from);
+  const byCaller = Map.groupBy(series, ({ from }) => from);
   return [...byCaller.values()].filter((ofCaller) => !ofCaller.some(isConfirmed)).flat();
 }
 

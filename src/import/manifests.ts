@@ -1,5 +1,4 @@
 import { basename, dirname, extname, resolve } from "node:path";
-import { group } from "d3-array";
 import { type Document, isMap, parseAllDocuments, visit } from "yaml";
 import { InputError } from "../scenario/input-error.ts";
 import { syntaxErrorText } from "../scenario/read/foreign-yaml.ts";
@@ -142,7 +141,7 @@ export function separated(all: readonly Manifest[]): Manifest[] {
     ).values(),
   ];
   const pathOf = ({ folder, file }: Manifest) => `${folder}/${file}`;
-  const clashing = [...group(once, keyOf).values()].filter(
+  const clashing = [...Map.groupBy(once, keyOf).values()].filter(
     (same) =>
       same.some((manifest) => manifest.namespace === undefined && podSpecOf(manifest) !== undefined) &&
       new Set(same.map(pathOf)).size > 1,

@@ -1,4 +1,4 @@
-import { group, sum } from "d3-array";
+import { sum } from "d3-array";
 import type { MeasuredCalls, Traffic } from "./calls.ts";
 import { secondsOf } from "./saved-counters.ts";
 
@@ -44,8 +44,8 @@ export function measuredServices(traffic: Traffic): {
   const cut = closingCalls(awaited);
   // Only these calls stay calls in the model. All others become requests from outside.
   const internal = new Set(awaited.filter((call) => !cut.includes(call)));
-  const byCallee = group(calls, ({ to }) => to);
-  const byCaller = group(internal, ({ from }) => from);
+  const byCallee = Map.groupBy(calls, ({ to }) => to);
+  const byCaller = Map.groupBy(internal, ({ from }) => from);
   const peakFactorOf = peakFactors(byCallee, internal);
   const seconds = secondsOf(period);
   const services = [...byCallee].map(([name, incoming]): MeasuredService => {

@@ -1,4 +1,4 @@
-import { group, min, sort } from "d3-array";
+import { min, sort } from "d3-array";
 import { Fields, type LeftOut } from "./fields.ts";
 import { durationIn } from "./kubernetes-units.ts";
 import { type Manifest, partAt, partsIn, wordsIn } from "./manifests.ts";
@@ -72,7 +72,7 @@ export function joinedLimits(all: readonly CallLimits[]): CallLimits | undefined
 function routesOf(spec: Fields, { kind, name, file }: Manifest): CallLimits[] {
   const routes = spec.skip("hosts").parts("http");
   const destinations = routes.flatMap((route) => hostsOf(route).map((host) => ({ route, host })));
-  const byHost = group(destinations, ({ host }) => host);
+  const byHost = Map.groupBy(destinations, ({ host }) => host);
   // A VirtualService that only lists gateways does not apply to calls between services.
   const isForCalls =
     spec.read("gateways", (all) => (Array.isArray(all) ? all.includes("mesh") : undefined)) ?? true;

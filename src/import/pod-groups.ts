@@ -1,4 +1,3 @@
-import { group } from "d3-array";
 import { numberIn } from "./kubernetes-units.ts";
 import { isPart, type Manifest, type Part, partAt, partsIn, podSpecOf, wordsIn } from "./manifests.ts";
 import { withoutSuffix } from "./processors.ts";
@@ -24,7 +23,7 @@ export interface PodGroup {
 /** The pods in manifests, by the object that starts them. `kubectl get pods` lists pods without that object. */
 export function podGroupsIn(manifests: readonly Manifest[]): PodGroup[] {
   const declared = declaredGroups(manifests);
-  const podsByOwner = group(manifests.filter(isRunningPod), (pod) => keyOf(pod, ownerName(pod)));
+  const podsByOwner = Map.groupBy(manifests.filter(isRunningPod), (pod) => keyOf(pod, ownerName(pod)));
   const groups = declared.map((podGroup) => {
     const pods = podsByOwner.get(keyOf(podGroup, podGroup.name));
     return { ...podGroup, listed: pods?.length };

@@ -1,4 +1,4 @@
-import { group, rollup, sum } from "d3-array";
+import { rollup, sum } from "d3-array";
 import { nearest } from "../result/text/nearest.ts";
 import { InputError } from "../scenario/input-error.ts";
 import {
@@ -46,7 +46,7 @@ export function processorUse(
       `CPU usage was measured from ${periodText(whole)}, and the calls from ${periodText(calls)}: save both for the same period`,
     );
   const period = isShared ? shared : whole;
-  const pods = group(own, podOf);
+  const pods = Map.groupBy(own, podOf);
   pods.delete("");
   if (pods.size === 0)
     throw new InputError(

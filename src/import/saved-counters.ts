@@ -1,4 +1,4 @@
-import { group, max, min, pairs, sum } from "d3-array";
+import { max, min, pairs, sum } from "d3-array";
 import { clockText } from "../result/text/clock-text.ts";
 import { withoutSecrets } from "../result/text/without-secrets.ts";
 import { InputError } from "../scenario/input-error.ts";
@@ -215,7 +215,7 @@ function labelsIn(name: string): Labels | undefined {
  * @param ignored further labels that do not tell counters apart
  */
 export function mergeCounters(all: readonly Counter[], ignored: readonly string[] = []): Counter[] {
-  const merged = group(all, ({ name, labels }) => {
+  const merged = Map.groupBy(all, ({ name, labels }) => {
     const own = withoutScraper(new Map(Object.entries(labels))).filter(([label]) => !ignored.includes(label));
     return JSON.stringify([name, ...own.sort(([a], [b]) => (a < b ? -1 : 1))]);
   });

@@ -1,4 +1,3 @@
-import { group } from "d3-array";
 import type { Cluster } from "../scenario/parts/cluster.ts";
 import { isAutoscaler, targetOf } from "./autoscalers.ts";
 import type { MeasuredCalls, Traffic } from "./calls.ts";
@@ -219,7 +218,7 @@ const isInfluential = ({ kind }: Manifest): boolean =>
   /(?:Route|TrafficPolicy|ServiceProfile|EnvoyFilter|Autoscaler|Quota)$/.test(kind);
 
 function otherKinds(manifests: readonly Manifest[]): string[] {
-  const others = group(
+  const others = Map.groupBy(
     manifests.filter(
       (manifest) =>
         !USED.includes(manifest.kind) && !isAutoscaler(manifest) && podSpecOf(manifest) === undefined,

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { group, sum } from "d3-array";
+import { sum } from "d3-array";
 import { SERVERS_MAX } from "../scenario/checks/service-sizes.ts";
 import type { Pod } from "../scenario/parts/cluster.ts";
 import type { RunningPods } from "../scenario/services/cluster-limits.ts";
@@ -72,7 +72,7 @@ export interface Workload {
 export function workloadsIn(manifests: readonly Manifest[], pods: readonly PodUse[] = []): Workload[] {
   const groups = podGroupsIn(manifests);
   const groupNames = groups.map(({ name }) => name);
-  const podsByGroup = group(pods, ({ pod }) => workloadOfPod(pod, groupNames));
+  const podsByGroup = Map.groupBy(pods, ({ pod }) => workloadOfPod(pod, groupNames));
   const byService = new Map<string, Workload>();
   for (const podGroup of groups) {
     const namedPods = podsByGroup.get(podGroup.name) ?? [];

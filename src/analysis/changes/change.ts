@@ -1,4 +1,4 @@
-import { greatest, group, min, sum } from "d3-array";
+import { greatest, min, sum } from "d3-array";
 import { sizesText } from "../../findings/sizes-text.ts";
 import { durationText } from "../../result/number-text.ts";
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
@@ -82,7 +82,7 @@ export function stacked(all: readonly Change[]): Change {
   const isReplacedBy = (change: Change, later: Change) =>
     [change, later].flatMap(sizesOf).length === 0 && haveSameKeys(change.overrides, later.overrides);
   const changes = all.filter((change, i) => !all.slice(i + 1).some((later) => isReplacedBy(change, later)));
-  const sizes = group(changes.flatMap(sizesOf), ({ key }) => key);
+  const sizes = Map.groupBy(changes.flatMap(sizesOf), ({ key }) => key);
   const largest = (edit: SizeEdit) => greatest(sizes.get(edit.key) ?? [], ({ size }) => size.to) ?? edit;
   const withoutSmaller = (change: Change): Change => {
     const owners = changes.filter(

@@ -1,4 +1,4 @@
-import { greatest, group, max as largest, sum } from "d3-array";
+import { greatest, max as largest, sum } from "d3-array";
 import type { Figure, Observation, Replication } from "../../result/figures/figure.ts";
 import { hasCountedErrors, withoutErrors } from "../../result/figures/latency-errors.ts";
 import type { LimitVerdict, Threshold } from "./decision.ts";
@@ -53,7 +53,7 @@ function suspectDefault(replications: readonly Replication[]): Remark | undefine
 
 /** The request type that misses the limit in most runs, although all types together meet it. */
 function missedAlone(figures: readonly Figure[]): Remark[] {
-  const byStep = group(
+  const byStep = Map.groupBy(
     figures.flatMap(({ alone }) => alone ?? []),
     ({ step }) => step,
   );

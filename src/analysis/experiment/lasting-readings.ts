@@ -1,6 +1,5 @@
 /** What a run without a repair shows about each of its goals. */
 
-import { groups } from "d3-array";
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import type { BudgetValue } from "../../result/ask/failures.ts";
 import type { Figure } from "../../result/figures/figure.ts";
@@ -87,7 +86,7 @@ export function missesText(misses: readonly Reading[]): string {
 
 /** One reading for each key: from a window that misses the goal, or else from the whole time from `within` on. */
 function decidingReadings(readings: readonly Reading[], keyOf: (reading: Reading) => string): Reading[] {
-  return groups(readings, keyOf)
+  return [...Map.groupBy(readings, keyOf)]
     .map(
       ([, windows]) =>
         windows.find((window) => window.isMissed) ?? windows.find((window) => !window.isOfPeak),

@@ -1,4 +1,4 @@
-import { group, groups, least } from "d3-array";
+import { groups, least } from "d3-array";
 import type { AnswerFinding } from "../../findings/run/answer-text.ts";
 import { hasLastingOutage } from "../../findings/run/outage.ts";
 import { isClearlyMore } from "../../result/derived/significance.ts";
@@ -65,7 +65,7 @@ export async function settings(
     extremeSamples.some((extreme) => extreme.setting === setting && !extreme.outcome.isSameAs(screen.as)),
   );
   const innerSamples = await sample(search, effectiveSettings, INNER_FACTORS);
-  const samplesBySetting = group([...extremeSamples, ...innerSamples], ({ setting }) => setting);
+  const samplesBySetting = Map.groupBy([...extremeSamples, ...innerSamples], ({ setting }) => setting);
   const samplesOf = (setting: NumberParameter) => samplesBySetting.get(setting) ?? [];
 
   const searches = effectiveSettings.map((setting) =>
@@ -116,7 +116,7 @@ async function promisingSettings(
     return outcomes.some((outcome) => goals.some((goal) => isNearer(outcome, goal)));
   };
   const kinds = [
-    ...group(candidates, ({ role }) => (role === "wait" || role === "retry" ? role : "other")).values(),
+    ...Map.groupBy(candidates, ({ role }) => (role === "wait" || role === "retry" ? role : "other")).values(),
   ];
   const isPromising = await Promise.all(kinds.map(mayHelp));
   return kinds.filter((_, i) => isPromising[i]).flat();

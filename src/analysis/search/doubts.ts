@@ -1,8 +1,3 @@
-/**
- * Reasons to distrust a run that meets its goals. A question such as `ask room` starts from a single run, which may have had a lucky seed
- * or tested too little. Its answer must not look better than the verdict of `hongbao check`, which uses many seeds.
- */
-import { groups } from "d3-array";
 import type { AnswerFinding } from "../../findings/run/answer-text.ts";
 import { warningText } from "../../findings/run/caveat.ts";
 import { hasLastingOutage } from "../../findings/run/outage.ts";
@@ -72,7 +67,7 @@ export async function unluckyRuns(trials: Trials): Promise<Result["missedByChanc
 /** Findings about the goals that some seeds of the unchanged scenario meet and others miss. Goals with the same reason share a finding. */
 export function undecidedIn(unchangedRuns: TrialOutcome): AnswerFinding[] {
   const undecidedGoals = unchangedRuns.goalsThatAre("borderline");
-  const goalsByReason = groups(undecidedGoals, (goal) => whyUnsettled(unchangedRuns, goal));
+  const goalsByReason = [...Map.groupBy(undecidedGoals, (goal) => whyUnsettled(unchangedRuns, goal))];
   return goalsByReason.map(([reason, goals]) => {
     if (reason === undefined) return { kind: "undecided", all: goals };
     return { kind: "growingInSome", all: goals, tried: reason };

@@ -1,4 +1,3 @@
-import { groups } from "d3-array";
 import { caveatsOf } from "../../findings/run/caveat.ts";
 import type { PlanSoFar } from "../../result/capacity/so-far.ts";
 import { decodeResult } from "../../result/decode.ts";
@@ -304,7 +303,7 @@ export class Trials<Of extends Window = Required<Window>> {
   /** Runs scenarios that were derived from this one in code. @throws as `replications` does */
   async runAll(tasks: readonly Task[]): Promise<Replication[]> {
     const jobs = tasks.map((task) => jobOf(task, this.options.version));
-    const variants = groups(jobs, ({ task }) => task.scenario).map(([, seeds]) => seeds);
+    const variants = [...Map.groupBy(jobs, ({ task }) => task.scenario)].map(([, seeds]) => seeds);
     const planned = variants.flat();
     const performed = (await this.performAtValidScales(variants)).flat();
     return Promise.all(jobs.map((job) => this.replicationOf(performed[planned.indexOf(job)] as Job, [])));

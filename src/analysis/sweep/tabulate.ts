@@ -1,4 +1,3 @@
-import { group } from "d3-array";
 import type { Figure, Replication } from "../../result/figures/figure.ts";
 import { metricText } from "../../result/figures/metric-text.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
@@ -82,7 +81,7 @@ function addFigures(known: Map<string, SweepFigure>, { budgets, figures }: Repli
 
 function whyUnsettled(replications: readonly Replication[]): string | undefined {
   const figures = replications.flatMap(({ budgets }) => budgets);
-  return [...group(figures, ({ id }) => id)].flatMap(
+  return [...Map.groupBy(figures, ({ id }) => id)].flatMap(
     ([id, same]) =>
       unsettledIn(same)?.why ?? (estimateOf(same, ALPHA) === undefined ? `“${id}” has too little data` : []),
   )[0];

@@ -1,4 +1,4 @@
-import { group, range, sum } from "d3-array";
+import { range, sum } from "d3-array";
 import type { MeasuredColumn, Reading } from "../../result/measured/beside-measured.ts";
 import { isFigureWord } from "../../result/measured/simulated-figure.ts";
 import { findColumn, splitUnit, type TableColumn, tableColumns } from "../../scenario/measurements/column.ts";
@@ -89,7 +89,7 @@ interface Subject {
 function splitBySubject(table: TimedTable, subjectColumn: TableColumn | undefined): Subject[] {
   const subjectOf = (row: number) =>
     subjectColumn === undefined ? "" : (table.rows[row]?.cells[subjectColumn.index] ?? "");
-  return [...group(range(table.rows.length), subjectOf)].map(([name, rowNumbers]) => {
+  return [...Map.groupBy(range(table.rows.length), subjectOf)].map(([name, rowNumbers]) => {
     const rows = rowNumbers.flatMap((row) => table.rows[row] ?? []);
     const atMs = rowNumbers.map((row) => table.atMs[row] ?? 0);
     return { name, table: { ...table, rows, atMs } };
@@ -206,7 +206,7 @@ function singleOrUndefined<T>(items: readonly T[]): T | undefined {
 
 /** Groups the columns that are parts of one figure, such as those of several servers or status codes. */
 function groupedByMetric(parts: readonly Part[], steps: readonly string[]): Part[][] {
-  return [...group(parts, ({ named }) => named.plainName)].flatMap(([name, sameName]) => {
+  return [...Map.groupBy(parts, ({ named }) => named.plainName)].flatMap(([name, sameName]) => {
     const names = sameName.map(({ column }) => column.name);
     const subject =
       singleOrUndefined(steps.filter((step) => containsWord(name, step))) ??

@@ -1,11 +1,10 @@
-import { group } from "d3-array";
 import type { AlertAnswer } from "../../result/ask/alerts.ts";
 import { durationText } from "../../result/number-text.ts";
 import { listText } from "../../result/text/listed.ts";
 
 /** Alerts of the same name, such as a page and a ticket, with the label that tells them apart, or else their place. */
 export function withOwnNames(rules: readonly AlertAnswer[]): AlertAnswer[] {
-  const byName = group(rules, ({ name }) => name);
+  const byName = Map.groupBy(rules, ({ name }) => name);
   return rules.map((rule) => {
     const same = byName.get(rule.name) ?? [];
     if (same.length === 1) return rule;

@@ -1,5 +1,3 @@
-/** What an option buys, with one line for each purchase. Page and terminal draw the same table. */
-import { groups } from "d3-array";
 import type { Choice, Order, OrderItem, Shortfall } from "../../result/capacity/order.ts";
 import { amountText } from "../../result/schema/bill.ts";
 import { capitalised } from "../../result/text/message.ts";
@@ -56,7 +54,7 @@ function purchasesOf({
   purchases = [],
 }: Bought): { items: OrderItem[]; without: Shortfall | undefined }[] {
   const purchaseOf = (item: OrderItem) => purchases.find((one) => one.items.includes(items.indexOf(item)));
-  return groups(items, (item) => purchaseOf(item) ?? `${item.what} in ${item.region}`).map(
+  return [...Map.groupBy(items, (item) => purchaseOf(item) ?? `${item.what} in ${item.region}`)].map(
     ([purchase, together]) => ({
       items: together,
       without: typeof purchase === "string" ? undefined : purchase.without,
@@ -109,7 +107,7 @@ function shortfallText(order: Order | undefined, shortfall: Shortfall): string {
 /** A short line for each size, with all its places: "servers of web: 1 → 2 in a, 1 → 3 in b". */
 export function changeTexts(items: readonly OrderItem[]): string[] {
   const bought = items.filter(({ isImplied }) => !isImplied);
-  return groups(bought, nameOf).map(([name, values]) => {
+  return [...Map.groupBy(bought, nameOf)].map(([name, values]) => {
     const changes = values.map((item) => {
       const place = item.campus ?? item.region;
       return place === undefined ? changeText(item) : `${changeText(item)} in ${place}`;

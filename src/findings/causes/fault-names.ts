@@ -1,4 +1,3 @@
-import { group as groupBy } from "d3-array";
 import type { Result } from "../../result/result.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
 import { listText } from "../../result/text/listed.ts";
@@ -23,7 +22,7 @@ export const faultList = (result: Result, faults: readonly FaultGroup[]): Senten
 function faultNames(result: Result, all: readonly FaultGroup[]): string[] {
   const incidentOf = ({ places }: FaultGroup) =>
     places.length === 1 ? result.incidents?.[places[0] ?? 0] : undefined;
-  const sorts = groupBy(all, (fault) => {
+  const sorts = Map.groupBy(all, (fault) => {
     const incident = incidentOf(fault);
     return incident === undefined
       ? fault

@@ -1,4 +1,3 @@
-import { groups } from "d3-array";
 import { type AlertAnswer, type AlertsAnswer, dependsOnScrapes } from "../../result/ask/alerts.ts";
 import { allDigitsText, durationText, percentText } from "../../result/number-text.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
@@ -145,7 +144,7 @@ function listed(
 
 /** A line for each kind of reason: "244 of 292 alerts read metrics that the simulation does not know: node_load1." */
 function unjudgedTexts(unjudged: AlertsFinding["unjudged"], alertCount: number): string[] {
-  return groups(unjudged, ({ why }) => why)
+  return [...Map.groupBy(unjudged, ({ why }) => why)]
     .sort(([, a], [, b]) => b.length - a.length)
     .map(([why, alerts]) => {
       const names = [...new Set(alerts.map(({ what }) => what))].filter((name) => name !== "");

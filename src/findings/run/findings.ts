@@ -1,4 +1,4 @@
-import { group, sort } from "d3-array";
+import { sort } from "d3-array";
 import type { Result } from "../../result/result.ts";
 import { causes } from "../causes/causes.ts";
 import { goalsLeft } from "../causes/unexplained.ts";
@@ -42,7 +42,7 @@ function withMembersInPlace(findings: readonly Finding[]): Finding[] {
   const comparisons = new Set(findings.map(comparisonOf));
   const wholeOf = (finding: Finding) =>
     finding.kind === "cause" && comparisons.has(finding.whole) ? finding.whole : undefined;
-  const byWhole = group(findings, wholeOf);
+  const byWhole = Map.groupBy(findings, wholeOf);
   const membersOf = (finding: Finding) =>
     finding.kind === "cause" ? (byWhole.get(finding.without) ?? []) : [];
   return findings

@@ -1,4 +1,3 @@
-import { groups } from "d3-array";
 import { allDigitsText } from "../number-text.ts";
 import { type GateVerdict, isAccepted } from "../schema/gate-verdict.ts";
 import { assumptionLines } from "../schema/verdict-assumption.ts";
@@ -35,7 +34,7 @@ export function failuresByRule(
     (a, b) =>
       order.indexOf(a.verdict) - order.indexOf(b.verdict) || Number(isAccepted(b)) - Number(isAccepted(a)),
   );
-  return groups(sorted, ({ rule }) => rule).map(([rule, some]) => ({
+  return [...Map.groupBy(sorted, ({ rule }) => rule)].map(([rule, some]) => ({
     title: ruleText(rule, some),
     verdicts: some,
   }));

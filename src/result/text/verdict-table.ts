@@ -1,4 +1,3 @@
-import { groups } from "d3-array";
 import type { FigureUnit } from "../figures/figure.ts";
 import type { MetricNotes } from "../figures/metric-notes.ts";
 import { inPlainWords } from "../lab/lab-figures.ts";
@@ -141,7 +140,7 @@ export function passNotes(verdicts: readonly BudgetVerdict[]): string[] {
     const texts = [...assumes.map(passAssumptionText), ...(why === null ? [] : [`${why}.`])];
     return texts.map((text) => ({ id, text }));
   });
-  return groups(facts, ({ text }) => text).map(([text, budgets]) => {
+  return [...Map.groupBy(facts, ({ text }) => text)].map(([text, budgets]) => {
     const names = [...new Set(budgets.map(({ id }) => `“${id}”`))];
     return `${names.length === 1 ? "Budget" : "Budgets"} ${listText(names, names.length)}: ${text}`;
   });

@@ -1,4 +1,3 @@
-import { group } from "d3-array";
 import { callsOf } from "../flow/operations.ts";
 import type { ReadSource } from "../parts/services.ts";
 import { regionOfCampus } from "../places/locations.ts";
@@ -22,7 +21,7 @@ export function readsByDatabase(scenario: Scenario): Map<string, Read[]> {
       .flatMap(callsOf)
       .flatMap(({ to, from }) => (queryKind(scenario, to) === "reads" ? { caller, call: to, from } : [])),
   );
-  return group(reads, ({ call }) => serviceOf(call));
+  return Map.groupBy(reads, ({ call }) => serviceOf(call));
 }
 
 /** What the reads of services mean for a replica, before any fault. */

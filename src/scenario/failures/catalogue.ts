@@ -1,4 +1,3 @@
-import { groups } from "d3-array";
 import { withoutSetZeros } from "../../result/component-id.ts";
 import type { Scenario } from "../scenario.ts";
 import { partsInUse } from "../tested/parts-in-use.ts";
@@ -36,7 +35,7 @@ export function allFailures(scenario: Scenario): Failure[] {
     ...consumerParts(use),
     ...placeParts(scenario),
   ];
-  return groups(parts, ({ group, part, likeness = `=${part}` }) => `${group} ${likeness}`).flatMap(
+  return [...Map.groupBy(parts, ({ group, part, likeness = `=${part}` }) => `${group} ${likeness}`)].flatMap(
     ([, alike]) => {
       const like = [...new Set(alike.map(({ part }) => part))];
       return alike.flatMap(({ modes, targets, likeness: _, subject, ...facts }) =>
@@ -60,7 +59,7 @@ export function allFailures(scenario: Scenario): Failure[] {
 export function surveyedFailures(all: readonly Failure[]): Failure[] {
   const usual = firstOfLike(all.filter(({ mode, isAssumed }) => !isAssumed && SURVEYED_MODES.includes(mode)));
   // The only server of a service or shard counts once, as the larger part. A cell keeps its row, and shares the runs.
-  return groups(usual, ({ group, faults }) => JSON.stringify([faults, group === "cell"])).flatMap(
+  return [...Map.groupBy(usual, ({ group, faults }) => JSON.stringify([faults, group === "cell"]))].flatMap(
     ([, same]) => same.slice(-1),
   );
 }
@@ -101,7 +100,7 @@ const isWithSet = ({ part, set }: Failure, name: string): boolean =>
 export const kindOf = ({ group, like, mode }: Failure): string => `${group}/${like[0]}/${mode}`;
 
 export const firstOfLike = (failures: readonly Failure[]): Failure[] =>
-  groups(failures, kindOf).flatMap(([, alike]) => alike.slice(0, 1));
+  [...Map.groupBy(failures, kindOf)].flatMap(([, alike]) => alike.slice(0, 1));
 
 /** The entries of `faults` for a failure at "20:02" that lasts "1min", or to the end. */
 export const faultsAt = ({ faults }: Pick<Failure, "faults">, at: string, length?: string): WrittenFault[] =>

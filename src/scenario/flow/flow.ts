@@ -8,7 +8,7 @@
  * Both assume that rate limits admit every request; `admitted-load.ts` applies those limits. In names, a *part* is a component, and a *place*
  * is what a request holds there: a thread, worker, connection or consumer. A *set* is a cell with logic servers and a built-in database.
  */
-import { group, maxIndex, range, sum } from "d3-array";
+import { maxIndex, range, sum } from "d3-array";
 import { oncePer } from "../../result/once-per.ts";
 import { serviceKey } from "../../result/service-key.ts";
 import type { Span } from "../../result/span.ts";
@@ -163,7 +163,7 @@ function setLoads(
 }
 
 function serviceLoads(scenario: Scenario, { atServices }: WorkLoads): LoadEstimate["services"] {
-  const byService = group(atServices, ({ service }) => service);
+  const byService = Map.groupBy(atServices, ({ service }) => service);
   return mapByName(scenario.services ?? {}, (name, service) => {
     const { threads, cores = NO_LIMIT } = service;
     const count = serverCount(service, scenario);

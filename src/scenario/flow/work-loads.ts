@@ -9,7 +9,7 @@
  *
  * Calls have no cycles, so one pass adds them up. Queues can close a cycle, so the pass is repeated until the consumers' rates stop growing.
  */
-import { group, sum } from "d3-array";
+import { sum } from "d3-array";
 import { STEPS } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { cachedShare } from "../databases/queries.ts";
@@ -124,7 +124,7 @@ function enabledShares(scenario: Scenario, bound: LoadBound) {
   const actions = activeActions(scenario);
   // An operator may never use a switch, so switches count only for the peak.
   const changes = isPeak ? [...actions, ...(scenario.switches ?? [])] : actions;
-  const bySetting = group(changes, ({ set }): string => set);
+  const bySetting = Map.groupBy(changes, ({ set }): string => set);
   return (key: string, initial = 1): number => {
     const shares = [initial, ...(bySetting.get(`${key}.made`) ?? []).map(({ to }) => Number(to))];
     return isPeak ? Math.max(...shares) : Math.min(...shares);

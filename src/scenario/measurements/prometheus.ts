@@ -1,4 +1,4 @@
-import { group, min, pairs, range, rollups, sort, sum } from "d3-array";
+import { min, pairs, range, rollups, sort, sum } from "d3-array";
 import { kindOfSeries, type SeriesKind } from "./counter.ts";
 import { figureIn, INSTANCE_LABELS, REPLICA_LABELS, withoutScraper } from "./figure.ts";
 import { tryParseJson } from "./json-lines.ts";
@@ -213,7 +213,7 @@ function fromBuckets(buckets: readonly PrometheusSeries[], quantile: number | un
     Object.fromEntries(
       Object.entries(metric).filter(([label]) => label !== "le" && !INSTANCE_LABELS.test(label)),
     );
-  const histograms = group(buckets, (bucket) => JSON.stringify(histogramLabels(bucket)));
+  const histograms = Map.groupBy(buckets, (bucket) => JSON.stringify(histogramLabels(bucket)));
   return [...histograms.values()].map((histogram): PrometheusSeries => {
     const ascending = summedBuckets(histogram);
     const moments = new Set(ascending.flatMap(({ counts }) => [...counts.keys()]));
@@ -228,7 +228,7 @@ function fromBuckets(buckets: readonly PrometheusSeries[], quantile: number | un
 
 /** The buckets of a histogram in the order of their upper ends (`le`), each with the sum of all servers at each moment. */
 function summedBuckets(histogram: readonly PrometheusSeries[]) {
-  const byUpperEnd = group(histogram, ({ metric: { le = "" } = {} }) => le);
+  const byUpperEnd = Map.groupBy(histogram, ({ metric: { le = "" } = {} }) => le);
   const buckets = [...byUpperEnd].map(([le, ofServers]) => ({
     le: le === "+Inf" ? Number.POSITIVE_INFINITY : Number(le),
     counts: new Map(

@@ -1,4 +1,3 @@
-import { group } from "d3-array";
 import type { z } from "zod";
 import { isJsonRecord } from "../../result/resolved.ts";
 import { labSchema } from "../lab/lab-scenario.ts";
@@ -82,7 +81,7 @@ export const factsOf = ({ type, meaning, gala, neutral }: Key): string =>
 /** Of keys whose paths name a kind at `depth`, those that all kinds have alike. */
 export function sharedKeys<K extends Key>(keys: readonly K[], depth: number): K[] {
   const kinds = new Set(keys.map(({ path }) => path[depth]));
-  const alike = group(keys, (key) => `${key.path.slice(depth + 1).join(".")} ${factsOf(key)}`);
+  const alike = Map.groupBy(keys, (key) => `${key.path.slice(depth + 1).join(".")} ${factsOf(key)}`);
   return [...alike.values()].flatMap((same) => (same.length === kinds.size ? same : []));
 }
 

@@ -1,4 +1,3 @@
-import { group } from "d3-array";
 import { nearest } from "../../result/text/nearest.ts";
 import { wrapped } from "../../result/text/terminal-text.ts";
 import { hasWord, OTHER_WORDS, type OtherWord } from "../hints/other-words.ts";
@@ -29,7 +28,7 @@ export function keysText(place: string): KeysText {
   const rows = otherWordsFor(place, keys);
   const notes = rows.flatMap((row) => (row.place === undefined ? (row.note ?? []) : []));
   const [why] = notes;
-  const ours = [...group(rows, (row) => row.place)].flatMap(([at, same]) => {
+  const ours = [...Map.groupBy(rows, (row) => row.place)].flatMap(([at, same]) => {
     if (at === undefined) return [];
     const note = same.findLast((row) => row.note !== undefined)?.note ?? `for "${place}", see these keys`;
     const heading = wrapped(`${note.charAt(0).toUpperCase()}${note.slice(1)}.`, 78);
@@ -84,7 +83,7 @@ function placeText(place: string, keys: readonly Key[]): KeysText {
 function onceEach(keys: readonly Key[], details: (key: Key) => string[] = () => []): string[] {
   const isKind = (part: string) => part.includes("=");
   const withoutKinds = ({ path }: Key) => keyName(path.filter((part) => !isKind(part)));
-  return [...group(keys, (key) => `${withoutKinds(key)} ${factsOf(key)}`).values()].flatMap((same) => {
+  return [...Map.groupBy(keys, (key) => `${withoutKinds(key)} ${factsOf(key)}`).values()].flatMap((same) => {
     const [key] = same as [Key];
     if (same.length === 1) return [...keyText(keyName(key.path), key), ...details(key)];
     const kinds = new Set(same.map(({ path }) => path.findLast(isKind)?.split("=")[1]));
@@ -137,7 +136,7 @@ const wordsIn = (text: string): string[] =>
 
 /** The keys directly at a place with their meaning, and the names of deeper keys. Keys that all kinds share are listed once. */
 function membersText(found: readonly FoundKey[]): string[] {
-  const members = [...group(found, ({ path, depth }) => path[depth] ?? "")];
+  const members = [...Map.groupBy(found, ({ path, depth }) => path[depth] ?? "")];
   const isOfKinds = members.every(([name]) => name.includes("="));
   const shared = isOfKinds ? sharedKeys(found, found[0]?.depth ?? 0) : [];
   const common = members[0]?.[1].filter((key) => shared.includes(key)) ?? [];

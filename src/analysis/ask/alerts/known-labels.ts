@@ -1,4 +1,3 @@
-import { group } from "d3-array";
 import { isJsonRecord, scenarioValue } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
 import { stepsOf } from "../../../result/steps.ts";
@@ -69,7 +68,7 @@ export class KnownLabels {
     const matchers: Matcher[] = [];
     const assumed: Matcher[] = [];
     let { reporters } = this;
-    for (const [label, own] of group(written, (matcher) => matcher.label)) {
+    for (const [label, own] of Map.groupBy(written, (matcher) => matcher.label)) {
       const role = this.roleOf(label);
       const names = role === undefined ? [] : namesThatPass(namesOf(this.reporters, role), own);
       if (label === "le") matchers.push(this.buckets(own));

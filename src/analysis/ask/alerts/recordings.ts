@@ -1,4 +1,3 @@
-import { group } from "d3-array";
 import { passes, type Selector } from "./promql.ts";
 import { CannotJudge } from "./reasons.ts";
 import type { Rule } from "./rules.ts";
@@ -8,7 +7,7 @@ export class Recordings {
   private readonly byName: ReadonlyMap<string | undefined, readonly Rule[]>;
 
   constructor(rules: readonly Rule[]) {
-    this.byName = group(rules, ({ record }) => record);
+    this.byName = Map.groupBy(rules, ({ record }) => record);
   }
 
   has({ name }: Selector): boolean {

@@ -1,4 +1,3 @@
-import { groups } from "d3-array";
 import { allDigitsText, durationText, percentText } from "../../../result/number-text.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import type { Result } from "../../../result/result.ts";
@@ -225,7 +224,7 @@ function forAllCallers(
   }
   if (changes.length === 0) return [];
   const textWithoutCallers = ({ what }: CallerChange) => changeText({ what: what("") });
-  const edits = groups(changes, textWithoutCallers).map(([, sameChanges]) => {
+  const edits = [...Map.groupBy(changes, textWithoutCallers)].map(([, sameChanges]) => {
     const callers = sameChanges.map(({ caller }) => caller);
     return (sameChanges[0] as CallerChange).what(listText(callers, callers.length));
   });

@@ -1,4 +1,4 @@
-import { group, max, min } from "d3-array";
+import { max, min } from "d3-array";
 import { RECOVERY_MS, windowsOf, windowsWithLosses } from "../../../result/derived/loss-windows.ts";
 import { actsOn, hasTrait, takesCampuses } from "../../../result/fault-traits.ts";
 import type { Result } from "../../../result/result.ts";
@@ -164,7 +164,7 @@ export function whollyHit(scenario: Scenario, result: Result): ReadonlyMap<strin
   const whole = faultsOfLosses(scenario, result).filter(
     (fault) => isWhole(fault, scenario) && !takesCampuses(fault.kind) && !failsNowAndThen(fault),
   );
-  const byPart = group(whole, (fault) => faultTarget(fault).part);
+  const byPart = Map.groupBy(whole, (fault) => faultTarget(fault).part);
   // A slow database has replicas already, and lacks capacity.
   const ofDatabases = scenario.faults.filter(
     (fault) => actsOn(fault, "setDatabase") && !hasTrait(fault, "slows setDatabase"),

@@ -1,5 +1,5 @@
 /** The suspects of a search for causes. Each function lists one kind; `../../causes/suspect-stages.ts` has their order. */
-import { group, min } from "d3-array";
+import { min } from "d3-array";
 import { isHiddenLimit } from "../../../findings/run/shortage.ts";
 import { lateQueues } from "../../../result/derived/late-messages.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
@@ -89,7 +89,7 @@ export function faultsUnderSuspicion(
   const acting = faults
     .map((fault, place) => ({ fault, place }))
     .filter(({ fault }) => actsBefore(fault, toMs));
-  const faultGroups = group(acting, ({ fault }) =>
+  const faultGroups = Map.groupBy(acting, ({ fault }) =>
     JSON.stringify([fault.name ?? fault.kind, fault.at, fault.for]),
   );
   return [...faultGroups.values()].map((members) => {
@@ -296,7 +296,7 @@ export function replicasUnderSuspicion(
       })),
     ),
   ].filter(({ limit }) => limit !== undefined);
-  return [...group(limits, ({ owner }) => owner)].map(([owner, replicas]) =>
+  return [...Map.groupBy(limits, ({ owner }) => owner)].map(([owner, replicas]) =>
     suspectOf(
       `the limit of ${rateText(min(replicas, ({ limit }) => limit) ?? 0)} on the writes that a replica of ${owner} applies`,
       replicas.map(({ key }) => `${key}.applyRate=null`),

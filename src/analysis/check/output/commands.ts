@@ -1,4 +1,3 @@
-import { groups } from "d3-array";
 import { gateCommands } from "../../../result/text/gate-text.ts";
 import { listText } from "../../../result/text/listed.ts";
 import { runAmongText, seedOptionText } from "../../../result/text/seed-text.ts";
@@ -13,7 +12,7 @@ interface LabelledCommand {
 /** The commands that reproduce each budget and failure that has not passed, and that search for causes. */
 export function commandsAfterCheck({ verdicts, failures, seeds }: CheckedScenario): LabelledCommand[] {
   const unmet = worstFirst(verdicts).filter(({ verdict }) => verdict !== "pass");
-  const ofBudgets = groups(unmet, ({ seen, replay }) => seen?.replay ?? replay).flatMap(
+  const ofBudgets = [...Map.groupBy(unmet, ({ seen, replay }) => seen?.replay ?? replay)].flatMap(
     ([command, budgets], i) => {
       if (command === null) return [];
       const seen = budgets.find((judged) => judged.seen !== undefined)?.seen;

@@ -1,4 +1,3 @@
-import { group } from "d3-array";
 import { basename } from "pathe";
 import { measuredFilesIn, pathFrom } from "../../../scenario/edit/inherited.ts";
 import { childOf } from "../../../scenario/read/located.ts";
@@ -55,7 +54,7 @@ export async function systemInFiles(
   const main = mains.find(({ text }) => namesIn(text) !== undefined) ?? mains[0] ?? candidates[0] ?? all[0];
   if (main === undefined) return undefined;
   // A browser does not say in which folders the files were. One file never stands for two paths.
-  const paths = group(new Set(neededPaths(main, main.name, all)), (path) => basename(path));
+  const paths = Map.groupBy(new Set(neededPaths(main, main.name, all)), (path) => basename(path));
   const pathOf = (name: string): string => {
     const [path = name, ...others] = paths.get(name) ?? [];
     return others.length === 0 ? path : name;

@@ -1,4 +1,3 @@
-import { groups } from "d3-array";
 import { byId, html, nothing, render, repeat, type TemplateResult } from "./dom.ts";
 import { allKeptWork, deleteWork, keptWork, type Work } from "./kept-work.ts";
 import type { Session } from "./session.ts";
@@ -105,7 +104,7 @@ export class StartDialog {
       html`<li><button type="button" title=${system.about} @click=${() => this.choose(system)}>${system.name}</button></li>`;
     const featured = this.systems.filter(({ group }) => group === undefined);
     const others = this.systems.filter(({ group }) => group !== undefined);
-    const lists = groups(others, ({ group }) => group).map(
+    const lists = [...Map.groupBy(others, ({ group }) => group)].map(
       ([group, own]) => html`<div><h3>${group}</h3><ul>${own.map(item)}</ul></div>`,
     );
     return html`<div class="featured">${featured.map(card)}</div><div class="examples">${lists}</div>`;

@@ -1,4 +1,3 @@
-import { groups } from "d3-array";
 import { busiestMs } from "../../../../analysis/experiment/peaks.ts";
 import { BUILT_IN_DATABASE } from "../../../../report/map/parts.ts";
 import { mapId } from "../../../../result/component-id.ts";
@@ -42,7 +41,7 @@ export function breakSections({ scenario }: ValidDraft, id: string, chosen: Chos
     // The first shard stands for the others, which would fill the panel.
     (failure) => failure.owner === owner && !failure.isLaterShard,
   );
-  const ofFailures = groups(failures, ({ title }) => title).map(([title, modes]) => ({
+  const ofFailures = [...Map.groupBy(failures, ({ title }) => title)].map(([title, modes]) => ({
     title,
     buttons: modes.map(
       (failure): Button => ({
