@@ -215,7 +215,7 @@ function explain(message: string, words: readonly string[], commands: readonly C
 }
 
 function unknownArgumentText(name: string, words: readonly string[], validWords: readonly string[]): string {
-  const option = words.find((word) => new RegExp(`^--?${escaped(name)}(?:=|$)`).test(word));
+  const option = words.find((word) => new RegExp(`^--?${RegExp.escape(name)}(?:=|$)`).test(word));
   return option === undefined
     ? `unexpected argument "${name}"`
     : unknownWordText("option", option.split("=")[0] ?? option, validWords);
@@ -246,8 +246,4 @@ function optionsOf(command: Command): string[] {
   const declared: Argv = command.declare(yargs().detectLocale(false));
   const { key } = (declared as unknown as { getOptions(): { key: object } }).getOptions();
   return [...new Set([...Object.keys(key), ...COMMON])];
-}
-
-function escaped(text: string): string {
-  return text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
 }

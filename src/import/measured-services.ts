@@ -123,7 +123,7 @@ function closingCalls(calls: readonly MeasuredCalls[]): MeasuredCalls[] {
   };
   const closing: MeasuredCalls[] = [];
   // The most frequent calls are added first, so a cycle is closed by its rarest call.
-  for (const call of [...calls].sort((a, b) => b.count - a.count)) {
+  for (const call of calls.toSorted((a, b) => b.count - a.count)) {
     const { from = "", to } = call;
     if (leadsTo(to, from)) closing.push(call);
     else callees.getOrInsert(from, []).push(to);

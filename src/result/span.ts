@@ -7,7 +7,7 @@ export interface Span {
 /** The times covered by any of the spans: in order, without overlaps. */
 export function mergedSpans(spans: readonly Span[]): Span[] {
   const all: Span[] = [];
-  for (const span of [...spans].sort((a, b) => a.fromMs - b.fromMs)) {
+  for (const span of spans.toSorted((a, b) => a.fromMs - b.fromMs)) {
     const last = all.at(-1);
     if (last !== undefined && span.fromMs <= last.toMs)
       all[all.length - 1] = { ...last, toMs: Math.max(last.toMs, span.toMs) };

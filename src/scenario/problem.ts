@@ -67,7 +67,7 @@ export function sortProblems(problems: readonly Problem[], files: readonly strin
     const at = files.indexOf(problem.file);
     return at < 0 ? files.length : at;
   };
-  return [...problems].sort(
+  return problems.toSorted(
     (a, b) => rank(a) - rank(b) || (a.line ?? 0) - (b.line ?? 0) || (a.column ?? 0) - (b.column ?? 0),
   );
 }
@@ -90,10 +90,10 @@ export function firstOfEach(problems: readonly Problem[]): Problem[] {
     .map(({ problem, kind, number }) =>
       withOmittedCount(problem, number < ALIKE_MAX ? 0 : (counts.get(kind) ?? 0) - number),
     );
-  const [last, ...others] = reported.slice(0, REPORTED_MAX).reverse();
-  return last === undefined
-    ? []
-    : [...others.reverse(), withOmittedCount(last, (last.more ?? 0) + reported.length - others.length - 1)];
+  const shown = reported.slice(0, REPORTED_MAX);
+  const last = shown.at(-1);
+  if (last === undefined) return [];
+  return shown.with(-1, withOmittedCount(last, (last.more ?? 0) + reported.length - shown.length));
 }
 
 function withOmittedCount(problem: Problem, more: number): Problem {

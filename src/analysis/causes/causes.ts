@@ -74,7 +74,7 @@ async function suspectsTogether(
 /** Caches the outcome of each group. */
 function cached(probe: Probe): Probe {
   const outcomes = new Map<string, ReadonlySet<string>>();
-  const nameOf = (without: Indexes) => [...without].sort((a, b) => a - b).join();
+  const nameOf = (without: Indexes) => without.toSorted((a, b) => a - b).join();
   return async (groups) => {
     const fresh = groups.filter(
       (without, i) =>

@@ -62,7 +62,7 @@ function shareWhere(deviations: readonly number[], value: number): number {
 function withShare({ distributions, sums }: Learned, share: number): Distributions {
   const changed = new Map<RequestTime, Lognormal>(distributions);
   for (const times of sums) {
-    const [first, ...others] = [...times].sort((a, b) => rankOf(a) - rankOf(b));
+    const [first, ...others] = times.toSorted((a, b) => rankOf(a) - rankOf(b));
     const whole = times.reduce((sum, time) => sum + (distributions.get(time)?.median ?? 0), 0);
     const rest = others.reduce((sum, time) => sum + (distributions.get(time)?.median ?? 0), 0);
     for (const time of times) {

@@ -73,7 +73,7 @@ export function scenarioChanges(before: ResolvedScenario, after: ResolvedScenari
   const isWhole = (path: string) => saidA.get(path) !== saidB.get(path);
   const a = leaves(withWrittenServices(before.resolved), isWhole);
   const b = leaves(withWrittenServices(after.resolved), isWhole);
-  const paths = [...b.keys(), ...[...a.keys()].filter((path) => !b.has(path))];
+  const paths = [...new Set(b.keys()).union(a)];
   // An empty list is not a difference of its own, because the members of the other side are listed.
   const isNothing = (path: string) => {
     const only = a.has(path) && b.has(path) ? undefined : (a.get(path) ?? b.get(path));

@@ -50,7 +50,7 @@ export function measuredSentence({ figures, file, close }: MeasuredRun): string 
 /** The figures in the order of the file; if there are too many, the figures with the largest errors. */
 export function worstOf({ figures }: MeasuredRun, most: number): readonly MeasuredFigure[] {
   if (figures.length <= most) return figures;
-  return [...figures].sort((a, b) => a.closeShare - b.closeShare).slice(0, most);
+  return figures.toSorted((a, b) => a.closeShare - b.closeShare).slice(0, most);
 }
 
 /** "+10 %" if the measured value is 10 % higher than the simulated value. */

@@ -358,12 +358,9 @@ export const pairText = (name: string): string =>
 /** The setting with this key, and the name in place of `*`. */
 export function sizeAt(path: string): { size: Size; name: string } | undefined {
   for (const size of PART_KINDS.flatMap(({ larger }) => larger)) {
-    const [before = "", ...after] = size.keys[0].split("*");
-    const pattern = [before, ...after].map(escaped).join("(.+?)");
+    const pattern = size.keys[0].split("*").map(RegExp.escape).join("(.+?)");
     const found = new RegExp(`^${pattern}$`).exec(path.replace(/^databases\./, "services."));
     if (found !== null) return { size, name: callId(...found.slice(1)) };
   }
   return undefined;
 }
-
-const escaped = (text: string): string => text.replace(/[.]/g, "\\.");

@@ -42,7 +42,7 @@ export function amountText(amount: number): string {
 /** "Costs 96,760 EUR/month, including 48,000 for 12 sets" */
 export function billLines(bill: Bill | undefined, isMaximum = false): string[] {
   if (bill === undefined) return [];
-  const [dearest] = [...bill.items].sort((a, b) => b.total - a.total);
+  const [dearest] = bill.items.toSorted((a, b) => b.total - a.total);
   const most =
     dearest === undefined || bill.items.length === 1
       ? ""

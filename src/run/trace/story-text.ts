@@ -42,7 +42,7 @@ const placeText = ({ where }: Hop): string =>
 
 /** Sorts hops by time, because some are recorded before earlier ones. */
 function inOrder(hops: readonly Hop[]): Hop[] {
-  return [...hops].sort((a, b) => a.fromMs - b.fromMs || a.toMs - b.toMs);
+  return hops.toSorted((a, b) => a.fromMs - b.fromMs || a.toMs - b.toMs);
 }
 
 /** Duration of a hop, rounded to the microsecond; "" if that is 0. */

@@ -209,11 +209,9 @@ function withRoutes(tree: LocatedMap): LocatedMap {
   const routes = pairsOf(tree).flatMap(([a, b]) => {
     const direct = joining(a, b);
     if (direct.length === 0) return [];
-    const via: string[] = [];
-    for (const id of regions) {
-      if (via.length === DETOURS_MAX) break;
-      if (id !== a && id !== b && joining(a, id).length * joining(id, b).length > 0) via.push(id);
-    }
+    const isDetour = (id: string) =>
+      id !== a && id !== b && joining(a, id).length * joining(id, b).length > 0;
+    const via = regions.values().filter(isDetour).take(DETOURS_MAX).toArray();
     return [{ id: `${a}-${b}`, between: [a, b], lines: direct, via }];
   });
   return withMember(tree, "routes", routes);

@@ -134,7 +134,7 @@ function withoutPeriodEnds(rows: readonly TableRow[], index: number): readonly T
     ends.add(end);
   }
   // Summer time gives a file two zones.
-  const arePeriods = ends.size > 2 || (ends.size === 2 && [...ends].some((end) => starts.has(end)));
+  const arePeriods = ends.size > 2 || (ends.size === 2 && !ends.isDisjointFrom(starts));
   if (!arePeriods || ends.size < starts.size) return rows;
   return rows.map((row) => withCell(row, index, (row.cells[index] ?? "").replace(PERIOD, "$1")));
 }

@@ -54,7 +54,7 @@ function openFile(
     const problem = yield* textParts(chunks(), filesRead.partBytes, encoding);
     if (problem !== undefined) yield { problem: { ...fileProblem(file, ""), ...problem } };
   };
-  const [first, second] = firstTwo(parts());
+  const [first, second] = parts().take(2);
   if (first === undefined || (second === undefined && "text" in first && first.text.trim() === ""))
     return { problem: fileProblem(file, "is empty") };
   if ("problem" in first) return first;
@@ -75,12 +75,6 @@ function openFile(
       return text;
     },
   };
-}
-
-function firstTwo<T>(items: Iterable<T>): T[] {
-  const found: T[] = [];
-  for (const item of items) if (found.push(item) === 2) break;
-  return found;
 }
 
 function tooLongProblem(file: string, sizeMax: number): Problem {

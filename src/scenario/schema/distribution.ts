@@ -321,7 +321,7 @@ interface WrongBucket {
  * starts at 0. Counts that never fall are cumulative, as monitoring exports them. Otherwise each count is that of its bucket alone.
  */
 function quantilesOf(buckets: readonly Bucket[]): readonly Point[] | WrongBucket {
-  const sorted = [...buckets].sort((a, b) => a.le - b.le);
+  const sorted = buckets.toSorted((a, b) => a.le - b.le);
   const duplicate = sorted.find(({ le }, i) => le === sorted[i - 1]?.le);
   if (duplicate !== undefined)
     return {
@@ -342,7 +342,7 @@ function quantilesOf(buckets: readonly Bucket[]): readonly Point[] | WrongBucket
     else if (!isNoise(bucket.count, sum)) sum = bucket.count;
     return { bucket, sum };
   });
-  const [last, before] = [...cumulative].reverse();
+  const [last, before] = cumulative.toReversed();
   if (last === undefined || sum === 0)
     return {
       bucket: buckets[0] as Bucket,

@@ -8,9 +8,8 @@ type Content = "system" | "rehearse";
 /** The part of a link behind "#". It contains no "=", which programs for mail and chat may break. */
 export async function linkHash(text: string, content: Content = "system"): Promise<string> {
   const stream = new Blob([text]).stream().pipeThrough(new CompressionStream("deflate-raw"));
-  const packed = new Uint8Array(await new Response(stream).arrayBuffer());
-  const code = btoa(Array.from(packed, (byte) => String.fromCharCode(byte)).join(""));
-  return `#${content}/${code.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
+  const packed = await new Response(stream).bytes();
+  return `#${content}/${packed.toBase64({ alphabet: "base64url", omitPadding: true })}`;
 }
 
 /** What a link holds; undefined if the address is no such link. Rejects if the link is damaged. */
@@ -19,6 +18,6 @@ export async function readLink(
 ): Promise<{ content: Content; system: SharedSystem } | undefined> {
   const [, content, code] = /^#(system|rehearse)\/([\w-]*)/.exec(hash) ?? [];
   if (code === undefined) return undefined;
-  const text = await decompressed(code.replaceAll("-", "+").replaceAll("_", "/"), "deflate-raw");
+  const text = await decompressed(Uint8Array.fromBase64(code, { alphabet: "base64url" }), "deflate-raw");
   return { content: content as Content, system: sharedSystem(text) };
 }
