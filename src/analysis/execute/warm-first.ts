@@ -135,18 +135,11 @@ class TaskList {
 
   /** Resolves to the task's outcome once a thread has performed it, or to no outcome with the option `forget`. */
   private enqueue(task: Task, i: number, waiting: WaitingTask[]): Promise<TaskOutcome[]> {
-    return new Promise((resolve, reject) => {
-      waiting.push({
-        perform: async (executor, onProgress) => {
-          try {
-            const outcome = await this.outcomeOf(task, i, executor, onProgress);
-            resolve(this.options.forget === true ? [] : [outcome]);
-          } catch (error) {
-            reject(error);
-          }
-        },
-      });
+    const { promise, resolve, reject } = Promise.withResolvers<TaskOutcome>();
+    waiting.push({
+      perform: (executor, onProgress) => this.outcomeOf(task, i, executor, onProgress).then(resolve, reject),
     });
+    return promise.then((outcome) => (this.options.forget === true ? [] : [outcome]));
   }
 
   private async outcomeOf(

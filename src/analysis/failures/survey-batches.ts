@@ -66,11 +66,9 @@ export async function forEachBatch(
 export async function withTicks<Value>(work: Promise<Value>, tick: () => Promise<void>): Promise<Value> {
   const ended = Promise.allSettled([work]);
   for (;;) {
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const second = new Promise<"second">((resolve) => {
-      timer = setTimeout(resolve, 1000, "second");
-    });
-    const first = await Promise.race([ended, second]);
+    const second = Promise.withResolvers<"second">();
+    const timer = setTimeout(second.resolve, 1000, "second");
+    const first = await Promise.race([ended, second.promise]);
     clearTimeout(timer);
     if (first !== "second") return work;
     await tick();

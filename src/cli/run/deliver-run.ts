@@ -31,9 +31,8 @@ export async function writeRun(
       return backend.renderReport(read(), { ...extras, ...measured }, () => signal.aborted);
     });
   const reporter = reportBeside();
-  const stopped = new Promise<never>((_, reject) => {
-    signal.addEventListener("abort", () => reject(new Interrupted()), { once: true });
-  });
+  const { promise: stopped, reject } = Promise.withResolvers<never>();
+  signal.addEventListener("abort", () => reject(new Interrupted()), { once: true });
   // This prevents an unhandled rejection after the report is done.
   stopped.catch(() => {});
   try {

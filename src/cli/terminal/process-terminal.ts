@@ -53,18 +53,11 @@ function streamOutput(stream: NodeJS.WriteStream, failed: (why: string) => void)
       // Terminals of containers and of `script` report 0 until their size is set.
       return stream.columns || 80;
     },
-    write: (text) =>
-      new Promise((resolve, reject) => {
-        stream.write(text, (error) => {
-          try {
-            // It is no error if the reader, such as `| head`, or the terminal was closed.
-            if (error != null && !isReaderClosed(error, stream.isTTY)) failed(error.message);
-            resolve();
-          } catch (problem) {
-            reject(problem);
-          }
-        });
-      }),
+    async write(text) {
+      const error = await new Promise<Error | null | undefined>((resolve) => stream.write(text, resolve));
+      // It is no error if the reader, such as `| head`, or the terminal was closed.
+      if (error != null && !isReaderClosed(error, stream.isTTY)) failed(error.message);
+    },
   };
 }
 

@@ -27,6 +27,7 @@ import { LabSettling } from "../../run/settling/settling.ts";
 import type { LabScenario } from "../../scenario/lab/lab-scenario.ts";
 import { recordOf } from "../../scenario/write/canonical.ts";
 import { tQuantile } from "../../stats/student.ts";
+import { letSignalsIn } from "../advance.ts";
 import { LabAdviceTally, noWarmup } from "./lab-advice.ts";
 import { labBudgets, labStandardFigures } from "./lab-observe.ts";
 import { LabTallies, type LabTally, momentOf } from "./lab-tally.ts";
@@ -266,10 +267,6 @@ function rounded({ estimate, standardError, low, high, n }: LabEstimate): LabEst
     high: figure(high),
     n,
   };
-}
-
-function letSignalsIn(): Promise<void> {
-  return new Promise((resolve) => setImmediate(resolve));
 }
 
 /** First width of the windows [ms]; it grows with the run. */

@@ -1,4 +1,5 @@
 import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -120,23 +121,16 @@ export class Promtool {
     }
   }
 
-  private run(args: readonly string[], cwd: string): Promise<{ code: number; text: string }> {
-    return new Promise((resolve, reject) => {
-      const child = spawn("promtool", args, {
-        cwd,
-        stdio: ["ignore", "pipe", "pipe"],
-        ...(this.signal === undefined ? {} : { signal: this.signal }),
-      });
-      const parts: string[] = [];
-      for (const stream of [child.stdout, child.stderr])
-        stream.setEncoding("utf8").on("data", (part: string) => parts.push(part));
-      child.on("error", (error: NodeJS.ErrnoException) =>
-        reject(
-          error.code === "ENOENT" ? new InputError(MISSING) : this.signal?.aborted ? new Stopped() : error,
-        ),
-      );
-      child.on("close", (code) => resolve({ code: code ?? 1, text: parts.join("") }));
+  private async run(args: readonly string[], cwd: string): Promise<{ code: number; text: string }> {
+    const child = spawn("promtool", args, { cwd, stdio: ["ignore", "pipe", "pipe"], signal: this.signal });
+    const parts: string[] = [];
+    for (const stream of [child.stdout, child.stderr])
+      stream.setEncoding("utf8").on("data", (part: string) => parts.push(part));
+    const [code] = await once(child, "close").catch((error: NodeJS.ErrnoException) => {
+      if (error.code === "ENOENT") throw new InputError(MISSING);
+      throw this.signal?.aborted ? new Stopped() : error;
     });
+    return { code: code ?? 1, text: parts.join("") };
   }
 }
 
