@@ -1,3 +1,4 @@
+import { bisect } from "../result/bisect.ts";
 import {
   type ClusterLimit,
   clusterLimits,
@@ -59,11 +60,5 @@ const LOAD_PRECISION = 1e-4;
 /** The least load that is too much, by bisection; undefined if there is none. */
 function leastLoad(isTooMuch: (load: number) => boolean): number | undefined {
   if (!isTooMuch(LOAD_MAX)) return undefined;
-  let [low, high] = [0, LOAD_MAX];
-  while (high - low > LOAD_PRECISION) {
-    const middle = (low + high) / 2;
-    if (isTooMuch(middle)) high = middle;
-    else low = middle;
-  }
-  return high;
+  return bisect({ fails: 0, holds: LOAD_MAX }, isTooMuch, { precision: LOAD_PRECISION });
 }

@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import { compileDistribution } from "../kernel/compile-distribution.ts";
+import { bisect } from "../result/bisect.ts";
 import type { Scenario } from "./scenario.ts";
 
 export const NETWORK_TYPES = ["wifi", "4g", "3g", "2g"] as const;
@@ -29,14 +30,9 @@ export function networkQuantileMs(networks: Networks, quantile: number): number 
       ({ users, distribution, lost, retransmit }) =>
         users * ((1 - lost) * distribution.cdf(ms) + lost * distribution.cdf(ms - retransmit)),
     );
-  let low = 0;
-  let high = 60_000;
-  while (high - low > 1) {
-    const middle = (low + high) / 2;
-    if (usersWithin(middle) < quantile * allUsers) low = middle;
-    else high = middle;
-  }
-  return high;
+  return bisect({ fails: 0, holds: 60_000 }, (ms) => usersWithin(ms) >= quantile * allUsers, {
+    precision: 1,
+  });
 }
 
 /** The mean round trip in the users' networks [ms]. */

@@ -1,4 +1,6 @@
 /** A quantile of the histograms of several runs, and its bounds. */
+
+import { bisect } from "../../result/bisect.ts";
 import type { Observation } from "../../result/figures/figure.ts";
 import { binStart, LogBinSum, positionOf, ZEROS } from "../../stats/log-bins.ts";
 import {
@@ -143,14 +145,7 @@ class Tails {
 
   /** The least position from which `holds` is true, to the precision. */
   private bisect(holds: (place: number) => boolean): number {
-    let low = 0;
-    let high = this.bins;
-    while (high - low > PRECISION) {
-      const middle = (low + high) / 2;
-      if (holds(middle)) high = middle;
-      else low = middle;
-    }
-    return high;
+    return bisect({ fails: 0, holds: this.bins }, holds, { precision: PRECISION });
   }
 
   /** The jackknife's variance of the share above a position, relative to that of independent values. */

@@ -1,4 +1,5 @@
 import { greatest, range, sum } from "d3-array";
+import { bisect } from "../../result/bisect.ts";
 import { tQuantile } from "../../stats/student.ts";
 
 /** A measured value, and the quantities whose weighted sum explains it. */
@@ -135,12 +136,5 @@ function gaussJordan(rows: readonly number[][]): number[] {
 /** The acceptable number that is closest to `target`, by bisection. `start` is acceptable. */
 function furthestAcceptable(start: number, target: number, isAcceptable: (value: number) => boolean): number {
   if (isAcceptable(target)) return target;
-  let accepted = start;
-  let rejected = target;
-  for (let i = 0; i < BISECTIONS; i++) {
-    const middle = (accepted + rejected) / 2;
-    if (isAcceptable(middle)) accepted = middle;
-    else rejected = middle;
-  }
-  return accepted;
+  return bisect({ fails: target, holds: start }, isAcceptable, { halvings: BISECTIONS });
 }

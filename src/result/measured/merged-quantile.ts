@@ -1,3 +1,5 @@
+import { bisect } from "../bisect.ts";
+
 /** The latencies of requests that began in one window: their number, and some quantiles in ascending order. */
 export interface KnownQuantiles {
   readonly answers: number;
@@ -16,17 +18,11 @@ export function mergedQuantile(windows: readonly KnownQuantiles[], quantile: num
   const counted = windows.filter(({ answers }) => answers > 0);
   const own = counted.flatMap(({ known }) => known.find(([at]) => at === quantile)?.[1] ?? []);
   if (own.length < counted.length || own.length === 0) return null;
-  let low = Math.min(...own);
-  let high = Math.max(...own);
+  const ends = { fails: Math.min(...own), holds: Math.max(...own) };
   const answers = counted.reduce((sum, window) => sum + window.answers, 0);
   const above = (ms: number) =>
     counted.reduce((sum, window) => sum + window.answers * shareAbove(window.known, ms), 0) / answers;
-  for (let i = 0; i < HALVINGS && low < high; i++) {
-    const middle = (low + high) / 2;
-    if (above(middle) > 1 - quantile) low = middle;
-    else high = middle;
-  }
-  return high;
+  return bisect(ends, (ms) => above(ms) <= 1 - quantile, { halvings: HALVINGS });
 }
 
 /** The share of latencies above a value, from the two nearest known quantiles. */

@@ -1,4 +1,5 @@
 import { greatestIndex } from "d3-array";
+import { bisect } from "../../result/bisect.ts";
 import type { MeasuredRate } from "./measured-traffic.ts";
 
 /** Maximum number of measured rates of one kind of traffic. They are part of the scenario, and of each result. */
@@ -14,15 +15,10 @@ export function mergeRates(traffic: readonly MeasuredRate[]): readonly MeasuredR
   if (traffic.length <= STRETCHES_MAX) return traffic;
   const whole = withoutHoles(traffic);
   const peak = greatestIndex(whole, ({ rate }) => rate) ?? 0;
-  let low = 0;
-  let high = whole[peak]?.rate ?? 0;
-  for (let i = 0; i < HALVINGS; i++) {
-    const middle = (low + high) / 2;
-    if (endsWithin(whole, middle, peak).length <= STRETCHES_MAX) high = middle;
-    else low = middle;
-  }
+  const areFewLeft = (difference: number) => endsWithin(whole, difference, peak).length <= STRETCHES_MAX;
+  const difference = bisect({ fails: 0, holds: whole[peak]?.rate ?? 0 }, areFewLeft, { halvings: HALVINGS });
   let first = 0;
-  return endsWithin(whole, high, peak).flatMap((end) => {
+  return endsWithin(whole, difference, peak).flatMap((end) => {
     const group = whole.slice(first, end);
     first = end;
     return mergeGroup(group);
