@@ -1,3 +1,5 @@
+import { logGamma } from "../kernel/special-functions.ts";
+
 /** Quantiles by p and df: a verdict asks for the same few hundreds of times. */
 const quantiles = new Map<string, number>();
 
@@ -54,17 +56,4 @@ function incompleteBeta(x: number, a: number, b: number): number {
     if (Math.abs(d * c - 1) < 1e-15) break;
   }
   return (front * h) / a;
-}
-
-/** ln Gamma(x), x > 0: Stirling's series after a shift above 10. */
-function logGamma(x: number): number {
-  let shift = 0;
-  let y = x;
-  while (y < 10) {
-    shift += Math.log(y);
-    y++;
-  }
-  const r = 1 / (y * y);
-  const series = (1 / 12 - r * (1 / 360 - r * (1 / 1260 - r * (1 / 1680)))) / y;
-  return (y - 0.5) * Math.log(y) - y + 0.918_938_533_204_672_8 + series - shift;
 }

@@ -10,7 +10,7 @@ const GROUPS = ["analysis", "web"];
 /** The folders of src, and the folders that each may import. */
 const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   kernel: [],
-  stats: [],
+  stats: ["kernel"],
   result: [],
   findings: ["result"],
   scenario: ["kernel", "result"],
