@@ -2,10 +2,9 @@ import type { DistributionSpec } from "../../kernel/distribution.ts";
 import { memberId } from "../../result/component-id.ts";
 import { withDatabaseMachines } from "../../scenario/databases/machines.ts";
 import { pathOfWork } from "../../scenario/databases/queries.ts";
-import { traverseCalls } from "../../scenario/flow/call-graph.ts";
-import { callsOf, type WorkStep } from "../../scenario/flow/operations.ts";
+import type { WorkStep } from "../../scenario/flow/operations.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { callsOfKinds, kindsOfWork } from "../../scenario/services/work.ts";
+import { kindsCalledBy, kindsOfWork } from "../../scenario/services/work.ts";
 
 type Path = readonly (string | number)[];
 
@@ -38,11 +37,7 @@ export function timesOfRequest(scenario: Scenario, request: string): RequestTime
   const { services = {}, partners = {}, requests = {} } = scenario;
   const own = requests[request]?.does ?? [];
   const kinds = kindsOfWork(services);
-  const { met } = traverseCalls(
-    callsOf(own).map(({ to }) => to),
-    callsOfKinds(services),
-  );
-  const called = [...met].flatMap((name): RequestTime[] => {
+  const called = kindsCalledBy(own, services).flatMap((name): RequestTime[] => {
     const { service, work } = kinds.get(name) ?? {};
     if (service !== undefined && work !== undefined)
       return timesIn(work, pathOfWork(scenario, name), service);

@@ -4,8 +4,7 @@ import { sum } from "d3-array";
 import { hasTrait } from "../../result/fault-traits.ts";
 import type { Span } from "../../result/span.ts";
 import { quietestSetShare } from "../failures/sets.ts";
-import { traverseCalls } from "../flow/call-graph.ts";
-import { callsOf, operationsOf, type WorkStep } from "../flow/operations.ts";
+import { operationsOf, type WorkStep } from "../flow/operations.ts";
 import { begunIn } from "../flow/rates.ts";
 import { withSteadyTraffic } from "../flow/steady.ts";
 import { activeFaults } from "../names.ts";
@@ -13,7 +12,7 @@ import { faultTarget } from "../parts/faults.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { hasNewOrders, reachOf, setsHitBy } from "../services/cells.ts";
 import { hasCells } from "../services/shards.ts";
-import { callsOfKinds, serviceOf } from "../services/work.ts";
+import { kindsCalledBy, serviceOf } from "../services/work.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { WINDOW_SPARE } from "./pools.ts";
 
@@ -86,14 +85,8 @@ function failsSomeCalls(fault: Fault, scenario: Scenario): boolean {
   if (failedShare === 1 && !("servers" in fault && fault.servers !== undefined)) return false;
   if (setsHitBy(fault, scenario).length > 0) return true;
   const { requests = {}, services = {} } = scenario;
-  const calls = Object.values(requests).flatMap(({ does }) =>
-    reachOf(does, scenario).usesCell ? callsOf(does) : [],
-  );
-  const { met } = traverseCalls(
-    calls.map(({ to }) => to),
-    callsOfKinds(services),
-  );
-  return [...met].some((kind) => faultTarget(fault).names.includes(serviceOf(kind)));
+  const work = Object.values(requests).flatMap(({ does }) => (reachOf(does, scenario).usesCell ? does : []));
+  return kindsCalledBy(work, services).some((kind) => faultTarget(fault).names.includes(serviceOf(kind)));
 }
 
 const newOrdersRps = (scenario: Scenario): number =>

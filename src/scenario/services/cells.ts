@@ -8,16 +8,12 @@ import type { Fault, Scenario } from "../scenario.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { partsInUse } from "../tested/parts-in-use.ts";
 import { isInCells } from "./shards.ts";
-import { asksSet, callsOfKinds, kindsOfWork, serviceOf } from "./work.ts";
+import { asksSet, callsOfKinds, kindsCalledBy, kindsOfWork, serviceOf } from "./work.ts";
 
 /** What some work and all its calls can reach: the servers of a cell, the data of a set, a commit there. */
 export function reachOf(work: readonly WorkStep[], { services = {} }: Scenario) {
   const kinds = kindsOfWork(services);
-  const { met } = traverseCalls(
-    callsOf(work).map(({ to }) => to),
-    callsOfKinds(services),
-  );
-  const called = [...met].flatMap((kind) => kinds.get(kind) ?? []);
+  const called = kindsCalledBy(work, services).flatMap((kind) => kinds.get(kind) ?? []);
   const steps = [...work, ...called.flatMap((kind) => kind.work)];
   return {
     usesCell: called.some(({ service }) => isInCells(services[service])),

@@ -201,14 +201,17 @@ export function uncalledServices(scenario: Scenario): string[] {
 /** The service in a call's name: "cards" for "cards/visa". */
 export const serviceOf = ownerOf;
 
+/** The kinds of work and partners that some work calls, directly or through further calls. */
+export function kindsCalledBy(work: readonly WorkStep[], services: ServiceSpecs): string[] {
+  const called = callsOf(work).map(({ to }) => to);
+  return [...traverseCalls(called, callsOfKinds(services)).met];
+}
+
 /** The items that some work uses, including the work of the services that it calls. */
 export function itemsOfWork(work: readonly WorkStep[], services: ServiceSpecs): string[] {
   const kinds = kindsOfWork(services);
-  const called = traverseCalls(
-    callsOf(work).map(({ to }) => to),
-    callsOfKinds(services),
-  ).met;
-  const items = [work, ...[...called].map((kind) => kinds.get(kind)?.work ?? [])]
+  const called = kindsCalledBy(work, services);
+  const items = [work, ...called.map((kind) => kinds.get(kind)?.work ?? [])]
     .flatMap(operationsOf)
     .flatMap(({ operation: { take, keep, read, write } }) => [take, keep, read, write])
     .filter((item) => typeof item === "string");

@@ -1,13 +1,12 @@
 import { isDatabase } from "../../../scenario/databases/is-database.ts";
-import { traverseCalls } from "../../../scenario/flow/call-graph.ts";
 import { callsOf, operationsOf, type WorkStep } from "../../../scenario/flow/operations.ts";
 import { meanMs, timesNeeded } from "../../../scenario/flow/times.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { customNamesIn } from "../../../scenario/schema/custom-names.ts";
 import {
   asksSet,
-  callsOfKinds,
   callsOfService,
+  kindsCalledBy,
   kindsOfWork,
   listsOf,
   type ServiceSpec,
@@ -20,17 +19,15 @@ export function isEssential(
   { services = {}, partners = {} }: Pick<Scenario, "services" | "partners">,
 ): boolean {
   const kinds = kindsOfWork(services);
-  const { met } = traverseCalls(
-    callsOf(work).map(({ to }) => to),
-    callsOfKinds(services),
-  );
   const changesData = (steps: readonly WorkStep[]) =>
     operationsOf(steps).some(({ operation: { write, take, keep, publish } }) =>
       [write, take, keep, publish].some((change) => change !== undefined),
     );
   return (
     changesData(work) ||
-    [...met].some((kind) => partners[kind] !== undefined || changesData(kinds.get(kind)?.work ?? []))
+    kindsCalledBy(work, services).some(
+      (kind) => partners[kind] !== undefined || changesData(kinds.get(kind)?.work ?? []),
+    )
   );
 }
 
