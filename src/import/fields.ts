@@ -1,6 +1,7 @@
+import { isJsonRecord } from "../result/resolved.ts";
 import { numberIn } from "./kubernetes-units.ts";
 import { listed } from "./listed.ts";
-import { isPart, type Part } from "./manifests.ts";
+import type { Part } from "./manifests.ts";
 
 /** A field of a manifest that the model does not follow. Its value is never shown, because it may be a secret. */
 export interface LeftOut {
@@ -76,7 +77,7 @@ export class Fields {
   }
 
   private partsOf(key: string, list: unknown): Fields[] {
-    if (!this.seen.has(key) && Array.isArray(list) && list.every(isPart))
+    if (!this.seen.has(key) && Array.isArray(list) && list.every(isJsonRecord))
       this.seen.set(
         key,
         list.map((part) => new Fields(part)),

@@ -1,5 +1,6 @@
 import { basename, dirname, extname, resolve } from "node:path";
 import { type Document, isMap, parseAllDocuments, visit } from "yaml";
+import { isJsonRecord } from "../result/resolved.ts";
 import { InputError } from "../scenario/input-error.ts";
 import { syntaxErrorText } from "../scenario/read/foreign-yaml.ts";
 import { withPlainBlanks } from "../scenario/read/odd-text.ts";
@@ -32,15 +33,12 @@ export type Part = Readonly<Record<string, unknown>>;
 
 /** The part of a manifest at a path; an empty part if there is none. */
 export function partAt(part: Part, ...path: readonly string[]): Part {
-  const found = path.reduce<unknown>((part, key) => (isPart(part) ? part[key] : undefined), part);
-  return isPart(found) ? found : {};
+  const found = path.reduce<unknown>((part, key) => (isJsonRecord(part) ? part[key] : undefined), part);
+  return isJsonRecord(found) ? found : {};
 }
 
 /** The parts in a list of a manifest. */
-export const partsIn = (list: unknown): Part[] => (Array.isArray(list) ? list.filter(isPart) : []);
-
-export const isPart = (value: unknown): value is Part =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
+export const partsIn = (list: unknown): Part[] => (Array.isArray(list) ? list.filter(isJsonRecord) : []);
 
 /**
  * Reads the manifests in a text: YAML with any number of documents, JSON, and lists of manifests. Other documents are skipped.
@@ -96,12 +94,12 @@ function templateAt(document: Document): number | undefined {
 }
 
 function objectsIn(json: unknown, file: string): Manifest[] {
-  if (!isPart(json)) return [];
+  if (!isJsonRecord(json)) return [];
   const { kind, metadata, items, apiVersion } = json;
   if (Array.isArray(items)) return items.flatMap((item) => objectsIn(item, file));
-  if (!kind && apiVersion !== undefined && isPart(metadata))
+  if (!kind && apiVersion !== undefined && isJsonRecord(metadata))
     throw new InputError(`${file}: ${String(metadata.name)} has no kind, such as Deployment`);
-  if (typeof kind !== "string" || !isPart(metadata) || typeof metadata.name !== "string") return [];
+  if (typeof kind !== "string" || !isJsonRecord(metadata) || typeof metadata.name !== "string") return [];
   const { name, namespace, labels, annotations, creationTimestamp } = metadata;
   const [owner] = partsIn(metadata.ownerReferences);
   return [
@@ -124,7 +122,7 @@ function objectsIn(json: unknown, file: string): Manifest[] {
 
 /** The labels in a map. */
 export function wordsIn(labels: unknown): Record<string, string> {
-  return isPart(labels)
+  return isJsonRecord(labels)
     ? Object.fromEntries(Object.entries(labels).map(([label, word]) => [label, String(word)]))
     : {};
 }

@@ -1,5 +1,6 @@
+import { isJsonRecord } from "../result/resolved.ts";
 import { numberIn } from "./kubernetes-units.ts";
-import { isPart, type Manifest, type Part, partAt, partsIn, podSpecOf, wordsIn } from "./manifests.ts";
+import { type Manifest, type Part, partAt, partsIn, podSpecOf, wordsIn } from "./manifests.ts";
 import { withoutSuffix } from "./processors.ts";
 
 /** Pods that Kubernetes starts from one template: those of a Deployment, a StatefulSet, a DaemonSet, a Rollout or the like. */
@@ -46,7 +47,7 @@ export function podGroupsIn(manifests: readonly Manifest[]): PodGroup[] {
 
 /** Whether labels match a label selector of Kubernetes. An empty selector matches all labels, and a missing one matches none. */
 export function isSelected(labels: PodGroup["labels"], selector: unknown): boolean {
-  if (!isPart(selector)) return false;
+  if (!isJsonRecord(selector)) return false;
   const hasLabels = Object.entries(wordsIn(selector.matchLabels)).every(
     ([key, word]) => labels[key] === word,
   );

@@ -1,18 +1,16 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import { estimateLoad, inPlaces } from "../flow/flow.ts";
-import { ALLOWED_LAG, isBuiltIn, PARTITIONS_MAX, queueCount, queuesByName } from "../parts/queues.ts";
+import { definedQueues } from "../flow/work-loads.ts";
+import { ALLOWED_LAG, PARTITIONS_MAX, queueCount, queuesByName } from "../parts/queues.ts";
 import type { Scenario } from "../scenario.ts";
 import { callsOfService, serverCount } from "../services/work.ts";
 import { duration, NO_LIMIT } from "../units/unit.ts";
 import { type KindOfNote, type WeighedNote, worstFirst } from "./kind-of-note.ts";
 
-const customQueues = ({ queues }: Scenario) =>
-  [...queuesByName(queues)].filter(([name, spec]) => !isBuiltIn(name, spec));
-
 /** Notes on the total number of consumers, because `consumers` is per set, but dashboards show totals. */
 export function notesOnConsumersInSets(scenario: Scenario): KindOfNote {
-  const notes = customQueues(scenario).flatMap(([name, spec]): WeighedNote[] => {
+  const notes = definedQueues(scenario).flatMap(([name, spec]): WeighedNote[] => {
     const { consumers } = spec;
     const count = queueCount(spec, scenario);
     const text = `queues.${name}: ${countText(consumers)} consumers in each of ${countText(count)} sets, ${countText(consumers * count)} in all. For ${countText(consumers)} in all, set queues.${name}.consumers={all: ${consumers}}`;
@@ -24,7 +22,7 @@ export function notesOnConsumersInSets(scenario: Scenario): KindOfNote {
 /** Warnings on consumers that have no partition to read, and on batches whose messages are late before the batch is done. */
 export function notesOnQueues(scenario: Scenario): KindOfNote[] {
   const { queues } = scenario;
-  const custom = customQueues(scenario);
+  const custom = definedQueues(scenario);
   const withoutPartition = custom.flatMap(([name, { consumers }]): WeighedNote[] => {
     const set = (queues as unknown as Readonly<Record<string, { consumers: number | { all: number } }>>)[name]
       ?.consumers;
@@ -82,7 +80,7 @@ export function notesOnConsumersApart(scenario: Scenario): string[] {
       ? []
       : [{ name, cores: service.cores * serverCount(service, scenario) }],
   );
-  const apart = customQueues(scenario).filter(([, spec]) => spec.calls === undefined);
+  const apart = definedQueues(scenario).filter(([, spec]) => spec.calls === undefined);
   if (called.length === 0 || apart.length === 0) return [];
   const { queues: parts } = estimateLoad(scenario);
   return apart.flatMap(([name]) => {

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { isJsonRecord } from "../../result/resolved.ts";
 import { addProblem } from "../problem.ts";
 import { leaf, type Meta, quantityJsonSchema, read } from "../schema/leaf.ts";
 import { type Count, count, isQuantity, type Share, share } from "../units/unit.ts";
@@ -16,7 +17,7 @@ export function shareCounts(meta: Meta) {
     if (typeof input === "number" || typeof input === "string") {
       const shares = sharesOf(String(input));
       if (shares !== undefined) return [{ shares, weight: 1 }];
-    } else if (typeof input === "object" && input !== null && !Array.isArray(input)) {
+    } else if (isJsonRecord(input)) {
       return weighted(input, sink) ?? z.NEVER;
     }
     addProblem(sink, input, { kind: "bad-value", expected: EXPECTED });

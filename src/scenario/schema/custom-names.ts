@@ -99,8 +99,7 @@ function kindsIn(...files: readonly unknown[]): Record<string, string[]> {
       { does?: unknown } | null,
     ][]) {
       const does = service?.does;
-      const names =
-        typeof does === "object" && does !== null && !Array.isArray(does) ? Object.keys(does) : [];
+      const names = isJsonRecord(does) ? Object.keys(does) : [];
       kinds.set(name, new Set([...(kinds.get(name) ?? []), ...names]));
     }
   return Object.fromEntries([...kinds].map(([service, names]) => [service, [...names]]));

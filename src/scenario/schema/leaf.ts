@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { isJsonRecord } from "../../result/resolved.ts";
 import { addProblem } from "../problem.ts";
 import { plainDecimal } from "../units/decimal.ts";
 import { isQuantity, NO_LIMIT, type NotAQuantity, type Unit } from "../units/unit.ts";
@@ -300,8 +301,6 @@ export function choice<const Options extends readonly [Option, ...Option[]]>(
   options: Options,
 ) {
   const withKind = (input: unknown): unknown =>
-    typeof input === "object" && input !== null && !Array.isArray(input) && !(key in input)
-      ? { ...input, [key]: fallback }
-      : input;
+    isJsonRecord(input) && !(key in input) ? { ...input, [key]: fallback } : input;
   return z.preprocess(withKind, z.discriminatedUnion(key, options)).meta({ choice: key, fallback });
 }
