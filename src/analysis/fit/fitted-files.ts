@@ -1,4 +1,5 @@
-import { isMap, isNode, isPair, parseDocument } from "yaml";
+import { parseDocument } from "yaml";
+import { EditedText } from "../../scenario/edit/edited-text.ts";
 import { type Fitted, guessesIn, withFitted } from "./fitted-file.ts";
 import type { RequestTime } from "./times.ts";
 
@@ -57,15 +58,7 @@ export class ScenarioFiles {
 
 /** Removes `spread: unknown` from a request. */
 function withKnownSpread(text: string, request: string): string {
-  const node = parseDocument(text).getIn(["requests", request], true);
-  if (!isMap(node)) return text;
-  const at = node.items.findIndex(({ key }) => String(key) === "spread");
-  const [from, next] = [node.items[at], node.items[at + 1]].map((pair) =>
-    isPair(pair) && isNode(pair.key) ? pair.key.range?.[0] : undefined,
-  );
-  if (from === undefined) return text;
-  if (next !== undefined) return text.slice(0, from) + text.slice(next);
-  // The last member goes with the comma or the line break before it.
-  const end = from + (/^spread:\s*unknown/.exec(text.slice(from))?.[0].length ?? 0);
-  return text.slice(0, from).replace(/,?\s*$/, "") + text.slice(end);
+  const file = new EditedText(text);
+  file.remove(["requests", request, "spread"]);
+  return file.text;
 }

@@ -407,7 +407,10 @@ export class EditedText {
     if (list.flow) return { from: end, to: end, put: `, ${itemText(item)}` };
     const at = lineEndAt(this.written, end);
     const indent = " ".repeat(this.columnOf(this.written.lastIndexOf("-", startOf(last) - 1)));
-    return { from: at, to: at, put: `${newLineOf(this.written)}${indent}- ${flowText(item)}` };
+    // Behind a step without braces, such as `- logic: 5ms`, the next one has none either.
+    const hasNoBraces = isMap(last) && last.flow !== true && last.items.length === 1;
+    const put = `${indent}- ${hasNoBraces ? itemText(item) : flowText(item)}`;
+    return { from: at, to: at, put: `${newLineOf(this.written)}${put}` };
   }
 
   /** Removes a value from the file's own text. */

@@ -22,7 +22,7 @@ const files: [string, string, string][] = [
   [
     "block style, with comments and odd order",
     "# our shop\ndb:\n  buy:   # rare\n    - wait: 40ms   # a guess\n  list:\n    - wait: 30ms\n\n    - call: x\n",
-    `# our shop\ndb:\n  buy:   # rare\n    - wait: ${LAW}   # a guess; fitted to ${SOURCE}\n  list:\n    - wait: ${LAW}  # fitted to ${SOURCE}\n\n    - call: x\n`,
+    `# our shop\ndb:\n  buy:   # rare\n    - wait: ${LAW} # a guess; fitted to ${SOURCE}\n  list:\n    - wait: ${LAW}  # fitted to ${SOURCE}\n\n    - call: x\n`,
   ],
   [
     "flow style on one line, with a sign that begins no comment",
