@@ -1,4 +1,4 @@
-import { least as leastBy, max, mean, min } from "d3-array";
+import { least as leastBy, max, mean, min, sum } from "d3-array";
 import type { Span } from "../../result/span.ts";
 import { type Dashboard, type Gauge, measuredIn, type Row } from "./dashboard.ts";
 
@@ -48,10 +48,7 @@ export function stretchOf(rows: readonly Row[]): Stretch {
 
 /** Number of requests of a kind in some rows. */
 export const countIn = (rows: readonly Row[], request: string): number =>
-  rows.reduce(
-    (sum, { rates, fromMs, toMs }) => sum + ((rates.get(request) ?? 0) * (toMs - fromMs)) / 1000,
-    0,
-  );
+  sum(rows, ({ rates, fromMs, toMs }) => ((rates.get(request) ?? 0) * (toMs - fromMs)) / 1000);
 
 /**
  * A period is ignored if its latency is this many times the lowest one: its requests wait for a part, or for a server that has just

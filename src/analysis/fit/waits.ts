@@ -1,4 +1,4 @@
-import { extent, greatest, mean } from "d3-array";
+import { extent, greatest, mean, range } from "d3-array";
 import type { Wait } from "../../result/measured/prediction.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
@@ -56,9 +56,7 @@ const isWithin = (inner: Span, outer: Span): boolean =>
 /** Divides rows into groups of neighbours, one for each point. */
 function chunksOf(rows: readonly Row[]): Row[][] {
   const size = Math.ceil(rows.length / POINTS_MAX);
-  const chunks: Row[][] = [];
-  for (let i = 0; i < rows.length; i += size) chunks.push(rows.slice(i, i + size));
-  return chunks;
+  return range(0, rows.length, size).map((from) => rows.slice(from, from + size));
 }
 
 /** A point has a prediction only within the simulated time: the lowest and the highest of the seeds. */

@@ -1,6 +1,7 @@
 import { range, sum } from "d3-array";
 import type { MeasuredColumn, Reading } from "../../result/measured/beside-measured.ts";
 import { isFigureWord } from "../../result/measured/simulated-figure.ts";
+import { onlyOf } from "../../scenario/hints/written.ts";
 import { findColumn, splitUnit, type TableColumn, tableColumns } from "../../scenario/measurements/column.ts";
 import { figureIn, labelsOf } from "../../scenario/measurements/figure.ts";
 import { bestMatch, containsWord } from "../../scenario/measurements/request-names.ts";
@@ -200,18 +201,12 @@ function combined(
 
 const sumOf = (values: readonly number[]) => sum(values);
 
-function singleOrUndefined<T>(items: readonly T[]): T | undefined {
-  return items.length === 1 ? items[0] : undefined;
-}
-
 /** Groups the columns that are parts of one figure, such as those of several servers or status codes. */
 function groupedByMetric(parts: readonly Part[], steps: readonly string[]): Part[][] {
   return [...Map.groupBy(parts, ({ named }) => named.plainName)].flatMap(([name, sameName]) => {
     const names = sameName.map(({ column }) => column.name);
     const subject =
-      singleOrUndefined(steps.filter((step) => containsWord(name, step))) ??
-      / of (.+)$/.exec(name)?.[1] ??
-      name;
+      onlyOf(steps.filter((step) => containsWord(name, step))) ?? / of (.+)$/.exec(name)?.[1] ?? name;
     const isOfSeveral = sameName.every(({ named }) => named.isOfAll) || arePartsOfRequest(names, subject);
     return isOfSeveral ? [sameName] : sameName.map((part) => [part]);
   });

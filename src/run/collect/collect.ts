@@ -1,4 +1,4 @@
-import { mean, sum } from "d3-array";
+import { maxIndex, mean, sum } from "d3-array";
 import { latencyGrid } from "../../model/assembly/watch/latency-grid.ts";
 import { ringOf } from "../../model/base/ring.ts";
 import { OPEN, SEND, SHAKE } from "../../model/base/step.ts";
@@ -158,10 +158,7 @@ function collectHeadline(world: WorldSnapshot, counts: RequestCounts): Result["h
   const { k, fromMs } = world.params;
   const shakes = counts.windows.column(SHAKE * COLUMNS + COLUMN_OFFERED).map((count) => k * count);
   const first = Math.floor(fromMs / counts.windows.windowMs);
-  let peak = first;
-  for (let second = first; second < shakes.length; second++) {
-    if ((shakes[second] as number) > (shakes[peak] as number)) peak = second;
-  }
+  const peak = first + Math.max(0, maxIndex(shakes.subarray(first)));
   const { won: wonPackets, personal } = world.params.scenario.packets;
   const won = k * outcome(counts, SHAKE, OUTCOME_WON);
   const sent = k * outcome(counts, SEND, OUTCOME_SENT);

@@ -21,7 +21,7 @@ import { type LocatedMember, type LocatedScalar, type Place, quoted, type Source
 import { oddSign, TAB_INDENT, trimBlanks, withPlainBlanks, withPlainSigns } from "./odd-text.ts";
 import type { ParsedYaml } from "./parsed-yaml.ts";
 import { depthOf } from "./yaml-depth.ts";
-import { slipAt } from "./yaml-slips.ts";
+import { type SyntaxIssue, slipAt } from "./yaml-slips.ts";
 
 /** Maximum number of values in a file with expanded aliases; the gala has about 600. */
 const NODES_MAX = 50_000;
@@ -248,11 +248,8 @@ export function parsedText(text: string): ParsedText {
   return { document, lines };
 }
 
-interface SyntaxFault {
-  readonly line: number;
-  readonly column: number;
+interface SyntaxFault extends SyntaxIssue {
   readonly code: string;
-  readonly why: string;
 }
 
 /**

@@ -2,7 +2,7 @@ import type { YAMLError } from "yaml";
 import { quoted } from "./located.ts";
 
 /** The explanation of a syntax error, with its position; line and column count from 1. */
-interface SyntaxIssue {
+export interface SyntaxIssue {
   readonly line: number;
   readonly column: number;
   readonly why: string;

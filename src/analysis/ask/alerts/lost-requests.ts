@@ -1,5 +1,6 @@
 import type { Result } from "../../../result/result.ts";
 import { stepsOf } from "../../../result/steps.ts";
+import { periodsOf } from "./alert-states.ts";
 
 /** Share of lost requests above which a second counts as an outage. */
 const OUTAGE_SHARE = 0.02;
@@ -24,13 +25,9 @@ export function lostRequests(result: Result, seconds: number): LostRequests {
   const sumOf = (second: number, kinds: readonly ("refused" | "failed" | "offered")[]) =>
     steps.reduce((sum, step) => sum + kinds.reduce((all, kind) => all + (step[kind][second] ?? 0), 0), 0);
   const perSecond = Array.from({ length: seconds }, (_, second) => sumOf(second, ["refused", "failed"]));
-  const outages: [number, number][] = [];
-  for (const [second, lost] of perSecond.entries()) {
-    if (lost <= OUTAGE_SHARE * Math.max(1, sumOf(second, ["offered"]))) continue;
-    const last = outages.at(-1);
-    if (last !== undefined && second - last[1] <= APART_S) last[1] = second;
-    else outages.push([second, second]);
-  }
+  const isOutage = (second: number) =>
+    (perSecond[second] ?? 0) > OUTAGE_SHARE * Math.max(1, sumOf(second, ["offered"]));
+  const outages = periodsOf([...perSecond.keys()].filter(isOutage), APART_S);
   const total = lostUntil(perSecond, seconds);
   const offered = perSecond.reduce((sum, _, second) => sum + sumOf(second, ["offered"]), 0);
   return {

@@ -217,11 +217,7 @@ export function whenFailing(
 
 /** Names of the components whose calls faults lose, so that only a timeout ends them. */
 export const partsLosingCalls = ({ faults }: Pick<Scenario, "faults">): ReadonlySet<string> =>
-  new Set(
-    faults
-      .filter((fault) => isActiveFault(fault) && lostShareOf(fault) > 0)
-      .flatMap((fault) => ("to" in fault ? [fault.to] : faultTarget(fault).names)),
-  );
+  partsHit({ faults: faults.filter((fault) => lostShareOf(fault) > 0) });
 
 function lostShareOf(fault: Fault): number {
   if ("silent" in fault) return fault.silent ?? 0;

@@ -1,16 +1,12 @@
+import type { NextCommand } from "../../../findings/form/commands.ts";
 import { gateCommands } from "../../../result/text/gate-text.ts";
 import { listText } from "../../../result/text/listed.ts";
 import { runAmongText, seedOptionText } from "../../../result/text/seed-text.ts";
 import { worstFirst } from "../../../result/text/verdict-table.ts";
 import type { CheckedScenario } from "../check-report.ts";
 
-interface LabelledCommand {
-  readonly label: string;
-  readonly command: string;
-}
-
 /** The commands that reproduce each budget and failure that has not passed, and that search for causes. */
-export function commandsAfterCheck({ verdicts, failures, seeds }: CheckedScenario): LabelledCommand[] {
+export function commandsAfterCheck({ verdicts, failures, seeds }: CheckedScenario): NextCommand[] {
   const unmet = worstFirst(verdicts).filter(({ verdict }) => verdict !== "pass");
   const ofBudgets = [...Map.groupBy(unmet, ({ seen, replay }) => seen?.replay ?? replay)].flatMap(
     ([command, budgets], i) => {
