@@ -1,7 +1,8 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, cpSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { ROOT } from "../house/sources.ts";
 import { filesOf } from "../manual/pages.ts";
@@ -10,90 +11,62 @@ import { press, pressButton, simulated } from "../web/editor/browser.ts";
 
 const SAMPLE = join(ROOT, "reports/sample");
 
-/** Runs a command, and keeps its report as a sample. */
-function renew(name: string, ...command: string[]): string {
-  const folder = mkdtempSync(join(tmpdir(), "hongbao-sample-"));
-  execFileSync(process.execPath, ["bin/hongbao.js", ...command, "--quiet", "--out", folder], { cwd: ROOT });
-  const file = join(SAMPLE, name);
-  copyFileSync(join(folder, "report.html"), file);
-  rmSync(folder, { recursive: true });
-  return file;
+const hongbao = (cwd: string, ...words: string[]) =>
+  execFileSync(process.execPath, [join(ROOT, "bin/hongbao.js"), ...words], { cwd });
+const temporaryFolder = () => mkdtempSync(join(tmpdir(), "hongbao-sample-"));
+
+/** Keeps a page as a sample, and saves a picture of it. */
+async function keep(file: string, name: string, takePicture?: (page: Page) => Promise<unknown>) {
+  copyFileSync(file, join(SAMPLE, name));
+  const browser = await launch();
+  const { page, wrongs } = await openPage(browser, file, { viewport: { width: 1280, height: 900 } });
+  await takePicture?.(page);
+  await browser.close();
+  expect(wrongs).toEqual([]);
 }
 
-/** Draws the sample report and its picture anew, from the two nights that `npm start` shows, without “What if”. */
-test("the sample is the report of `npm start`, and its picture shows the strips and the map", async () => {
+test("the sample night is the report of `npm start` without “What if”, and its picture shows the charts and the map", async () => {
+  const folder = temporaryFolder();
   const demo = ["run", "scenarios/night.yaml", "--beside", "scenarios/unprotected.yaml"];
-  const file = renew("night.html", ...demo, "--no-what-if");
-  const browser = await launch();
-  const { page, wrongs } = await openPage(browser, file, { viewport: { width: 1280, height: 900 } });
-  const { height = 0, y = 0 } = (await page.locator(".strips").boundingBox()) ?? {};
-  await page.screenshot({
-    path: join(SAMPLE, "night.png"),
-    clip: { x: 0, y: 0, width: 1280, height: Math.ceil(y + height) },
-    fullPage: true,
+  hongbao(ROOT, ...demo, "--no-what-if", "--quiet", "--out", folder);
+  await keep(join(folder, "report.html"), "night.html", async (page) => {
+    const { height = 0, y = 0 } = (await page.locator(".strips").boundingBox()) ?? {};
+    const clip = { x: 0, y: 0, width: 1280, height: Math.ceil(y + height) };
+    await page.screenshot({ path: join(SAMPLE, "night.png"), clip, fullPage: true });
   });
-  await browser.close();
-  expect(wrongs).toEqual([]);
-});
-
-test("the sample of a capacity report is that of the README's command", async () => {
-  const file = renew("capacity.html", "capacity", "scenarios/next-gala.yaml");
-  const browser = await launch();
-  const { wrongs } = await openPage(browser, file, {});
-  await browser.close();
-  expect(wrongs).toEqual([]);
-});
-
-/** Runs a command on a new festival starter, and saves one element of its page as a picture. */
-async function renewFromFestival(
-  command: readonly string[],
-  {
-    report,
-    selector,
-    picture,
-    sample,
-  }: { report: string; selector: string; picture: string; sample?: string },
-): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), "hongbao-sample-"));
-  for (const words of [["init", "festival.yaml", "--festival"], command])
-    execFileSync(process.execPath, [join(ROOT, "bin/hongbao.js"), ...words], { cwd: folder });
-  const file = join(folder, "reports", report);
-  if (sample !== undefined) copyFileSync(file, join(SAMPLE, sample));
-  const browser = await launch();
-  const { page, wrongs } = await openPage(browser, file, { viewport: { width: 1280, height: 900 } });
-  await page.locator(selector).screenshot({ path: join(ROOT, picture) });
-  await browser.close();
   rmSync(folder, { recursive: true });
-  expect(wrongs).toEqual([]);
-}
+});
 
-test("the sample of a survey and the picture of its matrix are those of the festival starter", () =>
-  renewFromFestival(["ask", "festival.yaml", "failures"], {
-    report: "festival-ask/failures.html",
-    selector: "table.matrix",
-    picture: "docs/tutorials/matrix.png",
-    sample: "failures.html",
-  }));
+test("the sample capacity plan and the picture of its curve are those of the cup final, which needs a purchase", async () => {
+  const kept = process.env.HONGBAO_RESULTS;
+  const folder = kept === undefined ? temporaryFolder() : join(kept, "capacity");
+  cpSync(join(ROOT, "test/study/cup-final.yaml"), join(folder, "cup-final.yaml"));
+  hongbao(folder, "capacity", "cup-final.yaml", "--quiet");
+  const out = join(folder, "reports/cup-final-capacity");
+  expect(readdirSync(out)).toContain("cup-final-recommended.yaml");
+  await keep(join(out, "report.html"), "capacity.html", (page) =>
+    page.locator(".curves figure.large").screenshot({ path: join(SAMPLE, "curve.png") }),
+  );
+  if (kept === undefined) rmSync(folder, { recursive: true });
+}, 7_200_000);
 
-test("the picture of a capacity curve shows the first budget that the festival starter misses", () =>
-  renewFromFestival(["capacity", "festival.yaml"], {
-    report: "festival-capacity/report.html",
-    selector: ".curves figure.large",
-    picture: "reports/sample/curve.png",
-  }));
+test("the sample of a survey and the picture of its matrix are those of the festival starter", async () => {
+  const folder = temporaryFolder();
+  hongbao(folder, "init", "festival.yaml", "--festival");
+  hongbao(folder, "ask", "festival.yaml", "failures");
+  await keep(join(folder, "reports/festival-ask/failures.html"), "failures.html", (page) =>
+    page.locator("table.matrix").screenshot({ path: join(ROOT, "docs/tutorials/matrix.png") }),
+  );
+  rmSync(folder, { recursive: true });
+});
 
 test("the sample of a failed check is that of the README's sale", async () => {
-  const folder = mkdtempSync(join(tmpdir(), "hongbao-sample-"));
-  const file = join(SAMPLE, "check.html");
+  const folder = temporaryFolder();
   writeFileSync(join(folder, "sale.yaml"), filesOf("README.md")["sale.yaml"] ?? "");
-  const command = [join(ROOT, "bin/hongbao.js"), "check", "sale.yaml", "--html", file];
-  const { status } = spawnSync(process.execPath, command, { cwd: folder });
+  const command = [join(ROOT, "bin/hongbao.js"), "check", "sale.yaml", "--html", "check.html"];
+  expect(spawnSync(process.execPath, command, { cwd: folder }).status).toBe(1);
+  await keep(join(folder, "check.html"), "check.html");
   rmSync(folder, { recursive: true });
-  expect(status).toBe(1);
-  const browser = await launch();
-  const { wrongs } = await openPage(browser, file, {});
-  await browser.close();
-  expect(wrongs).toEqual([]);
 });
 
 test("the picture of the editor shows the web shop of its tutorial, after the region Main has gone down", async () => {
