@@ -158,14 +158,13 @@ test("A plan between the proven load and the missed one is checked, too.", async
   });
 });
 
-test("A steady system is searched in short runs, and its limit is below the load that fills it.", async () => {
+test("The limit of a steady system is below the load that fills it.", async () => {
   const text = SHOP.replaceAll("50s", "4min").replace(
     "cores: 1, threads: 10, queue: 1000",
     "cores: 8, threads: 10",
   );
   const { found } = await search("steady", text.replace("97%", "99%"));
   // Four servers with eight cores carry 800 requests a second.
-  expect(found.tested.plan.flags).toContain("--to");
   expect(80 * (found.proven?.at.number ?? 0)).toBeGreaterThan(0.8 * 800);
   expect(80 * (found.proven?.at.number ?? 0)).toBeLessThan(0.95 * 800);
   expect(80 * (found.missed?.number ?? 0)).toBeGreaterThan(800);

@@ -17,7 +17,6 @@ import { failureLimits } from "./failure-limits.ts";
 import { limitResultOf, type Searched, searchRange } from "./find-limit.ts";
 import { givenRange, rangeAroundLimit } from "./load-range.ts";
 import { RUNS_MIN } from "./search.ts";
-import { steadyLimit, withNeedsOfWholeRun } from "./steady.ts";
 import { RUNS_BESIDE } from "./system.ts";
 import { faultlessOverrides, type SearchContext } from "./trying.ts";
 
@@ -108,9 +107,7 @@ async function searchLoads(
   context: SearchContext,
   hasFaults: boolean,
 ): Promise<CapacityResult> {
-  const searched = await searchLargestLoad(range, context, hasFaults);
-  const found = await limitResultOf(searched);
-  const result = searched.context.wholeWindow ? await withNeedsOfWholeRun(found, context) : found;
+  const result = await limitResultOf(await searchLargestLoad(range, context, hasFaults));
   const { trials, spareRuns, runsMax } = context;
   const limit = limitForFailures(result, architectureOf(trials.scenarioAt([])));
   if (limit === undefined) return result;
@@ -131,8 +128,6 @@ export async function searchLargestLoad(
 ): Promise<Searched> {
   if (range)
     return searchRange(LOAD, range, context, hasFaults ? SEEDS : undefined, await givenRange(range, context));
-  const steady = await steadyLimit(context);
-  if (steady !== undefined) return steady;
   const loadRange = await rangeAroundLimit(context, hasFaults);
   return searchRange(LOAD, loadRange.range, context, SEEDS, loadRange);
 }

@@ -75,7 +75,7 @@ export async function loadWhenFull(
 }
 
 /** Tests a load on each side of the saturating load, but not that load itself, where chance decides. Undefined if the limit is elsewhere. */
-export async function guessAtSaturation(
+async function guessAtSaturation(
   { trials }: SearchContext,
   tested: SearchRuns,
   startLoad: number,

@@ -14,14 +14,14 @@ import { labTraffic } from "./lab-findings.ts";
 import { atLoad, replicationsAtPoints, type SearchContext, tellKnown } from "./trying.ts";
 
 /** Largest load that is tried, and the smallest, as factors on today's. */
-export const TIMES_MAX = 100;
+const TIMES_MAX = 100;
 const TIMES_MIN = 1 / 100;
 /** Factor on the planned load, at which a run is always made. */
 const BEYOND_PLAN = 1.25;
 /** Factor that leads from a load just above saturation to one just below it. */
 const BACK_BELOW_SATURATION = 0.9;
 /** The range ends this factor beyond a load that missed a budget, because other seeds may meet it there. */
-export const BEYOND_MISS = 1.2;
+const BEYOND_MISS = 1.2;
 
 /** Loads are values of `traffic.load`. `own` is today's, `planned` is 0 without a plan, and loads up to `high` are tried however long their runs take. */
 export function usualLoads(scenario: AnyScenario, plan: SearchContext["plan"]) {

@@ -36,8 +36,6 @@ export interface SearchContext {
   readonly flags: readonly string[];
   /** The command of this search, without its ranges. */
   readonly command: string;
-  /** The period and scale of the command, if the trials simulate only a part of that period. */
-  readonly wholeWindow?: Window;
   /** Returns the planned load, given the scenario's load. */
   readonly plan?: ((own: System["own"]) => number) | undefined;
 }
@@ -81,12 +79,12 @@ export function replicationsAtPoints(
 /** Lets the proofs of a search rest on whole checks of its budgets. */
 export function confirmWithChecks(
   tested: SearchRuns<SearchSpace>,
-  { trials, limits, wholeWindow = trials.setup.window }: SearchContext,
+  { trials, limits }: SearchContext,
   axes: readonly string[],
 ): void {
   tested.confirm = async (x) => {
     const overrides = overridesOf(axes, tested.span.texts(x));
-    const checked = await printedCheck(trialsIn(trials, wholeWindow), overrides, "budgets");
+    const checked = await printedCheck(trials, overrides, "budgets");
     const { ofRuns } = notPassedIn(checked, trials.scenarioAt(overrides));
     const open = ofRuns.filter((verdict) => limits.some(({ id }) => id === budgetIdOf(verdict)));
     return { seeds: checked.replications.length, open };

@@ -37,7 +37,7 @@ export const TOO_QUIET =
 
 const hasPeriod = (budget: Budget): boolean => "when" in budget && budget.when !== undefined;
 
-export const fitsWindows = (budget: Budget): boolean => isTimed(budget) && !hasPeriod(budget);
+const fitsWindows = (budget: Budget): boolean => isTimed(budget) && !hasPeriod(budget);
 
 /** An experiment names its budgets "window:id". Returns those of these windows, with their own ids. */
 export const ofWindows = <Of extends { readonly id: string }>(
