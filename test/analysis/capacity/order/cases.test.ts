@@ -57,3 +57,14 @@ budgets: [{id: fresh, figure: lag, of: orders, max: 2s}]
     caseResult: { verdict: "undecided", goals: ["fresh"] },
   });
 });
+
+test("A large system with long runs is tested only with the failures that its file requires.", () => {
+  const failuresOf = (rate: string, more = "") => {
+    const regions = "regions: [{id: eu, users: 100%, campuses: [a, b]}]\n";
+    const text = SHOP.replace("150/s", rate).replace("servers: 1,", "servers: 4000,").replace("60s", "5min");
+    return simulatorOf(`${text}${regions}${more}`).failuresWith([]).length;
+  };
+  expect(failuresOf("150/s")).toBe(2);
+  expect(failuresOf("20k/s")).toBe(0);
+  expect(failuresOf("20k/s", "failures: {survive: [campus]}")).toBeGreaterThan(0);
+});
