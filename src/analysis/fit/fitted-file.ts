@@ -1,3 +1,4 @@
+import { diffArrays } from "diff";
 import { type Document, isMap, isNode, isScalar, parseDocument, visit, type YAMLMap } from "yaml";
 import { segmentsOf } from "../../result/component-id.ts";
 import { EditedText, type Path } from "../../scenario/edit/edited-text.ts";
@@ -126,25 +127,11 @@ function withSourceNote(text: string, valueEnd: number, source: string, remarks:
   return text.slice(0, valueEnd) + withNote + newRemarks + text.slice(end);
 }
 
-/** The changed lines in the format of a diff. A fit only changes and adds lines. */
-export function changedLines(before: string, after: string): string[] {
-  const oldLines = before.split(/\r?\n/);
-  const newLines = after.split(/\r?\n/);
-  const diff: string[] = [];
-  let oldIndex = 0;
-  for (const [newIndex, line] of newLines.entries()) {
-    const oldLine = oldLines[oldIndex];
-    const isAdded =
-      line !== oldLine && newLines[newIndex + 1] === oldLine && newLines.length > oldLines.length;
-    if (isAdded) {
-      diff.push(`+${line}`);
-      continue;
-    }
-    if (line !== oldLine) diff.push(`-${oldLine}`, `+${line}`);
-    oldIndex++;
-  }
-  return diff;
-}
+/** The changed lines in the format of a diff. */
+export const changedLines = (before: string, after: string): string[] =>
+  diffArrays(before.split(/\r?\n/), after.split(/\r?\n/)).flatMap(({ added, removed, value: lines }) =>
+    added || removed ? lines.map((line) => `${added ? "+" : "-"}${line}`) : [],
+  );
 
 const writtenLognormal = ({ median, sigma }: Lognormal) => ({
   lognormal: { median: msText(median), p99: msText(median * Math.exp(Z99 * sigma)) },

@@ -50,7 +50,8 @@ export class ScenarioFiles {
         ranges: new Map([...ranges].filter(([name]) => this.fileOfWork(name) === i)),
         crowding: crowding.filter(({ service }) => this.fileOfWork(service) === i),
       };
-      const after = requests.reduce(withKnownSpread, withFitted(text, own, source));
+      // Removing a spread may rewrite its request, which would move the notes on fitted times.
+      const after = withFitted(requests.reduce(withKnownSpread, text), own, source);
       return { file, text, after };
     });
   }

@@ -21,8 +21,10 @@ export function sizeText(node: MapNode, result: Result | undefined, beforeMs: nu
     isSpread ? serversInRegion(servers, node, result) : totalServers(servers);
   const range = isJsonRecord(scaling) ? scaling : undefined;
   // The range is exact. A scaled run may round the number of servers, and the timeline does not say in which region that number changed.
-  if (range !== undefined && (isSpread || result?.scale.k !== 1))
-    return `${here(range.min ?? 1)} to ${here(range.max)} servers`;
+  if (range !== undefined && (isSpread || result?.scale.k !== 1)) {
+    const [least, most] = [here(range.min ?? 1), here(range.max)];
+    return least === most ? counted(most, "server") : `${least} to ${most} servers`;
+  }
   const first = totalServers(written ?? range?.min);
   const [, ...changes] = result === undefined ? [] : serverCounts(result, name);
   const now = changes.findLast(({ atMs }) => atMs < beforeMs)?.count ?? first;

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { changedLines } from "../../../src/analysis/fit/fitted-file.ts";
 import { ScenarioFiles } from "../../../src/analysis/fit/fitted-files.ts";
 import type { RequestTime } from "../../../src/analysis/fit/times.ts";
 
@@ -58,4 +59,22 @@ test.for([
     "a.csv",
   );
   expect(only?.after).toBe(expected);
+});
+
+test("a time stays open to later fits if its request had its spread from a merge key", () => {
+  const text = `x-web: &web {spread: unknown}
+requests:
+  web:
+    <<: *web
+    does:
+      - logic: 3ms
+`;
+  const time = { ...WEB, path: ["requests", "web", "does", 0, "logic"] };
+  const fitted = { distributions: new Map([[time, { median: 12, sigma: 0.3 }]]), ranges: new Map() };
+  const [only] = new ScenarioFiles([{ file: "a.yaml", text }]).withFitted(fitted, ["web"], "a.csv");
+  expect(new ScenarioFiles([{ file: "a.yaml", text: only?.after ?? "" }]).isUnknown(time)).toBe(true);
+});
+
+test("the changes of a fit are only the lines that it added or removed", () => {
+  expect(changedLines("a\nb\nc\nd", "a\nx\ny\nb\nd")).toEqual(["+x", "+y", "-c"]);
 });
