@@ -85,6 +85,7 @@ test("the picture of the editor shows the web shop of its tutorial, after the re
   await page.locator("#verdict", { hasText: "budgets missed" }).waitFor();
   await simulated(page);
   await page.locator("#note").waitFor({ state: "hidden" });
+  await page.getByText("Analysing the result").waitFor({ state: "hidden" });
   const picture = await page.screenshot({
     path: join(ROOT, "docs/tutorials/browser.png"),
     clip: { x: 0, y: 0, ...viewport, height: 628 },

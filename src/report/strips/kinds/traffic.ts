@@ -314,7 +314,7 @@ function besides(result: Result, shown: readonly Step[]): Twin[] {
       what: [`${missed.length === 1 ? "budget" : "budgets"} missed ${where}`],
     };
     return {
-      title: `Compared with: ${what}`,
+      title: what,
       about: [{ name: description }],
       where,
       counts: steps
