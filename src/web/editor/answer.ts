@@ -115,9 +115,9 @@ async function answerSystem(scenario: Scenario, source: ScenarioSource, question
 /** Breaks each part in turn, as `hongbao ask FILE failures` does. @throws InputError if that would take too long */
 async function answerSurvey(scenario: Scenario, question: Question): Promise<void> {
   const { survey, signal, tell } = question;
-  const { k, ownK } = pageScale(scenario);
+  const { k, offeredK } = pageScale(scenario);
   const decidingK = coarsestScale(scenario);
-  if (k > ownK && k > decidingK)
+  if (k > offeredK && k > decidingK)
     throw new InputError(
       `Testing every failure needs scale 1/${decidingK}, at which this traffic is too large for the page. Lower the traffic, shorten the run, or save the file and run “hongbao ask FILE failures”.`,
     );

@@ -31,10 +31,10 @@ export interface SystemTask {
 /** A message from the page to the worker. Each stops the work on the task before. Answers repeat the `id`. */
 export type EngineTask = "stop" | (SystemTask & { readonly id: number; readonly files?: GivenFiles });
 
-/** The page simulates at scale 1/k, and the file's own scale is 1/ownK. */
+/** The page simulates at scale 1/k, and offers 1/offeredK if that is finer: the file's own scale, or one that is enough for a verdict. */
 export interface PageScale {
   readonly k: number;
-  readonly ownK: number;
+  readonly offeredK: number;
 }
 
 /** What the players of a rehearsal can do. */

@@ -12,11 +12,12 @@ export function pageScale(scenario: Scenario): PageScale {
   const ownK = finerScale(scenario) ?? scenario.run.scale;
   const requests = requestsIn(scenario, {}) * (hasOnlyCustomRequests(scenario) ? 1 : GALA_WEIGHT);
   const isQuickAt = (k: number) => requests / k <= SCALED_REQUESTS.editor.unscaledMax;
-  if (isQuickAt(ownK)) return { k: ownK, ownK };
+  if (isQuickAt(ownK)) return { k: ownK, offeredK: ownK };
   const quickK = roundedUp(chooseScale("editor", requests, Number.POSITIVE_INFINITY));
   // A verdict is worth a longer wait.
   const decidingK = coarsestScale(scenario);
-  return { k: isQuickAt(decidingK) ? Math.min(quickK, decidingK) : quickK, ownK };
+  const k = isQuickAt(decidingK) ? Math.min(quickK, decidingK) : quickK;
+  return { k, offeredK: k > decidingK ? Math.max(ownK, decidingK) : ownK };
 }
 
 /** 1,500 as 2,000. */

@@ -46,17 +46,25 @@ function scenarioOf(text: string): Scenario {
 const figure = (page: Page, kind: string) => page.locator(`[data-figure=${kind}] b`).innerText();
 
 test("only large traffic is scaled down, and if possible no further than a verdict allows", () => {
-  expect(pageScale(scenarioOf(system("1000/s")))).toEqual({ k: 1, ownK: 1 });
-  expect(pageScale(scenarioOf(system("1M/s")))).toEqual({ k: 2000, ownK: 1 });
+  expect(pageScale(scenarioOf(system("1000/s")))).toEqual({ k: 1, offeredK: 1 });
+  expect(pageScale(scenarioOf(system("1M/s"))).k).toBe(2000);
   // A verdict on so few servers needs a scale that is a little finer than the quick one.
   const large = scenarioOf(system("20k/s", 3));
   expect(pageScale(large).k).toBe(coarsestScale(large));
   expect(pageScale(large).k).toBeGreaterThan(1);
 });
 
+test("if the quick scale gives no verdict, the page offers the coarsest one that does", () => {
+  const large = scenarioOf(system("200k/s", 3));
+  const { k, offeredK } = pageScale(large);
+  expect(offeredK).toBe(coarsestScale(large));
+  expect(offeredK).toBeGreaterThan(1);
+  expect(offeredK).toBeLessThan(k);
+});
+
 test.each(["night.yaml", "spring-festival-2015.yaml"])("%s keeps the scale of hongbao run", (name) => {
-  const { k, ownK } = pageScale(scenarioOf(`version: 1\nextends: ${name}`));
-  expect(k).toBe(ownK);
+  const { k, offeredK } = pageScale(scenarioOf(`version: 1\nextends: ${name}`));
+  expect(k).toBe(offeredK);
 });
 
 test("a million requests a second get an answer, with the scale and the notes of validate", async () => {

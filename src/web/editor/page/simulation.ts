@@ -259,13 +259,13 @@ export class Simulation {
   }
 
   private scaleNotice(): Notice | undefined {
-    const { k = 1, ownK = 1 } = this.shown.scale ?? {};
-    if (k <= ownK) return undefined;
+    const { k = 1, offeredK = 1 } = this.shown.scale ?? {};
+    if (k <= offeredK) return undefined;
     return {
       text: `This traffic is large, so it is scaled down: each simulated request represents ${allDigitsText(k)} real ones.`,
       actions: {
-        [`Use scale 1/${ownK} (takes ${allDigitsText(Math.ceil(k / ownK))} times as long)`]: () =>
-          this.simulate(this.preview, ownK),
+        [`Use scale 1/${offeredK} (takes ${allDigitsText(Math.ceil(k / offeredK))} times as long)`]: () =>
+          this.simulate(this.preview, offeredK),
       },
     };
   }
