@@ -1,3 +1,7 @@
+/**
+ * Names the services in Istio's metrics: by their workload, or by the Kubernetes Service that several workloads share, such as the versions
+ * reviews-v1 and reviews-v2. The namespace is added where equal names would be mixed up.
+ */
 import type { Labels } from "./saved-counters.ts";
 
 type Side = "source" | "destination";

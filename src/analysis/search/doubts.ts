@@ -1,3 +1,7 @@
+/**
+ * Reasons to distrust a run that meets its goals. A question such as `ask room` starts from a single run, which may have had a lucky seed
+ * or tested too little. Its answer must not look better than the verdict of `hongbao check`, which uses many seeds.
+ */
 import type { AnswerFinding } from "../../findings/run/answer-text.ts";
 import { warningText } from "../../findings/run/caveat.ts";
 import { hasLastingOutage } from "../../findings/run/outage.ts";

@@ -1,3 +1,4 @@
+/** What an option buys, with one line for each purchase. Page and terminal draw the same table. */
 import type { Choice, Order, OrderItem, Shortfall } from "../../result/capacity/order.ts";
 import { amountText } from "../../result/schema/bill.ts";
 import { capitalised } from "../../result/text/message.ts";
