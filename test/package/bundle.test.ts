@@ -1,7 +1,8 @@
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { main } from "../../src/cli/main.ts";
 import { fakeTerminal } from "../cli/fake-terminal.ts";
@@ -63,3 +64,11 @@ for (const [what, words] of commands)
     rmSync(join(folder, "modules"), { recursive: true });
     rmSync(join(folder, "bundle"), { recursive: true });
   });
+
+test("The stack of an error in the bundle names the sources.", () => {
+  const { exports } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
+  const script = `import { decodeResult, summary } from ${JSON.stringify(pathToFileURL(join(ROOT, exports["."].default)))}; summary({});`;
+  const words = ["--enable-source-maps", "--input-type=module", "-e", script];
+  const { stderr } = spawnSync(process.execPath, words, { encoding: "utf8" });
+  expect(stderr).toMatch(/src[\\/]findings[\\/]summary\.ts:\d+:\d+/);
+});

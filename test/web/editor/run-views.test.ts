@@ -47,7 +47,7 @@ const figure = (page: Page, kind: string) => page.locator(`[data-figure=${kind}]
 
 test("only large traffic is scaled down, and if possible no further than a verdict allows", () => {
   expect(pageScale(scenarioOf(system("1000/s")))).toEqual({ k: 1, offeredK: 1 });
-  expect(pageScale(scenarioOf(system("1M/s"))).k).toBe(2000);
+  expect(pageScale(scenarioOf(system("1M/s")))).toEqual({ k: 2000, offeredK: 16 });
   // A verdict on so few servers needs a scale that is a little finer than the quick one.
   const large = scenarioOf(system("20k/s", 3));
   expect(pageScale(large).k).toBe(coarsestScale(large));
