@@ -28,6 +28,10 @@ export function workerPool({
     concurrentTasksPerWorker: 1,
     atomics: "disabled",
   });
+  // A thread may have sent its outcome just before it was ended. Nobody waits for that outcome, but Piscina reports it as an error.
+  pool.on("error", (error: Error) => {
+    if (!error.message.startsWith("Unexpected message from Worker")) throw error;
+  });
   return {
     execute: async (tasks, options = {}) => {
       const tally = new ProgressTally(tasks.length, options.onProgress);

@@ -202,3 +202,22 @@ test("a worker pool that is stopped does not wait for a simulation that is still
   expect(outcomes).toEqual([{ kind: "skipped" }]);
   await pool.close();
 });
+
+test("A stopped task is skipped, even if its thread has already sent the outcome.", async () => {
+  const pool = workerPool({ workers: 1, worker: WORKER });
+  const stop = new AbortController();
+  const outcomes = await pool.execute(
+    ["a", "b"].map((seed) => ({ scenario: desk, seed })),
+    {
+      signal: stop.signal,
+      onOutcome: () => {
+        // While this thread is blocked, the other one completes the second task.
+        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 500);
+        stop.abort();
+      },
+    },
+  );
+  expect(outcomes.map(({ kind }) => kind)).toEqual(["done", "skipped"]);
+  expect(await pool.execute([{ scenario: desk, seed: "a" }])).toEqual([outcomes[0]]);
+  await pool.close();
+});
