@@ -109,6 +109,9 @@ test("If no purchase survives a lost data centre, a change of design does, but i
   expect(sets.map(pathOf).sort()).toEqual(["services.web.servers", "sets.elsewhere"]);
   expect(cells).toMatchObject(CASES.map((kind) => ({ case: kind, verdict: "met" })));
   const changed = await orderOf(campuses, ...IN_SETS, ...sets);
+  // The design rests on the same checks as the recommendation of the changed file.
+  const [planned, , failure] = cells ?? [];
+  expect([planned?.seeds, failure?.seeds]).toEqual([caseResultOf(changed.choices[0], "planned")?.seeds, 3]);
   expect([changed.unmet, changed.redesign]).toEqual([[], undefined]);
 });
 
@@ -338,6 +341,13 @@ test("If the recommended choice degrades answers, that is said once, and the sma
   const enough = await orderOf(...LADDER, `services.web.servers=${servers}`);
   expect(choiceFor(fewer, "fullAnswers")?.sets).toEqual(full?.sets);
   expect(choiceFor(enough, "fullAnswers")).toBeUndefined();
+});
+
+test("A purchase ends degradation even if the rule still acts in the first ample system.", async () => {
+  // The work keeps 2.7 cores busy, which is 23 % of that system's 12 servers.
+  const full = choiceFor(await orderOf(...LADDER, "ladder.rungs.0.on=20%"), "fullAnswers");
+  expect(caseResultOf(full, "planned")).toMatchObject({ verdict: "met", degraded: 0 });
+  expect(full?.items[0]?.to).toBeGreaterThan(2.7 / 0.2);
 });
 
 test("Full answers survive a required failure of a part that degraded answers do without.", async () => {
