@@ -67,7 +67,7 @@ async function withoutDearest(search: PurchaseSearch, layout: Layout): Promise<L
 const distinct = (all: readonly Layout[]): Layout[] =>
   all.filter((layout, i) => all.findIndex((other) => areEqual(layout, other)) === i);
 
-/** Shrinks one size in each trial, the largest saving first: to the floor, else to its demand, else by bisection. */
+/** Shrinks one size in each trial, the largest saving first: to the floor, else to its demand, else by bisection. Those without a turn share a last trial. */
 async function givenBack(search: PurchaseSearch, found: Layout): Promise<Layout> {
   const { layouts, floor, isCheap, isTooSmall, passes } = search;
   const saturated = search.layoutAt(1);
@@ -85,21 +85,29 @@ async function givenBack(search: PurchaseSearch, found: Layout): Promise<Layout>
     const missed = tooSmall.get(size);
     if (missed === undefined) return countIn(floor, size);
     const demand = roundedUp(size, countIn(saturated, size));
-    const next = demand > missed && demand < count ? demand : halfway(size, missed, count);
-    const isWorthwhile = isCheap
-      ? count - missed > STEP_MIN * count
-      : savingOf(withCount(size, next)) >= SAVING_MIN * priceOf(layout);
-    return isWorthwhile ? next : undefined;
+    const isWorthwhile = (next: number) =>
+      isCheap
+        ? count - missed > STEP_MIN * count
+        : savingOf(withCount(size, next)) >= SAVING_MIN * priceOf(layout);
+    // The demand of a brief fault may be far more than the budgets need.
+    return [demand, halfway(size, missed, count)].find(
+      (next) => next > missed && next < count && isWorthwhile(next),
+    );
+  }
+
+  /** Returns several sizes to the floor, in one trial. */
+  async function giveBackAll(isChosen: (size: Size, without: Layout) => boolean): Promise<void> {
+    const sizes = bought().filter((size) => {
+      const without = withCount(size, countIn(floor, size));
+      return isChosen(size, without) && !isTooSmall(without);
+    });
+    const rest = layouts.withRoom(withCounts(layout, sizes, (size) => countIn(floor, size)));
+    if (!areEqual(rest, layout) && layouts.isValid(rest) && (await passes(rest))) layout = rest;
   }
 
   let trials = isCheap ? GIVE_BACK_TRIALS.cheap : GIVE_BACK_TRIALS.long;
   // Sizes without a price would never get their turn.
-  const unpriced = bought().filter((size) => {
-    const without = withCount(size, countIn(floor, size));
-    return size.scales === undefined && savingOf(without) === 0 && !isTooSmall(without);
-  });
-  const priced = withCounts(layout, unpriced, (size) => countIn(floor, size));
-  if (unpriced.length > 0 && layouts.isValid(priced) && (await passes(priced))) layout = priced;
+  await giveBackAll((size, without) => size.scales === undefined && savingOf(without) === 0);
   while (trials > 0) {
     const tries = bought().flatMap((size) => {
       const count = nextCount(size) ?? countIn(layout, size);
@@ -114,5 +122,6 @@ async function givenBack(search: PurchaseSearch, found: Layout): Promise<Layout>
     if (needsTrial && (await passes(smaller))) layout = smaller;
     else tooSmall.set(size, count);
   }
+  await giveBackAll((size) => !tooSmall.has(size));
   return layout;
 }

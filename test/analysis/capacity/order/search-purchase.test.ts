@@ -16,6 +16,8 @@ interface Part {
   readonly demand: number;
   /** The count below which a budget is missed. */
   readonly needed: number;
+  /** Whether only a fault causes the demand, so that arithmetic refutes no count. */
+  readonly isOfFault?: boolean;
   readonly price: number;
 }
 
@@ -40,7 +42,8 @@ async function searched(parts: readonly Part[], isCheap: boolean, isPossible = t
     layoutAt: (utilisation) =>
       withCounts(TODAY, sizes, (size) => Math.max(100, roundedUp(size, partOf(size).demand / utilisation))),
     isTooSmall: (layout) =>
-      !isCheap && sizes.some((size) => partOf(size).demand > 1.1 * countIn(layout, size)),
+      !isCheap &&
+      sizes.some((size) => !partOf(size).isOfFault && partOf(size).demand > 1.1 * countIn(layout, size)),
     passes: async (layout) => {
       tried.push(countsIn(layout));
       return sizes.every((size) => countIn(layout, size) >= partOf(size).needed);
@@ -64,6 +67,22 @@ test.each([true, false])(
     expect((await searched([SENSITIVE, ...needless], isCheap)).best?.slice(1)).toEqual([100, 100, 100]);
   },
 );
+
+test("A size that is already near its demand still shrinks, if the budgets need far less.", async () => {
+  const congested = { demand: 400, needed: 130, price: 1, isOfFault: true };
+  const { best: [, count = 0] = [] } = await searched(
+    [{ demand: 150, needed: 155, price: 3 }, congested],
+    false,
+  );
+  expect(count).toBeGreaterThanOrEqual(130);
+  expect(count).toBeLessThan(1.15 * 130);
+});
+
+test("A needless size is given back, even if dearer sizes have used up the long trials.", async () => {
+  const dear = Array.from({ length: GIVE_BACK_TRIALS.long }, () => ({ demand: 105, needed: 110, price: 10 }));
+  const { best } = await searched([...dear, { demand: 102, needed: 0, price: 1 }], false);
+  expect(best?.at(-1)).toBe(100);
+});
 
 test("With cheap runs, each size ends within two steps of what it needs.", async () => {
   const { best: [first = 0, second = 0] = [] } = await searched(
