@@ -1,5 +1,4 @@
 import type { Executor } from "../analysis/execute/executor.ts";
-import { warmFirst } from "../analysis/execute/warm-first.ts";
 import type { ReportExtras } from "../report/draw-report.ts";
 import type { Result } from "../result/result.ts";
 import type { RunOptions } from "../run/run-options.ts";
@@ -22,7 +21,7 @@ export const BACKEND: Backend = {
     const count = workers - 1;
     const open = async () =>
       (await import("../analysis/execute/worker-pool.ts")).workerPool({ workers: count });
-    return warmFirst(here, { count, open });
+    return (await import("../analysis/execute/warm-first.ts")).warmFirst(here, { count, open });
   },
   async simulate(scenario, options) {
     return (await import("../analysis/after-run/work-range.ts")).runWithWorkRange(scenario, options);

@@ -1,3 +1,4 @@
+import { awaitAll } from "../../run/await-all.ts";
 import { type ExecuteOptions, type Executor, ProgressTally } from "./executor.ts";
 import type { Task, TaskOutcome, TaskProgress } from "./task.ts";
 
@@ -125,12 +126,8 @@ class TaskList {
 
   /** Adds the tasks to those that wait for a thread. Returns their outcomes when all are done. */
   async begin(waiting: WaitingTask[]): Promise<TaskOutcome[]> {
-    // All tasks end before an error is thrown.
-    const settled = await Promise.allSettled(this.tasks.map((task, i) => this.enqueue(task, i, waiting)));
-    return settled.flatMap((outcome) => {
-      if (outcome.status === "rejected") throw outcome.reason;
-      return outcome.value;
-    });
+    const outcomes = await awaitAll(this.tasks.map((task, i) => this.enqueue(task, i, waiting)));
+    return outcomes.flat();
   }
 
   /** Resolves to the task's outcome once a thread has performed it, or to no outcome with the option `forget`. */

@@ -1,6 +1,7 @@
 import { setMaxListeners } from "node:events";
 import { MessageChannel } from "node:worker_threads";
 import { Piscina } from "piscina";
+import { awaitAll } from "../../run/await-all.ts";
 import { type Executor, ProgressTally } from "./executor.ts";
 import type { Task, TaskOutcome, TaskProgress } from "./task.ts";
 import type { ThreadTask } from "./worker.ts";
@@ -42,7 +43,7 @@ export function workerPool({
           : AbortSignal.any([options.signal, failedOutcome.signal]);
       // Each waiting task adds a listener, so many listeners are not a memory leak.
       setMaxListeners(0, signal);
-      const outcomes = await Promise.allSettled(
+      const outcomes = await awaitAll(
         tasks.map(async (task, i) => {
           const outcome = await send(pool, task, i, tally, signal);
           try {
@@ -54,10 +55,7 @@ export function workerPool({
           return options.forget === true ? [] : [outcome];
         }),
       );
-      return outcomes.flatMap((settled) => {
-        if (settled.status === "rejected") throw settled.reason;
-        return settled.value;
-      });
+      return outcomes.flat();
     },
     close: () => pool.destroy(),
   };

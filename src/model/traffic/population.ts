@@ -112,10 +112,6 @@ export class Population {
     this.resting.prefetch(n);
   }
 
-  winsOf(user: number): number {
-    return this.state[user] & WINS;
-  }
-
   /** Whether the user may win another packet. */
   mayWin(user: number): boolean {
     return (this.state[user] & WINS) < this.winsPerUser;

@@ -5,6 +5,7 @@ import { cutToShortest } from "../../model/measure/part-series.ts";
 import { frameOf, type ThreadPlace, type WorldOptions } from "../../model/world.ts";
 import { type DistrictSnapshot, type WorldSnapshot, worldSnapshot } from "../../model/world-snapshot.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { awaitAll } from "../await-all.ts";
 import { Interrupted } from "../interrupted.ts";
 import type { Progress, RunOptions } from "../run-options.ts";
 
@@ -79,9 +80,9 @@ export async function runOnThreads(
       workers.push(worker);
       return lifeOf(worker, onMessage);
     });
-    // If a thread fails, the others must not wait for it.
+    // If a thread fails, the others must not wait for it. They then fail in the exchange, which is not the cause.
     for (const life of lives) life.catch(() => abortMail(mail));
-    const ended = await ends(lives);
+    const ended = await awaitAll(lives, (error) => !("part" in error && error.part === EXCHANGE));
     const districts = ended.flatMap((thread) => thread.districts).sort((a, b) => a.district - b.district);
     const world = worldSnapshot(
       frameOf(scenario, options),
@@ -100,14 +101,6 @@ export async function runOnThreads(
     clearInterval(asking);
     await Promise.all(workers.map((worker) => worker.terminate()));
   }
-}
-
-/** Waits for all threads. If a thread fails, all others fail, too; it throws the error of the first, which has the cause. */
-async function ends(lives: readonly Promise<EndedMessage>[]): Promise<EndedMessage[]> {
-  const settled = await Promise.allSettled(lives);
-  const errors = settled.flatMap((life) => (life.status === "rejected" ? [life.reason] : []));
-  if (errors.length > 0) throw errors.find(({ part }) => part !== EXCHANGE) ?? errors[0];
-  return settled.flatMap((life) => (life.status === "fulfilled" ? [life.value] : []));
 }
 
 function lifeOf(worker: Worker, onMessage: (message: ThreadMessage) => void): Promise<EndedMessage> {

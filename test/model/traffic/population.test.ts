@@ -144,10 +144,9 @@ describe("Population", () => {
     const people = population(10);
     const user = people.next(0);
     expect([1, 2, 3, 4].map(() => people.win(user))).toEqual([true, true, true, false]);
-    expect(people.winsOf(user)).toBe(3);
     expect(people.mayWin(user)).toBe(false);
     for (let i = 1; i < 40; i++) people.next(i * 5000);
-    expect(people.winsOf(user)).toBe(3);
+    expect(people.mayWin(user)).toBe(false);
     expect(people.mayWin((user + 1) % 10)).toBe(true);
   });
 

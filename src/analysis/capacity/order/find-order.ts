@@ -9,9 +9,9 @@ import {
 import { type Headroom, hasNoHeadroom } from "../../../result/parts/headroom.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import { withoutUndefined } from "../../../result/without-undefined.ts";
+import { awaitAll } from "../../../run/await-all.ts";
 import { billOf } from "../../../scenario/parameters/bill.ts";
 import { clusterShortageIn } from "../../experiment/cluster-shortage.ts";
-import { awaitAll } from "../await-all.ts";
 import { goalsOf } from "../findings.ts";
 import { partName } from "../parts-full.ts";
 import { type CaseSimulator, FAILURE, labelOf, PLANNED } from "./cases.ts";

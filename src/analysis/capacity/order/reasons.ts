@@ -1,7 +1,7 @@
 /** Why each purchase of the recommended option is needed. */
 import { groups, least, sort, sum } from "d3-array";
 import type { CaseResult, Choice, OrderItem, Shortfall } from "../../../result/capacity/order.ts";
-import { awaitAll } from "../await-all.ts";
+import { awaitAll } from "../../../run/await-all.ts";
 import type { Case } from "./cases.ts";
 import { countIn, covers, type Layout, withCounts } from "./layout.ts";
 import type { Purchase, Purchases } from "./purchases.ts";
