@@ -38,7 +38,7 @@ export async function searchPurchase(search: PurchaseSearch): Promise<Layout[]> 
     if (await passes(steps[middle] as Layout)) passed = middle;
     else missed = middle;
   }
-  const [found, ...larger] = steps.slice(passed);
+  const [found, ...larger] = steps.slice(passed).map((step) => search.layouts.withRoom(step));
   if (found === undefined) return [];
   const smallest = await givenBack(search, found);
   return distinct([...(await withoutDearest(search, smallest)), smallest, found, ...larger]);

@@ -1,4 +1,7 @@
 import { expect, test } from "vitest";
+import { CaseSimulator } from "../../../../src/analysis/capacity/order/cases.ts";
+import { TODAY, withCounts } from "../../../../src/analysis/capacity/order/layout.ts";
+import { Purchases } from "../../../../src/analysis/capacity/order/purchases.ts";
 import { recommend } from "../../../../src/analysis/capacity/order/recommend.ts";
 import { shopTrials } from "./order-of.ts";
 
@@ -60,4 +63,17 @@ test.each([
 ])("If bandwidth at %s EUR/Gbps and servers both help, the cheaper one is bought.", async (price, key) => {
   const { recommended } = await purchasesOf(...CONGESTED, `costs.carrierBandwidth=${price} EUR/Gbps/month`);
   expect(recommended?.map((set) => set.split("=")[0])).toEqual([key]);
+});
+
+test("The servers that new sets have brought along stay when these sets are given back.", async () => {
+  const trials = shopTrials([
+    "sets={count: 2, storage: {commits: 30/s}}",
+    "services.web={shards: sets, servers: 2, cores: 1, threads: 100, does: [logic: 1ms, write: 1]}",
+    "costs.set=600 EUR/month",
+  ]);
+  const { layouts } = await Purchases.of(new CaseSimulator(trials, "hongbao capacity shop.yaml"));
+  const sets = layouts.sizes.filter(({ key }) => key === "sets.count");
+  const withMoreSets = layouts.withRoom(withCounts(TODAY, sets, () => 4));
+  expect(layouts.overridesOf(withMoreSets)).toEqual([`${SERVERS}=4`, "sets.count=4"]);
+  expect(layouts.overridesOf(withCounts(withMoreSets, sets, () => 2))).toEqual([`${SERVERS}=4`]);
 });
