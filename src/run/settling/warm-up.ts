@@ -35,17 +35,17 @@ function firstRememberedMs(scenario: Scenario, beginMs: number): number | undefi
   return min(events, ({ at }) => (isRemembered(scenario, at, beginMs) ? at : undefined));
 }
 
-/** Announces a warm-up that a budget on an age or a lag makes longer than usual. */
+/** Announces a warm-up that an earlier fault, or a budget on an age or a lag, makes longer than usual. */
 export function longWarmUpNotes(scenario: Scenario, fromMs: number): string[] {
   const budget = budgetOnBacklog(scenario);
   const warmUpMs = warmUpMsOf(scenario, fromMs);
-  if (budget === undefined || warmUpMs <= WARM_UP_MS) return [];
-  const isPart = fromMs > scenario.run.begin;
-  if (!isPart && firstRememberedMs(scenario, fromMs) === undefined) return [];
-  const since = isPart ? "from the start of the run" : "from before the first fault or action";
-  return [
-    `each run warms up for ${durationText(warmUpMs, 2)}, ${since}, because an earlier backlog counts for the budget “${budget.id}”`,
-  ];
+  const isFromStart = budget !== undefined && fromMs > scenario.run.begin;
+  if (warmUpMs <= WARM_UP_MS || !(isFromStart || firstRememberedMs(scenario, fromMs) !== undefined))
+    return [];
+  const length = `each run warms up for ${durationText(warmUpMs, 2)}`;
+  if (budget === undefined) return [`${length}, from before the first fault, because its effects may last`];
+  const since = isFromStart ? "from the start of the run" : "from before the first fault or action";
+  return [`${length}, ${since}, because an earlier backlog counts for the budget “${budget.id}”`];
 }
 
 /** A sentence for each earlier fault whose effects a run that begins at `fromMs` does not include. */

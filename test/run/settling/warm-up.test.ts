@@ -7,7 +7,7 @@ import { longWarmUpNotes } from "../../../src/run/settling/warm-up.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 
 /** Two threads that can do 100/s, and stand still for 5 s; callers who wait over a second ask three times more. */
-const shop = (retries: number, at = "1min") =>
+const shop = (retries: number) =>
   scenarioOf(`version: 1
 name: a storm of tries
 defaults: neutral
@@ -18,7 +18,7 @@ requests: {page: {does: [call: web]}}
 services:
   web: {servers: 1, threads: none, does: [call: db], calls: {db: {timeout: 1s, retries: ${retries}}}}
   db: {servers: 1, threads: 2, queue: 1000, does: [logic: 20ms]}
-faults: [{kind: grayService, service: db, frozen: true, at: ${at}, for: 5s}]
+faults: [{kind: grayService, service: db, frozen: true, at: 1min, for: 5s}]
 budgets: [{id: answered, figure: availability, min: 99%}]
 `);
 const part = { fromMs: 180_000, toMs: 190_000 };
@@ -33,12 +33,11 @@ test("A run of a short period includes the effects of an earlier fault that keep
   expect(faultGroupsOf(back)).toEqual([]);
 });
 
-test("A run of a short period has a note on a fault that was too long before it to be simulated.", async () => {
-  const late = { fromMs: 30 * 60_000, toMs: 30 * 60_000 + 10_000 };
-  expect((await run(shop(3), late)).scale.notes).toEqual([
-    "the fault “frozen” (db) began 29 min before the simulated period, so the backlog that it left is missing",
-  ]);
-  expect((await run(shop(3, "20min"), late)).scale.notes).toEqual([]);
+test("A run of a short period includes a lasting collapse, however old its fault is.", async () => {
+  const late = { fromMs: 20 * 60_000, toMs: 20 * 60_000 + 10_000 };
+  const [down, healthy] = [await run(shop(3), late), await run(shop(0), late)];
+  expect([down.goals?.[0]?.value, down.scale.notes]).toEqual([0, []]);
+  expect(healthy.goals?.[0]).toMatchObject({ value: 1, isKept: true });
 });
 
 /** 450 messages pile up, and drain at 0.125 a second. */
@@ -111,8 +110,9 @@ test.each([
   ["the run begins with the period, after a fault", ["run.begin=35min"], 34],
   ["the run begins with the period, after an action", ["faults=[]", ACTION, "run.begin=35min"], 26],
   ["the run begins with the period", ["faults=[]", "run.begin=35min"], 1],
-  ["no budget limits an age", ["budgets=[{id: up, figure: availability, min: 99%}]"], 1],
-  ["the budget is off", ["budgets.mailed.severity=off"], 1],
+  ["no budget limits an age", ["budgets=[{id: up, figure: availability, min: 99%}]"], 34],
+  ["the budget is off, and there is no fault", ["budgets.mailed.severity=off", "faults=[]"], 1],
+  ["the budget is off, and an action came earlier", ["budgets.mailed.severity=off", "faults=[]", ACTION], 1],
 ])("If %s, the warm-up is announced only if it is longer than usual.", (_, set, minutes) => {
   const scenario = mailer(...set);
   expect(worldOptionsOf(scenario, lastMinutes).warmUpMs).toBe(minutes * 60_000);
