@@ -6,7 +6,7 @@ import { findOutages, type SliceValue } from "./find-outages.ts";
 /** The observations of a run, in the order in which they are merged with those of other runs. */
 export interface AlignedRun {
   readonly parts: Figure["parts"];
-  /** The run's value in the slice that decides, if an outage affects that value. */
+  /** The run's value in the slice that decides, without sampling noise, if an outage affects that value. */
   readonly outage?: number | undefined;
 }
 
@@ -20,11 +20,14 @@ interface Place {
 interface RankedSlice extends Place, SliceValue {
   /** 0 for the slice that is worst in all runs together. */
   readonly rank: number;
+  /** The value of this place in all runs together. */
+  readonly usual: number;
 }
 
 /** A slice and part that may be moved. `column` is its index in the table of all such places. */
 interface MovablePlace extends Place {
   readonly column: number;
+  readonly usual: number;
 }
 
 type Badness = (slice: { value: number }) => number;
@@ -49,10 +52,11 @@ export function alignOutages(figures: readonly Figure[], byClock: readonly Shown
 
   return figures.map(({ parts }, run) => {
     const slices = placesBySlice.map((ofSlice, rank) => {
-      const candidates = ofSlice.map(({ slice, part, column }) => ({
+      const candidates = ofSlice.map(({ slice, part, column, usual }) => ({
         slice,
         part,
         rank,
+        usual,
         ...(valuesByColumn[column]?.[run] as SliceValue),
       }));
       return worstPartOf(candidates, badness);
@@ -61,10 +65,13 @@ export function alignOutages(figures: readonly Figure[], byClock: readonly Shown
     const ordered = withOutagesAhead(slices, badness);
     // The budget allows `badSlices` bad slices, so the mildest of one more decides.
     const worstSlices = ordered.slice(0, first.badSlices + 1);
-    const hasOutage = worstSlices.some(({ isOutage }) => isOutage);
+    const hasOutage = worstSlices.some(({ isCertain }) => isCertain);
+    const withoutNoise = worstSlices.map(({ isCertain, value, usual }) => ({
+      value: isCertain ? value : usual,
+    }));
     return {
       parts: movedParts(parts, ordered, targets),
-      outage: hasOutage ? least(worstSlices, badness)?.value : undefined,
+      outage: hasOutage ? least(withoutNoise, badness)?.value : undefined,
     };
   });
 }
@@ -86,7 +93,12 @@ function movablePlaces(
     slice < commonSlices && (badSlices === 0 || slice !== overlap?.slice);
   const worstFirst = sort(judgeable(byClock, first).filter(isMovable), (merged) => -badness(merged));
   const partNames = first.parts.map(({ part }) => part);
-  return worstFirst.map(({ slice, part }, column) => ({ slice, part: partNames.indexOf(part), column }));
+  return worstFirst.map(({ slice, part, value }, column) => ({
+    slice,
+    part: partNames.indexOf(part),
+    column,
+    usual: value,
+  }));
 }
 
 /** Of the parts of one slice: the first, which is worst in all runs together, unless another has a worse outage. */

@@ -155,7 +155,11 @@ export class Decision {
           (this.hasUsualLooksLeft || this.seeksCollapse) && !this.hasCheckFailed && this.isProvisional(judged)
         );
       case "undecided":
-        return !this.hasGrowingQueue(judged) || isEstimateBeyondLimit(judged);
+        // More seeds take back neither an outage nor a growing queue.
+        return (
+          (judged.runsWithOutage === undefined && !this.hasGrowingQueue(judged)) ||
+          isEstimateBeyondLimit(judged)
+        );
       case "no data":
         return this.canSeedsSupplyData(judged);
     }

@@ -5,6 +5,7 @@ import type { Bounds } from "./bounds.ts";
 import type { VerdictWord } from "./check-report.ts";
 import { type Estimate, estimateOf } from "./estimate.ts";
 import type { Limit } from "./limit.ts";
+import { alignedRunsOf } from "./merged-slice.ts";
 
 /** The maximum or the minimum of a budget. */
 export type Threshold = Pick<Limit, "max" | "min">;
@@ -16,6 +17,7 @@ export type Reason =
   | { readonly kind: "noValue"; readonly seed: string }
   | { readonly kind: "insideInterval" | "exception" | "noException" }
   | { readonly kind: "needsSeeds"; readonly limit: Threshold; readonly estimate: Estimate }
+  | { readonly kind: "outages"; readonly runs: number }
   | { readonly kind: "chance"; readonly farMisses: number }
   | { readonly kind: "unsettled" | "untested"; readonly why: string };
 
@@ -94,6 +96,19 @@ export function withholdUnproven(
   // A miss stays a miss, and an open verdict may still become one.
   if (why === undefined || lasting.verdict === "fail") return lasting;
   return verdictOf(lasting.verdict === "pass" ? "no data" : lasting.verdict, { kind: "untested", why });
+}
+
+/** Withholds the pass of a budget with slices if runs had an outage beyond its limit. The average of all runs would hide it. */
+export function withholdAfterOutages(
+  measured: LimitVerdict,
+  { max = Number.POSITIVE_INFINITY, min = Number.NEGATIVE_INFINITY }: Threshold,
+  figures: readonly Figure[],
+): LimitVerdict {
+  if (measured.verdict !== "pass") return measured;
+  const runs = alignedRunsOf(figures).filter(
+    ({ outage }) => outage !== undefined && (outage > max || outage < min),
+  ).length;
+  return runs === 0 ? measured : verdictOf("undecided", { kind: "outages", runs });
 }
 
 function inTheLongRun(

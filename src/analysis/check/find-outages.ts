@@ -17,6 +17,8 @@ export interface SliceValue {
   readonly value: number;
   /** Whether the value is worse than in the other runs, by more than sampling noise. */
   readonly isOutage: boolean;
+  /** Whether sampling noise would hardly make such an outage in any of the runs. */
+  readonly isCertain: boolean;
 }
 
 /** A value, and the logarithm of the likelihood ratio by which it differs from the other runs. That is negative for a lower value. */
@@ -37,7 +39,7 @@ export function findOutages(
   const isLevel = columns[0]?.[0]?.kind === "level";
   // An age or a lag is a peak, which also counts in full without slices.
   if (isLevel && unit !== "share")
-    return levels.map((values) => values.map((value) => ({ value, isOutage: true })));
+    return levels.map((values) => values.map((value) => ({ value, isOutage: true, isCertain: true })));
   const evidence = isLevel
     ? byScatter(levels)
     : columns.map((seen) => {
@@ -53,7 +55,11 @@ export function findOutages(
   const sign = better === "less" ? 1 : -1;
   const threshold = Math.log(columns.length / BY_CHANCE);
   return evidence.map((column) =>
-    column.map(([value, logRatio]) => ({ value, isOutage: sign * logRatio > threshold })),
+    column.map(([value, logRatio]) => ({
+      value,
+      isOutage: sign * logRatio > threshold,
+      isCertain: sign * logRatio > threshold + Math.log(column.length),
+    })),
   );
 }
 

@@ -7,7 +7,6 @@ import { mergedSlicesOf } from "./merged-slice.ts";
 
 /** A fact that helps to read a verdict, but does not change it. */
 export type Remark =
-  | { readonly kind: "outages"; readonly runs: number }
   | { readonly kind: "missedAlone"; readonly step: string; readonly runs: number; readonly worst: number }
   | {
       readonly kind: "errorsAsSlow";

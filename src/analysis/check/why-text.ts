@@ -51,7 +51,7 @@ function clauseOf(fact: Reason | Remark, figures: readonly Figure[], alpha: numb
     case "untested":
       return fact.why;
     case "outages":
-      return `${fact.runs} of ${seeds} runs had an outage beyond the limit; the verdict is on the average run`;
+      return `${fact.runs} of ${seeds} runs had an outage beyond the limit, although the average run meets it`;
     case "missedAlone":
       return `“${fact.step}” requests alone miss the limit in ${fact.runs < seeds ? "at least " : ""}${fact.runs} of ${seeds} runs, at worst with ${percentText(fact.worst)}. To judge each request type separately, add “judge: eachStep” to the budget`;
     case "errorsAsSlow":

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { estimateOf, jackknifed } from "../../../src/analysis/check/estimate.ts";
 import { budgetFigures } from "../../../src/analysis/check/figures-of-runs.ts";
 import { judge } from "../../../src/analysis/check/judge.ts";
+import { alignedRunsOf } from "../../../src/analysis/check/merged-slice.ts";
 import type { Figure, Observation } from "../../../src/result/figures/figure.ts";
 import { figureOf, level, ratio } from "./figure-of.ts";
 import { byClock, runsOf, slicedSystem } from "./sliced-systems.ts";
@@ -66,11 +67,31 @@ test("An outage of two regions at once is one bad slice.", () => {
   expect(valueIn(figuresOf(seen, { badSlices: 1 }))).toBe(0);
 });
 
-test("A met budget counts the runs with an outage beyond its limit, unless it allows that slice.", () => {
+test("A budget does not pass if runs have an outage beyond its limit, unless it allows that slice.", () => {
   const seen: Seen = (run, slice) => errors(slice !== run ? 0 : run < 2 ? 62 : 30);
-  expect(verdictOn(0.6, figuresOf(seen))).toMatchObject({ verdict: "pass", runsWithOutage: 2 });
-  expect(verdictOn(0.7, figuresOf(seen)).runsWithOutage).toBeUndefined();
-  expect(verdictOn(0.6, figuresOf(seen, { badSlices: 1 })).runsWithOutage).toBeUndefined();
+  expect(verdictOn(0.6, figuresOf(seen))).toMatchObject({ verdict: "undecided", runsWithOutage: 2 });
+  expect(verdictOn(0.7, figuresOf(seen)).verdict).toBe("pass");
+  expect(verdictOn(0.6, figuresOf(seen, { badSlices: 1 })).verdict).toBe("pass");
+});
+
+test.each<[string, Figure["unit"]]>([
+  ["a utilisation", "share"],
+  ["an age", "ms"],
+])("One run with an outage beyond the limit withholds the pass of %s.", (_, unit) => {
+  const verdictWith = (worst: number) =>
+    verdictOn(
+      0.8,
+      figuresOf((run, slice, part) => level(run === 3 && slice === 7 && part === 1 ? worst : 0.6), { unit }),
+    ).verdict;
+  expect([0.82, 0.78].map(verdictWith)).toEqual(["undecided", "pass"]);
+});
+
+test("Beside an allowed outage, a run's sampling noise does not count as a second one.", () => {
+  const seen: Seen = (run, slice) =>
+    ratio(run === 0 && slice === 20 ? 50 : run === 0 && slice === 5 ? 8 : 3, 50);
+  const outageWith = (badSlices: number) => alignedRunsOf(figuresOf(seen, { badSlices }))[0]?.outage;
+  expect(outageWith(0)).toBe(1);
+  expect(outageWith(1)).toBeCloseTo(0.07);
 });
 
 test.each([
