@@ -53,6 +53,12 @@ export function queuesBehind(budget: Budget, run: ObservedRun): QueueBehind[] {
   );
 }
 
+/** A queue's measurements in each set. */
+export const measuredIn = ({ world }: ObservedRun, queue: string) =>
+  world.idcs
+    .flatMap(({ cells }) => cells.flatMap(({ books }) => books))
+    .flatMap((book) => (book.name === queue ? book.queue : []));
+
 /** The periods of a queue's outages that can move a metric. An earlier outage leaves a backlog, but no waiting request. */
 export const outagesBehind = (
   outages: readonly Span[],

@@ -41,11 +41,13 @@ export class Deliveries {
   readonly all: Delivery[] = [];
   private readonly idle: number[] = [];
   private readonly parts: QueueParts;
+  private readonly onOverdue: (delivery: Delivery) => void;
   private readonly dueHandler: number;
 
-  constructor(parts: QueueParts) {
+  constructor(parts: QueueParts, onOverdue: (delivery: Delivery) => void = () => {}) {
     const { simulation, name } = parts.options;
     this.parts = parts;
+    this.onOverdue = onOverdue;
     this.dueHandler = simulation.register((deliveryId) => this.timeOut(deliveryId), `${name} visible again`);
   }
 
@@ -169,6 +171,7 @@ export class Deliveries {
     if (!delivery.isAwaited || delivery.dueMs !== nowMs) return;
     if (this.isOpen(delivery)) {
       parts.ages.note(delivery.messageId, nowMs);
+      this.onOverdue(delivery);
       this.fail(delivery, 0);
     }
     this.stopWaiting(deliveryId);

@@ -40,7 +40,7 @@ export class SingleConsumers implements Consumers {
     this.parts = parts;
     this.simulation = simulation;
     this.group = new ConsumerGroup(parts.options);
-    this.deliveries = new Deliveries(parts);
+    this.deliveries = new Deliveries(parts, (delivery) => this.countOverdue(delivery));
     this.hasCalls = (begin ?? partner) !== undefined;
     this.agesAtWork = agesAtWork(parts.options);
     const { all } = this.group;
@@ -251,6 +251,13 @@ export class SingleConsumers implements Consumers {
     this.askForMore(consumer);
     parts.offer(this.group.hasOwners ? this.partitionOf(consumer, partition) : partition);
     if (refillsFirst) this.proceed(consumer);
+  }
+
+  private countOverdue({ consumer, isWithConsumer, isAbandoned, fetchedMs }: Delivery): void {
+    if (!isWithConsumer || isAbandoned || this.parts.options.batchMs !== undefined) return;
+    const { freezes, isWorking } = this.group.all[consumer];
+    const current = this.deliveries.all[this.buffers.first(consumer)];
+    if (freezes === 0 && isWorking && current.startMs > fetchedMs) this.parts.counts.overdueInBatch++;
   }
 
   /** A partition that a member owns: the last one that it has read or, if that has moved, its first. */

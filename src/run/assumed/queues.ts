@@ -5,7 +5,7 @@ import { durationText } from "../../result/number-text.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { clustersOf } from "../collect/collect-brokers.ts";
 import type { ObservedRun } from "../observe/observed.ts";
-import { outagesBehind, type QueueBehind, queuesBehind } from "../queues-behind.ts";
+import { measuredIn, outagesBehind, type QueueBehind, queuesBehind } from "../queues-behind.ts";
 import type { AssumptionSource } from "./source.ts";
 
 /** Defaults of Kafka's max.poll.interval.ms and of RabbitMQ's consumer_timeout [ms]. */
@@ -18,12 +18,6 @@ const UNLIMITED_PREFETCH = 2000;
 
 const ofMessages = (budget: Budget, run: ObservedRun): QueueBehind[] =>
   queuesBehind(budget, run).filter(({ isOfMessages }) => isOfMessages);
-
-/** The queue's measurements in each set. */
-const measuredIn = ({ world }: ObservedRun, queue: string) =>
-  world.idcs
-    .flatMap(({ cells }) => cells.flatMap(({ books }) => books))
-    .flatMap((book) => (book.name === queue ? book.queue : []));
 
 /** The age at which a message counts against a budget on its queue [ms]; Infinity if the budget is not about time. */
 function allowedAgeMs({ figure, max: limit }: Budget, { spec }: QueueBehind): number {
@@ -73,26 +67,18 @@ export const fewCopies: AssumptionSource = (budget, figure, run) =>
 export const longHold: AssumptionSource = (budget, _, run) =>
   ofMessages(budget, run).flatMap(({ name, spec: { consumersMax, visibilityTimeout } }) => {
     const heldMs = max(measuredIn(run, name), ({ heldMaxMs }) => heldMaxMs) ?? 0;
+    const isKafka = consumersMax !== undefined;
+    const usualMs = isKafka ? POLL_INTERVAL_MS : CONSUMER_TIMEOUT_MS;
+    if (visibilityTimeout !== undefined || heldMs <= usualMs) return [];
     const key = `queues.${name}.visibilityTimeout`;
-    const text = `a consumer of ${name} may hold a message for ${durationText(heldMs)}`;
-    if (consumersMax === undefined)
-      return visibilityTimeout !== undefined || heldMs <= CONSUMER_TIMEOUT_MS
-        ? []
-        : {
-            key,
-            text,
-            advice: `RabbitMQ requeues it after consumer_timeout, 30 min by default. Set ${key} to your broker's limit, and queues.${name}.sessionTimeout to twice its heartbeat.`,
-            usual: [`${key}=${CONSUMER_TIMEOUT_MS / 1000}s`],
-          };
-    // A `visibilityTimeout` repeats only the overdue messages, so it is too mild for Kafka once it is reached.
-    return heldMs <= (visibilityTimeout ?? POLL_INTERVAL_MS)
-      ? []
-      : {
-          key,
-          text,
-          advice: `Kafka drops the consumer after max.poll.interval.ms, 5 min by default, and delivers its whole batch again. Lower queues.${name}.batch.size, or set ${key} to a longer interval.`,
-          ...(visibilityTimeout === undefined && { usual: [`${key}=${POLL_INTERVAL_MS / 1000}s`] }),
-        };
+    return {
+      key,
+      text: `a consumer of ${name} may hold a message for ${durationText(heldMs)}`,
+      advice: isKafka
+        ? `Kafka drops the consumer after max.poll.interval.ms, 5 min by default, and delivers its whole batch again. Lower queues.${name}.batch.size, or set ${key} to a longer interval.`
+        : `RabbitMQ requeues it after consumer_timeout, 30 min by default. Set ${key} to your broker's limit, and queues.${name}.sessionTimeout to twice its heartbeat.`,
+      usual: [`${key}=${usualMs / 1000}s`],
+    };
   });
 
 /** Without a prefetch count, RabbitMQ has dealt a backlog out before new consumers arrive. Batches and partitions mean another broker. */

@@ -20,6 +20,8 @@ import {
   waitingAge,
   waitingMessages,
 } from "./messages.ts";
+import { overdueBatches } from "./overdue-batches.ts";
+import { errorsOnLines, waitsOnLines } from "./overloaded-lines.ts";
 import { postponedBatches } from "./postponed-batches.ts";
 import { unfeltLosses, unfeltWaits } from "./unfelt-waits.ts";
 import { overdueCommits, slowerCommits } from "./waiting-commits.ts";
@@ -44,13 +46,21 @@ const ofOwnFault =
 
 /** What can keep each figure from passing, although its value is within the limit. Work that is known to be lost belongs in the value. */
 const DOUBTS: { readonly [Name in Budget["figure"]]: Row<BudgetOn<Name>> } = {
-  latency: [unsentRequests, lastingLosses, unfeltWaits, unfeltLosses, slowerCommits],
-  meanLatency: [unsentRequests, lastingLosses, unfeltWaits, slowerCommits],
-  availability: [unsentRequests, lastingLosses, unfeltWaits],
-  failed: [unsentRequests, lastingLosses, unfeltWaits],
+  latency: [
+    unsentRequests,
+    lastingLosses,
+    unfeltWaits,
+    unfeltLosses,
+    slowerCommits,
+    errorsOnLines,
+    waitsOnLines,
+  ],
+  meanLatency: [unsentRequests, lastingLosses, unfeltWaits, slowerCommits, waitsOnLines],
+  availability: [unsentRequests, lastingLosses, unfeltWaits, errorsOnLines],
+  failed: [unsentRequests, lastingLosses, unfeltWaits, errorsOnLines],
   refused: [lastingLosses, unfeltWaits],
   amplification: [lastingLosses, unfeltWaits],
-  goodput: [blockedClients, lastingLosses, unfeltWaits],
+  goodput: [blockedClients, lastingLosses, unfeltWaits, errorsOnLines],
   recovery: [blockedClients, unfeltWaits],
   queueAge: [blockedQueue, stuckAge, waitingAge, prefetchedAge],
   lateCredits: [stoppedQueue, blockedQueue, waitingMessages],
@@ -88,6 +98,7 @@ export function leftOpen(budget: Budget, figure: Figure, run: ObservedRun): Doub
     lostMajority,
     exceededCluster,
     overdueCommits,
+    overdueBatches,
     postponedBatches,
   ]) {
     const doubt = source(budget, figure, run);

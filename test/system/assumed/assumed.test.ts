@@ -160,6 +160,19 @@ describe.each([...WITH_USUAL_VALUE, ...WITHOUT_USUAL_VALUE])(
   },
 );
 
+test("A batch that exceeds a stated poll interval gives no pass, because Kafka would repeat it forever.", async () => {
+  const stated = ["queues.rows.visibilityTimeout=5min", "budgets.once.severity=off", "budgets.age.max=30min"];
+  const codeWith = async (...set: string[]) => (await checked("poll-interval", ...stated, ...set)).code;
+  const short = "queues.rows.batch.size=100";
+  const consumer = (fault: string) => `faults=[{kind: ${fault}, queue: rows, at: 90s, for: 6min}]`;
+  expect(await codeWith()).toBe(3);
+  expect(await codeWith(short)).toBe(0);
+  expect(await codeWith(short, consumer("stopConsumers, slower: 5"))).toBe(3);
+  expect(
+    await codeWith(short, consumer("stopConsumers, frozen: true"), "queues.rows.sessionTimeout=null"),
+  ).toBe(0);
+});
+
 test("Replicas that one thread could never keep up to date have no usual applyRate, so the pass only names it.", async () => {
   const steady = "traffic.save.background=[{rate: 50/s}]";
   expect(await checked("burst-named", steady)).toMatchObject({ code: 0, assumed: [`fresh: ${APPLY_RATE}`] });
