@@ -1,6 +1,7 @@
 import { range, sum } from "d3-array";
 import { SERVERS_MAX } from "../scenario/checks/service-sizes.ts";
 import { tryParseJson } from "../scenario/measurements/json-lines.ts";
+import { stoppingCondition } from "./autoscaler-status.ts";
 import type { Containers } from "./containers.ts";
 import { Fields, type LeftOut } from "./fields.ts";
 import { coresIn, numberIn } from "./kubernetes-units.ts";
@@ -89,7 +90,10 @@ interface Pods {
 
 /** An autoscaler measures all pods that the selector of its target matches, whatever started them. */
 const isMeasuredWith = (pods: PodGroup, target: PodGroup): boolean =>
-  pods.name === target.name || (podCount(pods) > 0 && isSelected(pods.labels, target.spec?.selector));
+  isSameGroup(pods, target) || (podCount(pods) > 0 && isSelected(pods.labels, target.spec?.selector));
+
+/** A job may have the name of a Deployment. */
+const isSameGroup = (a: PodGroup, b: PodGroup): boolean => a.name === b.name && a.phase === b.phase;
 
 const podCount = ({ listed, replicas }: PodGroup): number => listed ?? replicas ?? 1;
 
@@ -110,7 +114,7 @@ export function autoscalingOf(
   }
   const measured = groups.filter((group) => isMeasuredWith(group, target));
   const rivals = groups
-    .filter((group) => measured.some((pods) => isMeasuredWith(pods, group)))
+    .filter((group) => group.phase === undefined && measured.some((pods) => isMeasuredWith(pods, group)))
     .flatMap(({ name }) => autoscalersOf(name, manifests))
     .filter((one) => !isPaused(one));
   if (rivals.some((one) => one !== active)) {
@@ -120,8 +124,15 @@ export function autoscalingOf(
       unused: [`does nothing, because Kubernetes disables autoscalers that target the same pods: ${names}`],
     };
   }
-  const others = measured.filter(({ name }) => name !== target.name).map(podsOf);
-  return { ...none, ...scalingOf(active, containers, others) };
+  const others = measured.filter((group) => !isSameGroup(group, target)).map(podsOf);
+  const read = scalingOf(active, containers, others);
+  // With KEDA, the status is that of the autoscaler which KEDA made.
+  const [stopped] = manifests
+    .filter((one) => isAutoscaler(one) && targetOf(one) === target.name)
+    .flatMap((one) => stoppingCondition(one) ?? []);
+  if (stopped === undefined || read.scaling === undefined) return { ...none, ...read };
+  const why = `does nothing, because its status has ${stopped.type}: False (${stopped.reason ?? "no reason"}). If that was brief, save it again`;
+  return { ...none, unused: [why] };
 }
 
 const PAUSED = "autoscaling.keda.sh/paused";
@@ -169,8 +180,8 @@ function scalingFor(
   const cpu = metrics.flatMap((metric) => cpuTargetOf(metric, sizes, containers, others) ?? []);
   // The metric that asks for the most servers decides, and that is the one with the lowest use.
   const [first] = cpu.sort((a, b) => a.used - b.used);
-  const unused =
-    others.length === 0 ? [] : [`also measures the pods of ${listed(others.map(({ group }) => group.name))}`];
+  const names = new Set(others.map(({ group }) => `${group.name}${group.phase ? " (finished)" : ""}`));
+  const unused = names.size === 0 ? [] : [`also measures the pods of ${listed([...names])}`];
   if (first === undefined) {
     const why =
       notCpu.length === metrics.length
@@ -207,7 +218,7 @@ function cpuTargetOf(
   { name, container, share, cores }: Metric,
   { min, max }: Pick<Scaling, "min" | "max">,
   containers: Containers,
-  others: readonly Pods[],
+  matched: readonly Pods[],
 ): CpuTarget | undefined {
   // A target in cores needs no request. For a share, a single container without a request stops the autoscaler.
   const divisorOf = (pod: Containers) => cores ?? pod.requestOf(container);
@@ -215,7 +226,9 @@ function cpuTargetOf(
   const requested = divisorOf(containers);
   const ofMain = containers.shareOfMain(container);
   if (name !== "cpu" || !target || !requested || ofMain === undefined) return undefined;
-  if (others.some((pods) => divisorOf(pods.containers) === undefined)) return undefined;
+  if (matched.some((pods) => divisorOf(pods.containers) === undefined)) return undefined;
+  // A failed pod needs a request, too, but is not part of the mean.
+  const others = matched.filter(({ group }) => group.phase !== "Failed");
 
   // Kubernetes asks for as many pods as the total use needs at the mean target of all measured pods, even if it is below that mean.
   const otherPods = sum(others, ({ group }) => podCount(group));
@@ -229,7 +242,10 @@ function cpuTargetOf(
     return idlePods > 0 && Math.abs(meanUse / usedAt(size) - 1) <= TOLERANCE;
   };
   const stallsAt = range(min, Math.min(max, SERVERS_MAX)).find(canStall);
-  return { used: Math.max(usedAt(min), usedAt(max)), requested, stallsAt };
+  // Pods that have succeeded have no metrics. Kubernetes adds pods only if the mean is still above the target with these pods at 0.
+  const succeeded = sum(others, ({ group }) => (group.phase === "Succeeded" ? podCount(group) : 0));
+  const growsAt = (size: number) => usedAt(size) * (1 + succeeded / (size + otherPods - succeeded));
+  return { used: Math.max(growsAt(min), growsAt(max)), requested, stallsAt };
 }
 
 /** Version 1 keeps the fields of later versions in annotations, some with capital letters. KEDA has annotations of its own. */

@@ -19,6 +19,8 @@ export interface PodGroup {
   readonly replicas: number | undefined;
   /** The number of pods that the files list; undefined if they list none. */
   readonly listed: number | undefined;
+  /** How the pods end; undefined if they keep running. */
+  readonly phase?: "Succeeded" | "Failed";
 }
 
 /** The pods in manifests, by the object that starts them. `kubectl get pods` lists pods without that object. */
@@ -134,5 +136,5 @@ const templateName = (spec: Part): string | undefined => {
   return typeof name === "string" ? name : undefined;
 };
 
-const isRunningPod = ({ kind, status, owner }: Manifest): boolean =>
+export const isRunningPod = ({ kind, status, owner }: Manifest): boolean =>
   kind === "Pod" && owner?.kind !== "Job" && !/^(?:Succeeded|Failed)$/.test(String(status.phase));

@@ -35,7 +35,7 @@ export function readFiles(paths: readonly string[]): FilesRead {
       .flatMap((file) => manifestsIn(textOf(file), file));
     if (manifests.length === 0)
       throw new InputError(
-        `${path} contains no Kubernetes manifests. Save them with: kubectl get deploy,sts,ds,svc,hpa -o yaml`,
+        `${path} contains no Kubernetes manifests. Save them with: kubectl get deploy,sts,ds,cj,jobs,pods,svc,hpa -o yaml`,
       );
     return { counters: [], manifests, doubts };
   });

@@ -6,6 +6,7 @@ import type { RunningPods } from "../scenario/services/cluster-limits.ts";
 import { autoscalingOf, type Scaling } from "./autoscalers.ts";
 import { type Containers, containersOf } from "./containers.ts";
 import type { LeftOut } from "./fields.ts";
+import { finishedPodsIn } from "./finished-pods.ts";
 import { type Manifest, type Part, partsIn, wordsIn } from "./manifests.ts";
 import { isRouted } from "./mesh.ts";
 import { coresOfNode } from "./nodes.ts";
@@ -149,12 +150,17 @@ function workloadOf(
   const cores = limit ?? coresOfNode(manifests, tolerations);
   const service = services.find((one) => one.name === serviceName)?.spec ?? {};
   const neighbours = {
-    groups: groups.filter((other) => mayBeSameNamespace(other.namespace ?? other.space, space)),
+    groups: [
+      ...groups.filter((other) => mayBeSameNamespace(other.namespace ?? other.space, space)),
+      ...finishedPodsIn(inNamespace),
+    ],
     podsOf: (other: PodGroup) => ({
       group: other,
       containers: containersOf(other.pod, { names: [], pods: [], defaults }),
       sharesLoad:
-        selects(service, other.labels) && isRouted(manifests, { name: serviceName, namespace }, other.labels),
+        other.phase === undefined &&
+        selects(service, other.labels) &&
+        isRouted(manifests, { name: serviceName, namespace }, other.labels),
     }),
   };
   const autoscaling = autoscalingOf(podGroup, containers, neighbours, inNamespace);

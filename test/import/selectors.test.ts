@@ -121,3 +121,100 @@ test("The request of a whole pod counts instead of those of its containers", () 
   expect(requesting(1)).toEqual({ max: 10, cores: 0.6 });
   expect(requesting(2)).toBeUndefined();
 });
+
+const LABELS = "{app: shop, role: web, name: web}";
+const template = (resources = "{}", labels = LABELS) =>
+  `template: {metadata: {labels: ${labels}}, spec: {containers: [{name: main, resources: ${resources}}]}}`;
+const job = (spec: string, metadata = "name: migrate") =>
+  `{kind: Job, metadata: {namespace: shop, ${metadata}}, spec: {${spec}}}`;
+const cronJob = (spec: string, ofJob = template(), name = "cleanup") =>
+  `{kind: CronJob, metadata: {name: ${name}, namespace: shop}, spec: {jobTemplate: {spec: {${ofJob}}}, ${spec}}}`;
+const pod = (phase: string, resources = "{}", metadata = `name: test, labels: ${LABELS}`) =>
+  `{kind: Pod, metadata: {namespace: shop, ${metadata}}, spec: {containers: [{name: main, resources: ${resources}}]}, status: {phase: ${phase}}}`;
+const SAVED = "creationTimestamp: '2026-09-12T10:00:00Z'";
+const webBeside = (...manifests: string[]) => scalings(deployment("web"), autoscaler("web"), ...manifests);
+
+test.each([
+  ["a pod that succeeded", pod("Succeeded")],
+  ["a pod that failed", pod("Failed")],
+  ["a job", job(template())],
+  ["a CronJob", cronJob("")],
+  ["a CronJob with the name of the Deployment", cronJob("", template(), "web")],
+])("A finished pod without a request stops the autoscaler, and is no service: %s", (_, manifest) => {
+  expect(webBeside(manifest)).toStrictEqual({ web: undefined });
+});
+
+test.each([
+  ["other labels", cronJob("", template("{}", "{app: shop, role: cleanup}"))],
+  ["another namespace", cronJob("").replace("namespace: shop", "namespace: other")],
+  ["no history", cronJob("successfulJobsHistoryLimit: 0")],
+  ["a suspended CronJob", cronJob("suspend: true")],
+  ["a time to live", job(`ttlSecondsAfterFinished: 60, ${template()}`)],
+  ["a hook", job(template(), "name: migrate, annotations: {helm.sh/hook-delete-policy: hook-succeeded}")],
+  [
+    "a saved job without pods among the saved pods",
+    `${job(template(), `name: migrate, ${SAVED}`)}\n---\n${pod("Succeeded", "{}", `name: other, ${SAVED}`)}`,
+  ],
+  ["a failed pod with a request", pod("Failed", HALF_A_CORE)],
+])("A job changes nothing if it leaves no pod that the autoscaler counts: %s", (_, manifest) => {
+  expect(webBeside(manifest).web).toEqual(AS_WRITTEN);
+});
+
+test("Pods that succeeded count as idle before an autoscaler adds pods", () => {
+  const keeping = (jobs: number) => cronJob(`successfulJobsHistoryLimit: ${jobs}`, template(HALF_A_CORE));
+  // Two pods must use 1.5 cores to bring the mean of five to 0.3, and cannot use the 3 cores for ten.
+  expect(webBeside(keeping(3)).web).toEqual({ max: 10, cores: 0.75 });
+  expect(webBeside(keeping(8)).web).toBeUndefined();
+});
+
+test("A pod counts once beside its job and its CronJob", () => {
+  const owned = (kind: string, name: string) => `ownerReferences: [{kind: ${kind}, name: ${name}}]`;
+  const { web } = webBeside(
+    cronJob("", template(HALF_A_CORE)),
+    job(template(HALF_A_CORE), `name: cleanup-29983010, ${owned("CronJob", "cleanup")}`),
+    pod("Succeeded", HALF_A_CORE, `name: x7k2p, labels: ${LABELS}, ${owned("Job", "cleanup-29983010")}`),
+  );
+  expect(web).toEqual({ max: 10, cores: 0.45 });
+});
+
+const withStatus = (manifest: string, status: string) => manifest.replace(/\}$/, `, status: {${status}}}`);
+const inactive = (reason: string, message = "") =>
+  `conditions: [{type: ScalingActive, status: "False", reason: ${reason}, message: "${message}"}]`;
+
+test.each([
+  [inactive("FailedGetResourceMetric"), undefined],
+  [inactive("AmbiguousSelector"), undefined],
+  ['conditions: [{type: AbleToScale, status: "False", reason: FailedGetScale}]', undefined],
+  [inactive("ScalingDisabled"), AS_WRITTEN],
+  [
+    'conditions: [{type: ScalingActive, status: "True"}, {type: ScalingLimited, status: "False"}]',
+    AS_WRITTEN,
+  ],
+])("The status of an autoscaler says whether it works: %s", (status, expected) => {
+  expect(scalings(deployment("web"), withStatus(autoscaler("web"), status)).web).toEqual(expected);
+});
+
+test("An autoscaler still scales on CPU while only another metric fails", () => {
+  const both = autoscaler("web").replace("metrics: [", "metrics: [{external: {metric: {name: lag}}}, ");
+  const reading = "currentMetrics: [{}, {resource: {name: cpu, current: {averageUtilization: 20}}}]";
+  const scalingWith = (status: string) => scalings(deployment("web"), withStatus(both, status)).web;
+  expect(scalingWith(`${reading}, ${inactive("FailedGetExternalMetric")}`)).toEqual(AS_WRITTEN);
+  expect(scalingWith(inactive("FailedGetExternalMetric"))).toBeUndefined();
+  expect(scalingWith(`${reading}, ${inactive("FailedGetResourceMetric", "no cpu")}`)).toBeUndefined();
+});
+
+test("The status is also read from an annotation of version 1, and from the autoscaler that KEDA made", () => {
+  const annotation = `annotations: {autoscaling.alpha.kubernetes.io/conditions: '[{"type":"ScalingActive","status":"False"}]'}`;
+  const old = autoscaler("web").replace("metadata: {", `metadata: {${annotation}, `);
+  expect(scalings(deployment("web"), old).web).toBeUndefined();
+
+  const keda = `{kind: ScaledObject, metadata: {name: web, namespace: shop},
+    spec: {scaleTargetRef: {name: web}, maxReplicaCount: 10, triggers: [{type: cpu, metadata: {value: 60}}]}}`;
+  const made = autoscaler("web").replace(
+    "metadata: {",
+    "metadata: {ownerReferences: [{kind: ScaledObject, name: web}], ",
+  );
+  expect(scalings(deployment("web"), keda, made).web).toEqual(AS_WRITTEN);
+  const stopped = withStatus(made, inactive("FailedGetResourceMetric"));
+  expect(scalings(deployment("web"), keda, stopped).web).toBeUndefined();
+});
