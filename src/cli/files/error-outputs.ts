@@ -1,4 +1,5 @@
 import { existsSync } from "node:fs";
+import { truncate } from "node:fs/promises";
 import { BYTES_MAX } from "../../analysis/check/output/safe-text.ts";
 import { isStepSummary } from "../check/github-step.ts";
 import { CHECK_FORMATS, type CheckFormat, targetFile } from "../options/target-options.ts";
@@ -48,12 +49,15 @@ async function writeMessage(
   terminal: Terminal,
 ): Promise<void> {
   if (isStream(file) || files.isInput(file)) return;
-  if (!isStepSummary(file, terminal.env) && (await isForeign(file, "check"))) return;
+  const isReplaced = !isStepSummary(file, terminal.env);
+  if (isReplaced && (await isForeign(file, "check"))) return;
   const targets = new Map([[file, format]]);
   // Failures are ignored: the command reports its first error, which may be that this file cannot be written.
-  await prepareTargets(targets, terminal)
+  const { written } = await prepareTargets(targets, terminal)
     .then(() => writeTargets(targets, (_, bytesMax) => errorText(format, message, bytesMax), terminal))
-    .catch(() => {});
+    .catch(() => ({ written: [] }));
+  // Emptying a file needs neither space on the disk nor the right to change its folder.
+  if (isReplaced && written.length === 0) await truncate(file).catch(() => {});
 }
 
 /** The targets in a command line that gives verdicts. */

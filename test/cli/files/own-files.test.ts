@@ -1,9 +1,11 @@
+import { spawnSync } from "node:child_process";
 import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { main } from "../../../src/cli/main.ts";
 import { RUN_TABLE_FILES } from "../../../src/result/csv/table-files.ts";
 import { ROOT } from "../../house/sources.ts";
+import { IS_UNIX } from "../../platform.ts";
 import { fakeTerminal } from "../fake-terminal.ts";
 import { hongbao, inSmallProject, LAB, MEASURED, SHOP, save, textOf } from "../small-project.ts";
 
@@ -128,6 +130,19 @@ test.each([
   expect(meanwhile[0]).toContain("<error");
   expect(texts().filter((text) => text.includes("fast"))).toHaveLength(3);
 });
+
+test.runIf(IS_UNIX)(
+  "a check that cannot write a byte leaves no earlier pass, and keeps other files",
+  async () => {
+    const line = "check shop.yaml --workers 1 --junit j --html h --markdown m";
+    expect((await hongbao(line)).code).toBe(0);
+    save("mine", "my notes");
+    // With this limit on the size of files, each write fails as on a full disk.
+    const words = [process.execPath, join(ROOT, "bin/hongbao.js"), ...`${line} --markdown mine`.split(" ")];
+    const { status } = spawnSync("sh", ["-c", 'ulimit -f 0 && exec "$@"', "sh", ...words]);
+    expect([status, ...["j", "h", "m", "mine"].map(textOf)]).toEqual([2, "", "", "", "my notes"]);
+  },
+);
 
 test.each([
   [CAPACITY, "capacity.json", "capacity plan", "report.html"],
