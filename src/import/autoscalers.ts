@@ -129,7 +129,8 @@ export function autoscalingOf(
   // With KEDA, the status is that of the autoscaler which KEDA made.
   const [stopped] = manifests
     .filter((one) => isAutoscaler(one) && targetOf(one) === target.name)
-    .flatMap((one) => stoppingCondition(one) ?? []);
+    .map(stoppingCondition)
+    .filter((condition) => condition !== undefined);
   if (stopped === undefined || read.scaling === undefined) return { ...none, ...read };
   const why = `does nothing, because its status has ${stopped.type}: False (${stopped.reason ?? "no reason"}). If that was brief, save it again`;
   return { ...none, unused: [why] };
