@@ -139,3 +139,93 @@ test("The entries of a log may have any members", () => {
   for (const text of [JSON.stringify(entries), entries.map((entry) => JSON.stringify(entry)).join("\n")])
     expect(withData(text, RUN)).toMatchObject({ requests: [9], doubts: 0 });
 });
+
+const MINUTES = range(3).map((i) => dateOf(60 * i));
+const PAIRS = MINUTES.map((time) => [time, 600]);
+const POINTS = MINUTES.map((time) => ({ time, count: 600 }));
+
+/** Complete responses with 600 requests in each of three minutes. Each takes further members. */
+const RESPONSES = {
+  Elasticsearch: (more: object) => ({
+    _shards: { total: 5, successful: 5, skipped: 2, failed: 0 },
+    aggregations: {
+      minutes: { buckets: MINUTES.map((key_as_string) => ({ key_as_string, doc_count: 600 })) },
+    },
+    ...more,
+  }),
+  "Elasticsearch's terms": (more: object) => ({
+    aggregations: { hosts: { ...more, buckets: [{ key: "a", minutes: { buckets: POINTS } }] } },
+  }),
+  "InfluxDB's series": (more: object) => ({
+    results: [
+      { statement_id: 0, series: [{ name: "get", columns: ["time", "count"], values: PAIRS, ...more }] },
+    ],
+  }),
+  "InfluxDB's second statement": (more: object) => ({
+    results: [
+      { statement_id: 0, series: [{ columns: ["time", "count"], values: PAIRS }] },
+      { statement_id: 1, ...more },
+    ],
+  }),
+  CloudWatch: (more: object) => ({
+    MetricDataResults: [{ Timestamps: MINUTES, Values: [600, 600, 600], ...more }],
+  }),
+  "Logs Insights": (more: object) => ({
+    results: POINTS.map((point) => Object.entries(point).map(([field, value]) => ({ field, value }))),
+    ...more,
+  }),
+  "Google Cloud": (more: object) => ({ timeSeries: [{ points: POINTS }], ...more }),
+  "Azure's metrics": (more: object) => ({ value: [{ timeseries: [{ data: POINTS }], ...more }] }),
+  "Azure's logs": (more: object) => ({
+    tables: [{ columns: [{ name: "time" }, { name: "count" }], rows: PAIRS }],
+    ...more,
+  }),
+  "Datadog's logs": (more: object) => ({
+    data: { buckets: [{ computes: { c0: POINTS } }] },
+    meta: { elapsed: 12, request_id: "a", status: "done", ...more },
+  }),
+  "New Relic": (more: object) => ({ data: { actor: { account: { nrql: { results: POINTS } } } }, ...more }),
+  "a list of rows": (more: object) => POINTS.map((point) => ({ ...point, ...more })),
+};
+
+test.each<[keyof typeof RESPONSES, object, number]>([
+  ["Elasticsearch", { terminated_early: false, _clusters: { total: 2, successful: 2, skipped: 0 } }, 0],
+  ["Elasticsearch", { _shards: { total: 5, successful: 1, skipped: 0, failed: 4 } }, 1],
+  ["Elasticsearch", { _shards: { total: 5, successful: 4, skipped: 0, failed: 0 } }, 1],
+  ["Elasticsearch", { _clusters: { total: 2, successful: 1, skipped: 1 } }, 1],
+  ["Elasticsearch", { terminated_early: true }, 1],
+  ["Elasticsearch", { is_partial: true }, 1],
+  ["Elasticsearch's terms", { sum_other_doc_count: 0 }, 0],
+  ["Elasticsearch's terms", { sum_other_doc_count: 70 }, 1],
+  ["InfluxDB's series", {}, 0],
+  ["InfluxDB's series", { partial: true }, 1],
+  ["InfluxDB's second statement", {}, 0],
+  ["InfluxDB's second statement", { error: "shard not found" }, 1],
+  ["CloudWatch", { StatusCode: "Complete", Messages: [] }, 0],
+  ["CloudWatch", { StatusCode: "InternalError" }, 1],
+  ["CloudWatch", { StatusCode: "Forbidden" }, 1],
+  ["CloudWatch", { Messages: [{ Code: "MaxMetricsExceeded" }] }, 1],
+  ["Logs Insights", { status: "Complete", statistics: { recordsMatched: 1800 } }, 0],
+  ["Logs Insights", { status: "Running" }, 1],
+  ["Google Cloud", { executionErrors: [], nextPageToken: "" }, 0],
+  ["Google Cloud", { executionErrors: [{ message: "deadline" }] }, 1],
+  ["Google Cloud", { unreachable: ["europe-west1"] }, 1],
+  ["Azure's metrics", { errorCode: "Success" }, 0],
+  ["Azure's metrics", { errorCode: "Throttled" }, 1],
+  ["Azure's logs", { error: null }, 0],
+  ["Azure's logs", { error: { code: "PartialError" } }, 1],
+  ["Datadog's logs", {}, 0],
+  ["Datadog's logs", { status: "timeout" }, 1],
+  ["Datadog's logs", { page: { after: "b" } }, 1],
+  ["Datadog's logs", { warnings: [{ title: "Unknown index" }] }, 1],
+  ["New Relic", {}, 0],
+  ["New Relic", { errors: [{ message: "timeout" }] }, 1],
+  ["a list of rows", { status: "timeout", errors: "none", errorCode: "E1" }, 0],
+])("A response gives no pass if it lacks data: %s with %j has %i doubts", (server, more, doubts) => {
+  const response = RESPONSES[server](more);
+  for (const json of [response, { rate: response }])
+    expect(withData(JSON.stringify(json), { ...RUN, types: { get: "unit: each" } })).toMatchObject({
+      requests: [1800],
+      doubts,
+    });
+});
