@@ -38,7 +38,7 @@ export function formatProblem(problem: Problem): string {
 
 /** Invalid bytes of a table or log are read as U+FFFD. */
 const NOT_UTF_8 =
-  '. \ufffd stands for bytes that are not UTF-8: save the file as UTF-8, or name its code page next to "file", such as encoding: windows-1252';
+  '. \ufffd stands for bytes that could not be decoded: save the file as UTF-8, or name its code page, such as encoding: windows-1252 next to "file", or --measured-set encoding=windows-1252';
 
 function sentence({ kind, found, expected, why, suggestion, edits }: Problem): string {
   switch (kind) {

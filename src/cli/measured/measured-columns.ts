@@ -6,11 +6,19 @@ import { findColumn, splitUnit, type TableColumn, tableColumns } from "../../sce
 import { figureIn, labelsOf } from "../../scenario/measurements/figure.ts";
 import { bestMatch, containsWord } from "../../scenario/measurements/request-names.ts";
 import { arePartsOfRequest, isGenericName } from "../../scenario/measurements/requests.ts";
-import { seriesInRows, withoutReplicas } from "../../scenario/measurements/row-series.ts";
+import {
+  hasSummaryLabel,
+  holdsTotals,
+  seriesInRows,
+  withoutReplicas,
+  withoutSummaries,
+} from "../../scenario/measurements/row-series.ts";
 import { type SeriesOver, seriesOver } from "../../scenario/measurements/series.ts";
 import { combineSeries, type PeriodValue, rowPeriods } from "../../scenario/measurements/spans.ts";
+import { totalsOrParts } from "../../scenario/measurements/table-rows.ts";
 import type { TimedTable } from "../../scenario/measurements/timed-table.ts";
 import { isTime } from "../../scenario/measurements/times.ts";
+import { undecodedCell } from "../../scenario/measurements/undecoded.ts";
 import { formatProblem } from "../../scenario/problem.ts";
 import { InputError } from "../input-error.ts";
 
@@ -46,8 +54,18 @@ export function measuredColumns(
     .filter(({ index, plainName }) => index !== table.timeColumn.index && plainName !== ALSO_TIME)
     .map((column) => ({ ...column, ...figureNamed(withFullName(column), steps) }));
   const numberColumns = columns.filter((column) => column.name !== "" && !holdsWords(column, table));
+  // Names and labels are compared with those of metrics and request types.
+  const hasLabels = new Set(table.atMs).size < table.rows.length;
+  const undecoded =
+    undecodedCell(table, [table.header], (_, i) => numberColumns.some(({ index }) => index === i)) ??
+    undecodedCell(table, hasLabels ? table.rows : []);
+  if (undecoded !== undefined) throw new InputError(undecoded.problems.map(formatProblem).join("\n"));
   const nameOf = columnNamer(mappings, numberColumns, steps);
-  const parts = numberColumns.map((column) => ({ column: withFullName(column), named: nameOf(column) }));
+  const parts = numberColumns.map((column) => {
+    const named = nameOf(column);
+    const isOfTotals = holdsTotals(table, { ...column, unit: named.unit });
+    return { column: { ...withFullName(column), isOfTotals }, named };
+  });
 
   const subjects = splitBySubject(table, subjectColumnOf(columns, table, steps));
   return groupedByMetric(parts, steps).flatMap((partsOfMetric) =>
@@ -117,13 +135,14 @@ function measuredColumnOf(
     return withProblem("there is no value in it");
 
   const allSeries: NamedSeries[] = [];
-  for (const rowsOfServer of seriesInRows(subject.table, columns))
+  for (const rowsOfServer of seriesInRows(totalsOrParts(subject.table), columns))
     for (const part of parts) {
       const series = seriesOf(part, rowsOfServer, wholeTable);
       if ("problems" in series) return withProblem(series.problems.map(formatProblem).join("; "));
-      if (series.over.length > 0) allSeries.push({ ...series, name: part.column.name });
+      if (series.over.length > 0)
+        allSeries.push({ ...series, name: part.column.name, maySummarise: hasSummaryLabel(rowsOfServer) });
     }
-  const total = combined(allSeries, names.name);
+  const total = combined(withoutSummaries(allSeries), names.name);
   return typeof total === "string" ? withProblem(total) : { ...names, ...total };
 }
 
@@ -154,6 +173,7 @@ interface Part {
 
 interface NamedSeries extends Pick<SeriesOver, "measure" | "over"> {
   readonly name: string;
+  readonly maySummarise: boolean;
 }
 
 /** Monitoring leaves out times without errors, but not those without a value of another figure. */

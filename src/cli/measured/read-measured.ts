@@ -4,8 +4,10 @@ import type { Result } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";
 import { clockText } from "../../result/text/clock-text.ts";
 import { type RequestLog, readMeasured } from "../../scenario/measurements/read-requests.ts";
+import type { TableError } from "../../scenario/measurements/table.ts";
 import type { TimedTable } from "../../scenario/measurements/timed-table.ts";
 import { formatProblem } from "../../scenario/problem.ts";
+import { ENCODING_EXPECTED, isEncoding } from "../../scenario/read/decode-text.ts";
 import { openData } from "../../scenario/read/read-source.ts";
 import { tableOptionsOf } from "../../scenario/read/traffic-file.ts";
 import { parseZone, printZone } from "../../scenario/units/zone.ts";
@@ -111,7 +113,10 @@ function readTable(
   const pairs = set.map((text) => /^([^=]*)=?(.*)$/s.exec(text)?.slice(1) as [string, string]);
   const manner = tableOptionsOf(Object.fromEntries(pairs), clock);
   if (typeof manner === "string") throw new InputError(`--measured-set: ${manner}`);
-  const source = openData(file, BYTES_MAX);
+  const { encoding } = manner;
+  if (encoding !== undefined && !isEncoding(encoding))
+    throw new InputError(`--measured-set: encoding: found "${encoding}", expected ${ENCODING_EXPECTED}`);
+  const source = openData(file, BYTES_MAX, undefined, encoding);
   if ("problem" in source) throw new InputError(formatProblem({ ...source.problem, expected: "a table" }));
   const quantile = mappings.map(quantileIn).find((share) => share !== undefined);
   const unit = mappings.map(unitOfTook).find((found) => found !== undefined);
@@ -126,9 +131,13 @@ function readTable(
       `${file}: ${table.member}: expected ${expected}${why === undefined ? "" : `: ${why}`}${hint}`,
     );
   }
-  if ("problems" in table) throw new InputError(table.problems.map(formatProblem).join("\n"));
+  if ("problems" in table) throw refusal(table);
+  const [undecoded] = "requests" in table ? table.undecoded.values() : [];
+  if (undecoded !== undefined) throw refusal(undecoded);
   return table;
 }
+
+const refusal = ({ problems }: TableError) => new InputError(problems.map(formatProblem).join("\n"));
 
 /** Times of the first and the last row [ms since start]. */
 export function spanOf(read: TimedTable | RequestLog<Slices>): [first: number, last: number] {

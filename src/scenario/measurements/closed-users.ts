@@ -1,7 +1,7 @@
 import { max } from "d3-array";
+import { USER_COUNT } from "./locust.ts";
 import type { TableRow } from "./table.ts";
 import type { TimedTable } from "./timed-table.ts";
-import { USER_COUNT } from "./traffic-columns.ts";
 
 /** A load test whose users wait for each response. */
 interface ClosedTest {

@@ -14,6 +14,8 @@ export interface TableColumn {
   readonly unit: string | undefined;
   /** Whether the unit is that of the scenario's key `unit`. */
   readonly isUnitStated?: boolean;
+  /** Whether it holds running totals, if its series together show that. Otherwise each series is judged alone. */
+  readonly isOfTotals?: boolean | undefined;
   /** The power of ten before the unit: 3 for "k/s". */
   readonly exponent: number;
   /** Index of the column, from 0. */

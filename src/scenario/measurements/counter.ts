@@ -38,28 +38,36 @@ export function looksLikeCounter(name: string, values: readonly number[]): boole
 }
 
 /** Number of rows that show a running total. In fewer rows, the load may just have grown. */
-const ROWS_MIN = 5;
+export const ROWS_MIN = 5;
+
+const COUNTER_COLUMN = /^[\w:]+_(?:total|sum|bucket|seconds_count)(?:\{.*\})?$/;
+/** Words for a running total, and words that may also mean the sum of other columns. */
+const RUNNING = /[ck]umul|running total|since start/i;
+const TOTAL =
+  /(?:^|[^a-z])(?:total|cumulative|cumulated|running|since start|kumuliert|gesamt|cumulé|acumulad[oa])(?![a-z])/i;
+
+/** Whether the name of a column allows a running total. */
+export const mayNameTotal = (name: string): boolean => COUNTER_COLUMN.test(name) || TOTAL.test(name);
 
 /**
  * Whether a column is a running total: its name says so, and it never falls except at restarts. The names of Prometheus counters are
- * reliable, so three rows are enough.
+ * reliable, so three rows are enough. A series that never changes is one only if its name has no other meaning.
  *
  * @param isRate whether the column is stated to be a rate. Then "total" alone means the sum of several rates
  */
 export function isRunningTotal(
-  { name, isUnitStated = false }: TableColumn,
+  { name, isUnitStated = false, isOfTotals }: TableColumn,
   values: readonly number[],
   isRate: boolean,
 ): boolean {
-  const isCounter = /^[\w:]+_(?:total|sum|bucket|seconds_count)(?:\{.*\})?$/.test(name);
-  const isTotal =
-    (!isRate || splitUnit(name).unit === "each" || /[ck]umul|running total|since start/i.test(name)) &&
-    /(?:^|[^a-z])(?:total|cumulative|cumulated|running|since start|kumuliert|gesamt|cumulé|acumulad[oa])(?![a-z])/i.test(
-      name,
-    );
+  if (isOfTotals !== undefined) return isOfTotals;
+  const isCounter = COUNTER_COLUMN.test(name);
+  const isTotal = (!isRate || splitUnit(name).unit === "each" || RUNNING.test(name)) && TOTAL.test(name);
   const metric = metricOfGrafana(name);
-  if (metric !== undefined && values.length >= ROWS_MIN && new Set(values).size > 1)
+  if (new Set(values).size === 1)
+    return (isTotal && RUNNING.test(name)) || (isCounter && metric !== undefined);
+  if (metric !== undefined && values.length >= ROWS_MIN)
     return kindOfSeries(metric, values, isUnitStated) === "counter";
-  if (!(isCounter && values.length >= 3) && !(isTotal && values.length >= ROWS_MIN)) return false;
-  return isRising(values) && new Set(values).size > 1;
+  const rowsMin = isCounter || RUNNING.test(name) ? 3 : ROWS_MIN;
+  return (isCounter || isTotal) && values.length >= rowsMin && isRising(values);
 }

@@ -1,6 +1,7 @@
 import { quoted } from "../read/located.ts";
 import { splitUnit } from "./column.ts";
 import { missingNames } from "./load-test.ts";
+import { isSummaryLabel } from "./summary-labels.ts";
 import { type DataTable, type TableError, type TableRow, tableError } from "./table.ts";
 import { isTime, PLAIN_NUMBER } from "./times.ts";
 import { unitWord } from "./unit-word.ts";
@@ -170,17 +171,6 @@ export function isGroups([, ...others]: readonly string[]): boolean {
   return others.some((cell) => cell !== "") && !others.some(isValue);
 }
 
-/** Labels of rows that sum up the rows above, in the languages of spreadsheets. */
-const TOTAL = new RegExp(
-  `^(?:grand |sub-?)?(?:${[
-    "totals?|sum|average|avg|mean|median|max|min|maximum|minimum",
-    "summe|gesamt|insgesamt|gesamtergebnis|gesamtsumme|mittelwert|durchschnitt",
-    "somme|moyenne|suma|promedio|media|somma|totale|soma|totaal|razem|итого|всего",
-    "合计|总计|总数|平均|合計|総計|平均值",
-  ].join("|")})(?=[\\s:.]|$)`,
-  "i",
-);
-
 /**
  * Removes the rows at the end that hold totals or remarks, with a note on each.
  *
@@ -192,10 +182,10 @@ function withoutTotals(table: DataTable, above: readonly TableRow[]): DataTable 
   const last = rows.findLastIndex(({ cells }) => {
     const [first = "", ...others] = cells.filter((cell) => cell !== "");
     const isRemark = cells.length > 1 && others.length === 0 && first === cells[0] && !isValue(first);
-    if (isRemark || TOTAL.test(cells[time] ?? "")) return false;
+    if (isRemark || isSummaryLabel(cells[time] ?? "")) return false;
     // A total that several times have is a series.
     const isOfOtherTime = (row: TableRow) => row.cells.includes(first) && row.cells[time] !== cells[time];
-    return !TOTAL.test(first) || (isTime(cells[time] ?? "") && rows.some(isOfOtherTime));
+    return !isSummaryLabel(first) || (isTime(cells[time] ?? "") && rows.some(isOfOtherTime));
   });
   const leftOut = [...above, ...(last < 0 ? [] : rows.slice(last + 1))];
   if (leftOut.length === 0) return table;

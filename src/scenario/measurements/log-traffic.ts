@@ -6,7 +6,7 @@ import type { MeasuredRate, Traffic, TrafficSelection, TrafficUnit } from "./mea
 import type { RequestLog } from "./read-requests.ts";
 import { durationMsReader, failureReader, userReader } from "./request-fields.ts";
 import type { Counting } from "./requests.ts";
-import { type WrongMember, wrongFile } from "./table.ts";
+import { type TableError, type WrongMember, wrongFile } from "./table.ts";
 import type { TimedTable } from "./timed-table.ts";
 import { soleTypeDoubts, unnamedDoubt } from "./traffic-doubts.ts";
 
@@ -58,11 +58,16 @@ type Log = RequestLog<CountedTraffic>;
 export function trafficInLog(
   log: Log,
   { name, others, isShared, isChosen }: TrafficSelection,
-): Traffic | WrongMember {
+): Traffic | TableError | WrongMember {
   const { requests } = log;
   if (isChosen) return unnamedTraffic(log, requests.called(), name, 1);
 
   const named = requests.called(name);
+  // Without rows of its own, a request type depends on the names of the others.
+  const [undecoded] = [name, ...(named === undefined ? others : [])].flatMap(
+    (word) => log.undecoded.get(word) ?? [],
+  );
+  if (undecoded !== undefined) return undecoded;
   const rowShare = requests.rowShare(name);
   if (named !== undefined) {
     const doubts = others.length > 0 || requests.hasLabel(name) ? [] : soleTypeDoubts(rowShare);

@@ -4,6 +4,7 @@ import { shiftDecimal } from "../units/decimal.ts";
 import { isQuantity, type Unit } from "../units/unit.ts";
 import { columnsNamed, findColumn, type TableColumn, tableColumns } from "./column.ts";
 import { hdrHistogram } from "./hdr-histogram.ts";
+import { isValue } from "./header.ts";
 import { loadTest } from "./load-test.ts";
 import { readQuantities } from "./quantities.ts";
 import { type ExportedTable, readExport } from "./read-export.ts";
@@ -18,6 +19,8 @@ import {
   type WrongMember,
   wrongCell,
 } from "./table.ts";
+import { isTime } from "./times.ts";
+import { hidesName, undecodedCell } from "./undecoded.ts";
 import { unitWord } from "./unit-word.ts";
 
 /** A measured distribution as a scenario file would have it, each value with its line in the table. */
@@ -163,6 +166,18 @@ function distributionIn(
       "the response to an instant query (/api/v1/query), such as sum by (le) (increase(http_request_duration_seconds_bucket[1h]))",
     );
   const columns = tableColumns(table);
+  // Without `column`, the unit in each name decides which column of numbers is read.
+  const undecoded = undecodedCell(table, [table.header], (name, i) => {
+    if (columnName !== undefined) return hidesName(name, columnName);
+    const cell = table.rows[0]?.cells[i] ?? "";
+    return (
+      table.from === "table" &&
+      isValue(cell) &&
+      !isTime(cell) &&
+      !holds(table, unit, columns[i] as TableColumn)
+    );
+  });
+  if (undecoded !== undefined) return undecoded;
   const ends = columns.find(isUpperEnd);
   if (ends !== undefined) return histogram(table, unit, columns, ends, columnName);
   const chosen = columnName === undefined ? columnOf(table, unit, columns) : findColumn(columnName, columns);
@@ -293,8 +308,8 @@ const BASE_UNITS: Readonly<Record<string, string>> = { duration: "s", size: "B" 
 
 function countsOf(table: DataTable, columns: readonly TableColumn[]): TableColumn | TableError {
   // Monitoring gives these names to the counts of buckets.
-  const isValue = ({ name }: TableColumn) => /^value$|_bucket$/i.test(name);
-  const counting = columns.filter((column) => isCount(column) || isValue(column));
+  const isOfValues = ({ name }: TableColumn) => /^value$|_bucket$/i.test(name);
+  const counting = columns.filter((column) => isCount(column) || isOfValues(column));
   const [count, another] = columns.length === 1 ? columns : counting;
   if (count !== undefined && another === undefined) return count;
   return refused(table, namesOf(columns), '"column" next to "file" to choose the column with counts');

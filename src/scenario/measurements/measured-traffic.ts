@@ -6,7 +6,13 @@ import { looksLikeCounter } from "./counter.ts";
 import { figureIn } from "./figure.ts";
 import { containsWord } from "./request-names.ts";
 import type { RequestTypes } from "./requests.ts";
-import { seriesInRows, withoutReplicas } from "./row-series.ts";
+import {
+  hasSummaryLabel,
+  holdsTotals,
+  seriesInRows,
+  withoutReplicas,
+  withoutSummaries,
+} from "./row-series.ts";
 import { type SeriesOver, seriesOver } from "./series.ts";
 import { combineSeries, type Period, type PeriodValue } from "./spans.ts";
 import { cellPlace, type TableError, type WrongMember, wrongCell, wrongFile } from "./table.ts";
@@ -16,6 +22,7 @@ import { PLAIN_NUMBER } from "./times.ts";
 import { type ColumnSelection, columnsToRead, isOfRequests } from "./traffic-columns.ts";
 import { statisticDoubts, unitDoubts, unnamedDoubt } from "./traffic-doubts.ts";
 import { gapNotes, longRowNotes, readingNotes, spikeNotes, type TrafficSeries } from "./traffic-notes.ts";
+import { hidesName, undecodedCell } from "./undecoded.ts";
 import { unitMeasure } from "./unit-word.ts";
 
 /** The unit of traffic in a file: a rate, a number of requests in each row, or each row as a request. */
@@ -66,19 +73,28 @@ function hasEvenRows({ atMs }: TimedTable): boolean {
 /** Selects the rows of the request type, if the table has several rows for each time, and reads their traffic. */
 function trafficOfType(whole: TimedTable, selection: TrafficSelection): Traffic | TableError | WrongMember {
   const { name, others, isChosen, takenRows = [] } = selection;
-  if (duplicateTime(whole) === undefined) return trafficInColumns(whole, selection);
-  if (isChosen) return trafficInColumns(totalsOrParts(whole), selection);
+  const hasLabels = duplicateTime(whole) !== undefined;
+  // Labels are also compared with each other, and with the words for totals.
+  const undecoded =
+    undecodedCell(
+      whole,
+      [whole.header],
+      (cell, i) => i !== whole.timeColumn.index && hidesName(cell, selection.column ?? name),
+    ) ?? undecodedCell(whole, hasLabels ? whole.rows : []);
+  if (undecoded !== undefined) return undecoded;
+  if (!hasLabels) return trafficInColumns(whole, whole, selection);
+  if (isChosen) return trafficInColumns(totalsOrParts(whole), whole, selection);
   const { table, isNamed, hasOthers } = rowsOfRequest(whole, name, { words: [name, ...others], takenRows });
   // If columns tell the request types apart, the rows are their servers or places.
   if (!isNamed && tableColumns(whole).some((column) => containsWord(column.name, name)))
-    return trafficInColumns(totalsOrParts(whole), selection);
+    return trafficInColumns(totalsOrParts(whole), whole, selection);
   const hasTooFewRows = table !== whole && new Set(table.atMs).size < 2;
   if (hasTooFewRows && (!isNamed || hasOthers))
     return { rates: [], notes: [], doubts: [unnamedDoubt("rows")], rowShare: 0 };
 
   // Rows with the name of the request type are read as if the scenario had selected them.
   const ofRows = isNamed ? { ...selection, isShared: false, isChosen: true } : selection;
-  const traffic = trafficInColumns(totalsOrParts(table), ofRows);
+  const traffic = trafficInColumns(totalsOrParts(table), whole, ofRows);
   if (!("rates" in traffic)) return traffic;
   const rowShare = table.rows.length / whole.rows.length;
   if (isNamed)
@@ -87,9 +103,14 @@ function trafficOfType(whole: TimedTable, selection: TrafficSelection): Traffic 
   return { ...traffic, rowShare };
 }
 
-/** Chooses the columns of the request type, reads each series in them, and adds the series up. */
+/**
+ * Chooses the columns of the request type, reads each series in them, and adds the series up.
+ *
+ * @param whole the table with the rows of other request types, too
+ */
 function trafficInColumns(
   table: TimedTable,
+  whole: TimedTable,
   selection: TrafficSelection,
 ): Traffic | TableError | WrongMember {
   const { file, timeColumn, zone, atMs } = table;
@@ -100,6 +121,11 @@ function trafficInColumns(
 
   const columns = tableColumns(table).filter(({ index }) => index !== timeColumn.index);
   const choice = columnsToRead(selection, columns, table);
+  // A name is also compared with the words for units, which may stand in a row below it.
+  const isRead = (_: string, i: number) =>
+    "member" in choice ? i !== timeColumn.index : choice.chosen.some(({ index }) => index === i);
+  const undecoded = undecodedCell(table, [table.header, ...(table.leftOut ?? [])], isRead);
+  if (undecoded !== undefined) return undecoded;
   if ("member" in choice) return choice;
   const [column] = choice.chosen;
   const columnDoubts = choice.isDoubtful ? [unnamedDoubt("column")] : [];
@@ -108,14 +134,19 @@ function trafficInColumns(
   const nameNotes = checkColumnName(file, column, selection);
   if ("member" in nameNotes) return nameNotes;
 
-  const series = readAllSeries(table, choice.chosen, choice.isOfLocust ? undefined : selection.unit);
-  if (!Array.isArray(series)) return series;
+  const unit = choice.isOfLocust ? undefined : selection.unit;
+  const chosen = choice.chosen.map((one) => ({ ...one, isOfTotals: holdsTotals(whole, inUnit(one, unit)) }));
+  const all = readAllSeries(table, chosen, unit);
+  if (!Array.isArray(all)) return all;
+  const series = withoutSummaries(all);
   const distinct = withoutReplicas(series);
   const areCounts = series.at(-1)?.isCount === true;
   const rates = sumOfRates(areCounts ? distinct : distinct.map(interpolated));
 
   const notes: string[] = [];
   if (distinct.length !== 1) notes.push(`${file}: ${name} is the sum of ${distinct.length} series`);
+  if (series.length !== all.length)
+    notes.push(`${file}: skipped the rows that are a sum or another statistic of the other rows of ${name}`);
   if (distinct.length !== series.length)
     notes.push(
       `${file}: several Prometheus servers or jobs watched the same requests, as the label "replica" or "job" shows: they count once`,
@@ -210,6 +241,7 @@ function readSeries(
     over: isCount ? perSecond(read.over) : read.over,
     read,
     isCount,
+    maySummarise: hasSummaryLabel(rows),
     mayBeCounter: isReadAsWritten && looksLikeCounter(fullName, values),
     doubts: [
       ...unitDoubts(column, unit, isOfCounter ? { ...read, isOfTotal: true } : read),

@@ -7,7 +7,8 @@ import { LOG_HEADER } from "./log-table.ts";
 import { prometheusTable, seriesTable } from "./prometheus.ts";
 import { readTable } from "./read-table.ts";
 import { skippedLineNotes } from "./skipped-lines.ts";
-import { type DataTable, type TableError, tableError, type WrongMember } from "./table.ts";
+import { type DataTable, type TableError, type TableRow, tableError, type WrongMember } from "./table.ts";
+import { needsEncoding, undecodedCell } from "./undecoded.ts";
 import { unsupportedFormat } from "./unsupported-format.ts";
 import { pathIn, webLog } from "./web-log.ts";
 
@@ -18,6 +19,8 @@ export interface ExportedTable extends DataTable {
   readonly isMoment?: boolean;
   /** Number of rows that `rows` has not selected. */
   readonly unselected?: number;
+  /** The first row, even if `rows` has not selected it. */
+  readonly firstRow?: TableRow | undefined;
   /** Why the response to a query lacks data, and what to do. */
   readonly incomplete?: string | undefined;
 }
@@ -53,14 +56,32 @@ export function readExport(
   const read = isPart || "problems" in source ? source : withoutForeign(source);
   if ("problems" in read) return read;
   const { table, word: rowWord } = selectMetric(read, word, isPart, metric);
-  if (rowWord === undefined) return { ...read, ...table };
+  const [firstRow] = table.rows;
+  if (rowWord === undefined) return { ...read, ...table, firstRow };
   const isSelected = rowSelector(read, rowWord);
   const rows = table.rows.filter(({ cells }) => isSelected(cells));
+  const undecoded = rows.length > 0 || !isPart ? undecodedLabel(table, rows, rowWord) : undefined;
+  if (undecoded !== undefined) return undecoded;
   if (isPart || rows.length > 0 || table.rows.length === 0)
-    return { ...read, ...table, rows, unselected: table.rows.length - rows.length };
+    return { ...read, ...table, rows, firstRow, unselected: table.rows.length - rows.length };
   const words = new Set(table.rows.flatMap(({ cells }) => cells));
   const suggestion = nearest(rowWord, [...words].slice(0, WORDS_MAX));
   return { member: "rows", problem: { expected: "the text of a cell", suggestion } };
+}
+
+/** Refuses invalid bytes that may hide a value of `rows`: in a column in which it selects rows, or in any if it selects none. */
+function undecodedLabel(
+  table: DataTable,
+  selected: readonly TableRow[],
+  word: string,
+): TableError | undefined {
+  if (!needsEncoding(word)) return undefined;
+  const columns = new Set(
+    selected.map(({ cells }) =>
+      cells.findIndex((cell) => cell === word || isCalled(cell, word.replace(/^[A-Z]+ /, ""))),
+    ),
+  );
+  return undecodedCell(table, table.rows, (_, column) => columns.size === 0 || columns.has(column));
 }
 
 /** Returns the test whether a value of `rows` selects a row. */

@@ -4,12 +4,13 @@ import type { Clock } from "../units/clock.ts";
 import { parseZone } from "../units/zone.ts";
 import { loadTest } from "./load-test.ts";
 import type { ExportedTable } from "./read-export.ts";
-import { CountedRequests, type Counting, type RequestTypes } from "./requests.ts";
+import { CountedRequests, type Counting, labelColumnsOf, type RequestTypes } from "./requests.ts";
 import { mergeSkipped, skippedLineNotes } from "./skipped-lines.ts";
 import { rowPeriods } from "./spans.ts";
 import { type SkippedLines, type TableError, type TableRow, type WrongMember, wrongFile } from "./table.ts";
 import { readTimed, type TableOptions, type TimedTable } from "./timed-table.ts";
 import { PLAIN_NUMBER } from "./times.ts";
+import { hidesName, isUndecoded, undecodedCell } from "./undecoded.ts";
 
 /** The text of a file of measurements. */
 export interface DataText {
@@ -30,6 +31,8 @@ export interface RequestLog<Counts>
   /** Whether the load generator that wrote it sends a request only after the answer to the last. */
   readonly isClosed: boolean;
   readonly count: number;
+  /** For each name that cannot be compared with some label, the first such label. */
+  readonly undecoded: ReadonlyMap<string, TableError>;
   /** Time of the first and the last request [ms from the start]. */
   readonly fromMs: number;
   readonly toMs: number;
@@ -249,10 +252,13 @@ function readRequests<Counts>(
   let fromMs = Number.POSITIVE_INFINITY;
   let toMs = Number.NEGATIVE_INFINITY;
   let skipped: SkippedLines | undefined;
+  const undecoded = new Map<string, TableError>();
   const tables = source.isWhole ? [[first, 0] as const] : tablesOf(source, first, clock, options);
   for (const [table, linesBefore] of tables) {
     if (!("atMs" in table)) return table;
     requests.add(table);
+    for (const [name, error] of hiddenNames(table, types.words))
+      undecoded.getOrInsert(name, shiftLines(error, linesBefore));
     count += table.rows.length;
     unselected += table.unselected ?? 0;
     fromMs = Math.min(fromMs, table.atMs[0] ?? fromMs);
@@ -266,6 +272,7 @@ function readRequests<Counts>(
     zone,
     requests,
     isClosed,
+    undecoded,
     count,
     fromMs,
     toMs,
@@ -280,6 +287,16 @@ function readRequests<Counts>(
       : skippedLineNotes(skipped, file, count + unselected);
   if (!Array.isArray(outcome)) return "atMs" in outcome ? { ...log, notes: [] } : outcome;
   return { ...log, notes: [...(first.notes ?? []), ...outcome] };
+}
+
+/** The names that invalid bytes in a label may hide, each with the first such label. */
+function hiddenNames(table: TimedTable, names: readonly string[]): [name: string, TableError][] {
+  const labels = labelColumnsOf(table);
+  const rows = table.rows.filter(({ cells }) => labels.some((i) => isUndecoded(cells[i] ?? "")));
+  return names.flatMap((name): [string, TableError][] => {
+    const error = undecodedCell(table, rows, (cell, i) => labels.includes(i) && hidesName(cell, name));
+    return error === undefined ? [] : [[name, error]];
+  });
 }
 
 type Parts = Generator<readonly [table: TimedTable | TableError | WrongMember, linesBefore: number]>;

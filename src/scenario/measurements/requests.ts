@@ -71,7 +71,7 @@ export function rowMatcher(
 }
 
 /** Indices of the columns that may name a request: the path in a log, the labels of a load generator, or else all but the time. */
-function labelColumnsOf({ header, from, timeColumn }: TimedTable): number[] {
+export function labelColumnsOf({ header, from, timeColumn }: TimedTable): number[] {
   const names = (header?.cells ?? []).map((name) => name.toLowerCase());
   const labels = from === "log" ? ["path"] : (loadTest(names)?.labels ?? names);
   return [...names.keys()].filter((i) => i !== timeColumn.index && labels.includes(names[i] as string));

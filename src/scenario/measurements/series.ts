@@ -1,6 +1,7 @@
 import { quoted } from "../read/located.ts";
 import type { TableColumn } from "./column.ts";
 import { isRunningTotal } from "./counter.ts";
+import { isLocustTotal } from "./locust.ts";
 import { readQuantities } from "./quantities.ts";
 import { type Period, type PeriodValue, rowPeriods } from "./spans.ts";
 import { type DataTable, type TableError, type TableRow, wrongCell } from "./table.ts";
@@ -43,8 +44,10 @@ export function seriesOver(
   if ("problems" in read) return read;
   if (read.isOfTotal) {
     const increases = increasesOver(filled, read.values);
-    const spread = spreadReports(column.name, increases);
-    return { ...read, rows, over: spread ?? increases, isOfWorkers: spread !== undefined };
+    if (!isLocustTotal(table, column)) return { ...read, rows, over: increases };
+    const first = firstIncrease(filled, column, increases);
+    const spread = spreadReports(first, increases);
+    return { ...read, rows, over: spread ?? [...first, ...increases], isOfWorkers: spread !== undefined };
   }
   const lastsOneRow = filled.atMs.length < 2 || isSparse(read);
   // A row without any number is a gap in this series, so it also ends the period of the value before it.
@@ -79,6 +82,7 @@ interface TimedRows extends DataTable {
   readonly allAtMs?: readonly number[] | undefined;
   readonly timeColumn: Pick<TableColumn, "index">;
   readonly isBefore: boolean;
+  readonly firstRow?: TableRow | undefined;
 }
 
 const withoutRepeated = (sorted: readonly number[]) => sorted.filter((at, i) => at !== sorted[i - 1]);
@@ -97,6 +101,22 @@ function increasesOver({ atMs, isBefore }: TimedRows, values: ColumnValues["valu
   });
 }
 
+/**
+ * The first reading of one of Locust's totals, over the interval before it; none if it is 0. A reading at the first time of the file that
+ * exceeds every later increase does not count either, because earlier rows were cut off.
+ */
+function firstIncrease(table: TimedRows, column: TableColumn, later: readonly PeriodValue[]): PeriodValue[] {
+  const { rows, atMs, firstRow, timeColumn } = table;
+  const [row] = rows;
+  const read = numbersIn(table, column);
+  if (row === undefined || "problems" in read) return [];
+  const value = read.numbers.get(row) ?? 0;
+  const isAtStart = row.cells[timeColumn.index] === firstRow?.cells[timeColumn.index];
+  if (value === 0 || (isAtStart && later.every((increase) => increase.value < value))) return [];
+  const [to = 0, next = to + 1000] = atMs;
+  return [{ from: to - (next - to), to, value }];
+}
+
 /** Whether a cell says that there is no value, as programs write it. */
 export function isMissing(cell: string): boolean {
   return /^(?:|-|nan|null|none|undefined|#?n\/?a)$/i.test(cell);
@@ -111,7 +131,8 @@ function valuesIn(table: TimedRows, column: TableColumn): ColumnValues | TableEr
   const isRate = measure === "1/s";
   // Cells such as "12/s" are rates, even if they never fall.
   const hasRateInCells = isRate && /\D$/.test(textWithUnit);
-  if (hasRateInCells || !isRunningTotal(column, [...numbers.values()], isRate)) return { measure, values };
+  const isTotal = isLocustTotal(table, column) || isRunningTotal(column, [...numbers.values()], isRate);
+  if (hasRateInCells || !isTotal) return { measure, values };
   return { measure: "each", values: increasesOf(table, values), isOfTotal: true };
 }
 

@@ -1,12 +1,10 @@
-import { max, min, range } from "d3-array";
+import { max, min, range, sum } from "d3-array";
 import { figureIn } from "./figure.ts";
 import { containsWord, WEAKEST_RANK } from "./request-names.ts";
 import { type RequestTypes, rowMatcher } from "./requests.ts";
 import { FIGURES } from "./row-series.ts";
+import { totalLevel } from "./summary-labels.ts";
 import type { TimedTable } from "./timed-table.ts";
-
-/** The label of rows that sum up the other rows of their time. Locust writes "Aggregated". */
-export const isTotalLabel = (cell: string): boolean => /^(?:aggregated|(?:grand )?totals?)$/i.test(cell);
 
 function rowsWhere(table: TimedTable, isKept: (row: number) => boolean): TimedTable {
   const { rows, atMs } = table;
@@ -31,7 +29,7 @@ export function rowsOfRequest(table: TimedTable, word: string, types: RequestTyp
   const best = min(ranks, (rank) => rank);
   if (best === undefined) {
     const isWhole = matches.every(({ isFree }) => isFree);
-    const isLeft = (i: number) => matches[i]?.isFree === true && !rows[i]?.cells.some(isTotalLabel);
+    const isLeft = (i: number) => matches[i]?.isFree === true && !rows[i]?.cells.some(totalLevel);
     return { table: isWhole ? table : rowsWhere(table, isLeft), isNamed: false, hasOthers };
   }
   // Beside "browse", the rows "browse p99" and "browse errors" are no further requests.
@@ -48,7 +46,7 @@ export function rowsOfRequest(table: TimedTable, word: string, types: RequestTyp
 /** Keeps either the rows of totals, if the first, the last and most other times have one, or their parts. */
 export function totalsOrParts(table: TimedTable): TimedTable {
   const { rows, atMs } = table;
-  const levels = rows.map(({ cells }) => cells.filter(isTotalLabel).length);
+  const levels = rows.map(({ cells }) => sum(cells, totalLevel));
   const [lowest, highest] = [min(levels), max(levels)];
   if (lowest === highest) return table;
   const summed = new Set(range(rows.length).flatMap((i) => (levels[i] === highest ? [atMs[i]] : [])));

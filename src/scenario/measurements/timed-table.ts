@@ -16,6 +16,7 @@ import {
   wrongFile,
 } from "./table.ts";
 import { isTime, PLAIN_NUMBER, readTimes } from "./times.ts";
+import { hidesName, undecodedCell } from "./undecoded.ts";
 
 /** A table whose rows have a time, from the earliest to the latest. */
 export interface TimedTable extends ExportedTable {
@@ -48,6 +49,8 @@ export interface TableOptions {
   readonly zone?: string | undefined;
   /** Whether a row covers the time after its time or before it. In a log it says the same of each request. */
   readonly covers?: "after" | "before" | undefined;
+  /** Code page of the file. */
+  readonly encoding?: string | undefined;
   /** Unit of the values, if the user names it. */
   readonly unit?: string | undefined;
   /** Unit of the durations in a log that names none. */
@@ -83,8 +86,13 @@ export function readTimed(
     });
   const table = withoutRowNumbers(withDays(read));
   const timeColumn = timeColumnOf(table, options.time);
-  if (!("index" in timeColumn)) return timeColumn;
+  if (!("index" in timeColumn))
+    return undecodedCell(table, [table.header], (cell) => hidesName(cell, options.time ?? "")) ?? timeColumn;
   const { index } = timeColumn;
+  // The name of a column of times may have their unit.
+  const isOffset = PLAIN_NUMBER.test(firstCell(table, index)) && !isTime(firstCell(table, index));
+  const undecoded = undecodedCell(table, [table.header], (_, column) => isOffset && column === index);
+  if (undecoded !== undefined) return undecoded;
   const rowsWithTime = table.rows.filter(({ cells }) => cells[index] !== "");
   const rows = withoutPeriodEnds(rowsWithTime, index);
   const isBefore = options.covers === undefined ? hasEnds(table) : options.covers === "before";

@@ -3,6 +3,7 @@ import { listedNames } from "../checks/finding.ts";
 import { quoted } from "../read/located.ts";
 import { columnsNamed, findColumn, type TableColumn } from "./column.ts";
 import { figureIn, INSTANCE_LABELS, labelsOf } from "./figure.ts";
+import { isLocustTotal } from "./locust.ts";
 import { bestMatch, containsWord, WEAKEST_RANK } from "./request-names.ts";
 import { arePartsOfRequest, isGenericName } from "./requests.ts";
 import { isMissing } from "./series.ts";
@@ -222,16 +223,9 @@ function arePartsOfWhole(names: readonly string[]): boolean {
   return areDistinct && new Set(otherLabels.map(String)).size === 1;
 }
 
-/** Number of rows that show increases well. */
-const TOTALS_MIN = 20;
-
 /** The running total of Locust's history. Its rates are those of the ten seconds before. */
-function locustTotal(columns: readonly TableColumn[], { rows }: TimedTable): TableColumn | undefined {
-  const isOfLocust = columns.some(({ name }) => USER_COUNT.test(name)) && rows.length >= TOTALS_MIN;
-  return isOfLocust ? columns.find(({ name }) => /^total request count$/i.test(name)) : undefined;
-}
-
-export const USER_COUNT = /^user count$/i;
+const locustTotal = (columns: readonly TableColumn[], table: TimedTable): TableColumn | undefined =>
+  columns.find((column) => isLocustTotal(table, column) && /request/i.test(column.name));
 
 const namesOf = (columns: readonly TableColumn[]): string[] => columns.map(({ name }) => name);
 

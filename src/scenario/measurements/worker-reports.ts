@@ -7,14 +7,20 @@ const REPORT_S = 3;
 const ROWS_MIN = 4 * REPORT_S;
 
 /**
- * Spreads each increase of one of Locust's running totals over the time that the report covers. Undefined for other columns, and for a
- * test without workers, whose increases do not repeat in the rhythm of reports.
+ * Spreads each increase of one of Locust's running totals over the time that the report covers. Undefined for a test without
+ * workers, whose increases do not repeat in the rhythm of reports.
+ *
+ * @param first the increase up to the first row, if any. It says nothing about the rhythm
  */
-export function spreadReports(column: string, increases: readonly PeriodValue[]): PeriodValue[] | undefined {
-  if (!/^total.?(?:request|failure).?count$/i.test(column) || increases.length < ROWS_MIN) return undefined;
+export function spreadReports(
+  first: readonly PeriodValue[],
+  later: readonly PeriodValue[],
+): PeriodValue[] | undefined {
+  if (later.length < ROWS_MIN) return undefined;
   const changeAfter = (rows: number) =>
-    sum(increases.slice(0, -REPORT_S), ({ value }, i) => Math.abs(value - (increases[i + rows]?.value ?? 0)));
+    sum(later.slice(0, -REPORT_S), ({ value }, i) => Math.abs(value - (later[i + rows]?.value ?? 0)));
   if (changeAfter(REPORT_S) >= changeAfter(1) / 2) return undefined;
+  const increases = [...first.map((period) => ({ ...period, from: period.to - 1000 * REPORT_S })), ...later];
   const spread = increases.map((period) => ({ ...period, value: 0 }));
   for (const [i, { to, value }] of increases.entries()) {
     const covered = spread

@@ -47,7 +47,7 @@ export function measuredMembers() {
       "File of measured traffic: a table with a column of times, the result of a Prometheus range query, or a log",
     ).optional(),
     encoding: text(
-      "Character encoding of the file, such as windows-1251 or shift_jis; by default [[UTF-8, or UTF-16 with a byte-order mark]]",
+      "Character encoding of a file without a byte-order mark, such as windows-1251 or shift_jis; by default [[UTF-8]]",
     ).optional(),
     column: columnSchema.optional(),
     rows: text(

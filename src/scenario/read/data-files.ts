@@ -17,7 +17,7 @@ import { schemaAt } from "../schema/issues.ts";
 import { leafOf, membersOf } from "../schema/schema-walk.ts";
 import type { Clock } from "../units/clock.ts";
 import { isQuantity, type Unit, unitOfDistribution } from "../units/unit.ts";
-import { isEncoding } from "./decode-text.ts";
+import { ENCODING_EXPECTED, isEncoding } from "./decode-text.ts";
 import { derivedIn } from "./derived-file.ts";
 import { withDoubts } from "./doubts.ts";
 import { nearestFile } from "./extend.ts";
@@ -174,8 +174,7 @@ class DataReader {
       this.found.problems.push(...badValue(name, { expected: TRAFFIC_EXPECTED, ...read }).problems);
     else
       this.found.problems.push(
-        ...badValue(node.members.get(read.member)?.value ?? name, withInvalidBytes(read.problem, source))
-          .problems,
+        ...badValue(node.members.get(read.member)?.value ?? name, read.problem).problems,
       );
     return node;
   }
@@ -293,10 +292,7 @@ class DataReader {
       limitValues(readDistribution(source, unit, selection), unit),
     );
     if ("member" in distribution)
-      return badValue(
-        node.members.get(distribution.member)?.value ?? node,
-        withInvalidBytes(distribution.problem, source),
-      );
+      return badValue(node.members.get(distribution.member)?.value ?? node, distribution.problem);
     if ("problems" in distribution) return distribution;
     if (distribution.items.length === 0) return badValue(name, { expected, why: "there is no value in it" });
     this.found.notes.push(...distribution.notes);
@@ -310,7 +306,7 @@ class DataReader {
   ): DataText | TableError | WholeFile {
     const page = textOf(encoding);
     if (encoding !== undefined && (page === undefined || !isEncoding(page)))
-      return badValue(encoding, { expected: "a code page such as windows-1251 or shift_jis" });
+      return badValue(encoding, { expected: ENCODING_EXPECTED });
     const file = pathOf(name, at);
     const source = openData(file, TABLE_SIZE_MAX, this.filesRead, page);
     if ("problem" in source) {
@@ -329,12 +325,6 @@ const pathOf = (name: string, at: Place): string =>
   isAbsolute(name) || at.line === undefined ? name : join(dirname(at.file), name);
 
 type Mistake = Pick<Problem, "expected" | "why" | "suggestion">;
-
-/** A column or row may be missing only because its name has invalid bytes. `formatProblem` explains them. */
-function withInvalidBytes(mistake: Mistake, source: DataText | TableError | WholeFile): Mistake {
-  const hasInvalidBytes = "first" in source && source.first.includes("\ufffd");
-  return hasInvalidBytes ? { why: "the file has \ufffd", ...mistake } : mistake;
-}
 
 function badValue(node: SourceNode, { expected, ...more }: Mistake): { problems: Problem[] } {
   return {

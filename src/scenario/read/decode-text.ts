@@ -49,9 +49,14 @@ export function decodeText(bytes: Buffer): { text: string } | DecodingError {
 /**
  * Decodes a table or log chunk by chunk. Invalid bytes become U+FFFD, so they matter only in cells that are read. `TextDecoder` would
  * not do, because each version of Node.js decodes code pages differently.
+ *
+ * @param encoding applies only to a file without a byte-order mark
  */
-export const tableDecoder = (firstChunk: Buffer, encoding = encodingOf(firstChunk)) =>
-  iconv.getDecoder(encoding);
+export const tableDecoder = (firstChunk: Buffer, encoding = "utf-8") =>
+  iconv.getDecoder(getBOMEncoding(firstChunk) ?? encoding);
+
+/** Description of a valid `encoding`. */
+export const ENCODING_EXPECTED = "a code page such as windows-1251 or shift_jis";
 
 export const isEncoding = (name: string): boolean => iconv.encodingExists(name);
 

@@ -12,8 +12,8 @@ import { mergeRates } from "../measurements/merge-rates.ts";
 import { type DataText, overlapsRun, type RequestLog, readMeasured } from "../measurements/read-requests.ts";
 import type { RequestTypes } from "../measurements/requests.ts";
 import type { Period } from "../measurements/spans.ts";
+import { totalLevel } from "../measurements/summary-labels.ts";
 import type { TableError, WrongMember } from "../measurements/table.ts";
-import { isTotalLabel } from "../measurements/table-rows.ts";
 import type { TableOptions, TimedTable } from "../measurements/timed-table.ts";
 import { MINUTES } from "../measurements/timed-table.ts";
 import type { TextContext } from "../parts/moment.ts";
@@ -142,7 +142,7 @@ function trafficOfColumn(
 
 /** The share of the file's rows that the traffic accounts for. Rows of totals account for all. */
 function rowShareOf(data: TrafficData, traffic: Traffic, { rows = "" }: TrafficOptions): number {
-  if (isTotalLabel(rows)) return 1;
+  if (totalLevel(rows) > 0) return 1;
   return (data.selectedShare ?? 1) * (traffic.rowShare ?? 1);
 }
 
@@ -232,13 +232,13 @@ interface TrafficOptions extends TableOptions {
  * @returns an error message if an option is invalid
  */
 export function tableOptionsOf(given: Readonly<Record<string, string>>, clock: Clock): TableOptions | string {
-  const { time, rows, zone, covers, at } = measuredMembers();
+  const { time, rows, zone, covers, at, encoding } = measuredMembers();
   const reading: TextContext = { clock };
-  const parsed = z.strictObject({ time, rows, zone, covers, at }).safeParse(given, reading);
+  const parsed = z.strictObject({ time, rows, zone, covers, at, encoding }).safeParse(given, reading);
   if (parsed.success) return parsed.data;
   const [issue] = parsed.error.issues;
   const key = String(issue?.path[0]);
-  if (issue?.code === "unrecognized_keys") return "expected time, rows, zone, covers or at";
+  if (issue?.code === "unrecognized_keys") return "expected time, rows, zone, covers, at or encoding";
   const { expected = issue?.message } =
     complaintOf(issue?.code === "custom" ? issue.params : undefined) ?? {};
   return `${key}: found "${given[key]}", expected ${expected}`;

@@ -221,7 +221,7 @@ test("If measurements are off by whole hours, a note names the option that corre
     /--measured-set: zone: found "Berlin", expected how far its clock is ahead of UTC/,
   );
   expect(await measured(table, "--measured-set", "zoen=+02:00")).toMatch(
-    /expected time, rows, zone, covers or at/,
+    /expected time, rows, zone, covers, at or encoding/,
   );
 });
 

@@ -6,6 +6,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
+import { tableOf, withData } from "./data-files.ts";
 
 let folder = "";
 beforeEach(() => {
@@ -72,3 +73,84 @@ test.for([
     expect(measured(bytes, `column: ${column}, encoding: klingon`)).toContain("expected a code page such as");
   },
 );
+
+/** A JMeter file with a request of each label. */
+const results = (page: string, ...labels: string[]) =>
+  iconv.encode(
+    tableOf(
+      "timeStamp,elapsed,label,success",
+      labels.length,
+      (i) => `${1789207200000 + 500 * i},20,${labels[i]},true`,
+    ),
+    page,
+  );
+const timed = (page: string, header: string, ...rows: string[]) =>
+  iconv.encode(
+    `${header}\n${["10:00:00", "10:00:30"].flatMap((time) => rows.map((row) => `${time},${row}\n`)).join("")}`,
+    page,
+  );
+
+test.for<[string, string, (page: string) => Buffer, Record<string, string>, number[]]>([
+  ["the only request type", "gbk", (page) => results(page, "首页", "首页", "下单"), { 下单: "" }, [1]],
+  [
+    "one of two request types",
+    "cp1252",
+    (page) => results(page, "Übersicht", "Kasse", "Bild"),
+    { übersicht: "", kasse: "" },
+    [1, 1],
+  ],
+  ["the rest of a word", "cp1252", (page) => results(page, "Kontoübersicht", "Konto"), { konto: "" }, [1]],
+  ["a unit", "gbk", (page) => timed(page, "时间,请求数(次/分钟)", "60"), { get: "" }, [60]],
+  [
+    "two places",
+    "gbk",
+    (page) => timed(page, "time,place,requests", "北京,60", "广州,6"),
+    { get: "unit: each" },
+    [132],
+  ],
+  [
+    "a row of totals",
+    "gbk",
+    (page) => timed(page, "time,place,requests", "a,60", "b,6", "合计,66"),
+    { get: "unit: each" },
+    [132],
+  ],
+  [
+    "a column",
+    "cp1252",
+    (page) => timed(page, "time,Übersicht,requests", "6,60"),
+    { übersicht: "unit: each" },
+    [12],
+  ],
+])("A name is refused without its encoding if it may be %s", ([_, page, bytesIn, types, requests]) => {
+  expect(() => withData(bytesIn(page), { types })).toThrow(/^data:\d+:\d+: .*encoding: /);
+  const stated = Object.fromEntries(
+    Object.entries(types).map(([name, keys]) => [name, `encoding: ${page}, ${keys}`]),
+  );
+  expect(withData(bytesIn(page), { types: stated }).requests).toEqual(requests);
+  expect(withData(bytesIn("utf-8"), { types }).requests).toEqual(requests);
+});
+
+test("Invalid bytes in the labels of a load test do no harm if no name depends on them", () => {
+  const bytes = results("gbk", "get", "首页", "put");
+  expect(withData(bytes)).toMatchObject({ requests: [1], doubts: 0 });
+  expect(withData(bytes, { types: { 下单: "rows: put" } })).toMatchObject({ requests: [1], doubts: 0 });
+});
+
+test("A label is also refused in a later part of a file, and beside rows that match", () => {
+  const joined = Buffer.concat([results("utf-8", ...Array<string>(80).fill("下单")), results("gbk", "下单")]);
+  for (const types of [{ 下单: "" }, { get: "rows: 下单" }])
+    expect(() => withData(joined, { types })).toThrow(/^data:83:.*encoding: /);
+  expect(() => withData(joined, { types: { 下单: "" }, partBytes: 300 })).toThrow(/^data:83:.*encoding: /);
+});
+
+test("A distribution is not read from another column because a unit has invalid bytes", () => {
+  const bytes = iconv.encode("Dauer [µs],Pause [ms]\n500,20\n700,30\n", "cp1252");
+  expect(() => withData(bytes, { wait: "" })).toThrow(/encoding: /);
+  expect(() => withData(bytes, { wait: "column: Pause" })).not.toThrow();
+});
+
+test.for(["utf-8", "utf-16le", "utf-16be"])("The byte-order mark of %s wins over `encoding`", (page) => {
+  const bytes = Buffer.concat([iconv.encode("\ufeff", page), table("Übersicht", page)]);
+  expect(measured(bytes, "column: Übersicht, encoding: windows-1252")).toEqual([150, 160]);
+});
