@@ -10,7 +10,7 @@ import type { SourceNode } from "./read/located.ts";
 import { withOverrides } from "./read/overrides.ts";
 import { withReplaceHints } from "./read/replace.ts";
 import { doubtsOnUpdates } from "./read/replaced-updates.ts";
-import type { FileUse } from "./read/traffic-file.ts";
+import type { FileUse } from "./read/reading.ts";
 import type { AnyScenario, Scenario } from "./scenario.ts";
 import { checkTree, clockOf, findingProblem, schemaOf } from "./schema/check-tree.ts";
 

@@ -1,6 +1,6 @@
 import { groups, max, rollups, sum } from "d3-array";
 import { percentText } from "../../result/number-text.ts";
-import type { FileUse } from "../read/traffic-file.ts";
+import type { FileUse } from "../read/reading.ts";
 import type { Scenario } from "../scenario.ts";
 
 /** Warns if most rows of a traffic file belong to no request type, or if most of the run is outside the period of its data. */

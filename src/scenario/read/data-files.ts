@@ -35,7 +35,8 @@ import {
   withValue,
 } from "./located.ts";
 import { openData } from "./read-source.ts";
-import { type FileUse, TRAFFIC_EXPECTED, type TrafficContext, withTraffic } from "./traffic-file.ts";
+import type { FileUse, ReadingFacts } from "./reading.ts";
+import { TRAFFIC_EXPECTED, type TrafficContext, withMeasured, withTraffic } from "./traffic-file.ts";
 
 /** Maximum size of a table, except for logs and load tests [characters]. */
 const TABLE_SIZE_MAX = 20_000_000;
@@ -49,6 +50,8 @@ export interface DerivedValues {
   readonly key: string;
   readonly list: SourceNode;
   readonly doubts: readonly string[];
+  /** Absent for a derived file. */
+  readonly reading?: ReadingFacts;
 }
 
 /** A tree in which measured values replace their files. */
@@ -157,16 +160,19 @@ class DataReader {
   private traffic(node: LocatedMap, path: Path): SourceNode {
     const name = node.members.get("file")?.value;
     if (name?.kind !== "scalar" || typeof name.value !== "string") return node;
-    const source = this.textAt(name.value, name.at, childOf(node, "encoding"));
     const step = String(path.at(-1));
+    const file = pathOf(name.value, name.at);
+    const dependsOn = trafficInputs(node, step, this.contextOf(step, node, file));
+    const kept = this.kept(node, path, file, dependsOn);
+    if (kept !== undefined) return withMeasured(node, kept.list);
+    const source = this.textAt(name.value, name.at, childOf(node, "encoding"));
     const read = "first" in source ? this.trafficIn(source, node, step) : source;
     if (read === undefined) return node;
     if ("node" in read) {
-      this.found.notes.push(...read.notes, ...this.notesOnSharedTotal(source, read, step));
-      this.found.uses.push(read.use);
+      const { doubts, use, zone } = read;
+      const notes = [...read.notes, ...this.notesOnSharedTotal(source, read, step)];
       const list = childOf(read.node, "measured") as SourceNode;
-      this.found.derived.push({ path, key: "measured", list, doubts: read.doubts });
-      if (read.zone !== "none") this.found.zones.set(name.value, read.zone);
+      this.add(node, { path, key: "measured", list, doubts, reading: { file, dependsOn, notes, use, zone } });
       return read.node;
     }
     if ("problems" in read) this.found.problems.push(...read.problems);
@@ -177,6 +183,24 @@ class DataReader {
         ...badValue(node.members.get(read.member)?.value ?? name, read.problem).problems,
       );
     return node;
+  }
+
+  /** The values of an earlier reading of a file that is no longer there. */
+  private kept(node: LocatedMap, path: Path, file: string, dependsOn: string): DerivedValues | undefined {
+    const kept = this.filesRead.disk.keptReading?.(resolve(file), dependsOn);
+    if (kept === undefined) return undefined;
+    const { key, values, doubts, ...reading } = kept;
+    this.found.files.push(file);
+    return this.add(node, { path, key, list: locatedAt(values, node.at), doubts, reading });
+  }
+
+  private add(node: LocatedMap, derived: Required<DerivedValues>): DerivedValues {
+    const { notes, use, zone = "none" } = derived.reading;
+    this.found.derived.push(derived);
+    this.found.notes.push(...notes);
+    if (use !== undefined) this.found.uses.push(use);
+    if (zone !== "none") this.found.zones.set(textOf(childOf(node, "file")) ?? "", zone);
+    return derived;
   }
 
   /** Replaces a derived file by its values; undefined for any other file. */
@@ -258,16 +282,26 @@ class DataReader {
   }
 
   private measured(node: LocatedMap, path: Path, unit: Unit<number>): SourceNode {
+    const { at } = node;
+    const name = childOf(node, "file");
+    const file = pathOf(textOf(name) ?? "", name?.at ?? at);
+    const dependsOn = JSON.stringify([unit.name, valuesOf(node, keysOf(node))]);
+    const withList = ({ key, list }: DerivedValues): SourceNode => ({
+      kind: "map",
+      members: new Map([[key, { keyAt: at, value: list }]]),
+      at,
+    });
+    const kept = this.kept(node, path, file, dependsOn);
+    if (kept !== undefined) return withList(kept);
     const read = this.read(node, unit);
     if ("problems" in read) {
       this.found.problems.push(...read.problems);
       this.found.unread.push(path);
       return node;
     }
-    const { at } = node;
     const list: SourceNode = { kind: "list", items: read.items, at };
-    this.found.derived.push({ path, key: read.name, list, doubts: read.doubts ?? [] });
-    return { kind: "map", members: new Map([[read.name, { keyAt: at, value: list }]]), at };
+    const reading = { file, dependsOn, notes: read.notes };
+    return withList(this.add(node, { path, key: read.name, list, doubts: read.doubts ?? [], reading }));
   }
 
   private read(node: LocatedMap, unit: Unit<number>) {
@@ -295,7 +329,6 @@ class DataReader {
       return badValue(node.members.get(distribution.member)?.value ?? node, distribution.problem);
     if ("problems" in distribution) return distribution;
     if (distribution.items.length === 0) return badValue(name, { expected, why: "there is no value in it" });
-    this.found.notes.push(...distribution.notes);
     return distribution;
   }
 
@@ -318,6 +351,25 @@ class DataReader {
     this.found.files.push(file);
     return source;
   }
+}
+
+/** The values of those keys that a map has, in the order of the alphabet. */
+const valuesOf = (node: LocatedMap, keys: readonly string[]): unknown[] =>
+  keys.toSorted().flatMap((key) => {
+    const value = childOf(node, key);
+    return value === undefined ? [] : [[key, plainValue(value)]];
+  });
+
+/** All that decides the rates from a file of traffic. Browsers keep readings under this text, so it must not change between releases. */
+function trafficInputs(node: LocatedMap, step: string, context: TrafficContext): string {
+  const { clock, regions, others, isShared, takenRows, takenColumns } = context;
+  return JSON.stringify([
+    step,
+    valuesOf(node, Object.keys(measuredMembers())),
+    [clock.originMs, clock.lengthMs, clock.aheadMs],
+    childOf(node, "column")?.kind === "map" ? regions : [],
+    [others.toSorted(), isShared, takenRows, takenColumns],
+  ]);
 }
 
 /** The path of a file that a scenario names. A flag has no line, and is in no folder. */

@@ -17,9 +17,11 @@ export type Derived = z.infer<typeof derivedSchema>;
 
 export const derivedText = (derived: Derived): string => JSON.stringify({ format: FORMAT, ...derived });
 
+export const isDerivedText = (text: string): boolean => text.slice(0, 100).includes(`"${FORMAT}"`);
+
 /** The content of a derived file; undefined for any other file. */
 export function derivedIn(source: DataText): Derived | { why: string } | undefined {
-  if (!source.first.slice(0, 100).includes(`"${FORMAT}"`)) return undefined;
+  if (!isDerivedText(source.first)) return undefined;
   const text = source.whole();
   const read = typeof text === "string" ? parseJson(text) : {};
   return ("json" in read ? derivedSchema.safeParse(read.json).data : undefined) ?? { why: "it is damaged" };

@@ -1,6 +1,7 @@
 import { closeSync, fstatSync, openSync, readdirSync, readFileSync, readSync, statSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { inPackage } from "../../result/in-package.ts";
+import type { Reading } from "./reading.ts";
 import { tooLargeText, whyUnreadable } from "./unreadable.ts";
 
 /** The content of a file, or why it cannot be read. */
@@ -16,6 +17,8 @@ export interface Disk {
   chunksOf(path: string): () => Iterable<Buffer>;
   /** Names of the files in a folder; none if it cannot be read. */
   namesIn(folder: string): string[];
+  /** What an earlier reading gave, if a browser has kept that in the place of the file. */
+  keptReading?(path: string, dependsOn: string): Reading | undefined;
 }
 
 /** The file system. In browsers, `disk.browser.ts` replaces this file. */

@@ -22,15 +22,7 @@ import { complaintOf, type Problem } from "../problem.ts";
 import { type Clock, printDateTime } from "../units/clock.ts";
 import { plainDecimal } from "../units/decimal.ts";
 import { type LocatedMap, locatedAt, type Place, plainValue, quoted, type SourceNode } from "./located.ts";
-
-/** How much of a file a request type reads, and the period for which the file has its data. */
-export interface FileUse extends Period {
-  readonly file: string;
-  readonly name: string;
-  /** The value of `rows`. */
-  readonly rows: string | undefined;
-  readonly rowShare: number;
-}
+import type { FileUse } from "./reading.ts";
 
 export type ReadTraffic =
   | ({
@@ -325,7 +317,7 @@ function outsideRun(from: number, to: number, { originMs, lengthMs }: Clock): Wr
 }
 
 /** Replaces the keys for the file by the traffic that was read from it. */
-function withMeasured(node: LocatedMap, measured: SourceNode): SourceNode {
+export function withMeasured(node: LocatedMap, measured: SourceNode): SourceNode {
   const fileKeys = Object.keys(measuredMembers());
   const others = [...node.members].filter(([member]) => !fileKeys.includes(member));
   return { ...node, members: new Map([...others, ["measured", { keyAt: node.at, value: measured }]]) };

@@ -1,15 +1,25 @@
 import { basename, dirname, resolve } from "node:path";
 import type { Disk, FileBytes } from "../../scenario/read/disk.ts";
+import { FilesRead } from "../../scenario/read/files-read.ts";
 import { tooLargeText } from "../../scenario/read/unreadable.ts";
-import { bytesOf } from "./file-content.ts";
-import { GIVEN_GALLERY, type GivenFiles } from "./messages.ts";
+import { bytesOf, type FileContent } from "./file-content.ts";
+import { type AbsentFile, GIVEN_GALLERY, type GivenFiles } from "./messages.ts";
+
+export const isAbsent = (file: FileContent | AbsentFile): file is AbsentFile =>
+  typeof file === "object" && "why" in file;
+
+const readers = new WeakMap<GivenFiles, FilesRead>();
+
+/** The same reader for each text with these files, so that an edit does not read a log again. */
+export const readerOf = (files: GivenFiles): FilesRead =>
+  readers.getOrInsertComputed(files, () => new FilesRead(givenFiles(files)));
 
 /** Files that a page passes to the engine, instead of a disk. */
 export function givenFiles(files: GivenFiles): Disk {
   const byPath = new Map(Object.entries(files).map(([name, file]) => [resolve(name), file]));
   const read = (path: string): FileBytes => {
     const file = byPath.get(path) ?? { why: "does not exist" };
-    return typeof file === "object" && "why" in file ? file : { bytes: Buffer.from(bytesOf(file)) };
+    return isAbsent(file) ? { why: file.why } : { bytes: Buffer.from(bytesOf(file)) };
   };
   return {
     gallery: GIVEN_GALLERY,
@@ -21,6 +31,10 @@ export function givenFiles(files: GivenFiles): Disk {
     chunksOf(path) {
       const file = read(path);
       return () => ("bytes" in file ? [file.bytes] : []);
+    },
+    keptReading(path, dependsOn) {
+      const file = byPath.get(path) ?? "";
+      return isAbsent(file) ? file.readings?.find((reading) => reading.dependsOn === dependsOn) : undefined;
     },
     namesIn: (folder) =>
       [...byPath.keys()].filter((path) => dirname(path) === folder).map((path) => basename(path)),

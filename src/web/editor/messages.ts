@@ -4,10 +4,17 @@ import type { FailureSurvey } from "../../result/ask/failures.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import type { Answer as Verdict } from "../../result/schema/answer.ts";
 import type { Problem } from "../../scenario/problem.ts";
+import type { Reading } from "../../scenario/read/reading.ts";
 import type { FileContent } from "./file-content.ts";
 
-/** The files that a system extends or measures, by their paths from the folder of its own file: their contents, or why they cannot be read. */
-export type GivenFiles = Readonly<Record<string, FileContent | { readonly why: string }>>;
+/** Why a file cannot be read, and what it gave when it could. */
+export interface AbsentFile {
+  readonly why: string;
+  readonly readings?: readonly Reading[];
+}
+
+/** The files that a system extends or measures, by their paths from the folder of its own file. */
+export type GivenFiles = Readonly<Record<string, FileContent | AbsentFile>>;
 
 /** The folder of given files that come from the gallery. */
 export const GIVEN_GALLERY = "(gallery)";
@@ -28,7 +35,7 @@ export interface SystemTask {
   readonly window?: Window;
 }
 
-/** A message from the page to the worker. Each stops the work on the task before. Answers repeat the `id`. */
+/** A message from the page to the worker. Each stops the work on the task before. Answers repeat the `id`. Without `files`, those of the task before stay. */
 export type EngineTask = "stop" | (SystemTask & { readonly id: number; readonly files?: GivenFiles });
 
 /** The page simulates at scale 1/k, and offers 1/offeredK if that is finer: the file's own scale, or one that is enough for a verdict. */

@@ -1,11 +1,10 @@
 import "../what-if/without-eval.ts";
 import "./set-immediate.ts";
-import { FilesRead } from "../../scenario/read/files-read.ts";
 import { answer as answerWhatIf, type WorkerMessage } from "../what-if/answer.ts";
 import type { WorkerRequest } from "../what-if/worker-request.ts";
 import { answer } from "./answer.ts";
-import { givenFiles } from "./given-files.ts";
-import type { Answer, AnswerPart, EngineTask } from "./messages.ts";
+import { readerOf } from "./given-files.ts";
+import type { Answer, AnswerPart, EngineTask, GivenFiles } from "./messages.ts";
 
 /** The global scope of a browser's worker, which the types of Node.js lack. */
 interface WorkerScope {
@@ -14,7 +13,7 @@ interface WorkerScope {
 }
 
 const scope = globalThis as unknown as WorkerScope;
-const newest: { work?: AbortController } = {};
+const newest: { work?: AbortController; files: GivenFiles } = { files: {} };
 
 scope.onmessage = ({ data }) => (data !== "stop" && "ask" in data ? whatIf(data) : perform(data));
 
@@ -33,10 +32,11 @@ async function perform(task: EngineTask): Promise<void> {
   newest.work?.abort();
   if (task === "stop") return;
   newest.work = new AbortController();
-  const { id, files = {} } = task;
+  const { id, files = newest.files } = task;
+  newest.files = files;
   const tell = (part: AnswerPart): void => scope.postMessage({ ...part, id });
   try {
-    await answer({ ...task, filesRead: new FilesRead(givenFiles(files)), signal: newest.work.signal, tell });
+    await answer({ ...task, filesRead: readerOf(files), signal: newest.work.signal, tell });
   } catch (error) {
     tell({ kind: "failed", message: messageOf(error) });
   }

@@ -6,7 +6,7 @@ import { loadScenario } from "../../../src/scenario/load.ts";
 import { FilesRead } from "../../../src/scenario/read/files-read.ts";
 import { duration } from "../../../src/scenario/units/unit.ts";
 import { givenFiles } from "../../../src/web/editor/given-files.ts";
-import { systemInFiles } from "../../../src/web/editor/page/chosen-files.ts";
+import { choiceOf } from "../../../src/web/editor/page/chosen-files.ts";
 import { Draft, type Edit } from "../../../src/web/editor/page/draft.ts";
 import { typedValue } from "../../../src/web/editor/page/fields/typed-values.ts";
 import { panelIn, SHOP, valid } from "./drafts.ts";
@@ -214,10 +214,12 @@ test.each(["./base.yaml", "sub/base.yaml"])(
       "l.csv": LATENCIES,
       "mine.yaml": `version: 1\nname: mine\nextends: ${base}\n`,
     };
-    const system = await systemInFiles(
+    const choice = await choiceOf(
       Object.entries(chosen).map(([name, text]) => new File([text], name)),
       {},
+      { text: "", files: {} },
     );
+    const system = "system" in choice ? choice.system : undefined;
     expect(valid(new Draft(system?.text ?? "", system?.files)).scenario.name).toBe("mine");
   },
 );

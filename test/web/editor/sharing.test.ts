@@ -5,12 +5,18 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import type { Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
+import { InputError } from "../../../src/scenario/input-error.ts";
 import { loadAny } from "../../../src/scenario/load.ts";
+import { notesOn } from "../../../src/scenario/notes/notes.ts";
 import { FilesRead } from "../../../src/scenario/read/files-read.ts";
-import { givenFiles } from "../../../src/web/editor/given-files.ts";
+import { givenFiles, readerOf } from "../../../src/web/editor/given-files.ts";
+import type { GivenFiles } from "../../../src/web/editor/messages.ts";
+import { choiceOf } from "../../../src/web/editor/page/chosen-files.ts";
+import { Draft } from "../../../src/web/editor/page/draft.ts";
+import { keptFiles } from "../../../src/web/editor/page/kept-files.ts";
 import type { SharedSystem } from "../../../src/web/editor/page/shared-system.ts";
 import { withoutMeasurements } from "../../../src/web/editor/page/without-measurements.ts";
-import { PAGE, press, simulated, useBrowser } from "./browser.ts";
+import { eventually, fileIn, openText, PAGE, press, simulated, useBrowser } from "./browser.ts";
 
 const open = useBrowser();
 
@@ -87,9 +93,107 @@ test.each([
   expect(load(withoutMeasurements(shared))).toEqual(scenario);
 });
 
-test("a text with a problem is shared with only the files that it extends", () => {
-  const text = `${SYSTEM.text}threadz: 1\n`;
-  expect(withoutMeasurements(withText(text))).toEqual({ text, files: { "base.yaml": BASE } });
+test.each([
+  ["a log", SYSTEM.files["access.log"]],
+  ["other YAML", SYSTEM.files["notes.yaml"]],
+  ["a scenario with a pasted log", `${SYSTEM.text}${request(1, "page")}\n`],
+  ["a scenario that extends other YAML", "version: 1\nextends: notes.yaml\n"],
+])("%s is not shared", (_, text) => {
+  expect(() => withoutMeasurements(withText(text))).toThrow(InputError);
+});
+
+test.each([
+  ["is valid", SYSTEM.text],
+  ["has an unknown key", `${SYSTEM.text}threadz: 1\n`],
+  ["is no YAML", `${SYSTEM.text}# file: .env\nrun: {to: 1min\n`],
+])("a text that %s needs only the files that it names", (_, text) => {
+  const needed = Object.keys(new Draft(text, SYSTEM.files).neededFiles);
+  expect(needed).toEqual(["base.yaml", "access.log", "times.csv"]);
+});
+
+test.each([
+  ["a log", BASE, "access.log", "access.log"],
+  ["a log of another folder", BASE.replace("access", "logs/access"), "access.log", "logs/access.log"],
+  ["a log, despite a typo", `${BASE.replace("access", "logs/access")}a: [`, "access.log", "logs/access.log"],
+  ["the extended file", SYSTEM.text, "base.yaml", "base.yaml"],
+  ["a file that no text names", BASE, ".env", ".env"],
+] as const)("%s joins the open system", async (_, text, name, path) => {
+  const content = SYSTEM.files[name];
+  expect(await choiceOf([new File([content], name)], {}, { text, files: {} })).toEqual({
+    added: { [path]: content },
+  });
+});
+
+test.each([
+  ["base.yaml", BASE],
+  ["typo.yaml", "a: ["],
+  ["shop.txt", BASE],
+  ["shop.json", '{"name": "Shop", "version": 1}'],
+  ["typo.json", '{\n  "version": 1,\n'],
+])("the scenario %s replaces a system that has all its files", async (name, text) => {
+  expect(await choiceOf([new File([text], name)], {}, SYSTEM)).toMatchObject({ system: { text } });
+});
+
+const LARGE = {
+  "access.log": lines(3000, (i) => request(Math.floor(i / 50), i % 3 ? "page" : "other")),
+  "times.csv": `user,cpu_ms\n${lines(5000, (i) => `${MARK.repeat(5)},${5 + (i % 7)}`)}`,
+};
+
+test("an edit does not read a log again", () => {
+  const files = { ...LARGE };
+  const { read } = readerOf(files).disk;
+  const paths: string[] = [];
+  readerOf(files).disk.read = (path, sizeMax) => {
+    paths.push(path);
+    return read(path, sizeMax);
+  };
+  for (const text of [BASE, `# a\n${BASE}`]) expect(new Draft(text, files).problems).toEqual([]);
+  expect(paths).toHaveLength(2);
+});
+
+test("what is kept of large files gives the same scenario, and only for the same reading", () => {
+  const { readings } = new Draft(BASE, LARGE);
+  const files = JSON.parse(JSON.stringify(keptFiles(LARGE, readings, {})));
+  expect(JSON.stringify(files)).not.toContain(MARK);
+  const read = (text: string, given: GivenFiles) => {
+    const loaded = loadAny({ text, name: "system.yaml", filesRead: readerOf(given) });
+    return loaded.ok ? [loaded.scenario, notesOn(loaded.scenario, loaded.source)] : loaded.problems;
+  };
+  for (const text of [BASE, `# a\n${BASE.replace("servers: 2", "servers: 3").replace("1/s", "2/s")}`])
+    expect(read(text, files)).toEqual(read(text, LARGE));
+  expect(load(withoutMeasurements({ text: BASE, files }))).toEqual(load({ text: BASE, files: LARGE }));
+  for (const [from, to] of [
+    ["/page", "/other"],
+    ["1min", "50s"],
+    ["times: 2", "times: 3"],
+    ["cpu_ms", "user"],
+  ] as const)
+    expect(read(BASE.replace(from, to), files)).toMatchObject([{ why: expect.stringContaining("again") }]);
+  expect(keptFiles(LARGE, readings, LARGE)).toEqual(LARGE);
+});
+
+test("readings open in the form in which browsers have kept them", () => {
+  const kept = (file: string, dependsOn: unknown, key: string, values: unknown) => ({
+    why: "is not kept",
+    readings: [{ file, dependsOn: JSON.stringify(dependsOn), key, values, notes: [], doubts: [] }],
+  });
+  const files = {
+    "access.log": kept(
+      "access.log",
+      JSON.parse(
+        '["page",[["file","access.log"],["rows","/page"],["times",2]],[1795737600000,60000,null],[],[[],false,[],[]]]',
+      ),
+      "measured",
+      [{ from: "0ms", to: "60000ms", rate: "7/s" }],
+    ),
+    "times.csv": kept(
+      "times.csv",
+      JSON.parse('["duration",[["column","cpu_ms"],["file","times.csv"]]]'),
+      "empirical",
+      ["5ms"],
+    ),
+  };
+  expect(load({ text: BASE, files })).toMatchObject({ traffic: { page: { measured: [{ rate: 7 }] } } });
 });
 
 test("derived values refuse a key for reading, and a damaged file is a problem", () => {
@@ -155,4 +259,56 @@ test("pages, exercises and links have no secret of a chosen file, and give the s
   const olderLink = `#system/${deflateRawSync(JSON.stringify(SYSTEM)).toString("base64url")}`;
   expect(await figuresOn(await open({}, pathToFileURL(file).href))).toBe(figures);
   for (const hash of [links[0], olderLink]) expect(await figuresOn(await openSite(hash))).toBe(figures);
+});
+
+const choose = (page: Page, files: Record<string, string>) =>
+  page.setInputFiles(
+    "#chosen-file",
+    Object.entries(files).map(([name, text]) => ({
+      name,
+      mimeType: "text/plain",
+      buffer: Buffer.from(text),
+    })),
+  );
+
+async function copyLink(page: Page): Promise<string> {
+  await press(page.locator("#share summary"));
+  await press(page.locator("#copy-link"));
+  await page.locator("#note", { hasText: /Not shared|link/ }).waitFor();
+  const [, code] = new URL(page.url()).hash.split("/");
+  return code === undefined ? "" : `${inflateRawSync(Buffer.from(code, "base64url"))}`;
+}
+
+test("a log of 50,000 lines joins its scenario, stays out of links and storage, and the work outlasts a reload", async () => {
+  const text = BASE.replace("Base", "Shop").replace("times: 2", "times: 0.1");
+  const log = { "access.log": lines(50_000, (i) => request(Math.floor(i / 800), "page")) };
+  const page = await openSite();
+  await openText(page, text);
+  await page.locator("#status", { hasText: "access.log" }).waitFor();
+  expect(await copyLink(page)).toBe("");
+  await choose(page, { ...log, "times.csv": LARGE["times.csv"] });
+  const figures = await figuresOn(page);
+  expect(await fileIn(page)).toBe(text);
+
+  // The reload comes while the text has a typo.
+  await page.press("#editor [contenteditable]", "Control+End");
+  await page.keyboard.type("oops");
+  await page.reload();
+  await eventually(() => fileIn(page)).toBe(`${text}oops`);
+  await page.press("#editor [contenteditable]", "Control+End");
+  await page.keyboard.press("Home");
+  await page.keyboard.type("# ");
+  expect(await figuresOn(page)).toBe(figures);
+  expect(await page.isVisible("#trouble")).toBe(false);
+  const link = await copyLink(page);
+  const stored = await page.evaluate("JSON.stringify([localStorage, sessionStorage])");
+  for (const kept of [link, String(stored)])
+    expect([kept.includes("# oops"), kept.includes(MARK)]).toEqual([true, false]);
+
+  await page.press("#editor [contenteditable]", "Control+a");
+  await page.keyboard.press("Delete");
+  await page.keyboard.insertText(text.replace("1min", "40s"));
+  await page.locator("#status", { hasText: "again" }).waitFor();
+  await choose(page, log);
+  await page.locator("#status:empty").waitFor({ state: "attached" });
 });

@@ -1,74 +1,83 @@
 import { basename } from "pathe";
-import { measuredFilesIn, pathFrom } from "../../../scenario/edit/inherited.ts";
-import { childOf } from "../../../scenario/read/located.ts";
-import { wordAt } from "../../../scenario/read/merge.ts";
-import { parseYaml } from "../../../scenario/read/parse-yaml.ts";
 import { contentOf, type FileContent } from "../file-content.ts";
-import { fileText } from "../file-text.ts";
+import { type FileText, fileText } from "../file-text.ts";
+import { isAbsent } from "../given-files.ts";
 import { GIVEN_GALLERY, type GivenFiles } from "../messages.ts";
+import { hasVersion, isScenarioFile, namedPaths, namesIn } from "./named-files.ts";
 import type { NewSystem } from "./session.ts";
+import type { SharedSystem } from "./shared-system.ts";
 
-const SCENARIO = /\.(?:ya?ml|json)$/i;
-
-interface ChosenFile {
+interface ChosenFile extends FileText {
   readonly name: string;
-  readonly text: string;
+  readonly bytes: Uint8Array;
 }
 
-/** The names of the files that a scenario needs; undefined if the text is no scenario. */
-function namesIn(text: string): { base: string | undefined; measured: string[] } | undefined {
-  // Measured data in JSON may be large, so it is not parsed without need.
-  const { node } = text.includes("version") ? parseYaml(text, "") : {};
-  if (node === undefined || childOf(node, "version")?.kind !== "scalar") return undefined;
-  return { base: wordAt(node, "extends"), measured: measuredFilesIn(node).map(([name]) => name.text) };
-}
+/** Chosen files are a system, or files for the open system, by their paths. */
+type Choice = { readonly system: NewSystem } | { readonly added: GivenFiles };
 
-/** The paths of all files that a scenario at a path needs, also through the files that it extends. */
-function neededPaths(file: ChosenFile, path: string, chosen: readonly ChosenFile[]): string[] {
-  const { base, measured = [] } = namesIn(file.text) ?? {};
-  const paths = measured.map((name) => pathFrom(path, name));
-  const others = chosen.filter((other) => other !== file);
-  const extended = others.find(({ name }) => name === basename(base ?? ""));
-  if (base === undefined || extended === undefined) return paths;
-  return [...paths, pathFrom(path, base), ...neededPaths(extended, pathFrom(path, base), others)];
-}
-
-/** The system in files that were chosen together: a scenario, and the files that it extends or measures. */
-export async function systemInFiles(
-  chosen: readonly File[],
+/**
+ * What files that were chosen together are. Only a scenario that the open system does not wait for replaces that system.
+ *
+ * @param open the system that the page shows
+ */
+export async function choiceOf(
+  files: readonly File[],
   gallery: GivenFiles,
-): Promise<NewSystem | undefined> {
-  const all = await Promise.all(
-    chosen.map(async (file) => {
+  open: SharedSystem,
+): Promise<Choice> {
+  const chosen = await Promise.all(
+    files.map(async (file): Promise<ChosenFile> => {
       const bytes = new Uint8Array(await file.arrayBuffer());
       return { name: file.name, bytes, ...fileText(bytes) };
     }),
   );
-  const candidates = all.filter(({ name }) => SCENARIO.test(name));
-  // A YAML file with errors is a scenario, too.
-  const scenarios = candidates.filter(
-    ({ name, text }) => !/\.json$/i.test(name) || namesIn(text) !== undefined,
+  const textAt = (path: string) => chosen.find(({ name }) => name === basename(path))?.text;
+  const ofOpen = namedPaths(open.text, (path) => textAt(path) ?? open.files[path]);
+  const missing = ofOpen.filter((path) => {
+    const file = open.files[path] ?? open.files[`${GIVEN_GALLERY}/${path}`];
+    return file === undefined || isAbsent(file);
+  });
+  const scenarios = chosen.filter(({ name, text }) => isScenarioFile(name, text));
+  const needed = scenarios.flatMap(({ name, text }) =>
+    // A variant may have the name of the example that it extends.
+    namedPaths(text, textAt).filter((path) => basename(path) !== name),
   );
-  const needed = scenarios.flatMap((file) => neededPaths(file, file.name, all)).map((path) => basename(path));
-  const mains = scenarios.filter(({ name }) => !needed.includes(name));
-  const main = mains.find(({ text }) => namesIn(text) !== undefined) ?? mains[0] ?? candidates[0] ?? all[0];
-  if (main === undefined) return undefined;
-  // A browser does not say in which folders the files were. One file never stands for two paths.
-  const paths = Map.groupBy(new Set(neededPaths(main, main.name, all)), (path) => basename(path));
-  const pathOf = (name: string): string => {
-    const [path = name, ...others] = paths.get(name) ?? [];
-    return others.length === 0 ? path : name;
-  };
-  const files: Record<string, FileContent> = Object.fromEntries(
-    all.filter((file) => file !== main).map(({ name, bytes }) => [pathOf(name), contentOf(bytes)]),
+  const notAmong = (paths: readonly string[]) => (file: ChosenFile) =>
+    !paths.some((path) => basename(path) === file.name);
+  const others = scenarios.filter(notAmong(missing));
+  const mains = others.filter(notAmong(needed));
+  const main = mains.find(({ text }) => hasVersion(text)) ?? mains[0] ?? others[0];
+  const examples = examplesOf(scenarios, gallery);
+  if (main === undefined) return { added: { ...examples, ...byPath(chosen, ofOpen) } };
+  const own = byPath(
+    chosen.filter((file) => file !== main),
+    namedPaths(main.text, (path) => (basename(path) === main.name ? undefined : textAt(path))),
   );
-  const extended = scenarios.map(({ text }) => namesIn(text)?.base);
+  const { text, written, isUtf8 } = main;
+  return { system: { text, written, isReadOnly: !isUtf8, files: { ...examples, ...own } } };
+}
+
+/** A browser does not say in which folders the files were. One file never stands for two paths. */
+function byPath(chosen: readonly ChosenFile[], named: readonly string[]): Record<string, FileContent> {
+  const paths = Map.groupBy(new Set(named), (path) => basename(path));
+  return Object.fromEntries(
+    chosen.map(({ name, bytes }) => {
+      const [path = name, ...others] = paths.get(name) ?? [];
+      return [others.length === 0 ? path : name, contentOf(bytes)];
+    }),
+  );
+}
+
+/** The examples that scenarios extend. */
+function examplesOf(scenarios: readonly ChosenFile[], gallery: GivenFiles): GivenFiles {
+  const files: Record<string, string> = {};
+  const extended = scenarios.map(({ text }) => namesIn(text).base);
   for (const name of extended) {
     const path = `${GIVEN_GALLERY}/${name}`;
     const text = gallery[path];
-    if (typeof text !== "string" || String(name) in files) continue;
+    if (typeof text !== "string" || path in files) continue;
     files[path] = text;
-    extended.push(namesIn(text)?.base);
+    extended.push(namesIn(text).base);
   }
-  return { text: main.text, written: main.written, isReadOnly: !main.isUtf8, files };
+  return files;
 }

@@ -1,5 +1,6 @@
 import { escaped } from "../../../result/text/escaped.ts";
 import { bytesOf } from "../file-content.ts";
+import { isAbsent } from "../given-files.ts";
 import { GIVEN_GALLERY, type GivenFiles } from "../messages.ts";
 
 /** Saves a file on the reader's computer. */
@@ -16,17 +17,17 @@ export const fileName = (name: string): string =>
     .replaceAll(/[^\p{L}\p{N}]+/gu, "-")
     .replaceAll(/^-|-$/g, "") || "system";
 
-/** Saves a scenario, and the files that it needs unless they come with hongbao. Returns the paths of these files. */
+/** Saves a scenario, and the files that it needs unless they come with hongbao. Returns the paths of these files, also of absent ones. */
 export function saveFiles(name: string, text: string, files: GivenFiles): string[] {
   const own = fileName(name);
   download(text, `${own}${`${own}.yaml` in files ? "-changed" : ""}.yaml`, "text/yaml");
-  const saved: string[] = [];
+  const needed: string[] = [];
   for (const [path, content] of Object.entries(files)) {
-    if (path.startsWith(`${GIVEN_GALLERY}/`) || (typeof content === "object" && "why" in content)) continue;
-    download(bytesOf(content), path.replace(/.*\//, ""), "application/octet-stream");
-    saved.push(path);
+    if (path.startsWith(`${GIVEN_GALLERY}/`)) continue;
+    if (!isAbsent(content)) download(bytesOf(content), path.replace(/.*\//, ""), "application/octet-stream");
+    needed.push(path);
   }
-  return saved;
+  return needed;
 }
 
 /** What a saved page can contain: a system, or an evening to rehearse. */

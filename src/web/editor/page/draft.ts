@@ -5,16 +5,17 @@ import { EditedText, type Path } from "../../../scenario/edit/edited-text.ts";
 import { InputError } from "../../../scenario/input-error.ts";
 import { type Loaded, loadAny } from "../../../scenario/load.ts";
 import { formatProblem, type Problem } from "../../../scenario/problem.ts";
-import { FilesRead } from "../../../scenario/read/files-read.ts";
 import { nodeAt, plainValue } from "../../../scenario/read/located.ts";
+import type { Reading } from "../../../scenario/read/reading.ts";
 import type { AnyScenario, Scenario } from "../../../scenario/scenario.ts";
 import { schemaOf } from "../../../scenario/schema/check-tree.ts";
 import { schemaAt } from "../../../scenario/schema/issues.ts";
 import { defaultOf } from "../../../scenario/schema/schema-walk.ts";
-import { givenFiles, onlyFiles } from "../given-files.ts";
+import { onlyFiles, readerOf } from "../given-files.ts";
 import type { GivenFiles } from "../messages.ts";
 import { dependentOf } from "./changes/dependents.ts";
 import { inheritedValue } from "./changes/inherited.ts";
+import { namedPaths } from "./named-files.ts";
 import { shownSystem } from "./shown-system.ts";
 
 /** Changes the file. It throws an `InputError` if people ask for something impossible. */
@@ -51,15 +52,23 @@ export class Draft {
     this.files = files;
     this.inherited = inherited;
     this.file = new EditedText(text, inherited);
-    this.loaded = loadAny({ text, name: "system.yaml", filesRead: new FilesRead(givenFiles(files)) });
+    this.loaded = loadAny({ text, name: "system.yaml", filesRead: readerOf(files) });
     this.scenario = this.loaded.ok ? architectureOf(this.loaded.scenario) : undefined;
     this.problems = this.loaded.ok ? [] : this.loaded.problems;
     this.system = shownSystem(this.file.value());
   }
 
-  /** The files that the text extends or measures; all files while it has a problem. */
+  /** The files that the text extends or measures. */
   get neededFiles(): GivenFiles {
-    return this.loaded.ok ? onlyFiles(this.files, this.loaded.source.files) : this.files;
+    const { text, files, loaded } = this;
+    return onlyFiles(files, loaded.ok ? loaded.source.files : namedPaths(text, (path) => files[path]));
+  }
+
+  /** What the measured files gave; nothing while the text has a problem. */
+  get readings(): Reading[] {
+    return (this.loaded.ok ? this.loaded.source.derived : []).flatMap(({ reading, key, list, doubts }) =>
+      reading === undefined ? [] : { ...reading, key, values: plainValue(list), doubts },
+    );
   }
 
   isValid(): this is ValidDraft {

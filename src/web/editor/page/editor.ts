@@ -43,10 +43,10 @@ export type SavedText = { readonly doc: string } & Readonly<Record<string, unkno
 /** The editor of the file. Its history undoes clicks on the map, too, and ends at the opened text. */
 export class FileEditor {
   private readonly view: EditorView;
-  private readonly tellChange: (text: string) => void;
+  private readonly tellChange: (text: string, isTyped?: boolean) => void;
   private problems: readonly TextProblem[] = [];
 
-  constructor(parent: HTMLElement, tellChange: (text: string) => void) {
+  constructor(parent: HTMLElement, tellChange: (text: string, isTyped?: boolean) => void) {
     this.tellChange = tellChange;
     // In a shadow root the editor's styles are objects, which the page's policy allows. Elsewhere they would be style elements.
     const root = parent.attachShadow({ mode: "open" });
@@ -136,8 +136,9 @@ export class FileEditor {
       EditorView.contentAttributes.of({ "aria-label": "The file", tabindex: "0" }),
       EditorState.readOnly.of(isReadOnly),
       linter(({ state }) => this.problems.map((problem) => markOf(state.doc, problem)), { delay: 1e9 }),
-      EditorView.updateListener.of(({ docChanged }) => {
-        if (docChanged) this.tellChange(this.text);
+      EditorView.updateListener.of(({ docChanged, transactions }) => {
+        const isTyped = transactions.some((one) => one.isUserEvent("input") || one.isUserEvent("delete"));
+        if (docChanged) this.tellChange(this.text, isTyped);
       }),
     ];
   }

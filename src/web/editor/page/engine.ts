@@ -9,6 +9,8 @@ export class Engine {
   /** Receives the answers to the newest task. */
   private tell: Tell | undefined;
   private id = 0;
+  /** The worker keeps these files, and what it has read from them. */
+  private files: GivenFiles | undefined;
   /** Whether a rehearsal uses the engine, so that the page's own system has to wait. */
   isReserved = false;
 
@@ -23,9 +25,10 @@ export class Engine {
   }
 
   /** Work on the task before stops at once. @param tell called with each part of the answer */
-  ask(task: SystemTask & { readonly files: GivenFiles }, tell: Tell): void {
+  ask({ files, ...task }: SystemTask & { readonly files: GivenFiles }, tell: Tell): void {
     this.tell = tell;
-    this.post({ ...task, id: ++this.id });
+    this.post({ ...task, id: ++this.id, ...(files !== this.files && { files }) });
+    this.files = files;
   }
 
   /** Stops the work. A survey still tells what it has found. */

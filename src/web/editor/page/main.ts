@@ -1,6 +1,6 @@
 import "../../what-if/without-eval.ts";
 import { fetchAlerts } from "../server/protocol.ts";
-import { systemInFiles } from "./chosen-files.ts";
+import { choiceOf } from "./chosen-files.ts";
 import { byId } from "./dom.ts";
 import { ownText } from "./downloads.ts";
 import { Engine } from "./engine.ts";
@@ -35,9 +35,12 @@ const start = new StartDialog(session, systems, {
 startShareMenu(page, session, source);
 
 async function openFiles(files: readonly File[]): Promise<void> {
+  if (files.length === 0) return;
   try {
-    const system = await systemInFiles(files, galleryOf(systems));
-    if (system !== undefined && session.open(system)) start.close();
+    const choice = await choiceOf(files, galleryOf(systems), page);
+    if ("added" in choice) session.addFiles(choice.added);
+    else if (!session.open(choice.system)) return;
+    start.close();
   } catch {
     start.show("open", `${files.map(({ name }) => name).join(", ")} cannot be read.`);
   }

@@ -1,9 +1,12 @@
 import { sha256Hex } from "../../../result/json/sha-256.ts";
+import { listText } from "../../../result/text/listed.ts";
 import { writtenLike } from "../file-text.ts";
-import type { GivenFiles } from "../messages.ts";
+import { GIVEN_GALLERY, type GivenFiles } from "../messages.ts";
 import { byId } from "./dom.ts";
 import { saveFiles } from "./downloads.ts";
+import { keptFiles } from "./kept-files.ts";
 import { allKeptWork, keepInTab, keepWork, keptWork, newId, type Work, workOfTab } from "./kept-work.ts";
+import { namedPaths } from "./named-files.ts";
 import { Notices } from "./notices.ts";
 import { ServedFile } from "./served-file.ts";
 import { type SharedSystem, sharedText } from "./shared-system.ts";
@@ -29,6 +32,8 @@ export class Session {
   private readonly page: SystemPage;
   private readonly notices = new Notices();
   private opened: Opened = { id: newId(), written: "", isEdited: false };
+  /** The files of the shown system that came from the browser's storage. */
+  private storedFiles: GivenFiles = {};
   /** The last state that exists outside this tab, too. */
   private safe: { readonly text: string; readonly isUnsaved: boolean } | undefined = {
     text: "",
@@ -36,6 +41,8 @@ export class Session {
   };
   /** Identifies what the tab's address holds, so that a reload brings the tab's work back, and another link does not. */
   private address = "";
+  /** Whether files were added since the system was last stored. */
+  private hasNewFiles = false;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(page: SystemPage) {
@@ -122,10 +129,30 @@ export class Session {
     const isOlder = file !== undefined && editor.doc !== file.text;
     const opened = { id, written, isEdited, source: isOlder ? undefined : source };
     if (!this.switchTo(opened, file === undefined || isOlder ? files : file.files)) return false;
+    this.storedFiles = files;
     this.page.editor.restore(editor);
     const isStored = keptWork(id)?.editor.doc === editor.doc;
     this.safe = isStored || !isEdited ? { text: editor.doc, isUnsaved } : undefined;
     return true;
+  }
+
+  /** Adds files to the shown system, or replaces its files at the same paths. */
+  addFiles(added: GivenFiles): void {
+    const { page, shownFile } = this;
+    const paths = Object.keys(added).filter((path) => !path.startsWith(`${GIVEN_GALLERY}/`));
+    if (shownFile !== undefined) {
+      this.notices.show("system", {
+        text: `${shownFile.name} reads its files from the disk. Put ${listText(paths)} in its folder.`,
+      });
+      return;
+    }
+    page.useFiles({ ...page.files, ...added });
+    this.hasNewFiles = true;
+    const named = namedPaths(page.text, (path) => page.files[path]);
+    const unused = paths.filter((path) => !named.includes(path));
+    const hint =
+      unused.length === 0 ? "" : ` To use ${unused[0]}, write “file: ${unused[0]}” for traffic or a time.`;
+    this.notices.show("system", { text: `“${page.name}” now has ${listText(paths)}.${hint}` });
   }
 
   /** Called after each edit. */
@@ -137,6 +164,7 @@ export class Session {
 
   /** Downloads the text as it is, and the files that it needs. */
   saveFile(): void {
+    this.page.followText();
     const { name, draft, editor } = this.page;
     const others = saveFiles(name, writtenLike(editor.text, this.opened), draft.neededFiles);
     if (others.length > 0)
@@ -148,19 +176,19 @@ export class Session {
   /** Stores the shown system in the browser. Returns false if its text exists in this tab alone. */
   keep(): boolean {
     clearTimeout(this.timer);
-    const { editor, name, files } = this.page;
+    const { editor, name, files, readings } = this.page;
     const { shownFile: file, safe } = this;
     const { text } = editor;
     if (text === "" && !editor.canUndo) return true;
     // Only its own server can save a file's edits.
     const isUnsaved = file?.hasEdits ?? safe?.isUnsaved ?? false;
-    const isChanged = text !== safe?.text || isUnsaved !== safe.isUnsaved;
+    const isChanged = text !== safe?.text || isUnsaved !== safe.isUnsaved || this.hasNewFiles;
     const isEdited = this.opened.isEdited || isChanged;
     const atMs = performance.timeOrigin + performance.now();
     const work = {
       ...this.opened,
       name,
-      files,
+      files: keptFiles(files, readings, this.storedFiles),
       isEdited,
       isUnsaved,
       atMs,
@@ -169,6 +197,7 @@ export class Session {
     };
     const id = isChanged ? keepWork(work, safe?.text) : work.id;
     if (id !== undefined) this.safe = { text, isUnsaved };
+    this.hasNewFiles &&= id === undefined;
     this.opened = { ...this.opened, isEdited, id: id ?? work.id };
     keepInTab({ ...work, id: this.id }, this.address);
     const isSafe = id !== undefined || file?.hasEdits === false;
@@ -182,12 +211,15 @@ export class Session {
   }
 
   private switchTo(opened: Opened, files: GivenFiles): boolean {
+    this.page.followText();
     if (
       !this.keep() &&
       !confirm(`This browser could not save your changes to “${this.page.name}”. Discard them?`)
     )
       return false;
     this.opened = opened;
+    this.storedFiles = {};
+    this.hasNewFiles = false;
     this.page.begin(files);
     const { served } = this;
     const notice = served && {

@@ -1,6 +1,7 @@
 import { withPlaces } from "../../../report/map/system.ts";
 import { callId, isMemberOf, splitCall } from "../../../result/component-id.ts";
 import type { Path } from "../../../scenario/edit/edited-text.ts";
+import type { Reading } from "../../../scenario/read/reading.ts";
 import type { GivenFiles, TextProblem } from "../messages.ts";
 import { timelineBars } from "../timeline.ts";
 import { drawAddBar } from "./add-bar.ts";
@@ -12,6 +13,7 @@ import { Draft, type Edit, type ValidDraft } from "./draft.ts";
 import { FileEditor } from "./editor.ts";
 import type { Engine } from "./engine.ts";
 import type { Action, ChosenTime } from "./fields/controls.ts";
+import { isLarge } from "./kept-files.ts";
 import { MapView } from "./map-view.ts";
 import { additionsTo } from "./panel/additions.ts";
 import { connection } from "./panel/calls.ts";
@@ -22,6 +24,8 @@ import { type EditingPage, Simulation } from "./simulation.ts";
 import { showTab, startTabs } from "./tabs.ts";
 
 const NOTE_MS = 8000;
+/** With a large file, the page follows the text only after this pause in typing, because a key may need a new reading of that file. */
+const PAUSE_MS = 400;
 
 /** The system that people draw, simulate and break. Its file is the only truth: each click edits the text, and all else follows from it. */
 export class SystemPage implements EditingPage {
@@ -32,6 +36,10 @@ export class SystemPage implements EditingPage {
   draft = new Draft("");
   /** While the text has a problem, the map and the panel show the last draft without one. */
   private valid: ValidDraft | undefined;
+  /** The last draft without a problem, also of a lab. */
+  private lastRead: Draft | undefined;
+  /** Set while the page has not followed the typed text. */
+  private pause: ReturnType<typeof setTimeout> | undefined;
   private readonly panel: PanelView;
   private readonly tellEdit: () => void;
   /** The id of the open panel. */
@@ -45,7 +53,9 @@ export class SystemPage implements EditingPage {
   constructor(engine: Engine, tellEdit: () => void) {
     this.tellEdit = tellEdit;
     this.simulation = new Simulation(engine, this);
-    this.editor = new FileEditor(byId("editor"), (text) => this.textChanged(text));
+    this.editor = new FileEditor(byId("editor"), (text, isTyped) =>
+      isTyped ? this.textTyped(text) : this.textChanged(text),
+    );
     this.map = new MapView(byId<SVGSVGElement>("map"), {
       choose: (id, isByKey) => this.choose(id && this.presentId(id), isByKey ? "button" : undefined),
       connect: (from, to) => this.valid && this.perform(connection(this.valid, this.presentId(from), to)),
@@ -73,11 +83,17 @@ export class SystemPage implements EditingPage {
     return String(this.draft.file.value(["name"]) ?? "My system");
   }
 
+  /** What the measured files gave to the last text without a problem. */
+  get readings(): Reading[] {
+    return this.lastRead?.readings ?? [];
+  }
+
   /** Forgets the system before. The editor shows the new text afterwards. */
   begin(files: GivenFiles = {}): void {
     this.simulation.begin();
     this.files = files;
     this.valid = undefined;
+    this.lastRead = undefined;
     this.chosen = undefined;
     this.nextFault = {};
     this.say("");
@@ -101,6 +117,7 @@ export class SystemPage implements EditingPage {
   }
 
   finishTyping(): void {
+    this.followText();
     this.panel.finishTyping();
   }
 
@@ -165,6 +182,7 @@ export class SystemPage implements EditingPage {
 
   /** Does what a control stands for. Returns why it was refused, which is also said. */
   private perform(action: Action): string | undefined {
+    this.followText();
     const { edit, opens, asksName, note, nextFault } = action;
     const isOther = opens !== undefined && opens !== this.chosen;
     if (edit !== undefined) {
@@ -211,9 +229,29 @@ export class SystemPage implements EditingPage {
     if (position !== undefined) this.editor.reveal(position);
   }
 
+  private textTyped(text: string): void {
+    if (!Object.values(this.files).some(isLarge)) {
+      this.textChanged(text);
+      return;
+    }
+    this.tellEdit();
+    clearTimeout(this.pause);
+    this.pause = setTimeout(() => this.followText(), PAUSE_MS);
+  }
+
+  /** Follows the typed text without waiting for a pause. */
+  followText(): void {
+    if (this.pause !== undefined) this.textChanged(this.text);
+  }
+
   private textChanged(text: string): void {
+    clearTimeout(this.pause);
+    this.pause = undefined;
     if (text !== this.draft.text || this.files !== this.draft.files) this.draft = new Draft(text, this.files);
-    if (this.draft.problems.length === 0) this.valid = this.draft.isValid() ? this.draft : undefined;
+    if (this.draft.problems.length === 0) {
+      this.lastRead = this.draft;
+      this.valid = this.draft.isValid() ? this.draft : undefined;
+    }
     this.tellEdit();
     byId("name").textContent = this.name;
     document.title = `${this.name} · hongbao`;

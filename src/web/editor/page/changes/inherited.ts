@@ -1,8 +1,7 @@
 import { EditedText } from "../../../../scenario/edit/edited-text.ts";
 import { valueOfBase } from "../../../../scenario/edit/inherited.ts";
-import { FilesRead } from "../../../../scenario/read/files-read.ts";
 import { SCENARIO_VERSION } from "../../../../scenario/scenario.ts";
-import { givenFiles } from "../../given-files.ts";
+import { readerOf } from "../../given-files.ts";
 import type { GivenFiles } from "../../messages.ts";
 
 /**
@@ -14,5 +13,5 @@ export function inheritedValue(text: string, files: GivenFiles): unknown {
   const name = new EditedText(text).value(["extends"]);
   if (typeof name !== "string") return undefined;
   const variant = { text: JSON.stringify({ version: SCENARIO_VERSION, extends: name }), name: "" };
-  return valueOfBase(variant, new FilesRead(givenFiles(files)));
+  return valueOfBase(variant, readerOf(files));
 }
