@@ -8,9 +8,10 @@ export interface Probe {
   readonly timeoutS: number;
   readonly failures: number;
   readonly successes: number;
+  readonly onlyConnects: boolean;
 }
 
-/** How a probe asks makes no difference to the model. */
+/** What a probe asks makes no difference to the model. */
 const HANDLERS = ["httpGet", "tcpSocket", "exec", "grpc"];
 /** These fields of a startup probe only end a start that fails, and simulated starts succeed. */
 const OF_FAILED_STARTS = ["failureThreshold", "timeoutSeconds", "terminationGracePeriodSeconds"];
@@ -49,6 +50,7 @@ const probeOf = (probe: Fields): Probe => ({
   timeoutS: probe.number("timeoutSeconds") || 1,
   failures: probe.number("failureThreshold") || 3,
   successes: probe.number("successThreshold") || 1,
+  onlyConnects: probe.has("tcpSocket"),
 });
 
 /** The kubelet counts both delays from the start of the container, so they do not add up. */

@@ -258,6 +258,7 @@ test("pods without a readiness probe get no checks", async () => {
 test.each([
   ["", "fail"],
   [", readinessProbe: {periodSeconds: 2}", "pass"],
+  [", readinessProbe: {periodSeconds: 2, tcpSocket: {port: 80}}", "fail"],
 ])("an imported service with the probe %j and a pod that hangs: %s", async (probe, verdict) => {
   const { text } = await withApi(
     started("Deployment", "api", { containers: `{name: api, ${LIMITED}${probe}}` }),

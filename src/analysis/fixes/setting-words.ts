@@ -49,6 +49,10 @@ const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: stri
     (amount, name, to) => `a timeout of ${amount} for calls from ${name} to ${to}`,
   ],
   [
+    /^services\.([^.]+)\.calls\.([^.]+)\.connectTimeout$/,
+    (amount, name, to) => `a connect timeout of ${amount} for calls from ${name} to ${to}`,
+  ],
+  [
     /^services\.([^.]+)\.calls\.([^.]+)\.retries$/,
     (amount, name, to) => `${retriesText(amount)} of calls from ${name} to ${to}`,
   ],

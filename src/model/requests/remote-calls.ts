@@ -10,7 +10,7 @@ import type { Paths } from "../network/paths.ts";
 import { CallContext } from "../services/call-context.ts";
 import type { WayAbroad } from "../services/crossings.ts";
 import type { LinkPlan } from "../services/graph.ts";
-import { ENDING_TIMED_OUT } from "../services/link.ts";
+import { ENDING_NO_CONNECTION, ENDING_TIMED_OUT } from "../services/link.ts";
 import { callNumber } from "../services/scattered.ts";
 import type { Services } from "../services/services.ts";
 import { CALLER_OUTSIDE, TASK_CANCELS, TASK_DEGRADED } from "../services/tasks.ts";
@@ -18,12 +18,14 @@ import {
   CONSUMER_CALL,
   CONSUMER_RESPONSE,
   endingOfOutcome,
+  hasOutcomeFlag,
   hasTargetFlag,
-  isDegradedOutcome,
   kindOfTarget,
   kindOfWork,
   linkOfTarget,
   numberOfCall,
+  OUTCOME_DEGRADED,
+  OUTCOME_UNACCEPTED,
   packCall,
   packOutcome,
   packTarget,
@@ -55,6 +57,8 @@ class IncomingCall {
   step = 0;
   bytes = -0;
   dueMs = -0;
+  /** From another region: what it calls, as `packTarget` has it. */
+  target = -0;
   /** From a consumer: the mail handler of its data centre, and its delivery. */
   handler = 0;
   set = 0;
@@ -111,6 +115,7 @@ export class RemoteCalls implements WayAbroad {
       "consumer calls a service",
     );
     services.crossings?.leaveBy(this);
+    services.calls.connecting.unacceptedFromAfar = (task) => this.tellUnaccepted(task);
   }
 
   hasPathTo(region: RegionIndex): boolean {
@@ -160,7 +165,27 @@ export class RemoteCalls implements WayAbroad {
     this.freeIndexes.push(indexOf(slot));
     const isOfConsumer = this.options.paths.regionOf[call.district] !== call.district;
     if (isOfConsumer) this.respondToConsumer(call, ending);
-    else if (ending !== ENDING_TIMED_OUT) this.respondToRegion(call, packOutcome(ending, isDegraded), about);
+    else if (ending === ENDING_NO_CONNECTION && this.isShardDown(call))
+      this.respondToRegion(call, packOutcome(ending, OUTCOME_UNACCEPTED), about);
+    else if (ending !== ENDING_TIMED_OUT)
+      this.respondToRegion(call, packOutcome(ending, isDegraded ? OUTCOME_DEGRADED : 0), about);
+  }
+
+  private isShardDown({ target }: IncomingCall): boolean {
+    const { graph, calls } = this.options.services;
+    const service = graph.serviceOf[kindOfTarget(target)];
+    return calls.limits.some((limit) => limit.service === service && limit.isGone(shardOfTarget(target)));
+  }
+
+  /** A real caller knows that it has no connection yet. This one has to be told, so that its `connectTimeout` applies. */
+  private tellUnaccepted(task: TaskSlot): void {
+    const { sim, tasks, graph, calls } = this.options.services;
+    if (tasks.caller[task] !== CALLER_OUTSIDE) return;
+    const call = this.calls[indexOf(tasks.slot[task])];
+    const { connectTimeoutMs = Number.POSITIVE_INFINITY } = graph.links.at(linkOfTarget(call.target)) ?? {};
+    if (connectTimeoutMs === Number.POSITIVE_INFINITY) return;
+    calls.setEnd(task, sim.now + connectTimeoutMs);
+    this.respondToRegion(call, packOutcome(ENDING_TIMED_OUT, OUTCOME_UNACCEPTED), tasks.about[task]);
   }
 
   private callForRegion(slot: number): void {
@@ -173,6 +198,7 @@ export class RemoteCalls implements WayAbroad {
     call.ticket = inbox.get(slot, REGION_CALL.ticket);
     call.dueMs = inbox.get(slot, REGION_CALL.dueMs);
     call.step = stepOf(inbox.arg[slot]);
+    call.target = target;
     call.bytes = this.bytesOf(linkOfTarget(target), call.step)?.down ?? serviceBytes;
     context.untilMs = Math.max(services.sim.now, call.dueMs);
     context.cancels = hasTargetFlag(target, TARGET_CANCELS);
@@ -212,9 +238,12 @@ export class RemoteCalls implements WayAbroad {
     const hasCallerGivenUp = ticket !== this.ticketOf(task);
     if (hasCallerGivenUp) return;
     const outcome = inbox.get(slot, REGION_RESPONSE.outcome);
-    const flags = isDegradedOutcome(outcome) ? TASK_DEGRADED : 0;
+    const ending = endingOfOutcome(outcome);
     const about = inbox.get(slot, REGION_RESPONSE.about);
-    this.options.services.crossings?.answered(task, endingOfOutcome(outcome), flags, about);
+    const { crossings } = this.options.services;
+    if (hasOutcomeFlag(outcome, OUTCOME_UNACCEPTED)) crossings?.unaccepted(task, ending, about);
+    else
+      crossings?.answered(task, ending, hasOutcomeFlag(outcome, OUTCOME_DEGRADED) ? TASK_DEGRADED : 0, about);
   }
 
   private callForConsumer(slot: number): void {

@@ -76,10 +76,13 @@ export const packCall = (callNumber: number, twin: number): number =>
 export const numberOfCall = (call: number): number => call | 0;
 export const twinOfCall = (call: number): number => Math.floor(call / CALL_NUMBERS) - 1;
 
-export const packOutcome = (ending: CallEnding, isDegraded: boolean): number =>
-  2 * ending + Number(isDegraded);
-export const endingOfOutcome = (outcome: number): CallEnding => outcome >> 1;
-export const isDegradedOutcome = (outcome: number): boolean => (outcome & 1) === 1;
+/** Flags of an outcome: the response lacks an optional part; no server has accepted the connection (`Crossings.unaccepted`). */
+export const OUTCOME_DEGRADED = 1;
+export const OUTCOME_UNACCEPTED = 2;
+
+export const packOutcome = (ending: CallEnding, flags: number): number => ending * FLAG_SETS + flags;
+export const endingOfOutcome = (outcome: number): CallEnding => Math.floor(outcome / FLAG_SETS);
+export const hasOutcomeFlag = (outcome: number, flag: number): boolean => (outcome & flag) !== 0;
 
 /** The kind of work that a consumer calls, and the request type for which the call counts. */
 export const packWork = (kind: number, step: StepNumber): number => step * KINDS + kind;

@@ -11,6 +11,7 @@ import type { TimelineSink } from "../measure/timeline.ts";
 import type { CircuitBreaker } from "../overload/breaker.ts";
 import type { CallBreakers } from "./call-breakers.ts";
 import { type CallCache, NO_ENTRY } from "./call-cache.ts";
+import { Connecting } from "./connecting.ts";
 import { ConnectionLimit, LimitedPool } from "./connection-limit.ts";
 import type { LinkPlan, ServiceGraph, ServicePlan } from "./graph.ts";
 import type { HealthChecks } from "./health-checks.ts";
@@ -19,6 +20,7 @@ import {
   ENDING_LOST,
   ENDING_NO_CONNECTION,
   ENDING_OK,
+  ENDING_REFUSED,
   ENDING_STOPPED,
   ENDING_TIMED_OUT,
   ServiceLink,
@@ -43,6 +45,7 @@ import {
   TASK_DEGRADED,
   TASK_LINGERS,
   TASK_SILENT,
+  TASK_UNACCEPTED,
   type Tasks,
 } from "./tasks.ts";
 
@@ -95,6 +98,7 @@ export class Calls {
   /** Limits on open connections, of the services that have one. */
   readonly limits: readonly ConnectionLimit[];
   readonly partners: PartnerCalls;
+  readonly connecting: Connecting;
   protected readonly options: CallsOptions;
   protected readonly sim: Simulation;
   protected readonly graph: ServiceGraph;
@@ -145,7 +149,10 @@ export class Calls {
               : undefined,
         tasks,
         servers: options.servers,
-        due: (task) => this.leave(task, ENDING_TIMED_OUT),
+        // A wait for the server to accept the connection postpones the timeout.
+        due: (task) => {
+          if (tasks.dueMs[task] <= sim.now) this.leave(task, ENDING_TIMED_OUT);
+        },
         hedge: (task) => this.hedge(task),
         poolDue: (task) => this.turnAway(task),
         poolResized: (link, pool) => this.serveAllWaiting(link, pool),
@@ -172,9 +179,17 @@ export class Calls {
       this.ends = new CallDeadlines(
         sim,
         patienceMs / 4,
-        (task, version) => tasks.version[task] === version,
+        (task, version) => tasks.version[task] === version && tasks.dueMs[task] < Number.POSITIVE_INFINITY,
         (task) => sim.post(Math.max(sim.now, tasks.dueMs[task]), this.dueHandler, task),
       );
+    this.connecting = new Connecting({
+      sim,
+      tasks,
+      servers: options.servers,
+      links: this.links,
+      setEnd: (task, untilMs) => this.setEnd(task, untilMs),
+      send: (task, link) => this.send(task, link),
+    });
     this.partners = new PartnerCalls({
       sim,
       tasks,
@@ -317,6 +332,8 @@ export class Calls {
     link.tries++;
     tasks.tries[task] = tasks.tries[task] + 1;
     tasks.calledMs[task] = nowMs;
+    tasks.connectingMs[task] = 0;
+    tasks.failedServer[task] = tasks.tries[task] > 1 ? tasks.server[task] : NOBODY;
     tasks.server[task] = NOBODY;
     const caller = tasks.caller[task];
     const database = this.options.databases[link.plan.to];
@@ -328,7 +345,8 @@ export class Calls {
     if (first === NOBODY) {
       this.setDeadline(task, link, caller, nowMs);
       link.setHedge(task);
-    } else this.setEnd(task, tasks.dueMs[first]);
+    } else if ((tasks.flags[first] & TASK_UNACCEPTED) !== 0) this.setDeadline(task, link, caller, nowMs);
+    else this.setEnd(task, tasks.dueMs[first]);
     if (link.breakers !== undefined && !this.passesBreaker(task, link.breakers)) this.stopAtBreaker(task);
     else this.connect(task, link);
   }
@@ -410,6 +428,36 @@ export class Calls {
     pool.outageWaits++;
   }
 
+  /**
+   * A shard in another region has refused a try's connection, because it is down. With `whenDown: wait`, the try goes back into the queue of
+   * its pool, and keeps its deadlines. False if it fails instead.
+   */
+  waitsForShard(task: TaskSlot): boolean {
+    const { tasks, sim } = this;
+    const link = this.links[tasks.link[task]];
+    const { pool, plan } = link;
+    if (!(pool instanceof LimitedPool && pool.waitsWhenDown)) return false;
+    const shard = this.shard(task);
+    const reconnectMs = pool.hearDown(shard, sim.now);
+    if (reconnectMs !== undefined) sim.callAt(reconnectMs, () => this.serveAllWaiting(link, pool));
+    const untilMs = tasks.calledMs[task] + plan.poolTimeoutMs;
+    if (untilMs <= sim.now) return false;
+    const caller = tasks.caller[task];
+    const from = this.callerIndex(caller);
+    this.disconnect(task, link, caller);
+    tasks.wake(task);
+    tasks.flags[task] |= TASK_AWAITS_POOL;
+    pool.join(from, shard, task, sim.now);
+    pool.outageWaits++;
+    link.setPoolDeadlineAt(task, untilMs);
+    const database = this.options.databases[plan.to];
+    if (database?.isMisrouted(task)) {
+      this.reroute(task, link, database);
+      this.serveWaiting(link, pool, from, this.shard(task));
+    }
+    return true;
+  }
+
   /** Makes a try that has no answer yet on another server, too. Both end when the caller would have given up the first. */
   private hedge(task: TaskSlot): void {
     const { tasks } = this;
@@ -467,14 +515,16 @@ export class Calls {
     return (health?.asksAll === false ? open : members)[tasks.group[task]];
   }
 
-  /** The server that the balancer chooses, or `NOBODY`. The second try of a hedged call goes to another server than the first. */
+  /** The server that the balancer chooses, or `NOBODY`. The second try of a hedged call goes to another server than the first, and so does a retry of nginx. */
   chooseServer(task: TaskSlot): number {
     const { tasks, graph } = this;
     const { servers, balancing } = this.options;
     const service = graph.serviceOf[tasks.kind[task]];
-    const { choose, routing } = graph.services[service];
+    const { choose, routing, health } = graph.services[service];
     const campus = routing === "sameZone" ? tasks.origin[task] : ANY_CAMPUS;
-    const server = servers.choose(tasks.group[task], choose, balancing, tasks.serverOfTwin(task), campus);
+    const busy = tasks.serverOfTwin(task);
+    const except = busy === NOBODY && health?.isNginx ? tasks.failedServer[task] : busy;
+    const server = servers.choose(tasks.group[task], choose, balancing, except, campus);
     this.checks[service]?.chosen(server);
     return server;
   }
@@ -530,10 +580,16 @@ export class Calls {
   private send(task: TaskSlot, link: ServiceLink): void {
     const { networkMs } = link;
     const { survival } = link.impairments;
+    if ((survival === 0 || networkMs >= link.plan.connectTimeoutMs) && this.connecting.waits(task)) return;
     if (survival < 1 && !this.streamOf(task).chance(survival)) this.lose(task);
     else if (networkMs > 0 && networkMs >= this.partners.timeoutMs(task)) this.lose(task);
     else if (networkMs > 0) this.sim.post(this.sim.now + networkMs / 2, this.arriveHandler, task);
     else this.arrive(task);
+  }
+
+  /** A server neither accepts nor refuses the connection of a try. */
+  ignore(task: TaskSlot): void {
+    if (!this.connecting.waits(task)) this.tasks.rest(task);
   }
 
   /** A call is lost on the way. */
@@ -636,7 +692,7 @@ export class Calls {
       } else if ((flags & TASK_SILENT) !== 0 && tasks.server[task] === server && caller !== CALLER_GONE)
         this.leave(task, ENDING_LOST);
       else if (
-        (flags & (TASK_CONNECTED | TASK_AWAITS_POOL | TASK_ADMITTED | TASK_ADRIFT)) !== 0 &&
+        (flags & (TASK_CONNECTED | TASK_AWAITS_POOL | TASK_ADMITTED | TASK_ADRIFT | TASK_UNACCEPTED)) !== 0 &&
         tasks.isDead(caller)
       )
         this.leave(task, ENDING_STOPPED);
@@ -661,7 +717,8 @@ export class Calls {
     // A call that a caller's breaker stopped says nothing about the server.
     if (caller !== CALLER_CHECK && ending !== ENDING_STOPPED) {
       this.countTry(task, ending === ENDING_OK);
-      if (checks?.countsFailedCalls === true) checks.called(tasks.server[task], ending);
+      if (checks?.countsFailedCalls === true)
+        checks.called(tasks.server[task], this.endingForBalancer(task, ending));
     }
     if ((tasks.flags[task] & TASK_ADMITTED) !== 0) this.leaveBreaker(task, link, ending);
     if ((tasks.flags[task] & TASK_AWAITS_POOL) !== 0) {
@@ -669,9 +726,14 @@ export class Calls {
       tasks.rest(task);
     }
     if ((tasks.flags[task] & TASK_CONNECTED) === 0) return;
-    if (ending === ENDING_LOST || ending === ENDING_NO_CONNECTION)
-      link.pool?.countRefusal(this.shard(task), this.sim.now);
+    if (ending === ENDING_OK && link.pool instanceof LimitedPool) link.pool.hearUp(this.shard(task));
     this.disconnect(task, link, caller);
+  }
+
+  /** A full queue refuses the connection, whereas an overload control responds. */
+  private endingForBalancer(task: TaskSlot, ending: CallEnding): CallEnding {
+    const isUnaccepted = (this.tasks.flags[task] & TASK_UNACCEPTED) !== 0;
+    return ending === ENDING_REFUSED && isUnaccepted ? ENDING_NO_CONNECTION : ending;
   }
 
   private leaveBreaker(task: TaskSlot, { breakers, pool }: ServiceLink, ending: CallEnding): void {
@@ -761,7 +823,11 @@ export class Calls {
   private triesAgain(task: TaskSlot, link: ServiceLink, caller: number, ending: CallEnding): boolean {
     const { tasks } = this;
     if (caller >= 0 && (tasks.isDead(caller) || tasks.isCancelled(caller, this.sim.now))) return false;
-    if (this.checks[link.plan.to]?.allowsRetry(tasks.group[task], tasks.tries[task], ending) === false)
+    const checks = this.checks[link.plan.to];
+    if (
+      checks?.allowsRetry(tasks.group[task], tasks.tries[task], this.endingForBalancer(task, ending)) ===
+      false
+    )
       return false;
     // If operators have switched calls to the service off, there are no retries either.
     return link.madeShare > 0 && link.client.triesAgain(tasks.tries[task]);

@@ -1,7 +1,6 @@
 import { greatest, sum } from "d3-array";
 import { enlarge } from "../../kernel/enlarge.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
-import type { Span } from "../../result/span.ts";
 import type { ServerIndex, TaskSlot } from "../base/numbers.ts";
 import type { NamedDatabase } from "../databases/database.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
@@ -13,8 +12,8 @@ import type { Servers } from "./servers.ts";
 /** Time without use after which a pool closes a connection that it need not keep [ms]. */
 const IDLE_MS = 10_000;
 
-/** Refusals that are less than this time apart belong to one outage [ms]. */
-const REFUSALS_APART_MS = 5000;
+/** Pause of a pool between its attempts to connect to a shard that is down in another region: HikariCP's shortest [ms]. */
+const RECONNECT_MS = 250;
 
 /** Absorbs rounding errors in the sum of connections. */
 const ROUNDING = 1e-6;
@@ -104,11 +103,6 @@ export class ConnectionLimit {
   serversOf(shard: number): number {
     const { servers, groups } = this.options;
     return servers.serving.value[groups[shard]];
-  }
-
-  /** Whether the servers of a shard are in another region. */
-  isAfar(shard: number): boolean {
-    return this.options.isAfar[shard];
   }
 
   /** Whether a shard refuses connections because it is gone. That is told as the loss of the shard, not as a lack of connections. */
@@ -313,6 +307,8 @@ export class LimitedPool extends ConnectionPool {
   private most = new Int32Array(64);
   /** Calling servers and shards that have no connection because one was refused. */
   private readonly refused = new Set<number>();
+  /** By shard in another region whose latest response was that it is down: when the pool tries to connect again [ms]. */
+  private readonly reconnectMs = new Map<number, number>();
 
   constructor(shards: number, plan: LinkPlan, limit: ConnectionLimit, size: number, weight = 1) {
     super(shards, plan);
@@ -334,7 +330,8 @@ export class LimitedPool extends ConnectionPool {
   }
 
   override take(server: ServerIndex, shard: number, nowMs: number): boolean {
-    const isTaken = this.hasFree(server, shard) && super.take(server, shard, nowMs);
+    const isTaken =
+      !this.isPausing(shard, nowMs) && this.hasFree(server, shard) && super.take(server, shard, nowMs);
     if (isTaken) this.inUseTo.change(shard, 1, nowMs);
     return isTaken;
   }
@@ -500,27 +497,33 @@ export class LimitedPool extends ConnectionPool {
     const { limit } = this;
     // The caller's own region has counted an attempt from afar.
     if (!this.isFromAfar) limit.attempts[shard]++;
-    if (!isConnected && !limit.isGone(shard) && this.isLimitedByService(server, shard))
+    if (!isConnected && !this.isDown(shard) && this.isLimitedByService(server, shard))
       limit.refusals[shard]++;
   }
 
   override isLimitedByService(server: ServerIndex, shard: number): boolean {
     const at = this.placeOf(server, shard);
-    return (
-      this.limit.isGone(shard) || (this.used[at] >= this.open[at] && this.used[at] < this.largest(shard))
-    );
+    return this.isDown(shard) || (this.used[at] >= this.open[at] && this.used[at] < this.largest(shard));
   }
 
-  override countRefusal(shard: number, nowMs: number): void {
-    if (!this.waitsWhenDown || !this.limit.isAfar(shard)) return;
-    const { remoteRefusals: periods } = this;
-    const isContinued = (periods.at(-1)?.toMs ?? -REFUSALS_APART_MS) + REFUSALS_APART_MS > nowMs;
-    const fromMs = isContinued ? (periods.pop() as Span).fromMs : nowMs;
-    periods.push({ fromMs, toMs: nowMs });
+  /** A shard in another region has refused a connection, because it is down. Returns the end of a pause that begins now, if any [ms]. */
+  hearDown(shard: number, nowMs: number): number | undefined {
+    if (this.isPausing(shard, nowMs)) return undefined;
+    this.reconnectMs.set(shard, nowMs + RECONNECT_MS);
+    return nowMs + RECONNECT_MS;
+  }
+
+  /** A shard has responded to a call. */
+  hearUp(shard: number): void {
+    if (this.reconnectMs.size > 0) this.reconnectMs.delete(shard);
+  }
+
+  private isPausing(shard: number, nowMs: number): boolean {
+    return this.reconnectMs.size > 0 && nowMs < (this.reconnectMs.get(shard) ?? nowMs);
   }
 
   override isDown(shard: number): boolean {
-    return this.limit.isGone(shard);
+    return this.limit.isGone(shard) || this.reconnectMs.has(shard);
   }
 
   override wasDownSince(shard: number, atMs: number): boolean {

@@ -7,7 +7,7 @@ import type { StreamLines } from "../lines/stream.ts";
 import { turnsOf } from "../network/step-function.ts";
 import type { Calls } from "./calls.ts";
 import type { ServiceGraph } from "./graph.ts";
-import { ENDING_LOST } from "./link.ts";
+import { ENDING_LOST, ENDING_TIMED_OUT } from "./link.ts";
 import type { Placement } from "./placement.ts";
 import type { Servers } from "./servers.ts";
 import { CALLER_CHECK, TASK_ADRIFT, TASK_SILENT, type Tasks } from "./tasks.ts";
@@ -111,6 +111,8 @@ export class Crossings {
     }
     tasks.server[task] = server;
     tasks.target[task] = servers.location[server];
+    if (!this.connects(tasks.origin[task], tasks.target[task], sim.now) && calls.connecting.waits(task))
+      return;
     const delayMs = this.delayMs(task);
     if (!placement.paths.carriesCall(tasks.origin[task], tasks.target[task], sim.now)) {
       // A server that nobody reaches has a sample server that answers no call.
@@ -139,6 +141,14 @@ export class Crossings {
     calls.deliver(task, ending, 2 * this.delayMs(task));
   }
 
+  /** Another region tells that a server has not accepted the connection of a try: it is silent (a timeout), or its whole shard is down. */
+  unaccepted(task: TaskSlot, ending: CallEnding, about: number): void {
+    const { sim, tasks, calls, placement } = this.options;
+    if (ending === ENDING_TIMED_OUT) calls.connecting.waitForTimeout(task);
+    else if (placement.paths.isPresent(tasks.origin[task], sim.now) && !calls.waitsForShard(task))
+      this.answered(task, ending, 0, about);
+  }
+
   /** Whether a health check gets from the region's balancer to a server, and back. */
   reaches(server: ServerIndex): boolean {
     const { sim, servers, placement } = this.options;
@@ -146,8 +156,12 @@ export class Crossings {
   }
 
   private sendAbroad(task: TaskSlot, host: number, abroad: WayAbroad): void {
-    const { sim, tasks, placement } = this.options;
+    const { sim, tasks, calls, placement } = this.options;
     tasks.target[task] = host;
+    const { connectTimeoutMs } = calls.links[tasks.link[task]].plan;
+    const isTooFar = 2 * placement.paths.between(placement.region, host).at(sim.now) >= connectTimeoutMs;
+    if ((isTooFar || !this.connects(tasks.origin[task], host, sim.now)) && calls.connecting.waits(task))
+      return;
     if (placement.paths.isPresent(tasks.origin[task], sim.now)) abroad.send(task, host);
     this.setAdrift(task);
   }

@@ -10,6 +10,7 @@ import type { Servers } from "./servers.ts";
 /** nginx compares whole seconds, so on average it waits this much longer than its `fail_timeout` [ms]. */
 const NGINX_ROUNDING_MS = 500;
 
+/** A connection that a full queue refuses ends with `ENDING_NO_CONNECTION` here. */
 const isResponse = (ending: CallEnding): boolean =>
   ending === ENDING_OK || ending === ENDING_FAILED || ending === ENDING_REFUSED;
 

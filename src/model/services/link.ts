@@ -1,7 +1,6 @@
 import { enlarge } from "../../kernel/enlarge.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { WaitingLines } from "../../kernel/waiting-lines.ts";
-import type { Span } from "../../result/span.ts";
 import { CallDeadlines } from "../base/call-deadlines.ts";
 import type { CallEnding, ServerIndex, TaskSlot } from "../base/numbers.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
@@ -99,6 +98,8 @@ export class ServiceLink {
   /** Calls, and their tries. */
   calls = 0;
   tries = 0;
+  /** Connections that were neither accepted nor refused. */
+  unaccepted = 0;
   /** Numbers of tries and of whole calls, by ending (`TRY_ENDINGS`). */
   readonly endings = new Float64Array(TRY_ENDINGS.length);
   readonly outcomes = new Float64Array(TRY_ENDINGS.length);
@@ -109,6 +110,7 @@ export class ServiceLink {
   private readonly sim: Simulation;
   private readonly tasks: Tasks;
   private readonly due: (task: TaskSlot) => void;
+  private readonly poolDue: (task: TaskSlot) => void;
   private readonly poolResized: LinkOptions["poolResized"];
   private deadlines: CallDeadlines | undefined;
   private readonly hedges: CallDeadlines | undefined;
@@ -155,9 +157,10 @@ export class ServiceLink {
       breaker && new CallBreakers({ name, terms: breaker, shards, servers, callerSize, k, sink });
     this.deadlines = this.deadlinesAfter(timeoutMs, due);
     this.hedges = this.deadlinesAfter(plan.hedgeMs, hedge);
-    this.poolDeadlines = this.deadlinesAfter(plan.poolTimeoutMs, (task) => {
+    this.poolDue = (task) => {
       if ((tasks.flags[task] & TASK_AWAITS_POOL) !== 0) poolDue(task);
-    });
+    };
+    this.poolDeadlines = this.deadlinesAfter(plan.poolTimeoutMs, this.poolDue);
   }
 
   /** @param due called for each task that has no answer after `ms` */
@@ -206,6 +209,16 @@ export class ServiceLink {
     this.poolDeadlines?.set(task, this.tasks.version[task]);
   }
 
+  /** Schedules the end of the wait of a try that has come back into its pool's queue [ms]. */
+  setPoolDeadlineAt(task: TaskSlot, atMs: number): void {
+    const { sim, tasks } = this;
+    const version = tasks.version[task];
+    if (atMs === Number.POSITIVE_INFINITY) return;
+    sim.callAt(atMs, () => {
+      if (tasks.version[task] === version) this.poolDue(task);
+    });
+  }
+
   /** Schedules the timeout of a task's try. */
   setDeadline(task: TaskSlot): void {
     this.deadlines?.set(task, this.tasks.version[task]);
@@ -233,8 +246,6 @@ export class ConnectionPool {
   turnedAway = 0;
   /** Calls that waited for a shard that was down, or for its successor. */
   outageWaits = 0;
-  /** The periods in which another region failed calls that would have waited for a connection in their own. */
-  readonly remoteRefusals: Span[] = [];
   /** By calling server and shard: connections in use, tasks that wait for a connection, and `isWaking`. */
   protected used = new Int32Array(64);
   private readonly queue = new WaitingLines();
@@ -310,9 +321,6 @@ export class ConnectionPool {
   wasDownSince(_shard: number, _atMs: number): boolean {
     return false;
   }
-
-  /** Counts a call that had a connection of the pool, but found no server, or was refused a connection there. */
-  countRefusal(_shard: number, _nowMs: number): void {}
 
   giveBack(server: ServerIndex, shard: number, called: number, nowMs: number): void {
     this.inUse.change(0, -1, nowMs);

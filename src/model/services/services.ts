@@ -504,11 +504,17 @@ export class Services {
   }
 
   /** Sends a health check to a server. It is answered at once, waits for a thread like a request, or gets no answer. */
-  private check(service: number, server: ServerIndex, { kind, link }: HealthTerms): void {
+  private check(service: number, server: ServerIndex, { kind, link, onlyConnects }: HealthTerms): void {
     const { tasks, servers } = this;
     const checks = this.checks[service] as HealthChecks;
     if (this.crossings?.reaches(server) === false) {
       checks.unanswered(server);
+      return;
+    }
+    if (onlyConnects) {
+      if (servers.isDown(server)) checks.answered(server, ENDING_FAILED);
+      else if (servers.isSilent(server)) checks.unanswered(server);
+      else checks.answered(server, ENDING_OK);
       return;
     }
     if (kind === undefined || link === undefined) {

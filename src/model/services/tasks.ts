@@ -43,6 +43,8 @@ export const TASK_ADMITTED = 2048;
 export const TASK_BALANCED = 4096;
 /** The task is in the queue for a connection of its caller's pool. */
 export const TASK_AWAITS_POOL = 8192;
+/** The task's server has not accepted its connection. */
+export const TASK_UNACCEPTED = 16384;
 /** The task has committed a write, and waits for a synchronous replica. */
 export const TASK_COMMITS = 32768;
 
@@ -95,10 +97,15 @@ export class Tasks extends Table {
   twin = new Int32Array(this.room);
   /** For a call from outside: its `CallContext.twinServer`. */
   twinServer = new Int32Array(this.room);
+  /** For a retry: the server of the try before it; otherwise `NOBODY`. */
+  failedServer = new Int32Array(this.room);
   /** When its caller made this try [ms]. */
   calledMs = new Float64Array(this.room);
   /** When its caller gives up; Infinity between tries [ms]. */
   dueMs = new Float64Array(this.room);
+  /** How long its caller had waited for the connection when it sent the latest SYN, and when it sends the next [ms]. */
+  connectingMs = new Float64Array(this.room);
+  resendMs = new Float64Array(this.room);
   /** When it reached its server, and the core time that it needs, as `Cores` counts it [ms]. */
   arrivedMs = new Float64Array(this.room);
   needMs = new Float64Array(this.room);
@@ -139,6 +146,7 @@ export class Tasks extends Table {
     this.link[next] = this.link[task];
     this.kind[next] = this.kind[task];
     this.group[next] = this.group[task];
+    this.server[next] = this.server[task];
     this.origin[next] = this.origin[task];
     this.source[next] = this.source[task];
     this.entry[next] = this.entry[task];
@@ -186,6 +194,11 @@ export class Tasks extends Table {
   rest(task: TaskSlot): void {
     if (this.caller[task] === CALLER_GONE) this.free(task);
     else this.flags[task] = this.flags[task] | TASK_SILENT;
+  }
+
+  /** Marks that a task is on its way again, after its server has not accepted the connection. */
+  wake(task: TaskSlot): void {
+    this.flags[task] &= ~(TASK_SILENT | TASK_ADRIFT | TASK_UNACCEPTED);
   }
 
   /** Makes the deadlines of this try, and of earlier tries in the same record, void. */

@@ -4,11 +4,12 @@ import type { Budget } from "../../scenario/scenario.ts";
 import { isKeptWell, withAnySamples } from "../budgets.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { ignoredSize } from "./carriers.ts";
+import { nginxConnectTimeout } from "./connect-timeout.ts";
 import { severalCores } from "./cores.ts";
 import { waitingPrimary, waitingSetPrimary } from "./lost-writes.ts";
 import { spreadUsers } from "./moved-users.ts";
 import { furtherPods } from "./pods.ts";
-import { failingRemotePool, waitingPool } from "./pools.ts";
+import { waitingPool } from "./pools.ts";
 import { unrestrictedPromotion } from "./promotions.ts";
 import { fewCopies, longHold, sharedBacklog, unawaitedFollower } from "./queues.ts";
 import { instantReplay, instantSetReplay } from "./replay.ts";
@@ -28,7 +29,7 @@ const SOURCES: readonly AssumptionSource[] = [
   severalCores,
   furtherPods,
   waitingPool,
-  failingRemotePool,
+  nginxConnectTimeout,
   spreadUsers,
 ];
 

@@ -1,8 +1,7 @@
-import { budgetFigure } from "../../result/figures/budget-figures.ts";
-import { isWithin } from "../../scenario/names.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { partsBehind } from "../parts-behind.ts";
+import { isAboutRequests } from "./about-requests.ts";
 import type { AssumptionSource } from "./source.ts";
 
 /** With `whenFull: wait` alone, a pool treats a refused connection like a busy one. Most real pools pass the error on. */
@@ -19,19 +18,9 @@ export const waitingPool: AssumptionSource = (budget, _, run) =>
     };
   });
 
-/** A pool does not know that a database in another region is down, so its calls fail instead of waiting, and leave their threads free. */
-export const failingRemotePool: AssumptionSource = (budget, figure, run) =>
-  poolsOf(budget, run)
-    .filter(({ remoteRefusals }) => remoteRefusals.some(({ fromMs, toMs }) => isWithin(fromMs, toMs, figure)))
-    .map(({ from, to }) => ({
-      key: `services.${from}.calls.${to}`,
-      text: `calls of ${from} fail at once while ${to} refuses connections in another region`,
-      advice: `If they do, set services.${from}.calls.${to}.whenDown=fail. HikariCP lets them wait, which can occupy all threads of ${from}. To test that, run the same fault with ${to} in the region of ${from}.`,
-    }));
-
 /** The pools in each region of the services that a budget's requests need; none for a budget that is not about requests. */
 function poolsOf(budget: Budget, { world }: ObservedRun) {
-  if (budgetFigure(budget.figure)?.tells === undefined && budget.figure !== "recovery") return [];
+  if (!isAboutRequests(budget)) return [];
   const needed = partsBehind(budget, world.params.scenario);
   return world.edges
     .flatMap(({ services }) => services?.pools ?? [])

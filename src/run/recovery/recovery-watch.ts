@@ -179,7 +179,7 @@ const callTimeoutsOf = ({ partners = {}, services = {} }: Scenario): number[] =>
   [
     ...Object.values(partners).map(({ timeout }) => timeout),
     ...Object.values(services).flatMap(({ calls }) =>
-      Object.values(calls).flatMap((terms) => [terms?.timeout, terms?.poolTimeout]),
+      Object.values(calls).flatMap((terms) => [terms?.timeout, terms?.connectTimeout, terms?.poolTimeout]),
     ),
   ].filter((ms) => ms !== undefined);
 

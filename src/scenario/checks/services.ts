@@ -58,6 +58,7 @@ export function checkServices(scenario: Scenario): Finding[] {
     ...checkCachePlaces(name, service, scenario),
     ...checkSizes(name, service, scenario),
     ...checkShards(name, service),
+    ...checkHealth(name, service),
     ...(service.overload === undefined
       ? []
       : checkOverload(service.overload, ["services", name, "overload"])),
@@ -187,6 +188,17 @@ function checkCalls(name: string, service: ServiceSpec): Finding[] {
     return [];
   });
 }
+
+/** A check that only connects cannot make a server call anything. */
+const checkHealth = (name: string, { health }: ServiceSpec): Finding[] =>
+  health.answeredBy === "tcp" && health.needs !== undefined
+    ? [
+        contradiction(
+          ["services", name, "health", "needs"],
+          "another `answeredBy` than tcp, whose checks only connect",
+        ),
+      ]
+    : [];
 
 /** `largest` needs several shards. */
 const checkShards = (name: string, { shards, largest }: ServiceSpec): Finding[] =>

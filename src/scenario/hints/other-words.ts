@@ -65,6 +65,9 @@ const missing = (at: string, word: string, translate: Translate): OtherWord => (
   translate,
 });
 
+const NEW_CONNECTION =
+  "the time for a new connection between services is not simulated. The closest substitute is `network`, the round trip of each call";
+
 /** The keys of `traffic` are names of the writer's own, such as "upload". */
 const ANYWHERE = /^(?!traffic$)/;
 
@@ -177,6 +180,8 @@ export const OTHER_WORDS: readonly OtherWord[] = [
     renamed("poolTimeout"),
     "`poolTimeout` limits the wait for a connection of a `pool`, and `timeout` the whole attempt",
   ),
+  // This is no typing slip for `connectTimeout`.
+  key(CALL, "connectTime", "services.calls.network", renamed("network"), NEW_CONNECTION),
   key(CALL, "circuitBreaker", "services.calls.breaker", services.circuitBreakerAsBreaker),
   ...renamedKeys(`${CALL}.breaker`, "services.calls.breaker", services.BREAKER_NAMES),
   key("", "caches", "services.calls.cache", services.cachesOfCalls, CACHE),
@@ -325,9 +330,11 @@ export const OTHER_WORDS: readonly OtherWord[] = [
     "only a message queue drops its oldest message (`queues.NAME.whenFull: dropOldest`). A full queue of requests that drops its oldest is not simulated. The closest substitute is `overload: {kind: codel}`",
   ),
   term(
-    /handshake|connecttime|connectiontime|connectioncost|newconnection/,
-    "the time for a new connection between services is not simulated. The closest substitute is `network`, the round trip of each call",
+    /connecttimeout|timeoutconnect/,
+    "to limit the wait for a server that accepts no connection, set `connectTimeout` in the service's `calls`",
+    "services.calls.connectTimeout",
   ),
+  term(/handshake|connecttime|connectiontime|connectioncost|newconnection/, NEW_CONNECTION),
   term(
     /upload|transfertime|slowclient/,
     "the time of an upload is not simulated. The closest substitute is `wait` in the work of the service whose threads read it",

@@ -325,16 +325,16 @@ const healthSchema = (custom: CustomNames | undefined) =>
     }).prefault(false),
     passive: z
       .strictObject({
-        failures: positive(
+        failures: quantity(
           count,
           nginx(
-            "Failed calls, as `rule` counts them, after which a server is ejected from the load balancer for the time in `rest`",
+            "Failed calls, as `rule` counts them, after which a server is ejected from the load balancer for the time in `rest`; 0 ejects none",
           ),
         ).prefault(1),
         rest: positive(duration, nginx("How long an ejected server gets no calls")).prefault("10s"),
         rule: enumLeaf(
           ["consecutive", "nginx"],
-          "Which failed calls count. consecutive: all of them, until a call succeeds; nginx: those without a response, until `rest` passes without one. nginx also retries no error response, and never ejects a shard's only server",
+          "Which failed calls count. consecutive: all of them, until a call succeeds; nginx: those without a response, such as a connection that a full `queue` refuses, until `rest` passes without one. nginx also retries no error response, and never ejects a shard's only server",
         ).optional(),
         timeouts: flag({
           description:
@@ -343,9 +343,9 @@ const healthSchema = (custom: CustomNames | undefined) =>
         }).prefault(true),
       })
       .optional(),
-    answeredBy: enumLeaf(["others", "threads", "nobody"], {
+    answeredBy: enumLeaf(["others", "threads", "tcp", "nobody"], {
       description:
-        "What responds to health checks. others: a separate thread; threads: the threads that serve requests, so that a server without a free thread fails its checks; nobody: there are no health checks",
+        "What responds to health checks. others: a separate thread; threads: the threads that serve requests, so that a server without a free thread fails its checks; tcp: the kernel, because a check only connects, so that a server that is frozen or returns errors passes; nobody: there are no health checks",
       assumed: "health checks are meant to find failed servers",
     }).prefault("others"),
     nodeMonitorGracePeriod: positive(
@@ -445,6 +445,13 @@ const callTerms = z.strictObject({
     role(
       "wait",
       "How long a caller waits for the response to each attempt, including the wait for a connection; by default [[without a limit]]",
+    ),
+  ).optional(),
+  connectTimeout: positive(
+    duration,
+    role(
+      "wait",
+      "How long each attempt waits for a server that accepts no connection: it is unreachable, `silent` for all calls, or has a full queue with `whenFull: drop`. That time does not count towards `timeout`. Each attempt opens a connection, even with a `pool`; by default [[`timeout` covers connecting]]",
     ),
   ).optional(),
   retries: quantity(count, role("retry", "Maximum number of retries after a failed attempt"), {

@@ -22,6 +22,16 @@ const hasFaultyServers = (scenario: Scenario, name: string): boolean =>
     "service" in fault ? fault.service === name : faultTarget(fault).to === "campus",
   );
 
+/** Whether calls with a `connectTimeout` may wait for a server of a service. */
+function hasConnectingCalls(scenario: Scenario, spec: ServiceSpec): boolean {
+  const services = Object.entries(scenario.services ?? {});
+  const [name = ""] = services.find(([, service]) => service === spec) ?? [];
+  return (
+    services.some(([, { calls }]) => calls[name]?.connectTimeout !== undefined) &&
+    (spec.whenFull === "drop" || hasFaultyServers(scenario, name))
+  );
+}
+
 /** A key with which something outside the sample reacts to the calls of each server, of which a real server sees only a k-th. */
 function keyOfEachServer(scenario: Scenario, spec: ServiceSpec): string | undefined {
   const { services } = scenario;
@@ -36,6 +46,8 @@ function keyOfEachServer(scenario: Scenario, spec: ServiceSpec): string | undefi
     breaker: calls.some(([, terms]) => terms?.breaker?.location === "server"),
     cache: calls.some(([, terms]) => terms?.cache?.location === "server"),
     hedge: calls.some(([, terms]) => terms?.hedge !== undefined && terms.pool !== undefined),
+    // Sample servers would leave these calls without a response, and no call would connect again.
+    connectTimeout: hasConnectingCalls(scenario, spec),
     // A sample has one pool for all servers of a callee, which a single faulty server would fill.
     poolTo: calls.some(([callee, terms]) => terms?.poolTo === "server" && hasFaultyServers(scenario, callee)),
     // Such a pool keeps as many connections open as its server has used at once.

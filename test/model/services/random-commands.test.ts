@@ -72,6 +72,8 @@ test.each([
   ],
   ["adaptiveLimit", "takes: 1s, spread: 2s", `cancel: true, network: 20ms, breaker: {${BREAKER}}`],
   ["gradient", "takes: 2s", "hedge: 20ms, poolTo: server, network: 20ms"],
+  ["gradient", "takes: 1s", `connectTimeout: 4s, retries: 1, hedge: 20ms, breaker: {${BREAKER}}`],
+  ["codel", "takes: 0s", "connectTimeout: 1500ms, poolTo: server, network: 20ms, cancel: true"],
   ["codel", "takes: 1s, ordered: true", "retries: 1"],
   ["codel", "takes: 1s", `poolTimeout: 50ms, retries: 1, hedge: 20ms, breaker: {${BREAKER}}`],
 ])(

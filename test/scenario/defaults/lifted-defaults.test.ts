@@ -42,7 +42,8 @@ const NOT_LIFTED = {
     sets.storage.readFallback sets.storage.failover.decidedBy queues.reconciliation.enabled queues.*.partitions queues.*.batch.size
     queues.*.order queues.*.whenFull queues.*.readBy queues.*.brokers.count queues.*.brokers.acknowledge`,
   "takes the value of another key, or changes other defaults if it is written": `
-    services.*.calls.*.bytes.* services.*.calls.*.whenFull services.*.pod.request queues.*.bytes access.servers access.workers`,
+    services.*.calls.*.bytes.* services.*.calls.*.whenFull services.*.calls.*.connectTimeout services.*.pod.request queues.*.bytes
+    access.servers access.workers`,
   "is the step by which data centres are simulated in parallel": "network.campusDelay",
 };
 

@@ -71,6 +71,7 @@ const MEANINGS: readonly (readonly [string, string])[] = [
     "services.web.calls.db: {pool: 5, whenFull: wait, connectionTimeout: 2s}",
     "services.web.calls.db: {pool: 5, whenFull: wait, poolTimeout: 2s}",
   ],
+  ["services.web.calls.db: {connectTime: 5ms}", "services.web.calls.db: {network: 5ms}"],
   ["traffic.buy.background: 5/s", ""],
   ["run: {from: 2026-06-01 10:00, duration: 3m}", ""],
   ["run: {from: 2026-06-01 10:00}; duration: 3min", ""],

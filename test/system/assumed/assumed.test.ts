@@ -30,6 +30,7 @@ const IN_SYNC = "queues.orders.brokers.minInsyncReplicas";
 const APPLY_RATE = "databases.db.replicas.0.applyRate";
 const DECIDED_BY = "sets.storage.failover.decidedBy";
 const POOL = "services.web.calls.db";
+const CONNECT = "services.nginx.calls.app.connectTimeout";
 const SHORT_CUT = ["faults.0.at=10s", "faults.0.for=6s"];
 
 type Case = [file: string, budgets: string[], key: string, real: string[] | undefined, twins: string[][]];
@@ -99,6 +100,13 @@ const WITH_USUAL_VALUE: Case[] = [
     ],
   ],
   [
+    "silent-host",
+    ["up"],
+    CONNECT,
+    [`${CONNECT}=60s`],
+    [[`${CONNECT}=2s`], ["faults.0.for=2s"], ["budgets.up.min=60%"]],
+  ],
+  [
     "large-responses",
     ["smooth"],
     "network.resend",
@@ -115,13 +123,6 @@ const WITH_USUAL_VALUE: Case[] = [
 ];
 
 const WITHOUT_USUAL_VALUE: Case[] = [
-  [
-    "pool-afar",
-    ["pages"],
-    POOL,
-    ["regions.us.users=100%", "regions.eu.users=0%"],
-    [["faults=[]"], [`${POOL}.whenDown=fail`], ["budgets.pages.when={from: 15s}"]],
-  ],
   [
     "nearest-region",
     ["after"],

@@ -83,6 +83,47 @@ test.each(["wait", "fail"])(
   },
 );
 
+test.each<[string, string[]]>([
+  ["a long connect timeout", ["services.web.calls.api.connectTimeout=3s", gray("servers: 20, silent: 100%")]],
+  ["a short one", ["services.web.calls.api.connectTimeout=200ms", gray("servers: 20, silent: 100%")]],
+])("Sampled callers lose their threads to %s, as the real ones do.", async (_, overrides) => {
+  const twins = await twinsAt(4, SYSTEM, [
+    "traffic.page.background=[{rate: 2000/s}]",
+    "services.web.servers=8",
+    "services.web.threads=80",
+    "services.web.queue=20",
+    "services.api.health={answeredBy: nobody}",
+    ...overrides,
+  ]);
+  expectAlike(twins, errors, 1.25);
+  expectAlike(twins, meanMs, 1.25);
+});
+
+test.each(["kind: loseServers", "kind: grayService, silent: 100%", "kind: grayService, failures: 100%"])(
+  "Checks that only connect remove the real servers of a sampled service: %s.",
+  async (kind) => {
+    const overrides = [
+      TEN_SERVERS,
+      "services.api.health={answeredBy: tcp, every: 1s}",
+      faults(`${kind}, servers: 2, at: 2s, for: 8s`),
+    ];
+    expectAlike(await twinsAt(20, SYSTEM, overrides), errors, 1.25);
+  },
+);
+
+test("Calls wait in the pool for a database that is down in another region, as the real ones do.", async () => {
+  const twins = await twinsAt(20, SYSTEM, [
+    "regions=[{id: a, users: 100%, campuses: [a1]}, {id: b, users: 0%, campuses: [b1]}]",
+    "lines=[{id: sea, between: [a, b], bandwidth: 10Gbps, delay: 3ms}]",
+    "databases.db={primary: b1, cores: 16, maxConnections: 500, writes: {put: [logic: 2ms]}}",
+    api(
+      "servers: {a: 10}, queue: 50, does: [call: db/put], calls: {db: {pool: 10, whenFull: wait, whenDown: wait}}",
+    ),
+    "faults=[{kind: loseServers, service: db, servers: 1, at: 4s, for: 3s}]",
+  ]);
+  expectAlike(twins, errors, 1.1);
+});
+
 test("A lost data centre takes its real servers.", async () => {
   const overrides = [
     REGIONS,

@@ -210,9 +210,12 @@ export class SampleCalls {
       : plan.pool;
   }
 
-  private setDeadline(task: TaskSlot, { plan }: ServiceLink): void {
+  private setDeadline(task: TaskSlot, { plan }: ServiceLink, connectingMs = 0): void {
     const { tasks } = this;
-    const dueMs = Math.min(tasks.calledMs[task] + plan.timeoutMs, tasks.cancelsAtMs(tasks.caller[task]));
+    const dueMs = Math.min(
+      tasks.calledMs[task] + connectingMs + plan.timeoutMs,
+      tasks.cancelsAtMs(tasks.caller[task]),
+    );
     tasks.dueMs[task] = Math.max(this.sim.now, dueMs);
     tasks.status[task] = ENDING_TIMED_OUT;
   }
@@ -269,6 +272,9 @@ export class SampleCalls {
     const target = this.targetOf(kind, tasks.group[task]);
     const simulated = target.tries.leader(sim.now + work.lagMs, random);
     const { sample } = target;
+    const link = this.links[tasks.link[task]];
+    if (simulated?.isConnecting && tasks.status[task] === ENDING_TIMED_OUT)
+      this.setDeadline(task, link, link.plan.connectTimeoutMs);
     if (simulated === undefined || simulated.wayMs < 0 || sample?.ask() !== true) {
       this.follow(simulated, this.resume, task, fromMs);
       return;
@@ -276,11 +282,7 @@ export class SampleCalls {
     const isRetry = tasks.tries[task] > 1;
     const failed = this.answers[task];
     // A retry at the same instant meets the same full server.
-    if (
-      failed?.tookMs === 0 &&
-      sample.hasOneServer &&
-      simulated.wayMs + this.links[tasks.link[task]].plan.pauseMs === 0
-    ) {
+    if (failed?.tookMs === 0 && sample.hasOneServer && simulated.wayMs + link.plan.pauseMs === 0) {
       this.follow(failed, this.resume, task, fromMs);
       return;
     }

@@ -74,6 +74,7 @@ function workOptionsOf(
       from,
       chooseServer: () => NOBODY,
       reply: over,
+      ignore: (task) => tasks.rest(task),
       over,
       leave: (task, ending) => work().leave(task, ending),
     },

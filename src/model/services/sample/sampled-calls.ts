@@ -47,6 +47,10 @@ export class SampledCalls extends Calls {
     this.awaitConnection = samples.follower("sampled call gets a connection", (task, ending) =>
       this.waitedForConnection(task, ending),
     );
+    this.connecting.began = (task) => {
+      const wait = this.measured[task]?.wait;
+      if (wait !== undefined) wait.isConnecting = true;
+    };
   }
 
   /** The sample of the shard that makes a call, if it has one. */

@@ -33,6 +33,8 @@ export class Wait {
   call = 0;
   /** For a try that has reached a sampled service of its region: its time on the way there and back; otherwise -1 [ms]. */
   wayMs = -0;
+  /** For a try: whether it has waited for a server to accept its connection. */
+  isConnecting = false;
   private followers: Follower | undefined = undefined;
 
   get isOpen(): boolean {
@@ -48,6 +50,7 @@ export class Wait {
     this.begunMs = nowMs;
     this.tookMs = OPEN;
     this.wayMs = -1;
+    this.isConnecting = false;
   }
 
   end(nowMs: number, ending: CallEnding): void {
