@@ -78,6 +78,8 @@ export class SampleServers {
   private readonly plan: ServicePlan;
   /** A real server that has left keeps its entry, for its remaining tasks. */
   private readonly byReal = new Map<ServerIndex, SampleServer>();
+  /** The real servers that the open ones stand for. After a change, the sample still catches up with those from before it. */
+  private openReal = 0;
   private turn = 0;
   private wanted = 0;
 
@@ -140,6 +142,7 @@ export class SampleServers {
 
   private listOpen(): void {
     this.open = this.all.filter(({ isOpen }) => isOpen);
+    this.openReal = sum(this.open, ({ real }) => real.length);
     this.weightMax = Math.max(1, ...this.open.map(({ real }) => real.length));
     const isWorking = ({ slot }: SampleServer) => ![DOWN, UNREACHABLE].includes(this.servers.effectsOn(slot));
     const working = this.open.filter(isWorking);
@@ -177,11 +180,10 @@ export class SampleServers {
    * rotation gives each server its calls more regularly than chance does, the more so the smaller a caller's `batch` is.
    */
   gapAfter({ real }: SampleServer, calls: number, batch: number): number {
-    const { plan, real: servers } = this;
-    const { random, group: shard } = this.options;
-    const draw = random.exponential(1);
+    const { plan } = this;
+    const draw = this.options.random.exponential(1);
     const gap = calls * real.length;
-    if (plan.choose === "random") return (draw * calls * servers.open[shard].length) / this.open.length;
+    if (plan.choose === "random") return (draw * calls * this.openReal) / this.open.length;
     if (plan.choose === "twoChoices") return draw * gap;
     return gap + Math.sqrt(gap * Math.min(gap, batch)) * (draw - 1);
   }
