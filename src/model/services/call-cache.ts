@@ -3,6 +3,9 @@ import type { ServerIndex } from "../base/numbers.ts";
 /** The cache never holds this call's answer. */
 export const NO_ENTRY = -1;
 
+/** A scaled cache has at least this many entries, if the real one does. With fewer, the loss of a small share would be rounded away. */
+const ENTRIES_MIN = 4096;
+
 /**
  * Answers of one service that its caller keeps to save calls: in a separate cache that all servers of the caller use, or in the memory
  * of each. The cache starts full, unless it is cold. A missing entry returns with the next answer that arrives before its caller gives up. All entries are
@@ -16,6 +19,8 @@ export class CallCache {
   private readonly stores: Uint8Array[] = [];
   private readonly hitShare: number;
   private readonly entries: number;
+  /** A simulated call stands for many, so its answer or error changes a block of this many entries. */
+  private readonly block: number;
   private readonly isInServers: boolean;
   private readonly isCold: boolean;
   private lostShare = 0;
@@ -23,11 +28,15 @@ export class CallCache {
 
   /**
    * @param hitShare share of the calls that a full cache answers
+   * @param entries those of the real cache
    * @param isInServers whether each server of the caller has a cache of its own, with this number of entries
+   * @param callShare the share of the real cache's calls that it gets at the run's scale
    */
-  constructor(hitShare: number, entries: number, isInServers = false, isCold = false) {
+  constructor(hitShare: number, entries: number, isInServers = false, isCold = false, callShare = 1) {
+    const blocks = Math.max(1, Math.round(entries * callShare));
     this.hitShare = hitShare;
-    this.entries = entries;
+    this.block = Math.max(1, Math.round(Math.min(entries, ENTRIES_MIN) / blocks));
+    this.entries = blocks * this.block;
     this.isInServers = isInServers;
     this.isCold = isCold;
     this.open(0);
@@ -69,12 +78,18 @@ export class CallCache {
 
   /** Stores an answer that arrived in time. */
   keep(entry: number, server = 0): void {
-    if (entry >= this.away) this.storeOf(server)[entry] = 1;
+    if (entry >= this.away) this.setBlock(entry, server, 1);
   }
 
   /** Deletes an entry after an error. */
   drop(entry: number, server = 0): void {
-    if (entry !== NO_ENTRY) this.storeOf(server)[entry] = 0;
+    if (entry !== NO_ENTRY) this.setBlock(entry, server, 0);
+  }
+
+  private setBlock(entry: number, server: ServerIndex, isPresent: 0 | 1): void {
+    const store = this.storeOf(server);
+    const first = entry - (entry % this.block);
+    for (let i = Math.max(first, this.away); i < first + this.block; i++) store[i] = isPresent;
   }
 
   /** Takes a further share of the cache out of use; it comes back empty. */

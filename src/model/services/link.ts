@@ -147,9 +147,10 @@ export class ServiceLink {
       cache &&
       new CallCache(
         cache.hitShare,
-        Math.max(1, Math.round(cache.entries * (cache.isInServers ? callerSize : 1 / k))),
+        cache.entries,
         cache.isInServers,
         cache.isCold,
+        cache.isInServers ? callerSize : 1 / k,
       );
     this.client = clientOf(plan, callers);
     if (pool !== undefined) this.pool = pool;
