@@ -22,6 +22,7 @@ import { MeasuredWaits } from "./measured-waits.ts";
 import type { Pace } from "./pace.ts";
 import type { SampleHost } from "./sample-host.ts";
 import type { SampleServer, SampleServers } from "./sample-servers.ts";
+import { StepDelays } from "./step-delays.ts";
 import { TaskWaits } from "./task-waits.ts";
 import {
   ENDING_DROPPED,
@@ -99,6 +100,7 @@ export class SampleWork extends Work {
   /** By kind of work: the waits of callers for their answers. */
   readonly answers: WaitLog[] = [];
   readonly answersToRetries: WaitLog[] = [];
+  readonly delays: StepDelays;
   private readonly samples: SampleServers;
   private readonly pace: Pace;
   private readonly service: number;
@@ -112,6 +114,7 @@ export class SampleWork extends Work {
   constructor(options: SampleWorkOptions) {
     super(workOptionsOf(options, () => this));
     const { sim, tasks } = this;
+    this.delays = new StepDelays(this.graph.services[options.service].takeTurns);
     this.samples = options.samples;
     this.pace = options.pace;
     this.service = options.service;
@@ -225,6 +228,7 @@ export class SampleWork extends Work {
 
   endWait(task: TaskSlot, ending: CallEnding): void {
     this.waits.end(task, this.sim.now, ending);
+    this.delays.end(task, this.sim.now);
   }
 
   /** Retries have a log of their own, because they come when servers are full. */
@@ -264,7 +268,9 @@ export class SampleWork extends Work {
   protected override useCore(task: TaskSlot, server: ServerIndex, place: number): void {
     const { logic } = this.samples.bySlot[server];
     logic[place] ??= new WaitLog(LOG_SIZE);
-    this.beginWait(task, logic[place]);
+    // Simulated calls follow these steps only once the sample is busy.
+    this.waits.begin(task, logic[place], this.sim.now, false);
+    this.delays.begin(task, place, this.tasks.needMs[task], this.sim.now);
     super.useCore(task, server, place);
   }
 

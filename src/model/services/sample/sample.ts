@@ -291,6 +291,12 @@ export class Sample implements CalledSample {
     return leader?.isOpen || (leader?.begunMs ?? 0) >= validFromMs ? leader : undefined;
   }
 
+  /** In a calm sample: the time by which other calls delay a step of logic that needs this core time [ms]. */
+  delayMs(place: number, needMs: number): number {
+    const { now } = this.sim;
+    return now > this.calledMs + LULL_MS ? 0 : this.work.delays.delayMs(place, needMs, now, this.random);
+  }
+
   /** A leader for the wait for a thread; undefined if there is no such wait. */
   admissionFor({ admissions }: SampleServer, isRetry: boolean): Wait | undefined {
     if (!this.work.mayWaitForThreads) return undefined;

@@ -99,9 +99,15 @@ export class SampledWork extends Work {
       super.useCore(task, server, place);
       return;
     }
-    const leader = sample.leaderIn(sample.serverOf(server)?.logic[place], "logic");
-    if (leader === undefined) this.sim.post(this.sim.now + this.tasks.needMs[task], this.workedHandler, task);
-    else this.awaitLogic(task, sample, leader);
+    const log = sample.serverOf(server)?.logic[place];
+    const leader = sample.isCalm ? undefined : sample.leaderIn(log, "logic");
+    if (leader !== undefined) {
+      this.awaitLogic(task, sample, leader);
+      return;
+    }
+    const needMs = this.tasks.needMs[task];
+    const delayMs = sample.isCalm ? sample.delayMs(place, needMs) : 0;
+    this.sim.post(this.sim.now + needMs + delayMs, this.workedHandler, task);
   }
 
   /** A part counts with its expected work. Otherwise one call of a rare long part would count for k. */

@@ -3,7 +3,7 @@ import type { Wait, WaitLog } from "./waits.ts";
 
 /**
  * The present wait of each sample call. A busy sample logs a wait when it begins, so that followers learn of a change at once. A calm sample
- * logs it when it ends: its clock is slow, so no follower could wait for that.
+ * logs a wait in a queue when it ends: its clock is slow, so no follower could wait for that.
  */
 export class TaskWaits {
   private readonly open: (Wait | undefined)[] = [];
