@@ -168,10 +168,13 @@ export function triesForMs(scenario: Scenario, step: string): number {
 }
 
 /** Mean time of a call to a partner or service without queueing [ms]; for a service, that of its longest kind of work. `msOf` may take a quantile instead. */
-export function usualMs(scenario: Scenario, called: string, msOf = meanMs): number {
-  const does = scenario.services?.[called]?.does ?? [];
+export const usualMs = (scenario: Scenario, called: string, msOf = meanMs): number =>
+  longestKindMs(scenario, called, timesNeeded(scenario, msOf));
+
+function longestKindMs({ services }: Scenario, called: string, { ofCall }: WorkTimes): number {
+  const does = services?.[called]?.does ?? [];
   const kinds = Array.isArray(does) ? [called] : Object.keys(does).map((kind) => memberId(called, kind));
-  return Math.max(...kinds.map(timesNeeded(scenario, msOf).ofCall));
+  return Math.max(...kinds.map(ofCall));
 }
 
 /** Whether calls to a service or partner end without an answer. */
@@ -180,21 +183,14 @@ export const hasTimeout = (
   { to, terms }: { to: string; terms: ServiceSpec["calls"][string] },
 ): boolean => (terms?.timeout ?? partners?.[to]?.timeout ?? NO_LIMIT) !== NO_LIMIT;
 
-/** A timeout that outlasts slow answers and the patience of users, so that it only ends useless calls [ms]. */
-export const generousTimeoutMs = (scenario: Scenario, called: string): number =>
-  generousTimeoutsIn(scenario)(called);
+/** Preparing these times needs a walk through all services, and notes ask for each call. */
+const slowTimes = oncePer((scenario: Scenario) => timesNeeded(scenario, quantileMs(0.99)));
 
-/** `generousTimeoutMs` for many calls. Each timeout needs a walk through all services, so it is computed once. */
-export function generousTimeoutsIn(scenario: Scenario): (called: string) => number {
-  const known = remember<number>();
+/** A timeout that outlasts slow answers and the patience of users, so that it only ends useless calls [ms]. */
+export function generousTimeoutMs(scenario: Scenario, called: string): number {
   const waits = Object.keys(scenario.requests ?? {}).flatMap((step) =>
     Object.values(usersTimeout(scenario, step)),
   );
-  return (called) =>
-    known(
-      called,
-      () =>
-        1000 *
-        Math.ceil(Math.max(1, ...waits, PATIENCE * usualMs(scenario, called, quantileMs(0.99))) / 1000),
-    );
+  const slowMs = longestKindMs(scenario, called, slowTimes(scenario));
+  return 1000 * Math.ceil(Math.max(1, ...waits, PATIENCE * slowMs) / 1000);
 }

@@ -1,4 +1,5 @@
-import { rollup } from "d3-array";
+import { rollup, sort } from "d3-array";
+import { oncePer } from "../../result/once-per.ts";
 
 /** The direct calls of each caller. */
 export type CallGraph = ReadonlyMap<string, readonly string[]>;
@@ -46,6 +47,24 @@ export const callersIn = (calls: CallGraph): CallGraph =>
     (pairs) => pairs.map(({ from }) => from),
     ({ to }) => to,
   );
+
+const knownCallers = oncePer(callersIn);
+
+/** Some names, and all names that call them, directly or indirectly. */
+export const leadingTo = (names: Iterable<string>, calls: CallGraph): ReadonlySet<string> =>
+  traverseCalls(names, knownCallers(calls)).met;
+
+/** Returns the function that selects the calls to some names, in their order. Its time does not grow with the other calls. */
+export function callSelector<Call>(
+  calls: readonly Call[],
+  calledBy: (call: Call) => string,
+): (names: ReadonlySet<string>) => Call[] {
+  const positions = Map.groupBy(calls.keys(), (i) => calledBy(calls[i] as Call));
+  return (names) =>
+    sort([...names.intersection(positions)].flatMap((name) => positions.get(name) ?? [])).map(
+      (i) => calls[i] as Call,
+    );
+}
 
 /** Groups of names that call each other, directly or indirectly. A name that calls itself is a group, too. */
 export function callCycles(calls: CallGraph): ReadonlySet<string>[] {

@@ -1,4 +1,5 @@
-import { sum } from "d3-array";
+import { groups, sum } from "d3-array";
+import { oncePer } from "../../result/once-per.ts";
 import type { Scenario } from "../scenario.ts";
 import {
   callsOfKinds,
@@ -7,8 +8,8 @@ import {
   type ServiceSpecs,
   serviceOf,
 } from "../services/work.ts";
-import { type CallGraph, traverseCalls } from "./call-graph.ts";
-import { callsOfOperation, type Operation, type WorkStep, workParts } from "./operations.ts";
+import { type CallGraph, callSelector, leadingTo, traverseCalls } from "./call-graph.ts";
+import { callsOfOperation, type WorkStep, workParts } from "./operations.ts";
 
 /** Effect on tasks when a service stops responding. */
 interface OutageEffect {
@@ -32,25 +33,45 @@ export function outageEffectsOf({
 }: Scenario): (silent: string) => EffectOnWork {
   const kinds = kindsOfWork(services);
   const calls = callsOfKinds(services);
+  // A partner is called, but has no work.
+  const kindsByService = Map.groupBy(kinds.keys(), serviceOf);
   const cache = new Map<string, EffectOnWork>();
   return (silent) =>
     cache.getOrInsertComputed(silent, () => {
       const timeout = partners[silent]?.timeout ?? Number.POSITIVE_INFINITY;
-      return silenceOf(silent, timeout, kinds, calls, services);
+      const affected = leadingTo(kindsByService.get(silent) ?? [silent], calls);
+      return silenceOf(silent, affected, timeout, kinds, calls, services);
     });
 }
 
+/** The calls of some work, each with the numbers of its part and of its operation in that part. */
+const callsIn = oncePer((work: readonly WorkStep[]) =>
+  callSelector(
+    workParts(work).flatMap(({ share, operations }, part) =>
+      operations.flatMap((step, operation) =>
+        callsOfOperation(step).map((call) => ({ ...call, share, part, operation })),
+      ),
+    ),
+    ({ to }) => to,
+  ),
+);
+
+type PlacedCall = ReturnType<ReturnType<typeof callsIn>>[number];
+
+/** @param affected the kinds of work that lead to the silent service. Only calls to these are looked at */
 function silenceOf(
   silent: string,
+  affected: ReadonlySet<string>,
   timeoutMs: number,
   kinds: ReturnType<typeof kindsOfWork>,
   calls: CallGraph,
   services: ServiceSpecs,
 ): EffectOnWork {
   const effects = new Map<string, OutageEffect>();
+  const known = { has: (kind: string) => effects.has(kind) || !affected.has(kind) };
   const ofKind = (called: string): OutageEffect => {
     if (!effects.has(called))
-      for (const kind of traverseCalls([called], calls, effects).calledFirst) {
+      for (const kind of traverseCalls([called], calls, known).calledFirst) {
         const { service = "", work = [] } = kinds.get(kind) ?? {};
         const isSilent = serviceOf(kind) === silent;
         effects.set(
@@ -78,8 +99,8 @@ function silenceOf(
       fails: !goesOn,
     };
   };
-  const ofOperation = (operation: Operation, service: ServiceSpec | undefined): OutageEffect => {
-    const calls = callsOfOperation(operation)
+  const ofOperation = (parallel: readonly PlacedCall[], service: ServiceSpec | undefined): OutageEffect => {
+    const calls = parallel
       .map(({ to, inTurn }) => ofCall(to, inTurn, service))
       .filter(({ needed }) => needed > 0);
     return {
@@ -90,9 +111,10 @@ function silenceOf(
   };
   const ofWork: EffectOnWork = (work, service) =>
     inTurn(
-      workParts(work).map(({ share, operations }) => {
-        const inside = inTurn(operations.map((operation) => ofOperation(operation, service)));
-        return { ...inside, needed: share * inside.needed };
+      groups(callsIn(work)(affected), ({ part }) => part).map(([, ofPart]) => {
+        const operations = groups(ofPart, ({ operation }) => operation);
+        const inside = inTurn(operations.map(([, parallel]) => ofOperation(parallel, service)));
+        return { ...inside, needed: (ofPart[0]?.share ?? 1) * inside.needed };
       }),
     );
   return ofWork;

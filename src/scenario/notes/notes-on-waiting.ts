@@ -1,11 +1,12 @@
 import { sum } from "d3-array";
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { countText, durationText } from "../../result/number-text.ts";
+import { oncePer } from "../../result/once-per.ts";
 import { serviceKey } from "../../result/service-key.ts";
 import { peakRps } from "../checks/traffic.ts";
 import { admittedLoad, withinBuckets } from "../flow/admitted-load.ts";
 import { busiestOf, loadsByRegion, type PlacedLoad } from "../flow/busiest-region.ts";
-import { type CallGraph, callCycles, traverseCalls } from "../flow/call-graph.ts";
+import { type CallGraph, callCycles, callSelector, leadingTo, traverseCalls } from "../flow/call-graph.ts";
 import { busyCores, busyPlaces, type LoadEstimate } from "../flow/flow.ts";
 import { callsOf, callsOfOperation, type WorkStep, workParts } from "../flow/operations.ts";
 import { regionShares } from "../flow/region-shares.ts";
@@ -15,7 +16,7 @@ import { activeActions } from "../names.ts";
 import { type KindOfNote, type WeighedNote, worstFirst } from "../notes/kind-of-note.ts";
 import { SERVER_SIZE_MAX, totalOf } from "../parts/access.ts";
 import { curvesOf, customTraffic } from "../parts/traffic.ts";
-import { generousTimeoutsIn, hasTimeout, triesOfUser } from "../patience.ts";
+import { generousTimeoutMs, hasTimeout, triesOfUser } from "../patience.ts";
 import { accessServers, serversByCarrier } from "../places/campus-weights.ts";
 import { withoutPartsGivenUp } from "../rungs.ts";
 import type { Scenario } from "../scenario.ts";
@@ -48,7 +49,6 @@ export function notesOnWaiting(scenario: Scenario, flow = admittedLoad(scenario)
     scenario,
     flow,
     silenceOf: outageEffectsOf(scenario),
-    generousTimeoutMs: generousTimeoutsIn(scenario),
     calls: callGraphOf(scenario),
     regionShares: regionShares(scenario, flow),
     needs: ofEach(services, neededByAll),
@@ -73,7 +73,6 @@ interface Context {
   readonly scenario: Scenario;
   readonly flow: LoadEstimate;
   readonly silenceOf: ReturnType<typeof outageEffectsOf>;
-  readonly generousTimeoutMs: (called: string) => number;
   readonly calls: CallGraph;
   readonly regionShares: ReturnType<typeof regionShares>;
   /** The part of `calls` that a service needs for all its kinds of work. */
@@ -157,6 +156,14 @@ function neededByAll(works: readonly (readonly WorkStep[])[]): string[] {
   });
   return first.filter((name) => others.every((called) => called.includes(name)));
 }
+
+const selectorOf = oncePer((names: readonly string[]) => callSelector(names, (name) => name));
+const calledByWork = oncePer((work: readonly WorkStep[]) => calledIn([work]));
+
+/** Those of some services and partners that the work of loads calls directly. */
+const calledAmong = (names: ReadonlySet<string>, loads: readonly Pick<WorkLoad, "work">[]): string[] => [
+  ...new Set(loads.flatMap(({ work }) => selectorOf(calledByWork(work))(names))),
+];
 
 const worksOf = (loads: readonly WorkLoad[]) => loads.map(({ work }) => work);
 
@@ -253,9 +260,13 @@ export function maxWaiting(
         threads === "none" ? Number.POSITIVE_INFINITY : (threads + queue) * serverCount(behind, scenario);
       return Math.min(inPool, capacity, waiting.get(next) ?? 0);
     });
-  const called = calledIn(loads.map(({ work }) => work));
-  for (const name of traverseCalls(called, calls, waiting).calledFirst)
-    waiting.set(name, from(name, calls.get(name) ?? []));
+  const onTheWay = leadingTo([to], calls);
+  const callsOnTheWay = new Map(
+    [...onTheWay].map((name) => [name, selectorOf(calls.get(name) ?? [])(onTheWay)]),
+  );
+  const called = calledAmong(onTheWay, loads);
+  for (const name of traverseCalls(called, callsOnTheWay, waiting).calledFirst)
+    waiting.set(name, from(name, callsOnTheWay.get(name) ?? []));
   return from(first, called);
 }
 
@@ -334,7 +345,7 @@ function blocksAllThreads({ name, service, to, loads, context }: Dependency): We
   if (blocked === undefined) return undefined;
   const { services = {}, partners = {} } = scenario;
   // The directly called service that leads to `to`: only its calls have a timeout and pool here.
-  const next = calledIn(worksOf(loads)).find((name) => traverseCalls([name], calls).met.has(to)) as string;
+  const next = calledAmong(leadingTo([to], calls), loads)[0] as string;
   const { retries = 0, pool: ownPool = Number.POSITIVE_INFINITY } = service.calls[next] ?? {};
   const partner = partners[next];
   const callMs = Math.max(
@@ -349,7 +360,7 @@ function blocksAllThreads({ name, service, to, loads, context }: Dependency): We
   // Without a timeout, unanswered calls would fill the pool for good.
   const poolTerms = hasTimeout(scenario, { to, terms: service.calls[to] })
     ? " and whenFull: fail"
-    : `, whenFull: fail and timeout: ${duration.print(context.generousTimeoutMs(to))}`;
+    : `, whenFull: fail and timeout: ${duration.print(generousTimeoutMs(scenario, to))}`;
   const cures = [
     ...(timeoutMs >= ABOVE_MEAN * callMs ? [`timeout: ${durationText(timeoutMs).replace(" ", "")}`] : []),
     // A pool for `next` would also refuse requests that do not need `to`.
