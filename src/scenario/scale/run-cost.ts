@@ -1,7 +1,8 @@
 /** The time of a slow command, and what sets its scale. Commands print this before they begin. */
-import { least, sum } from "d3-array";
+import { groups, sort, sum } from "d3-array";
 import { countText, durationText } from "../../result/number-text.ts";
 import type { Span } from "../../result/span.ts";
+import { listText } from "../../result/text/listed.ts";
 import { ADMIT_ALL } from "../flow/admission.ts";
 import { withSteadyTraffic } from "../flow/steady.ts";
 import { definedQueues, publishedRps, workLoads } from "../flow/work-loads.ts";
@@ -9,7 +10,7 @@ import type { Scenario } from "../scenario.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { scale } from "../units/unit.ts";
 import { chooseScale } from "./chosen-scale.ts";
-import { coarsestScale, requestsIn, scaleLimits } from "./scale-notes.ts";
+import { coarsestScale, coarsestWithin, requestsIn, scaleLimits } from "./scale-notes.ts";
 
 /** Runs of one scenario that a command expects to make. */
 export interface PlannedRuns extends Partial<Span> {
@@ -31,8 +32,8 @@ interface RunCost {
   readonly k: number;
   /** A scale that allows a verdict, if it is much faster. */
   readonly fasterK: number | undefined;
-  /** What keeps the command slow even at that scale. */
-  readonly limit: ScaleLimit | undefined;
+  /** Each limit that alone would keep the command slow even at that scale, the finest first. */
+  readonly limits: readonly ScaleLimit[];
 }
 
 interface ScaleLimit {
@@ -80,14 +81,17 @@ export function runCost(workload: Workload): RunCost | undefined {
   const wantedK = chooseScale("ask", realRequests, Number.POSITIVE_INFINITY);
   const scenarios = new Set(atMainScale.map((planned) => planned.scenario));
   const fasterK = fasterScale(scenarios, k, wantedK);
-  const staysSlow = (durationOf(atMainScale) * k) / (fasterK ?? k) >= SLOW_MS;
+  const unscaledMs = durationOf(atMainScale) * k;
+  const isSlowAt = (scaleK: number) => unscaledMs / scaleK >= SLOW_MS;
+  const limiting = [...scenarios].find((one) => coarsestScale(one) < SPEED_UP_MIN * k) ?? scenario;
+  const limits = isSlowAt(fasterK ?? k) ? limitsOf(limiting) : [];
   return {
     durationMs,
     runs: Math.round(sum(workload, ({ runs }) => runs)),
     requests: realRequests / k,
     k,
     fasterK,
-    limit: staysSlow && SPEED_UP_MIN * coarsestScale(scenario) < wantedK ? finestLimit(scenario) : undefined,
+    limits: limits.filter((limit, i) => SPEED_UP_MIN * limit.k < wantedK && (i === 0 || isSlowAt(limit.k))),
   };
 }
 
@@ -100,9 +104,33 @@ function fasterScale(scenarios: Iterable<Scenario>, k: number, wantedK: number):
   return validK >= SPEED_UP_MIN * k ? validK : undefined;
 }
 
-function finestLimit(scenario: Scenario): ScaleLimit | undefined {
-  const finest = least(scaleLimits(scenario), ([, limits]) => Math.min(...limits));
-  return finest && { cause: finest[0], k: coarsestScale(scenario) };
+/** The limit of each cause, the finest first. */
+function limitsOf(scenario: Scenario): ScaleLimit[] {
+  const byCause = groups(scaleLimits(scenario), ([cause]) => cause);
+  return sort(
+    byCause.map(([cause, all]) => ({ cause, k: coarsestWithin(all) })),
+    ({ k }) => k,
+  );
+}
+
+/** Maximum number of components that are named for one reason. */
+const NAMES_MAX = 8;
+
+/** "to 1/1 by queues.jobs.batch; to 1/8 by services.api and services.web: why". Components with the same reason are named together. */
+function limitsText(limits: readonly ScaleLimit[]): string {
+  const parts = limits.map(({ cause, k }) => {
+    const [, key = cause, why = ""] = /^(.*?)(: .*)$/.exec(cause) ?? [];
+    return { key, why, k };
+  });
+  return groups(parts, ({ why, k }) => why || k)
+    .map(
+      ([, alike]) =>
+        `to ${scale.print(alike[0]?.k ?? 1)} by ${listText(
+          alike.map(({ key }) => key),
+          NAMES_MAX,
+        )}${alike[0]?.why}`,
+    )
+    .join("; ");
 }
 
 /** "25 min", "3 h" */
@@ -114,12 +142,14 @@ export function roughDurationText(durationMs: number): string {
 
 export function costNotes(cost: RunCost | undefined): string[] {
   if (cost === undefined) return [];
-  const { durationMs, runs, requests, k, fasterK, limit } = cost;
+  const { durationMs, runs, requests, k, fasterK, limits } = cost;
   const size = `${countText(Number(requests.toPrecision(2)))} requests at ${scale.print(k)}`;
   const work = runs === 1 ? `a run simulates ${size}` : `about ${runs} runs, each of about ${size}`;
   const faster =
     fasterK === undefined ? "" : `; --scale ${scale.print(fasterK)} is faster, and fine enough for a verdict`;
   const time = `expect roughly ${roughDurationText(durationMs)} on one core: ${work}${faster}`;
-  if (limit === undefined) return [time];
-  return [time, `the scale is limited to ${scale.print(limit.k)} by ${limit.cause}`];
+  const [finest] = limits;
+  if (finest === undefined) return [time];
+  const gain = finest.k > (fasterK ?? k) ? "a coarser scale would save little, because " : "";
+  return [time, `${gain}the scale is limited ${limitsText(limits)}`];
 }

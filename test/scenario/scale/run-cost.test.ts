@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { CALL_MS, durationOf, REQUEST_MS, runCost } from "../../../src/scenario/scale/run-cost.ts";
+import { CALL_MS, costNotes, durationOf, REQUEST_MS, runCost } from "../../../src/scenario/scale/run-cost.ts";
 import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
 import { web } from "../web.ts";
 
@@ -10,7 +10,7 @@ const RUN_MS = 3_600_000 * (REQUEST_MS + CALL_MS);
 
 test("A slow command has its time, and a faster scale that keeps enough requests.", () => {
   const cost = runCost([{ scenario: hour(), k: 1, runs: 20 }]);
-  expect(cost).toMatchObject({ requests: 3_600_000, runs: 20, k: 1, limit: undefined });
+  expect(cost).toMatchObject({ requests: 3_600_000, runs: 20, k: 1, limits: [] });
   expect(cost?.fasterK).toBe(Math.min(36, coarsestScale(hour())));
   expect(cost?.durationMs).toBeCloseTo(20 * RUN_MS);
 });
@@ -37,16 +37,27 @@ test("A faster scale suits all scenarios that share it, and a command that stays
   ]);
   expect(cost).toMatchObject({
     fasterK: undefined,
-    limit: { cause: "queues.jobs.visibilityTimeout", k: 1 },
+    limits: [{ cause: "queues.jobs.visibilityTimeout", k: 1 }],
   });
 });
 
-test("Only the finest limit is named, wherever its rule stands.", () => {
-  const limitWith = (...set: string[]) => runCost([{ scenario: hour(...set), k: 1, runs: 200 }])?.limit;
-  const closed = (clients: number) => `traffic.get.closed={clients: ${clients}, think: 1ms}`;
-  expect(limitWith(closed(80))).toEqual({ cause: "closed clients", k: 8 });
-  expect(limitWith(closed(80), ...UNSCALABLE)).toEqual({ cause: "queues.jobs.visibilityTimeout", k: 1 });
-  expect(limitWith(closed(5), "sets.storage.applyRate=300/s")).toEqual({ cause: "closed clients", k: 1 });
+const closed = (clients: number) => `traffic.get.closed={clients: ${clients}, think: 1ms}`;
+
+test("Each limit that keeps a command slow is named, the finest first.", () => {
+  const limitsWith = (runs: number, ...set: string[]) =>
+    runCost([{ scenario: hour(...set), k: 1, runs }])?.limits;
+  const ofClients = { cause: "closed clients", k: 8 };
+  const ofQueue = { cause: "queues.jobs.visibilityTimeout", k: 1 };
+  expect(limitsWith(200, closed(80))).toEqual([ofClients]);
+  expect(limitsWith(200, closed(80), ...UNSCALABLE)).toEqual([ofQueue, ofClients]);
+  // These few runs would be quick at 1/8.
+  expect(limitsWith(10, "sets.storage.applyRate=800/s", ...UNSCALABLE)).toEqual([ofQueue]);
+});
+
+test("A limit beyond the scale of the runs comes with the reason why they do not use it.", () => {
+  const [, atLimit] = costNotes(runCost([{ scenario: hour(closed(80)), k: 8, runs: 2000 }]));
+  const [, finer] = costNotes(runCost([{ scenario: hour(closed(80)), k: 6, runs: 2000 }]));
+  expect(finer).toBe(`a coarser scale would save little, because ${atLimit}`);
 });
 
 test.for([
