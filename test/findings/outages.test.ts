@@ -4,6 +4,7 @@ import { timelineOf } from "../../src/findings/form/timeline.ts";
 import { errorPeriodsOf, outagesOf } from "../../src/result/derived/outages.ts";
 import type { Result } from "../../src/result/result.ts";
 import { plainText } from "../../src/result/text/message.ts";
+import { cellText } from "../../src/result/text/report-table.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../system/laws/small-night.ts";
 
@@ -146,3 +147,24 @@ test("An overload that outlasts a fault of its component does not read as a new 
   );
   expect(await overloadOf("")).not.toContain("still");
 });
+
+test.each([
+  [150, 0],
+  [140, 1],
+])(
+  "Follow-up requests meet a fault at %i s of 150 s, which gives %i claims that the system did not recover.",
+  async (at, claims) => {
+    const result = await run(
+      scenarioOf(SHOP, [
+        "run.to=200s",
+        "requests={pay: {does: [call: shop], then: [{request: confirm, after: 10s}]}, confirm: {does: [call: shop]}}",
+        `faults=[{kind: grayPartner, partner: psp, failures: 100%, at: ${at}s}]`,
+      ]),
+      { toMs: 150_000 },
+    );
+    const texts = outageLines(result).map(({ text }) => cellText(text));
+    expect(texts).not.toEqual([]);
+    expect(Number(texts.some((text) => text.includes("NOT RECOVERED")))).toBe(claims);
+    expect(secondsOf(result, "unrecovered")).toHaveLength(claims);
+  },
+);

@@ -8,6 +8,7 @@ import { constant, minus, msg, withTimeText } from "../../result/text/message.ts
 import { isWorse, judgementOf } from "../judgement.ts";
 import { timesOf } from "../moments/moment.ts";
 import { kinds } from "../run/count-text.ts";
+import { isAfterTraffic } from "../run/outage.ts";
 import { percent } from "./cells.ts";
 import { goalsWithMiss } from "./miss-rows.ts";
 
@@ -45,14 +46,18 @@ function worstMinuteLines(result: Result): Line[] {
   return [{ ...periodLine(result, worst, minute), kind: "worstMinute", label: "Worst minute" }];
 }
 
+/** A run that was cut short does not show whether the system recovers, and neither does a fault after the traffic. */
+function openEndText(result: Result, fromMs: number): string {
+  if (!result.complete) return "the run's early end";
+  return `the end of the run, ${isAfterTraffic(result, { fromMs }) ? "in a fault that began after the traffic had ended" : "NOT RECOVERED"}`;
+}
+
 function periodLine(
   result: Result,
   { at, until }: ReturnType<typeof timesOf>,
   { steps, share, isOpenEnded }: Pick<ErrorPeriod, "steps" | "share" | "isOpenEnded">,
 ): Omit<Line, "kind" | "label"> {
-  // A run that was cut short does not show whether the system recovers.
-  const openEnd = result.complete ? "the end of the run, NOT RECOVERED" : "the run's early end";
-  const end = isOpenEnded ? openEnd : withTimeText(result, until);
+  const end = isOpenEnded ? openEndText(result, at.value) : withTimeText(result, until);
   return {
     question: "what",
     about: [...steps],

@@ -20,6 +20,7 @@ import {
 import { roundedCountText } from "../../result/text/people-text.ts";
 import { countIn } from "../form/cells.ts";
 import { kinds } from "../run/count-text.ts";
+import { isAfterTraffic } from "../run/outage.ts";
 import { lossWords, unprocessedMessages } from "../undelivered.ts";
 import { type Moment, moment, startOf, timesOf } from "./moment.ts";
 
@@ -85,7 +86,7 @@ const requestTypesOf = (outages: readonly ErrorPeriod[]) => [
 ];
 
 function noRecovery(result: Result, outages: readonly ErrorPeriod[]): Moment[] {
-  const lasting = outages.filter(({ isOpenEnded }) => isOpenEnded);
+  const lasting = outages.filter((outage) => outage.isOpenEnded && !isAfterTraffic(result, outage));
   const waiting = sumAt(result, "totals", "*", "inFlight");
   const lastingErrors = sum(lasting, ({ errors }) => errors);
   // Requests that still wait count as errors. If they are most of the errors, "failing" would be the wrong word.

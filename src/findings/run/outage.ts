@@ -6,6 +6,15 @@ import type { Result } from "../../result/result.ts";
 /** Outages are dated by when their requests began, which may be this long before the fault or spike that they met [ms]. */
 export const LEAD_MS = 5000;
 
+/** Whether only the last requests of a run failed, in a fault that began when the traffic had ended. That says nothing about a recovery. */
+export const isAfterTraffic = (
+  { clock, incidents = [] }: Result,
+  { fromMs }: Pick<ErrorPeriod, "fromMs">,
+): boolean =>
+  fromMs >= clock.toMs - LEAD_MS &&
+  incidents.some(({ atMs }) => atMs >= clock.toMs && atMs < clock.endedMs) &&
+  !incidents.some(({ atMs }) => atMs >= fromMs - LEAD_MS && atMs < clock.toMs);
+
 /** Causes and fixes ignore a period with less than this share of the errors of the largest period. */
 const MAIN_SHARE = 0.1;
 

@@ -150,7 +150,13 @@ function checkEntries({ regions, carriers }: Scenario): Finding[] {
     carriers.entries.flatMap(({ id, wifi, cellular }, i) => {
       if (wifi * mix.wifi + cellular * (mix["4g"] + mix["3g"] + mix["2g"]) > 0) return [];
       const uses = ["wifi", "cellular"].map((key) => ["carriers", "entries", i, key]);
-      return [contradiction(path, `a mix that gives the carrier ${id} some users`, uses)];
+      return [
+        contradiction(
+          path,
+          `a mix that gives the carrier ${id} some users, or carriers.entries without ${id}`,
+          uses,
+        ),
+      ];
     }),
   );
 }

@@ -99,6 +99,8 @@ export function notesOnSingleConnections(scenario: Scenario, flow: LoadEstimate)
       const called = services[to];
       const part = flow.services.get(to);
       if (called === undefined || part === undefined || to === name || called.shards !== 1) return [];
+      // A pool for each server has connections to all of them.
+      if (service.calls[to]?.poolTo === "server") return [];
       const count = serverCount(called, scenario);
       const reached = TAKEOVER_UTILISATION_MAX * (callers / count);
       const fits = busyPlaces(part) <= reached * part.places && busyCores(part) <= reached * part.cores;

@@ -75,10 +75,10 @@ const BURDEN = 0.5;
 /** Notes on consumers whose work would burden a service that calls no others, such as a database, if it happened there. */
 export function notesOnConsumersApart(scenario: Scenario): string[] {
   const { services = {} } = scenario;
-  const called = Object.entries(services).flatMap(([name, service]) =>
+  const called = Object.values(services).flatMap((service) =>
     service.cores === undefined || callsOfService(service).length > 0
       ? []
-      : [{ name, cores: service.cores * serverCount(service, scenario) }],
+      : [service.cores * serverCount(service, scenario)],
   );
   const apart = definedQueues(scenario).filter(([, spec]) => spec.calls === undefined);
   if (called.length === 0 || apart.length === 0) return [];
@@ -86,8 +86,7 @@ export function notesOnConsumersApart(scenario: Scenario): string[] {
   return apart.flatMap(([name]) => {
     const part = parts.get(name);
     const busy = Math.min(1, inPlaces(part)) * (part?.places ?? 0);
-    const service = called.find(({ cores }) => busy >= BURDEN * cores);
-    if (service === undefined) return [];
-    return `queues.${name}: its consumers put no load on any service. If they use ${service.name}, for example, add their work to ${scenario.databases?.[service.name] ? `databases.${service.name}.writes` : `services.${service.name}.does`}, and name it in queues.${name}.calls`;
+    if (!called.some((cores) => busy >= BURDEN * cores)) return [];
+    return `queues.${name}: its consumers put no load on any service. If they use a service or a database, add their work to it, and name it in queues.${name}.calls`;
   });
 }

@@ -81,7 +81,9 @@ function priceFrom(
   // "4k/month" has a factor, but no currency.
   if (currency in SIZES) return { why: "it has no currency" };
   const amount = Number(`${digits}e${(SIZES[size] ?? 0) + exponent}`);
-  return amount <= AMOUNT_MAX ? { amount, unit: `${currency}/${span}` } : { why: "it is too large" };
+  return amount <= AMOUNT_MAX
+    ? { amount, unit: `${currency}/${span}` }
+    : { why: `it is above the maximum of ${AMOUNT_MAX}` };
 }
 
 function whyNoPrice(text: string): string {

@@ -316,7 +316,7 @@ const NUMBER = /^\d+(?:\.\d+)?/;
 
 /** A unit family written as a decimal number followed by a suffix: 30ms, 14M/s, 10Gbps. */
 function suffixed<T extends number>(options: SuffixedOptions): Unit<T> {
-  const { name, expected, example, suffixes, spaced = false } = options;
+  const { name, expected, example, suffixes, max, whole, spaced = false } = options;
   const bySuffix = new Map(suffixes.map((suffix) => [suffix.text, suffix]));
   const parse = (text: string): T | NotAQuantity => {
     const digits = NUMBER.exec(text)?.[0];
@@ -324,7 +324,9 @@ function suffixed<T extends number>(options: SuffixedOptions): Unit<T> {
     const rest = text.slice(digits.length);
     const suffix = bySuffix.get(spaced ? rest.replace(/^ (?=\S)/, "") : rest);
     if (suffix === undefined) return { why: whyNoSuffix(digits, rest, [...bySuffix.keys()]) };
-    return limited(canonicalOf(digits, suffix), options) as T | NotAQuantity;
+    const value = canonicalOf(digits, suffix);
+    if (!(value <= max)) return { why: `it is above the maximum of ${print(max as T)}` };
+    return whole === undefined || Number.isInteger(value) ? (value as T) : { why: `it is not ${whole}` };
   };
   const print = (value: T): string => {
     let best: { text: string; effort: number } | undefined;
@@ -357,12 +359,6 @@ function canonicalOf(digits: string, { exponent, times = 1, per = 1 }: Suffix): 
 
 function textOf(value: number, { exponent, times = 1, per = 1 }: Suffix): string {
   return shiftDecimal((value * per) / times, -exponent);
-}
-
-function limited(value: number, { max, whole }: SuffixedOptions): number | NotAQuantity {
-  if (!(value <= max)) return { why: "it is too large" };
-  if (whole !== undefined && !Number.isInteger(value)) return { why: `it is not ${whole}` };
-  return value;
 }
 
 /** The reason why a text does not start with a number. */

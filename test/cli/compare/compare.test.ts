@@ -204,6 +204,7 @@ test.each([
   [["FILE"], "the second side is missing: .* --b path=value"],
   [["FILE", "FILE", "FILE"], "unexpected third file"],
   [["FILE", "RESULT"], "is a scenario, .* a result: expected two scenarios"],
+  [["gone.json", "RESULT"], "gone.json cannot be read"],
   [["FILE", "LAB"], "is of kind architecture, .* of kind lab"],
   [
     ["FILE", "FILE", "--b", "access.server=5"],

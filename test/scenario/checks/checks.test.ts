@@ -40,7 +40,7 @@ const CASES: [string, string, string][] = [
   [
     "each carrier has users",
     "carriers: {mix: {wifi: 100%, 4g: 0%, 3g: 0%, 2g: 0%}, entries: [{id: a, wifi: 100%, cellular: 50%}, {id: b, wifi: 0%, cellular: 50%}]}",
-    "6:17: carriers.mix: found a map, expected a mix that gives the carrier b some users",
+    "6:17: carriers.mix: found a map, expected a mix that gives the carrier b some users, or carriers.entries without b",
   ],
   [
     "separated regions are different",

@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
 import { openStream } from "../../../src/kernel/random.ts";
+import { estimateLoad } from "../../../src/scenario/flow/flow.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { notesOn } from "../../../src/scenario/notes/notes.ts";
+import { notesOnSingleConnections } from "../../../src/scenario/notes/notes-on-services.ts";
 import { notesOnWaiting, notesOnWorkers } from "../../../src/scenario/notes/notes-on-waiting.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { served } from "../../model/services/served.ts";
@@ -281,4 +283,34 @@ back: {threads: ${threads}, cores: 1, queue: 100, does: [logic: 10ms, wait: 190m
   // 100 requests of 200 ms take 20 threads 1 s, and 4 threads 5 s.
   expect(ofQueue(20)).toEqual([]);
   expect(ofQueue(4)).toEqual([expect.stringMatching(/ waits 5 s, /)]);
+});
+
+test.each([
+  ["pool: 100", 1],
+  ["pool: 100, poolTo: server", 0],
+])("A proxy with {%s} gets %i notes on keeping one connection.", (terms, count) => {
+  const shop = shopOf(
+    `front: {servers: 2, threads: none, does: {home: [call: web], pay: [call: web]}, calls: {web: {whenFull: wait, ${terms}}}}
+web: {servers: 10, threads: 10, cores: 1, does: [logic: 10ms]}`,
+    { home: 250, pay: 250 },
+  );
+  expect(notesOnSingleConnections(shop, estimateLoad(shop))).toHaveLength(count);
+});
+
+test("The notes read each call of a service equally often, however many other services it calls.", () => {
+  const readsPerCall = (count: number) => {
+    const names = Array.from({ length: count }, (_, i) => `s${i}`);
+    const shop = shopOf(
+      `front: {threads: 10, does: {home: [logic: 1ms], pay: [${names.map((name) => `{call: ${name}, times: 0.01}`)}]}}
+${names.map((name) => `${name}: {threads: 10, does: [logic: 1ms]}`).join("\n")}`,
+      { home: 10, pay: 10 },
+    );
+    const watched = structuredClone(shop);
+    const { pay } = (watched.services?.front?.does ?? {}) as { pay: object[] };
+    let reads = 0;
+    Object.defineProperty(pay[0], "call", { enumerable: true, get: () => ++reads && "s0" });
+    expect(notesOnWaiting(watched).flat()).toHaveLength(count);
+    return reads;
+  };
+  expect(readsPerCall(40)).toBe(readsPerCall(10));
 });

@@ -41,9 +41,7 @@ queues: {bills: {consumers: 20, serviceTime: 100ms}}
       ),
     );
   // 50/s x 100 ms keep 5 consumers busy.
-  expect(notes()).toEqual([
-    expect.stringMatching(/^queues\.bills: .*services\.db\.does.*queues\.bills\.calls$/),
-  ]);
+  expect(notes()).toEqual([expect.stringMatching(/^queues\.bills: (?!.*\bdb\b).*queues\.bills\.calls$/)]);
   expect(notes("services.db.cores=16")).toEqual([]);
   expect(notes("queues.bills.calls=db")).toEqual([]);
 });

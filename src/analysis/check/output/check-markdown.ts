@@ -58,7 +58,9 @@ function scenarioLines(scenario: CheckedScenario, showsPasses: boolean): string[
   return [
     `## ${headingOf(scenario)} in ${markdownCode(file)}`,
     "",
-    ...paragraphs([`${name} (${runText(scenario)})`, ...loadTexts(scenario)]),
+    markdownSafe(`${name} (${runText(scenario)})`),
+    "",
+    ...paragraphs(loadTexts(scenario)),
     ...notMet.flatMap((judged) => budgetLines(judged, scenario)),
     ...metLines(met, showsPasses),
     ...paragraphs(notes),

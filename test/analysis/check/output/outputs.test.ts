@@ -253,6 +253,10 @@ describe("Markdown", () => {
     expect(sentence).toBe("Set `whenFull: fail` \\(or `pool`\\), not a\\`b\\`c or \\`&lt;b&gt;\\`");
   });
 
+  test("keeps the backticks in the name of a scenario", () => {
+    expect(checkMarkdown(hostile("the `id` shop"))).toMatch(/^the \\`id\\` shop /m);
+  });
+
   test.each(HOSTILE)("a name such as %j is shown, not read", (name) => {
     const text = checkMarkdown(hostile(name))
       .replace(/^(`{3,})sh\n.*\n\1$/gm, "code")
