@@ -120,7 +120,10 @@ export const loadLabel = (result: Result, load: PartLoad): string =>
 /** The label of a component: the scenario's word for it, or else words that follow from the form of its id. */
 export function partLabel(result: Result, id: string): string {
   const word = wordInScenario(result, id);
-  if (word !== "") return word;
+  // If a request type has the same name, words with `many` are for its requests.
+  const isForRequests =
+    isJsonRecord(scenarioValue(result, "words", id)) && scenarioValue(result, "requests", id);
+  if (word !== "" && !isForRequests) return word;
   return (
     carrierLabel(result, id) ??
     callLabel(result, id) ??

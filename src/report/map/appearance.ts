@@ -119,11 +119,9 @@ function conditionsOf(
   // A set does not repeat the degradation that its services show.
   const isShownInside = ({ kind, text }: Condition) =>
     kind === "rung" && inside.some((cell) => conditionsOf(cell, moment).some((other) => other.text === text));
-  const conditions = during(
-    moment,
-    part.kind === "replica" ? mapId("databases", part.name) : part.id,
-    part.name,
-  )
+  const id = part.kind === "replica" ? mapId("databases", part.name) : part.id;
+  // Old results have only the name of a faulty component, which a request type may have, too.
+  const conditions = during(moment, id, ...(part.kind === "users" ? [] : [part.name]))
     .filter(isIn(region))
     .filter((condition) => !isShownInside(condition))
     .filter(({ members }) => member === undefined || members?.includes(member) !== false)

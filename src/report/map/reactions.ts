@@ -123,7 +123,7 @@ const degradations = (result: Result, sets: readonly string[]): Condition[] =>
     const condition = { kind: "rung", text, fromMs, toMs } as const;
     const [region = "", owner] = part.split(" ");
     if (owner === "access") return [{ ...condition, id: mapId("access", region) }];
-    const affectedIds = ["requests", "services"].flatMap((family) =>
+    const affectedIds = (service === undefined ? ["requests", "services"] : ["services"]).flatMap((family) =>
       Object.entries(scenarioValue(result, family) ?? {})
         .filter(([name, settings]) => (service ?? name) === name && hasFeature(settings, text))
         .map(([name]) => mapId(family, name)),

@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import { isMemberOf } from "../../result/component-id.ts";
 import { distributeByShares } from "../../result/distribute.ts";
 import { allDigitsText } from "../../result/number-text.ts";
 import { isJsonRecord, type JsonRecord, scenarioList } from "../../result/resolved.ts";
@@ -13,7 +14,7 @@ const counted = (count: number, one: string): string =>
 
 /** The size of a service in a node's region, just before a moment of a run, or as its file has it: "4 servers", "9 shards", "max 97 connections". */
 export function sizeText(node: MapNode, result: Result | undefined, beforeMs: number): string {
-  const { name, regions = [], settings = {} } = node.part;
+  const { id, name, regions = [], settings = {} } = node.part;
   const { shards, scaling, maxConnections, servers: written } = settings;
   if (shards === "sets") return "runs in each set";
   const isSpread = result !== undefined && regions.length > 1;
@@ -26,7 +27,8 @@ export function sizeText(node: MapNode, result: Result | undefined, beforeMs: nu
     return least === most ? counted(most, "server") : `${least} to ${most} servers`;
   }
   const first = totalServers(written ?? range?.min);
-  const [, ...changes] = result === undefined ? [] : serverCounts(result, name);
+  // A request type may have the name of a service.
+  const [, ...changes] = result && isMemberOf(id, "services") ? serverCounts(result, name) : [];
   const now = changes.findLast(({ atMs }) => atMs < beforeMs)?.count ?? first;
   if (typeof shards === "number" && shards > 1 && Object.is(now, first)) return counted(shards, "shard");
   if (Number.isNaN(now))

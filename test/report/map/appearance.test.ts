@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { partLabel } from "../../../src/findings/first-screen/words.ts";
 import { appearanceOf } from "../../../src/report/map/appearance.ts";
 import { diagramOf } from "../../../src/report/map/diagram.ts";
 import { drawingOf, scenesOf, windowsOf } from "../../../src/report/map/draw-map.ts";
@@ -232,4 +233,24 @@ test.each([
 ])("the map has the carriers that a file writes: %s", (carriers, names) => {
   const { system } = mapOf(`services: {web: {servers: 1, threads: 9, does: [logic: 1ms]}}\n${carriers}`);
   expect(partsOfKind(system, "carrier").map(({ name }) => name)).toEqual(names);
+});
+
+test("a request type gets nothing from a service of the same name", () => {
+  const { result, notes } = mapOf(`services:
+  web: {servers: 2, threads: 9, does: [call: get]}
+  get: {servers: 2, threads: 9, does: [logic: 1ms]}
+words: {get: {many: searches}}
+actions: [{at: 10s, set: services.get.servers, to: 5}]`);
+  expect(notes("services/get", 40)).toEqual([["5 servers"]]);
+  expect(notes("requests/get", 40).flat()).toEqual(expect.not.arrayContaining(["5 servers"]));
+  expect(partLabel(result, "get")).toBe("get");
+
+  // Old results have only the name of a faulty component.
+  const fault = { kind: "fault", part: "get", atMs: 0, text: "slow" };
+  const old = { ...result, incidents: undefined, timeline: [fault] } as unknown as typeof result;
+  const moment = { figures: new MapFigures(old), fromMs: 0, toMs: 1000 };
+  const faulty = diagramOf(systemOfResult(old)).items.flatMap((item) =>
+    "part" in item && appearanceOf(item, moment).states.includes("faulty") ? item.part.id : [],
+  );
+  expect(faulty).toEqual(["services/get"]);
 });
