@@ -11,6 +11,7 @@ import { lagStrips } from "../../src/report/strips/kinds/lag.ts";
 import { LaneLabels } from "../../src/report/strips/labels.ts";
 import { shapesOf } from "../../src/report/strips/shapes.ts";
 import { faultsIn, type Lane, type Strip } from "../../src/report/strips/strip.ts";
+import { stripsMarkup } from "../../src/report/strips/strips-markup.ts";
 import { viewOf } from "../../src/report/view.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
@@ -489,4 +490,17 @@ test("the label of a limit stays on its line, even below a high area", () => {
     (shape) => Number(shape.levels[0]?.top) - Number(new LaneLabels(shape, axis, 320).labels[0]?.box.bottom),
   );
   expect(distances[0]).toBeLessThan(4);
+});
+
+test("a label that several lanes have stands once in the margin of their strip", async () => {
+  const faults = ["set-01", "set-03"].map(
+    (set, i) => `{kind: loseServers, service: gift, cell: ${set}, at: ${55 + 5 * i}s, for: 26s}`,
+  );
+  const { recorded, clock } = viewOf(await simulated("start/festival.yaml", `faults=[${faults}]`));
+  const run = stripsOf(recorded);
+  const strips = run.strips.filter(({ kind }) => kind === "masking");
+  const margins = stripsMarkup({ ...run, strips }, clock).text.match(/<ul class="strip-margin">.*?<\/ul>/g);
+  const items = (margins ?? []).map((margin) => margin.match(/<li>.*?<\/li>/g) ?? []);
+  expect(items.flat().join()).toContain("masked");
+  expect(items).toEqual(items.map((some) => [...new Set(some)]));
 });

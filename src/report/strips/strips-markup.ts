@@ -97,7 +97,9 @@ function marginMarkup(all: readonly FaultGroup[], notes: readonly MarginNote[]):
       ? html`<li>${badges(all, [note.fault])}${sentence([{ name: capitalised(note.fault.text) }], TEXT_MAX)}</li>`
       : html`<li>${note.label.tone && html`<span class="key-${note.label.tone}"></span>`}${sentence(note.label.texts[0] ?? [], TEXT_MAX)}</li>`,
   );
-  return html`<ul class="strip-margin">${items}</ul>`;
+  // Several lanes may have the same label.
+  const distinct = new Map(items.map((item) => [item.text, item]));
+  return html`<ul class="strip-margin">${[...distinct.values()]}</ul>`;
 }
 
 /** Of many faults, the strips mark only those with the most impact. */
