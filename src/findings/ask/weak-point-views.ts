@@ -7,6 +7,7 @@ import {
   type TestedChange,
   type WeakPoint,
 } from "../../result/ask/failures.ts";
+import { pathOf } from "../../result/override-path.ts";
 import { costText } from "../../result/schema/bill.ts";
 import type { SearchEnd } from "../../result/schema/trials.ts";
 import { mergedAssumptions } from "../../result/schema/verdict-assumption.ts";
@@ -21,6 +22,8 @@ import { type WeakPointMetric, weakPointMetrics } from "./weak-point-metrics.ts"
 export interface WeakPointView {
   readonly tag: string;
   readonly failures: readonly string[];
+  /** The runs of these failures, without the change and with it. */
+  readonly rows: Readonly<Record<"before" | "after", readonly FailureRow[]>>;
   /** "db: primary down/hangs; Data centre down (a and b)" */
   readonly title: string;
   /** The outcome unless a missed budget says more, and the components that a run saw down or saturated. It may be empty. */
@@ -59,6 +62,7 @@ export const weakPointViews = (survey: FailureSurvey): WeakPointView[] =>
     return {
       tag: tagAt(index),
       failures,
+      rows: { before: rows, after: change?.rows ?? [] },
       title: titleOf(failures, survey),
       finding: findingOf(rows),
       metrics: weakPointMetrics(rows, change?.rows ?? []),
@@ -142,6 +146,7 @@ export function togetherView(survey: FailureSurvey): TogetherView | undefined {
   if (test === undefined)
     return { title, text: [`Not tested as a whole${ENDS[end]}.`, ...leftOutTexts(points)].join(" ") };
   const sentences = [
+    ...overlapTexts(test, combined),
     fixedText(test, combined),
     `In the file's own run, ${budgetStatesText(test)}.`,
     `Cost: ${priceText(test)}.`,
@@ -149,6 +154,14 @@ export function togetherView(survey: FailureSurvey): TogetherView | undefined {
     ...newWarnings(test, combined),
   ];
   return { title, text: sentences.join(" "), command: test.command };
+}
+
+/** Says which value applies if changes set one key to different values. */
+function overlapTexts({ set }: JointTest, points: readonly WeakPoint[]): string[] {
+  const singles = points.flatMap(({ change }) => change?.set ?? []);
+  const chosen = set.filter((one) => singles.some((other) => other !== one && pathOf(other) === pathOf(one)));
+  const keys = chosen.map((one) => `\`${one}\``);
+  return keys.length === 0 ? [] : [`Where they differ, the test used ${listText(keys, keys.length)}.`];
 }
 
 /** "4 of 5 failures fixed, but not database:db:slow." */

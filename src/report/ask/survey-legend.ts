@@ -13,5 +13,5 @@ export function legendMarkup({ legend, matrix }: SurveySummary): Markup {
     ({ term, meaning, detail }) =>
       html`<li><b>${term}</b> ${withNbsp(`${capitalised(meaning)}. ${detail ?? ""}`.trim())}`,
   );
-  return html`<ul class="terms">${terms}${shown.some(hasChart) && html`<li class="of-charts"><b>Chart</b> Errors over time.`}</ul>`;
+  return html`<ul class="terms">${terms}${shown.some(hasChart) && html`<li><b>Chart</b> Error rate over time, from 0 to 100&nbsp;%.`}</ul>`;
 }

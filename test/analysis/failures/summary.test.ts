@@ -30,9 +30,10 @@ const cellsOf = (changes: Partial<FailureSurvey>) =>
     ...cells.map((cell) => cell?.text),
   ]);
 const outputsOf = (survey: FailureSurvey) =>
-  [surveyLines(survey, false).join(" "), surveyMarkup(survey).text.split("<details")[0] ?? ""].map((text) =>
-    text.replace(/\s+/g, " "),
-  );
+  [
+    surveyLines(survey, false).join(" "),
+    surveyMarkup(survey).text.replace(/<details.*?<\/details>/gs, ""),
+  ].map((text) => text.replace(/\s+/g, " "));
 
 test("the matrix merges components of one kind into their worst, and keeps regions and services apart", () => {
   const others = [
@@ -73,7 +74,7 @@ test("a row of the matrix shows its worst failure, even if another row has that 
   expect(tagsIn(ofSets, summary)).toEqual(["A"]);
 });
 
-test("the list of all failures has as many rows as the headline counts, and every link finds its row", () => {
+test("the list of all failures has as many rows as the headline counts, and every link finds its target", () => {
   const rows = [
     weak("shard/api/down", 0.2),
     { ...weak("cell/set-00/down", 0.2), sameAs: "shard/api/down" },
@@ -82,7 +83,7 @@ test("the list of all failures has as many rows as the headline counts, and ever
   const { text } = surveyMarkup({ ...healthy, rows });
   const listed = [...text.matchAll(/<p id="(.*?)"/g)].map(([, id]) => id);
   expect(listed).toEqual(["shard/api/down", "cell/set-01/down"]);
-  expect([...text.matchAll(/href="#(.*?)"/g)].filter(([, id]) => !listed.includes(id))).toEqual([]);
+  expect([...text.matchAll(/href="#(.*?)"/g)].filter(([, id]) => !text.includes(` id="${id}"`))).toEqual([]);
   expect(text).toContain("<code>cell/set-00/down</code>");
 });
 
@@ -430,4 +431,35 @@ test("a service that hangs with idle cores is not saturated, although it refuses
   ]);
   const { observed = [] } = (await surveyed(["service/stock/hangs"], trials)).rows[0] ?? {};
   expect(observed.filter(({ name }) => name.includes("stock"))).toEqual([{ state: "down", name: "stock" }]);
+});
+
+test.each([
+  ["8", true],
+  ["2", false],
+])("the combined change names its value of a key only if the changes differ: 2 and %s", (cores, isNamed) => {
+  const changeTo = (count: string) => ({ ...changeWith(), set: [`databases.db.cores=${count}`] });
+  const budgets = { missed: [], undecided: [], missedBefore: [] };
+  const together = { ...changeTo(cores), unrepaired: [], budgets, command: "" };
+  const rows = [weak("server/web/down"), weak("campus/a/down")];
+  const weakPoints = rows.map(({ id }, i) => ({ failures: [id], change: changeTo(i === 0 ? "2" : cores) }));
+  const summary = surveySummary({ ...healthy, rows, fixes: { weakPoints, together, end: "complete" } });
+  expect(summary.together?.text.includes(`databases.db.cores=${cores}`)).toBe(isNamed);
+});
+
+test("a weak point has the command of the run whose errors it shows after its change", () => {
+  const before = weak("server/web/down");
+  const after = row(before.id, { lostRequests: 9, peakRun: { atMs: 56_000, command: "run at the peak" } });
+  const weakPoints = [{ failures: [before.id], change: changeWith(after) }];
+  const { text } = surveyMarkup({ ...healthy, rows: [before], fixes: { weakPoints, end: "complete" } });
+  expect(/<article.*?<\/article>/s.exec(text)?.[0]).toContain("run at the peak");
+});
+
+test.each([
+  [{ lost: [0.2, 0], overdue: [0, 9] }, "lost"],
+  [{ lost: [0.001, 0], overdue: [0, 9] }, "overdue"],
+  [{ lost: [0.001, 0], overdue: [0, 0] }, "lost"],
+  [{ lost: [0, 0], overdue: [0, 0] }, undefined],
+])("the chart of a weak point shows its errors, or else its overdue messages: %j", (strip, series) => {
+  const { text } = surveyMarkup({ ...healthy, rows: [{ ...weak("server/web/down"), strip }] });
+  expect(/class="failure-chart (\w+)/.exec(text)?.[1]).toBe(series);
 });
