@@ -40,6 +40,10 @@ export function settingText(path: string, written: string): string {
     const bound = key === "min" ? "at least" : "at most";
     return `with ${bound} ${written} ${written === "1" ? "server" : "servers"} of ${owner}`;
   }
+  if (family === "budgets" && keys.length === 3 && ["min", "max"].includes(key)) {
+    const bound = key === "min" ? "a minimum" : "a maximum";
+    return `${written === ABSENT ? `without ${bound}` : `with ${bound} of ${clipped(written)}`} in “${owner}”`;
+  }
   if (path === "traffic.load" && written === ABSENT) return "with the traffic as written";
   if (path === "traffic.load" && isNumber(written)) return `with ${written} times the traffic`;
   if (keys.length === 3 && key === "admit") return `with ${written} of ${owner} requests admitted`;

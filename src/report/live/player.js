@@ -44,16 +44,19 @@ function moveTo(ms) {
   showMap(now);
 }
 
+const scrollToMap = () => byId("map").scrollIntoView({ block: "nearest" });
+
 function setPlaying(value) {
   playing = value;
   play.textContent = value ? "Pause" : "Play";
   if (!value) return;
+  scrollToMap();
   // The map begins at the worst moment. People want to see what led to it.
   if (!moved || now >= axisToMs - 1) now = axisFromMs;
   let last = performance.now();
   const tick = (time) => {
     // "What if" may have replaced the page.
-    if (!playing || !strips.isConnected) return;
+    if (!playing || !strips.isConnected) return setPlaying(false);
     moveTo(now + ((time - last) * (axisToMs - axisFromMs)) / runMs);
     last = time;
     if (now >= axisToMs - 1) setPlaying(false);
@@ -75,15 +78,21 @@ play.addEventListener("click", () => setPlaying(!playing));
 /** "#at=22:31:10" in the address sets the map to that moment, so that a reader can share it. */
 const links = [...document.querySelectorAll("[data-at]")];
 const follow = (link) => link && moveTo(Number(link.dataset.at));
+const addressParts = () => location.hash.slice(1).split("&");
+const followTime = () =>
+  follow(links.find((link) => addressParts().includes(link.getAttribute("href").slice(1))));
 for (const link of links)
   link.addEventListener("click", (event) => {
     event.preventDefault();
-    history.replaceState(null, "", link.getAttribute("href"));
+    // The changes of "What if" stay in the address.
+    const changes = addressParts().filter((part) => part.includes("=") && !part.startsWith("at="));
+    history.replaceState(null, "", `#${[...changes, link.getAttribute("href").slice(1)].join("&")}`);
     follow(link);
-    byId("map").scrollIntoView({ block: "nearest" });
+    scrollToMap();
   });
 document.body.classList.add("live");
 byId("player").hidden = false;
 slider.hidden = false;
 new ResizeObserver(hideCoveredTicks).observe(strips);
-follow(links.find((link) => link.getAttribute("href") === location.hash));
+addEventListener("hashchange", () => strips.isConnected && followTime());
+followTime();

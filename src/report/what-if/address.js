@@ -3,16 +3,26 @@
 /** "#access.servers=560&faults.0.for=30s" */
 export const hashOf = (sets) => `#${sets.map(encodeURIComponent).join("&").replaceAll("%3D", "=")}`;
 
-/** The overrides in an address; none if it links to a section or a time. Wrong names are kept, so that the reader sees the error. */
+/** The overrides in an address; none if it links to a section or only to a time. Wrong names are kept, so that the reader sees the error. */
 export function setsIn(hash) {
-  if (hash.startsWith("#at=")) return [];
-  const parts = hash.slice(1).split("&");
+  const parts = hash
+    .slice(1)
+    .split("&")
+    .filter((part) => !part.startsWith("at="));
   try {
     const sets = parts.map(decodeURIComponent);
     return sets.every((set) => /^[^=]+=/.test(set)) ? sets : [];
   } catch {
     return [];
   }
+}
+
+export const isInAddress = (sets) => hashOf(setsIn(location.hash)) === hashOf(sets);
+
+/** Makes overrides the page's address, as a step that Back undoes. */
+export function putInAddress(sets) {
+  if (isInAddress(sets)) return;
+  history.pushState(null, "", sets.length === 0 ? location.pathname + location.search : hashOf(sets));
 }
 
 /** Quotes a word for a POSIX shell. */

@@ -1,6 +1,8 @@
 // Variants of the run: which is simulated next, the table that compares them, and the page that compares two of them.
-import { commandOf, hashOf } from "./address.js";
+import { commandOf, hashOf, putInAddress } from "./address.js";
 import { ask, data } from "./engine.js";
+import { showComparison, showOriginal } from "./shown-page.js";
+import { positionOf, positionText } from "./sliders.js";
 
 const byId = (id) => document.getElementById(id);
 const holder = byId("what-if-answers");
@@ -9,37 +11,24 @@ const { seeds, window: asked } = data;
 /** The report's own run. Its figures come from the report until this browser has simulated the run, too. */
 const asItWas = { sets: [], runs: [], wanted: 1, column: asked.why === "" ? data.column : undefined };
 const questions = [];
-let shown;
+/** The variant that the address names. */
+let shown = asItWas;
 let running;
 /** Events that this browser simulates in a millisecond, once it has simulated some. */
 let speed = 500;
 
-export const shownSets = () => shown?.sets ?? [];
+export const shownSets = () => shown.sets;
 
 export const say = (text) => {
   byId("what-if-said").textContent = text;
 };
 
-/** Seconds since midnight as a time of day. */
-export const momentText = (seconds) =>
-  new Date(1000 * seconds).toISOString().slice("1970-01-01T".length, -".000Z".length);
-
-const knobOf = new Map(
-  [...byId("what-if").querySelectorAll("[data-paths]")].flatMap((knob) =>
-    knob.dataset.paths.split(" ").map((path) => [`${path}=`, knob]),
-  ),
-);
-
 /** "Access servers 560, sets.health.maskedMax = 20%" */
 function nameOf({ sets }) {
   const named = sets.map((set) => {
-    const path = set.slice(0, set.indexOf("=") + 1);
-    const text = set.slice(path.length);
-    const knob = knobOf.get(path);
-    if (knob === undefined) return `${path.replace("=", " =")} ${text}`;
-    const { clock } = knob.dataset;
-    const isMoment = clock !== undefined && /^[\d.]+s$/.test(text);
-    return `${knob.labels[0].textContent} ${isMoment ? momentText(Number(clock) + Number.parseFloat(text)) : text}`;
+    const { knob, number } = positionOf(set) ?? {};
+    if (knob === undefined) return set.replace("=", " = ");
+    return `${knob.labels[0].textContent} ${positionText(knob, number, "")}`;
   });
   return named.length === 0 ? "Unchanged" : [...new Set(named)].join(", ");
 }
@@ -95,7 +84,7 @@ async function work() {
   }
   running = undefined;
   draw();
-  if (variant === shown || variant === asItWas) await show(shown);
+  if (shown !== asItWas && (variant === shown || variant === asItWas)) await show(shown);
   await work();
 }
 
@@ -116,41 +105,37 @@ function isSame(a, b) {
   return keys.length === Object.keys(b).length && keys.every((key) => isSame(a[key], b[key]));
 }
 
-/** Shows a variant in the whole page, compared with the unchanged run as soon as both have been simulated. */
+/** Shows a variant in the whole page, compared with the unchanged run. Until both have been simulated, the page is the original report. */
 async function show(variant) {
   shown = variant;
-  if (variant === undefined) return;
-  const pairs = Math.min(variant.runs.length, asItWas.runs.length);
   draw();
-  if (pairs === 0) return;
-  const before = variant === asItWas ? [] : asItWas.runs.slice(0, pairs);
-  const question = { ask: "draw", sets: variant.sets, before, after: variant.runs.slice(0, pairs) };
-  const drawn = await ask(question).catch(({ message }) => say(`The page could not be drawn: ${message}`));
-  if (drawn === undefined || shown !== variant) return;
-  replacePage(new DOMParser().parseFromString(drawn.page, "text/html"));
+  const pairs = variant === asItWas ? 0 : Math.min(variant.runs.length, asItWas.runs.length);
+  if (pairs === 0) return showOriginal();
+  const [before, after] = [asItWas, variant].map(({ runs }) => runs.slice(0, pairs));
+  const { page, message } = await ask({ ask: "draw", sets: variant.sets, before, after }).catch(
+    (error) => error,
+  );
+  if (shown !== variant) return;
+  if (page === undefined) {
+    showOriginal();
+    return say(`The page could not be drawn: ${message}`);
+  }
+  showComparison(page);
   say(
-    variant === asItWas
-      ? "The page shows the unchanged run."
-      : `${nameOf(variant)}: ${variant.column.headline}. Above, the page shows both runs: A is the unchanged run, B the changed one.`,
+    `${nameOf(variant)}: ${variant.column.headline}. Above, the page shows both runs: A is the unchanged run, B the changed one.`,
   );
 }
 
-/** Replaces the report around the panel. The panel keeps its place and its input. */
-function replacePage(page) {
-  const panel = byId("what-if");
-  const topOf = () => panel.getBoundingClientRect().top;
-  const wasAt = topOf();
-  const isOpen = byId("engineers").open;
-  for (const place of ["first", "engineers"]) byId(place).replaceWith(page.getElementById(place));
-  byId("engineers").open = isOpen;
-  // Keeps the panel where it is on the screen, although the page above has changed.
-  if (scrollY > 0) scrollBy(0, topOf() - wasAt);
-  // The live view starts anew: the same script, which the page's policy knows, with other data.
-  const live = byId("live-data");
-  live.textContent = page.getElementById("live-data").textContent;
-  const script = document.createElement("script");
-  script.textContent = live.nextElementSibling.textContent;
-  live.nextElementSibling.replaceWith(script);
+/** Shows the original report. The address stays as it is. */
+export function showUnchanged() {
+  show(asItWas);
+  say(questions.length === 0 ? "" : "The page shows the unchanged run.");
+}
+
+function choose(variant) {
+  putInAddress(variant.sets);
+  if (variant === asItWas) showUnchanged();
+  else show(variant);
 }
 
 /** Asks a question that has been checked. */
@@ -158,20 +143,16 @@ export function answer(sets, yaml) {
   const known = questions.find((question) => hashOf(question.sets) === hashOf(sets));
   const question = known ?? { sets, yaml, runs: [], wanted: 1 };
   if (known === undefined) questions.push(question);
-  history.replaceState(null, "", hashOf(sets));
-  say(`Simulating ${nameOf(question)}.`);
-  show(question);
+  if (!question.failed) say(`Simulating ${nameOf(question)}.`);
+  choose(question);
   work();
 }
 
 function drop(question) {
   questions.splice(questions.indexOf(question), 1);
   question.control?.abort();
+  if (shown === question) choose(asItWas);
   say(`${nameOf(question)} was removed.`);
-  if (shown === question) {
-    history.replaceState(null, "", location.pathname);
-    show(asItWas);
-  }
   // Without questions, the unchanged run need not be simulated.
   if (questions.length === 0) asItWas.control?.abort();
   draw();
@@ -213,10 +194,10 @@ function commandTo({ runs: [ran], sets }) {
 }
 
 /** Copies a text if the browser allows it, and always shows the text until the reader closes it. */
-async function copy(text) {
+async function copy(text, kind) {
   byId("what-if-copied")?.remove();
   const copied = element("div", [], { id: "what-if-copied" });
-  const shownText = element("pre", text, { tabindex: "0" });
+  const shownText = element("pre", text, { tabindex: "0", class: kind });
   const close = element("button", "Close", { type: "button", "aria-label": "Close the copied text" });
   close.addEventListener("click", () => {
     copied.remove();
@@ -247,9 +228,9 @@ function head(variant) {
   }
   const buttons = element("div", []);
   parts.push(buttons);
-  if (variant.runs.length > 0)
+  if (variant === asItWas || variant.runs.length > 0)
     buttons.append(
-      button("Show", variant, () => show(variant), { "aria-pressed": String(variant === shown) }),
+      button("Show", variant, () => choose(variant), { "aria-pressed": String(variant === shown) }),
     );
   if (variant === asItWas) return element("th", parts, { scope: "col" });
   if (variant.runs.length > 0 && variant.wanted < seeds.length)
@@ -261,8 +242,8 @@ function head(variant) {
       }),
     );
   buttons.append(
-    button("Copy command", variant, () => copy(commandTo(variant))),
-    button("Copy YAML", variant, () => copy(variant.yaml)),
+    button("Copy command", variant, () => copy(commandTo(variant), "command")),
+    button("Copy YAML", variant, () => copy(variant.yaml, "file")),
     button(variant.runs.length === 0 ? "Cancel" : "Remove", variant, () => drop(variant)),
   );
   return element("th", parts, { scope: "col" });

@@ -65,13 +65,13 @@ export function switchKnobs({ result, clock }: View, fromMs: number, toMs: numbe
   }));
 }
 
-/** A range from 0 to 2.5 times the value, in steps that are coarse enough for a finger and include the value. */
-function sliderRange(value: number, digitsMax = 6): Pick<Knob, "max" | "step"> {
+/** A range from one step to 2.5 times the value, in steps that are coarse enough for a finger and include the value. */
+function sliderRange(value: number, digitsMax = 6): Pick<Knob, "min" | "max" | "step"> {
   let digits = Math.min(digitsMax, 1 - Math.floor(Math.log10(value)));
   while (digits < digitsMax && Number(value.toFixed(Math.max(0, digits))) !== value) digits++;
   while (digits < 0 && value % 10 ** -digits !== 0) digits++;
   const step = Number(`1e${-digits}`);
-  return { max: step * Math.round((2.5 * value) / step), step };
+  return { min: step, max: step * Math.round((2.5 * value) / step), step };
 }
 
 /** Servers, sets and the like are whole numbers. */
@@ -86,8 +86,7 @@ function parameter(result: Result, path: string, name: string): Knob | undefined
   const value = Number(digits);
   if (digits === undefined || !(value > 0)) return undefined;
   if (unit === "") return counted(path, name, value);
-  const { max, step } = sliderRange(value);
-  return { path, name, value, unit, step, max: unit === "%" ? 100 : max };
+  return { path, name, value, unit, ...sliderRange(value), ...(unit === "%" && { min: 0, max: 100 }) };
 }
 
 /** Sliders for the sizes of the parts that were full, the part with the least headroom first. */
@@ -171,6 +170,8 @@ function faults(result: Result): Knob[] {
         value,
         unit: "s",
         ...sliderRange(value),
+        // At 0, the page turns the fault off.
+        min: 0,
       },
     ];
   });
@@ -203,8 +204,12 @@ function protection(result: Result): Knob | undefined {
   const own = (path: string, name: string) =>
     isDefault(result, path) ? undefined : parameter(result, path, name);
   const taken = result.ladder?.find(({ taken, where }) => taken > 0 && where !== "access");
-  if (taken !== undefined)
-    return own(`ladder.rungs.${taken.rung}.on`, `Utilisation that turns off “${taken.rung}”`);
+  if (taken !== undefined) {
+    const knob = own(`ladder.rungs.${taken.rung}.on`, `Utilisation that turns off “${taken.rung}”`);
+    // A rule must turn its feature off above the level at which it turns the feature on again.
+    const lower = parameter(result, `ladder.rungs.${taken.rung}.off`, "")?.value ?? 0;
+    return knob && { ...knob, min: knob.step * (Math.floor(lower / knob.step) + 1) };
+  }
   const isMasked = result.timeline.some(({ kind }) => kind === "mask");
   return isMasked ? own("sets.health.maskedMax", "Share of sets that may be masked") : undefined;
 }

@@ -1,30 +1,20 @@
 // The form of a question: sliders, a field for any other parameter, and the page's address.
-import { setsIn } from "./address.js";
-import { aboutText, answer, momentText, say } from "./answers.js";
+import { isInAddress, setsIn } from "./address.js";
+import { aboutText, answer, say, shownSets, showUnchanged } from "./answers.js";
 import { ask, data } from "./engine.js";
+import { knobs, positionOf, positionText, setsOf } from "./sliders.js";
 
 const panel = document.getElementById("what-if");
 const form = panel.querySelector("form");
 const wrong = document.getElementById("what-if-wrong");
 const meaning = document.getElementById("what-if-meaning");
-const knobs = [...form.querySelectorAll("[data-paths]")];
 const { path, value } = form.elements;
 
-/** A number with its unit, or a time of day. At the end of its range a switch is never used. */
-function valueText({ value, max, dataset: { unit, clock } }) {
-  if (clock === undefined) return `${Number(value)} ${unit}`;
-  if (value === max) return "never";
-  return momentText(Number(clock) + Number(value));
-}
-
 const showValue = (knob) => {
-  const text = valueText(knob);
+  const text = positionText(knob);
   knob.previousElementSibling.textContent = text;
   knob.setAttribute("aria-valuetext", text);
 };
-
-const pathsOf = ({ dataset }) => dataset.paths.split(" ");
-const setsOf = (knob) => pathsOf(knob).map((path) => `${path}=${Number(knob.value)}${knob.dataset.unit}`);
 
 /** Accepts a parameter in the form that "Copy command" writes: "--set access.servers=560". */
 function splitNamed() {
@@ -36,12 +26,16 @@ function splitNamed() {
 function setsOfForm() {
   splitNamed();
   const moved = knobs.filter((knob) => knob.value !== knob.defaultValue);
-  const sets = moved.flatMap(setsOf);
+  const sets = moved.flatMap((knob) => setsOf(knob));
   return path.value.trim() === "" ? sets : [...sets, `${path.value.trim()}=${value.value.trim()}`];
 }
 
-/** Validates the overrides, then simulates them. */
-async function check(sets) {
+/**
+ * Validates the overrides, then simulates them.
+ *
+ * @param isWanted whether the reader still wants them after the validation
+ */
+async function check(sets, isWanted = () => true) {
   wrong.textContent = "";
   if (sets.length === 0) {
     wrong.textContent = "Nothing has changed yet: move a slider, or name a parameter.";
@@ -50,8 +44,9 @@ async function check(sets) {
   say("Checking the changes.");
   try {
     const { problems, yaml } = await ask({ ask: "check", sets, window: data.window, seed: data.seeds[0] });
-    wrong.textContent = problems.join("\n");
     say("");
+    if (!isWanted()) return;
+    wrong.textContent = problems.join("\n");
     if (problems.length === 0) answer(sets, yaml);
   } catch (error) {
     say("");
@@ -100,28 +95,31 @@ function fill(sets) {
   path.value = value.value = "";
   for (const knob of knobs) knob.value = knob.defaultValue;
   for (const set of sets) {
-    const at = set.indexOf("=");
-    const [name, text] = [set.slice(0, at), set.slice(at + 1)];
-    const knob = knobs.find((of) => pathsOf(of).includes(name) && text.endsWith(of.dataset.unit));
+    const { knob, number } = positionOf(set) ?? {};
     if (knob !== undefined) {
-      knob.value = Number.parseFloat(text);
+      knob.value = number;
       if (setsOf(knob).every((one) => sets.includes(one))) continue;
       knob.value = knob.defaultValue;
     }
-    [path.value, value.value] = [name, text];
+    const at = set.indexOf("=");
+    [path.value, value.value] = [set.slice(0, at), set.slice(at + 1)];
     form.querySelector("details").open = true;
   }
   knobs.forEach(showValue);
 }
 
-function opened() {
+/** Shows what a reload would show: the original report, and then the changes in the address. */
+function followAddress() {
+  wrong.textContent = "";
+  if (isInAddress(shownSets())) return;
   const sets = setsIn(location.hash);
-  if (sets.length === 0) return;
+  showUnchanged();
   fill(sets);
-  check(sets);
+  if (sets.length > 0) check(sets, () => isInAddress(sets));
 }
-addEventListener("hashchange", () => {
-  opened();
-  if (setsIn(location.hash).length > 0) panel.scrollIntoView();
+// Unlike `hashchange`, this event comes before the browser restores the position of an earlier page.
+addEventListener("popstate", () => {
+  followAddress();
+  if (!isInAddress([])) panel.scrollIntoView();
 });
-opened();
+followAddress();

@@ -31,8 +31,6 @@ export function whatIf(view: View, { script, packed, version, hashes }: WhatIfAs
       resolved:
         result.engine.version === version ? result.scenario.resolved : withStoredOrder(result.scenario),
       version,
-      // Reruns cover the whole run. They say nothing about a part of it.
-      ...(result.reruns === undefined || window.why !== "" ? {} : { reruns: result.reruns }),
     },
     window,
     writtenBy: result.engine.version,

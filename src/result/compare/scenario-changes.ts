@@ -1,5 +1,8 @@
+import { budgetFigure } from "../figures/budget-figures.ts";
 import { orderChanges } from "../key-order.ts";
+import { isJsonRecord } from "../resolved.ts";
 import { withWrittenServices } from "../service-key.ts";
+import { writtenLimitText } from "../text/figure-text.ts";
 
 /** A value of the scenario that differs between two sides, as text. */
 export interface ScenarioChange {
@@ -95,6 +98,20 @@ export function scenarioChanges(before: ResolvedScenario, after: ResolvedScenari
     .concat(orderChanges(before.resolved, after.resolved));
 }
 
-function valuesByPath({ assumptions }: ResolvedScenario): Map<string, string> {
-  return new Map(assumptions.map(({ path, value }) => [path, value]));
+function valuesByPath({ resolved, assumptions }: ResolvedScenario): Map<string, string> {
+  return new Map([...limitsIn(resolved), ...assumptions.map(({ path, value }) => [path, value] as const)]);
+}
+
+/** The limits and quantiles of budgets with their units. The assumptions of a result leave budgets out. */
+function limitsIn(resolved: unknown): [path: string, text: string][] {
+  const budgets = isJsonRecord(resolved) && Array.isArray(resolved.budgets) ? resolved.budgets : [];
+  return budgets.filter(isJsonRecord).flatMap((budget) => {
+    const unit = budgetFigure(budget.figure)?.unit;
+    return Object.entries({ min: unit, max: unit, quantile: "share" as const }).flatMap(([key, ofKey]) => {
+      const value = budget[key];
+      return typeof value === "number" && ofKey !== undefined
+        ? [[`budgets.${budget.id}.${key}`, writtenLimitText(value, ofKey)] as [string, string]]
+        : [];
+    });
+  });
 }

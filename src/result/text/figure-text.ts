@@ -22,6 +22,9 @@ const TEXTS: Readonly<Record<FigureUnit, (value: number, digits?: number) => str
 /** Enough digits for any written limit, too few to show the error of a binary fraction. */
 const DIGITS_MAX = 10;
 
+/** A limit with its unit and all its digits. */
+export const writtenLimitText = (limit: number, unit: FigureUnit): string => TEXTS[unit](limit, DIGITS_MAX);
+
 /** A figure with its unit and three digits. It gets more if it would otherwise look equal to one of `others`, such as its limit. */
 export const figureText = (value: number, unit: FigureUnit, ...others: readonly (number | null)[]): string =>
   distinctText(3, value, unit, others);
@@ -92,8 +95,8 @@ export function limitText(
   unit: FigureUnit,
   [atLeast, atMost] = ["at least", "at most"],
 ): string {
-  const least = min === null ? [] : [`${atLeast} ${TEXTS[unit](min, DIGITS_MAX)}`];
-  const most = max === null ? [] : [`${atMost} ${TEXTS[unit](max, DIGITS_MAX)}`];
+  const least = min === null ? [] : [`${atLeast} ${writtenLimitText(min, unit)}`];
+  const most = max === null ? [] : [`${atMost} ${writtenLimitText(max, unit)}`];
   return [...least, ...most].join(" and ");
 }
 

@@ -29,7 +29,7 @@ type Answer =
   | { page: string };
 
 export async function answer(asked: WorkerRequest, onShare: (share: number) => void): Promise<Answer> {
-  const { resolved, version, reruns } = asked.base;
+  const { resolved, version } = asked.base;
   switch (asked.ask) {
     case "check": {
       const changed = changedScenario(resolved, asked.sets);
@@ -53,8 +53,7 @@ export async function answer(asked: WorkerRequest, onShare: (share: number) => v
         onProgress: (progress: { share: number }) => onShare(progress.share),
       };
       const { result, budgets } = await simulate(scenario, { ...window, seed, ...progress }, { version });
-      const known = sets.length === 0 && reruns !== undefined ? { reruns } : {};
-      return ranOf({ ...result, ...known, command }, budgets);
+      return ranOf({ ...result, command }, budgets);
     }
     case "draw":
       // The page that shows the report has its style already.
@@ -99,12 +98,11 @@ function ranOf(result: Result, budgets: Figure[]): SimulatedRun {
   };
 }
 
-/** A report that compares two runs, like `hongbao compare --html`, or the report of a single run. */
+/** A report that compares two runs, like `hongbao compare --html`. */
 function pageOf({ before, after, sets }: Extract<WorkerRequest, { ask: "draw" }>, version: string): string {
   const [first, changed] = [before[0], after[0]].map((ran) => ran && (JSON.parse(ran.result) as Result));
-  if (changed === undefined) throw new Error("there is nothing to draw");
+  if (first === undefined || changed === undefined) throw new Error("there is nothing to draw");
   const assets = { style: "", script: "" };
-  if (first === undefined) return drawReport(changed, {}, assets);
   const sides = [sideOf(before, first, []), sideOf(after, changed, sets)] as const;
   const pairs = { a: sides[0].replications, b: sides[1].replications, paired: true };
   const several = after.length > 1 ? { comparison: compareSides(...sides, pairs, [], version) } : {};

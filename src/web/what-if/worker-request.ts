@@ -1,14 +1,11 @@
 import type { Column } from "../../report/what-if/column.ts";
 import type { Replication } from "../../result/figures/figure.ts";
-import type { Result } from "../../result/result.ts";
 
 /** The scenario of a report, and the version of the simulator that the report contains. */
 interface BaseRun {
   /** The scenario with all its defaults, as the result repeats it. */
   readonly resolved: Readonly<Record<string, unknown>>;
   readonly version: string;
-  /** Runs with changes that the report shows. The page needs them again to show the unchanged run. */
-  readonly reruns?: NonNullable<Result["reruns"]>;
 }
 
 /** Scale and measured time of the runs. */

@@ -1,14 +1,19 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "vitest";
+import { calledBy } from "../../../src/findings/compare/setting-text.ts";
 import { changeAnswer } from "../../../src/report/sections/changes.ts";
 import { viewOf } from "../../../src/report/view.ts";
 import { columnOf } from "../../../src/report/what-if/column.ts";
 import { knobsOf } from "../../../src/report/what-if/knobs.ts";
+import { scenarioChanges } from "../../../src/result/compare/scenario-changes.ts";
 import { encodeResult } from "../../../src/result/encode.ts";
 import { run } from "../../../src/run/run.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { answer } from "../../../src/web/what-if/answer.ts";
 import { changedScenario, namesOf, parameterAt } from "../../../src/web/what-if/question.ts";
 import type { WorkerRequest } from "../../../src/web/what-if/worker-request.ts";
+import { ROOT } from "../../house/sources.ts";
 import { resultOf } from "../../system/cases/small-result.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 import { TINY_NIGHT, tinyNight } from "./tiny-night.ts";
@@ -153,4 +158,27 @@ budgets: [{id: up, figure: availability, min: 70%}]`);
     "good",
     "warn",
   ]);
+});
+
+test("the lowest position of each slider is a valid value", async () => {
+  const festival = scenarioOf(readFileSync(join(ROOT, "scenarios/start/festival.yaml"), "utf8"), [
+    "faults=[]",
+  ]);
+  const knobs = knobsOf(viewOf(await run(festival)));
+  expect(knobs.map(({ path }) => path)).toContain("ladder.rungs.history.on");
+  const problems = knobs.flatMap(({ path, min = 0, unit }) => {
+    const changed = changedScenario(JSON.parse(JSON.stringify(festival)), [`${path}=${min}${unit}`]);
+    return "problems" in changed ? changed.problems : [];
+  });
+  expect(problems).toEqual([]);
+});
+
+test.each([
+  ["budgets.answered.min=80%", "80 %"],
+  ["budgets.answered.min=99.95%", "99.95 %"],
+])("a changed limit has its unit and its budget: %s", (set, limit) => {
+  const sideOf = (...sets: string[]) => ({ resolved: tinyNight(...sets), assumptions: [] });
+  expect(calledBy(scenarioChanges(sideOf(), sideOf(set)), "after")).toBe(
+    `with a minimum of ${limit} in “answered”`,
+  );
 });
