@@ -22,6 +22,7 @@ const WITH_PROGRAMS = [
   "web/editor/sharing",
   "report/browser",
   "report/labels",
+  "report/written-pages",
   "web/what-if/browser",
 ];
 

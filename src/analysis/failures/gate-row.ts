@@ -1,4 +1,6 @@
+import { max } from "d3-array";
 import { type FailureRow, type FailureSurvey, NOTABLE_LOSS } from "../../result/ask/failures.ts";
+import { durationText } from "../../result/number-text.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
 import { MISSED_ANYWAY, secondsRangeText } from "../../result/text/failure-text.ts";
 import { listText } from "../../result/text/listed.ts";
@@ -41,9 +43,16 @@ export function gateNotes(rows: readonly GateRow[], surveys: readonly FailureSur
   const toSurvive = rows.flatMap(({ entry, seen }) => (entry.rule === "survive" ? seen : []));
   const survived = toSurvive.filter(isSurvived);
   const lengthsMs = rows.flatMap(({ seen }) => seen.map(({ forMs }) => forMs));
+  const longestUnrepairedMs = max(
+    rows.flatMap(({ survivals }) => survivals.filter(({ isMissing }) => !isMissing)),
+    ({ experiment }) => experiment.timing.forMs,
+  );
   const hasSingleRuns = rows.some(({ isLikeEarlier, runs }) => isLikeEarlier && runs.length === 1);
   return [
     `Each failure was simulated alone${lengthsMs.length === 0 ? "" : ` for ${secondsRangeText(lengthsMs)}`}, from about ${timeOfDay(first.start, first.atMs)}, in ${SHIFTS_MS.length} runs with different seeds. It passes only if all runs pass.${hasSingleRuns ? " One run is enough if an equivalent component was tested before." : ""}`,
+    longestUnrepairedMs === undefined
+      ? undefined
+      : `In further runs, the component was not repaired, and its failure lasted up to ${durationText(longestUnrepairedMs)}.`,
     labelled(
       "Shown at another time, where the impact is larger",
       first.rows.flatMap(({ id, atMs }) =>

@@ -34,9 +34,7 @@ export const sentenceMarkup = (text: string): Markup =>
 
 const noteMarkup = (text: string): Markup => html`<p class="note"><bdi>${withCode(withNbsp(text))}</bdi></p>`;
 
-/** A command on one line, which scrolls if the page is too narrow. */
-export const commandMarkup = (command: string): Markup =>
-  html`<code class="command" tabindex="0">${command}</code>`;
+export const commandMarkup = (command: string): Markup => html`<code class="command">${command}</code>`;
 
 /** A verdict beside its subject, its sentences, and the command that reproduces it. */
 function verdictRow(
