@@ -17,6 +17,7 @@ import type { LinkPlan, ServiceGraph, ServicePlan } from "./graph.ts";
 import type { HealthChecks } from "./health-checks.ts";
 import {
   ConnectionPool,
+  ENDING_FAILED,
   ENDING_LOST,
   ENDING_NO_CONNECTION,
   ENDING_OK,
@@ -730,9 +731,17 @@ export class Calls {
     this.disconnect(task, link, caller);
   }
 
-  /** A full queue refuses the connection, whereas an overload control responds. */
+  /**
+   * How a try ends for the passive checks of its service. To nginx, a full queue refuses the connection, whereas an overload control responds.
+   * nginx also ends a call when its own client gives up, and does not hold that against the server.
+   */
   private endingForBalancer(task: TaskSlot, ending: CallEnding): CallEnding {
-    const isUnaccepted = (this.tasks.flags[task] & TASK_UNACCEPTED) !== 0;
+    const { tasks, graph, sim } = this;
+    if (graph.services[graph.serviceOf[tasks.kind[task]]].health?.isNginx !== true) return ending;
+    const caller = tasks.caller[task];
+    if (ending === ENDING_TIMED_OUT && caller >= 0 && tasks.isAbandoned(caller, sim.now))
+      return ENDING_FAILED;
+    const isUnaccepted = (tasks.flags[task] & TASK_UNACCEPTED) !== 0;
     return ending === ENDING_REFUSED && isUnaccepted ? ENDING_NO_CONNECTION : ending;
   }
 
