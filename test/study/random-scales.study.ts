@@ -11,12 +11,20 @@ import { join } from "node:path";
 import { range } from "d3-array";
 import { expect, test } from "vitest";
 import { type Check, type Comparison, check, compare } from "./random-scales/compare.ts";
-import { hasBias, isScaled, isWrong, reportOf, verdictReportOf } from "./random-scales/report.ts";
+import {
+  hasBias,
+  hasExactRun,
+  isHealthy,
+  isScaled,
+  isWrong,
+  reportOf,
+  verdictReportOf,
+} from "./random-scales/report.ts";
 import { buildIn, THIS_BUILD } from "./random-scales/runs.ts";
 import { systemOf } from "./random-scales/system.ts";
 
 const { HONGBAO_SYSTEMS = "2000-2099,12000-12099", HONGBAO_BUILD, HONGBAO_FILES } = process.env;
-const SHARE_MAX = { unscaled: 0.15, optimistic: 0.03, pessimistic: 0.1, wrong: 0.002 };
+const SHARE_MAX = { unscaled: 0.15, optimistic: 0.03, pessimistic: 0.1, wrong: 0.002, exactRuns: 0.5 };
 
 const systems = HONGBAO_SYSTEMS.split(",")
   .flatMap((span) => {
@@ -44,18 +52,20 @@ if (HONGBAO_FILES === undefined) {
     }
   }, 7_200_000);
 
-  // Another build may not know the repeat.
+  // Another build may not know the rules of doubt.
   test.skipIf(HONGBAO_BUILD)(
-    "with the repeat of close cases, no file passes wrongly, and hardly any moved limit has a wrong verdict",
+    "no wrong pass escapes the exact run, and most healthy systems need none",
     async () => {
       const checks: Check[] = [];
       for (const comparison of all.filter(isScaled)) checks.push(await check(comparison, THIS_BUILD));
       console.log(verdictReportOf(checks));
       const verdicts = checks.flatMap(({ verdicts }) => verdicts);
-      const wrong = verdicts.filter(({ outcome }) => isWrong(outcome));
+      const wrong = verdicts.filter(isWrong);
+      const healthy = checks.filter(isHealthy);
       expect(verdicts.length).toBeGreaterThan(0);
-      expect(wrong.length).toBeLessThanOrEqual(SHARE_MAX.wrong * verdicts.length);
-      expect(wrong.filter(({ isOwnLimit, outcome }) => isOwnLimit && outcome === "false pass")).toEqual([]);
+      expect.soft(wrong.length).toBeLessThanOrEqual(SHARE_MAX.wrong * verdicts.length);
+      expect.soft(wrong.filter(({ outcome }) => outcome === "false pass")).toEqual([]);
+      expect.soft(healthy.filter(hasExactRun).length).toBeLessThan(SHARE_MAX.exactRuns * healthy.length);
     },
     7_200_000,
   );

@@ -1,8 +1,7 @@
 /** Compares one system at 1/1 and at the coarsest scale that a build accepts. */
 import { range } from "d3-array";
-import { repeatedAt } from "../../../src/analysis/check/close-verdict.ts";
 import { type Difference, differenceOf, SEEDS_MIN } from "./difference.ts";
-import { type Build, Runner, type Values } from "./runs.ts";
+import { type Build, type Run, Runner, type Values } from "./runs.ts";
 import type { System } from "./system.ts";
 import { type RunsByScale, type Verdict, verdictsOf } from "./verdicts.ts";
 
@@ -15,6 +14,7 @@ export interface Comparison {
   readonly k: number;
   readonly differences: readonly Difference[];
   readonly runs: readonly Values[];
+  readonly isStrained: boolean;
 }
 
 /** A system's verdicts at its coarsest scale. */
@@ -32,23 +32,23 @@ const confirmedRuns = (runner: Runner): Promise<Values[]> =>
 export async function compare(system: System, build: Build): Promise<Comparison> {
   const runner = new Runner(build, system);
   const acceptedK = runner.coarsestScale();
-  const { k, runs } = await validRuns(runner, acceptedK);
+  const { k, runs, isStrained } = await validRuns(runner, acceptedK);
   const differences = k === 1 ? [] : await differencesOf(system, runner, runs);
-  return { system, acceptedK, cause: runner.limitingCause(), k, differences, runs };
+  return { system, acceptedK, cause: runner.limitingCause(), k, differences, runs, isStrained };
 }
 
 /** Judges a compared system as a check would, if it had chosen that scale. */
-export async function check({ system, k, runs: scaled }: Comparison, build: Build): Promise<Check> {
+export async function check(
+  { system, k, runs: scaled, isStrained }: Comparison,
+  build: Build,
+): Promise<Check> {
   const runner = new Runner(build, system);
-  let repeat: Values[] | undefined;
   const runs: RunsByScale = {
     scaled,
     real: async () => [await runner.realValues(1)],
     confirmed: () => confirmedRuns(runner),
-    repeated: async () => {
-      repeat ??= (await validRuns(runner, repeatedAt(k))).runs;
-      return repeat;
-    },
+    isStrained,
+    heavier: await runner.heavierValues(k),
   };
   const verdicts: Verdict[] = [];
   for (const budget of system.budgets)
@@ -57,17 +57,17 @@ export async function check({ system, k, runs: scaled }: Comparison, build: Buil
 }
 
 /** If a run shows that its scale is too coarse, all seeds are repeated at the scale that it names. */
-async function validRuns(runner: Runner, k: number): Promise<{ k: number; runs: Values[] }> {
-  if (k === 1) return { k, runs: [] };
+async function validRuns(runner: Runner, k: number): Promise<Pick<Comparison, "k" | "runs" | "isStrained">> {
+  if (k === 1) return { k, runs: [], isStrained: false };
   // Runs at a fine scale take long, and vary little.
   const seeds = k < SEEDS ? SEEDS_MIN : SEEDS;
-  const runs: Values[] = [];
+  const runs: Run[] = [];
   for (let seed = 1; seed <= seeds; seed++) {
-    const { values, validK } = await runner.run(k, seed);
-    if (validK < k) return validRuns(runner, validK);
-    runs.push(values);
+    const run = await runner.run(k, seed);
+    if (run.validK < k) return validRuns(runner, run.validK);
+    runs.push(run);
   }
-  return { k, runs };
+  return { k, runs: runs.map(({ values }) => values), isStrained: runs.some((run) => run.isStrained) };
 }
 
 /** One run at 1/1 is enough to show agreement. A difference gets more runs, because 1/1 varies, too. */

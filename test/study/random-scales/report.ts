@@ -1,11 +1,10 @@
 /** The study's result as Markdown. */
 
 import { groupSort, median, sum } from "d3-array";
-import { repeatedAt } from "../../../src/analysis/check/close-verdict.ts";
 import type { Check, Comparison } from "./compare.ts";
 import { type Bias, type Difference, METRICS } from "./difference.ts";
 import type { Fault } from "./faults.ts";
-import type { Outcome, Verdict } from "./verdicts.ts";
+import { DOUBTS, type Verdict } from "./verdicts.ts";
 
 export const hasBias = ({ differences }: Comparison, wanted: Bias): boolean =>
   differences.some(({ bias }) => bias === wanted);
@@ -78,47 +77,60 @@ function unscaledTable(all: readonly Comparison[]): string {
   return table(["1/1 is needed for", "systems"], rows);
 }
 
-export const isWrong = (outcome: Outcome): boolean => outcome.startsWith("false");
+/** Whether a wrong verdict of the scaled runs escapes the exact run. */
+export const isWrong = ({ outcome, doubt }: Verdict): boolean =>
+  outcome.startsWith("false") && doubt === undefined;
+
+const ownLimitsOf = ({ verdicts }: Check): Verdict[] => verdicts.filter(({ isOwnLimit }) => isOwnLimit);
+
+/** A healthy system meets all its own limits at 1/1. */
+export const isHealthy = (check: Check): boolean =>
+  ownLimitsOf(check).every(({ real, limit }) => real <= limit);
+
+export const hasExactRun = (check: Check): boolean =>
+  ownLimitsOf(check).some(({ doubt }) => doubt !== undefined);
 
 export function verdictReportOf(checks: readonly Check[]): string {
   const all = checks.flatMap((check) => check.verdicts);
-  const rowOf = (name: string, verdicts: readonly Verdict[]) => [
-    name,
-    verdicts.length,
-    sum(verdicts, ({ isRepeated }) => Number(isRepeated)),
-    sum(verdicts, ({ firstOutcome }) => Number(isWrong(firstOutcome))),
-    ...["false pass", "false miss", "undecided"].map((wanted) =>
-      sum(verdicts, ({ outcome }) => Number(outcome === wanted)),
-    ),
-  ];
+  const healthy = checks.filter(isHealthy);
+  // Each row has the rules of the rows above it, too.
+  const rows = ["none", ...DOUBTS].map((rule, count) => {
+    const isDoubted = ({ doubt }: Verdict) => DOUBTS.slice(0, count).some((one) => one === doubt);
+    const escaping = (outcome: string, isOwn: boolean) =>
+      sum(all, (one) => Number(one.outcome === outcome && one.isOwnLimit === isOwn && !isDoubted(one)));
+    return [
+      rule,
+      ...["false pass", "false miss"].flatMap((outcome) => [
+        escaping(outcome, true),
+        escaping(outcome, false),
+      ]),
+      sum(healthy, (check) => Number(ownLimitsOf(check).some(isDoubted))),
+    ];
+  });
   const wrong = checks.flatMap(({ system, k, verdicts }) =>
     verdicts
-      .filter(({ outcome }) => isWrong(outcome))
-      .map(({ budget, outcome, limit, real, scaled, isRepeated }) => [
+      .filter(isWrong)
+      .map(({ budget, outcome, limit, real, scaled }) => [
         system.number,
         budget,
         outcome,
         ...[limit, real, scaled].map(rounded),
-        `1/${isRepeated ? repeatedAt(k) : k}`,
+        `1/${k}`,
       ]),
   );
+  const own = sum(all, ({ isOwnLimit }) => Number(isOwnLimit));
   return [
+    `Limits: ${own} of the files, and ${all.length - own} moved. Healthy systems: ${healthy.length}.`,
     table(
       [
-        "limits",
-        "verdicts",
-        "repeated",
-        "wrong before the repeat",
+        "rule of doubt",
         "false passes",
+        "with moved limits",
         "false misses",
-        "undecided",
+        "with moved limits",
+        "healthy systems with an exact run",
       ],
-      [true, false].map((isOwn) =>
-        rowOf(
-          isOwn ? "of the files" : "moved",
-          all.filter(({ isOwnLimit }) => isOwnLimit === isOwn),
-        ),
-      ),
+      rows,
     ),
     table(["system", "budget", "outcome", "limit", "at 1/1", "scaled", "scale"], wrong),
   ].join("\n\n");

@@ -5,6 +5,8 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { least } from "d3-array";
+import { withHeavierLoad } from "../../../src/analysis/whole-check/scale-doubts.ts";
+import { hasStrain } from "../../../src/result/parts/part-loads.ts";
 import { run } from "../../../src/run/run.ts";
 import type { ObserveOptions } from "../../../src/run/run-options.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
@@ -31,6 +33,7 @@ export interface Run {
   readonly values: Values;
   /** The coarsest scale that is valid after what the run has shown. */
   readonly validK: number;
+  readonly isStrained: boolean;
 }
 
 /** Runs one system with one build. */
@@ -63,12 +66,18 @@ export class Runner {
     return tightest?.[0] ?? "nothing";
   }
 
-  async run(k: number, seed: number): Promise<Run> {
+  async heavierValues(k: number): Promise<Values> {
+    return (await this.run(k, 1, withHeavierLoad(this.scenario))).values;
+  }
+
+  async run(k: number, seed: number, scenario = this.scenario): Promise<Run> {
     const options: ObserveOptions = { k, seed: String(seed), withAssumptions: false, withMisses: false };
-    const { goals = [], scale } = await this.build.run(this.scenario, options);
+    const result = await this.build.run(scenario, options);
+    const { goals = [], scale } = result;
     return {
       values: Object.fromEntries(goals.map(({ id, value }) => [id, value])),
       validK: scale.decisive ?? k,
+      isStrained: hasStrain(result),
     };
   }
 

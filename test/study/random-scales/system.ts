@@ -7,6 +7,7 @@ import { diceOf } from "./dice.ts";
 import { type Fault, faultsOf } from "./faults.ts";
 import { type Outline, outlineOf, type Section } from "./outline.ts";
 import { servicesOf } from "./services.ts";
+import { addShortEvents } from "./short-events.ts";
 import { tieredSystemOf } from "./tiers.ts";
 import { percent, perSecond } from "./values.ts";
 
@@ -22,8 +23,12 @@ export interface System {
 const FIRST_TIERED = 10_000;
 
 export function systemOf(number: number): System {
-  const { sections, faults, budgets } =
-    number < FIRST_TIERED ? broadSystemOf(number) : tieredSystemOf(number);
+  const {
+    sections,
+    faults: long,
+    budgets,
+  } = number < FIRST_TIERED ? broadSystemOf(number) : tieredSystemOf(number);
+  const faults = [...long, ...addShortEvents(number, sections)];
   const head = { version: 1, name: `Random system ${number}`, defaults: "neutral", run: { to: "60s" } };
   const text = stringify({ ...head, ...sections, faults, budgets }, { aliasDuplicateObjects: false });
   return { number, text, faults, budgets };

@@ -1,11 +1,18 @@
-/** The verdicts that a chosen scale gives, with the finer repeat of close cases, for a file's limits and for limits around each real metric. */
+/**
+ * The verdicts of a check at a chosen scale, for a file's limits and for limits around each real metric. Each system counts as too large for the
+ * unconditional exact run, so only the rules of doubt protect its verdicts.
+ */
 import { deviation, max, mean } from "d3-array";
-import { CLEAR_MISS_FACTOR, isNearLimit, PEAK_METRICS } from "../../../src/analysis/check/close-verdict.ts";
+import { CLEAR_MISS_FACTOR, PEAK_METRICS } from "../../../src/analysis/check/close-verdict.ts";
+import { isNearLimit } from "../../../src/result/figures/near-limit.ts";
 import type { Budget } from "./budgets.ts";
 import { impactsOf, MATTERS, metricOf, STANDARD_ERRORS } from "./difference.ts";
 import type { Values } from "./runs.ts";
 
 export type Outcome = "right" | "undecided" | "false pass" | "false miss";
+
+/** The first rule that puts a verdict in doubt. */
+export const DOUBTS = ["near its limit", "wider margin", "heavier load"] as const;
 
 export interface Verdict {
   readonly budget: string;
@@ -14,20 +21,20 @@ export interface Verdict {
   readonly isOwnLimit: boolean;
   readonly real: number;
   readonly scaled: number;
-  readonly isRepeated: boolean;
-  /** Without the repeat, and with it. */
-  readonly firstOutcome: Outcome;
+  /** A verdict in doubt gets an exact run, which counts as right. */
+  readonly doubt: (typeof DOUBTS)[number] | undefined;
+  /** That of the scaled runs alone. */
   readonly outcome: Outcome;
 }
 
-/** The runs of a system at each scale. They are made when a verdict first needs them. */
 export interface RunsByScale {
   readonly scaled: readonly Values[];
+  readonly isStrained: boolean;
+  /** One scaled run with the heavier load. */
+  readonly heavier: Values;
   real(): Promise<Values[]>;
   /** With more seeds, because 1/1 varies, too. */
   confirmed(): Promise<Values[]>;
-  /** Empty if the repeat is at 1/1. */
-  repeated(): Promise<Values[]>;
 }
 
 /** The moved limits, as multiples of the real metric. */
@@ -43,20 +50,16 @@ export async function verdictsOf(budget: Budget, ownLimit: number, runs: RunsByS
     .filter((limit) => Math.abs(limit - real) >= amount)
     .filter((limit) => !isShare(budget) || limit < 1);
   const verdicts: Verdict[] = [];
-  for (const [i, limit] of [ownLimit, ...movedLimits].entries()) {
-    const isRepeated = isClose(budget, limit, runs.scaled);
-    const last = isRepeated ? await runs.repeated() : runs.scaled;
+  for (const [i, limit] of [ownLimit, ...movedLimits].entries())
     verdicts.push({
       budget: budget.id,
       limit,
       isOwnLimit: i === 0,
       real,
-      scaled: mean(impactsOf(budget, last)) ?? real,
-      isRepeated,
-      firstOutcome: await outcomeOf(budget, limit, runs.scaled, runs),
-      outcome: last.length === 0 ? "right" : await outcomeOf(budget, limit, last, runs),
+      scaled: mean(impactsOf(budget, runs.scaled)) ?? real,
+      doubt: doubtOf(budget, limit, runs),
+      outcome: await outcomeOf(budget, limit, runs),
     });
-  }
   return verdicts;
 }
 
@@ -71,13 +74,8 @@ function verdictOf(budget: Budget, limit: number, runs: readonly Values[]): "pas
 }
 
 /** A verdict is wrong if all runs at 1/1 contradict it. */
-async function outcomeOf(
-  budget: Budget,
-  limit: number,
-  scaled: readonly Values[],
-  runs: RunsByScale,
-): Promise<Outcome> {
-  const verdict = verdictOf(budget, limit, scaled);
+async function outcomeOf(budget: Budget, limit: number, runs: RunsByScale): Promise<Outcome> {
+  const verdict = verdictOf(budget, limit, runs.scaled);
   if (verdict === "undecided") return verdict;
   const contradict = (real: readonly Values[]) =>
     impactsOf(budget, real).every((impact) =>
@@ -86,13 +84,22 @@ async function outcomeOf(
   return contradict(await runs.real()) && contradict(await runs.confirmed()) ? `false ${verdict}` : "right";
 }
 
-/** Whether a check would repeat a budget with this limit on its impact. */
-function isClose(budget: Budget, limit: number, runs: readonly Values[]): boolean {
-  const impacts = impactsOf(budget, runs);
-  const verdict = verdictOf(budget, limit, runs);
-  if (verdict === "undecided") return true;
-  if (verdict === "miss") return limit === 0 || Number(mean(impacts)) < CLEAR_MISS_FACTOR * limit;
-  const impact = Number(PEAK_METRICS.includes(budget.figure) ? max(impacts) : mean(impacts));
-  const isTime = !isShare(budget) && budget.figure !== "lostWrites";
-  return isNearLimit(impact, { unit: isTime ? "ms" : "count", max: limit, min: null });
+/** Why a check would doubt a budget with this limit on its impact. */
+function doubtOf(
+  budget: Budget,
+  limit: number,
+  { scaled, isStrained, heavier }: RunsByScale,
+): Verdict["doubt"] {
+  const impacts = impactsOf(budget, scaled);
+  const verdict = verdictOf(budget, limit, scaled);
+  if (verdict === "miss" && Number(mean(impacts)) >= CLEAR_MISS_FACTOR * limit) return undefined;
+  const { figure } = budget;
+  const impact = Number(PEAK_METRICS.includes(figure) ? max(impacts) : mean(impacts));
+  const isTime = !isShare(budget) && figure !== "lostWrites";
+  const limits = { figure, unit: isTime ? "ms" : "count", max: limit, min: null } as const;
+  if (verdict !== "pass" || isNearLimit(impact, limits)) return "near its limit";
+  if (isNearLimit(impact, limits, isStrained)) return "wider margin";
+  return impactsOf(budget, [heavier]).some((value) => isNearLimit(value, limits))
+    ? "heavier load"
+    : undefined;
 }
