@@ -117,6 +117,7 @@ const SLOW = [
   "cli/check/check-defaults",
   "cli/check/check-gate",
   "cli/chosen-scale",
+  "cli/exact-run",
   "cli/check/check-seeds",
   "cli/check/headlines",
   "cli/compare/*",

@@ -340,7 +340,7 @@ export const COMMANDS: readonly Command[] = [
           .option(
             "store",
             oneValue(
-              "Keep the runs of the failure gate in this folder, so that a repeated check can reuse them",
+              "Keep the runs of the failure gate, and those that confirm a chosen scale, in this folder, so that a repeated check can reuse them",
             ),
           ),
       )

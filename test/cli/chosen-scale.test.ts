@@ -66,76 +66,31 @@ async function check(options = "", busyAt?: number) {
   return { ...ran, scenario };
 }
 
-test("A check of a large file chooses a scale, and a wide margin needs no repeat.", async () => {
-  const { code, scales, scenario } = await check();
-  expect([code, scales, scenario?.chosenScale]).toEqual([0, [60], { k: 60, busy: [], close: [] }]);
-});
-
-test("A close verdict is repeated once, three times finer, and its command names that scale.", async () => {
-  const { code, scales, scenario } = await check(CLOSE);
-  expect([code, scales, scenario?.k, scenario?.chosenScale?.close]).toEqual([0, [60, 20], 20, ["fast"]]);
-  expect(scenario?.verdicts[0]?.replay).toContain("--scale 1/20");
-});
-
-/** Saves the file with a fitted CPU time of 20 ms, which may also be `slowEnd`. */
-function saveFitted(slowEnd: string): void {
-  const work = "[wait: 1ms, logic: {lognormal: {median: 20ms, sigma: 0.1}}]";
-  const fitted = `does: {page: ${work}}, workRange: [{page: 1ms}, {page: ${slowEnd}}]`;
-  save("large.yaml", LARGE.replace("[call: web]", "[call: web/page]").replace("does: [wait: 100ms]", fitted));
-}
-
-test.for([
-  ["close", "100ms", [60, 20]],
-  ["clear", "30ms", [60]],
-] as const)("A %s verdict at an end of workRange is treated like any other.", async ([, slowEnd, wanted]) => {
-  saveFitted(slowEnd);
-  const { code, scales } = await check(CLOSE);
-  expect([code, scales]).toEqual([0, wanted]);
-});
-
-test.for([
-  ["close", "18ms", [60, 20]],
-  ["clear", "6ms", [60]],
-] as const)("A %s change at an end of workRange is treated like any other.", async ([, wait, wanted]) => {
-  saveFitted("30ms");
-  const slower = `compare large.yaml --b services.web.does.page.0.wait=${wait} --fail-on error`;
-  const { code, scales } = await hongbao(slower);
-  expect([code, scales]).toEqual([0, wanted]);
+test("A check of a large file chooses a scale, and confirms its verdicts with one run at 1/1.", async () => {
+  const { code, scales, tasks, scenario } = await check();
+  expect([code, scales, scenario?.k]).toEqual([0, [60, 1], 60]);
+  expect(tasks.filter(({ k }) => k === 1).map(({ seed }) => seed)).toEqual(["1"]);
+  expect(scenario?.chosenScale).toEqual({ k: 60, busy: [], close: [], exactRuns: 1 });
+  expect(scenario?.verdicts).toMatchObject([{ verdict: "pass", isConfirmed: true }]);
 });
 
 test.for([
   ["--scale 1/60", 60],
   ["--set run.scale=1/1", 1],
-] as const)("The stated scale of %s is neither replaced nor repeated.", async ([option, k]) => {
+] as const)("The stated scale of %s is neither replaced nor confirmed.", async ([option, k]) => {
   const { scales, scenario } = await check(`${CLOSE} ${option}`);
   expect([scales, scenario?.chosenScale]).toEqual([[k], undefined]);
 });
 
 test("A busy component discards the runs at a chosen scale, and leaves no verdict at a stated one.", async () => {
   const chosen = await check("", 60);
-  expect([chosen.code, chosen.scales, chosen.scenario?.chosenScale?.busy]).toEqual([0, [60, 20], BUSY.busy]);
+  expect([chosen.code, chosen.scales, chosen.scenario?.chosenScale?.busy]).toEqual([
+    0,
+    [60, 20, 1],
+    BUSY.busy,
+  ]);
   const stated = await check("--scale 1/60 --seeds 5", 60);
   expect([stated.code, stated.scales]).toEqual([3, [60]]);
-});
-
-test("The gate repeats only its close failures.", async () => {
-  const gate = "failures: {survive: [service/web/down], contain: [service/web/slow]}";
-  save(
-    "large.yaml",
-    `${LARGE.replace("budgets: [", "budgets: [{id: up, figure: availability, min: 90%}, ")}${gate}`,
-  );
-  const { tasks, scenario } = await check();
-  const faultsAt = (k: number) =>
-    new Set(
-      tasks
-        .flatMap((task) => (task.k === k && "faults" in task.scenario ? task.scenario.faults : []))
-        .map(({ kind }) => kind),
-    );
-  expect(scenario?.failures?.verdicts.map(({ verdict, runs }) => [verdict, runs])).toEqual([
-    ["fail", 3],
-    ["pass", 3],
-  ]);
-  expect([faultsAt(60).size, faultsAt(20).size]).toEqual([2, 1]);
 });
 
 test("A failure that needs 1/1 is named by a survey, but run by the gate.", async () => {
@@ -148,13 +103,8 @@ test("A failure that needs 1/1 is named by a survey, but run by the gate.", asyn
 
 test("Both sides of a comparison share the scale that the smaller side allows, or that one side states.", async () => {
   const scalesWith = async (change: string) => (await hongbao(`compare large.yaml --b ${change}`)).scales;
-  expect(await scalesWith("traffic.load=0.5")).toEqual([30]);
+  expect(await scalesWith("traffic.load=0.5")).toEqual([30, 1]);
   expect(await scalesWith("run.scale=1/10")).toEqual([10]);
-});
-
-test("A close verdict on a change is repeated for both sides.", async () => {
-  const { tasks } = await hongbao("compare large.yaml --b services.web.does.0.wait=170ms --fail-on error");
-  expect(tasks.map(({ k }) => k)).toEqual([...Array(10).fill(60), ...Array(10).fill(20)]);
 });
 
 test("A baseline keeps the scale with which it was written.", async () => {
@@ -178,7 +128,7 @@ test("A survey's scale ignores the faults of the file, which it replaces.", asyn
 test("The runs of a survey and of the gate keep enough requests, however long the file's run is.", async () => {
   const hour = LARGE.replace("{to: 60s}", "{to: 1h}").replace("rate: 100000/s", "rate: 2000/s");
   save("large.yaml", `${hour}failures: {contain: [service/web/down]}`);
-  expect((await check()).scales.slice(0, 2)).toEqual([72, 3]);
+  expect((await check()).scales.slice(0, 3)).toEqual([72, 1, 3]);
   expect((await hongbao("ask large.yaml failures --only service/web/down --no-why")).scales).toEqual([3]);
 });
 

@@ -33,7 +33,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "scenario",
     "result",
   ],
-  "whole-check": ["failures", "search", "experiment", "execute", "check", "scenario", "result"],
+  "whole-check": ["failures", "search", "experiment", "execute", "check", "run", "scenario", "result"],
   "after-run": ["fixes", "causes", "search", "findings", "run", "scenario", "result"],
   ask: [
     "capacity",

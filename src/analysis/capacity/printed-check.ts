@@ -8,6 +8,7 @@ import type { Policy } from "../check/check-report.ts";
 import type { Window } from "../execute/task.ts";
 import { leftToGate } from "../experiment/left-to-gate.ts";
 import { RunFailed, Stopped, type Trials } from "../search/trials.ts";
+import { isAlwaysAffordable } from "../whole-check/exact-allowance.ts";
 import type { CheckSubject, CheckVerdict } from "../whole-check/terms.ts";
 import { budgetsOfCheck, type Checked, wholeCheck } from "../whole-check/whole-check.ts";
 
@@ -31,6 +32,13 @@ export function scaleOfCheck(
   return { window: windowAt(window, scenario, checked.k ?? scenario.run.scale), isScaleChosen };
 }
 
+/** The chosen scale of a check that is too large for a search to confirm at 1/1. Its command has to state that scale. */
+export function unconfirmedScale(trials: Trials<Window>, scenario: Scenario): number | undefined {
+  const { window, isScaleChosen } = scaleOfCheck(trials, scenario);
+  const { k = 1 } = window;
+  return isScaleChosen && k > 1 && !isAlwaysAffordable(scenario, window) ? k : undefined;
+}
+
 /** The check of a search's scenario with overrides. Its runs are stored with the others. @throws Stopped, RunFailed */
 export async function printedCheck(
   searched: Trials<Window>,
@@ -45,7 +53,7 @@ export async function printedCheck(
       ? scenario
       : ({ ...scenario, run: { ...scenario.run, seed } } as AnyScenario);
   const scenario = withSeed(trials.scenarioAt([]));
-  const subject = { ...setup, ...scaleOfCheck(trials, scenario), scenario };
+  const subject = { ...setup, ...scaleOfCheck(trials, scenario), scenario, acceptsLargeEstimates: true };
   const checked = await (part === "budgets" ? budgetsOfCheck : wholeCheck)(subject, {
     ...options,
     signal: options.signal ?? new AbortController().signal,

@@ -47,6 +47,11 @@ export function looksFor(events: number): number[] {
   return looks;
 }
 
+/** A schedule that ends at this number of seeds at the latest. */
+export const looksUpTo = (looks: readonly number[], seedsMax: number): number[] => [
+  ...new Set(looks.map((seeds) => Math.min(seeds, seedsMax))),
+];
+
 /** Half of the risk is held back, because intervals from few and skewed replications are wrong more often than they say. */
 const HELD_BACK = 2;
 

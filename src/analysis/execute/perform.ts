@@ -6,7 +6,7 @@ import { type BusyComponents, busyComponentsOf } from "../../result/figures/busy
 import type { Caveat, Figure, Replication } from "../../result/figures/figure.ts";
 import { standardFigures } from "../../result/figures/standard-figures.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
-import { hasServiceAbove, UTILISATION_BUSY } from "../../result/parts/part-loads.ts";
+import { hasServiceAbove, hasStrain, UTILISATION_BUSY } from "../../result/parts/part-loads.ts";
 import type { Result } from "../../result/result.ts";
 import type { People } from "../../result/schema/people.ts";
 import { Interrupted, isInterrupted } from "../../run/interrupted.ts";
@@ -93,6 +93,7 @@ function replicationOf(seed: string, run: RunData, { lostGoal, recovery }: Endin
   if (run.isRetrying) replication.isRetrying = true;
   if (run.mayRetry) replication.mayRetry = true;
   if (run.isBusy) replication.isBusy = true;
+  if (run.isStrained) replication.isStrained = true;
   if (run.endsSaturated) replication.endsSaturated = true;
   if (run.hasUserRetries) replication.hasUserRetries = true;
   if (caveats.length > 0) replication.caveats = caveats;
@@ -110,6 +111,7 @@ interface RunData {
   isRetrying?: boolean;
   mayRetry?: boolean;
   isBusy?: boolean;
+  isStrained?: boolean;
   endsSaturated?: boolean;
   hasUserRetries?: boolean;
   caveats?: Caveat[];
@@ -134,6 +136,7 @@ async function runOf(scenario: Scenario, settings: ObserveOptions, watch: Watch)
     isRetrying: hasRetries(result),
     mayRetry: mayRetryUnderStress(result),
     isBusy: hasServiceAbove(result, UTILISATION_BUSY),
+    isStrained: result.scale.k > 1 && hasStrain(result),
     endsSaturated: endsSaturated(result, (ms) => trafficGrowth(scenario, ms, result.clock.toMs - 1)),
     hasUserRetries: hasRetriesByUsers(result),
     caveats: caveatsOf(result),

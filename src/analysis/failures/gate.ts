@@ -35,9 +35,8 @@ export class Gate {
   readonly rows: readonly GateRow[];
   /** The repaired runs of each seed. */
   readonly surveys: FailureSurvey[] = [];
+  seedsTaken = 0;
   private readonly commandOf: CommandOf;
-  /** Number of seeds since the open rows began. */
-  private seedsTaken = 0;
 
   /** @param commandOf returns `hongbao run` for the file with these flags */
   constructor(required: readonly RequiredFailure[], commandOf: CommandOf) {
@@ -102,12 +101,14 @@ export class Gate {
     if (unrepaired) gateRow.survivals.push(unrepaired);
   }
 
-  /** Forgets the runs of these rows, so that they can be repeated with the same seeds at a finer scale. */
-  reopen(rows: readonly GateRow[]): void {
-    for (const { runs, seen, survivals } of rows) for (const list of [runs, seen, survivals]) list.length = 0;
-    // The repeat shows which budgets are really missed without a failure.
-    for (const survey of this.surveys) survey.missedAnyway = [];
-    this.seedsTaken = 0;
+  /** A gate that has only the failure of this row, and no runs yet. */
+  only({ entry }: GateRow): Gate {
+    return new Gate([entry], this.commandOf);
+  }
+
+  /** Lets the runs of the same failure in another gate count instead of a row's own. */
+  replaceRuns(row: GateRow, { runs, seen, survivals }: GateRow): void {
+    Object.assign(row, { runs, seen, survivals });
   }
 
   /** The verdict on a row. @param whyMissing why the row lacks a seed that it needs; without it, the runs so far decide */

@@ -17,18 +17,14 @@ import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import type { Executor } from "../execute/executor.ts";
 import { finish, type Job, type RunStore } from "../execute/finish.ts";
 import { jobOf } from "../execute/job-key.ts";
+import type { Store } from "../execute/storing.ts";
 import type { Task, Window } from "../execute/task.ts";
 import { variantsAtValidScales } from "../execute/valid-scale.ts";
 import type { Changed, ExperimentSetup, Trial } from "./base-run.ts";
 import { outcomeOfRun, TrialOutcome } from "./outcome.ts";
 import { RunLog } from "./run-log.ts";
 
-/** Stores runs at least until the question is answered. */
-export interface Store extends RunStore {
-  read(key: string): Promise<FinishedOutcome | undefined>;
-  /** The text of a run's `result.json`, if it was requested. */
-  result(key: string): Promise<string | undefined>;
-}
+export type { Store };
 
 interface TrialsOptions {
   /** The version of the build that simulates. */

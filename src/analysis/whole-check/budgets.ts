@@ -12,21 +12,18 @@ import type { CoarseScale } from "../../scenario/scale/command-scale.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import { workRangeOf } from "../../scenario/services/work-range.ts";
 import { levelOf, type Verdict } from "../check/check-report.ts";
-import { isSurelyClose, withCloseEnds } from "../check/close-verdict.ts";
 import { coarseVerdict } from "../check/coarse-verdict.ts";
 import { Decision } from "../check/decide.ts";
 import { budgetFigures } from "../check/figures-of-runs.ts";
 import { LOOKS } from "../check/limit.ts";
 import type { Executor } from "../execute/executor.ts";
 import { type Evaluator, type ReplicationOutcome, replicate } from "../execute/replicate.ts";
-import type { ScaledRuns } from "./chosen-scale-runs.ts";
+import type { ScaledRuns } from "./judging.ts";
 import type { CheckedBudgets, CheckSubject, CheckTerms, CheckVerdict } from "./terms.ts";
 
-/** @param isProvisional whether a close verdict will be repeated at a finer scale */
 export async function checkBudgets(
   subject: CheckSubject,
   terms: CheckTerms,
-  isProvisional: boolean,
 ): Promise<ScaledRuns & { readonly checked: CheckedBudgets }> {
   const { policy, executor, signal } = terms;
   const { scenario, window, tooCoarse } = subject;
@@ -40,7 +37,7 @@ export async function checkBudgets(
   const judge = async (anyScenario: AnyScenario, runner = executor) => {
     const decision = new Decision(limitsOf(scenario), looks, { failsCheck, rareSeeds: "further" });
     const seeds = (wanted: number) => seedsOf(scenario.run.seed, wanted);
-    const evaluator = endingEarly(decision, subject, isProvisional);
+    const evaluator = endingIfDiscarded(decision, subject);
     const replicated = await replicate({ scenario: anyScenario, ...window }, seeds, evaluator, runner, {
       signal,
     });
@@ -68,27 +65,22 @@ export async function checkBudgets(
       missTexts,
     },
     replications: [replicated, ...ends.map((end) => end.replicated)].flatMap((runs) => runs.replications),
-    verdicts: withoutProvoked(withCloseEnds(sure, atEnds, scenario), architecture?.failures && architecture),
+    verdicts: withoutProvoked(sure, architecture?.failures && architecture),
+    atEnds,
     isCutShort: signal.aborted || replicated.error !== null,
   };
 }
 
-/** Ends the runs of a decision once more seeds are of no use at this scale. */
-function endingEarly(
-  decision: Decision,
-  { scenario, isScaleChosen }: CheckSubject,
-  isProvisional: boolean,
-): Evaluator {
-  let isOver = false;
+/** Ends the runs of a decision once a light component has become busy at a chosen scale, because they will be discarded. */
+function endingIfDiscarded(decision: Decision, { isScaleChosen }: CheckSubject): Evaluator {
+  let isDiscarded = false;
   return {
     get wanted() {
-      return isOver ? undefined : decision.wanted;
+      return isDiscarded ? undefined : decision.wanted;
     },
     see(replications) {
       decision.see(replications);
-      const isDiscarded = isScaleChosen === true && neededScale(replications) !== undefined;
-      isOver =
-        isDiscarded || (isProvisional && decision.all.some((verdict) => isSurelyClose(verdict, scenario)));
+      isDiscarded = isScaleChosen === true && neededScale(replications) !== undefined;
     },
   };
 }

@@ -1,63 +1,70 @@
-/** Runs at a scale that hongbao chose. They are repeated at a finer scale if a light component becomes busy, and once more for a close verdict. */
+/** Runs at a scale that hongbao chose. Their verdicts are provisional until `exact-run.ts` has confirmed them, or found them beyond doubt. */
 
 import { neededScale } from "../../result/figures/busy-components.ts";
-import type { Replication } from "../../result/figures/figure.ts";
-import { budgetWords } from "../../result/text/verdict-table.ts";
 import type { ScaleChoice, Verdict } from "../check/check-report.ts";
-import { isClose, repeatScale } from "../check/close-verdict.ts";
+import { scaleWithSamples } from "../check/close-verdict.ts";
+import { withStanding } from "../check/exact-verdict.ts";
 import { atScale, atValidScale } from "../execute/valid-scale.ts";
-import type { Announcer, CheckStage, CheckSubject } from "./terms.ts";
+import { confirmAtFullScale } from "./exact-run.ts";
+import { failsClearly, type Judging, type ScaledRuns } from "./judging.ts";
+import type { CheckSubject } from "./terms.ts";
 
-/** What the runs at one scale have shown. */
-export interface ScaledRuns {
-  readonly replications: readonly Replication[];
-  /** The verdicts that a finer scale may change. */
-  readonly verdicts: readonly Verdict[];
-  /** Whether an interruption or an error has ended the runs. */
-  readonly isCutShort: boolean;
+export interface CountedRuns<Subject, Found> {
+  /** The runs whose verdicts count. They may be at 1/1. */
+  readonly found: Found;
+  /** Later runs that an interruption or an error has ended. */
+  readonly cutShort?: Found | undefined;
+  /** The subject at the scale of the provisional verdicts. */
+  readonly scaled: Subject;
+  /** Set if hongbao chose the scale. */
+  readonly choice?: ScaleChoice;
+  /** Withholds a verdict of `found` that is still in doubt, and says whether 1/1 has confirmed it. */
+  settle<Of extends Verdict>(verdict: Of): Of;
 }
 
-/**
- * The runs whose verdicts count, their subject, and how its scale came about if hongbao chose it.
- *
- * @param run makes the runs. If they are *provisional*, a close verdict will be repeated, so that it needs no further seeds
- * @param following the stages after the first runs at a scale
- */
+const unchanged = <Of>(verdict: Of): Of => verdict;
+
 export async function runsThatCount<Subject extends CheckSubject, Found extends ScaledRuns>(
   chosen: Subject,
-  run: (subject: Subject, isProvisional: boolean) => Promise<Found>,
-  { announce, beginStages }: Announcer,
-  following: readonly CheckStage[] = [],
-): Promise<{ found: Found; subject: Subject; choice?: ScaleChoice }> {
-  if (!chosen.isScaleChosen) return { found: await run(chosen, false), subject: chosen };
-  const stage = (mayRepeat: boolean) => async (subject: Subject) => {
-    const { k = 1 } = subject.window;
-    beginStages([{ name: `scale 1/${k}`, isForeseen: true }, ...following]);
-    const found = await run(subject, mayRepeat && k > 1);
-    return { ...found, busy: neededScale(found.replications) };
-  };
-  const first = await atValidScale(chosen, stage(true), announce);
-  const choice: ScaleChoice = { k: chosen.window.k ?? 1, busy: [...new Set(first.busy)], close: [] };
+  judging: Judging<Subject, Found>,
+): Promise<CountedRuns<Subject, Found>> {
+  if (!chosen.isScaleChosen) return { found: await judging.run(chosen), scaled: chosen, settle: unchanged };
+  const { found: provisional, subject: scaled, busy } = await provisionalRuns(chosen, judging);
+  const choice: ScaleChoice = { k: chosen.window.k ?? 1, busy: [...new Set(busy)], close: [] };
+  if (scaled.window.k === 1) return { found: provisional, scaled, choice, settle: unchanged };
 
-  const { scenario, window } = first.subject;
-  const { verdicts, isCutShort } = first.found;
-  const finerK = isCutShort ? undefined : repeatScale(verdicts, scenario, window.k ?? 1);
-  if (finerK === undefined) return { ...first, choice };
-  await announce(provisionalText(verdicts, window.k ?? 1, finerK));
-  const second = await atValidScale(atScale(chosen, finerK), stage(false), announce);
-  choice.busy = [...new Set([...first.busy, ...second.busy])];
-  choice.close = [...new Set(verdicts.filter((verdict) => isClose(verdict, scenario)).map(({ id }) => id))];
-  return { ...second, choice };
+  const {
+    found,
+    cutShort,
+    standingOf,
+    inDoubt = [],
+    exactRuns = 0,
+  } = await confirmAtFullScale(provisional, scaled, judging);
+  return {
+    found,
+    cutShort,
+    scaled,
+    choice: { ...choice, close: [...new Set(inDoubt.map(({ id }) => id))], exactRuns },
+    settle: (verdict) => withStanding(verdict, standingOf(verdict)),
+  };
 }
 
-function provisionalText(verdicts: readonly Verdict[], k: number, finerK: number): string {
-  const lines = verdicts.map((verdict) => {
-    const { state, name, estimate, needs } = budgetWords({ ...verdict, replay: null });
-    return `  ${state}  ${name}: ${estimate} (limit: ${needs})`;
-  });
-  return [
-    `provisional verdicts at 1/${k}:`,
-    ...lines,
-    `A chosen scale does not decide a close case, so the runs are repeated at 1/${finerK}. Each takes up to ${Math.round(k / finerK)} times as long`,
-  ].join("\n");
+/** The runs at the coarsest scale at which no light component is busy, and each budget has enough samples. */
+async function provisionalRuns<Subject extends CheckSubject, Found extends ScaledRuns>(
+  chosen: Subject,
+  { run, announce, beginStages, following }: Judging<Subject, Found>,
+): Promise<{ found: Found; subject: Subject; busy: string[] }> {
+  const stage = async (subject: Subject) => {
+    beginStages([{ name: `scale 1/${subject.window.k ?? 1}`, isForeseen: true }, ...following]);
+    const found = await run(subject);
+    return { ...found, busy: neededScale(found.replications) };
+  };
+  const first = await atValidScale(chosen, stage, announce);
+  const { k = 1 } = first.subject.window;
+  const finerK = scaleWithSamples(first.found.verdicts, chosen.scenario, k);
+  // Runs at 1/1 follow only after the exact run, and within the allowance.
+  if (finerK === k || finerK === 1 || first.found.isCutShort || failsClearly(first.found)) return first;
+  await announce(`a budget has too few samples at 1/${k}, so the runs are repeated at 1/${finerK}`);
+  const second = await atValidScale(atScale(chosen, finerK), stage, announce);
+  return { ...second, busy: [...first.busy, ...second.busy] };
 }

@@ -34,7 +34,10 @@ interface Confirmation extends Pick<CheckTerms, "looks" | "executor" | "signal">
   readonly runs: readonly Replication[];
 }
 
-/** Withholds each pass that does not hold in longer runs, or with the usual value of a key that it assumes. A check that has failed needs neither. */
+/**
+ * Withholds each pass that does not hold in longer runs, or with the usual value of a key that it assumes. A check that has failed needs neither.
+ * These runs have the subject's scale, even if the verdicts are from 1/1.
+ */
 export async function confirmPasses(
   checked: CheckedBudgets,
   subject: CheckSubject,
@@ -46,7 +49,7 @@ export async function confirmPasses(
   );
   if (scenario === undefined || hasFailed) return checked;
   const read = (more: Overrides) => subject.read(mergeOverrides(subject.overrides, more)) as Scenario;
-  const setup = { ...terms, scenario, read, window: checked.window, runs: checked.replications };
+  const setup = { ...terms, scenario, read, window: subject.window, runs: checked.replications };
   return withLongerRuns(await withUsualValues(checked, setup), setup);
 }
 

@@ -2,14 +2,12 @@ import { groups, min } from "d3-array";
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import type { GateVerdict } from "../../result/schema/gate-verdict.ts";
 import { seedsOf } from "../../result/seeds.ts";
-import { listText } from "../../result/text/listed.ts";
 import { type RequiredFailure, requiredFailures } from "../../scenario/failures/required.ts";
 import { InputError } from "../../scenario/input-error.ts";
 import { surveyScale } from "../../scenario/scale/chosen-scale.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { workRangeOf } from "../../scenario/services/work-range.ts";
 import type { Verdict } from "../check/check-report.ts";
-import { repeatedAt } from "../check/close-verdict.ts";
 import { afterUsualValues, usualOverrides } from "../check/confirmation.ts";
 import type { Executor } from "../execute/executor.ts";
 import { SHIFTS_MS } from "../experiment/timing.ts";
@@ -21,6 +19,8 @@ import { type FailureRuns, runsOfFailures } from "../failures/survey-cost.ts";
 import { type ExperimentSetup, windowOf } from "../search/base-run.ts";
 import { memoryStore } from "../search/memory-store.ts";
 import { Trials } from "../search/trials.ts";
+import { type ExactAllowance, isAlwaysAffordable } from "./exact-allowance.ts";
+import { confirmRows, withRowStanding } from "./exact-gate.ts";
 import type { CheckedBudgets, CheckSubject, CheckTerms } from "./terms.ts";
 
 export interface CheckedGate {
@@ -39,9 +39,15 @@ export async function withGate<Budgets extends CheckedBudgets>(
   checked: Budgets,
   subject: CheckSubject,
   terms: CheckTerms,
+  allowance: ExactAllowance,
 ): Promise<Budgets & { readonly gate: CheckedGate }> {
   const scenario = subject.scenario as Scenario;
-  const { gate, withUsual, events, broken } = await runGate(subject, checked.verdicts, terms);
+  const { gate, settle, withUsual, events, broken } = await runGate(
+    subject,
+    checked.verdicts,
+    terms,
+    allowance,
+  );
   const whyMissing = `not run: ${broken === undefined ? "interrupted" : "an error ended the check"}`;
   const notes = gateNotes(gate.rows, gate.surveys);
   if (workRangeOf(scenario) !== undefined)
@@ -59,7 +65,7 @@ export async function withGate<Budgets extends CheckedBudgets>(
     gate: {
       rows: gate.rows.map((row) => ({
         entry: row.entry,
-        verdict: afterUsualValues(gate.verdictOf(row, whyMissing), withUsual.get(row.entry)),
+        verdict: afterUsualValues(settle(row, gate.verdictOf(row, whyMissing)), withUsual.get(row.entry)),
       })),
       seeds: [...new Set(gate.surveys.map(({ seed }) => seed))],
       events,
@@ -83,6 +89,16 @@ type GateSetup = Omit<ExperimentSetup, "seeds">;
 /** A failure has a run with each seed, and one without a repair. */
 const RUNS_OF_A_FAILURE = SHIFTS_MS.length + 1;
 
+/** With a single seed, a failure has a run with a repair, one without, and one without the failure. */
+const RUNS_OF_A_SEED = 3;
+
+interface SeedOptions extends Partial<Pick<CheckTerms, "store" | "signal">> {
+  readonly k: number;
+  readonly changes?: Overrides;
+  /** The number of seeds that the gate has afterwards; by default, all. */
+  readonly seeds?: number;
+}
+
 /** The runs that the gate will roughly make. */
 export function runsOfGate(subject: CheckSubject): FailureRuns[] {
   const failures = requiredFailures(subject.scenario as Scenario).map(({ failure }) => failure);
@@ -90,15 +106,16 @@ export function runsOfGate(subject: CheckSubject): FailureRuns[] {
 }
 
 /**
- * Runs the gate's seeds, until an interruption or an error. At a chosen scale, it repeats each close row once at a finer one. `withUsual` has the
+ * Runs the gate's seeds, until an interruption or an error. At a chosen scale, it confirms each close row at 1/1. `withUsual` has the
  * verdicts of the rows that assume a key, with its usual other value.
  */
 async function runGate(
   subject: CheckSubject,
   budgets: readonly Verdict[],
   { executor, signal, store, version, announce, beginStages, commandOf }: CheckTerms,
+  allowance: ExactAllowance,
 ) {
-  const { isScaleChosen } = subject;
+  const { isScaleChosen, acceptsLargeEstimates, window } = subject;
   const scenario = subject.scenario as Scenario;
   const setup = setupOf(subject);
   const gate = new Gate(requiredFailures(scenario), commandOf);
@@ -107,15 +124,26 @@ async function runGate(
     found.broken ??= broken;
   });
   const isCutShort = () => signal.aborted || found.broken !== undefined;
-  await addSeeds(gate, setup.window.k);
-  const scaleOf = ({ seen }: GateRow) => min(seen, ({ k }) => k) ?? setup.window.k;
-  const scaledRows =
-    isScaleChosen && !isCutShort() ? closeRows(gate, budgets).filter((row) => scaleOf(row) > 1) : [];
-  for (const [k, rows] of groups(scaledRows, (row) => repeatedAt(scaleOf(row)))) {
-    if (!isCutShort()) await announce(provisionalText(gate, rows, k));
-    gate.reopen(rows);
-    await addSeeds(gate, k);
-  }
+  await addSeeds(gate, { k: setup.window.k });
+  const scales = new Map(gate.rows.map((row) => [row, min(row.seen, ({ k }) => k) ?? setup.window.k]));
+  const scaleOf = (row: GateRow) => scales.get(row) ?? 1;
+  const needsConfirming = isScaleChosen && (!acceptsLargeEstimates || isAlwaysAffordable(scenario, window));
+  const close = needsConfirming ? closeRows(gate, budgets).filter((row) => scaleOf(row) > 1) : [];
+  const exactSetup = { ...setup, window: { ...setup.window, k: 1 } };
+  const standings = await confirmRows(gate, close, {
+    k: window.k ?? 1,
+    allowance,
+    store: store ?? memoryStore(),
+    announce,
+    isCutShort,
+    runsOf: ({ entry }) => runsOfFailures(exactSetup, [entry.failure], RUNS_OF_A_SEED),
+    addSeeds: (exact, seeds, limited, exceeded) =>
+      addSeeds(exact, { k: 1, seeds, store: limited, signal: AbortSignal.any([signal, exceeded]) }),
+  });
+  const settle = (row: GateRow, verdict: GateVerdict) =>
+    isScaleChosen
+      ? withRowStanding(verdict, scaleOf(row) === 1 ? { isConfirmed: true } : standings.get(row))
+      : verdict;
 
   const withUsual = new Map<RequiredFailure, GateVerdict>();
   const usualOf = (rows: readonly GateRow[]) => usualOverrides(rows.map((row) => gate.verdictOf(row)));
@@ -125,20 +153,21 @@ async function runGate(
       rows.map(({ entry }) => entry),
       commandOf,
     );
-    await addSeeds(other, k, usualOf(rows));
+    await addSeeds(other, { k, changes: usualOf(rows) });
     for (const row of other.rows) withUsual.set(row.entry, other.verdictOf(row, "not run"));
   }
-  return { gate, withUsual, ...found };
+  return { gate, settle, withUsual, ...found };
 
-  async function addSeeds(gate: Gate, k: number, changes: Overrides = []): Promise<void> {
+  async function addSeeds(gate: Gate, options: SeedOptions): Promise<void> {
+    const { k, changes = [], seeds: seedsMax = SHIFTS_MS.length, signal: ownSignal = signal } = options;
     const overrides = mergeOverrides(setup.overrides, changes);
-    const seeds = seedsOf(scenario.run.seed, SHIFTS_MS.length);
-    for (const [i, seed] of seeds.entries()) {
-      if (isCutShort()) return;
+    const seeds = seedsOf(scenario.run.seed, seedsMax);
+    for (const [i, seed] of [...seeds.entries()].slice(gate.seedsTaken)) {
+      if (isCutShort() || ownSignal.aborted) return;
       beginStages([{ name: `failure gate, seed ${i + 1} of ${seeds.length}` }]);
       const trials = new Trials(
         { ...setup, overrides, window: { ...setup.window, k }, seeds: [seed] },
-        { version, store: store ?? memoryStore(), executor: watched, signal },
+        { version, store: options.store ?? store ?? memoryStore(), executor: watched, signal: ownSignal },
       );
       try {
         await gate.addSeed(trials, seed);
@@ -149,11 +178,6 @@ async function runGate(
       found.events += trials.events;
     }
   }
-}
-
-function provisionalText(gate: Gate, rows: readonly GateRow[], k: number): string {
-  const verdicts = rows.map((row) => `${row.entry.failure.id} (provisional: ${gate.verdictOf(row).verdict})`);
-  return `a chosen scale does not decide a close case, so the gate repeats at 1/${k}: ${listText(verdicts)}`;
 }
 
 /** A survey only lists a run that threw as not run, but a check has exit codes for that. */

@@ -16,6 +16,8 @@ export interface CheckSubject extends Scale {
   /** The overrides that the scenario has. `read` does not add them. */
   readonly overrides: Overrides;
   read(overrides: Overrides): AnyScenario;
+  /** Whether verdicts at a chosen scale stand as they are, unless the file is small enough to be always confirmed at 1/1. */
+  readonly acceptsLargeEstimates?: boolean | undefined;
 }
 
 export const hasGate = ({ scenario }: Pick<CheckSubject, "scenario">): boolean =>
@@ -39,7 +41,7 @@ export interface CheckTerms extends Announcer {
   readonly signal: AbortSignal;
   /** The numbers of seeds at which to judge the budgets; undefined for the default schedule. */
   readonly looks?: readonly number[] | undefined;
-  /** Keeps the gate's runs; by default, they stay in memory until their seed is judged. */
+  /** Keeps the gate's runs and exact runs; by default, they stay in memory until they are judged. */
   readonly store?: Store | undefined;
   /** Whether the store keeps the other runs, too. */
   readonly storesAll?: boolean;

@@ -1,11 +1,15 @@
 /** The check of one scenario. `hongbao check` reports it, and `hongbao capacity` calls nothing enough without it. */
 
 import type { ScaleChoice } from "../check/check-report.ts";
+import { LOOKS, looksUpTo } from "../check/limit.ts";
 import { storingExecutor } from "../execute/storing.ts";
+import { memoryStore } from "../search/memory-store.ts";
 import { checkBudgets } from "./budgets.ts";
 import { runsThatCount } from "./chosen-scale-runs.ts";
 import { confirmPasses } from "./confirm-passes.ts";
+import { ExactAllowance } from "./exact-allowance.ts";
 import { type CheckedGate, withGate } from "./gate.ts";
+import { withRangeEnds } from "./judging.ts";
 import {
   type CheckedBudgets,
   type CheckStage,
@@ -26,21 +30,35 @@ export const laterStages = (isGated: boolean): CheckStage[] => [
   ...(isGated ? [{ name: "failure gate" }] : []),
 ];
 
+/** Three runs at 1/1 vary so little that they often decide a budget. */
+const EXACT_SEEDS_MIN = 3;
+
 export async function wholeCheck(subject: CheckSubject, terms: CheckTerms): Promise<Checked> {
-  const checked = await budgetsOfCheck(subject, terms);
-  return hasGate(subject) ? withGate(checked, subject, terms) : checked;
+  const allowance = new ExactAllowance();
+  const checked = await budgetsOfCheck(subject, terms, allowance);
+  return hasGate(subject) ? withGate(checked, subject, terms, allowance) : checked;
 }
 
 /** A whole check without its failure gate. */
-export async function budgetsOfCheck(subject: CheckSubject, given: CheckTerms): Promise<Checked> {
-  const { store, storesAll, executor, version } = given;
-  const terms =
-    store && storesAll ? { ...given, executor: storingExecutor(executor, store, version) } : given;
-  const { found, choice } = await runsThatCount(
-    subject,
-    (scaled, isProvisional) => checkBudgets(scaled, terms, isProvisional),
-    terms,
-    laterStages(hasGate(subject)),
-  );
-  return { ...(await confirmPasses(found.checked, subject, terms)), ...(choice && { chosenScale: choice }) };
+export async function budgetsOfCheck(
+  subject: CheckSubject,
+  given: CheckTerms,
+  allowance = new ExactAllowance(),
+): Promise<Checked> {
+  const { store, storesAll, executor, version, looks = LOOKS } = given;
+  const stored = { ...given, executor: storingExecutor(executor, store ?? memoryStore(), version) };
+  const terms = storesAll ? stored : given;
+  const { found, cutShort, scaled, choice, settle } = await runsThatCount(subject, {
+    ...terms,
+    run: (one, seedsMax) =>
+      checkBudgets(one, seedsMax === undefined ? terms : { ...stored, looks: looksUpTo(looks, seedsMax) }),
+    scenarios: withRangeEnds(subject.scenario),
+    seedsMin: EXACT_SEEDS_MIN,
+    allowance,
+    following: laterStages(hasGate(subject)),
+  });
+  const { interrupted, error, blame } = (cutShort ?? found).checked;
+  const verdicts = found.checked.verdicts.map(settle);
+  const settled = { ...found.checked, verdicts, interrupted, error, blame };
+  return { ...(await confirmPasses(settled, scaled, terms)), ...(choice && { chosenScale: choice }) };
 }

@@ -1,5 +1,6 @@
 import type { CheckReport } from "../../analysis/check/check-report.ts";
 import {
+  chosenScaleText,
   confidenceText,
   errorText,
   leftOutText,
@@ -22,6 +23,7 @@ export function checkHtml(report: CheckReport, runs: SeenRuns = new Map()): stri
         results,
         about: runText(scenario),
         loadTexts: offeredLoadTexts(scenario),
+        scaleText: chosenScaleText(scenario),
         confidence: confidenceText(scenario),
         errorText: errorText(scenario),
       };

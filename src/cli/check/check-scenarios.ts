@@ -7,6 +7,7 @@ import {
   type Judged,
   levelOf,
   type Policy,
+  type ScaleChoice,
   VERDICTS,
   type Verdict,
 } from "../../analysis/check/check-report.ts";
@@ -96,13 +97,8 @@ async function checkScenario(subject: Subject, options: CheckOptions): Promise<C
   // A chosen scale may have become finer.
   const ran = { ...subject, window };
   const flags = flagsOf(ran);
-  const record = { ...scenarioRecord({ ...ran, flags }, found, found.verdicts, policy), events };
-  const seen = withRows(
-    { ...record, ...(chosenScale && { chosenScale }) },
-    missTexts,
-    flags,
-    options.seenRuns,
-  );
+  const record = { ...scenarioRecord({ ...ran, flags, chosenScale }, found, found.verdicts, policy), events };
+  const seen = withRows(record, missTexts, flags, options.seenRuns);
   const checked = options.testsDefaults ? await withDefaultsOfCheck(seen, ran, options) : seen;
   if (gate === undefined) return checked;
   return { ...checked, events: events + gate.events, failures: gateRecord(gate, subject, policy) };
@@ -137,6 +133,7 @@ export interface Recorded extends Pick<Subject, "file" | "scenario" | "overrides
   readonly flags: readonly string[];
   readonly source?: ScenarioSource;
   readonly sha256?: string;
+  readonly chosenScale?: ScaleChoice | undefined;
 }
 
 /** The verdicts on a change of a scenario, as the document of a check. */
@@ -175,6 +172,7 @@ function scenarioRecord(
     simulation: simulationHash(scenario),
     start: architecture?.run.from ?? null,
     k: scaleOf(scenario, window),
+    ...(recorded.chosenScale && { chosenScale: recorded.chosenScale }),
     ...(period && { period }),
     seeds: replications.map(({ seed }) => seed),
     events: replications.reduce((sum, { events }) => sum + events, 0),

@@ -2,7 +2,7 @@ import { hasIncrease, judgeIncreases } from "../../analysis/check/baseline/judge
 import { baselineFigures, differingFigures } from "../../analysis/check/baseline/measure.ts";
 import { acrossVersions, sinceBaseline } from "../../analysis/check/baseline/since-baseline.ts";
 import { type ReplicationOutcome, replicate } from "../../analysis/execute/replicate.ts";
-import { runsThatCount } from "../../analysis/whole-check/chosen-scale-runs.ts";
+import { atValidScale } from "../../analysis/execute/valid-scale.ts";
 import {
   BASELINE_FORMAT,
   BASELINE_VERSION,
@@ -10,6 +10,7 @@ import {
   encodeBaseline,
 } from "../../result/compare/baseline.ts";
 import { engineVersion } from "../../result/engine-version.ts";
+import { neededScale } from "../../result/figures/busy-components.ts";
 import { SEEDS_MAX, seedsOf } from "../../result/seeds.ts";
 import { simulationHash } from "../../result/simulation-hash.ts";
 import { overloadsOf } from "../../run/settling/overload.ts";
@@ -186,6 +187,7 @@ async function runSeeds(
   return withRuns(context, workers, async (runs) => {
     const { executor, signal } = runs;
     const run = async ({ scenario, window }: Subject) => {
+      runs.beginStages([{ isForeseen: true }]);
       const oneLook = {
         wanted: seeds.length as number | undefined,
         see: (): void => {
@@ -193,8 +195,9 @@ async function runSeeds(
         },
       };
       const ran = await replicate({ scenario, ...window }, () => seeds, oneLook, executor, { signal });
-      return { ...ran, k: window.k, verdicts: [], isCutShort: ran.interrupted || ran.error !== null };
+      const isCutShort = ran.interrupted || ran.error !== null;
+      return { ...ran, k: window.k, busy: neededScale(ran.replications), isCutShort };
     };
-    return (await runsThatCount(subject, run, announcerFor(subject.file, runs))).found;
+    return (await atValidScale(subject, run, announcerFor(subject.file, runs).announce)).found;
   });
 }

@@ -1,7 +1,7 @@
 import { hasIncrease } from "../../analysis/check/baseline/judge-increases.ts";
 import type { CheckReport, Policy, Verdict } from "../../analysis/check/check-report.ts";
 import type { Side } from "../../analysis/check/compare/compare-sides.ts";
-import { judgeChanges } from "../../analysis/check/compare/judge-changes.ts";
+import { judgeChanges, stillMet } from "../../analysis/check/compare/judge-changes.ts";
 import type { PairedRuns } from "../../analysis/check/compare/metric-pairs.ts";
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import type { Figure } from "../../result/figures/figure.ts";
@@ -21,7 +21,18 @@ export interface JudgedPairs {
   report: CheckReport | undefined;
 }
 
-function reportOn(
+/** The runs of two scenarios, and their verdicts. */
+export interface JudgedSides extends Pick<JudgedPairs, "pairs"> {
+  readonly sides: [Side, Side];
+  /** On the changes, and on the limits that B no longer meets. Undefined if no budget limits a change. */
+  readonly verdicts: Verdict[] | undefined;
+  /** The limits (`max` and `min`) within which both sides are. They are not reported. */
+  readonly stillMet: Verdict[];
+  /** Both kinds of verdicts at the ends of a `workRange`. */
+  readonly atEnds: Verdict[];
+}
+
+export function reportOn(
   side: Recorded,
   { b }: PairedRuns,
   verdicts: readonly Verdict[],
@@ -76,20 +87,18 @@ type RunSides = (runs: readonly AnyScenario[]) => Promise<[Side, Side] | undefin
 /**
  * Runs both sides and judges the change. Each of the returned sides has the figures of its own budgets.
  *
- * @param flags the options of the command that repeats a run of B
  * @param isSame whether both sides simulate the same: then one run serves both
  */
 export async function judgeScenarios(
   [a, b]: readonly [Subject, Subject],
-  flags: readonly string[],
   isSame: boolean,
-  policy: Policy,
   run: RunSides,
-): Promise<(JudgedPairs & { sides: [Side, Side]; atEnds?: Verdict[] }) | undefined> {
+): Promise<JudgedSides | undefined> {
   const ran = await runBoth(a.scenario, b.scenario, isSame, run);
   if (ran === undefined) return undefined;
   const limits = limitsOf(b.scenario);
-  if (!limits.some(hasIncrease) || ran.pairs.b.length === 0) return { ...ran, report: undefined };
+  if (!limits.some(hasIncrease) || ran.pairs.b.length === 0)
+    return { ...ran, verdicts: undefined, stillMet: [], atEnds: [] };
   const judge = (pairs: PairedRuns) =>
     judgeChanges(limits, pairs, { isSame, ofSeeds: (seeds) => `--seeds ${seeds}` });
   let verdicts = judge(ran.pairs);
@@ -110,15 +119,14 @@ export async function judgeScenarios(
       );
       if (atEnd === undefined) return undefined;
       const others = judge(atEnd.pairs);
-      atEnds.push(...others);
+      atEnds.push(...others, ...stillMet(limits, atEnd.pairs));
       verdicts = verdicts.map((own, i) =>
         own.verdict !== "pass" || others[i]?.verdict === "pass"
           ? own
           : { ...own, verdict: "undecided", why: range.why },
       );
     }
-  const report = reportOn({ ...b, flags }, ran.pairs, verdicts, policy);
-  return { ...ran, atEnds, report };
+  return { ...ran, verdicts, stillMet: stillMet(limits, ran.pairs), atEnds };
 }
 
 /** Each run has the budgets of both sides, so that a limit that lengthens the drain does so for both. */

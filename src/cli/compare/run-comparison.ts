@@ -1,10 +1,15 @@
-import type { Policy } from "../../analysis/check/check-report.ts";
-import { withCloseEnds } from "../../analysis/check/close-verdict.ts";
+import type { CheckReport, Policy, Verdict } from "../../analysis/check/check-report.ts";
+import { REPLICATIONS_MIN } from "../../analysis/check/limit.ts";
+import { buildVersion } from "../../analysis/execute/build-version.ts";
+import { storingExecutor } from "../../analysis/execute/storing.ts";
 import { atScale } from "../../analysis/execute/valid-scale.ts";
+import { memoryStore } from "../../analysis/search/memory-store.ts";
 import { runsThatCount } from "../../analysis/whole-check/chosen-scale-runs.ts";
+import { ExactAllowance } from "../../analysis/whole-check/exact-allowance.ts";
+import { withRangeEnds } from "../../analysis/whole-check/judging.ts";
 import type { Subject } from "../subject.ts";
 import { announcerFor, type RunsContext } from "../with-runs.ts";
-import { judgeScenarios } from "./judge-changed.ts";
+import { type JudgedSides, judgeScenarios, reportOn } from "./judge-changed.ts";
 import { runPairs } from "./run-pairs.ts";
 import { flagsOfSides, type ScenarioSides } from "./scenario-sides.ts";
 
@@ -17,26 +22,57 @@ interface ComparisonOptions {
   readonly policy: Policy;
 }
 
-/** Runs both sides and judges the change. A chosen scale is made finer for both sides, as in a check. `judged` is undefined after an interruption. */
+interface RanComparison extends Pick<JudgedSides, "sides" | "pairs"> {
+  /** The options that both sides have. */
+  readonly flags: string[];
+  /** Undefined if no budget limits a change. */
+  readonly report: CheckReport | undefined;
+}
+
+/** Runs both sides and judges the change. Verdicts at a chosen scale are confirmed as in a check. Returns undefined after an interruption. */
 export async function runComparison(
   { sides: [first, changed], shared }: ScenarioSides,
-  { seeds, isSame, withResult, policy }: ComparisonOptions,
+  { seeds: allSeeds, isSame, withResult, policy }: ComparisonOptions,
   work: RunsContext,
-) {
-  const run = async (b: Subject) => {
+): Promise<RanComparison | undefined> {
+  const reusing = storingExecutor(work.executor, memoryStore(), buildVersion());
+  const run = async (b: Subject, seedsMax?: number) => {
     const sides = [b.isScaleChosen ? atScale(first, b.window.k ?? 1) : first, b] as const;
     const flags = flagsOfSides({ sides, shared });
-    const judged = await judgeScenarios(sides, [...flags.both, ...flags.b], isSame, policy, (runs) =>
-      runPairs(sides, { seeds, withResult, runs, flags: [flags.a, flags.b], ...work }),
+    const seeds = allSeeds.slice(0, seedsMax);
+    const executor = seedsMax === undefined ? work.executor : reusing;
+    const judged = await judgeScenarios(sides, isSame, (runs) =>
+      runPairs(sides, { ...work, executor, seeds, withResult, runs, flags: [flags.a, flags.b] }),
     );
-    const verdicts = judged?.report?.scenarios.flatMap((scenario) => scenario.verdicts) ?? [];
     return {
       judged,
-      flags: flags.both,
+      b,
+      flags,
       replications: judged?.sides.flatMap(({ replications }) => replications) ?? [],
-      verdicts: withCloseEnds(verdicts, judged?.atEnds ?? [], b.scenario),
+      // Equal sides have no change that a scale could hide.
+      verdicts: isSame ? [] : [...(judged?.verdicts ?? []), ...(judged?.stillMet ?? [])],
+      atEnds: judged?.atEnds ?? [],
       isCutShort: judged === undefined,
     };
   };
-  return (await runsThatCount(changed, run, announcerFor(changed.file, work))).found;
+  const { found, cutShort, choice, settle } = await runsThatCount(changed, {
+    ...announcerFor(changed.file, work),
+    run,
+    scenarios: withRangeEnds(first.scenario, changed.scenario),
+    seedsMin: REPLICATIONS_MIN,
+    allowance: new ExactAllowance(),
+    following: [],
+  });
+  const { judged, b, flags } = found;
+  if (judged === undefined || cutShort !== undefined) return undefined;
+  const { sides, pairs, verdicts, stillMet } = judged;
+  if (verdicts === undefined) return { sides, pairs, flags: flags.both, report: undefined };
+  const inDoubt: Verdict[] = stillMet.map(settle).filter(({ verdict }) => verdict !== "pass");
+  const side = { ...b, flags: [...flags.both, ...flags.b], chosenScale: choice };
+  return {
+    sides,
+    pairs,
+    flags: flags.both,
+    report: reportOn(side, pairs, [...verdicts.map(settle), ...inDoubt], policy),
+  };
 }

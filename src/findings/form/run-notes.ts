@@ -52,7 +52,7 @@ export function chanceNote({ goals, runs, of, seed, open }: NonNullable<Result["
 
 export function provisionalNotes(result: Result): Note[] {
   const budgets = provisionalGoals(result).map(({ id }) => id);
-  const text = `the chosen scale 1/${result.scale.k} decides only budgets that are met by a wide margin; \`hongbao check\` repeats other verdicts at a finer scale`;
+  const text = `the chosen scale 1/${result.scale.k} decides only budgets that are met by a wide margin; \`hongbao check\` confirms other verdicts at 1/1`;
   return budgets.length === 0 ? [] : [note("provisional", text, budgets)];
 }
 

@@ -39,6 +39,15 @@ export const hasServiceAbove = (result: Result, utilisation: number): boolean =>
     ({ kind, full }) => kind.family === "services" && full.some((share) => (share ?? 0) > utilisation),
   );
 
+/** From this utilisation on, the error of a scale can decide whether a component is saturated. */
+const UTILISATION_STRAINED = 0.9;
+
+/** Whether any component was saturated or nearly so in some window. Errors without queueing, such as those of a lost set, do not count. */
+export const hasStrain = (result: Result): boolean =>
+  partLoads(result).some((load) =>
+    load.full.some((share, window) => (share ?? 0) >= UTILISATION_STRAINED || wasSaturated(load, window)),
+  );
+
 const FAMILIES = [...new Set(PART_KINDS.map(({ family }) => family))];
 
 /** The load of every resource that can be saturated. */

@@ -43,6 +43,8 @@ export const gateVerdictSchema = z.strictObject({
     .optional(),
   /** For a pass: the assumptions on which it depends. */
   assumes: assumesSchema,
+  /** Only if hongbao chose the scale: whether runs at 1/1 are behind the verdict. */
+  isConfirmed: z.boolean().optional(),
   /** The command that repeats the worst run. */
   replay: z.string().nullable(),
 });

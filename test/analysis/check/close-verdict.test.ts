@@ -1,10 +1,16 @@
 import { expect, test } from "vitest";
 import type { Verdict } from "../../../src/analysis/check/check-report.ts";
-import { isClose, repeatScale } from "../../../src/analysis/check/close-verdict.ts";
+import {
+  isClearMiss,
+  isClose as isCloseIf,
+  scaleWithSamples,
+} from "../../../src/analysis/check/close-verdict.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 
 const withBudget = (figure: string) => ({ budgets: [{ figure }] }) as unknown as Scenario;
 const LATENCY = withBudget("latency");
+
+const isClose = (verdict: Verdict, scenario: Scenario) => isCloseIf(verdict, scenario, false);
 
 const met = (members: Partial<Verdict>) =>
   ({
@@ -14,6 +20,7 @@ const met = (members: Partial<Verdict>) =>
     estimate: 100,
     max: 300,
     min: null,
+    margin: 0.5,
     worst: null,
     samples: 5000,
     samplesMin: 1000,
@@ -46,38 +53,38 @@ test("the worst seed makes an age or a lag close, but not a latency", () => {
   expect(figures.map((figure) => isClose(verdict, withBudget(figure)))).toEqual([true, true, false]);
 });
 
-test.for(["undecided", "no data"] as const)(
-  "the verdict %s, far from its limit, is repeated ten times finer",
-  (verdict) => {
-    const scales = [800, 25, 9, 1].map((k) => repeatScale([met({}), met({ verdict })], LATENCY, k));
-    expect(scales).toEqual([80, 2, 1, undefined]);
-  },
-);
-
-test.for(["pass", "fail", "undecided"] as const)(
-  "the verdict %s, near its limit, is repeated three times finer",
-  (verdict) => {
-    expect(repeatScale([met({ verdict, estimate: 295 })], LATENCY, 900)).toBe(300);
-  },
-);
-
-test("a check that fails by far is not repeated", () => {
-  const missed = (members: Partial<Verdict>) =>
-    repeatScale(
-      [met({ estimate: 295 }), met({ verdict: "fail", severity: "error", estimate: 600, ...members })],
-      LATENCY,
-      900,
-    );
-  expect(missed({})).toBeUndefined();
-  expect([missed({ estimate: 590 }), missed({ severity: "warn" }), missed({ max: 0 })]).toEqual([
-    300, 300, 300,
+test("after saturation, a time is close within a factor of 2.5, and errors within 6", () => {
+  expect([119, 121].map((estimate) => isCloseIf(met({ estimate }), LATENCY, true))).toEqual([false, true]);
+  const errors = (estimate: number) => met({ unit: "share", estimate, max: 0.06 });
+  expect([0.009, 0.011].map((share) => isCloseIf(errors(share), withBudget("failed"), true))).toEqual([
+    false,
+    true,
   ]);
 });
 
-test("a check whose budgets are met by far is not repeated", () => {
-  expect(repeatScale([met({})], LATENCY, 800)).toBeUndefined();
+test("a miss is clear from twice the limit on, and is close below that", () => {
+  const missed = [590, 600].map((estimate) => met({ verdict: "fail", estimate }));
+  expect(missed.map(isClearMiss)).toEqual([false, true]);
+  expect(missed.map((verdict) => isClose(verdict, LATENCY))).toEqual([true, false]);
 });
 
-test("a budget with too few samples is repeated at a scale that supplies them", () => {
-  expect(repeatScale([met({ verdict: "no data", estimate: null, samples: 25 })], LATENCY, 800)).toBe(20);
+test("a limit of 0 or 100 % is clearly missed only if the whole interval is far from it", () => {
+  const lost = (low: number) => met({ verdict: "fail", unit: "count", estimate: 100, low, max: 0 });
+  const up = (high: number) =>
+    met({ verdict: "fail", unit: "share", estimate: 0.9, high, max: null, min: 1 });
+  expect([lost(5), lost(80), up(0.999), up(0.92)].map(isClearMiss)).toEqual([false, true, false, true]);
+});
+
+test("a budget that the runs do not test is not close", () => {
+  expect(isClose(met({ verdict: "no data" }), LATENCY)).toBe(false);
+});
+
+test("a wide interval far from the limit needs a ten times finer scale, but a verdict near its limit keeps the scale", () => {
+  const open = (estimate: number) => met({ verdict: "undecided", estimate, low: 0, high: 400 });
+  const scales = [open(100), open(295), met({})].map((verdict) => scaleWithSamples([verdict], LATENCY, 800));
+  expect(scales).toEqual([80, 800, 800]);
+});
+
+test("a budget with too few samples needs a scale that supplies them", () => {
+  expect(scaleWithSamples([met({ verdict: "no data", estimate: null, samples: 25 })], LATENCY, 800)).toBe(20);
 });

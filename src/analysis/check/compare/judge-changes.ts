@@ -1,6 +1,8 @@
 import { judgeIncreases } from "../baseline/judge-increases.ts";
 import { baselineFigure } from "../baseline/measure.ts";
 import type { Verdict } from "../check-report.ts";
+import { isSameLimit, isWithinLimit } from "../exact-verdict.ts";
+import { judgeOnce } from "../judge.ts";
 import type { Limit } from "../limit.ts";
 import { metricPairs, type PairedRuns } from "./metric-pairs.ts";
 
@@ -34,4 +36,12 @@ export function judgeChanges(
       return before === undefined ? "A has too few samples" : { before, now, isExact: isSame };
     },
   });
+}
+
+/** The limits (`max` and `min`) that B is within, as passes. A comparison asks for no interval, and ignores a limit that A is beyond. */
+export function stillMet(budgets: readonly Limit[], { a, b }: PairedRuns): Verdict[] {
+  const missedByA = judgeOnce(budgets, a).filter((verdict) => !isWithinLimit(verdict));
+  return judgeOnce(budgets, b)
+    .filter((verdict) => isWithinLimit(verdict) && !missedByA.some((missed) => isSameLimit(missed, verdict)))
+    .map((verdict) => ({ ...verdict, verdict: "pass", why: null }));
 }

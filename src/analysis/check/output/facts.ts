@@ -141,18 +141,23 @@ export function notesOf(scenario: CheckedScenario): string[] {
   ].filter((note) => note !== undefined);
 }
 
-function chosenScaleText({ k, chosenScale, verdicts }: CheckedScenario): string | undefined {
+/** How hongbao chose the scale, and which verdicts have runs at 1/1 behind them. */
+export function chosenScaleText(scenario: CheckedScenario): string | undefined {
+  const { k, chosenScale } = scenario;
   if (chosenScale === undefined || chosenScale.k === 1) return undefined;
-  const { busy, close } = chosenScale;
-  const reasons = [
-    ...(busy.length > 0 ? [`${listText(busy)} became busy`] : []),
-    ...(close.length > 0 ? [`the verdict on ${listText(close.map((id) => `“${id}”`))} was close`] : []),
-  ];
-  const repeat =
-    reasons.length === 0 ? "" : ` The runs were repeated at 1/${k}, because ${reasons.join(", and ")}.`;
-  const hasAveragedSlices = k !== 1 && verdicts.some(({ slices }) => slices.all > 1);
-  const stalls = hasAveragedSlices ? " Slices show stalls at random times only with --scale 1/1." : "";
-  return `The file states no scale, so hongbao chose 1/${chosenScale.k}.${repeat}${stalls}`;
+  const { busy } = chosenScale;
+  const cause = busy.length > 0 ? ` after ${listText(busy)} became busy` : "";
+  const repeat = k === chosenScale.k ? "" : `, and went on at 1/${k}${cause}`;
+  const judged = allVerdicts(scenario);
+  const estimates = judged.filter(({ isConfirmed }) => isConfirmed === false);
+  return `The file states no scale, so hongbao chose 1/${chosenScale.k}${repeat}. ${confirmationText(estimates, judged.length)}`;
+}
+
+function confirmationText(estimates: readonly { readonly id: string }[], verdicts: number): string {
+  if (estimates.length === 0) return "All verdicts are confirmed at 1/1.";
+  if (estimates.length === verdicts) return "The verdicts are estimates, and not confirmed at 1/1.";
+  const names = [...new Set(estimates.map(({ id }) => `“${id}”`))];
+  return `The verdicts are confirmed at 1/1, except for ${listText(names, 4)}.`;
 }
 
 /** Introduces the rows of a missed budget, which prove no cause; undefined without rows. */

@@ -91,24 +91,25 @@ test("If three purchases do not pass their checks, nothing is recommended.", asy
 });
 
 test.each([
+  ["A recommendation of ten million requests is confirmed at 1/1.", "10s", 1, undefined],
   [
-    "A large recommendation with a close budget is confirmed again, three times finer.",
-    "1800ms",
-    [500, 100, 33],
+    "A larger recommendation gets no exact run, and its printed check states its scale.",
+    "30s",
+    0,
+    "--scale 1/300",
   ],
-  [
-    "A large recommendation with room in its budgets is confirmed only at the default scale.",
-    "20s",
-    [500, 100],
-  ],
-])("%s", async (_, max, scales) => {
+])("%s", async (_, length, exactRuns, flag) => {
   const large = [
-    "run.to=10s",
+    `run.to=${length}`,
     "traffic.page.background=[{rate: 1M/s}]",
     "services.web={servers: 100000, threads: 100, cores: 4, does: [wait: 1500ms]}",
-    `budgets=[{id: fast, figure: latency, step: page, quantile: 50%, max: ${max}}]`,
+    "budgets=[{id: fast, figure: latency, step: page, quantile: 50%, max: 1800ms}]",
   ];
   // Only the scales matter, so all runs are simulated at the coarsest.
-  const { runs } = await planOf(large, { k: 5000, replace: (task) => ({ ...task, k: 5000 }) });
-  expect([...new Set(runs.map(({ k }) => k))]).toEqual(scales);
+  const { runs, recommendation } = await planOf(large, {
+    k: 5000,
+    replace: (task) => ({ ...task, k: 5000 }),
+  });
+  expect(runs.filter(({ k }) => k === 1)).toHaveLength(exactRuns);
+  expect(recommendation.chosen?.outcome.caseResult.command?.match(/--scale \S+/)?.[0]).toBe(flag);
 });
