@@ -3,6 +3,8 @@ import { stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { QUESTIONS } from "../../analysis/ask/questions.ts";
 import { decodeAnyResult, decodeResult, ResultFormatError } from "../../result/decode.ts";
+import type { StoredResult } from "../../result/diff/comparable.ts";
+import { parseJson } from "../../result/json/parse-json.ts";
 import type { LabResult } from "../../result/lab/lab-result.ts";
 import type { Result } from "../../result/result.ts";
 import { hongbao } from "../../result/text/command-text.ts";
@@ -39,6 +41,14 @@ export async function resultAt(path: string): Promise<string> {
  */
 export async function readAnyResult(path: string): Promise<Result | LabResult> {
   return readResultFile(await resultAt(path));
+}
+
+/** Like `readAnyResult`, with the document as it was stored. */
+export async function readStoredResult(path: string): Promise<StoredResult> {
+  return decodeFile(await resultAt(path), (text) => ({
+    result: decodeAnyResult(text),
+    stored: (parseJson(text) as { json: unknown }).json,
+  }));
 }
 
 async function decodeFile<T>(source: string, decode: (text: string) => T): Promise<T> {

@@ -194,7 +194,7 @@ function firstWindow(a: Result, b: Result): FirstDifference | undefined {
   for (let at = 0; at < Math.max(a.timeline.length, b.timeline.length); at++) {
     const inA = a.timeline[at];
     const inB = b.timeline[at];
-    if (JSON.stringify(inA) === JSON.stringify(inB)) continue;
+    if (valueDiff(inA, inB).differing === 0) continue;
     const atMs = divergeAtMs(inA, inB);
     const event = {
       path: `timeline[${at}]`,
@@ -212,9 +212,10 @@ type TimelineEvent = Result["timeline"][number];
 /** When two events diverge: at the earlier start, or at the earlier end if they differ only in their ends. */
 function divergeAtMs(a: TimelineEvent | undefined, b: TimelineEvent | undefined): number {
   const both = [a, b].filter((event) => event !== undefined);
-  const [inA, inB] = both.map((event) => JSON.stringify({ ...event, untilMs: undefined }));
+  const [inA, inB] = both.map((event) => ({ ...event, untilMs: undefined }));
+  const isSameStart = valueDiff(inA, inB).differing === 0;
   const moments = both.map(({ atMs, untilMs = atMs }) =>
-    inA === inB ? (untilMs ?? Number.POSITIVE_INFINITY) : atMs,
+    isSameStart ? (untilMs ?? Number.POSITIVE_INFINITY) : atMs,
   );
   return Math.min(...moments);
 }
