@@ -28,6 +28,8 @@ export function outageLines(result: Result): Line[] {
   }));
 }
 
+export const isOutageLine = ({ kind }: Line): boolean => kind === "outage" || kind === "worstMinute";
+
 /** The outages that no row "When" of a missed goal dates. One without an end is always told. */
 export function untoldOutages(result: Result): Line[] {
   const told = goalsWithMiss(result)

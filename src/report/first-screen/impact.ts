@@ -2,6 +2,7 @@ import { approximateCountIn, countIn, percent } from "../../findings/form/cells.
 import { brief } from "../../findings/form/form.ts";
 import { type CountedImpact, impactCount, impactsOf, isFew } from "../../findings/form/impact.ts";
 import { isMissRow } from "../../findings/form/miss-rows.ts";
+import { isOutageLine, outageLines } from "../../findings/form/outages.ts";
 import { isTooCoarse } from "../../findings/judgement.ts";
 import type { Result } from "../../result/result.ts";
 import type { Explanation, Line } from "../../result/schema/form.ts";
@@ -47,8 +48,14 @@ export function impact(result: Result, form: Explanation): Markup {
   const numbers = isTooCoarse(result)
     ? []
     : impactsOf(result).map((countedImpact) => numberMarkup(result, countedImpact));
+  // The summary leaves out the outages that a missed budget dates, but this section has no rows of budgets.
+  const outages = isTooCoarse(result) ? [] : outageLines(result);
+  const { lines } = brief({
+    ...form,
+    lines: [...outages, ...form.lines.filter((line) => !isOutageLine(line))],
+  });
   return html`<section id="impact" aria-labelledby="impact-title"><h2 id="impact-title">Impact on users${hasWarnings && ", and warnings"}</h2>
-${numbers.length > 0 && html`<dl class="numbers-of-run">${numbers}</dl>`}${linesMarkup({ ...form, lines: brief(form).lines.filter(isShownAsText) })}${notesMarkup({ ...form, notes })}</section>`;
+${numbers.length > 0 && html`<dl class="numbers-of-run">${numbers}</dl>`}${linesMarkup({ ...form, lines: lines.filter(isShownAsText) })}${notesMarkup({ ...form, notes })}</section>`;
 }
 
 /** Lines with a count become numbers. The charts show missed budgets and compared runs, and causes and fixes have their own section. */

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { explanationOf } from "../../../src/findings/form/form.ts";
 import { impact } from "../../../src/report/first-screen/impact.ts";
 import type { Explanation } from "../../../src/result/schema/form.ts";
+import { resultOf } from "../../system/cases/small-result.ts";
 import { fixtureResult } from "../fixture.ts";
 import { figuresIn } from "./figures-in.ts";
 
@@ -30,4 +31,17 @@ test("the reason for a missing verdict and each warning stay visible below the n
     notes: [{ level: "warning", code: "assumption", columns: [], goals: [], text: "the cache is warm" }],
   };
   expect(impact(result, doubted).text).toMatch(/the scale is too coarse.*Warning.*the cache is warm/s);
+});
+
+test("an outage is listed although a missed budget dates it, too", async () => {
+  const outagesWith = async (min: string) => {
+    const shop = await resultOf(`client: {retries: 0}
+traffic: {buy: {background: [{rate: 20/s}]}}
+requests: {buy: {does: [call: web]}}
+services: {web: {servers: 2, threads: 50, does: [logic: 1ms]}}
+faults: [{kind: grayService, service: web, failures: 50%, at: 20s, for: 20s}]
+budgets: [{id: up, figure: availability, min: ${min}}]`);
+    return impact(shop, explanationOf(shop)).text.match(/data-line="outage"/g)?.length;
+  };
+  expect([await outagesWith("99%"), await outagesWith("50%")]).toEqual([1, 1]);
 });
