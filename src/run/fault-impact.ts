@@ -3,9 +3,9 @@ import type { Latencies, LatencyWindows } from "../model/measure/latencies.ts";
 import { BEGUN, COLUMN_DEGRADED, COLUMNS, type RequestCounts } from "../model/measure/step-counts.ts";
 import type { WorldSnapshot } from "../model/world-snapshot.ts";
 import {
+  addedCounts,
   blockAt,
   blockBefore,
-  blockLength,
   calmWindow,
   errorSeries,
   faultEndMs,
@@ -18,11 +18,14 @@ import {
 } from "../result/derived/fault-periods.ts";
 import { LOSS_WINDOW_MS, SLOW_MS } from "../result/derived/loss-windows.ts";
 import type { FaultImpact, FaultPeriod, Incident, Result } from "../result/result.ts";
-import { hasPackets } from "../result/steps.ts";
-import { spreadsAcrossSets } from "../scenario/failures/fault-reach.ts";
-import { queuesByName } from "../scenario/parts/queues.ts";
+import type { Span } from "../result/span.ts";
+import { stepsOf } from "../result/steps.ts";
 import { inPartWindows } from "./collect/collect-steps.ts";
-import { exposedTypesOf, reachTestOf, requestsPiledUp } from "./fault-reach.ts";
+import type { CollectedDatabase } from "./databases/collect-databases.ts";
+import { exposedTypesOf, isRerouted, reachTestOf } from "./fault-reach.ts";
+import { type LateMessages, lateMessagesOf, latePeriods } from "./late-messages.ts";
+import { ruleSpans, spikeShareOf, switchedOffSpans } from "./spike-share.ts";
+import { staleReadsOf } from "./stale-reads.ts";
 
 interface RunSeries extends ImpactSeries {
   /** The faults that can reach its requests or messages. */
@@ -31,38 +34,51 @@ interface RunSeries extends ImpactSeries {
   readonly countOver?: (window: number, ms: number) => number;
 }
 
+type TypesByFault = ReadonlyMap<Incident, ReturnType<ReturnType<typeof exposedTypesOf>>>;
+type SpikeShare = ReturnType<typeof spikeShareOf>;
+
 /** Adds what was observed during the faults of a run, and the estimate of each fault's own impact. */
 export function withFaultImpacts(
   world: WorldSnapshot,
   result: Result,
   counts: RequestCounts,
   latencies: Latencies,
+  databases: readonly CollectedDatabase[],
 ): Result {
   const { incidents = [], clock } = result;
   if (incidents.length === 0) return result;
-  const ofRequests = requestSeries(world, result, counts, latencies);
-  const ofQueues = lateSeries(world, result);
+  const typesOf = exposedTypesOf(world.params.scenario, result);
+  const types = new Map(incidents.map((fault) => [fault, typesOf(fault)]));
+  const spikeShare = spikeShareOf(result);
+  const ofRequests = requestSeries(world, result, { counts, latencies, types, spikeShare });
+  const ofReads = staleReadsOf(world, result, databases).map(({ isDirect, ...reads }): RunSeries => {
+    const { fromMs, partWindowMs: windowMs } = result.series;
+    const series = { kind: "stale", fromMs, windowMs, ...reads } as const;
+    return withSpikes(series, spikeShare, (fault, byLoad, window) => (isDirect(fault, window) ? 0 : byLoad));
+  });
+  const ofQueues = lateMessagesOf(world, result);
   const periods = [
-    ...requestPeriods(world, result, ofRequests),
-    ...ofQueues.flatMap((series) => faultPeriods(result, series.faults, [series])),
+    ...requestPeriods(result, types, ofRequests),
+    ...ofReads.flatMap((series) => faultPeriods(result, series.faults, [series])),
+    ...latePeriods(world, result, ofQueues),
   ];
   const withImpact = (fault: Incident): Incident => {
-    const reached = [...ofRequests, ...ofQueues].filter(({ faults }) => faults.includes(fault));
-    const excess = (kind: FaultImpact["kind"], of?: string, isUntilRecovery = false) =>
+    const reached = [...ofRequests, ...ofReads].filter(({ faults }) => faults.includes(fault));
+    const excess = (kind: FaultImpact["kind"], isUntilRecovery = false) =>
       impactOf(
         result,
         fault,
         kind,
-        reached.filter((one) => one.kind === kind && one.of === (of ?? one.of)),
+        reached.filter((one) => one.kind === kind),
         isUntilRecovery,
       );
     const errors = excess("unanswered");
-    const late = Object.keys(result.books ?? {}).map((queue) => excess("late", queue));
+    const late = ofQueues.filter((one) => one.fault === fault).map((one) => lateImpact(result, one));
     // They are an effect of their own only if most of them did not end as errors.
     const repeated = repeatedRequests(result, fault).filter(({ count }) => count > 2 * errors.count);
     const largest = greatest([errors, ...late, ...repeated, excess("stale")], ({ count }) => count);
     const impact = largest?.count ? largest : excess("slow");
-    const outage = excess("unanswered", undefined, true);
+    const outage = excess("unanswered", true);
     const recoveredMs = outage.fromMs + outage.counts.length * outage.windowMs;
     const afterMs = Math.max(0, recoveredMs - Math.max(fault.atMs, world.params.startMs));
     // A line that only services use has no requests inside. Neither has an idle line, but no errors begin with its fault.
@@ -72,7 +88,7 @@ export function withFaultImpacts(
       ...((fault.blast === null || (!fault.blast?.inside.requests && isAtOnce)) &&
         outage.count > 0 && { recoveredAfterMs: recoveredMs >= clock.toMs ? null : afterMs }),
       ...(fault.part === "wallet" && {
-        touched: { ...fault.touched, creditsLate: excess("late", "wallet").count },
+        touched: { ...fault.touched, creditsLate: late.find(({ of }) => of === "wallet")?.count ?? 0 },
       }),
       harm: impact,
       ...(impact !== errors && errors.count > 0 && { unanswered: errors }),
@@ -86,10 +102,10 @@ export function withFaultImpacts(
 }
 
 /** Each request type has the periods of the faults to which it was exposed. Types with the same faults share them. */
-function requestPeriods({ params }: WorldSnapshot, result: Result, all: readonly RunSeries[]): FaultPeriod[] {
+function requestPeriods(result: Result, types: TypesByFault, all: readonly RunSeries[]): FaultPeriod[] {
   const { incidents = [] } = result;
-  const exposed = incidents.map(exposedTypesOf(params.scenario, result));
-  const hits = ({ of }: RunSeries) => exposed.map((types) => of === undefined || types.includes(of));
+  const hits = ({ of }: RunSeries) =>
+    [...types.values()].map(({ exposed }) => of === undefined || exposed.includes(of));
   return groups(all, (series) => hits(series).join()).flatMap(([, same]) => {
     const faults = incidents.filter((_, i) => hits(same[0] as RunSeries)[i]);
     return faultPeriods(result, faults, same).map((period) => withSlowness(period, same));
@@ -117,11 +133,37 @@ function repeatedRequests(result: Result, fault: Incident): FaultImpact[] {
   ];
 }
 
+/**
+ * Adds the rate that a series would have without a fault.
+ *
+ * @param rateOf derives that rate from the share that the load explains. It is 0 for a fault that has this effect by itself, at any load.
+ */
+const withSpikes = (
+  series: RunSeries,
+  spikeShare: SpikeShare,
+  rateOf: (fault: Incident, byLoad: number, window: number) => number,
+): RunSeries => ({
+  ...series,
+  rateWithout: (faults) => {
+    const shareIn = spikeShare(series, faults[0]?.atMs ?? 0);
+    return (window) => min(faults, (fault) => rateOf(fault, shareIn(window), window)) ?? 0;
+  },
+});
+
+/** If the load alone degrades this share of the responses, it is at the rules' thresholds. Chance then decides which sets follow. */
+const RULES_SHARE_MIN = 0.05;
+
+interface Sources {
+  readonly counts: RequestCounts;
+  readonly latencies: Latencies;
+  readonly types: TypesByFault;
+  readonly spikeShare: SpikeShare;
+}
+
 function requestSeries(
   { params, edges }: WorldSnapshot,
   result: Result,
-  { windows }: RequestCounts,
-  latencies: Latencies,
+  { counts: { windows }, latencies, types, spikeShare }: Sources,
 ): RunSeries[] {
   const { k, steps, scenario } = params;
   const { incidents = [], series, clock } = result;
@@ -130,7 +172,16 @@ function requestSeries(
   const inParts = { fromMs: series.fromMs, windowMs: series.partWindowMs };
   const seconds = range(Math.floor(series.fromMs / series.stepWindowMs), windows.windows);
   const parts = range((clock.endedMs - series.fromMs) / series.partWindowMs);
-  const ofTypes = steps.flatMap((step, at): RunSeries[] => {
+  const switchedOff = switchedOffSpans(scenario);
+  /** Whether the requests that began in a window may have met one of some spans. */
+  const isDuring = (spans: readonly Span[], window: number) => {
+    const ms = series.fromMs + window * series.stepWindowMs;
+    return spans.some(({ fromMs, toMs }) => fromMs < ms + 2 * series.stepWindowMs && ms < toMs);
+  };
+  const ofTypes = stepsOf(result).flatMap((step): RunSeries[] => {
+    const at = steps.lastIndexOf(step);
+    const byRules = ruleSpans(scenario, result, step);
+    const isHit = (fault: Incident) => !isRerouted(fault) && types.get(fault)?.hit.includes(step) === true;
     const errors = {
       ...errorSeries(result, step),
       faults: incidents.filter((fault) => reaches(fault, { step })),
@@ -142,82 +193,36 @@ function requestSeries(
     const degraded = seconds.map((w) => k * windows.at(at * COLUMNS + COLUMN_DEGRADED + BEGUN, w));
     return [
       errors,
-      {
-        kind: "slow",
-        ...common,
-        ...inParts,
-        counts: slow,
-        totals: parts.map((w) => countOver(w)),
-        countOver,
-      },
-      { kind: "degraded", ...common, ...inSeconds, counts: degraded, totals: series.steps[step].offered },
+      withSpikes(
+        {
+          kind: "slow",
+          ...common,
+          ...inParts,
+          counts: slow,
+          totals: parts.map((w) => countOver(w)),
+          countOver,
+        },
+        spikeShare,
+        (fault, byLoad) => (isHit(fault) ? 0 : byLoad),
+      ),
+      // Rules react to load. Without one, responses lack the reply of a failing service.
+      withSpikes(
+        { kind: "degraded", ...common, ...inSeconds, counts: degraded, totals: series.steps[step].offered },
+        spikeShare,
+        (fault, byLoad, window) => {
+          // The usual rate covers the earlier switches.
+          const byOperators = switchedOff.filter(({ fromMs }) => fromMs > fault.atMs - LOSS_WINDOW_MS);
+          if (isDuring(byOperators, window)) return 1;
+          if (isDuring(byRules, window)) return byLoad < RULES_SHARE_MIN ? byLoad : 1;
+          return isHit(fault) ? 0 : byLoad;
+        },
+      ),
     ];
   });
   const unseen = seconds.map((w) => k * sum(edges, (edge) => edge.unseen[w]));
-  const stale = series.parts.staleness?.all?.oldReads?.map((count) => count ?? 0) ?? [];
   const faults = incidents.filter(({ blast }) => blast !== null);
-  return [
-    ...ofTypes,
-    { kind: "unseen", ...inSeconds, counts: unseen, faults },
-    { kind: "stale", ...inParts, counts: stale, faults },
-  ];
+  return [...ofTypes, { kind: "unseen", ...inSeconds, counts: unseen, faults }];
 }
-
-/** Late and missing messages of each queue. Sets that the same faults can reach share a series. */
-function lateSeries(world: WorldSnapshot, result: Result): RunSeries[] {
-  const { scenario, k, fromMs } = world.params;
-  const { incidents = [], series } = result;
-  const reaches = reachTestOf(scenario, result);
-  const confinedTo = new Map(
-    incidents.map((fault) => [fault, requestsPiledUp(result, fault) ? [] : setsOf(world, fault)]),
-  );
-  const books = world.idcs.flatMap(({ cells }) =>
-    cells.flatMap(({ books, parts }) =>
-      books.map(({ name, centre }) => ({ name, set: parts.name, late: centre.lateByWindow })),
-    ),
-  );
-  return groups(books, ({ name }) => name).flatMap(([queue, all]) => {
-    // Of the gala's queues, only that of payments affects users.
-    const isNoticed = !hasPackets(result) || queue === "wallet";
-    const reaching = incidents.filter(
-      (fault) => (isNoticed || fault.part === queue) && reaches(fault, { queue }),
-    );
-    const isShared = spreadsAcrossSets(queue, scenario);
-    const faultsOf = (set = "") =>
-      reaching.filter(
-        (fault) => isShared || !confinedTo.get(fault)?.length || confinedTo.get(fault)?.includes(set),
-      );
-    const allowedMs = queuesByName(scenario.queues).get(queue)?.allowedLag ?? 0;
-    return groups(all, ({ set }) =>
-      faultsOf(set)
-        .map((fault) => incidents.indexOf(fault))
-        .join(),
-    ).map(([, same]) => {
-      const faults = faultsOf(same[0]?.set);
-      const counts = range(max(same, ({ late }) => late.length) ?? 0).map(
-        (w) => k * sum(same, ({ late }) => late[w]),
-      );
-      const own = {
-        kind: "late",
-        of: queue,
-        fromMs: fromMs - allowedMs,
-        windowMs: series.partWindowMs,
-        counts,
-        faults,
-      } as const;
-      // The first fault also delays the messages that are waiting, but not yet late.
-      const firstWindow = (ms: number) =>
-        windowOf(own, faults.some(({ atMs }) => atMs < ms) ? ms : ms - allowedMs);
-      return { ...own, firstWindow };
-    });
-  });
-}
-
-/** The sets to which a fault is confined; empty for other faults. */
-const setsOf = ({ incidents, plan }: WorldSnapshot, { kind, part, atMs }: Incident): string[] =>
-  incidents
-    .filter((one) => one.kind === kind && one.part === part && one.atMs === atMs && one.idcs === undefined)
-    .flatMap(({ sets, cells }) => [...cells, ...sets.flatMap((set) => plan.sets[set]?.name ?? [])]);
 
 /** Round times that say how slow most slow responses were, the longest first [ms]. */
 const SLOWER_MS = [60, 30, 20, 15, 10, 7, 5, 3, 2].map((seconds) => 1000 * seconds);
@@ -252,26 +257,25 @@ function impactOf(
 ): FaultImpact {
   const excesses = all.map((series) => excessOf(result, fault, series, isUntilRecovery));
   const totals = range(max(excesses, ({ length }) => length) ?? 0).map((w) => sum(excesses, (one) => one[w]));
-  const first = Math.max(
-    0,
-    totals.findIndex((count) => count > 0),
-  );
-  const counts = totals.slice(first, totals.findLastIndex((count) => count > 0) + 1);
-  const count = sum(counts);
+  const counted = trimmed(result, totals, all[0]?.windowMs ?? result.series.partWindowMs);
+  const { count, counts, fromMs, windowMs } = counted;
   const countOf = (name?: string) => sum(excesses, (one, i) => (all[i]?.of === name ? sum(one) : 0));
   const of = all.find((one) => count > 0 && countOf(one.of) >= MAIN_SHARE_MIN * count)?.of;
-  const windowMs = all[0]?.windowMs ?? result.series.partWindowMs;
-  // This dates late messages by when they were due.
-  const fromMs = result.series.fromMs + first * windowMs;
-  return {
-    kind,
-    ...(of && { of }),
-    ...slowness(all, fromMs, fromMs + counts.length * windowMs),
-    count,
-    fromMs,
-    windowMs,
-    counts,
-  };
+  return { kind, ...(of && { of }), ...slowness(all, fromMs, fromMs + counts.length * windowMs), ...counted };
+}
+
+/** Late messages are dated by when they were due. */
+const lateImpact = (result: Result, { queue, counts }: LateMessages): FaultImpact => ({
+  kind: "late",
+  of: queue,
+  ...trimmed(result, counts, result.series.partWindowMs),
+});
+
+/** The windows from the first count to the last. */
+function trimmed({ series }: Result, all: readonly number[], windowMs: number) {
+  const first = Math.max(0, all.findIndex(Boolean));
+  const counts = all.slice(first, all.findLastIndex(Boolean) + 1);
+  return { count: sum(counts), fromMs: series.fromMs + first * windowMs, windowMs, counts };
 }
 
 /** Calm seconds between two faults that show a recovery from the first one. */
@@ -286,8 +290,7 @@ const PAUSE_WINDOWS = 3;
 function excessOf(result: Result, fault: Incident, series: RunSeries, isUntilRecovery: boolean): number[] {
   const { k } = result.scale;
   const untilMs = faultEndMs(result, fault);
-  const isOfOwnQueue = series.kind === "late" && series.of === fault.part;
-  const usual = isOfOwnQueue ? 0 : usualRate(series, fault.atMs, untilMs);
+  const usual = usualRate(series, fault.atMs, untilMs);
   const takesOver = ({ atMs }: Incident) => {
     if (atMs < untilMs)
       return atMs >= fault.atMs + LOSS_WINDOW_MS && !isRaised(series, blockBefore(series, atMs), usual, k);
@@ -301,10 +304,5 @@ function excessOf(result: Result, fault: Incident, series: RunSeries, isUntilRec
     ) ?? Number.POSITIVE_INFINITY;
   const first = firstWindowOf(series, fault.atMs);
   const end = calmWindow(series, untilMs, firstWindowOf(series, nextMs), usual, k);
-  return series.counts.slice(0, end).map((count, w) => {
-    if (count === 0 || w < first) return 0;
-    const block = blockAt(series, w - ((w - first) % blockLength(series)), end);
-    const excess = count - usual * (series.totals?.[w] ?? 1);
-    return isRaised(series, block, usual, k) ? k * Math.max(0, Math.round(excess / k)) : 0;
-  });
+  return addedCounts(series, [fault], { first, end, usual, k });
 }

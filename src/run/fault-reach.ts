@@ -1,8 +1,14 @@
 import { max } from "d3-array";
+import type { WorldSnapshot } from "../model/world-snapshot.ts";
 import { calleeOf } from "../result/component-id.ts";
 import { type PartLoad, partLoads, wasSaturated } from "../result/parts/part-loads.ts";
 import type { Incident, Result } from "../result/result.ts";
-import { canReach, type Measured } from "../scenario/failures/fault-reach.ts";
+import {
+  canReach,
+  hasMovablePublishers,
+  type Measured,
+  staysInSet,
+} from "../scenario/failures/fault-reach.ts";
 import { faultTarget } from "../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../scenario/scenario.ts";
 import { gapOfFault } from "../scenario/tested/fault-gaps.ts";
@@ -37,14 +43,54 @@ export function reachTestOf(scenario: Scenario, result: Result): ReachTest {
   };
 }
 
+/** The sets to which a fault is confined; empty for other faults. */
+const setsOf = ({ incidents, plan }: WorldSnapshot, { kind, part, atMs }: Incident): string[] =>
+  incidents
+    .filter((one) => one.kind === kind && one.part === part && one.atMs === atMs && one.idcs === undefined)
+    .flatMap(({ sets, cells }) => [...cells, ...sets.flatMap((set) => plan.sets[set]?.name ?? [])]);
+
+/** Whether a fault can bring more work to a set. The work of a broken set moves only within its region. */
+export function reachesSet(world: WorldSnapshot, fault: Incident, set: string): boolean {
+  const regionOf = (name: string) => world.plan.sets.find((one) => one.name === name)?.region;
+  const sets = setsOf(world, fault);
+  return sets.length === 0 || sets.map(regionOf).includes(regionOf(set));
+}
+
+/** Returns whether a fault of a run can have delayed a queue in one set. */
+export function queueReachOf(
+  world: WorldSnapshot,
+  result: Result,
+): (queue: string) => (fault: Incident, set: string) => boolean {
+  const { scenario } = world.params;
+  const reaches = reachTestOf(scenario, result);
+  return (queue) => {
+    const reaching = (result.incidents ?? []).filter((fault) => reaches(fault, { queue }));
+    const isShared = !staysInSet(queue, scenario);
+    const isMovable = hasMovablePublishers(queue, scenario);
+    return (fault, set) => {
+      if (!reaching.includes(fault)) return false;
+      const sets = setsOf(world, fault);
+      if (isShared || sets.length === 0 || sets.includes(set)) return true;
+      const movesWork = fault.part !== queue && (isMovable || requestsPiledUp(result, fault));
+      return movesWork && reachesSet(world, fault, set);
+    };
+  };
+}
+
+/** Whether the traffic of a faulty line moved to another path. */
+export const isRerouted = ({ reroutedTo }: Incident): boolean => typeof reroutedTo === "string";
+
 /** Families whose components are named after a service, a database or an external service. */
 const NAMED_FAMILIES = ["services", "calls", "connections", "databases", "partners"];
 
 /**
- * Returns the request types on which a fault of this run can have had an effect. These are the types that use the broken component or
- * line. Other types follow only if the former piled up, or used a saturated component: only then do they take anything from others.
+ * Returns the request types on which a fault of this run can have had an effect. The types in `hit` use the broken component or
+ * line. Other types are `exposed` only if the former piled up, or used a saturated component: only then do they take anything from others.
  */
-export function exposedTypesOf(scenario: Scenario, result: Result): (incident: Incident) => string[] {
+export function exposedTypesOf(
+  scenario: Scenario,
+  result: Result,
+): (incident: Incident) => { hit: string[]; exposed: string[] } {
   const { fromMs, partWindowMs, steps } = result.series;
   const types = Object.keys(steps).map((step) => ({ step, use: partsInUse(scenario, [step]) }));
   const reaches = reachTestOf(scenario, result);
@@ -68,7 +114,9 @@ export function exposedTypesOf(scenario: Scenario, result: Result): (incident: I
       partLoads(result).some(
         (load) => isUsed(load) && load.full.some((_, w) => isDuring(w) && wasSaturated(load, w)),
       );
-    return (spreads ? types : hit).map(({ step }) => step).filter((step) => reaches(incident, { step }));
+    const reached = (some: typeof types) =>
+      some.map(({ step }) => step).filter((step) => reaches(incident, { step }));
+    return { hit: reached(hit), exposed: reached(spreads ? types : hit) };
   };
 }
 

@@ -152,18 +152,18 @@ test("A short fault reaches other requests through the workers of blocking acces
 });
 
 test("The fault of a set gets the late messages of other sets only if they can take over its publishers.", async () => {
-  const shareWith = async (home: string) => {
-    const down = "{kind: setDatabaseDown, set: set-00, at: 15s, for: 5s}";
-    const { incidents, books } = await runWith(
-      [down],
+  const setsWith = async (home: string) => {
+    const result = await runWith(
+      ["{kind: setDatabaseDown, set: set-00, at: 15s, for: 20s}"],
+      ...STEADY,
       "sets.count=4",
-      "queues.credits.serviceTime=120ms",
+      "queues.credits.serviceTime=110ms",
       `requests.give.home=${home}`,
     );
-    return (incidents?.[0]?.harm?.count ?? 0) / (books?.credits?.late ?? 0);
+    return observationsOf(result).flatMap(({ sets }) => sets.filter((set) => set !== "set-00"));
   };
-  expect(await shareWith("null")).toBeLessThan(1 / 4);
-  expect(await shareWith("new")).toBeGreaterThan(1 / 4);
+  expect(await setsWith("null")).toEqual([]);
+  expect(await setsWith("new")).toHaveLength(1);
 });
 
 test("Each of two overlapping faults gets only the errors of the requests that it can reach.", async () => {

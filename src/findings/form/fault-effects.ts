@@ -1,5 +1,5 @@
 import { greatest, groups } from "d3-array";
-import { ownerOf } from "../../result/component-id.ts";
+import { memberId, ownerOf } from "../../result/component-id.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { queueMessagesText } from "../../result/figures/metric-text.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
@@ -161,19 +161,26 @@ function replicaLag(result: Result, fault: FaultGroup): Effect[] {
   const windowOf = (ms: number) => Math.max(0, Math.floor((ms - fromMs) / partWindowMs));
   // The last writes of a fault arrive in the window after it.
   const span = [windowOf(fault.atMs), windowOf(fault.untilMs ?? result.clock.endedMs) + 2] as const;
-  const lag = maxAt(result, "series", "parts", "replicas", "*", "lagMaxMs", span);
-  return lag.value > 0 ? [{ event: "replicaLag", text: msg`replica lag of up to ${lasting(lag, 2)}` }] : [];
+  const lags = Object.keys(result.series.parts.replicas ?? {})
+    .filter((replica) => hits(result, fault, ownerOf(replica)))
+    .map((replica) => maxAt(result, "series", "parts", "replicas", replica, "lagMaxMs", span));
+  const lag = greatest(lags, ({ value }) => value);
+  return lag?.value ? [{ event: "replicaLag", text: msg`replica lag of up to ${lasting(lag, 2)}` }] : [];
 }
 
-/** The highest lag of the messages that were published until the end of a period. */
-function queueLag(result: Result, { of: queue = "", fromMs, toMs }: Observation): Sentence {
+/** The highest lag of the messages that were published until the end of a period, in the sets that the fault delayed. */
+function queueLag(result: Result, { of: queue = "", sets, fromMs, toMs }: Observation): Sentence {
   const { series } = result;
   const metric = queueLagMetric(result, queue);
   const first = Math.floor((fromMs - series.fromMs) / series.partWindowMs);
-  const last = (series.parts.queues?.[queue]?.[metric] ?? []).findLastIndex(
-    (ageMs, w) => series.fromMs + w * series.partWindowMs - (ageMs ?? 0) < toMs,
-  );
-  const lag = maxAt(result, "series", "parts", "queues", queue, metric, [first, last + 1]);
+  const lagOf = (part: string) => {
+    const last = (series.parts.queues?.[part]?.[metric] ?? []).findLastIndex(
+      (ageMs, w) => series.fromMs + w * series.partWindowMs - (ageMs ?? 0) < toMs,
+    );
+    return maxAt(result, "series", "parts", "queues", part, metric, [first, last + 1]);
+  };
+  const lags = sets.map((set) => lagOf(memberId(set, queue)));
+  const lag = greatest(lags, ({ value }) => value) ?? lagOf(queue);
   return result.books?.[queue]?.late && lag.value > allowedLagMs(result, queue).value
     ? msg`, with a queue lag of up to ${lasting(lag, 2)}`
     : [];

@@ -18,6 +18,8 @@ export interface Observation extends Pick<FaultPeriod, "fromMs" | "toMs" | "most
   readonly of: string | undefined;
   /** The counts by request type, the largest first. */
   readonly parts: readonly { readonly of: string; readonly count: SourcedNumber }[];
+  /** For late messages: the sets whose queues had them. Empty if the result names none. */
+  readonly sets: readonly string[];
   /** The count of the ten seconds before the period, unless it is negligible. */
   readonly before?: SourcedNumber;
 }
@@ -45,6 +47,7 @@ interface Entry extends FaultPeriod {
   readonly of: string;
   readonly count: SourcedNumber;
   readonly before: SourcedNumber;
+  readonly sets: readonly string[];
 }
 
 /** What was observed during the faults of a run, in order of time. Request types are added up, but each late queue is listed apart. */
@@ -65,8 +68,8 @@ function entriesOf(result: Result): Entry[] {
     period.counts.map((observed, index) => {
       const read = (member: "count" | "before") =>
         sumAt(result, "faultPeriods", periodIndex, "counts", index, member);
-      const { kind, of } = observed;
-      return { ...period, kind, of: of ?? "", count: read("count"), before: read("before") };
+      const { kind, of, sets = [] } = observed;
+      return { ...period, kind, of: of ?? "", sets, count: read("count"), before: read("before") };
     }),
   );
 }
@@ -92,6 +95,7 @@ function observationOf(result: Result, entries: readonly Entry[]): Observation {
     count,
     parts: entries,
     ongoing,
+    sets: entries.flatMap((entry) => entry.sets),
     of: hasOneSubject ? of : undefined,
   };
   if (kind === "slow") observation = { ...observation, mostOverMs };

@@ -35,6 +35,8 @@ export class AccessRungs {
   savedMs = 0;
   degraded = 0;
   refused = 0;
+  /** The part of `refused` that results leave out. The ladder watches the whole count. */
+  refusedInWarmUp = 0;
   /** Shakes rejected by reduced admission. */
   notAdmitted = 0;
 

@@ -42,11 +42,15 @@ export class ServiceLadders {
     }
   }
 
-  /** Whether the region, or a cell, leaves out the part of a rung now. If so, it is counted. */
-  leavesOut(rung: number, set?: number): boolean {
-    if (this.ladders.get(set)?.active(rung) !== true) return false;
+  /** Whether the region leaves out the part of a rung now. If so, it is counted. */
+  leavesOut(rung: number): boolean {
+    if (!this.isOff(rung, undefined)) return false;
     this.touched[rung]++;
     return true;
+  }
+
+  private isOff(rung: number, set: number | undefined): boolean {
+    return this.ladders.get(set)?.active(rung) === true;
   }
 
   /** From now on, services obey the rungs, and operators can take them. */
@@ -56,8 +60,12 @@ export class ServiceLadders {
       for (const { service, step } of parts) {
         if (service === undefined) continue;
         const isOfCell = isInCells(scenario.services?.[service]);
-        services?.leaveOut(memberId(service, step.part as string), (shard) =>
-          this.leavesOut(rung, isOfCell ? shard : undefined),
+        services?.leaveOut(
+          memberId(service, step.part as string),
+          (shard) => this.isOff(rung, isOfCell ? shard : undefined),
+          () => {
+            this.touched[rung]++;
+          },
         );
       }
     for (const ladder of this.ladders.values()) {

@@ -593,9 +593,9 @@ export class Services {
   }
 
   /** Lets a rung decide on a part of the work, such as "web/tips". */
-  leaveOut(part: string, isLeftOut: (shard: number) => boolean): void {
+  leaveOut(part: string, isOff: (shard: number) => boolean, countLeftOut: () => void): void {
     const first = this.firstGroup[this.graph.services.findIndex(({ name }) => isMemberOf(part, name))];
-    this.work.leaveOut(part, (group) => isLeftOut(group - first));
+    this.work.leaveOut(part, { isOff: (group) => isOff(group - first), countLeftOut });
   }
 
   /** Sets the share of all calls to a service that is made. */

@@ -184,6 +184,8 @@ export class SetCell {
     ledger.warmUpFen = ledger.openedFen;
     reads.waitMaxMs = 0;
     replicas.reads = 0;
+    this.degradation.touched.fill(0);
+    this.degradation.savedMs.fill(0);
     replicas.staleness = new Staleness(stalenessMs);
   }
 }

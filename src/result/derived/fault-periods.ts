@@ -1,4 +1,4 @@
-import { groups, max, median, min, range, sort, sum } from "d3-array";
+import { groups, max, median, min, sort, sum } from "d3-array";
 import type { FaultPeriod, Incident, ObservedCount, Result, Step } from "../result.ts";
 import { endMsOf } from "./end-of-fault.ts";
 import { errorCountsOf } from "./error-rate.ts";
@@ -6,7 +6,7 @@ import { LOSS_WINDOW_MS } from "./loss-windows.ts";
 import { maxSeedDifference } from "./significance.ts";
 import { unansweredByWindow } from "./unanswered.ts";
 
-/** One kind of impact on one request type or queue, by the window in which the requests began or the messages were published. */
+/** One kind of impact on one request type or on reads, by the window in which the requests began. */
 export interface ImpactSeries extends Pick<ObservedCount, "kind" | "of"> {
   readonly fromMs: number;
   readonly windowMs: number;
@@ -15,6 +15,8 @@ export interface ImpactSeries extends Pick<ObservedCount, "kind" | "of"> {
   readonly totals?: readonly number[];
   /** The first window that counts for a fault at this time. Default: the window of that time. */
   readonly firstWindow?: (atMs: number) => number;
+  /** By window: the rate that spikes and operators would cause without some faults that begin together. Default: 0. */
+  readonly rateWithout?: (faults: readonly Incident[]) => (window: number) => number;
 }
 
 export const windowOf = ({ fromMs, windowMs }: ImpactSeries, ms: number, round = Math.floor): number =>
@@ -71,7 +73,7 @@ const SLOW_SHARE_MIN = 0.02;
 
 /** Whether a block's rate is clearly above the usual one, which was measured in a single block, too. */
 export function isRaised(
-  { kind, totals }: ImpactSeries,
+  { kind, totals }: Pick<ImpactSeries, "kind" | "totals">,
   { count, total, rate = 0 }: Block,
   usual: number,
   k: number,
@@ -105,8 +107,23 @@ export function usualRate(series: ImpactSeries, atMs: number, untilMs: number): 
   const last = blockBefore(series, untilMs).rate ?? 0;
   // The traffic begins with the fault.
   if (before === undefined) return NORMAL_KINDS.includes(series.kind) ? (after ?? 0) : 0;
-  // A backlog of messages also ends by itself.
-  return series.kind !== "late" && after !== undefined && 2 * after < last ? Math.min(before, after) : before;
+  return after !== undefined && 2 * after < last ? Math.min(before, after) : before;
+}
+
+/** By window up to `end`: what some faults that begin together added to the usual rate, and to that of spikes. */
+export function addedCounts(
+  series: ImpactSeries,
+  faults: readonly Incident[],
+  { first, end, usual, k }: { first: number; end: number; usual: number; k: number },
+): number[] {
+  const rateWithout = series.rateWithout?.(faults);
+  return series.counts.slice(0, end).map((count, w) => {
+    if (count === 0 || w < first) return 0;
+    const rate = Math.max(usual, rateWithout?.(w) ?? 0);
+    const block = blockAt(series, w - ((w - first) % blockLength(series)), end);
+    const excess = count - rate * (series.totals?.[w] ?? 1);
+    return isRaised(series, block, rate, k) ? k * Math.max(0, Math.round(excess / k)) : 0;
+  });
 }
 
 /**
@@ -136,12 +153,9 @@ export function faultPeriods(
       const end = calmWindow(series, overMs, limit, healthy, scale.k);
       const calmMs =
         end > windowOf(series, overMs, Math.ceil) ? series.fromMs + end * series.windowMs : overMs;
-      const isListed =
-        !NORMAL_KINDS.includes(series.kind) ||
-        range(first, end, blockLength(series)).some((w) =>
-          isRaised(series, blockAt(series, w, end), usual, scale.k),
-        );
-      return isListed ? { series, first, limit, calmMs } : [];
+      if (!NORMAL_KINDS.includes(series.kind)) return { series, first, limit, calmMs };
+      const added = addedCounts(series, own, { first, end, usual, k: scale.k });
+      return added.some(Boolean) ? { series: { ...series, counts: added }, first, limit, calmMs } : [];
     });
     const endMs = Math.min(nextMs, clock.endedMs, max(listed, ({ calmMs }) => calmMs) ?? overMs);
     const found = listed.flatMap(({ series, first, limit }) => {
@@ -169,5 +183,5 @@ export function faultPeriods(
   });
 }
 
-/** Healthy systems have these, too, so they are listed only if their rate has risen. */
+/** Healthy systems have these, too, so only what a fault added to them is listed. */
 const NORMAL_KINDS: readonly ImpactSeries["kind"][] = ["slow", "degraded", "stale"];

@@ -21,7 +21,7 @@ import { meanMs, timesNeeded } from "../../scenario/flow/times.ts";
 import { assumptionsOf } from "../../scenario/parameters/assumptions.ts";
 import { billOf } from "../../scenario/parameters/bill.ts";
 import { ownTimeout } from "../../scenario/patience.ts";
-import { planOfRung } from "../../scenario/rungs.ts";
+import { planOfRung, stepsOfRung } from "../../scenario/rungs.ts";
 import { coarsestScaleIfBusy, tooCoarseText } from "../../scenario/scale/scale-notes.ts";
 import { reportedSteps } from "../../scenario/steps.ts";
 import { PART_WINDOW_MS, STEP_WINDOW_MS } from "../../scenario/windows.ts";
@@ -94,6 +94,7 @@ export function collect(
     latency: collectLatencySeries(latencies, params, world.nowMs),
     parts,
   };
+  const totals = collectTotals(counts, beside, params.steps, params.k);
   const result: Result = {
     format: RESULT_FORMAT,
     version: RESULT_VERSION,
@@ -111,7 +112,7 @@ export function collect(
     ...(scenario.requests === undefined
       ? {}
       : { steps: reportedSteps(scenario).map((step) => ({ ...step, ...ownTimeout(scenario, step.name) })) }),
-    totals: collectTotals(counts, beside, params.steps, params.k),
+    totals,
     simulated: collectTotals(counts, beside, params.steps, 1),
     latencyMs: collectLatency(latencies, params.steps),
     histograms: collectHistograms(latencies, params.steps),
@@ -126,7 +127,7 @@ export function collect(
     ...ofDatabases,
     ...collectSetDatabases(world),
     grabs: collectGrabs(world),
-    ladder: collectLadder(world),
+    ladder: collectLadder(world, totals),
     staleness: collectStaleness(world, databases),
     caches: collectCaches(world),
     ...(changes.length > 0 ? { failovers: changes } : {}),
@@ -139,7 +140,7 @@ export function collect(
     topology: { ...collectTopology(world), ...busiestDataCentres(world) },
   };
   const incidents = collectIncidents(world, result);
-  return withoutPackets(withFaultImpacts(world, { ...result, incidents }, counts, latencies));
+  return withoutPackets(withFaultImpacts(world, { ...result, incidents }, counts, latencies, databases));
 }
 
 /** The counts and latencies of all edges. */
@@ -208,13 +209,16 @@ function accessLoad(world: WorldSnapshot, second: number): Result["headline"]["a
 type Rung = NonNullable<Result["ladder"]>[number];
 
 /** The effect of each rung, multiplied by k: first the ladders of sets and services, then those of the access servers. */
-function collectLadder(world: WorldSnapshot): Rung[] {
+function collectLadder(world: WorldSnapshot, totals: Result["totals"]): Rung[] {
   const { k, scenario } = world.params;
   const cells = world.idcs.flatMap((idc) => idc.cells);
   const ofServices = world.edges.map((edge) => edge.serviceLadders);
   const setRungs = scenario.ladder.rungs.map((spec, rung): Rung => {
     const { isAtEdge, parts } = planOfRung(spec, scenario);
-    const requests = k * sum([...cells, ...ofServices], ({ touched }) => touched[rung]);
+    const timesLeftOut = k * sum([...cells, ...ofServices], ({ touched }) => touched[rung]);
+    // A request may lack a part in several calls and attempts, but has one response.
+    const steps = parts.length === 0 ? [] : stepsOfRung(spec, scenario);
+    const responses = steps.length === 0 ? Infinity : sum(steps, (step) => totals[step].answered.degraded);
     const partMs = mean(parts, ({ step }) => timesNeeded(scenario, meanMs).ofWork(step.does ?? [])) ?? 0;
     return {
       where: isAtEdge ? "services" : "sets",
@@ -224,8 +228,8 @@ function collectLadder(world: WorldSnapshot): Rung[] {
         [...cells.map((cell) => cell.parts.ladder), ...ofServices.flatMap(({ ladders }) => ladders)],
         rung,
       ),
-      savedMs: k * sum(cells, (cell) => cell.savedMs[rung]) + requests * partMs,
-      requests,
+      savedMs: k * sum(cells, (cell) => cell.savedMs[rung]) + timesLeftOut * partMs,
+      requests: Math.min(timesLeftOut, responses),
     };
   });
   const ladders = world.edges.map((edge) => edge.accessLadder);
@@ -240,7 +244,11 @@ function collectLadder(world: WorldSnapshot): Rung[] {
     savedMs: k * ladders.reduce((sum, { rungs }) => sum + (gives === "pictures" ? rungs.savedMs : 0), 0),
     requests:
       k *
-      ladders.reduce((sum, { rungs }) => sum + (gives === "pictures" ? rungs.degraded : rungs.refused), 0),
+      ladders.reduce(
+        (sum, { rungs }) =>
+          sum + (gives === "pictures" ? rungs.degraded : rungs.refused - rungs.refusedInWarmUp),
+        0,
+      ),
   }));
   return [...setRungs, ...accessRungs];
 }

@@ -1,11 +1,12 @@
 import { range } from "d3-array";
+import { isMemberNamed, memberName, ownerOf } from "../../result/component-id.ts";
 import { endMsOf } from "../../result/derived/end-of-fault.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import type { Goal, Incident, Result } from "../../result/result.ts";
 import type { Miss, MissCurve, MissPeriod } from "../../result/schema/miss.ts";
 import { mergedSpans, type Span } from "../../result/span.ts";
 import type { Budget } from "../../scenario/scenario.ts";
-import { reachTestOf } from "../fault-reach.ts";
+import { queueReachOf, reachTestOf } from "../fault-reach.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { badRequestsOf } from "./bad-requests.ts";
 import { curveOf, type MissedLimit } from "./curve.ts";
@@ -26,11 +27,32 @@ export function missOf(budget: Budget, figure: Figure, goal: Goal, run: Observed
   const curve = curveOf(missed, run);
   const found = badRequestsOf(missed, run) ?? periodsOfCurve(missed, curve, run);
   const reaches = reachTestOf(run.world.params.scenario, run.result);
-  const isInReach = (incident: Incident) => reaches(incident, budget);
+  const isInReach = (period: Omit<MissPeriod, "faults">) =>
+    delaysLaggingSet(missed, period, run) ?? ((fault: Incident) => reaches(fault, budget));
   const periods = found
-    .map((period) => ({ ...period, faults: faultsIn(run.result, period.when ?? figure, isInReach) }))
+    .map((period) => ({ ...period, faults: faultsIn(run.result, period.when ?? figure, isInReach(period)) }))
     .filter(({ when, faults }) => when !== undefined || faults.length > 0);
   return curve === undefined && periods.length === 0 ? undefined : { ...(curve && { curve }), periods };
+}
+
+/** For a budget on the lag of a queue in sets: whether a fault can have delayed a set that was beyond the limit in a period. */
+function delaysLaggingSet(
+  { budget, limit }: MissedLimit,
+  { when, behind }: Omit<MissPeriod, "faults">,
+  { world, result }: ObservedRun,
+): ((fault: Incident) => boolean) | undefined {
+  if (budget.figure !== "queueAge" || when === undefined || behind === undefined) return undefined;
+  const { fromMs, partWindowMs, parts } = result.series;
+  const span = [
+    Math.floor((when.fromMs - fromMs) / partWindowMs),
+    Math.ceil((when.toMs - fromMs) / partWindowMs),
+  ];
+  const queue = memberName(behind.part);
+  const sets = Object.entries(parts.queues ?? {}).flatMap(([id, { peakAgeMs = [] }]) =>
+    isMemberNamed(id, queue) && peakAgeMs.slice(...span).some((ms) => (ms ?? 0) > limit) ? ownerOf(id) : [],
+  );
+  const reaches = queueReachOf(world, result)(queue);
+  return sets.length === 0 ? undefined : (fault) => sets.some((set) => reaches(fault, set));
 }
 
 /** A budget that expects a failure is not explained by bad requests or full parts. */

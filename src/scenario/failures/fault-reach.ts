@@ -14,8 +14,9 @@ const requestName = (step: string): string => `.requests.${step}`;
 /** The consumers of a queue are a component of their own, because no publisher waits for them. */
 const consumersName = (queue: string): string => `.consumers.${queue}`;
 
-/** A budget's metric, the requests of one type, or the lag of a queue. */
-export type Measured = Budget | { readonly step: string } | { readonly queue: string };
+/** A budget's metric, the requests of one type, or the lag of a queue or of a named database. */
+export type Measured =
+  Budget | { readonly step: string } | { readonly queue: string } | { readonly database: string };
 
 /**
  * Returns whether a fault can change a metric: directly, or through any chain of shared components. Requests that wait for a
@@ -60,20 +61,19 @@ function unusedNetworks(
   return "figure" in measured && measured.figure === "lag" ? ["carrier"] : [];
 }
 
-/** Whether the fault of one set can delay a queue in other sets: they share components, or take over requests that publish to it. */
-export function spreadsAcrossSets(queue: string, scenario: Scenario): boolean {
+/** Whether other sets take over requests that publish to a queue if a set is masked. */
+export function hasMovablePublishers(queue: string, scenario: Scenario): boolean {
   const isMovable = (step: string) => {
     const request = scenario.requests?.[step];
     return request === undefined || request.home === "new";
   };
-  return (
-    !staysInSet(queue, scenario) ||
-    [...reachOfSteps(scenario)].some(([step, { loads }]) => isMovable(step) && loads.has(queueName(queue)))
+  return [...reachOfSteps(scenario)].some(
+    ([step, { loads }]) => isMovable(step) && loads.has(queueName(queue)),
   );
 }
 
 /** Whether each message of a queue is published and processed in one set. */
-function staysInSet(name: string, { queues, services = {} }: Scenario): boolean {
+export function staysInSet(name: string, { queues, services = {} }: Scenario): boolean {
   const queue = queuesByName(queues).get(name);
   const publishers = Object.values(services).filter((service) =>
     listsOf(service).some((work) => operationsOf(work).some(({ operation }) => operation.publish === name)),
@@ -85,6 +85,7 @@ function staysInSet(name: string, { queues, services = {} }: Scenario): boolean 
 function componentsOf(budget: Measured, scenario: Scenario): string[] | undefined {
   if ("step" in budget) return [requestName(budget.step)];
   if ("queue" in budget) return [consumersName(budget.queue)];
+  if ("database" in budget) return [budget.database];
   if ("book" in budget) return [consumersName(budget.book)];
   if ("steps" in budget && budget.steps !== undefined) {
     const { steps } = budget;

@@ -315,6 +315,9 @@ export class SampleWork extends Work {
     else leader.follow(comeBack, task, 0, visit.begunMs);
   }
 
+  /** Sample calls belong to no request. */
+  protected override countLeftOut(): void {}
+
   protected override shardOf(): number {
     return this.group;
   }

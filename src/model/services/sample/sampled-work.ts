@@ -117,7 +117,7 @@ export class SampledWork extends Work {
     const group = tasks.group[task];
     if (this.samples.of(group) === undefined) return isDone;
     const { doneShare, rungs } = this.options.parts;
-    const surplus = Number(isDone) - (rungs.get(place)?.(group) === true ? 0 : doneShare[place]);
+    const surplus = Number(isDone) - (rungs.get(place)?.isOff(group) === true ? 0 : doneShare[place]);
     for (let inner = place + 1; surplus !== 0 && inner <= place + graph.which[place]; inner++)
       if (graph.verb[inner] === SERVICE_VERB_LOGIC)
         servers.demandMs[group] -=
