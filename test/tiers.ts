@@ -20,6 +20,7 @@ const WITH_PROGRAMS = [
   "web/editor/page",
   "web/editor/run-views",
   "web/editor/sharing",
+  "web/editor/shown-run",
   "report/browser",
   "report/labels",
   "report/written-pages",

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import iconv from "iconv-lite";
 import { build } from "rolldown";
 
 const pathOf = (path) => fileURLToPath(new URL(path, import.meta.url));
@@ -12,9 +13,30 @@ function inBrowsers(wanted, importer) {
   return existsSync(file) ? file : undefined;
 }
 
-/** Browsers decode all code pages themselves. */
+/** Names that browsers know, at least one for each of their code pages. */
+const LABELS = [
+  ...["utf-8", "utf-16le", "utf-16be", "ibm866", "koi8-r", "koi8-u", "macintosh", "windows-874"],
+  ...["gbk", "gb18030", "big5", "euc-jp", "shift_jis", "euc-kr"],
+  ...[0, 1, 2, 3, 4, 5, 6, 7, 8].map((i) => `windows-125${i}`),
+  ...[1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 13, 14, 15, 16].map((i) => `iso-8859-${i}`),
+];
+const plainName = (name) => name.toLowerCase().replace(/[^0-9a-z]/g, "");
+
+/** The browsers' name for each name of iconv-lite, which the command line uses: "shift_jis" for "cp932". */
+function browserNames() {
+  // The first use loads the table.
+  iconv.encodingExists("utf8");
+  const pageOf = (name) => (typeof iconv.encodings[name] === "string" ? pageOf(iconv.encodings[name]) : name);
+  const labels = new Map(LABELS.map((label) => [pageOf(plainName(label)), label]));
+  // Browsers have only the larger successors of these two.
+  labels.set("cp936", "gbk").set("cp950", "big5");
+  return Object.fromEntries(Object.keys(iconv.encodings).map((name) => [name, labels.get(pageOf(name))]));
+}
+
+/** Browsers decode code pages themselves. */
 const CODE_PAGES = "\0code-pages";
-const DECODER = `const decoder = (name) => new TextDecoder(name);
+const DECODER = `const names = ${JSON.stringify(browserNames())};
+const decoder = (name) => new TextDecoder(names[(${plainName})(name)] ?? name);
 export default {
   getDecoder(name) { const it = decoder(name); return { write: (bytes) => it.decode(bytes, { stream: true }), end: () => it.decode() }; },
   encodingExists(name) { try { return decoder(name) !== undefined; } catch { return false; } },

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
+import { unlessOldBrowser } from "../report/old-browser.ts";
 import { startingSystems } from "./starting-systems.js";
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
@@ -19,7 +20,7 @@ const STYLES = [
 ];
 
 /**
- * The page of `hongbao open`, without its engine. Its policy allows only its own script and style, and connections to the server that it
+ * The page of `hongbao open`, without its engine. Its policy allows only its own scripts and style, and connections to the server that it
  * comes from.
  *
  * @returns the page before and after the engine's element, and how a policy names its script and its style
@@ -28,7 +29,8 @@ export function openPage({ code, licences }) {
   // Inside an element, only these two end a script or change how it is read.
   const script = code.replaceAll("</script", "<\\/script").replaceAll("<!--", "<\\!--");
   const style = STYLES.map(read).join("");
-  const hashes = { script: hashOf(script), style: hashOf(style) };
+  const check = unlessOldBrowser("body", "hongbao’s editor");
+  const hashes = { script: `${hashOf(check)} ${hashOf(script)}`, style: hashOf(style) };
   const policy = [
     "default-src 'none'",
     `script-src ${hashes.script}`,
@@ -48,7 +50,7 @@ export function openPage({ code, licences }) {
   return {
     hashes,
     before: `${before}<script type="application/json" id="systems">${systems}</script>\n<script type="text/plain" id="licences">${licences}</script>\n`,
-    after: `<script type="module">${script}</script>\n</body>${after}`,
+    after: `<script>${check}</script>\n<script type="module">${script}</script>\n</body>${after}`,
   };
 }
 

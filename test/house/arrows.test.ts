@@ -107,7 +107,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "scenario",
     "result",
   ],
-  build: ["what-if"],
+  build: ["what-if", "report"],
   // The map of what a program can import.
   "index.ts": [
     "findings",

@@ -33,6 +33,7 @@ export function whatIf(view: View, { script, packed, version, hashes }: WhatIfAs
       version,
     },
     window,
+    ownWindow: { k: result.scale.k, fromMs: result.clock.fromMs, toMs: result.clock.toMs },
     writtenBy: result.engine.version,
     seeds: seedsOf(result.seed, SEEDS),
     command: commandOf(view, window),

@@ -16,6 +16,7 @@ import { encodeResult } from "../../result/encode.ts";
 import { labAnswer } from "../../result/lab/lab-summary.ts";
 import type { Result } from "../../result/result.ts";
 import { plainText } from "../../result/text/message.ts";
+import { cellText } from "../../result/text/report-table.ts";
 import { runLab } from "../../run/lab/lab-run.ts";
 import { overloadMessage } from "../../run/settling/overload.ts";
 import { architectureOf, byKind } from "../../scenario/by-kind.ts";
@@ -31,7 +32,7 @@ import { withoutPartsGivenUp } from "../../scenario/rungs.ts";
 import { coarsestScale } from "../../scenario/scale/scale-notes.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import type { AnswerPart, Findings, SystemTask, TextProblem } from "./messages.ts";
-import { pageScale } from "./page-scale.ts";
+import { pageScale, scaleCause } from "./page-scale.ts";
 import { possibleActions } from "./possible-actions.ts";
 import { timelineBars } from "./timeline.ts";
 
@@ -53,7 +54,7 @@ interface Question extends SystemTask {
 export async function answer(question: Question): Promise<void> {
   const { text, filesRead, set = [], tell } = question;
   const loaded = loadAny({ text, name: FILE, filesRead }, { set });
-  if (!loaded.ok) return tell({ kind: "problems", problems: loaded.problems.map(textProblem) });
+  if (!loaded.ok) return tell({ kind: "problems", problems: causesFirst(loaded.problems).map(textProblem) });
   await byKind<AnyScenario, Promise<void>>(loaded.scenario, {
     architecture: (scenario) =>
       question.wanted === "survey"
@@ -65,8 +66,13 @@ export async function answer(question: Question): Promise<void> {
 
 async function answerSystem(scenario: Scenario, source: ScenarioSource, question: Question): Promise<void> {
   const { wanted = "fixes", signal, tell } = question;
-  const scale = pageScale(scenario);
-  const window = windowOf(scenario, { k: scale.k, ...question.window });
+  const { k: askedK, ...period } = question.window ?? {};
+  const scale = pageScale(scenario, period);
+  const usualK = askedK ?? scale.k;
+  const window = windowOf(scenario, {
+    ...period,
+    k: question.isFine ? Math.min(usualK, scale.offeredK) : usualK,
+  });
   const { k, fromMs, toMs } = window;
   const ofResult = notesOfResult(scenario, source);
   const notes = [
@@ -77,7 +83,8 @@ async function answerSystem(scenario: Scenario, source: ScenarioSource, question
     kind: "read",
     clock: { start: scenario.run.from, fromMs, toMs },
     bars: timelineBars(scenario),
-    scale: { ...scale, k },
+    scale: { ...scale, k: usualK },
+    scaleCause: scaleCause(scenario, usualK),
     notes: notes.filter((note) => !ofResult.notes?.some(({ text }) => text === note)),
     ...(wanted === "rehearsal" && { actions: possibleActions(scenario) }),
   });
@@ -99,7 +106,7 @@ async function answerSystem(scenario: Scenario, source: ScenarioSource, question
 
   const search = {
     read: (set: readonly string[]) => withGoals(set.length === 0 ? scenario : scenarioWith(set, question)),
-    window: k === scenario.run.scale ? {} : { k },
+    window: k === scenario.run.scale ? period : { ...period, k },
     defaults: liftedDefaultsOf(scenario, source.tree),
     executor: withProgress(inProcess(), searchedEvents(simulated), tell),
     signal,
@@ -151,20 +158,35 @@ async function answerLab(lab: LabScenario, { signal, tell }: Question): Promise<
   if (!signal.aborted) tell({ kind: "lab", answer: labAnswer(result) });
 }
 
+/** A component that has lost its indent is an unknown key, and only for that reason do its callers not find it. */
+function causesFirst(problems: readonly Problem[]): Problem[] {
+  const isCause = ({ kind, found }: Problem) =>
+    kind === "unknown-key" &&
+    problems.some((other) => other.kind === "bad-reference" && other.found === found);
+  return problems.toSorted((a, b) => Number(isCause(b)) - Number(isCause(a)));
+}
+
 const textProblem = (problem: Problem): TextProblem => ({
   ...problem,
   message: formatProblem(problem).replace(/^system\.yaml(?::\d+)*: /, ""),
 });
 
+/** The page has no command line. */
+const withoutOption = (text: string): string => text.replaceAll("--scale", "scale");
+
 function findingsIn(result: Result): Findings {
+  const form = formOf(result);
+  const notes = form.notes.map((note) =>
+    cellText(note.text).includes("--scale") ? { ...note, text: [withoutOption(cellText(note.text))] } : note,
+  );
   return {
-    headline: plainText(titleOf(result)),
+    headline: withoutOption(plainText(titleOf(result))),
     goals: (result.goals ?? []).map(({ id, isKept }) => ({
       id,
       isKept,
       isByChance: result.missedByChance?.goals.includes(id) === true,
     })),
-    form: formOf(result),
+    form: { ...form, notes },
   };
 }
 

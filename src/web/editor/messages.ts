@@ -33,6 +33,8 @@ export interface SystemTask {
   /** Overrides, as `--set` takes them. */
   readonly set?: readonly string[];
   readonly window?: Window;
+  /** Whether the user has chosen the offered scale. */
+  readonly isFine?: boolean;
 }
 
 /** A message from the page to the worker. Each stops the work on the task before. Answers repeat the `id`. Without `files`, those of the task before stay. */
@@ -96,6 +98,8 @@ export type AnswerPart =
       readonly clock: Clock;
       readonly bars: readonly TimelineBar[];
       readonly scale: PageScale;
+      /** The component that needs the offered scale, if a verdict does. */
+      readonly scaleCause?: string | undefined;
       /** The notes of `hongbao validate`, without those that the result has. */
       readonly notes: readonly string[];
       /** For a rehearsal. */

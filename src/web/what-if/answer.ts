@@ -11,8 +11,8 @@ import { worldOptionsOf } from "../../run/run-options.ts";
 import { simulate } from "../../run/simulate.ts";
 import { finerScale } from "../../scenario/scale/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { shortestFile } from "../../scenario/write/shortest.ts";
 import { writtenScenario } from "../../scenario/write/written.ts";
+import { type EditorFile, editorFile } from "./editor-file.ts";
 import { changedScenario, namesOf, type Parameter, parameterAt } from "./question.ts";
 import type { SimulatedRun, Window, WorkerRequest } from "./worker-request.ts";
 
@@ -22,7 +22,7 @@ export type WorkerMessage = { share: number } | { done: Answer } | { failed: str
 /** The answers to `check`, `file`, `names`, `parameter`, `run` and `draw`. */
 type Answer =
   | { problems: string[]; yaml: string }
-  | { file: string }
+  | EditorFile
   | { names: string[] }
   | { parameter: Parameter | undefined }
   | SimulatedRun
@@ -36,8 +36,11 @@ export async function answer(asked: WorkerRequest, onShare: (share: number) => v
       if ("problems" in changed) return { problems: changed.problems, yaml: "" };
       return { problems: [], yaml: yamlOf(changed.scenario, asked) };
     }
-    case "file":
-      return { file: shortestFile(asked.sets.length === 0 ? resolved : validScenario(asked)) };
+    case "file": {
+      const scenario = validScenario(asked);
+      const window = asked.sets.length === 0 ? asked.window : decidingWindow(scenario, asked.window);
+      return editorFile(scenario, asked.seed, window);
+    }
     case "names":
       return { names: namesOf(resolved) };
     case "parameter":

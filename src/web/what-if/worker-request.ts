@@ -27,8 +27,14 @@ export type WorkerRequest =
       readonly window: Window;
       readonly seed: string;
     }
-  /** Writes the scenario as a file with only the values that differ from the defaults. */
-  | { readonly ask: "file"; readonly base: BaseRun; readonly sets: readonly string[] }
+  /** Writes a run as a file with only the values that differ from the defaults. */
+  | {
+      readonly ask: "file";
+      readonly base: BaseRun;
+      readonly sets: readonly string[];
+      readonly window: Window;
+      readonly seed: string;
+    }
   /** Lists the names of all parameters for `--set`. */
   | { readonly ask: "names"; readonly base: BaseRun }
   /** Describes a parameter. */

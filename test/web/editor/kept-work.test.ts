@@ -156,6 +156,10 @@ test("a second link opens, a damaged one gets a message, and two tabs keep both 
   }
   await pressButton(page, "Open");
   expect(await keptNames(page)).toEqual(["First", "First"]);
+  expect(await page.locator("[data-kept] span:last-child").allTextContents()).toEqual([
+    "line 8: # mine here",
+    "line 8: # mine there",
+  ]);
 });
 
 describe("with a served file", () => {

@@ -311,4 +311,8 @@ test("a log of 50,000 lines joins its scenario, stays out of links and storage, 
   await page.locator("#status", { hasText: "again" }).waitFor();
   await choose(page, log);
   await page.locator("#status:empty").waitFor({ state: "attached" });
+  await page.press("#editor [contenteditable]", "Control+a");
+  await page.keyboard.press("Delete");
+  await page.keyboard.insertText(text.replace("1min", "35s"));
+  await eventually(() => page.evaluate("Object.values(localStorage).join()")).toContain(",35000,");
 });

@@ -35,15 +35,18 @@ type Content = "own" | "rehearsal";
 
 /** The offline page with another system in it, or with an evening. */
 export function pageWith(source: string, text: string, content: Content = "own"): string {
-  const plain = source.replaceAll(/<meta name="hongbao-(?:file|own|rehearsal)"(?:"[^"]*"|[^">])*>\n?/g, "");
+  const plain = source.replaceAll(
+    /<meta name="hongbao-(?:file|own|window|rehearsal)"(?:"[^"]*"|[^">])*>\n?/g,
+    "",
+  );
   return plain.replace(
     "</head>",
     () => `<meta name="hongbao-${content}" content="${escaped(text).replaceAll("\n", "&#10;")}">\n</head>`,
   );
 }
 
-/** What a saved page contains. */
-export const ownText = (content: Content = "own"): string | undefined =>
+/** What a saved page contains, or what a report has passed to the page. */
+export const ownText = (content: Content | "window" = "own"): string | undefined =>
   document.querySelector<HTMLMetaElement>(`meta[name=hongbao-${content}]`)?.content;
 
 /** An SVG drawing as a PNG file, twice as sharp as on the screen. */

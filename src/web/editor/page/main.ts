@@ -104,8 +104,11 @@ async function begin(): Promise<void> {
   const hasWork = await session.begin();
   if (await followLink()) return;
   if (evening !== undefined) rehearseSent(sharedSystem(evening));
-  else if (system !== undefined) session.openShared(sharedSystem(system));
-  else if (!hasWork) {
+  else if (system !== undefined) {
+    session.openShared(sharedSystem(system));
+    const window = ownText("window");
+    if (window !== undefined) page.simulation.useWindow(JSON.parse(window));
+  } else if (!hasWork) {
     session.open({ text: emptySystem().text, files: {} });
     if (!start.isOpen) start.show("new");
   } else if (location.hash === "#rehearse") rehearse();

@@ -175,6 +175,8 @@ export class Session {
 
   /** Stores the shown system in the browser. Returns false if its text exists in this tab alone. */
   keep(): boolean {
+    // The stored readings must be those of the stored text.
+    this.page.followText();
     clearTimeout(this.timer);
     const { editor, name, files, readings } = this.page;
     const { shownFile: file, safe } = this;
@@ -211,7 +213,6 @@ export class Session {
   }
 
   private switchTo(opened: Opened, files: GivenFiles): boolean {
-    this.page.followText();
     if (
       !this.keep() &&
       !confirm(`This browser could not save your changes to “${this.page.name}”. Discard them?`)

@@ -1,3 +1,4 @@
+import type { Window } from "../../../analysis/execute/task.ts";
 import { optionalCalls } from "../../../findings/first-screen/gone-without.ts";
 import { MapFigures } from "../../../report/map/figures.ts";
 import type { FailureRow } from "../../../result/ask/failures.ts";
@@ -6,6 +7,7 @@ import type { Result } from "../../../result/result.ts";
 import { applyOverrides } from "../../../scenario/edit/apply-overrides.ts";
 import type { EditedText } from "../../../scenario/edit/edited-text.ts";
 import { allFailures, faultsAt } from "../../../scenario/failures/catalogue.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
 import type { AnswerPart, PageScale, TextProblem, TimelineBar } from "../messages.ts";
 import { timelineBars } from "../timeline.ts";
 import { type Answer, drawAnswer } from "./answer-view.ts";
@@ -18,6 +20,7 @@ import type { Notice } from "./notices.ts";
 import { lengthText, RunClock } from "./run-clock.ts";
 import { RunView } from "./run-view.ts";
 import { SurveyView } from "./survey-view.ts";
+import { TimeLeft } from "./time-left.ts";
 import { drawVerdict, type Headline } from "./verdict-view.ts";
 
 const TYPING_MS = 250;
@@ -54,10 +57,13 @@ interface Shown {
   readonly areStripsOld?: boolean;
   readonly notes?: readonly string[];
   readonly scale?: PageScale;
+  readonly scaleCause?: string | undefined;
   /** Takes the place of the verdict. */
   readonly message?: (Headline & { readonly details?: readonly string[] }) | undefined;
   /** What the engine is doing, or a hint. */
   readonly activity?: string;
+  /** The button beside the activity. */
+  readonly actions?: Notice["actions"];
 }
 
 /** Simulates each state of the file, and shows the answer and the timeline. */
@@ -73,6 +79,11 @@ export class Simulation {
   private preview: Preview | undefined;
   /** The newest results of the file and of each preview, by the preview's id. The next result is compared with its own kind. */
   private readonly results = new Map<string | undefined, Result>();
+  /** Whether the user has chosen the offered scale for this system. */
+  private isFine = false;
+  /** The period and scale of a report, and the file's `run` and timeline for which they hold. */
+  private ofReport: { readonly window: Window; readonly times: string } | undefined;
+  private timeLeft = new TimeLeft();
   private typing: ReturnType<typeof setTimeout> | undefined;
 
   constructor(engine: Engine, page: EditingPage) {
@@ -89,8 +100,17 @@ export class Simulation {
   begin(): void {
     this.run = undefined;
     this.shown = {};
+    this.isFine = false;
+    this.ofReport = undefined;
     this.results.clear();
     this.survey.clear();
+  }
+
+  /** Simulates with the period and scale of a report, until the file changes its `run` or the start of a fault. */
+  useWindow(window: Window): void {
+    const { scenario } = this.page.draft;
+    this.ofReport = scenario && { window, times: timesOf(scenario) };
+    this.simulate(undefined);
   }
 
   /** Called after each change of the file. The bars follow at once, so that a click never meets a fault that is gone. */
@@ -100,6 +120,8 @@ export class Simulation {
       const { from, begin, to } = scenario.run;
       const clock = new RunClock({ start: from, fromMs: begin, toMs: to });
       this.shown = { ...this.shown, timeline: { clock, bars: timelineBars(scenario) } };
+      // The period would hide a new fault outside it.
+      if (this.ofReport?.times !== timesOf(scenario)) this.ofReport = undefined;
     }
     // A preview would hide a fault that the change has added.
     this.simulate(undefined);
@@ -109,15 +131,23 @@ export class Simulation {
     this.runView.play();
   }
 
-  /** The old picture stays, paler, until the new one comes. @param k replaces the scale that the engine would choose */
-  private simulate(preview: Preview | undefined, k = preview?.k): void {
+  /** The old picture stays, paler, until the new one comes. */
+  private simulate(preview: Preview | undefined): void {
     const { engine } = this;
     const { text, files } = this.page.draft;
+    const k = preview?.k;
     const window = {
-      ...(preview && { fromMs: preview.fromMs, toMs: preview.toMs }),
+      ...(preview ? { fromMs: preview.fromMs, toMs: preview.toMs } : this.ofReport?.window),
       ...(k !== undefined && { k }),
     };
-    const task = { text, files, window, set: preview?.set ?? [], wanted: preview ? "run" : "fixes" } as const;
+    const task = {
+      text,
+      files,
+      window,
+      isFine: this.isFine,
+      set: preview?.set ?? [],
+      wanted: preview ? "run" : "fixes",
+    } as const;
     this.preview = preview;
     this.survey.show(this.page.draft, preview?.id);
     this.runView.pause();
@@ -138,19 +168,23 @@ export class Simulation {
         this.showProblems(part.problems);
         break;
       case "read": {
-        const { clock, bars, notes, scale } = part;
+        const { clock, bars, notes, scale, scaleCause } = part;
+        this.timeLeft = new TimeLeft();
         this.showProblems([]);
         this.draw({
           message: undefined,
           notes,
           scale,
+          scaleCause,
           timeline: { clock: new RunClock(clock), bars, isFixed: this.preview !== undefined },
         });
         break;
       }
       case "progress": {
-        const activity = `${part.step === "run" ? "Simulating …" : SEARCHING} ${Math.round(100 * part.share)} %`;
-        if (activity !== this.shown.activity) this.draw({ activity });
+        const left = part.step === "run" ? this.timeLeft.text(part.share, performance.now()) : undefined;
+        const activity = `${part.step === "run" ? "Simulating …" : SEARCHING} ${Math.round(100 * part.share)} %${left ? `, ${left}` : ""}`;
+        const actions = left ? { Stop: () => this.stop() } : undefined;
+        if (activity !== this.shown.activity) this.draw({ activity, actions });
         break;
       }
       case "result":
@@ -162,7 +196,9 @@ export class Simulation {
       case "causes":
       case "fixes":
         this.run &&= { ...this.run, findings: part.findings, isExplained: part.kind === "fixes" };
-        this.draw(part.kind === "fixes" ? { activity: hintOf(part.findings) } : {});
+        this.draw(
+          part.kind === "fixes" ? { activity: hintOf(part.findings, this.scaleNotice() !== undefined) } : {},
+        );
         break;
       case "lab":
         this.showProblems([]);
@@ -177,6 +213,27 @@ export class Simulation {
           activity: part.message,
         });
     }
+  }
+
+  /** Ends a long run. At the offered scale, the page returns to the quick one. */
+  private stop(): void {
+    if (this.isFine) {
+      this.useFineScale(false);
+      return;
+    }
+    this.engine.forget();
+    this.draw({
+      message: { headline: "The simulation was stopped.", tone: "warn" },
+      activity: "",
+      actions: { Simulate: () => this.simulate(this.preview) },
+    });
+  }
+
+  private useFineScale(isFine: boolean): void {
+    // Runs at different scales are not compared.
+    this.results.clear();
+    this.isFine = isFine;
+    this.simulate(this.preview);
   }
 
   private showProblems(problems: readonly TextProblem[]): void {
@@ -212,11 +269,11 @@ export class Simulation {
   }
 
   private draw(changes: Shown): void {
-    this.shown = { ...this.shown, ...changes };
+    this.shown = { ...this.shown, ...("activity" in changes && { actions: undefined }), ...changes };
     const { page, run } = this;
-    const { message, notes = [], activity = "" } = this.shown;
+    const { message, notes = [], activity = "", actions = {} } = this.shown;
     const paragraphs = [String(page.draft.file.value(["description"]) ?? ""), ...(message?.details ?? [])];
-    drawVerdict(run, message, activity);
+    drawVerdict(run, message, { text: activity, actions });
     drawAnswer(
       { answer: run, paragraphs, notes },
       {
@@ -231,7 +288,7 @@ export class Simulation {
   }
 
   private drawRun(): void {
-    const notices = { preview: this.previewNotice(), scale: this.scaleNotice() };
+    const notices = { preview: this.previewNotice(), report: this.reportNotice(), scale: this.scaleNotice() };
     this.runView.draw({ ...this.shown, figures: this.run?.figures, window: this.window, notices });
   }
 
@@ -248,6 +305,19 @@ export class Simulation {
     );
   }
 
+  private reportNotice(): Notice | undefined {
+    if (this.ofReport === undefined || this.preview !== undefined) return undefined;
+    const showFile = () => {
+      this.ofReport = undefined;
+      this.results.clear();
+      this.simulate(undefined);
+    };
+    return {
+      text: "This run has the period and scale of the report, which the file alone would not give.",
+      actions: { "Simulate the file": showFile },
+    };
+  }
+
   private addToFile({ id, atMs, forMs }: Preview): void {
     const { scenario } = this.page.draft;
     const failure = scenario && allFailures(scenario).find((one) => one.id === id);
@@ -261,11 +331,18 @@ export class Simulation {
   private scaleNotice(): Notice | undefined {
     const { k = 1, offeredK = 1 } = this.shown.scale ?? {};
     if (k <= offeredK) return undefined;
+    const { scaleCause } = this.shown;
+    const why = scaleCause === undefined ? "" : ` The scale for a verdict is limited by ${scaleCause}.`;
+    if (this.isFine)
+      return {
+        text: `Each change is simulated at scale 1/${offeredK}.${why}`,
+        actions: { [`Back to scale 1/${k}`]: () => this.useFineScale(false) },
+      };
     return {
-      text: `This traffic is large, so it is scaled down: each simulated request represents ${allDigitsText(k)} real ones.`,
+      text: `This traffic is large, so it is scaled down: each simulated request represents ${allDigitsText(k)} real ones.${why}`,
       actions: {
         [`Use scale 1/${offeredK} (takes ${allDigitsText(Math.ceil(k / offeredK))} times as long)`]: () =>
-          this.simulate(this.preview, offeredK),
+          this.useFineScale(true),
       },
     };
   }
@@ -276,6 +353,9 @@ export class Simulation {
     this.page.showMoment("seek");
   }
 }
+
+const timesOf = (scenario: Scenario): string =>
+  JSON.stringify([scenario.run, timelineBars(scenario).map(({ fromMs }) => fromMs)]);
 
 /** A survey judges budgets only from `within` on, so a replay may meet a budget that the same fault in the file misses. */
 const judgedPeriodText = ({ set, withinMs }: Preview): string =>
@@ -292,8 +372,10 @@ function firstWindow(figures: MapFigures, added: TimelineBar | undefined): numbe
   return isDuring ? worst : figures.windowAt((fromMs + toMs) / 2);
 }
 
-function hintOf({ form: { tone, notes } }: Answer["findings"]): string {
+function hintOf({ form: { tone, notes } }: Answer["findings"], hasScaleButton: boolean): string {
   // The page has no command line.
+  if (!hasScaleButton && notes.some(({ code }) => code === "coarse"))
+    return "To use another scale, set “scale” under “run” in the file.";
   if (notes.some(({ code }) => code === "chance"))
     return "To use another seed, set “seed” under “run” in the file.";
   return tone === "good" ? "Click a component or an arrow to break or change it." : "";

@@ -1,10 +1,13 @@
 import { byId, html, nothing, render, repeat, type TemplateResult } from "./dom.ts";
 import { allKeptWork, deleteWork, keptWork, type Work } from "./kept-work.ts";
+import { replacement } from "./replacement.ts";
 import type { Session } from "./session.ts";
 import { emptySystem, type StartingSystem } from "./starting-systems.ts";
 
 /** Number of kept systems above the systems to start from. */
 const RECENT = 3;
+/** Length of the part of a line that a card shows [characters]. */
+const EXCERPT = 40;
 
 /** What people do in the dialog. */
 interface StartActs {
@@ -73,12 +76,12 @@ export class StartDialog {
       <div class="cards">${repeat(
         shown,
         ({ id }) => id,
-        (work) => this.keptCard(work, purpose),
+        (work) => this.keptCard(work, purpose, differenceOf(work, kept)),
       )}</div>
       <button type="button" ?hidden=${shown.length === kept.length} @click=${() => this.show("open")}>Show all ${kept.length}</button>`;
   }
 
-  private keptCard(work: Work, purpose: Purpose): TemplateResult {
+  private keptCard(work: Work, purpose: Purpose, difference?: string): TemplateResult {
     const { id, name, atMs } = work;
     const isShown = id === this.session.id;
     const resume = () => {
@@ -91,7 +94,7 @@ export class StartDialog {
       this.show(purpose);
     };
     return html`<div class="kept">
-      <button type="button" data-kept=${id} @click=${resume}><b>${name}</b><span>${isShown ? "open now" : `changed ${dateText(atMs)}`}</span></button>
+      <button type="button" data-kept=${id} @click=${resume}><b>${name}</b><span>${isShown ? "open now" : `changed ${dateText(atMs)}`}</span>${difference && html`<span>${difference}</span>`}</button>
       <button type="button" ?hidden=${isShown} aria-label="Delete ${name}" @click=${remove}><span>Delete</span></button>
     </div>`;
   }
@@ -114,6 +117,22 @@ export class StartDialog {
     this.close();
     this.acts.open(system);
   }
+}
+
+/** The first line that tells a system from others with its name. */
+function differenceOf(work: Work, kept: readonly Work[]): string | undefined {
+  const others = kept
+    .filter(({ id, name }) => id !== work.id && name === work.name)
+    .map(({ editor }) => editor.doc.split("\n"));
+  if (others.length === 0) return undefined;
+  const lines = work.editor.doc.split("\n");
+  const at = lines.findIndex((line, i) => others.every((other) => other[i] !== line));
+  const line = lines[at];
+  if (line === undefined) return `${lines.length} lines`;
+  // A long line is shown from a little before its difference.
+  const column = Math.max(...others.map((other) => replacement(other[at] ?? "", line).changes.from));
+  const from = Math.max(0, column - EXCERPT / 2);
+  return `line ${at + 1}: ${from > 0 ? "…" : ""}${line.slice(from, from + EXCERPT).trim()}`;
 }
 
 /** "2026-11-27 20:15", in the time zone of the browser. */

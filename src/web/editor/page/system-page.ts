@@ -25,7 +25,7 @@ import { showTab, startTabs } from "./tabs.ts";
 
 const NOTE_MS = 8000;
 /** With a large file, the page follows the text only after this pause in typing, because a key may need a new reading of that file. */
-const PAUSE_MS = 400;
+const PAUSE_MS = 250;
 
 /** The system that people draw, simulate and break. Its file is the only truth: each click edits the text, and all else follows from it. */
 export class SystemPage implements EditingPage {
@@ -117,7 +117,6 @@ export class SystemPage implements EditingPage {
   }
 
   finishTyping(): void {
-    this.followText();
     this.panel.finishTyping();
   }
 

@@ -42,7 +42,8 @@ export function breakSections({ scenario }: ValidDraft, id: string, chosen: Chos
     (failure) => failure.owner === owner && !failure.isLaterShard,
   );
   const ofFailures = [...Map.groupBy(failures, ({ title }) => title)].map(([title, modes]) => ({
-    title,
+    // A new component is named after its kind: "Database database".
+    title: title.replace(/^(\S+) \1$/i, "$1"),
     buttons: modes.map(
       (failure): Button => ({
         label: failure.modeLabel,
