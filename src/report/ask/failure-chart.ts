@@ -36,7 +36,8 @@ export function failureChart(before: FailureRow, after?: FailureRow): Markup | f
   const plots = rows.map(({ strip, forMs }, i) => {
     const values = strip[series.key];
     const name = after === undefined ? "" : i === 0 ? "Before: " : "After: ";
-    const peak = `${name}up to ${series.text(max(values) ?? 0)}`;
+    const highest = max(values) ?? 0;
+    const peak = `${name}${highest === 0 ? "none" : `up to ${series.text(highest)}`}`;
     const repair = percent(forMs / (bars * BAR_MS));
     const repairText = `repair at ${roundedSecondsText(forMs)}`;
     const below = BASE_PX + 14;
