@@ -204,7 +204,7 @@ test("the survey searches for changes only on request", async () => {
   await pressButton(page, "Failures");
   await press(page.locator("#start-survey"));
   await page.locator("#survey article").first().waitFor();
-  const changes = page.locator("#survey article pre");
+  const changes = page.locator("#survey article > pre");
   expect(await changes.count()).toBe(0);
   await pressButton(page, "Search for changes");
   expect(await changes.first().textContent()).toContain("=");
