@@ -38,6 +38,10 @@ test.each([
   expect(withData(locust(SESSION), { types })).toMatchObject({ requests, doubts: 0 });
 });
 
+test("Locust's totals are also found below a row that groups the columns", () => {
+  expect(withData(`Details,Values,,\n${locust(SESSION)}`, { types: { login: "" } }).requests).toEqual([20]);
+});
+
 test("The first total of a history whose start was cut off is no burst", () => {
   const types = { login: "", browse: "" };
   expect(withData(locust(SESSION, 30), { types })).toMatchObject({ requests: [0, 300], peaks: [0, 10] });
