@@ -1,8 +1,9 @@
-import { doubleRing, enlarge } from "../../kernel/enlarge.ts";
+import { enlarge } from "../../kernel/enlarge.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import { mergedSpans, type Span } from "../../result/span.ts";
 import { Histogram } from "../../stats/histogram.ts";
 import { NEVER } from "../base/never.ts";
+import { Claims, CREDITED, FEN, OPENED, OWED, PUBLISHED, SOURCE, USER, WRITTEN } from "./claims.ts";
 import { WrongPeriods } from "./wrong-periods.ts";
 
 interface MessageCentreOptions {
@@ -14,32 +15,22 @@ interface MessageCentreOptions {
   fromMs?: number;
   /** Share of repeated records that are not recognised as duplicates, and written again; default none. */
   unrecognised?: { share: number; stream: RandomStream };
+  /** See `Claims`. */
+  finishedBeforeMs?: (() => number) | undefined;
 }
 
-/** How often a claim was written: 0 while it is owed, 1 when it is correct. */
-const OWED = 0;
-const CREDITED = 1;
 const WRITTEN_MAX = 255;
-
-/** Positions in a claim's record: PUBLISHED among its four times, the others among its eight words. */
-const PUBLISHED = 1;
-const FEN = 4;
-const USER = 5;
-const WRITTEN = 6;
-/** Twice the number of the claim's publisher, plus 1 once reconciliation has published it again. */
-const SOURCE = 7;
 
 /**
  * What a set owes its users: an opened share is a claim until its amount is in the wallet.
  *
- * Claims are numbered as they arise, and dropped when they and all earlier claims are credited. A claim is credited
+ * Claims are numbered as they arise, and dropped once they are credited. A claim is credited
  * once, however often that is tried. Only duplicates that are `unrecognised` are written again, and count as excess
  * until they are taken back. Times may lie in the future, because a consumer's batch is computed at once.
  */
 export class MessageCentre {
   owedFen = 0;
   creditedFen = 0;
-  claims = 0;
   credits = 0;
   /** Credits that reconciliation made. */
   repairs = 0;
@@ -74,17 +65,7 @@ export class MessageCentre {
   private excessSinceMs = NEVER;
   private readonly unrecognised: MessageCentreOptions["unrecognised"];
 
-  /** Number of the oldest claim that is stored. */
-  private oldestClaim = 0;
-  /**
-   * A ring of records of 32 bytes, read through two views: when a claim was opened and its message published [ms]; its
-   * amount [fen], its user, and how often it was written.
-   */
-  private times = new Float64Array(64 * 4);
-  private words = new Int32Array(this.times.buffer);
-  private indexMask = 63;
-  /** A second ring, which grows only in queues that a scenario defines: see `aboutOf`. */
-  private abouts = new Float64Array(1);
+  readonly records: Claims;
 
   constructor(options: MessageCentreOptions) {
     this.name = options.name;
@@ -92,62 +73,52 @@ export class MessageCentre {
     this.windowMs = options.windowMs;
     this.fromMs = options.fromMs ?? 0;
     this.unrecognised = options.unrecognised;
+    this.records = new Claims(options.finishedBeforeMs);
   }
 
   /**
    * Adds a claim for a share that was opened at openedMs, with a message published at publishedMs. Returns its number.
    */
   owe(openedMs: number, publishedMs: number, amountFen: number, user = 0, publisher = 0): number {
-    if (this.claims - this.oldestClaim > this.indexMask) this.enlarge();
-    const claim = this.claims++;
-    const at = claim & this.indexMask;
-    this.times[at * 4] = openedMs;
-    this.times[at * 4 + PUBLISHED] = publishedMs;
-    this.words[at * 8 + FEN] = amountFen;
-    this.words[at * 8 + USER] = user;
-    this.words[at * 8 + WRITTEN] = OWED;
-    this.words[at * 8 + SOURCE] = 2 * publisher;
+    const claim = this.records.add(openedMs, publishedMs, amountFen, user, 2 * publisher);
     this.owedFen += amountFen;
     return claim;
   }
 
   /** Credits a claim at atMs; `repaired` if reconciliation does it. Returns false if the claim was credited before. */
   credit(claim: number, atMs: number, repaired = false): boolean {
-    const at = claim & this.indexMask;
-    if (claim < this.oldestClaim || this.words[at * 8 + WRITTEN] !== OWED) {
-      if (!this.writesAgain(at, atMs)) this.duplicatesStopped++;
+    const { records } = this;
+    if (records.written(claim) !== OWED) {
+      if (!this.writesAgain(claim, atMs)) this.duplicatesStopped++;
       return false;
     }
-    this.words[at * 8 + WRITTEN] = CREDITED;
-    const amountFen = this.words[at * 8 + FEN];
+    const amountFen = records.word(claim, FEN);
+    const openedMs = records.time(claim, OPENED);
+    if (repaired || (records.word(claim, SOURCE) & 1) === 1) this.repairs++;
+    records.setWord(claim, WRITTEN, CREDITED);
     this.owedFen -= amountFen;
     this.creditedFen += amountFen;
     this.credits++;
-    if (repaired || (this.words[at * 8 + SOURCE] & 1) === 1) this.repairs++;
-    const lagMs = atMs - this.times[at * 4];
+    const lagMs = atMs - openedMs;
     this.lagSumMs += lagMs;
     this.lags.add(lagMs);
     if (lagMs > this.lagMaxMs) this.lagMaxMs = lagMs;
-    if (lagMs > this.allowedLag) this.noteLate(this.times[at * 4] + this.allowedLag, atMs);
+    if (lagMs > this.allowedLag) this.noteLate(openedMs + this.allowedLag, atMs);
     // Claims that may be written again must stay stored.
-    if (this.unrecognised !== undefined) return true;
-    while (
-      this.oldestClaim < this.claims &&
-      this.words[(this.oldestClaim & this.indexMask) * 8 + WRITTEN] === CREDITED
-    )
-      this.oldestClaim++;
+    if (this.unrecognised === undefined) records.dropCredited();
     return true;
   }
 
   /** Whether a repeated record is written again, at atMs, because it is not recognised as a duplicate. */
-  private writesAgain(at: number, atMs: number): boolean {
+  private writesAgain(claim: number, atMs: number): boolean {
     const { unrecognised } = this;
     if (unrecognised === undefined || !unrecognised.stream.chance(unrecognised.share)) return false;
-    if (this.words[at * 8 + WRITTEN] === WRITTEN_MAX) return false;
-    this.words[at * 8 + WRITTEN] = this.words[at * 8 + WRITTEN] + 1;
+    const written = this.records.written(claim);
+    if (written === WRITTEN_MAX) return false;
+    this.records.setWord(claim, WRITTEN, written + 1);
     this.writtenTwice++;
     this.excessSinceMs = Math.min(this.excessSinceMs, atMs);
-    this.excessFen += this.words[at * 8 + FEN];
+    this.excessFen += this.records.word(claim, FEN);
     this.firstDueMs = Math.min(this.firstDueMs, atMs);
     this.change(atMs, 1);
     return true;
@@ -155,18 +126,15 @@ export class MessageCentre {
 
   /** Number of duplicate credits of a claim. */
   excessOf(claim: number): number {
-    return claim < this.oldestClaim
-      ? 0
-      : Math.max(0, this.words[(claim & this.indexMask) * 8 + WRITTEN] - CREDITED);
+    return Math.max(0, this.records.written(claim) - CREDITED);
   }
 
   /** Takes the duplicate credits of a claim out of the wallet, at atMs. */
   takeBack(claim: number, atMs: number): void {
-    const at = claim & this.indexMask;
     const duplicates = this.excessOf(claim);
-    this.words[at * 8 + WRITTEN] = CREDITED;
     this.takenBack += duplicates;
-    this.excessFen -= duplicates * this.words[at * 8 + FEN];
+    this.excessFen -= duplicates * this.records.word(claim, FEN);
+    this.records.setWord(claim, WRITTEN, CREDITED);
     this.lastLateMs = Math.max(this.lastLateMs, atMs);
     this.corrected.add(Math.min(this.excessSinceMs, atMs), atMs);
     if (this.takenBack === this.writtenTwice) this.excessSinceMs = NEVER;
@@ -178,57 +146,52 @@ export class MessageCentre {
     return this.credits === this.claims && this.writtenTwice === this.takenBack && this.lastLateMs <= nowMs;
   }
 
-  /**
-   * Number of the oldest claim that is stored, because it is owed or may be written again; `claims` if there is none.
-   */
-  get oldest(): number {
-    return this.oldestClaim;
+  get claims(): number {
+    return this.records.count;
   }
 
   /** Whether a claim is still owed. */
   isOwed(claim: number): boolean {
-    return claim >= this.oldestClaim && this.words[(claim & this.indexMask) * 8 + WRITTEN] === OWED;
+    return this.records.written(claim) === OWED;
   }
 
-  /** When a claim was opened [ms]. It must not be older than `oldest`. */
+  /** When a claim was opened [ms]. It must have a record. */
   openedAtMs(claim: number): number {
-    return this.times[(claim & this.indexMask) * 4];
+    return this.records.time(claim, OPENED);
   }
 
   publishedAtMs(claim: number): number {
-    return this.times[(claim & this.indexMask) * 4 + PUBLISHED];
+    return this.records.time(claim, PUBLISHED);
   }
 
   publisherOf(claim: number): number {
-    return this.words[(claim & this.indexMask) * 8 + SOURCE] >> 1;
+    return this.records.word(claim, SOURCE) >> 1;
   }
 
   /** Notes that reconciliation publishes the message of a claim again at atMs. */
   republish(claim: number, atMs: number): void {
-    const at = claim & this.indexMask;
-    this.times[at * 4 + PUBLISHED] = atMs;
-    this.words[at * 8 + SOURCE] |= 1;
+    this.records.setTime(claim, PUBLISHED, atMs);
+    this.records.setWord(claim, SOURCE, this.records.word(claim, SOURCE) | 1);
   }
 
   /** The user of a claim: the messages of a user may have to stay in order. */
   userOf(claim: number): number {
-    return this.words[(claim & this.indexMask) * 8 + USER];
+    return this.records.word(claim, USER);
   }
 
   /** The data that a claim's message is about (`requests/custom/about.ts`). */
   aboutOf(claim: number): number {
-    return this.abouts[claim & (this.abouts.length - 1)];
+    return this.records.about(claim);
   }
 
   setAbout(claim: number, about: number): void {
-    while (this.abouts.length <= this.indexMask) this.abouts = doubleRing(this.abouts);
-    this.abouts[claim & this.indexMask] = about;
+    this.records.setAbout(claim, about);
   }
 
   /** Number of claims that are overdue and not credited at nowMs. */
   missingAt(nowMs: number): number {
     let missing = 0;
-    for (let claim = this.oldestClaim; claim < this.claims; claim++) {
+    for (const claim of this.records) {
       if (this.isOwed(claim) && this.openedAtMs(claim) + this.allowedLag < nowMs) missing++;
     }
     return missing;
@@ -237,9 +200,8 @@ export class MessageCentre {
   /** The amount that is still owed, although its messages were published before beforeMs [fen]. */
   fenOwed(beforeMs: number): number {
     let fen = 0;
-    for (let claim = this.oldestClaim; claim < this.claims; claim++)
-      if (this.isOwed(claim) && this.publishedAtMs(claim) < beforeMs)
-        fen += this.words[(claim & this.indexMask) * 8 + FEN];
+    for (const claim of this.records)
+      if (this.isOwed(claim) && this.publishedAtMs(claim) < beforeMs) fen += this.records.word(claim, FEN);
     return fen;
   }
 
@@ -253,7 +215,7 @@ export class MessageCentre {
   /** The start of each second with a claim that is still owed, although its message was published before beforeMs [ms]. */
   secondsOwed(beforeMs: number): number[] {
     const starts = new Set<number>();
-    for (let claim = this.oldestClaim; claim < this.claims; claim++) {
+    for (const claim of this.records) {
       const atMs = this.publishedAtMs(claim);
       if (this.isOwed(claim) && this.fromMs <= atMs && atMs < beforeMs) starts.add(atMs - (atMs % 1000));
     }
@@ -271,7 +233,7 @@ export class MessageCentre {
   /** The periods with a duplicate credit, or with an open claim that became overdue. The last has no end if some remain at nowMs. */
   wrongPeriods(nowMs: number): Span[] {
     let fromMs = this.excessSinceMs;
-    for (let claim = this.oldestClaim; claim < this.claims; claim++) {
+    for (const claim of this.records) {
       const openedMs = this.openedAtMs(claim);
       if (this.isOwed(claim) && openedMs + this.allowedLag < nowMs) fromMs = Math.min(fromMs, openedMs);
     }
@@ -281,7 +243,7 @@ export class MessageCentre {
   /** When a credit was first overdue [ms]; null if none was until nowMs. */
   firstWrongAtMs(nowMs: number): number | null {
     let firstMs = this.firstDueMs;
-    for (let claim = this.oldestClaim; claim < this.claims; claim++) {
+    for (const claim of this.records) {
       if (this.isOwed(claim)) firstMs = Math.min(firstMs, this.openedAtMs(claim) + this.allowedLag);
     }
     return firstMs < nowMs ? firstMs : null;
@@ -321,7 +283,7 @@ export class MessageCentre {
 
   private stillMissing(windows: number): Float64Array {
     const changes = new Float64Array(windows);
-    for (let claim = this.oldestClaim; claim < this.claims; claim++) {
+    for (const claim of this.records) {
       const window = this.windowAt(this.openedAtMs(claim) + this.allowedLag);
       if (this.isOwed(claim) && window < windows) changes[window] = changes[window] + 1;
     }
@@ -350,11 +312,5 @@ export class MessageCentre {
   /** The window that contains a moment. Earlier moments count in the first window. */
   private windowAt(atMs: number): number {
     return Math.max(0, Math.floor((atMs - this.fromMs) / this.windowMs));
-  }
-
-  private enlarge(): void {
-    this.times = doubleRing(this.times);
-    this.words = new Int32Array(this.times.buffer);
-    this.indexMask = 2 * this.indexMask + 1;
   }
 }

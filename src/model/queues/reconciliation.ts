@@ -67,7 +67,7 @@ export class Reconciliation {
     const nowMs = simulation.now;
     const publishedBeforeMs = queue.watermarkMs(nowMs);
     let readAtMs = nowMs;
-    for (let claim = centre.oldest; claim < centre.claims; claim++) {
+    for (const claim of centre.records) {
       const openedMs = centre.openedAtMs(claim);
       if (openedMs > nowMs - lag) break;
       if (openedMs < nowMs - reach) continue;

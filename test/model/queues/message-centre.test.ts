@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { openStream } from "../../../src/kernel/random.ts";
 import { MessageCentre } from "../../../src/model/queues/message-centre.ts";
 
 const createCentre = () => new MessageCentre({ name: "wallets", allowedLag: 5000, windowMs: 1000 });
@@ -49,10 +50,10 @@ test("claims are dropped once they and all earlier claims are credited", () => {
     const claim = centre.owe(i, i, 1);
     if (claim % 10 !== 3) centre.credit(claim, i + 1);
   }
-  expect(centre.oldest).toBe(3);
+  expect(centre.records.first).toBe(3);
   for (let claim = 3; claim < 1000; claim += 10) expect(centre.isOwed(claim)).toBe(true);
   for (let claim = 3; claim < 1000; claim += 10) centre.credit(claim, 2000);
-  expect(centre.oldest).toBe(1000);
+  expect(centre.records.first).toBe(1000);
   expect(centre.creditedFen).toBe(1000);
 });
 
@@ -62,4 +63,46 @@ test("A book is right only after the last late credit, even if that credit was c
   expect(centre.isRightAt(40_000)).toBe(false);
   centre.credit(claim, 45_000, true);
   expect([40_000, 45_000].map((nowMs) => centre.isRightAt(nowMs))).toEqual([false, true]);
+});
+
+/** Credits a million claims at once, apart from claim 5, whose message is lost. */
+function afterLoss(options: Partial<ConstructorParameters<typeof MessageCentre>[0]>): MessageCentre {
+  let nowMs = 0;
+  const centre = new MessageCentre({
+    name: "c",
+    allowedLag: 10,
+    windowMs: 1e5,
+    finishedBeforeMs: () => nowMs,
+    ...options,
+  });
+  for (; nowMs < 1e6; nowMs++) {
+    const claim = centre.owe(nowMs, nowMs, 0, nowMs + 100);
+    centre.setAbout(claim, nowMs + 200);
+    if (claim !== 5) centre.credit(claim, nowMs);
+  }
+  return centre;
+}
+
+test("A lost record does not keep the later ones in memory, and can still be repaired.", () => {
+  const centre = afterLoss({});
+  expect(centre.records.room).toBeLessThan(300_000);
+  expect([centre.missingAt(1e6), centre.openedAtMs(5), centre.userOf(5), centre.aboutOf(5)]).toEqual([
+    1, 5, 105, 205,
+  ]);
+  expect([centre.credit(6, 1e6), centre.credit(5, 1e6), centre.credit(5, 1e6)]).toEqual([false, true, false]);
+  expect([centre.isRightAt(1e6), centre.lagMaxMs]).toEqual([true, 1e6 - 5]);
+});
+
+test("Records that may be written twice leave the memory too, and a late duplicate still counts.", () => {
+  const centre = afterLoss({ unrecognised: { share: 1, stream: openStream("1", "again") } });
+  expect(centre.records.room).toBeLessThan(300_000);
+  centre.credit(6, 1e6);
+  expect([centre.writtenTwice, [...centre.records].filter((claim) => centre.excessOf(claim) > 0)]).toEqual([
+    1,
+    [6],
+  ]);
+});
+
+test("A record stays while its message may be delivered again.", () => {
+  expect(afterLoss({ finishedBeforeMs: () => 0 }).userOf(6)).toBe(106);
 });
