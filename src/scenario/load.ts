@@ -8,9 +8,9 @@ import { readExtended } from "./read/extend.ts";
 import { FilesRead } from "./read/files-read.ts";
 import type { SourceNode } from "./read/located.ts";
 import { withOverrides } from "./read/overrides.ts";
+import type { FileUse } from "./read/reading.ts";
 import { withReplaceHints } from "./read/replace.ts";
 import { doubtsOnUpdates } from "./read/replaced-updates.ts";
-import type { FileUse } from "./read/reading.ts";
 import type { AnyScenario, Scenario } from "./scenario.ts";
 import { checkTree, clockOf, findingProblem, schemaOf } from "./schema/check-tree.ts";
 

@@ -26,6 +26,7 @@ import type { Partner } from "./partner.ts";
 import type { Placement } from "./placement.ts";
 import { CampusChoice } from "./placement.ts";
 import { Processes } from "./processes.ts";
+import type { ExpectedWork } from "./sample/sample-host.ts";
 import { SampledCalls } from "./sample/sampled-calls.ts";
 import { SampledWork } from "./sample/sampled-work.ts";
 import { Samples } from "./sample/samples.ts";
@@ -50,8 +51,8 @@ export interface ServicesOptions {
   balancing: RandomStream;
   /** Opens the random stream of a shard's sample servers. */
   sampleStream?: (service: number, shard: number) => RandomStream;
-  /** By kind of work: its estimated real calls at the peak [1/s]. */
-  peakRps?: readonly number[];
+  /** Needed if a service is sampled. */
+  expectedWork?: ExpectedWork | undefined;
   faults?: readonly Span[];
   /** By service: the phase of its health checks, 0..1; default 0. */
   checkPhases?: readonly number[];
@@ -170,8 +171,8 @@ export class Services {
       }),
     );
     const parts: Parts = { doneShare: graph.share.slice(), rungs: new Map() };
-    const { priorities = [], sampleStream = (service) => streams[service] } = options;
-    const samples = services.some(({ isSampled }) => isSampled)
+    const { priorities = [], sampleStream = (service) => streams[service], expectedWork } = options;
+    const samples = expectedWork
       ? new Samples({
           sim,
           graph,
@@ -182,7 +183,7 @@ export class Services {
           priorities,
           k,
           salt: options.salt ?? 0,
-          peakRps: options.peakRps ?? [],
+          work: expectedWork,
           faults: options.faults ?? [],
           links: () => this.links,
           isDatabase: (service) => this.databases[service] !== undefined,

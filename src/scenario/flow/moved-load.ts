@@ -109,6 +109,14 @@ export function movedToService(scenario: Scenario, name: string): number {
   return byCaches * byServers * (isInCells(service) ? movedToSet(scenario) : 1);
 }
 
+/** Whether faults or actions give a shard of a service, or an instance of a database, more calls than usual. */
+export function movesCalls(scenario: Scenario, name: string): boolean {
+  if (growthWithoutCaches(scenario, (flow) => flow.services.get(name)) > 1) return true;
+  if (Object.hasOwn(scenario.databases ?? {}, name)) return movedToInstance(scenario, name) > 1;
+  if (isInCells(scenario.services?.[name]) && movedToSet(scenario) > 1) return true;
+  return situationsOf(scenario).some((situation) => sum(guestShares(scenario, situation)) > 0);
+}
+
 /** The most load that an external service gets, as a multiple of its usual load. All regions share it, so only lost caches add load. */
 export const movedToPartner = (scenario: Scenario, name: string): number =>
   growthWithoutCaches(scenario, (flow) => flow.partners.get(name));

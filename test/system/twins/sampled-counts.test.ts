@@ -59,3 +59,39 @@ test.each([
   expect(meanOf(twins.real, errors)).toBeGreaterThan(errorsMin);
   expectAlike(twins, errors, 1.3);
 });
+
+const IN_A_ROW =
+  "services.web={servers: 4, cores: 4, threads: 200, does: [logic: 1ms, {call: api, times: 20}]}";
+const NESTED = [
+  "services.web={servers: 4, cores: 4, threads: 200, does: [logic: 1ms, {call: mid, times: 5}]}",
+  "services.mid={servers: 4, cores: 4, threads: 200, does: [{call: api, times: 4}]}",
+];
+
+test.each([
+  ["to a busy service", 20, 200, [IN_A_ROW], 1.5],
+  ["through another service", 20, 200, NESTED, 1.5],
+  ["to a service with headroom", 14, 140, [IN_A_ROW], 1.1],
+])("Calls in a row %s are no burst.", async (_, k, rps, callers, factor) => {
+  const twins = await twinsAt(k, SYSTEM, [
+    "run.to=1min",
+    `traffic.page.background.0.rate=${rps}/s`,
+    ...callers,
+    "services.api={servers: 1, cores: 4, threads: 200, does: [logic: {exponential: 0.88ms}]}",
+  ]);
+  expectAlike(twins, meanMs, factor);
+  expectAlike(twins, errors, 1);
+});
+
+test.each([
+  ["all of", "100%", 0.4],
+  ["a tenth of", "10%", 0],
+])("A service and its caller have the real errors after %s a cache is lost.", async (_, share, errorsMin) => {
+  const twins = await twinsAt(20, SYSTEM, [
+    "traffic.page.background.0.rate=2000/s",
+    "services.web={servers: 4, cores: 4, threads: 50, queue: 20, does: [logic: 1ms, call: api], calls: {api: {cache: {hit: 95%, entries: 2000}}}}",
+    "services.api={servers: 2, cores: 2, threads: 50, queue: 50, does: [logic: 5ms]}",
+    `faults=[{kind: loseCallCache, service: web, share: ${share}, at: 5s}]`,
+  ]);
+  expect(meanOf(twins.real, errors)).toBeGreaterThanOrEqual(errorsMin);
+  expectAlike(twins, errors, 1.1);
+});

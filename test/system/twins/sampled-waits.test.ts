@@ -46,15 +46,6 @@ test.each<[string, number, string[]]>([
     ],
   ],
   [
-    "a CPU limit",
-    20,
-    [
-      api(
-        "servers: 8, cores: 1, nodeCores: 8, threads: 100, queue: 1000, does: [logic: {exponential: 1.5ms}]",
-      ),
-    ],
-  ],
-  [
     "a pool in which calls wait",
     20,
     [
@@ -72,6 +63,16 @@ test.each<[string, number, string[]]>([
   ],
 ])("The latencies of %s are the real ones.", async (_, k, overrides) => {
   const twins = await twinsAt(k, SYSTEM, overrides);
+  expectAlike(twins, medianMs, 1.25);
+  expectAlike(twins, p99Ms, 1.25);
+  expectAlike(twins, errors, 1, 0.0005);
+});
+
+test("The latencies of a CPU limit are the real ones.", async () => {
+  const keys =
+    "servers: 8, cores: 1, nodeCores: 8, threads: 100, queue: 1000, does: [logic: {exponential: 1.5ms}]";
+  // A run has few throttled periods, so its p99 varies by half even at 1/1.
+  const twins = await twinsAt(20, SYSTEM, [api(keys)], 8);
   expectAlike(twins, medianMs, 1.25);
   expectAlike(twins, p99Ms, 1.25);
   expectAlike(twins, errors, 1, 0.0005);

@@ -13,13 +13,19 @@ export interface Twins {
   readonly scaled: readonly Result[];
 }
 
-export async function twinsAt(k: number, text: string, overrides: readonly string[] = []): Promise<Twins> {
+/** @param seeds on both sides, for a metric that varies much between runs */
+export async function twinsAt(
+  k: number,
+  text: string,
+  overrides: readonly string[] = [],
+  seeds?: number,
+): Promise<Twins> {
   const scenario = load(text, overrides);
   expect(coarsestScale(scenario)).toBeGreaterThanOrEqual(k);
   expect(sampledServices(scenario, k)).not.toEqual([]);
-  const runsAt = (scale: number, seeds: number) =>
-    Promise.all(range(seeds).map((seed) => run(scenario, { k: scale, seed: String(seed + 1) })));
-  return { real: await runsAt(1, 1), scaled: await runsAt(k, SEEDS) };
+  const runsAt = (scale: number, count: number) =>
+    Promise.all(range(count).map((seed) => run(scenario, { k: scale, seed: String(seed + 1) })));
+  return { real: await runsAt(1, seeds ?? 1), scaled: await runsAt(k, seeds ?? SEEDS) };
 }
 
 export type Metric = (result: Result) => number | null | undefined;

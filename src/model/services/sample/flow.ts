@@ -44,9 +44,13 @@ export class Flow {
   private lastMs: number;
   /** The time up to which it has flowed [ms]. */
   private passedMs: number;
+  /** The calls that one request makes one after another. They come together, so they are no real burst. */
+  private readonly inARow: number;
 
   /** @param gapMs the assumed time between two calls, until there are some */
-  constructor(kind: number, step: number, isRetry: boolean, nowMs: number, gapMs: number) {
+  constructor(kind: number, step: number, isRetry: boolean, nowMs: number, gapMs: number, inARow = 1) {
+    this.inARow = isRetry ? 1 : inARow;
+    this.slack *= this.inARow;
     this.requests = isRetry ? [] : undefined;
     this.kind = kind;
     this.step = step;
@@ -72,8 +76,8 @@ export class Flow {
     }
     this.inBatch++;
     this.caller = caller;
-    const batch = Math.max(this.batch, this.inBatch);
-    const kept = 1 - 1 / (2 * this.slack * this.slack);
+    const batch = this.inARow * Math.max(this.batch, this.inBatch);
+    const kept = 1 - this.inARow / (2 * this.slack * this.slack);
     this.calls = this.calls * kept + 1;
     this.timeMs = this.timeMs * kept + nowMs - this.lastMs;
     this.lastMs = nowMs;

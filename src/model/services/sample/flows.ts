@@ -57,7 +57,8 @@ export class Flows {
     const isRetry = tasks.tries[task] > 1;
     let i = 0;
     while (i < all.length && !all[i].has(kind, step, isRetry)) i++;
-    if (i === all.length) all.push(new Flow(kind, step, isRetry, host.sim.now, this.firstGapMs(kind)));
+    if (i === all.length)
+      all.push(new Flow(kind, step, isRetry, host.sim.now, this.firstGapMs(kind), host.work.inARow[kind]));
     // A caller that has given up has no deadline any more.
     if (!tasks.isAbandoned(task, nowMs)) all[i].patienceMs = tasks.dueMs[task] - nowMs;
     all[i].cancels = (tasks.flags[task] & TASK_CANCELS) !== 0;
@@ -66,8 +67,8 @@ export class Flows {
 
   /** The first call of a rare kind of long work must not flow faster than its calls do at their peak. */
   private firstGapMs(kind: number): number {
-    const { graph, peakRps, k } = this.host;
-    const shardRps = peakRps[kind] / graph.services[this.service].servers.length;
+    const { graph, work, k } = this.host;
+    const shardRps = work.peakRps[kind] / graph.services[this.service].servers.length;
     return shardRps > 0 ? Math.max(FIRST_GAP_MS, (1000 * k) / shardRps) : FIRST_GAP_MS;
   }
 

@@ -83,11 +83,14 @@ export class Pace {
   private rate = -0;
   private calls = 0;
   private cores: Meter | undefined = undefined;
-  private losesCoreTime = false;
+  private isDemandKnown = true;
   /** Core time that has been asked for, but not yet reported [ms]. */
   private leftMs = -0;
 
-  /** @param keepsStep whether it is never calm. An overload control has limits and a memory of its own, which no load shows. */
+  /**
+   * @param keepsStep whether it is never calm. An overload control has limits and a memory of its own, which no load shows. And with a slow
+   * clock, the stalls of a rare feature would be too few.
+   */
   constructor(samples: SampleServers, k: number, longStepMs: number, keepsStep: boolean) {
     this.keepsStep = keepsStep;
     this.samples = samples;
@@ -95,10 +98,11 @@ export class Pace {
     this.longStepMs = longStepMs;
   }
 
-  watchCores(resource: Resource, losesTime: boolean): void {
+  /** @param hasOtherWork whether its cores also spend time that no simulated call asks for: on crowding, or on rare long work */
+  watchCores(resource: Resource, hasOtherWork: boolean): void {
     this.watch(resource);
     this.cores = this.meters.at(-1);
-    this.losesCoreTime = losesTime;
+    this.isDemandKnown = !hasOtherWork;
   }
 
   /**
@@ -189,11 +193,11 @@ export class Pace {
 
   /**
    * The mean core time of the simulated calls' steps varies far less than that of a few sample servers. Work beyond the capacity is done
-   * later. That does not hold for servers in different conditions, or for crowded cores, which lose time that no step asks for.
+   * later. That does not hold for servers in different conditions, or for cores with other work.
    */
   private workedMs(demandMs: number, sampledMs: number, capacityMs: number): number {
     const dueMs = this.leftMs + demandMs;
-    const isByDemand = this.samples.areAlike && !this.losesCoreTime;
+    const isByDemand = this.samples.areAlike && this.isDemandKnown;
     this.leftMs = isByDemand ? Math.max(0, dueMs - capacityMs) : 0;
     return isByDemand ? dueMs - this.leftMs : sampledMs;
   }

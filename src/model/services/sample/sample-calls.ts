@@ -126,8 +126,9 @@ export class SampleCalls {
     const { graph } = host;
     const kind = graph.which[place];
     const link = graph.link[place];
-    const route =
-      (this.options.pace.makesCalls ? this.routes[kind]?.draw(random) : undefined) ?? ROUTE_CACHED;
+    const route = this.options.pace.makesCalls
+      ? (this.routes[kind]?.draw(random) ?? this.unseenRoute(kind, link))
+      : ROUTE_CACHED;
     if (route < 0) {
       this.endCall(caller, link, route === ROUTE_CACHED ? ENDING_OK : ENDING_STOPPED);
       return;
@@ -145,6 +146,15 @@ export class SampleCalls {
     this.clients[link] ??= clientOf(graph.links[link], this.options.samples.all.length);
     this.clients[link].countFirstAttempt();
     this.attempt(task, true);
+  }
+
+  /** The route of a call that no simulated call has made yet. */
+  private unseenRoute(kind: number, link: number): number {
+    const { host, random } = this.options;
+    const { plan, madeShare } = this.links[link];
+    if (host.work.unseenMs[kind] === 0) return ROUTE_CACHED;
+    if (!random.chance(madeShare * (1 - (plan.cache?.hitShare ?? 0)))) return ROUTE_CACHED;
+    return host.isDatabase(plan.to) ? 0 : random.integer(host.graph.services[plan.to].servers.length);
   }
 
   /** @param isNew whether the try meets the pool at another moment than the try before it */
@@ -275,7 +285,11 @@ export class SampleCalls {
     const link = this.links[tasks.link[task]];
     if (simulated?.isConnecting && tasks.status[task] === ENDING_TIMED_OUT)
       this.setDeadline(task, link, link.plan.connectTimeoutMs);
-    if (simulated === undefined || simulated.wayMs < 0 || sample?.ask() !== true) {
+    if (simulated === undefined) {
+      this.endAt(task, fromMs + this.options.host.work.unseenMs[kind], ENDING_OK);
+      return;
+    }
+    if (simulated.wayMs < 0 || sample?.ask() !== true) {
       this.follow(simulated, this.resume, task, fromMs);
       return;
     }

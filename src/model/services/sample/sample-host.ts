@@ -3,12 +3,41 @@ import type { Simulation } from "../../../kernel/simulation.ts";
 import type { Span } from "../../../result/span.ts";
 import type { ServerIndex, TaskSlot } from "../../base/numbers.ts";
 import type { Priorities } from "../../overload/priorities.ts";
+import type { Curve } from "../../traffic/curve.ts";
 import type { ServiceGraph } from "../graph.ts";
 import type { ServiceLink } from "../link.ts";
 import type { Servers } from "../servers.ts";
 import type { Tasks } from "../tasks.ts";
 import type { Parts } from "../work.ts";
 import type { Wait } from "./waits.ts";
+
+/** The real calls of a kind of rare long work. A run has too few simulated ones to tell their rate. */
+export interface RareWork {
+  /** Their rate in all regions is the sum of these. */
+  readonly curves: readonly Curve[];
+  /** By shard of this region: its share of them. */
+  readonly shares: readonly number[];
+  /** A request type that causes them, for their priority. */
+  readonly step: number;
+  /** For their times. */
+  readonly random: RandomStream;
+}
+
+/** What the scenario tells about the work of services, without a run. */
+export interface ExpectedWork {
+  /** The time in which requests begin. */
+  readonly during: Span;
+  /** By kind of work: its estimated real calls at the peak, in all regions [1/s]. */
+  readonly peakRps: readonly number[];
+  /** By kind of work: how many of its calls a request makes one after another, on average over these calls. */
+  readonly inARow: readonly number[];
+  /** By kind of work: its time without queueing if it has hardly any simulated calls, and otherwise 0 [ms]. */
+  readonly unseenMs: readonly number[];
+  /** By kind of work. */
+  readonly rare: readonly (RareWork | undefined)[];
+  /** By service: whether a rare feature of its usual work can hold up other calls. */
+  readonly stallsInFeature: readonly boolean[];
+}
 
 /** The services of a region in the run, as their samples need them. */
 export interface SampleHost {
@@ -21,8 +50,7 @@ export interface SampleHost {
   readonly priorities: readonly (Priorities | undefined)[];
   readonly k: number;
   readonly salt: number;
-  /** By kind of work: its estimated real calls at the peak, in all regions [1/s]. */
-  readonly peakRps: readonly number[];
+  readonly work: ExpectedWork;
   readonly faults: readonly Span[];
   links(): readonly ServiceLink[];
   isDatabase(service: number): boolean;

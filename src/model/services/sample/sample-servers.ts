@@ -22,6 +22,13 @@ const LONG_STEPS_MIN = 4;
 const AFFORDABLE_RPS = 3000;
 /** Sample servers of a shard at one time, in all conditions. */
 export const SLOTS = 64;
+/** Sample servers that a shard may have beyond the usual ones, for servers with a rare long call. */
+const APART_MAX = 8;
+/** An overloaded server may take and refuse calls in waves of up to this length [ms], and up to this many calls. */
+const WAVE_MS = 500;
+const ADMISSIONS_MAX = 1024;
+/** In a young overload, only this share of its time is recent. Its refusals would otherwise reach the simulated calls late. */
+const WAVE_SHARE = 1 / 4;
 
 const DOWN: readonly FaultEffect[] = [{ ...combinedEffect([]), failShare: 1 }];
 const UNREACHABLE: readonly FaultEffect[] = [{ ...combinedEffect([]), silentShare: 1 }];
@@ -35,11 +42,26 @@ export class SampleServer {
   condition = "";
   isOpen = false;
   /** The waits of its calls: for a thread, of first tries and of retries, and by place for a step of logic. */
-  readonly admissions = [new WaitLog(LOG_SIZE), new WaitLog(LOG_SIZE)] as const;
+  readonly admissions = [new WaitLog(ADMISSIONS_MAX), new WaitLog(LOG_SIZE)] as const;
   readonly logic: WaitLog[] = [];
+  /** Its rare long calls in progress. It is not merged before they have ended. */
+  rareCalls = 0;
+  /** By the sample's clock: the first and the latest refusal of its latest overload [ms]. */
+  private overloadedMs = Number.NEGATIVE_INFINITY;
+  private refusedMs = Number.NEGATIVE_INFINITY;
 
   constructor(slot: ServerIndex) {
     this.slot = slot;
+  }
+
+  noteRefusal(nowMs: number): void {
+    if (nowMs > this.refusedMs + WAVE_MS) this.overloadedMs = nowMs;
+    this.refusedMs = nowMs;
+  }
+
+  /** A recent period whose calls show the usual share of refusals in its overload; 0 without one [ms]. */
+  waveMs(nowMs: number): number {
+    return nowMs > this.refusedMs + WAVE_MS ? 0 : Math.min(WAVE_MS, WAVE_SHARE * (nowMs - this.overloadedMs));
   }
 }
 
@@ -130,7 +152,8 @@ export class SampleServers {
   /** Gives the real servers of a surplus sample server to an equal one. Its own calls still end. */
   merge(): void {
     if (this.all.length <= this.wanted) return;
-    for (const alike of group(this.all, ({ condition }) => condition).values()) {
+    const free = this.all.filter(({ rareCalls }) => rareCalls === 0);
+    for (const alike of group(free, ({ condition }) => condition).values()) {
       const [smallest, ...others] = sort(alike, ({ real }) => real.length);
       const heir = others.find((other) => this.haveSameBacklog(smallest, other));
       if (heir === undefined || alike.length <= this.samplesFor(alike.flatMap(({ real }) => real))) continue;
@@ -138,6 +161,29 @@ export class SampleServers {
       this.all = this.all.filter((sample) => sample !== smallest);
       this.listOpen();
     }
+  }
+
+  /**
+   * The sample server for one real call that holds its server for long. That server gets its own if it can begin without a backlog.
+   * Otherwise the call stands for one to each real server of a sample server, so most of these calls get none.
+   */
+  forRareCall(nowMs: number): SampleServer | undefined {
+    const { random, group: shard } = this.options;
+    const open = this.real.open[shard];
+    if (open.length === 0) return undefined;
+    const server = open[random.integer(open.length)];
+    const shared = this.of(server);
+    if (shared === undefined || shared.real.length === 1) return shared;
+    const isIdle = shared.rareCalls === 0 && this.servers.queue.length(shared.slot) === 0;
+    const own = isIdle && this.all.length < this.wanted + APART_MAX ? this.add(nowMs) : undefined;
+    if (own === undefined) return random.integer(shared.real.length) === 0 ? shared : undefined;
+    shared.real = shared.real.filter((other) => other !== server);
+    this.assign(server, own);
+    own.condition = shared.condition;
+    own.isOpen = shared.isOpen;
+    this.servers.applyFaults(own.slot, this.faultsOf(server));
+    this.listOpen();
+    return own;
   }
 
   private listOpen(): void {
@@ -199,7 +245,7 @@ export class SampleServers {
     const { host, service, group: shard, longestMs } = this.options;
     const { length: servers } = this.real.members[shard];
     const peakRps =
-      sum(host.peakRps, (rps, kind) => (host.graph.serviceOf[kind] === service ? rps : 0)) /
+      sum(host.work.peakRps, (rps, kind) => (host.graph.serviceOf[kind] === service ? rps : 0)) /
       this.plan.servers.length;
     const affordable = servers * Math.max(1 / host.k, AFFORDABLE_RPS / peakRps);
     const wanted = Math.max(

@@ -49,6 +49,15 @@ interface SampleWorkOptions {
   catchUp: () => void;
 }
 
+export type CallTerms = Pick<Flow, "kind" | "step" | "requests" | "patienceMs" | "cancels">;
+
+interface RareCall {
+  readonly task: TaskSlot;
+  /** Changes when the task ends. */
+  readonly version: number;
+  readonly sample: SampleServer;
+}
+
 /** A sample call's visit to a set, or its commit. */
 interface Visit {
   readonly place: number;
@@ -106,6 +115,7 @@ export class SampleWork extends Work {
   private readonly service: number;
   private readonly group: number;
   private readonly waits = new TaskWaits();
+  private rare: RareCall[] = [];
   /** By task: its caller's wait for the answer. */
   private readonly awaited: (Wait | undefined)[] = [];
   private readonly dueHandler: number;
@@ -152,7 +162,7 @@ export class SampleWork extends Work {
   }
 
   /** A call of a flow arrives now. */
-  call({ kind, step, requests, patienceMs, cancels }: Flow, sample: SampleServer): void {
+  call({ kind, step, requests, patienceMs, cancels }: CallTerms, sample: SampleServer, isRare = false): void {
     const { tasks, sim } = this;
     const { slot } = sample;
     const task = tasks.take();
@@ -171,10 +181,23 @@ export class SampleWork extends Work {
     tasks.tries[task] = requests === undefined ? 1 : 2;
     this.awaited[task] = this.pace.isAsked ? this.awaitAnswer(task, sample) : undefined;
     this.servers.openCalls[slot]++;
+    if (isRare) {
+      this.rare.push({ task, version: tasks.version[task], sample });
+      sample.rareCalls++;
+    }
     // Few calls need an event for their deadline: for the others, nothing depends on when their caller gives up.
     if (cancels || this.samples.countsOpenCalls) this.setDeadline(task);
     this.arriveAt(task, slot, this.service);
     if ((tasks.flags[task] & TASK_SILENT) !== 0) this.setDeadline(task);
+  }
+
+  /** Forgets the rare long calls that have ended, and returns whether any is left. */
+  keepsRareCalls(): boolean {
+    if (this.rare.length === 0) return false;
+    const isOpen = ({ task, version }: RareCall) => this.tasks.version[task] === version;
+    for (const call of this.rare) if (!isOpen(call)) call.sample.rareCalls--;
+    this.rare = this.rare.filter(isOpen);
+    return this.rare.length > 0;
   }
 
   private awaitAnswer(task: TaskSlot, sample: SampleServer): Wait {
@@ -255,7 +278,13 @@ export class SampleWork extends Work {
     super.turnAway(task, group, count);
   }
 
+  protected override refuse(task: TaskSlot, group: number, count: number): void {
+    this.samples.bySlot[group].noteRefusal(this.sim.now);
+    super.refuse(task, group, count);
+  }
+
   protected override drop(task: TaskSlot, group: number, count: number): void {
+    this.samples.bySlot[group].noteRefusal(this.sim.now);
     this.endWait(task, ENDING_DROPPED);
     super.drop(task, group, count);
   }

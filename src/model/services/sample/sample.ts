@@ -11,7 +11,7 @@ import { Pace } from "./pace.ts";
 import { SampleCalls } from "./sample-calls.ts";
 import type { CalledSample, SampleHost } from "./sample-host.ts";
 import { type SampleServer, SampleServers } from "./sample-servers.ts";
-import { SampleWork } from "./sample-work.ts";
+import { type CallTerms, SampleWork } from "./sample-work.ts";
 import type { Resume, Wait, WaitLog } from "./waits.ts";
 
 /** A sample catches up with the run, and reports its gauges, at least this often [ms]. */
@@ -73,7 +73,9 @@ export class Sample implements CalledSample {
   constructor(host: SampleHost, service: number, group: number) {
     const { sim } = this;
     const random = host.streamOf(service, group - host.firstGroup[service]);
-    const longestMs = longestStepMs(host.graph, service);
+    const { rare, stallsInFeature } = host.work;
+    const isOwn = (kind: number) => host.graph.serviceOf[kind] === service;
+    const longestMs = longestStepMs(host.graph, isOwn);
     this.host = host;
     this.group = group;
     this.random = random;
@@ -92,8 +94,8 @@ export class Sample implements CalledSample {
     this.pace = new Pace(
       this.samples,
       host.k,
-      longestMs / 4,
-      host.graph.services[service].overload !== undefined,
+      longestStepMs(host.graph, (kind) => isOwn(kind) && rare[kind] === undefined) / 4,
+      host.graph.services[service].overload !== undefined || stallsInFeature[service],
     );
     const { samples, pace } = this;
     this.work = new SampleWork({
@@ -124,7 +126,7 @@ export class Sample implements CalledSample {
         sampledMs: (slot) => servers.working.sumMs(slot, sim.now),
         report: (ms) => real.working.add(group, ms),
       },
-      crowding > 0,
+      crowding > 0 || host.work.rare.some((work, kind) => work && host.graph.serviceOf[kind] === service),
     );
     this.areManyThreads = pace.watch({
       places: () => threads,
@@ -172,10 +174,22 @@ export class Sample implements CalledSample {
   count(task: TaskSlot): void {
     this.wake();
     this.simulatedCalls++;
-    const isBurst = this.flows.count(task);
+    const { tasks, work } = this.host;
+    const isExpected = work.rare[tasks.kind[task]] !== undefined && tasks.tries[task] <= 1;
+    const isBurst = !isExpected && this.flows.count(task);
     if (isBurst) this.hurry();
     if (this.areManyThreads(this.host.servers.held.value[this.group])) this.alarm();
     if (isBurst || this.isDue()) this.simulate();
+  }
+
+  /** One real call of rare long work arrives now. The sample keeps step until it has ended. */
+  addRareCall(terms: CallTerms): void {
+    this.wake();
+    this.simulate();
+    const server = this.samples.forRareCall(this.sim.now);
+    if (server === undefined) return;
+    this.alarm();
+    this.work.call(terms, server, true);
   }
 
   countRetry(tasks: Tasks, task: TaskSlot, nowMs: number, realCalls: number, failed: Wait | undefined): void {
@@ -297,10 +311,17 @@ export class Sample implements CalledSample {
     return now > this.calledMs + LULL_MS ? 0 : this.work.delays.delayMs(place, needMs, now, this.random);
   }
 
-  /** A leader for the wait for a thread; undefined if there is no such wait. */
-  admissionFor({ admissions }: SampleServer, isRetry: boolean): Wait | undefined {
+  /**
+   * A leader for the wait for a thread; undefined if there is no such wait.
+   *
+   * @param isNested whether a service makes the call. If that is saturated, too, it calls just when this server has ended other calls. The
+   * smooth flow does not, so the latest leader would be refused far less often than the calls that the simulated one stands for.
+   */
+  admissionFor(server: SampleServer, isRetry: boolean, isNested: boolean): Wait | undefined {
     if (!this.work.mayWaitForThreads) return undefined;
-    const [first, retries] = admissions;
+    const [first, retries] = server.admissions;
+    const waveMs = isNested && !isRetry ? server.waveMs(this.sim.now) : 0;
+    if (waveMs > 0) return first.anySince(this.sim.now - waveMs, this.random.uniform());
     return this.leaderIn(isRetry && !this.hasOneServer && retries.count > 0 ? retries : first, "queue");
   }
 
@@ -376,6 +397,7 @@ export class Sample implements CalledSample {
       const isIdle =
         this.work.size === 0 && !this.flows.isFlowing && this.reported.simulatedCalls === this.simulatedCalls;
       this.report();
+      if (this.work.keepsRareCalls()) this.pace.alarm();
       this.samples.merge();
       if (isIdle && this.host.servers.held.value[this.group] === 0) return;
     }
@@ -401,11 +423,14 @@ export class Sample implements CalledSample {
 
 const nextReportMs = (nowMs: number): number => REPORT_MS * (Math.floor(nowMs / REPORT_MS) + 1);
 
-/** The p99 of a service's longest step [ms]. */
-function longestStepMs({ serviceOf, start, verb, distribution }: ServiceGraph, service: number): number {
+/** The p99 of the longest step of some kinds of work [ms]. */
+function longestStepMs(
+  { start, verb, distribution }: ServiceGraph,
+  isIncluded: (kind: number) => boolean,
+): number {
   let longestMs = 0;
-  for (const [kind, owner] of serviceOf.entries()) {
-    if (owner !== service) continue;
+  for (const kind of start.keys()) {
+    if (!isIncluded(kind)) continue;
     for (let place = start[kind]; place < verb.length && verb[place] !== SERVICE_VERB_END; place++)
       longestMs = Math.max(longestMs, distribution[place]?.quantile(0.99) ?? 0);
   }

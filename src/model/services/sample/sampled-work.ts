@@ -70,7 +70,8 @@ export class SampledWork extends Work {
     tasks.flags[task] |= TASK_HOLDS;
     // No step has begun that `cancel` could end.
     tasks.place[task] = 0;
-    const leader = sampleServer && sample.admissionFor(sampleServer, tasks.tries[task] > 1);
+    const leader =
+      sampleServer && sample.admissionFor(sampleServer, tasks.tries[task] > 1, tasks.caller[task] >= 0);
     if (leader === undefined || (!servers.isFrozen(server) && sample.takesProbe(tasks.kind[task])))
       this.begin(task);
     else this.awaitThread(task, sample, leader);

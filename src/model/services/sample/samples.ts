@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import type { CallEnding, TaskSlot } from "../../base/numbers.ts";
+import { sendRareCalls } from "./rare-calls.ts";
 import { Sample } from "./sample.ts";
 import type { SampleHost } from "./sample-host.ts";
 import type { Resume, Wait } from "./waits.ts";
@@ -26,6 +27,7 @@ export class Samples {
     for (const { fromMs, toMs } of host.faults)
       for (const [begins, atMs] of [toMs, fromMs].entries())
         if (atMs > host.sim.now && Number.isFinite(atMs)) host.sim.post(atMs, notice, begins);
+    sendRareCalls(host, (group) => this.of(group));
   }
 
   /** Undefined if the group is not sampled. */

@@ -114,6 +114,13 @@ export class WaitLog {
     return this.count === 0 ? undefined : this.at(this.numberBefore(atMs, back, ageMaxMs));
   }
 
+  /** Any of the waits since a time, or the last one. @param draw from 0 to below 1 */
+  anySince(fromMs: number, draw: number): Wait | undefined {
+    if (this.count === 0) return undefined;
+    const first = this.lastAt(fromMs);
+    return this.at(first + Math.floor(draw * (this.count - first)));
+  }
+
   /** Like `before`, but an older wait each time until there is a new one. Parallel calls do not all take the same time. */
   anotherBefore(atMs: number, back: number, ageMaxMs: number): Wait | undefined {
     if (this.count === 0) return undefined;

@@ -1,0 +1,141 @@
+/** Whether the calls of a kind of work follow from the traffic's curves alone, whatever happens in a run. */
+import { sum } from "d3-array";
+import { cachedShare } from "../databases/queries.ts";
+import { activeActions } from "../names.ts";
+import { isOfClosedClients } from "../parts/traffic.ts";
+import { retriesOf, timeoutOf } from "../patience.ts";
+import { planOfRung } from "../rungs.ts";
+import type { Scenario } from "../scenario.ts";
+import { callsOfKinds, kindsOfWork, serviceOf } from "../services/work.ts";
+import { NO_LIMIT } from "../units/unit.ts";
+import { callersIn, traverseCalls } from "./call-graph.ts";
+import { estimateLoad } from "./flow.ts";
+import { movesCalls } from "./moved-load.ts";
+import { callsOf, messagesTo, type WorkStep } from "./operations.ts";
+import { quantileMs, timesNeeded } from "./times.ts";
+import { definedQueues } from "./work-loads.ts";
+
+/** The curves must explain the estimated rate within this share. */
+const TOLERANCE = 0.01;
+
+/** All that leads to a kind of work by direct or indirect calls. */
+interface Callers {
+  /** Includes the kind itself. */
+  readonly kinds: ReadonlySet<string>;
+  /** Whether any of these calls may be made again, and the shortest time after which a caller gives up or hedges [ms]. */
+  readonly hasRetries: boolean;
+  readonly patienceMs: number;
+}
+
+export function callersOfKind(scenario: Scenario, kind: string): Callers {
+  const { services = {}, requests = {} } = scenario;
+  const callers = callersIn(callsOfKinds(services));
+  const { met: kinds } = traverseCalls([kind], callers);
+  const ofServices = [...kinds].flatMap((called) =>
+    (callers.get(called) ?? []).map((caller) => {
+      const {
+        retries = 0,
+        timeout = NO_LIMIT,
+        hedge = NO_LIMIT,
+      } = services[serviceOf(caller)]?.calls[serviceOf(called)] ?? {};
+      return { hasRetries: retries > 0 || hedge < NO_LIMIT, patienceMs: Math.min(timeout, hedge) };
+    }),
+  );
+  const ofClients = Object.entries(requests)
+    .filter(([, { does }]) => callsOf(does).some(({ to }) => kinds.has(to)))
+    .map(([type]) => ({
+      hasRetries: retriesOf(scenario, type).retries > 0,
+      patienceMs: Math.min(...Object.values(timeoutOf(scenario, type))),
+    }));
+  const all = [...ofServices, ...ofClients];
+  return {
+    kinds,
+    hasRetries: all.some(({ hasRetries }) => hasRetries),
+    patienceMs: Math.min(...all.map(({ patienceMs }) => patienceMs)),
+  };
+}
+
+/**
+ * By request type: how many calls of a kind of work each request causes. Undefined if the kind has other calls, too, such as those of closed
+ * clients or of fallbacks, or if faults, operators or the retries of its own timeouts change their number.
+ *
+ * @param withAllWork the scenario with the work that only a failure or an action starts
+ */
+export function knownCalls(
+  scenario: Scenario,
+  kind: string,
+  withAllWork: Scenario,
+): ReadonlyMap<string, number> | undefined {
+  const { kinds, hasRetries, patienceMs } = callersOfKind(scenario, kind);
+  const isRetried = hasRetries && timesNeeded(scenario, quantileMs(0.9)).ofCall(kind) > patienceMs;
+  if (isRetried || movesCalls(scenario, serviceOf(kind))) return undefined;
+  const callsBy = callCounter(scenario, kind);
+  const calls = new Map(
+    Object.entries(scenario.requests ?? {})
+      .map(([type, { does }]): [string, number] => [type, callsBy(does)])
+      .filter(([type, count]) => count > 0 && !isOfClosedClients(scenario, type)),
+  );
+  const knownRps = sum(
+    estimateLoad(scenario).access.loads,
+    (load) => load.rateRps * (calls.get(load.kind) ?? 0),
+  );
+  const { loads = [] } = estimateLoad(withAllWork).services.get(serviceOf(kind)) ?? {};
+  const allRps = sum(loads, (load) => (load.kind === kind ? load.rateRps : 0));
+  const isExplained = knownRps > 0 && Math.abs(knownRps / allRps - 1) < TOLERANCE;
+  return isExplained && !isTurnedOff(scenario, kinds, calls, callsBy) ? calls : undefined;
+}
+
+/** Returns a function for the mean number of calls of a kind that some work causes, also through queues. */
+function callCounter(
+  scenario: Scenario,
+  kind: string,
+): (work: readonly WorkStep[], service?: string) => number {
+  const kinds = kindsOfWork(scenario.services ?? {});
+  const counts = new Map([[kind, 1]]);
+  const ofCall = (called: string): number => {
+    if (!counts.has(called)) {
+      const { service, work = [] } = kinds.get(called) ?? {};
+      // A cycle through a queue adds nothing, so the curves will not explain the rate.
+      counts.set(called, 0);
+      counts.set(called, ofWork(work, service));
+    }
+    return counts.get(called) ?? 0;
+  };
+  const ofWork = (work: readonly WorkStep[], service = ""): number =>
+    sum(
+      callsOf(work),
+      ({ to, times, hit }) => times * (1 - cachedShare(scenario, service, to, hit)) * ofCall(to),
+    ) +
+    sum(definedQueues(scenario), ([queue, { calls }]) => {
+      const messages = messagesTo(queue, work);
+      return calls === undefined || messages === 0 ? 0 : messages * ofCall(calls);
+    });
+  return ofWork;
+}
+
+/** Whether operators or a degradation rule may turn some of the calls off. */
+function isTurnedOff(
+  scenario: Scenario,
+  kinds: ReadonlySet<string>,
+  calls: ReadonlyMap<string, number>,
+  callsBy: ReturnType<typeof callCounter>,
+): boolean {
+  const called = [...kinds].map(serviceOf);
+  const settings = [
+    "access.admit",
+    ...[...calls.keys()].map((type) => `requests.${type}.admit`),
+    ...called.flatMap((name) => [
+      `services.${name}.made`,
+      ...called.map((to) => `services.${name}.calls.${to}.made`),
+    ]),
+    ...[...kindsOfWork(scenario.services ?? {}).values()].flatMap(({ service, work }) =>
+      work.flatMap((step) => (callsBy([step]) > 0 ? `services.${service}.does.${step.part}.share` : [])),
+    ),
+  ];
+  return (
+    activeActions(scenario).some(({ set }) => settings.includes(set)) ||
+    scenario.ladder.rungs.some((rung) =>
+      planOfRung(rung, scenario).parts.some(({ step }) => callsBy([step]) > 0),
+    )
+  );
+}
