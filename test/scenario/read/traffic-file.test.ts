@@ -152,9 +152,11 @@ test("a file may be in UTF-16 with a byte order mark, as spreadsheets save it", 
   expect(loaded(text).measured).toEqual([minute(0, 60), minute(1, 120)]);
 });
 
-test("a table in a code page is read, and its names count with `encoding`", () => {
+test("a table in a code page needs `encoding` only for the name of a column that is read", () => {
   const table = Buffer.from("Zeit f\xfcr Z\xfcge;sch\xfctteln\n20:00;60\n20:01;120\n", "latin1");
-  expect(loaded(table, "unit: /s").measured).toEqual([minute(0, 60), minute(1, 120)]);
+  expect(loaded(table, "unit: /s").messages).toEqual([expect.stringContaining("encoding: ")]);
+  const withPlainName = Buffer.from("Zeit f\xfcr Z\xfcge;shake\n20:00;60\n20:01;120\n", "latin1");
+  expect(loaded(withPlainName, "unit: /s").measured).toEqual([minute(0, 60), minute(1, 120)]);
   expect(loaded(table, "unit: /s, column: schütteln, encoding: windows-1252").measured).toEqual([
     minute(0, 60),
     minute(1, 120),
