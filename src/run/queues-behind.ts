@@ -1,7 +1,7 @@
-import { queueOfCount } from "../result/derived/counts.ts";
 import type { Figure } from "../result/figures/figure.ts";
 import type { Span } from "../result/span.ts";
 import { countsRequests } from "../scenario/budgets/counts-requests.ts";
+import { limitedQueue } from "../scenario/budgets/limited-queue.ts";
 import { queueName, reachOfSteps } from "../scenario/failures/reach.ts";
 import { isWithin } from "../scenario/names.ts";
 import { isBuiltIn, type QueueSpec, queuesByName } from "../scenario/parts/queues.ts";
@@ -20,22 +20,6 @@ export interface QueueBehind {
 /** The numbers of the request types that a budget covers; none for other budgets. */
 export const stepsBehind = (budget: Budget, { world }: ObservedRun): number[] =>
   stepNumbers("step" in budget ? [budget.step] : countsRequests(budget) ? budget.steps : [], world);
-
-/** The queue whose messages a budget limits; "" if there is none. A database may have the same name. */
-export function limitedQueue(budget: Budget): string {
-  switch (budget.figure) {
-    case "queueAge":
-      return budget.queue;
-    case "lateRecords":
-    case "allRight":
-    case "wrongRecords":
-      return budget.of;
-    case "count":
-      return queueOfCount(budget.of) ?? "";
-    default:
-      return "book" in budget ? budget.book : "";
-  }
-}
 
 export function queuesBehind(budget: Budget, run: ObservedRun): QueueBehind[] {
   const { scenario } = run.world.params;

@@ -7,7 +7,7 @@ import { stuckQueues } from "../../result/parts/stuck-queues.ts";
 import { consumerRows } from "../../result/parts/utilisation.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
-import { limitedQueue } from "../../run/queues-behind.ts";
+import { limitedQueue } from "../../scenario/budgets/limited-queue.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { reportedSteps } from "../../scenario/steps.ts";
 import { FAILURE_MS } from "../../scenario/windows.ts";

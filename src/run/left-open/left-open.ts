@@ -44,6 +44,13 @@ const ofOwnFault =
   (budget, figure, run) =>
     figure.ignoresLaterFault ? undefined : source(budget, figure, run);
 
+const OF_CATCHING_UP: Row<Budget> = [
+  ofOwnFault(neverRight),
+  ofOwnFault(blockedQueue),
+  goneMessages,
+  ofOwnFault(caughtUpWithoutTraffic),
+];
+
 /** What can keep each figure from passing, although its value is within the limit. Work that is known to be lost belongs in the value. */
 const DOUBTS: { readonly [Name in Budget["figure"]]: Row<BudgetOn<Name>> } = {
   latency: [
@@ -67,13 +74,8 @@ const DOUBTS: { readonly [Name in Budget["figure"]]: Row<BudgetOn<Name>> } = {
   lateRecords: [stoppedQueue, blockedQueue, waitingMessages],
   bookLag: [stoppedQueue, blockedQueue, unwrittenRecords],
   wrongRecords: [stoppedQueue, blockedQueue, goneMessages, exposedWrites],
-  moneyRight: [ofOwnFault(neverRight), goneMessages],
-  allRight: [
-    ofOwnFault(neverRight),
-    ofOwnFault(blockedQueue),
-    goneMessages,
-    ofOwnFault(caughtUpWithoutTraffic),
-  ],
+  moneyRight: OF_CATCHING_UP,
+  allRight: OF_CATCHING_UP,
   ledgerError: [stoppedQueue, uncreditedMoney],
   lag: [lostReplica, pendingWrites, stalledSetReplica],
   rto: [lostDatabase, unendedOutage],

@@ -2,10 +2,10 @@
 
 import { mean } from "d3-array";
 import type { Result } from "../../result/result.ts";
+import { limitedQueue } from "../../scenario/budgets/limited-queue.ts";
 import { isBuiltIn, queuesByName } from "../../scenario/parts/queues.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { withMore } from "../../stats/log-bins.ts";
-import { limitedQueue } from "../queues-behind.ts";
 import { reachesEnd, type Source, withBadSamples, withLevel, withSlices } from "./doubt.ts";
 import { REASONS } from "./message-reasons.ts";
 import { queueAtEnd } from "./queue-at-end.ts";

@@ -2,10 +2,10 @@
 
 import { max, sum } from "d3-array";
 import { lastPartWindow } from "../../result/derived/last-window.ts";
+import { limitedQueue } from "../../scenario/budgets/limited-queue.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { stoppedBooks, unwrittenIn } from "../observe/stopped-queues.ts";
-import { limitedQueue } from "../queues-behind.ts";
 
 /** A queue has an outage if this many of its newest simulated messages in a row were never processed. */
 const OUTAGE_MESSAGES_MIN = 10;

@@ -5,6 +5,7 @@ import { isMemberNamed, memberId, withoutMemberName } from "../../result/compone
 import type { Figure } from "../../result/figures/figure.ts";
 import { consumerRows, highestByWindow } from "../../result/parts/utilisation.ts";
 import { countsRequests } from "../../scenario/budgets/counts-requests.ts";
+import { limitedQueue } from "../../scenario/budgets/limited-queue.ts";
 import { firstRoles, instancesOf } from "../../scenario/databases/instances.ts";
 import { hasPartitions, type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
@@ -13,7 +14,6 @@ import { coversPart } from "../left-open/doubt.ts";
 import { askedParts } from "../observe/observe.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { partsBehind, SETS } from "../parts-behind.ts";
-import { limitedQueue } from "../queues-behind.ts";
 import { emptiesInTime, isDraining } from "./draining.ts";
 
 /** One value for each time window of the run. */

@@ -48,7 +48,7 @@ function limitsByKind(scenario: Scenario, { kind, name }: ScaledComponent): Expl
 }
 
 /** Metrics that depend on how fast a backlog drains. An owner has so few simulated messages that its backlog drains too soon. */
-const OF_DRAINING = ["lateRecords", "bookLag", "allRight", "count"];
+const OF_DRAINING = ["lateRecords", "lateCredits", "bookLag", "allRight", "moneyRight", "count"];
 
 /** A scaled run gives each owner its own capacity, but hides the short backlogs of a single one. */
 function lightScaleOfPartitions(scenario: Scenario, name: string): number {

@@ -4,6 +4,7 @@
  */
 import { sum } from "d3-array";
 import { hasTrait } from "../../result/fault-traits.ts";
+import { limitedQueue } from "../budgets/limited-queue.ts";
 import { busiestSetShare } from "../failures/sets.ts";
 import { estimateLoad, type LoadEstimate } from "../flow/flow.ts";
 import { messagesTo } from "../flow/operations.ts";
@@ -16,7 +17,7 @@ import { settingOfQueue } from "../parts/actions.ts";
 import { BANK } from "../parts/bank.ts";
 import { faultTarget } from "../parts/faults.ts";
 import { isBuiltIn, type QueueSpec, queueCount } from "../parts/queues.ts";
-import type { Fault, Scenario } from "../scenario.ts";
+import type { Budget, Fault, Scenario } from "../scenario.ts";
 import { serviceOf } from "../services/work.ts";
 import { isBuiltInBank } from "../steps.ts";
 import { crowdingOfSets } from "./crowded-set.ts";
@@ -148,25 +149,20 @@ function hasAction(scenario: Scenario, queue: string, callee: string | undefined
   );
 }
 
-const hasBudgetOnAllRecords = ({ budgets }: Scenario, queue: string): boolean =>
-  budgets.some(
-    (budget) => (budget.figure === "allRight" || budget.figure === "wrongRecords") && budget.of === queue,
-  );
+/** The budgets on a queue with one of these metrics. */
+const budgetsOn = ({ budgets }: Scenario, queue: string, ...metrics: Budget["figure"][]): Budget[] =>
+  budgets.filter((budget) => metrics.includes(budget.figure) && limitedQueue(budget) === queue);
 
-const allowedAges = ({ budgets }: Scenario, queue: string): number[] =>
-  budgets.flatMap((budget) =>
-    budget.figure === "queueAge" && budget.queue === queue ? (budget.max ?? []) : [],
-  );
+const hasBudgetOnAllRecords = (scenario: Scenario, queue: string): boolean =>
+  budgetsOn(scenario, queue, "allRight", "moneyRight", "wrongRecords").length > 0;
 
-function allowedMessages({ budgets }: Scenario, queue: string, messages: number): number[] {
-  const allowed: number[] = [];
-  for (const budget of budgets) {
-    const isCount = budget.figure === "count" && budget.of.startsWith(`books.${queue}.`);
-    if (isCount && budget.max !== undefined) allowed.push(budget.max);
-    if (budget.figure === "lateRecords" && budget.of === queue) allowed.push((budget.max ?? 1) * messages);
-  }
-  return allowed;
-}
+const allowedAges = (scenario: Scenario, queue: string): number[] =>
+  budgetsOn(scenario, queue, "queueAge", "bookLag").flatMap(({ max }) => max ?? []);
+
+const allowedMessages = (scenario: Scenario, queue: string, messages: number): number[] => [
+  ...budgetsOn(scenario, queue, "count").flatMap(({ max }) => max ?? []),
+  ...budgetsOn(scenario, queue, "lateRecords", "lateCredits").map(({ max = 1 }) => max * messages),
+];
 
 const messagesRps = (scenario: Scenario, flow: LoadEstimate, name: string): number =>
   flow.queues.get(name)?.loads[0]?.rateRps ?? builtInRps(scenario, flow, name);

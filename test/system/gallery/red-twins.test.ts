@@ -31,6 +31,9 @@ const BOOKS = [
   "run.drain=100s",
 ];
 
+/** The traffic must last until the records are right again. */
+const RECONCILED = [...BOOKS, "run.to=22:35:00"];
+
 interface Twin {
   protection: string;
   file: string;
@@ -107,14 +110,14 @@ const TWINS: Twin[] = [
     protection: "the reconciliation of what is lost",
     file: "lost-messages.yaml",
     // In so small a town one in 10,000 would be one.
-    town: [...BOOKS, "faults.0.share=0.5%", "faults.1.share=0.5%", "faults.2.share=0.5%"],
+    town: [...RECONCILED, "faults.0.share=0.5%", "faults.1.share=0.5%", "faults.2.share=0.5%"],
     broken: ["queues.reconciliation.enabled=false"],
     red: ["money-exact", "right"],
   },
   {
     protection: "the reconciliation of what comes twice",
     file: "duplicate-messages.yaml",
-    town: [...BOOKS, "queues.wallet.unrecognised=10%"],
+    town: [...RECONCILED, "queues.wallet.unrecognised=10%"],
     broken: ["queues.reconciliation.enabled=false"],
     red: ["money-exact", "right"],
   },
