@@ -58,7 +58,7 @@ export class UnsampledMessages {
     this.arrivalsMs[this.arrivals++ % RATE_MESSAGES] = nowMs;
   }
 
-  /** The highest age that retries give any of the k - 1 real messages beside a simulated one [ms]. A short run has too few to show it. */
+  /** The longest time that retries add to the age of any of the k - 1 real messages beside a simulated one [ms]. A short run has too few to show it. */
   drawRetriedAgeMs(): number {
     const position = this.stream.exponential(1) / (this.options.k - 1);
     let ageMs = 0;
