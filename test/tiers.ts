@@ -216,6 +216,7 @@ const SLOW = [
   "system/servers/haproxy",
   "system/servers/light-components",
   "system/servers/processes",
+  "system/servers/short-events",
   "model/replicas/workers",
   "web/editor/changes",
   "web/editor/files",

@@ -4,22 +4,32 @@ import { type ServiceSpec, shardShares } from "../services/work.ts";
 import type { LoadEstimate, PartLoad } from "./flow.ts";
 import { regionShares } from "./region-shares.ts";
 
-/** The load of each shard of a service, in one region or in each. For a database, the load of its busiest instance. */
+export interface ShardLoad extends PartLoad {
+  readonly servers: number;
+}
+
+/**
+ * The load of each shard of a service, in one region or in each. For a database, the load of its busiest instance.
+ *
+ * @param size the service's servers, if an autoscaler or an action has changed them
+ */
 export function shardLoads(
   scenario: Scenario,
   flow: LoadEstimate,
   name: string,
   region?: string,
-): PartLoad[] {
+  size?: ServiceSpec["servers"],
+): ShardLoad[] {
   const service = scenario.services?.[name];
   const total = flow.services.get(name);
   if (service === undefined || total === undefined) return [];
-  if (flow.databases.has(name)) return [total];
+  if (flow.databases.has(name)) return [{ ...total, servers: 1 }];
   const { threads, cores = Number.POSITIVE_INFINITY } = service;
-  return loadsByShard(scenario, service, total.loads, regionShares(scenario, flow))
+  return loadsByShard(scenario, service, total.loads, regionShares(scenario, flow), size)
     .filter(({ regionId }) => (region ?? regionId) === regionId)
     .map(({ servers, loads }) => ({
       ...total,
+      servers,
       places: threads === "none" ? total.places : servers * threads,
       cores: servers * cores,
       loads,

@@ -34,8 +34,8 @@ export const BUFFERED_MIN = 5;
 const TRANSMISSION_MAX_MS = 0.25;
 
 /** The coarsest scale at which every link queues and drops like the real one. */
-export function coarsestScaleOfLinks(scenario: Scenario): number {
-  return linksInUse(scenario).reduce((coarsest, link) => {
+export function coarsestScaleOfLinks(scenario: Scenario, links = linksInUse(scenario)): number {
+  return links.reduce((coarsest, link) => {
     const { bandwidth, buffer, loss, bytes, logBytes, messageBytes } = link;
     const takesMs = (8000 * Math.max(1, bytes, logBytes, messageBytes)) / bandwidth;
     const buffered = takesMs > TRANSMISSION_MAX_MS ? 0 : buffer / takesMs;

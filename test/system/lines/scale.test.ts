@@ -30,7 +30,9 @@ test.each(cross(["tcp", "none"] as const, [100, 200]))(
 );
 
 test("coarser scales, which would hide its overloads, give no verdict", () => {
-  expect(coarsestScale(scenarioOf(LOADS))).toBe(200);
+  expect(coarsestScale(scenarioOf(LOADS))).toBe(40);
+  const withoutShortestBurst = LOADS.replace("to: 132.5s", "to: 134s");
+  expect(coarsestScale(scenarioOf(withoutShortestBurst))).toBe(200);
 });
 
 test("at the night's scale, grabs over its backup line take the round trip and no more", async () => {
