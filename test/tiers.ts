@@ -179,6 +179,7 @@ const SLOW = [
   "system/laws/deadlines-at-sets",
   "system/laws/ends-of-calls",
   "system/laws/every-key",
+  "system/laws/fault-effects",
   "system/laws/faults-left-out",
   "system/laws/hedged-reads",
   "system/laws/later",
