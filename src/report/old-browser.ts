@@ -12,7 +12,7 @@ const IS_NEW = "typeof Map.prototype.getOrInsertComputed === 'function'";
 export const unlessOldBrowser = (selector: string, what: string, otherwise = ""): string => `if (${IS_NEW}) {
 ${otherwise}
 } else {
-var place = document.querySelector('${selector}');
-place.innerHTML = '<p id="old-browser" role="alert">This browser is too old for ${what}. Update it, or use at least Chrome 145 or Firefox 144.</p>';
-place.hidden = false;
+  var place = document.querySelector('${selector}');
+  place.innerHTML = '<p id="old-browser" role="alert">This browser is too old for ${what}. Update it, or use at least Chrome 145 or Firefox 144.</p>';
+  place.hidden = false;
 }`;
