@@ -9,7 +9,7 @@ export const CREDITED = 1;
 export const OPENED = 0;
 export const PUBLISHED = 1;
 export const FEN = 4;
-export const USER = 5;
+export const CLAIMANT = 5;
 export const WRITTEN = 6;
 /** Twice the number of the claim's publisher, plus 1 once reconciliation has published it again. */
 export const SOURCE = 7;
@@ -53,7 +53,7 @@ export class Claims {
     this.times[at * 4 + OPENED] = openedMs;
     this.times[at * 4 + PUBLISHED] = publishedMs;
     this.words[at * 8 + FEN] = amountFen;
-    this.words[at * 8 + USER] = user;
+    this.words[at * 8 + CLAIMANT] = user;
     this.words[at * 8 + WRITTEN] = OWED;
     this.words[at * 8 + SOURCE] = source;
     return this.count++;

@@ -3,7 +3,7 @@ import type { RandomStream } from "../../kernel/random.ts";
 import { mergedSpans, type Span } from "../../result/span.ts";
 import { Histogram } from "../../stats/histogram.ts";
 import { NEVER } from "../base/never.ts";
-import { Claims, CREDITED, FEN, OPENED, OWED, PUBLISHED, SOURCE, USER, WRITTEN } from "./claims.ts";
+import { CLAIMANT, Claims, CREDITED, FEN, OPENED, OWED, PUBLISHED, SOURCE, WRITTEN } from "./claims.ts";
 import { WrongPeriods } from "./wrong-periods.ts";
 
 interface MessageCentreOptions {
@@ -176,7 +176,7 @@ export class MessageCentre {
 
   /** The user of a claim: the messages of a user may have to stay in order. */
   userOf(claim: number): number {
-    return this.records.word(claim, USER);
+    return this.records.word(claim, CLAIMANT);
   }
 
   /** The data that a claim's message is about (`requests/custom/about.ts`). */
