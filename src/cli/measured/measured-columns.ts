@@ -7,18 +7,19 @@ import { figureIn, labelsOf } from "../../scenario/measurements/figure.ts";
 import { bestMatch, containsWord } from "../../scenario/measurements/request-names.ts";
 import { arePartsOfRequest, isGenericName } from "../../scenario/measurements/requests.ts";
 import {
-  hasSummaryLabel,
   holdsTotals,
   seriesInRows,
+  seriesLabels,
   withoutReplicas,
-  withoutSummaries,
 } from "../../scenario/measurements/row-series.ts";
 import { type SeriesOver, seriesOver } from "../../scenario/measurements/series.ts";
 import { combineSeries, type PeriodValue, rowPeriods } from "../../scenario/measurements/spans.ts";
+import { summariesAmong } from "../../scenario/measurements/summary-rows.ts";
 import { totalsOrParts } from "../../scenario/measurements/table-rows.ts";
 import type { TimedTable } from "../../scenario/measurements/timed-table.ts";
 import { isTime } from "../../scenario/measurements/times.ts";
 import { undecodedCell } from "../../scenario/measurements/undecoded.ts";
+import { undecodedLabel } from "../../scenario/measurements/undecoded-labels.ts";
 import { formatProblem } from "../../scenario/problem.ts";
 import { InputError } from "../input-error.ts";
 
@@ -58,7 +59,7 @@ export function measuredColumns(
   const hasLabels = new Set(table.atMs).size < table.rows.length;
   const undecoded =
     undecodedCell(table, [table.header], (_, i) => numberColumns.some(({ index }) => index === i)) ??
-    undecodedCell(table, hasLabels ? table.rows : []);
+    (hasLabels ? undecodedLabel(table, steps) : undefined);
   if (undecoded !== undefined) throw new InputError(undecoded.problems.map(formatProblem).join("\n"));
   const nameOf = columnNamer(mappings, numberColumns, steps);
   const parts = numberColumns.map((column) => {
@@ -135,14 +136,20 @@ function measuredColumnOf(
     return withProblem("there is no value in it");
 
   const allSeries: NamedSeries[] = [];
-  for (const rowsOfServer of seriesInRows(totalsOrParts(subject.table), columns))
-    for (const part of parts) {
+  const rows = totalsOrParts(subject.table);
+  const servers = seriesInRows(rows, columns);
+  const labels = seriesLabels(rows, columns);
+  const summaries = parts.map((part) =>
+    summariesAmong(servers, labels, { ...part.column, unit: part.named.unit }),
+  );
+  for (const rowsOfServer of servers)
+    for (const [i, part] of parts.entries()) {
+      if (summaries[i]?.has(rowsOfServer)) continue;
       const series = seriesOf(part, rowsOfServer, wholeTable);
       if ("problems" in series) return withProblem(series.problems.map(formatProblem).join("; "));
-      if (series.over.length > 0)
-        allSeries.push({ ...series, name: part.column.name, maySummarise: hasSummaryLabel(rowsOfServer) });
+      if (series.over.length > 0) allSeries.push({ ...series, name: part.column.name });
     }
-  const total = combined(withoutSummaries(allSeries), names.name);
+  const total = combined(allSeries, names.name);
   return typeof total === "string" ? withProblem(total) : { ...names, ...total };
 }
 
@@ -173,7 +180,6 @@ interface Part {
 
 interface NamedSeries extends Pick<SeriesOver, "measure" | "over"> {
   readonly name: string;
-  readonly maySummarise: boolean;
 }
 
 /** Monitoring leaves out times without errors, but not those without a value of another figure. */

@@ -6,15 +6,10 @@ import { looksLikeCounter } from "./counter.ts";
 import { figureIn } from "./figure.ts";
 import { containsWord } from "./request-names.ts";
 import type { RequestTypes } from "./requests.ts";
-import {
-  hasSummaryLabel,
-  holdsTotals,
-  seriesInRows,
-  withoutReplicas,
-  withoutSummaries,
-} from "./row-series.ts";
+import { holdsTotals, seriesInRows, seriesLabels, withoutReplicas } from "./row-series.ts";
 import { type SeriesOver, seriesOver } from "./series.ts";
 import { combineSeries, type Period, type PeriodValue } from "./spans.ts";
+import { summariesAmong } from "./summary-rows.ts";
 import { cellPlace, type TableError, type WrongMember, wrongCell, wrongFile } from "./table.ts";
 import { rowsOfRequest, totalsOrParts } from "./table-rows.ts";
 import { noTimesError, type TimedTable } from "./timed-table.ts";
@@ -23,6 +18,7 @@ import { type ColumnSelection, columnsToRead, isOfRequests } from "./traffic-col
 import { statisticDoubts, unitDoubts, unnamedDoubt } from "./traffic-doubts.ts";
 import { gapNotes, longRowNotes, readingNotes, spikeNotes, type TrafficSeries } from "./traffic-notes.ts";
 import { hidesName, undecodedCell } from "./undecoded.ts";
+import { undecodedLabel } from "./undecoded-labels.ts";
 import { unitMeasure } from "./unit-word.ts";
 
 /** The unit of traffic in a file: a rate, a number of requests in each row, or each row as a request. */
@@ -74,13 +70,12 @@ function hasEvenRows({ atMs }: TimedTable): boolean {
 function trafficOfType(whole: TimedTable, selection: TrafficSelection): Traffic | TableError | WrongMember {
   const { name, others, isChosen, takenRows = [] } = selection;
   const hasLabels = duplicateTime(whole) !== undefined;
-  // Labels are also compared with each other, and with the words for totals.
   const undecoded =
     undecodedCell(
       whole,
       [whole.header],
       (cell, i) => i !== whole.timeColumn.index && hidesName(cell, selection.column ?? name),
-    ) ?? undecodedCell(whole, hasLabels ? whole.rows : []);
+    ) ?? (hasLabels ? undecodedLabel(whole, isChosen ? [] : [name, ...others, ...takenRows]) : undefined);
   if (undecoded !== undefined) return undecoded;
   if (!hasLabels) return trafficInColumns(whole, whole, selection);
   if (isChosen) return trafficInColumns(totalsOrParts(whole), whole, selection);
@@ -137,15 +132,15 @@ function trafficInColumns(
   const unit = choice.isOfLocust ? undefined : selection.unit;
   const chosen = choice.chosen.map((one) => ({ ...one, isOfTotals: holdsTotals(whole, inUnit(one, unit)) }));
   const all = readAllSeries(table, chosen, unit);
-  if (!Array.isArray(all)) return all;
-  const series = withoutSummaries(all);
+  if (!("series" in all)) return all;
+  const { series } = all;
   const distinct = withoutReplicas(series);
   const areCounts = series.at(-1)?.isCount === true;
   const rates = sumOfRates(areCounts ? distinct : distinct.map(interpolated));
 
   const notes: string[] = [];
   if (distinct.length !== 1) notes.push(`${file}: ${name} is the sum of ${distinct.length} series`);
-  if (series.length !== all.length)
+  if (all.hasSummaries)
     notes.push(`${file}: skipped the rows that are a sum or another statistic of the other rows of ${name}`);
   if (distinct.length !== series.length)
     notes.push(
@@ -196,23 +191,27 @@ const OTHER_METRICS = {
   level: "a level at a moment, not a number of arrivals",
 };
 
-/** A series for each column and each group of rows, such as those of one server. */
+/** A series for each column and each group of rows, such as those of one server, except for rows that are computed from others. */
 function readAllSeries(
   table: TimedTable,
   columns: readonly TableColumn[],
   unit: TrafficUnit | undefined,
-): TrafficSeries[] | TableError | WrongMember {
+): { series: TrafficSeries[]; hasSummaries: boolean } | TableError | WrongMember {
   const allSeries: TrafficSeries[] = [];
-  for (const rows of seriesInRows(table, columns)) {
+  const groups = seriesInRows(table, columns);
+  const labels = seriesLabels(table, columns);
+  const summaries = columns.map((column) => summariesAmong(groups, labels, inUnit(column, unit)));
+  for (const rows of groups) {
     const duplicate = duplicateTime(rows);
     if (duplicate !== undefined) return duplicate;
-    for (const column of columns) {
+    for (const [i, column] of columns.entries()) {
+      if (summaries[i]?.has(rows)) continue;
       const series = readSeries(table, rows, column, unit);
       if (!("over" in series)) return series;
       allSeries.push(series);
     }
   }
-  return allSeries;
+  return { series: allSeries, hasSummaries: summaries.some(({ size }) => size > 0) };
 }
 
 function readSeries(
@@ -241,7 +240,6 @@ function readSeries(
     over: isCount ? perSecond(read.over) : read.over,
     read,
     isCount,
-    maySummarise: hasSummaryLabel(rows),
     mayBeCounter: isReadAsWritten && looksLikeCounter(fullName, values),
     doubts: [
       ...unitDoubts(column, unit, isOfCounter ? { ...read, isOfTotal: true } : read),

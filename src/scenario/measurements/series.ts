@@ -137,7 +137,7 @@ function valuesIn(table: TimedRows, column: TableColumn): ColumnValues | TableEr
 }
 
 /** The number in each row, converted from its unit. All cells must measure the same as the first that has a unit. */
-function numbersIn(
+export function numbersIn(
   table: DataTable,
   column: TableColumn,
 ): { measure: string | undefined; numbers: Map<TableRow, number>; textWithUnit: string } | TableError {

@@ -15,8 +15,6 @@ export interface TrafficSeries {
   /** Its values, before counts were turned into rates. */
   readonly read: SeriesOver;
   readonly isCount: boolean;
-  /** Whether its label suggests that it is computed from other rows. */
-  readonly maySummarise: boolean;
   /** Whether it looks like a counter, but is read as written because the scenario sets `unit`. */
   readonly mayBeCounter: boolean;
   readonly doubts: readonly string[];

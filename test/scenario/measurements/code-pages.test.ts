@@ -116,6 +116,13 @@ test.for<[string, string, (page: string) => Buffer, Record<string, string>, numb
     [132],
   ],
   [
+    "a row of totals without a page",
+    "gbk",
+    (page) => timed(page, "time,place,page,requests", "eu,a,60", "eu,b,6", "合计,,66"),
+    { get: "unit: each" },
+    [132],
+  ],
+  [
     "a column",
     "cp1252",
     (page) => timed(page, "time,Übersicht,requests", "6,60"),
@@ -135,6 +142,17 @@ test("Invalid bytes in the labels of a load test do no harm if no name depends o
   const bytes = results("gbk", "get", "首页", "put");
   expect(withData(bytes)).toMatchObject({ requests: [1], doubts: 0 });
   expect(withData(bytes, { types: { 下单: "rows: put" } })).toMatchObject({ requests: [1], doubts: 0 });
+});
+
+test.for([
+  ["time,page,requests,comment", "Home,60,", "Cart,6,geprüft"],
+  ["time,comment,page,requests", "schön,Home,60", "geprüft,Cart,6"],
+  ["time,page,requests,comment", "Home,60,2 Läufe", "Cart,6,"],
+])("Invalid bytes in a comment do no harm: %j", ([header = "", ...rows]) => {
+  const bytes = timed("cp1252", header, ...rows);
+  const read = (name: string) => withData(bytes, { types: { [name]: "column: requests, unit: each" } });
+  expect(read("get")).toMatchObject({ requests: [132], doubts: 0 });
+  expect(read("cart")).toMatchObject({ requests: [12], doubts: 0 });
 });
 
 test("A label is also refused in a later part of a file, and beside rows that match", () => {

@@ -101,3 +101,89 @@ test.each<Series>([
 test.each(["Media", "Somme", "Total Rewards"])("A page called %s keeps its traffic", (page) => {
   expect(requestsIn("requests", { ...PAGES, [page]: () => 30 })).toEqual([9000]);
 });
+
+/** Requests in six minutes with the same labels in each. A list has the values of a row in turn. */
+function inMinutes(
+  header: string,
+  rows: Record<string, number | readonly (number | string)[]>,
+  unit = "each",
+) {
+  const lines = range(6).flatMap((i) =>
+    Object.entries(rows).map(([labels, values]) => {
+      const turns = [values].flat();
+      return `2026-09-12 10:0${i},${labels},${turns[i % turns.length]}\n`;
+    }),
+  );
+  const setup = { types: { get: `unit: ${unit}` }, run: "from: 2026-09-12 10:00, to: 6min" };
+  const { requests, doubts } = withData(`time,${header}\n${lines.join("")}`, setup);
+  return { requests: requests[0], doubts };
+}
+type Case = [name: string, rows: Parameters<typeof inMinutes>[1], requests: number, unit?: string];
+
+test.each<Case>([
+  ["is close to the only other page", { Home: [600, 610], Media: [605, 601] }, 7248],
+  ["equals the only other page", { Home: 600, Media: 600 }, 7200],
+  ["is close to the mean", { Home: 600, News: 300, Media: [450, 459] }, 8127],
+  ["is small", { Home: 3000, Search: 1200, Cart: 120, Media: [60, 61, 62, 63, 64, 65] }, 26295],
+  ["equals another statistic", { Home: 600, News: 300, Media: 900 }, 10800],
+  ["misses the sum by one", { Home: 600, News: 300, "Cart Total": [900, 901] }, 10803],
+  ["is a part of the sum", { Home: 600, News: 300, Media: 450, Sum: 1350 }, 8100],
+])("A page with the name of a statistic keeps its traffic if it %s", (_, rows, requests) => {
+  expect(inMinutes("page,requests", rows)).toEqual({ requests, doubts: 0 });
+});
+
+test.each<Case>([
+  ["beside a page called Media", { Home: 600, Media: 300, Cart: 60, Sum: 960 }, 5760],
+  ["beside Media and a mean", { Home: 600, Media: 300, Cart: 60, Sum: 960, Average: 320 }, 5760],
+  ["beside Total Rewards", { Home: 600, "Total Rewards": 300, Cart: 60, Suma: 960 }, 5760],
+  ["that is rounded", { Home: [600, 1], Cart: [61, 0], News: [60, 0], Average: [240, 0] }, 2166],
+  ["of rounded rates", { Home: 10.3, Cart: 10.3, News: 10.3, Sum: ["31.0"] }, 11124, "/s"],
+  ["in thousands", { Home: 1234, Cart: 60, Sum: ["1.29 K"] }, 7764],
+])("A statistic %s adds no traffic", (_, rows, requests, unit) => {
+  expect(inMinutes("page,requests", rows, unit)).toEqual({ requests, doubts: 0 });
+});
+
+const REGIONS = { "eu,Home": 600, "eu,Cart": 60, "us,Home": 300, "us,Cart": 30 };
+
+test.each<Case>([
+  ["none", {}, 5940],
+  ["Sum", { "eu,Sum": 660, "us,Sum": 330 }, 5940],
+  ["a trailing Total", { "eu Total,": 660, "us Total,": 330 }, 5940],
+  ["a leading Total", { "Total eu,": 660, "Total us,": 330 }, 5940],
+  ["a sum of sums", { "all,Sum": 990, "eu,Sum": 660, "us,Sum": 330 }, 5940],
+  [
+    "both directions",
+    { "Sum,Sum": 990, "eu,Sum": 660, "us,Sum": 330, "Sum,Home": 900, "Sum,Cart": 90 },
+    5940,
+  ],
+  ["a group of one", { "eu Total,": 660, "us Total,": 330, "cn,Home": 10, "cn Total,": 10 }, 6000],
+])("Subtotals of regions add no traffic: %s", (_, rows, requests) => {
+  expect(inMinutes("region,page,requests", { ...REGIONS, ...rows })).toEqual({ requests, doubts: 0 });
+});
+
+test("A label that all rows have makes none of them a sum", () => {
+  const rows = { "Home,Sum": 600, "Cart,Sum": 300, "News,Sum": 300 };
+  expect(inMinutes("page,stat,requests", rows).requests).toBe(7200);
+});
+
+const RISING = { Home: [60, 120, 180, 240, 300, 360], Cart: [30, 40, 50, 60, 70, 80] };
+
+test.each(["total", "requests_total"])("A series that keeps falling shows that %s has counts", (column) => {
+  expect(inMinutes(`page,${column}`, { ...RISING, Search: [600, 580, 610, 590, 600, 605] }).requests).toBe(
+    5175,
+  );
+  expect(inMinutes(`page,${column}`, RISING).requests).toBe(350);
+});
+
+test("A series that falls once is no total, and leaves its neighbours totals only under a counter's name", () => {
+  const rows = { ...RISING, Search: [10, 20, 30, 20, 30, 40] };
+  expect(inMinutes("page,total", rows).requests).toBe(1260 + 330 + 150);
+  expect(inMinutes("page,requests_total", rows).requests).toBe(350 + 150);
+});
+
+test.each(['"http_requests_total{job=""web""}"', "cumulative requests"])(
+  "A series that never changes is a rate if `unit` says so: %s",
+  (column) => {
+    expect(inMinutes(`page,${column}`, { Home: 10 }, "/s")).toEqual({ requests: 3600, doubts: 0 });
+  },
+);
