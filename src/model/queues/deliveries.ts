@@ -172,8 +172,8 @@ export class Deliveries {
     if (!delivery.isAwaited || delivery.dueMs !== nowMs) return;
     if (this.isOpen(delivery)) {
       parts.ages.note(delivery.messageId, nowMs);
-      this.onOverdue(delivery);
       this.fail(delivery, 0);
+      this.onOverdue(delivery);
     }
     this.stopWaiting(deliveryId);
     parts.releaseFinished();

@@ -24,8 +24,8 @@ export class QueueCounts {
   batches = 0;
   /** The longest time from the delivery of a message until its consumer was done with it [ms]. */
   heldMaxMs = -0;
-  /** Messages that exceeded `visibilityTimeout` at a working consumer, which had acknowledged the first messages of their batch. */
-  overdueInBatch = 0;
+  /** Messages that exceeded `visibilityTimeout` at a working consumer, if the queue then went past them or past the start of their batch. */
+  overdueSkipped = 0;
   /** Maximum depth, when it was reached [ms], and when the queue drained after that [ms]; Infinity if not yet. */
   depthPeak = 0;
   peakAtMs = 0;

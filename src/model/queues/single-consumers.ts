@@ -253,11 +253,13 @@ export class SingleConsumers implements Consumers {
     if (refillsFirst) this.proceed(consumer);
   }
 
-  private countOverdue({ consumer, isWithConsumer, isAbandoned, fetchedMs }: Delivery): void {
-    if (!isWithConsumer || isAbandoned || this.parts.options.batchMs !== undefined) return;
-    const { freezes, isWorking } = this.group.all[consumer];
+  private countOverdue({ consumer, messageId, isWithConsumer, isAbandoned, fetchedMs }: Delivery): void {
+    const { options, ring, counts } = this.parts;
+    if (!isWithConsumer || isAbandoned || this.group.all[consumer].freezes > 0) return;
     const current = this.deliveries.all[this.buffers.first(consumer)];
-    if (freezes === 0 && isWorking && current.startMs > fetchedMs) this.parts.counts.overdueInBatch++;
+    const isBatchSplit =
+      options.batchSize > 1 && options.batchMs === undefined && current.startMs > fetchedMs;
+    if (isBatchSplit || ring.isFinished(messageId)) counts.overdueSkipped++;
   }
 
   /** A partition that a member owns: the last one that it has read or, if that has moved, its first. */

@@ -1,14 +1,13 @@
 import { measuredIn, queuesBehind } from "../queues-behind.ts";
 import type { Source } from "./doubt.ts";
 
-/** Kafka delivers all of a batch again that took too long, and so may never get past it. The simulation repeats only the overdue messages. */
+/** Kafka delivers all of a batch again that took too long, and so may never get past it. The simulation repeats only the overdue messages, and gives them up after `retries`. */
 export const overdueBatches: Source = (budget, _, run) => {
   const queue = queuesBehind(budget, run).find(
     ({ name, spec, isOfMessages }) =>
       isOfMessages &&
       spec.consumersMax !== undefined &&
-      spec.batch.size > 1 &&
-      measuredIn(run, name).some(({ overdueInBatch }) => overdueInBatch > 0),
+      measuredIn(run, name).some(({ overdueSkipped }) => overdueSkipped > 0),
   );
   return (
     queue && {

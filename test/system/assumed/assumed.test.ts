@@ -174,6 +174,22 @@ test("A batch that exceeds a stated poll interval gives no pass, because Kafka w
   ).toBe(0);
 });
 
+test.each([
+  ["as a whole", (time: string) => `queues.rows.batch={size: 10, serviceTime: ${time}}`],
+  [
+    "of one message",
+    (time: string) => `queues.rows={partitions: 3, readBy: owner, consumers: 3, serviceTime: ${time}}`,
+  ],
+])(
+  "A batch %s that always exceeds the poll interval gives no pass, although it becomes a dead letter.",
+  async (_, taking) => {
+    const quiet = ["run.to=5min", "traffic.save.background=[{rate: 0.05/s}]", "budgets.once.severity=off"];
+    const codeWith = async (time: string) =>
+      (await checked("poll-interval", ...quiet, taking(time), "queues.rows.visibilityTimeout=5s")).code;
+    expect([await codeWith("6s"), await codeWith("4s")]).toEqual([3, 0]);
+  },
+);
+
 test("Replicas that one thread could never keep up to date have no usual applyRate, so the pass only names it.", async () => {
   const steady = "traffic.save.background=[{rate: 50/s}]";
   expect(await checked("burst-named", steady)).toMatchObject({ code: 0, assumed: [`fresh: ${APPLY_RATE}`] });
