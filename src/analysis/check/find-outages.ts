@@ -6,7 +6,7 @@ import { LogBinSum } from "../../stats/log-bins.ts";
 const BY_CHANCE = 0.01;
 /** A mean has no share of values beyond it, so its slices are compared at this quantile. */
 const QUANTILE_OF_MEAN = 0.9;
-/** Times are also compared at this multiple of their usual quantile. Healthy slices have few such times, so a short stall stands out. */
+/** Times are also compared at this multiple of their usual quantile, and peaks at that of their median. Healthy slices have few such times, so a short stall stands out. */
 const FAR = 3;
 /** The standard deviation of a normal distribution, in median absolute deviations. */
 const MAD_TO_DEVIATION = 1.4826;
@@ -37,9 +37,6 @@ export function findOutages(
     seen.flatMap((one) => (one.kind === "level" ? (one.value ?? Number.NaN) : [])),
   );
   const isLevel = columns[0]?.[0]?.kind === "level";
-  // An age or a lag is a peak, which also counts in full without slices.
-  if (isLevel && unit !== "share")
-    return levels.map((values) => values.map((value) => ({ value, isOutage: true, isCertain: true })));
   const evidence = isLevel
     ? byScatter(levels)
     : columns.map((seen) => {
@@ -54,13 +51,24 @@ export function findOutages(
       });
   const sign = better === "less" ? 1 : -1;
   const threshold = Math.log(columns.length / BY_CHANCE);
-  return evidence.map((column) =>
+  const values = evidence.map((column) =>
     column.map(([value, logRatio]) => ({
       value,
       isOutage: sign * logRatio > threshold,
       isCertain: sign * logRatio > threshold + Math.log(column.length),
     })),
   );
+  return isLevel && unit !== "share" ? values.map(asPeaks) : values;
+}
+
+/** An age or a lag is a peak, which also counts in full without slices. Peaks have long tails, so their scatter alone proves no outage. */
+function asPeaks(column: readonly SliceValue[]): SliceValue[] {
+  const usual = median(column, ({ value }) => value) ?? 0;
+  return column.map(({ value, isCertain }) => ({
+    value,
+    isOutage: true,
+    isCertain: isCertain && value > FAR * usual,
+  }));
 }
 
 /** A utilisation has no count that tells its noise, so the scatter between runs does. Few runs may agree by luck: the usual scatter is the minimum. */

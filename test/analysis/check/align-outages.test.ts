@@ -74,16 +74,20 @@ test("A budget does not pass if runs have an outage beyond its limit, unless it 
   expect(verdictOn(0.6, figuresOf(seen, { badSlices: 1 })).verdict).toBe("pass");
 });
 
-test.each<[string, Figure["unit"]]>([
-  ["a utilisation", "share"],
-  ["an age", "ms"],
-])("One run with an outage beyond the limit withholds the pass of %s.", (_, unit) => {
+test("One run with an outage beyond the limit withholds the pass of a utilisation.", () => {
   const verdictWith = (worst: number) =>
     verdictOn(
       0.8,
-      figuresOf((run, slice, part) => level(run === 3 && slice === 7 && part === 1 ? worst : 0.6), { unit }),
+      figuresOf((run, slice, part) => level(run === 3 && slice === 7 && part === 1 ? worst : 0.6)),
     ).verdict;
   expect([0.82, 0.78].map(verdictWith)).toEqual(["undecided", "pass"]);
+});
+
+test("The peak of an age is an outage only if it is far above the usual peaks.", () => {
+  const outageWith = (worst: number) =>
+    alignedRunsOf(figuresOf((run, slice) => level(run === 3 && slice === 7 ? worst : 1), { unit: "ms" }))[3]
+      ?.outage;
+  expect([5, 2].map(outageWith)).toEqual([5, undefined]);
 });
 
 test("Beside an allowed outage, a run's sampling noise does not count as a second one.", () => {
