@@ -106,6 +106,18 @@ test("A clear miss needs no exact run.", async () => {
   });
 });
 
+test("Beside a clear miss, a pass in doubt is withheld, and a clear pass stands.", async () => {
+  const budgets = [50, 165, 1000].map((ms) =>
+    `{id:b${ms},figure:meanLatency,step:get,max:${ms}ms}`.replaceAll(/[:,]/g, "$& "),
+  );
+  save("large.yaml", LARGE.replace(/budgets.*/, `budgets: [${budgets.join(", ")}]`));
+  const { exactRuns, scenario } = await check();
+  expect([exactRuns, scenario?.verdicts.map(({ verdict }) => verdict)]).toEqual([
+    0,
+    ["fail", "undecided", "pass"],
+  ]);
+});
+
 test("A larger file gets an exact run only if a verdict is in doubt.", async () => {
   expect(await check(LARGER)).toMatchObject({ code: 0, exactRuns: 0, verdict: { isConfirmed: false } });
   expect(await check(`${LARGER} ${CLOSE}`)).toMatchObject({
@@ -238,6 +250,24 @@ test("A failure that is near its limit and too large for an exact run is undecid
   });
 });
 
+test("A budget that a failure provokes is no surer than the failure's row.", async () => {
+  save(
+    "large.yaml",
+    `${LARGE.slice(0, LARGE.indexOf("traffic"))}regions: [{id: us, users: 100%, campuses: [a, b, c]}]
+traffic: {get: {background: [{rate: 400000/s}]}, buy: {background: [{rate: 20000/s}]}}
+requests: {get: {does: [call: web]}, buy: {does: [call: shop]}}
+services:
+  web: {servers: 600, threads: none, does: [wait: 100ms]}
+  shop: {servers: 600, threads: none, does: [call: db/order], calls: {db: {timeout: 1s}}}
+databases:
+  db: {primary: a, cores: 64, replicas: [{in: b, sync: true}, {in: c}], failover: 30s, ackTimeout: 1s, writes: {order: [logic: 0.1ms]}}
+budgets: [{id: rto, figure: rto, of: db, max: 35s}]
+failures: {contain: [database/db/down]}`,
+  );
+  expect((await check()).verdict).toMatchObject({ verdict: "undecided", isConfirmed: false });
+  expect((await check("--set budgets.rto.max=90s")).verdict).toMatchObject({ verdict: "pass" });
+});
+
 async function compare(options: string, pretence: Pretence = {}) {
   const ran = await hongbao(`compare large.yaml --json --fail-on error ${options}`, pretence);
   expect(ran.stdout, ran.stderr).not.toBe("");
@@ -267,4 +297,19 @@ test("A comparison confirms a maximum as a check does.", async () => {
     exactRuns: 0,
     verdicts: [{ verdict: "pass" }, { verdict: "undecided" }],
   });
+});
+
+test("A comparison finds a new miss although A is just beyond the limit at the chosen scale.", async () => {
+  const options = `--set budgets.fast.max=130ms ${withWait(130)}`;
+  expect((await compare(options, slowerAtFullScale(0.7))).code).toBe(1);
+  expect(await compare(options)).toMatchObject({ code: 0, exactRuns: 2 });
+});
+
+test("A limit that both sides miss at 1/1 does not fail a comparison.", async () => {
+  const slowerOnBothSides: Pretence = {
+    change: (task) =>
+      task.k === 1 &&
+      slower({ ...task, scenario: { ...task.scenario, ...slower(task, 2) } as Scenario }, 2, 110),
+  };
+  expect((await compare(`${LARGER} ${CLOSE} ${withWait(110)}`, slowerOnBothSides)).code).toBe(0);
 });

@@ -33,6 +33,7 @@ import { RUNS_BESIDE, systemOf } from "./system.ts";
 import { unlessTooCoarse } from "./too-coarse.ts";
 import {
   confirmWithChecks,
+  estimateNotes,
   overloads,
   refutationNotes,
   replicationsAtPoints,
@@ -324,7 +325,10 @@ function notesOf(
   system: System | undefined,
   isClusterLimit: boolean,
 ): string[] {
-  const notes = [...outcome.notes, ...(outcome.proven ? [] : refutationNotes(tested))];
+  const ofCheck = outcome.proven
+    ? estimateNotes(tested).map((text) => ({ at: undefined, text }))
+    : refutationNotes(tested);
+  const notes = [...outcome.notes, ...ofCheck];
   if (!isClusterLimit && !outcome.busyLightComponents)
     notes.push(...overloads(tested, upToFirstMiss(tested, outcome.bracket)));
   if (earlyWarnings.length > 0)

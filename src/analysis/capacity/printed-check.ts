@@ -33,9 +33,13 @@ export function scaleOfCheck(
 }
 
 /** The chosen scale of a check that is too large for a search to confirm at 1/1. Its command has to state that scale. */
-export function unconfirmedScale(trials: Trials<Window>, scenario: Scenario): number | undefined {
+export function unconfirmedScale(
+  trials: Trials<Window>,
+  scenario: Scenario,
+  checkedK?: number,
+): number | undefined {
   const { window, isScaleChosen } = scaleOfCheck(trials, scenario);
-  const { k = 1 } = window;
+  const k = checkedK ?? window.k ?? 1;
   return isScaleChosen && k > 1 && !isAlwaysAffordable(scenario, window) ? k : undefined;
 }
 

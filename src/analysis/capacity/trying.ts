@@ -87,9 +87,19 @@ export function confirmWithChecks(
     const checked = await printedCheck(trials, overrides, "budgets");
     const { ofRuns } = notPassedIn(checked, trials.scenarioAt(overrides));
     const open = ofRuns.filter((verdict) => limits.some(({ id }) => id === budgetIdOf(verdict)));
+    const isEstimate = checked.verdicts.some(({ isConfirmed }) => isConfirmed === false);
+    if (open.length === 0) tested.unconfirmedK = isEstimate ? checked.window.k : undefined;
     return { seeds: checked.replications.length, open };
   };
 }
+
+/** A note if the check behind a proof was too large for a run at 1/1. */
+export const estimateNotes = ({ unconfirmedK: k }: SearchRuns<SearchSpace>): string[] =>
+  k === undefined
+    ? []
+    : [
+        `this is an estimate at the scale 1/${k}, and is not confirmed at 1/1. \`hongbao check\` confirms a close verdict`,
+      ];
 
 /** A note on the whole check that has kept a search from a proof. */
 export function refutationNotes({ refutation, span }: SearchRuns<SearchSpace>): Note[] {

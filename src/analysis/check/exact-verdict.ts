@@ -9,6 +9,8 @@ export const EXACT_REQUESTS = { always: 20_000_000, all: 200_000_000 };
 /** How a verdict at a chosen scale relates to 1/1. */
 export type Standing =
   | { readonly kind: "estimate" | "confirmed" | "cutShort" }
+  /** It is in doubt, but another budget fails the check at any scale. */
+  | { readonly kind: "besideMiss" }
   /** It is in doubt at the scale 1/k, and an exact run would be too large. */
   | { readonly kind: "tooLarge"; readonly k: number }
   /** The exact run disagrees, and no further runs at 1/1 are made. */
@@ -19,6 +21,9 @@ export type Standing =
 /** Whether two verdicts are on the same limit. A budget may also limit several kinds of change. */
 export const isSameLimit = (a: Verdict, b: Verdict): boolean =>
   a.id === b.id && a.change === b.change && a.unit === b.unit && a.max === b.max;
+
+export const includesLimit = (verdicts: readonly Verdict[], verdict: Verdict): boolean =>
+  verdicts.some((one) => isSameLimit(one, verdict));
 
 /**
  * Whether an exact run says the same as the scaled runs. It has no interval, so its value counts.
@@ -49,6 +54,9 @@ export function withStanding<Of extends Verdict>(scaled: Of, standing: Standing)
     case "cutShort":
       if (scaled.verdict === "pass") return withheld(CUT_SHORT);
       break;
+    case "besideMiss":
+      if (scaled.verdict === "pass") return withheld(BESIDE_MISS);
+      break;
     case "tooLarge":
       if (isDecided) return withheld(tooLargeText(standing.k));
       break;
@@ -62,12 +70,17 @@ export function withStanding<Of extends Verdict>(scaled: Of, standing: Standing)
 
 export const CUT_SHORT = "the check ended before it could confirm this estimate at 1/1";
 
+const BESIDE_MISS =
+  "the error of the scale could decide this. It is confirmed at 1/1 once no other budget is missed by far";
+
 const LIMIT = `a check simulates at most ${countText(EXACT_REQUESTS.all)} requests at 1/1`;
 
-export const acceptText = (k: number): string => `To accept the estimate, add \`scale: 1/${k}\` to \`run\``;
+/** How to do without runs at 1/1, in a file that hongbao gave the scale 1/k. */
+const acceptText = (k: number): string =>
+  k === 1 ? "Use --scale 1/1 to decide" : `To accept the estimate, add \`scale: 1/${k}\` to \`run\``;
 
 export const tooLargeText = (k: number): string =>
-  `the error of the scale 1/${k} could decide this, and ${LIMIT}. ${acceptText(k)}`;
+  `the error of the scale could decide this, and ${LIMIT}. ${acceptText(k)}`;
 
 export const contradictedText = (reading: string): string =>
   `a run at 1/1 ${reading}, which contradicts this estimate. Use --scale 1/1 to decide`;

@@ -14,7 +14,7 @@ import { type ExactAllowance, exactRequests } from "./exact-allowance.ts";
 import { costText } from "./exact-texts.ts";
 
 export interface ExactGateTerms {
-  /** The scale of the provisional verdicts. */
+  /** The chosen scale of the file. A user who states it gets no exact runs. */
   readonly k: number;
   readonly allowance: ExactAllowance;
   readonly store: Store;
@@ -115,11 +115,13 @@ function withinAllowance(store: Store, allowance: ExactAllowance): LimitedStore 
   };
 }
 
-/** The verdict on a row at a chosen scale. A row that is not near its limit has no standing. */
-export function withRowStanding(
-  verdict: GateVerdict,
-  { isConfirmed = false, why }: RowStanding = {},
-): GateVerdict {
-  const isWithheld = why !== undefined && (verdict.verdict === "pass" || verdict.verdict === "fail");
-  return { ...verdict, isConfirmed, ...(isWithheld && { verdict: "undecided", why }) };
+/** The verdict on a row at a chosen scale, or on a budget that rows provoke. A row that is not near its limit has no standing. */
+export function withRowStandings<Of extends Pick<GateVerdict, "verdict" | "why">>(
+  judged: Of,
+  standings: readonly (RowStanding | undefined)[],
+): Of {
+  const why = standings.find((standing) => standing?.why !== undefined)?.why;
+  const isWithheld = why !== undefined && (judged.verdict === "pass" || judged.verdict === "fail");
+  const isConfirmed = judged.verdict !== "no data" && standings.every((standing) => standing?.isConfirmed);
+  return { ...judged, isConfirmed, ...(isWithheld && { verdict: "undecided", why }) };
 }

@@ -8,7 +8,8 @@ import { durationOf } from "../../scenario/scale/run-cost.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Verdict } from "../check/check-report.ts";
 import { isClearMiss, isInsideInterval, isUntested } from "../check/close-verdict.ts";
-import { agrees, isSameLimit, isWithinLimit, type Standing } from "../check/exact-verdict.ts";
+import { agrees, includesLimit, isSameLimit, isWithinLimit, type Standing } from "../check/exact-verdict.ts";
+import { REPLICATIONS_MIN } from "../check/limit.ts";
 import { atScale } from "../execute/valid-scale.ts";
 import { exactRequests, isAlwaysAffordable, simulatedSpan } from "./exact-allowance.ts";
 import { disagreementText, exactRunText, provisionalText } from "./exact-texts.ts";
@@ -28,9 +29,6 @@ interface Standings<Found> {
 }
 
 const ESTIMATE: Standing = { kind: "estimate" };
-
-const includes = (verdicts: readonly Verdict[], verdict: Verdict): boolean =>
-  verdicts.some((one) => isSameLimit(one, verdict));
 
 const confirmableIn = ({ verdicts }: ScaledRuns): Verdict[] =>
   verdicts.filter((verdict) => !isUntested(verdict) && !isClearMiss(verdict));
@@ -55,10 +53,15 @@ export async function confirmAtFullScale<Subject extends CheckSubject, Found ext
   const scenario = subject.scenario as Scenario;
   if (found.isCutShort) return endedBy(found, found);
   const isSmall = scenarios.every((one) => isAlwaysAffordable(one, window));
-  if (failsClearly(found) || (acceptsLargeEstimates && !isSmall))
-    return { found, standingOf: () => ESTIMATE };
+  if (acceptsLargeEstimates && !isSmall) return { found, standingOf: () => ESTIMATE };
 
   const inDoubt = knownDoubts(found, scenario);
+  const ifInDoubt = (standing: Standing): Standings<Found> => ({
+    found,
+    inDoubt,
+    standingOf: (verdict) => (includesLimit(inDoubt, verdict) ? standing : ESTIMATE),
+  });
+  if (failsClearly(found)) return ifInDoubt({ kind: "besideMiss" });
   // A change does not depend on the load in the same way, and is confirmed only if it is close.
   const levels = confirmableIn(found).filter(({ change }) => change === undefined);
   const isAffordable = allowance.runsOf(requestsOfSeed(scenarios, subject)) > 0;
@@ -81,8 +84,7 @@ export async function confirmAtFullScale<Subject extends CheckSubject, Found ext
     );
     return { ...(await afterExactRun(found, subject, judging)), inDoubt };
   }
-  const tooLarge: Standing = { kind: "tooLarge", k: window.k ?? 1 };
-  return { found, inDoubt, standingOf: (verdict) => (includes(inDoubt, verdict) ? tooLarge : ESTIMATE) };
+  return ifInDoubt({ kind: "tooLarge", k: window.k ?? 1 });
 }
 
 async function afterExactRun<Subject extends CheckSubject, Found extends ScaledRuns>(
@@ -107,7 +109,8 @@ async function afterExactRun<Subject extends CheckSubject, Found extends ScaledR
   if (disputed.length === 0 || hasFailed || !isComplete || seedsMax < seedsMin) {
     allowance.spend(requests);
     const standingOf = (verdict: Verdict): Standing => {
-      if (!includes(disputed, verdict)) return includes(agreed, verdict) ? { kind: "confirmed" } : ESTIMATE;
+      if (!includesLimit(disputed, verdict))
+        return includesLimit(agreed, verdict) ? { kind: "confirmed" } : ESTIMATE;
       const readings = readingsOf(verdict);
       return { kind: "contradicted", exact: readings.find((one) => !isWithinLimit(one)) ?? readings[0] };
     };
@@ -120,10 +123,14 @@ async function afterExactRun<Subject extends CheckSubject, Found extends ScaledR
   if (real.isCutShort) return endedBy(real, found);
   const exactRuns = real.replications.length;
   allowance.spend((requests * exactRuns) / scenarios.length);
-  const passes = found.verdicts.filter(({ verdict }) => verdict === "pass");
-  const standingOf = (verdict: Verdict): Standing =>
-    verdict.replications === seedsMax && isInsideInterval(verdict)
-      ? { kind: "outOfRuns", passesAt: includes(passes, verdict) ? subject.window.k : undefined }
-      : { kind: "confirmed" };
+  const standingOf = (verdict: Verdict): Standing => {
+    const scaled = found.verdicts.find((one) => isSameLimit(one, verdict));
+    // A few quiet runs do not refute scaled runs of which some missed by far.
+    const mayBeLuck =
+      verdict.verdict === "pass" && scaled?.isDecidedByChance && verdict.replications < REPLICATIONS_MIN;
+    if (verdict.replications < seedsMax || !(mayBeLuck || isInsideInterval(verdict)))
+      return { kind: "confirmed" };
+    return { kind: "outOfRuns", passesAt: scaled?.verdict === "pass" ? subject.window.k : undefined };
+  };
   return { found: real, standingOf, exactRuns };
 }

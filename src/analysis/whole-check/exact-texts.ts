@@ -23,7 +23,7 @@ export function provisionalText(verdicts: readonly Verdict[], k: number): string
 export const costText = (durationMs: number, k: number): string =>
   durationMs < LONG_MS
     ? ""
-    : `. Expect roughly ${roughDurationText(durationMs)}. To accept the estimate instead, use --scale 1/${k}`;
+    : `. Expect roughly ${roughDurationText(durationMs)}${k === 1 ? "" : `. To accept the estimate instead, use --scale 1/${k}`}`;
 
 export function exactRunText(
   inDoubt: readonly Verdict[],

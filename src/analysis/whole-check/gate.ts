@@ -20,7 +20,7 @@ import { type ExperimentSetup, windowOf } from "../search/base-run.ts";
 import { memoryStore } from "../search/memory-store.ts";
 import { Trials } from "../search/trials.ts";
 import { type ExactAllowance, isAlwaysAffordable } from "./exact-allowance.ts";
-import { confirmRows, withRowStanding } from "./exact-gate.ts";
+import { confirmRows, withRowStandings } from "./exact-gate.ts";
 import type { CheckedBudgets, CheckSubject, CheckTerms } from "./terms.ts";
 
 export interface CheckedGate {
@@ -58,14 +58,16 @@ export async function withGate<Budgets extends CheckedBudgets>(
     ...checked,
     ...(checked.error === null && broken),
     verdicts: checked.verdicts.map((written) => {
-      const { verdict, replay } = withProvoked(written, scenario, gate.provoking(written.id));
-      return replay === undefined ? written : { ...verdict, replay };
+      const provoking = gate.provoking(written.id);
+      const { verdict, replay } = withProvoked(written, scenario, provoking);
+      const rows = gate.rows.filter(({ entry }) => provoking.some(({ id }) => id === entry.failure.id));
+      return replay === undefined ? written : { ...settle(verdict, rows), replay };
     }),
     interrupted: terms.signal.aborted,
     gate: {
       rows: gate.rows.map((row) => ({
         entry: row.entry,
-        verdict: afterUsualValues(settle(row, gate.verdictOf(row, whyMissing)), withUsual.get(row.entry)),
+        verdict: afterUsualValues(settle(gate.verdictOf(row, whyMissing), [row]), withUsual.get(row.entry)),
       })),
       seeds: [...new Set(gate.surveys.map(({ seed }) => seed))],
       events,
@@ -140,10 +142,11 @@ async function runGate(
     addSeeds: (exact, seeds, limited, exceeded) =>
       addSeeds(exact, { k: 1, seeds, store: limited, signal: AbortSignal.any([signal, exceeded]) }),
   });
-  const settle = (row: GateRow, verdict: GateVerdict) =>
-    isScaleChosen
-      ? withRowStanding(verdict, scaleOf(row) === 1 ? { isConfirmed: true } : standings.get(row))
-      : verdict;
+  const standingOf = (row: GateRow) => (scaleOf(row) === 1 ? { isConfirmed: true } : standings.get(row));
+  const settle = <Of extends Pick<GateVerdict, "verdict" | "why">>(
+    judged: Of,
+    rows: readonly GateRow[],
+  ): Of => (isScaleChosen ? withRowStandings(judged, rows.map(standingOf)) : judged);
 
   const withUsual = new Map<RequiredFailure, GateVerdict>();
   const usualOf = (rows: readonly GateRow[]) => usualOverrides(rows.map((row) => gate.verdictOf(row)));

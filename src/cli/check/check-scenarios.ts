@@ -99,7 +99,9 @@ async function checkScenario(subject: Subject, options: CheckOptions): Promise<C
   const flags = flagsOf(ran);
   const record = { ...scenarioRecord({ ...ran, flags, chosenScale }, found, found.verdicts, policy), events };
   const seen = withRows(record, missTexts, flags, options.seenRuns);
-  const checked = options.testsDefaults ? await withDefaultsOfCheck(seen, ran, options) : seen;
+  // Further runs at 1/1 would exceed what a check may spend there.
+  const hasGoneOn = window.k === 1 && chosenScale?.exactRuns !== undefined;
+  const checked = options.testsDefaults && !hasGoneOn ? await withDefaultsOfCheck(seen, ran, options) : seen;
   if (gate === undefined) return checked;
   return { ...checked, events: events + gate.events, failures: gateRecord(gate, subject, policy) };
 }

@@ -1,7 +1,7 @@
 import { hasIncrease } from "../../analysis/check/baseline/judge-increases.ts";
 import type { CheckReport, Policy, Verdict } from "../../analysis/check/check-report.ts";
 import type { Side } from "../../analysis/check/compare/compare-sides.ts";
-import { judgeChanges, stillMet } from "../../analysis/check/compare/judge-changes.ts";
+import { judgeChanges, unbrokenLimits } from "../../analysis/check/compare/judge-changes.ts";
 import type { PairedRuns } from "../../analysis/check/compare/metric-pairs.ts";
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import type { Figure } from "../../result/figures/figure.ts";
@@ -26,8 +26,8 @@ export interface JudgedSides extends Pick<JudgedPairs, "pairs"> {
   readonly sides: [Side, Side];
   /** On the changes, and on the limits that B no longer meets. Undefined if no budget limits a change. */
   readonly verdicts: Verdict[] | undefined;
-  /** The limits (`max` and `min`) within which both sides are. They are not reported. */
-  readonly stillMet: Verdict[];
+  /** The other limits (`max` and `min`). They are not reported. */
+  readonly unbroken: Verdict[];
   /** Both kinds of verdicts at the ends of a `workRange`. */
   readonly atEnds: Verdict[];
 }
@@ -98,7 +98,7 @@ export async function judgeScenarios(
   if (ran === undefined) return undefined;
   const limits = limitsOf(b.scenario);
   if (!limits.some(hasIncrease) || ran.pairs.b.length === 0)
-    return { ...ran, verdicts: undefined, stillMet: [], atEnds: [] };
+    return { ...ran, verdicts: undefined, unbroken: [], atEnds: [] };
   const judge = (pairs: PairedRuns) =>
     judgeChanges(limits, pairs, { isSame, ofSeeds: (seeds) => `--seeds ${seeds}` });
   let verdicts = judge(ran.pairs);
@@ -119,14 +119,14 @@ export async function judgeScenarios(
       );
       if (atEnd === undefined) return undefined;
       const others = judge(atEnd.pairs);
-      atEnds.push(...others, ...stillMet(limits, atEnd.pairs));
+      atEnds.push(...others, ...unbrokenLimits(limits, atEnd.pairs, others));
       verdicts = verdicts.map((own, i) =>
         own.verdict !== "pass" || others[i]?.verdict === "pass"
           ? own
           : { ...own, verdict: "undecided", why: range.why },
       );
     }
-  return { ...ran, verdicts, stillMet: stillMet(limits, ran.pairs), atEnds };
+  return { ...ran, verdicts, unbroken: unbrokenLimits(limits, ran.pairs, verdicts), atEnds };
 }
 
 /** Each run has the budgets of both sides, so that a limit that lengthens the drain does so for both. */

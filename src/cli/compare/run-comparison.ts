@@ -50,7 +50,7 @@ export async function runComparison(
       flags,
       replications: judged?.sides.flatMap(({ replications }) => replications) ?? [],
       // Equal sides have no change that a scale could hide.
-      verdicts: isSame ? [] : [...(judged?.verdicts ?? []), ...(judged?.stillMet ?? [])],
+      verdicts: isSame ? [] : [...(judged?.verdicts ?? []), ...(judged?.unbroken ?? [])],
       atEnds: judged?.atEnds ?? [],
       isCutShort: judged === undefined,
     };
@@ -65,9 +65,9 @@ export async function runComparison(
   });
   const { judged, b, flags } = found;
   if (judged === undefined || cutShort !== undefined) return undefined;
-  const { sides, pairs, verdicts, stillMet } = judged;
+  const { sides, pairs, verdicts, unbroken } = judged;
   if (verdicts === undefined) return { sides, pairs, flags: flags.both, report: undefined };
-  const inDoubt: Verdict[] = stillMet.map(settle).filter(({ verdict }) => verdict !== "pass");
+  const inDoubt: Verdict[] = unbroken.map(settle).filter(({ verdict }) => verdict !== "pass");
   const side = { ...b, flags: [...flags.both, ...flags.b], chosenScale: choice };
   return {
     sides,

@@ -1,5 +1,5 @@
 /** Compares one system at 1/1 and at the coarsest scale that a build accepts. */
-import { range } from "d3-array";
+import { intersection, range } from "d3-array";
 import { type Difference, differenceOf, SEEDS_MIN } from "./difference.ts";
 import { type Build, type Run, Runner, type Values } from "./runs.ts";
 import type { System } from "./system.ts";
@@ -15,6 +15,8 @@ export interface Comparison {
   readonly differences: readonly Difference[];
   readonly runs: readonly Values[];
   readonly isStrained: boolean;
+  /** The budgets whose pass all scaled runs withhold. */
+  readonly withheld: readonly string[];
 }
 
 /** A system's verdicts at its coarsest scale. */
@@ -32,14 +34,14 @@ const confirmedRuns = (runner: Runner): Promise<Values[]> =>
 export async function compare(system: System, build: Build): Promise<Comparison> {
   const runner = new Runner(build, system);
   const acceptedK = runner.coarsestScale();
-  const { k, runs, isStrained } = await validRuns(runner, acceptedK);
+  const { k, runs, isStrained, withheld } = await validRuns(runner, acceptedK);
   const differences = k === 1 ? [] : await differencesOf(system, runner, runs);
-  return { system, acceptedK, cause: runner.limitingCause(), k, differences, runs, isStrained };
+  return { system, acceptedK, cause: runner.limitingCause(), k, differences, runs, isStrained, withheld };
 }
 
 /** Judges a compared system as a check would, if it had chosen that scale. */
 export async function check(
-  { system, k, runs: scaled, isStrained }: Comparison,
+  { system, k, runs: scaled, isStrained, withheld }: Comparison,
   build: Build,
 ): Promise<Check> {
   const runner = new Runner(build, system);
@@ -48,6 +50,7 @@ export async function check(
     real: async () => [await runner.realValues(1)],
     confirmed: () => confirmedRuns(runner),
     isStrained,
+    withheld,
     heavier: await runner.heavierValues(k),
   };
   const verdicts: Verdict[] = [];
@@ -57,8 +60,11 @@ export async function check(
 }
 
 /** If a run shows that its scale is too coarse, all seeds are repeated at the scale that it names. */
-async function validRuns(runner: Runner, k: number): Promise<Pick<Comparison, "k" | "runs" | "isStrained">> {
-  if (k === 1) return { k, runs: [], isStrained: false };
+async function validRuns(
+  runner: Runner,
+  k: number,
+): Promise<Pick<Comparison, "k" | "runs" | "isStrained" | "withheld">> {
+  if (k === 1) return { k, runs: [], isStrained: false, withheld: [] };
   // Runs at a fine scale take long, and vary little.
   const seeds = k < SEEDS ? SEEDS_MIN : SEEDS;
   const runs: Run[] = [];
@@ -67,7 +73,12 @@ async function validRuns(runner: Runner, k: number): Promise<Pick<Comparison, "k
     if (run.validK < k) return validRuns(runner, run.validK);
     runs.push(run);
   }
-  return { k, runs: runs.map(({ values }) => values), isStrained: runs.some((run) => run.isStrained) };
+  return {
+    k,
+    runs: runs.map(({ values }) => values),
+    isStrained: runs.some((run) => run.isStrained),
+    withheld: [...intersection(...runs.map((run) => run.withheld))],
+  };
 }
 
 /** One run at 1/1 is enough to show agreement. A difference gets more runs, because 1/1 varies, too. */

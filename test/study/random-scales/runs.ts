@@ -34,6 +34,8 @@ export interface Run {
   /** The coarsest scale that is valid after what the run has shown. */
   readonly validK: number;
   readonly isStrained: boolean;
+  /** The budgets whose pass the run withholds, whatever their value. */
+  readonly withheld: readonly string[];
 }
 
 /** Runs one system with one build. */
@@ -78,6 +80,7 @@ export class Runner {
       values: Object.fromEntries(goals.map(({ id, value }) => [id, value])),
       validK: scale.decisive ?? k,
       isStrained: hasStrain(result),
+      withheld: goals.flatMap(({ id, unsettled }) => (unsettled === undefined ? [] : id)),
     };
   }
 

@@ -30,6 +30,7 @@ export interface Verdict {
 export interface RunsByScale {
   readonly scaled: readonly Values[];
   readonly isStrained: boolean;
+  readonly withheld: readonly string[];
   /** One scaled run with the heavier load. */
   readonly heavier: Values;
   real(): Promise<Values[]>;
@@ -49,6 +50,10 @@ export async function verdictsOf(budget: Budget, ownLimit: number, runs: RunsByS
   const movedLimits = FACTORS.map((factor) => factor * Math.max(real, amount))
     .filter((limit) => Math.abs(limit - real) >= amount)
     .filter((limit) => !isShare(budget) || limit < 1);
+  // A stricter limit is withheld, too. Writes are whole.
+  const isWithheld = (limit: number) =>
+    runs.withheld.includes(budget.id) &&
+    (budget.figure === "lostWrites" ? Math.floor(limit) : limit) <= ownLimit;
   const verdicts: Verdict[] = [];
   for (const [i, limit] of [ownLimit, ...movedLimits].entries())
     verdicts.push({
@@ -57,7 +62,7 @@ export async function verdictsOf(budget: Budget, ownLimit: number, runs: RunsByS
       isOwnLimit: i === 0,
       real,
       scaled: mean(impactsOf(budget, runs.scaled)) ?? real,
-      doubt: doubtOf(budget, limit, runs),
+      doubt: isWithheld(limit) ? DOUBTS[0] : doubtOf(budget, limit, runs),
       outcome: await outcomeOf(budget, limit, runs),
     });
   return verdicts;

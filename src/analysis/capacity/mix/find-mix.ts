@@ -21,6 +21,7 @@ import { utilisationByComponent } from "../parts-full.ts";
 import { unlessTooCoarse } from "../too-coarse.ts";
 import {
   confirmWithChecks,
+  estimateNotes,
   overloads,
   refutationNotes,
   replicationsAtPoints,
@@ -175,7 +176,8 @@ function busiestComponent(result: Result): TriedMix["fullest"] {
 function notesOf({ trials }: SearchContext, tested: SearchRuns<Grid>, found: FoundMix): string[] {
   const grid = tested.span;
   const notes = [...found.notes];
-  if (!found.proven) notes.push(...refutationNotes(tested).map(({ at, text }) => `with ${at}, ${text}`));
+  if (found.proven) notes.push(...estimateNotes(tested));
+  else notes.push(...refutationNotes(tested).map(({ at, text }) => `with ${at}, ${text}`));
   if (found.status === "found" && found.cheapest !== undefined) {
     const indexes = grid.placesOf(found.cheapest);
     for (const [

@@ -1,7 +1,8 @@
 import { judgeIncreases } from "../baseline/judge-increases.ts";
 import { baselineFigure } from "../baseline/measure.ts";
 import type { Verdict } from "../check-report.ts";
-import { isSameLimit, isWithinLimit } from "../exact-verdict.ts";
+import { isClearMiss } from "../close-verdict.ts";
+import { includesLimit } from "../exact-verdict.ts";
 import { judgeOnce } from "../judge.ts";
 import type { Limit } from "../limit.ts";
 import { metricPairs, type PairedRuns } from "./metric-pairs.ts";
@@ -38,10 +39,24 @@ export function judgeChanges(
   });
 }
 
-/** The limits (`max` and `min`) that B is within, as passes. A comparison asks for no interval, and ignores a limit that A is beyond. */
-export function stillMet(budgets: readonly Limit[], { a, b }: PairedRuns): Verdict[] {
-  const missedByA = judgeOnce(budgets, a).filter((verdict) => !isWithinLimit(verdict));
+/**
+ * The limits (`max` and `min`) that the change does not break, as passes: B is within them, or A is beyond them, too.
+ *
+ * @param reported the verdicts of `judgeChanges`
+ */
+export function unbrokenLimits(
+  budgets: readonly Limit[],
+  { a, b }: PairedRuns,
+  reported: readonly Verdict[],
+): Verdict[] {
+  const missedAtAnyScale = judgeOnce(budgets, a).filter(
+    (before) => before.margin === null || isClearMiss(before),
+  );
   return judgeOnce(budgets, b)
-    .filter((verdict) => isWithinLimit(verdict) && !missedByA.some((missed) => isSameLimit(missed, verdict)))
-    .map((verdict) => ({ ...verdict, verdict: "pass", why: null }));
+    .filter((verdict) => !includesLimit(reported, verdict))
+    .map((verdict) => {
+      // Without a value, a pass is never close.
+      const estimate = includesLimit(missedAtAnyScale, verdict) ? null : verdict.estimate;
+      return { ...verdict, verdict: "pass", why: null, estimate };
+    });
 }

@@ -144,13 +144,16 @@ export function notesOf(scenario: CheckedScenario): string[] {
 /** How hongbao chose the scale, and which verdicts have runs at 1/1 behind them. */
 export function chosenScaleText(scenario: CheckedScenario): string | undefined {
   const { k, chosenScale } = scenario;
-  if (chosenScale === undefined || chosenScale.k === 1) return undefined;
+  if (chosenScale === undefined) return undefined;
   const { busy } = chosenScale;
   const cause = busy.length > 0 ? ` after ${listText(busy)} became busy` : "";
   const repeat = k === chosenScale.k ? "" : `, and went on at 1/${k}${cause}`;
   const judged = allVerdicts(scenario);
   const estimates = judged.filter(({ isConfirmed }) => isConfirmed === false);
-  return `The file states no scale, so hongbao chose 1/${chosenScale.k}${repeat}. ${confirmationText(estimates, judged.length)}`;
+  const confirmation = confirmationText(estimates, judged.length);
+  // The gate has a scale of its own.
+  if (chosenScale.k === 1) return estimates.length === 0 ? undefined : confirmation;
+  return `The file states no scale, so hongbao chose 1/${chosenScale.k}${repeat}. ${confirmation}`;
 }
 
 function confirmationText(estimates: readonly { readonly id: string }[], verdicts: number): string {

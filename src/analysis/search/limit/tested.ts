@@ -46,6 +46,8 @@ export class SearchRuns<Searched extends SearchSpace = SearchAxis> {
   confirm: ((x: number) => Promise<{ seeds: number; open: readonly Verdict[] }>) | undefined;
   /** Why the latest such check did not pass. */
   refutation: { readonly x: number; readonly open: readonly Verdict[] } | undefined;
+  /** The chosen scale of the last whole check that passed, if no run at 1/1 has confirmed it. */
+  unconfirmedK: number | undefined;
   private readonly measure: Measure;
   private readonly at: Map<number, Replication[]>;
 
