@@ -1,9 +1,10 @@
 import { max, min, range, sum } from "d3-array";
 import { figureIn } from "./figure.ts";
-import { containsWord, WEAKEST_RANK } from "./request-names.ts";
+import { containsWord, plainWord, WEAKEST_RANK } from "./request-names.ts";
 import { type RequestTypes, rowMatcher } from "./requests.ts";
-import { FIGURES } from "./row-series.ts";
+import { FIGURES, seriesLabels } from "./row-series.ts";
 import { totalLevel } from "./summary-labels.ts";
+import type { TableRow } from "./table.ts";
 import type { TimedTable } from "./timed-table.ts";
 
 function rowsWhere(table: TimedTable, isKept: (row: number) => boolean): TimedTable {
@@ -43,14 +44,40 @@ export function rowsOfRequest(table: TimedTable, word: string, types: RequestTyp
   return { table: rowsWhere(table, isOwn), isNamed: true, hasOthers };
 }
 
-/** Keeps either the rows of totals, if the first, the last and most other times have one, or their parts. */
+/** Keeps either the rows of totals, if the first, the last and most other times have one, or their parts. Parts without a total stay. */
 export function totalsOrParts(table: TimedTable): TimedTable {
   const { rows, atMs } = table;
   const levels = rows.map(({ cells }) => sum(cells, totalLevel));
   const [lowest, highest] = [min(levels), max(levels)];
   if (lowest === highest) return table;
   const summed = new Set(range(rows.length).flatMap((i) => (levels[i] === highest ? [atMs[i]] : [])));
-  const level =
-    summed.has(atMs[0]) && summed.has(atMs.at(-1)) && 2 * summed.size > new Set(atMs).size ? highest : lowest;
-  return rowsWhere(table, (i) => levels[i] === level);
+  const parts = rowsWhere(table, (i) => levels[i] === lowest);
+  if (!summed.has(atMs[0]) || !summed.has(atMs.at(-1)) || 2 * summed.size <= new Set(atMs).size) return parts;
+  const hasTotal = totalMatcher(
+    table,
+    rows.filter((_, i) => levels[i] === highest),
+    parts.rows,
+  );
+  return rowsWhere(
+    table,
+    (i) => levels[i] === highest || (levels[i] === lowest && !hasTotal(rows[i] as TableRow)),
+  );
+}
+
+/** Returns the test whether a total includes a row: "eu, Total" has only the rows of eu. A label that no part has selects no group. */
+function totalMatcher(
+  table: TimedTable,
+  totals: readonly TableRow[],
+  parts: readonly TableRow[],
+): (row: TableRow) => boolean {
+  const columns = seriesLabels(table, []);
+  const labelsOf = ({ cells }: TableRow) => columns.map(({ index }) => plainWord(cells[index] ?? ""));
+  const ofParts = parts.map(labelsOf);
+  const known = columns.map((_, i) => new Set(ofParts.map((labels) => labels[i])));
+  const groupOf = (row: TableRow) => labelsOf(row).map((label, i) => (known[i]?.has(label) ? label : ""));
+  const groups = [...new Map(totals.map(groupOf).map((group) => [group.join("\n"), group])).values()];
+  return (row) => {
+    const labels = labelsOf(row);
+    return groups.some((group) => group.every((label, i) => label === "" || label === labels[i]));
+  };
 }

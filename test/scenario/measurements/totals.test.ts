@@ -149,6 +149,9 @@ test.each<Case>([
   ["none", {}, 5940],
   ["Sum", { "eu,Sum": 660, "us,Sum": 330 }, 5940],
   ["a trailing Total", { "eu Total,": 660, "us Total,": 330 }, 5940],
+  ["Total", { "eu,Total": 660, "us,Total": 330 }, 5940],
+  ["a Total of only one region", { "eu,Total": 660 }, 5940],
+  ["a Total of all regions", { "all,Total": 990 }, 5940],
   ["a leading Total", { "Total eu,": 660, "Total us,": 330 }, 5940],
   ["a sum of sums", { "all,Sum": 990, "eu,Sum": 660, "us,Sum": 330 }, 5940],
   [
@@ -157,7 +160,7 @@ test.each<Case>([
     5940,
   ],
   ["a group of one", { "eu Total,": 660, "us Total,": 330, "cn,Home": 10, "cn Total,": 10 }, 6000],
-])("Subtotals of regions add no traffic: %s", (_, rows, requests) => {
+])("Subtotals of regions change no traffic: %s", (_, rows, requests) => {
   expect(inMinutes("region,page,requests", { ...REGIONS, ...rows })).toEqual({ requests, doubts: 0 });
 });
 
