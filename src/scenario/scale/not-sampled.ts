@@ -1,9 +1,10 @@
 /** The services that sample servers cannot model. */
+import { hasTrait } from "../../result/fault-traits.ts";
 import { activeFaults } from "../names.ts";
 import { faultTarget } from "../parts/faults.ts";
 import { curvesOf } from "../parts/traffic.ts";
 import type { Scenario } from "../scenario.ts";
-import type { ServiceSpec } from "../services/work.ts";
+import { callsOfService, type ServiceSpec } from "../services/work.ts";
 import { NO_LIMIT } from "../units/unit.ts";
 
 /** Undefined if the service may be sampled. */
@@ -35,10 +36,15 @@ function hasConnectingCalls(scenario: Scenario, spec: ServiceSpec): boolean {
 /** A key with which something outside the sample reacts to the calls of each server, of which a real server sees only a k-th. */
 function keyOfEachServer(scenario: Scenario, spec: ServiceSpec): string | undefined {
   const { services } = scenario;
-  const { health, threads, threadsPerPeer, routing } = spec;
+  const { health, threads, threadsPerPeer, routing, choose } = spec;
   const calls = Object.entries(spec.calls);
   const keys = {
     routing: routing === "sameZone",
+    // Servers whose own calls hang look busy, so the balancer overloads those in the other data centres.
+    choose:
+      (choose === "leastBusy" || choose === "twoChoices") &&
+      callsOfService(spec).length > 0 &&
+      activeFaults(scenario).some((fault) => hasTrait(fault, "partitions dataCentre")),
     threadsPerPeer: threadsPerPeer !== undefined && threads !== "none",
     "health.passive": health.passive !== undefined,
     "health.needs": health.needs !== undefined,

@@ -1,0 +1,31 @@
+import { expect, test } from "vitest";
+import { whyNotSampled } from "../../../src/scenario/scale/not-sampled.ts";
+import type { ServiceSpec } from "../../../src/scenario/services/work.ts";
+import { scenarioOf } from "../../system/laws/small-night.ts";
+
+const PARTITIONED = `version: 1
+name: partitioned
+defaults: neutral
+run: {to: 60s}
+regions: [{id: eu, users: 100%, campuses: [a, b, c]}]
+traffic: {page: {background: [{rate: 2000/s}]}}
+requests: {page: {does: [call: web]}}
+services:
+  web: {servers: 108, cores: 4, threads: 200, choose: leastBusy, does: [logic: 180ms, call: api]}
+  api: {servers: 96, cores: 2, threads: 100, does: [logic: 25ms]}
+faults: [{kind: cutCampuses, between: [a, b], at: 30s, for: 10s}]
+`;
+
+test.each([
+  [[], false],
+  [["services.web.choose=twoChoices"], false],
+  [["services.web.choose=inTurn"], true],
+  [["services.web.does=[logic: 180ms]"], true],
+  [["faults=[]"], true],
+])(
+  "A balancer that moves load away from a partition needs whole servers: with %j, sampled is %s.",
+  (set, isSampled) => {
+    const scenario = scenarioOf(PARTITIONED, set);
+    expect(whyNotSampled(scenario, scenario.services?.web as ServiceSpec) === undefined).toBe(isSampled);
+  },
+);
