@@ -24,7 +24,7 @@ import { inPartWindows } from "./collect/collect-steps.ts";
 import type { CollectedDatabase } from "./databases/collect-databases.ts";
 import { exposedTypesOf, isRerouted, reachTestOf } from "./fault-reach.ts";
 import { type LateMessages, lateMessagesOf, latePeriods } from "./late-messages.ts";
-import { ruleSpans, spikeShareOf, switchedOffSpans } from "./spike-share.ts";
+import { type LoadShares, ruleSpans, spikeShareOf, switchedOffSpans } from "./spike-share.ts";
 import { staleReadsOf } from "./stale-reads.ts";
 
 interface RunSeries extends ImpactSeries {
@@ -54,7 +54,9 @@ export function withFaultImpacts(
   const ofReads = staleReadsOf(world, result, databases).map(({ isDirect, ...reads }): RunSeries => {
     const { fromMs, partWindowMs: windowMs } = result.series;
     const series = { kind: "stale", fromMs, windowMs, ...reads } as const;
-    return withSpikes(series, spikeShare, (fault, byLoad, window) => (isDirect(fault, window) ? 0 : byLoad));
+    return withSpikes(series, spikeShare, (fault, { byLoad, byRise }, window) =>
+      isDirect(fault, window) ? byRise : byLoad,
+    );
   });
   const ofQueues = lateMessagesOf(world, result);
   const periods = [
@@ -136,12 +138,12 @@ function repeatedRequests(result: Result, fault: Incident): FaultImpact[] {
 /**
  * Adds the rate that a series would have without a fault.
  *
- * @param rateOf derives that rate from the share that the load explains. It is 0 for a fault that has this effect by itself, at any load.
+ * @param rateOf derives that rate from the shares that the load explains
  */
 const withSpikes = (
   series: RunSeries,
   spikeShare: SpikeShare,
-  rateOf: (fault: Incident, byLoad: number, window: number) => number,
+  rateOf: (fault: Incident, shares: LoadShares, window: number) => number,
 ): RunSeries => ({
   ...series,
   rateWithout: (faults) => {
@@ -203,18 +205,18 @@ function requestSeries(
           countOver,
         },
         spikeShare,
-        (fault, byLoad) => (isHit(fault) ? 0 : byLoad),
+        (fault, { byLoad, byRise }) => (isHit(fault) ? byRise : byLoad),
       ),
       // Rules react to load. Without one, responses lack the reply of a failing service.
       withSpikes(
         { kind: "degraded", ...common, ...inSeconds, counts: degraded, totals: series.steps[step].offered },
         spikeShare,
-        (fault, byLoad, window) => {
+        (fault, { byLoad, byRise }, window) => {
           // The usual rate covers the earlier switches.
           const byOperators = switchedOff.filter(({ fromMs }) => fromMs > fault.atMs - LOSS_WINDOW_MS);
           if (isDuring(byOperators, window)) return 1;
           if (isDuring(byRules, window)) return byLoad < RULES_SHARE_MIN ? byLoad : 1;
-          return isHit(fault) ? 0 : byLoad;
+          return isHit(fault) ? byRise : byLoad;
         },
       ),
     ];

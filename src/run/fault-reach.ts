@@ -120,7 +120,7 @@ export function exposedTypesOf(
   };
 }
 
-const faultsOf = (scenario: Scenario, { kind, part }: Pick<Incident, "kind" | "part">): Fault[] =>
+export const faultsOf = (scenario: Scenario, { kind, part }: Pick<Incident, "kind" | "part">): Fault[] =>
   scenario.faults.filter((fault) => fault.kind === kind && faultTarget(fault).part === part);
 
 /** Whether requests of some type piled up during a fault. They then arrive in a burst, also at components that the fault did not touch. */

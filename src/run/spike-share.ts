@@ -8,6 +8,7 @@ import {
 } from "../result/derived/fault-periods.ts";
 import { LOSS_WINDOW_MS } from "../result/derived/loss-windows.ts";
 import { maxSeedDifference } from "../result/derived/significance.ts";
+import { partLoads, UTILISATION_BUSY, wasSaturated } from "../result/parts/part-loads.ts";
 import type { Result, Step, TimelineEvent } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
 import { usedSteps } from "../result/steps.ts";
@@ -34,11 +35,21 @@ export function offeredByPartWindow({ series }: Result, steps: readonly Step[]):
   );
 }
 
-/**
- * Returns the share of a series that the traffic would cause without a fault, by window. It is the share at another time of the run that
- * has no fault, and at least the same load. If the run has no such time, the load may explain everything, and the share is 1.
- */
-export function spikeShareOf(result: Result): (series: ImpactSeries, atMs: number) => (w: number) => number {
+/** The share of a window's requests that the traffic would affect without a fault. */
+export interface LoadShares {
+  /** The share at another time of the run that has no fault, and at least the same load. Without such a time it is 1. */
+  readonly byLoad: number;
+  /**
+   * For a fault that can have the effect by itself: 0 until the load rises above that before the fault. From then on it is `byLoad`, but
+   * the fault keeps the share that it showed before the rise.
+   */
+  readonly byRise: number;
+}
+
+/** Returns the shares of a series that the traffic explains during a fault, by window. */
+export function spikeShareOf(
+  result: Result,
+): (series: ImpactSeries, atMs: number) => (w: number) => LoadShares {
   const { incidents = [], series: all, scale, clock, timeline } = result;
   const length = LOSS_WINDOW_MS / all.stepWindowMs;
   const blocks = range((clock.endedMs - all.fromMs) / LOSS_WINDOW_MS);
@@ -55,12 +66,20 @@ export function spikeShareOf(result: Result): (series: ImpactSeries, atMs: numbe
   const healthy = blocks.filter((b) =>
     faults.every(({ fromMs, toMs }) => toMs <= startOf(b) || startOf(b + 1) <= fromMs),
   );
+  const components = partLoads(result);
+  /** Whether the requests that began in a block may have waited for a component. */
+  const isBusy = (block: number) =>
+    [block, block + 1].some((b) => {
+      const w = Math.floor((b * LOSS_WINDOW_MS) / all.partWindowMs);
+      return components.some((load) => (load.full[w] ?? 0) > UTILISATION_BUSY || wasSaturated(load, w));
+    });
 
   return (series, atMs) => {
     const at = (block: number) => blockAt(series, block * blockLength(series));
     const shareIn = (block: number) => at(block).rate ?? 0;
     // A share that is still rising does not show what its load leads to.
-    const settled = healthy.filter((b) => b === 0 || !isRaised(series, at(b), shareIn(b - 1), scale.k));
+    const isSettled = (b: number) => b === 0 || !isRaised(series, at(b), shareIn(b - 1), scale.k);
+    const settled = healthy.filter(isSettled);
     const first = Math.max(0, Math.floor((atMs - all.fromMs) / LOSS_WINDOW_MS));
     const before = settled.filter((b) => b < first).slice(-REFERENCES_MAX);
     // With more servers, or without a feature, the system bears more than it did at the fault.
@@ -85,13 +104,20 @@ export function spikeShareOf(result: Result): (series: ImpactSeries, atMs: numbe
         1
       );
     };
+    const base = blocks.slice(0, first).findLast(isSettled) ?? 0;
+    // No utilisation shows that a replica applies its writes too slowly.
+    const rise =
+      blocks.slice(first).find((b) => !covers(base, b) && (series.kind === "stale" || isBusy(b))) ?? Infinity;
+    const ownShare = first < rise && rise < Infinity ? shareIn(rise - 1) : 0;
     const shares: number[] = [];
     return (window) => {
       const block = Math.floor(window / blockLength(series));
       // The effect of a spike outlasts it: a feature stays off, and a replica has to catch up.
       for (let b = first + shares.length; b <= block; b++)
         shares.push(Math.max(expectedIn(b), Math.min(shares.at(-1) ?? 0, shareIn(b))));
-      return shares[block - first] ?? 0;
+      const byLoad = shares[block - first] ?? 0;
+      const share = blockAt(series, window, window + 1).rate ?? 0;
+      return { byLoad, byRise: block < rise ? 0 : Math.min(byLoad, Math.max(0, share - ownShare)) };
     };
   };
 }
