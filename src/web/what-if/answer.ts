@@ -76,19 +76,19 @@ function decidingWindow(scenario: Scenario, window: Window): Window {
   return { ...window, k: finerScale(scenario, window) ?? window.k };
 }
 
-/** A complete scenario file, which gives the same run without options. If a later `run.begin` would lose a backlog, it measures from its start. */
+/**
+ * A complete scenario file, which gives the same run without options. If a later `run.begin` would lose a backlog, it measures from its start.
+ * If a fault, an action or a budget does not fit into the period, the file has the whole run, and says so.
+ */
 function yamlOf(scenario: Scenario, { window, seed }: Extract<WorkerRequest, { ask: "check" }>): string {
   const { k, fromMs, toMs } = decidingWindow(scenario, window);
   const warmUpMsOf = (options: Window) => worldOptionsOf(scenario, options).warmUpMs;
   const hasSameWarmUp = warmUpMsOf(window) === warmUpMsOf({ ...window, hasShortWarmUp: true });
-  const run = {
-    ...scenario.run,
-    seed,
-    scale: k,
-    begin: hasSameWarmUp ? fromMs : scenario.run.begin,
-    to: toMs,
-  };
-  return stringify(writtenScenario({ ...scenario, run }));
+  const whole = { ...scenario, run: { ...scenario.run, seed, scale: k } };
+  const part = { ...whole, run: { ...whole.run, begin: hasSameWarmUp ? fromMs : whole.run.begin, to: toMs } };
+  if ("scenario" in changedScenario(part, [])) return stringify(writtenScenario(part));
+  const note = `# This is the whole run. For the report's period, add --from ${fromMs / 1000}s --to ${toMs / 1000}s.`;
+  return `${note}\n${stringify(writtenScenario(whole))}`;
 }
 
 function ranOf(result: Result, budgets: Figure[]): SimulatedRun {

@@ -38,3 +38,11 @@ test("The part of a long run that the page chooses has a short warm-up, also in 
 test("The file of a run that warmed up from its start keeps that start.", async () => {
   expect((await copiedRun({ k: 1, fromMs: 420_000, toMs: 600_000 })).begin).toBe(0);
 });
+
+test.each([
+  ["before", 540_000, 540_000],
+  ["at", 480_000, 600_000],
+  ["after", 300_000, 600_000],
+])("The file is valid if a fault begins %s the end of the period.", async (_, toMs, to) => {
+  expect((await copiedRun({ k: 1, fromMs: 0, toMs })).to).toBe(to);
+});
