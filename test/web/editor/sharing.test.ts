@@ -316,3 +316,92 @@ test("a log of 50,000 lines joins its scenario, stays out of links and storage, 
   await page.keyboard.insertText(text.replace("1min", "35s"));
   await eventually(() => page.evaluate("Object.values(localStorage).join()")).toContain(",35000,");
 });
+
+const SHOP = `version: 1
+name: Shop
+defaults: neutral
+run: {from: 2026-11-27 00:00, to: 1min}
+traffic: {page: {file: access.log}}
+requests: {page: {does: [call: web]}}
+services: {web: {servers: 2, threads: 10, does: [wait: 1ms]}}
+`;
+const logOf = (count: number) => lines(count, (i) => request(Math.floor((i * 60) / count), "page"));
+const LOG = { "access.log": logOf(120) };
+const UNRELATED = { "id_notes.txt": "unrelated" };
+
+async function started(...choices: Record<string, string>[]): Promise<Page> {
+  const page = await open();
+  await page.locator("#start[open]").waitFor();
+  for (const files of choices) {
+    await choose(page, files);
+    if ("shop.yaml" in files) await page.locator("#name", { hasText: "Shop" }).waitFor();
+    else await page.getByText(/now has|To use access/).waitFor();
+  }
+  return page;
+}
+
+async function retype(page: Page, text: string): Promise<void> {
+  await page.press("#editor [contenteditable]", "Control+a");
+  await page.keyboard.press("Delete");
+  await page.keyboard.insertText(text);
+}
+
+/** The paths of all files in the browser's storage after a reload. */
+async function storedPaths(page: Page): Promise<string[]> {
+  await page.reload();
+  const works = await page.evaluate<string[]>("[localStorage, sessionStorage].flatMap(Object.values)");
+  return [...new Set(works.flatMap((work) => Object.keys(JSON.parse(work).files)))].sort();
+}
+
+const IN_FOLDER = SHOP.replace("access", "logs/access");
+
+test.each<[string, Record<string, string>[], string[]]>([
+  ["before", [{ ...LOG, ...UNRELATED }, { "shop.yaml": SHOP }], ["access.log"]],
+  ["with", [{ ...LOG, ...UNRELATED, "shop.yaml": SHOP }], ["access.log"]],
+  ["after", [{ "shop.yaml": SHOP }, { ...LOG, ...UNRELATED }], ["access.log"]],
+  [
+    "before the base of",
+    [LOG, { "shop.yaml": SYSTEM.text }, { "base.yaml": IN_FOLDER }],
+    ["base.yaml", "logs/access.log"],
+  ],
+])("a log that is chosen %s its scenario is used, and no other file is stored", async (_, choices, paths) => {
+  const page = await started(...choices);
+  expect(await storedPaths(page)).toEqual(paths);
+  await figuresOn(page);
+  expect(await page.textContent("#status")).toBe("");
+});
+
+test("a file is stored only once the text names it, and then stays", async () => {
+  const page = await started(LOG);
+  expect(await storedPaths(page)).toEqual([]);
+  expect(await page.evaluate("localStorage.length")).toBe(0);
+  await choose(page, { "shop.yaml": SHOP.replace("access", "other"), ...LOG });
+  await page.locator("#status", { hasText: "other.log" }).waitFor();
+  await retype(page, SHOP);
+  await eventually(() => page.evaluate("Object.values(localStorage).join()")).toContain(MARK);
+  await retype(page, SHOP.replace("access", "acess"));
+  expect(await storedPaths(page)).toEqual(["access.log"]);
+  await retype(page, "# nothing\n");
+  expect(await storedPaths(page)).toEqual(["access.log"]);
+});
+
+test("a typo in the key before a name loses no file at a reload", async () => {
+  const page = await started({ "shop.yaml": SHOP.replace("file:", "fiel:"), ...LOG, ...UNRELATED });
+  expect(await storedPaths(page)).toEqual(["access.log"]);
+});
+
+test.each([
+  ["another log is asked for again", 3000, true],
+  ["the same log keeps its rates", 2400, false],
+])("after a choice during a typo and a reload, %s", async (_, count, isAskedFor) => {
+  const page = await started({ "shop.yaml": SHOP, "access.log": logOf(2400) });
+  const figures = await figuresOn(page);
+  await retype(page, `${SHOP}oops`);
+  await choose(page, { "access.log": logOf(count) });
+  await page.getByText("now has access.log").waitFor();
+  await page.reload();
+  await eventually(() => fileIn(page)).toBe(`${SHOP}oops`);
+  await retype(page, SHOP);
+  if (isAskedFor) await page.locator("#status", { hasText: "again" }).waitFor();
+  else await eventually(() => figuresOn(page)).toBe(figures);
+});

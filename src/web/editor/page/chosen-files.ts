@@ -3,7 +3,7 @@ import { contentOf, type FileContent } from "../file-content.ts";
 import { type FileText, fileText } from "../file-text.ts";
 import { isAbsent } from "../given-files.ts";
 import { GIVEN_GALLERY, type GivenFiles } from "../messages.ts";
-import { hasVersion, isScenarioFile, namedPaths, namesIn } from "./named-files.ts";
+import { hasVersion, isScenarioFile, namedPaths, namesIn, placeOf } from "./named-files.ts";
 import type { NewSystem } from "./session.ts";
 import type { SharedSystem } from "./shared-system.ts";
 
@@ -57,16 +57,8 @@ export async function choiceOf(
   return { system: { text, written, isReadOnly: !isUtf8, files: { ...examples, ...own } } };
 }
 
-/** A browser does not say in which folders the files were. One file never stands for two paths. */
-function byPath(chosen: readonly ChosenFile[], named: readonly string[]): Record<string, FileContent> {
-  const paths = Map.groupBy(new Set(named), (path) => basename(path));
-  return Object.fromEntries(
-    chosen.map(({ name, bytes }) => {
-      const [path = name, ...others] = paths.get(name) ?? [];
-      return [others.length === 0 ? path : name, contentOf(bytes)];
-    }),
-  );
-}
+const byPath = (chosen: readonly ChosenFile[], named: readonly string[]): Record<string, FileContent> =>
+  Object.fromEntries(chosen.map(({ name, bytes }) => [placeOf(name, named), contentOf(bytes)]));
 
 /** The examples that scenarios extend. */
 function examplesOf(scenarios: readonly ChosenFile[], gallery: GivenFiles): GivenFiles {

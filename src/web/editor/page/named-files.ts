@@ -1,9 +1,10 @@
-import { normalize } from "pathe";
+import { basename, normalize } from "pathe";
 import { measuredFilesIn, pathFrom } from "../../../scenario/edit/inherited.ts";
 import { childOf } from "../../../scenario/read/located.ts";
 import { wordAt } from "../../../scenario/read/merge.ts";
 import { parseYaml } from "../../../scenario/read/parse-yaml.ts";
 import { SIZE_MAX } from "../../../scenario/read/read-source.ts";
+import type { GivenFiles } from "../messages.ts";
 
 const VERSION = /(?:^|[{,])\s*"?version"?\s*:/m;
 /** In YAML, or in JSON with one key on each line. */
@@ -52,4 +53,22 @@ export function namedPaths(text: string, contentAt: (path: string) => unknown): 
     if (typeof extended === "string") chain.set(extended, pathOf(base));
   }
   return paths;
+}
+
+/** The files whose names are words of a text, and the files that those name. A typo may hide the key before a name. */
+export function mentionedPaths(text: string, files: GivenFiles): string[] {
+  const words = new Set(text.replace(COMMENT, "").split(/[\s,:/{}[\]"']+/));
+  return Object.keys(files)
+    .filter((path) => words.has(basename(path)))
+    .flatMap((path) => {
+      const file = files[path];
+      const isBase = typeof file === "string" && isScenarioFile(path, file);
+      return isBase ? namedPaths(`extends: ${JSON.stringify(path)}`, (base) => files[base]) : path;
+    });
+}
+
+/** The path of a chosen file. A browser does not say in which folder it was. One file never stands for two paths. */
+export function placeOf(name: string, named: readonly string[]): string {
+  const [path = name, ...others] = new Set(named.filter((one) => basename(one) === name));
+  return others.length === 0 ? path : name;
 }

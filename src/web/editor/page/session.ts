@@ -1,17 +1,17 @@
 import { sha256Hex } from "../../../result/json/sha-256.ts";
 import { listText } from "../../../result/text/listed.ts";
 import { writtenLike } from "../file-text.ts";
-import { GIVEN_GALLERY, type GivenFiles } from "../messages.ts";
+import type { GivenFiles } from "../messages.ts";
 import { byId } from "./dom.ts";
 import { saveFiles } from "./downloads.ts";
 import { keptFiles } from "./kept-files.ts";
 import { allKeptWork, keepInTab, keepWork, keptWork, newId, type Work, workOfTab } from "./kept-work.ts";
-import { namedPaths } from "./named-files.ts";
 import { Notices } from "./notices.ts";
 import { ServedFile } from "./served-file.ts";
 import { type SharedSystem, sharedText } from "./shared-system.ts";
 import { emptySystem } from "./starting-systems.ts";
 import type { SystemPage } from "./system-page.ts";
+import { ownPaths, UnusedFiles } from "./unused-files.ts";
 
 const KEEP_MS = 250;
 
@@ -31,6 +31,7 @@ export class Session {
   readonly served: ServedFile | undefined;
   private readonly page: SystemPage;
   private readonly notices = new Notices();
+  private readonly unused = new UnusedFiles();
   private opened: Opened = { id: newId(), written: "", isEdited: false };
   /** The files of the shown system that came from the browser's storage. */
   private storedFiles: GivenFiles = {};
@@ -41,7 +42,7 @@ export class Session {
   };
   /** Identifies what the tab's address holds, so that a reload brings the tab's work back, and another link does not. */
   private address = "";
-  /** Whether files were added since the system was last stored. */
+  /** Whether files in use were added or replaced since the system was last stored. */
   private hasNewFiles = false;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -112,9 +113,11 @@ export class Session {
     { text, files, written = text, isReadOnly = false, isEdited = false }: NewSystem,
     source?: string,
   ): boolean {
-    if (!this.switchTo({ id: newId(), written, source, isEdited }, files)) return false;
+    const unused = source === undefined ? ownPaths(files) : [];
+    if (!this.switchTo({ id: newId(), written, source, isEdited }, { text, files }, unused)) return false;
     this.page.editor.open(text, isReadOnly);
     this.safe = isEdited ? undefined : { text: this.page.editor.text, isUnsaved: false };
+    this.useNamedFiles();
     if (isReadOnly)
       this.notices.show("system", {
         text: "This file is not in UTF-8, so it is only shown. To change it, save it as UTF-8 first.",
@@ -128,31 +131,42 @@ export class Session {
     // An older version of the served file must not overwrite it.
     const isOlder = file !== undefined && editor.doc !== file.text;
     const opened = { id, written, isEdited, source: isOlder ? undefined : source };
-    if (!this.switchTo(opened, file === undefined || isOlder ? files : file.files)) return false;
+    const system = { text: editor.doc, files: file === undefined || isOlder ? files : file.files };
+    if (!this.switchTo(opened, system)) return false;
     this.storedFiles = files;
     this.page.editor.restore(editor);
     const isStored = keptWork(id)?.editor.doc === editor.doc;
     this.safe = isStored || !isEdited ? { text: editor.doc, isUnsaved } : undefined;
+    this.useNamedFiles();
     return true;
   }
 
   /** Adds files to the shown system, or replaces its files at the same paths. */
   addFiles(added: GivenFiles): void {
     const { page, shownFile } = this;
-    const paths = Object.keys(added).filter((path) => !path.startsWith(`${GIVEN_GALLERY}/`));
+    const paths = ownPaths(added);
     if (shownFile !== undefined) {
       this.notices.show("system", {
         text: `${shownFile.name} reads its files from the disk. Put ${listText(paths)} in its folder.`,
       });
       return;
     }
-    page.useFiles({ ...page.files, ...added });
-    this.hasNewFiles = true;
-    const named = namedPaths(page.text, (path) => page.files[path]);
-    const unused = paths.filter((path) => !named.includes(path));
-    const hint =
-      unused.length === 0 ? "" : ` To use ${unused[0]}, write “file: ${unused[0]}” for traffic or a time.`;
-    this.notices.show("system", { text: `“${page.name}” now has ${listText(paths)}.${hint}` });
+    page.useFiles(this.unused.withAdded(page.text, page.files, added));
+    this.useNamedFiles(paths);
+  }
+
+  /** Takes the files into use that the text names, and says which are new. @param chosen paths that the user has just chosen */
+  private useNamedFiles(chosen: readonly string[] = []): void {
+    const paths = [...new Set([...chosen, ...this.unused.follow(this.page.draft)])];
+    if (paths.length === 0) return;
+    const used = paths.filter((path) => !this.unused.has(path));
+    const unused = paths.find((path) => this.unused.has(path));
+    this.hasNewFiles ||= used.length > 0;
+    const sentences = [
+      used.length > 0 && `“${this.page.name}” now has ${listText(used)}.`,
+      unused && `To use ${unused}, open its scenario, or write “file: ${unused}” for traffic or a time.`,
+    ];
+    this.notices.show("system", { text: sentences.filter(Boolean).join(" ") });
   }
 
   /** Called after each edit. */
@@ -177,6 +191,7 @@ export class Session {
   keep(): boolean {
     // The stored readings must be those of the stored text.
     this.page.followText();
+    this.useNamedFiles();
     clearTimeout(this.timer);
     const { editor, name, files, readings } = this.page;
     const { shownFile: file, safe } = this;
@@ -190,7 +205,7 @@ export class Session {
     const work = {
       ...this.opened,
       name,
-      files: keptFiles(files, readings, this.storedFiles),
+      files: keptFiles(this.unused.usedOf(files), readings, this.storedFiles),
       isEdited,
       isUnsaved,
       atMs,
@@ -212,7 +227,8 @@ export class Session {
     return isSafe;
   }
 
-  private switchTo(opened: Opened, files: GivenFiles): boolean {
+  /** @param unused the files that are stored only when the text names them */
+  private switchTo(opened: Opened, { text, files }: SharedSystem, unused: readonly string[] = []): boolean {
     if (
       !this.keep() &&
       !confirm(`This browser could not save your changes to “${this.page.name}”. Discard them?`)
@@ -221,7 +237,10 @@ export class Session {
     this.opened = opened;
     this.storedFiles = {};
     this.hasNewFiles = false;
-    this.page.begin(files);
+    // A served file, a link and a saved page bring their own files.
+    const waiting = opened.source === undefined ? this.unused.waitingOf(this.page.files) : {};
+    this.unused.begin(unused);
+    this.page.begin(this.unused.joined(text, files, waiting));
     const { served } = this;
     const notice = served && {
       text: `This system is saved in the browser, and ${served.name} stays as it is.`,

@@ -2,6 +2,7 @@ import { withPlaces } from "../../../report/map/system.ts";
 import { callId, isMemberOf, splitCall } from "../../../result/component-id.ts";
 import type { Path } from "../../../scenario/edit/edited-text.ts";
 import type { Reading } from "../../../scenario/read/reading.ts";
+import { onlyFiles } from "../given-files.ts";
 import type { GivenFiles, TextProblem } from "../messages.ts";
 import { timelineBars } from "../timeline.ts";
 import { drawAddBar } from "./add-bar.ts";
@@ -83,9 +84,12 @@ export class SystemPage implements EditingPage {
     return String(this.draft.file.value(["name"]) ?? "My system");
   }
 
-  /** What the measured files gave to the last text without a problem. */
+  /** What the measured files gave to the last text without a problem, unless they were replaced since. */
   get readings(): Reading[] {
-    return this.lastRead?.readings ?? [];
+    const { readings = [], files = {} } = this.lastRead ?? {};
+    return readings.filter(({ file }) =>
+      Object.entries(onlyFiles(files, [file])).every(([path, content]) => content === this.files[path]),
+    );
   }
 
   /** Forgets the system before. The editor shows the new text afterwards. */
