@@ -1,7 +1,7 @@
 /**
  * Compares random systems at 1/1 and at their coarsest accepted scale. docs/evidence/scale.md has the method.
  *
- *     HONGBAO_SYSTEMS=0-59,72    the numbers of the systems. Those from 10000 are tiers of small services. Tune on the first 150 of each sort
+ *     HONGBAO_SYSTEMS=0-59,72    the numbers of the systems. Those from 10000 are tiers of small services. Tune on other numbers than the default
  *     HONGBAO_RESULTS=FOLDER     keeps the runs at 1/1. Empty it after a change of results at 1/1
  *     HONGBAO_BUILD=FOLDER       tests the compiled modules of another clone
  *     HONGBAO_FILES=FOLDER       writes the systems as scenario files, and runs nothing
@@ -23,7 +23,7 @@ import {
 import { buildIn, THIS_BUILD } from "./random-scales/runs.ts";
 import { systemOf } from "./random-scales/system.ts";
 
-const { HONGBAO_SYSTEMS = "2000-2099,12000-12099", HONGBAO_BUILD, HONGBAO_FILES } = process.env;
+const { HONGBAO_SYSTEMS = "5000-5099,15000-15099", HONGBAO_BUILD, HONGBAO_FILES } = process.env;
 const SHARE_MAX = { unscaled: 0.15, optimistic: 0.03, pessimistic: 0.1, wrong: 0.002, exactRuns: 0.5 };
 
 const systems = HONGBAO_SYSTEMS.split(",")
