@@ -282,6 +282,7 @@ const OTHERWISE: Readonly<Record<string, { when: string; text?: string }>> = {
   "services.store.health.whenMore": { when: "all servers of a region fail their checks" },
   "services.front.calls.store.backOff": { when: "a call is retried more than once" },
   "services.front.calls.store.whenFull": { when: "it has a pool" },
+  "services.front.calls.store.connectTimeout": { when: "a server accepts no connection" },
   "services.front.calls.store.poolTo": { when: "a shard has several servers in a region" },
   "services.front.calls.store.breaker.per": { when: "the called service has several shards" },
   "services.front.calls.store.poolMin": { when: "the store limits connections", text: POOLS },
