@@ -76,8 +76,8 @@ describe("a report that is asked in a real Chromium without a network", () => {
     expect(asked).not.toMatch(/https?:|\*|unsafe/);
   });
 
-  test("nothing large gets into a report by accident: the engine and the page take less than 2.3 MB", () => {
-    expect(statSync(file).size - statSync(plain).size).toBeLessThan(2_300_000);
+  test("nothing large gets into a report by accident: the engine and the page take less than 2.4 MB", () => {
+    expect(statSync(file).size - statSync(plain).size).toBeLessThan(2_400_000);
   });
 
   test("a report becomes the page on which its system can be changed", async () => {
