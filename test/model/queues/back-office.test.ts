@@ -30,7 +30,16 @@ function openWallet(simulation: Simulation, depthMax: number): Book {
   });
   const job = { name: "reconciliation", simulation, centre, queue, k: 1 };
   const passes = [new Reconciliation({ ...job, every: 1000, lag: 1000, rate: 1000 })];
-  return new Book({ name: "wallet", centre, queue, passes, refusesWhenFull: true, consumers: 1, simulation });
+  return new Book({
+    name: "wallet",
+    centre,
+    queue,
+    passes,
+    refusesWhenFull: true,
+    weight: 1,
+    consumers: 1,
+    simulation,
+  });
 }
 
 /** Ten seconds of 200 openings a second. The set reads its books every lookEveryMs. */

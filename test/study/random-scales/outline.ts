@@ -35,9 +35,12 @@ export interface Outline {
 const SERVICES = ["web", "api", "index", "side"] as const;
 const COMPONENTS = [...SERVICES, "sets", "item", "db", "partner", "queue"] as const;
 
-export function outlineOf(number: number): Outline {
+/** Decisions that are not left to chance. */
+export type Wishes = Partial<Outline["has"]> & { readonly setsInRegion?: number };
+
+export function outlineOf(number: number, wishes: Wishes = {}): Outline {
   const dice = diceOf(number, "outline");
-  const has = featuresOf(dice);
+  const has = featuresOf(dice, wishes);
   const services = SERVICES.filter((name) => has[name]);
   const protection = dice.pick("none", "none", "none", "pool", "breaker", "overload", "scaling");
   const protectedService = dice.pick(...services);
@@ -45,7 +48,7 @@ export function outlineOf(number: number): Outline {
   const buysRps = peakRps * dice.pick(0.15, 0.3, 0.5);
   const eastShare = has.regions ? dice.pick(0.5, 0.6, 0.7) : 1;
   const regions = has.regions ? 2 : 1;
-  const setsInRegion = has.regions ? 2 : dice.pick(2, 3, 4);
+  const setsInRegion = wishes.setsInRegion ?? (has.regions ? 2 : dice.pick(2, 3, 4));
   const sets = regions * (has.sets ? setsInRegion : 1);
   // Multiples of twelve divide evenly among sets and data centres.
   const largeService = () => 12 * Math.round(dice.between(4, 20));
@@ -72,22 +75,22 @@ export function outlineOf(number: number): Outline {
   };
 }
 
-function featuresOf({ chance }: Dice): Outline["has"] {
-  const regions = chance(0.3);
-  const sets = chance(0.4);
+function featuresOf({ chance }: Dice, wishes: Wishes): Outline["has"] {
+  const regions = wishes.regions ?? chance(0.3);
+  const sets = wishes.sets ?? chance(0.4);
   return {
     regions,
     sets,
     web: true,
     // Calls of `api` are the traffic on the lines.
-    api: regions || chance(0.6),
-    index: chance(0.25),
-    side: chance(0.45),
-    item: sets && chance(0.35),
-    db: !sets && chance(0.55),
-    partner: chance(0.35),
-    queue: chance(0.5),
-    rule: chance(0.3),
+    api: regions || (wishes.api ?? chance(0.6)),
+    index: wishes.index ?? chance(0.25),
+    side: wishes.side ?? chance(0.45),
+    item: sets && (wishes.item ?? chance(0.35)),
+    db: !sets && (wishes.db ?? chance(0.55)),
+    partner: wishes.partner ?? chance(0.35),
+    queue: wishes.queue ?? chance(0.5),
+    rule: wishes.rule ?? chance(0.3),
   };
 }
 

@@ -7,6 +7,8 @@ import { diceOf } from "./dice.ts";
 import { type Fault, faultsOf } from "./faults.ts";
 import { type Outline, outlineOf, type Section } from "./outline.ts";
 import { servicesOf } from "./services.ts";
+import { settingsOf } from "./settings/families.ts";
+import type { Draft } from "./settings/settings.ts";
 import { addShortEvents } from "./short-events.ts";
 import { tieredSystemOf } from "./tiers.ts";
 import { percent, perSecond } from "./values.ts";
@@ -19,30 +21,30 @@ export interface System {
   readonly budgets: readonly Budget[];
 }
 
-/** From this number on, systems are tiers of small services. Below it, they have components of all kinds. */
-const FIRST_TIERED = 10_000;
+/** These systems are tiers of small services. The others have components of all kinds, and those above have the settings of real software. */
+const isTiered = (number: number): boolean => number >= 10_000 && number < 20_000;
 
 export function systemOf(number: number): System {
   const {
     sections,
     faults: long,
     budgets,
-  } = number < FIRST_TIERED ? broadSystemOf(number) : tieredSystemOf(number);
+  } = isTiered(number) ? tieredSystemOf(number) : broadSystemOf(number);
   const faults = [...long, ...addShortEvents(number, sections)];
   const head = { version: 1, name: `Random system ${number}`, defaults: "neutral", run: { to: "60s" } };
   const text = stringify({ ...head, ...sections, faults, budgets }, { aliasDuplicateObjects: false });
   return { number, text, faults, budgets };
 }
 
-function broadSystemOf(number: number): { sections: Section; faults: Fault[]; budgets: Budget[] } {
-  const outline = outlineOf(number);
+function broadSystemOf(number: number): Draft {
+  const families = settingsOf(number);
+  const wishes = families.map((family) => family.wishes(diceOf(number, `wishes of ${family.name}`)));
+  const outline = outlineOf(number, Object.assign({}, ...wishes));
   const faults = faultsOf(outline);
-  const budgets = budgetsOf(outline, faults);
-  return {
-    sections: { ...placesOf(outline), ...usersOf(outline), ...componentsOf(outline) },
-    faults,
-    budgets,
-  };
+  const sections = { ...placesOf(outline), ...usersOf(outline), ...componentsOf(outline) };
+  const draft = { outline, sections, faults, budgets: budgetsOf(outline, faults) };
+  for (const family of families) family.add(draft, diceOf(number, family.name));
+  return draft;
 }
 
 function placesOf({ number, has, eastShare, dataCentres }: Outline): Section {

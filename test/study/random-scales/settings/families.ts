@@ -1,0 +1,21 @@
+import { diceOf } from "../dice.ts";
+import type { Settings } from "./settings.ts";
+
+/** By the first number of the thousand systems that have only this family. */
+const FAMILIES: Record<number, Settings> = {
+  // 20_000: queues
+  // 21_000: detectors
+  // 22_000: equal sets
+  // 23_000: side services
+  // 24_000: small stations
+};
+
+/** From this number on, systems have a random choice of the families. */
+const FIRST_MIXED = 30_000;
+
+export function settingsOf(number: number): Settings[] {
+  if (number >= FIRST_MIXED)
+    return Object.values(FAMILIES).filter(({ name, share }) => diceOf(number, `has ${name}`).chance(share));
+  const only = FAMILIES[number - (number % 1000)];
+  return only === undefined ? [] : [only];
+}
