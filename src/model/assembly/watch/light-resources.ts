@@ -1,5 +1,5 @@
 /** Connects the light components of a district to its `LightWatch`. */
-import { hotRowLoad, ownerLoad } from "../../../scenario/scale/light.ts";
+import { ownerLoad } from "../../../scenario/scale/light.ts";
 import type { ScaledComponent } from "../../../scenario/scale/pools.ts";
 import { type LightResource, LightWatch } from "../../measure/light-watch.ts";
 import type { WorldParams } from "../../parameters/world-params.ts";
@@ -17,8 +17,7 @@ function resourcesIn(
   params: WorldParams,
 ): LightResource[] {
   if (district instanceof RegionEdge) return [];
-  if (component.kind === "partitions") return ownerResources(district, component, params);
-  return component.kind === "item" ? hotRowResources(district, component, params) : [];
+  return ownerResources(district, component, params);
 }
 
 /** The work that arrives counts, not the work that is done: consumers are fully busy while they drain the backlog of a lost broker. */
@@ -36,23 +35,5 @@ function ownerResources(
       usedMs: () => k * queue.published * msPerMessage,
       capacityMs: () => sim.now,
       uses: () => queue.published,
-    }));
-}
-
-function hotRowResources(
-  { cells, sim }: IdcDistrict,
-  { key, name }: ScaledComponent,
-  { scenario }: WorldParams,
-): LightResource[] {
-  const { loadMax } = hotRowLoad(scenario, name);
-  return cells
-    .flatMap(({ parts }) => parts.own?.rows ?? [])
-    .filter((rows) => rows.plan.name === name)
-    .map((rows) => ({
-      key,
-      loadMax,
-      usedMs: () => rows.watchedMs,
-      capacityMs: () => rows.watched * sim.now,
-      uses: () => rows.watchedLocks,
     }));
 }
