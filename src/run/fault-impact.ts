@@ -49,7 +49,7 @@ export function withFaultImpacts(
   if (incidents.length === 0) return result;
   const typesOf = exposedTypesOf(world.params.scenario, result);
   const types = new Map(incidents.map((fault) => [fault, typesOf(fault)]));
-  const spikeShare = spikeShareOf(result);
+  const spikeShare = spikeShareOf(world.params.scenario, result);
   const ofRequests = requestSeries(world, result, { counts, latencies, types, spikeShare });
   const ofReads = staleReadsOf(world, result, databases).map(({ isDirect, ...reads }): RunSeries => {
     const { fromMs, partWindowMs: windowMs } = result.series;

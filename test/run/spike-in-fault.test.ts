@@ -72,6 +72,18 @@ test("A fault that begins with a spike owns its slow responses if no component i
   expect(await listed("slow", PAGE, fault, "services.web.threads=50")).toBeGreaterThan(0.9 * 20 * 42);
 });
 
+test("A fault owns the slow responses of a spike that the healthy system would bear.", async () => {
+  const slow = (slower: number) =>
+    listed(
+      "slow",
+      PAGE,
+      `grayService, service: web, slower: ${slower}, at: 20s, for: 50s`,
+      "services.web.threads=6",
+    );
+  expect(await slow(1.01)).toBe(0);
+  expect(await slow(2)).toBeGreaterThan(0.7 * 20 * 42);
+});
+
 test("A fault gets the degraded responses that it causes, and none of a spike.", async () => {
   const degraded = (keys: string) =>
     listed(
