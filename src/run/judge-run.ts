@@ -1,5 +1,4 @@
 import type { WorldOptions } from "../model/world.ts";
-import { busyComponentsOf, busyText } from "../result/figures/busy-components.ts";
 import { asksForGood, type Figure } from "../result/figures/figure.ts";
 import type { Goal, Result } from "../result/result.ts";
 import { countsRequests } from "../scenario/budgets/counts-requests.ts";
@@ -121,9 +120,6 @@ function firstDoubt(
   reservations: Reservations,
   run: ObservedRun,
 ): Doubt | undefined {
-  const tooBusyForScale = busyComponentsOf(run.result);
-  if (tooBusyForScale !== undefined) return { why: busyText(tooBusyForScale), isOfScale: true };
-
   const isOnRequests = "step" in budget || countsRequests(budget);
   const overload = isOnRequests ? reservations.overloadOfRequests : reservations.overload;
   if (overload !== undefined) return overload;

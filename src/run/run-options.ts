@@ -42,8 +42,6 @@ export interface ObserveOptions extends RunOptions {
   withAssumptions?: boolean;
   /** Whether missed goals say when and where they were missed. Default true. */
   withMisses?: boolean;
-  /** Called when the run is discarded and begins again, because a light component became busy. */
-  onRepeat?: () => void;
 }
 
 /** The number of requests without an answer from which a goal is missed, whatever happens afterwards. */

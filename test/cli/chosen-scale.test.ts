@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from "vitest";
 import { checkReportSchema } from "../../src/analysis/check/check-report.ts";
 import { inProcess } from "../../src/analysis/execute/in-process.ts";
-import type { Task, TaskOutcome } from "../../src/analysis/execute/task.ts";
+import type { Task } from "../../src/analysis/execute/task.ts";
 import { BACKEND, type Backend } from "../../src/cli/backend.ts";
 import { main } from "../../src/cli/main.ts";
 import { scaleOf } from "../../src/cli/subject.ts";
@@ -23,7 +23,6 @@ budgets: [{id: fast, figure: meanLatency, step: get, max: 1s, maxIncrease: 50%}]
 `;
 const WITH_QUEUE = `${LARGE.replace("[call: web]", "[call: web, publish: jobs]")}queues: {jobs: {consumers: 10000, serviceTime: 1ms}}\n`;
 const CLOSE = "--set budgets.fast.max=165ms";
-const BUSY = { busy: ["items.seats"], k: 20 };
 
 inSmallProject();
 beforeEach(() => save("large.yaml", LARGE));
@@ -31,22 +30,17 @@ beforeEach(() => save("large.yaml", LARGE));
 /** To keep the tests short, each run is simulated at this scale, whatever scale it asks for. */
 const TEST_K = 4000;
 
-/** Runs a command, and returns the scales of its runs in their order. @param busyAt a scale at which a light component becomes busy */
-async function hongbao(line: string, busyAt?: number) {
+/** Runs a command, and returns the scales of its runs in their order. */
+async function hongbao(line: string) {
   const tasks: Task[] = [];
-  const withBusy = (outcome: TaskOutcome, task: Task | undefined): TaskOutcome =>
-    outcome.kind === "done" && task?.k === busyAt && busyAt !== undefined
-      ? { ...outcome, replication: { ...outcome.replication, tooCoarse: BUSY } }
-      : outcome;
   const executor: Backend["executor"] = async () => ({
     close: async () => {},
     execute: async (asked, options) => {
       tasks.push(...asked);
-      const outcomes = await inProcess().execute(
+      return inProcess().execute(
         asked.map((task) => ({ ...task, k: TEST_K })),
         options,
       );
-      return outcomes.map((outcome, i) => withBusy(outcome, asked[i]));
     },
   });
   const terminal = fakeTerminal();
@@ -59,8 +53,8 @@ async function hongbao(line: string, busyAt?: number) {
   };
 }
 
-async function check(options = "", busyAt?: number) {
-  const ran = await hongbao(`check large.yaml --json --no-why ${options}`.trim(), busyAt);
+async function check(options = "") {
+  const ran = await hongbao(`check large.yaml --json --no-why ${options}`.trim());
   expect(ran.stdout, ran.stderr).not.toBe("");
   const [scenario] = checkReportSchema.parse(JSON.parse(ran.stdout)).scenarios;
   return { ...ran, scenario };
@@ -70,7 +64,7 @@ test("A check of a large file chooses a scale, and confirms its verdicts with on
   const { code, scales, tasks, scenario } = await check();
   expect([code, scales, scenario?.k]).toEqual([0, [60, 1], 60]);
   expect(tasks.filter(({ k }) => k === 1).map(({ seed }) => seed)).toEqual(["1"]);
-  expect(scenario?.chosenScale).toEqual({ k: 60, busy: [], close: [], exactRuns: 1 });
+  expect(scenario?.chosenScale).toEqual({ k: 60, close: [], exactRuns: 1 });
   expect(scenario?.verdicts).toMatchObject([{ verdict: "pass", isConfirmed: true }]);
 });
 
@@ -80,17 +74,6 @@ test.for([
 ] as const)("The stated scale of %s is neither replaced nor confirmed.", async ([option, k]) => {
   const { scales, scenario } = await check(`${CLOSE} ${option}`);
   expect([scales, scenario?.chosenScale]).toEqual([[k], undefined]);
-});
-
-test("A busy component discards the runs at a chosen scale, and leaves no verdict at a stated one.", async () => {
-  const chosen = await check("", 60);
-  expect([chosen.code, chosen.scales, chosen.scenario?.chosenScale?.busy]).toEqual([
-    0,
-    [60, 20, 1],
-    BUSY.busy,
-  ]);
-  const stated = await check("--scale 1/60 --seeds 5", 60);
-  expect([stated.code, stated.scales]).toEqual([3, [60]]);
 });
 
 test("A failure that needs 1/1 is named by a survey, but run by the gate.", async () => {
@@ -108,7 +91,7 @@ test("Both sides of a comparison share the scale that the smaller side allows, o
 });
 
 test("A baseline keeps the scale with which it was written.", async () => {
-  expect((await hongbao("baseline write large.yaml", 60)).scales).toEqual([60, 20]);
+  expect((await hongbao("baseline write large.yaml --scale 1/20")).scales).toEqual([20]);
   expect((await hongbao("baseline check large.yaml")).scales).toEqual([20]);
   await hongbao("baseline write large.yaml --scale 1/1");
   const { window: _, ...older } = JSON.parse(textOf("baseline.json"));
@@ -137,14 +120,13 @@ test("A trace names its chosen scale.", async () => {
 });
 
 /** Runs the file, and returns the scales that it asked for. */
-async function run(options: string, busyAt?: number) {
+async function run(options: string) {
   const scales: (number | undefined)[] = [];
   const simulate: Backend["simulate"] = async (scenario, asked) => {
     const { k = 1 } = asked;
     scales.push(k);
     const result = await BACKEND.simulate(scenario, { ...asked, k: TEST_K });
-    const ofBusy = k === busyAt ? { busy: BUSY.busy, decisive: BUSY.k } : {};
-    return { ...result, scale: { ...result.scale, k, ...ofBusy } };
+    return { ...result, scale: { ...result.scale, k } };
   };
   const terminal = fakeTerminal();
   const line = `run large.yaml --json --no-why --no-report ${options}`.trim();
@@ -165,11 +147,4 @@ test("The commands after a large run at --scale 1/1 keep that scale.", async () 
   const { result } = await run(`${CLOSE} --scale 1/1`);
   expect(provisionalGoals(result)).toEqual([]);
   expect(commandOn(result, "check")).toContain("--scale 1/1");
-});
-
-test("A run that finds a component busy is repeated only if its scale was chosen.", async () => {
-  const { scales, result } = await run("", 60);
-  expect([scales, result.scale.busy]).toEqual([[60, 20], undefined]);
-  expect(result.command).toContain("--scale 1/20");
-  expect((await run("--scale 1/60", 60)).scales).toEqual([60]);
 });

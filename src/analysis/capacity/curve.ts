@@ -88,8 +88,6 @@ async function runsAbove(context: SearchContext, startLoad: number): Promise<Run
     const load = Number(exactLoad.toPrecision(4));
     if (!context.trials.isValid(atLoad(load))) break;
     const run = await runAt(context, load);
-    // The metrics of a run are wrong if a light component was busy.
-    if (run.result.scale.busy !== undefined) break;
     runs.push(run);
     if (run.point.verdict === "met") metLoad = load;
     else missedLoad = load;

@@ -10,7 +10,6 @@ import {
 } from "../../result/capacity/capacity-result.ts";
 import type { System } from "../../result/capacity/system.ts";
 import { theLimit } from "../../result/capacity/the-limit.ts";
-import { type BusyComponents, busyText, neededScale } from "../../result/figures/busy-components.ts";
 import { withoutUndefined } from "../../result/without-undefined.ts";
 import { overloadsOf } from "../../run/settling/overload.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
@@ -60,8 +59,6 @@ interface LimitSearch {
 
 /** What all runs of a search have shown. */
 interface Outcome extends Found {
-  /** Components that the scale models as light, but that became busy. The search has no result then. */
-  readonly busyLightComponents?: BusyComponents | undefined;
   /** A value that meets all budgets, although both ends of the range miss some. */
   readonly inside?: number | undefined;
   /** Whether `proven` is the smallest size that the scenario accepts. */
@@ -106,14 +103,14 @@ export const findLimit = async (...terms: Parameters<typeof searchRange>): Promi
 
 /** The result that the command stores. It takes a few more runs, which show what sets the limit. */
 export async function limitResultOf(searched: Searched): Promise<CapacityResult> {
-  const { axis, outcome, context } = searched;
+  const { axis, context } = searched;
   const { trials } = context;
   const result = await resultOf(searched);
   // The scale must be fine enough for the value that the headline names.
   const isAboutUpperEnd = axis === LOAD ? result.status === "all hold" : result.status !== "all hold";
   const namedValue = theLimit(result) ?? (isAboutUpperEnd ? result.to : result.from);
   const namedScenario = trials.scenarioAt(overridesOf([axis], [namedValue.text]));
-  return unlessTooCoarse(result, namedScenario, trials.setup, outcome.busyLightComponents);
+  return unlessTooCoarse(result, namedScenario, trials.setup);
 }
 
 function searchRunsOf(
@@ -166,14 +163,8 @@ function loadsToJudge({ trials, plan }: SearchContext): number[] {
   return sort([todaysLoad, planned]);
 }
 
-/** Discards a limit that rests on wrong metrics. If the range has no limit, looks for another value to name. */
+/** If the range has no limit, looks for another value to name. */
 async function reviewed({ axis, tested, context }: LimitSearch, found: Found): Promise<Outcome> {
-  const decidingRuns = upToFirstMiss(tested, found.bracket).flatMap((value) => tested.replications(value));
-  const busyLightComponents = neededScale(decidingRuns);
-  if (busyLightComponents) {
-    const note = { text: `today's limit is unknown, because ${busyText(busyLightComponents)}` };
-    return { status: "no data", notes: [note], busyLightComponents };
-  }
   if (found.status === "none holds" && axis !== LOAD) return { ...found, inside: await searchInside(tested) };
   if (found.status !== "all hold" || !isSize(axis, context)) return found;
 
@@ -329,8 +320,7 @@ function notesOf(
     ? estimateNotes(tested).map((text) => ({ at: undefined, text }))
     : refutationNotes(tested);
   const notes = [...outcome.notes, ...ofCheck];
-  if (!isClusterLimit && !outcome.busyLightComponents)
-    notes.push(...overloads(tested, upToFirstMiss(tested, outcome.bracket)));
+  if (!isClusterLimit) notes.push(...overloads(tested, upToFirstMiss(tested, outcome.bracket)));
   if (earlyWarnings.length > 0)
     notes.push({
       text: `the search ignores budgets that only warn. Missed before the limit: ${goalsText(earlyWarnings)}`,

@@ -67,7 +67,6 @@ async function tried(
   const overrides = [...layout.sets, `${LOAD}=${load}`];
   const { holds, values, result } = await tryOnce(searching, overrides);
   if (result === undefined) return { ...layout, holds, values };
-  if (result.scale.busy !== undefined) return layout;
   const bought = layout.to.map(({ part }) => parts[part]?.name);
   const components = componentLoads(searching.trials.scenarioAt(overrides) as Scenario, result, (one) =>
     bought.includes(partName(result, { load: one })),

@@ -1,6 +1,5 @@
 import { least } from "d3-array";
 import type { TooCoarse } from "../../result/capacity/too-coarse.ts";
-import type { BusyComponents } from "../../result/figures/busy-components.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { coarsestScale, scaleLimits } from "../../scenario/scale/scale-notes.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
@@ -9,21 +8,15 @@ import type { ExperimentSetup } from "../search/base-run.ts";
 
 type Scales = Pick<ExperimentSetup<Window>, "window" | "finestK">;
 
-/**
- * Takes back the proof of a search if its scale is too coarse for the scenario of its answer: a check would be undecided there.
- *
- * @param busy the light components that were busy in runs on which the answer rests
- */
+/** Takes back the proof of a search if its scale is too coarse for the scenario of its answer: a check would be undecided there. */
 export function unlessTooCoarse<Found extends { proven: object | null; tooCoarse?: TooCoarse | undefined }>(
   found: Found,
   answer: AnyScenario,
   { window, finestK }: Scales,
-  busy: BusyComponents | undefined,
 ): Found {
   const scenario = architectureOf(answer);
   if (scenario === undefined) return found;
   const k = window.k ?? scenario.run.scale;
-  if (busy !== undefined) return { ...found, proven: null, tooCoarse: tooCoarseFor(k, busy) };
   // The answer has run at its own scale if the search could afford that.
   const isFineEnough = Math.min(k, finestK ?? k) <= coarsestScale(scenario);
   return isFineEnough ? found : { ...found, proven: null, tooCoarse: tooCoarseForSizes(k, scenario) };
@@ -34,9 +27,3 @@ export function tooCoarseForSizes(k: number, scenario: Scenario): TooCoarse {
   const [cause] = least(scaleLimits(scenario), ([, limits]) => Math.min(...limits)) ?? [];
   return { k, decidingK: coarsestScale(scenario), cause };
 }
-
-export const tooCoarseFor = (k: number, { busy, k: decidingK }: BusyComponents): TooCoarse => ({
-  k,
-  decidingK,
-  busy,
-});

@@ -2,7 +2,6 @@ import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { BudgetValues } from "../../result/capacity/curve.ts";
 import type { System } from "../../result/capacity/system.ts";
-import { busyText } from "../../result/figures/busy-components.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
 import type { Overrides } from "../../result/override-path.ts";
@@ -127,19 +126,13 @@ export function tableOf<Searched extends SearchSpace>(
   const { seeds, window } = trials.setup;
   const { version } = trials.options;
   const { plan } = makePlan({ version, seeds, axes, points, flags, window, withResult: false });
-  // A run may have been repeated at a finer scale than the plan's, under another key.
+  // A run may have a finer scale than the plan's, under another key.
   const keys = plan.points.flatMap(({ jobs }) => jobs);
-  const runs = all.flatMap((x) => tested.replications(x)).map(withoutWrongMetrics);
+  const runs = all.flatMap((x) => tested.replications(x));
   return tabulate(plan, async (key) => ({
     kind: "done",
     replication: runs[keys.indexOf(key)] as Replication,
   }));
-}
-
-/** A run in which a light component was busy shows only why it has no metrics. */
-function withoutWrongMetrics(run: Replication): Replication {
-  if (run.tooCoarse === undefined) return run;
-  return { ...run, budgets: [], figures: [], complete: false, incompleteBecause: [busyText(run.tooCoarse)] };
 }
 
 /** A remark on a search, perhaps about the value at which it holds. */

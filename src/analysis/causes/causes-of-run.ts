@@ -2,7 +2,7 @@ import { rerunsOf } from "../../result/ask/reruns-of.ts";
 import type { Result } from "../../result/result.ts";
 import type { Rerun } from "../../result/schema/reruns.ts";
 import type { SearchEnd } from "../../result/schema/trials.ts";
-import { coarsestScaleIfBusy } from "../../scenario/scale/scale-notes.ts";
+import { coarsestScale } from "../../scenario/scale/scale-notes.ts";
 import { faultsUnderSuspicion } from "../changes/suspects/suspects.ts";
 import { eventsForCauses } from "../search/event-budget.ts";
 import { type SearchSetup, trialsOf } from "../search/search-setup.ts";
@@ -19,7 +19,7 @@ export async function causesOfRun(
 ): Promise<{ reruns: Rerun[]; end?: SearchEnd }> {
   const scenario = asked.read([]);
   if (!wentWrong(own)) return { reruns: [] };
-  if (own.scale.k > coarsestScaleIfBusy(scenario, own.scale.busy)) return { reruns: [], end: "tooCoarse" };
+  if (own.scale.k > coarsestScale(scenario)) return { reruns: [], end: "tooCoarse" };
   const faults = faultsUnderSuspicion(scenario, own.clock.fromMs, own.clock.toMs).length;
   const trials = trialsOf(own, asked, { eventsMax: eventsForCauses(own, faults) });
   try {

@@ -2,7 +2,6 @@ import { caveatsOf, hasRetries, hasRetriesByUsers, mayRetryUnderStress } from ".
 import { endsSaturated } from "../../findings/run/saturated-at-end.ts";
 import { peopleOf } from "../../result/derived/people-of.ts";
 import { encodeResult } from "../../result/encode.ts";
-import { type BusyComponents, busyComponentsOf } from "../../result/figures/busy-components.ts";
 import type { Caveat, Figure, Replication } from "../../result/figures/figure.ts";
 import { standardFigures } from "../../result/figures/standard-figures.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
@@ -21,7 +20,7 @@ import type { LabScenario } from "../../scenario/lab/lab-scenario.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import type { Task, TaskOutcome, TaskProgress } from "./task.ts";
 
-interface Watch extends Pick<ObserveOptions, "look" | "onLossLimit" | "onRepeat"> {
+interface Watch extends Pick<ObserveOptions, "look" | "onLossLimit"> {
   onProgress?: (progress: TaskProgress) => void;
   /** Called a few times a second. If it returns true, the run ends and counts as skipped, because incomplete figures are of no use. */
   shouldStop?: () => boolean;
@@ -55,20 +54,15 @@ interface Ending {
   /** The goal whose limit on losses (`Task.until`) was reached. */
   lostGoal: string | undefined;
   /** Follows the recovery, if the task has a disturbance. */
-  recovery: RecoveryWatch | undefined;
+  readonly recovery: RecoveryWatch | undefined;
 }
 
 /** The hooks of a run, and the record that they fill in. */
 function watchOf({ disturbance }: Task, { onProgress, shouldStop }: Watch): { watch: Watch; ending: Ending } {
-  const newRecoveryWatch = () => (disturbance ? new RecoveryWatch(disturbance) : undefined);
-  const ending: Ending = { lostGoal: undefined, recovery: newRecoveryWatch() };
+  const ending: Ending = { lostGoal: undefined, recovery: disturbance && new RecoveryWatch(disturbance) };
   const watch: Watch = {
     onLossLimit: ({ goal }) => {
       ending.lostGoal = goal;
-    },
-    onRepeat: () => {
-      ending.recovery = newRecoveryWatch();
-      ending.lostGoal = undefined;
     },
     shouldStop: () => {
       if (shouldStop?.() === true) throw new Interrupted();
@@ -82,14 +76,13 @@ function watchOf({ disturbance }: Task, { onProgress, shouldStop }: Watch): { wa
 
 /** The summary of a run that is stored and sent between threads. Members that are false or empty are left out. */
 function replicationOf(seed: string, run: RunData, { lostGoal, recovery }: Ending): Replication {
-  const { budgets, figures, people, needs, tooCoarse, caveats = [] } = run;
+  const { budgets, figures, people, needs, caveats = [] } = run;
   const { events, complete, incompleteBecause } = run.result;
   const replication: Replication = { seed, events, complete, incompleteBecause, budgets, figures };
   if (lostGoal !== undefined) replication.lost = lostGoal;
   if (recovery !== undefined) replication.recovery = recovery.found ?? { how: "neither", afterMs: null };
   if (people !== undefined) replication.people = people;
   if (needs !== undefined) replication.needs = needs;
-  if (tooCoarse !== undefined) replication.tooCoarse = tooCoarse;
   if (run.isRetrying) replication.isRetrying = true;
   if (run.mayRetry) replication.mayRetry = true;
   if (run.isBusy) replication.isBusy = true;
@@ -107,7 +100,6 @@ interface RunData {
   figures: Figure[];
   people?: People;
   needs?: Result["needs"];
-  tooCoarse?: BusyComponents | undefined;
   isRetrying?: boolean;
   mayRetry?: boolean;
   isBusy?: boolean;
@@ -132,7 +124,6 @@ async function runOf(scenario: Scenario, settings: ObserveOptions, watch: Watch)
     figures: standardFigures(result),
     people: peopleOf(result),
     needs: result.needs,
-    tooCoarse: busyComponentsOf(result),
     isRetrying: hasRetries(result),
     mayRetry: mayRetryUnderStress(result),
     isBusy: hasServiceAbove(result, UTILISATION_BUSY),

@@ -1,4 +1,3 @@
-import { type BusyComponents, busyText } from "../../result/figures/busy-components.ts";
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import { replicasHitBy } from "../../scenario/databases/replica-names.ts";
 import { flowText } from "../../scenario/edit/flow-text.ts";
@@ -27,10 +26,6 @@ export interface FailureExperiment {
   readonly baseline: PlannedRun;
   /** Why the faults act on nothing. */
   readonly unused: string | undefined;
-  /** The finest scale 1/k that its runs can afford. */
-  readonly finestK: number;
-  /** The light components whose load has made its scale finer. */
-  readonly busy?: readonly string[];
   /** Why it is not simulated, although its faults act on a component. */
   readonly tooLarge: string | undefined;
 }
@@ -91,8 +86,7 @@ export function experimentOf(
     broken: { ...run, scenario: { ...scenario, budgets: withoutBrokenReplicas(budgets, scenario) } },
     baseline: { ...run, scenario: { ...scenario, budgets, faults: [] } },
     unused: whyUnused(scenario),
-    finestK,
-    tooLarge: k < finestK ? tooLargeText(`it needs the finer scale ${scale.print(k)}`, k) : undefined,
+    tooLarge: k < finestK ? tooLargeText(k) : undefined,
   };
 }
 
@@ -110,24 +104,8 @@ function whyUnused(scenario: Scenario): string | undefined {
   return gaps.includes(undefined) ? undefined : gaps[0]?.why;
 }
 
-const tooLargeText = (need: string, k: number): string =>
-  `${need}, which takes long; to run it anyway, add --scale ${scale.print(k)}`;
-
-/** An experiment whose runs have found light components busy, at the scale that models these components. */
-export function atNeededScale<Experiment extends FailureExperiment>(
-  experiment: Experiment,
-  needed: BusyComponents,
-): Experiment {
-  const { broken, baseline, finestK } = experiment;
-  const { k } = needed;
-  return {
-    ...experiment,
-    broken: { ...broken, k },
-    baseline: { ...baseline, k },
-    busy: needed.busy,
-    tooLarge: k < finestK ? tooLargeText(busyText(needed), k) : undefined,
-  };
-}
+const tooLargeText = (k: number): string =>
+  `it needs the finer scale ${scale.print(k)}, which takes long; to run it anyway, add --scale ${scale.print(k)}`;
 
 /** The lag of a replica that the experiment itself breaks would only measure the length of the failure. */
 function withoutBrokenReplicas(budgets: Budget[], scenario: Scenario): Budget[] {

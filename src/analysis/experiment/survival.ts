@@ -11,7 +11,7 @@ import { limitedQueue } from "../../scenario/budgets/limited-queue.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { reportedSteps } from "../../scenario/steps.ts";
 import { FAILURE_MS } from "../../scenario/windows.ts";
-import { atNeededScale, setWithGoals } from "./failure.ts";
+import { setWithGoals } from "./failure.ts";
 import type { GoalsState } from "./judge.ts";
 import { isByTrend, type LastingExperiment, type LastingGoal, type LastingPlan } from "./lasting.ts";
 import {
@@ -88,7 +88,7 @@ export async function survival(
 
 /**
  * Runs an experiment. If something goes wrong in it, the baseline (the same run without the failure) shows whether the failure is to blame. The
- * experiment is repeated if its scale was too coarse, or if a longer run could decide what is still open.
+ * experiment is repeated if a longer run could decide what is still open.
  */
 async function judgeExperiment(
   runs: Runs,
@@ -96,10 +96,8 @@ async function judgeExperiment(
   depth: Depth,
   isBrief: boolean,
 ): Promise<Survival> {
-  const repeatAs = (next: LastingExperiment) => judgeExperiment(runs, next, depth, isBrief);
   const run = experiment.tooLarge ?? (await runOrReason(runs, experiment.broken));
   if (typeof run === "string") return notRun(runs, experiment, run);
-  if (run.replication.tooCoarse) return repeatAs(atNeededScale(experiment, run.replication.tooCoarse));
 
   const readings = readingsOf(experiment, run);
   const isBeyondFile = experiment.judged.toMs > (runs.scenarioAt([]) as Scenario).run.to;
@@ -109,8 +107,6 @@ async function judgeExperiment(
   const needsBaseline = hasProblem && !(depth === "screen" && hasSureMiss);
   const baseline = needsBaseline ? await runOrReason(runs, experiment.baseline) : undefined;
   if (typeof baseline === "string") return notRun(runs, experiment, baseline);
-  if (baseline?.replication.tooCoarse)
-    return repeatAs(atNeededScale(experiment, baseline.replication.tooCoarse));
 
   const baselineReadings = baseline ? readingsOf(experiment, baseline) : [];
   const counted = readings.filter((reading) => countsForFailure(reading, baselineReadings, terms));
@@ -120,7 +116,7 @@ async function judgeExperiment(
 
   const isOpen = counted.some((reading) => needsLongerRun(reading, run.result, experiment.judged, terms));
   const longer = isOpen ? experiment.longer() : undefined;
-  return longer === undefined ? judgement : repeatAs(longer);
+  return longer === undefined ? judgement : judgeExperiment(runs, longer, depth, isBrief);
 }
 
 async function runOrReason(runs: Runs, task: PlannedRun): Promise<FinishedRun | string> {

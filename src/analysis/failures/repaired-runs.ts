@@ -1,13 +1,11 @@
 /** Makes the runs in which failures are repaired, and measures their effects. */
 
 import type { FailureRow } from "../../result/ask/failures.ts";
-import { busyText } from "../../result/figures/busy-components.ts";
 import { usedSteps } from "../../result/steps.ts";
 import { type Reach, reachOfSteps } from "../../scenario/failures/reach.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { variantsAtValidScales } from "../execute/valid-scale.ts";
 import { clusterShortageIn } from "../experiment/cluster-shortage.ts";
-import { atNeededScale, type FailureExperiment } from "../experiment/failure.ts";
+import type { FailureExperiment } from "../experiment/failure.ts";
 import { completeRun, type FinishedRun, type PlannedRun } from "../experiment/runs.ts";
 import type { Trials } from "../search/trials.ts";
 import { type Effects, effectsOf, hasRequests } from "./effects.ts";
@@ -17,8 +15,6 @@ import { outlastsRun } from "./verdict.ts";
 
 /** What the runs of some experiments have shown. A string in place of a result says why there is none. */
 export interface Measurements {
-  /** The experiments, each at the scale at which it was finally run. */
-  readonly experiments: readonly FailureExperiment[];
   /** By `keyOf` an experiment. */
   readonly effects: Map<string, (Effects & Pick<FailureRow, "recovery">) | string>;
   /** The runs without a failure. Experiments with the same timing and scale share one. */
@@ -35,19 +31,11 @@ export const keyOf = ({ failure, timing }: FailureExperiment, id = failure.id): 
 
 export async function measureEffects(
   trials: Trials,
-  planned: readonly FailureExperiment[],
+  experiments: readonly FailureExperiment[],
 ): Promise<Measurements> {
-  const experiments = await variantsAtValidScales(
-    planned,
-    (all) => trials.runAffordable(all.flatMap(tasksOf)),
-    async (experiment) => {
-      const needed = await trials.neededScaleOf(tasksOf(experiment));
-      return needed === undefined ? experiment : atNeededScale(experiment, needed);
-    },
-  );
+  await trials.runAffordable(experiments.flatMap(tasksOf));
   const reach = reachOfSteps(trials.scenarioAt([]) as Scenario);
   const measurements: Measurements = {
-    experiments,
     effects: new Map(),
     baselines: new Map(),
     withEnoughRequests: new Set(),
@@ -123,7 +111,6 @@ export async function addRecoveries(
   for (const { key, measured, task } of tests) {
     const run = await trials.storedRun(task);
     if (typeof run === "string") effects.set(key, run);
-    else if (run.replication.tooCoarse) effects.set(key, busyText(run.replication.tooCoarse));
     else effects.set(key, { ...measured, recovery: recoveryOf(measured, task, run) });
   }
 }

@@ -72,17 +72,13 @@ export async function repairedSurvey(
 
   const planned = plans.flatMap(({ experiments }) => experiments);
   const measurements = await measureEffects(trials, withPlainLosses(trials, planned, catalogue, seed));
-  const atFinalScale = (experiment: FailureExperiment) =>
-    measurements.experiments.find((other) => keyOf(other) === keyOf(experiment)) ?? experiment;
-  await addRecoveries(trials, planned.map(atFinalScale), measurements);
+  await addRecoveries(trials, planned, measurements);
 
   const doubtOfFile = firstDoubtOf(scenario);
   const starts = new Map<string, RowsByStart>();
   const notRun: NotRun[] = [];
   for (const { failure, moments, experiments } of plans) {
-    const results = experiments.map((experiment) =>
-      rowOf(trials, atFinalScale(experiment), measurements, options),
-    );
+    const results = experiments.map((experiment) => rowOf(trials, experiment, measurements, options));
     const rows = rowsByStart(results, moments, doubtOfFile ?? whyUntested(failure, moments, measurements));
     if ("why" in rows) notRun.push(rows);
     else starts.set(failure.id, rows);
@@ -169,10 +165,10 @@ function rowOf(
   measurements: Measurements,
   { commandOf = usualCommand }: RunOptions,
 ): FailureRow | NotRun {
-  const { failure, timing, unused, broken, tooLarge, busy = [] } = experiment;
+  const { failure, timing, unused, broken, tooLarge } = experiment;
   const { id, group, part, mode, label, like } = failure;
   const { k, fromMs, toMs } = broken;
-  if (tooLarge !== undefined) return { id, label, why: tooLarge, needs: { k, busy: [...busy] } };
+  if (tooLarge !== undefined) return { id, label, why: tooLarge, needs: { k } };
   const effects = measurements.effects.get(keyOf(experiment)) ?? "";
   if (typeof effects === "string") return { id, label, why: effects };
   const plainLoss = measurements.effects.get(keyOf(experiment, plainLossOf(failure))) ?? "";

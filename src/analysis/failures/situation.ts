@@ -51,9 +51,7 @@ export async function situationOf(
       ...(lasting.lostRecords > 0 ? noLostMessages(scenario) : []),
     ]);
   }
-  const planned = repairedExperiment(trials, failure, row, seed);
-  // A busy component may have made the row's scale finer.
-  const experiment = { ...planned, broken: { ...planned.broken, k: row.k } };
+  const experiment = repairedExperiment(trials, failure, row, seed);
   return withBudgets(trials, experiment, [
     ...budgetsIn(experiment, [...(mustGoOn(row) ? ["settled"] : []), "after", "data"]),
     ...errorBudgets(row),

@@ -2,7 +2,6 @@ import { caveatsOf } from "../../findings/run/caveat.ts";
 import type { PlanSoFar } from "../../result/capacity/so-far.ts";
 import { decodeResult } from "../../result/decode.ts";
 import { judgedRun } from "../../result/derived/evidence.ts";
-import { type BusyComponents, neededScale } from "../../result/figures/busy-components.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
@@ -12,14 +11,13 @@ import { letSignalsIn } from "../../run/advance.ts";
 import { Interrupted } from "../../run/interrupted.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { InputError } from "../../scenario/input-error.ts";
-import { coarsestScale, lightComponents } from "../../scenario/scale/scale-notes.ts";
+import { coarsestScale } from "../../scenario/scale/scale-notes.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import type { Executor } from "../execute/executor.ts";
 import { finish, type Job, type RunStore } from "../execute/finish.ts";
 import { jobOf } from "../execute/job-key.ts";
 import type { Store } from "../execute/storing.ts";
 import type { Task, Window } from "../execute/task.ts";
-import { variantsAtValidScales } from "../execute/valid-scale.ts";
 import type { Changed, ExperimentSetup, Trial } from "./base-run.ts";
 import { outcomeOfRun, TrialOutcome } from "./outcome.ts";
 import { RunLog } from "./run-log.ts";
@@ -270,7 +268,8 @@ export class Trials<Of extends Window = Required<Window>> {
 
   /** Returns the runs of each variant. @throws Stopped, RunLimitError, or RunFailed with the message of the run */
   async replications(trials: readonly Changed[]): Promise<Replication[][]> {
-    const jobs = await this.performAtValidScales(trials.map((trial) => this.jobsOf(trial)));
+    const jobs = trials.map((trial) => this.jobsOf(trial));
+    await this.perform(jobs.flat());
     return Promise.all(
       trials.map(async ({ overrides }, i) => {
         const replications: Replication[] = [];
@@ -290,19 +289,17 @@ export class Trials<Of extends Window = Required<Window>> {
   /** The full result of one run. @throws as `replications` does */
   async resultOf(run: Task): Promise<Result> {
     const job = jobOf({ ...run, withResult: true }, this.options.version);
-    const [{ key, task }] = (await this.performAtValidScales([[job]])).flat() as [Job];
-    const text = await this.options.store.result(key);
-    if (text === undefined) await this.replicationOf({ key, task }, []);
+    await this.perform([job]);
+    const text = await this.options.store.result(job.key);
+    if (text === undefined) await this.replicationOf(job, []);
     return decodeResult(text ?? "");
   }
 
   /** Runs scenarios that were derived from this one in code. @throws as `replications` does */
   async runAll(tasks: readonly Task[]): Promise<Replication[]> {
     const jobs = tasks.map((task) => jobOf(task, this.options.version));
-    const variants = [...Map.groupBy(jobs, ({ task }) => task.scenario)].map(([, seeds]) => seeds);
-    const planned = variants.flat();
-    const performed = (await this.performAtValidScales(variants)).flat();
-    return Promise.all(jobs.map((job) => this.replicationOf(performed[planned.indexOf(job)] as Job, [])));
+    await this.perform(jobs);
+    return Promise.all(jobs.map((job) => this.replicationOf(job, [])));
   }
 
   /**
@@ -333,20 +330,6 @@ export class Trials<Of extends Window = Required<Window>> {
     if (allowed.length > 0) await finish(allowed, { has: async () => false, keep }, executor, signal);
   }
 
-  /** The scale that these stored runs need, if they have found light components busy. */
-  async neededScaleOf(tasks: readonly Task[]): Promise<BusyComponents | undefined> {
-    const { store, version } = this.options;
-    const replications: Replication[] = [];
-    for (const { key } of tasks.filter(hasLightComponents).map((task) => jobOf(task, version))) {
-      const outcome = await store.read(key);
-      if (outcome?.kind !== "done") continue;
-      // A run that is discarded has taken its events, too.
-      this.eventsOf.set(key, outcome.replication.events);
-      replications.push(outcome.replication);
-    }
-    return neededScale(replications);
-  }
-
   /** The stored run of a task that asks for its result, or why there is none. */
   async storedRun(task: Task): Promise<{ replication: Replication; result: Result } | string> {
     const { version, store, signal } = this.options;
@@ -359,28 +342,6 @@ export class Trials<Of extends Window = Required<Window>> {
       return signal?.aborted ? "interrupted" : "it needs more --runs";
     this.eventsOf.set(job.key, outcome.replication.events);
     return { replication: outcome.replication, result: decodeResult(text) };
-  }
-
-  /**
-   * Performs the seeds of each variant. If one finds a light component busy, all are repeated at the scale that models it, unless that is
-   * finer than `setup.finestK`. Returns the jobs that count.
-   */
-  private performAtValidScales(variants: readonly (readonly Job[])[]): Promise<(readonly Job[])[]> {
-    return variantsAtValidScales(
-      variants,
-      (all) => this.perform(all.flat()),
-      (jobs) => this.repeatOf(jobs),
-    );
-  }
-
-  /** The finished jobs of a variant at the scale that its busy components need, or else the same jobs. */
-  private async repeatOf(jobs: readonly Job[]): Promise<readonly Job[]> {
-    const { finestK, window } = this.setup;
-    const needed = await this.neededScaleOf(jobs.map(({ task }) => task));
-    if (needed === undefined || needed.k < (finestK ?? window.k ?? Number.POSITIVE_INFINITY)) return jobs;
-    return jobs.map(({ task }) =>
-      jobOf({ ...task, k: Math.min(needed.k, task.k ?? needed.k) }, this.options.version),
-    );
   }
 
   /** The window of a variant. At a scale that hongbao chose, a variant that needs a finer one gets it. Coarser trials only screen. */
@@ -458,9 +419,4 @@ export class Trials<Of extends Window = Required<Window>> {
 /** For `catch`: a search that runs out of runs has found nothing. */
 export function unlessRunLimit(error: unknown): undefined {
   if (!(error instanceof RunLimitError)) throw error;
-}
-
-function hasLightComponents({ scenario, k }: Task): boolean {
-  const architecture = architectureOf(scenario);
-  return architecture !== undefined && lightComponents(architecture, k ?? architecture.run.scale).length > 0;
 }

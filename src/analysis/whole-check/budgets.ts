@@ -1,7 +1,6 @@
 /** The verdicts on a scenario's budgets from runs at one scale. */
 
 import { sum } from "d3-array";
-import { busyText, neededScale } from "../../result/figures/busy-components.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import { mergedAssumptions } from "../../result/schema/verdict-assumption.ts";
 import { seedsOf } from "../../result/seeds.ts";
@@ -17,7 +16,7 @@ import { Decision } from "../check/decide.ts";
 import { budgetFigures } from "../check/figures-of-runs.ts";
 import { LOOKS } from "../check/limit.ts";
 import type { Executor } from "../execute/executor.ts";
-import { type Evaluator, type ReplicationOutcome, replicate } from "../execute/replicate.ts";
+import { type ReplicationOutcome, replicate } from "../execute/replicate.ts";
 import type { ScaledRuns } from "./judging.ts";
 import type { CheckedBudgets, CheckSubject, CheckTerms, CheckVerdict } from "./terms.ts";
 
@@ -37,8 +36,7 @@ export async function checkBudgets(
   const judge = async (anyScenario: AnyScenario, runner = executor) => {
     const decision = new Decision(limitsOf(scenario), looks, { failsCheck, rareSeeds: "further" });
     const seeds = (wanted: number) => seedsOf(scenario.run.seed, wanted);
-    const evaluator = endingIfDiscarded(decision, subject);
-    const replicated = await replicate({ scenario: anyScenario, ...window }, seeds, evaluator, runner, {
+    const replicated = await replicate({ scenario: anyScenario, ...window }, seeds, decision, runner, {
       signal,
     });
     return { replicated, verdicts: decision.all };
@@ -71,20 +69,6 @@ export async function checkBudgets(
   };
 }
 
-/** Ends the runs of a decision once a light component has become busy at a chosen scale, because they will be discarded. */
-function endingIfDiscarded(decision: Decision, { isScaleChosen }: CheckSubject): Evaluator {
-  let isDiscarded = false;
-  return {
-    get wanted() {
-      return isDiscarded ? undefined : decision.wanted;
-    },
-    see(replications) {
-      decision.see(replications);
-      isDiscarded = isScaleChosen === true && neededScale(replications) !== undefined;
-    },
-  };
-}
-
 /** An executor that also keeps the text of each result that shows a miss, by seed. */
 const keepingMisses = (executor: Executor, texts: Map<string, string>): Executor => ({
   ...executor,
@@ -100,38 +84,25 @@ const keepingMisses = (executor: Executor, texts: Map<string, string>): Executor
   },
 });
 
-/** Why the scale of some runs allows no verdict: the scenario needs a finer one, or a light component has become busy. */
-function coarseScaleOf(
-  tooCoarse: CoarseScale | undefined,
-  replications: readonly Replication[],
-): CoarseScale | undefined {
-  const needed = neededScale(replications);
-  if (needed === undefined) return tooCoarse;
-  const decidingK = Math.min(needed.k, tooCoarse?.decidingK ?? needed.k);
-  return { decidingK, why: `${busyText({ ...needed, k: decidingK })}; use --scale 1/${decidingK}` };
-}
-
 /** A run at the deciding scale takes at most as long as this number of coarse runs: about as many as a check may take. */
 const COARSE_RUNS_MAX = 20;
 
 /** If budgets fail at a scale that is too coarse, judges them by one run at the deciding scale, unless that takes too long. */
 async function atDecidingScale(
   subject: CheckSubject,
-  { replications: coarseRuns, interrupted, error }: ReplicationOutcome,
+  { interrupted, error }: ReplicationOutcome,
   judged: readonly Verdict[],
   { executor, signal }: CheckTerms,
 ): Promise<readonly Verdict[]> {
-  const { scenario, window, isScaleChosen } = subject;
+  const { scenario, window, tooCoarse } = subject;
   const k = window.k ?? architectureOf(scenario)?.run.scale;
-  // At a chosen scale, all runs are repeated instead.
-  const tooCoarse = isScaleChosen ? undefined : coarseScaleOf(subject.tooCoarse, coarseRuns);
   if (tooCoarse === undefined || k === undefined || k > COARSE_RUNS_MAX * tooCoarse.decidingK) return [];
   if (interrupted || error !== null || !judged.some(({ verdict }) => verdict === "fail")) return [];
   const decision = new Decision(limitsOf(scenario), [1]);
   const task = { scenario, ...window, k: tooCoarse.decidingK };
   const seeds = () => seedsOf(scenario.run.seed, 1);
   const { replications } = await replicate(task, seeds, decision, executor, { signal });
-  return replications.every((run) => run.complete && run.tooCoarse === undefined) ? decision.all : [];
+  return replications.every((run) => run.complete) ? decision.all : [];
 }
 
 /**
@@ -142,10 +113,9 @@ async function atDecidingScale(
 export function withDoubts(
   judged: readonly Verdict[],
   replications: readonly Replication[],
-  statedTooCoarse: CoarseScale | undefined,
+  tooCoarse: CoarseScale | undefined,
   decisive: readonly Verdict[] = [],
 ): CheckVerdict[] {
-  const tooCoarse = coarseScaleOf(statedTooCoarse, replications);
   return judged.map((measured) => {
     const atFinerScale = decisive.find(({ id }) => id === measured.id);
     const verdict = tooCoarse === undefined ? measured : coarseVerdict(measured, tooCoarse, atFinerScale);

@@ -1,10 +1,9 @@
 /** Runs at a scale that hongbao chose. Their verdicts are provisional until `exact-run.ts` has confirmed them, or found them beyond doubt. */
 
-import { neededScale } from "../../result/figures/busy-components.ts";
 import type { ScaleChoice, Verdict } from "../check/check-report.ts";
 import { scaleWithSamples } from "../check/close-verdict.ts";
 import { withStanding } from "../check/exact-verdict.ts";
-import { atScale, atValidScale } from "../execute/valid-scale.ts";
+import { atScale } from "../execute/at-scale.ts";
 import { confirmAtFullScale } from "./exact-run.ts";
 import { failsClearly, type Judging, type ScaledRuns } from "./judging.ts";
 import type { CheckSubject } from "./terms.ts";
@@ -29,8 +28,8 @@ export async function runsThatCount<Subject extends CheckSubject, Found extends 
   judging: Judging<Subject, Found>,
 ): Promise<CountedRuns<Subject, Found>> {
   if (!chosen.isScaleChosen) return { found: await judging.run(chosen), scaled: chosen, settle: unchanged };
-  const { found: provisional, subject: scaled, busy } = await provisionalRuns(chosen, judging);
-  const choice: ScaleChoice = { k: chosen.window.k ?? 1, busy: [...new Set(busy)], close: [] };
+  const { found: provisional, subject: scaled } = await provisionalRuns(chosen, judging);
+  const choice: ScaleChoice = { k: chosen.window.k ?? 1, close: [] };
   if (scaled.window.k === 1) return { found: provisional, scaled, choice, settle: unchanged };
 
   const {
@@ -49,22 +48,20 @@ export async function runsThatCount<Subject extends CheckSubject, Found extends 
   };
 }
 
-/** The runs at the coarsest scale at which no light component is busy, and each budget has enough samples. */
+/** The runs at the coarsest scale at which each budget has enough samples. */
 async function provisionalRuns<Subject extends CheckSubject, Found extends ScaledRuns>(
   chosen: Subject,
   { run, announce, beginStages, following }: Judging<Subject, Found>,
-): Promise<{ found: Found; subject: Subject; busy: string[] }> {
+): Promise<{ found: Found; subject: Subject }> {
   const stage = async (subject: Subject) => {
     beginStages([{ name: `scale 1/${subject.window.k ?? 1}`, isForeseen: true }, ...following]);
-    const found = await run(subject);
-    return { ...found, busy: neededScale(found.replications) };
+    return { found: await run(subject), subject };
   };
-  const first = await atValidScale(chosen, stage, announce);
+  const first = await stage(chosen);
   const { k = 1 } = first.subject.window;
   const finerK = scaleWithSamples(first.found.verdicts, chosen.scenario, k);
   // Runs at 1/1 follow only after the exact run, and within the allowance.
   if (finerK === k || finerK === 1 || first.found.isCutShort || failsClearly(first.found)) return first;
   await announce(`a budget has too few samples at 1/${k}, so the runs are repeated at 1/${finerK}`);
-  const second = await atValidScale(atScale(chosen, finerK), stage, announce);
-  return { ...second, busy: [...first.busy, ...second.busy] };
+  return stage(atScale(chosen, finerK));
 }

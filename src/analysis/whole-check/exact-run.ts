@@ -10,7 +10,7 @@ import type { Verdict } from "../check/check-report.ts";
 import { isClearMiss, isInsideInterval, isUntested } from "../check/close-verdict.ts";
 import { agrees, includesLimit, isSameLimit, isWithinLimit, type Standing } from "../check/exact-verdict.ts";
 import { REPLICATIONS_MIN } from "../check/limit.ts";
-import { atScale } from "../execute/valid-scale.ts";
+import { atScale } from "../execute/at-scale.ts";
 import { exactRequests, isAlwaysAffordable, simulatedSpan } from "./exact-allowance.ts";
 import { disagreementText, exactRunText, provisionalText } from "./exact-texts.ts";
 import { failsClearly, type Judging, type ScaledRuns } from "./judging.ts";

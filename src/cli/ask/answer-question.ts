@@ -1,17 +1,14 @@
 import { Promtool } from "../../analysis/ask/alerts/promtool.ts";
 import { answer } from "../../analysis/ask/answer.ts";
 import { buildVersion } from "../../analysis/execute/build-version.ts";
-import { atValidScale } from "../../analysis/execute/valid-scale.ts";
 import { InvalidVariant, RunLimitError, Stopped, Trials } from "../../analysis/search/trials.ts";
 import type { AskResult } from "../../result/ask/asked.ts";
 import { lacksRuns } from "../../result/ask/failures.ts";
 import { withScaleOrigin } from "../../result/derived/scale-origin.ts";
-import { busyComponentsOf } from "../../result/figures/busy-components.ts";
 import { mergeOverrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import { Interrupted } from "../../run/interrupted.ts";
 import { notesOfResult } from "../../scenario/notes/notes.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
 import type { Context } from "../command.ts";
 import { ASK_RUNS } from "../defaults.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
@@ -19,7 +16,7 @@ import type { FolderStore } from "../files/run-store.ts";
 import { ScenarioWriter } from "../files/scenario-writer.ts";
 import { statedFlags } from "../options/window-options.ts";
 import { replayCommand, surveyCommand } from "../repeat-command.ts";
-import { flagsOf, type Subject, windowFlags } from "../subject.ts";
+import { flagsOf, windowFlags } from "../subject.ts";
 import type { SearchRunsContext } from "../with-runs.ts";
 import { writeAnswersReport } from "./answers-report.ts";
 import { deliver, withScenario, writeAnswer } from "./deliver-answer.ts";
@@ -36,12 +33,12 @@ type Experiment = Parameters<typeof answer>[1];
 
 /** Searches for the answer to a question, and delivers it. A question about a single run then gets that run's report, too. */
 export async function answerQuestion(
-  asked: AskRequest,
+  request: AskRequest,
   store: FolderStore,
   context: Context,
   runs: SearchRunsContext,
 ): Promise<ExitCode> {
-  const { request, chosenRun } = await withValidScale(asked, store, runs);
+  const chosenRun = await runAtChosenScale(request, store, runs);
   const { subject, question, statedRuns, hasRunReport, resultFolder: folder } = request;
   const { file, overrides } = subject;
   const { executor, signal, endProgress, onFinding } = runs;
@@ -87,22 +84,16 @@ export async function answerQuestion(
   }
 }
 
-/** A chosen scale has to suit the unchanged run, before a search builds on it. A survey tests the scale for each failure instead. */
-async function withValidScale(
+/** The unchanged run at a scale that hongbao chose, which shows whether a verdict is too close for that scale. */
+async function runAtChosenScale(
   request: AskRequest,
   store: FolderStore,
-  { executor, signal, announce }: SearchRunsContext,
-): Promise<{ request: AskRequest; chosenRun?: Result }> {
-  const { file, isScaleChosen, window } = request.subject;
-  if (!isScaleChosen || request.isSurvey || window.k === 1) return { request };
-  const run = async (subject: Subject<Scenario>) => {
-    // Without `finestK`, the trials do not change the scale themselves.
-    const setup = { ...setupOf({ ...request, subject }), finestK: undefined };
-    const result = await new Trials(setup, { version: buildVersion(), store, executor, signal }).result();
-    return { result, busy: busyComponentsOf(result), isCutShort: !result.complete };
-  };
-  const { subject, found } = await atValidScale(request.subject, run, (why) => announce(`${file}: ${why}`));
-  return { request: { ...request, subject }, chosenRun: withScaleOrigin(found.result, "chosen") };
+  { executor, signal }: SearchRunsContext,
+): Promise<Result | undefined> {
+  const { isScaleChosen, window } = request.subject;
+  if (!isScaleChosen || request.isSurvey || window.k === 1) return undefined;
+  const trials = new Trials(setupOf(request), { version: buildVersion(), store, executor, signal });
+  return withScaleOrigin(await trials.result(), "chosen");
 }
 
 /** What the search of any question needs. */

@@ -2,7 +2,6 @@ import { hasIncrease, judgeIncreases } from "../../analysis/check/baseline/judge
 import { baselineFigures, differingFigures } from "../../analysis/check/baseline/measure.ts";
 import { acrossVersions, sinceBaseline } from "../../analysis/check/baseline/since-baseline.ts";
 import { type ReplicationOutcome, replicate } from "../../analysis/execute/replicate.ts";
-import { atValidScale } from "../../analysis/execute/valid-scale.ts";
 import {
   BASELINE_FORMAT,
   BASELINE_VERSION,
@@ -10,7 +9,6 @@ import {
   encodeBaseline,
 } from "../../result/compare/baseline.ts";
 import { engineVersion } from "../../result/engine-version.ts";
-import { neededScale } from "../../result/figures/busy-components.ts";
 import { SEEDS_MAX, seedsOf } from "../../result/seeds.ts";
 import { simulationHash } from "../../result/simulation-hash.ts";
 import { overloadsOf } from "../../run/settling/overload.ts";
@@ -57,7 +55,7 @@ import {
 } from "../print-notes.ts";
 import { fileWord } from "../repeat-command.ts";
 import { flagsOf, openFile, type Subject, subjectOf } from "../subject.ts";
-import { announcerFor, withRuns } from "../with-runs.ts";
+import { withRuns } from "../with-runs.ts";
 
 const SEEDS_MIN = 5;
 const ACTIONS = ["write", "check"] as const;
@@ -186,18 +184,15 @@ async function runSeeds(
   await printCost(subject.file, plannedRuns(subject, seeds.length), context);
   return withRuns(context, workers, async (runs) => {
     const { executor, signal } = runs;
-    const run = async ({ scenario, window }: Subject) => {
-      runs.beginStages([{ isForeseen: true }]);
-      const oneLook = {
-        wanted: seeds.length as number | undefined,
-        see: (): void => {
-          oneLook.wanted = undefined;
-        },
-      };
-      const ran = await replicate({ scenario, ...window }, () => seeds, oneLook, executor, { signal });
-      const isCutShort = ran.interrupted || ran.error !== null;
-      return { ...ran, k: window.k, busy: neededScale(ran.replications), isCutShort };
+    const { scenario, window } = subject;
+    runs.beginStages([{ isForeseen: true }]);
+    const oneLook = {
+      wanted: seeds.length as number | undefined,
+      see: (): void => {
+        oneLook.wanted = undefined;
+      },
     };
-    return (await atValidScale(subject, run, announcerFor(subject.file, runs).announce)).found;
+    const ran = await replicate({ scenario, ...window }, () => seeds, oneLook, executor, { signal });
+    return { ...ran, k: window.k };
   });
 }

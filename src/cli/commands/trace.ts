@@ -1,5 +1,4 @@
 import { basename, dirname } from "node:path";
-import { atValidScale } from "../../analysis/execute/valid-scale.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
 import type { Progress } from "../../run/run-options.ts";
 import { perfettoJson } from "../../run/trace/perfetto.ts";
@@ -46,15 +45,11 @@ export async function execute(args: Arguments, context: Context): Promise<ExitCo
 
   const filter = { step: stepNumber, fromMs: atMs, count, accepts: accepts(places, ended) };
   const { from: start } = scenario.run;
-  const { found, isInterrupted } = await withProgress(context, async ({ progress, shouldStop, restart }) => {
+  const { found, isInterrupted } = await withProgress(context, async ({ progress, shouldStop }) => {
     const onProgress = ({ simulatedMs, share, events }: Progress): void =>
       progress?.update({ clock: timeOfDay(start, simulatedMs), share, events });
     const options = { seed, shouldStop, progressEveryMs: 1000, onProgress };
-    const run = ({ window }: Subject) =>
-      withPosition(subject, trace(scenario, filter, { ...window, ...options }));
-    const { found } = await atValidScale<Subject, TraceResult>(subject, run, (why) =>
-      restart(`${file}: ${why}`),
-    );
+    const found = await withPosition(subject, trace(scenario, filter, { ...subject.window, ...options }));
     return { found, isInterrupted: shouldStop() };
   });
 

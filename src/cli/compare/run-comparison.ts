@@ -1,8 +1,8 @@
 import type { CheckReport, Policy, Verdict } from "../../analysis/check/check-report.ts";
 import { REPLICATIONS_MIN } from "../../analysis/check/limit.ts";
+import { atScale } from "../../analysis/execute/at-scale.ts";
 import { buildVersion } from "../../analysis/execute/build-version.ts";
 import { storingExecutor } from "../../analysis/execute/storing.ts";
-import { atScale } from "../../analysis/execute/valid-scale.ts";
 import { memoryStore } from "../../analysis/search/memory-store.ts";
 import { runsThatCount } from "../../analysis/whole-check/chosen-scale-runs.ts";
 import { ExactAllowance } from "../../analysis/whole-check/exact-allowance.ts";

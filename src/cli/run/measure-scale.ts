@@ -1,5 +1,5 @@
 import { compareFigures } from "../../analysis/check/compare/compare-figures.ts";
-import { atScale } from "../../analysis/execute/valid-scale.ts";
+import { atScale } from "../../analysis/execute/at-scale.ts";
 import {
   MEASURED_SCALE_FORMAT,
   MEASURED_SCALE_VERSION,

@@ -21,7 +21,7 @@ export async function withRunBeside(
   { subject, seed }: RunRequest,
   runMain: () => Promise<Result>,
   { signal, onProgress }: { signal: AbortSignal; onProgress: (progress: TaskProgress) => void },
-): Promise<{ result: Result; other?: Result }> {
+): Promise<Result> {
   const { file, scenario } = beside;
   if (!isArchitecture(beside))
     throw new InputError(`--beside: ${file} is a lab, expected a scenario of kind architecture`);
@@ -40,11 +40,11 @@ export async function withRunBeside(
     const [outcome] = signal.aborted ? [] : await outcomes;
     if (outcome?.kind === "failed") throw new InputError(`--beside: ${file}: ${outcome.message}`);
     if (outcome?.kind !== "done" || outcome.result === undefined || !outcome.replication.complete)
-      return { result };
+      return result;
     const other = decodeResult(outcome.result);
     const description = apart(result.scenario, other.scenario);
     const rerun = { ...rerunOf(other), what: scenario.name, ...(description && { description }) };
-    return { result: { ...result, reruns: [...(result.reruns ?? []), rerun] }, other };
+    return { ...result, reruns: [...(result.reruns ?? []), rerun] };
   } finally {
     stop.abort();
     await executor.close();

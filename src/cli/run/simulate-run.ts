@@ -1,7 +1,6 @@
 import { ProgressTally } from "../../analysis/execute/executor.ts";
 import type { TaskProgress } from "../../analysis/execute/task.ts";
 import { windowOf } from "../../analysis/search/base-run.ts";
-import { type BusyComponents, busyComponentsOf } from "../../result/figures/busy-components.ts";
 import type { Result } from "../../result/result.ts";
 import { ATTEMPT_LIMITS_MS } from "../../result/schema/attempt-limits.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
@@ -19,7 +18,7 @@ export async function simulate(
   request: RunRequest,
   { backend }: Context,
   { progress, signal, shouldStop }: LongWorkContext,
-): Promise<{ result: Result; busy: BusyComponents | undefined; isCutShort: boolean }> {
+): Promise<Result> {
   const { subject, seed, threads, beside } = request;
   const { scenario, source, window } = subject;
   const options: RunOptions = { ...window, seed, threads, shouldStop, progressEveryMs: 1000 };
@@ -34,9 +33,7 @@ export async function simulate(
     const simulated = await withPosition(subject, backend.simulate(scenario, options));
     return { ...withOrigins(simulated, scenario, source.tree), ...notesOfResult(scenario, source) };
   };
-  const { result, other } = beside
-    ? await withRunBeside(beside, request, runMain, { signal, onProgress: (step) => tally.moved(1, step) })
-    : { result: await runMain(), other: undefined };
-  const busy = busyComponentsOf(result) ?? (other && busyComponentsOf(other));
-  return { result, busy, isCutShort: !result.complete };
+  if (!beside) return runMain();
+  const onProgress = (step: TaskProgress): void => tally.moved(1, step);
+  return withRunBeside(beside, request, runMain, { signal, onProgress });
 }

@@ -23,7 +23,7 @@ const SPEED_OVER_MS = 5000;
  */
 export class ProgressLine {
   readonly #terminal: Terminal;
-  #startedMs: number;
+  readonly #startedMs: number;
   #shownMs: number;
   #recent: { atMs: number; events: number }[];
   #open = false;
@@ -33,12 +33,6 @@ export class ProgressLine {
     this.#startedMs = terminal.now();
     this.#shownMs = this.#startedMs;
     this.#recent = [{ atMs: this.#startedMs, events: 0 }];
-  }
-
-  /** Measures speed and time left from now on. */
-  restart(): void {
-    this.#startedMs = this.#terminal.now();
-    this.#recent = [];
   }
 
   update(step: Step): void {
@@ -91,8 +85,6 @@ export interface LongWorkContext {
   signal: AbortSignal;
   /** Whether `signal` is aborted. */
   shouldStop: () => boolean;
-  /** Prints why the work begins again, and resets its progress. */
-  restart: (why: string) => Promise<void>;
 }
 
 /** Executes long work with a progress line, and with a signal that Ctrl-C aborts. Removes both afterwards, even after an error. */
@@ -103,13 +95,8 @@ export async function withProgress<Found>(
   const stop = new AbortController();
   const endListening = terminal.onInterrupt(() => stop.abort());
   const progress = isQuiet ? undefined : new ProgressLine(terminal);
-  const restart = (why: string): Promise<void> => {
-    progress?.end();
-    progress?.restart();
-    return terminal.stderr.write(`${why}\n`);
-  };
   try {
-    return await work({ progress, restart, signal: stop.signal, shouldStop: () => stop.signal.aborted });
+    return await work({ progress, signal: stop.signal, shouldStop: () => stop.signal.aborted });
   } finally {
     progress?.end();
     endListening();

@@ -3,7 +3,6 @@ import { type FailureSurvey, isInProgress, lacksRuns } from "../../result/ask/fa
 import { allDigitsText } from "../../result/number-text.ts";
 import { mergedAssumptions, passAssumptionText } from "../../result/schema/verdict-assumption.ts";
 import { MISSED_ANYWAY, secondsRangeText } from "../../result/text/failure-text.ts";
-import { listText } from "../../result/text/listed.ts";
 import type { Tone } from "../../result/text/report-table.ts";
 import { doubtOf, type FailureMatrix, failureMatrix, type MatrixCell } from "./failure-matrix.ts";
 import { type LegendTerm, matrixLegend } from "./matrix-legend.ts";
@@ -79,11 +78,7 @@ function headlineOf(survey: FailureSurvey, weakPoints: number): string {
 
 /** One line that names all failures whose scale would take too long, each with that scale. */
 function unaffordableTexts(notRun: FailureSurvey["notRun"]): string[] {
-  const names = notRun.flatMap(({ id, needs }) => {
-    if (needs === undefined) return [];
-    const cause = needs.busy.length === 0 ? "" : `, because ${listText(needs.busy)} became busy`;
-    return `${id} (1/${needs.k}${cause})`;
-  });
+  const names = notRun.flatMap(({ id, needs }) => (needs === undefined ? [] : `${id} (1/${needs.k})`));
   if (names.length === 0) return [];
   return [
     `Not run, because the finer scale that they need takes long: ${names.join(", ")}. To run one, add its --scale, and --only with its id.`,

@@ -7,7 +7,6 @@ import type { TooCoarse } from "../../result/capacity/too-coarse.ts";
 import { countText, factorText, percentText } from "../../result/number-text.ts";
 import type { Answer } from "../../result/schema/answer.ts";
 import { budgetText } from "../../result/text/figure-text.ts";
-import { listText } from "../../result/text/listed.ts";
 import { capitalised } from "../../result/text/message.ts";
 import { countWithDigits } from "../../result/text/people-text.ts";
 import { goalsText } from "../run/verdict-text.ts";
@@ -49,8 +48,7 @@ export const coarseAnswer = (tooCoarse: TooCoarse, wanted: "capacity plan" | "li
   hints: [`Repeat the command with --scale 1/${tooCoarse.decidingK}`],
 });
 
-function whyTooCoarse({ k, busy, cause = "this system" }: TooCoarse): string {
-  if (busy) return `Scale 1/${k} cannot model ${listText(busy)}, which became busy.`;
+function whyTooCoarse({ k, cause = "this system" }: TooCoarse): string {
   return `Scale 1/${k} cannot model ${cause}, with the load and sizes that the search has reached.`;
 }
 

@@ -2,7 +2,6 @@ import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import type { Distribution, DistributionSpec } from "../../kernel/distribution.ts";
 import type { Overload } from "../../scenario/parts/overload.ts";
 import { remember } from "../../scenario/remember.ts";
-import type { ScaledComponent } from "../../scenario/scale/pools.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { priorityOf, stepNames } from "../../scenario/steps.ts";
 import { SEND, SHAKE } from "../base/step.ts";
@@ -39,12 +38,8 @@ export interface WorldParams {
   salt: number;
   /** Number of real shakes that a simulated shake stands for. */
   k: number;
-  /** The partitions and hot rows that keep their real size at this scale. */
-  light: readonly ScaledComponent[];
   /** The names of the services and databases that are sampled at this scale. */
   sampled: readonly string[];
-  /** See `WorldOptions`. */
-  busy: readonly string[];
   /** First and last time of arrivals that count, and start of the warm-up traffic [ms]. */
   fromMs: number;
   toMs: number;

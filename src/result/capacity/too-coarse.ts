@@ -4,9 +4,9 @@ import { z } from "zod";
 export const tooCoarseSchema = z.strictObject({
   k: z.number(),
   decidingK: z.number(),
-  /** The keys of light components that became busy, if these need the finer scale. */
+  /** Only in older answers: the keys of components whose load needed the finer scale. */
   busy: z.array(z.string()).optional(),
-  /** Otherwise, what needs it: a key, such as `services.web`, or a few words. */
+  /** The cause: a key, such as `services.web`, or a few words. */
   cause: z.string().optional(),
 });
 

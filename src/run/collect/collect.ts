@@ -22,7 +22,7 @@ import { assumptionsOf } from "../../scenario/parameters/assumptions.ts";
 import { billOf } from "../../scenario/parameters/bill.ts";
 import { ownTimeout } from "../../scenario/patience.ts";
 import { planOfRung, stepsOfRung } from "../../scenario/rungs.ts";
-import { coarsestScaleIfBusy, tooCoarseText } from "../../scenario/scale/scale-notes.ts";
+import { coarsestScale, tooCoarseText } from "../../scenario/scale/scale-notes.ts";
 import { reportedSteps } from "../../scenario/steps.ts";
 import { PART_WINDOW_MS, STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import { recordOf } from "../../scenario/write/canonical.ts";
@@ -57,11 +57,10 @@ import {
   membersUnseen,
 } from "./collect-steps.ts";
 
-function collectScale({ scenario, k, fromMs, busy }: WorldSnapshot["params"]): Result["scale"] {
-  const decisive = coarsestScaleIfBusy(scenario, busy);
+function collectScale({ scenario, k, fromMs }: WorldSnapshot["params"]): Result["scale"] {
+  const decisive = coarsestScale(scenario);
   const notes = k > decisive ? [tooCoarseText(k, decisive)] : [];
-  const scale = { k, notes: [...notes, ...forgottenFaults(scenario, fromMs)], decisive };
-  return busy.length === 0 ? scale : { ...scale, busy: [...busy] };
+  return { k, notes: [...notes, ...forgottenFaults(scenario, fromMs)], decisive };
 }
 
 /** Creates the Result of a finished simulation. Districts are merged in a fixed order. */

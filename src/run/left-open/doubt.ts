@@ -18,8 +18,6 @@ export interface Doubt {
   readonly isOfCluster?: true;
   /** Set if the run needs what hardly any machine has, of a component without a limit. No component is overloaded then. */
   readonly isOfNeed?: true;
-  /** Set if the run's scale cannot model a component that became busy. */
-  readonly isOfScale?: true;
 }
 
 export type BudgetOn<Name extends Budget["figure"]> = Extract<Budget, { figure: Name }>;

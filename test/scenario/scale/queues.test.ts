@@ -1,9 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { coarsestScale, coarsestScaleIfBusy } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
 import { web } from "../web.ts";
+import { coarsestScaleUnsampled } from "./unsampled.ts";
 
 const scaleOf = (keys: string, ...set: string[]) =>
-  coarsestScaleIfBusy(web("requests.get.does=[publish: jobs]", `queues.jobs={${keys}}`, ...set), [
+  coarsestScaleUnsampled(web("requests.get.does=[publish: jobs]", `queues.jobs={${keys}}`, ...set), [
     "queues.jobs",
   ]);
 const fault = (keys: string) => `faults=[{${keys}, queue: jobs, at: 5s, for: 10s}]`;

@@ -2,7 +2,6 @@ import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
 import {
   coarsestScale,
-  coarsestScaleIfBusy,
   fetchNotes,
   finerScale,
   maskNotes,
@@ -10,6 +9,7 @@ import {
 } from "../../../src/scenario/scale/scale-notes.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 import { load, SMALL } from "../small.ts";
+import { coarsestScaleUnsampled } from "./unsampled.ts";
 
 test("a scale is too coarse for a verdict if too little of a carrier's servers or of a set is simulated", () => {
   const coarsest = (...overrides: string[]) => coarsestScale(load(SMALL, overrides));
@@ -97,7 +97,9 @@ test("the coarsest scale keeps enough places of busy pools, and enough hot rows"
     `items={row: {count: 2k, hot: {count: ${count}, share: 60%}}}`,
     "requests.a.does=[{write: row}]",
   ];
-  expect([5, 60].map((count) => coarsestScaleIfBusy(load(OWN, rows(count)), ["items.row"]))).toEqual([1, 10]);
+  expect([5, 60].map((count) => coarsestScaleUnsampled(load(OWN, rows(count)), ["items.row"]))).toEqual([
+    1, 10,
+  ]);
 });
 
 test("the coarsest scale keeps sets that can handle the grabs of an average group", () => {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { coarsestScaleIfBusy } from "../../../src/scenario/scale/scale-notes.ts";
 import { web } from "../web.ts";
+import { coarsestScaleUnsampled } from "./unsampled.ts";
 
 const blocking = (kind: string) =>
   `access={servers: 4, workers: 200, blocking: true, overload: {kind: ${kind}}}`;
@@ -103,5 +103,5 @@ test.each<[string, number, string[]]>([
   ["a limit of 0", 200, ["services.web.threads=none", "budgets=[{id: a, figure: p99, step: get, max: 0s}]"]],
 ])("the coarsest scale for %s is 1/%i", (_, k, overrides) => {
   // A sampled service would set none of these limits.
-  expect(coarsestScaleIfBusy(web(...overrides), ["services.web", "services.b"])).toBe(k);
+  expect(coarsestScaleUnsampled(web(...overrides), ["services.web", "services.b"])).toBe(k);
 });

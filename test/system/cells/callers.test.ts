@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
-import { coarsestScale, coarsestScaleIfBusy } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScaleUnsampled } from "../../scenario/scale/unsampled.ts";
 import { eventsOf, expectWithin, lostIn, notedKeys, runOf, system } from "./systems.ts";
 
 const RARE_WRITE = [
@@ -68,5 +69,5 @@ test.each([
   ["loseIdc, idc: main-1", 6],
 ])("of 100 servers without a sample, %s allows a scale of 1/%i", (fault, k) => {
   const scenario = system("one-server-at-scale", `faults=[{kind: ${fault}, at: 1s}]`);
-  expect(coarsestScaleIfBusy(scenario, ["services.shop"])).toBe(k);
+  expect(coarsestScaleUnsampled(scenario, ["services.shop"])).toBe(k);
 });

@@ -3,7 +3,7 @@ import { simulatedFigure } from "../../../src/result/measured/simulated-figure.t
 import { run } from "../../../src/run/run.ts";
 import { billOf } from "../../../src/scenario/parameters/bill.ts";
 import { sizeParametersOf } from "../../../src/scenario/parameters/levers.ts";
-import { coarsestScaleIfBusy } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScaleUnsampled } from "../../scenario/scale/unsampled.ts";
 import { scenarioOf } from "./small-night.ts";
 
 const SHOP = `
@@ -40,7 +40,7 @@ test("Services have budgets, prices, levers and measured figures, as other parts
 });
 
 test("The coarsest scale keeps enough cores and threads of each shard to leave little to chance.", () => {
-  const coarsest = (...set: string[]) => coarsestScaleIfBusy(scenarioOf(SHOP, set), ["services.shop"]);
+  const coarsest = (...set: string[]) => coarsestScaleUnsampled(scenarioOf(SHOP, set), ["services.shop"]);
   // Ten of the 20 servers have to be left.
   expect(coarsest()).toBe(2);
   // Then the partner rules: 120 connections of 300 ms are 400 calls a second, and 25 have to be left.

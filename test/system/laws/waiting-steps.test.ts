@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { RegionEdge } from "../../../src/model/assembly/region-edge.ts";
 import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
 import { estimateLoad } from "../../../src/scenario/flow/flow.ts";
-import { coarsestScaleIfBusy } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScaleUnsampled } from "../../scenario/scale/unsampled.ts";
 import { runWorld, scenarioOf, smallNight } from "./small-night.ts";
 
 const sum = (values: readonly number[]) => values.reduce((total, count) => total + count, 0);
@@ -121,5 +121,5 @@ test("The rate at which steps call a service, and the coarsest scale for its ser
   expect((predicted?.rateRps ?? 0) / busiest).toBeGreaterThan(0.7);
   expect((predicted?.rateRps ?? 0) / busiest).toBeLessThan(1.5);
   // Two regions have twenty servers each. Without a sample, ten have to be left.
-  expect(coarsestScaleIfBusy(night, ["services.friends"])).toBe(2);
+  expect(coarsestScaleUnsampled(night, ["services.friends"])).toBe(2);
 });

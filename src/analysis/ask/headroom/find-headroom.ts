@@ -70,7 +70,7 @@ export async function findHeadroom(variant: Variant): Promise<LoadHeadroom> {
 /** Reads a search, whose values are those of `traffic.load`. */
 async function resultOf(
   variant: Variant,
-  { tested, outcome: { status, bracket, proven, gap, isCollapsing, busyLightComponents } }: Searched,
+  { tested, outcome: { status, bracket, proven, gap, isCollapsing } }: Searched,
   uncoveredNow: readonly UncoveredImpact[],
 ): Promise<SearchResult> {
   const own = variant.scenario.traffic.load ?? 1;
@@ -89,7 +89,6 @@ async function resultOf(
     if (open.length === 0) return { kind: "met at highest load", safe: await safeLoad(tested.span.last) };
     return { kind: "unproven", budgets: open.map(({ id }) => id) };
   }
-  if (busyLightComponents) return { kind: "unproven", budgets: tested.binding.map(({ id }) => id) };
   if (bracket === undefined)
     return { kind: "no load meets", firstMissed: brokenAt(firstMissedAfter(tested, 0) ?? 0) };
 

@@ -5,7 +5,6 @@ import {
   type MixResult,
   type TriedMix,
 } from "../../../result/capacity/mix-result.ts";
-import { neededScale } from "../../../result/figures/busy-components.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import type { Result } from "../../../result/result.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
@@ -78,13 +77,10 @@ export async function findMix(
     tested: await tableOf(context, keys, tested, mixes),
   });
 
-  // A run in which a light component was busy has wrong metrics. That matters for cheaper mixes, too: they might have been enough.
   const advisedIndex = provenIndex ?? result.cheapest;
-  const decidingMixes = advisedIndex === null ? mixes : mixes.slice(0, advisedIndex + 1);
-  const busyLightComponents = neededScale(decidingMixes.flatMap((mix) => tested.replications(mix)));
-  if (advisedIndex === null && busyLightComponents === undefined) return result;
-  const scenario = trials.scenarioAt(overridesOfMix(grid, decidingMixes.at(-1) ?? grid.top));
-  return unlessTooCoarse(result, scenario, trials.setup, busyLightComponents);
+  if (advisedIndex === null) return result;
+  const scenario = trials.scenarioAt(overridesOfMix(grid, mixes[advisedIndex] ?? grid.top));
+  return unlessTooCoarse(result, scenario, trials.setup);
 }
 
 const keysOf = ({ axes }: Grid): string[] => axes.map(({ path }) => path);

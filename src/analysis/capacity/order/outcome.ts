@@ -1,7 +1,6 @@
 import { greatest, sum } from "d3-array";
 import type { CaseResult, Order } from "../../../result/capacity/order.ts";
 import type { TooCoarse } from "../../../result/capacity/too-coarse.ts";
-import { neededScale } from "../../../result/figures/busy-components.ts";
 import { saturatedBottlenecks } from "../../../result/parts/bottlenecks.ts";
 import { type Headroom, hasNoHeadroom, headroomByPart } from "../../../result/parts/headroom.ts";
 import type { Result } from "../../../result/result.ts";
@@ -70,8 +69,6 @@ export function sharesOf(
   { ladder }: Scenario,
   runs: Judgement["runs"],
 ): Pick<CaseResult, "lost" | "degraded"> {
-  // The shares are wrong if a light component was busy.
-  if (neededScale(runs) !== undefined) return { lost: 0 };
   const asked = sum(runs, ({ people }) => sum(Object.values(people?.asked ?? {})));
   const degraded = sum(runs, ({ people }) => people?.degraded) / Math.max(1, asked);
   const hasLadder = ladder.rungs.length + (ladder.access?.rungs.length ?? 0) > 0;

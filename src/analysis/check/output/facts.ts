@@ -145,9 +145,7 @@ export function notesOf(scenario: CheckedScenario): string[] {
 export function chosenScaleText(scenario: CheckedScenario): string | undefined {
   const { k, chosenScale } = scenario;
   if (chosenScale === undefined) return undefined;
-  const { busy } = chosenScale;
-  const cause = busy.length > 0 ? ` after ${listText(busy)} became busy` : "";
-  const repeat = k === chosenScale.k ? "" : `, and went on at 1/${k}${cause}`;
+  const repeat = k === chosenScale.k ? "" : `, and went on at 1/${k}`;
   const judged = allVerdicts(scenario);
   const estimates = judged.filter(({ isConfirmed }) => isConfirmed === false);
   const confirmation = confirmationText(estimates, judged.length);
