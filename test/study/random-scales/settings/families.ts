@@ -1,11 +1,12 @@
 import { diceOf } from "../dice.ts";
+import { BROKERS } from "./brokers.ts";
 import { DETECTORS } from "./detectors.ts";
 import type { Settings } from "./settings.ts";
 import { SIDE_SERVICES } from "./side-services.ts";
 
 /** By the first number of the thousand systems that have only this family. */
 const FAMILIES: Record<number, Settings> = {
-  // 20_000: queues
+  20000: BROKERS,
   21000: DETECTORS,
   // 22_000: equal sets
   23000: SIDE_SERVICES,
