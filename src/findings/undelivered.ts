@@ -1,4 +1,5 @@
 import { REPORTED_MIN, REPORTED_SHARE_MIN } from "../result/derived/loss-windows.ts";
+import { messageWeight } from "../result/derived/significance.ts";
 import { moneyText } from "../result/number-text.ts";
 import type { Result } from "../result/result.ts";
 import { hasPackets } from "../result/steps.ts";
@@ -55,7 +56,9 @@ export function lossWords(result: Result, queue: string): string | undefined {
 export const unprocessedMessages = (result: Result, queue: string): SourcedNumber =>
   minus(sumAt(result, "books", queue, "owed"), sumAt(result, "books", queue, "written"));
 
-function isMuch({ books, scale }: Result, queue: string, left: number): boolean {
-  const { owed = 0, missing = 0 } = books?.[queue] ?? {};
-  return missing > 0 || (left / scale.k >= REPORTED_MIN && left > REPORTED_SHARE_MIN * owed);
+function isMuch(result: Result, queue: string, left: number): boolean {
+  const { owed = 0, missing = 0 } = result.books?.[queue] ?? {};
+  return (
+    missing > 0 || (left / messageWeight(result, queue) >= REPORTED_MIN && left > REPORTED_SHARE_MIN * owed)
+  );
 }

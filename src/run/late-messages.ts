@@ -2,6 +2,7 @@ import { greatest, groups, max, mean, min, range, sort, sum } from "d3-array";
 import type { WorldSnapshot } from "../model/world-snapshot.ts";
 import { memberId } from "../result/component-id.ts";
 import { faultEndMs, isRaised } from "../result/derived/fault-periods.ts";
+import { messageWeight } from "../result/derived/significance.ts";
 import { actsOn } from "../result/fault-traits.ts";
 import type { FaultPeriod, Incident, Result, Step } from "../result/result.ts";
 import { hasPackets } from "../result/steps.ts";
@@ -89,13 +90,13 @@ const allowedMsOf = ({ params }: WorldSnapshot, queue: string): number =>
   queuesByName(params.scenario.queues).get(queue)?.allowedLag ?? 0;
 
 function booksOf(world: WorldSnapshot, result: Result): Book[] {
-  const { scenario, k } = world.params;
+  const { scenario } = world.params;
   const reachOf = queueReachOf(world, result);
   const withLate = world.idcs.flatMap(({ cells }) =>
     cells.flatMap(({ books, parts }) =>
-      books.flatMap(({ name, centre: { lateByWindow } }) =>
+      books.flatMap(({ name, weight, centre: { lateByWindow } }) =>
         lateByWindow.some(Boolean)
-          ? { queue: name, set: parts.name, late: Array.from(lateByWindow, (count) => k * count) }
+          ? { queue: name, set: parts.name, late: Array.from(lateByWindow, (count) => weight * count) }
           : [],
       ),
     ),
@@ -148,6 +149,7 @@ function ownersOf(result: Result, book: Book): { suspect?: Suspect | undefined; 
   const { late, allowedMs, requests, suspects } = book;
   const { fromMs, partWindowMs, parts } = result.series;
   const { k } = result.scale;
+  const weight = messageWeight(result, book.queue);
   const metrics = parts.queues?.[memberId(book.set, book.queue)] ?? {};
   const read = (metric: string, factor = 1) => (metrics[metric] ?? []).map((value) => factor * (value ?? 0));
   const [published, processed] = [
@@ -198,11 +200,11 @@ function ownersOf(result: Result, book: Book): { suspect?: Suspect | undefined; 
       { kind: "late", totals: [] },
       { count, total, rate: count / total },
       usualShare,
-      k,
+      weight,
     );
     return {
       suspect: suspectBetween(startOf(w) - allowedMs, startOf(w + 1)) ?? adder,
-      count: isMore ? k * Math.round((count - usualShare * total) / k) : 0,
+      count: isMore ? weight * Math.round((count - usualShare * total) / weight) : 0,
     };
   });
 }

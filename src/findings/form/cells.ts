@@ -4,6 +4,7 @@ import { FULL } from "../../result/parts/utilisation.ts";
 import type { Result } from "../../result/result.ts";
 import {
   type FormattedNumber,
+  pathText,
   type Sentence,
   type SourcedNumber,
   withText,
@@ -11,20 +12,40 @@ import {
 import { approximateCountText, countWithDigits, roundedCountText } from "../../result/text/people-text.ts";
 import type { ReportCell } from "../../result/text/report-table.ts";
 
+type CountedRun = Pick<Result, "books"> & { readonly scale: Pick<Result["scale"], "k"> };
+
+/** The counts of a book that come from simulated requests, not from the queue's own messages. */
+const OF_REQUESTS = /publishedTwice|unconfirmed/;
+
+/** The real requests or messages that each sample of a count stands for. */
+function weightOf({ scale, books = {} }: CountedRun, { from }: SourcedNumber): number {
+  const counted = Object.entries(books).filter(([queue]) => from.includes(`${pathText(["books", queue])}.`));
+  if (counted.length === 0 || OF_REQUESTS.test(from)) return scale.k;
+  return Math.max(...counted.map(([, { weight = scale.k }]) => weight));
+}
+
 /**
  * A count of requests or messages, with the digits that its samples carry, and marked if they are few. Not for parts, faults or goals, which are not scaled.
  *
  * @param text default: three digits at 1/1, and at most two at a coarser scale
  */
-export const countIn = (
-  { scale: { k } }: { readonly scale: Pick<Result["scale"], "k"> },
+export function countIn(
+  run: CountedRun,
   count: SourcedNumber,
-  text = (value: number): string => countWithDigits(value, k > 1 ? 2 : 3),
-): FormattedNumber => withText(count, (value) => scaledCountText(value, k, text));
+  text?: (value: number) => string,
+): FormattedNumber {
+  const k = weightOf(run, count);
+  const withDigits = (value: number) => countWithDigits(value, run.scale.k > 1 ? 2 : 3);
+  return withText(count, (value) => scaledCountText(value, k, text ?? withDigits));
+}
 
 /** "about 410 million", or "~60,000" if the count is rough. */
 export const approximateCountIn = (result: Result, count: SourcedNumber): FormattedNumber =>
-  countIn(result, count, isRoughCount(count.value, result.scale.k) ? roundedCountText : approximateCountText);
+  countIn(
+    result,
+    count,
+    isRoughCount(count.value, weightOf(result, count)) ? roundedCountText : approximateCountText,
+  );
 
 export const percent = (share: SourcedNumber): FormattedNumber =>
   withText(share, (value) => percentText(value, 2));

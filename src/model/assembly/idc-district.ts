@@ -202,9 +202,7 @@ export class IdcDistrict {
     return this.cells.every(
       ({ parts, degradation }) =>
         degradation.unshown.length === 0 &&
-        parts.office.books.every(
-          ({ centre, queue }) => centre.isRightAt(this.sim.now) && !queue.hasUnsampled,
-        ),
+        parts.office.books.every(({ centre }) => centre.isRightAt(this.sim.now)),
     );
   }
 }

@@ -72,6 +72,12 @@ export class BackOffice {
     return this.allBooks[book];
   }
 
+  /** The book at this index, ready for a new message. A real-size queue first adds its own until now, so that its records stay in order. */
+  bookToPublish(book: number): Book {
+    if (this.allBooks[book].real !== undefined) this.catchUp();
+    return this.allBooks[book];
+  }
+
   /** Like `refuses`, without counting a rejection. */
   isRefusing(book: number): boolean {
     return this.allBooks[book].refusesWhenFull && this.books[book].queue.reportsFull;
@@ -85,7 +91,7 @@ export class BackOffice {
 
   /** Publishes a user's message at atMs to a queue that the scenario defines, given its index among the books. */
   publish(book: number, atMs: number, user: number, about: number): void {
-    this.allBooks[book].send(atMs, user, about);
+    this.bookToPublish(book).send(atMs, user, about);
   }
 
   /** Counts messages that were published again, because a retry was not recognised. */

@@ -49,6 +49,10 @@ export class Brokers {
     return this.crashed[partition % this.options.count] === 1;
   }
 
+  get areAllUp(): boolean {
+    return !this.isOut.includes(1);
+  }
+
   /** Whether any partition has a broker that is up. */
   get isAnyUp(): boolean {
     return this.isUp(this.nearestUp(0));

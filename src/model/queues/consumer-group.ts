@@ -44,6 +44,9 @@ function effectOf({ frozen, slower }: ConsumerImpairment): "freezes" | "kills" |
 const endsBy = ({ at = 0, for: lengthMs = NEVER }: ConsumerImpairment, nowMs: number): boolean =>
   at + lengthMs <= nowMs;
 
+const unlimitedOr = (consumers: number): number =>
+  consumers >= NO_LIMIT ? Number.POSITIVE_INFINITY : consumers;
+
 /** The only line of `turns`. */
 const TURNS = 0;
 
@@ -55,20 +58,17 @@ export class ConsumerGroup {
   members: Consumer[] = [];
   readonly hasOwners: boolean;
   private isAllFrozen = false;
-  /** Number of simulated consumers, and the maximum number of members. */
+  /** Number of consumers, and the maximum number of members. */
   private size = 0;
   private readonly membersMax: number;
-  /** Number of real consumers that a simulated consumer stands for. */
-  private readonly k: number;
   /** Members that have room for messages, in the order in which they get them. */
   private readonly turns = new WaitingLines(1);
   /** The consumers that each fault hits; undefined if it hits all, including later ones. */
   private readonly impairments = new Map<ConsumerImpairment, ReadonlySet<Consumer> | undefined>();
 
-  constructor({ readBy, k, partitions, consumersMax = NO_LIMIT }: MessageQueueOptions) {
+  constructor({ readBy, partitions, consumersMax = NO_LIMIT }: MessageQueueOptions) {
     this.hasOwners = readBy === "owner";
-    this.k = this.hasOwners ? 1 : k;
-    this.membersMax = this.hasOwners ? partitions : this.simulated(consumersMax);
+    this.membersMax = this.hasOwners ? partitions : unlimitedOr(consumersMax);
   }
 
   /** Whether a new consumer starts when none has room. */
@@ -80,9 +80,9 @@ export class ConsumerGroup {
     return Math.min(this.size, this.membersMax) === Number.POSITIVE_INFINITY;
   }
 
-  /** Sets the number of real consumers. `regroup` must follow. */
+  /** Sets the number of consumers. `regroup` must follow. */
   resize(consumers: number): void {
-    this.size = this.simulated(consumers);
+    this.size = unlimitedOr(consumers);
   }
 
   /** Chooses the members anew: the first consumers that the broker takes for alive. */
@@ -132,7 +132,7 @@ export class ConsumerGroup {
    */
   impair(impairment: ConsumerImpairment, nowMs: number): void {
     const { all } = this;
-    const count = impairment.consumers === undefined ? undefined : this.simulated(impairment.consumers);
+    const count = impairment.consumers;
     while (count !== undefined && all.length < Math.min(this.size, count)) this.add();
     const candidates = sort(
       all.slice(0, this.size),
@@ -179,9 +179,5 @@ export class ConsumerGroup {
     this.all.push(consumer);
     if (this.impairments.size > 0) this.examine(consumer);
     return consumer;
-  }
-
-  private simulated(consumers: number): number {
-    return consumers >= NO_LIMIT ? Number.POSITIVE_INFINITY : Math.max(1, Math.round(consumers / this.k));
   }
 }

@@ -70,7 +70,6 @@ export class Deliveries {
     delivery.givenMs = simulation.now;
     delivery.fetchedMs = Math.max(simulation.now + fetch, ring.publishedMs(messageId));
     if (isAtWork) ages.note(messageId, delivery.fetchedMs);
-    ages.noteAttempt(messageId, delivery.fetchedMs);
     ring.hold(messageId, isAtWork);
     if (visibilityTimeout !== undefined) simulation.post(delivery.dueMs, this.dueHandler, deliveryId);
     if (locks !== undefined) delivery.lock = locks.acquire(messageId);

@@ -4,45 +4,23 @@ import type { MessageId } from "../base/numbers.ts";
 import { type MessageRing, NO_MESSAGE } from "./message-ring.ts";
 import { Spill } from "./spill.ts";
 
-/** The retries of the real messages that a scaled run does not simulate. */
-interface UnsampledRetries {
-  drawRetriedAgeMs(): number;
-}
-
 /** How old the unfinished messages of a queue are: in the queue, with its consumers, or still at their publishers. */
 export class MessageAges {
   private readonly ring: MessageRing;
-  private readonly retries: UnsampledRetries | undefined;
   /** All buffers in which publishers keep messages. */
   private readonly buffers: Spill[] = [];
   /** Messages that wait for a path or a broker, by send buffer. The queue has not counted them yet. */
   private readonly sendBuffers = new Map<number, Spill>();
   /** The highest age that a message has reached since the last `takePeakMs` [ms]. */
   private peakMs = -0;
-  /** When the oldest stranded message that is not simulated was published, and when it expires [ms]. */
-  private unsampledMs = NEVER;
-  private unsampledUntilMs = NEVER;
 
-  constructor(ring: MessageRing, retries?: UnsampledRetries) {
+  constructor(ring: MessageRing) {
     this.ring = ring;
-    this.retries = retries;
   }
 
   /** Age of the oldest message [ms]; 0 without messages. */
   oldestMs(nowMs: number): number {
-    const unsampledMs = this.hasUnsampled(nowMs) ? this.unsampledMs : NEVER;
-    return Math.max(0, nowMs - Math.min(unsampledMs, this.earliestMs(this.ring.oldestAgeing)));
-  }
-
-  /** Replaces the oldest of the `UnsampledMessages`; `NEVER`: there is none. */
-  setUnsampled(nowMs: number, publishedMs: number, ttlMs = NEVER): void {
-    if (this.hasUnsampled(nowMs)) this.noteAge(nowMs - this.unsampledMs);
-    this.unsampledMs = publishedMs;
-    this.unsampledUntilMs = publishedMs + ttlMs;
-  }
-
-  hasUnsampled(nowMs: number): boolean {
-    return this.unsampledMs <= nowMs && nowMs < this.unsampledUntilMs;
+    return Math.max(0, nowMs - this.earliestMs(this.ring.oldestAgeing));
   }
 
   recentPeakMs(nowMs: number): number {
@@ -64,14 +42,6 @@ export class MessageAges {
   note(id: MessageId, atMs: number): void {
     const { ring } = this;
     if (ring.isAgeing(id)) this.noteAge(atMs - ring.publishedMs(id));
-  }
-
-  /** An attempt at a message begins at atMs. The real messages beside it have waited as long as it has, and their retries add to that wait. */
-  noteAttempt(id: MessageId, atMs: number): void {
-    const { ring, retries } = this;
-    if (retries === undefined || ring.tries(id) > 0) return;
-    const retriedMs = retries.drawRetriedAgeMs();
-    if (retriedMs > 0) this.noteAge(atMs - ring.publishedMs(id) + retriedMs);
   }
 
   noteAge(ageMs: number): void {

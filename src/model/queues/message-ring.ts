@@ -56,6 +56,8 @@ export class MessageRing extends MessageTable {
   private readonly heads: Float64Array;
   private readonly tails: Float64Array;
   readonly waiting: Int32Array;
+  /** Waiting messages of all partitions. */
+  allWaiting = 0;
 
   constructor(partitions: number) {
     super(64);
@@ -240,6 +242,7 @@ export class MessageRing extends MessageTable {
     this.link(partition, before, id);
     this.link(partition, id, behind);
     this.waiting[partition] = this.waiting[partition] + 1;
+    this.allWaiting++;
   }
 
   /** Makes two messages neighbours. NO_MESSAGE stands for an end of the list. */
@@ -261,6 +264,7 @@ export class MessageRing extends MessageTable {
     this.link(partition, this.preceding[at], this.following[at]);
     this.following[at] = UNLISTED;
     this.waiting[partition] = this.waiting[partition] - 1;
+    this.allWaiting--;
   }
 
   /** The first waiting message of a partition, or NO_MESSAGE. */

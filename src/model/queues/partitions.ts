@@ -4,7 +4,7 @@ import type { MessageId } from "../base/numbers.ts";
 import { scattered } from "../services/scattered.ts";
 import type { Brokers } from "./brokers.ts";
 import { type MessageRing, NO_MESSAGE } from "./message-ring.ts";
-import { hasSingleConsumers, type MessageQueueOptions } from "./queue-options.ts";
+import type { MessageQueueOptions } from "./queue-options.ts";
 import { UserLocks } from "./user-locks.ts";
 
 /** Time constant of the message rate: messages from a second ago count for a third [ms]. */
@@ -36,13 +36,13 @@ export function partitionOfUser(
 /**
  * When each partition of a queue has a batch to take, and whose turn it is.
  *
- * At scale 1/k a message stands for k real messages that arrive one by one, at different places of their batches. It
+ * In the gala's queues at scale 1/k, a message stands for k real messages that arrive one by one, at different places of their batches. It
  * waits until its batch is full or `batchWait` is over, and is processed after the previous messages of that batch.
  * These times follow from the rate of real messages.
  */
 export class Partitions {
   readonly count: number;
-  /** Whether a batch has messages from all partitions of its reader. In the gala's queues and in pools, it comes from one partition. */
+  /** Whether a batch has messages from all partitions of its reader. In the gala's queues, it comes from one partition. */
   readonly sharesBatches: boolean;
   /** Only for an ordered queue that the scenario defines without partitions. */
   readonly userLocks: UserLocks | undefined;
@@ -57,7 +57,6 @@ export class Partitions {
   private readonly brokers: Brokers | undefined;
   /** Whether the user decides the partition of a message. Otherwise messages go to the partitions in turn. */
   private readonly isKeyed: boolean;
-  /** At scale 1/k, owners get only every k-th message by its user, and the others in turn. Their backlogs then differ as much as the real ones. */
   private readonly keyedEvery: number;
   private chosen = 0;
   private turn = 0;
@@ -81,11 +80,7 @@ export class Partitions {
   ) {
     const { partitions, consumers, simulation, name } = options;
     this.count = partitions;
-    this.sharesBatches =
-      partitions > 1 &&
-      options.batchSize > 1 &&
-      options.isScenarioDefined === true &&
-      hasSingleConsumers(options);
+    this.sharesBatches = partitions > 1 && options.batchSize > 1 && options.isScenarioDefined === true;
     this.batchMax = Math.ceil(options.batchSize / options.k);
     const { mean } = options.serviceMs;
     this.serviceMs = mean < Number.POSITIVE_INFINITY ? mean : options.serviceMs.quantile(0.5);
@@ -100,7 +95,7 @@ export class Partitions {
       this.userLocks = new UserLocks(options, ring, customerOf, () => this.pollUnblocked());
     }
     this.isKeyed = ordered || confirms || readBy === "owner" || largest > 0;
-    this.keyedEvery = readBy === "owner" && !ordered && largest === 0 ? options.k : 1;
+    this.keyedEvery = options.keyedEvery ?? 1;
     this.setConsumers(consumers);
     this.dueMs = new Float64Array(partitions);
     this.heldMs = new Float64Array(partitions);
@@ -148,6 +143,7 @@ export class Partitions {
 
   /** Updates the rate for a message that arrives now. */
   countArrival(): void {
+    if (this.options.k === 1) return;
     const { now } = this.simulation;
     this.ratePerMs = this.ratePerMs * Math.exp((this.rateUpdatedMs - now) / RATE_OVER_MS) + 1 / RATE_OVER_MS;
     this.rateUpdatedMs = now;
@@ -175,14 +171,6 @@ export class Partitions {
   private get usualBatch(): number {
     const { batchWait, batchSize } = this.options;
     return Math.min(batchSize, 1 + this.realPerMs * batchWait);
-  }
-
-  /** Simulated messages that a consumer takes from a partition, as a share of the real batch that they belong to; 1 at scale 1/1. */
-  shareOfBatch(partition: number, taken: number): number {
-    const { k, batchSize } = this.options;
-    if (k === 1) return 1;
-    const waiting = (this.readable(partition) - 1) * k;
-    return taken / Math.min(batchSize, Math.max(this.usualBatch, waiting));
   }
 
   /**
@@ -229,11 +217,26 @@ export class Partitions {
 
   /** Whether the partitions of a reader fill a batch together. */
   fillsSharedBatch(reader: number, readers: number): boolean {
-    if (!this.sharesBatches) return false;
+    if (!this.sharesBatches || !this.fillsBatch(this.ring.allWaiting)) return false;
+    if (readers === 1 && this.options.ordered !== true && this.brokers?.areAllUp !== false) return true;
     let available = 0;
-    for (let partition = reader; partition < this.count; partition += readers)
+    for (let partition = reader; partition < this.count && !this.fillsBatch(available); partition += readers)
       available += this.available(partition, this.simulation.now);
     return this.fillsBatch(available);
+  }
+
+  get areEmpty(): boolean {
+    return this.ring.allWaiting === 0;
+  }
+
+  /** Number of waiting messages outside a partition. */
+  waitingBeside(partition: number): number {
+    return this.ring.allWaiting - this.ring.waiting[partition];
+  }
+
+  /** The earliest time at which a partition's waiting messages can be ready without further ones [ms]. */
+  readyMs(partition: number): number {
+    return this.fillsBatch(this.readable(partition)) ? 0 : this.dueMs[partition];
   }
 
   private fillsBatch(waiting: number): boolean {

@@ -31,8 +31,8 @@ export class PooledWork {
   }
 
   /** Delivers a waiting message. Its work ends at endMs, unless the speed changes before. */
-  begin(id: MessageId, reader: number, endMs: number): Delivery {
-    const deliveryId = this.deliveries.open(id, reader, this.slower === 1 && !this.agesAtWork);
+  begin(id: MessageId, endMs: number): Delivery {
+    const deliveryId = this.deliveries.open(id, 0, this.slower === 1 && !this.agesAtWork);
     this.endAt(deliveryId, endMs);
     return this.deliveries.all[deliveryId];
   }

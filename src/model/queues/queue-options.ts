@@ -8,7 +8,7 @@ import type { BrokerOptions } from "./brokers.ts";
 export interface MessageQueueOptions {
   name: string;
   simulation: Simulation;
-  /** Number of real messages that a simulated message stands for. */
+  /** Number of real messages that a simulated message stands for. It is 1 in a queue that the scenario defines, which keeps its real size. */
   k: number;
   partitions: number;
   /** Number of real consumers, and how long a consumer takes for a message [ms]. */
@@ -58,6 +58,8 @@ export interface MessageQueueOptions {
   userOf?: ((message: number) => number) | undefined;
   /** Whether any free consumer reads a partition, or only the one that it is assigned to. Default: any. */
   readBy?: "any" | "owner";
+  /** One message in this many goes to the partition of its user, and the others to all in turn; default 1. Bundles then spread as evenly as their messages. */
+  keyedEvery?: number;
   /** Share of the messages that come from one customer, and are all in the first partition; default 0. */
   largest?: number | undefined;
   /** How long dead messages wait before they return to the queue [ms]; default: forever. */
@@ -72,8 +74,6 @@ export interface MessageQueueOptions {
   /** How brokers store messages; default: brokers never fail. */
   brokers?: BrokerOptions | undefined;
   stream: RandomStream;
-  /** Draws the real messages that an outage strands in a scaled run; default: only simulated messages count. */
-  unsampledStream?: RandomStream | undefined;
   /** External system that a consumer calls for each message, instead of working for `serviceMs`; default: none. */
   partner?: Partner | undefined;
   /**
@@ -118,13 +118,7 @@ export const acceptsLateAcknowledgements = (options: MessageQueueOptions): boole
 
 /** Whether consumers are simulated one by one, which is slower than simulating them as a pool. */
 export function hasSingleConsumers(options: MessageQueueOptions): boolean {
-  // The end of a call to a service is not known in advance, so a pool cannot compute it.
-  if (options.begin !== undefined) return true;
-  // Individual consumers exist only if the run is not scaled. The gala's queues need them only for faults and calls.
-  return (
-    options.k === 1 &&
-    (options.isScenarioDefined === true ||
-      options.hasConsumerFaults === true ||
-      options.partner !== undefined)
-  );
+  if (options.isScenarioDefined === true) return true;
+  // The gala's queues need them only for faults and calls, and have them only if the run is not scaled.
+  return options.k === 1 && (options.hasConsumerFaults === true || options.partner !== undefined);
 }

@@ -4,6 +4,7 @@ import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { plus, type SourcedNumber, sumAt } from "../text/message.ts";
 import { REPORTED_MIN } from "./loss-windows.ts";
+import { messageWeight } from "./significance.ts";
 
 /** Whether enough simulated credits were late or missing to report it. */
 export function hasLateCredits({ money, scale }: Result): boolean {
@@ -28,7 +29,7 @@ export function lateQueues(result: Result): LateQueue[] {
       queue,
       late: plus(sumAt(result, "books", queue, "late"), sumAt(result, "books", queue, "missing")),
     }))
-    .filter(({ late }) => late.value / result.scale.k >= REPORTED_MIN)
+    .filter(({ queue, late }) => late.value / messageWeight(result, queue) >= REPORTED_MIN)
     .sort((a, b) => b.late.value - a.late.value);
 }
 

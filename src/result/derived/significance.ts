@@ -2,6 +2,7 @@
  * How precise is one run? Another seed loses other requests, and often clearly more or fewer: a full queue rejects many at once. All texts about
  * single runs follow these rules. `test/study/seeds.study.ts` measures the differences between seeds.
  */
+import type { Result } from "../result.ts";
 
 /** A difference of this many standard deviations is no chance. For independent events, two would be enough. */
 const SIGMAS = 4;
@@ -56,6 +57,10 @@ export const significantCount = (count: number, k: number): number =>
  * simulated server refuses a hundred. `test/study/night-scale.study.ts` measures this on a congested carrier.
  */
 export const ROUGH_BELOW = 300;
+/** The number of real messages that one message of a queue stands for in a run. */
+export const messageWeight = ({ books, scale }: Pick<Result, "books" | "scale">, queue: string): number =>
+  books?.[queue]?.weight ?? scale.k;
+
 /** Stands before a rough count. */
 export const ROUGH_MARK = "~";
 

@@ -15,17 +15,15 @@ const RECENT = 6;
 
 /** At worst, every pending message is late. */
 export const waitingMessages: Source = (budget, figure, run) => {
-  const { name, inRunningSets } = queueAtEnd(budget, run);
-  const { k } = run.result.scale;
+  const { name, weight: k, inRunningSets } = queueAtEnd(budget, run);
   const worst = withBadSamples(budget, figure, () => inRunningSets.pending / k);
   return { ...REASONS.waiting(name, inRunningSets.pending, k), worst };
 };
 
 /** An overdue message counts with the length of the run, which may be within the limit. At worst, every unprocessed message is beyond it. */
 export const unwrittenRecords: Source = (budget, figure, run) => {
-  const { name, inRunningSets } = queueAtEnd(budget, run);
+  const { name, weight: k, inRunningSets } = queueAtEnd(budget, run);
   const { pending, overdue } = inRunningSets;
-  const { k } = run.result.scale;
   const overdueSamples = Math.round(overdue / k);
   const withoutOverdue = withSlices(figure, (seen) =>
     seen.kind === "times"
@@ -42,17 +40,16 @@ export const unwrittenRecords: Source = (budget, figure, run) => {
 
 /** How old the last waiting message will be when it is done, if consumers keep their speed. */
 export const waitingAge: Source = (budget, figure, run) => {
-  const { name, pending, overdue, depth, isAllInProgress, hasUnsampled } = queueAtEnd(budget, run);
+  const { name, weight, pending, overdue, depth, isAllInProgress } = queueAtEnd(budget, run);
   const isToEnd = reachesEnd(budget, figure, run);
   // Overdue messages beyond the queue's depth are lost, and need no consumer.
-  const simulated = isAllInProgress ? 0 : pending + (isToEnd ? Math.min(overdue, depth) : 0);
-  const waiting = Math.max(simulated, hasUnsampled ? 1 : 0);
+  const waiting = isAllInProgress ? 0 : pending + (isToEnd ? Math.min(overdue, depth) : 0);
   if (waiting <= 0) return undefined;
   const { ageMs, publishedAtMs, processedRps } = oldestMessage(name, run.result);
   // Messages that were published after a budget's period do not concern it.
   if (!isToEnd && ageMs > 0 && publishedAtMs >= figure.toMs) return undefined;
   const worst = withLevel(figure, () => ageMs + (1000 * waiting) / processedRps);
-  return { ...REASONS.waiting(name, waiting, run.result.scale.k), worst };
+  return { ...REASONS.waiting(name, waiting, weight), worst };
 };
 
 /** The oldest message of a queue when the run ends, and the speed of the consumers while it waited. */

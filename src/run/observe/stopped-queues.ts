@@ -101,8 +101,8 @@ export function stoppedBooks(queue: string, world: WorldSnapshot) {
   const sets = world.idcs.flatMap(({ cells }) => cells);
   const allBooks = sets.flatMap(({ parts, books }) => books.map((book) => ({ ...book, set: parts.name })));
   return allBooks.filter((book) => {
-    const { untaken, hasUnsampled, stuckForMs } = book.queue;
-    const holdsMessages = untaken > 0 || hasUnsampled || stuckForMs === NEVER;
+    const { untaken, stuckForMs } = book.queue;
+    const holdsMessages = untaken > 0 || stuckForMs === NEVER;
     if (book.name !== queue || !holdsMessages) return false;
     return hasLostBrokersOrSites(queue, book.set, world) || hasLostConsumers(queue, book.set, world);
   });

@@ -14,8 +14,8 @@ import type { Scenario } from "../scenario.ts";
 import { type ServiceSpec, serverCount } from "../services/work.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { NO_LIMIT } from "../units/unit.ts";
-import { pooledQueue } from "./pooled-queue.ts";
 import { shortestGoalMs } from "./pools.ts";
+import { queueFacts } from "./queue-facts.ts";
 import { shortestPatienceMs, slowdownOf } from "./services.ts";
 import { readRates, slowdownOfSets } from "./set-data.ts";
 import { roomOf } from "./stalls.ts";
@@ -181,7 +181,7 @@ const partnersOf = (scenario: Scenario): Overloadable[] =>
 /** `queues.ts` has the rules for faults of consumers. */
 const queuesOf = (scenario: Scenario): Overloadable[] =>
   definedQueues(scenario).map(([name, spec]) => {
-    const { count, busiestShare, allowedAgeMs } = pooledQueue(scenario, estimateLoad(scenario), name, spec);
+    const { count, busiestShare, allowedAgeMs } = queueFacts(scenario, estimateLoad(scenario), name, spec);
     return {
       key: `queues.${name}`,
       groups: [{ servers: 1, room: spec.depthMax ?? NO_LIMIT }],

@@ -1,8 +1,6 @@
-/**
- * Collects the facts about a queue from which `queues.ts` derives how far a simulation may be scaled down: the rate of messages, the time
- * for each, and the faults and actions that affect the queue. *Pooled* means that its consumers are simulated as one shared capacity.
- */
-import { sum } from "d3-array";
+/** Collects the facts about a queue that its rules of scale need: the rate of messages, the time for each, and the faults and actions that affect it. */
+import { range, sum } from "d3-array";
+import { power } from "../../kernel/power.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { limitedQueue } from "../budgets/limited-queue.ts";
 import { busiestSetShare } from "../failures/sets.ts";
@@ -18,23 +16,25 @@ import { BANK } from "../parts/bank.ts";
 import { faultTarget } from "../parts/faults.ts";
 import { isBuiltIn, type QueueSpec, queueCount } from "../parts/queues.ts";
 import type { Budget, Fault, Scenario } from "../scenario.ts";
-import { serviceOf } from "../services/work.ts";
 import { isBuiltInBank } from "../steps.ts";
 import { crowdingOfSets } from "./crowded-set.ts";
 import { callMsDuring } from "./partners.ts";
 import { BUSY_MIN } from "./pools.ts";
 
+/** Simulated messages needed, on average, in a rare event. Only 5 % of the runs then have none. */
+export const RARE_MESSAGES_MIN = 3;
+
+/** With fewer lost messages on average, the five runs of a check rarely have one even at 1/1. */
+export const LOSSES_NEGLIGIBLE = 0.02;
+
 /** One instance of a queue. Unless a queue is shared, each set (cell) has an instance. Rates and sizes are those of the real system. */
-export interface PooledQueue {
+export interface QueueFacts {
   readonly spec: QueueSpec;
   readonly isBuiltIn: boolean;
   /** Number of instances. */
   readonly count: number;
   /** Share of the messages in the busiest instance. */
   readonly busiestShare: number;
-  readonly callsService: boolean;
-  /** Whether the consumers call a service, and the scenario has any fault. */
-  readonly mayCallFaultyService: boolean;
   /** Timeout of the consumers' calls. */
   readonly timeoutMs: number;
   readonly allowedLagMs: number;
@@ -50,8 +50,6 @@ export interface PooledQueue {
   messagesInRun(): number;
   /** For each budget that counts messages, such as late or dead ones: how many it allows in all instances. */
   allowedMessages(): number[];
-  /** Whether a single record that is late or missing can miss a budget. */
-  readonly hasBudgetOnAllRecords: boolean;
   /** Whether dead letters count only as late, because reconciliation repairs them. */
   readonly repairsDeadLetters: boolean;
   /** Mean time that a consumer takes for a message. */
@@ -62,20 +60,21 @@ export interface PooledQueue {
   readonly slowdowns: readonly (Fault & { readonly messageMs: number; readonly forMs: number })[];
   /** The numbers of consumers that actions set. */
   readonly consumersAfterActions: readonly number[];
+  /** The rate of messages from which a backlog grows, in the whole instance or at its busiest owner. */
+  readonly capacityPerMs: number;
   /** Whether the consumers are busy, or a fault or action affects the queue. */
   readonly mayHaveBacklog: boolean;
 }
 
-export function pooledQueue(
+export function queueFacts(
   scenario: Scenario,
   flow: LoadEstimate,
   name: string,
   spec: QueueSpec,
-): PooledQueue {
+): QueueFacts {
   const { run, partners, bank, queues } = scenario;
   // The built-in wallet queue calls the built-in bank without naming it.
   const calls = name === "wallet" && isBuiltInBank(BANK, scenario) ? BANK : spec.calls;
-  const callsService = Object.hasOwn(scenario.services ?? {}, serviceOf(calls ?? ""));
   const { timeout } = partners?.[spec.calls ?? ""] ?? bank;
   const usualMessageMs = flow.queues.get(name)?.loads[0]?.heldMs ?? meanMs(spec.serviceTime);
 
@@ -101,14 +100,12 @@ export function pooledQueue(
     .map((fault) => ({ ...fault, messageMs: messageMsDuring(fault, usualMessageMs, timeout) }))
     .filter(({ messageMs }) => messageMs > usualMessageMs);
   const allowedLagMs = spec.allowedLag ?? queues.allowedLag;
-  const busiestUtilisation = (busiest * ratePerMs * usualMessageMs) / spec.consumers;
+  const capacityPerMs = 1 / usualMessageMs / busiestConsumersShare(spec);
   return {
     spec,
     isBuiltIn: isBuiltIn(name, spec),
     count,
     busiestShare,
-    callsService,
-    mayCallFaultyService: callsService && activeFaults(scenario).length > 0,
     timeoutMs: timeout,
     allowedLagMs,
     allowedAgeMs: Math.min(allowedLagMs, ...allowedAges(scenario, name)),
@@ -118,14 +115,35 @@ export function pooledQueue(
     skew: busiest,
     messagesInRun,
     allowedMessages: () => allowedMessages(scenario, name, count * messagesInRun()),
-    hasBudgetOnAllRecords: hasBudgetOnAllRecords(scenario, name),
     repairsDeadLetters: isBuiltIn(name, spec) && queues.reconciliation.enabled,
     usualMessageMs,
+    capacityPerMs,
     faults,
     slowdowns,
     consumersAfterActions: valuesByHand(scenario, settingOfQueue(name)),
-    mayHaveBacklog: busiestUtilisation >= BUSY_MIN || faults.length > 0 || hasAction(scenario, name, calls),
+    mayHaveBacklog:
+      busiest * ratePerMs >= BUSY_MIN * capacityPerMs ||
+      faults.length > 0 ||
+      hasAction(scenario, name, calls),
   };
+}
+
+/** The share of an instance's messages that its busiest consumer gets. */
+function busiestConsumersShare({ readBy, order, partitions, consumers, largest = 0 }: QueueSpec): number {
+  if (readBy === "owner") return largest + ((1 - largest) * Math.ceil(partitions / consumers)) / partitions;
+  return Math.max(1 / consumers, order === "user" ? largest : 0);
+}
+
+/** For each attempt at a message: the share of the messages that fail it, and the pause that follows. After the last, they are dead. */
+export function failedAttempts(spec: QueueSpec): { share: number; pauseMs: number }[] {
+  const { failure, ackLoss, poison, retries, retryPause, retryPauseMax, backOff } = spec;
+  return range(retries + 1).map((attempt) => ({
+    share: poison + (1 - poison) * power(failure + (1 - failure) * ackLoss, attempt + 1),
+    pauseMs:
+      attempt === retries
+        ? Number.POSITIVE_INFINITY
+        : Math.min(Math.max(retryPause, retryPauseMax), retryPause * power(backOff, attempt)),
+  }));
 }
 
 const SINGLE_INSTANCE = { quietest: 1, busiest: 1, busiestShare: 1 };
@@ -152,9 +170,6 @@ function hasAction(scenario: Scenario, queue: string, callee: string | undefined
 /** The budgets on a queue with one of these metrics. */
 const budgetsOn = ({ budgets }: Scenario, queue: string, ...metrics: Budget["figure"][]): Budget[] =>
   budgets.filter((budget) => metrics.includes(budget.figure) && limitedQueue(budget) === queue);
-
-const hasBudgetOnAllRecords = (scenario: Scenario, queue: string): boolean =>
-  budgetsOn(scenario, queue, "allRight", "moneyRight", "wrongRecords").length > 0;
 
 const allowedAges = (scenario: Scenario, queue: string): number[] =>
   budgetsOn(scenario, queue, "queueAge", "bookLag").flatMap(({ max }) => max ?? []);
