@@ -4,7 +4,7 @@ import { power } from "../../kernel/power.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { limitedQueue } from "../budgets/limited-queue.ts";
 import { busiestSetShare } from "../failures/sets.ts";
-import { estimateLoad, type LoadEstimate } from "../flow/flow.ts";
+import { estimateLoad, type LoadEstimate, utilisationOf } from "../flow/flow.ts";
 import { messagesTo } from "../flow/operations.ts";
 import { begunIn } from "../flow/rates.ts";
 import { skewOfSets } from "../flow/set-loads.ts";
@@ -17,6 +17,7 @@ import { faultTarget } from "../parts/faults.ts";
 import { isBuiltIn, type QueueSpec, queueCount } from "../parts/queues.ts";
 import type { Budget, Fault, Scenario } from "../scenario.ts";
 import { isBuiltInBank } from "../steps.ts";
+import { NO_LIMIT } from "../units/unit.ts";
 import { crowdingOfSets } from "./crowded-set.ts";
 import { callMsDuring } from "./partners.ts";
 import { BUSY_MIN } from "./pools.ts";
@@ -60,7 +61,7 @@ export interface QueueFacts {
   readonly slowdowns: readonly (Fault & { readonly messageMs: number; readonly forMs: number })[];
   /** The numbers of consumers that actions set. */
   readonly consumersAfterActions: readonly number[];
-  /** The rate of messages from which a backlog grows, in the whole instance or at its busiest owner. */
+  /** The rate of messages from which a backlog grows, in the whole instance, at its busiest owner or at its external service. */
   readonly capacityPerMs: number;
   /** Whether the consumers are busy, or a fault or action affects the queue. */
   readonly mayHaveBacklog: boolean;
@@ -100,7 +101,11 @@ export function queueFacts(
     .map((fault) => ({ ...fault, messageMs: messageMsDuring(fault, usualMessageMs, timeout) }))
     .filter(({ messageMs }) => messageMs > usualMessageMs);
   const allowedLagMs = spec.allowedLag ?? queues.allowedLag;
-  const capacityPerMs = 1 / usualMessageMs / busiestConsumersShare(spec);
+  const partner = flow.partners.get(spec.calls ?? "");
+  const capacityPerMs = Math.min(
+    1 / usualMessageMs / busiestConsumersShare(spec),
+    partner === undefined || ratePerMs === 0 ? NO_LIMIT : ratePerMs / utilisationOf(partner),
+  );
   return {
     spec,
     isBuiltIn: isBuiltIn(name, spec),
