@@ -36,7 +36,11 @@ const SERVICES = ["web", "api", "index", "side"] as const;
 const COMPONENTS = [...SERVICES, "sets", "item", "db", "partner", "queue"] as const;
 
 /** Decisions that are not left to chance. */
-export type Wishes = Partial<Outline["has"]> & { readonly setsInRegion?: number };
+export type Wishes = Partial<Outline["has"]> & {
+  readonly setsInRegion?: number;
+  /** A factor on the traffic, and on the servers of large services. */
+  readonly size?: number;
+};
 
 export function outlineOf(number: number, wishes: Wishes = {}): Outline {
   const dice = diceOf(number, "outline");
@@ -44,14 +48,15 @@ export function outlineOf(number: number, wishes: Wishes = {}): Outline {
   const services = SERVICES.filter((name) => has[name]);
   const protection = dice.pick("none", "none", "none", "pool", "breaker", "overload", "scaling");
   const protectedService = dice.pick(...services);
-  const peakRps = dice.between(3000, 4600);
+  const { size = 1 } = wishes;
+  const peakRps = size * dice.between(3000, 4600);
   const buysRps = peakRps * dice.pick(0.15, 0.3, 0.5);
   const eastShare = has.regions ? dice.pick(0.5, 0.6, 0.7) : 1;
   const regions = has.regions ? 2 : 1;
   const setsInRegion = wishes.setsInRegion ?? (has.regions ? 2 : dice.pick(2, 3, 4));
   const sets = regions * (has.sets ? setsInRegion : 1);
   // Multiples of twelve divide evenly among sets and data centres.
-  const largeService = () => 12 * Math.round(dice.between(4, 20));
+  const largeService = () => 12 * size * Math.round(dice.between(4, 20));
   return {
     number,
     has,

@@ -1,6 +1,7 @@
 import { diceOf } from "../dice.ts";
 import { BROKERS } from "./brokers.ts";
 import { DETECTORS } from "./detectors.ts";
+import { EQUAL_SETS } from "./equal-sets.ts";
 import type { Settings } from "./settings.ts";
 import { SIDE_SERVICES } from "./side-services.ts";
 
@@ -8,7 +9,7 @@ import { SIDE_SERVICES } from "./side-services.ts";
 const FAMILIES: Record<number, Settings> = {
   20000: BROKERS,
   21000: DETECTORS,
-  // 22_000: equal sets
+  22000: EQUAL_SETS,
   23000: SIDE_SERVICES,
   // 24_000: small stations
 };
