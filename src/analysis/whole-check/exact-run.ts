@@ -118,11 +118,21 @@ async function afterExactRun<Subject extends CheckSubject, Found extends ScaledR
   }
 
   await announce(disagreementText(disputed, seedsMax));
+  return goOnAtFullScale(found, subject, judging, seedsMax);
+}
+
+/** Replaces the scaled verdicts by those of runs at 1/1. */
+async function goOnAtFullScale<Subject extends CheckSubject, Found extends ScaledRuns>(
+  found: Found,
+  subject: Subject,
+  { run, scenarios, allowance, beginStages, following }: Judging<Subject, Found>,
+  seedsMax: number,
+): Promise<Standings<Found>> {
   beginStages([{ name: "scale 1/1", isForeseen: true }, ...following]);
   const real = await run(atScale(subject, 1), seedsMax);
   if (real.isCutShort) return endedBy(real, found);
   const exactRuns = real.replications.length;
-  allowance.spend((requests * exactRuns) / scenarios.length);
+  allowance.spend((requestsOfSeed(scenarios, subject) * exactRuns) / scenarios.length);
   const standingOf = (verdict: Verdict): Standing => {
     const scaled = found.verdicts.find((one) => isSameLimit(one, verdict));
     // A few quiet runs do not refute scaled runs of which some missed by far.
