@@ -32,6 +32,8 @@ export class PartnerLimits {
   readonly groups: number;
   /** A group may have a fraction of a connection, but its pool has whole ones. So a call blocks its connection this many times as long. */
   heldFactor = 1;
+  /** Makes the calls of a sample station until now. Call it before a reading or a change. */
+  catchUp: (nowMs: number) => void = () => {};
   private readonly options: LimitsOptions;
 
   constructor(options: LimitsOptions) {
@@ -66,6 +68,7 @@ export class PartnerLimits {
 
   /** Sets the share of the rate limit that the region or queue may use, and this group's fraction of that share. */
   shareLimit(share: number, ofGroup: number, nowMs: number): void {
+    this.catchUp(nowMs);
     this.limitShare = share;
     this.limitOfGroup = ofGroup;
     this.limitElsewhere = 1 - share;
@@ -76,6 +79,7 @@ export class PartnerLimits {
   sharePool(share: number, ofGroup: number, nowMs: number): void {
     const { pool, options } = this;
     if (pool === undefined) return;
+    this.catchUp(nowMs);
     const connections = options.connections * share;
     const whole = Math.max(1, Math.round(connections));
     this.poolShare = pool.isWhole ? whole / options.connections : share;

@@ -30,6 +30,7 @@ export class DemandForPartner {
   /** Updates the demand: calls since the last update, `overMs` ago, and calls that still wait. */
   update(nowMs: number, overMs: number): void {
     const { limits, usualMs } = this.partner;
+    limits.catchUp(nowMs);
     const { calls, wantedMs, pool, limit, groups, ownConnections } = limits;
     const limitPerMs = (limit?.ratePerMs ?? NONE) / (limits.limitShare * limits.limitOfGroup);
     const connections = ownConnections / (limits.poolShare * limits.poolOfGroup);

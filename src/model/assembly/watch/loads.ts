@@ -21,7 +21,11 @@ export function partnerLoad(
 ): Load | undefined {
   const limited = limits[part];
   if (limited === undefined) return undefined;
-  const load = loadOf(limited, now);
+  const ofOwnShare = loadOf(limited, now);
+  const load: Load = (windowMs) => {
+    limits.catchUp(now());
+    return ofOwnShare(windowMs);
+  };
   return part === "pool"
     ? (windowMs) => limits.poolOfGroup * (load(windowMs) * limits.poolShare + limits.poolElsewhere)
     : (windowMs) => limits.limitOfGroup * (load(windowMs) * limits.limitShare + limits.limitElsewhere);

@@ -1,9 +1,14 @@
 import { compileDistribution } from "../../../kernel/compile-distribution.ts";
 import type { Distribution } from "../../../kernel/distribution.ts";
+import { feedOfItem } from "../../../scenario/scale/hot-rows.ts";
 import { simulatedRows } from "../../../scenario/scale/item-rows.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { SetIndex } from "../../base/numbers.ts";
 import type { SitePlan } from "../../parameters/plan.ts";
+import type { FeedTerms } from "../../services/sample/feed.ts";
+
+/** Up to this grain, a row keeps its own lock, which is then that much longer. */
+const OWN_GRAIN_MAX = 1.1;
 
 /** The rows of an item at scale 1/k. All districts use the same plan. */
 export interface ItemPlan {
@@ -12,6 +17,9 @@ export interface ItemPlan {
   readonly rows: number;
   /** How many real requests one simulated request represents at its row: 1 if whole rows are left out instead. */
   readonly grain: number;
+  /** Whether sample rows supply the waits for its locks, and what these know of the simulated requests in all sets. */
+  readonly isSampled: boolean;
+  readonly feed: FeedTerms;
   /** Units in each simulated row; Infinity: no limit. */
   readonly stock: number;
   /** How long a unit is held; Infinity: forever [ms]. */
@@ -34,6 +42,7 @@ export function planItems(scenario: Scenario, plan: SitePlan, k: number): ItemPl
   return Object.entries(scenario.items ?? {}).map(([name, item], number): ItemPlan => {
     const { all: rows, hot: hotRows } = simulatedRows(item, present.length, k);
     const grain = (k * rows) / item.count;
+    const { peakRps, together } = feedOfItem(scenario, name, item);
     // Each item starts at another set, so that two items with a single row do not share a set.
     const sets = present.map((_, i) => present[(i + number) % present.length]).slice(0, rows);
     const placeOf = new Int32Array(plan.sets.length).fill(-1);
@@ -44,6 +53,8 @@ export function planItems(scenario: Scenario, plan: SitePlan, k: number): ItemPl
       name,
       rows,
       grain,
+      isSampled: grain > OWN_GRAIN_MAX,
+      feed: { peakRps: peakRps / k, together },
       stock:
         item.stock === undefined ? Number.POSITIVE_INFINITY : Math.max(1, Math.round(item.stock / grain)),
       holdMs: item.hold ?? Number.POSITIVE_INFINITY,
@@ -53,6 +64,25 @@ export function planItems(scenario: Scenario, plan: SitePlan, k: number): ItemPl
       sets,
     };
   });
+}
+
+/** The row for a draw from [0, 1). The rows of each set lie together, so even draws reach each set evenly. */
+export function rowAt({ rows, hot, sets }: ItemPlan, draw: number): number {
+  const share = hot?.share ?? 0;
+  const isHot = hot !== undefined && draw < share;
+  const count = isHot ? hot.rows : rows;
+  const index = Math.min(
+    count - 1,
+    Math.floor(count * (isHot ? draw / share : (draw - share) / (1 - share))),
+  );
+  // The first sets have one row more than the others.
+  const fewest = Math.floor(count / sets.length);
+  const inLarger = (count % sets.length) * (fewest + 1);
+  const place =
+    index < inLarger
+      ? Math.floor(index / (fewest + 1))
+      : (count % sets.length) + Math.floor((index - inLarger) / fewest);
+  return (index < inLarger ? index % (fewest + 1) : (index - inLarger) % fewest) * sets.length + place;
 }
 
 /** Number of an item's rows in a set. */

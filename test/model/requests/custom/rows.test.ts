@@ -10,6 +10,8 @@ function row(changes: Partial<ItemPlan>, turn?: DistributionSpec): Rows {
     name: "seats",
     rows: 1,
     grain: 1,
+    isSampled: false,
+    feed: { peakRps: 0, together: 1 },
     stock: Number.POSITIVE_INFINITY,
     holdMs: Number.POSITIVE_INFINITY,
     turnMs: turn === undefined ? undefined : compileDistribution(turn),
@@ -38,7 +40,7 @@ test.each([
   "Requests wait $waitMs ms for a row that is locked 80 % of the time, as $law says.",
   ({ turn, waitMs }) => {
     const rows = row({}, turn);
-    poisson(400, 1_000_000, (atMs) => rows.occupy(0, atMs, rows.drawTurnMs() ?? 0));
+    poisson(400, 1_000_000, (atMs) => rows.occupy(0, atMs, atMs, rows.drawTurnMs() ?? 0));
     expect(Math.abs(rows.waitedMs / rows.turns - waitMs)).toBeLessThan(0.02 * waitMs);
   },
 );

@@ -4,6 +4,7 @@ import { DETECTORS } from "./detectors.ts";
 import { EQUAL_SETS } from "./equal-sets.ts";
 import type { Settings } from "./settings.ts";
 import { SIDE_SERVICES } from "./side-services.ts";
+import { STATIONS } from "./stations.ts";
 
 /** By the first number of the thousand systems that have only this family. */
 const FAMILIES: Record<number, Settings> = {
@@ -11,7 +12,7 @@ const FAMILIES: Record<number, Settings> = {
   21000: DETECTORS,
   22000: EQUAL_SETS,
   23000: SIDE_SERVICES,
-  // 24_000: small stations
+  24000: STATIONS,
 };
 
 /** From this number on, systems have a random choice of the families. */
