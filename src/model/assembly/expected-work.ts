@@ -1,15 +1,23 @@
 import { openStream } from "../../kernel/random.ts";
 import { callsInARow } from "../../scenario/flow/calls-in-a-row.ts";
 import { estimateLoad, rateOf } from "../../scenario/flow/flow.ts";
-import { weightedCurves } from "../../scenario/flow/rates.ts";
+import type { CallsOfRequests } from "../../scenario/flow/known-calls.ts";
+import { logicMs } from "../../scenario/flow/operations.ts";
+import { spreadWavesOf, weightedCurves } from "../../scenario/flow/rates.ts";
 import { regionShares } from "../../scenario/flow/region-shares.ts";
 import { meanMs, timesNeeded } from "../../scenario/flow/times.ts";
+import { curvesOf } from "../../scenario/parts/traffic.ts";
 import { serversPerShard } from "../../scenario/places/service-places.ts";
+import { kindsWithKnownRate, periodsOfMoves } from "../../scenario/scale/known-rates.ts";
 import { rareKindsAt, stallsInFeature } from "../../scenario/scale/long-work.ts";
-import { kindsCalled, serviceOf, shardShares } from "../../scenario/services/work.ts";
+import { hasFewCalls } from "../../scenario/scale/sampled-services.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { kindsCalled, kindsOfWork, serviceOf, shardShares } from "../../scenario/services/work.ts";
 import type { RegionIndex } from "../base/numbers.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
-import type { ExpectedWork, RareWork } from "../services/sample/sample-host.ts";
+import type { ExpectedWork, KnownRate, RareWork } from "../services/sample/sample-host.ts";
+import { SeenCalls } from "../services/sample/seen-calls.ts";
+import { ExpectedRequests } from "../traffic/expected-requests.ts";
 import { trafficCurve } from "./traffic-curve.ts";
 
 /** With fewer simulated calls of a kind, sample calls may make it long before the first simulated one does [1/s]. */
@@ -29,11 +37,34 @@ export function expectedWork(params: WorldParams, region: RegionIndex): Expected
   const peakRps = kinds.map((kind) => rates.get(kind) ?? 0);
   const { ofCall } = timesNeeded(scenario, meanMs);
   const rare = new Map(sampled.flatMap((name) => [...rareKindsAt(scenario, name, k)]));
+  const usual = new Map(
+    sampled.flatMap((name) =>
+      hasFewCalls(scenario, name, k) ? [...kindsWithKnownRate(scenario, name)] : [],
+    ),
+  );
+  const requests = new Map<string, ExpectedRequests>();
+  const requestsOf = (type: string) =>
+    requests.getOrInsertComputed(type, () => expectedRequests(params, type));
+  const work = kindsOfWork(scenario.services ?? {});
   return {
     during: { fromMs: startMs, toMs },
     peakRps,
     inARow: kinds.map((kind) => callsInARow(scenario).get(kind) ?? 1),
     unseenMs: kinds.map((kind, i) => (peakRps[i] / k < SEEN_RPS ? ofCall(kind) : 0)),
+    coreMs: kinds.map((kind) => logicMs(work.get(kind)?.work ?? [])),
+    rates: kinds.map((kind, i) => {
+      const callsOf = usual.get(kind);
+      if (callsOf === undefined || rare.has(kind)) return undefined;
+      const name = serviceOf(kind);
+      const isZoned = scenario.services?.[name].routing === "sameZone";
+      return {
+        callsBefore: callCounter(params, callsOf, requestsOf),
+        shares: sharesOfKind(scenario, region, kind),
+        zones: isZoned ? scenario.regions[region].campuses.length : 1,
+        moves: periodsOfMoves(scenario, name),
+        seen: new SeenCalls(peakRps[i] / k),
+      };
+    }),
     rare: kinds.map((kind) => {
       const callsOf = rare.get(kind);
       return callsOf && rareWorkOf(params, region, kind, callsOf);
@@ -42,32 +73,61 @@ export function expectedWork(params: WorldParams, region: RegionIndex): Expected
   };
 }
 
-/** @param callsOf by request type: its calls of the kind */
+function expectedRequests({ scenario, startMs, toMs }: WorldParams, type: string): ExpectedRequests {
+  const sources = curvesOf(scenario.traffic).flatMap(([first, traffic]) => {
+    const waves = spreadWavesOf(first, type, scenario);
+    return waves.length === 0 ? [] : { curve: trafficCurve(scenario, traffic), waves };
+  });
+  return new ExpectedRequests(sources, { fromMs: startMs, toMs });
+}
+
+function callCounter(
+  { steps }: WorldParams,
+  callsOf: CallsOfRequests,
+  requestsOf: (type: string) => ExpectedRequests,
+): KnownRate["callsBefore"] {
+  const types = [...callsOf].map(([type, calls]) => ({
+    step: (steps as readonly string[]).indexOf(type),
+    calls,
+    requests: requestsOf(type),
+  }));
+  return (atMs, step) => {
+    let calls = 0;
+    for (let i = 0; i < types.length; i++)
+      if (step === undefined || step === types[i].step)
+        calls += types[i].calls * types[i].requests.before(atMs);
+    return calls;
+  };
+}
+
 function rareWorkOf(
   params: WorldParams,
   region: RegionIndex,
   kind: string,
-  callsOf: ReadonlyMap<string, number>,
+  callsOf: CallsOfRequests,
 ): RareWork {
   const { scenario, seed, steps } = params;
-  const flow = estimateLoad(scenario);
-  const name = serviceOf(kind);
-  const { services = {} } = scenario;
-  const spec = services[name];
-  // For a database, these are the shares of its instances.
-  const shares = regionShares(scenario, flow).get(kind) ?? [];
   return {
     curves: weightedCurves(scenario, (request) => callsOf.get(request) ?? 0).map((curve) =>
       trafficCurve(scenario, curve),
     ),
-    shares: flow.databases.has(name)
-      ? shares
-      : sharesOfShards(serversPerShard(scenario, region, spec), spec.largest).map(
-          (share) => share * (shares[region] ?? 0),
-        ),
+    shares: sharesOfKind(scenario, region, kind),
     step: steps.findIndex((request) => callsOf.has(request)),
     random: openStream(seed, `rare calls/${kind}/${scenario.regions[region].id}`),
   };
+}
+
+/** By shard of a region, or by instance of a database: its share of a kind's calls. */
+function sharesOfKind(scenario: Scenario, region: RegionIndex, kind: string): readonly number[] {
+  const flow = estimateLoad(scenario);
+  const name = serviceOf(kind);
+  const shares = regionShares(scenario, flow).get(kind) ?? [];
+  if (flow.databases.has(name)) return shares;
+  const { services = {} } = scenario;
+  const spec = services[name];
+  return sharesOfShards(serversPerShard(scenario, region, spec), spec.largest).map(
+    (share) => share * (shares[region] ?? 0),
+  );
 }
 
 /** The shards of sets in other regions have no servers here. */

@@ -1,5 +1,6 @@
-/** Whether the calls of a kind of work follow from the traffic's curves alone, whatever happens in a run. */
+/** Whether the calls of a kind of work follow from the traffic's curves alone: usually, or whatever happens in a run. */
 import { sum } from "d3-array";
+import { oncePer } from "../../result/once-per.ts";
 import { cachedShare } from "../databases/queries.ts";
 import { activeActions } from "../names.ts";
 import { isOfClosedClients } from "../parts/traffic.ts";
@@ -8,12 +9,13 @@ import { planOfRung } from "../rungs.ts";
 import type { Scenario } from "../scenario.ts";
 import { callsOfKinds, kindsOfWork, serviceOf } from "../services/work.ts";
 import { NO_LIMIT } from "../units/unit.ts";
+import { ADMIT_ALL } from "./admission.ts";
 import { callersIn, traverseCalls } from "./call-graph.ts";
 import { estimateLoad } from "./flow.ts";
 import { movesCalls } from "./moved-load.ts";
 import { callsOf, messagesTo, type WorkStep } from "./operations.ts";
 import { quantileMs, timesNeeded } from "./times.ts";
-import { definedQueues } from "./work-loads.ts";
+import { definedQueues, workLoads } from "./work-loads.ts";
 
 /** The curves must explain the estimated rate within this share. */
 const TOLERANCE = 0.01;
@@ -55,9 +57,11 @@ export function callersOfKind(scenario: Scenario, kind: string): Callers {
   };
 }
 
+/** By request type: how many calls of a kind of work each request causes. */
+export type CallsOfRequests = ReadonlyMap<string, number>;
+
 /**
- * By request type: how many calls of a kind of work each request causes. Undefined if the kind has other calls, too, such as those of closed
- * clients or of fallbacks, or if faults, operators or the retries of its own timeouts change their number.
+ * Like `usualCalls`, but also undefined if faults, degradation rules or the retries of its own timeouts change the number of calls.
  *
  * @param withAllWork the scenario with the work that only a failure or an action starts
  */
@@ -65,10 +69,28 @@ export function knownCalls(
   scenario: Scenario,
   kind: string,
   withAllWork: Scenario,
-): ReadonlyMap<string, number> | undefined {
-  const { kinds, hasRetries, patienceMs } = callersOfKind(scenario, kind);
+): CallsOfRequests | undefined {
+  const { hasRetries, patienceMs } = callersOfKind(scenario, kind);
   const isRetried = hasRetries && timesNeeded(scenario, quantileMs(0.9)).ofCall(kind) > patienceMs;
   if (isRetried || movesCalls(scenario, serviceOf(kind))) return undefined;
+  const callsBy = callCounter(scenario, kind);
+  const isDegraded = scenario.ladder.rungs.some((rung) =>
+    planOfRung(rung, scenario).parts.some(({ step }) => callsBy([step]) > 0),
+  );
+  return isDegraded ? undefined : usualCalls(scenario, kind, withAllWork);
+}
+
+/**
+ * The calls of a kind of work while all components work. Undefined if the kind has other calls, too, such as those of closed clients or of
+ * fallbacks, or if operators change their number.
+ *
+ * @param withAllWork the scenario with the work that only a failure or an action starts
+ */
+export function usualCalls(
+  scenario: Scenario,
+  kind: string,
+  withAllWork: Scenario,
+): CallsOfRequests | undefined {
   const callsBy = callCounter(scenario, kind);
   const calls = new Map(
     Object.entries(scenario.requests ?? {})
@@ -79,11 +101,15 @@ export function knownCalls(
     estimateLoad(scenario).access.loads,
     (load) => load.rateRps * (calls.get(load.kind) ?? 0),
   );
-  const { loads = [] } = estimateLoad(withAllWork).services.get(serviceOf(kind)) ?? {};
-  const allRps = sum(loads, (load) => (load.kind === kind ? load.rateRps : 0));
+  const allRps = sum(peakLoads(withAllWork), (load) => (load.kind === kind ? load.rateRps : 0));
   const isExplained = knownRps > 0 && Math.abs(knownRps / allRps - 1) < TOLERANCE;
-  return isExplained && !isTurnedOff(scenario, kinds, calls, callsBy) ? calls : undefined;
+  return isExplained && !isTurnedOff(scenario, kind, calls, callsBy) ? calls : undefined;
 }
+
+/** Unlike `estimateLoad`, this has the queries of all instances of a database. */
+const peakLoads = oncePer(
+  (scenario: Scenario) => workLoads(scenario, { kind: "peak" }, ADMIT_ALL).atServices,
+);
 
 /** Returns a function for the mean number of calls of a kind that some work causes, also through queues. */
 function callCounter(
@@ -113,14 +139,16 @@ function callCounter(
   return ofWork;
 }
 
-/** Whether operators or a degradation rule may turn some of the calls off. */
+/** Whether operators may turn some of the calls off. */
 function isTurnedOff(
   scenario: Scenario,
-  kinds: ReadonlySet<string>,
-  calls: ReadonlyMap<string, number>,
+  kind: string,
+  calls: CallsOfRequests,
   callsBy: ReturnType<typeof callCounter>,
 ): boolean {
-  const called = [...kinds].map(serviceOf);
+  const actions = activeActions(scenario);
+  if (actions.length === 0) return false;
+  const called = [...callersOfKind(scenario, kind).kinds].map(serviceOf);
   const settings = [
     "access.admit",
     ...[...calls.keys()].map((type) => `requests.${type}.admit`),
@@ -132,10 +160,5 @@ function isTurnedOff(
       work.flatMap((step) => (callsBy([step]) > 0 ? `services.${service}.does.${step.part}.share` : [])),
     ),
   ];
-  return (
-    activeActions(scenario).some(({ set }) => settings.includes(set)) ||
-    scenario.ladder.rungs.some((rung) =>
-      planOfRung(rung, scenario).parts.some(({ step }) => callsBy([step]) > 0),
-    )
-  );
+  return actions.some(({ set }) => settings.includes(set));
 }

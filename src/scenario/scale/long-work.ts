@@ -11,7 +11,8 @@ import { quantileMs, timesNeeded } from "../flow/times.ts";
 import type { Scenario } from "../scenario.ts";
 import { serverCount } from "../services/work.ts";
 import { withDormantWork } from "./dormant-work.ts";
-import { BUSY_MIN, type ExplainedLimit } from "./pools.ts";
+import { KNOWN_RATE_GAIN, type RateLimit } from "./known-rates.ts";
+import { BUSY_MIN } from "./pools.ts";
 import { type Stall, stallsOf } from "./rare-stalls.ts";
 import { shortestPatienceMs, slowdownOf } from "./services.ts";
 
@@ -19,19 +20,22 @@ import { shortestPatienceMs, slowdownOf } from "./services.ts";
 const LUMP_MS = { busy: 250, light: 1000 };
 /** With a smaller load, a kind of work overloads nothing if its rate is wrong. It matters only if single calls hold up others. */
 const HEAVY_LOAD = 0.05;
+/** A flow begins with its first simulated call, and its sample calls copy the waits of others. So even a known rate needs this many [1/s]. */
+const FLOWING_RPS = 1;
 /** Work is long if it takes this share of the time for which other calls can wait. */
 const LONG_SHARE = 1 / 2;
 
 /** The use of a shard's cores, threads or connections by one kind of work. */
 interface Use {
   readonly kind: string;
+  readonly rateRps: number;
   readonly load: number;
   /** The coarsest scale at which its simulated calls tell its rate. */
   readonly k: number;
   readonly region?: string | undefined;
 }
 
-export function longWorkLimits(written: Scenario, name: string): ExplainedLimit[] {
+export function longWorkLimits(written: Scenario, name: string): RateLimit[] {
   const scenario = withDormantWork(written);
   const stalling = harmfulStalls(written, name).flatMap(({ cause, kind }) => (cause === "kind" ? kind : []));
   const needsCount = ({ kind, load }: Use): boolean =>
@@ -47,8 +51,9 @@ export function longWorkLimits(written: Scenario, name: string): ExplainedLimit[
   return [
     ...usesOfShards(scenario, name).filter(needsCount),
     ...usesOfPools(scenario, name).filter(needsCountInPool),
-  ].map(({ kind, k, region }) => ({
+  ].map(({ kind, k, rateRps, region }) => ({
     k,
+    knownK: Math.min(KNOWN_RATE_GAIN * k, rateRps / FLOWING_RPS),
     region,
     why: `the long work ${kind} must have enough simulated calls`,
   }));
@@ -126,6 +131,6 @@ function usesOf({ loads }: PartLoad, time: "workMs" | "heldMs", total: number, g
   const lumpMs = growth * total >= BUSY_MIN ? LUMP_MS.busy : LUMP_MS.light;
   return loads.flatMap(({ kind, rateRps, ...times }) => {
     const load = (total * rateRps * times[time]) / busyMs;
-    return load > 0 && loads.length > 1 ? { kind, load, k: (rateRps * lumpMs) / 1000 / load } : [];
+    return load > 0 && loads.length > 1 ? { kind, rateRps, load, k: (rateRps * lumpMs) / 1000 / load } : [];
   });
 }
