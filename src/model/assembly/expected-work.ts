@@ -8,8 +8,10 @@ import { regionShares } from "../../scenario/flow/region-shares.ts";
 import { meanMs, timesNeeded } from "../../scenario/flow/times.ts";
 import { curvesOf } from "../../scenario/parts/traffic.ts";
 import { serversPerShard } from "../../scenario/places/service-places.ts";
+import { sharesSample } from "../../scenario/scale/equal-shards.ts";
 import { kindsWithKnownRate, periodsOfMoves } from "../../scenario/scale/known-rates.ts";
 import { rareKindsAt, stallsInFeature } from "../../scenario/scale/long-work.ts";
+import { bundleSize } from "../../scenario/scale/sample-size.ts";
 import { hasFewCalls } from "../../scenario/scale/sampled-services.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { kindsCalled, kindsOfWork, serviceOf, shardShares } from "../../scenario/services/work.ts";
@@ -46,6 +48,7 @@ export function expectedWork(params: WorldParams, region: RegionIndex): Expected
   const requestsOf = (type: string) =>
     requests.getOrInsertComputed(type, () => expectedRequests(params, type));
   const work = kindsOfWork(scenario.services ?? {});
+  const names = Object.keys(scenario.services ?? {});
   return {
     during: { fromMs: startMs, toMs },
     peakRps,
@@ -69,7 +72,9 @@ export function expectedWork(params: WorldParams, region: RegionIndex): Expected
       const callsOf = rare.get(kind);
       return callsOf && rareWorkOf(params, region, kind, callsOf);
     }),
-    stallsInFeature: Object.keys(scenario.services ?? {}).map((name) => stallsInFeature(scenario, name)),
+    stallsInFeature: names.map((name) => stallsInFeature(scenario, name)),
+    sharesSample: names.map((name) => sharesSample(scenario, name, k)),
+    bundles: names.map((name) => bundleSize(scenario, name, k)),
   };
 }
 

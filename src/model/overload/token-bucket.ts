@@ -23,6 +23,11 @@ export class TokenBucket extends NoControl {
     this.ratePerMs = share * this.fullRatePerMs;
   }
 
+  /** The share of the tokens that was missing after the latest request. */
+  get spentShare(): number {
+    return 1 - this.tokens / this.burst;
+  }
+
   override admit(nowMs: number): boolean {
     this.tokens = Math.min(this.burst, this.tokens + (nowMs - this.filledMs) * this.ratePerMs);
     this.filledMs = nowMs;

@@ -81,6 +81,10 @@ export function rareKindsAt(
 export const stallsInFeature = (scenario: Scenario, name: string): boolean =>
   harmfulStalls(scenario, name).some(({ cause }) => cause === "feature");
 
+/** Whether single long calls matter to a service's samples at scale 1/k. */
+export const hasRareWork = (scenario: Scenario, name: string, k: number): boolean =>
+  stallsInFeature(scenario, name) || rareKindsAt(scenario, name, k).size > 0;
+
 const harmfulStalls = (scenario: Scenario, name: string): Stall[] =>
   stallsOf(scenario).filter(
     ({ service, lengthMs, overflowMs }) =>

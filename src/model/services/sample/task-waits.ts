@@ -26,12 +26,13 @@ export class TaskWaits {
   }
 
   /** Ends a task's wait, if it has one. */
-  end(task: TaskSlot, nowMs: number, ending: CallEnding): void {
+  end(task: TaskSlot, atMs: number, ending: CallEnding): void {
     if (!this.has(task)) return;
+    const endedMs = Math.max(this.begunMs[task], atMs);
     const log = this.logs[task] as WaitLog;
     const wait = this.open[task];
     this.logs[task] = undefined;
-    if (wait === undefined) log.add(nowMs, nowMs - this.begunMs[task], ending);
-    else wait.end(nowMs, ending);
+    if (wait === undefined) log.add(endedMs, endedMs - this.begunMs[task], ending);
+    else wait.end(endedMs, ending);
   }
 }
