@@ -16,13 +16,15 @@ export class SampledPartner extends Partner {
     super(options);
     this.station = new Partner({ ...options, limits: this.limits });
     const arrive = (atMs: number) => this.station.call(atMs, atMs, this.patienceMs);
-    this.feed = new Feed({ ...terms, each, random: options.stream, arrive });
+    this.feed = new Feed({ ...terms, each: [each], random: options.stream, arrive });
     this.limits.catchUp = (nowMs) => this.feed.catchUp(nowMs);
   }
 
-  override call(nowMs: number, atMs: number, patienceMs = Number.POSITIVE_INFINITY, weight = 1): void {
-    this.feed.count(nowMs, weight);
-    if (weight > 0) this.patienceMs = patienceMs;
+  override call(nowMs: number, atMs: number, patienceMs = Number.POSITIVE_INFINITY, addsLoad = true): void {
+    if (addsLoad) {
+      this.patienceMs = patienceMs;
+      this.feed.count(nowMs);
+    } else this.feed.advance(nowMs);
     super.call(nowMs, atMs, patienceMs);
   }
 

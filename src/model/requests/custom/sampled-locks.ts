@@ -17,12 +17,14 @@ interface SampledLocksOptions {
   hasUnitLeft: (row: number, nowMs: number) => boolean;
 }
 
+/** The sources of a sample row's requests. Retries come mostly from the rows that have a backlog, so they count only for these. */
+const ANY_ROW = 0;
+const OWN_RETRIES = 1;
+
 /** Equally popular rows of a set. */
 interface RowClass {
   readonly first: number;
   readonly rows: number;
-  /** Their share of the set's requests. */
-  readonly share: number;
   readonly sample: SampleRow;
 }
 
@@ -50,12 +52,12 @@ export class SampledLocks implements RowLocks {
       const sample = new SampleRow({
         peakRps: plan.feed.peakRps * ofSet,
         together: plan.feed.together,
-        each: (plan.grain * ofRow) / ofSet,
+        each: [(plan.grain * ofRow) / ofSet, plan.grain / alike],
         random: stream,
         lengths: plan.turnMs ?? this.commits,
         slowdowns,
       });
-      return [{ first, rows: alike, share: (alike * ofRow) / ofSet, sample }];
+      return [{ first, rows: alike, sample }];
     };
     this.classes = [...classOf(0, hot, ofHotRow), ...classOf(hot, rows - hot, ofAnyRow)];
   }
@@ -69,14 +71,14 @@ export class SampledLocks implements RowLocks {
     const own = this.classOf(row);
     this.asked++;
     for (let i = 0; i < classes.length; i++) {
-      const { first, rows, share, sample } = classes[i];
-      // Without `turn`, a request that finds nothing left locks nothing. Retries come mostly from the rows that have a backlog.
+      const { first, rows, sample } = classes[i];
+      // Without `turn`, a request that finds nothing left locks nothing.
       const isFree =
         takes &&
         options.plan.turnMs === undefined &&
         !options.hasUnitLeft(first + (this.asked % rows), nowMs);
-      const weight = isRepeated ? Number(classes[i] === own) / share : 1;
-      sample.count(nowMs, isFree ? 0 : weight);
+      if (isFree || (isRepeated && classes[i] !== own)) sample.advance(nowMs);
+      else sample.count(nowMs, isRepeated ? OWN_RETRIES : ANY_ROW);
     }
     return Math.max(nowMs, own.sample.freeMs);
   }

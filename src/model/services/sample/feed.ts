@@ -15,8 +15,8 @@ export interface FeedTerms {
 }
 
 interface FeedOptions extends FeedTerms {
-  /** The requests that the station gets for a simulated one. */
-  readonly each: number;
+  /** By source: the requests that the station gets for a simulated one. */
+  readonly each: readonly number[];
   readonly random: RandomStream;
   /** Hands the station a request. The times never decrease, and may lie in the past of the run. */
   readonly arrive: (atMs: number) => void;
@@ -28,7 +28,9 @@ interface FeedOptions extends FeedTerms {
  */
 export class Feed {
   private readonly options: FeedOptions;
-  private flow: Flow | undefined = undefined;
+  /** By source. Each begins with its first request. */
+  private readonly flows: (Flow | undefined)[];
+  private hasBegun = false;
   /** The time up to which requests have arrived [ms]. */
   private atMs = -0;
   /** The expected requests until the next one. */
@@ -36,35 +38,40 @@ export class Feed {
 
   constructor(options: FeedOptions) {
     this.options = options;
+    this.flows = options.each.map(() => undefined);
     this.gap = options.random.exponential(1);
   }
 
-  /** Counts a simulated request with a weight, which may be 0, and lets all requests before it arrive. */
-  count(nowMs: number, weight: number): void {
-    if (this.flow === undefined) {
-      if (weight === 0) return;
-      const { peakRps, together } = this.options;
-      const gapMs = Math.max(FIRST_GAP_MS, peakRps > 0 ? 1000 / peakRps : 0);
-      this.flow = new Flow(0, 0, false, nowMs, gapMs, together);
-      this.atMs = nowMs;
-    }
+  /** Counts a simulated request, and lets all requests before it arrive. */
+  count(nowMs: number, source = 0): void {
+    const { flows, options } = this;
+    if (!this.hasBegun) this.atMs = nowMs;
+    this.hasBegun = true;
     this.catchUp(nowMs);
-    const untilMs = Math.max(nowMs, this.atMs);
-    if (weight > 0) this.flow.count(untilMs, 0, weight);
-    this.advance(this.flow, untilMs);
+    const gapMs = Math.max(FIRST_GAP_MS, options.peakRps > 0 ? 1000 / options.peakRps : 0);
+    flows[source] ??= new Flow(0, 0, false, nowMs, gapMs, options.together);
+    flows[source].count(nowMs, 0);
+    this.pass(nowMs);
+  }
+
+  /** Lets all requests up to now arrive, for a simulated request that adds no load. */
+  advance(nowMs: number): void {
+    this.catchUp(nowMs);
+    if (this.hasBegun) this.pass(nowMs);
   }
 
   /** Call this before the station is read or changed. It makes only whole steps, so a reading does not change the run. */
   catchUp(nowMs: number): void {
-    const { flow } = this;
-    if (flow === undefined) return;
+    if (!this.hasBegun) return;
     for (let step = Math.floor(this.atMs / STEP_MS) + 1; step * STEP_MS <= nowMs; step++)
-      this.advance(flow, step * STEP_MS);
+      this.pass(step * STEP_MS);
   }
 
-  private advance(flow: Flow, toMs: number): void {
-    const { atMs, options } = this;
-    const requests = flow.pass(toMs - atMs, toMs) * options.each;
+  private pass(toMs: number): void {
+    const { atMs, flows, options } = this;
+    let requests = 0;
+    for (let source = 0; source < flows.length; source++)
+      requests += (flows[source]?.pass(toMs - atMs, toMs) ?? 0) * options.each[source];
     for (; this.gap < requests; this.gap += options.random.exponential(1))
       options.arrive(atMs + ((toMs - atMs) * this.gap) / requests);
     this.gap -= requests;
