@@ -44,6 +44,7 @@ export function callService(
   context.untilMs = deadlineMs;
   context.cancels = journey.tellsDeadlines;
   context.about = about;
+  context.isSingle = requests.isProbe(slot);
   context.step = requests.step(slot);
   // Members of different groups have equal numbers, so the time of the first attempt tells their requests apart.
   context.callNumber =

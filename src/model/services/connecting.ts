@@ -3,7 +3,7 @@ import { NOBODY } from "../../kernel/waiting-lines.ts";
 import type { TaskSlot } from "../base/numbers.ts";
 import type { ServiceLink } from "./link.ts";
 import type { Servers } from "./servers.ts";
-import { TASK_UNACCEPTED, type Tasks } from "./tasks.ts";
+import { CALLER_GONE, CALLER_UNSEEN, TASK_UNACCEPTED, type Tasks } from "./tasks.ts";
 
 /** TCP sends its SYN again after this pause, which doubles each time (RFC 6298) [ms]. */
 const FIRST_PAUSE_MS = 1000;
@@ -35,13 +35,19 @@ export class Connecting {
     this.resendHandler = options.sim.register((task) => this.resend(task), "call connects again");
   }
 
+  /** Whether a try has a `connectTimeout`. */
+  hasTimeout(task: TaskSlot): boolean {
+    const { tasks, links } = this.options;
+    return links[tasks.link[task]].plan.connectTimeoutMs < Number.POSITIVE_INFINITY;
+  }
+
   /** Lets a try wait for its connection. False if it has no `connectTimeout`: it then goes on like a call that gets no response. */
   waits(task: TaskSlot): boolean {
     const { sim, tasks, links } = this.options;
     const link = links[tasks.link[task]];
     link.unaccepted++;
-    if (link.plan.isFromAfar) this.unacceptedFromAfar(task);
-    if (tasks.caller[task] < 0 || link.plan.connectTimeoutMs === Number.POSITIVE_INFINITY) return false;
+    if (link.plan.isFromAfar && tasks.caller[task] !== CALLER_UNSEEN) this.unacceptedFromAfar(task);
+    if (tasks.caller[task] === CALLER_GONE || !this.hasTimeout(task)) return false;
     this.waitForTimeout(task);
     tasks.resendMs[task] = sim.now + tasks.connectingMs[task] + FIRST_PAUSE_MS;
     if (tasks.resendMs[task] < tasks.dueMs[task]) sim.post(tasks.resendMs[task], this.resendHandler, task);
@@ -72,6 +78,7 @@ export class Connecting {
 
   private endAt(task: TaskSlot, untilMs: number): void {
     const { sim, tasks, setEnd } = this.options;
-    setEnd(task, Math.max(sim.now, Math.min(untilMs, tasks.cancelsAtMs(tasks.caller[task]))));
+    const caller = tasks.caller[task];
+    setEnd(task, Math.max(sim.now, caller < 0 ? untilMs : Math.min(untilMs, tasks.cancelsAtMs(caller))));
   }
 }

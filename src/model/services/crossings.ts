@@ -111,14 +111,16 @@ export class Crossings {
     }
     tasks.server[task] = server;
     tasks.target[task] = servers.location[server];
-    if (!this.connects(tasks.origin[task], tasks.target[task], sim.now) && calls.connecting.waits(task))
-      return;
+    const isCarried = placement.paths.carriesCall(tasks.origin[task], tasks.target[task], sim.now);
+    if (!this.connects(tasks.origin[task], tasks.target[task], sim.now)) {
+      // A server that nobody reaches has a sample server that answers no call. That one gets its share of the flow, but no SYN twice.
+      const neverArrives = !isCarried || calls.connecting.hasTimeout(task);
+      if (neverArrives && tasks.connectingMs[task] === 0 && !this.reaches(server)) work.countCall(task);
+      if (calls.connecting.waits(task)) return;
+    }
     const delayMs = this.delayMs(task);
-    if (!placement.paths.carriesCall(tasks.origin[task], tasks.target[task], sim.now)) {
-      // A server that nobody reaches has a sample server that answers no call.
-      if (!this.reaches(server)) work.countCall(task);
-      this.setAdrift(task);
-    } else if (delayMs > 0) sim.post(sim.now + delayMs, this.arriveHandler, task);
+    if (!isCarried) this.setAdrift(task);
+    else if (delayMs > 0) sim.post(sim.now + delayMs, this.arriveHandler, task);
     else work.arriveAt(task, server, service);
   }
 

@@ -17,14 +17,15 @@ export type ServersAtScale = Pick<
 /** A caller does not choose among the servers of another region, so its pools to each of them work as one. */
 export function withPoolAfar(plan: CallTerms, servers: number | undefined): CallTerms {
   if (servers === undefined || !plan.poolToEachServer) return plan;
-  return {
-    ...plan,
-    poolToEachServer: false,
-    pool: plan.pool * servers,
-    poolMin: plan.poolMin * servers,
-    mergedPools: servers,
-  };
+  return { ...withMergedPools(plan, servers), poolToEachServer: false };
 }
+
+export const withMergedPools = (plan: CallTerms, pools: number): CallTerms => ({
+  ...plan,
+  pool: plan.pool * pools,
+  poolMin: plan.poolMin * pools,
+  mergedPools: pools,
+});
 
 /** The region's part of a scaling rule. */
 export function scalingOf(

@@ -1,7 +1,9 @@
 /** Faults that hit only some servers of a service. A whole simulated server represents many real ones, so such a fault is rounded. */
 import { min, sum } from "d3-array";
 import { hasTrait } from "../../result/fault-traits.ts";
-import { estimateLoad } from "../flow/flow.ts";
+import type { Span } from "../../result/span.ts";
+import { estimateLoad, rateOf } from "../flow/flow.ts";
+import { requestsInBusiestSecond } from "../flow/rates.ts";
 import { shardLoads } from "../flow/shard-loads.ts";
 import { withSteadyTraffic } from "../flow/steady.ts";
 import { activeFaults } from "../names.ts";
@@ -11,6 +13,7 @@ import type { Fault, Scenario } from "../scenario.ts";
 import { isInCells, namedShard } from "../services/shards.ts";
 import type { ServiceSpec } from "../services/work.ts";
 import { type NamedLimits, ROUNDED_MIN, serviceComponent } from "./pools.ts";
+import { unnoticedOutageMs, unnoticedRecoveryMs } from "./unnoticed-errors.ts";
 
 /** A service in one region. */
 interface Target {
@@ -34,11 +37,14 @@ export function ofServerFaults(scenario: Scenario): NamedLimits[] {
   });
 }
 
-/** The real servers of a sampled service get only a k-th of their calls. */
+/** The real servers of a sampled service get only a k-th of their calls. The errors of a few victims are then rough, which may not matter. */
 function ofCallsToVictims(target: Target): number {
   const rounded = ofRounding(target);
   if (rounded === Number.POSITIVE_INFINITY) return rounded;
-  return Math.max(rounded, Math.min(...countedFaults(target).map((fault) => ofShareOfCalls(fault, target))));
+  const limits = countedFaults(target).map((fault) =>
+    Math.max(ofShareOfCalls(fault, target), ofRoughErrors(fault, target)),
+  );
+  return Math.max(rounded, Math.min(...limits));
 }
 
 /** The coarsest scale at which all faults that give a number of servers can take whole simulated servers. */
@@ -103,15 +109,34 @@ function serversHit(fault: Fault, servers: number): number[] {
 }
 
 /** A victim must get some simulated calls before its fault ends, or health checks take it out. */
-function ofShareOfCalls(fault: ServerFault, { scenario, name, service, region }: Target): number {
+function ofShareOfCalls(fault: ServerFault, target: Target): number {
+  const { scenario, service, region } = target;
   const { answeredBy, every, failures, nodeMonitorGracePeriod = Number.POSITIVE_INFINITY } = service.health;
   const checkedMs = answeredBy === "nobody" ? Number.POSITIVE_INFINITY : every * (failures - 0.5);
   const faultMs = Math.min(fault.for ?? Number.POSITIVE_INFINITY, scenario.run.to - fault.at);
   const exposedMs = Math.min(faultMs, checkedMs, nodeMonitorGracePeriod);
   if (exposedMs <= 0) return Number.POSITIVE_INFINITY;
-  const steady = withSteadyTraffic(scenario, { fromMs: fault.at, toMs: fault.at + exposedMs });
-  const loads = shardLoads(steady, estimateLoad(steady), name, scenario.regions[region]?.id);
-  const shardRps = min(loads, (shard) => sum(shard.loads, ({ rateRps }) => rateRps)) ?? 0;
   const servers = Math.max(...serversPerShard(scenario, region, service));
+  const shardRps = min(callsByShard(target, { fromMs: fault.at, toMs: fault.at + exposedMs })) ?? 0;
   return ((shardRps / servers) * exposedMs) / 1000 / ROUNDED_MIN;
+}
+
+/** Each victim may get one simulated call more or fewer than its share. No budget may depend on these calls. */
+function ofRoughErrors({ servers = 1 }: ServerFault, target: Target): number {
+  const { scenario, name, service, region } = target;
+  if (Object.hasOwn(scenario.databases ?? {}, name)) return 0;
+  const { begin, to } = scenario.run;
+  const callsRps = sum(callsByShard(target, { fromMs: begin, toMs: to }));
+  const requestsRps = requestsInBusiestSecond(withSteadyTraffic(scenario, { fromMs: begin, toMs: to }));
+  const victimsRps = (callsRps * servers) / sum(serversPerShard(scenario, region, service));
+  return Math.min(
+    (Math.min(callsRps, requestsRps) * unnoticedOutageMs(scenario)) / 1000 / (servers + 1),
+    (victimsRps * unnoticedRecoveryMs(scenario)) / 1000 / servers,
+  );
+}
+
+/** The mean rates in a period [1/s]. */
+function callsByShard({ scenario, name, region }: Target, period: Span): number[] {
+  const steady = withSteadyTraffic(scenario, period);
+  return shardLoads(steady, estimateLoad(steady), name, scenario.regions[region]?.id).map(rateOf);
 }

@@ -27,13 +27,15 @@ export class Wait {
   ending: CallEnding = 0;
   /** The number of real waits that it stands for, if that differs within its log. */
   weight = 1;
+  /** For an answer: the slot of its sample server. */
+  slot = 0;
   /** For an answer: the `RequestId` of its call. */
   user = 0;
   step = 0;
   call = 0;
   /** For a try that has reached a sampled service of its region: its time on the way there and back; otherwise -1 [ms]. */
   wayMs = -0;
-  /** For a try: whether it has waited for a server to accept its connection. */
+  /** For a try or an answer: whether it has waited for a server to accept its connection. */
   isConnecting = false;
   private followers: Follower | undefined = undefined;
 

@@ -1,7 +1,7 @@
 /** The keys of proxies and client libraries that react to single calls or servers, each with a fault that makes it act. */
 import type { Dice } from "../dice.ts";
 import type { Fault } from "../faults.ts";
-import type { Outline, Section } from "../outline.ts";
+import type { Outline, Section, ServiceName } from "../outline.ts";
 import { whole } from "../values.ts";
 import type { Settings } from "./settings.ts";
 
@@ -19,7 +19,8 @@ interface Pair {
 type Feature = (pair: Pair, dice: Dice) => Fault;
 
 const PROBES = { every: "2s", timeout: "1s", failures: 2 };
-const LOST_DATA_CENTRE = { kind: "loseIdc", idc: "e2" };
+
+const ofDataCentre = ({ pick }: Dice): Fault => ({ kind: pick("loseIdc", "isolateCampus"), idc: "e2" });
 
 const ofAllServers = ({ name }: Pair, { pick }: Dice): Fault => ({
   kind: "grayService",
@@ -57,7 +58,7 @@ const nginx: Feature = (pair, dice) => {
   callee.health = { answeredBy: "nobody", passive: { rule: "nginx", failures: pick(1, 3), rest: "10s" } };
   Object.assign(callee, pick({}, { queue: 511, whenFull: "drop" }), pick({}, { choose: "leastBusy" }));
   Object.assign(terms, { retries: 1, connectTimeout: pick("250ms", "2s", "5s") });
-  return pick(LOST_DATA_CENTRE, ofOneServer(pair, dice), ofAllServers(pair, dice));
+  return pick(ofDataCentre(dice), ofOneServer(pair, dice), ofAllServers(pair, dice));
 };
 
 const envoy: Feature = (pair, dice) => {
@@ -66,14 +67,14 @@ const envoy: Feature = (pair, dice) => {
   pair.callee.health = { ...PROBES, outMax: "50%", passive: { failures: 5, rest: pick("10s", "30s") } };
   pair.terms.connectTimeout = pick("250ms", "1s");
   const partition = { kind: "cutCampuses", between: ["e1", "e2"] };
-  return pick(LOST_DATA_CENTRE, partition, ofOneServer(pair, dice), ofAllServers(pair, dice));
+  return pick(ofDataCentre(dice), partition, ofOneServer(pair, dice), ofAllServers(pair, dice));
 };
 
 const haproxy: Feature = (pair, dice) => {
   const { pick } = dice;
   Object.assign(pair.callee, { choose: pick("inTurn", "leastBusy"), health: PROBES });
   Object.assign(pair.terms, { pool: pick(2, 10), poolTo: "server", whenFull: "wait", poolTimeout: "1s" });
-  return pick(LOST_DATA_CENTRE, ofOneServer(pair, dice), ofAllServers(pair, dice));
+  return pick(ofDataCentre(dice), ofOneServer(pair, dice), ofAllServers(pair, dice));
 };
 
 const deepCheck: Feature = (pair, dice) => {
@@ -104,7 +105,7 @@ const localCache: Feature = (pair, { pick }) => {
 const sameZone: Feature = (pair, dice) => {
   Object.assign(pair.callee, { routing: "sameZone", health: PROBES });
   const quarter = { kind: "loseServers", service: pair.name, servers: whole(pair.servers / 4) };
-  return dice.pick(LOST_DATA_CENTRE, quarter);
+  return dice.pick(ofDataCentre(dice), quarter);
 };
 
 const threadsPerPeer: Feature = (pair, dice) => {
@@ -140,12 +141,12 @@ export const DETECTORS: Settings = {
     const period = () => ({ at: `${whole(between(14, 30))}s`, for: pick("5s", "15s", "25s") });
     if (has.sets && has.api && !has.item && chance(0.6))
       faults.push({ ...ofPartOfSet(dice), name: "partial failure", ...period() });
-    const services = sections.services as Record<string, Section>;
+    const services = sections.services as Record<ServiceName, Section>;
     const callees = (["api", "index", "side"] as const).filter((name) => has[name]);
     if (callees.length === 0) return;
     const name = pick(...callees);
     const { web, [name]: callee } = services;
-    const terms = (web.calls as Record<string, Section>)[name];
+    const terms = (web.calls as Record<ServiceName, Section>)[name];
     const fault = pick(...FEATURES)({ outline, web, name, servers: servers[name], callee, terms }, dice);
     if (chance(0.85)) faults.push({ ...fault, name: "trip", ...period() });
   },

@@ -1,0 +1,60 @@
+/** Circuit breakers and passive health checks hear of all calls, but these take their outcomes from the simulated ones (`model/overload/unseen-calls.ts`). */
+import { min, sum } from "d3-array";
+import { hasTrait } from "../../result/fault-traits.ts";
+import type { PartLoad } from "../flow/flow.ts";
+import { callsOf } from "../flow/operations.ts";
+import { skewOfSets } from "../flow/set-loads.ts";
+import type { WorkLoad } from "../flow/work-loads.ts";
+import { activeFaults } from "../names.ts";
+import type { Fault, Scenario } from "../scenario.ts";
+import { isInCells, shardCount } from "../services/shards.ts";
+import { type ServiceSpec, serviceOf } from "../services/work.ts";
+import { NO_LIMIT } from "../units/unit.ts";
+
+/** Simulated calls in the time in which a detector decides. Four to eight of them show a change. */
+export const DETECTED_MIN = 24;
+/** Simulated calls during a fault, and during a pause, of a detector that trips at once. */
+const BRIEF_MIN = 8;
+/** A shared breaker needs no unseen calls if its window has this many times its `minCalls` in simulated ones. */
+const WINDOW_SPARE = 2;
+
+/** The breakers of a region's servers learn from the same simulated calls. Without a fault, only an overload opens them, which has its own limits. */
+export function ofBreakers(
+  scenario: Scenario,
+  { calls }: ServiceSpec,
+  { loads }: PartLoad<WorkLoad>,
+  location: "server" | "shared",
+): number[] {
+  if (activeFaults(scenario).length === 0) return [];
+  return Object.entries(calls).flatMap(([name, { breaker, timeout = NO_LIMIT } = {}]) => {
+    if (breaker === undefined || (breaker.location ?? "shared") !== location) return [];
+    const { per, window, open, minCalls, inARow } = breaker;
+    const callsRps = sum(loads, ({ rateRps, work }) =>
+      sum(callsOf(work), ({ to, times }) => (serviceOf(to) === name ? rateRps * times : 0)),
+    );
+    if (callsRps === 0) return [];
+    const called = per === "shard" ? scenario.services?.[name] : undefined;
+    const breakers = scenario.regions.length * shardCount(called, scenario);
+    const quietest = isInCells(called) ? skewOfSets(scenario).quietest : 1;
+    const tripMs =
+      inARow === undefined ? window / DETECTED_MIN : shortestOutageMs(scenario, timeout) / BRIEF_MIN;
+    const ownMs = location === "shared" ? window / WINDOW_SPARE / (inARow ?? minCalls) : 0;
+    const gapMs = Math.max(ownMs, Math.min(tripMs, open / BRIEF_MIN));
+    return (quietest * callsRps * gapMs) / 1000 / breakers;
+  });
+}
+
+/** The shortest fault that can fail calls with this timeout [ms]. */
+const shortestOutageMs = (scenario: Scenario, timeoutMs: number): number =>
+  min(activeFaults(scenario), (fault) =>
+    onlyDelays(fault) && (fault.for ?? NO_LIMIT) < timeoutMs ? undefined : fault.for,
+  ) ?? NO_LIMIT;
+
+const onlyDelays = (fault: Fault): boolean =>
+  hasTrait(fault, "degrades servers", "degrades partner") && !fault.failures && !fault.silent;
+
+/** Limit from the passive checks of a shard with these calls. Single calls find the servers that a fault hits, however short it is. */
+export function ofPassiveChecks(scenario: Scenario, { health }: ServiceSpec, callsRps: number): number[] {
+  if (health.passive === undefined || activeFaults(scenario).length === 0) return [];
+  return [(callsRps * health.passive.rest) / 1000 / DETECTED_MIN];
+}
