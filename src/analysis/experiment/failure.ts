@@ -3,7 +3,7 @@ import { replicasHitBy } from "../../scenario/databases/replica-names.ts";
 import { flowText } from "../../scenario/edit/flow-text.ts";
 import { type Failure, faultsAt } from "../../scenario/failures/catalogue.ts";
 import { requestsInBusiestSecond } from "../../scenario/flow/rates.ts";
-import { coarsestScale, SLOWDOWN_MAX } from "../../scenario/scale/scale-notes.ts";
+import { coarsestScale } from "../../scenario/scale/scale-notes.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { gapOfFault } from "../../scenario/tested/fault-gaps.ts";
 import { partsInUse } from "../../scenario/tested/parts-in-use.ts";
@@ -32,7 +32,8 @@ export interface FailureExperiment {
 
 /** Time that a run gives autoscalers before the failure [ms]. */
 const SCALING_MS = 300_000;
-/** A much finer scale than the survey's is used only up to this number of simulated requests. */
+/** A failure may need a scale that is this many times as fine as the survey's, or any scale at which it has at most this many simulated requests. */
+const FINER_MAX = 10;
 const REQUESTS_MAX = 3e6;
 
 /** A failure that is repaired after `timing.forMs`. The run goes on, to see whether the system recovers. */
@@ -76,7 +77,7 @@ export function experimentOf(
   const k = scaleWith(overrides);
   const usualK = scaleWith(withoutFaults);
   const requests = (requestsInBusiestSecond(scenario) * (toMs - fromMs)) / 1000;
-  const finestK = Math.min(usualK / SLOWDOWN_MAX, requests / REQUESTS_MAX, runs.setup.finestK ?? usualK);
+  const finestK = Math.min(usualK / FINER_MAX, requests / REQUESTS_MAX, runs.setup.finestK ?? usualK);
 
   const run = { seed, k, fromMs, toMs, hasShortWarmUp: true, withResult: true };
   return {
