@@ -16,6 +16,8 @@ import { isIn, middleOf, timelineOf } from "./timeline.ts";
 
 /** An overload needs this many simulated requests beyond this load. Its errors and waits are then up to a fifth too low. */
 const EXCESS = { requests: 200, load: 0.9 };
+/** A smooth flow holds back fewer calls if they come more slowly. So a backlog that grows for this time needs only this many simulated requests. */
+const SLOW_BACKLOG = { ms: 1000, requests: 50 };
 /** A backlog counts from this share of the one that causes errors or misses a budget, because other waits and chance add to it. */
 const BACKLOG_SHARE = 0.25;
 
@@ -29,15 +31,16 @@ export function ofOverloads(scenario: Scenario): NamedLimits[] {
 function ofComponent(scenario: Scenario, component: Overloadable): number[] {
   const fillsCallers = callersFilledBy(scenario, component);
   const limits = overloadsOf(scenario, component).flatMap((overload) => {
-    const { toMs, waitMs, backlog, excess, requests, isByLostCapacity, group } = overload;
+    const { fromMs, toMs, waitMs, backlog, excess, requests, isByLostCapacity, group } = overload;
     if (toMs <= scenario.run.begin) return [];
     const mayOverflow = backlog >= BACKLOG_SHARE * group.room || fillsCallers(waitMs);
     if (!mayOverflow && waitMs < BACKLOG_SHARE * component.patienceMs) return [];
     // If only the wait matters, its error must be small beside the wait that misses a budget.
     const size = mayOverflow ? excess : Math.max(excess, (backlog * component.patienceMs) / waitMs);
     const k = Math.max(size / EXCESS.requests, isByLostCapacity ? requests / STALLED_MIN : 0);
+    const isSlow = component.hasFlow === true && toMs - fromMs >= SLOW_BACKLOG.ms;
     // Whole servers overflow like the real ones.
-    return Math.max(k, group.servers / WHOLE_MIN);
+    return Math.max(k, isSlow ? backlog / SLOW_BACKLOG.requests : 0, group.servers / WHOLE_MIN);
   });
   // Measured traffic may have more overloads than a call can have arguments.
   return limits.length === 0 ? [] : [min(limits) as number];
@@ -60,6 +63,7 @@ function callersFilledBy(scenario: Scenario, { calledAs }: Overloadable): (waitM
 interface Overload {
   /** Whether it begins because a fault lowers the capacity. The model knows that at once, but learns of more requests only by counting. */
   readonly isByLostCapacity: boolean;
+  readonly fromMs: number;
   /** When its backlog stops growing. */
   toMs: number;
   /** The longest wait, and the largest number of waiting requests. */
@@ -116,7 +120,7 @@ function overloadsIn(uses: readonly PeriodUse[]): Overload[] {
     if (load > 1 && waitMs === 0) {
       const before = uses[i - 1];
       const isByLostCapacity = before !== undefined && before.load * (slower / before.slower) > 1;
-      overloads.push({ isByLostCapacity, toMs, waitMs: 0, backlog: 0, requests: 0, excess: 0 });
+      overloads.push({ isByLostCapacity, fromMs, toMs, waitMs: 0, backlog: 0, requests: 0, excess: 0 });
     }
     waitMs = Math.max(0, waitMs + (load - 1) * (toMs - fromMs));
     if (load <= 1) continue;

@@ -127,6 +127,16 @@ const SYSTEMS: Record<string, readonly [system: string[], event: string, mild: s
     fault("loseCallCache, service: web, for: 500ms"),
     fault("loseCallCache, service: web, share: 20%, for: 500ms"),
   ],
+  "a loss of a cache for a second": [
+    [
+      steady(3000),
+      "services.db={servers: 2, cores: 1, threads: 10, queue: 20, does: [logic: 2ms]}",
+      "services.web={servers: 4, threads: none, does: [call: db], calls: {db: {cache: {hit: 90%, entries: 100}}}}",
+      "budgets.up.min=96%",
+    ],
+    fault("loseCallCache, service: web, for: 1s"),
+    fault("loseCallCache, service: web, share: 15%, for: 1s"),
+  ],
 };
 
 const scaleOf = (...set: string[]) => coarsestScale(scenarioOf(BASE, set));
