@@ -122,6 +122,7 @@ function makeBook(
     realSize: plan && {
       ...plan,
       perSimulated: k / weight,
+      toMs: params.toMs,
       stream: openStream(seed, `real messages/${name}/${set.name}`),
       patienceMs: Math.max(
         ...params.steps.slice(FIRST_OWN).flatMap((step) => Object.values(timeoutOf(scenario, step))),

@@ -1,101 +1,128 @@
 import { describe, expect, test } from "vitest";
+import { estimateLoad } from "../../../src/scenario/flow/flow.ts";
+import { simulatedMessages } from "../../../src/scenario/scale/queue-scale.ts";
+import { ofQueues } from "../../../src/scenario/scale/queues.ts";
 import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
 import { web } from "../web.ts";
-import { coarsestScaleUnsampled } from "./unsampled.ts";
 
-const scaleOf = (keys: string, ...set: string[]) =>
-  coarsestScaleUnsampled(web("requests.get.does=[publish: jobs]", `queues.jobs={${keys}}`, ...set), [
-    "queues.jobs",
-  ]);
-const fault = (keys: string) => `faults=[{${keys}, queue: jobs, at: 5s, for: 10s}]`;
-const CRASH = fault("kind: loseBroker, broker: 0");
-const FREEZE = fault("kind: stopConsumers, frozen: true");
+/** It gets 1,000 messages a second. */
+const withQueue = (keys: string, ...set: string[]) =>
+  web("requests.get.does=[publish: jobs]", `queues.jobs={${keys}}`, ...set);
 
-describe.each(["serviceTime: 5ms", "calls: web"])("A queue with %s", (work) => {
-  const plain = `partitions: 400, consumers: 400, ${work}`;
+function limitOf(keys: string, ...set: string[]): number {
+  const scenario = withQueue(keys, ...set);
+  const ofJobs = ofQueues(scenario, estimateLoad(scenario)).filter(([cause]) =>
+    cause.startsWith("queues.jobs"),
+  );
+  return Math.floor(Math.min(...ofJobs.flatMap(([, limits]) => limits)));
+}
 
-  test("may be scaled if any consumer takes any one message.", () => {
-    for (const faults of [CRASH, FREEZE]) expect(scaleOf(plain, faults)).toBeGreaterThanOrEqual(20);
-  });
+const ANY = Number.POSITIVE_INFINITY;
+const fault = (keys: string) => `faults=[{${keys}, at: 5s, for: 10s}]`;
+const ROOMY = "partitions: 400, consumers: 400, serviceTime: 5ms";
+const FREEZE = fault("kind: stopConsumers, queue: jobs, consumers: 1, frozen: true");
 
-  test.each([
-    "order: user",
-    "readBy: owner, poison: 1%",
-    "largest: 10%",
-    "batch: {size: 2}",
-    "batch: {size: 1}, fetch: 20ms",
-    "prefetch: 1",
-    "visibilityTimeout: 30s",
-  ])("needs 1/1 with %s.", (key) => {
-    expect(scaleOf(`${plain}, ${key}`)).toBe(1);
-  });
-
-  test.each([
-    ["unrecognised: 100%", CRASH],
-    ["brokers: {acknowledge: taken}", CRASH],
-    ["sessionTimeout: 5s", FREEZE],
-    ["ttl: 5s", FREEZE],
-    ["depthMax: 5k, whenFull: dropOldest", FREEZE],
-  ])("and %s needs 1/1 only with a fault.", (key, faults) => {
-    expect(scaleOf(`${plain}, ${key}`, faults)).toBe(1);
-    expect(scaleOf(`${plain}, ${key}`)).toBeGreaterThanOrEqual(20);
-  });
+test.each([
+  "order: user",
+  "readBy: owner",
+  "batch: {size: 10}, fetch: 20ms",
+  "prefetch: 10",
+  "visibilityTimeout: 30s, sessionTimeout: 5s, ttl: 5s",
+  "unrecognised: 100%, brokers: {acknowledge: taken}",
+])("A queue with room and {%s} needs only ten simulated messages during a fault.", (keys) => {
+  expect([limitOf(`${ROOMY}, ${keys}`), limitOf(`${ROOMY}, ${keys}`, FREEZE)]).toEqual([ANY, 1000]);
 });
 
 test("A queue without messages does not limit the scale.", () => {
   expect(coarsestScale(web("queues.jobs={order: user}"))).toBe(coarsestScale(web()));
 });
 
-test("The consumers of each set are a pool of their own.", () => {
-  expect(scaleOf("consumers: 10, serviceTime: 250ms", "sets.count=24")).toBe(1);
-  expect(scaleOf("consumers: {all: 240}, serviceTime: 250ms", "sets.count=24")).toBe(38);
+test("A busy queue needs twelve simulated messages in a tenth of its allowed age.", () => {
+  const busy = "consumers: 120, serviceTime: 100ms";
+  expect([limitOf(`${busy}, allowedLag: 10s`), limitOf(`${busy}, allowedLag: 1min`)]).toEqual([100, 600]);
 });
 
-test("The busiest set's queue limits the scale.", () => {
-  const scaleWith = (users: number) =>
-    scaleOf(
-      "consumers: 125, serviceTime: 100ms",
-      "sets.count=2",
-      `regions=[{id: a, users: ${users}%, campuses: [a1]}, {id: b, users: ${100 - users}%, campuses: [b1]}]`,
-      "lines=[{id: ab, between: [a, b], bandwidth: 10Gbps, delay: 5ms}]",
+test("The busiest owner, the busiest set or an external service can make a queue busy.", () => {
+  const users = (east: number) => [
+    "sets.count=2",
+    `regions=[{id: a, users: ${east}%, campuses: [a1]}, {id: b, users: ${100 - east}%, campuses: [b1]}]`,
+    "lines=[{id: ab, between: [a, b], bandwidth: 10Gbps, delay: 5ms}]",
+  ];
+  const ofSets = (east: number) => limitOf("consumers: 120, serviceTime: 100ms", ...users(east));
+  const ofPartner = (limit: number) =>
+    limitOf("calls: api", `partners.api={serviceTime: 5ms, limit: ${limit}/s}`);
+  expect([ofSets(50), ofSets(90), ofPartner(5000), ofPartner(1200)]).toEqual([ANY, 100, ANY, 100]);
+  expect(limitOf(`${ROOMY}, readBy: owner, largest: 15%`)).toBe(109);
+});
+
+test("An action that removes consumers needs the same scale as a file with fewer consumers.", () => {
+  const shrunk = "actions=[{set: queues.jobs.consumers, to: 6, at: 10s}]";
+  expect(limitOf("consumers: 100, serviceTime: 5ms", shrunk)).toBe(limitOf("consumers: 6, serviceTime: 5ms"));
+});
+
+test("A fault that begins at a quiet time needs a scale for the traffic of that time.", () => {
+  const spikeLater = "traffic.get.background=[{to: 16s, rate: 4/s}, {from: 16s, rate: 1000/s}]";
+  expect(limitOf(ROOMY, spikeLater, fault("kind: stopConsumers, queue: jobs"))).toBe(4);
+});
+
+test("A queue that may lose messages needs ten simulated ones in the run.", () => {
+  const losses = [limitOf("loss: 0.1%"), limitOf("", fault("kind: loseMessages, queue: jobs, share: 0.1%"))];
+  expect(losses).toEqual([2000, 2000]);
+});
+
+describe("Consumers that call a service", () => {
+  const calling = (cores: number, keys: string, ...set: string[]) =>
+    limitOf(
+      `calls: worker, ${keys}`,
+      `services.worker={servers: 10, threads: 100, cores: ${cores}, does: [logic: 5ms]}`,
+      ...set,
     );
-  expect(scaleWith(90)).toBe(50);
-  expect(scaleWith(50)).toBeGreaterThan(50);
+  const gray = (keys: string) => fault(`kind: grayService, service: worker, ${keys}`);
+
+  test("need four simulated calls at a time if their backlog can saturate it.", () => {
+    const stop = fault("kind: stopConsumers, queue: jobs");
+    expect([calling(2, "consumers: 40", stop), calling(16, "consumers: 40", stop)]).toEqual([10, 1000]);
+    expect(calling(2, "consumers: 40")).toBe(ANY);
+  });
+
+  test("need three simulated calls that a fault hits.", () => {
+    const during = (keys: string) => calling(16, "consumers: 40", gray(keys));
+    expect(["failures: 50%", "failures: 3%", "servers: 1, frozen: true"].map(during)).toEqual([
+      500, 100, 333,
+    ]);
+  });
+
+  test("need 1/1 for a budget without dead letters only if one failed call makes a dead letter.", () => {
+    const budget = "budgets=[{id: none, figure: count, of: books.jobs.dead, max: 0}]";
+    const withRetries = (retries: number) =>
+      calling(16, `consumers: 40, retries: ${retries}`, gray("failures: 50%"), budget);
+    // Of 10,000 calls, 376 must fail so that 0.02 messages fail four times.
+    expect([withRetries(0), withRetries(3)]).toEqual([0, 125]);
+  });
 });
 
-test("A scale must leave three of a queue's few lost messages or dead letters.", () => {
-  const failing = (share: string) =>
-    scaleOf(
-      "calls: api",
-      "partners.api={serviceTime: 5ms}",
-      `faults=[{kind: grayPartner, partner: api, failures: ${share}, at: 5s, for: 10s}]`,
+describe("A very busy queue", () => {
+  const MESSAGES = 40_000_000;
+  const bundleWith = (keys: string, ...set: string[]) =>
+    Math.round(
+      MESSAGES / simulatedMessages(withQueue(`allowedLag: 1min, ${keys}`, "traffic.load=2000", ...set), 1000),
     );
-  // Of 10,000 messages, 7.3 fail six times.
-  expect(failing("30%")).toBe(2);
-  expect(failing("5%")).toBeGreaterThanOrEqual(20);
-  expect([scaleOf("loss: 0.1%"), scaleOf("poison: 0.1%")]).toEqual([6, 6]);
-});
+  const PLAIN = "consumers: 4000, serviceTime: 1ms";
+  const BULK =
+    "partitions: 2000, consumers: 2000, readBy: owner, batch: {size: 100, wait: 50ms, serviceTime: 50ms}";
 
-test("A scale must leave three of the messages that a fault loses.", () => {
-  expect(scaleOf("", fault("kind: loseMessages, share: 0.1%"))).toBe(3);
-  expect(scaleOf("", fault("kind: loseMessages, share: 5%"))).toBeGreaterThanOrEqual(20);
-});
+  test("is simulated in two million bundles, but whole at 1/1.", () => {
+    expect([bundleWith(PLAIN), bundleWith(BULK)]).toEqual([20, 20]);
+    expect(
+      simulatedMessages(withQueue(PLAIN, "traffic.load=2000"), 1, { fromMs: 0, toMs: 10_000 }),
+    ).toBeCloseTo(MESSAGES / 2);
+  });
 
-const SLOWER = fault("kind: stopConsumers, slower: 2");
-const FAILING = "faults=[{kind: grayService, service: web, failures: 40%, at: 5s, for: 10s}]";
-
-test.each([
-  ["count, of: books.jobs.dead, max: 0", 1, FAILING],
-  ["count, of: books.jobs.late, max: 30", 10, SLOWER],
-  ["lateRecords, of: jobs, max: 0.1%", 6, SLOWER],
-])("With a fault, the budget {%s} needs the scale 1/%d.", (keys, k, faults) => {
-  const queue = "partitions: 400, consumers: 400, calls: web";
-  const budget = `budgets=[{id: few, figure: ${keys}}]`;
-  expect([scaleOf(queue, budget, faults), scaleOf(queue, budget), scaleOf(queue, faults)]).toEqual([
-    k,
-    40,
-    40,
-  ]);
+  test("has bundles small enough for its rare losses, and for a budget on its consumers' load.", () => {
+    expect(bundleWith(`${PLAIN}, loss: 0.00004%`)).toBe(5);
+    expect(bundleWith(BULK, "budgets=[{id: load, figure: utilisation, of: queues, max: 90%}]")).toBe(5);
+    expect(bundleWith(`${PLAIN}, order: user`)).toBe(1);
+  });
 });
 
 test("Sets that join later do not allow a coarser scale.", () => {

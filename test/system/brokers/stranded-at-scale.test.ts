@@ -1,7 +1,6 @@
 import { range } from "d3-array";
 import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
-import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 
 /** The west gets 10,000 messages a second. One in 1,000 fails and waits for a second, so about ten wait at any time. */
@@ -52,14 +51,6 @@ test.each([
   ["returns after the traffic has ended", "faults=[{kind: loseRegion, region: west, at: 14s, for: 10s}]"],
 ])("at a coarse scale, the real messages of a region that %s miss the budget", async (_, faults) => {
   expect((await budgetOf(faults))?.isKept).toBe(false);
-});
-
-test.each([
-  ["expire", "queues.mails.ttl=5s"],
-  ["keep the records from being right", "budgets=[{id: a, figure: allRight, of: mails, max: 2s}]"],
-])("stranded messages that %s must be simulated", (_, set) => {
-  expect(coarsestScale(scenarioOf(SHOP))).toBeGreaterThanOrEqual(200);
-  expect(coarsestScale(scenarioOf(SHOP, [set]))).toBeLessThan(5);
 });
 
 test("a scaled run has the age of a rare retry, unless no message fails", async () => {

@@ -1,6 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { desk } from "../../model/queues/desk.ts";
 
+const OWNERS = { readBy: "owner", isScenarioDefined: true } as const;
+
 /** Mean time from publication to the end of the work [ms], with one message of 10 ms at a time, over 200 s. */
 function meanLag(rate: number, options: Parameters<typeof desk>[0]): { ms: number; published: number } {
   const made = desk({
@@ -22,7 +24,7 @@ const withOneServer = (load: number) => 10 + (load * 10) / (2 * (1 - load));
 describe("partitions with a consumer of their own", () => {
   test.each([12, 4, 1])("wait like M/D/1 each, with %i consumers for 12 partitions", (consumers) => {
     const load = 0.8;
-    const { ms } = meanLag(consumers * 100 * load, { partitions: 12, consumers, readBy: "owner" });
+    const { ms } = meanLag(consumers * 100 * load, { partitions: 12, consumers, ...OWNERS });
     expect(Math.abs(ms / withOneServer(load) - 1)).toBeLessThan(0.1);
   });
 
@@ -31,7 +33,7 @@ describe("partitions with a consumer of their own", () => {
   });
 
   test("all get their share, beside a customer who fills the first: rho = largest + the rest / 12", () => {
-    const { ms } = meanLag(240, { partitions: 12, consumers: 12, readBy: "owner", largest: 0.25 });
+    const { ms } = meanLag(240, { partitions: 12, consumers: 12, ...OWNERS, largest: 0.25 });
     const full = 0.25 + 0.75 / 12;
     const other = 0.75 / 12;
     const expected = full * withOneServer(2.4 * full) + (1 - full) * withOneServer(2.4 * other);
