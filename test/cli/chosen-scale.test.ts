@@ -21,7 +21,8 @@ requests: {get: {does: [call: web]}}
 services: {web: {servers: 100000, threads: 50, does: [wait: 100ms]}}
 budgets: [{id: fast, figure: meanLatency, step: get, max: 1s, maxIncrease: 50%}]
 `;
-const WITH_QUEUE = `${LARGE.replace("[call: web]", "[call: web, publish: jobs]")}queues: {jobs: {consumers: 10000, serviceTime: 1ms}}\n`;
+/** Its queue is so quiet that a fault of it needs 1/1. */
+const WITH_QUEUE = `${LARGE.replace("[call: web]", "[call: web, {part: some, share: 0.0003%, does: [publish: jobs]}]")}queues: {jobs: {consumers: 10, serviceTime: 1ms}}\n`;
 const CLOSE = "--set budgets.fast.max=165ms";
 
 inSmallProject();

@@ -46,7 +46,7 @@ export interface QueueFacts {
   rateDuring(atMs: number, forMs: number): number;
   /** Mean rate from the start of a fault. A fault of some sets may hit the quietest instance. */
   rateWhereHit(fault: Fault, forMs: number): number;
-  /** The highest rate in an instance, as a multiple of the mean: see `crowdingOfSets`. */
+  /** The highest rate in an instance, as a multiple of the mean: see `crowdingOfSets`. In an own queue, unequal regions count, too. */
   readonly skew: number;
   messagesInRun(): number;
   /** For each budget that counts messages, such as late or dead ones: how many it allows in all instances. */
@@ -100,6 +100,7 @@ export function queueFacts(
   const slowdowns = faults
     .map((fault) => ({ ...fault, messageMs: messageMsDuring(fault, usualMessageMs, timeout) }))
     .filter(({ messageMs }) => messageMs > usualMessageMs);
+  const skew = isBuiltIn(name, spec) ? busiest : Math.max(busiest, count * busiestShare);
   const allowedLagMs = spec.allowedLag ?? queues.allowedLag;
   const partner = flow.partners.get(spec.calls ?? "");
   const capacityPerMs = Math.min(
@@ -117,7 +118,7 @@ export function queueFacts(
     ratePerMs,
     rateDuring,
     rateWhereHit,
-    skew: busiest,
+    skew,
     messagesInRun,
     allowedMessages: () => allowedMessages(scenario, name, count * messagesInRun()),
     repairsDeadLetters: isBuiltIn(name, spec) && queues.reconciliation.enabled,
@@ -127,9 +128,7 @@ export function queueFacts(
     slowdowns,
     consumersAfterActions: valuesByHand(scenario, settingOfQueue(name)),
     mayHaveBacklog:
-      busiest * ratePerMs >= BUSY_MIN * capacityPerMs ||
-      faults.length > 0 ||
-      hasAction(scenario, name, calls),
+      skew * ratePerMs >= BUSY_MIN * capacityPerMs || faults.length > 0 || hasAction(scenario, name, calls),
   };
 }
 

@@ -34,7 +34,8 @@ test.each<[string, string, string[], string]>([
     [
       ...REGIONS,
       does("publish: mails"),
-      "queues.mails={consumers: 100, serviceTime: 100ms, allowedLag: 10s}",
+      "queues.mails={consumers: 45, serviceTime: 100ms, allowedLag: 10s}",
+      "traffic.load=0.44",
     ],
     EVACUATION,
   ],

@@ -109,7 +109,7 @@ describe("A very busy queue", () => {
     );
   const PLAIN = "consumers: 4000, serviceTime: 1ms";
   const BULK =
-    "partitions: 2000, consumers: 2000, readBy: owner, batch: {size: 100, wait: 50ms, serviceTime: 50ms}";
+    "partitions: 1000, consumers: 1000, readBy: owner, batch: {size: 100, wait: 25ms, serviceTime: 25ms}";
 
   test("is simulated in two million bundles, but whole at 1/1.", () => {
     expect([bundleWith(PLAIN), bundleWith(BULK)]).toEqual([20, 20]);

@@ -4,7 +4,7 @@ import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
 import { web } from "../web.ts";
 
 const hour = (...set: string[]) => web("run.to=1h", ...set);
-const UNSCALABLE = ["requests.get.does=[call: web, publish: jobs]", "queues.jobs={visibilityTimeout: 30s}"];
+const UNSCALABLE = ["faults=[{kind: stopConsumers, queue: wallet, consumers: 1, at: 5s, for: 5s}]"];
 /** The time of `hour()` at 1/1, whose requests make one call each [ms]. */
 const RUN_MS = 3_600_000 * (REQUEST_MS + CALL_MS);
 
@@ -37,7 +37,7 @@ test("A faster scale suits all scenarios that share it, and a command that stays
   ]);
   expect(cost).toMatchObject({
     fasterK: undefined,
-    limits: [{ cause: "queues.jobs.visibilityTimeout", k: 1 }],
+    limits: [{ cause: "a fault of single consumers", k: 1 }],
   });
 });
 
@@ -47,7 +47,7 @@ test("Each limit that keeps a command slow is named, the finest first.", () => {
   const limitsWith = (runs: number, ...set: string[]) =>
     runCost([{ scenario: hour(...set), k: 1, runs }])?.limits;
   const ofClients = { cause: "closed clients", k: 8 };
-  const ofQueue = { cause: "queues.jobs.visibilityTimeout", k: 1 };
+  const ofQueue = { cause: "a fault of single consumers", k: 1 };
   expect(limitsWith(200, closed(80))).toEqual([ofClients]);
   expect(limitsWith(200, closed(80), ...UNSCALABLE)).toEqual([ofQueue, ofClients]);
   // These few runs would be quick at 1/8.

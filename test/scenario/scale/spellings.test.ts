@@ -22,7 +22,7 @@ const PAIRS = [
 const OWNERS = ["queues.jobs.partitions=6", "queues.jobs.readBy=owner", "queues.jobs.consumers=6"];
 const QUEUES = {
   "busy owners": OWNERS,
-  "light owners": [...OWNERS, "queues.jobs.serviceTime=0.2ms"],
+  "owners with room": [...OWNERS, "queues.jobs.serviceTime=0.2ms"],
   "shared consumers": [],
   "stranded retries": ["queues.jobs.failure=0.1%"],
 };

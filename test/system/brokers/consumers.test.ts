@@ -138,10 +138,11 @@ test.each(["1/1", "1/4"])("A fault of all consumers acts at scale %s.", (scale) 
   expect(lagS("slower: 20")).toBeGreaterThan(10);
 });
 
-test("A fault of single consumers needs scale 1/1, and one of all consumers does not.", () => {
-  const scaleOf = (keys: string) => coarsestScale(jobsScenario(["consumers=500"], [consumers(keys)]));
-  expect(scaleOf("consumers: 1")).toBe(1);
-  expect(scaleOf("slower: 2")).toBeGreaterThan(1);
+test("A fault of single consumers needs scale 1/1 only in the gala's queues.", () => {
+  const ofWallet = (keys: string) =>
+    coarsestScale(smallNight(`faults=[{kind: stopConsumers, queue: wallet, at: 10s, for: 10s, ${keys}}]`));
+  expect([ofWallet("consumers: 1") === 1, ofWallet("slower: 2") === 1]).toEqual([true, false]);
+  expect(coarsestScale(jobsScenario(["consumers=500"], [consumers("consumers: 1")]))).toBeGreaterThan(1);
 });
 
 test("The wallet's prefetch does not limit the scale while nothing slows its consumers.", () => {
@@ -154,13 +155,12 @@ test("A fault cannot hit more consumers than there are, or both freeze and slow 
 });
 
 describe.each([
-  ["in a pool", ["run.scale=1/2"]],
   ["one by one", []],
   [
     "for a service",
     [...CALLS.service, "services.api.threads=500", "services.api.does=[wait: {constant: 1.5s}]"],
   ],
-])("The late acknowledgement of consumers that work %s", (title, way) => {
+])("The late acknowledgement of consumers that work %s", (_, way) => {
   const LATE = ["serviceTime={constant: 1.5s}", "visibilityTimeout=1s", "consumers=100"];
 
   test("ends the redeliveries", () => {
@@ -169,12 +169,10 @@ describe.each([
     expect(duplicatesStopped / owed).toBeCloseTo(1, 1);
   });
 
-  // A scaled pool lets a few messages begin at once, so the copy does not wait.
-  if (title !== "in a pool")
-    test("drops the copy that still waits", () => {
-      const alone = jobs([...LATE, "consumers=1"], [], ...way, "traffic.order.background.0.rate=0.2/s");
-      expect([alone.written, alone.duplicatesStopped]).toEqual([alone.owed, 0]);
-    });
+  test("drops the copy that still waits", () => {
+    const alone = jobs([...LATE, "consumers=1"], [], ...way, "traffic.order.background.0.rate=0.2/s");
+    expect([alone.written, alone.duplicatesStopped]).toEqual([alone.owed, 0]);
+  });
 
   test("leaves no dead letter", () => {
     expect(jobs([...LATE, "retries=0"], [], ...way).dead).toBe(0);

@@ -100,17 +100,21 @@ test("A scaled run counts single lost messages, without the mark of a rough coun
 });
 
 describe("With bundles", () => {
-  /** Four million messages load the consumers by half. */
+  /** The whole run has four million messages, which load the consumers by half. */
   const BUSY = [
-    "traffic.buy.background.0.rate=200k/s",
-    ...keys("allowedLag=1min", "serviceTime={exponential: 1ms}", "consumers=400"),
+    "run.to=800s",
+    "traffic.buy.background.0.rate=5k/s",
+    ...keys("allowedLag=1min", "serviceTime={exponential: 1ms}", "consumers=10"),
   ];
 
   test("consumers fall behind by the capacity that they lack.", async () => {
-    const result = await runAt(2000, [...BUSY, fault("kind: stopConsumers, queue: jobs, slower: 4")]);
+    const result = await run(
+      scenarioOf(SHOP, [...BUSY, fault("kind: stopConsumers, queue: jobs, slower: 4")]),
+      { k: 50, toMs: 20_000 },
+    );
     expect(result.books?.jobs?.weight).toBe(2);
     // They process half of the messages for 8 s.
     expectWithin(ageMs(result) / 4000, 0.9, 1.1);
-    expectWithin((result.books?.jobs?.depthPeak ?? 0) / 800_000, 0.9, 1.1);
+    expectWithin((result.books?.jobs?.depthPeak ?? 0) / 20_000, 0.9, 1.1);
   });
 });

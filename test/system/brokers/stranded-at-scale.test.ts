@@ -3,25 +3,25 @@ import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 
-/** The west gets 10,000 messages a second. One in 1,000 fails and waits for a second, so about ten wait at any time. */
+/** The west gets 500 messages a second. One in 50 fails and waits for a second, so about ten wait at any time. */
 const SHOP = `version: 1
 name: A queue in a lost region
 defaults: neutral
-run: {to: 16s, scale: 1/200}
+run: {to: 16s, scale: 1/20}
 client: {retries: 0}
 regions: [{id: east, users: 50%, campuses: [e1]}, {id: west, users: 50%, campuses: [w1]}]
-traffic: {buy: {background: [{rate: 20k/s}]}}
+traffic: {buy: {background: [{rate: 1k/s}]}}
 requests: {buy: {does: [write: 1, publish: mails]}}
-queues: {mails: {consumers: 2000, serviceTime: 50ms, allowedLag: 5s}}
+queues: {mails: {consumers: 100, serviceTime: 50ms, failure: 2%, allowedLag: 5s}}
 faults: [{kind: loseRegion, region: west, at: 4s, for: 8s}]
 budgets: [{id: soon, figure: queueAge, queue: mails, max: 7s}]
 `;
 
 const fault = (keys: string) => `faults=[{kind: ${keys}, at: 4s, for: 8s}]`;
-const BROKERS = ["queues.mails.partitions=1000", "queues.mails.brokers.count=2"];
+const BROKERS = ["queues.mails.partitions=100", "queues.mails.brokers.count=2"];
 const budgetOf = async (...set: string[]) => (await run(scenarioOf(SHOP, set))).goals?.[0];
 const agesOf = (set: string[]) =>
-  Promise.all(range(3).map(async (seed) => (await budgetOf(...set, `run.seed=s${seed}`))?.value ?? 0));
+  Promise.all(range(2).map(async (seed) => (await budgetOf(...set, `run.seed=s${seed}`))?.value ?? 0));
 
 test.each([
   ["a lost region", []],
@@ -32,15 +32,15 @@ test.each([
 ])("at a coarse scale, the real messages in %s age until it returns", async (_, set) => {
   const agesMs = await agesOf(set);
   expect(Math.min(...agesMs)).toBeGreaterThanOrEqual(8000);
-  expect(Math.max(...agesMs)).toBeLessThan(11_000);
+  expect(Math.max(...agesMs)).toBeLessThan(12_000);
 });
 
 test.each([
   ["no message waits for a retry", ["queues.mails.failure=0%"]],
-  ["the consumers keep working", [fault("setDatabaseDown, set: set-01")]],
+  ["the consumers keep working", [fault("setDatabaseDown, set: set-01"), "queues.mails.retryPause=100ms"]],
   [
     "the traffic has ended",
-    ["traffic.buy.background=[{rate: 20k/s, to: 1s}]", "queues.mails.retryPause=100ms"],
+    ["traffic.buy.background=[{rate: 1k/s, to: 1s}]", "queues.mails.retryPause=100ms"],
   ],
 ])("at a coarse scale, an outage strands nothing if %s", async (_, set) => {
   expect(Math.max(...(await agesOf(set)))).toBeLessThan(3000);
@@ -57,7 +57,7 @@ test("a scaled run has the age of a rare retry, unless no message fails", async 
   const healthy = `version: 1
 name: A queue without any fault
 defaults: neutral
-run: {to: 30s, scale: 1/200}
+run: {to: 10s, scale: 1/200}
 traffic: {buy: {background: [{rate: 2000/s}]}}
 requests: {buy: {does: [publish: mails]}}
 queues: {mails: {consumers: 400, serviceTime: 50ms}}

@@ -1,4 +1,4 @@
-/** Compares pooled consumers, which a scaled run has, with the single consumers of scale 1/1. */
+/** Compares a queue in a scaled run, whose messages come from a flow, with the same queue at 1/1. */
 import { coarsestScale } from "../../../../src/scenario/scale/scale-notes.ts";
 import { type Event, isFault, timed } from "../events.ts";
 import { examplesOf } from "../examples.ts";
@@ -64,7 +64,7 @@ function pairsOf(system: System): Pair[] {
 
 export const pool: Property = {
   name: "pool",
-  rule: "pooled consumers agree with single consumers, or get no verdict",
+  rule: "a queue in a scaled run agrees with 1/1",
   kinds: ["stopConsumers", "loseBroker", "loseMessages", "duplicateMessages", "grayPartner"],
   sampleSize: 3,
   metrics: /-jobs$/,
