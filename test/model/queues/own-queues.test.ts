@@ -23,7 +23,6 @@ const labels = async (...set: string[]) => {
   return books.labels as NonNullable<(typeof books)[string]>;
 };
 
-/** Single consumers, and pooled ones. */
 const SCALES = ["run.scale=1/1", "run.scale=1/2"];
 
 describe("A queue that the scenario defines", () => {
