@@ -2,9 +2,10 @@ import { expect, test } from "vitest";
 import { coarsestScale, sampledServices } from "../../../src/scenario/scale/scale-notes.ts";
 import { web } from "../web.ts";
 
-/** Six servers with a pool, whose cores are 80 % busy. They can serve 1,250 calls a second. */
+/** Six servers with a pool, whose cores are 80 % busy. They can serve 1,250 calls a second. With `admit`, their rate counts as unknown. */
 const small = (...set: string[]) =>
   web(
+    "requests.get.admit=99%",
     "services.web={servers: 6, cores: 2, threads: 40, does: [logic: 9.6ms, call: bank], calls: {bank: {pool: 20, whenFull: wait}}}",
     "partners.bank={serviceTime: 20ms}",
     ...set,
