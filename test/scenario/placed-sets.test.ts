@@ -80,7 +80,12 @@ test.each([
   ["sets.storage.workers", ["sets.storage.workers={count: 40, read: 10ms, commit: 10ms}"]],
   [
     "services.shop",
-    [IN_SETS, "services.shop={shards: sets, servers: 60, cores: 4, threads: 20, does: [logic: 10ms]}"],
+    // With a known rate, the limit would not depend on the load.
+    [
+      IN_SETS,
+      "requests.buy.admit=99%",
+      "services.shop={shards: sets, servers: 60, cores: 4, threads: 20, does: [logic: 10ms]}",
+    ],
   ],
   [
     "queues.mails",

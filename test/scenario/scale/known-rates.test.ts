@@ -24,7 +24,11 @@ test.each<[string, boolean, string[]]>([
   ["clients' retries", true, ["client.retries=2"]],
   ["a fault of its own", true, ["faults=[{kind: grayService, service: side, slower: 1.2, at: 5s}]"]],
   ["a cache", true, CACHED],
-  ["a cache that new servers have to fill", false, [...CACHED, "services.web.scaling={min: 400, max: 800}"]],
+  [
+    "a cache that new servers have to fill",
+    false,
+    [...CACHED, "services.web.scaling={min: 400, max: 800}", "services.web.cores=2"],
+  ],
   ["a lost cache that floods it", true, [...CACHED, purge("100%")]],
   ["a lost cache that just saturates it", false, [...CACHED, purge("3%")]],
   [
