@@ -10,6 +10,7 @@ import type { Scenario } from "../scenario.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { scale } from "../units/unit.ts";
 import { chooseScale } from "./chosen-scale.ts";
+import { sampleCallsIn } from "./sample-calls.ts";
 import { coarsestScale, coarsestWithin, requestsIn, scaleLimits } from "./scale-notes.ts";
 
 /** Runs of one scenario that a command expects to make. */
@@ -45,6 +46,8 @@ interface ScaleLimit {
 export const REQUEST_MS = 0.003;
 /** Processor time for a simulated call or message [ms]. */
 export const CALL_MS = 0.003;
+/** Processor time for a sample call, with its share of the samples' reports [ms]. Large systems took from 4 to 7 µs. */
+const SAMPLE_CALL_MS = 0.006;
 /** A command is slow from this processor time [ms]. */
 export const SLOW_MS = 180_000;
 /** A coarser scale is worth naming if it is this many times as fast. */
@@ -55,7 +58,8 @@ export const durationOf = (workload: readonly PlannedRuns[]): number =>
   sum(workload, (planned) => {
     const { scenario, k, runs } = planned;
     if (k > 1 && !hasOnlyCustomRequests(scenario)) return 0;
-    return ((REQUEST_MS * requestsIn(scenario, planned) + CALL_MS * callsIn(scenario, planned)) * runs) / k;
+    const unscaledMs = REQUEST_MS * requestsIn(scenario, planned) + CALL_MS * callsIn(scenario, planned);
+    return runs * (unscaledMs / k + SAMPLE_CALL_MS * sampleCallsIn(scenario, k, planned));
   });
 
 /** Estimated number of real calls in a period: those of services, databases and external services, and published messages. */
@@ -81,7 +85,11 @@ export function runCost(workload: Workload): RunCost | undefined {
   const wantedK = chooseScale("ask", realRequests, Number.POSITIVE_INFINITY);
   const scenarios = new Set(atMainScale.map((planned) => planned.scenario));
   const fasterK = fasterScale(scenarios, k, wantedK);
-  const unscaledMs = durationOf(atMainScale) * k;
+  const unscaledMs = durationOf(
+    atMainScale
+      .filter((planned) => k === 1 || hasOnlyCustomRequests(planned.scenario))
+      .map((planned) => ({ ...planned, k: 1 })),
+  );
   const isSlowAt = (scaleK: number) => unscaledMs / scaleK >= SLOW_MS;
   const limiting = [...scenarios].find((one) => coarsestScale(one) < SPEED_UP_MIN * k) ?? scenario;
   const limits = isSlowAt(fasterK ?? k) ? limitsOf(limiting) : [];

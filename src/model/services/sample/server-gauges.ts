@@ -23,7 +23,7 @@ interface ServerGaugesOptions {
 export function watchServers(options: ServerGaugesOptions): (calls: number) => boolean {
   const { host, service, sim, samples, members, pace, demand } = options;
   const { graph, work, servers: real } = host;
-  const { threads, threadsPerPeer, cpuLimit, crowding, overload } = graph.services[service];
+  const { threads, threadsPerPeer, cores: allCores, cpuLimit, crowding, overload } = graph.services[service];
   const { servers, bundle } = samples;
   const workedMs = (slot: number) => servers.working.sumMs(slot, sim.now);
   const cores = members.resource(
@@ -61,7 +61,7 @@ export function watchServers(options: ServerGaugesOptions): (calls: number) => b
     (slot) => bundle * servers.waiting.sumMs(slot, sim.now),
     members.toEach((group, ms) => real.waiting.add(group, ms / host.k)),
   );
-  for (const count of ["periods", "throttled"] as const)
+  for (const count of cpuLimit < allCores ? (["periods", "throttled"] as const) : [])
     pace.watchTotal(
       (slot) => servers[count][slot],
       members.toEach((group, periods) => {
