@@ -26,7 +26,7 @@ test.each<[string, number, string[]]>([
   ["a spike far above the threshold", 24, [RANDOM, traffic("rate: 3000/s", "from: 15s, rate: 3000/s")]],
   [
     "a threshold only for waits",
-    1,
+    5,
     [
       traffic("rate: 4275/s"),
       'ladder.rungs=[{name: history, gives: web/history, also: [{trigger: queueWait, "on": 9ms, "off": 1ms}]}]',

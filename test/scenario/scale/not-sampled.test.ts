@@ -16,6 +16,11 @@ services:
 faults: [{kind: cutCampuses, between: [a, b], at: 30s, for: 10s}]
 `;
 
+const isSampled = (overrides: string[]): boolean => {
+  const scenario = scenarioOf(PARTITIONED, overrides);
+  return whyNotSampled(scenario, scenario.services?.web as ServiceSpec) === undefined;
+};
+
 test.each([
   [[], false],
   [["services.web.choose=twoChoices"], false],
@@ -24,8 +29,11 @@ test.each([
   [["faults=[]"], true],
 ])(
   "A balancer that moves load away from a partition needs whole servers: with %j, sampled is %s.",
-  (set, isSampled) => {
-    const scenario = scenarioOf(PARTITIONED, set);
-    expect(whyNotSampled(scenario, scenario.services?.web as ServiceSpec) === undefined).toBe(isSampled);
-  },
+  (set, expected) => expect(isSampled(set)).toBe(expected),
 );
+
+test("A caller with pools to each faulty server is sampled, unless others call these servers without such pools.", () => {
+  const pools = ["services.web.choose=inTurn", "services.web.calls.api={pool: 5, poolTo: server}"];
+  const direct = "requests.page.does=[call: web, call: api]";
+  expect([pools, [...pools, direct], [...pools, direct, "faults=[]"]].map(isSampled)).toEqual([true, false, true]);
+});

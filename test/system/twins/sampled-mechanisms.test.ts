@@ -1,7 +1,6 @@
 // Mechanisms that the load of a sampled service does not show, compared with the same system at 1/1.
 import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
-import { coarsestScale, sampledServices } from "../../../src/scenario/scale/scale-notes.ts";
 import { load } from "../../scenario/small.ts";
 import { errors, expectAlike, type Metric, medianMs, p99Ms, twinsAt } from "./scaled-twins.ts";
 
@@ -145,17 +144,6 @@ services:
   web: {servers: 8, threads: 500, does: [call: api], calls: {api: {pool: 14, whenFull: fail, timeout: 500ms}}}
   api: {servers: 12, threads: 200, does: [wait: 20ms]}
 `;
-const SILENT_SERVER = "faults=[{kind: grayService, service: api, servers: 1, silent: 100%, at: 2s}]";
-
-test.each([
-  [[], true],
-  [["services.web.calls.api.hedge=15ms"], false],
-  [["services.web.calls.api.poolTo=server"], true],
-  [["services.web.calls.api.poolTo=server", SILENT_SERVER], false],
-])("A caller with a pool and %j is sampled: %s.", (overrides, isSampled) => {
-  const scenario = load(CALLER, overrides);
-  expect(sampledServices(scenario, 20).includes("web") && coarsestScale(scenario) >= 20).toBe(isSampled);
-});
 
 test("Calls and their tries share deadlines if callers cancel, and still end only once.", async () => {
   const terms = "timeout: 80ms, cancel: true, pool: 3, whenFull: wait";
