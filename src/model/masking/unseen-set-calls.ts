@@ -44,10 +44,12 @@ export class UnseenSetCalls implements Hearing<Health> {
     const { unseen, detectors } = this.sets[set];
     // A masked set counts only probes, and these stand for themselves.
     const isMasked = health.isMasked || health.wasMaskedAt(calledMs);
-    const family = isMasked || nowMs >= terms.hitMs[set] ? undefined : this.family;
+    const isHit = nowMs >= terms.hitMs[set];
+    const family = isMasked || isHit ? undefined : this.family;
+    const isDue = unseen.learn(outcome, calledMs, nowMs, isMasked ? 0 : terms.k - 1, family);
     this.nowMs = nowMs;
-    if (unseen.learn(outcome, calledMs, nowMs, isMasked ? 0 : terms.k - 1, family))
-      unseen.tell(detectors, this);
+    // A set that hangs has an empty window, so its first timeouts mask it. Otherwise the window's other calls outweigh a failure by chance.
+    if (isDue || (isHit && outcome === FAILED && unseen.areAllBad)) unseen.tell(detectors, this);
   }
 
   hear(health: Health, outcome: number, calls: number): boolean {

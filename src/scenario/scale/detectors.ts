@@ -12,7 +12,7 @@ import { type ServiceSpec, serviceOf } from "../services/work.ts";
 import { NO_LIMIT } from "../units/unit.ts";
 
 /** Simulated calls in the time in which a detector decides. Four to eight of them show a change. */
-export const DETECTED_MIN = 24;
+const DETECTED_MIN = 24;
 /** Simulated calls during a fault, and during a pause, of a detector that trips at once. */
 const BRIEF_MIN = 8;
 /** A shared breaker needs no unseen calls if its window has this many times its `minCalls` in simulated ones. */

@@ -41,7 +41,9 @@ test.each([
 
 test("A set that fails a third of its calls is masked when the long window has a tenth of failures.", () => {
   // 5 s without failures, and then 2.1 s with them.
-  const times = range(9).map((seed) => masksOf((set) => Number(set === 7) / 3, [7], String(seed))[7] as number);
+  const times = range(9).map(
+    (seed) => masksOf((set) => Number(set === 7) / 3, [7], String(seed))[7] as number,
+  );
   const medianMs = times.toSorted((a, b) => a - b)[4] as number;
   expect(Math.abs(medianMs - 2140)).toBeLessThan(1000);
 });

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { fullAt } from "../../../src/result/parts/full-at.ts";
 import { type Headroom, headroomByPart } from "../../../src/result/parts/headroom.ts";
 import { run } from "../../../src/run/run.ts";
-import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScale, sampledServices } from "../../../src/scenario/scale/scale-notes.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 
 /** A third of the calls begin in c, whose two servers can take 67 a second. */
@@ -95,14 +95,18 @@ test("With few calls, chance makes none of equal data centres busier than their 
   expect(goals?.[0]?.value).toBeCloseTo(Math.max(...means.map(Number)), 3);
 });
 
-test("A budget on the busiest data centre needs a scale that rounds no servers into unequal ones.", async () => {
+test("A budget on the busiest data centre is right at a coarse scale, which rounds no servers into unequal ones.", async () => {
   const large = ["traffic.load=20", "run.to=10s", "services.api.servers=240", "services.ingress.servers=120"];
-  const scaleWith = (...overrides: string[]) =>
-    coarsestScale(scenarioOf(ZONES, [...LIMITED, ...large, ...overrides]));
-  const { goals } = await runWith(...LIMITED, ...large, `run.scale=1/${scaleWith()}`);
+  const k = coarsestScale(scenarioOf(ZONES, [...LIMITED, ...large]));
+  const { goals } = await runWith(...LIMITED, ...large, `run.scale=1/${k}`);
   // 1,080 calls a second of 100 ms, on 240 cores.
   expect(goals?.[0]?.value).toBeCloseTo(0.45, 1);
-  expect(scaleWith("services.ingress.servers=12")).toBe(1);
-  expect(scaleWith("budgets=[]")).toBeGreaterThan(scaleWith());
-  expect(scaleWith("services.api.routing=anyZone")).toBeGreaterThan(scaleWith());
+  // A sampled service keeps its real servers.
+  const isSampledWith = (...overrides: string[]) =>
+    sampledServices(scenarioOf(ZONES, [...LIMITED, ...large, ...overrides]), 10).includes("api");
+  expect([
+    isSampledWith(),
+    isSampledWith("budgets=[]"),
+    isSampledWith("services.api.routing=anyZone"),
+  ]).toEqual([true, false, false]);
 });

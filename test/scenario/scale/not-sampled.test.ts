@@ -33,7 +33,14 @@ test.each([
 );
 
 test("A caller with pools to each faulty server is sampled, unless others call these servers without such pools.", () => {
-  const pools = ["services.web.choose=inTurn", "services.web.calls.api={pool: 5, poolTo: server}"];
+  const pools = [
+    "faults=[{kind: loseIdc, idc: a, at: 30s}]",
+    "services.web.calls.api={pool: 5, poolTo: server, whenFull: wait}",
+  ];
   const direct = "requests.page.does=[call: web, call: api]";
-  expect([pools, [...pools, direct], [...pools, direct, "faults=[]"]].map(isSampled)).toEqual([true, false, true]);
+  expect([pools, [...pools, direct], [...pools, direct, "faults=[]"]].map(isSampled)).toEqual([
+    true,
+    false,
+    true,
+  ]);
 });

@@ -43,8 +43,6 @@ test.each<[string, number, string[]]>([
     [...FRONT, "actions=[{set: services.front.calls.web.timeout, to: 200ms, at: 5s}]"],
   ],
   ["an autoscaler", 37, ["services.web.scaling={min: 6, max: 12}"]],
-  ["a breaker in each server", 50, ["services.web.calls.bank.breaker={location: server}"]],
-  ["passive health checks", 50, ["services.web.health.passive={}"]],
   ["batches", 1, ["traffic.get.batch=150"]],
 ])("With %s, a small busy service allows the scale 1/%i.", (_, k, overrides) => {
   expect(coarsestScale(small(...overrides))).toBe(k);

@@ -38,9 +38,9 @@ test("a run uses a much finer scale than its file's, if that simulates at most a
 name: Shop
 defaults: neutral
 run: {to: 2000s, scale: 1/1000}
-traffic: {buy: {background: [{rate: 1k/s}]}}
+traffic: {buy: {batch: 2, background: [{rate: 1k/s}]}}
 requests: {buy: {does: [call: shop]}}
-services: {shop: {servers: 2, threads: 1, health: {passive: {}}, does: [logic: 1.5ms]}}
+services: {shop: {servers: 2, threads: 1, does: [logic: 1.5ms]}}
 `);
   const windows = [{}, { toMs: 1_001_000 }, { toMs: 999_000 }, { toMs: 999_000, k: 1000 }];
   expect(windows.map((window) => finerScale(shop, window))).toEqual([undefined, undefined, 1, undefined]);
@@ -156,8 +156,8 @@ test("Workers and threads that are nearly all busy need full scale, because roun
   const coarsest = (load: number, threads: number) =>
     coarsestScale(
       withFront(`access: {servers: 4000, workers: 200}
-services: {front: {servers: 100, threads: ${threads}, health: {passive: {}}, does: [wait: 100ms]}}
-traffic: {a: {background: [{from: 0s, to: 1min, rate: ${100 * threads * 10 * load}/s}]}}`),
+services: {front: {servers: 100, threads: ${threads}, does: [wait: 100ms]}}
+traffic: {a: {batch: 2, background: [{from: 0s, to: 1min, rate: ${100 * threads * 10 * load}/s}]}}`),
     );
   expect([coarsest(0.4, 4), coarsest(0.8, 4), coarsest(0.8, 100)]).toEqual([10, 1, 10]);
   const workers = (rate: number) =>

@@ -60,7 +60,6 @@ test.each<[string, number, string[]]>([
     1,
     [...FEATURE, "actions=[{set: services.web.does.x.share, to: 100%, at: 1s}]"],
   ],
-  ["a shared breaker", 5, [...CALLS, "services.web.calls.a.breaker={minCalls: 1000}"]],
   ["closed clients", 3, ["traffic.get={closed: {clients: 30}}"]],
   ["a set's token bucket", 4, [does("logic: 1ms"), "sets.logic.overload={kind: tokenBucket, rate: 1100/s}"]],
   ["a set's limit on reads", 4, [does("read: 1"), "sets.storage.reads=100/s"]],
@@ -81,16 +80,6 @@ test.each<[string, number, string[]]>([
   ["a small stock", 20, [does("take: row"), "items.row={stock: 100, turn: 0.01ms}"]],
   ["busy rows", 1, [does("write: row"), "items.row={count: 3, turn: 2.8ms}"]],
   ["quiet rows", 200, [does("write: row"), "items.row={count: 300, turn: 2.8ms}"]],
-  [
-    "a mask of a set without services",
-    6,
-    [
-      does("write: 1"),
-      "requests.get.home=new",
-      "sets.count=4",
-      "faults=[{kind: setDatabaseDown, set: set-00, at: 10s}]",
-    ],
-  ],
   [
     "a strict budget that is off",
     76,

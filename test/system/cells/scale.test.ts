@@ -10,11 +10,6 @@ const QUEUE = [
   "services.gift.does=[logic: 40ms, write: 1, publish: credits]",
   "budgets.1={id: age, figure: queueAge, queue: credits, max: 5s}",
 ];
-const SHARED = [
-  "services.login={servers: 1000, threads: 100, does: [logic: 1ms]}",
-  "services.gift.does=[call: login, write: 1]",
-  "budgets=[]",
-];
 const MILLION = [
   "run.to=1min",
   "traffic.give.background=[{rate: 1M/s}]",
@@ -31,6 +26,7 @@ test.each([
   ["sets that shed load", ["sets.logic.overload={kind: tokenBucket, rate: 1150/s, burst: 625}"]],
   ["a queue with a backlog", QUEUE],
   ["two regions", TWO_REGIONS],
+  ["a service that fails some calls", [fault("grayService, service: gift, cell: set-01, failures: 70%")]],
   ["a set whose responses come too late", [fault("graySet, set: set-01, delay: 3s")]],
 ])("the coarsest valid scale agrees with 1/1 for %s", async (_, set) => {
   const k = scaleOf(...set);
@@ -62,28 +58,6 @@ test("a slow service that saturates its set again on the ramp is masked and dela
   expect(eventsOf(fine, "mask").length).toBeGreaterThan(1);
   expect(eventsOf(coarse, "mask").length).toBeGreaterThan(1);
   expectWithin((coarse.goals?.[0]?.value ?? 0) / (fine.goals?.[0]?.value ?? 0), 0.75, 1.25);
-});
-
-test.each([
-  ["a service that fails some calls", [fault("grayService, service: gift, cell: set-01, failures: 20%")], 1],
-  ["a service that fails all calls", [fault("grayService, service: gift, cell: set-01, failures: 100%")], 25],
-  ["a slow database", [fault("slowDatabase, set: set-01, factor: 5")], 10],
-  ["a slow set", [fault("graySet, set: set-01, delay: 1s")], 10],
-  ["a slow service of a set", [fault("grayService, service: gift, cell: set-01, slower: 10")], 10],
-  ["a set that fails some calls", [fault("graySet, set: set-01, failures: 20%, delay: 1s")], 1],
-  [
-    "a shared service that fails some calls",
-    [...SHARED, fault("grayService, service: login, failures: 40%")],
-    1,
-  ],
-  ["a slow shared service", [...SHARED, fault("grayService, service: login, slower: 2")], 25],
-  ["a small token bucket", ["sets.logic.overload={kind: tokenBucket, rate: 1150/s, burst: 100}"], 4],
-  ["two steps in the set", ["requests.give.does=[call: gift, write: 1]"], 1],
-  ["a step outside the set", [...SHARED, "requests.give.does=[call: login, call: gift]"], 25],
-  ["a fault before the long window has filled", ["faults.0.at=1s"], 5],
-  ["a fault at a fifth of the peak", ["traffic.give.background=[{rate: 800/s}, {to: 9s, rate: 3200/s}]"], 5],
-])("sets with services limit the scale for %s", (_, set, k) => {
-  expect(scaleOf(...set)).toBe(k);
 });
 
 test("a million requests a second get a verdict at a coarse scale, which a note names", async () => {

@@ -18,7 +18,8 @@ services:
   api: {servers: 9, cores: 2, threads: 40, queue: 40, health: {answeredBy: nobody}, does: [logic: 5ms, wait: {exponential: 10ms}]}
 `;
 const terms = (keys: string) => `services.web.calls.api={${keys}}`;
-const fault = (keys: string, length = "12s") => `faults=[{kind: grayService, service: api, ${keys}, at: 4s, for: ${length}}]`;
+const fault = (keys: string, length = "12s") =>
+  `faults=[{kind: grayService, service: api, ${keys}, at: 4s, for: ${length}}]`;
 const BREAKER = terms("timeout: 1s, breaker: {location: server, window: 5s, probes: 3}");
 const IN_A_ROW = terms("timeout: 1s, breaker: {location: server, inARow: 5}");
 const passive = (keys: string) => `services.api.health.passive={${keys}}`;
