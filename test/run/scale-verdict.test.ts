@@ -17,7 +17,7 @@ budgets: [{id: core, figure: availability, min: 95%}]
 `;
 
 const HOT_ROWS = SYSTEM(`sets: {count: 6}
-traffic: {take: {background: [{from: 0s, to: 20s, rate: 2k/s}]}}
+traffic: {take: {batch: 10, background: [{from: 0s, to: 20s, rate: 2k/s}]}}
 items: {seat: {count: 2k, turn: 5ms, hot: {count: 5, share: 60%}}}
 requests: {take: {does: [write: seat]}}`);
 

@@ -53,12 +53,13 @@ test.each<[string, string, string[], string]>([
     fault("loseCache, sets: all"),
   ],
   [
-    "partners.bank",
+    "partners.bank.limit",
     "a lost cache",
     [
       "services.web.does=[call: bank]",
       "services.web.calls.bank.cache={hit: 90%, entries: 1000}",
       "partners.bank={serviceTime: 10ms, limit: 1000/s}",
+      "traffic.load=0.9",
     ],
     fault("loseCallCache, service: web"),
   ],

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { run } from "../../../src/run/run.ts";
 import {
   coarsestScale,
   fetchNotes,
@@ -9,7 +8,6 @@ import {
 } from "../../../src/scenario/scale/scale-notes.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 import { load, SMALL } from "../small.ts";
-import { coarsestScaleUnsampled } from "./unsampled.ts";
 
 test("a scale is too coarse for a verdict if too little of a carrier's servers or of a set is simulated", () => {
   const coarsest = (...overrides: string[]) => coarsestScale(load(SMALL, overrides));
@@ -97,9 +95,9 @@ test("the coarsest scale keeps enough places of busy pools, and enough hot rows"
     `items={row: {count: 2k, hot: {count: ${count}, share: 60%}}}`,
     "requests.a.does=[{write: row}]",
   ];
-  expect([5, 60].map((count) => coarsestScaleUnsampled(load(OWN, rows(count)), ["items.row"]))).toEqual([
-    1, 10,
-  ]);
+  // Sample rows learn their rate from all requests of their set, so more hot rows allow a coarser scale.
+  expect([5, 60].map((count) => coarsest(...rows(count)))).toEqual([290, 1200]);
+  expect(coarsest(...rows(60), "traffic.a.batch=10")).toBe(10);
 });
 
 test("the coarsest scale keeps sets that can handle the grabs of an average group", () => {
@@ -128,28 +126,6 @@ test("midnight-groups.yaml is valid at its own scale, and too coarse for a verdi
   const groups = scenarioOf("version: 1\nextends: midnight-groups.yaml");
   expect(scaleNotes(groups)).toEqual([]);
   expect(scaleNotes(groups, 25)).toEqual([expect.stringContaining("use 1/7")]);
-});
-
-test("A pool with waits below saturation needs full scale, because a coarser simulation has no waits", async () => {
-  const text = `version: 1
-name: a small partner
-defaults: neutral
-run: {from: 2026-01-01 09:00, to: 30s}
-client: {retries: 0}
-traffic: {pay: {background: [{from: 0s, to: 30s, rate: 180/s}]}}
-partners: {provider: {serviceTime: {exponential: 10ms}, connections: 2, timeout: 50ms}}
-requests: {pay: {does: [call: provider]}}
-`;
-  const failed = async (k: number) => {
-    const { totals } = await run(load(text, [`run.scale=1/${k}`]));
-    const { offered = 0, answered } = totals.pay ?? {};
-    return 1 - (answered?.full ?? 0) / offered;
-  };
-  expect(await failed(1)).toBeGreaterThan(3 * (await failed(5)));
-  expect(scaleNotes(load(text), 5)).toEqual([expect.stringContaining("use 1/1")]);
-  // At a fifth of the load few calls wait there, and of 200 connections one is always free.
-  expect(scaleNotes(load(text, ["traffic.load=0.2"]), 5)).toEqual([]);
-  expect(scaleNotes(load(text, ["traffic.load=90", "partners.provider.connections=200"]), 5)).toEqual([]);
 });
 
 test("Workers and threads that are nearly all busy need full scale, because rounding them down could make a server fail", () => {

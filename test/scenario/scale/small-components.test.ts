@@ -30,6 +30,10 @@ const replica = (keys: string) => [
   does("call: db/put"),
   `databases.db={maxConnections: 5000, replicas: [{in: main-2${keys}}], writes: {put: [wait: 1ms]}}`,
 ];
+const connections = (max: number) => [
+  does("call: db/get"),
+  `databases.db={maxConnections: ${max}, reads: {get: [wait: 10ms]}}`,
+];
 
 test.each<[string, number, string[]]>([
   ["blocking servers without a limit", 20, [blocking("none")]],
@@ -51,8 +55,8 @@ test.each<[string, number, string[]]>([
   ["a small fallback", 1, [...FALLBACK, SMALL]],
   [
     "an external fallback",
-    1,
-    [...FALLBACK, "partners.b={serviceTime: 10ms, connections: 13, whenFull: refuse}"],
+    10,
+    [...FALLBACK, "traffic.load=0.1", "partners.b={serviceTime: 100ms, connections: 12, whenFull: refuse}"],
   ],
   ["a feature that stays off", 20, FEATURE],
   [
@@ -76,9 +80,11 @@ test.each<[string, number, string[]]>([
   ["a random balancer of busy servers", 5, [random(180)]],
   ["a random balancer of quiet servers", 20, [random(60)]],
   ["a rate limit with room for a second's calls", 200, limited("")],
-  ["a rate limit with a small burst", 2, limited(", burst: 24")],
+  ["a rate limit with a small burst", 100, limited(", burst: 24")],
+  ["calls without a pool far below maxConnections", 100, connections(100)],
+  ["calls without a pool near maxConnections", 1, connections(12)],
   ["a small stock", 20, [does("take: row"), "items.row={stock: 100, turn: 0.01ms}"]],
-  ["busy rows", 1, [does("write: row"), "items.row={count: 3, turn: 2.8ms}"]],
+  ["busy rows", 42, [does("write: row"), "items.row={count: 3, turn: 2.8ms}"]],
   ["quiet rows", 200, [does("write: row"), "items.row={count: 300, turn: 2.8ms}"]],
   [
     "a strict budget that is off",

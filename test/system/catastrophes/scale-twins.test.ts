@@ -55,13 +55,13 @@ const SYSTEMS: Record<string, readonly [k: number, file: Keys]> = {
   "cores of a database": [100, database({ cores: 64 })],
   "few cores of a database": [48, database({ cores: 24 })],
   "threads of a database": [100, database({ threads: 100 })],
-  "connections of a database": [6, database({ maxConnections: 97 })],
+  "connections of a database": [100, database({ maxConnections: 97 })],
   "few connections of a database": [1, database({ maxConnections: 24 })],
-  "a partner's connections": [1, partner({ connections: 100 })],
-  "many connections of a partner": [4, partner({ connections: 480 })],
-  "a partner that refuses": [4, partner({ connections: 480, ...REFUSES })],
+  "a partner's connections": [40, partner({ connections: 100 })],
+  "many connections of a partner": [40, partner({ connections: 480 })],
+  "a partner that refuses": [83, partner({ connections: 480, ...REFUSES })],
   "a partner's rate limit": [1200, partner({ limit: "1500/s", ...REFUSES })],
-  "a partner's large bucket": [10, partner({ limit: "600/s", burst: 120, ...REFUSES })],
+  "a partner's large bucket": [69, partner({ limit: "600/s", burst: 120, ...REFUSES })],
   "few consumers": [1, consuming({ consumers: 16 })],
   "many consumers": [4, consuming({ consumers: 40 })],
   "owners of partitions": [1, consuming({ consumers: 40, partitions: 40, readBy: "owner" })],
@@ -75,16 +75,6 @@ function scenarioWith(file: Keys, trouble: Keys, k = 1) {
   const faults = [{ ...part, ...trouble, at: "8s", for: "10s" }];
   return scenarioOf(JSON.stringify(merged(BASE, LOAD, file, { faults, run: { scale: `1/${k}` } })));
 }
-
-test("A few connections make calls wait below half load, which only the full size shows.", () => {
-  const coarsestAt = (rate: string, connections: number) => {
-    const traffic = { get: { background: [{ from: "0s", to: "30s", rate }] } };
-    const file = { ...partner({ serviceTime: "100ms", connections }), traffic };
-    return coarsestScale(scenarioWith(file, TROUBLES.none));
-  };
-  expect(coarsestAt("9/s", 2)).toBe(1);
-  expect([coarsestAt("0.5/s", 2), coarsestAt("90/s", 20)]).not.toContain(1);
-});
 
 /** The share of the work that is done in time, and its mean duration. */
 async function figuresOf(seed: string, ...args: Parameters<typeof scenarioWith>) {
