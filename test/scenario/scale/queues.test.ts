@@ -111,8 +111,8 @@ describe("A very busy queue", () => {
   const BULK =
     "partitions: 1000, consumers: 1000, readBy: owner, batch: {size: 100, wait: 25ms, serviceTime: 25ms}";
 
-  test("is simulated in two million bundles, but whole at 1/1.", () => {
-    expect([bundleWith(PLAIN), bundleWith(BULK)]).toEqual([20, 20]);
+  test("is simulated in two million bundles, or in fewer if they delay nothing, but whole at 1/1.", () => {
+    expect([bundleWith(PLAIN), bundleWith(BULK)]).toEqual([200, 20]);
     expect(
       simulatedMessages(withQueue(PLAIN, "traffic.load=2000"), 1, { fromMs: 0, toMs: 10_000 }),
     ).toBeCloseTo(MESSAGES / 2);

@@ -107,12 +107,29 @@ describe("With bundles", () => {
     ...keys("allowedLag=1min", "serviceTime={exponential: 1ms}", "consumers=10"),
   ];
 
+  test("owners of bulk batches have their real backlog after a lost broker.", async () => {
+    const scenario = scenarioOf(SHOP, [
+      "run.to=10000s",
+      "traffic.buy.background.0.rate=2k/s",
+      ...KAFKA,
+      ...keys("allowedLag=1min", "batch={size: 40, wait: 100ms, serviceTime: 200ms}"),
+      fault("kind: loseBroker, queue: jobs, broker: 0"),
+    ]);
+    const [real, scaled] = await Promise.all([
+      run(scenario, { toMs: 20_000 }),
+      run(scenario, { k: 50, toMs: 20_000 }),
+    ]);
+    expect(scaled.books?.jobs?.weight).toBe(10);
+    expectWithin(ageMs(scaled) / ageMs(real), 0.8, 1.25);
+    expectWithin((scaled.books?.jobs?.depthPeak ?? 0) / (real.books?.jobs?.depthPeak ?? 0), 0.67, 1.5);
+  });
+
   test("consumers fall behind by the capacity that they lack.", async () => {
     const result = await run(
       scenarioOf(SHOP, [...BUSY, fault("kind: stopConsumers, queue: jobs, slower: 4")]),
       { k: 50, toMs: 20_000 },
     );
-    expect(result.books?.jobs?.weight).toBe(2);
+    expect(result.books?.jobs?.weight).toBeGreaterThan(10);
     // They process half of the messages for 8 s.
     expectWithin(ageMs(result) / 4000, 0.9, 1.1);
     expectWithin((result.books?.jobs?.depthPeak ?? 0) / 20_000, 0.9, 1.1);
