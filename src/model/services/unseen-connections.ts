@@ -1,6 +1,8 @@
 /** The connections are averaged over about this many calls. */
 const MEAN_OF_CALLS = 32;
 const KEPT = 1 - 1 / MEAN_OF_CALLS;
+/** Fewer simulated calls may be open together by chance, however low their mean is. */
+const PILE_MIN = 7;
 
 /**
  * The connections to a shard of the calls that a coarse scale leaves out, if their callers have no pool. A few simulated calls are often
@@ -38,8 +40,10 @@ export class UnseenConnections {
     const sinceMs = nowMs - this.atMs;
     const openMs = this.openMs + this.open * sinceMs;
     if (!(openMs > 0)) return 0;
-    // When many calls end at once, that is no chance.
-    const most = this.open + 1 + Math.sqrt(Math.max(0, this.open));
-    return Math.min(most, (this.known * openMs) / (this.timeMs + sinceMs));
+    const { open } = this;
+    const mean = (this.known * openMs) / (this.timeMs + sinceMs);
+    // It is no chance if many calls pile up, or end at once.
+    if (open >= PILE_MIN && open > mean + 3 * Math.sqrt(mean)) return open;
+    return Math.min(mean, open + 1 + Math.sqrt(Math.max(0, open)));
   }
 }

@@ -3,7 +3,8 @@
  * they set no limit, unless it matters which of their servers get none.
  */
 import { sum } from "d3-array";
-import { busyPlaces, type LoadEstimate, type PartLoad, rateOf } from "../flow/flow.ts";
+import { busyPlaces, type LoadEstimate, type PartLoad, rateOf, utilisationOf } from "../flow/flow.ts";
+import { movedToService } from "../flow/moved-load.ts";
 import { callsOf } from "../flow/operations.ts";
 import { asInBusiestSet } from "../flow/set-loads.ts";
 import { definedQueues } from "../flow/work-loads.ts";
@@ -11,7 +12,8 @@ import type { Scenario } from "../scenario.ts";
 import { type ConnectionDemand, connectionDemands, exceedsLimit } from "../services/connections.ts";
 import { groupCount } from "../services/shards.ts";
 import { type ServiceSpec, serviceOf } from "../services/work.ts";
-import { type NamedLimits, placesForNoLoss, serviceComponent } from "./pools.ts";
+import { hasBursts, type NamedLimits, placesForNoLoss, serviceComponent } from "./pools.ts";
+import { slowdownOf } from "./services.ts";
 
 /** Below this share of the free connections, the mean of a run does not reach the limit by chance. */
 const NEAR_LOAD = 0.6;
@@ -27,19 +29,20 @@ export const ofConnections = (scenario: Scenario, flow: LoadEstimate): NamedLimi
     ];
   });
 
-/** A run knows only the mean of these calls' connections. Near the limit, chance decides how many are refused. */
+/** A run knows only the mean of these calls' connections. That is too little near the limit, or if they may pile up for a moment. */
 function ofCallsWithoutPool(scenario: Scenario, flow: LoadEstimate, demand: ConnectionDemand): number[] {
   const { to, limit, open } = demand;
   const service = scenario.services?.[to] as ServiceSpec;
-  const total = flow.services.get(to) as PartLoad;
-  const busy =
-    shareWithoutPool(scenario, flow, to) * busyPlaces(asInBusiestSet(scenario, flow, service, total));
+  const part = asInBusiestSet(scenario, flow, service, flow.services.get(to) as PartLoad);
+  const busy = shareWithoutPool(scenario, flow, to) * busyPlaces(part);
   const groups = flow.databases.has(to) ? 1 : groupCount(service, scenario);
   const free = limit - open;
   if (busy === 0 || free <= 0) return [];
   const load = busy / free;
   const k = free / groups / placesForNoLoss(Math.min(load, 1 / load));
-  return load < NEAR_LOAD && k >= 1 ? [] : [k];
+  const growth = slowdownOf(scenario, to) * movedToService(scenario, to);
+  const mayPileUp = hasBursts(scenario) || growth * utilisationOf(part) >= 1;
+  return load < NEAR_LOAD && k >= 1 && !mayPileUp ? [] : [k];
 }
 
 /** The share of the calls to a service that access servers, consumers, and services without a pool make. */

@@ -107,6 +107,13 @@ test.each([
   expectAlike(slow, errors, 1.25);
 });
 
+test("Calls without a pool run out of connections in a short stall.", async () => {
+  const stall = "faults=[{kind: grayService, service: db, delay: 800ms, at: 8s, for: 500ms}]";
+  const both = await twins(9, ...database(""), "run.to=12s", stall);
+  expect(meanOf(both.real, errors)).toBeGreaterThan(0.03);
+  expectAlike(both, errors, 1.3);
+});
+
 test("An autoscaler whose pools exceed the limit causes as many errors as at 1/1.", async () => {
   const both = await twins(
     60,

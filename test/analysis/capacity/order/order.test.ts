@@ -403,22 +403,22 @@ test("A scale that is far too coarse gives no order.", async () => {
   const order = orderOf(
     "run.scale=1/1000",
     "traffic.page.background.0.rate=100k/s",
-    "services.web={servers: 2000, threads: 100, does: [call: db], calls: {db: {pool: 10, whenFull: wait}}}",
-    "services.db={threads: 100k, maxConnections: 10k, does: [wait: 1ms]}",
+    "services.web={servers: 2000, threads: 100, does: [call: db]}",
+    "services.db={threads: 100k, maxConnections: 110, does: [wait: 1ms]}",
   );
   await expect(order).rejects.toThrow(TooCoarse);
 });
 
-test("Sizes whose pools exceed a limit on connections name that as the cause of their scale.", async () => {
+test("Sizes whose calls come near a limit on connections name that as the cause of their scale.", async () => {
   const trials = shopTrials([
     "run.scale=1/100",
     "traffic.page.background=[{rate: 100k/s}]",
-    "services.web={servers: 2000, threads: 100, does: [call: db], calls: {db: {pool: 10, whenFull: wait}}}",
+    "services.web={servers: 2000, threads: 100, does: [call: db]}",
     "services.db={threads: 100k, maxConnections: 30k, does: [wait: 1ms]}",
   ]);
   const simulator = new CaseSimulator(trials, "hongbao capacity shop.yaml");
-  expect(await simulator.outcome(["services.web.servers=4000"], PLANNED, "check")).toMatchObject({
-    tooCoarse: { k: 100, decidingK: 1, cause: expect.stringContaining("maxConnections") },
+  expect(await simulator.outcome(["services.db.maxConnections=110"], PLANNED, "check")).toMatchObject({
+    tooCoarse: { k: 100, decidingK: 1, cause: "services.db.maxConnections" },
   });
 });
 
