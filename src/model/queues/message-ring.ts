@@ -58,12 +58,15 @@ export class MessageRing extends MessageTable {
   readonly waiting: Int32Array;
   /** Waiting messages of all partitions. */
   allWaiting = 0;
+  /** One bit for each partition with waiting messages. */
+  private readonly filled: Int32Array;
 
   constructor(partitions: number) {
     super(64);
     this.heads = new Float64Array(partitions).fill(NO_MESSAGE);
     this.tails = new Float64Array(partitions).fill(NO_MESSAGE);
     this.waiting = new Int32Array(partitions);
+    this.filled = new Int32Array(Math.ceil(partitions / 32));
   }
 
   /** Adds a message that was published at ms, and returns its id. The message is not in a list yet. */
@@ -243,6 +246,7 @@ export class MessageRing extends MessageTable {
     this.link(partition, id, behind);
     this.waiting[partition] = this.waiting[partition] + 1;
     this.allWaiting++;
+    this.filled[partition >> 5] |= 1 << partition;
   }
 
   /** Makes two messages neighbours. NO_MESSAGE stands for an end of the list. */
@@ -265,6 +269,16 @@ export class MessageRing extends MessageTable {
     this.following[at] = UNLISTED;
     this.waiting[partition] = this.waiting[partition] - 1;
     this.allWaiting--;
+    if (this.waiting[partition] === 0) this.filled[partition >> 5] &= ~(1 << partition);
+  }
+
+  /** The first partition from this one on that has waiting messages, or else the number of partitions. */
+  nextFilled(partition: number): number {
+    const { filled } = this;
+    let word = partition >> 5;
+    let bits = filled[word] & (-1 << partition);
+    while (bits === 0 && ++word < filled.length) bits = filled[word];
+    return bits === 0 ? this.waiting.length : 32 * word + 31 - Math.clz32(bits & -bits);
   }
 
   /** The first waiting message of a partition, or NO_MESSAGE. */

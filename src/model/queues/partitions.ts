@@ -225,13 +225,9 @@ export class Partitions {
     return this.fillsBatch(available);
   }
 
-  get areEmpty(): boolean {
-    return this.ring.allWaiting === 0;
-  }
-
-  /** Number of waiting messages outside a partition. */
-  waitingBeside(partition: number): number {
-    return this.ring.allWaiting - this.ring.waiting[partition];
+  /** Number of partitions in a row, from this one up to the last, that have no waiting message. */
+  emptyFrom(partition: number): number {
+    return this.ring.nextFilled(partition) - partition;
   }
 
   /** The earliest time at which a partition's waiting messages can be ready without further ones [ms]. */
