@@ -8,7 +8,7 @@ import { regionShares } from "../../scenario/flow/region-shares.ts";
 import { meanMs, timesNeeded } from "../../scenario/flow/times.ts";
 import { curvesOf } from "../../scenario/parts/traffic.ts";
 import { serversPerShard } from "../../scenario/places/service-places.ts";
-import { sharesSample } from "../../scenario/scale/equal-shards.ts";
+import { hasFeedback, sharesSample } from "../../scenario/scale/equal-shards.ts";
 import { kindsWithKnownRate, periodsOfMoves } from "../../scenario/scale/known-rates.ts";
 import { rareKindsAt, stallsInFeature } from "../../scenario/scale/long-work.ts";
 import { bundleSize } from "../../scenario/scale/sample-size.ts";
@@ -74,6 +74,7 @@ export function expectedWork(params: WorldParams, region: RegionIndex): Expected
     }),
     stallsInFeature: names.map((name) => stallsInFeature(scenario, name)),
     sharesSample: names.map((name) => sharesSample(scenario, name, k)),
+    hasFeedback: names.map((name) => hasFeedback(scenario, name)),
     bundles: names.map((name) => bundleSize(scenario, name, k)),
   };
 }

@@ -21,15 +21,13 @@ import {
   SLOWDOWN_MIN,
   STALE_MS,
 } from "./calm-samples.ts";
-import { sharesSample } from "./equal-shards.ts";
+import { BANDS, hasFeedback, sharesSample } from "./equal-shards.ts";
 import { stallsInFeature } from "./long-work.ts";
 import { bundleSize, sampleServerCount } from "./sample-size.ts";
 import { sampledServices } from "./scale-notes.ts";
 
 /** The share of the time in which a sample keeps step because of bursts and alarms, and if only the peak makes it busy. */
 const IN_STEP = { always: 0.03, atPeak: 0.25 };
-/** Busy sets part into about this many classes. */
-const BANDS = 6;
 /** An autoscaler keeps the cores at about this load. */
 const SCALED_LOAD = 0.65;
 
@@ -41,6 +39,7 @@ interface Sampled {
   /** The p99 of its longest step [ms]. */
   readonly longestMs: number;
   readonly isShared: boolean;
+  readonly partsWhenBusy: boolean;
   readonly hasRareStalls: boolean;
   /** The share of the time with a fault of its own, or of a component that it calls. */
   readonly faultyShare: number;
@@ -88,6 +87,7 @@ function sampledOf(scenario: Scenario, name: string, spec: ServiceSpec, k: numbe
     bundle: bundleSize(scenario, name, k),
     longestMs: max(times, quantileMs(0.99)) ?? 0,
     isShared: sharesSample(scenario, name, k),
+    partsWhenBusy: isInCells(spec) || hasFeedback(scenario, name),
     hasRareStalls: stallsInFeature(scenario, name),
     faultyShare: faultyMs / (period.toMs - period.fromMs),
   };
@@ -102,7 +102,7 @@ function callsRpsOf(sampled: Sampled, shards: readonly ShardLoad[], peaks: reado
   const usual = paceOf(sampled, shard);
   const busyShare = !usual.isCalm ? 1 : paceOf(sampled, peak).isCalm ? 0 : IN_STEP.atPeak;
   const ofEqualShards =
-    1 + Number(spec.largest !== undefined) + (isInCells(spec) ? busyShare * (BANDS - 1) : 0);
+    1 + Number(spec.largest !== undefined) + (sampled.partsWhenBusy ? busyShare * (BANDS - 1) : 0);
   const classes = isShared ? Math.min(shards.length, ofEqualShards) : shards.length;
   const sampleK = (k * classes) / shards.length;
   const places = Math.min(shard.cores, shard.places) / shard.servers;
