@@ -37,8 +37,8 @@ const NEAR_SATURATION = { from: 0.75, to: 1.5 };
 const ZONE_EXCESS = 0.07;
 
 /**
- * Whether the limits on a service's simulated calls may be `KNOWN_RATE_GAIN` times as coarse. Its samples then follow each spike of the traffic.
- * They still have to count the calls that faults add, such as the misses of a lost cache.
+ * Whether the limits on a service's simulated calls may be `KNOWN_RATE_GAIN` times as coarse. Its samples use that rate only at scales that
+ * need this gain (`hasFewCalls`). They still have to count the calls that faults add, such as the misses of a lost cache.
  */
 export function hasKnownRate(scenario: Scenario, name: string): boolean {
   const kinds = kindsWithKnownRate(scenario, name);
@@ -156,11 +156,11 @@ export function periodsOfMoves(scenario: Scenario, name: string): Span[] {
   const dependsOnPlaces =
     isDatabase || isZoned(spec) || cachesOn(scenario, servicesOnPath(scenario, name)).length > 0;
   const mayMove = (fault: Fault): boolean => {
+    // Requests that never arrived come later, and look like first attempts.
+    if (actsOn(fault, "carrier", "access", "line")) return true;
     const isOwn = "service" in fault && fault.service === name;
     if (isOwn && !isDatabase && !isInCells(spec)) return isZoned(spec) && takesServers(fault);
-    return (
-      isMoved || (dependsOnPlaces && (takesServers(fault) || actsOn(fault, "region", "dataCentre", "access")))
-    );
+    return isMoved || (dependsOnPlaces && (takesServers(fault) || actsOn(fault, "region", "dataCentre")));
   };
   return [...faults.filter(mayMove), ...(isMoved ? actions : [])].map(periodOfFault);
 }

@@ -23,6 +23,11 @@ test.each<[string, boolean, string[]]>([
   ["a share of the requests", true, []],
   ["clients' retries", true, ["client.retries=2"]],
   ["a fault of its own", true, ["faults=[{kind: grayService, service: side, slower: 1.2, at: 5s}]"]],
+  [
+    "a carrier that holds requests back",
+    false,
+    ["faults=[{kind: loseEntry, region: home, carrier: mobile, at: 5s}]"],
+  ],
   ["a cache", true, CACHED],
   [
     "a cache that new servers have to fill",

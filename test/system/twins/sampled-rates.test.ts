@@ -26,6 +26,13 @@ test("Chance neither overloads a busy side service, nor raises the load that its
   expectAlike(twins, utilisation, 1, 0.06);
 });
 
+test("Chance does not decide how equal shards of a side service divide their load.", async () => {
+  const twins = await twinsAt(K / 2, SYSTEM, [
+    "services.side={shards: 3, servers: 3, cores: 2, threads: 50, does: [logic: 30ms]}",
+  ]);
+  expectAlike(twins, utilisation, 1, 0.06);
+});
+
 test("A spike of the traffic overloads a side service as it does the real one.", async () => {
   const twins = await twinsAt(K / 2, SYSTEM, [
     "traffic.page.background=[{rate: 500/s}, {from: 20s, to: 40s, rate: 1000/s}]",
