@@ -1,7 +1,7 @@
 /** Circuit breakers and passive health checks hear of all calls, but these take their outcomes from the simulated ones (`model/overload/unseen-calls.ts`). */
 import { min, sum } from "d3-array";
 import { hasTrait } from "../../result/fault-traits.ts";
-import type { PartLoad } from "../flow/flow.ts";
+import { busyPlaces, type PartLoad, rateOf } from "../flow/flow.ts";
 import { callsOf } from "../flow/operations.ts";
 import { skewOfSets } from "../flow/set-loads.ts";
 import type { WorkLoad } from "../flow/work-loads.ts";
@@ -15,6 +15,8 @@ import { NO_LIMIT } from "../units/unit.ts";
 const DETECTED_MIN = 24;
 /** Simulated calls during a fault, and during a pause, of a detector that trips at once. */
 const BRIEF_MIN = 8;
+/** Stranded calls matter if each server has this share of the failures that eject it. This many simulated ones show them. */
+const STRANDED = { shareOfFailures: 0.25, callsMin: 4 };
 /** A shared breaker needs no unseen calls if its window has this many times its `minCalls` in simulated ones. */
 const WINDOW_SPARE = 2;
 
@@ -53,8 +55,20 @@ const shortestOutageMs = (scenario: Scenario, timeoutMs: number): number =>
 const onlyDelays = (fault: Fault): boolean =>
   hasTrait(fault, "degrades servers", "degrades partner") && !fault.failures && !fault.silent;
 
-/** Limit from the passive checks of a shard with these calls. Single calls find the servers that a fault hits, however short it is. */
-export function ofPassiveChecks(scenario: Scenario, { health }: ServiceSpec, callsRps: number): number[] {
-  if (health.passive === undefined || activeFaults(scenario).length === 0) return [];
-  return [(callsRps * health.passive.rest) / 1000 / DETECTED_MIN];
+/** Limits from the passive checks of a shard. Single calls find the servers that a fault hits, however short it is. */
+export function ofPassiveChecks(scenario: Scenario, { health }: ServiceSpec, shard: PartLoad): number[] {
+  const { passive } = health;
+  if (passive === undefined || activeFaults(scenario).length === 0) return [];
+  const ofRest = (rateOf(shard) * passive.rest) / 1000 / DETECTED_MIN;
+  return passive.rule === "nginx"
+    ? [ofRest, ...ofStrandedCalls(scenario, shard, passive.failures)]
+    : [ofRest];
+}
+
+/** The open calls of an isolated data centre's callers time out. nginx counts them even between successes, and may eject healthy servers. */
+function ofStrandedCalls(scenario: Scenario, shard: PartLoad, failures: number): number[] {
+  if (!activeFaults(scenario).some((fault) => hasTrait(fault, "cuts dataCentre"))) return [];
+  const calls = busyPlaces(shard) / Math.max(...scenario.regions.map(({ campuses }) => campuses.length));
+  const mayEject = failures > 0 && calls / shard.servers >= STRANDED.shareOfFailures * failures;
+  return mayEject ? [Math.max(1, calls / STRANDED.callsMin)] : [];
 }

@@ -1,6 +1,10 @@
 import { expect, test } from "vitest";
+import { estimateLoad, type PartLoad } from "../../../src/scenario/flow/flow.ts";
+import { shardLoads } from "../../../src/scenario/flow/shard-loads.ts";
+import { ofPassiveChecks } from "../../../src/scenario/scale/detectors.ts";
 import { ofMasks } from "../../../src/scenario/scale/masks.ts";
 import { scaleLimits } from "../../../src/scenario/scale/scale-notes.ts";
+import type { ServiceSpec } from "../../../src/scenario/services/work.ts";
 import { web } from "../web.ts";
 
 const fault = (keys: string) => `faults=[{at: 10s, kind: ${keys}}]`;
@@ -20,6 +24,22 @@ test.each<[name: string, k: number, overrides: string[]]>([
     cause.includes("circuit breakers"),
   );
   expect(Math.min(...limits.flatMap(([, ks]) => ks))).toBeCloseTo(k);
+});
+
+test.each([
+  ["loseIdc", 1, 416],
+  ["isolateCampus", 1, 5],
+  ["isolateCampus", 30, 416],
+])("With %s, nginx that ejects a server after %i failures allows 1/%i.", (kind, failures, k) => {
+  // Each data centre has 20 open calls.
+  const scenario = web(
+    "regions=[{id: eu, users: 100%, campuses: [a, b]}]",
+    `services.web={servers: 8, threads: 100, health: {passive: {rule: nginx, failures: ${failures}}}, does: [wait: 40ms]}`,
+    fault(`${kind}, idc: a`),
+  );
+  const [shard] = shardLoads(scenario, estimateLoad(scenario), "web");
+  const limits = ofPassiveChecks(scenario, scenario.services?.web as ServiceSpec, shard as PartLoad);
+  expect(Math.abs(Math.min(...limits) - k)).toBeLessThan(1);
 });
 
 /** Each set gets 240 new orders a second. */
