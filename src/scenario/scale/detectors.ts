@@ -4,6 +4,7 @@ import { hasTrait } from "../../result/fault-traits.ts";
 import { busyPlaces, type PartLoad, rateOf } from "../flow/flow.ts";
 import { callsOf } from "../flow/operations.ts";
 import { skewOfSets } from "../flow/set-loads.ts";
+import type { ShardLoad } from "../flow/shard-loads.ts";
 import type { WorkLoad } from "../flow/work-loads.ts";
 import { activeFaults } from "../names.ts";
 import type { Fault, Scenario } from "../scenario.ts";
@@ -56,7 +57,7 @@ const onlyDelays = (fault: Fault): boolean =>
   hasTrait(fault, "degrades servers", "degrades partner") && !fault.failures && !fault.silent;
 
 /** Limits from the passive checks of a shard. Single calls find the servers that a fault hits, however short it is. */
-export function ofPassiveChecks(scenario: Scenario, { health }: ServiceSpec, shard: PartLoad): number[] {
+export function ofPassiveChecks(scenario: Scenario, { health }: ServiceSpec, shard: ShardLoad): number[] {
   const { passive } = health;
   if (passive === undefined || activeFaults(scenario).length === 0) return [];
   const ofRest = (rateOf(shard) * passive.rest) / 1000 / DETECTED_MIN;
@@ -66,7 +67,7 @@ export function ofPassiveChecks(scenario: Scenario, { health }: ServiceSpec, sha
 }
 
 /** The open calls of an isolated data centre's callers time out. nginx counts them even between successes, and may eject healthy servers. */
-function ofStrandedCalls(scenario: Scenario, shard: PartLoad, failures: number): number[] {
+function ofStrandedCalls(scenario: Scenario, shard: ShardLoad, failures: number): number[] {
   if (!activeFaults(scenario).some((fault) => hasTrait(fault, "cuts dataCentre"))) return [];
   const calls = busyPlaces(shard) / Math.max(...scenario.regions.map(({ campuses }) => campuses.length));
   const mayEject = failures > 0 && calls / shard.servers >= STRANDED.shareOfFailures * failures;

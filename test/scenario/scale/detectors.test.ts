@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { estimateLoad, type PartLoad } from "../../../src/scenario/flow/flow.ts";
-import { shardLoads } from "../../../src/scenario/flow/shard-loads.ts";
+import { estimateLoad } from "../../../src/scenario/flow/flow.ts";
+import { type ShardLoad, shardLoads } from "../../../src/scenario/flow/shard-loads.ts";
 import { ofPassiveChecks } from "../../../src/scenario/scale/detectors.ts";
 import { ofMasks } from "../../../src/scenario/scale/masks.ts";
 import { scaleLimits } from "../../../src/scenario/scale/scale-notes.ts";
@@ -38,7 +38,7 @@ test.each([
     fault(`${kind}, idc: a`),
   );
   const [shard] = shardLoads(scenario, estimateLoad(scenario), "web");
-  const limits = ofPassiveChecks(scenario, scenario.services?.web as ServiceSpec, shard as PartLoad);
+  const limits = ofPassiveChecks(scenario, scenario.services?.web as ServiceSpec, shard as ShardLoad);
   expect(Math.abs(Math.min(...limits) - k)).toBeLessThan(1);
 });
 
