@@ -27,7 +27,7 @@ const passive = (keys: string) => `services.api.health.passive={${keys}}`;
 test.each<[name: string, k: number, factor: number, overrides: string[]]>([
   ["a breaker in each server", 40, 1.15, [BREAKER, fault("failures: 70%")]],
   ["breakers that a short outage opens", 40, 1.15, [IN_A_ROW, fault("failures: 100%", "300ms")]],
-  ["breakers that the end of a freeze opens", 10, 1.15, [IN_A_ROW, fault("servers: 1, frozen: true", "3s")]],
+  ["breakers that the end of a freeze opens", 40, 1.05, [IN_A_ROW, fault("servers: 1, frozen: true")]],
   ["passive checks", 40, 1.5, [passive("failures: 5, rest: 5s"), fault("servers: 2, frozen: true")]],
   [
     "nginx, which ejects servers with a full queue",
