@@ -49,11 +49,11 @@ const SYSTEMS: Record<string, readonly [k: number, file: Keys]> = {
   "two token buckets": [100, service({ servers: 2, ...bucket("200/s") })],
   "many token buckets": [100, service({ servers: 42, ...bucket("10/s") })],
   "concurrency limits": [100, service({ servers: 40, overload: { kind: "concurrencyLimit", limit: 1 } })],
-  "event loops": [80, service({ servers: 40, cores: 1 })],
+  "event loops": [100, service({ servers: 40, cores: 1 })],
   "small shards": [100, service({ servers: 4, shards: 4, threads: 200 })],
   "a database": [100, database({})],
   "cores of a database": [100, database({ cores: 64 })],
-  "few cores of a database": [48, database({ cores: 24 })],
+  "few cores of a database": [100, database({ cores: 24 })],
   "threads of a database": [100, database({ threads: 100 })],
   "connections of a database": [100, database({ maxConnections: 97 })],
   "few connections of a database": [1, database({ maxConnections: 24 })],
@@ -62,9 +62,9 @@ const SYSTEMS: Record<string, readonly [k: number, file: Keys]> = {
   "a partner that refuses": [83, partner({ connections: 480, ...REFUSES })],
   "a partner's rate limit": [1200, partner({ limit: "1500/s", ...REFUSES })],
   "a partner's large bucket": [69, partner({ limit: "600/s", burst: 120, ...REFUSES })],
-  "few consumers": [1, consuming({ consumers: 16 })],
-  "many consumers": [4, consuming({ consumers: 40 })],
-  "owners of partitions": [1, consuming({ consumers: 40, partitions: 40, readBy: "owner" })],
+  "few consumers": [42, consuming({ consumers: 16 })],
+  "many consumers": [100, consuming({ consumers: 40 })],
+  "owners of partitions": [100, consuming({ consumers: 40, partitions: 40, readBy: "owner" })],
 };
 
 const TROUBLES = { none: { off: true, slower: 30 }, slow: { slower: 30 }, errors: { failures: "60%" } };
