@@ -3,9 +3,9 @@ import type { Simulation } from "../../../kernel/simulation.ts";
 import type { TaskSlot } from "../../base/numbers.ts";
 import { ENDING_OK } from "../link.ts";
 import { ABOUT_NO_ORDER, ABOUT_NONE_LEFT } from "../tasks.ts";
+import type { Work } from "../work.ts";
 import { MeasuredWaits } from "./measured-waits.ts";
 import type { Pace } from "./pace.ts";
-import type { SampleWork } from "./sample-work.ts";
 import { ENDING_FINAL, type Resume } from "./waits.ts";
 
 const NOT_AWAY = -1;
@@ -14,7 +14,8 @@ interface SampleVisitsOptions {
   sim: Simulation;
   pace: Pace;
   random: RandomStream;
-  work: SampleWork;
+  /** With the time of the run minus that of the sample [ms], and a function that simulates the sample up to the time of the run. */
+  work: Work & { readonly lagMs: number; readonly catchUp: () => void };
 }
 
 /** The visits to sets, and the commits, of sample calls. Each copies that of a simulated call. */

@@ -45,7 +45,7 @@ export class ShardConditions {
       for (const fault of faults)
         if (fault.sets.includes(set)) condition += ` fault ${setFaults.indexOf(fault)}`;
       for (const { place, service, rung } of rungs)
-        if (rung.isOff(firstGroup[service] + set)) condition += ` rung ${place}`;
+        if (rung.isOff(firstGroup[service] + set)) condition += ` rule ${place}`;
       return condition;
     };
   }
