@@ -3,7 +3,7 @@ export interface RowLocks {
   /**
    * A request asks for a row. Returns the time before which it does not get its turn [ms].
    *
-   * @param isRepeated whether it is a retry that was not recognised
+   * @param isRepeated whether it is a retry that locks its row again
    */
   ask(row: number, nowMs: number, takes: boolean, isRepeated: boolean): number;
   /** When a request gets the row, once all requests before it have had their turn [ms]. */
