@@ -5,11 +5,12 @@ import type { Span } from "../../result/span.ts";
 import { listText } from "../../result/text/listed.ts";
 import { ADMIT_ALL } from "../flow/admission.ts";
 import { withSteadyTraffic } from "../flow/steady.ts";
-import { definedQueues, publishedRps, workLoads } from "../flow/work-loads.ts";
+import { workLoads } from "../flow/work-loads.ts";
 import type { Scenario } from "../scenario.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { scale } from "../units/unit.ts";
 import { chooseScale } from "./chosen-scale.ts";
+import { simulatedMessages } from "./queue-scale.ts";
 import { sampleCallsIn } from "./sample-calls.ts";
 import { coarsestScale, coarsestWithin, requestsIn, scaleLimits } from "./scale-notes.ts";
 
@@ -42,12 +43,17 @@ interface ScaleLimit {
   readonly k: number;
 }
 
-/** Processor time for a simulated request, without its calls [ms]. With `CALL_MS`, large example systems took from 40 to 105 % of their estimate. */
+/** Processor time for a request at 1/1 without its calls, and for each of its calls [ms]. */
 export const REQUEST_MS = 0.003;
-/** Processor time for a simulated call or message [ms]. */
 export const CALL_MS = 0.003;
-/** Processor time for a sample call, with its share of the samples' reports [ms]. Large systems took from 4 to 7 µs. */
+/** A request of a scaled run takes this many times as long. It also feeds samples and detectors, and seldom finds its data in the processor's cache. */
+const SCALED_FACTOR = 2;
+/** Processor time for a sample call, with its share of the samples' reports [ms]. */
 const SAMPLE_CALL_MS = 0.006;
+/** Processor time for a message in a queue of the real size, or for a bundle [ms]. */
+export const MESSAGE_MS = 0.003;
+/** A limit on the scale is worth naming if it alone makes a run take this long [ms]. */
+const SLOW_RUN_MS = 30_000;
 /** A command is slow from this processor time [ms]. */
 export const SLOW_MS = 180_000;
 /** A coarser scale is worth naming if it is this many times as fast. */
@@ -58,18 +64,25 @@ export const durationOf = (workload: readonly PlannedRuns[]): number =>
   sum(workload, (planned) => {
     const { scenario, k, runs } = planned;
     if (k > 1 && !hasOnlyCustomRequests(scenario)) return 0;
-    const unscaledMs = REQUEST_MS * requestsIn(scenario, planned) + CALL_MS * callsIn(scenario, planned);
-    return runs * (unscaledMs / k + SAMPLE_CALL_MS * sampleCallsIn(scenario, k, planned));
+    const ofRealSizes =
+      SAMPLE_CALL_MS * sampleCallsIn(scenario, k, planned) +
+      MESSAGE_MS * simulatedMessages(scenario, k, planned);
+    return runs * (atScale(unscaledMs(planned), k) + ofRealSizes);
   });
 
-/** Estimated number of real calls in a period: those of services, databases and external services, and published messages. */
-export function callsIn(scenario: Scenario, period: Partial<Span>): number {
+/** The time of all real requests and calls of a run. Only this part of its time shrinks with the scale [ms]. */
+const unscaledMs = (planned: PlannedRuns): number =>
+  REQUEST_MS * requestsIn(planned.scenario, planned) + CALL_MS * callsIn(planned.scenario, planned);
+
+const atScale = (ms: number, k: number): number => ms * Math.min(1, SCALED_FACTOR / k);
+
+/** Estimated number of real calls in a period: those of services, databases and external services. */
+function callsIn(scenario: Scenario, period: Partial<Span>): number {
   const { fromMs = scenario.run.begin, toMs = scenario.run.to } = period;
   const loads = workLoads(withSteadyTraffic(scenario, { fromMs, toMs }), { kind: "peak" }, ADMIT_ALL);
   const callsRps =
     sum(loads.atServices, ({ rateRps }) => rateRps) +
-    sum(Object.keys(scenario.partners ?? {}), (partner) => loads.calledRps(partner)) +
-    sum(definedQueues(scenario), ([queue]) => publishedRps(queue, loads));
+    sum(Object.keys(scenario.partners ?? {}), (partner) => loads.calledRps(partner));
   return (callsRps * (toMs - fromMs)) / 1000;
 }
 
@@ -81,16 +94,14 @@ export function runCost(workload: Workload): RunCost | undefined {
   const { scenario, k } = main;
   const atMainScale = workload.filter((planned) => planned.k === k);
   const allRequests = sum(atMainScale, (planned) => planned.runs * requestsIn(planned.scenario, planned));
-  const realRequests = allRequests / sum(atMainScale, ({ runs }) => runs);
+  const mainRuns = sum(atMainScale, ({ runs }) => runs);
+  const realRequests = allRequests / mainRuns;
   const wantedK = chooseScale("ask", realRequests, Number.POSITIVE_INFINITY);
   const scenarios = new Set(atMainScale.map((planned) => planned.scenario));
   const fasterK = fasterScale(scenarios, k, wantedK);
-  const unscaledMs = durationOf(
-    atMainScale
-      .filter((planned) => k === 1 || hasOnlyCustomRequests(planned.scenario))
-      .map((planned) => ({ ...planned, k: 1 })),
-  );
-  const isSlowAt = (scaleK: number) => unscaledMs / scaleK >= SLOW_MS;
+  const forecast = atMainScale.filter((planned) => k === 1 || hasOnlyCustomRequests(planned.scenario));
+  const allMs = sum(forecast, (planned) => planned.runs * unscaledMs(planned));
+  const isSlowAt = (scaleK: number) => atScale(allMs, scaleK) >= Math.min(SLOW_MS, mainRuns * SLOW_RUN_MS);
   const limiting = [...scenarios].find((one) => coarsestScale(one) < SPEED_UP_MIN * k) ?? scenario;
   const limits = isSlowAt(fasterK ?? k) ? limitsOf(limiting) : [];
   return {

@@ -43,7 +43,7 @@ function stallOf({ services, partners }: Sections, { pick, between }: Dice): Fau
   const stalls = [
     { ...service, frozen: true },
     { ...service, delay: "1s" },
-    ...(partners ? [{ kind: "grayPartner", partner: "partner", delay: "1s" }] : []),
+    ...(partners?.partner ? [{ kind: "grayPartner", partner: "partner", delay: "1s" }] : []),
   ];
   const period = { at: `${whole(between(14, 40))}s`, for: pick("200ms", "500ms", "800ms") };
   return { ...(pick(...stalls) as Fault), name: "stall", ...period };

@@ -5,6 +5,9 @@ import type { Outline, Section } from "../outline.ts";
 import { milliseconds, percent, perSecond, randomTime, whole } from "../values.ts";
 import type { Draft, Settings } from "./settings.ts";
 
+/** The most that a scenario may have. */
+const PARTITIONS_MAX = 1000;
+
 /** What a consumer does with a message. */
 interface Work {
   readonly keys: Section;
@@ -105,7 +108,7 @@ function kafka({ chance, pick }: Dice, needed: number, { keys, meanMs }: Work): 
   const serviceTime = isBulk ? milliseconds(Math.min(500, size * meanMs)) : undefined;
   return {
     consumers,
-    partitions: pick(1, 2) * consumers,
+    partitions: Math.min(PARTITIONS_MAX, pick(1, 2) * consumers),
     readBy: "owner",
     batch: chance(0.8) ? { size, wait: pick("20ms", "100ms", "500ms"), serviceTime } : undefined,
     order: chance(0.3) ? "user" : undefined,
