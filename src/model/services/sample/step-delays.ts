@@ -12,6 +12,8 @@ const NO_PLACE = -1;
 /** The latest steps of one place, as a ring in the order in which they ended [ms]. */
 class EndedSteps {
   count = 0;
+  /** No step before this one is recent. */
+  first = 0;
   readonly endedMs = new Float64Array(STEPS_MAX);
   readonly needMs = new Float64Array(STEPS_MAX);
   readonly delayMs = new Float64Array(STEPS_MAX);
@@ -63,8 +65,9 @@ export class StepDelays {
     const steps = this.ended[place];
     if (steps === undefined) return 0;
     const { count, endedMs, needMs: needsMs } = steps;
-    let first = Math.max(0, count - STEPS_MAX);
+    let first = Math.max(steps.first, count - STEPS_MAX);
     while (first < count - 1 && endedMs[first % STEPS_MAX] < nowMs - AGE_MAX_MS) first++;
+    steps.first = first;
     const recent = count - first;
     const start = random.integer(recent);
     let similar = (first + start) % STEPS_MAX;
