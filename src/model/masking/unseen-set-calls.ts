@@ -58,6 +58,11 @@ export class UnseenSetCalls implements Hearing<Health> {
     return !health.isMasked;
   }
 
+  /** Whether nothing shows that a set's calls differ from those of the other sets. */
+  isPooled(set: SetIndex): boolean {
+    return this.sets[set]?.unseen.isPooled ?? true;
+  }
+
   /** A set was masked or unmasked. */
   changed(set: SetIndex): void {
     this.sets[set]?.unseen.doubt();

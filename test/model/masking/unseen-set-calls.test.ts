@@ -51,3 +51,16 @@ test("A set that fails a third of its calls is masked when the long window has a
 test("Chance masks no set if all sets fail 30 % of their calls.", () => {
   expect(masksOf(() => 0.3, []).filter((ms) => ms !== undefined)).toEqual([]);
 });
+
+test("Chance masks no set while the share of slow calls in all sets is still uncertain.", () => {
+  for (const seed of range(30)) {
+    const random = openStream(String(seed), "calls");
+    const router = new Router({
+      ...{ partOf: String, sets: SETS, virtualNodes: 1, health: HEALTH, maskedMax: 1, grayMax: 1 },
+      unseen: { k: K, hitMs: range(SETS).map(() => Number.POSITIVE_INFINITY), turnsMs: [], random },
+    });
+    for (const nowMs of range(0, 2000, 10))
+      router.report(random.integer(SETS), true, random.chance(0.07), nowMs);
+    expect(range(SETS).filter((set) => router.isMasked(set))).toEqual([]);
+  }
+});
