@@ -213,6 +213,11 @@ const FOLLOWS_MS = 20_000;
 const TURNS_MS = 5_000;
 /** How long a set must be free of errors before it shares load estimates with the other sets again [ms]. */
 const APART_MS = 10_000;
+/**
+ * A mask moves only a scenario's requests with `home: new`, so the set's other visits hide it. A cumulative sum (Page 1954) tests whether the
+ * set gets `ratio` times its share of these requests. Chance reaches `proves` about once in 10,000 requests.
+ */
+const SHUNNED = { ratio: 1 / 4, proves: 9 };
 
 /** The sets of a campus that behave alike, and the share of the total work that each has at scale 1/k. */
 class AlikeSets {
@@ -227,6 +232,9 @@ class AlikeSets {
   private readonly newest: Float64Array;
   private readonly failedCalls: Float64Array;
   private readonly apartUntilMs: Float64Array;
+  /** By set: the visits of requests with `home: new` at the last update, and the evidence that it lacks them. */
+  private readonly newVisits: Float64Array;
+  private readonly evidence: Float64Array;
   private readonly logicWeights: Float64Array;
   private readonly commitWeights: Float64Array;
   private checkedMs = 0;
@@ -239,6 +247,8 @@ class AlikeSets {
     this.newest = new Float64Array(sets);
     this.failedCalls = new Float64Array(sets);
     this.apartUntilMs = new Float64Array(sets);
+    this.newVisits = new Float64Array(sets);
+    this.evidence = new Float64Array(sets);
     this.logicWeights = new Float64Array(sets);
     this.commitWeights = new Float64Array(sets);
   }
@@ -256,18 +266,21 @@ class AlikeSets {
     this.checkedMs = nowMs;
     let recentSum = 0;
     let newestSum = 0;
+    let newVisits = 0;
     for (let set = 0; set < cells.length; set++) {
       const cell = cells[set];
       const more = cell.created - created[set];
       created[set] = cell.created;
       recentSum += recent[set] = recent[set] * recentFades + more;
       newestSum += newest[set] = newest[set] * newestFades + more;
+      newVisits += cell.newVisits - this.newVisits[set];
     }
     const halved = newestSum / recentSum / 2;
     for (let set = 0; set < cells.length; set++) {
       const cell = cells[set];
       const failed = cell.unavailable + cell.expired;
-      const turns = newest[set] < halved * recent[set];
+      const isShunned = this.testShunned(set, cell, (newVisits * recent[set]) / recentSum || 0);
+      const turns = isShunned || newest[set] < halved * recent[set];
       if (failed > failedCalls[set] || cell.isImpaired || turns) apartUntilMs[set] = nowMs + APART_MS;
       failedCalls[set] = failed;
       const { overload, writes } = cell.parts;
@@ -278,5 +291,14 @@ class AlikeSets {
     }
     this.logic.deal(this.logicWeights);
     this.commits.deal(this.commitWeights);
+  }
+
+  /** Compares a set's new visits since the last update with the expected number. Returns whether it lacks most of them. */
+  private testShunned(set: number, { newVisits }: SetCell, expected: number): boolean {
+    const { ratio, proves } = SHUNNED;
+    const gain = expected * (1 - ratio) + (newVisits - this.newVisits[set]) * Math.log(ratio);
+    this.newVisits[set] = newVisits;
+    this.evidence[set] = Math.min(proves, Math.max(0, this.evidence[set] + gain));
+    return this.evidence[set] === proves;
   }
 }

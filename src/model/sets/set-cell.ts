@@ -47,6 +47,8 @@ export class SetCell {
   readAgain = 0;
   /** Orders that were created. */
   created = 0;
+  /** Admitted visits of the scenario's own requests with `home: new`. */
+  newVisits = 0;
 
   constructor(parts: SetCellParts) {
     this.parts = parts;
