@@ -11,6 +11,11 @@ import type { Wait, WaitLog } from "./waits.ts";
  */
 const BACK = { logic: 8, queue: 2, answer: 8 };
 const LEADER_AGE_MAX_MS = 500;
+/**
+ * The oldest wait within that age more often follows a long gap, and finds a free place. So the latest wait in a queue leads, unless the
+ * age usually holds this many times the waits that are needed.
+ */
+const AGE_SPARE = 3;
 /** The waits before such a time without sample calls say nothing about those after it [ms]. */
 const LULL_MS = 1000;
 
@@ -56,8 +61,10 @@ export class Leaders {
     if (log === undefined) return undefined;
     const { sim, pace } = this.options;
     const { now } = sim;
-    const back = pace.isCalm ? BACK.logic : BACK[kind];
+    const usualBack = pace.isCalm ? BACK.logic : BACK[kind];
     const ageMaxMs = pace.speed * LEADER_AGE_MAX_MS;
+    const isSparse = kind === "queue" && AGE_SPARE * (usualBack + 1) * log.meanGapMs > ageMaxMs;
+    const back = isSparse ? 0 : usualBack;
     const leader =
       kind === "logic" && !isProbe ? log.anotherBefore(now, back, ageMaxMs) : log.before(now, back, ageMaxMs);
     const afterLullMs = this.isInLull ? now : this.resumedMs;

@@ -91,6 +91,12 @@ export class WaitLog {
     return Math.max(0, this.count - this.size);
   }
 
+  /** The mean time between the beginnings of its waits [ms]. */
+  get meanGapMs(): number {
+    const gaps = this.count - 1 - this.oldest;
+    return gaps > 0 ? (this.at(this.count - 1).begunMs - this.at(this.oldest).begunMs) / gaps : 0;
+  }
+
   at(number: number): Wait {
     return this.ring[number & (this.size - 1)];
   }
