@@ -71,8 +71,27 @@ test("A run is lengthened twice at most, and only up to 300,000 requests.", () =
   ]);
 });
 
-test("A single server gets the finer scale at which it still has some calls.", () => {
-  expect(planOf(SERVER, "run.scale=1/10", "services.web.servers=400").first.broken.k).toBe(2);
+test("A single server gets the finer scale at which it still has some calls, if a budget can notice its errors.", () => {
+  const scaleFor = (min: string) =>
+    planOf(
+      SERVER,
+      "run.scale=1/10",
+      "services.web.servers=400",
+      `budgets=[{id: up, figure: availability, min: ${min}}]`,
+    ).first.broken.k;
+  expect([scaleFor("99.99%"), scaleFor("90%")]).toEqual([2, 10]);
+});
+
+test("A long failure is skipped only if it needs over ten times the work of the others.", () => {
+  const isSkipped = (k: number) =>
+    planOf(
+      SERVER,
+      `run.scale=1/${k}`,
+      "traffic.load=250",
+      "services.web.servers=100k",
+      "budgets=[{id: up, figure: availability, min: 100%}]",
+    ).first.tooLarge !== undefined;
+  expect([isSkipped(16), isSkipped(32)]).toEqual([false, true]);
 });
 
 test.each([

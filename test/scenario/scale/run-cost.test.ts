@@ -1,5 +1,12 @@
 import { expect, test } from "vitest";
-import { CALL_MS, costNotes, durationOf, REQUEST_MS, runCost } from "../../../src/scenario/scale/run-cost.ts";
+import {
+  CALL_MS,
+  costNotes,
+  durationOf,
+  MESSAGE_MS,
+  REQUEST_MS,
+  runCost,
+} from "../../../src/scenario/scale/run-cost.ts";
 import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
 import { web } from "../web.ts";
 
@@ -27,7 +34,19 @@ test("Runs at a finer scale add to the time of a command.", () => {
     { scenario, k: 20, runs: 20 },
     { scenario, k: 1, runs: 19 },
   ]);
-  expect(cost?.durationMs).toBeCloseTo(20 * RUN_MS);
+  expect(cost?.durationMs).toBeCloseTo(19 * RUN_MS + 20 * durationOf([{ scenario, k: 20, runs: 1 }]));
+});
+
+test("The messages of a queue take as long at any scale, while the requests take less.", () => {
+  const messagesMs = (k: number) =>
+    durationOf([
+      {
+        scenario: web("run.to=1min", "requests.get.does=[publish: jobs]", "queues.jobs={consumers: 1000}"),
+        k,
+        runs: 1,
+      },
+    ]) - durationOf([{ scenario: web("run.to=1min", "requests.get.does=[logic: 1ms]"), k, runs: 1 }]);
+  for (const k of [1, 50]) expect(messagesMs(k)).toBeCloseTo(60_000 * MESSAGE_MS);
 });
 
 test("A faster scale suits all scenarios that share it, and a command that stays slow has its limit.", () => {
