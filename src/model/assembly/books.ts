@@ -1,5 +1,4 @@
 /** Builds the queues of a set, with their records and reconciliation. */
-import { sort } from "d3-array";
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
@@ -14,6 +13,7 @@ import { kindsCalled, kindsOfWork } from "../../scenario/services/work.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import type { DeliveryId } from "../base/numbers.ts";
 import { FIRST_OWN } from "../base/step.ts";
+import { turnsOfFaults } from "../overload/unseen-calls.ts";
 import type { PlannedSet } from "../parameters/plan.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 import { setsAsPublisher } from "../places/queue-places.ts";
@@ -26,6 +26,7 @@ import type { MessageQueueOptions } from "../queues/queue-options.ts";
 import { Reconciliation } from "../queues/reconciliation.ts";
 import { aboutMessage } from "../requests/custom/about.ts";
 import { NONE, REQUEST_VERB_PUBLISH } from "../requests/custom/program.ts";
+import { probeOf } from "../requests/service-mail.ts";
 import type { PartnerLimits } from "../services/partner-limits.ts";
 import type { CallForConsumer } from "./consumer-calls.ts";
 import { partnerOfQueue, sharesLimitsInCampus } from "./partners.ts";
@@ -198,20 +199,21 @@ function consumerCalls(
     return {
       begin: (deliveryId, claim) => call(deliveryId, centre.userOf(claim), claim, centre.aboutOf(claim)),
     };
-  const periods = activeFaults(params.scenario).map(periodOfFault);
   // A probe must not keep the unit of a simulated message again, so it is only about the set of one.
   let aboutProbe = -1;
   const calls = new CopiedCalls({
     name: memberId(set.name, name),
     simulation: sim,
     stream: openStream(params.seed, `copied calls/${name}/${set.name}`),
-    turnsMs: sort(periods.flatMap(({ fromMs, toMs }) => [fromMs, toMs])),
+    turnsMs: turnsOfFaults(activeFaults(params.scenario).map(periodOfFault)),
     gapMs: () => realSizeBook().real?.gapMs ?? 0,
     hasBacklog: () => realSizeBook().queue.depth >= realSizeBook().perSimulated,
     call(deliveryId, claim) {
       const about = centre.aboutOf(claim);
-      if (about !== NOT_SIMULATED) aboutProbe = aboutMessage(about, 1);
-      call(deliveryId, centre.userOf(claim), claim, about === NOT_SIMULATED ? aboutProbe : about);
+      const user = centre.userOf(claim);
+      if (about === NOT_SIMULATED) return call(deliveryId, user, probeOf(claim), aboutProbe);
+      aboutProbe = aboutMessage(about, 1);
+      call(deliveryId, user, claim, about);
     },
     finish: (deliveryId, hasSucceeded) => realSizeBook().queue.finishDelivery(deliveryId, hasSucceeded),
   });

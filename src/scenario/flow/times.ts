@@ -75,6 +75,19 @@ export const quantileMs =
   (distribution) =>
     compileDistribution(distribution).quantile(share);
 
+/** Roughly the share of the calls to a partner or a kind of work that take longer than a time, because one of their steps does. */
+export function shareOfCallsOver(scenario: Scenario, called: string, ms: number): number {
+  const stepMs = ms - timesNeeded(scenario, meanMs).ofCall(called);
+  if (!Number.isFinite(stepMs)) return Number(stepMs < 0);
+  // Shares of steps add up like their times.
+  const ofSteps = timesOf(
+    scenario,
+    (step) => 1 - compileDistribution(step).cdf(stepMs + meanMs(step)),
+    (_from, _to, share) => share,
+  );
+  return Math.min(1, ofSteps.ofCall(called));
+}
+
 function timesOf(
   scenario: Scenario,
   msOf: Statistic,

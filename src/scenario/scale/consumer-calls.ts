@@ -6,6 +6,7 @@ import { cumsum, sum } from "d3-array";
 import { power } from "../../kernel/power.ts";
 import { type LoadEstimate, type PartLoad, utilisationOf } from "../flow/flow.ts";
 import { callsOf } from "../flow/operations.ts";
+import { shareOfCallsOver } from "../flow/times.ts";
 import type { WorkLoad } from "../flow/work-loads.ts";
 import { activeFaults } from "../names.ts";
 import { faultTarget } from "../parts/faults.ts";
@@ -32,6 +33,7 @@ export function ofConsumerCalls(scenario: Scenario, flow: LoadEstimate, queue: Q
   // Enough whole consumers behave like all of them, whatever their calls meet.
   const wholeK = queue.spec.consumers / WHOLE_MIN;
   return [
+    ...ofLongCalls(scenario, queue).map((k) => Math.max(wholeK, k)),
     ...(ofSaturation ? [queue.spec.consumers / OPEN_CALLS_MIN] : []),
     ...faults.flatMap((fault) => {
       const forMs = fault.for ?? scenario.run.to - fault.at;
@@ -40,6 +42,23 @@ export function ofConsumerCalls(scenario: Scenario, flow: LoadEstimate, queue: Q
       return [Math.max(wholeK, seenK), ...ofCountedMessages(queue, calls)];
     }),
   ];
+}
+
+/** A call is long from this multiple of the usual time, and from this share of the allowed age. */
+const LONG_CALL = { factor: 10, shareOfAge: 0.1 };
+
+/** About k calls copy a long one, and must leave most consumers free. And a few simulated calls must be late, if any real ones are. */
+function ofLongCalls(scenario: Scenario, queue: QueueFacts): number[] {
+  const { spec, count, usualMessageMs, allowedAgeMs, messagesInRun } = queue;
+  const callsOver = (ms: number) =>
+    count * messagesInRun() * shareOfCallsOver(scenario, spec.calls ?? "", ms);
+  if (
+    callsOver(Math.max(LONG_CALL.factor * usualMessageMs, LONG_CALL.shareOfAge * allowedAgeMs)) <=
+    LOSSES_NEGLIGIBLE
+  )
+    return [];
+  const late = callsOver(allowedAgeMs);
+  return [spec.consumers / OPEN_CALLS_MIN, ...(late > LOSSES_NEGLIGIBLE ? [late / RARE_MESSAGES_MIN] : [])];
 }
 
 function calleesOf({ services }: LoadEstimate, called: string | undefined): Callee[] {

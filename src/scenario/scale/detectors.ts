@@ -1,10 +1,13 @@
 /** Circuit breakers and passive health checks hear of all calls, but these take their outcomes from the simulated ones (`model/overload/unseen-calls.ts`). */
 import { min, sum } from "d3-array";
+import { power } from "../../kernel/power.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { busyPlaces, type PartLoad, rateOf } from "../flow/flow.ts";
+import { callersOfKind } from "../flow/known-calls.ts";
 import { callsOf } from "../flow/operations.ts";
 import { skewOfSets } from "../flow/set-loads.ts";
 import type { ShardLoad } from "../flow/shard-loads.ts";
+import { shareOfCallsOver } from "../flow/times.ts";
 import type { WorkLoad } from "../flow/work-loads.ts";
 import { activeFaults } from "../names.ts";
 import type { Fault, Scenario } from "../scenario.ts";
@@ -18,6 +21,8 @@ const DETECTED_MIN = 24;
 const BRIEF_MIN = 8;
 /** Stranded calls matter if each server has this share of the failures that eject it. This many simulated ones show them. */
 const STRANDED = { shareOfFailures: 0.25, callsMin: 4 };
+/** A server that is ejected for a smaller share of the time changes no verdict. */
+const EJECTED_SHARE_MIN = 0.01;
 /** A shared breaker needs no unseen calls if its window has this many times its `minCalls` in simulated ones. */
 const WINDOW_SPARE = 2;
 
@@ -59,17 +64,33 @@ const onlyDelays = (fault: Fault): boolean =>
 /** Limits from the passive checks of a shard. Single calls find the servers that a fault hits, however short it is. */
 export function ofPassiveChecks(scenario: Scenario, { health }: ServiceSpec, shard: ShardLoad): number[] {
   const { passive } = health;
-  if (passive === undefined || activeFaults(scenario).length === 0) return [];
-  const ofRest = (rateOf(shard) * passive.rest) / 1000 / DETECTED_MIN;
-  return passive.rule === "nginx"
-    ? [ofRest, ...ofStrandedCalls(scenario, shard, passive.failures)]
-    : [ofRest];
+  if (passive === undefined) return [];
+  const { rule, rest, failures } = passive;
+  const ofRest = activeFaults(scenario).length === 0 ? [] : [(rateOf(shard) * rest) / 1000 / DETECTED_MIN];
+  if (rule !== "nginx" || failures === 0) return ofRest;
+  return [
+    ...ofRest,
+    ...ofStrandedCalls(scenario, shard, failures),
+    ...ofUsualTimeouts(scenario, shard, rest, failures),
+  ];
+}
+
+/** nginx counts the rare calls that time out even without a fault. If they eject servers, enough simulated calls must time out, too. */
+function ofUsualTimeouts(scenario: Scenario, shard: ShardLoad, restMs: number, failures: number): number[] {
+  const timeoutsRps = sum(
+    shard.loads,
+    ({ kind, rateRps }) =>
+      rateRps * shareOfCallsOver(scenario, kind, callersOfKind(scenario, kind).patienceMs),
+  );
+  const timeouts = (timeoutsRps * restMs) / 1000;
+  const ejectedShare = power(timeouts / shard.servers / failures, failures);
+  return ejectedShare < EJECTED_SHARE_MIN ? [] : [Math.max(1, timeouts / DETECTED_MIN)];
 }
 
 /** The open calls of an isolated data centre's callers time out. nginx counts them even between successes, and may eject healthy servers. */
 function ofStrandedCalls(scenario: Scenario, shard: ShardLoad, failures: number): number[] {
   if (!activeFaults(scenario).some((fault) => hasTrait(fault, "cuts dataCentre"))) return [];
   const calls = busyPlaces(shard) / Math.max(...scenario.regions.map(({ campuses }) => campuses.length));
-  const mayEject = failures > 0 && calls / shard.servers >= STRANDED.shareOfFailures * failures;
+  const mayEject = calls / shard.servers >= STRANDED.shareOfFailures * failures;
   return mayEject ? [Math.max(1, calls / STRANDED.callsMin)] : [];
 }

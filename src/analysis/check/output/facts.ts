@@ -147,6 +147,7 @@ export function chosenScaleText(scenario: CheckedScenario): string | undefined {
   if (chosenScale === undefined) return undefined;
   const repeat = k === chosenScale.k ? "" : `, and went on at 1/${k}`;
   const judged = allVerdicts(scenario);
+  if (judged.length === 0) return undefined;
   const estimates = judged.filter(({ isConfirmed }) => isConfirmed === false);
   const confirmation = confirmationText(estimates, judged.length);
   // The gate has a scale of its own.
