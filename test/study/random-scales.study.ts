@@ -1,7 +1,8 @@
 /**
  * Compares random systems at 1/1 and at their coarsest accepted scale. docs/evidence/scale.md has the method.
  *
- *     HONGBAO_SYSTEMS=0-59,72    the numbers of the systems. Those from 10000 are tiers of small services. Tune on other numbers than the default
+ *     HONGBAO_SYSTEMS=0-59,72    the numbers of the systems. Tune on other numbers than the default. Those from 10000 are tiers of small services,
+ *                                and those from 20000 have the settings of real software (random-scales/settings/families.ts)
  *     HONGBAO_RESULTS=FOLDER     keeps the runs at 1/1. Empty it after a change of results at 1/1
  *     HONGBAO_BUILD=FOLDER       tests the compiled modules of another clone
  *     HONGBAO_FILES=FOLDER       writes the systems as scenario files, and runs nothing

@@ -7,11 +7,9 @@ import { type RunsByScale, type Verdict, verdictsOf } from "./verdicts.ts";
 
 export interface Comparison {
   readonly system: System;
-  /** The scale that the build accepts before any run, and the cause that limits it. */
-  readonly acceptedK: number;
-  readonly cause: string;
-  /** The scale that was compared. It is finer than `acceptedK` if a run found a component busy. At 1, nothing was compared. */
+  /** The coarsest scale that the build accepts, and the cause that limits it. At 1, nothing was compared. */
   readonly k: number;
+  readonly cause: string;
   readonly differences: readonly Difference[];
   readonly runs: readonly Values[];
   readonly isStrained: boolean;
@@ -33,10 +31,10 @@ const confirmedRuns = (runner: Runner): Promise<Values[]> =>
 
 export async function compare(system: System, build: Build): Promise<Comparison> {
   const runner = new Runner(build, system);
-  const acceptedK = runner.coarsestScale();
-  const { k, runs, isStrained, withheld } = await validRuns(runner, acceptedK);
+  const k = runner.coarsestScale();
+  const { runs, isStrained, withheld } = await scaledRuns(runner, k);
   const differences = k === 1 ? [] : await differencesOf(system, runner, runs);
-  return { system, acceptedK, cause: runner.limitingCause(), k, differences, runs, isStrained, withheld };
+  return { system, cause: runner.limitingCause(), k, differences, runs, isStrained, withheld };
 }
 
 /** Judges a compared system as a check would, if it had chosen that scale. */
@@ -59,22 +57,16 @@ export async function check(
   return { system, k, verdicts };
 }
 
-/** If a run shows that its scale is too coarse, all seeds are repeated at the scale that it names. */
-async function validRuns(
+async function scaledRuns(
   runner: Runner,
   k: number,
-): Promise<Pick<Comparison, "k" | "runs" | "isStrained" | "withheld">> {
-  if (k === 1) return { k, runs: [], isStrained: false, withheld: [] };
+): Promise<Pick<Comparison, "runs" | "isStrained" | "withheld">> {
+  if (k === 1) return { runs: [], isStrained: false, withheld: [] };
   // Runs at a fine scale take long, and vary little.
   const seeds = k < SEEDS ? SEEDS_MIN : SEEDS;
   const runs: Run[] = [];
-  for (let seed = 1; seed <= seeds; seed++) {
-    const run = await runner.run(k, seed);
-    if (run.validK < k) return validRuns(runner, run.validK);
-    runs.push(run);
-  }
+  for (let seed = 1; seed <= seeds; seed++) runs.push(await runner.run(k, seed));
   return {
-    k,
     runs: runs.map(({ values }) => values),
     isStrained: runs.some((run) => run.isStrained),
     withheld: [...intersection(...runs.map((run) => run.withheld))],

@@ -16,12 +16,10 @@ export const reportOf = (all: readonly Comparison[]): string =>
 
 function scaleSummary(all: readonly Comparison[]): string {
   const scaled = all.filter(isScaled);
-  const repeated = all.filter(({ k, acceptedK }) => k < acceptedK);
   const medianScale = (comparisons: readonly Comparison[]) => `1/${median(comparisons, ({ k }) => k) ?? 1}`;
   return [
     `Systems: ${all.length}, of which ${all.length - scaled.length} need 1/1 and were not compared.`,
     `Median scale: ${medianScale(all)} of all systems, and ${medianScale(scaled)} of the compared systems.`,
-    `Repeated at a finer scale, because a run found a component busy: ${repeated.length}.`,
   ].join("\n");
 }
 
@@ -48,8 +46,7 @@ function countTable(all: readonly Comparison[]): string {
 }
 
 function differenceTable(all: readonly Comparison[]): string {
-  const rows = all.flatMap(({ system, k, acceptedK, cause, differences }) => {
-    const limit = k < acceptedK ? `a component that was busy at 1/${acceptedK}` : cause;
+  const rows = all.flatMap(({ system, k, cause, differences }) => {
     const faults = system.faults.map(faultText).join("; ");
     return differences
       .filter(({ bias }) => bias !== "none")
@@ -60,7 +57,7 @@ function differenceTable(all: readonly Comparison[]): string {
         rounded(real),
         rounded(scaled),
         `1/${k}`,
-        limit,
+        cause,
         faults,
       ]);
   });
@@ -69,7 +66,7 @@ function differenceTable(all: readonly Comparison[]): string {
 
 function unscaledTable(all: readonly Comparison[]): string {
   const unscaled = all.filter((comparison) => !isScaled(comparison));
-  const causeOf = ({ acceptedK, cause }: Comparison) => (acceptedK > 1 ? "a busy component" : cause);
+  const causeOf = ({ cause }: Comparison) => cause;
   const rows = groupSort(unscaled, (group) => -group.length, causeOf).map((cause) => {
     const numbers = unscaled.filter((other) => causeOf(other) === cause).map(({ system }) => system.number);
     return [cause, numbers.join(", ")];

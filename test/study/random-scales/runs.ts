@@ -31,8 +31,6 @@ export type Values = Readonly<Record<string, number | null>>;
 
 export interface Run {
   readonly values: Values;
-  /** The coarsest scale that is valid after what the run has shown. */
-  readonly validK: number;
   readonly isStrained: boolean;
   /** The budgets whose pass the run withholds, whatever their value. */
   readonly withheld: readonly string[];
@@ -75,10 +73,9 @@ export class Runner {
   async run(k: number, seed: number, scenario = this.scenario): Promise<Run> {
     const options: ObserveOptions = { k, seed: String(seed), withAssumptions: false, withMisses: false };
     const result = await this.build.run(scenario, options);
-    const { goals = [], scale } = result;
+    const { goals = [] } = result;
     return {
       values: Object.fromEntries(goals.map(({ id, value }) => [id, value])),
-      validK: scale.decisive ?? k,
       isStrained: hasStrain(result),
       withheld: goals.flatMap(({ id, unsettled }) => (unsettled === undefined ? [] : id)),
     };
