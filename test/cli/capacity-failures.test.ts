@@ -171,19 +171,19 @@ test("The limit of a steady system is below the load that fills it.", async () =
 });
 
 test("A slightly too coarse --scale is refined. A far too coarse one proves and orders nothing.", async () => {
-  const near = await search("near", SHOP, "--scale", "1/5", "--runs", "10");
-  expect(near.found.tested.plan.flags).toEqual(["--scale", "1/4"]);
+  const near = await search("near", SHOP, "--scale", "1/10", "--runs", "10");
+  expect(near.found.tested.plan.flags).toEqual(["--scale", "1/8"]);
   expect(near.found.tooCoarse).toBeUndefined();
   const { code, found, page } = await search(
     "far",
     SHOP.replace("97%", "80%"),
     "--scale",
-    "1/20",
+    "1/40",
     "--plan",
     "2",
   );
   expect(code).toBe(3);
-  expect(found).toMatchObject({ status: "found", proven: null, tooCoarse: { k: 20, decidingK: 4 } });
+  expect(found).toMatchObject({ status: "found", proven: null, tooCoarse: { k: 40, decidingK: 9 } });
   expect(found).not.toHaveProperty("order");
   expect(/<h1.*<\/h1>/s.exec(page)?.[0]).toContain("No capacity plan");
 });

@@ -3,8 +3,7 @@
 import { least } from "d3-array";
 import { requestsInBusiestSecond } from "../flow/rates.ts";
 import type { Scenario } from "../scenario.ts";
-import { hasBatches } from "./not-sampled.ts";
-import { type ExplainedLimit, NEVER_SAMPLED, type ScaledComponent } from "./pools.ts";
+import type { ExplainedLimit, ScaledComponent } from "./pools.ts";
 import { sampledLimits } from "./sampled-services.ts";
 
 /** Simulated requests of the whole system at its peak [1/s]. Without the limits of sampled components, a run could have none. */
@@ -12,7 +11,6 @@ const REQUESTS_MIN = 10;
 
 /** The limit on the scale at which a component may keep its real size. */
 export function realSizeLimit(scenario: Scenario, { name }: ScaledComponent): ExplainedLimit {
-  if (hasBatches(scenario)) return { k: NEVER_SAMPLED, why: "requests arrive in a `batch`" };
   const ofRequests = {
     k: requestsInBusiestSecond(scenario) / REQUESTS_MIN,
     why: "a run needs enough requests",

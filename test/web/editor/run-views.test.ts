@@ -47,15 +47,15 @@ const figure = (page: Page, kind: string) => page.locator(`[data-figure=${kind}]
 
 test("only large traffic is scaled down, and if possible no further than a verdict allows", () => {
   expect(pageScale(scenarioOf(system("1000/s")))).toEqual({ k: 1, offeredK: 1 });
-  expect(pageScale(scenarioOf(system("1M/s")))).toEqual({ k: 2000, offeredK: 16 });
+  expect(pageScale(scenarioOf(system("1M/s")))).toEqual({ k: 2000, offeredK: 80 });
   // A verdict on so few servers needs a scale that is a little finer than the quick one.
-  const large = scenarioOf(system("20k/s", 3));
+  const large = scenarioOf(system("100k/s", 3));
   expect(pageScale(large).k).toBe(coarsestScale(large));
   expect(pageScale(large).k).toBeGreaterThan(1);
 });
 
 test("if the quick scale gives no verdict, the page offers the coarsest one that does", () => {
-  const large = scenarioOf(system("200k/s", 3));
+  const large = scenarioOf(system("1M/s", 3));
   const { k, offeredK } = pageScale(large);
   expect(offeredK).toBe(coarsestScale(large));
   expect(offeredK).toBeGreaterThan(1);
