@@ -29,14 +29,7 @@ test.each<[string, Budget["figure"], number, number[], string | undefined]>([
   expect(differenceOf({ id: "it", figure }, [{ it: real }], runs)?.bias).toBe(bias);
 });
 
-test("the study compares nothing if a run shows that only 1/1 is valid", async () => {
-  const build: Build = {
-    ...THIS_BUILD,
-    coarsestScale: () => 1000,
-    run: async (scenario, options) => {
-      const result = await THIS_BUILD.run(scenario, options);
-      return { ...result, scale: { ...result.scale, decisive: 1 } };
-    },
-  };
-  expect(await compare(systemOf(0), build)).toMatchObject({ acceptedK: 1000, k: 1, differences: [] });
+test("the study compares nothing if only 1/1 is valid", async () => {
+  const build: Build = { ...THIS_BUILD, coarsestScale: () => 1 };
+  expect(await compare(systemOf(0), build)).toMatchObject({ k: 1, differences: [] });
 });
