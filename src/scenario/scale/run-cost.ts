@@ -46,8 +46,11 @@ interface ScaleLimit {
 /** Processor time for a request at 1/1 without its calls, and for each of its calls [ms]. */
 export const REQUEST_MS = 0.003;
 export const CALL_MS = 0.003;
-/** A request of a scaled run takes this many times as long. It also feeds samples and detectors, and seldom finds its data in the processor's cache. */
-const SCALED_FACTOR = 2;
+/**
+ * A request of a scaled run takes this many times as long, because it also feeds samples and detectors. With these figures, nine large systems
+ * took from 65 to 175 % of their forecast.
+ */
+const SCALED_FACTOR = 5;
 /** Processor time for a sample call, with its share of the samples' reports [ms]. */
 const SAMPLE_CALL_MS = 0.006;
 /** Processor time for a message in a queue of the real size, or for a bundle [ms]. */
