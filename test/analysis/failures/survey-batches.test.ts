@@ -56,9 +56,9 @@ name: large
 defaults: neutral
 run: {to: 2min, scale: 1/50}
 access: {servers: 5000}
-traffic: {get: {background: [{rate: 100k/s}]}}
+traffic: {get: {batch: 2, background: [{rate: 100k/s}]}}
 requests: {get: {does: [call: web]}}
-services: {web: {servers: 1000, cores: 1, threads: 20, health: {answeredBy: threads}, does: [logic: 7ms]}}
+services: {web: {servers: 1000, cores: 1, threads: 20, does: [logic: 7ms]}}
 `;
   const early: FailureSurvey[] = [];
   const take = async (survey: FailureSurvey) => void early.push(survey);
