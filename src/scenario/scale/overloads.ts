@@ -3,15 +3,13 @@
  * such an overload. This file follows the backlog of each resource through the run as a fluid, and asks for enough simulated requests in each.
  */
 import { bisectRight, min, sort, sum } from "d3-array";
-import { oncePer } from "../../result/once-per.ts";
 import type { Span } from "../../result/span.ts";
 import { estimateLoad } from "../flow/flow.ts";
 import { activeActions, periodOfFault } from "../names.ts";
 import { totalOf } from "../parts/access.ts";
 import { remember } from "../remember.ts";
 import type { Scenario } from "../scenario.ts";
-import { hasKnownRate, periodsOfMoves } from "./known-rates.ts";
-import { type NamedLimits, serviceComponent, WHOLE_MIN } from "./pools.ts";
+import { type NamedLimits, WHOLE_MIN } from "./pools.ts";
 import { type Group, type Growth, type Overloadable, overloadables, type Use, usesOf } from "./resources.ts";
 import { overflowsOf, STALLED_MIN } from "./stalls.ts";
 import { isIn, middleOf, timelineOf } from "./timeline.ts";
@@ -22,76 +20,30 @@ const EXCESS = { requests: 200, load: 0.9 };
 const SLOW_BACKLOG = { ms: 1000, requests: 50 };
 /** A backlog counts from this share of the one that causes errors or misses a budget, because other waits and chance add to it. */
 const BACKLOG_SHARE = 0.25;
-/** A sample that knows its rate has the real overload, so this many simulated requests only have to meet it. */
-const MEETING_MIN = 20;
-
-/** The limits from a component's overloads, if its requests are counted, and if a sample knows their rate. */
-interface OverloadLimits {
-  readonly component: Overloadable;
-  readonly counted: readonly number[];
-  readonly known: readonly number[];
-}
 
 export function ofOverloads(scenario: Scenario): NamedLimits[] {
-  return limitsOfAll(scenario).flatMap(({ component: { key, service }, counted, known }): NamedLimits[] => {
-    const cause = `a short overload of ${key}`;
-    // Only a sample knows its rate.
-    const ofWhole: NamedLimits[] =
-      service === undefined || min(known) === min(counted)
-        ? []
-        : [[key, counted, serviceComponent(scenario, service)]];
-    return [[cause, known], ...ofWhole];
-  });
+  return overloadables(scenario).map((component) => [
+    `a short overload of ${component.key}`,
+    ofComponent(scenario, component),
+  ]);
 }
 
-/** Whether the count of a service's simulated calls would hide a short overload at the scale 1/k. */
-export const hidesOverload = (scenario: Scenario, name: string, k: number): boolean =>
-  limitsOfAll(scenario).some(
-    ({ component, counted }) => component.service === name && counted.some((limit) => k > limit),
-  );
-
-const limitsOfAll = oncePer((scenario: Scenario) =>
-  overloadables(scenario).map((component) => limitsOf(scenario, component)),
-);
-
-function limitsOf(scenario: Scenario, component: Overloadable): OverloadLimits {
+function ofComponent(scenario: Scenario, component: Overloadable): number[] {
   const fillsCallers = callersFilledBy(scenario, component);
-  const all = overloadsOf(scenario, component).flatMap((overload) => {
-    const { toMs, waitMs, backlog, group } = overload;
+  const limits = overloadsOf(scenario, component).flatMap((overload) => {
+    const { fromMs, toMs, waitMs, backlog, excess, requests, isByLostCapacity, group } = overload;
     if (toMs <= scenario.run.begin) return [];
     const mayOverflow = backlog >= BACKLOG_SHARE * group.room || fillsCallers(waitMs);
     if (!mayOverflow && waitMs < BACKLOG_SHARE * component.patienceMs) return [];
+    // If only the wait matters, its error must be small beside the wait that misses a budget.
+    const size = mayOverflow ? excess : Math.max(excess, (backlog * component.patienceMs) / waitMs);
+    const k = Math.max(size / EXCESS.requests, isByLostCapacity ? requests / STALLED_MIN : 0);
+    const isSlow = component.hasFlow === true && toMs - fromMs >= SLOW_BACKLOG.ms;
     // Whole servers overflow like the real ones.
-    return {
-      overload,
-      k: Math.max(limitByCount(overload, component, mayOverflow), group.servers / WHOLE_MIN),
-    };
+    return Math.max(k, isSlow ? backlog / SLOW_BACKLOG.requests : 0, group.servers / WHOLE_MIN);
   });
-  if (all.length === 0) return { component, counted: [], known: [] };
-  const { service } = component;
-  const moves = service !== undefined && hasKnownRate(scenario, service) && periodsOfMoves(scenario, service);
-  const isForeseen = ({ fromMs, toMs }: Overload) =>
-    moves !== false && moves.every((move) => move.toMs <= fromMs || toMs <= move.fromMs);
-  const known = min(all, ({ overload, k }) =>
-    Math.max(k, isForeseen(overload) ? overload.requests / MEETING_MIN : 0),
-  );
-  return { component, counted: [min(all, ({ k }) => k) as number], known: [known as number] };
-}
-
-function limitByCount(
-  overload: Overload,
-  { patienceMs, service }: Overloadable,
-  mayOverflow: boolean,
-): number {
-  const { fromMs, toMs, waitMs, backlog, excess, requests, isByLostCapacity } = overload;
-  // If only the wait matters, its error must be small beside the wait that misses a budget.
-  const size = mayOverflow ? excess : Math.max(excess, (backlog * patienceMs) / waitMs);
-  const isSlow = service !== undefined && toMs - fromMs >= SLOW_BACKLOG.ms;
-  return Math.max(
-    size / EXCESS.requests,
-    isByLostCapacity ? requests / STALLED_MIN : 0,
-    isSlow ? backlog / SLOW_BACKLOG.requests : 0,
-  );
+  // Measured traffic may have more overloads than a call can have arguments.
+  return limits.length === 0 ? [] : [min(limits) as number];
 }
 
 /** Returns whether a wait for a component may fill the threads or pools of its callers. Measured traffic can have many similar waits. */

@@ -43,8 +43,8 @@ export interface Overloadable {
   readonly key: string;
   /** The name under which services wait for it, if they do. */
   readonly calledAs?: string;
-  /** Its name, if it is a service or a database. */
-  readonly service?: string;
+  /** Whether a sample gets its calls as a smooth flow, unless it has enough whole servers. */
+  readonly hasFlow?: boolean;
   readonly groups: readonly Group[];
   /** The load of each group, in a scenario that differs only in its traffic. */
   readonly loadsIn: (scenario: Scenario) => readonly PartLoad[];
@@ -141,7 +141,7 @@ const servicesOf = (scenario: Scenario): Overloadable[] =>
     return {
       key: estimateLoad(scenario).services.get(name)?.key ?? name,
       calledAs: name,
-      service: name,
+      hasFlow: true,
       groups: loadsIn(scenario).map((shard) => ({
         servers: shard.servers,
         room: roomOf(scenario, name, shard),
