@@ -119,7 +119,7 @@ test.each([
 
 test("the offered scale stays after an edit, names its cause, and Stop returns to the quick scale", async () => {
   const page = await openWith(SPY, PAGE);
-  await openText(page, system("", "200k/s"));
+  await openText(page, system("", "1M/s"));
   const offer = page.locator("[data-topic=scale] button");
   await offer.waitFor();
   expect(await page.innerText("[data-topic=scale]")).toMatch(/web|stock/);
