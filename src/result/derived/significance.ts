@@ -52,15 +52,15 @@ export function significant(value: number, samples: number): number {
 export const significantCount = (count: number, k: number): number =>
   k > 1 && count > 0 ? significant(count, count / k) : count;
 
+/** The number of real messages that one message of a queue stands for in a run. */
+export const messageWeight = ({ books, scale }: Pick<Result, "books" | "scale">, queue: string): number =>
+  books?.[queue]?.weight ?? scale.k;
+
 /**
  * In a scaled run, a count of fewer simulated requests than this can be off severalfold, because errors come in bursts: one decision of a
  * simulated server refuses a hundred. `test/study/night-scale.study.ts` measures this on a congested carrier.
  */
 export const ROUGH_BELOW = 300;
-/** The number of real messages that one message of a queue stands for in a run. */
-export const messageWeight = ({ books, scale }: Pick<Result, "books" | "scale">, queue: string): number =>
-  books?.[queue]?.weight ?? scale.k;
-
 /** Stands before a rough count. */
 export const ROUGH_MARK = "~";
 

@@ -78,6 +78,12 @@ export function workLoads(scenario: Scenario, bound: LoadBound, admission: Admis
   return loads;
 }
 
+/** The calls that some loads make to a service [1/s]. */
+export const callsRpsTo = (service: string, loads: readonly WorkLoad[]): number =>
+  sum(loads, ({ rateRps, work }) =>
+    sum(callsOf(work), ({ to, times }) => (serviceOf(to) === service ? rateRps * times : 0)),
+  );
+
 /** The queues that a scenario defines, without the built-in queues. */
 export const definedQueues = (scenario: Scenario): [string, QueueSpec][] =>
   [...queuesByName(scenario.queues)].filter(([name, spec]) => !isBuiltIn(name, spec));

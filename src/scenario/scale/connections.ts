@@ -5,9 +5,8 @@
 import { sum } from "d3-array";
 import { busyPlaces, type LoadEstimate, type PartLoad, rateOf, utilisationOf } from "../flow/flow.ts";
 import { movedToService } from "../flow/moved-load.ts";
-import { callsOf } from "../flow/operations.ts";
 import { asInBusiestSet } from "../flow/set-loads.ts";
-import { definedQueues } from "../flow/work-loads.ts";
+import { callsRpsTo, definedQueues } from "../flow/work-loads.ts";
 import type { Scenario } from "../scenario.ts";
 import { type ConnectionDemand, connectionDemands, exceedsLimit } from "../services/connections.ts";
 import { groupCount } from "../services/shards.ts";
@@ -48,17 +47,13 @@ function ofCallsWithoutPool(scenario: Scenario, flow: LoadEstimate, demand: Conn
 /** The share of the calls to a service that access servers, consumers, and services without a pool make. */
 function shareWithoutPool(scenario: Scenario, flow: LoadEstimate, name: string): number {
   const { services = {} } = scenario;
-  const callsRps = ({ loads }: LoadEstimate["access"]) =>
-    sum(loads, ({ rateRps, work }) =>
-      sum(callsOf(work), ({ to, times }) => (serviceOf(to) === name ? rateRps * times : 0)),
-    );
   const ofConsumers = sum(definedQueues(scenario), ([queue, { calls = "" }]) =>
     serviceOf(calls) === name ? rateOf(flow.queues.get(queue)) : 0,
   );
   const ofServices = (hasPool: boolean) =>
     sum(flow.services, ([from, part]) =>
-      (services[from]?.calls[name]?.pool !== undefined) === hasPool ? callsRps(part) : 0,
+      (services[from]?.calls[name]?.pool !== undefined) === hasPool ? callsRpsTo(name, part.loads) : 0,
     );
-  const withoutPool = callsRps(flow.access) + ofConsumers + ofServices(false);
+  const withoutPool = callsRpsTo(name, flow.access.loads) + ofConsumers + ofServices(false);
   return withoutPool === 0 ? 0 : withoutPool / (withoutPool + ofServices(true));
 }

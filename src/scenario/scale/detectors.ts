@@ -4,15 +4,14 @@ import { power } from "../../kernel/power.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { busyPlaces, type PartLoad, rateOf } from "../flow/flow.ts";
 import { callersOfKind } from "../flow/known-calls.ts";
-import { callsOf } from "../flow/operations.ts";
 import { skewOfSets } from "../flow/set-loads.ts";
 import type { ShardLoad } from "../flow/shard-loads.ts";
 import { shareOfCallsOver } from "../flow/times.ts";
-import type { WorkLoad } from "../flow/work-loads.ts";
+import { callsRpsTo, type WorkLoad } from "../flow/work-loads.ts";
 import { activeFaults } from "../names.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { isInCells, shardCount } from "../services/shards.ts";
-import { type ServiceSpec, serviceOf } from "../services/work.ts";
+import type { ServiceSpec } from "../services/work.ts";
 import { NO_LIMIT } from "../units/unit.ts";
 
 /** Simulated calls in the time in which a detector decides. Four to eight of them show a change. */
@@ -37,9 +36,7 @@ export function ofBreakers(
   return Object.entries(calls).flatMap(([name, { breaker, timeout = NO_LIMIT } = {}]) => {
     if (breaker === undefined || (breaker.location ?? "shared") !== location) return [];
     const { per, window, open, minCalls, inARow } = breaker;
-    const callsRps = sum(loads, ({ rateRps, work }) =>
-      sum(callsOf(work), ({ to, times }) => (serviceOf(to) === name ? rateRps * times : 0)),
-    );
+    const callsRps = callsRpsTo(name, loads);
     if (callsRps === 0) return [];
     const called = per === "shard" ? scenario.services?.[name] : undefined;
     const breakers = scenario.regions.length * shardCount(called, scenario);

@@ -9,7 +9,6 @@ import { quantileMs } from "../flow/times.ts";
 import { activeFaults, periodOfFault } from "../names.ts";
 import { faultTarget } from "../parts/faults.ts";
 import type { Scenario } from "../scenario.ts";
-import { isInCells } from "../services/shards.ts";
 import { callsOfService, listsOf, type ServiceSpec, serviceOf } from "../services/work.ts";
 import { NO_LIMIT } from "../units/unit.ts";
 import {
@@ -21,7 +20,7 @@ import {
   SLOWDOWN_MIN,
   STALE_MS,
 } from "./calm-samples.ts";
-import { BANDS, hasFeedback, sharesSample } from "./equal-shards.ts";
+import { BANDS, partsWhenBusy, sharesSample } from "./equal-shards.ts";
 import { stallsInFeature } from "./long-work.ts";
 import { bundleSize, sampleServerCount } from "./sample-size.ts";
 import { sampledServices } from "./scale-notes.ts";
@@ -87,7 +86,7 @@ function sampledOf(scenario: Scenario, name: string, spec: ServiceSpec, k: numbe
     bundle: bundleSize(scenario, name, k),
     longestMs: max(times, quantileMs(0.99)) ?? 0,
     isShared: sharesSample(scenario, name, k),
-    partsWhenBusy: isInCells(spec) || hasFeedback(scenario, name),
+    partsWhenBusy: partsWhenBusy(scenario, name, spec),
     hasRareStalls: stallsInFeature(scenario, name),
     faultyShare: faultyMs / (period.toMs - period.fromMs),
   };

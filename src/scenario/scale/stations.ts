@@ -2,7 +2,7 @@
  * The coarsest scale for a *sample station*: a row or an external service that keeps its real size, and learns the rate of its requests
  * from the simulated ones (`model/services/sample/feed.ts`).
  */
-import { BUSY_MIN, ofBacklog } from "./pools.ts";
+import { BUSY_MIN, CAPACITY_MIN, ofBacklog } from "./pools.ts";
 
 /** Real requests at the peak, and those that the station can serve [1/s]. */
 export interface StationLoad {
@@ -10,8 +10,6 @@ export interface StationLoad {
   readonly capacityRps: number;
 }
 
-/** Simulated requests that a station must be able to serve in a second, if its waits do not matter. */
-const CAPACITY_MIN = 12;
 /** A quiet station may get very few simulated requests. It takes this many times as many of them for chance. */
 const QUIET_TOGETHER = 8;
 

@@ -1,10 +1,8 @@
 import type { RandomStream } from "../../../kernel/random.ts";
-import { Flow } from "./flow.ts";
+import { FIRST_GAP_MS, Flow } from "./flow.ts";
 
 /** Between simulated requests, the flow advances in steps of this length [ms]. */
 const STEP_MS = 100;
-/** Until the flow knows its rate, it assumes at least this time between two requests [ms]. */
-const FIRST_GAP_MS = 1000;
 
 /** What the scenario tells about the requests of a station. */
 export interface FeedTerms {

@@ -37,9 +37,11 @@ export class Wait {
   wayMs = -0;
   /** For a try or an answer: whether it has waited for a server to accept its connection. */
   isConnecting = false;
-  /** V8 keeps each time of an object in a box of its own, and this saves a look into it. */
-  isOpen = false;
   private followers: Follower | undefined = undefined;
+
+  get isOpen(): boolean {
+    return this.tookMs === OPEN;
+  }
 
   /** How long it took, or has taken so far [ms]. */
   lengthAt(nowMs: number): number {
@@ -49,7 +51,6 @@ export class Wait {
   begin(nowMs: number): void {
     this.begunMs = nowMs;
     this.tookMs = OPEN;
-    this.isOpen = true;
     this.wayMs = -1;
     this.isConnecting = false;
   }
@@ -58,7 +59,6 @@ export class Wait {
     const { followers } = this;
     const tookMs = nowMs - this.begunMs;
     this.tookMs = tookMs;
-    this.isOpen = false;
     this.ending = ending;
     this.followers = undefined;
     for (let follower = followers; follower !== undefined; follower = follower.next)
@@ -114,7 +114,6 @@ export class WaitLog {
   add(nowMs: number, tookMs: number, ending: CallEnding): void {
     const wait = this.begin(nowMs);
     wait.tookMs = tookMs;
-    wait.isOpen = false;
     wait.ending = ending;
   }
 
