@@ -32,7 +32,7 @@ test.each([
 ])("at a coarse scale, the real messages in %s age until it returns", async (_, set) => {
   const agesMs = await agesOf(set);
   expect(Math.min(...agesMs)).toBeGreaterThanOrEqual(8000);
-  expect(Math.max(...agesMs)).toBeLessThan(12_000);
+  expect(Math.max(...agesMs)).toBeLessThan(11_000);
 });
 
 test.each([
