@@ -107,6 +107,7 @@ const SLOW = [
   "cli/capacity",
   "cli/ask-at-chosen-scale",
   "cli/capacity-bars",
+  "cli/capacity-excluded",
   "cli/capacity-failures",
   "cli/capacity-least",
   "cli/capacity-load",

@@ -99,24 +99,6 @@ test("A size is searched for the file's plan.", async () => {
   expect(again.found.limit).toEqual(found.limit);
 });
 
-test.each([
-  ["size", []],
-  ["mix", ["--vary", "services.api.servers=1..2"]],
-])("The search for a %s warns at the top that it has not tested failures.survive.", async (name, words) => {
-  const file = join(folder, `${name}.yaml`);
-  const out = join(folder, name);
-  const shop = SMALL_SHOP.replace(
-    "100ms]}",
-    "100ms, call: api]}, api: {servers: 1, threads: 9, does: [logic: 1ms]}",
-  );
-  writeFileSync(file, `${shop}failures: {survive: [server]}`);
-  const terminal = fakeTerminal();
-  const flags = ["--vary", "services.web.servers=1..3", "--runs", "10", "--workers", "1", "--out", out];
-  await main(["capacity", file, ...flags, ...words], terminal);
-  const header = /<header.*<\/header>/s.exec(readFileSync(join(out, "report.html"), "utf8"))?.[0];
-  for (const text of [header, terminal.printed.stdout]) expect(text).toContain("failures.survive");
-});
-
 test("An order does not draw today's limit above a plan that overloads a queue without a goal.", async () => {
   const { found, page } = await search(
     "queue",

@@ -10,6 +10,7 @@ import {
 } from "../../result/capacity/capacity-result.ts";
 import type { System } from "../../result/capacity/system.ts";
 import { theLimit } from "../../result/capacity/the-limit.ts";
+import type { Overrides } from "../../result/override-path.ts";
 import { withoutUndefined } from "../../result/without-undefined.ts";
 import { overloadsOf } from "../../run/settling/overload.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
@@ -23,6 +24,7 @@ import { SearchRuns } from "../search/limit/tested.ts";
 import { overridesOf } from "../search/overrides.ts";
 import { answerAssumptions } from "./answer-assumptions.ts";
 import { type BudgetOrder, budgetOrderOf, placeOf } from "./budget-order.ts";
+import { excludeValues, searchWithGate } from "./exclusions.ts";
 import { fittingRange } from "./fitting-range.ts";
 import type { Guess } from "./guess-limit.ts";
 import { type LoadRange, usualLoads } from "./load-range.ts";
@@ -98,8 +100,28 @@ export async function searchRange(
   return { ...limitSearch, outcome, bound, peakWindow: known?.guess?.window };
 }
 
-export const findLimit = async (...terms: Parameters<typeof searchRange>): Promise<CapacityResult> =>
-  limitResultOf(await searchRange(...terms));
+/** Searches a range. An answer about another key than the load also passes the file's failure gate; a load has its limits after failures. */
+export async function findLimit(
+  axis: string,
+  range: Range,
+  context: SearchContext,
+  endSeeds?: number,
+  known?: LoadRange,
+): Promise<CapacityResult> {
+  const searchIn = (terms: SearchContext) => searchRange(axis, range, terms, endSeeds, known);
+  return limitResultOf(
+    await (axis === LOAD ? searchIn(context) : searchWithGate(context, searchIn, answersOf)),
+  );
+}
+
+/** The values that the report calls enough. */
+function answersOf(searched: Searched): Overrides[] {
+  const { axis, context, tested, outcome } = searched;
+  const { span } = tested;
+  const namesBothEnds = outcome.status === "all hold" && !isSize(axis, context);
+  const values = namesBothEnds ? [span.low, span.last] : [safeValueOf(searched, outcome) ?? outcome.inside];
+  return values.filter((value) => value !== undefined).map((value) => overridesOf([axis], span.texts(value)));
+}
 
 /** The result that the command stores. It takes a few more runs, which show what sets the limit. */
 export async function limitResultOf(searched: Searched): Promise<CapacityResult> {
@@ -136,6 +158,7 @@ function searchRunsOf(
     needsSpareRuns ? context.spareRuns : 0,
   );
   confirmWithChecks(tested, context, [axis]);
+  excludeValues(tested, context, [axis]);
   return tested;
 }
 
@@ -256,6 +279,7 @@ async function resultOf(limitSearch: Searched): Promise<CapacityResult> {
     inside: optionalPlace(inside),
     proven: proven ? { at: placeOf(span, proven.x), seeds: proven.seeds } : null,
     missed: optionalPlace(missedLoad),
+    excluded: tested.excludedAmong(tested.values),
     first: isClusterLimit ? null : (budgetOrder.first ?? null),
     isGrowing: budgetOrder.isGrowing && !isClusterLimit ? true : undefined,
     next: budgetOrder.next ?? null,

@@ -20,7 +20,7 @@ export function atMostWork(context: SearchContext): SearchContext {
     const architecture = architectureOf(scenario);
     return (architecture && workRangeOf(architecture)?.ends[1]) ?? scenario;
   };
-  return { ...context, trials: new Trials({ ...setup, read }, options) };
+  return { ...context, trials: new Trials({ ...setup, read }, options), trialsAsWritten: context.trials };
 }
 
 const MOST_WORK_NOTE =
@@ -56,11 +56,12 @@ export async function inWholeWorkRange<Found extends CapacityResult | MixResult>
 
 /** A pass with the most CPU time in all is not enough: a single request type can be slowest at the other end of the range. */
 async function isVerdictConfirmed(
-  { status, proven }: CapacityResult | MixResult,
+  { status, proven, excluded }: CapacityResult | MixResult,
   { trials }: SearchContext,
   overrides: Overrides,
 ): Promise<boolean> {
   if (status !== "none holds" && proven === null) return true;
+  if (status === "none holds" && excluded?.some(({ cause }) => cause === "gate")) return true;
   const { ofRuns } = notPassedIn(
     await printedCheck(trials, overrides, "budgets"),
     trials.scenarioAt(overrides),

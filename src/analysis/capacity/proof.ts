@@ -187,7 +187,7 @@ export async function checkAt(
   if (judgement === undefined) return undefined;
   const seeds = judgement.runs.length;
   const shortfall = expectedShortfall(tested, value, Math.max(seeds, PROOF_SEEDS));
-  const passes = judgement.state === "met";
+  const passes = judgement.state === "met" && tested.exclusionAt(value) === undefined;
   const whole = passes && !isProvisional ? await tested.confirm?.(value) : undefined;
   if (whole === undefined) return { ...shortfall, passes, seeds };
   if (whole.open.length === 0) return { ...shortfall, passes, seeds: whole.seeds };

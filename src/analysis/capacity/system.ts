@@ -186,7 +186,7 @@ function caveatOf(
 
 /** Whether every tested value of a key misses a budget, but one run without the scenario's faults meets all. */
 async function areFaultsToBlame(context: SearchContext, { axis, tested }: FinishedSearch): Promise<boolean> {
-  const isAlwaysMissed = tested.values.every((value) => tested.breaks(value));
+  const isAlwaysMissed = tested.values.every((value) => tested.broken(value).length > 0);
   if (axis === LOAD || !isAlwaysMissed || runsLeft(context, tested) <= 0) return false;
   const { trials } = context;
   const runWithoutFaults = await tryOnce(

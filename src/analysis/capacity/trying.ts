@@ -1,3 +1,4 @@
+import { exclusionText } from "../../findings/capacity/exclusion-words.ts";
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { BudgetValues } from "../../result/capacity/curve.ts";
@@ -27,7 +28,11 @@ import { notPassedIn, printedCheck } from "./printed-check.ts";
 /** The scenario and the options of a search. */
 export interface SearchContext {
   readonly trials: Trials<Window>;
+  /** Set if `trials` have other processing times than the file, whose own times the failure gate uses. */
+  readonly trialsAsWritten?: Trials<Window>;
   readonly limits: readonly Limit[];
+  /** Whether each value must pass the file's failure gate. */
+  readonly requiresGate?: boolean;
   readonly runsMax: number;
   /** Number of further runs that are allowed if runs are short. */
   readonly spareRuns?: number;
@@ -54,8 +59,11 @@ export function tellKnown({ trials }: SearchContext, axis: string, tested: Searc
   const nearest = (all: readonly number[], isLeast: boolean) =>
     isLeast ? Math.min(...all) : Math.max(...all);
   const at = (x: number) => `at ${axis}=${span.text(x)}`;
-  const missText = (x: number) =>
-    `${clusterShortageIn(tested.replications(x)).clusterShortage ? "the cluster is full" : "a budget is missed"} ${at(x)}`;
+  const missText = (x: number) => {
+    const exclusion = tested.exclusionAt(x);
+    if (exclusion) return `${exclusionText(exclusion)} ${at(x)}`;
+    return `${clusterShortageIn(tested.replications(x)).clusterShortage ? "the cluster is full" : "a budget is missed"} ${at(x)}`;
+  };
   const texts = [
     ...(met.length > 0 ? [`all budgets are met ${at(nearest(met, isMoreBetter && missed.length > 0))}`] : []),
     ...(missed.length > 0 ? [missText(nearest(missed, !isMoreBetter))] : []),

@@ -11,9 +11,9 @@ import { Trials } from "../../analysis/search/trials.ts";
 import { ambiguityOf } from "../../result/capacity/ambiguity.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
+import { isGateUndecided } from "../../result/capacity/exclusion.ts";
 import type { MixResult } from "../../result/capacity/mix-result.ts";
 import { caseResultOf, isConfirmed, missesGate, type Order } from "../../result/capacity/order.ts";
-import { architectureOf } from "../../scenario/by-kind.ts";
 import { notesOnScale } from "../../scenario/scale/scale-notes.ts";
 import type { Context } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
@@ -85,7 +85,7 @@ async function cheapestMix(
       : await inWholeWorkRange(searched, searching, [overridesAt(ranges, bestMix.values)]);
   const lowestValues = ranges.map(({ ends: [low] }) => low);
   const notes = [...result.notes, ...scaleNotesAt(ranges, lowestValues, searching)];
-  const delivered = { ...withSurvivalNote(result, ranges, searching), notes };
+  const delivered = { ...result, notes };
   return { exitCode: exitOf(result), deliver: (delivery) => deliverMix(delivered, delivery) };
 }
 
@@ -117,20 +117,13 @@ async function limitOfRange(
     ...scaleNotes.map((note) => (result.order ? `at today's limit, ${note}` : note)),
   ];
   const run = await runAtLimit(result, atMostWork(searching));
-  const delivered = { ...withSurvivalNote(result, ranges, searching), notes };
+  const delivered = { ...result, notes };
   const exitCode = (result.order && exitOfPlan(result.order)) ?? exitOf(result);
   return { exitCode, deliver: (delivery) => deliverCapacity(delivered, run, delivery) };
 }
 
 const scaleNotesAt = (ranges: Ranges, values: readonly string[], { trials }: SearchContext) =>
   notesOnScale(trials.scenarioAt(overridesAt(ranges, values)), trials.setup.window.k);
-
-/** Only a search for the load tests the failures that the scenario must survive. Any other search says that it does not. */
-function withSurvivalNote<Found>(result: Found, ranges: Ranges, { trials }: SearchContext): Found {
-  const failuresToSurvive = architectureOf(trials.scenarioAt([]))?.failures?.survive ?? [];
-  if (ranges[0].path === LOAD || failuresToSurvive.length === 0) return result;
-  return { ...result, isSurvivalUntested: true };
-}
 
 /** Undefined if an option has passed its check, with the file's faults and its gate. */
 function exitOfPlan(order: Order): ExitCode | undefined {
@@ -146,7 +139,7 @@ function exitOf(
   result: CapacityResult | (MixResult & { system?: undefined; isLeast?: undefined }),
 ): ExitCode {
   const { status, proven, system, isLeast, workRangeDoubt } = result;
-  if (ambiguityOf(result) !== undefined) return EXIT.undecided;
+  if (ambiguityOf(result) !== undefined || isGateUndecided(result)) return EXIT.undecided;
   if ((status === "none holds" && workRangeDoubt === undefined) || system?.withoutFaults !== undefined)
     return EXIT.budgetFailed;
   return (status === "found" || isLeast === true) && proven !== null ? EXIT.ok : EXIT.undecided;

@@ -10,7 +10,6 @@ import {
   valueText,
   valueWithUnit,
   withSearchDoubts,
-  withUntestedSurvival,
 } from "./search-words.ts";
 import { valueAnswer } from "./value-words.ts";
 
@@ -25,10 +24,7 @@ export function capacityAnswer(result: CapacityResult): SearchAnswer {
     result,
     withGap(result, isOfLoad ? loadAnswer(result, options) : valueAnswer(result)),
   );
-  return withCaveat(
-    result,
-    options ? withAdvice(result, options, found) : withUntestedSurvival(result, found),
-  );
+  return withCaveat(result, options ? withAdvice(result, options, found) : found);
 }
 
 /** A plan has the warning about its own option among the risks. */

@@ -1,3 +1,4 @@
+import { exclusionAtPoint, isGateUndecided } from "../../result/capacity/exclusion.ts";
 import type { MixResult, TriedMix } from "../../result/capacity/mix-result.ts";
 import { amountText, costText } from "../../result/schema/bill.ts";
 import { listText } from "../../result/text/listed.ts";
@@ -6,14 +7,8 @@ import type { ReportTable } from "../../result/text/report-table.ts";
 import { terminalTable } from "../../result/text/terminal-table.ts";
 import { clip, wrapped } from "../../result/text/terminal-text.ts";
 import { goalsText } from "../run/verdict-text.ts";
-import {
-  coarseAnswer,
-  missAt,
-  type SearchAnswer,
-  useText,
-  withSearchDoubts,
-  withUntestedSurvival,
-} from "./search-words.ts";
+import { exclusionText } from "./exclusion-words.ts";
+import { coarseAnswer, missAt, type SearchAnswer, useText, withSearchDoubts } from "./search-words.ts";
 import { nounAt, partText } from "./size-words.ts";
 
 /** "40 access servers and 12 sets" */
@@ -29,15 +24,26 @@ export function fateText(result: MixResult, mix: TriedMix): string {
   if (verdict === "holds") {
     const text =
       mix === cheapestOf(result)
-        ? "the cheapest that meets all budgets"
+        ? `the cheapest that ${requirementText(result)}`
         : "meets all budgets, but costs more";
     return busiest?.busy ? `${text}; ${busiest.name} ${useText(busiest.busy)}` : text;
   }
   const [worstBudget, ...otherBudgets] = missedBudgets(result, mix);
-  if (worstBudget === undefined) return "misses a budget";
+  if (worstBudget === undefined) return exclusionTextOf(result, mix) ?? "misses a budget";
   const miss = missAt(result, result.mixes.indexOf(mix), worstBudget);
   return otherBudgets.length > 0 ? `${miss}. Also missed: ${goalsText(otherBudgets)}` : miss;
 }
+
+function exclusionTextOf(result: MixResult, mix: TriedMix): string | undefined {
+  const exclusion = exclusionAtPoint(result, result.mixes.indexOf(mix));
+  return exclusion && exclusionText(exclusion);
+}
+
+/** What a mix has to do. */
+const requirementText = ({ excluded = [] }: MixResult): string =>
+  excluded.some(({ cause }) => cause === "gate")
+    ? "meets all budgets and passes the gate"
+    : "meets all budgets";
 
 /** Missed budgets that are required. */
 function missedBudgets({ budgets }: MixResult, { broken }: TriedMix): string[] {
@@ -53,7 +59,7 @@ const COST_FACTOR_MIN = 0.989;
 
 export function mixAnswer(result: MixResult): SearchAnswer {
   if (result.tooCoarse !== undefined) return coarseAnswer(result.tooCoarse, "capacity plan");
-  return withUntestedSurvival(result, withSearchDoubts(result, cheapestAnswer(result)));
+  return withSearchDoubts(result, cheapestAnswer(result));
 }
 
 function cheapestAnswer(result: MixResult): SearchAnswer {
@@ -84,8 +90,8 @@ function noMixAnswer(result: MixResult): SearchAnswer {
   const details = dearest ? [`${capitalised(mixText(result, dearest))}: ${fateText(result, dearest)}.`] : [];
   if (result.status !== "no data")
     return {
-      tone: "bad",
-      headline: "No mix in these ranges meets all budgets, not even the largest",
+      tone: isGateUndecided(result) ? "warn" : "bad",
+      headline: `No mix in these ranges ${result.excluded ? "passes" : "meets all budgets"}, not even the largest`,
       figure: "",
       details,
     };
@@ -110,24 +116,27 @@ function fewerSentences(result: MixResult, cheapest: TriedMix): string[] {
   const sentences: string[] = [];
   for (const { axis, mix: mixIndex } of result.fewer) {
     const smallerMix = result.mixes[mixIndex];
-    const [worstBudget] = smallerMix ? missedBudgets(result, smallerMix) : [];
-    if (smallerMix === undefined || worstBudget === undefined) continue;
+    if (smallerMix === undefined) continue;
+    const [worstBudget] = missedBudgets(result, smallerMix);
+    const miss = worstBudget ? missAt(result, mixIndex, worstBudget) : exclusionTextOf(result, smallerMix);
+    if (miss === undefined) continue;
     const key = result.axes[axis]?.path ?? "";
     const value = smallerMix.values[axis] ?? "";
     const noun = nounAt(key);
     const isOneFewer = Number(cheapest.values[axis]) - Number(value) === 1;
     const change = noun && isOneFewer ? `one fewer ${noun.one}` : `only ${partText(key, value)}`;
-    sentences.push(`With ${change}, ${missAt(result, mixIndex, worstBudget)}.`);
+    sentences.push(`With ${change}, ${miss}.`);
   }
   return sentences;
 }
 
-function boundSentence({ atLeast, unit, mixes, runs }: MixResult, { cost }: TriedMix): string {
+function boundSentence(result: MixResult, { cost }: TriedMix): string {
+  const { atLeast, unit, mixes, runs } = result;
   const cheaper =
     atLeast === null || atLeast >= cost
       ? "cheaper mix in these ranges"
       : `mix below ${costText(atLeast, unit)}`;
-  return `No ${cheaper} meets all budgets, assuming that more capacity never makes results worse (${runs} runs of ${mixes.length} mixes).`;
+  return `No ${cheaper} ${requirementText(result)}, assuming that more capacity never makes results worse (${runs} runs of ${mixes.length} mixes).`;
 }
 
 /** Maximum number of mixes in the terminal. The CSV tables have all. */
@@ -135,13 +144,17 @@ const SHOWN_MAX = 16;
 
 /** The result of a search for the cheapest mix for a terminal, with the answer first. */
 export function mixLines(result: MixResult): string[] {
-  const { headline, details, more: certainty = [], but: warning, hints = [] } = mixAnswer(result);
+  const { headline, details, more: certainty = [], hints = [] } = mixAnswer(result);
   if (result.tooCoarse !== undefined) return [`${headline}.`, ...details, ...hints];
   const { notes, tested } = result;
   const flags = tested.plan.flags.length === 0 ? "" : `, ${tested.plan.flags.join(" ")}`;
-  const sentences = [`${headline}.`, ...details];
-  if (warning !== undefined) sentences.push(warning);
-  sentences.push(...certainty, ...hints, ...notes.map((note) => `Note: ${note}.`));
+  const sentences = [
+    `${headline}.`,
+    ...details,
+    ...certainty,
+    ...hints,
+    ...notes.map((note) => `Note: ${note}.`),
+  ];
   return [
     ...sentences.flatMap((sentence) => wrapped(sentence)),
     "",

@@ -52,20 +52,6 @@ function whyTooCoarse({ k, cause = "this system" }: TooCoarse): string {
   return `Scale 1/${k} cannot model ${cause}, with the load and sizes that the search has reached.`;
 }
 
-/** Adds the warning of a search that has not tested the failures that must be survived. */
-export function withUntestedSurvival(
-  { isSurvivalUntested }: Pick<CapacityResult, "isSurvivalUntested">,
-  answer: SearchAnswer,
-): SearchAnswer {
-  if (!isSurvivalUntested) return answer;
-  return {
-    ...answer,
-    tone: answer.tone === "good" ? "warn" : answer.tone,
-    but: "The failures that must be survived (failures.survive) were not tested.",
-    hints: [...(answer.hints ?? []), "To find sizes that survive them, use --plan instead of --vary."],
-  };
-}
-
 /** "163,000", "8.4". With two digits, the rates on both sides of a limit would look alike. */
 export const rateText = (perSecond: number): string =>
   perSecond < 100 ? countText(perSecond) : countWithDigits(perSecond, 3);
@@ -186,8 +172,7 @@ function proofText(result: CapacityResult, proven: Proven): string {
 }
 
 /** Whether a failure that must be survived has not passed the gate at a proven value. */
-const isGateOpen = ({ afterFailures = [], isSurvivalUntested }: CapacityResult, proven: number): boolean =>
-  isSurvivalUntested === true ||
+const isGateOpen = ({ afterFailures = [] }: CapacityResult, proven: number): boolean =>
   afterFailures.some(({ isRequired, met }) => isRequired && (met?.load ?? 0) < proven);
 
 /** If the proven value is farther from the limit than this share, the report says why. */

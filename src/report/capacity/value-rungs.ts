@@ -1,8 +1,10 @@
 import { greatest, sort } from "d3-array";
 import { isBeyond, type Point, testedPoints } from "../../findings/capacity/curves.ts";
+import { exclusionText } from "../../findings/capacity/exclusion-words.ts";
 import { busyText, missAt, valueWithUnit } from "../../findings/capacity/search-words.ts";
 import { goalsText } from "../../findings/run/verdict-text.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
+import { exclusionAtPoint } from "../../result/capacity/exclusion.ts";
 import { costText } from "../../result/schema/bill.ts";
 import { capitalised } from "../../result/text/message.ts";
 import type { Markup } from "../markup.ts";
@@ -20,32 +22,28 @@ export function valueRungs(result: CapacityResult): Markup {
   const all = testedPoints(result).map((point, place) => ({
     ...point,
     place,
-    missed: missedAt(result, point),
+    miss: missText(result, point, place),
     most: busiestAt(result, place),
   }));
   const centre = (proven?.at ?? limit?.at ?? inside ?? all.at(status === "none holds" ? -1 : 0))?.number ?? 0;
   const near = sort(all, ({ number }) => Math.abs(number - centre));
-  const good = near.filter(({ missed }) => missed.length === 0);
-  const bad = near.filter(({ missed }) => missed.length > 0);
+  const good = near.filter(({ miss }) => miss === undefined);
+  const bad = near.filter(({ miss }) => miss !== undefined);
   const few = all.length <= ALL_MAX ? all : [...good.slice(0, EACH_SIDE), ...bad.slice(0, EACH_SIDE)];
   const shown = sort(few, ({ number }) => number);
   const isMeasured = shown.every(({ most }) => most !== undefined);
   return rungs(
     "Which values meet all budgets",
     shown.map((value): Rung => {
-      const { place, missed, most } = value;
-      const [first, ...others] = missed;
-      const more = others.length === 0 ? "" : `. Also missed: ${goalsText(others)}`;
-      const fate =
-        first === undefined ? "All budgets are met" : `${capitalised(missAt(result, place, first))}${more}`;
+      const { place, miss, most } = value;
       const answered = system?.loads[place]?.answered;
       return {
         strong: valueWithUnit(result, value),
         text: costAt(result, value.number),
         size: isMeasured ? Math.min(1, most?.busy ?? 0) : Math.abs(value.number),
-        style: first !== undefined ? "short" : value === good[0] ? "first" : "seen",
+        style: miss !== undefined ? "short" : value === good[0] ? "first" : "seen",
         fate: [
-          fate,
+          capitalised(miss ?? "all budgets are met"),
           ...(most === undefined ? [] : [`Highest utilisation: ${most.name} (${busyText(most.busy)})`]),
           ...(answered === undefined ? [] : [`Availability of all requests: ${share(answered)}`]),
         ].join(". "),
@@ -60,6 +58,15 @@ function busiestAt({ system }: CapacityResult, place: number): { name: string; b
   const parts = system?.parts.map(({ name }, i) => ({ name, busy: system.loads[place]?.busy[i] ?? 0 }));
   const most = greatest(parts ?? [], ({ busy }) => busy);
   return most?.busy ? most : undefined;
+}
+
+/** Why a value is not accepted; undefined if it is. */
+function missText(result: CapacityResult, point: Point, place: number): string | undefined {
+  const exclusion = exclusionAtPoint(result, place);
+  if (exclusion) return exclusionText(exclusion);
+  const [first, ...others] = missedAt(result, point);
+  const more = others.length === 0 ? "" : `. Also missed: ${goalsText(others)}`;
+  return first === undefined ? undefined : `${missAt(result, place, first)}${more}`;
 }
 
 /** The required goals that are missed at a value. Beyond the limit at least the first goal counts as missed. */

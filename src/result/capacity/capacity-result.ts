@@ -2,6 +2,7 @@ import { z } from "zod";
 import { searchedBudgetSchema, sweepResultSchema } from "../sweep/sweep-result.ts";
 import { writtenScenarioSchema } from "../written-scenario.ts";
 import { curveSchema } from "./curve.ts";
+import { excludedSchema } from "./exclusion.ts";
 import { failureLimitSchema } from "./failure-limit.ts";
 import { orderSchema } from "./order.ts";
 import { systemSchema } from "./system.ts";
@@ -54,8 +55,7 @@ export const capacityResultSchema = z.strictObject({
   workRangeDoubt: z.string().optional(),
   /** Why the input may have been misread, so that no value passes. */
   doubt: z.string().optional(),
-  /** Set if the scenario has `failures.survive`, which only a search for the load tests. */
-  isSurvivalUntested: z.literal(true).optional(),
+  excluded: excludedSchema,
   /** The limit of the load after each failure that must be survived, or else after a usual one. Absent with a plan. */
   afterFailures: z.array(failureLimitSchema).optional(),
   /** The required budget that breaks first, and the budget that would break next. */

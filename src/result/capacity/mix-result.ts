@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { searchedBudgetSchema, sweepResultSchema } from "../sweep/sweep-result.ts";
+import { excludedSchema } from "./exclusion.ts";
 import { tooCoarseSchema } from "./too-coarse.ts";
 
 export const MIX_FORMAT = "hongbao-mix";
@@ -33,8 +34,7 @@ export const mixResultSchema = z.strictObject({
   workRangeDoubt: z.string().optional(),
   /** Why the input may have been misread, so that no value passes. */
   doubt: z.string().optional(),
-  /** Set if the scenario has `failures.survive`, which only a search for the load tests. */
-  isSurvivalUntested: z.literal(true).optional(),
+  excluded: excludedSchema,
   /** For each axis, the cheapest mix with one step less. The budgets that it misses show why less is not enough. */
   fewer: z.array(z.strictObject({ axis: z.number(), mix })),
   budgets: z.array(searchedBudgetSchema),

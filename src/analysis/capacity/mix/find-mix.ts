@@ -14,6 +14,7 @@ import { demandText } from "../../../scenario/notes/notes-on-connections.ts";
 import { isExcessKnown } from "../../experiment/excess.ts";
 import { SearchRuns } from "../../search/limit/tested.ts";
 import { overridesOf } from "../../search/overrides.ts";
+import { excludeValues, searchWithGate } from "../exclusions.ts";
 import { goalsOf } from "../findings.ts";
 import { excessDemand } from "../fitting-range.ts";
 import { utilisationByComponent } from "../parts-full.ts";
@@ -46,13 +47,13 @@ export async function findMix(
   { grid, costs, unit }: PricedMixes,
   context: SearchContext,
 ): Promise<MixResult> {
-  const { limits, runsMax, trials } = context;
+  const { trials } = context;
   const keys = keysOf(grid);
-  const tested = new SearchRuns(grid, limits, runsMax, (points) =>
-    replicationsAtPoints(context, keys, points),
+  const { tested, found } = await searchWithGate(
+    context,
+    (terms) => searchGrid(grid, costs, terms),
+    ({ found }) => answersOf(found).map((mix) => overridesOfMix(grid, mix)),
   );
-  confirmWithChecks(tested, context, keys);
-  const found = await searchMix(tested, costs, (mix) => excessConnectionsText(context, grid, mix));
 
   const mixes = tested.values.sort((a, b) => costAt(costs, a) - costAt(costs, b) || a - b);
   const indexOf = (mix: number | undefined) =>
@@ -69,6 +70,7 @@ export async function findMix(
     atLeast: found.atLeast === undefined ? null : roundFigure(found.atLeast, "figure"),
     proven: found.proven && provenIndex !== null ? { mix: provenIndex, seeds: found.proven.seeds } : null,
     fewer: found.cheapest === undefined ? [] : smallerNeighbours(grid, mixes, found.cheapest),
+    excluded: tested.excludedAmong(mixes),
     budgets: tested.budgets,
     goals: runResults[0] && goalsOf(runResults[0]),
     mixes: mixes.map((mix, index) => mixRecord(tested, costs, mix, runResults[index])),
@@ -82,6 +84,27 @@ export async function findMix(
   const scenario = trials.scenarioAt(overridesOfMix(grid, mixes[advisedIndex] ?? grid.top));
   return unlessTooCoarse(result, scenario, trials.setup);
 }
+
+async function searchGrid(
+  grid: Grid,
+  costs: Float64Array,
+  context: SearchContext,
+): Promise<{ tested: SearchRuns<Grid>; found: FoundMix }> {
+  const keys = keysOf(grid);
+  const tested = new SearchRuns(grid, context.limits, context.runsMax, (points) =>
+    replicationsAtPoints(context, keys, points),
+  );
+  confirmWithChecks(tested, context, keys);
+  excludeValues(tested, context, keys);
+  return {
+    tested,
+    found: await searchMix(tested, costs, (mix) => excessConnectionsText(context, grid, mix)),
+  };
+}
+
+/** The mixes that the report calls enough. */
+const answersOf = ({ cheapest, proven }: FoundMix): number[] =>
+  [...new Set([cheapest, proven?.x])].filter((mix) => mix !== undefined);
 
 const keysOf = ({ axes }: Grid): string[] => axes.map(({ path }) => path);
 

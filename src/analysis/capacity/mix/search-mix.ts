@@ -183,7 +183,7 @@ const hasAllSeeds = (tested: SearchRuns<Grid>, mix: number): boolean =>
 
 /** Whether a mix meets all budgets. With few seeds, their known deviation from the mean is subtracted. */
 export function holdsAt(tested: SearchRuns<Grid>, mix: number): boolean {
-  if (hasAllSeeds(tested, mix)) return tested.holds(mix);
+  if (hasAllSeeds(tested, mix) || tested.exclusionAt(mix)) return tested.holds(mix);
   return tested.binding.every((budget) => {
     const { excess } = tested.reading(budget, mix);
     return Number.isFinite(excess.log) ? excess.log <= seedDeviation(tested, budget, mix) : excess.plain <= 0;
@@ -241,6 +241,7 @@ function isClearMiss(
   best: number,
   neighbours: readonly number[],
 ): boolean {
+  if (tested.exclusionAt(mix)) return true;
   return tested.binding.some((budget) => {
     const { excess } = tested.reading(budget, mix);
     if (!isExcessKnown(excess) || excess.plain <= 0) return false;

@@ -1,4 +1,5 @@
 import { mean } from "d3-array";
+import type { Excluded, Exclusion } from "../../../result/capacity/exclusion.ts";
 import type { MixResult } from "../../../result/capacity/mix-result.ts";
 import type { Figure, Replication } from "../../../result/figures/figure.ts";
 import { metricText } from "../../../result/figures/metric-text.ts";
@@ -48,6 +49,9 @@ export class SearchRuns<Searched extends SearchSpace = SearchAxis> {
   refutation: { readonly x: number; readonly open: readonly Verdict[] } | undefined;
   /** The chosen scale of the last whole check that passed, if no run at 1/1 has confirmed it. */
   unconfirmedK: number | undefined;
+  /** Says why a value is not accepted, whatever its budgets say. It is asked once about each value that misses no budget. */
+  findExclusion: ((x: number) => Promise<Exclusion | undefined>) | undefined;
+  private readonly exclusions: Map<number, Exclusion | undefined>;
   private readonly measure: Measure;
   private readonly at: Map<number, Replication[]>;
 
@@ -69,6 +73,7 @@ export class SearchRuns<Searched extends SearchSpace = SearchAxis> {
     this.spareRuns = spareRuns;
     this.measure = measure;
     this.at = new Map(known?.at);
+    this.exclusions = new Map(known?.exclusions);
   }
 
   get runs(): number {
@@ -100,6 +105,22 @@ export class SearchRuns<Searched extends SearchSpace = SearchAxis> {
     short.forEach((x, i) => {
       this.at.set(x, found[i] ?? []);
     });
+    if (this.findExclusion === undefined) return;
+    for (const x of short)
+      if (!this.exclusions.has(x) && !this.breaks(x)) this.exclusions.set(x, await this.findExclusion(x));
+  }
+
+  exclusionAt(x: number): Exclusion | undefined {
+    return this.exclusions.get(x);
+  }
+
+  /** The exclusions as the document of a search lists them, given the order of its values. */
+  excludedAmong(values: readonly number[]): Excluded {
+    const excluded = values.flatMap((x, point) => {
+      const exclusion = this.exclusionAt(x);
+      return exclusion ? [{ ...exclusion, point }] : [];
+    });
+    return excluded.length > 0 ? excluded : undefined;
   }
 
   /** Budgets that are judged at one value or more. Some budgets exist only at some values. */
@@ -131,14 +152,14 @@ export class SearchRuns<Searched extends SearchSpace = SearchAxis> {
     return excessOf(judged, this.replications(x).slice(seed, seed + 1));
   }
 
-  /** Whether the estimates of all budgets hold. */
+  /** Whether the estimates of all budgets hold, and the value is not excluded. */
   holds(x: number): boolean {
-    return screen(this.binding, this.replications(x)).state === "met";
+    return this.exclusionAt(x) === undefined && screen(this.binding, this.replications(x)).state === "met";
   }
 
-  /** Whether a budget is known to be beyond its limit. Without data it neither holds nor breaks. */
+  /** Whether a budget is known to be beyond its limit, or the value is excluded. Without data it neither holds nor breaks. */
   breaks(x: number): boolean {
-    return this.broken(x).length > 0;
+    return this.exclusionAt(x) !== undefined || this.broken(x).length > 0;
   }
 
   /** The budgets that are known to be beyond their limits at a value. */
