@@ -6,12 +6,11 @@ import { findLimit } from "../../src/analysis/capacity/find-limit.ts";
 import { givenRange, loadsBetween } from "../../src/analysis/capacity/load-range.ts";
 import { main } from "../../src/cli/main.ts";
 import { capacityAnswer } from "../../src/findings/capacity/capacity-answer.ts";
-import { shownLimit } from "../../src/findings/capacity/loads.ts";
 import { capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import { optionsOf, overridesInCommand } from "../../src/result/text/command-text.ts";
 import { limitsOf } from "../../src/scenario/budgets/limits-of.ts";
-import { SHOP as SMALL_SHOP, shopTrials } from "../analysis/capacity/order/order-of.ts";
+import { shopTrials } from "../analysis/capacity/order/order-of.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
 /** Each server carries 25 requests a second. Its long queue hides an overload in a short run. */
@@ -97,21 +96,6 @@ test("A size is searched for the file's plan.", async () => {
     ...found.tested.plan.flags,
   );
   expect(again.found.limit).toEqual(found.limit);
-});
-
-test("An order does not draw today's limit above a plan that overloads a queue without a goal.", async () => {
-  const { found, page } = await search(
-    "queue",
-    `${SMALL_SHOP.replace("logic: 100ms", "logic: 30ms, publish: mails")}queues: {mails: {consumers: 1, serviceTime: 60ms}}`,
-    "--plan",
-    "2",
-    "--runs",
-    "16",
-  );
-  expect(found.limit?.low.number).toBeGreaterThan(2);
-  expect(found.order?.choices[0]?.cells[0]?.verdict).toBe("overloaded");
-  expect([shownLimit(found), capacityAnswer(found).tone]).toEqual([undefined, "bad"]);
-  expect(page).not.toMatch(/>Limit[< ]/);
 });
 
 test("A plan between the proven load and the missed one is checked, too.", async () => {

@@ -2,20 +2,36 @@
 
 import type { Exclusion } from "../../result/capacity/exclusion.ts";
 import type { Overrides } from "../../result/override-path.ts";
+import { growingQueues } from "../../run/settling/growing-queues.ts";
+import { architectureOf } from "../../scenario/by-kind.ts";
 import type { SearchRuns, SearchSpace } from "../search/limit/tested.ts";
 import { overridesOf } from "../search/overrides.ts";
 import { hasGate } from "../whole-check/terms.ts";
 import { notPassedIn, printedCheck } from "./printed-check.ts";
 import type { SearchContext } from "./trying.ts";
 
-/** Lets a search exclude values. */
+/** Lets a search exclude the values at which a queue keeps growing, and, if it requires the gate, those that do not pass it. */
 export function excludeValues(
   tested: SearchRuns<SearchSpace>,
   context: SearchContext,
   axes: readonly string[],
 ): void {
-  tested.findExclusion = async (x) =>
-    context.requiresGate ? gateExclusion(context, overridesOf(axes, tested.span.texts(x))) : undefined;
+  tested.findExclusion = async (x) => {
+    const overrides = overridesOf(axes, tested.span.texts(x));
+    const byQueue = await queueExclusion(context, overrides);
+    return byQueue ?? (context.requiresGate ? gateExclusion(context, overrides) : undefined);
+  };
+}
+
+/** Reads the run with the first seed, whose result the search has stored. */
+async function queueExclusion(
+  { trials }: SearchContext,
+  overrides: Overrides,
+): Promise<Exclusion | undefined> {
+  const scenario = architectureOf(trials.scenarioAt(overrides));
+  if (scenario === undefined) return undefined;
+  const names = growingQueues(scenario, await trials.result(overrides));
+  return names.length > 0 ? { cause: "queue", names } : undefined;
 }
 
 /**

@@ -9,6 +9,7 @@ import { parseRange, type Range } from "../../scenario/units/range.ts";
 import { SearchAxis } from "../search/limit/span.ts";
 import { SearchRuns } from "../search/limit/tested.ts";
 import { overridesOf } from "../search/overrides.ts";
+import { excludeValues } from "./exclusions.ts";
 import { ABOVE_SATURATION, EVENTS_MAX, type Guess, guessLimit, loadWhenFull } from "./guess-limit.ts";
 import { labTraffic } from "./lab-findings.ts";
 import { atLoad, replicationsAtPoints, type SearchContext, tellKnown } from "./trying.ts";
@@ -91,6 +92,7 @@ export function runsIn(range: Range, context: SearchContext): SearchRuns {
       return replicationsAtPoints(context, [LOAD], points);
     },
   );
+  excludeValues(tested, context, [LOAD]);
   return tested;
 }
 

@@ -8,6 +8,7 @@ import { unsettledIn } from "../../result/figures/unsettled.ts";
 import type { Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import type { SweepResult } from "../../result/sweep/sweep-result.ts";
+import { growingQueues } from "../../run/settling/growing-queues.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import { plainDecimal } from "../../scenario/units/decimal.ts";
@@ -163,7 +164,7 @@ export function overloads<Searched extends SearchSpace>(
   return all.slice(0, 1);
 }
 
-/** Simulates the scenario once with overrides. Returns whether all required goals are met, their metrics, and the result of an architecture. */
+/** Simulates the scenario once with overrides. Returns whether all required goals are met without a growing queue, their metrics, and the result of an architecture. */
 export async function tryOnce(
   { trials, limits }: SearchContext,
   overrides: Overrides,
@@ -174,9 +175,11 @@ export async function tryOnce(
   const [outcome] = await trials.run([{ overrides, k, seeds: 1 }]);
   const runs = outcome?.replications ?? [];
   const { state } = screen(requiredIn(limits, runs), runs);
+  const changed = architectureOf(trials.scenarioAt(overrides));
+  const hasGrowingQueue = changed && result && growingQueues(changed, result).length > 0;
   // One seed may have too few samples of a goal.
   return {
-    holds: state === "met" || state === "untested",
+    holds: (state === "met" || state === "untested") && !hasGrowingQueue,
     values: budgetValues(runs),
     result,
   };

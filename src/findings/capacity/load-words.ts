@@ -6,7 +6,8 @@ import { needsSentence } from "../../result/parts/needs-text.ts";
 import { listText } from "../../result/text/listed.ts";
 import { capitalised, plainText, uncapitalised } from "../../result/text/message.ts";
 import { goalsText } from "../run/verdict-text.ts";
-import { isRefuted, loadsOf, loadText, placeOf, verdictAt } from "./loads.ts";
+import { decidingExclusionText } from "./exclusion-words.ts";
+import { loadsOf, loadText, placeOf, verdictAt } from "./loads.ts";
 import type { Options } from "./options.ts";
 import { isClusterFull, missedText, type SearchAnswer, valueText } from "./search-words.ts";
 
@@ -14,7 +15,6 @@ import { isClusterFull, missedText, type SearchAnswer, valueText } from "./searc
 type Outcome =
   | "every load misses"
   | "limit unknown"
-  | "plan contradicts limit"
   // The scenario sets no cores or threads for a service, so no load can saturate it.
   | "unlimited components"
   // The budgets are met only with sizes that the scenario leaves open, and that hardly any machine has.
@@ -31,8 +31,6 @@ interface Wording {
 /** The headline and details of a search for the load: which load today's system handles, and which load it has to handle. */
 export function loadAnswer(result: CapacityResult, options: Options): SearchAnswer {
   const outcome = outcomeOf(result);
-  if (outcome === "plan contradicts limit") return notEnoughAnswer(result, options);
-
   const { status, to, system } = result;
   const { tone, finding, detail } = wordingOf(outcome, result, options);
   const isWithoutFaults = system?.withoutFaults !== undefined;
@@ -42,7 +40,9 @@ export function loadAnswer(result: CapacityResult, options: Options): SearchAnsw
     tone: isWithoutFaults && tone === "good" ? "warn" : tone,
     figure: loadText(result, namedLoad(result)),
     headline: `${statement}${wantedLoadClause(result, options)}`,
-    details: detail === undefined ? faultsText(result) : [detail, ...faultsText(result)],
+    details: [detail, decidingExclusionText(result), ...faultsText(result)].filter(
+      (text) => text !== undefined,
+    ),
     hints: mayHaveHigherLimit ? [`To test higher loads: --vary traffic.load=${to.text}..HIGHEST`] : [],
   };
 }
@@ -51,7 +51,6 @@ function outcomeOf(result: CapacityResult): Outcome {
   const { status, limit, system } = result;
   if (status === "none holds") return "every load misses";
   if (status !== "all hold" && limit === null) return "limit unknown";
-  if (isRefuted(result, namedLoad(result))) return "plan contradicts limit";
   if (status === "all hold" && system?.unlimited?.length) return "unlimited components";
   if (rareNeeds(system?.needs ?? []).length > 0) return "unlikely assumptions";
   return status === "all hold" ? "no limit in range" : "limit found";
@@ -64,7 +63,7 @@ function namedLoad(result: CapacityResult): number {
 }
 
 function wordingOf(
-  outcome: Exclude<Outcome, "plan contradicts limit">,
+  outcome: Outcome,
   result: CapacityResult,
   { all: [today], advised, isGateOpen }: Options,
 ): Wording {
@@ -75,6 +74,7 @@ function wordingOf(
   switch (outcome) {
     case "every load misses":
       if (isClusterFull(result)) return { tone: "bad", finding: `The cluster is full even at ${load}` };
+      if (result.excluded) return { tone: "bad", finding: `The system is overloaded even at ${load}` };
       return {
         tone: "bad",
         finding: `A budget is missed even at ${load}`,
@@ -105,13 +105,6 @@ function wordingOf(
       return { tone: verdict === "missed" ? "bad" : "warn", finding: `Today’s system ${handles} ${load}` };
     }
   }
-}
-
-/** The search passed the planned load, but the capacity plan, which is stricter, did not. So the limit is not named. */
-function notEnoughAnswer(result: CapacityResult, { all: [today] }: Options): SearchAnswer {
-  const isUndecided = today.cells[0]?.verdict === "undecided";
-  const headline = `Today’s system ${isUndecided ? "may not be" : "is not"} enough for the planned ${loadText(result, wantedLoad(result))}`;
-  return { tone: isUndecided ? "warn" : "bad", figure: "not enough", headline, details: [] };
 }
 
 /** The planned load, or else today's. */

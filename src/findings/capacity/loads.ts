@@ -34,14 +34,9 @@ export function loadsOf({
 export const isWithheld = (result: CapacityResult): boolean =>
   result.tooCoarse !== undefined || ambiguityOf(result) !== undefined;
 
-/** Whether the plan finds today's system too small for a load that the search passed: only a plan counts a queue without a budget. */
-export const isRefuted = ({ order }: CapacityResult, passed: number): boolean =>
-  order !== undefined && isAtMost(order.load, passed) && !order.choices[0]?.purposes.includes("minimum");
-
 /** The one limit that all outputs show. */
 export function shownLimit(result: CapacityResult): Place | undefined {
-  const limit = theLimit(result);
-  return limit && result.gap === undefined && !isRefuted(result, limit.number) ? limit : undefined;
+  return result.gap === undefined ? theLimit(result) : undefined;
 }
 
 /** The verdict on a load, given a load that meets all budgets and a load that does not. */

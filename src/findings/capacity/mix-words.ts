@@ -40,10 +40,10 @@ function exclusionTextOf(result: MixResult, mix: TriedMix): string | undefined {
 }
 
 /** What a mix has to do. */
-const requirementText = ({ excluded = [] }: MixResult): string =>
-  excluded.some(({ cause }) => cause === "gate")
-    ? "meets all budgets and passes the gate"
-    : "meets all budgets";
+function requirementText({ excluded = [] }: MixResult): string {
+  if (excluded.some(({ cause }) => cause === "gate")) return "meets all budgets and passes the gate";
+  return excluded.length > 0 ? "meets all budgets without a growing queue" : "meets all budgets";
+}
 
 /** Missed budgets that are required. */
 function missedBudgets({ budgets }: MixResult, { broken }: TriedMix): string[] {

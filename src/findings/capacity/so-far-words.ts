@@ -105,12 +105,9 @@ const TO_COME: Readonly<Record<Stage, string>> = {
 
 /** What later stages have found, and what is still to come. */
 export function soFarFacts(plan: PlanSoFar): Fact[] {
-  const { limitPerSecond, demand, today, bill, others = [], stagesLeft } = plan;
+  const { limitPerSecond, bill, others = [], stagesLeft } = plan;
   const facts: Fact[] = [];
-  // The limit is not shown if it covers the planned traffic, but the plan finds today's system too small. That can happen because only
-  // a plan counts a growing queue without a budget.
-  const plannedPeak = demand ? peakOf(demand) : 0;
-  if (limitPerSecond && (today.cell.verdict === "met" || limitPerSecond < plannedPeak))
+  if (limitPerSecond)
     facts.push({ label: "Limit", texts: [`Today’s system handles ${rateText(limitPerSecond)} requests/s.`] });
   for (const option of others)
     facts.push({ label: capitalised(PURPOSE_NAMES[option.purpose]), texts: optionTexts(option, bill?.unit) });

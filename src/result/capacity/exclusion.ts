@@ -2,9 +2,9 @@ import { z } from "zod";
 
 /** Why a search does not accept a value that may meet all budgets. */
 const exclusionSchema = z.strictObject({
-  /** gate: the file's failure gate does not pass. */
-  cause: z.enum(["gate"]),
-  /** The failures and budgets that do not pass the gate. */
+  /** queue: a backlog keeps growing. gate: the file's failure gate does not pass. */
+  cause: z.enum(["queue", "gate"]),
+  /** The growing queues, or the failures and budgets that do not pass the gate. */
   names: z.array(z.string()),
   /** Set if the gate has no verdict, rather than failing. */
   isUndecided: z.literal(true).optional(),

@@ -1,4 +1,5 @@
 /** Finds the highest load at which a scenario meets its budgets: by the search of `hongbao capacity`, without the budgets that no load decides. */
+import type { Exclusion } from "../../../result/capacity/exclusion.ts";
 import type { Searched } from "../../capacity/find-limit.ts";
 import { searchLargestLoad } from "../../capacity/find-load.ts";
 import { atMostWork } from "../../capacity/most-work.ts";
@@ -19,6 +20,8 @@ import {
 export interface TestedLoad {
   readonly load: number;
   readonly outcome: TrialOutcome;
+  /** Set if the load misses no budget, but a queue keeps growing. */
+  readonly exclusion: Exclusion | undefined;
 }
 
 /** The highest load that has passed a check; if the search found no limit, the highest that it ran. */
@@ -46,6 +49,7 @@ type SearchResult =
   | { readonly kind: "met at highest load"; readonly safe: SafeLoad }
   | { readonly kind: "unproven"; readonly safe?: undefined; readonly budgets: readonly string[] }
   | { readonly kind: "no load meets"; readonly safe?: undefined; readonly firstMissed: readonly string[] }
+  | { readonly kind: "queue grows at any load"; readonly safe?: undefined; readonly lowestTested: TestedLoad }
   | LoadLimit;
 
 export type LoadHeadroom = BudgetChoice &
@@ -78,6 +82,7 @@ async function resultOf(
   const testedLoad = async (value: number, seeds: number): Promise<TestedLoad> => ({
     load: value / own,
     outcome: await runAt(variant, value / own, seeds),
+    exclusion: tested.exclusionAt(value),
   });
   const safeLoad = async (value: number): Promise<SafeLoad> => ({
     ...(await testedLoad(value, 1)),
@@ -89,8 +94,12 @@ async function resultOf(
     if (open.length === 0) return { kind: "met at highest load", safe: await safeLoad(tested.span.last) };
     return { kind: "unproven", budgets: open.map(({ id }) => id) };
   }
-  if (bracket === undefined)
-    return { kind: "no load meets", firstMissed: brokenAt(firstMissedAfter(tested, 0) ?? 0) };
+  if (bracket === undefined) {
+    const lowest = firstMissedAfter(tested, 0) ?? 0;
+    if (tested.exclusionAt(lowest) === undefined)
+      return { kind: "no load meets", firstMissed: brokenAt(lowest) };
+    return { kind: "queue grows at any load", lowestTested: await testedLoad(lowest, 1) };
+  }
 
   const { at, low, high, error, first, good, bad } = bracket;
   const missed = firstMissedAfter(tested, proven?.x ?? good) ?? bad;

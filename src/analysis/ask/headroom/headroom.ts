@@ -1,3 +1,4 @@
+import { exclusionText } from "../../../findings/capacity/exclusion-words.ts";
 import type { AnswerFinding } from "../../../findings/run/answer-text.ts";
 import { warningText } from "../../../findings/run/caveat.ts";
 import type { LimitFinding, Tested } from "../../../findings/run/limit-text.ts";
@@ -83,7 +84,7 @@ function triedLoads(headroom: LoadHeadroom, loadText: LoadText, suffix: string):
 }
 
 function toneOf(headroom: LoadHeadroom): AnswerDetails["tone"] {
-  if (headroom.alwaysMissed.length > 0) return "bad";
+  if (headroom.alwaysMissed.length > 0 || headroom.kind === "queue grows at any load") return "bad";
   if (headroom.byChance.length > 0 || hasUncoveredImpact(headroom)) return "warn";
   if (headroom.kind === "no budget to judge" || headroom.kind === "no load meets") return "bad";
   if (headroom.kind === "limit" && headroom.limit.high < 1) return "bad";
@@ -102,6 +103,13 @@ function findingsOf(headroom: LoadHeadroom, loadText: LoadText, given?: string):
   if (headroom.kind === "met at highest load") {
     const at = `even ${loadText(printedLoad(headroom.safe.load, "down"))}`;
     findings.push({ kind: "limit", holds: metAt(at, headroom) });
+  }
+  if (headroom.kind === "queue grows at any load") {
+    const { lowestTested } = headroom;
+    findings.push({
+      kind: "limit",
+      fails: missedAt(`even ${loadText(lowestTested.load)}`, lowestTested, []),
+    });
   }
   if (headroom.kind === "unproven") findings.push({ kind: "unproven", all: headroom.budgets });
   if (headroom.kind === "limit") {
@@ -148,7 +156,8 @@ function limitFinding(
 }
 
 /** Budgets whose estimate is beyond the limit at a load. They only "may be missed" unless the seeds agree. */
-function missedAt(at: string, { outcome }: TestedLoad, budgets: readonly string[]): Tested {
+function missedAt(at: string, { outcome, exclusion }: TestedLoad, budgets: readonly string[]): Tested {
+  if (exclusion) return { at, missed: [], why: exclusionText(exclusion) };
   const { missed, undecided = [], why } = testedAt(at, outcome, budgets);
   return {
     at,

@@ -213,6 +213,8 @@ const FORMS: readonly Form<Searched>[] = [
       ".+ (?:is|are) missed at every tested (?:load|value)|.+ at the limit\\).*|Queue .+|The runs end during .+|From .+|The scenario (?:limits|does not set) .+",
       // `cli/capacity-failures` repeats the limits after failures.
       "If .+ misses a budget.*|.+: (?:met at|missed even at|too few|not possible) .+|Budgets apply from .+|Not evaluated .+|The failure gate .+|Option B rests .+",
+      // `analysis/capacity/growing-queues` tests the limit that a queue sets.
+      "(?:At|With) .+, the backlogs? of the queues? .+ growing|The system is overloaded even at .+",
       "Warning: .+|Also, .+|Longer runs may do so|To (?:test|search) .+|The budgets may be met at or above .+|Values above .+",
       "This (?:assumes|applies to) .+|Not set in the file: .+|With more .+|These runs include the scenario’s faults|Note: .+",
       "No tested value .+|To find the limits: .+|The limit is not known.*|At one end .+|A budget has no data .+",

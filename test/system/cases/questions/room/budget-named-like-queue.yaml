@@ -8,7 +8,7 @@ name: T
 defaults: neutral
 run: {from: 2026-01-01 12:00, to: "12:02"}
 traffic:
-  order: {background: [{rate: 2/s}]}
+  order: {background: [{from: 0s, to: 1min, rate: 2/s}]}
 requests:
   order: {does: [call: web]}
 services:
