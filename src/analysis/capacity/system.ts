@@ -12,6 +12,7 @@ import { billOf } from "../../scenario/parameters/bill.ts";
 import { placesAt } from "../../scenario/parameters/places-at.ts";
 import { curvesOf } from "../../scenario/parts/traffic.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
+import { replacedCaveat } from "../check/confirmation.ts";
 import { answeredIn } from "../check/figures-of-runs.ts";
 import type { Window } from "../execute/task.ts";
 import { clusterShortageIn } from "../experiment/cluster-shortage.ts";
@@ -177,11 +178,13 @@ function plannedTrafficOf({ plan }: SearchContext, today: System["own"]): System
 /** The warning that a check would give at the safe value, although all budgets are met. */
 function caveatOf(
   scenario: Scenario,
-  { tested, safeValue }: FinishedSearch,
+  { tested, safeValue, isProven }: FinishedSearch,
   results: readonly Result[],
 ): System["caveat"] {
   if (safeValue === undefined) return undefined;
-  return caveatAt(scenario, results[tested.values.indexOf(safeValue)], tested.replications(safeValue));
+  const runs = tested.replications(safeValue);
+  const result = results[tested.values.indexOf(safeValue)];
+  return caveatAt(scenario, result, runs, isProven ? replacedCaveat(runs) : undefined);
 }
 
 /** Whether every tested value of a key misses a budget, but one run without the scenario's faults meets all. */

@@ -4,7 +4,7 @@
  */
 import { mean } from "d3-array";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
-import type { Replication } from "../../result/figures/figure.ts";
+import type { Caveat, Replication } from "../../result/figures/figure.ts";
 import { durationText } from "../../result/number-text.ts";
 import { mergedAssumptions, type WithAssumptions } from "../../result/schema/verdict-assumption.ts";
 import { figureText } from "../../result/text/figure-text.ts";
@@ -27,6 +27,10 @@ export function lengthFactor(runs: readonly Replication[]): number | undefined {
   const factor = Math.round(LONGER_EVENTS / (mean(runs, ({ events }) => events) ?? 0));
   return Math.min(LENGTH_FACTOR.max, Math.max(LENGTH_FACTOR.min, factor));
 }
+
+/** The kind of warning that a whole check with these runs replaces: its longer runs judge saturation, except for a queue within its allowed lag. */
+export const replacedCaveat = (runs: readonly Replication[]): Caveat["kind"] | undefined =>
+  runs.some(({ endsSaturated }) => endsSaturated) ? "saturated" : undefined;
 
 /** Counts above 0 and amounts add up in any system, and a peak of utilisation only rises by chance. So their limits say nothing about a longer run. */
 export function appliesToLongerRuns({ figure, max }: Budget): boolean {

@@ -11,6 +11,7 @@ import {
   VERDICTS,
   type Verdict,
 } from "../../analysis/check/check-report.ts";
+import { replacedCaveat } from "../../analysis/check/confirmation.ts";
 import { budgetFigures, describedIn } from "../../analysis/check/figures-of-runs.ts";
 import { LOOKS, looksFor } from "../../analysis/check/limit.ts";
 import { buildVersion } from "../../analysis/execute/build-version.ts";
@@ -214,10 +215,9 @@ function conditionOf(replications: readonly Replication[], verdicts: readonly Ve
 
 /** The warning of the first run that has one, and the number of runs with a warning. */
 function caveatOf(replications: readonly Replication[]): string | undefined {
-  // Longer runs replace the warning of saturation, except for a queue within its allowed lag.
-  const endsSaturated = replications.some((run) => run.endsSaturated);
+  const replaced = replacedCaveat(replications);
   const warned = replications.flatMap(({ seed, caveats = [] }) => {
-    const shown = caveats.filter(({ kind }) => kind !== "saturated" || !endsSaturated);
+    const shown = caveats.filter(({ kind }) => kind !== replaced);
     const caveat = warningText(shown.map(({ kind, text }) => ({ kind, text: `${text} (warning[${kind}])` })));
     return caveat === undefined ? [] : { seed, caveat };
   });
