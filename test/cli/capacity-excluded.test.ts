@@ -60,6 +60,8 @@ test("A search fails if every size that meets the budgets fails the gate.", asyn
 
 test("The cheapest mix passes the file's failure gate.", async () => {
   const { json } = await search("gate", GATED, "services.web.servers=2..3", "services.api.servers=1..2");
-  const { mixes, cheapest } = mixResultSchema.parse(json);
+  const { mixes, cheapest, proven } = mixResultSchema.parse(json);
   expect(mixes[cheapest ?? -1]?.values).toEqual(["3", "1"]);
+  // These runs are too short for the ten seeds of the search, so this needs the further seeds of the whole check.
+  expect(proven?.mix).toBe(cheapest);
 });

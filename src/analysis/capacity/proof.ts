@@ -1,8 +1,8 @@
 import { tQuantile } from "../../stats/student.ts";
 import { mayHideCollapse } from "../check/decide.ts";
-import { alphaOf, LOOKS } from "../check/limit.ts";
+import { alphaOf, LOOKS, looksFor } from "../check/limit.ts";
 import { excessOfBounds } from "../experiment/excess.ts";
-import { check, forecast } from "../experiment/judge.ts";
+import { check, forecast, type Judgement } from "../experiment/judge.ts";
 import { SEEDS_MAX } from "../search/base-run.ts";
 import type { Bracket } from "../search/limit/bracket.ts";
 import type { SearchRuns, SearchSpace } from "../search/limit/tested.ts";
@@ -55,7 +55,7 @@ export async function prove(
 ): Promise<Proven | undefined> {
   const { span } = tested;
   const { good, bad, at: limit } = bracket;
-  if (tested.binding.length === 0 || areRunsTooShort(tested, good)) {
+  if (tested.binding.length === 0 || areRunsTooShort(tested, good, seedsOfWholeCheck(tested, good))) {
     // Runs that are too short for a proof may still show a collapse.
     if (tested.replications(good).some(mayHideCollapse) && hasRunsToSpare(tested, good))
       await tested.test([good], SEEDS_MAX);
@@ -74,16 +74,20 @@ export async function prove(
   let unprovenValue = good;
   for (let attempt = 0; attempt < triesMax; attempt++) {
     const seedsMin = seedsMinOf(tested, attempt, isLeap);
-    let proof = await checkAt(tested, value, seedsMin, true);
+    // A small step away from the limit is usually cheaper than hundreds of seeds. A step of a count costs the user money, though.
+    const isLastTry = attempt === triesMax - 1 || value === goodEnd;
+    const prefersStep = span.grain === undefined && !isLastTry;
+    let proof = await checkAt(tested, value, { seedsMin, prefersStep, isProvisional: true });
     if (proof?.passes) {
       // That was only a first look. If a value nearer to the limit passes, this one needs no whole check.
       const nearerValue = await provenMiddle(tested, value, unprovenValue);
       if (nearerValue !== undefined) return nearerValue;
-      proof = await checkAt(tested, value, seedsMin);
+      proof = await checkAt(tested, value, { seedsMin, prefersStep });
     }
     if (proof === undefined) return undefined;
     if (proof.passes) return { x: value, seeds: proof.seeds };
-    if (value === goodEnd || areRunsTooShort(tested, value)) return undefined;
+    if (value === goodEnd || areRunsTooShort(tested, value, seedsOfWholeCheck(tested, value)))
+      return undefined;
 
     const spareStep = SPARE_STEPS[attempt + 1 - TRIES];
     const neededStep = isLeap
@@ -144,15 +148,15 @@ async function provenMiddle(
   const middle = tested.span.middle(passingValue, unprovenValue);
   // If the middle does not pass, the runs must still be enough for the whole check of the farther value.
   if (!tested.affords([middle, passingValue], SEEDS_MAX)) return undefined;
-  const proof = await checkAt(tested, middle, SEEDS_MAX);
+  const proof = await checkAt(tested, middle, { seedsMin: SEEDS_MAX, prefersStep: true });
   return proof?.passes ? { x: middle, seeds: proof.seeds } : undefined;
 }
 
-/** Whether a budget cannot pass although its metric is perfect, as with no errors in too few requests. No other value would help then. */
-function areRunsTooShort(tested: SearchRuns, value: number): boolean {
+/** Whether a budget cannot pass with this many seeds although its metric is perfect, as with no errors in too few requests. No other value would help then. */
+function areRunsTooShort(tested: SearchRuns<SearchSpace>, value: number, seeds: number): boolean {
   // The forecast of a check copies the runs at hand, and a single run may be perfect by chance.
   if (tested.replications(value).length === 1) return false;
-  return expectedShortfall(tested, value).failingBudgets.some(({ id, excess }) => {
+  return expectedShortfall(tested, value, seeds).failingBudgets.some(({ id, excess }) => {
     // Its interval is within the limit, so something else leaves it undecided, such as an overload.
     if (excess <= 0) return false;
     const budget = tested.binding.find((requiredBudget) => requiredBudget.id === id);
@@ -160,17 +164,20 @@ function areRunsTooShort(tested: SearchRuns, value: number): boolean {
   });
 }
 
-/**
- * Checks a value with the runs of the search, and confirms a pass with the whole check; undefined if too few runs are left.
- *
- * @param seedsMin if above 0, a pass needs all seeds that the search can afford, and at least this many
- * @param isProvisional whether the first look that passes is enough
- */
+interface ProofTerms {
+  /** If above 0, a pass needs all seeds that the search can afford, and at least this many. */
+  readonly seedsMin?: number;
+  /** Whether a value that is expected to pass is enough, without its whole check. */
+  readonly isProvisional?: boolean;
+  /** Whether a value that is too close to a limit for the search's seeds is given up, because another value will be tried. */
+  readonly prefersStep?: boolean;
+}
+
+/** Checks a value with the runs of the search, and leaves the pass to the whole check; undefined if too few runs are left. */
 export async function checkAt(
   tested: SearchRuns<SearchSpace>,
   value: number,
-  seedsMin = 0,
-  isProvisional = false,
+  { seedsMin = 0, isProvisional = false, prefersStep = false }: ProofTerms = {},
 ): Promise<Proof | undefined> {
   const seedsMax = affordableSeeds(tested, value);
   if (seedsMin > seedsMax) return undefined;
@@ -187,7 +194,8 @@ export async function checkAt(
   if (judgement === undefined) return undefined;
   const seeds = judgement.runs.length;
   const shortfall = expectedShortfall(tested, value, Math.max(seeds, PROOF_SEEDS));
-  const passes = judgement.state === "met" && tested.exclusionAt(value) === undefined;
+  const mayPass = judgement.state === "met" || needsMoreSeeds(tested, value, judgement, prefersStep);
+  const passes = mayPass && tested.exclusionAt(value) === undefined;
   const whole = passes && !isProvisional ? await tested.confirm?.(value) : undefined;
   if (whole === undefined) return { ...shortfall, passes, seeds };
   if (whole.open.length === 0) return { ...shortfall, passes, seeds: whole.seeds };
@@ -199,6 +207,26 @@ export async function checkAt(
   const worstExcess = Math.max(...failingBudgets.map(({ excess }) => excess));
   // A budget that only longer runs miss does not tell how far the next step has to go.
   return { failingBudgets, worstExcess: worstExcess > 0 ? worstExcess : Number.NaN, passes: false, seeds };
+}
+
+/** Whether the search's seeds leave a value open that the whole check is expected to pass with its further seeds. */
+function needsMoreSeeds(
+  tested: SearchRuns<SearchSpace>,
+  value: number,
+  { state }: Judgement,
+  prefersStep: boolean,
+): boolean {
+  if (state !== "undecided" && state !== "untested") return false;
+  const ownSeeds = affordableSeeds(tested, value);
+  if (prefersStep && !areRunsTooShort(tested, value, ownSeeds)) return false;
+  const seeds = seedsOfWholeCheck(tested, value);
+  return seeds > ownSeeds && expectedShortfall(tested, value, seeds).failingBudgets.length === 0;
+}
+
+/** The most seeds that a proof can rest on. Those of a whole check do not count towards the runs of the search. */
+function seedsOfWholeCheck(tested: SearchRuns<SearchSpace>, value: number): number {
+  if (tested.confirm === undefined) return affordableSeeds(tested, value);
+  return Math.max(...looksFor(tested.replications(value)[0]?.events ?? 0));
 }
 
 /** Whether the command sets no limit on runs, and a value can get as many seeds as in `hongbao check`. */

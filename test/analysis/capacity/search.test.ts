@@ -208,6 +208,13 @@ test("If runs are so short that even one without losses proves nothing, no run i
   expect(Math.max(...tested.values.map((x) => tested.replications(x).length))).toBe(3);
 });
 
+test("If only more than 20 seeds can prove a value without losses, its whole check decides.", async () => {
+  const strict = { ...good, min: 0.999 };
+  const tested = madeUp("1.0..2.0", strict, (x) => runOf({ good: ratio(x < 1.46 ? 2000 : 1000, 2000) }));
+  tested.confirm = async () => ({ seeds: 160, open: [] });
+  expect((await search(tested)).proven).toEqual({ x: 1.438, seeds: 160 });
+});
+
 test("the limit has an interval also where its seeds just have enough samples together", async () => {
   // A hundred are needed: five seeds have 120, four of them 96.
   const tested = madeUp("1.0..2.0", good, (x, seed) =>
