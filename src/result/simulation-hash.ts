@@ -34,6 +34,7 @@ const NOT_SIMULATED = [
   "costs",
   "plan",
   "reserve",
+  "services.*.price",
   "stations.*.price",
   // The seed is an argument of the run; `study` only says who checks it.
   "run.seed",

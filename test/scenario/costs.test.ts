@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
 import { billLines } from "../../src/result/schema/bill.ts";
+import { simulationHash } from "../../src/result/simulation-hash.ts";
 import { loadAny } from "../../src/scenario/load.ts";
 import { notesOn } from "../../src/scenario/notes/notes.ts";
-import { billOf } from "../../src/scenario/parameters/bill.ts";
+import { addedCost, billOf, serverPriceOf } from "../../src/scenario/parameters/bill.ts";
 import { extraCost, sizeParametersOf } from "../../src/scenario/parameters/levers.ts";
 import { load, messages, small } from "./small.ts";
 
@@ -151,4 +152,50 @@ test.each([
   const cores = sizeParametersOf(scenario).filter(({ key }) => key.endsWith(".cores"));
   const costs = cores.map((size) => [size.name, extraCost(scenario, size, 2 * size.count)]);
   expect(Object.fromEntries(costs)).toEqual(doubled);
+});
+
+const PRICED = `version: 1
+name: shop
+defaults: neutral
+run: {to: 10s}
+traffic: {page: {background: [{rate: 1/s}]}}
+requests: {page: {does: [call: web, call: search]}}
+services:
+  web: {servers: 3, threads: 5, does: [logic: 1ms]}
+  search: {threads: 5, does: [logic: 1ms], scaling: {min: 2, max: 4, target: 60%}, price: 500 €/month}
+`;
+const USUAL_PRICE = "costs: {serviceServer: 80 €/month}";
+
+test("A service's own price replaces that of `costs`, and needs no `costs`.", () => {
+  const own = { count: 4, each: 500 };
+  expect(billOf(load(PRICED + USUAL_PRICE))).toMatchObject({
+    total: 2240,
+    items: [{ count: 3, each: 80 }, own],
+  });
+  expect(billOf(load(PRICED))).toMatchObject({ unit: "€/month", total: 2000, items: [own] });
+  expect(["web", "search"].map((name) => serverPriceOf(load(PRICED), name)?.amount)).toEqual([
+    undefined,
+    500,
+  ]);
+});
+
+test("More servers and a higher minimum cost the service's own price.", () => {
+  const today = load(PRICED + USUAL_PRICE);
+  const changes = [
+    ["servers: 3", "servers: 4"],
+    ["max: 4", "max: 5"],
+    ["min: 2", "min: 4"],
+  ] as const;
+  const costs = changes.map(([from, to]) => addedCost(today, load(PRICED.replace(from, to) + USUAL_PRICE)));
+  expect(costs).toEqual([80, 500, 1000]);
+});
+
+test("A service's price must have the currency and period of the others.", () => {
+  expect(messages(`${PRICED}costs: {serviceServer: 1 €/h}`)).toEqual([
+    expect.stringContaining("services.search.price"),
+  ]);
+});
+
+test("A service's price does not change the simulation hash.", () => {
+  expect(simulationHash(load(PRICED))).toBe(simulationHash(load(PRICED.replace(", price: 500 €/month", ""))));
 });

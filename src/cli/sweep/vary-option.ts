@@ -54,7 +54,7 @@ export interface VariedKey {
 const FIXED: readonly (readonly [path: RegExp, why: string])[] = [
   [/^budgets\./, "the search looks for values that meet the budgets"],
   [/^run\.seed$/, "every value is run with the same seeds"],
-  [/^costs\.|^stations\.[^.]+\.price$/, "a price does not affect whether budgets are met"],
+  [/^costs\.|^(?:services|stations)\.[^.]+\.price$/, "a price does not affect whether budgets are met"],
 ];
 
 /** Maximum number of ranges. More would have too many mixes to search. */

@@ -44,8 +44,6 @@ export interface Size extends SizeWords {
     readonly each?: number;
     /** Whether every set has this many. */
     readonly inEachSet?: boolean;
-    /** Whether the keys count the same units, so that the largest of their values is billed, not their sum. */
-    readonly isLargest?: boolean;
   };
 }
 
@@ -123,7 +121,7 @@ const SERVERS = counted(
   // Scaling rules would otherwise remove the added servers.
   ["services.*.servers", "services.*.scaling.min", "services.*.scaling.max"],
   units("server", " of *"),
-  { price: { key: "serviceServer", of: "servers of services", isLargest: true } },
+  { price: { key: "serviceServer", of: "servers of services" } },
 );
 
 const BUSY_ROWS = { blamed: "the busiest rows of *", shared: "items.*.stock" };

@@ -54,9 +54,13 @@ export function checkScenario(scenario: Scenario): Finding[] {
     ...checkOverload(scenario.sets.logic.overload, ["sets", "logic", "overload"]),
     ...checkBudgets(scenario),
     ...checkWords(scenario),
-    ...checkPrices(
-      Object.entries(scenario.costs ?? {}).map(([key, price]) => ({ path: ["costs", key], price })),
-    ),
+    ...checkPrices([
+      ...Object.entries(scenario.costs ?? {}).map(([key, price]) => ({ path: ["costs", key], price })),
+      ...Object.entries(scenario.services ?? {}).map(([name, { price }]) => ({
+        path: ["services", name, "price"],
+        price,
+      })),
+    ]),
   ];
 }
 

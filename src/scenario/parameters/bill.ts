@@ -1,7 +1,7 @@
 import { sum } from "d3-array";
 import { PART_KINDS } from "../../result/parts/kinds.ts";
 import type { Bill } from "../../result/schema/bill.ts";
-import { withWrittenServices } from "../../result/service-key.ts";
+import { isOfDatabase, withWrittenServices } from "../../result/service-key.ts";
 import { byKind } from "../by-kind.ts";
 import { isDatabase } from "../databases/is-database.ts";
 import { carrierLinkKey, isUndescribed, lineKey, WAYS, type Way } from "../defaults/undescribed-sizes.ts";
@@ -53,9 +53,15 @@ export function addedCost(before: Scenario, after: Scenario): number | undefined
     const ofMost = billedServers(after, name, service) - billedServers(before, name, earlier);
     const isNewRule = (service.scaling === undefined) !== (earlier.scaling === undefined);
     const ofFewest = isNewRule ? 0 : fewestServers(after, service) - fewestServers(before, earlier);
-    return Math.max(0, ofFewest - Math.max(0, ofMost));
+    return Math.max(0, ofFewest - Math.max(0, ofMost)) * (serverPriceOf(after, name)?.amount ?? 0);
   });
-  return billAfter.total - billBefore.total + unbilled * (after.costs?.serviceServer?.amount ?? 0);
+  return billAfter.total - billBefore.total + unbilled;
+}
+
+/** The price of one server of a service; undefined without one. The machines of `databases` have other prices. */
+export function serverPriceOf({ services, costs }: Scenario, serviceName: string): Price | undefined {
+  const service = services?.[serviceName];
+  return isOfDatabase(service) ? undefined : (service?.price ?? costs?.serviceServer);
 }
 
 const billedServers = (scenario: Scenario, name: string, service: ServiceSpec): number =>
@@ -74,27 +80,33 @@ interface Part {
 function partsOf(scenario: Scenario): Part[] {
   const costs: Readonly<Record<string, Price | undefined>> = scenario.costs ?? {};
   const hasEffect = effectsIn(scenario);
-  // A service without `servers` has some, too.
-  const services = Object.entries(withWrittenServices(scenario).services ?? {}).map(([name, service]) => [
-    name,
-    { ...service, servers: billedServers(scenario, name, service) },
-  ]);
   const lines = scenario.lines.filter(({ id }) => !isUndescribed(scenario, lineKey(id)));
-  const sized = { ...scenario, lines, services: Object.fromEntries(services) };
+  const sized = { ...scenario, lines };
   const sizes = new Set(PART_KINDS.flatMap(({ larger }) => larger));
   return [...sizes].flatMap(({ keys, price }): Part[] => {
     if (price === undefined || !keys.some((path) => hasEffect(path))) return [];
-    const { key, of, each = 1, inEachSet = false, isLargest = false } = price;
-    const byKey = keys.map((path) => placesAt(sized, path));
-    const names = new Set(byKey.flat().map(({ name }) => name));
-    const total = sum(names, (part) => {
-      const counts = byKey.map((places) =>
-        sum(places, ({ name, value }) => (name === part && value < NO_LIMIT ? value : 0)),
-      );
-      return isLargest ? Math.max(...counts) : sum(counts);
-    });
+    const { key, of, each = 1, inEachSet = false } = price;
+    if (key === "serviceServer") return serviceServersIn(scenario, of);
+    const places = keys.flatMap((path) => placesAt(sized, path));
+    const total = sum(places, ({ value }) => (value < NO_LIMIT ? value : 0));
     return [{ of, count: (total / each) * (inEachSet ? setCount(scenario) : 1), price: costs[key] }];
   });
+}
+
+/** A service with its own price has its own item. The others share the item `of`. */
+function serviceServersIn(scenario: Scenario, of: string): Part[] {
+  const all = Object.entries(withWrittenServices(scenario).services ?? {}).map(([name, service]) => ({
+    of: `servers of ${name}`,
+    count: billedServers(scenario, name, service),
+    price: service.price,
+  }));
+  const own = all.filter(({ price }) => price !== undefined);
+  const count = sum(all, (part) => (part.price === undefined ? part.count : 0));
+  if (count === 0 && own.length > 0) return own;
+  return [
+    { of: own.length > 0 ? "servers of other services" : of, count, price: scenario.costs?.serviceServer },
+    ...own,
+  ];
 }
 
 function instancesIn({ databases = {}, costs }: Scenario): Part[] {

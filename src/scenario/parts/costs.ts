@@ -22,7 +22,7 @@ export const costsSchema = z
   .strictObject({
     accessServer: priceOf("Price of an access server").optional(),
     logicServer: priceOf("Price of a logic server").optional(),
-    serviceServer: priceOf("Price of a server of a service").optional(),
+    serviceServer: priceOf("Price of a server of a service that has no `price` of its own").optional(),
     databaseInstance: priceOf("Price of a primary or a replica in `databases`").optional(),
     databaseCore: priceOf(
       "Price of one of the `cores` of a database, in each of its instances or servers. It is added to their own price",

@@ -46,6 +46,7 @@ import {
 import { SERVER_SIZE_MAX, serverCounts } from "./access.ts";
 import { backOff } from "./client.ts";
 import { podSchema } from "./cluster.ts";
+import { priceOf } from "./costs.ts";
 import { breakerTerms } from "./network.ts";
 import { overloadSchema } from "./overload.ts";
 import { partKind } from "./part-kind.ts";
@@ -171,6 +172,7 @@ export function serviceMembers(custom: CustomNames | undefined) {
     scaling: scalingSchema.optional(),
     pod: podSchema,
     overload: overloadSchema.optional(),
+    price: priceOf("Price of a server of this service. By default [[`costs.serviceServer`]]").optional(),
     made: madeOfAll("service"),
     calls: sparseMapOf(
       custom && [...Object.keys({ ...custom.services, ...custom.databases }), ...custom.partners],

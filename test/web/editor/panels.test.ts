@@ -69,6 +69,11 @@ describe("parts", () => {
     expect(changed(shop, ...steps, remove("services/service")).text).toBe(SHOP);
   });
 
+  test("a service takes a price of its own", () => {
+    const { scenario } = changed(shop, enter("services/shop", "price", "80 EUR/month"));
+    expect(scenario.services?.shop?.price).toMatchObject({ amount: 80 });
+  });
+
   test("a removed request leaves the goals about others", () => {
     expect(changed(shop, remove("requests/buy")).scenario.budgets).toMatchObject([{ steps: ["browse"] }]);
   });
