@@ -145,3 +145,15 @@ sets: {count: 1, storage: {reads: 100/s}${cache}}`);
   expect(await changesWith(", cache: {hit: 10%}")).toContain("sets.cache.singleFlight=true");
   expect(await changesWith("")).not.toContain("sets.cache.singleFlight=true");
 });
+
+test("A higher minimum names as many servers as it sets, although each region rounds its share up.", async () => {
+  const text = `${page(60)}
+regions: [{id: us, users: 80%, campuses: [u1]}, {id: eu, users: 20%, campuses: [e1]}]
+services:
+  web: {cores: 1, threads: 100, does: [logic: 125ms], scaling: {target: 60%, min: {us: 3, eu: 2}, max: {us: 5, eu: 3}}}`;
+  const scenario = read(text);
+  const change = settingChanges(scenario, await run(scenario)).find(({ less }) => less !== undefined);
+  // The peak needs 12.5 servers, so 13. Of these, us gets 10.4, and eu 2.6.
+  expect(read(text, change?.overrides).services?.web?.scaling?.min).toEqual({ us: 11, eu: 3 });
+  expect(String(change?.what).match(/\d+/)?.[0]).toBe("14");
+});

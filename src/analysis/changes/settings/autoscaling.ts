@@ -140,20 +140,31 @@ function higherMinimum(
   count: number,
   isAboutToScaleDown: boolean,
 ): SettingChange {
-  const { name, spec, rule, min, max } = service;
-  const newMin = serversOverride(raisedTo(scenario, spec, rule.min, count));
+  const { name, spec, rule } = service;
+  const newMin = raisedTo(scenario, spec, rule.min, count);
   const newMax = raisedTo(scenario, spec, rule.max, count);
-  const overrides = [`services.${name}.scaling.min=${newMin}`];
+  // Each region rounds its share up, so these may exceed `count`.
+  const raised = {
+    min: survivingServers(scenario, spec, newMin),
+    max: survivingServers(scenario, spec, newMax),
+  };
+  const overrides = [`services.${name}.scaling.min=${serversOverride(newMin)}`];
   if (newMax !== rule.max) overrides.push(`services.${name}.scaling.max=${serversOverride(newMax)}`);
   // A run begins with `servers`, whatever the minimum is. It tests the minimum only if it begins there, or scales down to it.
-  if (typeof spec.servers === "number" && (spec.servers < count || isAboutToScaleDown))
-    overrides.push(`services.${name}.servers=${newMin}`);
-  overrides.push(...poolsForMinimum(scenario, service, count));
+  if (typeof spec.servers === "number" && (spec.servers < raised.min || isAboutToScaleDown))
+    overrides.push(`services.${name}.servers=${serversOverride(newMin)}`);
+  overrides.push(...poolsForMinimum(scenario, service, raised.min));
+  return { what: boundsText(serversTextOf(scenario, service), service, raised), overrides };
+}
 
-  const servers = serversTextOf(scenario, service);
-  if (count <= max) return { what: `a minimum of ${count} ${servers} instead of ${min}`, overrides };
-  const today = min === max ? `${min}` : `${min} to ${max}`;
-  return { what: `a fixed number of ${count} ${servers} instead of ${today}`, overrides };
+type Bounds = Pick<ScaledService, "min" | "max">;
+
+/** "a minimum of 6 servers of web instead of 2". A maximum is named only if it changes. */
+function boundsText(servers: string, today: Bounds, raised: Bounds): string {
+  if (raised.max === today.max) return `a minimum of ${raised.min} ${servers} instead of ${today.min}`;
+  const rangeText = ({ min, max }: Bounds) => (min === max ? `${min}` : `${min} to ${max}`);
+  const fixed = raised.min === raised.max ? "a fixed number of " : "";
+  return `${fixed}${rangeText(raised)} ${servers} instead of ${rangeText(today)}`;
 }
 
 /** Smaller pools, if even the minimum of a scaling rule would need more connections than a database takes. */
