@@ -94,6 +94,20 @@ test.each(Object.keys(COMMANDS) as Kind[])("the page of %s shows each command in
   }
 });
 
+/** In the page: the labels inside the plot of the large chart, which is as high as its grey area. */
+const LABELS_IN_PLOT = `[...document.querySelectorAll(".curves .large svg")].flatMap((svg) => {
+  const top = Math.min(...[...svg.querySelectorAll("path[opacity='0.1']")].map((area) => area.getBoundingClientRect().top));
+  return [...svg.querySelectorAll("text[font-weight=bold]")].filter((text) => text.getBoundingClientRect().top > top);
+}).map((text) => text.textContent)`;
+
+test("the capacity page has no label among its curves, and no table that scrolls up and down", async () => {
+  const page = await open("capacity", PHONE);
+  await page.evaluate(`for (const one of document.querySelectorAll("details")) one.open = true`);
+  expect.soft(await page.evaluate(LABELS_IN_PLOT)).toEqual([]);
+  const hiddenPx = `[...document.querySelectorAll(".scroll")].map((box) => box.scrollHeight - box.clientHeight)`;
+  expect.soft(await page.evaluate(`Math.max(...${hiddenPx})`)).toBe(0);
+});
+
 const isOnScreen = (page: Page, selector: string): Promise<boolean> =>
   page.evaluate(`(() => {
     const { top, bottom, height } = document.querySelector(${JSON.stringify(selector)}).getBoundingClientRect();

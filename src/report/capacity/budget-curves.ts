@@ -47,13 +47,33 @@ export function budgetCurves(result: CapacityResult): Markup | null {
     .map((budget, i) => chart(result, { ...curves, today }, budget, i === 0));
   const missed = marks.find(({ name }) => name === "Missed");
   const more = charts.slice(SHOWN);
-  return html`<section><h2>Budgets ${isOfLoad ? "as the traffic grows" : "at each tested value"}</h2>${isOfLoad && legend(result, curves)}<div class="curves">${charts.slice(0, SHOWN)}</div>
+  return html`<section><h2>Budgets ${isOfLoad ? "as the traffic grows" : "at each tested value"}</h2>${isOfLoad && legend(result, curves, budgets[0] as CapacityBudget)}<div class="curves">${charts.slice(0, SHOWN)}</div>
 <p class="note">Points are measured; triangles are off the scale. Red: beyond the budget. ${missed && escapeControls(`Grey: between the limit and the first miss, ${atText(result, missed)}. `)}${alwaysZero.length > 0 && escapeControls(`Always 0: ${goalsText(alwaysZero)}.`)}</p>
 ${more.length > 0 && folded(counted(more.length, "more budget"), html`<div class="curves">${more}</div>`)}</section>`;
 }
 
-const legend = ({ system }: CapacityResult, { bought, letter }: Curves): Markup =>
-  html`<p class="systems"><b>Today’s system${system?.withoutFaults && " without its faults"}</b>${bought.length > 0 && html` <b class="bought">Option ${letter}</b>`}</p>`;
+/** Both systems at the load that the purchase is for; undefined without a purchase. */
+function comparedPoints({
+  today,
+  bought: [bought],
+}: Curves): { today: Point | undefined; bought: Point } | undefined {
+  return bought && { today: pointAt(today, bought.number), bought };
+}
+
+/** Names the curves, with the values of the large chart's large points. Inside the plot, a label could lie on a curve. */
+function legend(result: CapacityResult, curves: Curves, budget: CapacityBudget): Markup {
+  const compared = comparedPoints(curves);
+  const metricAt = (point: Point | undefined) => {
+    const value = point?.values[budget.id];
+    if (point === undefined || value === undefined) return null;
+    const text = withNbsp(figureText(value, budget.unit, budget.max, budget.min));
+    return html`: <span${isBeyond(budget, value) && html` class="beyond"`}>${text}</span>`;
+  };
+  const today = html`<b>Today’s system${result.system?.withoutFaults && " without its faults"}${metricAt(compared?.today)}</b>`;
+  if (compared === undefined) return html`<p class="systems">${today}</p>`;
+  const where = escapeControls(`${goalsText([budget.id])} ${atText(result, compared.bought)}`);
+  return html`<p class="systems">${today} <b class="bought">Option ${curves.letter}${metricAt(compared.bought)}</b> <small>(${where})</small></p>`;
+}
 
 /** The range of a metric that a chart shows: twice or three times what its budget allows. */
 function rangeOf({ max, min, unit }: CapacityBudget, values: readonly number[]): [number, number] {
@@ -71,7 +91,7 @@ function layer(mark: Spec, values: readonly object[], encoding: Spec): Spec[] {
 /** The chart of one budget: its metric for today's system, and for the capacity option (`bought`) if there is one. */
 function chart(result: CapacityResult, curves: Curves, budget: CapacityBudget, isLarge: boolean): Markup {
   const { id, max, min, unit, text, severity } = budget;
-  const { today, bought, marks, letter } = curves;
+  const { today, bought, marks } = curves;
   const range = rangeOf(
     budget,
     [...today, ...bought].flatMap(({ values }) => values[id] ?? []),
@@ -88,7 +108,7 @@ function chart(result: CapacityResult, curves: Curves, budget: CapacityBudget, i
     height: isLarge ? 200 : 80,
   });
   const plot = { budget, range, isLarge };
-  const compared = isLarge ? bought[0] : undefined;
+  const compared = isLarge ? comparedPoints(curves) : undefined;
   const layers = [
     ...backgroundLayers(plot, marks, xAxis),
     ...layer(
@@ -99,8 +119,8 @@ function chart(result: CapacityResult, curves: Curves, budget: CapacityBudget, i
     ...markLabels(labelled, wide, phone),
     ...curve(today, plot, "var(--accent)"),
     ...curve(bought, plot, "var(--good)"),
-    ...missLabel(compared && pointAt(today, compared.number), plot),
-    ...pointLabel(`Option ${letter}`, compared, plot, "var(--good)"),
+    ...largePoint(compared?.today, plot, "var(--accent)"),
+    ...largePoint(compared?.bought, plot, "var(--good)"),
   ];
   const svgs = drawSvgs(
     { spec: () => ({ layer: layers }), ticks: () => xAxis.ticks.map(([x]) => x) },
@@ -215,29 +235,10 @@ function curve(points: readonly Point[], { budget, range, isLarge }: Plot, colou
   return [...layer(line, dots, { x: X, y: Y }), ...layer(dot, dots, { x: X, y: Y })];
 }
 
-/** Today's system has a label only beyond the budget. Within it, its point may be too near that of the purchase. */
-function missLabel(point: Point | undefined, plot: Plot): Spec[] {
-  if (!isBeyond(plot.budget, point?.values[plot.budget.id])) return [];
-  return pointLabel("No change", point, plot, "var(--accent)");
-}
-
-/** A large point at the measured value, with "Option B: 15.2 s" to its right, if it fits there. */
-function pointLabel(name: string, point: Point | undefined, { budget, range }: Plot, colour: string): Spec[] {
+/** Marks a value that the legend names. */
+function largePoint(point: Point | undefined, { budget, range }: Plot, colour: string): Spec[] {
   const value = point?.values[budget.id];
   if (point === undefined || value === undefined) return [];
-  const text = `${name}: ${figureText(value, budget.unit, budget.max, budget.min)}`;
-  const roomPx = 8 + textWidth(text, TEXT_PX, true);
-  const isLeft = `scale("x", datum.x) > width - ${roomPx}`;
-  const label = {
-    type: "text",
-    text,
-    color: isBeyond(budget, value) ? "var(--bad)" : colour,
-    fontSize: TEXT_PX,
-    fontWeight: "bold",
-    align: { expr: `${isLeft} ? "right" : "left"` },
-    dx: { expr: `${isLeft} ? -8 : 8` },
-    dy: shareOf(value, range) < 0.12 ? -10 : 16,
-  };
   const dot = {
     type: "point",
     filled: true,
@@ -246,8 +247,7 @@ function pointLabel(name: string, point: Point | undefined, { budget, range }: P
     size: 110,
     shape: shapeOf(value, range),
   };
-  const place = [{ x: point.number, y: clamped(value, range) }];
-  return [dot, label].flatMap((mark) => layer(mark, place, { x: X, y: Y }));
+  return layer(dot, [{ x: point.number, y: clamped(value, range) }], { x: X, y: Y });
 }
 
 /** A frame with room for the labels above its vertical lines. */

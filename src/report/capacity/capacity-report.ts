@@ -87,6 +87,7 @@ function valueTable(result: CapacityResult): Markup {
   const ofLoad = axis === LOAD ? system : undefined;
   return tableMarkup({
     caption: "Each tested value, over all of its runs",
+    style: "numbers tested",
     columns: [
       escapeControls(axis),
       ...(ofLoad === undefined ? [] : ["requests/s"]),
